@@ -18,6 +18,7 @@ from app.simulation.links import Mark
 from app.simulation.machine import Machine
 from app.simulation.network import Network
 from app.simulation.randomness import Stream
+from app.vocabulary.balancer import BALANCER
 from app.vocabulary.base import Command, Event, Fields, Message, Refused
 from app.vocabulary.ids import NodeId
 
@@ -33,6 +34,7 @@ class Rules(Struct, frozen=True):
 
     drift_ppm_max: the tolerated clock drift, or 0 for none.
     seed: the simulation's seed.
+    has_balancer: network faults can name the Services' balancer.
     """
 
     protocol: str = DEFAULT.name
@@ -41,6 +43,7 @@ class Rules(Struct, frozen=True):
     rejoin_as_new: bool = True
     drift_ppm_max: int = 0
     seed: int = 0
+    has_balancer: bool = False
 
     @property
     def spec(self) -> ProtocolSpec:
@@ -329,6 +332,13 @@ def unknown_node(context: FaultContext, *nodes: NodeId) -> Refused | None:
             shown = ", ".join(names if len(names) <= 24 else [*names[:24], "..."])
             return Refused("unknown-node", {"node": node[:64], "allowed": shown})
     return None
+
+
+def unknown_address(context: FaultContext, *names: str) -> Refused | None:
+    """Return a rejection if any of the names is neither a node nor the balancer."""
+    return unknown_node(
+        context, *(name for name in names if name != BALANCER or not context.rules.has_balancer)
+    )
 
 
 def not_compute(context: FaultContext, node: NodeId) -> Refused | None:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from app.faults.base import Action, Fault, FaultContext, FormField, unknown_node
+from app.faults.base import Action, Fault, FaultContext, FormField, unknown_address
 from app.simulation.randomness import Stream
 from app.vocabulary.base import Command, Refused
 from app.vocabulary.commands import CutLink, HealLink
@@ -17,7 +17,7 @@ def _directions(command: CutLink | HealLink) -> list[tuple[NodeId, NodeId]]:
 
 def check_cut(context: FaultContext, command: CutLink) -> Refused | None:
     """Check that the nodes exist and differ, and that at least one requested direction is not yet cut."""
-    refused = unknown_node(context, command.src, command.dst)
+    refused = unknown_address(context, command.src, command.dst)
     if refused is not None:
         return refused
     if command.src == command.dst:
@@ -37,7 +37,7 @@ def cut(context: FaultContext, command: CutLink, cause: int) -> None:
 
 
 def check_heal(context: FaultContext, command: HealLink) -> Refused | None:
-    refused = unknown_node(context, command.src, command.dst)
+    refused = unknown_address(context, command.src, command.dst)
     if refused is not None:
         return refused
     if not any(direction in context.network.cuts for direction in _directions(command)):

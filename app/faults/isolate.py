@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
-from app.faults.base import FaultContext, FormField, Links, invalid_choice, of_role, unknown_node
+from app.faults.base import FaultContext, FormField, Links, id_of, invalid_choice, of_role, unknown_address
 from app.faults.partitions import make_partition_fault
+from app.simulation.links import Mark
+from app.simulation.network import Network
 from app.simulation.randomness import Stream
 from app.vocabulary.base import Command, Refused
 from app.vocabulary.ids import NodeId
@@ -29,8 +31,14 @@ def links(context: FaultContext, command: IsolateNode) -> Links:
     return inbound + outbound
 
 
+def isolations(network: Network, src: str, dst: str) -> list[Mark]:
+    """Return the isolations that block a link. Their lists of links leave out the balancer, which is not a node."""
+    marks = (f"{src}.both", f"{src}.mute", f"{dst}.both", f"{dst}.deaf")
+    return [block.since for mark in marks if (block := network.link_blocks.get(id_of("isolate", mark)))]
+
+
 def check(context: FaultContext, command: IsolateNode) -> Refused | None:
-    return unknown_node(context, command.node) or invalid_choice("way", command.way, DIRECTIONS)
+    return unknown_address(context, command.node) or invalid_choice("way", command.way, DIRECTIONS)
 
 
 def draw(context: FaultContext, rng: Stream) -> Command | None:

@@ -20,7 +20,7 @@ from app.faults.base import (
     of_role,
     out_of_range,
     record_start,
-    unknown_node,
+    unknown_address,
 )
 from app.simulation.links import Impairment, LinkFault
 from app.simulation.randomness import Stream
@@ -76,7 +76,7 @@ def make_link_fault(
     """Build a fault that impairs links. `field` is its strength and first field, and `needs` an extra check."""
 
     def check(context: FaultContext, params: Any) -> Refused | None:
-        refused = unknown_node(context, *(node for node in (params.src, params.dst) if node))
+        refused = unknown_address(context, *(node for node in (params.src, params.dst) if node))
         if refused is None and params.src and params.src == params.dst:
             return Refused("link-to-itself", {"node": params.src})
         refused = refused or out_of_range(field.name, getattr(params, field.name), field.low, field.high)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from app.faults.base import Action, Fault, FaultContext, FormField, out_of_range, unknown_node
+from app.faults.base import Action, Fault, FaultContext, FormField, out_of_range, unknown_address
 from app.simulation.randomness import Stream
 from app.vocabulary.base import Command, Refused
 from app.vocabulary.commands import HealPartition, Partition
@@ -15,7 +15,7 @@ LABEL_MAX = 40
 def check_partition(context: FaultContext, command: Partition) -> Refused | None:
     """Check that there are at least two non-empty groups and that no node is in two."""
     members = [node for group in command.groups for node in group]
-    refused = unknown_node(context, *members)
+    refused = unknown_address(context, *members)
     if refused is not None:
         return refused
     if len(command.groups) < 2 or not all(command.groups):

@@ -12,6 +12,7 @@ from app.orchestration.objects.pod import PodSpec, Toleration
 from app.orchestration.objects.quantity import extended_error
 from app.vocabulary.ids import MS, SECOND
 
+SERVICE_MODEL = 2
 IMAGE_PATTERN = r"^(?!.*//)[a-z0-9*][a-zA-Z0-9_.:/@*-]*$"
 ImagePattern = Annotated[str, Meta(pattern=IMAGE_PATTERN, max_length=255)]
 
@@ -96,6 +97,7 @@ class KubeSettings(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True
     ties_by_chance: break score ties at random, as Kubernetes does, instead of taking the first node.
     unlogged_leases: the leader renews node leases in its memory, as etcd does, so a stored Lease keeps its `renewTime`.
     unreported_images: kubelets do not list their images in the node status (--node-status-max-images=0).
+    service_model: the model of requests, hooks and sidecars. Runs that 1.4.0 or earlier recorded have 1.
     """
 
     lease_us: int = 10 * SECOND
@@ -149,6 +151,11 @@ class KubeSettings(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True
     ties_by_chance: bool = False
     unlogged_leases: bool | None = None
     unreported_images: bool | None = None
+    service_model: Annotated[int, Meta(ge=1, le=SERVICE_MODEL)] = SERVICE_MODEL
+
+    @property
+    def has_first_service_model(self) -> bool:
+        return self.service_model == 1
 
     def with_default_toleration(self, spec: PodSpec) -> PodSpec:
         """Add the default toleration of this cluster to a pod spec."""

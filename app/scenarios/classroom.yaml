@@ -7,6 +7,7 @@ network:
   # Evenly spaced quantiles in increasing order, interpolated linearly.
   within_us: [150ms, 180ms, 210ms, 260ms]
   between_us: [180ms, 220ms, 260ms, 310ms, 400ms]
+  request_us: [500us, 600us, 800us, 1.2ms, 2ms] # requests to Services are only drawn slowly
 
 disk:
   write_us: 500us

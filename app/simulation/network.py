@@ -362,7 +362,7 @@ class Network:
         del self.link_faults[name]
         self._refresh_links()
 
-    def _impairment_of(self, src: NodeId, dst: NodeId) -> Impairment | None:
+    def impairment_of(self, src: NodeId, dst: NodeId) -> Impairment | None:
         if not self.link_faults:
             return None
         return combine(
@@ -395,7 +395,7 @@ class Network:
         link = self._links.get(src, {}).get(dst)
         if link is not None:
             link.blocked = self.blocks(src, dst)
-            link.impairment = self._impairment_of(src, dst)
+            link.impairment = self.impairment_of(src, dst)
             link.healthy = link.blocked is None and link.impairment is None and self.rates == NO_FAULTS
 
     def remove_blocked(self) -> list[Flight]:

@@ -10,6 +10,7 @@ from typing import Literal
 from msgspec import Struct
 
 from app.world.report.model import Episode
+from app.world.services.protocol import DELAY_MS
 
 BallotFields = tuple[int, str]
 """(round, node). Round 0 means no ballot."""
@@ -124,7 +125,8 @@ class FailurePeriod(Struct, frozen=True):
 class TrafficEntity(Struct, frozen=True, forbid_unknown_fields=True):
     """The requests to a Service. The figures are updated once a second.
 
-    via: the node whose network links the balancer uses.
+    via: the balancer's address: "balancer", or the first client in service model 1.
+    slowed: requests are drawn more slowly than they travel.
     sample: one in this many requests is a `RequestEntity`.
     waiting: traffic starts once the Service's pods have started.
     stale: the balancer cannot reach a control plane that has a quorum.
@@ -152,10 +154,12 @@ class TrafficEntity(Struct, frozen=True, forbid_unknown_fields=True):
     series: tuple[tuple[int, int, int, int | None], ...]
     failures: tuple[FailedRequest, ...]
     periods: tuple[FailurePeriod, ...]
+    delay_ms: int = DELAY_MS
+    slowed: bool = False
 
 
 class RequestEntity(Struct, frozen=True, forbid_unknown_fields=True):
-    """A sampled request that has not ended."""
+    """A sampled request that has not ended, or is still being drawn."""
 
     service: str
     pod: str

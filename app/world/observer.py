@@ -103,7 +103,7 @@ class Observer:
         self._invoked = 0
         self._task_numbers = task_numbers.TaskNumbers()
         self._commits = commits.Commits()
-        self.traffic = Traffic(self.objects, self.effective_leader)
+        self.traffic = Traffic(self.objects, self.effective_leader, scenario)
         self._leaders_linger = getattr(scenario.consensus, "check_quorum", None) is False
         self._newest = ZERO  # The highest ballot that has had a ready leader, if leaders linger.
         self._tracker = StateTracker()

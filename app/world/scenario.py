@@ -7,6 +7,7 @@ from typing import Annotated, Any, Literal
 
 import msgspec
 from msgspec import Meta, Struct
+from msgspec.structs import replace
 
 from app.consensus.client import ClientSettings
 from app.consensus.commands import TimeOutNode
@@ -140,6 +141,7 @@ class NetworkSetting(Struct, frozen=True, forbid_unknown_fields=True):
     authentication: nodes reject forged, altered and replayed messages.
     regions: the zones that represent distant regions. A node without a zone is in the first.
     reorder_us: the additional delay of a reordered message. If empty, its link's delay is drawn again.
+    request_us: replaces `within_us` and `between_us` for requests to Services, where messages are slowed down.
     """
 
     within_us: Quantiles
@@ -151,6 +153,7 @@ class NetworkSetting(Struct, frozen=True, forbid_unknown_fields=True):
     authentication: bool = True
     regions: tuple[Zone, ...] = ()
     reorder_us: Annotated[tuple[DelayUs, ...], Meta(max_length=256)] = ()
+    request_us: Annotated[tuple[DelayUs, ...], Meta(max_length=256)] = ()
 
 
 class DiskSetting(Struct, frozen=True, forbid_unknown_fields=True):
@@ -383,6 +386,7 @@ class Scenario(Struct, frozen=True, forbid_unknown_fields=True):
             getattr(self.consensus, "rejoin_as_new", False),
             getattr(self.consensus, "drift_ppm_max", 0),
             seed,
+            bool(self.of_role("api")) and not self.kube.has_first_service_model,
         )
 
     def disk_model(self) -> DiskModel:
@@ -411,8 +415,14 @@ class Scenario(Struct, frozen=True, forbid_unknown_fields=True):
                 elif name.endswith("_us") and type(value) is tuple and value:
                     flat[f"{name}_min"], flat[f"{name}_max"] = value[0], value[-1]
         del flat["detach_us"]  # These are logged, so a new key would keep every stored run from resuming.
-        flat.pop("logs_stale", None)
-        flat.pop("accepts_placeholder", None)
+        for name in (
+            "logs_stale",
+            "accepts_placeholder",
+            "service_model",
+            "request_us_min",
+            "request_us_max",
+        ):
+            flat.pop(name, None)
         return flat
 
 
@@ -546,6 +556,7 @@ def _check_delays(scenario: Scenario) -> Iterator[tuple[tuple[str | int, ...], s
         (("network", "within_us"), network.within_us),
         (("network", "between_us"), network.between_us),
         (("network", "reorder_us"), network.reorder_us),
+        (("network", "request_us"), network.request_us),
         (("disk", "fsync_us"), scenario.disk.fsync_us),
     ]
     tables += [(("network", "pairs", n, "delay_us"), pair.delay_us) for n, pair in enumerate(network.pairs)]
@@ -567,6 +578,8 @@ def scenario_from(document: Any) -> Scenario:
         raise ScenarioError(
             translate("error-scenario-invalid", problem=without_full_stop(validation_message(error)))
         ) from None
+    if "service_model" not in document["kube"]:  # It was stored by 1.4.0 or earlier.
+        scenario = replace(scenario, kube=replace(scenario.kube, service_model=1))
     for _, problem in check(scenario):
         raise ScenarioError(translate("error-scenario-invalid", problem=problem))
     return scenario
@@ -583,7 +596,7 @@ def to_plain(scenario: Scenario) -> dict[str, Any]:
         ((plain["search"] or {}).get("session") or {}, ("implicit",)),
         (plain["kube"], ("unlogged_leases", "unreported_images")),
         (plain["clients"], ("key_names", "value_max", "closed_loop")),
-        (plain["network"], ("regions",)),
+        (plain["network"], ("regions", "request_us")),
         (plain["consensus"], ("steady_heartbeat", "count_ticks", "periodic_quorum_check", "blocking_disk")),
         (plain["consensus"], ("accepts_placeholder",)),
         (plain["disk"], ("fsync_ranks_ppm",)),

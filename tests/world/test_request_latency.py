@@ -27,7 +27,7 @@ def test_latency_matches_the_reference(rate, policy):
     # Busy pods need far more requests for the same precision.
     count = 30_000 if rate == 20 else 400_000
     plain = to_plain(load_scenario("classroom"))
-    plain["network"] |= {"within_us": [1], "between_us": [1]}
+    plain["network"] |= {"within_us": [1], "between_us": [1], "request_us": [1]}
     run = WebService(service(), *pods(cores), scenario=scenario_from(plain))
     run.send(rate=rate * SPEEDUP, work_ms=100 // SPEEDUP, timeout_ms=10_000 // SPEEDUP, policy=policy)
     for _ in range(count // (rate * SPEEDUP)):

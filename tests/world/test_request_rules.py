@@ -1,11 +1,12 @@
 """The limits of `set-requests`, and what a link does to a request."""
 
-from types import SimpleNamespace
-
 import pytest
 
+from app.scenarios import load_scenario
+from app.simulation.randomness import stream
+from app.world.registry import decode_command
 from app.world.services.protocol import SetRequests
-from app.world.services.transit import transit_us
+from app.world.world import World
 from tests.support.web_service import WebService, deployment, service
 
 
@@ -17,6 +18,7 @@ from tests.support.web_service import WebService, deployment, service
         ("timeout_ms", 1, 60_000),
         ("retries", 0, 5),
         ("queue", 1, 1000),
+        ("delay_ms", 0, 600_000),
     ],
 )
 def test_range_of_a_setting_is_inclusive(name, least, most):
@@ -26,27 +28,24 @@ def test_range_of_a_setting_is_inclusive(name, least, most):
 
 
 @pytest.mark.parametrize(
-    ("route", "changes", "loss_ppm", "expected"),
+    ("node", "fault", "expected"),
     [
-        ("ab", {"healthy": True}, 0, 40),
-        ("ab", {"delays": 0}, 0, 1),
-        ("ax", {}, 0, None),
-        ("xb", {}, 0, None),
-        ("aa", {}, 10**6, 1),
-        ("ab", {}, 10**6, None),
-        ("ab", {}, 1, 40),
-        ("ab", {"blocked": (0, 0)}, 0, None),
-        ("ab", {"impairment": SimpleNamespace(loss_ppm=0, delay_us=5)}, 0, 45),
-        ("ab", {"impairment": SimpleNamespace(loss_ppm=10**6, delay_us=5)}, 0, None),
+        ("c1", {}, 40),
+        ("c9", {}, None),
+        ("c1", {"type": "set-network", "loss_ppm": 10**6}, None),
+        ("c1", {"type": "set-network", "loss_ppm": 1}, 40),
+        ("c1", {"type": "delay-link", "delay_us": 5000, "dst": "c1"}, 5040),
     ],
 )
-def test_request_is_delayed_or_lost_by_its_link(route, changes, loss_ppm, expected):
-    link = SimpleNamespace(**{"delays": 40, "healthy": False, "blocked": None, "impairment": None} | changes)
-    network = SimpleNamespace(
-        link=lambda *ends: {("a", "b"): link}[ends], rates=SimpleNamespace(loss_ppm=loss_ppm)
+def test_request_is_delayed_or_lost_by_its_link(node, fault, expected):
+    world = World(load_scenario("classroom", {"network.request_us": [40]}), 1)
+    world.start()
+    if fault:
+        world.take(decode_command(fault))
+    assert (
+        world.traffic.plane.transit.delay_us(world.fault_context(), stream(1, ""), "balancer", node)
+        == expected
     )
-    rng = SimpleNamespace(delay_us=lambda delays: delays, chance_ppm=lambda ppm: ppm == 10**6)
-    assert transit_us(SimpleNamespace(machines={"a", "b"}, network=network), rng, *route) == expected
 
 
 @pytest.mark.slow

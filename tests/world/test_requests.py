@@ -43,7 +43,7 @@ def test_summary_reports_requests_that_were_set_together_with_their_service():
     result = run.summary["services"][KEY]
     assert result["sent"] > 50
     assert result["failed"] == 0
-    assert 400 < result["mean_ms"] < result["p99_ms"]
+    assert 10 < result["mean_ms"] < result["p99_ms"]
     assert "Poisson" in result["assumptions"]
     assert "session affinity" in result["assumptions"]
     run.do("delete-object", kind="Service", name="web")
@@ -95,9 +95,9 @@ def test_paused_node_keeps_its_queue_and_serves_it_when_it_resumes():
     run = WebService(service(), *pods([1]))
     run.send(queue=5, work_ms=10)
     run.do("pause-node", node=run.node)
-    run.wait(2)
-    run.send(rate=0)
     assert run.outcomes(2).keys() == {"queue-full"}
+    run.send(rate=0)
+    run.wait(2)
     run.do("resume-node", node=run.node)
     assert run.outcomes(2) == {"ok": 5}
 
@@ -277,7 +277,7 @@ def test_mistake_in_a_service_fails_every_request_and_is_named(spec, reason):
 
 @slow
 def test_retries_add_to_an_overload_and_more_pods_end_it():
-    run = WebService()
+    run = WebService(service(), deployment(resources={"limits": {"cpu": "1"}}))
     run.send(rate=45, queue=20)
     assert run.outcomes(15)["queue-full"] > 100
     assert min(run.traffic["queues"].values()) > 10

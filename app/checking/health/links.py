@@ -6,7 +6,10 @@ loss.
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+
 from app.checking.health.effects import effect_of
+from app.vocabulary.balancer import BALANCER, balancer_side
 from app.vocabulary.base import ClusterState, Fields
 from app.vocabulary.ids import NodeId
 
@@ -23,15 +26,22 @@ class Links:
         faults = list(state.get("fault", {}).values())
         self.outside = [fault["fault"] for fault in faults if not fault["inside"]]
         self._cuts = state.get("cut", {})
+        self._groups = [partition["groups"] for partition in state.get("partition", {}).values()]
         self._partitions = [
-            {node: side for side, group in enumerate(partition["groups"]) for node in group}
-            for partition in state.get("partition", {}).values()
+            {node: side for side, group in enumerate(groups) for node in group} for groups in self._groups
         ]
         self._loss_ppm: int = state.get("network", {}).get("network", {}).get("loss_ppm", 0)
         self._blocking = [fault for fault in faults if self._blocks(fault)]
         self._degrading = [
             fault for fault in faults if effect_of(fault["fault"]) in ("degrades", "drops-messages")
         ]
+
+    def with_balancer(self, clients: Sequence[NodeId]) -> Links:
+        """Put the Services' balancer on its side of each partition."""
+        for sides, groups in zip(self._partitions, self._groups, strict=True):
+            if (side := balancer_side(groups, sides, clients)) is not None:
+                sides[BALANCER] = side
+        return self
 
     @property
     def is_irregular(self) -> bool:

@@ -20,7 +20,14 @@ from app.orchestration.containers.command import (
     predict,
     unmodelled_fields,
 )
-from app.orchestration.containers.listening import pre_stop_us
+from app.orchestration.containers.hooks import (
+    POST_START,
+    PRE_STOP,
+    Hook,
+    first_model_pre_stop_us,
+    hook_of,
+    hook_warning,
+)
 from app.orchestration.containers.probes import READINESS, Probes, ProbeScript
 from app.orchestration.containers.registry import BUILT_IN_IMAGES, official_name
 from app.orchestration.containers.servers import is_official_server, is_server, known_exit
@@ -34,8 +41,10 @@ from app.orchestration.objects.pod import (
     DURATION,
     EXIT_CODE,
     FAIL_TIMES,
+    HOOK_DURATIONS,
     LISTEN_AFTER,
     READY_AFTER,
+    SERVE_AFTER_SIGTERM,
     STOP,
     USAGE,
     Container,
@@ -89,6 +98,9 @@ class Script(Struct, frozen=True, gc=False):
     stop_us: its graceful shutdown time, or None if SIGTERM kills it immediately.
     unhealthy_stop_us: replaces a `stop_us` of None when it has failed a probe.
     listen_us, pre_stop_us: its start-up time, and the duration of its preStop hook.
+    post_start_us, post_start_fails: the duration and the result of its postStart hook.
+    hook_stops_us: when its preStop hook tells its server to stop, if it does.
+    serve_us: how long it accepts requests after it was told to stop.
     start_error: why the runtime cannot start it, or "".
     allocations: (time since its start, bytes) whenever its command allocates a known amount of memory.
     """
@@ -104,6 +116,10 @@ class Script(Struct, frozen=True, gc=False):
     unhealthy_stop_us: int | None = None
     listen_us: int = 0
     pre_stop_us: int = 0
+    post_start_us: int = 0
+    post_start_fails: bool = False
+    hook_stops_us: int | None = None
+    serve_us: int = 0
 
     def exits_with(self, attempt: int) -> int:
         """Return the exit code of an attempt, numbered from 0."""
@@ -120,8 +136,12 @@ def script_of(pod: Pod, container: Container, is_init: bool, settings: KubeSetti
         pod, container, fields, is_init, settings
     )
     listen_us = 0 if pod.imported else _us(annotation_for(pod, LISTEN_AFTER, container.name, is_init), 0)
-    if (hook_us := pre_stop_us(pod.spec, container.name)) or listen_us:
-        script = replace(script, listen_us=listen_us, pre_stop_us=hook_us)
+    if listen_us:
+        script = replace(script, listen_us=listen_us)
+    if serve_us := _us(annotation_for(pod, SERVE_AFTER_SIGTERM, container.name, is_init), 0):
+        script = replace(script, serve_us=serve_us, stop_us=max(serve_us, script.stop_us or 0))
+    if '"lifecycle"' in (pod.spec.extra or ""):
+        script = _with_hooks(script, pod, container.name, is_init, settings)
     ready_after = annotation_for(pod, READY_AFTER, container.name, is_init)
     if pod.imported or (
         container.image in BUILT_IN_IMAGES and not (fields or ready_after or container.readiness_probe)
@@ -137,6 +157,22 @@ def script_of(pod: Pod, container: Container, is_init: bool, settings: KubeSetti
         policy = IF_NOT_PRESENT  # Imported nodes start without their images.
     unhealthy_stop_us = _unhealthy_stop_us(pod.spec, fields or {"image": container.image}) if probes else None
     return replace(script, probes=probes, pull_policy=policy, unhealthy_stop_us=unhealthy_stop_us)
+
+
+def _with_hooks(script: Script, pod: Pod, container: str, is_init: bool, settings: KubeSettings) -> Script:
+    fields = unmodelled_fields(pod.spec)[1][container]
+
+    def predicted(name: str) -> Hook:
+        if (hook := hook_of(fields, name)) is None:
+            return Hook()
+        if settings.has_first_service_model:
+            hook = Hook(first_model_pre_stop_us(fields) if name == PRE_STOP else 0)
+        duration_us = _us(annotation_for(pod, HOOK_DURATIONS[name], container, is_init), 0)
+        return hook._replace(duration_us=duration_us, fails=False) if duration_us else hook
+
+    start, stop = Hook() if pod.imported else predicted(POST_START), predicted(PRE_STOP)
+    script = replace(script, post_start_us=start.duration_us, post_start_fails=start.fails)
+    return replace(script, pre_stop_us=stop.duration_us, hook_stops_us=stop.stops_us)
 
 
 def _known_failure(
@@ -270,7 +306,23 @@ def command_warnings(template: PodTemplate, in_job: bool) -> list[str]:
             annotated = annotation_for(pod, READY_AFTER, container.name, is_init) is not None
             found += Probes(spec, container, documents).warnings(annotated)
             found += filter(None, [_memory_warning(pod, container, fields)])
+            for hook, key in HOOK_DURATIONS.items():
+                annotated = annotation_for(pod, key, container.name, is_init) is not None
+                own_key = f"{key}.{container.name}" if is_init else key
+                found += filter(None, [hook_warning(hook, hook_of(fields, hook), own_key, annotated)])
             warnings += [f'container "{container.name}": {text}' for text in found]
+    return warnings + _unused_hook_durations(pod, documents)
+
+
+def _unused_hook_durations(pod: Pod, documents: dict[str, Document]) -> list[str]:
+    warnings = []
+    for hook, key in HOOK_DURATIONS.items():
+        targets = {f"{key}.{name}": [name] for name in documents} | {
+            key: [one.name for one in pod.spec.containers]
+        }
+        for annotation in filter(targets.__contains__, pod.metadata.annotations):
+            if not any(hook_of(documents[name], hook) for name in targets[annotation]):
+                warnings.append(f"the annotation {annotation} has no effect without a {hook} hook")
     return warnings
 
 

@@ -46,7 +46,10 @@ HEALTHY: Outcomes = (Outcome(SUCCEEDED),)
 
 
 class ProbeScript(NamedTuple):
-    """The timing and the predicted outcomes of one probe."""
+    """The timing and the predicted outcomes of one probe.
+
+    timeout_us, timeout_output: set if it waits behind requests. A TCP probe does not, because the kernel answers it.
+    """
 
     kind: str
     delay_us: int
@@ -55,6 +58,8 @@ class ProbeScript(NamedTuple):
     failure_threshold: int = 1
     grace_seconds: int | None = None
     outcomes: Outcomes = HEALTHY
+    timeout_us: int = 0
+    timeout_output: str = ""
 
 
 class Probes:
@@ -97,6 +102,7 @@ class Probes:
                 probe.get("failureThreshold") or 3,
                 probe.get("terminationGracePeriodSeconds"),
                 outcomes,
+                *_timeout(probe, self._port(probe)),
             )
 
     def warnings(self, annotated: bool) -> Iterator[str]:
@@ -185,6 +191,17 @@ def _path(http: Document) -> str:
 
 def _request(http: Document, port: int) -> str:
     return f'Get "{http.get("scheme", "HTTP").lower()}://{POD_IP}:{port}{_path(http)}"'
+
+
+def _timeout(probe: Document, port: int) -> tuple[int, str]:
+    """Return how long a probe waits in its container's queue, and its output if that is not enough."""
+    seconds = max(1, probe.get("timeoutSeconds") or 1)
+    if probe.get("grpc"):
+        return seconds * SECOND, f"timeout: health rpc did not complete within {seconds}s"
+    if (http := probe.get("httpGet")) and http.get("host") in (None, "", "localhost", "127.0.0.1"):
+        problem = "context deadline exceeded (Client.Timeout exceeded while awaiting headers)"
+        return seconds * SECOND, f"{_request(http, port)}: {problem}"
+    return 0, ""
 
 
 def _refusal(probe: Document, port: int) -> str:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from app.orchestration.containers.command import Document, unmodelled_fields
-from app.orchestration.containers.listening import pre_stop
+from app.orchestration.containers.hooks import POST_START, PRE_STOP
 from app.orchestration.objects.pod import PodSpec
 
 _FIELDS = (
@@ -14,7 +14,17 @@ _FIELDS = (
 )  # fmt: skip
 _GROUPS = ("lifecycle", "securityContext")
 """Their own fields are named."""
-_SIMULATED = ("name", "runAsNonRoot", "configMap", "downwardAPI", "emptyDir", "projected", "secret")
+_SIMULATED = (
+    "name",
+    "runAsNonRoot",
+    "configMap",
+    "downwardAPI",
+    "emptyDir",
+    "projected",
+    "secret",
+    POST_START,
+    PRE_STOP,
+)
 
 
 def unsimulated_fields(spec: PodSpec) -> list[str]:
@@ -33,12 +43,10 @@ def unsimulated_fields(spec: PodSpec) -> list[str]:
 
 
 def _set_in(part: Document) -> Iterator[str]:
-    hook = pre_stop(part)
-    simulated = _SIMULATED if hook.unknown or hook.assumed else (*_SIMULATED, "preStop")
     for field in filter(part.get, _FIELDS):
         if field in _GROUPS:
             yield from (
-                f"{field}.{name}" for name, value in part[field].items() if value and name not in simulated
+                f"{field}.{name}" for name, value in part[field].items() if value and name not in _SIMULATED
             )
         else:
             yield field

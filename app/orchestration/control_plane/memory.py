@@ -68,5 +68,5 @@ class LeaderState:
         """Record the pod usage that a kubelet reported."""
         for key in message.pods:
             self.usage.pop(key, None)
-        for key, (cpu_milli, memory_bytes) in message.usage.items():
-            self.usage[key] = Usage(cpu_milli, memory_bytes)
+        for key, fields in message.usage.items():
+            self.usage[key] = Usage(*fields)

@@ -24,10 +24,15 @@ AnyObject = KubeObject
 
 
 class Usage(Struct, frozen=True, gc=False):
-    """A pod's resource usage, as last reported by its kubelet."""
+    """A pod's resource usage, as last reported by its kubelet.
+
+    served_milli, served_by: the CPU spent on requests, and the index of that container, counting init containers first.
+    """
 
     cpu_milli: int
     memory_bytes: int
+    served_milli: int = 0
+    served_by: int = 0
 
 
 class ReconcileContext(Struct):

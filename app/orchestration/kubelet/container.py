@@ -49,7 +49,8 @@ class ContainerRun:
     pause_us, paused_us: the next restart backoff, and when the last one ended.
     will_restart, restart_at_us: whether a restart is pending, and when the waiting container starts.
     ends_us: when it exits by itself, or None for never.
-    term_us, stop_us: when a requested stop sends SIGTERM, and when it completes.
+    hook_ends_us: when its postStart hook ends, until that has succeeded. Meanwhile it is reported as waiting.
+    closes_us, stop_us: when a requested stop closes its ports, and when it completes.
     memory, limit: memory usage while running, and the limit (0 for none), in bytes.
     oom_us: when it is OOM-killed.
     restart_requested: it is being restarted for a resize or a new image.
@@ -61,11 +62,13 @@ class ContainerRun:
     __slots__ = (
         "attempts",
         "backoff_shown_us",
+        "closes_us",
         "created",
         "ends_us",
         "exit_code",
         "finished_at",
         "finished_us",
+        "hook_ends_us",
         "initialized",
         "last",
         "limit",
@@ -95,7 +98,6 @@ class ContainerRun:
         "stop_code",
         "stop_us",
         "stride_us",
-        "term_us",
         "text",
         "will_restart",
     )  # fmt: skip
@@ -129,7 +131,8 @@ class ContainerRun:
         self.pull_backoff_us = 0
         self.backoff_shown_us: int | None = None
         self.stop_us: int | None = None
-        self.term_us: int | None = None
+        self.closes_us: int | None = None
+        self.hook_ends_us: int | None = None
         self.stop_code = 0
         self.ready = False
         self.piece: Piece | None = None
@@ -158,8 +161,12 @@ class ContainerRun:
 
     @property
     def started(self) -> bool:
-        """Whether it is running and has passed its startup probe."""
-        return self.state == RUNNING and (self.prober is None or self.prober.started)
+        """Whether it is running and has passed its postStart hook and its startup probe."""
+        return (
+            self.state == RUNNING
+            and self.hook_ends_us is None
+            and (self.prober is None or self.prober.started)
+        )
 
     def allocated(self, now_us: int) -> int:
         """Return the memory that its command has allocated, up to its limit."""
@@ -170,6 +177,8 @@ class ContainerRun:
         """Return the time of the container's next transition, if any."""
         if self.state == RUNNING:
             probe_us = self.prober.due_us() if self.prober and self.stop_us is None else None
+            if self.hook_ends_us is not None and self.stop_us is None:
+                probe_us = self.hook_ends_us
             times = (self.ends_us, self.oom_us, probe_us, self.stop_us)
             if self.piece is not None and self.stop_us is None:
                 times = (self.step_us, *times[1:])
@@ -181,7 +190,7 @@ class ContainerRun:
         script, now_us = self.script, at.now_us
         self.state, self.reason, self.message, self.created = RUNNING, "", "", True
         self.started_us, self.started_at = now_us, at.wall_us
-        self.restart_at_us = self.stop_us = self.term_us = None
+        self.restart_at_us = self.stop_us = self.closes_us = None
         # Count a restart when it happens, not during the backoff.
         self.restarts += self.will_restart
         self.will_restart = self.restart_requested = False
@@ -197,7 +206,9 @@ class ContainerRun:
         self.ends_us = None if duration_us is None else now_us + duration_us
         self.oom_us = self._oom_time()
         self.prober = Prober(script.probes, now_us) if script.probes and duration_us != 0 else None
-        self.ready = duration_us != 0 and self.prober is None
+        has_hook = duration_us != 0 and (script.post_start_us or script.post_start_fails)
+        self.hook_ends_us = now_us + script.post_start_us if has_hook else None
+        self.ready = duration_us != 0 and self.prober is None and not has_hook
         self.initialized |= self.started
 
     def _oom_time(self) -> int | None:
@@ -220,7 +231,7 @@ class ContainerRun:
         self.state, self.exit_code, self.reason, self.message = TERMINATED, code, reason, ""
         self.finished_us, self.finished_at = at.now_us, at.wall_us
         self.ready = False
-        self.restart_at_us = self.stop_us = self.oom_us = None
+        self.restart_at_us = self.stop_us = self.oom_us = self.hook_ends_us = None
 
     def exit_status(self) -> tuple[int, str]:
         """Return the exit code and reason for a container that ran to its end."""
@@ -298,11 +309,13 @@ class ContainerRun:
         if self.state == RUNNING and self.stop_us is None:
             self.oom_us = self._oom_time()
 
-    def request_stop(self, now_us: int, grace_us: int, wait_us: int = 0) -> None:
-        """Send SIGTERM after the preStop hook and at least `wait_us`, and SIGKILL after the grace period."""
+    def request_stop(self, now_us: int, grace_us: int, wait_us: int = 0) -> int:
+        """Send SIGTERM after the preStop hook and `wait_us`, and SIGKILL after the grace period. Return the exit time."""
+        if self.script.hook_stops_us is not None:
+            self._close_after(now_us + self.script.hook_stops_us)
         if hook_us := min(max(self.script.pre_stop_us, wait_us), grace_us):
             now_us, grace_us = now_us + hook_us, max(grace_us - hook_us, EXTENSION_US)
-        self.term_us = now_us if self.term_us is None else min(self.term_us, now_us)
+        self._close_after(now_us)
         stop_duration_us = self.script.stop_us
         if stop_duration_us is None and self.prober is not None and self.prober.failed is not None:
             stop_duration_us = self.script.unhealthy_stop_us
@@ -315,6 +328,11 @@ class ContainerRun:
         if self.stop_us is None or stops_us < self.stop_us:
             self.stop_us, self.stop_code = stops_us, code
         self.ends_us = self.oom_us = self.piece = None
+        return self.stop_us
+
+    def _close_after(self, signal_us: int) -> None:
+        closes_us = signal_us + self.script.serve_us
+        self.closes_us = closes_us if self.closes_us is None else min(self.closes_us, closes_us)
 
     def terminated(self) -> Terminated:
         return Terminated(
@@ -323,7 +341,11 @@ class ContainerRun:
 
     def status(self) -> ContainerStatus:
         """Return the container's entry in the pod status."""
-        if self.state == RUNNING:
+        if self.hook_ends_us is not None:
+            state = ContainerState(
+                waiting=Waiting(INITIALIZING if self.pod.spec.init_containers else CREATING, "")
+            )
+        elif self.state == RUNNING:
             state = ContainerState(running=Running(self.started_at))
         elif self.state == TERMINATED:
             state = ContainerState(terminated=self.terminated())

@@ -65,6 +65,14 @@ MIB = 1 << 20
 NOTES_MAX = 20
 
 
+def pod_timer(run: PodRun, now_us: int) -> Effect:
+    """Set or cancel the timer for a pod's next transition."""
+    due_us = run.due_us()
+    return (
+        CancelTimer(_POD + run.key) if due_us is None else SetTimer(_POD + run.key, max(1, due_us - now_us))
+    )
+
+
 class Kubelet:
     """The process on a compute node.
 
@@ -218,7 +226,8 @@ class Kubelet:
         if rows != self.usage:
             self.usage = rows
             effects.append(Emit(UsageMeasured(self.node, rows)))
-        effects.append(Send(self.hint.next_target(), KubeletSync(self.node, tuple(self.running), usage)))
+        detailed = {key: (*usage[key], *run.served) for key, run in self.running.items()}
+        effects.append(Send(self.hint.next_target(), KubeletSync(self.node, tuple(self.running), detailed)))
         return effects + self._check_memory(at, sum(memory for _, memory in usage.values()))
 
     def _check_memory(self, at: Moment, used: int) -> list[Effect]:
@@ -393,11 +402,7 @@ class Kubelet:
                 effects.append(Emit(ContainerFinished(self.node, run.key, container, number, rows)))
         if ended:
             return [*effects, *self._pod_ended(at, run, rows)]
-        due_us = run.due_us()
-        if due_us is None:
-            effects.append(CancelTimer(_POD + run.key))
-        else:
-            effects.append(SetTimer(_POD + run.key, max(1, due_us - at.now_us)))
+        effects.append(pod_timer(run, at.now_us))
         if run.changed and not run.pod.terminating:
             run.changed = False
             self._report(at, run.pod, run.status(at.wall_us), run.take_notes())

@@ -6,7 +6,7 @@ kubernetes.io, "Pod Lifecycle", "Init Containers", "Sidecar Containers".
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 
 from msgspec.structs import replace
 
@@ -71,6 +71,7 @@ class PodRun:
     stopping: its containers were told to stop.
     changed: the status may have changed since it was last collected.
     served_milli: the CPU that it spends on user requests, if it receives any.
+    served_by: the index in `runs` of the container that serves them. Service model 1 does not set it.
     desired: the requested spec, whereas `pod` has the allocated resources.
     resizing: the state of an in-place resize.
     config: the ConfigMaps and Secrets that it lacks, and the errors in its spec.
@@ -101,6 +102,7 @@ class PodRun:
         self.changed = True
         self.load_milli: int | None = None
         self.served_milli: int | None = None
+        self.served_by: int | None = None
         self.config = NO_PROBLEMS
         self._conditions: tuple[Condition, ...] = ()
         self._deadline_us = self._deadline(at)
@@ -183,15 +185,26 @@ class PodRun:
     def stop(self, at: Moment, grace_us: int) -> None:
         """Stop the running containers, killing them after the grace period."""
         first, self.stopping = not self.stopping, True
-        hooks_us = max((run.script.pre_stop_us for run in self.mains if run.state == RUNNING), default=0)
+        self._request_stops(self.runs, at.now_us, grace_us)
         for run in self.runs:
             if run.state == RUNNING:
                 if first:
                     self._note(NORMAL, "Killing", f"Stopping container {run.name}")
-                run.request_stop(at.now_us, grace_us, hooks_us if run.role == SIDECAR else 0)
             else:
                 run.restart_at_us = None
             self._advance(run, at)
+
+    def _request_stops(self, runs: Sequence[ContainerRun], now_us: int, grace_us: int) -> None:
+        """Run all preStop hooks. A sidecar gets SIGTERM once the containers that started after it have exited."""
+        wait_us = 0
+        for run in reversed(runs):
+            if run.state != RUNNING:
+                continue
+            stop_us = run.request_stop(now_us, grace_us, wait_us if run.role == SIDECAR else 0)
+            if not self.settings.has_first_service_model:
+                wait_us = max(wait_us, stop_us - now_us)
+            elif run.role == MAIN:
+                wait_us = max(wait_us, run.script.pre_stop_us)
 
     def _advance(self, run: ContainerRun, at: Moment) -> None:
         now_us = at.now_us
@@ -216,7 +229,9 @@ class PodRun:
 
     def _probe(self, run: ContainerRun, now_us: int) -> None:
         """Run the container's due probes, and stop it if it has failed its liveness or startup probe."""
-        if (prober := run.prober) is None:
+        if run.hook_ends_us is not None and now_us >= run.hook_ends_us:
+            self._end_start_hook(run, now_us)
+        if (prober := run.prober) is None or run.hook_ends_us is not None:
             return
         before = prober.started, run.ready
         for message in prober.advance(now_us):
@@ -232,6 +247,16 @@ class PodRun:
             grace_seconds = probe.grace_seconds or self.pod.spec.termination_grace_period_seconds
             run.request_stop(now_us, grace_seconds * SECOND)
             self.changed = True
+
+    def _end_start_hook(self, run: ContainerRun, now_us: int) -> None:
+        self.changed = True
+        if run.script.post_start_fails:
+            self._note(WARNING, "FailedPostStartHook", "PostStartHook failed")
+            self._note(NORMAL, "Killing", "FailedPostStartHook")
+            run.request_stop(now_us, self.pod.spec.termination_grace_period_seconds * SECOND)
+        else:
+            run.hook_ends_us, run.ready = None, run.prober is None
+            run.initialized |= run.started
 
     def _end(self, run: ContainerRun, at: Moment, code: int, reason: str) -> None:
         run.finish(at, code, reason)
@@ -298,8 +323,12 @@ class PodRun:
                 if init.done and init.policy == NEVER:
                     self._stop_sidecars(at)
                 return
+        awaits_hook = False  # The kubelet completes a postStart hook before it creates the next container.
         for main in self.mains:
-            self._launch(main, at)
+            if not awaits_hook or main.created or main.restart_at_us is not None:
+                self._launch(main, at)
+            is_pulling = main.pull_us is not None and not main.created
+            awaits_hook |= main.hook_ends_us is not None or (is_pulling and main.script.post_start_us > 0)
         if self._mains_finished():
             self._stop_sidecars(at)
 
@@ -345,10 +374,13 @@ class PodRun:
         return not problem
 
     def _stop_sidecars(self, at: Moment) -> None:
+        running = [
+            run for run in self.inits if run.role == SIDECAR and run.state == RUNNING and run.stop_us is None
+        ]
+        self._request_stops(running, at.now_us, self.pod.spec.termination_grace_period_seconds * SECOND)
         for run in self.inits:
-            if run.role == SIDECAR and run.state == RUNNING and run.stop_us is None:
+            if run in running:
                 self._note(NORMAL, "Killing", f"Stopping container {run.name}")
-                run.request_stop(at.now_us, self.pod.spec.termination_grace_period_seconds * SECOND)
                 self._advance(run, at)
             elif run.role == SIDECAR:
                 run.restart_at_us = None
@@ -467,16 +499,22 @@ class PodRun:
             until_us = max(end for end in ends if end is not None)
         return (self.key, self.started_us, until_us, job.name if job else "", self.pod.index)
 
+    @property
+    def served(self) -> tuple[int, ...]:
+        """The CPU that it spends on requests and the container that does, or ()."""
+        return (self.served_milli, self.served_by) if self.served_milli and self.served_by is not None else ()
+
     def usage(self, now_us: int) -> tuple[int, int]:
         """Return the (millicores, bytes) used by the running main containers."""
         running = sum(run.state == RUNNING for run in self.mains)
+        served_milli = self.served[0] if self.served else 0
         if not running:
-            return 0, 0
+            return served_milli, 0
         load = self.load_milli if self.served_milli is None else self.served_milli + (self.load_milli or 0)
         cpu, memory = usage_of(self.pod, load)
         allocated = [size for run in self.mains if run.script.allocations and (size := run.allocated(now_us))]
         memory = memory * (running - len(allocated)) // len(self.mains) + sum(allocated)
-        return cpu * running // len(self.mains), memory
+        return max(served_milli, cpu * running // len(self.mains)), memory
 
 
 __all__ = ["CRASH_LOOP", "POD_RUNNING", "SIGKILL_CODE", "SOURCE", "ContainerEvent", "PodRun"]

@@ -44,7 +44,7 @@ def phase_of(inits: Sequence[ContainerRun], mains: Sequence[ContainerRun]) -> st
             return FAILED
         elif not init.succeeded:
             return PENDING
-    if not all(main.created for main in mains):
+    if not all(main.created and (main.hook_ends_us is None or main.restarts) for main in mains):
         return PENDING
     if not all(main.done for main in mains):
         return POD_RUNNING

@@ -26,10 +26,12 @@ from app.orchestration.objects.pod import (
     DURATION,
     EXIT_CODE,
     FAIL_TIMES,
+    HOOK_DURATIONS,
     LISTEN_AFTER,
     LOAD,
     METRIC,
     READY_AFTER,
+    SERVE_AFTER_SIGTERM,
     STOP,
     USAGE,
     PodSpec,
@@ -91,6 +93,8 @@ CONTAINER_ANNOTATIONS: dict[str, Reader] = {
     READY_AFTER: duration,
     LISTEN_AFTER: duration,
     STOP: duration,
+    SERVE_AFTER_SIGTERM: duration,
+    **dict.fromkeys(HOOK_DURATIONS.values(), duration),
 }
 """Annotations that apply to all containers, or to one with the suffix `.<name>`."""
 

@@ -42,13 +42,13 @@ class PodsAssigned(Message, frozen=True, tag="pods-assigned"):
 class KubeletSync(Message, frozen=True, tag="kubelet-sync"):
     """Kubelet to leader: the pods it runs, and a request for `PodsAssigned`.
 
-    usage: each pod's current (millicores, bytes).
+    usage: each pod's current (millicores, bytes), and the other fields of `Usage` if it serves requests.
     """
 
     KIND = "kube"
     node: NodeId
     pods: tuple[str, ...]
-    usage: dict[str, tuple[int, int]] = {}
+    usage: dict[str, tuple[int, ...]] = {}
 
     def label(self) -> Label:
         return ("sync", len(self.pods))

@@ -6,6 +6,7 @@ from typing import Any
 
 import msgspec
 
+from app.orchestration.settings import SERVICE_MODEL
 from app.runs.info import Origin
 from app.scenarios import shipped
 from app.scenarios.design import SET
@@ -25,7 +26,9 @@ def restart_run(runs: RunControl, replays: Replays, run: str) -> dict[str, Any]:
     origin = msgspec.json.decode(stored.origin, type=Origin) if stored.origin else None
     built_in = stored.scenario.partition(":")[0] in shipped() and SET not in stored.scenario
     built_in = built_in and (origin is None or origin.code != "cluster")
-    if stored.core_version != runs.engine.core_version and built_in:
+    # A run that resumed after an upgrade has the current version, but its original model.
+    has_old_model = msgspec.json.decode(text).get("kube", {}).get("service_model") != SERVICE_MODEL
+    if built_in and (has_old_model or stored.core_version != runs.engine.core_version):
         text = scenario_text(stored.scenario)
     commands = runs.archive.commands(run) if origin is not None and origin.code in WORKLOAD_ORIGINS else []
     if origin is None or not commands:

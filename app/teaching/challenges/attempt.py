@@ -77,6 +77,11 @@ def _is_read(command: Plain) -> bool:
 
 def _has_scenario(challenge: Challenge, scenario: Scenario) -> bool:
     expected = challenge.cluster()
+    if scenario.kube.has_first_service_model:  # An attempt of 1.4.0 can resume under a later version.
+        kube = structs.replace(expected.kube, service_model=1)
+        expected = structs.replace(
+            expected, kube=kube, network=structs.replace(expected.network, request_us=())
+        )
     display_only = {name: getattr(expected, name) for name in ("name", "about", "show_election_timers")}
     return structs.replace(scenario, **display_only) == expected
 

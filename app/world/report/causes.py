@@ -5,7 +5,7 @@ Closeness in time is no evidence. Neither is a long causal chain: after a failov
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from typing import Any
 
 from msgspec import Struct
@@ -52,15 +52,20 @@ class Causes(Struct):
     def of_entry(self, seq: int | None) -> Action | None:
         return None if seq is None else self.by_seq.get(seq)
 
-    def separation(self, cluster: ClusterState, one: str, other: str) -> Action | None:
-        """Return the earliest active fault that by itself keeps two machines from communicating."""
+    def separation(
+        self, cluster: ClusterState, one: str, other: str, clients: Sequence[str] = ()
+    ) -> Action | None:
+        """Return the earliest active fault that by itself keeps two machines from communicating.
+
+        clients: needed if one of the two is the balancer.
+        """
         keys = [f"node/{one}", f"node/{other}"]
         for kind in NETWORK_KINDS if one and other else ():
             faults = cluster.get(kind, {}).items()
             keys += [
                 f"{kind}/{key}"
                 for key, fault in faults
-                if not Links({kind: {key: fault}}).connected(one, other)
+                if not Links({kind: {key: fault}}).with_balancer(clients).connected(one, other)
             ]
         return min(filter(None, map(self.active.get, keys)), key=lambda action: action.seq, default=None)
 

@@ -15,6 +15,7 @@ from app.world.report.inventory import Inventory
 from app.world.report.latencies import Latencies
 from app.world.report.lines import Lines
 from app.world.report.model import Action, Episode, Severity
+from app.world.services.protocol import BalancerStarted
 
 NEVER = 1 << 62
 
@@ -29,6 +30,7 @@ class Context(Struct):
     signals: notifications from one detector to the others, which receive them like events.
     due_us: when the first detector is to be woken.
     resubscribe: the result of a detector's `listens_to` has changed.
+    balancer: the last that started, or None in service model 1.
     """
 
     responses: Responses
@@ -53,6 +55,7 @@ class Context(Struct):
     signals: list[Any] = []
     due_us: int = NEVER
     resubscribe: bool = False
+    balancer: BalancerStarted | None = None
 
     @property
     def cluster(self) -> ClusterState:

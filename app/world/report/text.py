@@ -11,6 +11,7 @@ from msgspec import to_builtins
 from msgspec.structs import asdict
 
 from app.i18n import translate, translate_code, without_full_stop
+from app.orchestration.settings import DATACENTER
 from app.world.report.context import Context
 from app.world.report.latencies import Latencies
 from app.world.report.lines import Line, message_of
@@ -76,7 +77,7 @@ def summary_report(
         "tasks_rerun": figures.fault_tolerance.rerun_tasks,
         "violations": sorted(context.violated),
         "services": {
-            key: _service(totals, context.latencies.get(key, Latencies()))
+            key: _service(context, totals, context.latencies.get(key, Latencies()))
             for key, totals in context.services.items()
         },
         **asdict(report),
@@ -112,14 +113,28 @@ def _describe_lines(lines: list[Line], report: Report, protocol: str) -> list[di
     return sorted(described, key=lambda line: (line["at_us"], line["seq"]))
 
 
-def _service(totals: dict[str, Any], latencies: Latencies) -> dict[str, Any]:
+def _assumptions(context: Context) -> str:
+    if context.balancer is None:
+        return translate("request-assumptions-first")
+    grace_us, parts = (
+        context.cluster["run"]["run"]["constants"]["grace_us"],
+        [translate("request-assumptions")],
+    )
+    if context.balancer.slowed:
+        parts.append(translate("request-slowed"))
+    if grace_us < DATACENTER.grace_us:
+        parts.append(translate("request-detection", grace_us=grace_us))
+    return " ".join(parts)
+
+
+def _service(context: Context, totals: dict[str, Any], latencies: Latencies) -> dict[str, Any]:
     return {
         "mean_ms": to_ms(latencies.mean_us),
         "p99_ms": to_ms(latencies.percentile_us(99)),
         **totals,
         "sent": max(totals["sent"], totals["ok"] + totals["failed"]),
         "reasons": dict(totals["reasons"]),
-        "assumptions": translate("request-assumptions"),
+        "assumptions": _assumptions(context),
     }
 
 

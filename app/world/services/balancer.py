@@ -18,6 +18,7 @@ from app.world.services.endpoints import Endpoint, Listing
 from app.world.services.pod_server import Work
 from app.world.services.policies import Chooser
 from app.world.services.protocol import (
+    DELAY_MS,
     EndpointsLearned,
     RequestEnded,
     RequestRetried,
@@ -26,13 +27,14 @@ from app.world.services.protocol import (
     RequestsSet,
 )
 from app.world.services.tally import Tally
-from app.world.services.transit import transit_us
 
 CONNECT_US = 2 * SECOND
 """An attempt that does not reach a running node fails after this time, unless its timeout is shorter."""
 FIRST_ENDPOINT_US = 30 * SECOND
 """How long new traffic waits for a Service whose pods are still starting."""
 DRAWN_PER_S = 20
+_UNSHOWN = {"delay_ms": DELAY_MS, "slowed": False}
+"""Defaults that are left out of the cluster state, because the entries of 1.4.0 lack them."""
 
 
 @dataclass(slots=True)
@@ -42,6 +44,7 @@ class Request:
     work_us: int
     is_drawn: bool
     attempts: int = 0
+    drawn_until_us: int = 0
 
 
 @dataclass(slots=True)
@@ -57,16 +60,18 @@ class Attempt:
 
 
 class Balancer:
-    """The users and the balancer of one Service. It never fails, and uses the network links of the node `via`.
+    """The users and the balancer of one Service. It never fails, and has the network address `via`.
 
     listing: the endpoints that it believes in, since `_learned`.
     waits_until_us: when traffic starts even without an endpoint, or None once it has started.
     stale: it cannot reach a control plane that has a quorum.
+    drawn: when the drawing of each request that has already ended reaches its pod.
     _set_seq: the entry of the current settings. Arrivals that were scheduled under earlier ones are ignored.
     """
 
-    def __init__(self, host: Host, plane: DataPlane, service: str, via: str) -> None:
-        self.service, self.via = service, via
+    def __init__(self, host: Host, plane: DataPlane, service: str) -> None:
+        self.service, self.via = service, plane.transit.via
+        self.drawn: dict[int, int] = {}
         self.settings = RequestSettings()
         self.listing = Listing()
         self.tally = Tally()
@@ -83,7 +88,13 @@ class Balancer:
         """Apply new settings."""
         self.settings, self._sample = settings, max(1, -(-settings.rate // DRAWN_PER_S))
         self._set_seq = host.log(RequestsSet(self.service, settings.rate, settings.policy), cause)
-        self._show(host, **asdict(settings), via=self.via, sample=self._sample)
+        self._show(
+            host,
+            **asdict(settings),
+            via=self.via,
+            sample=self._sample,
+            slowed=bool(self._plane.transit.slowed_us),
+        )
         self._show_endpoints(host)
         self._show_figures(host, self.tally.report(self.service)[1])
         self._schedule_arrival(host)
@@ -96,7 +107,7 @@ class Balancer:
         self.listing, self._learned = listing, (host.now_us, host.log(event, cause or self._set_seq))
         self._show_endpoints(host)
         for endpoint in listing.endpoints:
-            self._plane.server(endpoint)
+            self._plane.server(host, endpoint)
 
     def start(self, host: Host) -> None:
         """Stop waiting for the first endpoint."""
@@ -108,6 +119,9 @@ class Balancer:
         event, figures = self.tally.report(self.service)
         host.log(event, self._set_seq)
         self._show_figures(host, figures)
+        for number in [number for number, until_us in self.drawn.items() if until_us <= host.now_us]:
+            del self.drawn[number]
+            self._plane.show(host, "request", str(number), None)
 
     def queues(self) -> dict[str, int]:
         """Return the queue lengths of the pods that it sends to or waits for."""
@@ -123,7 +137,7 @@ class Balancer:
         self._show(host, endpoints=[{"pod": one.pod, "node": one.node} for one in self.listing.endpoints])
 
     def _show(self, host: Host, **fields: object) -> None:
-        shown = self._plane.state.get("traffic", {}).get(self.service, {})
+        shown = _UNSHOWN | self._plane.state.get("traffic", {}).get(self.service, {})
         if changed := {name: new for name, new in fields.items() if name not in shown or shown[name] != new}:
             self._plane.show(host, "traffic", self.service, changed)
 
@@ -153,13 +167,17 @@ class Balancer:
         event = RequestSent(request.number, self.service, endpoint.pod, endpoint.node, request.attempts)
         attempt = Attempt(request, endpoint, (now_us, host.log(event, cause)))
         host.loop.at(now_us + self.settings.timeout_ms * MS, CALL, self._give_up, (attempt,))
-        delay_us = transit_us(host, self._network, self.via, endpoint.node)
+        delay_us = self._plane.transit.delay_us(host, self._network, self.via, endpoint.node)
         if delay_us is None:
             self._fail_to_connect(host, attempt)
         else:
             host.loop.at(now_us + delay_us, CALL, self._on_delivery, (attempt,))
         if request.is_drawn:
-            times = {"sent_us": now_us, "arrives_us": now_us + (delay_us or CONNECT_US)}
+            request.drawn_until_us = now_us + self._plane.transit.slowed_us
+            times = {
+                "sent_us": now_us,
+                "arrives_us": max(request.drawn_until_us, now_us + (delay_us or CONNECT_US)),
+            }
             fields = {"service": self.service, "pod": endpoint.pod, "node": endpoint.node, **times}
             self._plane.show(host, "request", str(request.number), fields)
 
@@ -168,8 +186,8 @@ class Balancer:
         if self._obstacle(host, endpoint.node):
             self._fail_to_connect(host, attempt)
         else:
-            work = Work(attempt.request.work_us, partial(self._respond, attempt))
-            self._plane.server(endpoint).accept(host, work, endpoint.port, self.settings.queue)
+            work = Work(attempt.request.work_us, partial(self._respond, attempt), attempt.sent[1])
+            self._plane.server(host, endpoint).accept(host, work, endpoint.port, self.settings.queue)
 
     def _obstacle(self, host: Host, node: str) -> tuple[str, Mark | None] | None:
         """Return the outcome and the cause if a connection to a node is impossible."""
@@ -177,7 +195,8 @@ class Balancer:
             return "node-down", host.removed.get(node)
         if machine.state == DOWN:
             return "node-down", machine.last_failure
-        cut = host.network.blocks(self.via, node) or host.network.blocks(node, self.via)
+        transit = self._plane.transit
+        cut = transit.cut(host, self.via, node) or transit.cut(host, node, self.via)
         return None if cut is None else ("unreachable", cut)
 
     def _fail_to_connect(self, host: Host, attempt: Attempt) -> None:
@@ -186,7 +205,8 @@ class Balancer:
 
     def _respond(self, attempt: Attempt, host: Host, outcome: str, cause: Mark | None) -> None:
         node = attempt.endpoint.node
-        obstacle, delay_us = self._obstacle(host, node), transit_us(host, self._network, node, self.via)
+        obstacle = self._obstacle(host, node)
+        delay_us = self._plane.transit.delay_us(host, self._network, node, self.via)
         if obstacle or delay_us is None:
             attempt.outcome, attempt.cause = obstacle or ("unreachable", None)
         else:
@@ -221,5 +241,7 @@ class Balancer:
         )
         host.log(event, cause[1])
         self.tally.add(event, node, host.now_us)
-        if request.is_drawn and request.attempts:
+        if request.drawn_until_us > host.now_us:
+            self.drawn[request.number] = request.drawn_until_us
+        elif request.is_drawn and request.attempts:
             self._plane.show(host, "request", str(request.number), None)

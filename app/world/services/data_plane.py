@@ -5,22 +5,41 @@ from __future__ import annotations
 from app.vocabulary.base import ClusterState, Fields
 from app.vocabulary.state import fold
 from app.world.host import Host
+from app.world.scenario import Scenario
+from app.world.services.cores import Cores
 from app.world.services.endpoints import Endpoint
-from app.world.services.pod_server import PodServer
+from app.world.services.pod_server import PodServer, SharingServer
+from app.world.services.transit import Transit
 
 
 class DataPlane:
-    """`servers` are keyed by pod UID. `requests` is the number of the latest request."""
+    """`servers` are keyed by pod UID, and `_cores` by node. `requests` is the number of the latest request."""
 
-    def __init__(self) -> None:
+    def __init__(self, scenario: Scenario) -> None:
+        self.is_first_model = scenario.kube.has_first_service_model
+        self.transit = Transit(scenario)
+        self._cores: dict[str, Cores] = {}
         self.servers: dict[str, PodServer] = {}
         self.requests = 0
         self.state: ClusterState = {}
 
-    def server(self, endpoint: Endpoint) -> PodServer:
+    def server(self, host: Host, endpoint: Endpoint) -> PodServer:
         if endpoint.uid not in self.servers:
-            self.servers[endpoint.uid] = PodServer(endpoint)
+            self.servers[endpoint.uid] = (
+                PodServer(endpoint)
+                if self.is_first_model
+                else SharingServer(endpoint, self._cores.setdefault(endpoint.node, Cores()))
+            )
+            if cores := self._cores.get(endpoint.node):
+                cores.measure(host, endpoint.node, self.servers)
         return self.servers[endpoint.uid]
+
+    def measure_nodes(self, host: Host) -> None:
+        """Update the CPU of the nodes that have servers, and forget the others."""
+        used = {server.endpoint.node for server in self.servers.values()}
+        self._cores = {node: cores for node, cores in self._cores.items() if node in used}
+        for node, cores in self._cores.items():
+            cores.measure(host, node, self.servers)
 
     def show(self, host: Host, kind: str, key: str, fields: Fields | None) -> None:
         """Add a change of the cluster state to the entry that was just logged."""

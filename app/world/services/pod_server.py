@@ -1,4 +1,4 @@
-"""The server in a pod: one request at a time, in order, at the speed of its CPU limit."""
+"""The server in a pod: one request at a time, in order."""
 
 from __future__ import annotations
 
@@ -7,8 +7,8 @@ from collections.abc import Callable
 from typing import NamedTuple
 
 from app.orchestration.containers.listening import is_port_closed
-from app.orchestration.kubelet import Kubelet
 from app.orchestration.kubelet.container import INIT, RUNNING, ContainerRun
+from app.orchestration.kubelet.kubelet import pod_timer
 from app.orchestration.kubelet.pod import PodRun
 from app.orchestration.kubelet.usage import cpu_limit
 from app.orchestration.objects.quantity import CPU, parse_quantity
@@ -16,9 +16,11 @@ from app.simulation.links import Mark
 from app.simulation.machine import UP
 from app.vocabulary.ids import SECOND
 from app.world.host import CALL, Host
+from app.world.services.cores import Claim, Cores, claim_of, kubelet_of
 from app.world.services.endpoints import Endpoint
 
 CORE_MILLI = 1_000
+UNLIMITED_MILLI = 1 << 50
 USAGE_WINDOW_S = 5
 
 
@@ -27,10 +29,13 @@ class Work(NamedTuple):
 
     work_us: int
     respond: Callable[[Host, str, Mark | None], None]
+    sent_seq: int
 
 
 class PodServer:
     """One pod's queue, which all Services share. It also serves requests that have timed out at the balancer.
+
+    By itself it is the server of service model 1, which runs at its CPU limit or on one core, whatever its node has.
 
     changed: when one of the pod's containers last started or ended.
     _process: the container that holds the queue, and its restart count.
@@ -58,15 +63,21 @@ class PodServer:
         elif len(self.queue) >= limit:
             work.respond(host, "queue-full", None)
         else:
-            self.queue.append(work)
-            self._start(host)
+            self._enqueue(host, work)
 
-    def advance(self, host: Host) -> None:
-        """Account for the work so far, and respond to what has finished or has lost its container."""
+    def _enqueue(self, host: Host, work: Work) -> None:
+        self.queue.append(work)
+        self._start(host)
+
+    def _account(self, host: Host) -> None:
         if self._since_us is not None:
             spent_us, self._since_us = host.now_us - self._since_us, host.now_us
             self._left_us -= spent_us
             self._used[-1] += spent_us * self._speed_milli
+
+    def advance(self, host: Host) -> None:
+        """Account for the work so far, and respond to what has finished or has lost its container."""
+        self._account(host)
         if self._process is None:
             return
         (container, restarts), run = self._process, self._run(host)
@@ -88,13 +99,12 @@ class PodServer:
         if run := self._run(host):
             run.served_milli = sum(self._used) // (len(self._used) * SECOND) if is_used else None
             if self._process is not None:
-                self._speed_milli = _speed_milli(run, self._process[0])
+                self._read_resources(run, self._process[0])
         self._used.append(0)
 
     def _run(self, host: Host) -> PodRun | None:
-        machine = host.machines.get(self.endpoint.node)
-        kubelet = None if machine is None else machine.process
-        run = kubelet.running.get(self.endpoint.pod) if type(kubelet) is Kubelet else None
+        kubelet = kubelet_of(host, self.endpoint.node)
+        run = kubelet.running.get(self.endpoint.pod) if kubelet is not None else None
         return run if run is not None and run.uid == self.endpoint.uid else None
 
     def _connect(self, host: Host, port: int) -> str:
@@ -103,13 +113,15 @@ class PodServer:
             return "pod-stopped"
         container = _container_at(run, port)
         now_us = host.machines[self.endpoint.node].moment(host.now_us, 0).now_us
-        if container.state != RUNNING or (container.term_us is not None and now_us >= container.term_us):
+        if not (container.created or run.settings.has_first_service_model):
+            return "not-listening"
+        if container.state != RUNNING or (container.closes_us is not None and now_us >= container.closes_us):
             return "pod-stopped"
         if now_us < container.started_us + container.script.listen_us:
             return "not-listening"
         if self._process is None:
             self._process, self._closed = (container, container.restarts), {}
-            self._speed_milli = _speed_milli(run, container)
+            self._read_resources(run, container)
         if port not in self._closed:
             self._closed[port] = not run.pod.imported and is_port_closed(run.desired, port)
         return "wrong-port" if self._closed[port] else ""
@@ -118,7 +130,75 @@ class PodServer:
         if self.queue and self._since_us is None and host.machines[self.endpoint.node].state == UP:
             self._since_us = host.now_us
             self._left_us = self._left_us or max(1, self.queue[0].work_us * CORE_MILLI // self._speed_milli)
-            host.loop.at(host.now_us + self._left_us, CALL, self.advance, ())
+            self._schedule(host)
+
+    def _schedule(self, host: Host) -> None:
+        host.loop.at(host.now_us + self._left_us, CALL, self.advance, ())
+
+    def _read_resources(self, run: PodRun, container: ContainerRun) -> None:
+        self._speed_milli = _limit_milli(container) or cpu_limit(run.pod.spec) or CORE_MILLI
+
+
+class SharingServer(PodServer):
+    """A server that runs on its share of its node's cores, and whose queue also holds up its probes.
+
+    _wake_us: the earliest scheduled call of `advance`.
+    """
+
+    def __init__(self, endpoint: Endpoint, cores: Cores) -> None:
+        super().__init__(endpoint)
+        self._cores, self._claim = cores, Claim(1, 1)
+        self._wake_us = 0
+
+    def advance(self, host: Host) -> None:
+        super().advance(host)
+        if self._since_us is None:
+            self._cores.release(host, self.endpoint.uid)
+        else:
+            self._schedule(host)
+        if self._process is not None and (prober := self._process[0].prober):
+            prober.answered = prober.accepted - len(self.queue)
+
+    def _enqueue(self, host: Host, work: Work) -> None:
+        super()._enqueue(host, work)
+        if self._process is None or (prober := self._process[0].prober) is None:
+            return
+        prober.accepted += 1
+        if prober.accepted == 1 and (run := self._run(host)):
+            machine = host.machines[self.endpoint.node]
+            now_us, due_us = machine.moment(host.now_us, 0).now_us, run.due_us()
+            prober.stop_skipping(now_us)
+            if run.due_us() != due_us:
+                host.perform(machine, [pod_timer(run, now_us)], work.sent_seq)
+
+    def _read_resources(self, run: PodRun, container: ContainerRun) -> None:
+        # The limits of the main containers do not bind a sidecar.
+        shared = run.pod.spec.resources
+        pod_milli = parse_quantity(shared.limits.get(CPU, ""), CPU) if shared else 0
+        self._claim = claim_of(
+            run, min(_limit_milli(container) or UNLIMITED_MILLI, pod_milli or UNLIMITED_MILLI)
+        )
+        run.served_by = run.runs.index(container)
+
+    def _schedule(self, host: Host) -> None:
+        self._cores.acquire(host, self.endpoint.uid, self._claim, self._set_speed)
+        self._wake(host)
+
+    def _set_speed(self, host: Host, speed_milli: int) -> None:
+        if speed_milli != self._speed_milli:
+            self._account(host)
+            self._left_us, self._speed_milli = (
+                -(-self._left_us * self._speed_milli // speed_milli),
+                speed_milli,
+            )
+            self._wake(host)
+
+    def _wake(self, host: Host) -> None:
+        """Call `advance` no later than the request ends. Calls cannot be cancelled, so none is far ahead."""
+        due_us = host.now_us + min(self._left_us, SECOND)
+        if not host.now_us < self._wake_us <= due_us:
+            self._wake_us = due_us
+            host.loop.at(due_us, CALL, self.advance, ())
 
 
 def _container_at(run: PodRun, port: int) -> ContainerRun:
@@ -129,6 +209,5 @@ def _container_at(run: PodRun, port: int) -> ContainerRun:
     return run.mains[0]
 
 
-def _speed_milli(run: PodRun, container: ContainerRun) -> int:
-    limit = parse_quantity(container.spec.resources.limits.get(CPU, ""), CPU)
-    return limit or cpu_limit(run.pod.spec) or CORE_MILLI
+def _limit_milli(container: ContainerRun) -> int:
+    return parse_quantity(container.spec.resources.limits.get(CPU, ""), CPU)

@@ -10,12 +10,14 @@ from app.faults.base import invalid_choice, out_of_range
 from app.vocabulary.base import Command, Event, Refused
 from app.world.services.policies import POLICIES
 
+DELAY_MS = 500
 LIMITS = {
     "rate": (0, 1_000),
     "work_ms": (1, 60_000),
     "timeout_ms": (1, 60_000),
     "retries": (0, 5),
     "queue": (1, 1_000),
+    "delay_ms": (0, 600_000),
 }
 
 
@@ -30,6 +32,7 @@ class SetRequests(Command, frozen=True, tag="set-requests"):
     retries: int | UnsetType = UNSET
     queue: int | UnsetType = UNSET
     namespace: str = "default"
+    delay_ms: int | UnsetType = UNSET
 
     def given(self) -> dict[str, Any]:
         """Return the settings that are not omitted."""
@@ -51,6 +54,7 @@ class RequestSettings(Struct, frozen=True):
     work_ms: a request's mean work on one core.
     timeout_ms: how long the balancer waits for each attempt.
     queue: the number of requests that a pod holds, including the one that it is serving.
+    delay_ms: how long the balancer takes to apply the endpoints that it has read.
     """
 
     rate: int = 20
@@ -59,6 +63,17 @@ class RequestSettings(Struct, frozen=True):
     timeout_ms: int = 10_000
     retries: int = 0
     queue: int = 50
+    delay_ms: int = DELAY_MS
+
+
+class BalancerStarted(Event, frozen=True, tag="balancer-started"):
+    """A Service has a balancer with its own network links. Service model 1 does not log this.
+
+    slowed: its requests are drawn more slowly than they travel.
+    """
+
+    service: str
+    slowed: bool
 
 
 class RequestsSet(Event, frozen=True, tag="requests-set"):
@@ -131,4 +146,5 @@ EVENTS: tuple[type[Event], ...] = (
     RequestEnded,
     RequestRetried,
     RequestsTallied,
+    BalancerStarted,
 )

@@ -17,17 +17,17 @@ from app.simulation.machine import UP
 from app.simulation.randomness import Stream, stream
 from app.vocabulary.base import Event, Refused
 from app.vocabulary.events import NodePaused, NodeResumed
-from app.vocabulary.ids import SECOND
+from app.vocabulary.ids import MS, SECOND
 from app.world.host import CALL, Host
+from app.world.scenario import Scenario
 from app.world.services.balancer import Balancer
 from app.world.services.data_plane import DataPlane
 from app.world.services.endpoints import Listing, has_starting_pods, list_endpoints
-from app.world.services.protocol import LIMITS, RequestSettings, SetRequests
-from app.world.services.transit import transit_us
+from app.world.services.protocol import DELAY_MS, LIMITS, BalancerStarted, RequestSettings, SetRequests
 
 SERVICES_MAX = 10
 SYNC_US = SECOND // 2
-"""The endpoints are read at this interval, and take as long again to apply. kube-proxy's minSyncPeriod is 1 s."""
+"""The endpoints are read at this interval, and applied after `delay_ms`. kube-proxy's minSyncPeriod is 1 s."""
 CONTAINER_EVENTS: frozenset[type[Event]] = frozenset({ContainerStarted, ContainerFinished, ContainerKilled})
 
 
@@ -39,9 +39,9 @@ class Traffic:
     _changes: by Service, the entry that last stored one of its EndpointSlices.
     """
 
-    def __init__(self, store: ObjectStore, leader: Callable[[Host], str]) -> None:
+    def __init__(self, store: ObjectStore, leader: Callable[[Host], str], scenario: Scenario) -> None:
         self.balancers: dict[str, Balancer] = {}
-        self.plane = DataPlane()
+        self.plane = DataPlane(scenario)
         self._store, self._leader = store, leader
         self._listed: dict[str, tuple[Listing, int]] = {}
         self._changes: dict[str, int] = {}
@@ -73,8 +73,9 @@ class Traffic:
             rng = stream(host.rules.seed, "endpoints")
             host.loop.at(host.now_us + SYNC_US - 1, CALL, self._tick, (rng, of_role(host, "api")[0], False))
         if is_new := key not in self.balancers:
-            via = (of_role(host, "client") or of_role(host, "api"))[0]
-            self.balancers[key] = Balancer(host, self.plane, key, via)
+            self.balancers[key] = Balancer(host, self.plane, key)
+            if not self.plane.is_first_model:
+                host.log(BalancerStarted(key, bool(self.plane.transit.slowed_us)), cause)
         balancer = self.balancers[key]
         balancer.configure(host, replace(balancer.settings, **command.given()), cause)
         if is_new:
@@ -103,10 +104,11 @@ class Traffic:
         host.loop.at(host.now_us + SYNC_US, CALL, self._tick, (rng, api, not ends_second))
         leader = self._leader(host) if host.machines[api].state == UP else ""
         for balancer in self.balancers.values():
-            first_us, second_us = transit_us(host, rng, leader, api), transit_us(host, rng, api, balancer.via)
+            first_us = self.plane.transit.delay_us(host, rng, leader, api)
+            second_us = self.plane.transit.delay_us(host, rng, api, balancer.via)
             balancer.stale = first_us is None or second_us is None
             if first_us is not None and second_us is not None:
-                self._send_endpoints(host, balancer, first_us + second_us + SYNC_US)
+                self._send_endpoints(host, balancer, first_us + second_us + self._delay_us(balancer))
             until_us = balancer.waits_until_us
             if until_us is not None and (
                 host.now_us >= until_us or not self._expects_endpoints(host, balancer)
@@ -114,6 +116,11 @@ class Traffic:
                 balancer.start(host)
         if ends_second:
             self._report(host)
+
+    def _delay_us(self, balancer: Balancer) -> int:
+        """Return how long a list takes to apply. The round trip of a slowed commit counts towards that."""
+        delay_ms = balancer.settings.delay_ms if balancer.waits_until_us is None else DELAY_MS
+        return max(0, delay_ms * MS - 2 * self.plane.transit.slowed_us)
 
     def _send_endpoints(self, host: Host, balancer: Balancer, delay_us: int) -> None:
         key = balancer.service
@@ -138,7 +145,8 @@ class Traffic:
         for balancer in self.balancers.values():
             used.update(balancer.chooser.active, (one.uid for one in balancer.listing.endpoints))
             shown = self.plane.state["traffic"][balancer.service]
-            if balancer.settings.rate or not balancer.tally.is_idle or any(shown["queues"].values()):
+            is_active = balancer.settings.rate or balancer.drawn or not balancer.tally.is_idle
+            if is_active or any(shown["queues"].values()):
                 balancer.tally.end_second(host.now_us)
                 balancer.report(host)
         for uid, server in list(self.plane.servers.items()):
@@ -146,3 +154,4 @@ class Traffic:
             server.report_usage(host, is_used)
             if not is_used:
                 del self.plane.servers[uid]
+        self.plane.measure_nodes(host)

@@ -83,9 +83,11 @@ export interface TrafficEntity {
   series: readonly (readonly [number, number, number, number | null])[];
   failures: readonly ({ request: number; at_us: number; reason: string; pod: string; node: string })[];
   periods: readonly ({ from_us: number; to_us: number; failed: number; reason: string; request: number })[];
+  delay_ms?: number;
+  slowed?: boolean;
 }
 
-/** A sampled request that has not ended. */
+/** A sampled request that has not ended, or is still being drawn. */
 export interface RequestEntity {
   service: string;
   pod: string;

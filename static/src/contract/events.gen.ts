@@ -4,6 +4,7 @@
 export const FIELDS: Record<string, readonly string[]> = {
   'answers-counted': ['node', 'ballot', 'phase', 'count', 'of'],
   'api-started': ['node', 'requests'],
+  'balancer-started': ['service', 'slowed'],
   'ballot-promised': ['node', 'ballot'],
   'ballot-refused': ['node', 'ballot', 'higher'],
   'campaign-failed': ['node', 'ballot', 'reason'],
@@ -238,6 +239,12 @@ export interface AnswersCountedEvent {
 export interface ApiStartedEvent {
   node: string;
   requests: number;
+}
+
+/** A Service has a balancer with its own network links. Service model 1 does not log this. */
+export interface BalancerStartedEvent {
+  service: string;
+  slowed: boolean;
 }
 
 /** An acceptor persisted a promise not to vote in any lower ballot. */
@@ -1360,6 +1367,7 @@ export interface WriteSupersededEvent {
 export interface EventFields {
   'answers-counted': AnswersCountedEvent;
   'api-started': ApiStartedEvent;
+  'balancer-started': BalancerStartedEvent;
   'ballot-promised': BallotPromisedEvent;
   'ballot-refused': BallotRefusedEvent;
   'campaign-failed': CampaignFailedEvent;
@@ -2130,6 +2138,7 @@ export interface SetRequestsCommand {
   retries?: number;
   queue?: number;
   namespace?: string;
+  delay_ms?: number;
 }
 
 /** Move the test to its next phase. See `TestPhaseChanged`. */
@@ -2469,7 +2478,7 @@ export const COMMANDS: Record<string, readonly string[]> = {
   'set-network': ['loss_ppm', 'duplicate_ppm', 'reorder_ppm'],
   'set-node-pool': ['pool', 'max', 'min', 'cpu_milli', 'memory_mib', 'gpu', 'zone', 'labels', 'taints', 'boot_ms', 'priority', 'extended'],
   'set-rate': ['per_1000_s', 'client'],
-  'set-requests': ['service', 'rate', 'policy', 'work_ms', 'timeout_ms', 'retries', 'queue', 'namespace'],
+  'set-requests': ['service', 'rate', 'policy', 'work_ms', 'timeout_ms', 'retries', 'queue', 'namespace', 'delay_ms'],
   'set-test-phase': ['phase', 'deterministic'],
   'skew-clock': ['node', 'offset_us'],
   'slow-disk': ['node', 'times'],

@@ -209,6 +209,7 @@ event-test-phase-changed = { $phase ->
     [ended] The test ended
    *[aborted] The test was aborted
   }
+event-balancer-started = The balancer of { $service } started
 event-requests-set = Requests to { $service } were set to { $rate } per second ({ $policy })
 event-endpoints-learned = The balancer of { $service } updated its endpoints, and now has { $count }
 event-request-sent = Request { $request } was sent to { $pod } on { $node }

@@ -179,6 +179,7 @@ event-test-phase-changed = { $phase ->
     [ended] 测试结束
    *[aborted] 测试已中止
   }
+event-balancer-started = { $service } 的负载均衡器已启动
 event-requests-set = 发往 { $service } 的请求设为每秒 { $rate } 个（{ $policy }）
 event-endpoints-learned = { $service } 的负载均衡器更新了端点，现有 { $count } 个
 event-request-sent = 请求 { $request } 已发往 { $node } 上的 { $pod }

@@ -194,7 +194,7 @@ def _requests(pod: Pod, metric: ResourceMetric) -> list[tuple[str, int | None]]:
 
 
 def _samples(context: MetricContext, metric: ResourceMetric) -> dict[str, Sample]:
-    """Return the usage reported by kubelets. Usage is per pod, so a container gets a share based on its request."""
+    """Return the usage reported by kubelets. A container has the work that it served, and a share of the rest."""
     samples: dict[str, Sample] = {}
     window_us = context.ctx.settings.autoscaler_sync_us
     for pod in context.pods:
@@ -202,9 +202,12 @@ def _samples(context: MetricContext, metric: ResourceMetric) -> dict[str, Sample
         if usage is None or metric.name not in (CPU, MEMORY):
             continue
         value = usage.cpu_milli if metric.name == CPU else usage.memory_bytes * 1000
-        samples[pod.metadata.name] = Sample(
-            _container_share(pod, metric, value), context.ctx.now_us, window_us
-        )
+        served = usage.served_milli if metric.name == CPU and metric.container else 0
+        value = _container_share(pod, metric, value - served)
+        names = [one.name for one in (*pod.spec.init_containers, *pod.spec.containers)]
+        if (usage.served_by, metric.container) in enumerate(names):
+            value += served
+        samples[pod.metadata.name] = Sample(value, context.ctx.now_us, window_us)
     return samples
 
 

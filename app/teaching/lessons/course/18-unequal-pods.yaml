@@ -106,7 +106,7 @@ steps:
     rest_s: 10
     let: {least: $request_ms}
     say:
-      en: "No request failed, and the mean latency fell from {in_turn} to {least} ms. About 500 ms of that is this lesson's slow network."
+      en: "No request failed, and the mean latency fell from {in_turn} to {least} ms."
       zh: "没有请求失败，平均延迟从 {in_turn} ms 降到了 {least} ms。其中约 500 ms 来自本课放慢的网络。"
     claim: {requests_succeed: true, increasing: [$least, $in_turn]}
     look: {panel: tasks}

@@ -30,7 +30,7 @@ steps:
     rest_s: 4
     let: {calm: $request_ms}
     say:
-      en: "A request needs 100 ms of CPU on average, so two pods with one core each can serve 20 a second. At half that rate, a response takes {calm} ms, mostly in the network."
+      en: "A request needs 100 ms of CPU on average, so two pods with one core each can serve 20 a second. At half that rate, a response takes {calm} ms."
       zh: "每个请求平均需要 100 ms 的 CPU 时间，所以两个单核 Pod 每秒能处理 20 个。速率只有一半时，响应耗时 {calm} ms，主要花在网络上。"
     claim: {requests_succeed: true}
     look: {panel: tasks}

@@ -8,11 +8,14 @@ from __future__ import annotations
 
 from app.checking.health.links import Links
 from app.checking.health.model import CLIENT_ROLES
-from app.vocabulary.base import Event
+from app.vocabulary.balancer import BALANCER
+from app.vocabulary.base import ClusterState, Event
 from app.world.report.context import Context
 from app.world.report.detector import Detector, on
 from app.world.report.inventory import Pod, PodChanged, SubjectChanged
+from app.world.report.model import Action
 from app.world.report.pod_facts import stop_cause
+from app.world.services.protocol import BalancerStarted
 from app.world.wire import tag_of
 
 _NETWORK_TAGS = (
@@ -29,11 +32,20 @@ _NETWORK_TAGS = (
 class Serving(Detector):
     """Counts the serving pods of each subject, and publishes the ready pods that do not serve.
 
-    selectors: those of the Services, by namespace. clients: the first is the node whose links the balancers use.
+    selectors: those of the Services, by namespace. clients: in service model 1, the balancers use the first one's links.
     """
 
     selectors: dict[str, dict[str, dict[str, str]]] = {}
     clients: list[str] = []
+
+    @on("balancer-started")
+    def on_balancer(self, context: Context, event: BalancerStarted) -> None:
+        context.balancer = event
+
+    def restore(self, context: Context, state: ClusterState) -> None:
+        for service, traffic in state.get("traffic", {}).items():
+            if traffic["via"] == BALANCER:
+                context.balancer = BalancerStarted(service, traffic.get("slowed", False))
 
     @on(PodChanged)
     def on_pod(self, context: Context, signal: PodChanged) -> None:
@@ -80,7 +92,7 @@ class Serving(Detector):
                 if change < 0:
                     is_cut_off = obstacle == "no-route"
                     subject.reduced_by = (
-                        context.separation(self.clients[0], pod.node)
+                        self._separation(context, pod.node, services)
                         if is_cut_off
                         else stop_cause(context, pod)
                     )
@@ -96,6 +108,15 @@ class Serving(Detector):
         if not self.clients:
             nodes = context.cluster["node"].items()
             self.clients = [node for role in CLIENT_ROLES for node, one in nodes if one.get("role") == role]
-        has_requests = any(name.removeprefix("Service/") in context.services for name in services)
-        links, sources = Links(context.cluster), self.clients[:1] if has_requests else self.clients
+        links, sources = Links(context.cluster).with_balancer(self.clients), self._sources(context, services)
         return "" if any(links.connected(source, pod.node) for source in sources) else "no-route"
+
+    def _sources(self, context: Context, services: list[str]) -> list[str]:
+        if not any(name.removeprefix("Service/") in context.services for name in services):
+            return self.clients
+        return [BALANCER] if context.balancer else self.clients[:1]
+
+    def _separation(self, context: Context, node: str, services: list[str]) -> Action | None:
+        return context.causes.separation(
+            context.cluster, self._sources(context, services)[0], node, self.clients
+        )

@@ -216,6 +216,7 @@ helptext-object-set-image--container = Container to update; * updates all contai
 helptext-object-set-load = Sets the sim/load annotation. The ready pods share the load.
 helptext-object-set-load--kind = Kind of the workload, such as Deployment (case-insensitive).
 helptext-object-set-load--cpu-milli = Total CPU load in millicores; 0 means no load.
+helptext-object-set-requests--delay-ms = Time that the balancer takes to apply a change of endpoints. Initially 500.
 helptext-object-set-requests--queue = Requests that each pod can hold. Initially 50.
 helptext-object-set-requests--retries = Further attempts after a failure, up to 5. Initially 0.
 helptext-object-set-requests--timeout-ms = Time limit for each attempt. Initially 10000.

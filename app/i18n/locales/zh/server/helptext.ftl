@@ -216,6 +216,7 @@ helptext-object-set-image--container = 要更新的容器；* 表示所有容器
 helptext-object-set-load = 设置 sim/load 注解。负载由就绪的 Pod 分担。
 helptext-object-set-load--kind = 工作负载的类别，例如 Deployment（不区分大小写）。
 helptext-object-set-load--cpu-milli = CPU 总负载，单位为毫核；0 表示没有负载。
+helptext-object-set-requests--delay-ms = 负载均衡器应用端点变化所需的时间。初始为 500。
 helptext-object-set-requests--queue = 每个 Pod 可容纳的请求数。初始为 50。
 helptext-object-set-requests--retries = 失败后的重试次数，最多 5 次。初始为 0。
 helptext-object-set-requests--timeout-ms = 每次尝试的时限。初始为 10000。
