@@ -32,6 +32,7 @@ def test_a_dead_node_fails_requests_until_the_balancer_learns(page: Page, server
     stage.advance(30)
     expect(outcome).to_have_text(text("service-succeeding"))
     page.get_by_title(text("service-follow")).click()
-    expect(page.locator("[data-step]")).to_contain_text("was killed")
-    stage.button("ui-lesson-next").click()
+    # The last to fail was in the pod's queue when the node died, and waited for its timeout.
     expect(page.locator("[data-rule]")).to_have_attribute("data-rule", "balance-round-robin")
+    stage.button("ui-lesson-next").click()
+    expect(page.locator("[data-step]")).to_contain_text("was killed")

@@ -2,7 +2,9 @@
 
 import pytest
 
-from app.orchestration.containers.listening import is_port_closed, pre_stop_us
+from app.orchestration.containers.command import unmodelled_fields
+from app.orchestration.containers.hooks import first_model_pre_stop_us, hook_of
+from app.orchestration.containers.listening import is_port_closed
 from app.orchestration.containers.misspellings import intended_image
 from app.orchestration.containers.servers import known_exit
 from app.orchestration.containers.unsimulated import unsimulated_fields
@@ -51,7 +53,7 @@ def test_port_is_closed_only_if_every_server_is_known(container, init, ports):
         ({"sleep": {"seconds": 5}}, 5 * SECOND, True),
         ({"exec": {"command": ["sleep", "2"]}}, 2 * SECOND, True),
         ({"exec": {"command": ["sleep", "inf"]}}, FOREVER_US, True),
-        ({"exec": {"command": ["sh"]}}, 0, True),
+        ({"exec": {"command": ["sh"]}}, 0, False),
         ({"exec": {"command": ["sleep 2"]}}, 0, False),
         ({"exec": {"command": ["sh", "-c", "rm /ready; sleep 1"]}}, SECOND, False),
         ({"httpGet": {"port": 80}}, 0, False),
@@ -59,8 +61,11 @@ def test_port_is_closed_only_if_every_server_is_known(container, init, ports):
 )
 def test_pre_stop_hook_ignores_the_arguments_and_input_of_its_container(hook, delay_us, is_simulated):
     spec = spec_of({"args": ["9"], "stdin": True, "tty": True, "lifecycle": {"preStop": hook}})
-    assert pre_stop_us(spec, "main") == delay_us
-    assert unsimulated_fields(spec) == ([] if is_simulated else ["lifecycle.preStop"])
+    container = unmodelled_fields(spec)[1]["main"]
+    predicted = hook_of(container, "preStop")
+    assert predicted.duration_us == first_model_pre_stop_us(container) == delay_us
+    assert bool(predicted.unknown or predicted.fails) != is_simulated
+    assert unsimulated_fields(spec) == []
 
 
 def test_unsimulated_fields_are_named_once_if_set():

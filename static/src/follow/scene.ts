@@ -92,7 +92,7 @@ function subjectName(state: Entities, { subject, algorithm }: FollowedModel, ste
     : worded(algorithm, 'first-entry', {});
 }
 
-/** Name who applied a rule. The balancer only shares the network links of the client that is recorded as its node. */
+/** Name who applied a rule. In runs of 1.4.0, a client is recorded as the balancer's node. */
 export const actorOf = ({ name, node }: AppliedRuleModel): string =>
   name.startsWith('balance-') ? serviceText('the-balancer') : node;
 

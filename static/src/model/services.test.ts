@@ -49,3 +49,18 @@ it.each([
 it('draws a request only until it arrives', () => {
   expect(flightsOf(state, 20)).toEqual([{ id: '2', pod: 'default/a', share: 0.25 }]);
 });
+
+it.each([
+  ['s1 w1|s2 s3 c1', false],
+  ['c1|s1 w1', true],
+  ['c1|s1 s2', false],
+  ['c1 balancer|s1 s2 w1', false],
+  ['c1|balancer', true],
+])('knows whether the partition %s separates the balancer from c1', (sides, isDead) => {
+  const split = stateOf({
+    node: { w1: { role: 'client' }, c1: { state: 'up' } },
+    partition: { p1: { groups: sides.split('|').map((side) => side.split(' ')) } },
+    traffic: { 'default/web': { rate: 1, via: 'balancer', endpoints: [{ pod: 'default/a', node: 'c1' }] } },
+  });
+  expect(servicesOf(split, 0)).toMatchObject([{ endpoints: [{ isDead }] }]);
+});

@@ -1,11 +1,14 @@
 /** The Services that receive requests: what their balancer believes, and what their users get. Pure. */
 import type { TrafficEntity } from '../contract/entities.gen';
 import { formatMessage, type FieldsOf } from '../i18n';
-import { canReach, isUp, list, number, record, text, type Entities } from './state';
+import { canReach, isUp, list, nodesOf, number, record, text, type Entities } from './state';
 
 export const POLICIES = ['random', 'round-robin', 'least-requests', 'two-choices'] as const;
 export const CHART_S = 30;
 const RECENT_S = 5;
+export const BALANCER = 'balancer';
+/** Kubernetes' time until a silent node is unreachable. */
+const GRACE_US = 40e6;
 
 /** The requests that ended in a period, and the mean latency of the successes. */
 export interface Second {
@@ -73,6 +76,34 @@ function secondsOf(series: unknown, nowUs: number): Second[] {
   return seconds;
 }
 
+/** A partition that lists all clients, but not the balancer, has it in the largest group (`balancer_side` in Python). */
+function hasRoute(state: Entities, via: string, node: string): boolean {
+  if (!canReach(state, via, node) || !canReach(state, node, via)) return false;
+  return [...state.kind('partition').values()].every((partition) => {
+    const groups = list(partition.groups).map(list);
+    const listed = new Set(groups.flat());
+    const needed = [node, ...nodesOf(state, 'client'), ...nodesOf(state, 'api')];
+    if (via !== BALANCER || listed.has(via) || !needed.every((one) => listed.has(one))) return true;
+    return groups.reduce((largest, one) => (one.length >= largest.length ? one : largest)).includes(node);
+  });
+}
+
+/** In runs of 1.4.0, the balancer uses a client's links instead. */
+export const hasOwnBalancer = (state: Entities): boolean =>
+  [...state.kind('traffic').values()].some(({ via }) => via === BALANCER);
+
+/** Say how the run's timings differ from those of a real cluster, briefly and with all other assumptions. */
+export function assumptionsOf(state: Entities): { brief: string; full: string } {
+  const grace_us = number(record(state.get('run', 'run')?.constants).grace_us);
+  const codes = [...state.kind('traffic').values()].some(({ slowed }) => slowed) ? ['slowed'] : [];
+  if (grace_us > 0 && grace_us < GRACE_US) codes.push('detection');
+  const model = hasOwnBalancer(state) ? 'assumptions' : 'assumptions-first';
+  return {
+    brief: codes.map((code) => serviceText(code, { grace_us })).join(' '),
+    full: [model, ...codes].map((code) => formatMessage('request', code, { grace_us })).join(' '),
+  };
+}
+
 /** Return the Services, those with traffic first. A stopped one is left out once it has been deleted. */
 export function servicesOf(state: Entities, nowUs: number): Service[] {
   const services = [...state.kind('traffic')].map(([key, fields]): Service => {
@@ -86,7 +117,7 @@ export function servicesOf(state: Entities, nowUs: number): Service[] {
       isDead:
         state.get('not-serving', pod) !== undefined ||
         !isUp(state, node) ||
-        !canReach(state, text(fields.via), node),
+        !hasRoute(state, text(fields.via), node),
       hasFailed: failures.some((one) => one.pod === pod && nowUs - number(one.at_us) < 2e6),
     });
     const endpoints = list(fields.endpoints)

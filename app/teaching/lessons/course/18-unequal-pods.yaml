@@ -79,10 +79,10 @@ steps:
     ask: {en: "Must the balancer know each pod's CPU to end the failures?", zh: "要消除失败，负载均衡器必须知道每个 Pod 的 CPU 吗？"}
     answers:
       - say: {en: "Yes.", zh: "必须知道。"}
-        when: {requests_succeed: false}
+        when: {unless: {requests_within_ms: 1500}}
         feedback: {en: "It is enough to see that a pod answers slowly.", zh: "只要能发现某个 Pod 响应慢就够了。"}
       - say: {en: "No.", zh: "不必知道。"}
-        when: {requests_succeed: true}
+        when: {requests_within_ms: 1500}
         feedback: {en: "Unanswered requests reveal a slow pod, whatever the reason.", zh: "不论原因是什么，未响应的请求都会暴露出慢 Pod。"}
     exercise: {en: "End the failures by changing only the policy.", zh: "只改变策略，消除请求失败。"}
     allows: reversible
@@ -107,7 +107,7 @@ steps:
     let: {least: $request_ms}
     say:
       en: "No request failed, and the mean latency fell from {in_turn} to {least} ms."
-      zh: "没有请求失败，平均延迟从 {in_turn} ms 降到了 {least} ms。其中约 500 ms 来自本课放慢的网络。"
+      zh: "没有请求失败，平均延迟从 {in_turn} ms 降到了 {least} ms。"
     claim: {requests_succeed: true, increasing: [$least, $in_turn]}
     look: {panel: tasks}
   - title: {en: "Recap", zh: "小结"}

@@ -31,7 +31,7 @@ steps:
     let: {calm: $request_ms}
     say:
       en: "A request needs 100 ms of CPU on average, so two pods with one core each can serve 20 a second. At half that rate, a response takes {calm} ms."
-      zh: "每个请求平均需要 100 ms 的 CPU 时间，所以两个单核 Pod 每秒能处理 20 个。速率只有一半时，响应耗时 {calm} ms，主要花在网络上。"
+      zh: "每个请求平均需要 100 ms 的 CPU 时间，所以两个单核 Pod 每秒能处理 20 个。速率只有一半时，响应耗时 {calm} ms。"
     claim: {requests_succeed: true}
     look: {panel: tasks}
   - title: {en: "Too many requests", zh: "请求过多"}

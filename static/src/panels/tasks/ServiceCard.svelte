@@ -5,8 +5,8 @@ one line, which opens the rest.
 -->
 <script lang="ts">
   import { following } from '../../follow/following.svelte';
-  import { firstNames, formatMessage, spanText, ui } from '../../i18n';
-  import { outcomeText, serviceText, type Service } from '../../model/services';
+  import { firstNames, spanText, ui } from '../../i18n';
+  import { assumptionsOf, outcomeText, serviceText, type Service } from '../../model/services';
   import { taskName } from '../../model/task_names';
   import { useApp } from '../../page/app.svelte';
   import ContextMenu from '../../widgets/ContextMenu.svelte';
@@ -21,6 +21,7 @@ one line, which opens the rest.
   const belief = $derived(
     pods.length > 0 ? serviceText('sends-to', { pods: firstNames(pods) }) : serviceText('no-endpoints'),
   );
+  const assumptions = $derived((app.kind('traffic'), assumptionsOf(app.timeline.state)));
   const latency = $derived(recent.ok > 0 ? spanText(recent.meanUs) : '–');
 
   function follow(): void {
@@ -40,11 +41,12 @@ one line, which opens the rest.
     {/if}
   </div>
   <div class="chart"><RequestChart {seconds} /></div>
-  <p class="key" title={formatMessage('request', 'assumptions')}>
+  <p class="key" title={assumptions.full}>
     <span><i class="ok"></i>{serviceText('key-ok')}</span>
     <span><i class="failed"></i>{serviceText('key-failed', { count: service.failed })}</span>
     <span><i class="latency"></i>{serviceText('key-latency', { latency })}</span>
   </p>
+  {#if assumptions.brief}<p title={assumptions.full}><span>{assumptions.brief}</span></p>{/if}
 {/snippet}
 
 {#if brief}

@@ -54,13 +54,20 @@ export function addNode(state: Entities): Command {
   };
 }
 
-export function startDeployment(state: Entities): { name: string; command: Command; hint: string } {
+export function startDeployment(
+  state: Entities,
+  limits?: { cpu: string },
+): { name: string; command: Command; hint: string } {
   const name = unusedName(
     (count) => `web${count > 1 ? count : ''}`,
     (one) => state.get('Deployment', `default/${one}`) !== undefined,
   );
   const labels = { app: name };
-  const container = { name, image: `${name}:v1`, resources: { requests: { cpu: '1', memory: '512Mi' } } };
+  const container = {
+    name,
+    image: `${name}:v1`,
+    resources: { requests: { cpu: '1', memory: '512Mi' }, limits },
+  };
   const spec = {
     replicas: 3,
     progressDeadlineSeconds: 30,
@@ -75,9 +82,9 @@ export function startDeployment(state: Entities): { name: string; command: Comma
   };
 }
 
-/** Start a Deployment, a Service for it, and requests to that. */
+/** Start a Deployment, a Service for it, and requests to that. With one core each, the pods have visible queues. */
 export function startService(state: Entities): [Command, Command] {
-  const { name, command } = startDeployment(state);
+  const { name, command } = startDeployment(state, { cpu: '1' });
   const spec = { selector: { app: name }, ports: [{ port: 80 }] };
   const service = JSON.stringify({ apiVersion: 'v1', kind: 'Service', metadata: { name }, spec });
   const submit = { ...command, manifest: `[${text(command.manifest)},${service}]` };
