@@ -97,6 +97,7 @@ def test_all_supported_annotations_are_accepted() -> None:
         "sim/load": "2",
         "sim/scoring": "pack",
     }
+    annotations |= dict.fromkeys(("sim/serve-after-sigterm", "sim/pre-stop", "sim/post-start"), "3s")
     annotations |= dict.fromkeys(("sim/exit-code", "sim/fail-times", "sim/metric.rps"), "3")
     annotations |= {f"{key}.side": annotations[key] for key in CONTAINER_ANNOTATIONS}
     assert set(SUPPORTED) <= set(annotations)

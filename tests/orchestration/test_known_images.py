@@ -65,7 +65,7 @@ def test_fields_without_effect_share_one_warning():
         SinglePod(container, volumes=volumes, securityContext={"runAsUser": 1000})
         .run(1)
         .warning.endswith(
-            "these fields are stored but not simulated: lifecycle.preStop, securityContext.readOnlyRootFilesystem,"
+            "these fields are stored but not simulated: securityContext.readOnlyRootFilesystem,"
             " securityContext.runAsUser, volumes.hostPath"
         )
     )

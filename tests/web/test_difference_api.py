@@ -72,7 +72,8 @@ def test_new_branch_is_identical_to_its_parent(client: FlaskClient, run: str) ->
 def test_failed_requests_are_a_difference(app: Flask, client: FlaskClient) -> None:
     for name, rate in (("light", 10), ("busy", 100)):
         recording = Recording(app.extensions["synod"].runs.archive, name)
-        submit = decode_command({"type": "submit-manifest", "manifest": manifest(service(), deployment())})
+        text = manifest(service(), deployment(resources={"limits": {"cpu": "1"}}))
+        submit = decode_command({"type": "submit-manifest", "manifest": text})
         recording.add(recording.world.take(submit))
         recording.advance(20_000_000)
         recording.add(recording.world.take(SetRequests("web", rate)))

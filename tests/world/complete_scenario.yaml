@@ -26,7 +26,7 @@ network:
   between_us: [180_000, 220_000, 260_000, 310_000, 400_000]
   loss_ppm: 0
   duplicate_ppm: 0
-  reorder_ppm: 0
+  request_us: [500, 600, 800, 1_200, 2_000]
 
 disk:
   write_us: 500

@@ -142,6 +142,7 @@ def test_stalled_leader_is_down_from_the_last_commit():
 
 def test_three_bursts_are_three_episodes():
     run = website()
+    run.do("set-requests", service="web", delay_ms=1500)  # The failures of a rollout are then one burst.
     act(run, 25, "set-image", **WEB, image="web:2")
     act(run, 20, "kill-node", node=nodes_of(run, "web")[0])
     act(run, 15, "drain-node", node=nodes_of(run, "web")[-1])
