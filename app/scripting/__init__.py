@@ -114,7 +114,7 @@ class Run:
         now_us, from_us = self._world.now_us, _span_us(start) if start else 0
         to_us = now_us + 1 if end is None else _span_us(end)
         if from_us > min(to_us, now_us):
-            raise Error(translate("summary-empty-range", from_us=from_us, to_us=min(to_us, now_us)))
+            raise Error(translate("refused-range-empty", from_us=from_us, to_us=min(to_us, now_us)))
         if not from_us and to_us > now_us:
             return self._world.reporter.report(now_us)
         first, last = (

@@ -8,6 +8,7 @@ from unittest.mock import Mock
 import pytest
 from flask import Flask, Response
 
+from app.history.run_filters import NO_FILTERS
 from app.kubeapi.http.access import address_of, authenticate, has_access
 from app.runs.info import Origin
 from app.server.classes import run_list
@@ -43,7 +44,7 @@ def test_student_neither_lists_nor_searches_the_runs_of_another(
     )
     classroom = SimpleNamespace(enabled=True, screen="screen", home_of={"ana": "of ana"}.get)
     assert run_list.visible_runs(runs, classroom, student, owner) == {"runs": listed, "default": default}
-    assert run_list.matching_runs(runs, classroom, student, owner, "kill")["default"] == default
+    assert run_list.matching_runs(runs, classroom, student, owner, "kill", NO_FILTERS)["default"] == default
     assert set(labels.call_args.args[1]) == searched
 
 

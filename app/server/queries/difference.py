@@ -19,6 +19,7 @@ from app.history.difference import (
     summarize_side,
 )
 from app.history.reader import Reader
+from app.history.report_progress import StoredScenario
 from app.i18n import translate, translate_code
 from app.server.common.errors import RefusedError
 from app.server.common.run_names import distinct_names
@@ -139,16 +140,8 @@ def _side(
     rows = (row for row in reader.verdicts(run.run)[0] if row["verdict"] == INVALID)
     violations = [Verdict(row["check"], INVALID, row["seq"], (), row["code"], {}) for row in rows]
     entries = _entries(reader.wire_entries(run.run, 0, budget))
-    return summarize_side(entries, client_timeout_us(run), violations, start, until_us)
-
-
-def client_timeout_us(run: StoredRun) -> int:
-    return int(
-        msgspec.json.decode(run.scenario_text)
-        .get("clients", {})
-        .get("session", {})
-        .get("timeout_us", 10_000_000)
-    )
+    timeout_us = msgspec.json.decode(run.scenario_text, type=StoredScenario).timeout_us
+    return summarize_side(entries, timeout_us, violations, start, until_us)
 
 
 def _entries(wires: Iterable[bytes]) -> Iterator[Entry]:

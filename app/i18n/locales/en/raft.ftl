@@ -69,10 +69,13 @@ raft-verdict-chosen-without-promises = Entry { $slot } was declared committed in
 raft-verdict-two-values-in-one-ballot = Term { ROUND($ballot) } has two different entries at index { $slot }
 raft-verdict-ballot-elected-twice = { $node } was elected in term { ROUND($ballot) } a second time
 raft-verdict-ballot-with-two-leaders = { $node } is leader in term { ROUND($ballot) }, which another server also claims
-raft-verdict-elected-without-majority = { $node } claims term { ROUND($ballot) } with { $promises } { $promises ->
-    [one] vote
-   *[other] votes
-  }; the quorum is { $majority }
+raft-verdict-elected-without-majority = { HAS($voter) ->
+    [yes] { $voter } voted twice in term { ROUND($ballot) }, for { $node } and for { $rival }, and { $node } counted that vote to become leader
+   *[no] { $node } claims term { ROUND($ballot) } with { $promises } { $promises ->
+        [one] vote
+       *[other] votes
+      }; the quorum is { $majority }
+  }
 raft-verdict-two-leaders = { $other } still acts as leader long after { $node } took over in the later term { ROUND($ballot) }
 raft-verdict-lease-outlived = { $other } served a lease read although { $node } is leader in the later term { ROUND($ballot) }
 raft-verdict-voted-below-promise = { $node } stored entry { $slot } for the leader of term { ROUND($ballot) }, although it was in term { ROUND($higher) }

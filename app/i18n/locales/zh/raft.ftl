@@ -61,7 +61,10 @@ raft-verdict-chosen-without-promises = 条目 { $slot } 被宣布在任期 { ROU
 raft-verdict-two-values-in-one-ballot = 任期 { ROUND($ballot) } 在索引 { $slot } 处有两个不同的条目
 raft-verdict-ballot-elected-twice = { $node } 第二次在任期 { ROUND($ballot) } 当选
 raft-verdict-ballot-with-two-leaders = { $node } 担任任期 { ROUND($ballot) } 的领导者，但另一台服务器也声称拥有该任期
-raft-verdict-elected-without-majority = { $node } 仅获 { $promises } 票就在任期 { ROUND($ballot) } 当选；法定人数为 { $majority }
+raft-verdict-elected-without-majority = { HAS($voter) ->
+    [yes] { $voter } 在任期 { ROUND($ballot) } 投了两次票，分别投给 { $node } 和 { $rival }，而 { $node } 计入这一票后当选
+   *[no] { $node } 仅获 { $promises } 票就在任期 { ROUND($ballot) } 当选；法定人数为 { $majority }
+  }
 raft-verdict-two-leaders = { $node } 早已在更新的任期 { ROUND($ballot) } 接任，{ $other } 却仍在担任领导者
 raft-verdict-lease-outlived = { $node } 已在更新的任期 { ROUND($ballot) } 担任领导者，{ $other } 却仍凭租约处理了读请求
 raft-verdict-voted-below-promise = { $node } 为任期 { ROUND($ballot) } 的领导者保存了条目 { $slot }，尽管它已进入任期 { ROUND($higher) }

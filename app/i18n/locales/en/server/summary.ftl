@@ -63,7 +63,6 @@ summary-headline-violated = { $count } { $count ->
   } violated
 summary-resumed = The leader { $node } could commit again
 summary-cause-requests = no request to { $services } succeeded
-summary-empty-range = The range starts at { $from_us }, which is after its end at { $to_us }.
 summary-headline-two-leaders = two leaders at once
 summary-headline-rollout-stalled = a rollout stalled
 summary-headline-workload-not-started = a workload had trouble starting

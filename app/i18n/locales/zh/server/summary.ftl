@@ -33,7 +33,6 @@ summary-headline-no-leader = 未选出领导者
 summary-headline-violated = 违反 { $count } 项检查
 summary-resumed = 领导者 { $node } 恢复提交
 summary-cause-requests = 发往 { $services } 的请求全部失败
-summary-empty-range = 时间范围的起点 { $from_us } 晚于终点 { $to_us }。
 summary-headline-two-leaders = 同时有两个领导者
 summary-headline-rollout-stalled = 滚动更新停滞
 summary-headline-workload-not-started = 工作负载启动受阻
