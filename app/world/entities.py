@@ -172,7 +172,7 @@ class ReportEntity(Struct, frozen=True, forbid_unknown_fields=True):
     """The report's figures so far. downtime_us: of the outages that have ended."""
 
     version: int
-    first_leader_us: int | None
+    measured_from_us: int | None
     downtime_us: int
     down_since_us: int | None
     authentication: bool

@@ -1,5 +1,6 @@
 """Each kind of episode, with its cause and its cost."""
 
+import json
 from itertools import pairwise
 from pathlib import Path
 
@@ -9,6 +10,7 @@ import synod
 from app.i18n import has_message
 from app.world.report.comparison import changed_figures
 from app.world.report.detectors import KINDS
+from app.world.report.reporter import Reporter
 from tests.support.careless_run import BAD_ROLLOUT, CRASHES, WEB, failing_job
 from tests.support.web_service import deployment, manifest, service
 
@@ -142,7 +144,6 @@ def test_stalled_leader_is_down_from_the_last_commit():
 
 def test_three_bursts_are_three_episodes():
     run = website()
-    run.do("set-requests", service="web", delay_ms=1500)  # The failures of a rollout are then one burst.
     act(run, 25, "set-image", **WEB, image="web:2")
     act(run, 20, "kill-node", node=nodes_of(run, "web")[0])
     act(run, 15, "drain-node", node=nodes_of(run, "web")[-1])
@@ -228,7 +229,8 @@ def test_job_that_exits_with_an_error():
     act(run, 40, "submit-manifest", manifest=failing_job())
     kinds = ("task-failed/exit-code", "task-backoff", "task-rerun", "job-failed")
     assert set(story(run)) == {f"{kind} < submit-manifest" for kind in kinds}
-    assert run.summary["headline"] == "No outage · 3 failed tasks · a Job failed"
+    assert run.summary["headline"] == "No outage · 3 failed tasks · 2 reruns · a Job failed"
+    assert story(run).count("task-backoff < submit-manifest") == 2
 
 
 @pytest.mark.parametrize(
@@ -243,3 +245,52 @@ def test_task_of_a_lost_node(fault, kinds):
     act(run, 6, "submit-tasks", count=1, name="long", duration_ms=90_000)
     act(run, 30, fault, node=nodes_of(run, "long")[0])
     assert story(run) == [f"{kind} < {fault}" for kind in kinds]
+
+
+def test_repair_is_not_blamed_for_the_last_failures():
+    run = website()
+    for label in ("typo", "web"):
+        act(run, 15, "submit-manifest", manifest=manifest(service(selector={"app": label})))
+    assert [(one.kind, one.cause.command) for one in run.report().episodes] == [
+        ("workload-down", 3),
+        ("requests-failing", 3),
+    ]
+
+
+def test_quorum_that_is_lost_before_the_first_leader_is_downtime():
+    run = synod.Run("explore")
+    for node in ("s1", "s2", "s3"):
+        run.do("kill-node", node=node)
+    run.advance(20)
+    assert (run.summary["downtime_us"], run.report().figures.availability.uptime_ppm) == (20e6, 0)
+
+
+def test_range_names_only_the_causes_within_it():
+    run = started()
+    for node in ("s1", *nodes_of(run, "demo")):
+        run.do("kill-node", node=node)
+    run.advance(8)
+    reporter = Reporter(0)
+    reporter.read(run.entries)
+    assert reporter.context.downtime.current.fields["causes"] == ["no-leader", "workload"]
+    reporter.begin_range(20_000_000)
+    assert reporter.context.downtime.current.fields["causes"] == ["workload"]
+
+
+def test_job_of_a_cron_job_that_cannot_create_its_pod():
+    run, [job] = started(), json.loads(failing_job())
+    job["spec"]["template"]["spec"]["serviceAccountName"] = "missing"
+    spec = {"schedule": "* * * * *", "concurrencyPolicy": "Forbid", "jobTemplate": {"spec": job["spec"]}}
+    act(run, 125, "submit-manifest", manifest=manifest(job | {"kind": "CronJob", "spec": spec}))
+    assert story(run) == ["workload-not-started/no-pods < submit-manifest..."]
+
+
+def test_stalls_do_not_overlap():
+    run = started("raft")
+    run.advance(8)
+    for node in ("s1", "s2", "s3"):
+        act(run, 1, "slow-disk", node=node, times=300)
+    run.advance(35)
+    stalls = [one for one in run.report().episodes if one.kind == "leader-stalled"]
+    assert {one.cause.code for one in stalls} == {"slow-disk"}
+    assert all(one.to_us <= other.from_us for one, other in pairwise(stalls))

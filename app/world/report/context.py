@@ -24,8 +24,10 @@ class Context(Struct):
     """The state of a report after the entry `seq`, which is at `now_us` and was caused by the entry `cause`.
 
     from_us: where the reported range begins. `counts`, `latencies` and all costs start there.
+    first_outage_us: when the quorum was lost, if that was before the first leader.
     services: the totals of each Service that has received requests.
     running: the number of running pods on each compute node.
+    outage_codes: by kind of episode, the last code passed to `begin_outage`.
     shown: changes of the cluster state to attach to the current entry.
     signals: notifications from one detector to the others, which receive them like events.
     due_us: when the first detector is to be woken.
@@ -39,6 +41,7 @@ class Context(Struct):
     cause: int | None = None
     from_us: int = 0
     first_leader_us: int | None = None
+    first_outage_us: int | None = None
     led_before_us: int = 0
     partial: bool = False
     lines: Lines = field(default_factory=Lines)
@@ -50,6 +53,7 @@ class Context(Struct):
     latencies: dict[str, Latencies] = {}
     services: dict[str, dict[str, Any]] = {}
     running: dict[str, int] = {}
+    outage_codes: dict[str, str] = {}
     violated: list[str] = []
     shown: Changes = []
     signals: list[Any] = []
@@ -66,6 +70,11 @@ class Context(Struct):
     def leader(self) -> str:
         """The replica that can commit, or ""."""
         return self.responses.leader
+
+    @property
+    def measured_from_us(self) -> int | None:
+        """From when the uptime counts."""
+        return self.first_leader_us if self.first_outage_us is None else self.first_outage_us
 
     @property
     def constants(self) -> Fields:
@@ -113,6 +122,14 @@ class Context(Struct):
             self.episodes.add(f"{kind} {subject}", episode)
         return episode
 
+    def resume(self, kind: str, subject: str, gap_us: int) -> None:
+        """Reopen an episode that ended at most `gap_us` ago, if there is one."""
+        for key, episode in self.episodes.ended_since(self.now_us - gap_us):
+            if key == f"{kind} {subject}" and key not in self.episodes.open:
+                del self.episodes.recent[episode.number]
+                episode.to_us = episode.end_seq = None
+                self.episodes.open[key] = self.episodes.changed[episode.number] = episode
+
     def end(self, kind: str, subject: str = "", at_us: int | None = None, is_instant: bool = False) -> None:
         """End an episode if it is ongoing. at_us: when it ended, if that was earlier."""
         if episode := self.ongoing(kind, subject):
@@ -152,6 +169,7 @@ class Context(Struct):
             line = self.downtime.begin(self.lines, str(episode.number), self.seq, episode.down_since_us)
             if self.causes.latest and self.causes.latest[1] == line.at_us:
                 line.fields.setdefault("trigger_seq", self.causes.latest[0])
+        self.outage_codes[episode.kind] = code
         self.downtime.explain(self.lines, code, episode.affected)
 
     def end_outage(self, episode: Episode, at_us: int) -> None:

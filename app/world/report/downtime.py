@@ -37,11 +37,12 @@ class Downtime(Struct):
         return self.ended_us + (self.current.length_us(now_us) if self.current else 0)
 
     def begin_range(self, lines: Lines, from_us: int) -> None:
-        """Forget the time before `from_us`."""
+        """Forget the time before `from_us`, and the causes of the current outage."""
         self.recent = [self.current] if self.current else []
         self.count, self.ended_us, self.from_us = len(self.recent), 0, from_us
         for line in self.recent:
-            line.at_us, lines.changed[line.number] = from_us, line
+            line.at_us, line.fields = from_us, {"causes": [], "workloads": []}
+            lines.changed[line.number] = line
 
     def begin(self, lines: Lines, source: str, seq: int, from_us: int) -> Line:
         """Begin an outage, or extend those that reach `from_us`."""

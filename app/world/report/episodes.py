@@ -41,6 +41,7 @@ class Episodes(Struct):
         """Withdraw the ended episodes of a key that lie within `episode`, which was detected late and takes their cost."""
         for other_key, other in self.ended_since(episode.from_us):
             if other_key == key and other.from_us >= episode.from_us:
+                other.cost.downtime_us = 0
                 episode.cost = Cost(*map(sum, zip(astuple(episode.cost), astuple(other.cost), strict=True)))
                 del self.recent[other.number]
                 self.changed |= {other.number: None, episode.number: episode}

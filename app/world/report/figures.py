@@ -49,7 +49,7 @@ def figures_of(context: Context, now_us: int) -> model.Figures:
 
 
 def _availability(context: Context, now_us: int, counts: Counter[str]) -> model.Availability:
-    first_us, downtime_us = context.first_leader_us, context.downtime.total_us(now_us)
+    first_us, downtime_us = context.measured_from_us, context.downtime.total_us(now_us)
     span_us = 0 if first_us is None else max(0, now_us - max(first_us, context.from_us))
     return model.Availability(
         max(0, span_us - downtime_us) * 1_000_000 // span_us if span_us and not context.partial else None,

@@ -51,7 +51,7 @@ class Pod(Struct):
 
 
 class Subject(Struct):
-    """A workload, Job or Service.
+    """A workload, Job, CronJob or Service.
 
     parent: the Deployment of a ReplicaSet.
     spec, template: checksums.
@@ -59,6 +59,7 @@ class Subject(Struct):
     changed_by: the same for any change of its spec, or its deletion.
     reduced_by: the action that last took a pod from it.
     timed_out: its rollout has passed the progress deadline.
+    has_served: it has had a serving pod since it has wanted one. For a Job, any pod.
     """
 
     parent: str = ""

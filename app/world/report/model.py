@@ -70,7 +70,7 @@ class Episode(Struct):
 
 
 class Availability(Struct, frozen=True):
-    """The times count from the first leader on."""
+    """The times count from the first leader on, or from an earlier loss of the quorum."""
 
     uptime_ppm: int | None
     downtime_us: int

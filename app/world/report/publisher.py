@@ -14,7 +14,7 @@ from app.world.report.model import VERSION, Episode
 
 INTERVAL_US = 500 * MS
 """An episode's start and end are published at once. Its growing cost is published at most this often."""
-_FIGURES = ("version", "first_leader_us", "downtime_us", "down_since_us", "authentication")
+_FIGURES = ("version", "measured_from_us", "downtime_us", "down_since_us", "authentication")
 _COUNTS = ("stale_reads", "overwritten_writes", "accepted_forgeries", "rejected_messages")
 
 
@@ -45,7 +45,6 @@ class Publisher:
         for number, changed in context.episodes.changed.items():
             self._on_episode(context, number, changed)
         while self._ended and (number := next(iter(self._ended))) not in context.episodes.recent:
-            del self._ended[number]
             self._on_episode(context, number, None)
         for line in context.lines.changed.values():
             if line is None or line.kind == "outage":
@@ -72,6 +71,8 @@ class Publisher:
         self._set("episode", str(number), to_builtins(episode))
         if episode and episode.to_us is not None:
             self._ended[number] = None
+        else:
+            self._ended.pop(number, None)
 
     def _set_outages(self, context: Context) -> None:
         outages = {
@@ -87,7 +88,7 @@ class Publisher:
 
     def _set_figures(self, context: Context) -> None:
         current = context.downtime.current
-        times = context.first_leader_us, context.downtime.ended_us, current.at_us if current else None
+        times = context.measured_from_us, context.downtime.ended_us, current.at_us if current else None
         figures = VERSION, *times, context.is_authenticated, *map(context.counts.get, _COUNTS, repeat(0))
         if figures != self._figures:
             self._figures = figures

@@ -107,6 +107,9 @@ class Reporter:
         episodes.counts = dict(Counter(episode.kind for episode in episodes.open.values()))
         self.lines, self.episodes = {}, {episode.number: episode for episode in episodes.open.values()}
         context.downtime.begin_range(context.lines, from_us)
+        for episode in episodes.open.values():
+            if episode.down_since_us is not None:
+                context.begin_outage(episode, context.outage_codes[episode.kind])
         self._settle()
 
     def skip_to(self, seq: int, at_us: int, state: ClusterState, known_us: int) -> None:

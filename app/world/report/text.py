@@ -15,7 +15,7 @@ from app.orchestration.settings import DATACENTER
 from app.world.report.context import Context
 from app.world.report.latencies import Latencies
 from app.world.report.lines import Line, message_of
-from app.world.report.model import Episode, Report
+from app.world.report.model import Cost, Episode, Report
 from app.world.report.reporter import Reporter
 from app.world.services.tally import to_ms
 
@@ -32,6 +32,7 @@ _LISTED_AS_OUTAGES = ("no-leader", "no-quorum", "leader-stalled", "workload-down
 _HEADLINE_COSTS = (
     "unanswered_operations",
     "failed_tasks",
+    "rerun_tasks",
     "stale_reads",
     "overwritten_writes",
     "accepted_forgeries",
@@ -141,6 +142,12 @@ def _service(context: Context, totals: dict[str, Any], latencies: Latencies) -> 
 def _headline(context: Context, report: Report) -> str:
     figures = report.figures.flat()
     killed, violated = figures["leaders_killed"], figures["violated_checks"]
+    ongoing = (
+        one
+        for one in report.episodes
+        if one.to_us is None and one.severity != "outage" and one.cost == Cost()
+    )
+    unmentioned = dict.fromkeys(one.kind for one in ongoing if one.kind not in _HEADLINE_KINDS)
     parts = [
         translate("summary-headline-killed", count=killed) if killed else "",
         translate("summary-headline-outages", count=figures["outages"], length_us=figures["downtime_us"])
@@ -148,10 +155,11 @@ def _headline(context: Context, report: Report) -> str:
         else translate("summary-headline-no-leader"),
         *_costs({name: figures[name] for name in ("failed_requests", *_HEADLINE_COSTS)}),
         *(
-            translate_code("summary", f"headline-{kind}")
+            translate_code("summary", f"headline-{kind}", {"count": context.episodes.counts[kind]})
             for kind in _HEADLINE_KINDS
             if context.episodes.counts.get(kind)
         ),
+        *(translate_code("episode", f"name-{kind}") for kind in unmentioned),
         translate("summary-headline-violated", count=violated) if violated else "",
         translate("summary-headline-trimmed") if report.partial else "",
     ]

@@ -99,7 +99,7 @@ export interface RequestEntity {
 /** The report's figures so far. downtime_us: of the outages that have ended. */
 export interface ReportEntity {
   version: number;
-  first_leader_us: number | null;
+  measured_from_us: number | null;
   downtime_us: number;
   down_since_us: number | null;
   authentication: boolean;

@@ -6,7 +6,7 @@
 import type { Change, Frame, Keyframe, RunMeta, WireEntry } from './types';
 
 /** The report of a run in which nothing has gone wrong. */
-export const FIGURES = { version: 1, first_leader_us: 0, downtime_us: 0, down_since_us: null, authentication: true, stale_reads: 0, overwritten_writes: 0, accepted_forgeries: 0, rejected_messages: 0 };
+export const FIGURES = { version: 1, measured_from_us: 0, downtime_us: 0, down_since_us: null, authentication: true, stale_reads: 0, overwritten_writes: 0, accepted_forgeries: 0, rejected_messages: 0 };
 
 type Label = (string | number)[];
 interface InFlightMessage {

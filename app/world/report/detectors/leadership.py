@@ -97,7 +97,7 @@ class Leadership(Detector):
             context.end("no-leader")
             episode = context.begin("no-quorum", "", "error", cause)
             context.episodes.update(episode, reason="")
-        elif self.last is None:
+        elif context.measured_from_us is None:
             context.end("no-quorum")
             return
         elif recovering := context.ongoing("no-quorum"):
@@ -106,5 +106,7 @@ class Leadership(Detector):
         else:
             episode = context.begin("no-leader", "", "error", cause)
         context.episodes.update(episode, context.responses.running(*CLIENT_ROLES))
-        if self.last:
+        if self.last or "heartbeat_us" in context.constants:
+            if context.measured_from_us is None:
+                context.first_outage_us = context.now_us
             context.begin_outage(episode, episode.kind)

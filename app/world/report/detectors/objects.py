@@ -18,7 +18,7 @@ from app.world.report.model import Action
 from app.world.report.pod_facts import condition, preemption_cause, problem_of, requested, stop_cause
 from app.world.wire import tag_of
 
-_SUBJECT_KINDS = (*WORKLOADS, "Job", "Service")
+_SUBJECT_KINDS = (*WORKLOADS, "Job", "CronJob", "Service")
 _DELETIONS = ("delete-job", "delete-pod", "delete-object", "evict-pod")
 _REVISIONS = ("set-image", "undo-rollout", "restart-rollout")
 
@@ -258,6 +258,12 @@ def _on_spec_changed(context: Context, name: str, subject: Subject, stored: Fiel
 
     aliases = [f"Job/{stored['metadata'].get(field)}" for field in ("uid", "creationTimestamp")]
     subject.changed_by = _writer(context, name, fits, *(aliases if name.startswith("Job/") else ()))
+    if not subject.spec and (
+        cron_job := context.inventory.subjects.get(
+            _owner(context, name.partition("/")[2], stored["metadata"])
+        )
+    ):
+        subject.changed_by = subject.changed_by or cron_job.changed_by
     if is_revision:
         subject.is_rolling_out = bool(subject.template)
         subject.template, subject.revised_us, subject.revised_by = (
@@ -277,6 +283,8 @@ def _is_rolled_out(metadata: Fields, status: Fields) -> bool:
 
 
 def _wants_pods(kind: str, spec: Fields, status: Fields) -> bool:
+    if kind == "CronJob" or spec.get("parallelism") == 0:
+        return False
     if kind == "Job":
         ends = ("Complete", "Failed", "FailureTarget", "SuccessCriteriaMet")
         return not spec.get("suspend") and all(condition(status, end).get("status") != "True" for end in ends)

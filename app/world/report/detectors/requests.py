@@ -19,6 +19,10 @@ OUTAGE_US, OUTAGE_REQUESTS = 2 * SECOND, 10
 """Failures in a row are an outage if they last this long and are this many. Fewer can be chance."""
 KIND = "requests-failing"
 _NO_ENDPOINTS = ("no-service", "no-match", "no-port", "no-ready")
+_LASTING = ("queue-full", "wrong-port", *_NO_ENDPOINTS)
+"""These keep their first cause. They continue for a moment after the action that repairs them."""
+_LIFECYCLE, ROLLOUT_GAP_US = ("pod-stopped", "reset", "not-listening"), 120 * SECOND
+"""A rollout or drain fails a few requests for each pod. Those of one action are one episode."""
 
 
 class Burst(Struct):
@@ -116,8 +120,8 @@ def _end_bursts(context: Context, stream: Stream, has_stopped: bool) -> None:
 
 def _burst_of(context: Context, event: RequestEnded, stream: Stream) -> tuple[Burst, Episode]:
     """Return the burst that a failure belongs to. Simultaneous actions, such as the loss of a zone, share one."""
-    for subject, burst in stream.bursts.items() if event.outcome == "queue-full" else ():
-        if event.outcome in burst.reasons:  # An overload keeps its first cause.
+    for subject, burst in stream.bursts.items() if event.outcome in _LASTING else ():
+        if event.outcome in burst.reasons:
             return burst, context.begin(KIND, subject, "error", None)
     cause = _cause(context, event, stream)
     subject = f"{event.service} {cause.at_us if cause else ''}"
@@ -125,12 +129,15 @@ def _burst_of(context: Context, event: RequestEnded, stream: Stream) -> tuple[Bu
         subject = next(
             (key for key, burst in stream.bursts.items() if event.outcome in burst.reasons), subject
         )
+    if cause and subject not in stream.bursts and event.outcome in _LIFECYCLE:
+        context.resume(KIND, subject, ROLLOUT_GAP_US)
     episode = context.begin(KIND, subject, "error", cause)
     if subject not in stream.bursts:
         for burst in stream.bursts.values():
             if stream.failures and burst.last_number == stream.ended - 1:
                 burst.last_us = context.now_us  # Nothing succeeded in between.
         stream.bursts[subject] = Burst()
+    if not episode.affected:
         context.episodes.update(episode, [f"Service/{event.service}"], request=event.request)
     return stream.bursts[subject], episode
 

@@ -64,7 +64,7 @@ class Serving(Detector):
             for pod in context.inventory.pods.values():
                 if pod.ready and any(one and one.items() <= pod.labels.items() for one in (before, selector)):
                     self._update(context, pod)
-            if service:
+            if service and not service.serving:
                 service.reduced_by = service.changed_by
 
     @on(*_NETWORK_TAGS, "endpoints-learned")

@@ -168,7 +168,10 @@ class Stalls(Detector):
         cut_off = context.ongoing("clients-cut-off")
         if starts and not self.is_stalled and not (cut_off and cut_off.down_since_us is not None):
             self.is_stalled = True
+            earlier = context.episodes.ended_since(min(starts) + 1)
+            starts += [one.from_us for _, one in earlier if one.kind == "leader-stalled"]
             episode = context.begin("leader-stalled", "", "outage", None, min(starts))
+            context.episodes.absorb(episode, "leader-stalled ")
             context.episodes.update(episode, responses.running("client"), leader=self.leader)
             context.episodes.absorb(episode, "unanswered ")
             self._describe(context)
@@ -192,7 +195,7 @@ class Stalls(Detector):
         self.wake_at(context, context.now_us + SECOND)
 
     def _cause(self, context: Context, episode: Episode) -> Action | None:
-        """Return the only action that can have slowed the cluster down."""
+        """Return the last action that can have slowed the cluster down, if all such are of one kind."""
         if episode.reason == "cut-off":
             return context.separation(episode.affected[0], context.leader)
         faults = context.cluster.get("fault", {}).items()
@@ -203,7 +206,7 @@ class Stalls(Detector):
         if not found and episode.reason == "overloaded":
             found = [self.load_set_by]
         cause = latest(*found)
-        is_one = cause and all(action and action.at_us == cause.at_us for action in found)
+        is_one = cause and all(action and action.code == cause.code for action in found)
         return cause if cause and is_one and cause.at_us <= episode.from_us + STALL_US else None
 
     def _backlog(self, context: Context) -> tuple[int, bool]:

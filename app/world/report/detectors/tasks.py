@@ -14,7 +14,7 @@ from app.world.report.inventory import Pod, PodChanged, SubjectChanged
 from app.world.report.model import Action, Severity
 from app.world.report.pod_facts import start_cause, stop_cause
 
-GAP_US = 60 * SECOND
+GAP_US, DECISION_US = 60 * SECOND, 5 * SECOND
 _DISRUPTIONS = {"PreemptionByScheduler": "pods-preempted", "EvictionByEvictionAPI": "pods-evicted"}
 
 
@@ -75,7 +75,10 @@ class Tasks(Detector):
         job = context.inventory.subjects.get(signal.name)
         if signal.name in self.lost and not (job and job.wants_pods):
             del self.lost[signal.name]
-            context.end("task-backoff", signal.name)
+            episode = context.ongoing("task-backoff", signal.name)
+            # If the Job has ended at once, that was its last attempt, and it never waited for a retry.
+            is_last = episode and context.now_us - episode.from_us < DECISION_US and job and not job.deleted
+            context.end("task-backoff", signal.name, 0 if is_last else None)
 
     @on("job-finished")
     def on_job_finished(self, context: Context, event: Any) -> None:
@@ -131,6 +134,8 @@ class Tasks(Detector):
             job.reduced_by = cause = stop_cause(context, pod)
             node = pod.node if pod.container == "running" and pod.phase != "Failed" else ""
             self.lost.setdefault(pod.owner, []).append(Attempt(pod.key, node, cause))
+            if pod.terminating and not pod.disruption and cause == job.changed_by:
+                return  # The Job itself has deleted a pod that it no longer needs.
             context.episodes.update(context.begin("task-backoff", pod.owner, "warning", cause), [pod.owner])
 
     def _replace(self, context: Context, pod: Pod) -> None:
@@ -174,7 +179,10 @@ def _report_failure(context: Context, pod: Pod, status: Fields) -> None:
         reason = "node-stopped"
     else:
         reason = "exit-code" if status.get("exitCode") else "status"
-    episode = context.occur("task-failed", f"{pod.owner} {reason}", "error", stop_cause(context, pod), GAP_US)
+    severity: Severity = "warning" if pod.terminating else "error"
+    episode = context.occur(
+        "task-failed", f"{pod.owner} {reason}", severity, stop_cause(context, pod), GAP_US
+    )
     context.episodes.update(
         episode, [_name(pod)], reason, code=status.get("exitCode") or 0, why=status.get("reason", "")
     )

@@ -31,6 +31,9 @@ class Workloads(Detector):
     def on_pod(self, context: Context, signal: PodChanged) -> None:
         pod = signal.pod
         if pod.is_task:
+            if (job := context.inventory.subjects.get(pod.owner)) and not job.has_served:
+                job.has_served = True
+                context.end("workload-not-started", pod.owner)
             return
         unready = self.unready.setdefault(pod.owner, {})
         if pod.ready or pod.has_ended:
@@ -45,6 +48,8 @@ class Workloads(Detector):
     def on_subject(self, context: Context, signal: SubjectChanged) -> None:
         name, subject = signal.name, context.inventory.subjects.get(signal.name)
         if name.startswith("Job/"):
+            if not (subject and subject.has_served):
+                self._check_at(context, name, context.now_us + SECOND)
             return
         if subject:
             subject.has_served = subject.wants_pods and (subject.has_served or subject.serving > 0)

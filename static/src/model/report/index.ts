@@ -69,7 +69,7 @@ export function unservedSinceUs({ episodes }: Report): number | undefined {
 
 /** Return the share of the time since the first leader that had no outage. */
 export function uptimeShare({ figures }: Report, nowUs: number): number | undefined {
-  const spanUs = nowUs - (figures?.first_leader_us ?? nowUs);
+  const spanUs = nowUs - (figures?.measured_from_us ?? nowUs);
   if (figures === undefined || spanUs <= 0) return undefined;
   return Math.max(0, 1 - (figures.downtime_us + nowUs - (figures.down_since_us ?? nowUs)) / spanUs);
 }
@@ -77,7 +77,7 @@ export function uptimeShare({ figures }: Report, nowUs: number): number | undefi
 /** Split a range into equal parts, and return the share of each in which the cluster was up. */
 export function uptimeShares(report: Report, fromUs: number, toUs: number, parts: number): number[] {
   const partUs = Math.max(1, toUs - fromUs) / parts;
-  const down = [{ from_us: 0, to_us: report.figures?.first_leader_us }, ...report.outages];
+  const down = [{ from_us: 0, to_us: report.figures?.measured_from_us }, ...report.outages];
   return Array.from({ length: parts }, (_, part) => {
     const [startUs, endUs] = [fromUs + part * partUs, fromUs + (part + 1) * partUs];
     const overlaps = down.map((one) => Math.min(endUs, one.to_us ?? endUs) - Math.max(startUs, one.from_us));

@@ -44,7 +44,7 @@ export function reportFromSummary(summary: Summary, state: Entities, seq: number
   const first = summary.lines.find((line) => line.kind === 'leader' && line.seq <= seq);
   const switched = record(state.get('fault', 'authentication')?.detail).on;
   const figures = {
-    first_leader_us: isWhole && first ? first.at_us : null,
+    measured_from_us: isWhole && first ? first.at_us : null,
     downtime_us: sum(outages.map(({ from_us, to_us }) => (to_us ?? from_us) - from_us)),
     down_since_us: downUs,
     authentication: Boolean(switched ?? record(state.get('run', 'run')?.constants).authentication ?? true),

@@ -32,7 +32,7 @@ function read(kinds: Record<string, Record<string, Fields>>, log: WireEntry[] = 
     rates: ratesOf(windowStats(log, 0, 60 * S, 30)),
     verdicts: [],
     costs: NO_COSTS,
-    report: reportWith([], { first_leader_us: null }),
+    report: reportWith([], { measured_from_us: null }),
     ...more,
   });
   return Object.fromEntries(all.map((tile) => [tile.code, tile]));
@@ -230,7 +230,7 @@ describe('tiles', () => {
   });
 
   it('availability: the chart shows the start and the outages', () => {
-    const report = { ...reportWith([], { first_leader_us: 2 * S }), outages: [{ from_us: 5 * S, to_us: 6 * S }] };
+    const report = { ...reportWith([], { measured_from_us: 2 * S }), outages: [{ from_us: 5 * S, to_us: 6 * S }] };
     const { chart } = read({ node: five, tally: { leadership: led } }, [], { report }).availability!;
     expect(chart).toMatchObject({ values: [0, 1, 0.5, ...Array<number>(27).fill(1)] });
   });

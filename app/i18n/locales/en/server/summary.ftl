@@ -67,7 +67,10 @@ summary-headline-two-leaders = two leaders at once
 summary-headline-rollout-stalled = a rollout stalled
 summary-headline-workload-not-started = a workload had trouble starting
 summary-headline-task-unschedulable = tasks waited for a node
-summary-headline-job-failed = a Job failed
+summary-headline-job-failed = { $count ->
+    [one] a Job
+   *[other] { $count } Jobs
+  } failed
 summary-headline-trimmed = partly unknown
 
 ## What people type when they search the runs; see app/history/search_terms.py.
