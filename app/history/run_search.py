@@ -5,17 +5,20 @@ from __future__ import annotations
 import operator
 import re
 from collections.abc import Callable, Collection, Mapping
+from functools import cache
 from typing import Any, NamedTuple
 
-from sqlalchemy import false, func, select
+from sqlalchemy import exists, false, func, select
 
 from app.history.batching import QueryBudget
 from app.history.database import Database
-from app.history.models import Run, Summary, SummaryLine
+from app.history.models import Episode, Run, Summary, SummaryLine
 from app.history.run_filters import NO_FILTERS, OUTAGE_US, RunFilters
 from app.history.search_terms import Condition, parse_query, term_pattern
 from app.history.search_text import describe_conditions, query_notes
 from app.i18n import translate_code
+from app.i18n.language import LANGUAGES, use_locale
+from app.world.report.detectors import KINDS
 
 _COMPARE: dict[str, Callable[[Any, Any], Any]] = {
     "=": operator.eq,
@@ -52,6 +55,9 @@ def search_runs(
     texts = {run: f"{label.lower()} {protocols.get(run, '')}" for run, label in labels.items() if run in kept}
     conditions = parse_query(query)
     named, found = _named(query, texts), _matching(database, conditions, texts, budget)
+    if kinds := _kinds_named(query):
+        has_kind = exists().where(Episode.run == Run.run, Episode.kind.in_(kinds))
+        found |= _filtered(database, list(texts), [has_kind], budget)
     has_topics = any(term.startswith("#") for condition in conditions for term in condition.terms)
     counts = {
         "named": len(named - found) if has_topics else 0,
@@ -64,7 +70,7 @@ def search_runs(
     return Found(
         [run for run in texts if run in named or run in found],
         describe_conditions(query),
-        query_notes(query) + notes,
+        query_notes(query) + notes + _kind_notes(kinds),
     )
 
 
@@ -79,6 +85,29 @@ def _filtered(database: Database, runs: list[str], clauses: list[Any], budget: Q
             found.update(connection.scalars(query))
         budget.checkpoint()
     return found
+
+
+def _kinds_named(query: str) -> list[str]:
+    """Return the kinds of episode whose label has every word of a query that is searched as plain text."""
+    if all(term.startswith("#") for condition in parse_query(query) for term in condition.terms):
+        return []
+    patterns = [term_pattern(word) for word in query.lower().split()]
+    return [kind for kind, label in _kind_labels().items() if all(pattern in label for pattern in patterns)]
+
+
+@cache
+def _kind_labels() -> dict[str, str]:
+    labels = dict.fromkeys(KINDS, " ")
+    for language in LANGUAGES:
+        with use_locale(language):
+            for kind in KINDS:
+                labels[kind] += translate_code("episode", f"name-{kind}").lower() + " "
+    return labels
+
+
+def _kind_notes(kinds: list[str]) -> list[str]:
+    names = [translate_code("episode", f"name-{kind}") for kind in kinds]
+    return [translate_code("summary", "note-episodes", {"kinds": names})] if names else []
 
 
 def _named(query: str, labels: Mapping[str, str]) -> set[str]:

@@ -3,6 +3,7 @@
 import pytest
 
 from app.history.run_filters import ACTIONS
+from app.history.run_search import _kinds_named
 from app.history.search_terms import Condition, index_words, parse_query, term_pattern
 from app.history.search_text import as_query, describe_conditions, query_notes
 from app.i18n.language import LANGUAGES, use_locale
@@ -102,3 +103,18 @@ def test_words_match_by_their_stem_and_names_exactly(term, pattern):
 )
 def test_line_is_indexed_by_topics_and_distinct_words(kind, code, fields, words):
     assert index_words(Line(1, 1, 0, kind, code, fields), ["S1", "节点s1"]) == f" {words} s1 节点 "
+
+
+@pytest.mark.parametrize(
+    ("query", "kinds"),
+    [
+        ("stale reads", ["stale-read"]),
+        ("伪造", ["forgery-accepted"]),
+        ("task ran twice", ["task-rerun"]),
+        ("no forgery", []),
+        ("two leaders", []),
+        ("", []),
+    ],
+)
+def test_plain_text_also_matches_the_labels_of_episodes(query, kinds):
+    assert _kinds_named(query) == kinds

@@ -3,7 +3,7 @@
 import gzip
 import json
 from types import SimpleNamespace
-from unittest.mock import Mock
+from unittest.mock import MagicMock, Mock
 
 import pytest
 from flask import Flask, Response
@@ -33,7 +33,7 @@ from app.world.registry import EVENTS
 def test_student_neither_lists_nor_searches_the_runs_of_another(
     monkeypatch, student, owner, listed, searched, default
 ):
-    runs, labels = Mock(), Mock(return_value={})
+    runs, labels = MagicMock(), Mock(return_value={})
     monkeypatch.setattr(run_list, "_described", lambda _, stored: [one.run for one in stored])
     monkeypatch.setattr(run_list, "search_labels", labels)
     runs.registry.default = "first"

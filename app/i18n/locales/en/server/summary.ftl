@@ -137,6 +137,7 @@ summary-note-plain = Matched only as plain text: { $words }. Runs that use other
 summary-note-ignored = Ignored: { $words }.
 summary-note-follower = A replica counts as a follower only while there is a leader.
 summary-note-no-condition = No condition was understood, so only names were searched. Try the filters.
+summary-note-episodes = Runs with these kinds of episode also match: { $kinds }.
 summary-note-named = Runs that match only by their name: { $count }.
 summary-note-partial = Runs that are partly unknown, and may be listed or missed wrongly: { $count }.
 summary-note-unreadable = Runs whose log could not be read, and may be listed or missed wrongly: { $count }.

@@ -101,6 +101,7 @@ summary-note-plain = { $words }仅按普通文本匹配，措辞不同的运行�
 summary-note-ignored = 已忽略{ $words }。
 summary-note-follower = 只有存在领导者时，其他副本才算跟随者。
 summary-note-no-condition = 没有识别出任何条件，因此只搜索了名称。请试试筛选条件。
+summary-note-episodes = 含有以下类别的运行也会匹配：{ $kinds }。
 summary-note-named = 有 { $count } 个运行仅名称匹配。
 summary-note-partial = 有 { $count } 个运行的部分情况未知，可能被误列或漏掉。
 summary-note-unreadable = 有 { $count } 个运行的日志无法读取，可能被误列或漏掉。
