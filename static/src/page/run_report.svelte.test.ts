@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { FIGURES } from '../history/testing';
 import { Timeline } from '../history/timeline';
 import type { View } from '../history/types';
@@ -29,4 +29,16 @@ it.each<[string, View, before: number, after: number]>([
   expect(report.whole.outages).toHaveLength(before);
   await settle();
   expect(report.whole.outages).toHaveLength(after);
+});
+
+it('gives the timeline no episode or end that was unknown at the cursor', () => {
+  const [dropped, open] = [
+    episode('no-leader', 1, { number: 1, end_seq: 2 }),
+    episode('no-leader', 3, { number: 2 }),
+  ];
+  const later = [{ ...open, end_seq: 7 }, episode('no-leader', 8, { number: 3, end_seq: 9 })];
+  const report = new RunReport({ cursorSeq: 5 } as Timeline, () => false);
+  vi.spyOn(report, 'whole', 'get').mockReturnValue({ outages: [], episodes: [dropped, ...later] });
+  vi.spyOn(report, 'atCursor', 'get').mockReturnValue({ outages: [], episodes: [open] });
+  expect(report.forTimeline.episodes).toEqual([dropped, open]);
 });

@@ -31,6 +31,16 @@ export class RunReport {
     return this.loaded ? withDropped(report, this.loaded.summary) : report;
   }
 
+  /** The outages of the whole run, for navigation, and only those episodes that were known at the cursor. */
+  get forTimeline(): Report {
+    const [whole, known] = [this.whole, this.atCursor.episodes];
+    const numbers = new Set(known.map(({ number }) => number));
+    const older = whole.episodes.filter(
+      ({ number, end_seq }) => !numbers.has(number) && (end_seq ?? Infinity) <= this.timeline.cursorSeq,
+    );
+    return { ...whole, episodes: [...older, ...known] };
+  }
+
   #at(state: Entities, seq: number, nowUs: number): Report {
     if (hasReport(state) || state.get('run', 'run') === undefined) return reportOf(state);
     if (this.loaded && seq <= this.loaded.seq)

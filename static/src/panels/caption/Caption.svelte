@@ -7,6 +7,8 @@ The status line: any outage and its cause, then the latest key event. A demo, le
   import DemoBand from '../../lessons/DemoBand.svelte';
   import LessonBar from '../../lessons/LessonBar.svelte';
   import StoryBar from '../bugs/StoryBar.svelte';
+  import { currentEpisodes, isAboutQuorum, isOngoing } from '../../model/report';
+  import { episodeTitle } from '../../model/report/text';
   import { currentStatus } from '../../model/shared.svelte';
   import { useApp } from '../../page/app.svelte';
   import { punctuation } from '../../i18n/language';
@@ -25,7 +27,12 @@ The status line: any outage and its cause, then the latest key event. A demo, le
     return latestLandmark(app.timeline.landmarks, app.timeline.nowUs);
   });
   const captionParts = $derived(mark === undefined ? [] : captionOf(mark));
-  const status = $derived(currentStatus(app).line);
+  const status = $derived.by(() => {
+    const { line, report } = currentStatus(app);
+    const worst = currentEpisodes(report, app.timeline.nowUs).find((one) => isOngoing(one) && !isAboutQuorum(one));
+    if (line?.outage || worst === undefined || worst.severity === 'warning') return line;
+    return { state: episodeTitle(worst) + punctuation('stop'), cause: line?.state ?? '', outage: worst.down_since_us !== null };
+  });
   const reason = $derived(status === undefined && !app.isNeutral ? reasonOfMark(mark) : '');
 </script>
 

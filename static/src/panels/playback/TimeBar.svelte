@@ -74,7 +74,7 @@ acts as a slider for keyboards and screen readers.
       ? Math.round(nowUs / (span / width / 2))
       : `${nowUs} ${Math.round(headUs / (span / width))}`;
     // The loaded history can be as long as its placeholder, so compare its first entry too.
-    const history = `${landmarks.length} ${leaderChanges.length} ${leaderChanges[0]?.seq} ${app.timeline.latestState.version('episode')}`;
+    const history = `${landmarks.length} ${leaderChanges.length} ${leaderChanges[0]?.seq} ${app.timeline.latestState.version('outage')} ${app.timeline.state.version('episode')}`;
     const due = live && playing && performance.now() - paintedMs < FOLLOW_MS ? '' : `${steps} ${history}`;
     const state = [
       live,
@@ -151,7 +151,7 @@ acts as a slider for keyboards and screen readers.
     const scale = new TimeScale(window.fromUs, window.toUs, width);
     g.font = barFont(colours, unit, 600);
     const scene = barScene({
-      report: app.onLessonRecording ? app.report.atCursor : app.report.whole,
+      report: app.onLessonRecording ? app.report.atCursor : app.report.forTimeline,
       scale,
       nowUs: timeline.nowUs,
       headUs: Math.max(timeline.nowUs, timeline.live ? timeline.nowUs : visibleUntilUs()),

@@ -267,7 +267,7 @@ function episodeBlocks(input: BarInput, taken: Label[], labels: Label[]): Block[
   const { scale, headUs, nowUs, report } = input;
   return (report?.episodes ?? []).toReversed().flatMap((episode) => {
     const { from_us, to_us, cost } = episode;
-    const [x, right] = [Math.max(0, scale.toX(from_us)), scale.toX(Math.min(to_us ?? headUs, headUs))];
+    const [x, right] = [Math.max(0, scale.toX(from_us)), scale.toX(Math.min(to_us ?? nowUs, headUs))];
     if (from_us > headUs || right < 0 || x > scale.width) return [];
     if (cost.failed_requests) {
       const text = serviceText('band', { count: cost.failed_requests });
