@@ -42,6 +42,8 @@ def test_live_run_branch_file_and_script_have_the_same_report(tmp_path, request)
         "run"
     ]
     eventually(lambda: not server.request("GET", "/readyz")["rebuilding"], "the copies are rebuilt")
+    summaries = [server.request("GET", f"/api/v1/runs/{run}/summary") for run in (live, reopened)]
+    assert summaries[0]["figures"] == summaries[1]["figures"]
     assert script.report().figures.availability.unanswered_operations
     for run in (live, branch, reopened):
         server.play_to(run, 25)

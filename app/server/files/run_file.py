@@ -30,6 +30,7 @@ from app.server.common.scripts import Script, adapted, as_replay, stored_outcome
 from app.server.control import RunControl
 from app.server.runs.replays import Replays, report_fields
 from app.vocabulary.commands import Acceptance
+from app.vocabulary.ids import SECOND
 
 SCENARIO_NAME_MAX = 200
 """The width of the database column. A longer name, such as a path, keeps its end."""
@@ -62,7 +63,7 @@ def save(
         run=stored.run,
         name=stored.scenario,
         seed=stored.seed,
-        until_us=max(stored.head_us, talk.steps[-1].at_us if talk else 0) + 1,
+        until_us=max(_end_us(stored), talk.steps[-1].at_us + 1 if talk else 0),
         behaviour=stored.core_version,
         digests=sample_digests(stored, archive.digests(stored.run)),
         commands=[_timed(item, outcomes.get(item.n, Outcome())) for item in commands],
@@ -76,6 +77,16 @@ def save(
         talk=msgspec.to_builtins(talk),
     )
     return SavedRun(call_in_thread(lambda: encode(file)), file.omitted_secrets)
+
+
+def _end_us(stored: StoredRun) -> int:
+    """Return where a paused run stands, so that its file has the same report. A longer gap is an unfinished rebuild."""
+    is_at_rest = not stored.playing and stored.state != "failed"
+    return (
+        stored.reached_us
+        if is_at_rest and 0 < stored.reached_us - stored.head_us <= 2 * SECOND
+        else stored.head_us + 1
+    )
 
 
 def _read_commands(archive: Archive, run: str) -> list[StoredCommand]:
