@@ -227,7 +227,7 @@ it.each(Array.from({ length: SEEDS }, (_, seed) => seed))(
         const { state, nowUs } = timeline;
         if (isDue)
           expect(reportFromSummary(summary, state, seq, nowUs).figures).toMatchObject({
-            measured_from_us: reportOf(state).figures!.first_leader_us,
+            measured_from_us: reportOf(state).figures!.measured_from_us,
             downtime_us: reportOf(state).figures!.downtime_us,
           });
       } catch (cause) {
