@@ -18,6 +18,7 @@ from app.experiments.workers.interface import WorkerError
 from app.formats.large_json import decode_text_field
 from app.history.ownership import creator
 from app.i18n import has_message, translate, translate_code
+from app.orchestration.objects import api_status
 from app.server.common.errors import RETRY_AFTER_S, with_operator_hint
 from app.server.common.offload import convert_in_thread
 from app.server.common.permissions import read_only
@@ -142,10 +143,19 @@ def on_rate_limit(limit: RequestLimit) -> Response:
     return response
 
 
+def _lacks_run_prefix() -> bool:
+    """Detect `kubectl --raw`, which in some versions drops the path of the server's URL."""
+    return request.user_agent.string.startswith("kubectl") and not request.path.startswith("/k8s/")
+
+
 def _on_http_error(error: HTTPException) -> Response:
     if error.response is not None:
         return make_response(error.response)
     code = error.code or 500
+    if code == 404 and request.url_rule is None and _lacks_run_prefix():
+        # kubectl prints the message only if the body is a Status.
+        message = translate("error-kubectl-raw", path=request.path[:300])
+        return make_response(api_status.status("Failure", message, "NotFound", code), code)
     name = (error.name or "error").lower().replace(" ", "-")
     limit_mb = (request.max_content_length or 0) // 1_000_000
     message = translate_code(

@@ -7,6 +7,7 @@ error-line = line { $line }
 error-too-deep = the input is nested too deeply
 error-depth = the input is nested more than { $limit } levels deep
 error-either = specify either { $one } or { $other }
+error-kubectl-raw = The path names no run. With --raw, some versions of kubectl drop the path of the server's URL. Use /k8s/RUN{ $path }, where RUN is the run's name.
 error-bug = Internal error. See the server log for details.
 error-run-not-found = Run { $run } not found.
 error-scenario-invalid = Invalid scenario: { $problem }.

@@ -7,6 +7,7 @@ error-line = 第 { $line } 行
 error-too-deep = 输入的嵌套层数过多
 error-depth = 输入的嵌套超过了 { $limit } 层
 error-either = 请指定 { $one } 或 { $other } 之一
+error-kubectl-raw = 路径中没有运行名称。使用 --raw 时，某些版本的 kubectl 会丢弃服务器 URL 中的路径。请使用 /k8s/RUN{ $path }，其中 RUN 是运行的名称。
 error-bug = 内部错误，详情见服务器日志。
 error-run-not-found = 找不到运行 { $run }。
 error-scenario-invalid = 场景无效：{ $problem }。
