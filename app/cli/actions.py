@@ -101,11 +101,26 @@ def _imported_run_for(fields: dict[str, Any]) -> str | None:
     return imported_run(None if fields["type"] == "drain-node" else fields["node"])
 
 
+def _suggested_load(server: Server, run_path: str, fields: dict[str, Any]) -> dict[str, int]:
+    """Return a load that suits a Service's pods, unless it already has settings."""
+    while not (summary := server.request("GET", f"{run_path}/summary")).get("complete", True):
+        pass  # Each request reads more of the log.
+    key = f"{fields.get('namespace', 'default')}/{fields.get('service')}"
+    load: dict[str, int] = summary.get("suggested_loads", {}).get(key, {})
+    if not load or key in summary["services"]:
+        return {}
+    warn(translate("request-suggested", options=f"--rate {load['rate']} --work-ms {load['work_ms']}"))
+    return load
+
+
 def send(
     server: Server, fields: dict[str, Any], id: str | None = None, ignore_not_found: bool = False
 ) -> None:
     """Submit a command and report its result. Exit with status 2 if its target is missing, 1 for other failures."""
     run_path = server.run_path(announce=False, preferred=_imported_run_for(fields))
+    # A command with an ID must be the same when it is repeated.
+    if fields["type"] == "set-requests" and id is None and fields.keys().isdisjoint(("rate", "work_ms")):
+        fields = fields | _suggested_load(server, run_path, fields)
     accepted = submit(server, run_path, fields, id, ignore_not_found)
     if "ignored" in accepted:
         warn(

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections import Counter
+from collections.abc import Iterator
 from typing import Any
 
 from app.cli.output import seconds
@@ -10,12 +12,27 @@ from app.i18n.columns import pad_left
 
 
 def format_summary(summary: dict[str, Any], label_width: int = 17) -> str:
-    """Format the downtime, and each line with its time."""
+    """Format the downtime, each line with its time, and the requests to each Service."""
     rows = [(translate("summary-downtime"), seconds(summary["downtime_us"]))]
     rows += [(seconds(line["at_us"]), _printable(line["text"])) for line in summary["lines"]]
     if summary["omitted"]:
         rows.append(("", translate("summary-omitted", count=summary["omitted"])))
+    for key, service in summary.get("services", {}).items():
+        rows += [(label, _printable(text)) for label, text in _service_rows(key, service)]
     return "\n".join(f"{pad_left(label, label_width)}  {text}" for label, text in rows)
+
+
+def _service_rows(key: str, service: dict[str, Any]) -> Iterator[tuple[str, str]]:
+    totals = {name: service[name] for name in ("sent", "ok", "failed", "retried")}
+    yield "Service", translate("request-totals", service=key, **totals)
+    if service["mean_ms"] is not None:
+        yield "", translate("request-latency", mean=f"{service['mean_ms']:g}", p99=f"{service['p99_ms']:g}")
+    for reason, count in Counter(service["reasons"]).most_common():
+        yield "", translate("request-failures", count=count, reason=translate(f"request-reason-{reason}"))
+    if "pod-stopped" in service["reasons"]:
+        yield "", translate("request-fix")
+    for name, text in service.get("doubts", {}).items():  # Older servers report none.
+        yield "", translate("request-named-doubt", name=name, text=text)
 
 
 def _printable(text: str) -> str:

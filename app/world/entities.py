@@ -9,7 +9,7 @@ from typing import Literal
 
 from msgspec import Struct
 
-from app.world.report.model import Episode
+from app.world.report.model import Backends, Episode
 from app.world.services.protocol import DELAY_MS
 
 BallotFields = tuple[int, str]
@@ -197,6 +197,7 @@ ENTITIES: dict[str, type[Struct]] = {
     "partition": PartitionEntity,
     "cut": CutEntity,
     "learner": LearnerEntity,
+    "backends": Backends,
     "traffic": TrafficEntity,
     "request": RequestEntity,
     "figures": ReportEntity,

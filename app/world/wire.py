@@ -25,7 +25,16 @@ _encode = msgspec.msgpack.Encoder().encode
 _without_annotations = attrgetter("seq", "at_us", "cause", "event")
 _parts = msgspec.msgpack.Decoder(tuple[int, int, int | None, msgspec.Raw, msgspec.Raw])
 _split = msgspec.msgpack.Decoder(list[msgspec.Raw])
-_DERIVED_KINDS = ("figures", "episode", "outage", "unavailable", "not-serving", "tally", "traffic")
+_DERIVED_KINDS = (
+    "figures",
+    "episode",
+    "outage",
+    "unavailable",
+    "not-serving",
+    "tally",
+    "traffic",
+    "backends",
+)
 _ADDED_KINDS = tuple(
     msgspec.Raw(_encode(kind)) for kind in (task_numbers.KIND, commits.KIND, *_DERIVED_KINDS)
 )

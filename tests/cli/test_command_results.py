@@ -271,3 +271,18 @@ def test_python_raises_when_a_target_is_missing_at_commit() -> None:
         run.advance(3)
     assert (run.now_s, run.results[0].status) == (8, "failed")
     run.advance(1)
+
+
+@pytest.mark.slow
+def test_only_the_first_requests_get_a_suggested_load(live: Harness) -> None:
+    service = "{apiVersion: v1, kind: Service, metadata: {name: web}, spec: {selector: {app: web}, ports: [{port: 80}]}}"
+    assert live.cli("apply", "-", input=f"{WEB}---\n{service}").exit_code == 0
+    assert "--rate 20 --work-ms 1," in live.cli("object", "set-requests", "web").stderr
+    assert "--rate" not in live.cli("object", "set-requests", "web", "--retries", "1").stderr
+
+
+def test_raw_kubectl_request_without_a_run_is_told_the_path(paused: Harness) -> None:
+    path = "/api/v1/namespaces/default/pods/web/eviction"
+    response = paused.app.test_client().post(path, headers={"User-Agent": "kubectl/v1.32.0"})
+    assert (response.status_code, response.json["kind"]) == (404, "Status")
+    assert f"/k8s/RUN{path}" in response.json["message"]

@@ -65,7 +65,10 @@ class SummaryLine(BaseModel):
 
 
 class ServiceSummary(BaseModel):
-    """The requests to a Service, counted once a second. reasons: of the failures. Latencies cover the successes."""
+    """The requests to a Service, counted once a second. reasons: of the failures. Latencies cover the successes.
+
+    doubts: by name, what Synod cannot know about the manifests that received them.
+    """
 
     sent: int
     ok: int
@@ -75,6 +78,7 @@ class ServiceSummary(BaseModel):
     mean_ms: float | None
     p99_ms: float | None
     assumptions: str
+    doubts: dict[str, str]
 
 
 class RunSummary(BaseModel):
@@ -83,6 +87,7 @@ class RunSummary(BaseModel):
     complete: false if a long log has been read only in part. Repeat the request to continue.
     partial: retention has removed entries, so the figures and episodes are incomplete.
     omitted_episodes: those past the first 300 of their kind. version: that of the rules which computed the report.
+    suggested_loads: for each Service with a selector, a `rate` and `work_ms` that its pods can bear.
     """
 
     lines: list[SummaryLine]
@@ -104,6 +109,7 @@ class RunSummary(BaseModel):
     figures: ReportFigures
     episodes: list[ReportEpisode]
     omitted_episodes: int
+    suggested_loads: dict[str, dict[str, int]]
     complete: bool
 
 

@@ -26,6 +26,7 @@ class Context(Struct):
     from_us: where the reported range begins. `counts`, `latencies` and all costs start there.
     first_outage_us: when the quorum was lost, if that was before the first leader.
     services: the totals of each Service that has received requests.
+    doubts, loads: by Service, all doubts that have applied to its requests, and the suggested load.
     running: the number of running pods on each compute node.
     outage_codes: by kind of episode, the last code passed to `begin_outage`.
     shown: changes of the cluster state to attach to the current entry.
@@ -52,6 +53,8 @@ class Context(Struct):
     counts: dict[str, int] = {}
     latencies: dict[str, Latencies] = {}
     services: dict[str, dict[str, Any]] = {}
+    doubts: dict[str, dict[str, list[str]]] = {}
+    loads: dict[str, dict[str, int]] = {}
     running: dict[str, int] = {}
     outage_codes: dict[str, str] = {}
     violated: list[str] = []

@@ -69,6 +69,26 @@ class Episode(Struct):
     down_since_us: int | None = None
 
 
+class Rollout(Struct):
+    """A rollout under requests. cause_seq: that of its `Action`. ok, failed: the requests during it, once it has ended."""
+
+    workload: str
+    from_us: int
+    cause_seq: int | None
+    ongoing: bool = True
+    ok: int = 0
+    failed: int = 0
+
+
+class Backends(Struct, frozen=True):
+    """What a Service selects. load: suggested settings for `set-requests`. doubts: what each is about, by name."""
+
+    workloads: list[str]
+    load: dict[str, int]
+    doubts: dict[str, list[str]]
+    rollout: Rollout | None
+
+
 class Availability(Struct, frozen=True):
     """The times count from the first leader on, or from an earlier loss of the quorum."""
 

@@ -77,10 +77,8 @@ def summary_report(
         "tasks_finished": figures.performance.finished_tasks,
         "tasks_rerun": figures.fault_tolerance.rerun_tasks,
         "violations": sorted(context.violated),
-        "services": {
-            key: _service(context, totals, context.latencies.get(key, Latencies()))
-            for key, totals in context.services.items()
-        },
+        "services": {key: _service(context, key) for key in context.services},
+        "suggested_loads": dict(context.loads),
         **asdict(report),
         "figures": to_builtins(figures),
         "episodes": [describe_episode(episode, now_us, protocol) for episode in report.episodes],
@@ -128,7 +126,8 @@ def _assumptions(context: Context) -> str:
     return " ".join(parts)
 
 
-def _service(context: Context, totals: dict[str, Any], latencies: Latencies) -> dict[str, Any]:
+def _service(context: Context, key: str) -> dict[str, Any]:
+    totals, latencies = context.services[key], context.latencies.get(key, Latencies())
     return {
         "mean_ms": to_ms(latencies.mean_us),
         "p99_ms": to_ms(latencies.percentile_us(99)),
@@ -136,6 +135,10 @@ def _service(context: Context, totals: dict[str, Any], latencies: Latencies) -> 
         "sent": max(totals["sent"], totals["ok"] + totals["failed"]),
         "reasons": dict(totals["reasons"]),
         "assumptions": _assumptions(context),
+        "doubts": {
+            name: translate(f"request-doubt-{name}", names=", ".join(about))
+            for name, about in context.doubts.get(key, {}).items()
+        },
     }
 
 

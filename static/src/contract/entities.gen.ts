@@ -60,6 +60,14 @@ export interface LearnerEntity {
   node: string;
 }
 
+/** What a Service selects. load: suggested settings for `set-requests`. doubts: what each is about, by name. */
+export interface Backends {
+  workloads: readonly string[];
+  load: Readonly<Record<string, number>>;
+  doubts: Readonly<Record<string, readonly string[]>>;
+  rollout: { workload: string; from_us: number; cause_seq: number | null; ongoing: boolean; ok: number; failed: number } | null;
+}
+
 /** The requests to a Service. The figures are updated once a second. */
 export interface TrafficEntity {
   rate: number;

@@ -1664,6 +1664,7 @@ export interface RunQuestions {
  * complete: false if a long log has been read only in part. Repeat the request to continue.
  * partial: retention has removed entries, so the figures and episodes are incomplete.
  * omitted_episodes: those past the first 300 of their kind. version: that of the rules which computed the report.
+ * suggested_loads: for each Service with a selector, a `rate` and `work_ms` that its pods can bear.
  */
 export interface RunSummary {
   complete: boolean;
@@ -1680,6 +1681,7 @@ export interface RunSummary {
   outages: readonly SummaryLine[];
   partial: boolean;
   services: Readonly<Record<string, ServiceSummary>>;
+  suggested_loads: Readonly<Record<string, Readonly<Record<string, number>>>>;
   tasks_finished: number;
   tasks_rerun: number;
   to_us: number;
@@ -1805,9 +1807,14 @@ export interface SeenObject {
   kind: string;
 }
 
-/** The requests to a Service, counted once a second. reasons: of the failures. Latencies cover the successes. */
+/**
+ * The requests to a Service, counted once a second. reasons: of the failures. Latencies cover the successes.
+ *
+ * doubts: by name, what Synod cannot know about the manifests that received them.
+ */
 export interface ServiceSummary {
   assumptions: string;
+  doubts: Readonly<Record<string, string>>;
   failed: number;
   mean_ms: number | null;
   ok: number;

@@ -1,3 +1,13 @@
+request-doubt-port = No container declares the target port in { $names }. Synod assumes that it is open; if not, those requests are refused. Check targetPort and the selector.
+request-doubt-routing = These fields change the routing, but are not simulated: { $names }. Synod balances each request over all ready pods.
+request-doubt-hook-program = The image may lack a hook's program: { $names }. Synod assumes that it exists; if not, the hook fails at once. A sleep action needs no program.
+request-doubt-hook-duration = A hook's duration is assumed: { $names }. Set it with the annotation sim/pre-stop or sim/post-start.
+request-named-doubt = Doubt ({ $name }): { $text }
+request-totals = { $service }: { $sent } sent, { $ok } succeeded, { $failed } failed, { $retried } retried
+request-latency = Latency: mean { $mean } ms, p99 { $p99 } ms
+request-failures = { $count } failed because { $reason }
+request-fix = To keep a terminating pod listening, set lifecycle.preStop.sleep.seconds above the balancer's delay (5 suits the default) and below the grace period. This protects later rollouts, not the one that adds it.
+request-suggested = Using { $options }, which the Service's pods can bear.
 request-reason-no-service = the Service does not exist
 request-reason-no-match = the Service's selector matches no pod
 request-reason-no-port = no pod has the Service's target port

@@ -28,6 +28,21 @@ service-detection = Failure detection: { $grace_us }, normally 40 s.
 service-sample = 1 in { $every } drawn
 service-pod-dead = { $pod } cannot answer, but the balancer does not know yet
 service-pod-queue = Requests at { $pod }: { $count }
+service-send = Send requests
+service-work = CPU per request
+service-doubt = Doubt:
+service-restart = Restart rollout{ OPTIONAL($name, before: ": ") }
+service-rollout-dropped = { $ongoing ->
+    [yes] So far, this rollout has
+   *[no] This rollout
+  } dropped { $count } { $count ->
+    [one] request,
+   *[other] requests, mainly
+  } because { $reason }.
+service-rollout-lossless = This rollout dropped no requests ({ $count } served).
+service-rollout-ongoing = Rolling out. No request has failed so far.
+service-rollout-unclear = { $count } failed during this rollout, which may not be the cause.
+service-fault-cost = { $count } failed, mainly because { $reason }. { $cause }.
 service-graceful = Make later rollouts safe
 service-graceful-about = Replaces the pods, adding readinessProbe and preStop
 service-unit-requests = of requests

@@ -1154,6 +1154,7 @@ ui-scenario-file = or a file: a saved run, a scenario or a cluster export
 ui-cluster-from = To import your own cluster, use the output of kubectl get nodes,pods,deployments,replicasets,statefulsets,daemonsets -A -o yaml.
 ui-drop-here = Drop a saved run, a run database, a manifest, a scenario, a trace or the output of kubectl get
 ui-drop-unknown = Cannot open { $name }: it is not a saved run, manifest, scenario, trace or cluster export
+ui-drop-namespaces = Also creating the namespaces that the manifest needs: { $names }
 ui-drop-one = These files cannot be imported together. Drop one at a time
 ui-file-unreadable = Cannot read { $name }. Folders are not supported
 ui-file-opened = Replayed here: { $sentence }

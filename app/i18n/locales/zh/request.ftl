@@ -1,3 +1,13 @@
+request-doubt-port = { $names } 中没有容器声明目标端口。Synod 假定该端口已打开，否则这些请求会被拒绝。请检查 targetPort 和选择算符。
+request-doubt-routing = 这些字段会改变路由，但不被模拟：{ $names }。Synod 在所有就绪 Pod 之间分配每个请求。
+request-doubt-hook-program = 镜像中可能没有回调要运行的程序：{ $names }。Synod 假定它存在，否则回调会立即失败。sleep 动作不需要任何程序。
+request-doubt-hook-duration = 回调的时长是假定的：{ $names }。请用注解 sim/pre-stop 或 sim/post-start 设置。
+request-named-doubt = 疑点（{ $name }）：{ $text }
+request-totals = { $service }：发送 { $sent }，成功 { $ok }，失败 { $failed }，重试 { $retried }
+request-latency = 延迟：平均 { $mean } ms，p99 { $p99 } ms
+request-failures = { $count } 个失败，原因：{ $reason }
+request-fix = 要让正在终止的 Pod 继续监听，请将 lifecycle.preStop.sleep.seconds 设为大于负载均衡器的延迟（默认延迟下可用 5）且小于宽限期。它只保护之后的滚动更新，不保护添加它的这一次。
+request-suggested = 使用 { $options }，这是该 Service 的 Pod 能承受的负载。
 request-reason-no-service = Service 不存在
 request-reason-no-match = Service 的选择算符没有匹配任何 Pod
 request-reason-no-port = 没有 Pod 提供 Service 的目标端口

@@ -28,6 +28,18 @@ service-detection = 故障检测：{ $grace_us }，通常为 40 秒。
 service-sample = 抽样 1/{ $every }
 service-pod-dead = { $pod } 已无法响应，但负载均衡器尚不知情
 service-pod-queue = { $pod } 上的请求：{ $count } 个
+service-send = 发送请求
+service-work = 每个请求的 CPU 时间
+service-doubt = 疑点：
+service-restart = 滚动重启{ OPTIONAL($name, before: "：") }
+service-rollout-dropped = 本次滚动更新{ $ongoing ->
+    [yes] 目前已丢失
+   *[no] 丢失了
+  } { $count } 个请求，主要原因：{ $reason }。
+service-rollout-lossless = 本次滚动更新没有丢失请求（已处理 { $count } 个）。
+service-rollout-ongoing = 正在滚动更新，目前没有请求失败。
+service-rollout-unclear = 本次滚动更新期间有 { $count } 个请求失败，但未必由它引起。
+service-fault-cost = { $count } 个请求失败，主要是因为：{ $reason }。{ $cause }。
 service-graceful = 让之后的滚动更新不丢请求
 service-graceful-about = 替换 Pod，并添加 readinessProbe 和 preStop
 service-unit-requests = 请求成功

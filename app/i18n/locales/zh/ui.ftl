@@ -1049,6 +1049,7 @@ ui-scenario-file = 或选择文件：保存的运行、场景或集群导出文�
 ui-cluster-from = 要导入自己的集群，请使用 kubectl get nodes,pods,deployments,replicasets,statefulsets,daemonsets -A -o yaml 的输出。
 ui-drop-here = 拖放保存的运行、运行数据库、清单、场景、轨迹，或 kubectl get 输出的集群
 ui-drop-unknown = 无法打开 { $name }：它不是保存的运行、清单、场景、集群轨迹或集群导出文件
+ui-drop-namespaces = 同时创建清单所需的命名空间：{ $names }
 ui-drop-one = 这些文件不能一起导入，请每次拖放一个
 ui-file-unreadable = 无法读取 { $name }。不支持文件夹
 ui-file-opened = 已在此处重放：{ $sentence }

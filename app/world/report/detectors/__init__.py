@@ -8,6 +8,7 @@ from app.world.report.detectors.leadership import Leadership
 from app.world.report.detectors.objects import Objects
 from app.world.report.detectors.overwrites import Overwrites
 from app.world.report.detectors.requests import Requests
+from app.world.report.detectors.services import Services
 from app.world.report.detectors.serving import Serving
 from app.world.report.detectors.stale_reads import StaleReads
 from app.world.report.detectors.stalls import Stalls
@@ -30,6 +31,7 @@ DETECTORS: tuple[type[Detector], ...] = (
     Serving,
     Workloads,
     Requests,
+    Services,
     Tasks,
 )
 
