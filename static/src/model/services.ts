@@ -34,6 +34,7 @@ export interface Service extends Pick<
   key: string;
   name: string;
   namespace: string;
+  workMs: number;
   /** The pods that the balancer believes ready, and those that only finish their queues. */
   endpoints: Endpoint[];
   draining: Endpoint[];
@@ -104,7 +105,7 @@ export function assumptionsOf(state: Entities): { brief: string; full: string } 
   };
 }
 
-/** Return the Services, those with traffic first. A stopped one is left out once it has been deleted. */
+/** Return the Services, those with traffic first, and the newest of these first. A stopped one is left out once it has been deleted. */
 export function servicesOf(state: Entities, nowUs: number): Service[] {
   const services = [...state.kind('traffic')].map(([key, fields]): Service => {
     const { rate, policy, retries, failed = 0, sample = 1, stale } = fields as unknown as TrafficEntity;
@@ -129,11 +130,13 @@ export function servicesOf(state: Entities, nowUs: number): Service[] {
     const [namespace = '', name = ''] = key.split('/');
     const [seconds, last] = [secondsOf(fields.series, nowUs), failures.at(-1)];
     const failure = last && { request: number(last.request), reason: text(last.reason) };
-    const figures = { failed, seconds, recent: sumOf(seconds.slice(-RECENT_S)), failure };
+    const workMs = number(fields.work_ms);
+    const figures = { workMs, failed, seconds, recent: sumOf(seconds.slice(-RECENT_S)), failure };
     return { key, name, namespace, rate, policy, retries, sample, stale, endpoints, draining, ...figures };
   });
   return services
     .filter(({ key, rate }) => rate > 0 || state.get('Service', key))
+    .reverse()
     .sort((a, b) => Math.sign(b.rate) - Math.sign(a.rate));
 }
 

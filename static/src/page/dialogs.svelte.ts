@@ -1,5 +1,21 @@
 /** Tracks the open dialog. Only one is open at a time. */
-export type DialogName = 'tasks' | 'submit' | 'keys' | 'taint' | 'add-node' | 'compare' | 'node-pool' | 'autoscaler' | 'descheduler' | 'yaml' | 'edit' | 'share' | 'state' | 'until' | 'invite' | 'class';
+export type DialogName =
+  | 'tasks'
+  | 'submit'
+  | 'keys'
+  | 'taint'
+  | 'add-node'
+  | 'compare'
+  | 'node-pool'
+  | 'autoscaler'
+  | 'descheduler'
+  | 'yaml'
+  | 'edit'
+  | 'share'
+  | 'state'
+  | 'until'
+  | 'invite'
+  | 'class';
 
 /** A trace's files. */
 export interface Tables {
@@ -19,6 +35,8 @@ export interface Opened {
   subject?: string;
   /** A manifest to prefill. */
   text?: string;
+  /** Why the server rejected that manifest. */
+  rejection?: string;
   /** Trace files that were dropped on the page. */
   tables?: Tables;
 }

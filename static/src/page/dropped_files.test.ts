@@ -1,6 +1,7 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import type { AppState } from './app.svelte';
-import { openDroppedFiles } from './dropped_files';
+import { openDroppedFiles, pastedFiles } from './dropped_files';
+import { stateOf } from '../model/fixture';
 import { dialogs } from './dialogs.svelte';
 
 const POD = 'apiVersion: v1\nkind: Pod\n';
@@ -12,9 +13,39 @@ const app = { toasts: { say: vi.fn(), failed: vi.fn() } } as unknown as AppState
 describe('dropped files', () => {
   afterEach(() => dialogs.close());
 
-  it('manifests open in the submit dialog, concatenated', async () => {
+  it.each([true, false])(
+    'a manifest is applied with its namespace, or else opens in the editor (%s)',
+    async (ok) => {
+      const send = vi.fn().mockResolvedValue({ ok, refused: { code: 'http-429', fields: {} } });
+      const live = {
+        canAct: true,
+        send,
+        timeline: { state: stateOf({}) },
+        toasts: { info: vi.fn() },
+      } as unknown as AppState;
+      await openDroppedFiles(live, [file(`${POD}metadata: {namespace: shop}`)]);
+      expect(send.mock.calls[0]![0].manifest).toMatch(/kind: Namespace\n.*shop.*\n---\napiVersion/);
+      expect(dialogs.opened?.rejection === undefined).toBe(ok);
+    },
+  );
+
+  it.each([
+    ['div', POD, 1],
+    ['div', 'hello', 0],
+    ['input', POD, 0],
+    ['textarea', POD, 0],
+  ])('pasting into %s: %j', (tag, text, count) => {
+    const event = { target: document.createElement(tag), clipboardData: { getData: () => text } };
+    expect(pastedFiles(event as unknown as ClipboardEvent)).toHaveLength(count);
+  });
+
+  it('manifests that cannot be applied now open in the submit dialog, concatenated', async () => {
     await openDroppedFiles(app, [file(POD), file('{"apiVersion": "v1", "kind": "Service"}', 'b.json')]);
-    expect(dialogs.opened).toMatchObject({ name: 'submit', subject: 'manifest', text: `${POD}\n---\n{"apiVersion": "v1", "kind": "Service"}` });
+    expect(dialogs.opened).toMatchObject({
+      name: 'submit',
+      subject: 'manifest',
+      text: `${POD}\n---\n{"apiVersion": "v1", "kind": "Service"}`,
+    });
   });
 
   it.each([
@@ -26,10 +57,22 @@ describe('dropped files', () => {
   });
 
   it.each([
-    ['what does not belong together', [file(POD), file('machines: []')], 'These files cannot be imported together. Drop one at a time'],
+    [
+      'what does not belong together',
+      [file(POD), file('machines: []')],
+      'These files cannot be imported together. Drop one at a time',
+    ],
     ['two tables of one sort', [PODS, PODS], 'These files cannot be imported together. Drop one at a time'],
-    ['a lesson', [file('steps: []', 'l.yaml')], 'Cannot open l.yaml: it is not a saved run, manifest, scenario, trace or cluster export'],
-    ['a scheduler profile', [file('apiVersion: x\nkind: KubeSchedulerConfiguration', 'p.yaml')], 'Cannot open p.yaml: it is not a saved run, manifest, scenario, trace or cluster export'],
+    [
+      'a lesson',
+      [file('steps: []', 'l.yaml')],
+      'Cannot open l.yaml: it is not a saved run, manifest, scenario, trace or cluster export',
+    ],
+    [
+      'a scheduler profile',
+      [file('apiVersion: x\nkind: KubeSchedulerConfiguration', 'p.yaml')],
+      'Cannot open p.yaml: it is not a saved run, manifest, scenario, trace or cluster export',
+    ],
   ])('%s is rejected with a message', async (_name, files, message) => {
     await expect(openDroppedFiles(app, files)).rejects.toThrow(message);
     expect(dialogs.opened).toBeNull();

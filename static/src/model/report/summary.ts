@@ -5,6 +5,7 @@ import type { Episode, Outage, Report } from '.';
 
 export interface Summary extends Pick<RunSummary, 'complete' | 'lines' | 'outages'> {
   episodes: readonly Episode[];
+  services?: RunSummary['services'];
   downtime_us: number;
   omitted_episodes: number;
   partial: boolean;

@@ -12,6 +12,7 @@ one line, which opens the rest.
   import ContextMenu from '../../widgets/ContextMenu.svelte';
   import RequestChart from './RequestChart.svelte';
   import ServiceControls from './ServiceControls.svelte';
+  import ServiceResult from './ServiceResult.svelte';
 
   let { service, brief = false }: { service: Service; brief?: boolean } = $props();
   const app = useApp();
@@ -40,6 +41,7 @@ one line, which opens the rest.
       </button>
     {/if}
   </div>
+  <ServiceResult {service} />
   <div class="chart"><RequestChart {seconds} /></div>
   <p class="key" title={assumptions.full}>
     <span><i class="ok"></i>{serviceText('key-ok')}</span>

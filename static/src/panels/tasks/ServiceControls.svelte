@@ -1,8 +1,9 @@
 <!--
 @component
-Changes a Service's request rate, policy and retries.
+Changes a Service's request rate, work per request, policy and retries.
 -->
 <script lang="ts">
+  import { spanText } from '../../i18n';
   import { POLICIES, serviceText, type Service } from '../../model/services';
   import { useApp } from '../../page/app.svelte';
   import { setRequests } from './commands';
@@ -10,12 +11,15 @@ Changes a Service's request rate, policy and retries.
 
   let { service }: { service: Service } = $props();
   const RATES = [0, 2, 6, 10, 15, 20, 25, 30, 40, 60, 100, 200];
+  const WORK_MS = [1, 2, 5, 10, 20, 50, 100, 200, 500, 1000];
   const RETRIES = 2;
   const app = useApp();
   const actualRate = $derived(service.rate);
   const policy = $derived(service.policy);
   const retries = $derived(service.retries > 0);
   const rates = $derived([...new Set([...RATES, actualRate])].sort((a, b) => a - b));
+  const workMs = $derived(service.workMs);
+  const works = $derived([...new Set([...WORK_MS, workMs])].sort((a, b) => a - b));
   /** Follows the slider while it is dragged. */
   let rate = $derived(actualRate);
   const change = (settings: object): void => void app.send(setRequests(service, settings));
@@ -50,6 +54,16 @@ Changes a Service's request rate, policy and retries.
         />{serviceText('retry')}
       </label>
     </div>
+    <label>
+      {serviceText('work')}
+      <select
+        class="stage-button"
+        value={workMs}
+        onchange={({ currentTarget }) => change({ work_ms: Number(currentTarget.value) })}
+      >
+        {#each works as one (one)}<option value={one}>{spanText(one * 1000)}</option>{/each}
+      </select>
+    </label>
   </fieldset>
 {:else}
   <p>

@@ -11,10 +11,11 @@ a column of the stage or, if `brief`, two lines below the nodes.
   import { showView } from '../../page/views.svelte';
   import { startDeployment, startService } from './commands';
   import { offers, work } from './menus';
+  import IdleServices from './IdleServices.svelte';
   import Scale from './Scale.svelte';
   import { workloadFacts } from './workload_facts';
   import WorkloadButton from './WorkloadButton.svelte';
-  import { memoizeByKinds } from '../../model/state';
+  import { at, memoizeByKinds } from '../../model/state';
   import { WATCHED } from '../../model/workloads';
   import { servicesOf, serviceText } from '../../model/services';
   import { stageFocus } from '../../page/focus.svelte';
@@ -36,6 +37,12 @@ a column of the stage or, if `brief`, two lines below the nodes.
   });
   const deployment = $derived((app.kind('Deployment'), startDeployment(app.timeline.state)));
   const services = $derived((void throttle.stamp, servicesOf(app.timeline.state, app.timeline.nowUs)));
+  const idle = $derived(
+    [...(offers(app, 'set-requests') ? app.kind('Service') : [])]
+      .filter(([, service]) => at(service, 'spec', 'selector'))
+      .map(([key]) => key)
+      .filter((key) => !services.some((one) => one.key === key && (one.rate > 0 || !brief))),
+  );
   const offersService = $derived(
     services.length === 0 && offers(app, 'set-requests') && offers(app, 'submit-manifest'),
   );
@@ -104,7 +111,10 @@ a column of the stage or, if `brief`, two lines below the nodes.
           </span>
         </WorkloadButton>
       {/each}
-      {@render rest()}{#if offersService}{@render service()}{:else}{@render add()}{/if}
+      {@render rest()}{#if idle.length > 0}<IdleServices
+          keys={idle}
+          brief
+        />{:else if offersService}{@render service()}{:else}{@render add()}{/if}
     </div>
     {@render answers()}
   </div>
@@ -116,6 +126,7 @@ a column of the stage or, if `brief`, two lines below the nodes.
     </div>
     <div class="list" data-facts>
       {#each services as one (one.key)}<ServiceCard service={one} />{/each}
+      <IdleServices keys={idle} />
       {#each listed as { workload, lines, bad } (workload.id)}
         <div class="card" class:bad>
           <div class="row">

@@ -29,14 +29,23 @@ it.each([
   expect(rollOut(...deployment({ image }), false).command.image).toBe(next);
 });
 
+const hooked = (preStop: object) => ({ readinessProbe: {}, lifecycle: { preStop } });
+
 it.each([
-  [{}, ['readinessProbe', 'preStop']],
-  [{ readinessProbe: {} }, ['preStop']],
-  [{ lifecycle: { preStop: {} } }, null],
-])('makes the container %j stop gracefully by adding %j', (container, added) => {
-  expect(JSON.stringify(addGracefulStop(...deployment(container))).match(/readinessProbe|preStop/g)).toEqual(
-    added,
-  );
+  [{}, 500, /"port":6379.*"seconds":5/],
+  [{ ports: [{ containerPort: 81 }] }, 500, /"port":81/],
+  [hooked({ sleep: { seconds: 5 } }), 500, /^$/],
+  [hooked({ exec: { command: ['/drain'] } }), 500, /^$/],
+  [hooked({ exec: { command: ['sleep', '5'] } }), 40_000, /"seconds":44},"exec":null.*PeriodSeconds":74/],
+])('makes the container %j stop gracefully after %i ms', (container, delay_ms, patch) => {
+  const spec = { containers: [{ name: 'main' }], extra: JSON.stringify({ containers: [container] }) };
+  const state = stateOf({
+    Deployment: { 'default/web': { metadata: { name: 'web' }, spec: { template: { spec } } } },
+    Service: { 'default/db': { spec: { ports: [{ targetPort: 6379 }] } } },
+    traffic: { 'default/db': { delay_ms } },
+    backends: { 'default/db': { workloads: ['Deployment/default/web'] } },
+  });
+  expect(addGracefulStop(state, workloads(state)[0]!)[0]?.object ?? '').toMatch(patch);
 });
 
 it.each([

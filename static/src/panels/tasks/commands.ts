@@ -1,7 +1,8 @@
 /** The commands behind the stage's Kubernetes buttons. Pure. */
-import { at, list, nodesOf, number, record, text, type Entities } from '../../model/state';
+import { at, list, nodesOf, number, record, text, type Entities, type Fields } from '../../model/state';
 import type { Workload } from '../../model/workloads';
 import type { Command } from '../../wire/socket';
+import { backendsOf } from '../../model/service_results';
 import type { Service } from '../../model/services';
 
 /** With the trips through the log, its result arrives after about 15 s. */
@@ -16,7 +17,8 @@ export const ONE_TASK = {
 /** A bad version exits with an error before it is ready. */
 const CRASHES = { 'sim/exit-code': '1', 'sim/duration': '1s', 'sim/ready-after': '60s' };
 const FIRST_RATE = 15;
-const PRE_STOP_S = 8;
+/** The time for a change of endpoints to reach the balancer, and for a pod to finish its queue. */
+const MARGIN_S = 4;
 const SCORING = 'sim/scoring';
 
 function patch(kind: string, namespace: string, name: string, object: object): Command {
@@ -98,17 +100,65 @@ export const setRequests = ({ name, namespace }: Service, changes: object): Comm
   ...changes,
 });
 
-/** Give a workload's pods a readiness probe and a `preStop` sleep. Returns nothing if they have such a hook. */
-export function addGracefulStop(state: Entities, { kind, key, name, namespace }: Workload): Command[] {
-  const first = record(list(at(state.get(kind, key), 'spec', 'template', 'spec', 'containers'))[0]);
-  if (at(first, 'lifecycle', 'preStop')) return [];
-  const probe = first.readinessProbe ? {} : { readinessProbe: { tcpSocket: { port: 80 }, periodSeconds: 1 } };
-  const container = {
-    name: first.name,
-    ...probe,
-    lifecycle: { preStop: { sleep: { seconds: PRE_STOP_S } } },
+export function startRequests(state: Entities, key: string): Command {
+  const [namespace, service] = key.split('/');
+  return {
+    type: 'set-requests',
+    service,
+    namespace,
+    rate: FIRST_RATE,
+    work_ms: 1,
+    ...backendsOf(state, key).load,
   };
-  return [patch(kind, namespace, name, { spec: { template: { spec: { containers: [container] } } } })];
+}
+
+/** Return the container that serves a Service's port, and a probe of its own port if it needs one. */
+function probeFor(containers: Fields[], { targetPort, protocol = 'TCP' }: Fields): [unknown, object] {
+  const portsOf = (one: unknown): Fields[] => list(at(one, 'ports')).map(record);
+  const target = containers.find((one) =>
+    portsOf(one).some(({ name, containerPort }) => [name, containerPort].includes(targetPort)),
+  );
+  const serving = target ?? containers[0];
+  const own = portsOf(serving).find((one) => (one.protocol ?? 'TCP') === 'TCP')?.containerPort;
+  const port = target ? targetPort : (own ?? Number(targetPort));
+  const isNeeded = port && protocol === 'TCP' && !serving?.readinessProbe;
+  return [serving, isNeeded ? { readinessProbe: { tcpSocket: { port }, periodSeconds: 1 } } : {}];
+}
+
+/**
+ * Give a workload that gets requests what it lacks of a readiness probe, a `preStop` sleep that outlasts the balancer's delay, and a
+ * grace period that outlasts the sleep. A hook that does more than sleep is kept.
+ */
+export function addGracefulStop(state: Entities, { id, kind, key, name, namespace }: Workload): Command[] {
+  const services = [...state.kind('traffic')].filter(([one]) =>
+    backendsOf(state, one).workloads?.includes(id),
+  );
+  if (services[0] === undefined) return [];
+  const seconds =
+    MARGIN_S + Math.ceil(Math.max(1, ...services.map(([, one]) => number(one.delay_ms))) / 1000);
+  const pod = record(at(state.get(kind, key), 'spec', 'template', 'spec'));
+  const extra = list(at(JSON.parse(text(pod.extra) || '{}'), 'containers'));
+  const current = list(pod.containers).map((one, index) => ({ ...record(extra[index]), ...record(one) }));
+  const [serving, probe] = probeFor(
+    current,
+    record(list(at(state.get('Service', services[0][0]), 'spec', 'ports'))[0]),
+  );
+  const containers = current.flatMap((one) => {
+    const hook = at(one, 'lifecycle', 'preStop');
+    const script = /^(?:\S*sh -c )?\S*sleep (\d+)s?$/.exec(list(at(hook, 'exec', 'command')).join(' '));
+    const isShort = !hook || Number(at(hook, 'sleep', 'seconds') ?? script?.[1]) < seconds;
+    const lifecycle = { preStop: { sleep: { seconds }, ...(script && { exec: null }) } };
+    const added = { ...(one === serving && probe), ...(isShort && { lifecycle }) };
+    return Object.keys(added).length > 0 ? { name: one.name, ...added } : [];
+  });
+  const graceS = number(pod.terminationGracePeriodSeconds ?? 30);
+  const spec = {
+    ...(containers.length > 0 && { containers }),
+    ...(graceS < seconds + MARGIN_S && {
+      terminationGracePeriodSeconds: seconds + Math.max(graceS, MARGIN_S),
+    }),
+  };
+  return Object.keys(spec).length > 0 ? [patch(kind, namespace, name, { spec: { template: { spec } } })] : [];
 }
 
 /** Roll out the next version of a workload's first container. `equivalent` is what one would do with a real image. */

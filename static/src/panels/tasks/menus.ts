@@ -3,14 +3,15 @@ import { following, type Subject } from '../../follow/following.svelte';
 import { WORKLOAD_KINDS } from '../../follow/triggers';
 import { formatMessage, ui, type FieldsOf } from '../../i18n';
 import { kubectlOf } from '../../model/kubectl';
-import { nodesOf } from '../../model/state';
-import { deletionText, podsOfWorkload, type Workload } from '../../model/workloads';
+import { memoizeByKinds, nodesOf } from '../../model/state';
+import { deletionText, podsOfWorkload, WATCHED, workloads, type Workload } from '../../model/workloads';
 import type { AppState } from '../../page/app.svelte';
 import type { MenuItem } from '../../widgets/ContextMenu.svelte';
 import type { Command } from '../../wire/socket';
 import { allows } from '../actions/commands';
 import { addGracefulStop, rollOut, setScoring } from './commands';
-import { servicesOf, serviceText } from '../../model/services';
+import { backendsOf } from '../../model/service_results';
+import { serviceText, type Service } from '../../model/services';
 
 export const work = (code: string, fields?: FieldsOf): string => formatMessage('work', code, fields);
 
@@ -30,6 +31,27 @@ function item(app: AppState, label: string, command: Command, more: Partial<Menu
     : [];
 }
 
+const gracefulStop = (app: AppState, workload: Workload): MenuItem[] =>
+  addGracefulStop(app.timeline.state, workload).flatMap((command) =>
+    item(app, serviceText('graceful'), command, { hint: serviceText('graceful-about') }),
+  );
+
+const rollable = memoizeByKinds([...WATCHED], (state) => workloads(state).filter((one) => one.rollable));
+
+/** Offer to restart a Service's workloads, and to fix the one whose rollout has dropped requests. */
+export function rolloutButtons(app: AppState, { key }: Service): MenuItem[] {
+  const { workloads: ids, rollout } = backendsOf(app.timeline.state, key);
+  const selected = rollable(app.timeline.state).filter(({ id }) => ids?.includes(id));
+  return selected.flatMap((workload) => {
+    const { id, kind, name, namespace } = workload;
+    const label = serviceText('restart', { name: selected.length > 1 ? name : '' });
+    return [
+      ...item(app, label, { type: 'restart-rollout', kind, name, namespace }),
+      ...(rollout?.workload === id && rollout.failed ? gracefulStop(app, workload) : []),
+    ];
+  });
+}
+
 export function workloadMenu(app: AppState, workload: Workload): MenuItem[] {
   const { state } = app.timeline;
   const { kind, name, namespace, owned, paused } = workload;
@@ -47,10 +69,8 @@ export function workloadMenu(app: AppState, workload: Workload): MenuItem[] {
       { type: 'undo-rollout', ...object },
       { disabled: kind === 'Deployment' && owned.length < 2 },
     ),
-    ...(servicesOf(state, app.timeline.nowUs).length > 0 ? addGracefulStop(state, workload) : []).flatMap(
-      (command) => item(app, serviceText('graceful'), command, { hint: serviceText('graceful-about') }),
-    ),
-    ...item(app, ui('rollout-restart'), { type: 'restart-rollout', ...object }, { secondary: true }),
+    ...item(app, ui('rollout-restart'), { type: 'restart-rollout', ...object }),
+    ...gracefulStop(app, workload),
   ];
   const subjects: Subject[] = WORKLOAD_KINDS.includes(kind)
     ? [{ kind: 'workload', id: `${kind}/${workload.key}` }]

@@ -1,0 +1,28 @@
+import { expect, it } from 'vitest';
+import type { Episode } from './report';
+import { costTexts } from './service_results';
+
+const burst = (seq: number, to_us = 20) =>
+  ({
+    kind: 'requests-failing',
+    affected: ['Service/default/web'],
+    reason: 'pod-stopped',
+    to_us,
+    cost: { failed_requests: 4 },
+    cause: { seq, at_us: 0, message: 'episode-action-node-killed', arguments: { node: 'c1', role: '' } },
+  }) as unknown as Episode;
+
+it.each([
+  [
+    { failed: 8 },
+    [burst(1), burst(1)],
+    /^This rollout dropped 8 requests, mainly because the pod had stopped/,
+  ],
+  [{ ok: 9 }, [burst(2, 5)], /^This rollout dropped no requests \(9 served\).$/],
+  [{ ongoing: true }, [], /^Rolling out/],
+  [{ ok: 9, failed: 4 }, [burst(2)], /may not be the cause.*c1 was killed/],
+  [{}, [], /^$/],
+])('describes the rollout %j', (fields, episodes, expected) => {
+  const rollout = { workload: '', from_us: 10, cause_seq: 1, ongoing: false, ok: 0, failed: 0, ...fields };
+  expect(costTexts({ episodes, outages: [] }, 'default/web', { rollout }).join(' ')).toMatch(expected);
+});

@@ -1,0 +1,45 @@
+/** What the report says about a Service: the cost of its last rollout or fault, and the doubts. Pure. */
+import type { Backends } from '../contract/entities.gen';
+import { formatMessage } from '../i18n';
+import type { Episode, Report } from './report';
+import { causeText } from './report/text';
+import { serviceText } from './services';
+import type { Entities } from './state';
+
+export const backendsOf = (state: Entities, key: string): Partial<Backends> =>
+  state.get('backends', key) ?? {};
+
+export const doubtTexts = ({ doubts = {} }: Partial<Backends>): string[] =>
+  Object.entries(doubts).map(([name, about]) =>
+    formatMessage('request', `doubt-${name}`, { names: about.join(', ') }),
+  );
+
+const failedIn = ({ cost }: Episode): number => cost.failed_requests ?? 0;
+
+function costOf(episodes: Episode[]): { count: number; reason: string } {
+  const worst = episodes.reduce((most, one) => (failedIn(one) > failedIn(most) ? one : most));
+  const count = episodes.reduce((sum, one) => sum + failedIn(one), 0);
+  return { count, reason: formatMessage('request', `reason-${worst.reason}`) };
+}
+
+/** Describe the last rollout, and the last other cause of failures since it began. */
+export function costTexts(report: Report, key: string, { rollout }: Partial<Backends>): string[] {
+  const failing = report.episodes
+    .filter(({ kind, affected }) => kind === 'requests-failing' && affected.includes(`Service/${key}`))
+    .filter(({ to_us }) => (to_us ?? Infinity) >= (rollout?.from_us ?? 0))
+    .sort((a, b) => (a.to_us ?? Number.MAX_VALUE) - (b.to_us ?? Number.MAX_VALUE));
+  const causedBy = (seq: unknown): Episode[] => failing.filter(({ cause }) => cause && cause.seq === seq);
+  const own = causedBy(rollout?.cause_seq);
+  const other = failing.filter((one) => !own.includes(one)).at(-1);
+  const texts = [];
+  if (own.length > 0)
+    texts.push(serviceText('rollout-dropped', { ...costOf(own), ongoing: rollout?.ongoing }));
+  else if (rollout?.failed) texts.push(serviceText('rollout-unclear', { count: rollout.failed }));
+  else if (rollout?.ok) texts.push(serviceText('rollout-lossless', { count: rollout.ok }));
+  else if (rollout?.ongoing && !other) texts.push(serviceText('rollout-ongoing'));
+  if (other) {
+    const cost = costOf(other.cause ? causedBy(other.cause.seq) : [other]);
+    texts.push(serviceText('fault-cost', { ...cost, cause: causeText(other) }));
+  }
+  return texts;
+}

@@ -1,0 +1,61 @@
+<!--
+@component
+Starts requests to a Service, at a load that its pods can bear. A few Services have a card each, and more share a menu.
+-->
+<script lang="ts">
+  import { serviceText } from '../../model/services';
+  import { useApp } from '../../page/app.svelte';
+  import { stageFocus } from '../../page/focus.svelte';
+  import ContextMenu from '../../widgets/ContextMenu.svelte';
+  import { startRequests } from './commands';
+
+  let { keys, brief = false }: { keys: string[]; brief?: boolean } = $props();
+  const CARDS_MAX = 3;
+  const app = useApp();
+  let anchor = $state<HTMLElement>();
+  const items = $derived(
+    keys.map((key) => ({ label: `Service ${key.replace(/^default\//, '')}`, run: () => start(key) })),
+  );
+
+  function start(key: string): void {
+    if (app.look === null) stageFocus.choose('kubernetes');
+    void app.send(startRequests(app.timeline.state, key));
+  }
+</script>
+
+{#if brief || keys.length > CARDS_MAX}
+  <button
+    class="stage-button opens"
+    aria-haspopup="dialog"
+    disabled={!app.canAct}
+    onclick={({ currentTarget }) => (anchor = anchor ? undefined : currentTarget)}
+  >
+    {serviceText('send')}
+  </button>
+  {#if anchor}<ContextMenu
+      title={serviceText('send')}
+      {anchor}
+      {items}
+      onclose={() => (anchor = undefined)}
+    />{/if}
+{:else}
+  {#each items as { label, run } (label)}
+    <div role="group" aria-label={label}>
+      <b>{label}</b>
+      <button class="stage-button" disabled={!app.canAct} onclick={run}>{serviceText('send')}</button>
+    </div>
+  {/each}
+{/if}
+
+<style>
+  div {
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
+    gap: 0.4em;
+    padding: 0.35em 0.5em;
+    border: 1px solid var(--client);
+    border-radius: var(--r-3);
+    overflow-wrap: anywhere;
+  }
+</style>

@@ -1,0 +1,49 @@
+<!--
+@component
+What a Service's last rollout or fault cost, the doubts about that, and buttons that try a rollout.
+-->
+<script lang="ts">
+  import { backendsOf, costTexts, doubtTexts } from '../../model/service_results';
+  import { serviceText, type Service } from '../../model/services';
+  import { useApp } from '../../page/app.svelte';
+  import { offers, rolloutButtons } from './menus';
+
+  let { service }: { service: Service } = $props();
+  const app = useApp();
+  const backends = $derived({ ...backendsOf(app.timeline.state, service.key) });
+  /** The entries of 1.4.0 have no doubts, but their summary does. */
+  const stored = $derived(app.report.loaded?.summary.services?.[service.key]?.doubts ?? {});
+  const buttons = $derived(
+    service.rate > 0 && offers(app, 'set-requests') ? rolloutButtons(app, service) : [],
+  );
+</script>
+
+<div>
+  {#each buttons as { label, hint, disabled, run }, index (index)}
+    <button class="stage-button" title={hint} {disabled} onclick={run}>{label}</button>
+  {/each}
+</div>
+{#each costTexts(app.report.atCursor, service.key, backends) as text (text)}<p data-cost>{text}</p>{/each}
+{#each backends.doubts ? doubtTexts(backends) : Object.values(stored) as text (text)}
+  <p data-doubt><b>{serviceText('doubt')}</b> {text}</p>
+{/each}
+
+<style>
+  div {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0.3em;
+  }
+  button {
+    max-width: 100%;
+    overflow: hidden;
+  }
+  p {
+    margin: 0.25em 0;
+    line-height: 1.3;
+    overflow-wrap: anywhere;
+  }
+  b {
+    color: var(--bad);
+  }
+</style>
