@@ -32,7 +32,7 @@ def summary(run):
     [
         ({}, [app(8080)], "port", "Deployment web (80)"),
         ({}, [app(), app(0) | {"metadata": {"name": "worker"}}], "port", "in Deployment worker (80)."),
-        ({}, [app(0)], "", ""),
+        ({}, [app(0, livenessProbe={"httpGet": {"port": 9090}})], "", ""),
         ({}, [app(9090, **PROBE)], "", ""),
         ({"type": "LoadBalancer"}, [hooked("sh", "-c", "sleep 5", image="nginx:alpine")], "", ""),
         ({}, [hooked("bash", "-c", "sleep 5", image="nginx:alpine")], "hook-program", "bash"),

@@ -116,12 +116,14 @@ def _known_ports(template: Template) -> set[int | str]:
 
 
 def doubts_of(route: Route, templates: Sequence[Template], is_first_model: bool) -> Iterator[Doubt]:
-    """Yield the doubts. Declaring ports is optional, so pods raise none if they all say nothing about theirs."""
+    """Yield the doubts. Declaring ports is optional, so declaring none is no reason by itself."""
     yield from (("routing", field) for field in route.ignored)
     known = [_known_ports(one) for one in templates]
+    is_known_elsewhere = any(route.port in ports for ports in known)
     for template, ports in zip(templates, known, strict=True):
         is_simulated = isinstance(route.port, str) or all(map(server_of, template.containers()))
-        if any(known) and route.port not in ports and not is_simulated:
+        is_expected = is_known_elsewhere or any(map(_declared, template.containers()))
+        if is_expected and route.port not in ports and not is_simulated:
             yield "port", f"{template.name} ({route.port})"
         for container in template.containers():
             yield from _hook_doubts(template, container, is_first_model)
