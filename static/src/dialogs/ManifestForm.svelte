@@ -15,7 +15,7 @@ An editor for manifests of any kind that the API server supports, with errors ma
   import type { Editor } from './editor';
   import { EXAMPLES } from './examples';
   import { EXAMPLE, manifestProblems, parseServerProblems, type Problem } from './problems';
-  import { withoutSchemas } from './schemas';
+  import { withoutSchemas } from '../model/schemas';
 
   const VALIDATED_LENGTH_MAX = 50_000;
 

@@ -1,6 +1,6 @@
 /** Applies a dropped or pasted manifest. It needs the YAML parser, so load it on demand. */
 import { parseAllDocuments } from 'yaml';
-import { withoutSchemas } from '../dialogs/schemas';
+import { withoutSchemas } from '../model/schemas';
 import { refusalText, ui } from '../i18n';
 import { at, list, text, type Entities } from '../model/state';
 import type { AppState } from './app.svelte';

@@ -4,7 +4,8 @@
  */
 const SCHEMA = /^([ -]*)(?:openAPIV3Schema|"openAPIV3Schema"):\s*$/;
 export const SCHEMAS_KEPT_MAX = 1_000_000;
-export const STUB = '{"description": "Schema omitted because the manifest is larger than 1 MB. Use kubectl to keep it."}';
+export const STUB =
+  '{"description": "Schema omitted because the manifest is larger than 1 MB. Use kubectl to keep it."}';
 
 export function withoutSchemas(text: string): string {
   if (text.length <= SCHEMAS_KEPT_MAX || !text.includes('openAPIV3Schema')) return text;

@@ -17,7 +17,12 @@ it('schemas are blanked, and other lines keep their numbers', () => {
   ];
   const padding = `${'#'.repeat(SCHEMAS_KEPT_MAX)}\n`;
   expect(withoutSchemas(text.join('\n'))).toBe(text.join('\n'));
-  expect(withoutSchemas(padding + text.join('\n')).slice(padding.length).split('\n')).toEqual([...text.slice(0, 3), `    openAPIV3Schema: ${STUB}`, '', '', '', '', ...text.slice(8)]);
+  expect(
+    withoutSchemas(padding + text.join('\n'))
+      .slice(padding.length)
+      .split('\n'),
+  ).toEqual([...text.slice(0, 3), `    openAPIV3Schema: ${STUB}`, '', '', '', '', ...text.slice(8)]);
 });
 
-it('a manifest without schemas is unchanged', () => expect(withoutSchemas('kind: Pod\n')).toBe('kind: Pod\n'));
+it('a manifest without schemas is unchanged', () =>
+  expect(withoutSchemas('kind: Pod\n')).toBe('kind: Pod\n'));
