@@ -101,16 +101,12 @@ def _imported_run_for(fields: dict[str, Any]) -> str | None:
     return imported_run(None if fields["type"] == "drain-node" else fields["node"])
 
 
-def _suggested_load(server: Server, run_path: str, fields: dict[str, Any]) -> dict[str, int]:
-    """Return a load that suits a Service's pods, unless it already has settings."""
-    while not (summary := server.request("GET", f"{run_path}/summary")).get("complete", True):
-        pass  # Each request reads more of the log.
+def _suggest_load(server: Server, run_path: str, fields: dict[str, Any]) -> None:
+    """Name a load that suits a Service's pods, unless it already has settings."""
+    summary = server.request("GET", f"{run_path}/summary")
     key = f"{fields.get('namespace', 'default')}/{fields.get('service')}"
-    load: dict[str, int] = summary.get("suggested_loads", {}).get(key, {})
-    if not load or key in summary["services"]:
-        return {}
-    warn(translate("request-suggested", options=f"--rate {load['rate']} --work-ms {load['work_ms']}"))
-    return load
+    if (load := summary.get("suggested_loads", {}).get(key)) and key not in summary["services"]:
+        warn(translate("request-suggested", options=f"--rate {load['rate']} --work-ms {load['work_ms']}"))
 
 
 def send(
@@ -118,9 +114,8 @@ def send(
 ) -> None:
     """Submit a command and report its result. Exit with status 2 if its target is missing, 1 for other failures."""
     run_path = server.run_path(announce=False, preferred=_imported_run_for(fields))
-    # A command with an ID must be the same when it is repeated.
-    if fields["type"] == "set-requests" and id is None and fields.keys().isdisjoint(("rate", "work_ms")):
-        fields = fields | _suggested_load(server, run_path, fields)
+    if fields["type"] == "set-requests" and fields.keys().isdisjoint(("rate", "work_ms")):
+        _suggest_load(server, run_path, fields)
     accepted = submit(server, run_path, fields, id, ignore_not_found)
     if "ignored" in accepted:
         warn(
