@@ -281,7 +281,7 @@ def test_diff_reports_the_divergence_and_metrics(cli: Any, app: Flask, scenario:
     lines = result.output.splitlines()
     assert lines[0].startswith("the same up to 8.0 s, ")
     assert f"  killed: command: kill {leader}" in lines, result.output
-    assert re.search(r"^elections +1 +2$", result.output, re.M), result.output
+    assert re.search(r"^leader changes +0 +1$", result.output, re.M), result.output
     assert set(re.findall(r"\b(?:ballot|term)\b", result.output)) == {epoch}, result.output
     report = json.loads(cli("diff", "calm", "killed", "--json").output)
     assert (report["same"], [side["run"] for side in report["sides"]]) == (False, ["calm", "killed"])

@@ -1397,7 +1397,7 @@ export interface ReportAction {
   text: string;
 }
 
-/** The times count from the first leader on. */
+/** The times count from the first leader on, or from an earlier loss of the quorum. */
 export interface ReportAvailability {
   answered_operations: number;
   downtime_us: number;
