@@ -72,3 +72,14 @@ def test_rollout_at_the_suggested_load(workload, drops):
     assert (rollout["ongoing"], rollout["failed"]) == (False, failed.total())
     assert f"{failed.total()} failed, 0 retried" in text
     assert drops in (None, "preStop.sleep" in text)
+
+
+def test_rollout_that_recreates_its_pods_lasts_until_requests_succeed():
+    workload = deployment(2)
+    workload["spec"]["strategy"] = {"type": "Recreate"}
+    run = WebService(service(), workload)
+    run.send(work_ms=10)
+    run.do("restart-rollout", kind="Deployment", name="web")
+    outcomes = run.outcomes(30)
+    rollout = run.world.view()["backends"][KEY]["rollout"]
+    assert (rollout["ongoing"], rollout["failed"]) == (False, outcomes.total() - outcomes["ok"])

@@ -237,7 +237,7 @@ def _store_subject(context: Context, name: str, stored: Fields) -> None:
     if not subject.wants_pods:
         subject.wanted_us = context.now_us
     subject.wants_pods = not is_deleting and _wants_pods(kind, spec, status)
-    subject.is_rolling_out = subject.is_rolling_out and not _is_rolled_out(metadata, status)
+    subject.is_rolling_out = subject.is_rolling_out and not _is_rolled_out(kind, stored)
     subject.timed_out = condition(status, "Progressing").get("reason") == "ProgressDeadlineExceeded"
     context.signals.append(SubjectChanged(name))
 
@@ -273,13 +273,13 @@ def _on_spec_changed(context: Context, name: str, subject: Subject, stored: Fiel
         )
 
 
-def _is_rolled_out(metadata: Fields, status: Fields) -> bool:
-    groups = (
-        "replicas updatedReplicas readyReplicas",
-        "desiredNumberScheduled updatedNumberScheduled numberReady",
-    )
-    is_current = status.get("observedGeneration") == metadata.get("generation")
-    return is_current and all(len({status.get(name, 0) for name in group.split()}) == 1 for group in groups)
+def _is_rolled_out(kind: str, stored: Fields) -> bool:
+    status = stored.get("status") or {}
+    wanted, counts = stored["spec"].get("replicas", 1), ["replicas", "updatedReplicas", "readyReplicas"]
+    if kind == "DaemonSet":
+        wanted, counts = status.get("desiredNumberScheduled", 0), ["updatedNumberScheduled", "numberReady"]
+    is_current = status.get("observedGeneration") == stored["metadata"].get("generation")
+    return is_current and all(status.get(name, 0) == wanted for name in counts)
 
 
 def _wants_pods(kind: str, spec: Fields, status: Fields) -> bool:

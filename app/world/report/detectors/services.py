@@ -62,6 +62,9 @@ class Services(Detector):
             pod.terminating and pod.owner == rollout.workload for pod in inventory.pods.values()
         ):
             return
+        cause = workload.revised_by if workload else None
+        if cause and context.ongoing("requests-failing", f"{key} {cause.at_us}"):
+            return  # The balancer learns of the new pods later.
         (ok, failed), totals = self.before.pop(key), context.services[key]
         rollout.ongoing, rollout.ok, rollout.failed = False, totals["ok"] - ok, totals["failed"] - failed
         self._publish(context, key)
