@@ -6,13 +6,14 @@ What a Service's last rollout or fault cost, the doubts about that, and buttons 
   import { backendsOf, costTexts, doubtTexts } from '../../model/service_results';
   import { serviceText, type Service } from '../../model/services';
   import { useApp } from '../../page/app.svelte';
-  import { offers, rolloutButtons } from './menus';
+  import { offers, rolloutAdvice, rolloutButtons } from './menus';
 
   let { service }: { service: Service } = $props();
   const app = useApp();
   const backends = $derived({ ...backendsOf(app.timeline.state, service.key) });
   /** The entries of 1.4.0 have no doubts, but their summary does. */
   const stored = $derived(app.report.loaded?.summary.services?.[service.key]?.doubts ?? {});
+  const advice = $derived(rolloutAdvice(app.timeline.state, service));
   const buttons = $derived(
     service.rate > 0 && offers(app, 'set-requests') ? rolloutButtons(app, service) : [],
   );
@@ -24,6 +25,7 @@ What a Service's last rollout or fault cost, the doubts about that, and buttons 
   {/each}
 </div>
 {#each costTexts(app.report.atCursor, service.key, backends) as text (text)}<p data-cost>{text}</p>{/each}
+{#if advice}<p>{advice}</p>{/if}
 {#each backends.doubts ? doubtTexts(backends) : Object.values(stored) as text (text)}
   <p data-doubt><b>{serviceText('doubt')}</b> {text}</p>
 {/each}

@@ -125,8 +125,8 @@ a column of the stage or, if `brief`, two lines below the nodes.
       {@render add()}
     </div>
     <div class="list" data-facts>
-      {#each services as one (one.key)}<ServiceCard service={one} />{/each}
       <IdleServices keys={idle} />
+      {#each services as one (one.key)}<ServiceCard service={one} />{/each}
       {#each listed as { workload, lines, bad } (workload.id)}
         <div class="card" class:bad>
           <div class="row">

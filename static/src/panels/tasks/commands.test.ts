@@ -2,7 +2,15 @@
 import { expect, it } from 'vitest';
 import { machine, stateOf } from '../../model/fixture';
 import { workloads } from '../../model/workloads';
-import { addGracefulStop, addNode, rollOut, scoringOf, setScoring, startService } from './commands';
+import {
+  addGracefulStop,
+  addNode,
+  rollOut,
+  rolloutObstacle,
+  scoringOf,
+  setScoring,
+  startService,
+} from './commands';
 
 function deployment(container: object) {
   const spec = { template: { spec: { containers: [{ name: 'main', ...container }] } } };
@@ -56,4 +64,16 @@ it.each([
 ])('reads back the scoring %s (own scheduler: %s) as %s', (chosen, own_scheduler, shown) => {
   const Namespace = { 'kube-system': JSON.parse(String(setScoring(chosen).object)) };
   expect(scoringOf(stateOf({ Namespace, run: { run: { own_scheduler } } }))).toBe(shown);
+});
+
+it.each([
+  ['Deployment', {}, ''],
+  ['Deployment', { replicas: 3, strategy: { type: 'Recreate' } }, 'all-at-once'],
+  ['Deployment', { strategy: { rollingUpdate: { maxUnavailable: 1 } } }, 'all-at-once'],
+  ['Deployment', { replicas: 2, strategy: { rollingUpdate: { maxUnavailable: 1 } } }, ''],
+  ['StatefulSet', {}, 'one-pod'],
+  ['StatefulSet', { replicas: 2 }, ''],
+])('knows whether a hook can save the rollout of a %s with %j', (kind, spec, obstacle) => {
+  const state = stateOf({ [kind]: { 'default/web': { metadata: { name: 'web' }, spec } } });
+  expect(rolloutObstacle(state, workloads(state)[0]!)).toBe(obstacle);
 });

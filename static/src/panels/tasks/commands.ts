@@ -125,6 +125,20 @@ function probeFor(containers: Fields[], { targetPort, protocol = 'TCP' }: Fields
   return [serving, isNeeded ? { readinessProbe: { tcpSocket: { port }, periodSeconds: 1 } } : {}];
 }
 
+/** Return why a workload's rollout drops requests whatever its pods' hooks are, or "". */
+export function rolloutObstacle(state: Entities, { kind, key }: Workload): '' | 'all-at-once' | 'one-pod' {
+  const spec = state.get(kind, key)?.spec;
+  const replicas = number(at(spec, 'replicas') ?? 1);
+  const unavailable = at(spec, 'strategy', 'rollingUpdate', 'maxUnavailable');
+  if (
+    at(spec, 'strategy', 'type') === 'Recreate' ||
+    unavailable === '100%' ||
+    Number(unavailable) >= replicas
+  )
+    return 'all-at-once';
+  return kind === 'StatefulSet' && replicas === 1 ? 'one-pod' : '';
+}
+
 /**
  * Give a workload that gets requests what it lacks of a readiness probe, a `preStop` sleep that outlasts the balancer's delay, and a
  * grace period that outlasts the sleep. A hook that does more than sleep is kept.

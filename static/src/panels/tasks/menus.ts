@@ -3,13 +3,13 @@ import { following, type Subject } from '../../follow/following.svelte';
 import { WORKLOAD_KINDS } from '../../follow/triggers';
 import { formatMessage, ui, type FieldsOf } from '../../i18n';
 import { kubectlOf } from '../../model/kubectl';
-import { memoizeByKinds, nodesOf } from '../../model/state';
+import { memoizeByKinds, nodesOf, type Entities } from '../../model/state';
 import { deletionText, podsOfWorkload, WATCHED, workloads, type Workload } from '../../model/workloads';
 import type { AppState } from '../../page/app.svelte';
 import type { MenuItem } from '../../widgets/ContextMenu.svelte';
 import type { Command } from '../../wire/socket';
 import { allows } from '../actions/commands';
-import { addGracefulStop, rollOut, setScoring } from './commands';
+import { addGracefulStop, rollOut, rolloutObstacle, setScoring } from './commands';
 import { backendsOf } from '../../model/service_results';
 import { serviceText, type Service } from '../../model/services';
 
@@ -32,11 +32,24 @@ function item(app: AppState, label: string, command: Command, more: Partial<Menu
 }
 
 const gracefulStop = (app: AppState, workload: Workload): MenuItem[] =>
-  addGracefulStop(app.timeline.state, workload).flatMap((command) =>
+  (rolloutObstacle(app.timeline.state, workload)
+    ? []
+    : addGracefulStop(app.timeline.state, workload)
+  ).flatMap((command) =>
     item(app, serviceText('graceful'), command, { hint: serviceText('graceful-about') }),
   );
 
 const rollable = memoizeByKinds([...WATCHED], (state) => workloads(state).filter((one) => one.rollable));
+
+/** Say what to do about a rollout that has dropped requests, if no button can fix it. */
+export function rolloutAdvice(state: Entities, { key }: Service): string {
+  const { rollout } = backendsOf(state, key);
+  const workload = rollable(state).find(({ id }) => id === rollout?.workload);
+  if (!workload || !rollout?.failed) return '';
+  const code =
+    rolloutObstacle(state, workload) || (addGracefulStop(state, workload).length > 0 ? '' : 'hooks');
+  return code && serviceText(`advice-${code}`);
+}
 
 /** Offer to restart a Service's workloads, and to fix the one whose rollout has dropped requests. */
 export function rolloutButtons(app: AppState, { key }: Service): MenuItem[] {
