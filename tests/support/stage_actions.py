@@ -77,6 +77,7 @@ def main() -> None:
         response = {
             "stories": stories_of(run, start, opening) if request.get("follow") else [],
             "entries": [(it.seq, it.at_us, it.cause, it.event, it.changes()) for it in run.entries[sent:]],
+            "summary": dict(run.summary) if request.get("summary") else None,
             "head_us": round(run.now_s * 1e6),
             "rejected": rejected,
             "violations": [verdict.code for verdict in run.verdicts if verdict.status == "invalid"],
