@@ -47,6 +47,13 @@ class Reporter:
         self._handlers: dict[type, list[Callable[[Context, Any], None]]] = {}
         self._subscribe()
 
+    def __getstate__(self) -> dict[str, Any]:
+        return vars(self) | {"_handlers": {}}
+
+    def __setstate__(self, state: dict[str, Any]) -> None:
+        vars(self).update(state)
+        self._subscribe()
+
     def to_json(self) -> str:
         """Return the state, without `lines` and `episodes`."""
         return msgspec.json.encode((self.context, self.detectors)).decode()
