@@ -46,7 +46,7 @@ Plain = dict[str, Any]
 ROOT = Path(__file__).parents[2]
 INLINE_FONT = re.compile(r"data:font/woff2;base64,([\w+/=]+)")
 EMPTY_KEYFRAME = {"seq": -1, "at_us": 0, "digest": "", "view": {}}
-FIRST_RUN, FIRST_RUN_US, FIRST_RUN_BYTES_MAX = "site:explore", 40 * SECOND, 50_000
+FIRST_RUN, FIRST_RUN_US, FIRST_RUN_BYTES_MAX = "site:explore", 40 * SECOND, 45_000
 OFFLINE_PAGE = f"{PACKAGES}/{SCRIPT.relative_to(ROOT).with_suffix('').as_posix()}"
 PRERECORDED = f"{PACKAGES}/app/teaching/recordings/built"
 
@@ -118,7 +118,11 @@ def _write_page(files: SiteFiles, catalog: Plain, more_licenses: str, on_demand:
         catalog["manual"] = files.add_manual()
         licenses += "\n" + (manual.BUILT / "licenses.txt").read_text("utf-8")
     app = Flask(__name__, root_path=str(ROOT))
-    app.jinja_env.policies["json.dumps_kwargs"] = {"sort_keys": True, "ensure_ascii": False}
+    app.jinja_env.policies["json.dumps_kwargs"] = {
+        "sort_keys": True,
+        "ensure_ascii": False,
+        "separators": (",", ":"),
+    }
     with app.app_context():
         page = render_template("site.html", catalog=catalog, bundle=bundle, texts=_texts)
     precache = [url for url in files.urls if url not in on_demand]
