@@ -127,7 +127,7 @@ class Objects(Detector):
             pod = context.inventory.pods[key] = Pod(key, metadata.get("uid", ""), context.now_us)
             if not metadata.get("ownerReferences"):
                 pod.created_by = _writer(context, f"Pod/{key}", lambda action: not _is_deletion(action))
-        owner, node = _owner(context, key, metadata), stored["spec"].get("nodeName", "")
+        owner, node = _owner(context, key, metadata), stored.get("spec", {}).get("nodeName", "")
         if (owner, node) != (pod.owner, pod.node):
             _move(context, pod, owner, node)
             pod.owner, pod.node = owner, node
@@ -141,7 +141,7 @@ class Objects(Detector):
         if pod.ready and pod.container == "running":
             pod.stopped_by = None
         problem = "" if pod.ready else problem_of(pod, status)
-        if problem == "no-room" and self._is_too_large(context, stored["spec"]):
+        if problem == "no-room" and self._is_too_large(context, stored.get("spec", {})):
             problem = "too-large"
         pod.problem, pod.problem_us = problem, pod.problem_us if pod.problem else context.now_us
         context.signals.append(PodChanged(pod, status))
@@ -249,9 +249,11 @@ def _on_spec_changed(context: Context, name: str, subject: Subject, stored: Fiel
 
     def fits(action: Action) -> bool:
         if template and action.code in ("submit-tasks", "submit-computation"):
-            return action.arguments.get("cpu_milli") in (None, requested(template["spec"], "cpu"))
+            return action.arguments.get("cpu_milli") in (None, requested(template.get("spec", {}), "cpu"))
         if action.code == "scale-object":
-            return not is_revision and action.arguments.get("replicas") == stored["spec"].get("replicas", 1)
+            return not is_revision and action.arguments.get("replicas") == stored.get("spec", {}).get(
+                "replicas", 1
+            )
         if not subject.spec and (action.code in _REVISIONS or action.arguments.get("verb") == "update"):
             return False  # These create nothing.
         return not _is_deletion(action) and (is_revision or action.code not in _REVISIONS)
@@ -275,7 +277,10 @@ def _on_spec_changed(context: Context, name: str, subject: Subject, stored: Fiel
 
 def _is_rolled_out(kind: str, stored: Fields) -> bool:
     status = stored.get("status") or {}
-    wanted, counts = stored["spec"].get("replicas", 1), ["replicas", "updatedReplicas", "readyReplicas"]
+    wanted, counts = (
+        stored.get("spec", {}).get("replicas", 1),
+        ["replicas", "updatedReplicas", "readyReplicas"],
+    )
     if kind == "DaemonSet":
         wanted, counts = status.get("desiredNumberScheduled", 0), ["updatedNumberScheduled", "numberReady"]
     is_current = status.get("observedGeneration") == stored["metadata"].get("generation")

@@ -84,7 +84,10 @@ class Services(Detector):
         namespace, name = key.partition("/")[0], f"{kind}/{key}"
         if kind == "Service":
             self.routes.setdefault(namespace, {}).pop(key, None)
-            if stored.get("spec", {}).get("selector") and stored["spec"].get("type") != "ExternalName":
+            if (
+                stored.get("spec", {}).get("selector")
+                and stored.get("spec", {}).get("type") != "ExternalName"
+            ):
                 self.routes[namespace][key] = Route.of(stored)
             self.changed[key] = None
         else:
@@ -143,10 +146,15 @@ def _template(context: Context, kind: str, key: str, stored: Fields) -> Template
         template = None if pod.owner or pod.has_ended else stored
     else:
         wants_pods = context.inventory.subjects[f"{kind}/{key}"].wants_pods
-        template = stored["spec"].get("template") if wants_pods else None
+        template = stored.get("spec", {}).get("template") if wants_pods else None
     if not template or not (labels := template.get("metadata", {}).get("labels")):
         return None
     if all(label.endswith(("job-name", "controller-uid")) for label in labels):
         return None  # Plain tasks can be very many.
-    annotations, replicas = template["metadata"].get("annotations", ()), stored["spec"].get("replicas", 1)
-    return Template(f"{kind} {key.partition('/')[2]}", labels, list(annotations), template["spec"], replicas)
+    annotations, replicas = (
+        template["metadata"].get("annotations", ()),
+        stored.get("spec", {}).get("replicas", 1),
+    )
+    return Template(
+        f"{kind} {key.partition('/')[2]}", labels, list(annotations), template.get("spec", {}), replicas
+    )
