@@ -134,14 +134,18 @@ def _hook_doubts(template: Template, container: Fields, is_first_model: bool) ->
         if (hook := hook_of(container, name)) is None:
             continue
         argv = (container["lifecycle"][name].get("exec") or {}).get("command") or [""]
-        program, image, where = program_name(argv[0] or ""), container["image"], f"{container['name']} {name}"
+        program, image, where = (
+            program_name(argv[0] or ""),
+            container.get("image", ""),
+            f"{container.get('name', '')} {name}",
+        )
         if _NO_SHELL.match(image) and (
             program in (*SHELLS, "env", "kill", "curl", "wget") or is_known(program)
         ):
             yield "hook-program", f"{where} ({program}, {image})"
         elif _NO_BASH.search(image) and re.search(r"\bbash\b", " ".join(map(str, argv))):
             yield "hook-program", f"{where} (bash, {image})"
-        keys = {f"{key}.{container['name']}", *([] if container.get("restartPolicy") else [key])}
+        keys = {f"{key}.{container.get('name', '')}", *([] if container.get("restartPolicy") else [key])}
         span_us = hook.duration_us
         if is_first_model:
             span_us = first_model_pre_stop_us(container) if name == PRE_STOP else 0
