@@ -76,7 +76,7 @@ def test_foreign_manual_is_left_alone() -> None:
     Path("out/manual/index.html").write_text("mine")
     assert write().exit_code == 0
     assert contents()[Path("out/manual/index.html")] == b"mine"
-    assert b'"manual": "synod-manual/"' in contents()[Path("out/index.html")]
+    assert b'"manual":"synod-manual/"' in contents()[Path("out/index.html")]
     assert Path("out/synod-manual/index.html") in contents()
 
 
