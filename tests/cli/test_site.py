@@ -126,7 +126,7 @@ def test_without_a_registry_the_site_has_only_recordings(
     required = CliRunner().invoke(root(), ["site", "other", "--require-simulator"])
     assert (required.exit_code, Path("other/index.html").exists()) == (2, False)
     assert "pip could not download" in required.output
-    assert b'"engine": null' in recordings[Path("out/index.html")]
+    assert b'"engine":null' in recordings[Path("out/index.html")]
 
 
 @pytest.mark.slow
