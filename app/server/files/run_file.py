@@ -80,7 +80,7 @@ def save(
 
 
 def _end_us(stored: StoredRun) -> int:
-    """Return where a paused run stands, so that its file has the same report. A longer gap is an unfinished rebuild."""
+    """Return the time of a paused run, so that its file has the same report. A longer gap is an unfinished rebuild."""
     is_at_rest = not stored.playing and stored.state != "failed"
     return (
         stored.reached_us

@@ -116,7 +116,7 @@ def _known_ports(template: Template) -> set[int | str]:
 
 
 def doubts_of(route: Route, templates: Sequence[Template], is_first_model: bool) -> Iterator[Doubt]:
-    """Yield the doubts. Declaring ports is optional, so declaring none is no reason by itself."""
+    """Yield the doubts. Declaring ports is optional, so a pod without any gets no doubt for that."""
     yield from (("routing", field) for field in route.ignored)
     known = [_known_ports(one) for one in templates]
     is_known_elsewhere = any(route.port in ports for ports in known)

@@ -21,7 +21,7 @@ _STEP_DOWN_COMMANDS = {
 
 
 class Leadership(Detector):
-    """last: the latest leader and its ballot. candidate: the node that has last begun an election since."""
+    """last: the latest leader and its ballot. candidate: the latest candidate since that election."""
 
     KINDS = ("no-quorum", "no-leader")
 
