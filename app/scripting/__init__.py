@@ -21,6 +21,7 @@ from app.world.report.model import Report
 from app.world.report.reporter import Reporter
 from app.world.report.text import summary_report
 from app.world.runner import Runner
+from app.world.scenario import Scenario
 from app.world.targets import is_already_removed
 from app.world.wire import Digest
 from app.world.world import World
@@ -58,6 +59,7 @@ class Run:
 
     entries: the event log, oldest first. Each entry has `seq`, `at_us`, `cause` (another entry's seq) and `event`.
     verdicts: the violations that the checkers found, oldest first. Empty while all invariants hold.
+    not_repeated: for the result of `repeat`, a sentence about each action that could not be repeated in full.
 
     Raises: Error.
     """
@@ -67,17 +69,20 @@ class Run:
     ) -> None:
         from app.scenarios import ScenarioError, load_scenario
 
-        if not isinstance(seed, int) or isinstance(seed, bool) or not 0 <= seed < 1 << 53:
-            raise Error(translate("error-seed", value=repr(seed), high=str((1 << 53) - 1)))
+        _check_seed(seed)
         try:
             chosen = load_scenario(str(scenario), settings)
         except ScenarioError as error:
             raise Error(str(error)) from None
+        self._start(chosen, seed)
+
+    def _start(self, scenario: Scenario, seed: int) -> None:
+        self.not_repeated: list[str] = []
         self.entries: list[Entry] = []
         self.verdicts: list[Verdict] = []
         self._checker = Checker(LiveHistory(), extra=[WorkloadCheck()])
         self._digest = Digest()
-        self._world = World(chosen, seed)
+        self._world = World(scenario, seed)
         self._world.reporter.keeps_history = True
         self._tracker = ResultTracker(self._world)
         self._ignoring_not_found: set[int] = set()
@@ -199,6 +204,27 @@ class Run:
             self._ignoring_not_found.update(entry.seq for entry in taken)
         return taken
 
+    def repeat(self, settings: Mapping[str, object] | None = None, seed: int | None = None) -> Run:
+        """Return a new run of the same length with the same actions, but with other settings or another seed.
+
+        Actions keep their meaning: a command that killed the leader kills the new run's leader. One that cannot be
+        repeated is listed in `not_repeated`. Without arguments, the digest is the same.
+
+        Raises: Error.
+        """
+        from app.scripting.repetition import changed_plan, play
+        from app.vocabulary.errors import SynodError
+
+        _check_seed(seed := self._world.seed if seed is None else seed)
+        try:
+            plan = changed_plan(self._world, self.entries, settings or {}, seed)
+        except SynodError as error:
+            raise Error(str(error)) from None
+        run = Run.__new__(Run)
+        run._start(plan.scenario(), seed)
+        run.not_repeated = play(plan, run._world, run._record)
+        return run
+
     def entries_of(self, *tags: str) -> list[Entry]:
         """Return the entries whose events have one of these tags, such as "leader-elected". Raises: Error."""
         from app.world.registry import EVENTS
@@ -258,6 +284,11 @@ def commands() -> dict[str, tuple[str, ...]]:
     from app.world.registry import COMMANDS
 
     return {name: COMMANDS[name].__struct_fields__ for name in sorted(COMMANDS)}
+
+
+def _check_seed(seed: object) -> None:
+    if not isinstance(seed, int) or isinstance(seed, bool) or not 0 <= seed < 1 << 53:
+        raise Error(translate("error-seed", value=repr(seed), high=str((1 << 53) - 1)))
 
 
 def _span_us(span: str | float) -> int:

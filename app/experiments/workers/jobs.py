@@ -28,6 +28,7 @@ JOBS = _LazyFunctions(
     entries="experiments.replay_jobs:entries",
     measure="experiments.measure.engine:trials_job",
     measure_replay="experiments.measure.engine:replay_job",
+    repeat="experiments.repeat.trial:repeat_job",
     scalability="experiments.measure.scalability:measure_point",
     trials="experiments.search.jobs:trials",
     shrunk="experiments.search.jobs:shrink_finding",

@@ -185,3 +185,4 @@ help-class = Start a server for a class, with a join link.
 help-class-results = Export the results of a class as CSV.
 help-completion = Print the shell completion script.
 help-db-upgrade = Upgrade the database schema.
+help-runs-repeat = Repeat a run with a change, and compare the two.

@@ -17,3 +17,5 @@ origin-branch = Branched from { $run } at { $at_us }
 origin-detour = Detour from the demo { $run } at { $at_us }
 origin-demo = Started for the demo { $title }
 origin-lesson = Recorded for the lesson { $title }
+origin-repeat = Repetition of { $source }
+origin-experiment = Recorded for the experiment { $name }

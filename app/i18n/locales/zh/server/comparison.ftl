@@ -38,3 +38,6 @@ comparison-figure-rejected-messages = 被拒绝的消息
 comparison-figure-fewest-pods = 单个节点的最少 Pod 数
 comparison-figure-most-pods = 单个节点的最多 Pod 数
 comparison-figure-jain-milli = Pod 分布的 Jain 指数
+comparison-figure-job-us = 最慢 Job 的用时
+comparison-figure-unfinished-jobs = 未完成的 Job
+comparison-figure-nodes-used = 使用中的计算节点

@@ -185,3 +185,4 @@ help-class = 为班级启动服务器，并显示加入链接。
 help-class-results = 将班级成绩导出为 CSV。
 help-completion = 输出 shell 自动补全脚本。
 help-db-upgrade = 升级数据库结构。
+help-runs-repeat = 修改一处后重复一次运行，并比较两者。

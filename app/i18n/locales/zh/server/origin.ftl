@@ -14,3 +14,5 @@ origin-branch = 在 { $at_us } 从 { $run } 创建的分支
 origin-detour = 在 { $at_us } 从演示 { $run } 创建的临时分支
 origin-demo = 为演示“{ $title }”创建
 origin-lesson = 为课程“{ $title }”而录制
+origin-repeat = { $source } 的重复运行
+origin-experiment = 为实验 { $name } 记录

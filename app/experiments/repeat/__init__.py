@@ -1,0 +1,1 @@
+"""Repeat a run with a change, and compare the two over many seeds."""

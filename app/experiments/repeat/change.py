@@ -1,0 +1,116 @@
+"""Apply a change to a plan."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any
+
+import msgspec
+from msgspec import Struct
+from msgspec.structs import replace
+
+from app.experiments.repeat.interpret import names_of
+from app.experiments.repeat.plan import Plain, Plan, RepeatError, Step
+from app.experiments.repeat.roles import targets
+from app.i18n import format_rejection
+from app.i18n.validation import validation_message
+from app.orchestration.api.secrets import Sealed, SecretValues
+from app.scenarios.library import load_profile, shipped_profiles, with_profile
+from app.scenarios.pasted import with_manifests
+from app.scenarios.settings import with_settings
+from app.scenarios.yaml_text import ManifestTextError
+from app.vocabulary.base import Refused
+from app.world.registry import decode_command
+from app.world.scenario import Scenario, to_plain
+from app.world.services.protocol import SetRequests
+
+
+class Change(Struct, frozen=True, forbid_unknown_fields=True, omit_defaults=True):
+    """What differs in a repetition. Actions are given by their numbers.
+
+    settings: as for `--set`. `scheduler` may also name a built-in profile.
+    edit: new values for fields of an action's command. None removes a field.
+    pin: the actions that keep their recorded names on both sides.
+    """
+
+    settings: dict[str, Any] = {}
+    remove: list[int] = []
+    edit: dict[int, Plain] = {}
+    pin: list[int] = []
+
+
+def both_sides(plan: Plan, change: Change) -> tuple[Plan, Plan]:
+    """Return a plan without and with a change that `validated` has returned. Raises SettingError."""
+    steps = [replace(one, roles={}, group=None) if one.number in change.pin else one for one in plan.steps]
+    plan = replace(plan, steps=steps)
+    steps = [
+        _edited(one, change.edit.get(one.number, {})) for one in steps if one.number not in change.remove
+    ]
+    changed = replace(plan, steps=steps)
+    if (
+        change.settings
+        and (scenario := changed_scenario(plan.scenario(), change.settings)) != plan.scenario()
+    ):
+        changed = replace(changed, scenario_text=msgspec.json.encode(to_plain(scenario)).decode())
+    return plan, replace(changed, is_exact=plan.is_exact and changed == plan)
+
+
+def changed_scenario(scenario: Scenario, settings: Mapping[str, Any]) -> Scenario:
+    """Raises SettingError."""
+    if isinstance(settings, Mapping) and settings.get("scheduler") in shipped_profiles():
+        scenario = with_profile(scenario, load_profile(settings["scheduler"]))
+        settings = {name: value for name, value in settings.items() if name != "scheduler"}
+    return replace(with_settings(scenario, settings), about=scenario.about)
+
+
+def validated(plan: Plan, change: Change) -> Change:
+    """Return a change with its manifests as JSON, and without Secret values. Raises RepeatError."""
+    steps = {step.number: step for step in plan.steps}
+    for number in (*change.remove, *change.edit, *change.pin):
+        if number not in steps:
+            raise RepeatError("action", number=number, numbers=[one for one in steps if steps[one].is_listed])
+    secrets = SecretValues(Sealed(step.commands[0], {}) for step in plan.steps if change.edit)
+    edit = {
+        number: _validated_fields(steps[number], fields, secrets) for number, fields in change.edit.items()
+    }
+    return replace(change, edit=edit)
+
+
+def _validated_fields(step: Step, fields: Plain, secrets: SecretValues) -> Plain:
+    if len(step.commands) > 1 or fields.get("type", step.type) != step.type or "accepted" in fields:
+        raise RepeatError("not-editable", number=step.number)
+    try:
+        merged = _merged(step.commands[0], fields)
+        command, sealed = secrets.seal_command(
+            decode_command(with_manifests(merged) if "manifest" in fields else merged)
+        )
+    except ManifestTextError as error:
+        command = error.refused
+    except (msgspec.ValidationError, RecursionError) as error:
+        command = Refused("command-malformed", {"problem": validation_message(error)})
+    if isinstance(refused := command.refusal() if type(command) is SetRequests else command, Refused):
+        raise RepeatError("edit", number=step.number, problem=format_rejection(refused.code, refused.fields))
+    secrets.remember(sealed)
+    return msgspec.json.decode(
+        msgspec.json.encode({name: sealed.command.get(name) for name in fields}), type=Plain
+    )
+
+
+def _merged(command: Plain, fields: Plain) -> Plain:
+    return {
+        name: value for name, value in (command | fields).items() if value is not None or name not in fields
+    }
+
+
+def _edited(step: Step, fields: Plain) -> Step:
+    old, new = step.commands[0], _merged(step.commands[0], fields)
+    if new == old:
+        return step
+    if new.get("groups") != old.get("groups"):
+        return Step(step.number, step.at_us, [new])
+    renamed = {str(old[one]): str(new[one]) for one in targets(new) if old.get(one) not in (None, new[one])}
+    step = replace(
+        step, commands=[new], portable=step.portable and _merged(step.portable, fields), renamed=renamed
+    )
+    kept = set(names_of(step)) - set(renamed.values())
+    return replace(step, roles={name: role for name, role in step.roles.items() if name in kept})

@@ -1,0 +1,199 @@
+"""Describe steps, and list the inputs in which two plans differ, in the current language."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Sequence
+from contextlib import suppress
+from difflib import SequenceMatcher
+from itertools import zip_longest
+from typing import Any
+
+import msgspec
+from msgspec import Struct
+
+from app.experiments.repeat.interpret import names_of
+from app.experiments.repeat.plan import Plain, Plan, Role, Step
+from app.experiments.repeat.roles import targets
+from app.i18n import has_message, show, translate, translate_code
+from app.i18n.values import with_unit
+from app.scenarios.design import short_values
+from app.scenarios.library import load_profile, shipped_profiles
+from app.scenarios.setting_values import shorten
+from app.scenarios.settings import SETTINGS
+from app.world.registry import decode_command
+from app.world.scenario import Scenario, to_plain
+from app.world.services.protocol import RequestSettings
+
+_SHORT_PATHS = {path for setting in SETTINGS.values() for path in setting.paths}
+_UNLISTED = (
+    "name",
+    "about",
+    "protocol",
+    "instead",
+    "search",
+    "scheduler",
+    "machines",
+    "show_election_timers",
+)
+_ORDER = ("protocol", "regions", "zones")
+
+
+class Input(Struct, frozen=True):
+    """An input that differs. names: each side, named by its value. is_implied: it follows from another input."""
+
+    label: str
+    values: list[str]
+    names: list[str]
+    is_implied: bool = False
+
+
+def differing_inputs(one: Plan, other: Plan, by_number: bool) -> list[Input]:
+    """by_number: the plans come from one run, so steps with the same number correspond."""
+    found = list(_settings(one.scenario(), other.scenario()))
+    for old, new in _aligned(one, other, by_number):
+        found += _step_inputs(old, new)
+    if one.seed != other.seed:
+        found.append(_input("seed", str(one.seed), str(other.seed)))
+    return found
+
+
+def recorded_text(step: Step) -> str:
+    """Describe a step with its recorded names: "kill s5"."""
+    return _text(step, {name: name for name in names_of(step)})
+
+
+def meaning(step: Step) -> str:
+    """Describe a step as it is repeated: "kill the leader"."""
+    if step.group and step.group.kind != "unknown":
+        return _text(step, {"": _role_text(step.group)})
+    return _text(
+        step, {name: _role_text(step.roles[name]) if name in step.roles else name for name in names_of(step)}
+    )
+
+
+def _role_text(role: Role) -> str:
+    return translate_code(
+        "repeat", f"role-{role.kind}", {"about": role.about.rpartition("/")[2], "step": role.step}
+    )
+
+
+def _text(step: Step, names: dict[str, str]) -> str:
+    command, texts = step.commands[0], list(names.values())
+    with suppress(msgspec.ValidationError):
+        command = msgspec.to_builtins(decode_command(command))  # Messages need the default values too.
+    counted = [
+        text if texts.count(text) == 1 else f"{text} ×{texts.count(text)}" for text in dict.fromkeys(texts)
+    ]
+    if step.type == "partition":
+        return translate("repeat-action-partition", nodes=counted)
+    if step.type == "submit-manifest":
+        objects = [path for path in _flat(command) if re.fullmatch(r"manifest\[.*\]\.apiVersion", path)]
+        return translate(
+            "repeat-action-manifest", objects=[path[9 : path.index("]")] for path in objects][:4]
+        )
+    if len(step.commands) > 1:
+        return translate_code("command", step.type, {"node": counted})
+    fields = {field: names[str(command[field])] for field in targets(command)}
+    if step.roles and has_message(own := f"repeat-action-{step.type}"):
+        return translate(own, **fields)
+    return translate_code("command", step.type, command | fields)
+
+
+def _input(name: str, old: str, new: str, label: str = "", is_implied: bool = False) -> Input:
+    code = re.sub("[_.]", "-", name)
+    own = translate_code("repeat", f"input-{code}") if has_message(f"repeat-input-{code}") else name
+    side = f"side-{code}" if has_message(f"repeat-side-{code}") else "side"
+    values = [shorten(old) or "-", shorten(new) or "-"]
+    fields = [
+        {"value": one, "count": int(one) if one.isdecimal() else 0, "has": one != "-"} for one in values
+    ]
+    names = [translate_code("repeat", side, one | {"label": own}) for one in fields]
+    return Input(label or own, values, names, is_implied)
+
+
+def _settings(one: Scenario, other: Scenario) -> Iterator[Input]:
+    old, new = _values(one), _values(other)
+    names = [name for name in dict.fromkeys((*_ORDER, *old, *new)) if old.get(name) != new.get(name)]
+    if one.protocol != other.protocol:
+        names = [name for name in names if name in old and name in new]
+    is_moved = not {"replicas", "zones", "regions", "compute_nodes"}.isdisjoint(names)
+    for name in names:
+        is_implied = is_moved and name.startswith(
+            ("placement", "round_trip", "network.pairs", "network.regions")
+        )
+        if not (is_implied and "." in name):
+            yield _input(name, old.get(name, ""), new.get(name, ""), is_implied=is_implied)
+    if not is_moved and "placement" not in names:
+        yield from _field_inputs(*({"machines": to_plain(side)["machines"]} for side in (one, other)), "")
+
+
+def _values(scenario: Scenario) -> dict[str, str]:
+    values = short_values(scenario)
+    if has_message(f"ui-protocol-{scenario.protocol}"):
+        values["protocol"] = translate_code("ui", f"protocol-{scenario.protocol}")
+    for name in values.keys() & {"zones", "regions"}:
+        values[name] = str(values[name].count("+") + 1)
+    profiles = [name for name in shipped_profiles() if load_profile(name).document == scenario.scheduler]
+    values["scheduler"] = next(iter(profiles), show(scenario.scheduler) or "default")
+    plain = {name: value for name, value in msgspec.to_builtins(scenario).items() if name not in _UNLISTED}
+    return values | {path: text for path, text in _flat(plain).items() if path not in _SHORT_PATHS}
+
+
+def _flat(value: Any, path: str = "") -> dict[str, str]:
+    """Return the text of each value by its path. The items of a list are named as Kubernetes merges them."""
+    if path in ("manifest", "object") and isinstance(value, str):
+        with suppress(msgspec.DecodeError):
+            value = msgspec.json.decode(value)
+    if isinstance(value, dict):
+        items = {f"{path}.{key}".lstrip("."): one for key, one in value.items() if "last-applied" not in key}
+    elif isinstance(value, list | tuple) and value and all(isinstance(one, dict) for one in value):
+        items = {f"{path}[{_item_name(one) or index}]": one for index, one in enumerate(value)}
+    else:
+        return {path: show(with_unit(path, value))}
+    return {key: text for name, item in items.items() for key, text in _flat(item, name).items()}
+
+
+def _item_name(item: Plain) -> str:
+    if isinstance(metadata := item.get("metadata"), dict):
+        return f"{item.get('kind', '')} {metadata.get('name', '')}".strip()
+    return str(item.get("name") or item.get("node") or "")
+
+
+def _aligned(one: Plan, other: Plan, by_number: bool) -> Iterator[tuple[Step | None, Step | None]]:
+    old, new = ([step for step in plan.steps if step.is_listed] for plan in (one, other))
+    keys = [
+        [step.number if by_number else (step.type, meaning(step)) for step in side] for side in (old, new)
+    ]
+    for _, first, last, other_first, other_last in SequenceMatcher(None, keys[0], keys[1]).get_opcodes():
+        for left, right in zip_longest(old[first:last], new[other_first:other_last]):
+            yield from (
+                [(left, right)]
+                if left and right and left.type == right.type
+                else [(left, None), (None, right)]
+            )
+
+
+def _step_inputs(old: Step | None, new: Step | None) -> Sequence[Input]:
+    if (step := old or new) is None:
+        return []
+    action = translate("repeat-action", action=meaning(step), time_us=step.at_us)
+    if old is None or new is None:
+        names = [translate("repeat-side-action", action=action, has=bool(side)) for side in (old, new)]
+        return [Input(action, [translate("cli-yes" if side else "cli-no") for side in (old, new)], names)]
+    defaults = msgspec.to_builtins(RequestSettings()) if step.type == "set-requests" else {}
+    sides = [defaults | side.commands[0] | {"time_us": side.at_us} for side in (old, new)]
+    if len(old.commands) + len(new.commands) > 2:
+        sides[0]["node"], sides[1]["node"] = names_of(old), names_of(new)
+    return list(_field_inputs(sides[0], sides[1], action))
+
+
+def _field_inputs(one: Plain, other: Plain, action: str) -> Iterator[Input]:
+    old, new = _flat(one), _flat(other)
+    for path in old | new:
+        if old.get(path, "") != new.get(path, ""):
+            name = re.sub(r"^.*(\]|\bspec)\.", "", path)
+            name = "pre_stop" if name == "lifecycle.preStop.sleep.seconds" else name
+            name = "replicas_of_workload" if name == "replicas" else name
+            label = f"{action}{translate('list-colon')}{path}" if action else path
+            yield _input(name, old.get(path, ""), new.get(path, ""), label)

@@ -1,0 +1,93 @@
+"""A plan: the inputs of a run, in a form that also applies to another cluster or seed."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import msgspec
+from msgspec import Struct
+
+from app.i18n import translate_code
+from app.vocabulary.errors import SynodError
+from app.vocabulary.ids import SECOND
+from app.world.scenario import Scenario, scenario_from
+
+Plain = dict[str, Any]
+
+COMMANDS_MAX = 2_000
+ENTRIES_MAX = 500_000
+"""The limit for the estimated length of one side's log. A simulation stops at twice as many."""
+SEEDS = 20
+SEEDS_MAX = 200
+
+
+class RepeatError(SynodError, ValueError):
+    """A run cannot be repeated as requested."""
+
+    status = 422
+
+    def __init__(self, code: str, **fields: Any) -> None:
+        self.code = f"repeat-{code}"
+        super().__init__(translate_code("repeat", f"error-{code}", fields))
+
+
+class Role(Struct, frozen=True):
+    """What a name in a command stood for.
+
+    about: the workload, zone or kind of message that the role refers to.
+    traits: of several candidates, the one that shares most of these is chosen.
+    step: the number of the earlier step that chose or created the target, or that created the Job in `about`.
+    """
+
+    kind: str
+    about: str = ""
+    traits: tuple[str, ...] = ()
+    step: int = 0
+
+
+class Step(Struct, frozen=True):
+    """One action: a command, or the same command for several nodes at once.
+
+    number: the position of its first command in the run, as in `Action.command`.
+    roles: by name. Names without a role stay as they are.
+    group: the role of its nodes as a whole, or of the smaller side of its partition.
+    others: the names on the side of a partition that stands for "all other nodes".
+    portable: an API request without its preconditions, which hold only in the original run.
+    renamed: the nodes that an edit has replaced.
+    """
+
+    number: int
+    at_us: int
+    commands: list[Plain]
+    roles: dict[str, Role] = {}
+    group: Role | None = None
+    others: list[str] = []
+    portable: Plain | None = None
+    renamed: dict[str, str] = {}
+
+    @property
+    def type(self) -> str:
+        return str(self.commands[0]["type"])
+
+    @property
+    def is_listed(self) -> bool:
+        """Whether users think of it as an action. kubectl's reads are commands too."""
+        return self.commands[0].get("verb") != "read"
+
+
+class Plan(Struct, frozen=True):
+    """scenario_text: the scenario as JSON. is_exact: the commands are applied as they were recorded."""
+
+    scenario_text: str
+    seed: int
+    steps: list[Step]
+    until_us: int
+    is_exact: bool = False
+
+    def scenario(self) -> Scenario:
+        return scenario_from(msgspec.json.decode(self.scenario_text))
+
+
+def election_us(scenario: Scenario) -> int:
+    """Return the longest election timeout."""
+    return int(getattr(scenario.consensus, "election_us_max", SECOND))

@@ -1,0 +1,112 @@
+"""Apply the steps of a plan to a simulation, and note what became of each."""
+
+from __future__ import annotations
+
+from functools import partial
+from typing import Any, Literal
+
+import msgspec
+from msgspec import Struct
+
+from app.experiments.repeat.interpret import SUBMISSIONS, names_of
+from app.experiments.repeat.plan import Plain, Plan, Step, election_us
+from app.experiments.repeat.resolve import Binding, Resolution
+from app.experiments.repeat.roles import Cluster
+from app.vocabulary.base import Entry, Refused
+from app.vocabulary.events import CommandTaken
+from app.world.registry import EVENTS, decode_command
+from app.world.runner import Runner
+
+WAITED_TIMEOUTS, POLLS = 3, 30
+"""A step waits this many election timeouts for its target, and looks for it this often."""
+_WORTH_WAITING = {"leader", "message", "pod", "job"}
+_RESPONSES = {EVENTS["client-answered"], EVENTS["submission-failed"]}
+_NOTHING_TO_REPAIR = ("nothing-to-heal", "all-healthy", "not-down", "not-paused")
+
+
+class StepResult(Struct):
+    """status: "partial" if only some targets were found, or others had to do. "unneeded" is a repair without a fault.
+
+    missing: the kind of role that nothing had. rejection: a rejection's code and fields. message: the API's error.
+    """
+
+    status: Literal["repeated", "partial", "skipped", "unneeded"]
+    at_us: int
+    names: list[str] = []
+    missing: str = ""
+    rejection: tuple[str, dict[str, Any]] | None = None
+    message: str = ""
+
+
+class Player:
+    """Schedules a plan on a runner, whose entries must be passed to `read`. results: by step number."""
+
+    def __init__(self, plan: Plan, runner: Runner) -> None:
+        self.results: dict[int, StepResult] = {}
+        self._plan, self._runner = plan, runner
+        self._wait_us = WAITED_TIMEOUTS * election_us(runner.world.scenario)
+        self._bindings: dict[int, Binding] = {}
+        self._submitted: dict[int, int] = {}
+        self._step_of_seq: dict[int, int] = {}
+        self._current = 0
+        runner.check_targets = not plan.is_exact
+        for step in plan.steps:
+            runner.schedule(step.at_us - runner.now_us, partial(self._attempt, step))
+
+    def read(self, entries: list[Entry]) -> None:
+        """Note the faults that a step begins, and the writes that the API rejects later."""
+        for entry in entries if self._current else ():
+            if type(entry.event) is CommandTaken:
+                self._step_of_seq[entry.seq] = self._current
+            for kind, key, fields in entry.event.changes():
+                if kind in ("fault", "partition") and fields:
+                    self._bindings[self._current].setdefault("", [key])
+        for entry in entries:
+            if type(entry.event) in _RESPONSES:
+                event: Any = entry.event
+                result = self.results.get(self._step_of_seq.get(event.command, 0))
+                if result and getattr(event, "status", "failed") == "failed":
+                    result.message = event.message or event.why
+
+    def _attempt(self, step: Step) -> None:
+        runner = self._runner
+        if step.number in self._bindings:
+            return  # Its repair came while it was still waiting.
+        for role in step.roles.values():
+            if role.kind in ("earlier", "fault"):
+                self._bindings.setdefault(role.step, {})
+        result = self.results[step.number] = StepResult("skipped", runner.now_us)
+        if self._plan.is_exact or not (step.roles or step.group or step.others):
+            commands = [step.portable] if step.portable and not self._plan.is_exact else step.commands
+            self._apply(step, commands, {name: [name] for name in names_of(step)})
+            return
+        found = Resolution(step, Cluster(runner.world.view(), self._submitted), self._bindings)
+        result.missing = next(iter(found.missing), "")
+        if _WORTH_WAITING.intersection(found.missing) and runner.now_us < step.at_us + self._wait_us:
+            runner.schedule(max(1, self._wait_us // POLLS), partial(self._attempt, step))
+        else:
+            self._apply(step, found.commands(), found.binding)
+
+    def _apply(self, step: Step, commands: list[Plain], binding: Binding) -> None:
+        result = self.results[step.number]
+        self._bindings[step.number] = binding | {old: [new] for old, new in step.renamed.items()}
+        self._current = step.number
+        responses = [self._take(command) for command in commands]
+        self._current = 0
+        errors = [one for one in responses if one is not None and one.code not in _NOTHING_TO_REPAIR]
+        if errors:
+            result.rejection = errors[0].code, dict(errors[0].fields)
+        if None not in responses:
+            result.status = "skipped" if errors or result.missing else "unneeded"
+            self._bindings[step.number] = {}
+            return
+        result.status = "partial" if errors or result.missing else "repeated"
+        result.names = [name for names in binding.values() for name in names]
+        if step.type in SUBMISSIONS and not commands[0].get("name"):
+            self._submitted[step.number] = result.at_us
+
+    def _take(self, command: Plain) -> Refused | None:
+        try:
+            return self._runner.take(decode_command(command))
+        except msgspec.ValidationError as error:
+            return Refused("command-malformed", {"problem": str(error)})

@@ -1,0 +1,142 @@
+"""Choose the targets of a step in a running simulation. A recorded name is kept if it has the same role."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping
+from itertools import count
+
+import msgspec
+
+from app.experiments.repeat.interpret import names_of
+from app.experiments.repeat.plan import Plain, Role, Step
+from app.experiments.repeat.roles import SIZED_ROLES, Cluster, targets
+from app.faults.partition import LABEL_MAX
+
+Binding = dict[str, list[str]]
+"""The names that each recorded name stands for. The key "" has the ID of the fault that the step began."""
+ZONES, MINORITIES = ("zone", "leader-zone"), ("minority", "leader-minority")
+
+
+class Resolution:
+    """The targets and commands of one step.
+
+    missing: the kinds of role that nothing had. Any compute node replaces a missing one.
+    """
+
+    def __init__(self, step: Step, cluster: Cluster, earlier: Mapping[int, Binding]) -> None:
+        self._step, self._cluster, self._earlier = step, cluster, earlier
+        self._zone = ""
+        self.missing: list[str] = []
+        self.binding: Binding = {name: [name] for name in names_of(step) if name not in step.roles}
+        group = step.group
+        if group and group.kind in ZONES:
+            self._choose_zone(group)
+        for name, role in sorted(step.roles.items(), key=lambda item: item[1].kind != "earlier"):
+            self.binding[name] = self._choose(name, role)
+        if group and group.kind in MINORITIES:
+            self._resize_minority()
+
+    @property
+    def chosen(self) -> list[str]:
+        return [name for names in self.binding.values() for name in names]
+
+    def commands(self) -> list[Plain]:
+        """Return the commands for the targets that were found."""
+        step, found = self._step, []
+        if step.type == "partition":
+            return [] if "leader" in self.missing or not self.chosen else [self._partition()]
+        for command in [step.portable] if step.portable else step.commands:
+            copies = [command]
+            for field in targets(command):
+                names = self.binding[str(command[field])]
+                copies = [_with_name(one, field, name) for one in copies for name in names]
+            found += copies
+        return found
+
+    def _choose(self, name: str, role: Role) -> list[str]:
+        cluster = self._cluster
+        if role.kind in ("earlier", "fault"):
+            return self._earlier.get(role.step, {}).get(name if role.kind == "earlier" else "", [])
+        if role.kind == "new":
+            free = (f"c{number}" for number in count(1) if f"c{number}" not in cluster.nodes)
+            return [next(free) if name in cluster.nodes else name]
+        taken = set(self.chosen)
+        pool = [one for one in cluster.candidates(role) if one not in taken]
+        if not pool:
+            self.missing.append(role.kind)
+            if role.kind in ("holder", "idle"):
+                pool = [one for one in cluster.running("compute") if one not in taken]
+
+        def similarity(key: str) -> tuple[int, bool]:
+            shared = set(role.traits) & set(cluster.traits(role.kind, key) if role.traits else ())
+            return len(shared), key.rpartition("/")[2] == name
+
+        return [max(pool, key=similarity).rpartition("/")[2]] if pool else []
+
+    def _choose_zone(self, role: Role) -> None:
+        cluster, command = self._cluster, self._step.type
+        leading = cluster.zone_of(cluster.leader)
+        zones = [
+            one
+            for one in dict.fromkeys(map(cluster.zone_of, cluster.nodes))
+            if cluster.zone_members(one, command)
+        ]
+        self._zone = max(zones, key=lambda one: (one != leading, one == role.about), default="")
+        if role.kind == "leader-zone":
+            self._zone = leading
+        members, names = cluster.zone_members(self._zone, command), list(self.binding)
+        if not members:
+            self.missing.append("leader" if role.kind == "leader-zone" and not cluster.leader else "zone")
+        # A later restart of one recorded node should restart a node of the same kind.
+        self.binding = {name: [name] if name in members else [] for name in names}
+        for node in members:
+            if node not in self.binding:
+                heir = min(names, key=lambda name: (name[0] != node[0], len(self.binding[name])))
+                self.binding[heir].append(node)
+
+    def _resize_minority(self) -> None:
+        """Make the chosen voters the largest minority of this cluster."""
+        cluster = self._cluster
+        size = (len(cluster.voters) - 1) // 2
+        chosen = sorted((one for one in self.chosen if one in cluster.voters), key=cluster.leader.__ne__)
+        spare = [one for one in cluster.candidates(Role("follower")) if one not in chosen]
+        excess = chosen[max(1, size) :]
+        self.binding = {
+            name: [one for one in nodes if one not in excess] for name, nodes in self.binding.items()
+        }
+        next(iter(self.binding.values())).extend(spare[: max(0, size - len(chosen))])
+        if len(chosen) + len(spare) >= size:
+            self.missing = [kind for kind in self.missing if kind not in ("follower", "replica")]
+
+    def _partition(self) -> Plain:
+        step, nodes, taken = self._step, self._cluster.nodes, set(self.chosen)
+        command = step.commands[0]
+        listed = [name for group in command["groups"] for name in group]
+        kinds = {nodes[name]["role"] for name in step.others if name in nodes} | {"storage"}
+        added = [node for node, one in nodes.items() if one["role"] in kinds & set(SIZED_ROLES)]
+        if step.group and step.group.kind in ZONES:
+            added = list(nodes) if "client" in kinds else added
+        known = [name for name in (*step.others, *listed) if name in nodes or name == "balancer"]
+        others = [name for name in dict.fromkeys((*known, *added)) if name not in taken]
+        groups = [
+            others if group == step.others else [node for name in group for node in self.binding[name]]
+            for group in command["groups"]
+        ]
+        return command | {"groups": [group for group in groups if group], "label": self._label()}
+
+    def _label(self) -> str:
+        label, group = self._step.commands[0].get("label", ""), self._step.group
+        if group and group.kind in ZONES and label == f"zone {group.about}":
+            return f"zone {self._zone}"
+        is_changed = any(nodes != [name] for name, nodes in self.binding.items())
+        has_names = not self.binding.keys().isdisjoint(re.findall(r"[\w.-]+", label))
+        return ", ".join(self.chosen)[:LABEL_MAX] if is_changed and has_names else str(label)
+
+
+def _with_name(command: Plain, field: str, name: str) -> Plain:
+    renamed = command | {field: int(name) if field == "message" else name}
+    if field == "name" and name != command[field] and command.get("object"):
+        old, new = (msgspec.json.encode(text).decode() for text in (command[field], name))
+        renamed["object"] = command["object"].replace(old, new)
+    return renamed

@@ -1,0 +1,208 @@
+"""Actions keep their meaning in another cluster, and with another seed."""
+
+from __future__ import annotations
+
+import msgspec
+import pytest
+from msgspec.structs import replace
+
+import synod
+from app.experiments.repeat.inputs import meaning, recorded_text
+from app.experiments.repeat.trial import simulate, with_seed
+from tests.support.careless_run import careless_run
+from tests.support.repetition import changed, kill, plan, scripted
+from tests.support.seeds import wide
+from tests.support.web_service import deployment, manifest, service
+
+NODES = ["s1", "s2", "s3", "s4", "s5", "c1", "c2", "c3", "c4", "c5", "c6", "w1", "w2", "api1", "x1"]
+WEBSITE = 4, "submit-manifest", {"manifest": manifest(service(), deployment(1))}
+ZONE_C = ["s4", "s5", "c5", "c6"]
+
+
+def cut(at_s, *side):
+    return at_s, "partition", {"groups": [list(side), [node for node in NODES if node not in side]]}
+
+
+def restart(at_s, node):
+    return at_s, "restart-node", {"node": node}
+
+
+def web_pod(run):
+    return next(pod for key, pod in run.picture["Pod"].items() if "/web-" in key)
+
+
+def down(run):
+    return {node for node, fields in run.picture["node"].items() if fields["state"] == "down"}
+
+
+@pytest.mark.parametrize(
+    ("actions", "change", "text", "status", "names"),
+    [
+        ([kill(5)], {"settings": {"replicas": 3}}, "kill the leader", "repeated", "s1"),
+        ([kill(5, "s5")], {"settings": {"replicas": 3}}, "kill a follower", "repeated", "s2"),
+        ([kill(5, "s5")], {"settings": {"replicas": 3}, "pin": [1]}, "kill s5", "skipped", ""),
+        ([kill(5, "s5")], {"settings": {"replicas": 1}}, "kill a follower", "skipped", ""),
+        (
+            [kill(5, "s5"), restart(6, "s5")],
+            {"settings": {"replicas": 3}},
+            "restart the target of action 1",
+            "repeated",
+            "s2",
+        ),
+        (
+            [kill(5, "s5"), restart(6, "s5")],
+            {"remove": [1]},
+            "restart the target of action 1",
+            "unneeded",
+            "",
+        ),
+        (
+            [kill(5, "s5"), restart(6, "s5")],
+            {"edit": {1: {"node": "c1"}}},
+            "restart the target of action 1",
+            "repeated",
+            "c1",
+        ),
+        (
+            [kill(5, node) for node in ZONE_C],
+            {"settings": {"replicas": 3}},
+            "kill a zone without the leader",
+            "repeated",
+            "c5 c6 s3",
+        ),
+        (
+            [cut(5, *ZONE_C)],
+            {"settings": {"compute_nodes": 3}},
+            "cut off a zone without the leader",
+            "repeated",
+            "c3 s4 s5",
+        ),
+        (
+            [cut(5, "s1", "s2", "w2")],
+            {"settings": {"replicas": 3}},
+            "cut off a minority with the leader",
+            "repeated",
+            "s1 w2",
+        ),
+        (
+            [cut(5, "s3", "s5")],
+            {"settings": {"replicas": 7}},
+            "cut off a minority without the leader",
+            "repeated",
+            "s2 s3 s5",
+        ),
+        (
+            [cut(5, "s3", "s5"), kill(6, "s5")],
+            {"settings": {"replicas": 3}},
+            "kill a replica in the minority",
+            "repeated",
+            "s3",
+        ),
+        (
+            [cut(5, "s3"), cut(5, "s4"), (6, "heal-partition", {"partition": "p2"})],
+            {"remove": [1]},
+            "heal the fault of action 2",
+            "repeated",
+            "p1",
+        ),
+        (
+            [(5, "fill-disk", {"node": "s5"}), (6, "end-fault", {"fault": "full-disk:s5"})],
+            {"settings": {"replicas": 3}},
+            "end the fault of action 1",
+            "repeated",
+            "full-disk:s2",
+        ),
+        (
+            [(5, "add-node", {"node": "c7"})],
+            {"settings": {"compute_nodes": 7}},
+            "add a new compute node",
+            "repeated",
+            "c8",
+        ),
+        (
+            [WEBSITE, (6, "restart-rollout", {"kind": "Deployment", "name": "web"})],
+            {"remove": [1]},
+            "restart Deployment web",
+            "skipped",
+            "",
+        ),
+    ],
+)
+def test_last_action_is_repeated_by_role(actions, change, text, status, names):
+    other = changed(scripted(actions, 7), **change)
+    result = simulate(other).results[other.steps[-1].number]
+    assert (meaning(other.steps[-1]), result.status, sorted(result.names)) == (text, status, names.split())
+
+
+def test_partition_leaves_out_no_added_node():
+    repeated = scripted([cut(5, "s1")], 6).repeat({"replicas": 7, "compute_nodes": 8})
+    side, others = repeated.picture["partition"]["p1"]["groups"]
+    assert (side, {"s1", *others}) == (["s1"], set(repeated.picture["node"]))
+
+
+def test_restarting_a_zone_restarts_all_that_its_failure_stopped():
+    kills, settings = [kill(5, node) for node in ZONE_C], {"replicas": 9, "compute_nodes": 9}
+    assert down(scripted(kills, 6).repeat(settings)) == {"s7", "s8", "s9", "c7", "c8", "c9"}
+    assert down(scripted([*kills, *(restart(6, node) for node in ZONE_C)], 6).repeat(settings)) == set()
+
+
+@pytest.mark.parametrize("seed", [2, 3, 4])
+def test_node_of_a_workload_is_killed_wherever_its_pod_is(seed):
+    repeated = scripted([WEBSITE, kill(12, lambda run: web_pod(run)["spec"]["nodeName"])], 12).repeat(
+        seed=seed
+    )
+    assert down(repeated) == {web_pod(repeated)["spec"]["nodeName"]}
+
+
+def test_job_with_a_generated_name_is_found_again():
+    def second(run):
+        return list(run.picture["Job"])[1].removeprefix("default/")
+
+    submit = [(5, "submit-tasks", {"count": count}) for count in (1, 2)]
+    repeated = scripted([*submit, (9, "delete-job", {"name": second})], 14).repeat({"compute_nodes": 2})
+    assert [job["spec"]["completions"] for job in repeated.picture["Job"].values()] == [1]
+
+
+def test_kill_waits_for_a_slower_election():
+    repeated = scripted([kill(5), kill(11)], 20).repeat({"election_timeout": "8s-9s"})
+    assert (repeated.summary["leaders_killed"], repeated.not_repeated, repeated.now_s) == (2, [], 20)
+
+
+def test_action_without_a_target_is_reported():
+    repeated = scripted([kill(5), kill(12)], 14).repeat({"replicas": 2})
+    assert repeated.not_repeated == [
+        '"kill the leader" at 12 s was not repeated in full: there was no leader.'
+    ]
+
+
+@pytest.mark.parametrize("scenario", ["explore", "single-decree", "textbook-raft"])
+def test_no_change_gives_the_same_digest_and_a_run_that_continues(scenario):
+    run = scripted([kill(3, lambda run: next(iter(run.picture["node"])))], 3, scenario=scenario)
+    repeated = run.repeat()
+    for one in (run, repeated):
+        one.advance(1)
+    assert (repeated.digest, repeated.results) == (run.digest, run.results)
+
+
+@pytest.mark.parametrize(
+    "arguments", [{"seed": -1}, {"settings": {"replicas": 0}}, {"settings": ["replicas"]}]
+)
+def test_invalid_argument_is_an_error(arguments):
+    with pytest.raises(synod.Error):
+        scripted([], 0).repeat(**arguments)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("seed", wide(range(40), 3))
+def test_roles_give_the_recorded_commands_and_apply_to_any_cluster(seed):
+    run = careless_run(seed, 20)
+    original = plan(run)
+    recorded = [{"at_us": step.at_us, "command": one} for step in original.steps for one in step.commands]
+    assert (
+        msgspec.json.decode(msgspec.json.encode(simulate(replace(original, is_exact=False)).commands))
+        == recorded
+    )
+    assert all(meaning(step) and recorded_text(step) for step in original.steps)
+    other = with_seed(changed(run, settings={"replicas": 3 + seed % 5, "compute_nodes": 2 + seed % 7}), 99)
+    rejections = {one.rejection[0] for one in simulate(other).results.values() if one.rejection}
+    assert rejections.isdisjoint({"command-malformed", "node-in-two-groups"})
