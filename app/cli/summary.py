@@ -14,11 +14,11 @@ from app.i18n.columns import pad_left
 def format_summary(summary: dict[str, Any], label_width: int = 17) -> str:
     """Format the downtime, each line with its time, and the requests to each Service."""
     rows = [(translate("summary-downtime"), seconds(summary["downtime_us"]))]
-    rows += [(seconds(line["at_us"]), _printable(line["text"])) for line in summary["lines"]]
+    rows += [(seconds(line["at_us"]), printable(line["text"])) for line in summary["lines"]]
     if summary["omitted"]:
         rows.append(("", translate("summary-omitted", count=summary["omitted"])))
     for key, service in summary.get("services", {}).items():
-        rows += [(label, _printable(text)) for label, text in _service_rows(key, service)]
+        rows += [(label, printable(text)) for label, text in _service_rows(key, service)]
     return "\n".join(f"{pad_left(label, label_width)}  {text}" for label, text in rows)
 
 
@@ -35,5 +35,5 @@ def _service_rows(key: str, service: dict[str, Any]) -> Iterator[tuple[str, str]
         yield "", translate("request-named-doubt", name=name, text=text)
 
 
-def _printable(text: str) -> str:
+def printable(text: str) -> str:
     return "".join(character if character.isprintable() else " " for character in text)

@@ -35,6 +35,8 @@ from app.server.jobs.service import Jobs
 from app.server.kubernetes.backend import Kubernetes
 from app.server.process.garbage import manage_garbage_collection
 from app.server.process.stalls import StallMonitor
+from app.server.repeat.comparisons import RunComparisons
+from app.server.repeat.repetitions import Repetitions
 from app.server.runs.replays import Replays
 from app.server.runs.summary_updates import update_summaries_forever
 
@@ -111,6 +113,8 @@ class Synod:
         self.what_if = WhatIfService(self.runs, jobs, processes, replays)
         self.comparisons = ComparisonService(Comparisons(database), version, jobs, processes, replays)
         self.measurements = MeasurementService(MeasurementStore(database, version), jobs, processes, replays)
+        self.repetitions = Repetitions(self.runs, processes, replays)
+        self.run_comparisons = RunComparisons(self.runs, jobs, processes, self.repetitions)
         self.curve = Scalability(Measurements(database), version, jobs, processes)
 
     def watch_process(self) -> None:

@@ -42,7 +42,8 @@ _API_ROUTES = {
         GET /runs/<run>/pods/<namespace>/<name>/why, GET /runs/<run>/replay, GET /runs/<run>/verdicts,
         GET /runs/<run>/summary, GET /runs/<run>/exercise, GET /runs/<run>/follow, GET /runs/<run>/messages/<message>,
         GET /runs/<run>/leaders, POST /runs/<run>/documents, GET /runs/<run>/design, POST /designs, POST /states,
-        POST /states/text, GET /runs/<run>/practice, GET /runs/<run>/talk, GET /talks, GET /run-filters
+        POST /states/text, GET /runs/<run>/practice, GET /runs/<run>/talk, GET /talks, GET /run-filters,
+        GET /runs/<run>/repeat, GET /runs/<run>/comparison/<other>
     """,
     Grant.SHARED: "POST /lessons/<lesson>/open",
     Grant.CREATE: """
@@ -50,9 +51,13 @@ _API_ROUTES = {
         POST /findings/<finding>/open, POST /openings, GET /openings/<opening>, DELETE /openings/<opening>,
         POST /runs, POST /storms, POST /trace, POST /traces/<switch>/open,
         POST /measurements, DELETE /measurements/<measurement>, POST /measurements/<measurement>/open,
-        POST /class/answers, POST /class/name, POST /class/progress, POST /class/sandbox, DELETE /class/jobs/<job>
+        POST /class/answers, POST /class/name, POST /class/progress, POST /class/sandbox, DELETE /class/jobs/<job>,
+        POST /experiments/<experiment>/open, POST /runs/<run>/comparison/<other>, DELETE /runs/<run>/comparison/<other>
     """,
-    Grant.COPY: "POST /runs/<run>/afresh, POST /runs/<run>/branch",
+    Grant.COPY: """
+        POST /runs/<run>/afresh, POST /runs/<run>/branch, POST /runs/<run>/repeat,
+        POST /runs/<run>/comparison/<other>/open
+    """,
     Grant.OWN: """
         POST /runs/<run>/commands, POST /runs/<run>/demo, POST /runs/<run>/demo/control, GET /runs/<run>/embed,
         PUT /runs/<run>/name, POST /runs/<run>/open, POST /runs/<run>/pace, POST /runs/<run>/preview,

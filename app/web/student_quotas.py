@@ -8,7 +8,7 @@ from typing import Any
 
 from flask import Flask, Response, g, request
 
-from app.server.jobs.job import EXPORT, IMPORT, NEW_RUN, VERIFICATION, Job, current_job
+from app.server.jobs.job import EXPORT, IMPORT, NEW_RUN, SEEDS, VERIFICATION, Job, current_job
 from app.server.service import Synod
 from app.web.access import student
 from app.web.student_access import API
@@ -26,6 +26,10 @@ JOBS = {
     "POST /traces/<switch>/open": (NEW_RUN, 1),
     "POST /runs/<run>/afresh": (NEW_RUN, 1),
     "POST /runs/<run>/branch": (NEW_RUN, 1),
+    "POST /runs/<run>/repeat": (NEW_RUN, 1),
+    "POST /runs/<run>/comparison/<other>": (SEEDS, 0),
+    "POST /runs/<run>/comparison/<other>/open": (NEW_RUN, 2),
+    "POST /experiments/<experiment>/open": (NEW_RUN, 2),
     "POST /storms": (NEW_RUN, 2),
     "GET /runs/<run>/exports/<file>": (EXPORT, 0),
     "GET /runs/<run>/file": (EXPORT, 0),
@@ -37,6 +41,8 @@ QUERIES = {
     "GET /runs/<run>/challenge",
     "GET /runs/<run>/exercise",
     "GET /runs/<run>/difference/<other>",
+    "GET /runs/<run>/comparison/<other>",
+    "GET /runs/<run>/repeat",
     "GET /runs/<run>/follow",
     "GET /runs/<run>/messages/<message>",
     "GET /runs/<run>/operations",

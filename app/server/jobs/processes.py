@@ -26,7 +26,7 @@ STUDENT_SHARE = 4
 """The students' measurements together get one in this many of the background workers, and at least one."""
 CHECKS = {"exercise", "score"}
 """The short jobs that do not wait behind other students' queries."""
-REPLAYS = {"digests", "entries", "measure_replay", "continuation"}
+REPLAYS = {"digests", "entries", "measure_replay", "continuation", "repeat"}
 """The long jobs whose private worker is kept for the next one. Others can leave it with much memory."""
 
 

@@ -50,9 +50,9 @@ class Replays:
         """Create the run and return its metadata without waiting for it. Raises TooManyRunsError or ScenarioError."""
         return self._runs.call_in_loop(lambda: self._create(script, run))
 
-    def execute(self, script: Script) -> Plain:
+    def execute(self, script: Script, run: str = "") -> Plain:
         """Run `replay` for the current request."""
-        return self._jobs.complete(self.replay(script))
+        return self._jobs.complete(self.replay(script, run))
 
     def record(
         self,

@@ -47,6 +47,8 @@ APIS = (
     "measurements:measurements_api",
     "measurements:measurement_results_api",
     "difference:difference_api",
+    "repeat:repeat_api",
+    "repeat:run_comparison_api",
     "storms:storms_api",
     "search:planted_api",
     "search:search_api",

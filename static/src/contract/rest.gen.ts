@@ -291,6 +291,16 @@ export interface CommandStatus {
   status: 'ok' | 'failed' | 'pending' | 'unknown' | 'submitted';
 }
 
+/** texts: the mean on each side. values: by side and seed. trend: of the second side, once there is a verdict. */
+export interface ComparedFigure {
+  label: string;
+  name: string;
+  remark: string;
+  texts: readonly string[];
+  trend: 'better' | 'worse' | 'higher' | 'lower' | 'unclear' | 'same' | 'open' | 'incomparable' | 'not-exercised' | null;
+  values: readonly (readonly (number | null)[])[];
+}
+
 export interface ComparisonList {
   comparisons: readonly ComparisonRow[];
 }
@@ -399,6 +409,12 @@ export interface Difference {
   sentence: string;
   sides: readonly Side[];
   until_us: number;
+}
+
+/** A setting, an action or a field of an action, with its value on each side. */
+export interface DifferingInput {
+  label: string;
+  values: readonly string[];
 }
 
 /** url: the `src` of an iframe. token: can only read this run; null if the server requires no tokens. */
@@ -1006,6 +1022,17 @@ export interface NewProfile {
   yaml?: string | null;
 }
 
+/** settle: continue both sides until the last action has had time to take effect. */
+export interface NewRepetition {
+  edit?: Readonly<Record<string, unknown>>;
+  pin?: readonly number[];
+  remove?: readonly number[];
+  seed?: number | null;
+  settings?: Readonly<Record<string, unknown>>;
+  settle?: boolean;
+  until_us?: number | null;
+}
+
 /**
  * Set either scenario (a built-in name) or scenario_yaml (the text of a scenario).
  *
@@ -1097,6 +1124,11 @@ export interface ObjectDocuments {
   then: Readonly<Record<string, unknown>>;
 }
 
+/** The seed to watch. */
+export interface OneSeed {
+  seed: number;
+}
+
 /** retry: play the lesson again if it failed. The body is optional. */
 export interface OpenLesson {
   retry?: boolean;
@@ -1137,6 +1169,13 @@ export interface OpenedRun {
   violations: number;
   waiting: string;
   warnings: readonly string[];
+}
+
+/** Both sides with one seed. */
+export interface OpenedSeed {
+  actions: readonly (readonly RepeatedAction[])[];
+  parts_us: number;
+  runs: readonly string[];
 }
 
 /** A run that is paused at `until_us`. The measured part begins at `from_us`, and is best watched at `speed`. */
@@ -1349,6 +1388,15 @@ export interface Rebuilding {
   reached_us: number;
 }
 
+/** text: with the recorded names. meaning: as it is repeated. command: null if it has several. */
+export interface RecordedAction {
+  at_us: number;
+  command: Readonly<Record<string, unknown>> | null;
+  meaning: string;
+  number: number;
+  text: string;
+}
+
 export interface RefusedBody {
   code: string;
   fields: Readonly<Record<string, unknown>>;
@@ -1358,6 +1406,25 @@ export interface RefusedBody {
 /** The command was rejected and changed nothing. */
 export interface RefusedModel {
   refused: RefusedBody;
+}
+
+/** values: the run's short settings. profiles: the names that the setting `scheduler` accepts. */
+export interface RepeatOptions {
+  actions: readonly RecordedAction[];
+  profiles: readonly string[];
+  suggestions: readonly SuggestedChange[];
+  until_us: number;
+  values: Readonly<Record<string, string>>;
+}
+
+/** names: what had its roles on this side. problem: why it was not repeated in full. */
+export interface RepeatedAction {
+  at_us: number;
+  meaning: string;
+  names: readonly string[];
+  number: number;
+  problem: string;
+  status: 'repeated' | 'partial' | 'skipped' | 'unneeded';
 }
 
 /**
@@ -1582,6 +1649,45 @@ export interface RuleLineModel {
   values: Readonly<Record<string, unknown>> | null;
 }
 
+/**
+ * Actions are given by their numbers.
+ *
+ * edit: new values for the fields of an action's command; null removes a field. pin: keep the recorded names.
+ */
+export interface RunChange {
+  edit?: Readonly<Record<string, unknown>>;
+  pin?: readonly number[];
+  remove?: readonly number[];
+  settings?: Readonly<Record<string, unknown>>;
+}
+
+/**
+ * verdict: on the second run; null without enough seeds. notes: what qualifies it. rest: the other properties.
+ *
+ * figures: over the `done` seeds, or for the two runs themselves if there are none.
+ * change: set if the second run repeats `source` up to `source_until_us`.
+ */
+export interface RunComparison {
+  actions: readonly (readonly RepeatedAction[])[];
+  change: RunChange | null;
+  done: number;
+  error: string;
+  figures: readonly ComparedFigure[];
+  inputs: readonly DifferingInput[];
+  names: readonly string[];
+  notes: readonly string[];
+  omitted_inputs: number;
+  parts_us: number;
+  rest: string;
+  seeds: number;
+  sentence: string;
+  source: string;
+  source_until_us: number;
+  state: 'none' | 'running' | 'done' | 'stopped' | 'failed';
+  until_us: number;
+  verdict: 'better' | 'worse' | 'mixed' | 'unclear' | 'not-exercised' | null;
+}
+
 /** demo: null if the run has none. */
 export interface RunDemo {
   demo: DemoStatus | null;
@@ -1650,6 +1756,11 @@ export interface RunMeta {
 /** name: shown in the list of runs. "" removes the name. */
 export interface RunName {
   name: string;
+}
+
+/** runs: the IDs of the run without the change, and of the run with it. */
+export interface RunPair {
+  runs: readonly string[];
 }
 
 /** scenario_yaml: the run's scenario, for starting again, or "" if it has no given state or question. */
@@ -1798,6 +1909,11 @@ export interface SearchModel {
   until_found: boolean;
   violations: number;
   virtual_h: number;
+}
+
+/** seeds: compare seeds 1 to this. */
+export interface SeedCount {
+  seeds?: number;
 }
 
 /** An object as it appears in the cluster state at some moment. */
@@ -1988,6 +2104,12 @@ export interface StudentRow {
   online: boolean;
   run: string;
   student: string;
+}
+
+/** text: completes the question "What if". */
+export interface SuggestedChange {
+  change: RunChange;
+  text: string;
 }
 
 /** A change that would make the pod schedulable. */

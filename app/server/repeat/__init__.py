@@ -1,0 +1,1 @@
+"""Repeat stored runs with a change, and compare two runs over many seeds."""

@@ -1,0 +1,90 @@
+"""Read a plan from a stored run. Only the entries just before its actions are read, however long it is."""
+
+from __future__ import annotations
+
+from functools import cached_property
+from itertools import islice
+
+import msgspec
+
+from app.experiments.repeat.interpret import Recorded, interpret
+from app.experiments.repeat.plan import COMMANDS_MAX, Plain, Plan, RepeatError
+from app.formats.chunks import KEYFRAME_ENTRIES
+from app.runs.preconditions import adapt
+from app.server.common.errors import RunNotReadyError
+from app.server.common.offload import convert_in_thread
+from app.server.common.scripts import stored_outcomes
+from app.server.control import RunControl
+from app.vocabulary.base import ClusterState
+from app.vocabulary.ids import SECOND
+from app.vocabulary.state import fold
+
+
+class Record:
+    """A stored run up to a time, and with at most `count` commands. Raises RefusedError or RepeatError."""
+
+    def __init__(
+        self, runs: RunControl, run: str, until_us: int | None = None, count: int | None = None
+    ) -> None:
+        runs.require_no_programs(run)
+        self._runs, now_us = runs, runs.meta(run)["now_us"]
+        self.stored = stored = runs.flush_run(run)
+        self.until_us: int = now_us if until_us is None else min(until_us, now_us)
+        self.commands = [one for one in runs.archive.commands(run) if one.at_us <= self.until_us][:count]
+        if (total := sum(len(one.command.get("commands", "1")) for one in self.commands)) > COMMANDS_MAX:
+            raise RepeatError("commands", count=total, most=COMMANDS_MAX)
+        self.entries_per_s: float = stored.head_seq * SECOND / max(now_us, 10 * SECOND)
+        self.is_current = stored.core_version == runs.engine.core_version
+        self._budget = runs.reader.throttle.begin()
+        self._state: ClusterState = {}
+        self._next_seq = -KEYFRAME_ENTRIES
+
+    @cached_property
+    def plan(self) -> Plan:
+        stored, commands = self.stored, self.commands
+        requests = [one for one in commands if one.command.get("resource_version") or one.command.get("uid")]
+        outcomes = stored_outcomes(self._runs.reader, stored, commands) if requests else {}
+        pairs = zip(commands, adapt(commands, outcomes), strict=True)
+        steps = interpret(
+            [Recorded(one.at_us, one.seq, one.command, other) for one, other in pairs], self._state_before
+        )
+        return Plan(stored.scenario_text, stored.seed, steps, self.until_us, self.is_current)
+
+    @cached_property
+    def summary(self) -> Plain:
+        summary = self._runs.summary(self.stored.run)
+        if not summary["complete"]:
+            raise RunNotReadyError(self.stored.run)
+        return summary
+
+    def events_us(self) -> list[int]:
+        """Return when the report notes anything. If it lists only part, nothing after that counts as quiet."""
+        summary = self.summary
+        times = [line["at_us"] for line in summary["lines"]] + [
+            one["to_us"] or 0 for one in summary["episodes"]
+        ]
+        if summary["omitted"] or summary["omitted_episodes"]:
+            times += [self.until_us - 1, *(one.at_us - 1 for one in self.commands)]
+        return times
+
+    def state_at(self, at_us: int) -> ClusterState | None:
+        """Return the cluster state at a time, or None if retention has removed it."""
+        entry = next(self._runs.reader.entries_between(self.stored.run, at_us, budget=self._budget), None)
+        seq = self.stored.head_seq + 1 if entry is None else entry[0]
+        return self._state_before(seq) if seq > self.stored.first_seq else None
+
+    def _state_before(self, seq: int) -> ClusterState | None:
+        reader, run = self._runs.reader, self.stored.run
+        self._budget.checkpoint()
+        if not 0 <= seq - self._next_seq < KEYFRAME_ENTRIES:
+            keyframe = reader.keyframe(run, seq - 1)
+            if keyframe.seq + 1 < self.stored.first_seq:
+                return None
+            self._state = convert_in_thread(lambda: msgspec.msgpack.decode(keyframe.view), len(keyframe.view))
+            self._next_seq = keyframe.seq + 1
+        for wire in islice(
+            reader.wire_entries(run, self._next_seq, self._budget), max(0, seq - self._next_seq)
+        ):
+            fold(self._state, msgspec.msgpack.decode(wire)[4])
+        self._next_seq = seq
+        return self._state

@@ -1,0 +1,88 @@
+"""REST routes to repeat a run with a change, and to compare two runs over many seeds."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from flask import Response, jsonify, make_response
+
+from app.experiments.repeat.change import Change
+from app.server.service import Synod
+from app.web.access import driver_only, watchers
+from app.web.api import blueprint
+from app.web.api.difference import RunsPath
+from app.web.api.models import RunPath
+from app.web.api.repeat_models import (
+    ExperimentPath,
+    NewRepetition,
+    OneSeed,
+    OpenedSeed,
+    RepeatOptions,
+    RepeatQuery,
+    RunComparison,
+    RunPair,
+    SeedCount,
+    UntilQuery,
+)
+
+
+def repeat_api(synod: Synod) -> Any:
+    """Create the blueprint that repeats runs."""
+    api = blueprint("repeat", "The same actions, with one thing changed.")
+
+    @api.get("/runs/<run>/repeat", responses={200: RepeatOptions})
+    @watchers
+    def get_repeat_options(path: RunPath, query: RepeatQuery) -> Response:
+        """List a run's actions with their meaning, and up to three changes that suit what happened."""
+        return jsonify(synod.repetitions.options(path.run, query.until_us, query.episode))
+
+    @api.post("/runs/<run>/repeat", responses={201: RunPair})
+    @driver_only
+    def repeat_run(path: RunPath, body: NewRepetition) -> Response:
+        """Repeat a run with a change. The same request returns the same runs."""
+        edit = {int(number): fields for number, fields in body.edit.items()}
+        change = Change(body.settings, body.remove, edit, body.pin)
+        runs = synod.repetitions.repeat(path.run, change, body.seed, body.until_us, body.settle)
+        return make_response(jsonify(runs=runs), 201)
+
+    @api.post("/experiments/<experiment>/open", responses={201: RunPair})
+    @driver_only
+    def open_experiment(path: ExperimentPath) -> Response:
+        """Create the two runs of a property's experiment."""
+        return make_response(jsonify(runs=synod.repetitions.open_experiment(path.experiment)), 201)
+
+    return api
+
+
+def run_comparison_api(synod: Synod) -> Any:
+    """Create the blueprint that compares two runs."""
+    api = blueprint("run-comparison", "Two runs, compared over many seeds.")
+
+    @api.get("/runs/<run>/comparison/<other>", responses={200: RunComparison})
+    @watchers
+    def get_run_comparison(path: RunsPath, query: UntilQuery) -> Response:
+        """Get the inputs and figures in which two runs differ, and the verdict of the seeds so far."""
+        return jsonify(synod.run_comparisons.status(path.run, path.other, query.until_us))
+
+    @api.post("/runs/<run>/comparison/<other>", responses={202: RunComparison})
+    @driver_only
+    def begin_seeds(path: RunsPath, query: UntilQuery, body: SeedCount) -> Response:
+        """Simulate both sides with many seeds in worker processes. Poll the comparison for progress."""
+        synod.run_comparisons.begin(path.run, path.other, query.until_us, body.seeds)
+        return make_response(jsonify(synod.run_comparisons.status(path.run, path.other, query.until_us)), 202)
+
+    @api.delete("/runs/<run>/comparison/<other>", responses={200: RunComparison})
+    @driver_only
+    def cancel_seeds(path: RunsPath, query: UntilQuery) -> Response:
+        """Stop the seeds, and keep those that have finished."""
+        synod.run_comparisons.cancel(path.run, path.other, query.until_us)
+        return jsonify(synod.run_comparisons.status(path.run, path.other, query.until_us))
+
+    @api.post("/runs/<run>/comparison/<other>/open", responses={201: OpenedSeed})
+    @driver_only
+    def open_seed(path: RunsPath, query: UntilQuery, body: OneSeed) -> Response:
+        """Store both sides with one seed as runs."""
+        opened = synod.run_comparisons.open_seed(path.run, path.other, query.until_us, body.seed)
+        return make_response(jsonify(opened), 201)
+
+    return api
