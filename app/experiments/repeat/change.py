@@ -15,6 +15,7 @@ from app.experiments.repeat.roles import targets
 from app.i18n import format_rejection
 from app.i18n.validation import validation_message
 from app.orchestration.api.secrets import Sealed, SecretValues
+from app.scenarios.document import parse_document
 from app.scenarios.library import load_profile, shipped_profiles, with_profile
 from app.scenarios.pasted import with_manifests
 from app.scenarios.settings import with_settings
@@ -81,6 +82,8 @@ def _validated_fields(step: Step, fields: Plain, secrets: SecretValues) -> Plain
         raise RepeatError("not-editable", number=step.number)
     try:
         merged = _merged(step.commands[0], fields)
+        if isinstance(fields.get("object"), str):
+            merged["object"] = msgspec.json.encode(parse_document(fields["object"], "object")).decode()
         command, sealed = secrets.seal_command(
             decode_command(with_manifests(merged) if "manifest" in fields else merged)
         )

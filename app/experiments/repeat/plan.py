@@ -74,6 +74,15 @@ class Step(Struct, frozen=True):
         """Whether users think of it as an action. kubectl's reads are commands too."""
         return self.commands[0].get("verb") != "read"
 
+    @property
+    def concerns_pods(self) -> bool:
+        has_object = (
+            not self.commands[0]
+            .keys()
+            .isdisjoint(("name", "manifest", "service", "count", "rows", "objects"))
+        )
+        return has_object or any(role.kind in ("holder", "idle") for role in self.roles.values())
+
 
 class Plan(Struct, frozen=True):
     """scenario_text: the scenario as JSON. is_exact: the commands are applied as they were recorded."""

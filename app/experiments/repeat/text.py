@@ -150,6 +150,7 @@ def _sentence(verdict: Verdict, name: str, findings: list[Finding], seeds: int) 
         price = price or first("unclear", among=["violated_checks"])
     elif verdict != "worse":
         price = first("lower", among=["may_fail"]) or first("higher", among=["messages", "nodes_used"])
+        price = price or (gain and first("incomparable", among=["request_mean_us"]))
     is_down = any(one.name == "downtime_us" and one.trend == "open" for one in findings)
     fields = {"name": name[:1].upper() + name[1:], "gain": gain, "price": price, "seeds": seeds}
     sentence = translate_code("repeat", f"verdict-{verdict}", fields)
@@ -196,23 +197,17 @@ def _rest(listed: list[Finding], pairs: Pairs, has_actions: bool) -> str:
     def has(*names: str) -> bool:
         return any(side.figures.get(name) for pair in pairs for side in pair for name in names)
 
-    has_failure = has(
-        "downtime_us", "failed_requests", "unanswered_operations", "rerun_tasks", "leader_changes"
-    )
     is_exercised = {
         "availability": has_actions,
         "performance": has("answered_operations", "successful_requests", "job_us"),
         "consistency": has("answered_operations"),
-        "fault-tolerance": has_failure,
-        "scalability": has("job_us", "successful_requests"),
         "security": has("accepted_forgeries", "rejected_messages"),
-        "load-balance": has("job_us"),
     }
-    shown = {MEASURES[one.name].property for one in listed} | (
-        {"load-balance"} if has("successful_requests") else set()
-    )
+    if not has("job_us", "successful_requests"):
+        is_exercised["load-balance"] = False
+    shown = {MEASURES[one.name].property for one in listed}
     groups: dict[bool, list[str]] = {True: [], False: []}
-    for name in is_exercised:
+    for name, is_tested in is_exercised.items():
         if name not in shown:
-            groups[is_exercised[name]].append(translate_code("repeat", f"property-{name}").lower())
+            groups[is_tested].append(translate_code("repeat", f"property-{name}").lower())
     return translate("repeat-rest", unchanged=groups[True], idle=groups[False]).strip()

@@ -107,6 +107,7 @@ class _Trial:
             # The report measures from the first leader on. A design that never elects one must not look best.
             figures["downtime_us"], is_down = now_us, True
         return {name: None if value is None else int(value) for name, value in figures.items()} | {
+            "may_fail": figures["may_fail"] and max(0, figures["may_fail"]),
             "is_down": int(is_down),
             "job_us": max(spans_us, default=None),
             "unfinished_jobs": sum(not job.status.completion_time for job in jobs),

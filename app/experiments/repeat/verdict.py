@@ -142,12 +142,12 @@ def _trend(finding: Finding, pairs: Sequence[Pair], alpha: float) -> Trend:
         return "same"
     if old is None or new is None:
         return "incomparable"
+    if sign_test(finding.lower, finding.higher) > alpha or (finding.lower > finding.higher) != (new < old):
+        return "unclear"
     if finding.name.endswith("_us") and len(measure.needs) == 2:
         shares = [_failure_share(pairs, side, measure.needs) for side in (0, 1)]
         if shares[new < old] > shares[new >= old] + FAILURE_SHARE:
             return "incomparable"  # Failures can look fast.
-    if sign_test(finding.lower, finding.higher) > alpha or (finding.lower > finding.higher) != (new < old):
-        return "unclear"
     if measure.is_outcome:
         return "better" if new < old else "worse"
     return "lower" if new < old else "higher"

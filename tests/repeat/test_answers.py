@@ -1,0 +1,124 @@
+"""Known answers over 20 seeds, and the claims of the seven experiments."""
+
+from __future__ import annotations
+
+from statistics import fmean
+
+import pytest
+
+from app.experiments.repeat.change import both_sides, validated
+from app.experiments.repeat.inputs import differing_inputs
+from app.experiments.repeat.presets import load_preset, preset_names
+from app.experiments.repeat.suggestions import suggest
+from app.experiments.repeat.text import conclude
+from tests.support.repetition import changed, kill, outcomes, plan, scripted
+from tests.support.web_service import deployment, manifest, service
+
+pytestmark = pytest.mark.slow
+WEBSITE = (
+    4,
+    "submit-manifest",
+    {"manifest": manifest(service(), deployment(resources={"limits": {"cpu": "1"}}))},
+)
+
+
+def seconds(results, name="downtime_us"):
+    return fmean(one.figures[name] for one in results) / 1e6
+
+
+def conclusion(plans, one, other):
+    return conclude(plans, ["A", "B"], list(zip(one, other, strict=True)), True)
+
+
+def compare(run, change, seeds=20):
+    plans = both_sides(plan(run), validated(plan(run), change))
+    return conclusion(plans, *(outcomes(one, seeds) for one in plans))
+
+
+def test_only_five_replicas_survive_two_dead_leaders():
+    run = scripted([kill(10), kill(25)], 60)
+    three, four, five = (outcomes(changed(run, settings={"replicas": count})) for count in (3, 4, 5))
+    assert [seconds(one) for one in (three, four, five)] == pytest.approx([39.7, 39.6, 8.7], abs=0.3)
+    assert all(one.figures["leaders_killed"] == 2 for one in five)
+    assert conclusion([plan(run)] * 2, three, five).verdict == "better"
+    no_gain = conclusion([plan(run)] * 2, three, four)
+    assert no_gain.figures[0].trend == "open"
+    assert no_gain.sentence.endswith("Both sides are still down at the end.")
+
+
+@pytest.fixture(scope="module")
+def failover():
+    run = scripted([kill(10)], 40)
+    return run, outcomes(plan(run))
+
+
+@pytest.mark.parametrize(
+    ("settings", "downtime_s", "verdict"),
+    [
+        ({"election_timeout": "6s-10s"}, 6.65, "worse"),
+        ({"compute_nodes": 7}, 4.21, "unclear"),
+        ({"protocol": "raft", "election_timeout": "3s-5s"}, 4.8, "unclear"),
+    ],
+)
+def test_failover(failover, settings, downtime_s, verdict):
+    run, before = failover
+    after = outcomes(changed(run, settings=settings))
+    assert conclusion([plan(run)] * 2, before, after).verdict == verdict
+    assert (seconds(before), seconds(after)) == pytest.approx((4.25, downtime_s), abs=0.2)
+
+
+def test_second_change_that_comes_with_raft_is_listed():
+    run = scripted([], 1)
+    inputs = differing_inputs(plan(run), changed(run, settings={"protocol": "raft"}), True)
+    assert [one.values for one in inputs] == [["Multi-Paxos", "Raft"], ["3s-5s", "3s-8s"]]
+
+
+def test_more_compute_nodes_finish_tasks_sooner():
+    run = scripted([(10, "submit-tasks", {"count": 24, "cpu_milli": 2_000})], 100)
+    times = [seconds(outcomes(changed(run, settings={"compute_nodes": n}), 3), "job_us") for n in (3, 6, 12)]
+    assert times == pytest.approx([78, 36, 23], rel=0.1)
+
+
+@pytest.mark.parametrize(
+    ("rate", "action", "question", "trends"),
+    [
+        (
+            10,
+            (15, "restart-rollout", {"kind": "Deployment", "name": "web"}),
+            "pods had a preStop sleep of 5 s",
+            {"better"},
+        ),
+        (
+            10,
+            kill(15, lambda run: run.picture["traffic"]["default/web"]["endpoints"][0]["node"]),
+            "failed requests had 2 retries",
+            {"better"},
+        ),
+        (
+            45,
+            (13, "set-requests", {"service": "web", "timeout_ms": 2_000}),
+            "failed requests had 2 retries",
+            {"worse", "unclear"},
+        ),
+    ],
+    ids=["rollout", "dead node", "overload"],
+)
+def test_first_suggestion_for_failed_requests(rate, action, question, trends):
+    run = scripted([WEBSITE, (12, "set-requests", {"service": "web", "rate": rate}), action], 45)
+    first = suggest(plan(run), run.summary["episodes"])[0]
+    assert first.text == question
+    assert (
+        next(row.trend for row in compare(run, first.change, 10).figures if row.name == "failed_requests")
+        in trends
+    )
+
+
+@pytest.mark.parametrize("name", preset_names())
+def test_experiment_shows_what_it_claims(name):
+    preset = load_preset(name)
+    actions = [(one["at_us"] / 1e6, one["command"].pop("type"), one["command"]) for one in preset.commands()]
+    found = compare(
+        scripted(actions, preset.until_s, preset.settings, preset.scenario, preset.seed), preset.change
+    )
+    assert {row.name: row.trend for row in found.figures if row.name in preset.claims} == preset.claims
+    assert "Not every action" not in found.sentence
