@@ -164,7 +164,7 @@ def test_side_by_side(delayed: DelayedPage, server: ServerProcess, run: str, sho
     delayed.hold_requests("/keyframe")
     delayed.page.goto(f"{server.url}/beside/{run}/{branch}")
     delayed.wait_until_held()
-    expect(delayed.page.get_by_role("status")).to_contain_text(
+    expect(delayed.page.locator("footer")).to_contain_text(
         pattern(
             "ui-side-by-side-diverged",
             at=...,

@@ -36,7 +36,10 @@ HAS_SHOWN = "(map, words) => [...window.shown].some((caption) => caption.include
 def test_two_branches_run_on_one_clock(page: Page, server: ServerProcess, run: str, shot: Shot) -> None:
     branch, leader = branch_without_leader(server, run)
     page.goto(f"{server.url}/runs")
-    page.locator(f'a[href="/beside/{run}/{branch}"]').click()
+    expect(page.locator(f'a[href="/beside/{run}/{branch}"]')).to_be_visible()
+    for one in (branch, run):
+        page.get_by_role("rowheader", name=one).get_by_role("checkbox").check()
+    page.get_by_role("button", name=text("compare-two-runs")).click()
     explanation = pattern(
         "ui-side-by-side-diverged",
         at=...,
@@ -47,7 +50,7 @@ def test_two_branches_run_on_one_clock(page: Page, server: ServerProcess, run: s
         command=text("command-kill-node", node=leader),
         asked_at=...,
     )
-    expect(page.get_by_role("status")).to_contain_text(explanation)
+    expect(page.locator("footer")).to_contain_text(explanation)
 
     time = page.get_by_role("slider", name=text("ui-time"))
     maps = [
@@ -56,6 +59,8 @@ def test_two_branches_run_on_one_clock(page: Page, server: ServerProcess, run: s
     ]
     for shown in maps:
         shown.evaluate(RECORD_TEXT)
+    commands = server.request("GET", f"/api/v1/runs/{run}/comparison/{branch}")["actions"][1]
+    time.fill(str((commands[0]["at_us"] // 100_000 - 5) * 100_000))
     page.get_by_role("button", name=text("ui-play")).click()
     killed = text("event-node-killed", node=leader)
     eventually(lambda: maps[1].evaluate(HAS_SHOWN, killed), "the branch shows the crash")

@@ -63,6 +63,13 @@ def test_action_prints_only_its_result_and_log_prints_columns(terminal: Any) -> 
 
 
 @pytest.mark.slow
+def test_repeat_prints_the_inputs_and_no_verdict_from_one_seed(terminal: Any) -> None:
+    output = terminal("runs repeat --set replicas=3 --seeds 1 --until 5s").stdout
+    assert output.startswith("No verdict: 1 seed cannot tell design from luck.")
+    assert "replicas: 5 → 3" in output
+
+
+@pytest.mark.slow
 def test_json_option_overrides_the_terminal(terminal: Any) -> None:
     assert list(json.loads(terminal("node kill s1 --json").stdout)) == ["at_us", "seq"]
     assert json.loads(terminal("runs show --json").stdout)["scenario"] == "classroom"

@@ -5,6 +5,7 @@ from app.consensus import keys as store_keys
 from app.consensus import protocol
 from app.experiments.follow import reading
 from app.experiments.measure import plan, trial
+from app.experiments.repeat import plan as repeat_plan
 from app.formats import text
 from app.history import run_file
 from app.orchestration.api import admission
@@ -44,6 +45,9 @@ LIMITS = {
     "Rows in a measurement": plan.ROWS_MAX,
     "Trials in a measurement": plan.TRIALS_MAX,
     "Events in one trial": trial.EVENTS_MAX,
+    "Commands in a repeated run": repeat_plan.COMMANDS_MAX,
+    "Estimated events of a repeated run, with up to 20 seeds": repeat_plan.ENTRIES_MAX,
+    "Seeds in a comparison of two runs": repeat_plan.SEEDS_MAX,
     "Messages in a replica's CPU queue": cpu.QUEUE_MAX,
     "Key length": keys.KEY_MAX,
     "Value length": keys.VALUE_MAX,

@@ -163,6 +163,12 @@ def test_job_with_a_generated_name_is_found_again():
     assert [job["spec"]["completions"] for job in repeated.picture["Job"].values()] == [1]
 
 
+def test_cancelled_task_is_the_same_after_an_earlier_one_is_removed():
+    submit = [(at_s, "submit-tasks", {"count": 1, "name": "task-", "client": "w1"}) for at_s in (4, 5, 6)]
+    other = changed(scripted([*submit, (10, "delete-job", {"name": "task-2"})], 11), remove=[1])
+    assert simulate(other).results[4].names == ["task-1"]
+
+
 def test_kill_waits_for_a_slower_election():
     repeated = scripted([kill(5), kill(11)], 20).repeat({"election_timeout": "8s-9s"})
     assert (repeated.summary["leaders_killed"], repeated.not_repeated, repeated.now_s) == (2, [], 20)

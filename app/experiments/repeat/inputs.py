@@ -125,7 +125,8 @@ def _settings(one: Scenario, other: Scenario) -> Iterator[Input]:
         if not (is_implied and "." in name):
             yield _input(name, old.get(name, ""), new.get(name, ""), is_implied=is_implied)
     if not is_moved and "placement" not in names:
-        yield from _field_inputs(*({"machines": to_plain(side)["machines"]} for side in (one, other)), "")
+        before, after = ({"machines": to_plain(side)["machines"]} for side in (one, other))
+        yield from _field_inputs(before, after, "")
 
 
 def _values(scenario: Scenario) -> dict[str, str]:

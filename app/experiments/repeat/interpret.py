@@ -26,7 +26,6 @@ REPAIRS = {
     "api-request": ("api-request",),
 }
 """The commands that act on whatever an earlier command of these types has chosen."""
-SUBMISSIONS = ("submit-tasks", "submit-computation")
 _STOPS = ("kill-node", "pause-node")
 _POWER = (*_STOPS, "restart-node", "resume-node")
 
@@ -50,7 +49,7 @@ def interpret(commands: Sequence[Recorded], state_before: Callable[[int], Cluste
         for one in commands
         for pair in zip(_parts(one.command), _parts(one.portable), strict=True)
     ]
-    steps, submitted, index = list[Step](), dict[int, int](), 0
+    steps, submitted, index = list[Step](), dict[int, tuple[int, str]](), 0
     while index < len(parts):
         at_us, seq, command, portable = parts[index]
         step = Step(index + 1, at_us, [command], portable=None if portable == command else portable)
@@ -59,8 +58,8 @@ def interpret(commands: Sequence[Recorded], state_before: Callable[[int], Cluste
                 step = replace(step, group=Role("unknown"))
             else:
                 step = _with_roles(step, islice(parts, index, None), Cluster(state, submitted), steps)
-        if step.type in SUBMISSIONS and not command.get("name"):
-            submitted[step.number] = at_us
+        if step.job_prefix:
+            submitted[step.number] = at_us, step.job_prefix
         steps.append(step)
         index += len(step.commands)
     return steps

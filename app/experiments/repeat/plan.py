@@ -17,6 +17,7 @@ Plain = dict[str, Any]
 COMMANDS_MAX = 2_000
 ENTRIES_MAX = 500_000
 """The limit for the estimated length of one side's log. A simulation stops at twice as many."""
+SUBMISSIONS = ("submit-tasks", "submit-computation")
 SEEDS = 20
 SEEDS_MAX = 200
 
@@ -73,6 +74,12 @@ class Step(Struct, frozen=True):
     def is_listed(self) -> bool:
         """Whether users think of it as an action. kubectl's reads are commands too."""
         return self.commands[0].get("verb") != "read"
+
+    @property
+    def job_prefix(self) -> str:
+        """The start of the generated name of the Job that it submits, or ""."""
+        name = str(self.commands[0].get("name") or "job-")
+        return name if self.type in SUBMISSIONS and name.endswith("-") else ""
 
     @property
     def concerns_pods(self) -> bool:

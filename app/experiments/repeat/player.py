@@ -8,7 +8,7 @@ from typing import Any, Literal
 import msgspec
 from msgspec import Struct
 
-from app.experiments.repeat.interpret import SUBMISSIONS, names_of
+from app.experiments.repeat.interpret import names_of
 from app.experiments.repeat.plan import Plain, Plan, Step, election_us
 from app.experiments.repeat.resolve import Binding, Resolution
 from app.experiments.repeat.roles import Cluster
@@ -46,7 +46,7 @@ class Player:
         self._plan, self._runner = plan, runner
         self._wait_us = WAITED_TIMEOUTS * election_us(runner.world.scenario)
         self._bindings: dict[int, Binding] = {}
-        self._submitted: dict[int, int] = {}
+        self._submitted: dict[int, tuple[int, str]] = {}
         self._step_of_seq: dict[int, int] = {}
         self._current = 0
         runner.check_targets = not plan.is_exact
@@ -102,8 +102,8 @@ class Player:
             return
         result.status = "partial" if errors or result.missing else "repeated"
         result.names = [name for names in binding.values() for name in names]
-        if step.type in SUBMISSIONS and not commands[0].get("name"):
-            self._submitted[step.number] = result.at_us
+        if step.job_prefix:
+            self._submitted[step.number] = result.at_us, step.job_prefix
 
     def _take(self, command: Plain) -> Refused | None:
         try:

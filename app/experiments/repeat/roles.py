@@ -35,10 +35,10 @@ def targets(command: Plain) -> dict[str, str]:
 class Cluster:
     """A cluster state, read with the selectors of lesson scripts.
 
-    submitted: by step number, when each Job with a generated name was submitted.
+    submitted: by step number, the time and `Step.job_prefix` of each submission that has one.
     """
 
-    def __init__(self, state: ClusterState, submitted: Mapping[int, int]) -> None:
+    def __init__(self, state: ClusterState, submitted: Mapping[int, tuple[int, str]]) -> None:
         self.state, self._submitted, self._scene = state, submitted, Scene(state)
         self.nodes, self.leader = state.get("node", {}), queries.leader(state)
         self.voters = queries.voters(state)
@@ -163,13 +163,17 @@ class Cluster:
     @cached_property
     def _job_steps(self) -> dict[str, int]:
         """The step that submitted each Job with a generated name. Such names differ between runs."""
-        found, steps = {}, dict[int, list[int]]()
-        for step, at_us in self._submitted.items():
-            steps.setdefault(at_us, []).append(step)
+        found, steps = {}, dict(self._submitted)
         jobs = {key: job["metadata"] for key, job in self.state.get("Job", {}).items()}
-        for key in sorted(jobs, key=lambda key: (len(uid := jobs[key].get("uid", "")), uid)):
-            if jobs[key].get("generateName") and (due := steps.get(jobs[key].get("creationTimestamp", 0))):
-                found[key] = due.pop(0)
+        # A client's submission takes time to arrive, so a Job can be younger than its step.
+        for key in sorted(
+            jobs, key=lambda key: (jobs[key].get("creationTimestamp", 0), len(key), key), reverse=True
+        ):
+            for number, (at_us, prefix) in reversed(steps.items()):
+                if prefix == jobs[key].get("generateName") and at_us <= jobs[key].get("creationTimestamp", 0):
+                    found[key] = number
+                    del steps[number]
+                    break
         return found
 
     @cached_property

@@ -12,8 +12,7 @@ from msgspec import Struct
 
 from app.experiments.repeat.change import Change, changed_scenario
 from app.experiments.repeat.inputs import meaning
-from app.experiments.repeat.interpret import SUBMISSIONS
-from app.experiments.repeat.plan import Plain, Plan, Step
+from app.experiments.repeat.plan import SUBMISSIONS, Plain, Plan, Step
 from app.i18n import translate, translate_code
 from app.scenarios import SettingError
 from app.scenarios.design import short_values

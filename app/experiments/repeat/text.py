@@ -60,7 +60,7 @@ def conclude(plans: Sequence[Plan], names: Sequence[str], pairs: Pairs, is_final
         )
     has_actions = any(step.is_listed for plan in plans for step in plan.steps)
     verdict = overall(findings, figures, not has_actions and not plans[0].scenario().clients.per_1000_s)
-    sentence = _sentence(verdict, names[1], listed, len(pairs))
+    sentence = _sentence(verdict, names[1], listed)
     if failures:
         sentence = translate("repeat-verdict-qualified", sentence=sentence)
     return Conclusion(verdict, sentence, rows, notes, _rest(listed, pairs, has_actions))
@@ -136,7 +136,7 @@ def _row(finding: Finding, seeds: int, is_judged: bool) -> Row:
     return row
 
 
-def _sentence(verdict: Verdict, name: str, findings: list[Finding], seeds: int) -> str:
+def _sentence(verdict: Verdict, name: str, findings: list[Finding]) -> str:
     def first(*trends: str, among: Sequence[str] = tuple(MEASURES)) -> str:
         for one in findings:
             if one.trend in trends and one.name in among:
@@ -152,7 +152,7 @@ def _sentence(verdict: Verdict, name: str, findings: list[Finding], seeds: int) 
         price = first("lower", among=["may_fail"]) or first("higher", among=["messages", "nodes_used"])
         price = price or (gain and first("incomparable", among=["request_mean_us"]))
     is_down = any(one.name == "downtime_us" and one.trend == "open" for one in findings)
-    fields = {"name": name[:1].upper() + name[1:], "gain": gain, "price": price, "seeds": seeds}
+    fields = {"name": name[:1].upper() + name[1:], "gain": gain, "price": price}
     sentence = translate_code("repeat", f"verdict-{verdict}", fields)
     return translate("repeat-verdict-both-down", sentence=sentence) if is_down else sentence
 

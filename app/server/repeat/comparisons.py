@@ -186,6 +186,7 @@ def _describe(comparison: Comparison, pairs: list[list[Outcome]], is_final: bool
         "inputs": [{"label": one.label, "values": one.values} for one in inputs[:INPUTS_MAX]],
         "omitted_inputs": max(0, len(inputs) - INPUTS_MAX),
         "until_us": plans[0].until_us,
+        "has_pods": any(step.concerns_pods for plan in plans for step in plan.steps),
         "source": request.source if request else comparison.records[0].stored.run,
         "source_until_us": comparison.records[0].until_us,
         "change": msgspec.to_builtins(request.change, str_keys=True) if request else None,

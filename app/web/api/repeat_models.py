@@ -135,7 +135,7 @@ class RunComparison(fields_of(Conclusion, "figures"), PairTimeline):  # type: ig
     """verdict: on the second run; null without enough seeds. notes: what qualifies it. rest: the other properties.
 
     figures: over the `done` seeds, or for the two runs themselves if there are none.
-    change: set if the second run repeats `source` up to `source_until_us`.
+    change: set if the second run repeats `source` up to `source_until_us`. has_pods: the actions concern Kubernetes.
     """
 
     names: list[str]
@@ -143,6 +143,7 @@ class RunComparison(fields_of(Conclusion, "figures"), PairTimeline):  # type: ig
     omitted_inputs: int
     figures: list[ComparedFigure]
     until_us: int
+    has_pods: bool
     source: str
     source_until_us: int
     change: RunChange | None

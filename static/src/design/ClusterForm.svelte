@@ -16,9 +16,11 @@ The fields of a design, with the server's verdict on it. The parent supplies the
     valid?: boolean;
     /** The server's description of the last valid design. */
     report?: DesignReport | undefined;
+    /** Offer the zones or regions instead of other scenarios. */
+    keepsScenario?: boolean;
   }
 
-  let { design = $bindable(), valid = $bindable(), report = $bindable() }: Props = $props();
+  let { design = $bindable(), valid = $bindable(), report = $bindable(), keepsScenario = false }: Props = $props();
 
   const TYPING_MS = 200;
   const MAIN = ['election_timeout', 'disk_sync'];
@@ -120,6 +122,7 @@ The fields of a design, with the server's verdict on it. The parent supplies the
     </select>
   </label>
   {@render field('replicas')}
+  {#if keepsScenario}{#each ['compute_nodes', 'zones', 'regions'] as setting (setting)}{@render field(setting)}{/each}{:else}
   <label class="wide">
     {ui('design-preset')}
     <select
@@ -139,11 +142,12 @@ The fields of a design, with the server's verdict on it. The parent supplies the
       </optgroup>
     </select>
   </label>
+  {/if}
   {#each MAIN as setting (setting)}{@render field(setting)}{/each}
   {@render toggle('more')}
   {@render toggle('yaml')}
   {#if shown === 'more'}
-    {#each MORE as setting (setting)}{@render field(setting)}{/each}
+    {#each MORE.filter((one) => !keepsScenario || one !== 'compute_nodes') as setting (setting)}{@render field(setting)}{/each}
   {:else if shown === 'yaml'}
     <pre class="wide">{problem ? '' : report?.yaml}</pre>
   {/if}

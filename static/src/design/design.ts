@@ -19,6 +19,8 @@ const LOCATION = ['placement', 'zones', 'regions', 'round_trip'];
 const REPLACED_BY: Record<string, readonly string[]> = {
   protocol: ['quorum1', 'quorum2'],
   replicas: ['placement'],
+  zones: ['placement'],
+  regions: ['placement', 'round_trip'],
   placement: ['replicas', 'zones', 'regions'],
 };
 

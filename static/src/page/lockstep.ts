@@ -17,6 +17,8 @@ export class Lockstep {
   us = 0;
   playing = false;
   speed = 1;
+  /** If set, the clock ends here, and neither run is continued. */
+  limitUs: number | undefined;
   readonly statuses: (FrameStatus | undefined)[] = [undefined, undefined];
   #running = [false, false];
   /** The viewer has chosen a time. */
@@ -26,6 +28,7 @@ export class Lockstep {
 
   /** The end of the time bar. */
   get endUs(): number {
+    if (this.limitUs !== undefined) return Math.max(0, this.limitUs - 1);
     return Math.max(0, ...this.statuses.map((status) => status?.headUs ?? 0));
   }
 
@@ -45,7 +48,7 @@ export class Lockstep {
   }
 
   #moveTo(us: number): void {
-    this.us = Math.round(Math.max(0, this.statuses.includes(undefined) ? us : Math.min(us, this.endUs)));
+    this.us = Math.round(Math.max(0, this.statuses.includes(undefined) && this.limitUs === undefined ? us : Math.min(us, this.endUs)));
   }
 
   play(on: boolean): void {
@@ -68,7 +71,7 @@ export class Lockstep {
     const status = this.statuses[side];
     if (status === undefined) return undefined;
     const ahead = (status.headUs - this.us) / Math.max(1, this.speed);
-    const running = this.playing && status.live && ahead < (this.#running[side] ? 3 * LEAD_US : LEAD_US);
+    const running = this.playing && this.limitUs === undefined && status.live && ahead < (this.#running[side] ? 3 * LEAD_US : LEAD_US);
     if (running === this.#running[side]) return undefined;
     return (this.#running[side] = running);
   }
@@ -76,11 +79,11 @@ export class Lockstep {
   /** Return the latest time that both runs can show. It is just before a live run's end, where its cursor would start moving. */
   #lastUs(): number {
     const open = this.statuses.filter((status) => status?.live).map((status) => status!.headUs - 1);
-    return open.length > 0 ? Math.min(...open) : this.endUs;
+    return open.length > 0 && this.limitUs === undefined ? Math.min(...open) : this.endUs;
   }
 
   #hasEnded(): boolean {
-    return this.us >= this.endUs && this.statuses.every((status) => status?.live === false);
+    return this.us >= this.endUs && (this.limitUs !== undefined || this.statuses.every((status) => status?.live === false));
   }
 }
 

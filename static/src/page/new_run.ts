@@ -1,8 +1,6 @@
 /** Creates and opens new runs. */
 import { ui } from '../i18n';
-import { poll } from '../wire/retry';
-import { createRun, fetchRun, postJson, restartRun } from '../wire/rest';
-import { sideBySideLink } from './address';
+import { createRun, postJson, restartRun } from '../wire/rest';
 import type { AppState } from './app.svelte';
 import { dialogs } from './dialogs.svelte';
 import { importer, type ImportResult } from './imports.svelte';
@@ -50,17 +48,6 @@ export function paramsOf(text: string): NewRunRequest | undefined {
 /** Return a scenario's name, with a `:protocol` suffix unless the protocol is its default. */
 export function scenarioWithProtocol(scenario: { name: string; protocols: readonly string[] } | undefined, name: string, protocol: string): string {
   return scenario === undefined || protocol === '' || protocol === scenario.protocols[0] ? name : `${name}:${protocol}`;
-}
-
-const COMPARISON_S = 120;
-const POLL_INTERVAL_MS = 300;
-
-/** Run each protocol to completion on the same cluster, seed and random fault schedule. Return the side-by-side URL. */
-export async function compareProtocols(scenario: string, seed: number): Promise<string> {
-  const seconds = COMPARISON_S;
-  const { runs } = await postJson<{ runs: readonly string[] }>('/storms', { scenario, seed, seconds });
-  for (const run of runs) await poll(() => fetchRun(run), ({ state, now_us }) => state === 'failed' || now_us >= seconds * 1_000_000, POLL_INTERVAL_MS);
-  return sideBySideLink(runs[0]!, runs[1]!);
 }
 
 const inFlight = new Map<string, Promise<boolean>>();

@@ -18,7 +18,7 @@ Chooses the page for the URL and the backend. The site changes between them with
   /** The pages other than the dashboard. */
   const PAGES = {
     embed: () => import('./Embed.svelte'),
-    beside: () => import('./SideBySide.svelte'),
+    beside: () => import('../what_if/SideBySide.svelte'),
     class: () => import('../classroom/Start.svelte'),
     notes: () => import('../demos/NotesWindow.svelte'),
     slides: () => import('./Slides.svelte'),

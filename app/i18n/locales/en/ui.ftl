@@ -982,6 +982,8 @@ ui-design-preset-split = { $name }: { $split }
 ui-design-other-scenarios = Other scenarios
 ui-design-election-timeout = Election timeout
 ui-design-disk-sync = Disk sync
+ui-design-zones = Zones (a number, or names)
+ui-design-regions = Regions (a number, or names)
 ui-design-placement = Replica split
 ui-design-compute-nodes = Compute nodes
 ui-design-heartbeat = Heartbeat
@@ -1006,9 +1008,6 @@ ui-protocol = Protocol
 ui-protocol-multipaxos = Multi-Paxos
 ui-protocol-raft = Raft
 ui-protocol-singledecree = single-decree Paxos
-ui-compare-protocols-do = Compare protocols
-ui-compare-protocols-why = Run both protocols with the same cluster, seed and faults, and show the differences side by side
-ui-compare-protocols-runs = Creating both runs ...
 ui-scenario = Scenario
 ui-seed = Seed
 ui-begin = Start
@@ -1260,9 +1259,6 @@ ui-side-by-side-download = { $file } of side { $side }
 ui-side-by-side-embed = For another web page. Each frame has its own clock and gives read-only access to its run only:
 ui-side-by-side-image-about = Both sides at this moment.
 ui-side-by-side-not-loaded = The runs are still loading. Try again when both are shown.
-ui-side-by-side-changed = Figures that differ, up to { $until }
-ui-side-by-side-elsewhere = Pods placed differently
-ui-side-by-side-of = { $elsewhere } of { $placed }
 ui-embed-time = Invalid { $name }={ $value }: expected a time in seconds, such as 42.5.
 ui-embed-span = Invalid from={ $from }&to={ $to }: "to" must be later than "from".
 ui-embed-view = Invalid view={ $value }. Available views: { $views }.

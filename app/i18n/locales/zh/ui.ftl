@@ -893,6 +893,8 @@ ui-design-preset-split = { $name }：{ $split }
 ui-design-other-scenarios = 其他场景
 ui-design-election-timeout = 选举超时
 ui-design-disk-sync = 磁盘同步
+ui-design-zones = 可用区（数量或名称）
+ui-design-regions = 区域（数量或名称）
 ui-design-placement = 副本分布
 ui-design-compute-nodes = 计算节点数
 ui-design-heartbeat = 心跳间隔
@@ -911,9 +913,6 @@ ui-protocol = 协议
 ui-protocol-multipaxos = Multi-Paxos
 ui-protocol-raft = Raft
 ui-protocol-singledecree = 单决议 Paxos
-ui-compare-protocols-do = 用相同故障对比两种协议
-ui-compare-protocols-why = 相同的集群、种子和故障，每种协议各运行一次：并排显示，并指出差别
-ui-compare-protocols-runs = 正在生成两次运行……
 ui-scenario = 场景
 ui-seed = 种子
 ui-begin = 开始
@@ -1152,9 +1151,6 @@ ui-side-by-side-download = 第 { $side } 侧的 { $file }
 ui-side-by-side-embed = 用于其他网页。两个框架各自计时，且只能只读访问各自的运行：
 ui-side-by-side-image-about = 两侧在此刻的画面。
 ui-side-by-side-not-loaded = 运行仍在加载，请在两侧都显示后重试。
-ui-side-by-side-changed = 截至 { $until } 不同的指标
-ui-side-by-side-elsewhere = 调度位置不同的 Pod
-ui-side-by-side-of = { NAME($placed) } 个中的 { $elsewhere } 个
 ui-embed-time = { $name }={ $value } 无效：应为以秒计的时间，例如 42.5。
 ui-embed-span = from={ $from }&to={ $to } 无效：to 必须晚于 from。
 ui-embed-view = view={ $value } 无效。可用的视图：{ $views }。

@@ -8,7 +8,8 @@ The page at /runs, which lists the recorded runs with the viewer's own first. Ea
   import type { ListedRun, RunSummary } from '../../contract/rest.gen';
   import { displayName } from '../../model/run_name';
   import { sideBySideLink, storeUrlOption, urlOptions } from '../../page/address';
-  import { startRun as beginRun, scenarioWithProtocol, compareProtocols, paramsOf, type NewRunRequest } from '../../page/new_run';
+  import { compareText } from '../../page/repeat';
+  import { startRun as beginRun, scenarioWithProtocol, paramsOf, type NewRunRequest } from '../../page/new_run';
   import { isOwnRun, isTeachingRun, splitByOwner } from '../../page/own_runs';
   import { leaveIfNavigated, leavePage } from '../../page/pages';
   import { FormSubmission } from '../../page/submission.svelte';
@@ -70,7 +71,6 @@ The page at /runs, which lists the recorded runs with the viewer's own first. Ea
   let scenario = $state('classroom');
   let protocol = $state('');
   let seed = $state(42);
-  let comparing = $state(false);
   const chosen = $derived(scenarios.find((one) => one.name === scenario));
   let files = $state.raw<FileList>();
   const results = new SvelteMap<string, Result>();
@@ -90,6 +90,8 @@ The page at /runs, which lists the recorded runs with the viewer's own first. Ea
   const checked = new SvelteSet<string>();
   const deletable = $derived(matching.filter(controls));
   const selected = $derived(deletable.filter(({ run }) => checked.has(run)));
+  /** The ticked runs, oldest first. */
+  const pair = $derived((runs ?? []).filter(({ run }) => checked.has(run)).reverse());
   let deleting = $state.raw<readonly ListedRun[]>([]);
 
   onMount(() => void load());
@@ -187,17 +189,6 @@ The page at /runs, which lists the recorded runs with the viewer's own first. Ea
     return { file };
   }
 
-  async function compare(): Promise<void> {
-    problem = '';
-    comparing = true;
-    try {
-      navigate(await compareProtocols(scenario, seed));
-    } catch (error) {
-      problem = errorText(error);
-      comparing = false;
-    }
-  }
-
   function createRun(event: SubmitEvent): void {
     event.preventDefault();
     void submission.run(async () => {
@@ -215,6 +206,7 @@ The page at /runs, which lists the recorded runs with the viewer's own first. Ea
   <main class="in" aria-labelledby="runs-title" data-own-keys>
     <div class="head">
       <h2 id="runs-title">{ui('runs')}</h2>
+      {#if pair.length === 2}<button class="btn" onclick={() => navigate(sideBySideLink(pair[0]!.run, pair[1]!.run))}>{compareText('two-runs')}</button>{/if}
       {#if selected.length > 0}<button class="btn" onclick={() => (deleting = selected)}>{ui('runs-delete-count', { count: selected.length })}</button>{/if}
       <label class="filter"><input type="checkbox" bind:checked={showTeaching} />{ui('runs-show-teaching', { count: teachingCount })}</label>
       <input type="search" maxlength="200" aria-label={ui('runs-search')} placeholder={ui('runs-search-example')} bind:this={searchField} bind:value={query} oninput={({ currentTarget }) => storeUrlOption('q', currentTarget.value, '')} />
@@ -241,7 +233,7 @@ The page at /runs, which lists the recorded runs with the viewer's own first. Ea
               {@const summary = summaries.get(row.run)}
               {@const expanded = toggled.get(row.run) ?? ((query !== '' || filters.length > 0) && rows.length === 1)}
               <tr class:here={row.run === app.meta?.run}>
-                <th scope="row" style:--in="{16 * Math.min(depth, 6)}px">{#if controls(meta)}<input type="checkbox" class="select" aria-label={ui('runs-select', { run: displayName(meta) })} bind:checked={() => checked.has(row.run), (on) => check([meta], on)} />{/if}{#if depth > 0}<span class="sr">{ui('branched-from-above')}</span><i aria-hidden="true">└</i> {/if}<a href={runUrl(row.run)} onclick={(event) => open(event, row.run)}>{displayName(meta)}</a>
+                <th scope="row" style:--in="{16 * Math.min(depth, 6)}px"><input type="checkbox" class="select" aria-label={ui('runs-select', { run: displayName(meta) })} bind:checked={() => checked.has(row.run), (on) => check([meta], on)} />{#if depth > 0}<span class="sr">{ui('branched-from-above')}</span><i aria-hidden="true">└</i> {/if}<a href={runUrl(row.run)} onclick={(event) => open(event, row.run)}>{displayName(meta)}</a>
                   {#if renaming === row.run}<input value={row.name} maxlength="100" aria-label={ui('run-name')} {@attach (field) => field.focus()} onblur={(event) => rename(row.run, event.currentTarget.value)} onkeydown={onRenameKey} />
                   {:else if controls(meta)}<button class="link" aria-label={ui('run-rename-of', { run: displayName(meta) })} onclick={() => (renaming = row.run)}>{ui('run-rename')}</button>{/if}<small>{row.run}{#if isOwnRun(meta, app.access)}{' · '}{ui('owner-you')}{:else if app.isStudent && !meta.owner}{' · '}{ui('owner-lecturer')}{/if}</small></th>
                 <td class="leaders"><LeaderStrip run={row.run} onvisible={() => loadSummary(row.run)} />
@@ -279,8 +271,7 @@ The page at /runs, which lists the recorded runs with the viewer's own first. Ea
       <label>{ui('runs-link')}<input type="text" autocomplete="off" bind:value={link} /></label>
       <label>{ui('seed')}<input type="number" min="0" max="9007199254740991" required bind:value={seed} /></label>
       <button class="btn" disabled={!app.canCreate || submission.busy}>{ui('begin')}</button>
-      {#if (chosen?.protocols.length ?? 0) > 1}<button type="button" class="btn" title={ui('compare-protocols-why')} disabled={!app.canCreate || comparing} onclick={compare}>{ui('compare-protocols-do')}</button>{/if}
-      <p class="quiet" role="status">{comparing ? ui('compare-protocols-runs') : (chosen?.about ?? '')}</p>
+      <p class="quiet" role="status">{chosen?.about ?? ''}</p>
       <p class="quiet">{ui('cluster-from')}</p>
       <p class="quiet">{ui('new-run-trace')} <button type="button" class="link" disabled={!app.canCreate} onclick={() => dialogs.open('submit', 'trace')}>{ui('new-run-trace-do')}</button></p>
     </form>

@@ -1,7 +1,7 @@
 repeat-error-commands = This run has { $count } commands, and at most { $most } can be repeated. Rewind it, or use --until, to repeat its beginning.
 repeat-error-too-long = Repeating this takes about { $count } events, and the limit is { $most }. Choose a smaller cluster or load, or rewind the run (--until) to repeat its beginning.
 repeat-error-overflow = The changed run produced over { $most } events, and was stopped. Choose a smaller cluster or load.
-repeat-error-seeds = A run of this length can be compared over at most { $most } seeds.
+repeat-error-seeds = A run of this length allows no more seeds than { $most }.
 repeat-error-action = This run has no action { $number }.{ OPTIONAL($numbers, before: " Its actions are ", after: ".") }
 repeat-error-not-editable = Action { $number } cannot be edited in this way. Only the fields of a single command can change.
 repeat-error-edit = Action { $number }: { $problem }
@@ -134,7 +134,7 @@ repeat-verdict-none = { $final ->
 repeat-verdict-better = { $name }: better, as { $gain }{ OPTIONAL($price, before: "; the price is that ") }.
 repeat-verdict-worse = { $name }: worse, as { $price }.
 repeat-verdict-mixed = { $name }: a trade-off, as { $gain }, but { $price }.
-repeat-verdict-unclear = { $name }: no clear difference in { $seeds } seeds{ OPTIONAL($price, before: ", except that ") }.
+repeat-verdict-unclear = { $name }: no clear difference{ OPTIONAL($price, before: ", except that ") }.
 repeat-verdict-not-exercised = { $name }: not exercised. Nothing in this run puts the change to a test.
 repeat-verdict-both-down = { $sentence } Both sides are still down at the end.
 repeat-verdict-qualified = { $sentence } Not every action could be repeated.
@@ -170,9 +170,15 @@ repeat-rest = { OPTIONAL($unchanged, before: "Unchanged: ", after: ". ") }{ OPTI
 repeat-note-failed = { $name }: { $action } { $status ->
     [partial] was only approximated
    *[other] could not be repeated
-  } in { $count } of { $seeds } seeds ({ $problem }).
+  } in { $count } of { $seeds } { $seeds ->
+    [one] seed
+   *[other] seeds
+  } ({ $problem }).
 repeat-note-more = Further actions that were not repeated in full: { $count }.
-repeat-note-violated = { $name }: a check was violated in { $count } of { $seeds } seeds.
+repeat-note-violated = { $name }: a check was violated in { $count } of { $seeds } { $seeds ->
+    [one] seed
+   *[other] seeds
+  }.
 repeat-note-trimmed = Retention has removed the events around some actions. These keep their names, which may have other roles now.
 repeat-note-nemesis = Random faults are drawn again on each side, so they can differ.
 repeat-note-inputs = More than one input differs, so the result is that of all together.

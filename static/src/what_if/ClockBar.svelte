@@ -41,10 +41,12 @@ The timeline of a comparison, whose one clock drives two runs. It is laid out li
 </div>
 
 <style>
-  .bar { display: flex; align-items: center; gap: var(--s-3); padding: var(--s-2) calc(20px * var(--zoom)); font-size: var(--t-14); background: var(--surface); border-top: 1px solid var(--line); }
+  .bar { display: flex; align-items: center; gap: var(--s-3); padding: var(--s-1) calc(20px * var(--zoom)); font-size: var(--t-14); background: var(--surface); border-top: 1px solid var(--line); }
   button { min-width: 5em; }
   .track { flex: 1; min-width: 0; }
-  input { display: block; width: 100%; margin: 0; height: 24px; accent-color: var(--accent-ink); cursor: pointer; }
+  input { display: block; width: 100%; margin: -22px 0 0; height: 24px; position: relative; appearance: none; background: none; --cursor: linear-gradient(var(--ink), var(--ink)) center / 3px 100% no-repeat; cursor: pointer; }
+  input::-webkit-slider-thumb { appearance: none; width: 16px; height: 28px; background: var(--cursor); }
+  input::-moz-range-thumb { width: 16px; height: 28px; border: 0; background: var(--cursor); }
   b { flex: none; min-width: 6.4em; text-align: right; }
   @media (max-width: 700px) { .bar { padding: 6px 8px; gap: 8px; } b, button { min-width: 0; } }
 </style>

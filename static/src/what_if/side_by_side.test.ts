@@ -16,8 +16,10 @@ vi.mock('../wire/root', async (original) => ({
 }));
 vi.mock('../wire/rest', async (original) => ({
   ...(await original<object>()),
-  fetchRun: async (name: string) => ({ name }),
-  getJson: async () => ({ same: true, at_us: 0, until_us: 0, sentence: 'No difference.' }),
+  getJson: async (path: string) => {
+    if (path.includes('/comparison/')) throw new Error('Too long to repeat.');
+    return { same: true, at_us: 0, until_us: 0, sentence: 'No difference.', changed: [], names: ['a', 'b'] };
+  },
   postJson: vi.fn(),
 }));
 

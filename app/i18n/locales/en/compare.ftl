@@ -1,0 +1,52 @@
+compare-title = What if
+compare-button = What if…
+compare-about = Repeat this run with one thing changed, and compare the two. The original stays as it is.
+compare-question = What if { $text }?
+compare-other = Something else…
+compare-until-cursor = Repeat only the first { $time }
+compare-reading = Reading what happened…
+compare-repeating = Repeating the run…
+compare-cluster = Change the cluster: replicas, protocol, nodes, timeouts
+compare-actions = Change or leave out an action
+compare-no-actions = Nothing has been done to this cluster yet.
+compare-meaning = How action { $number } is repeated
+compare-by-name = { $text } (by name)
+compare-edit = Edit
+compare-remove = Leave out
+compare-repeat = Repeat with this change
+compare-scheduler = Scheduler profile
+compare-unchanged = Unchanged
+compare-field-policy = Balancing policy
+compare-field-retries = Retries
+compare-field-rate = Requests per second
+compare-field-timeout-ms = Timeout (ms)
+compare-field-work-ms = Work per request (ms)
+compare-field-queue = Queue per pod
+compare-field-delay-ms = Balancer's delay (ms)
+compare-field-replica = Replica to read from (empty: the leader)
+compare-field-node = Node
+compare-original = what happened
+compare-changed = what if
+compare-continue = Continue from here
+compare-progress = { $done } of { $seeds } seeds
+compare-stop = Stop
+compare-start = Try { $seeds } seeds
+compare-watch = Watch one seed…
+compare-own-seed = The run's own seed
+compare-seed = Seed { $seed }
+compare-input = { $label } { $old } → { $new }
+compare-inputs = Changed: { $inputs }.
+compare-input-count = { $count } inputs differ
+compare-figures = { $seeds ->
+    [0] These two runs
+    [one] One seed
+   *[other] Mean of { $seeds } seeds (reruns with other luck)
+  }
+compare-two-runs = Compare the two
+compare-experiment-availability = Experiment: one zone against three
+compare-experiment-performance = Experiment: one region against three
+compare-experiment-consistency = Experiment: a stale answer against none
+compare-experiment-fault-tolerance = Experiment: three replicas against five
+compare-experiment-scalability = Experiment: more compute nodes
+compare-experiment-security = Experiment: a forgery, with and without authentication
+compare-experiment-load-balance = Experiment: two balancing policies

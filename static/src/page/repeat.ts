@@ -1,0 +1,25 @@
+/** Repeats a run with a change, or runs a built-in experiment, and opens the comparison. */
+import type { RepeatOptions, RunChange, RunPair } from '../contract/rest.gen';
+import { formatMessage, type FieldsOf } from '../i18n';
+import { getJson, postJson, runPath } from '../wire/rest';
+import { retryWithBackoff } from '../wire/retry';
+import { navigate } from '../wire/root';
+import { sideBySideLink } from './address';
+import { rememberOwnRun } from './own_runs';
+
+export const compareText = (code: string, fields?: FieldsOf): string => formatMessage('compare', code, fields);
+
+export function fetchRepeatOptions(run: string, untilUs?: number, episode?: string): Promise<RepeatOptions> {
+  const query = new URLSearchParams({ ...(untilUs !== undefined && { until_us: String(untilUs) }), ...(episode && { episode }) });
+  return retryWithBackoff(() => getJson<RepeatOptions>(`${runPath(run)}/repeat?${query}`));
+}
+
+function show({ runs }: RunPair, source = ''): void {
+  for (const run of runs) if (run !== source) rememberOwnRun(run);
+  navigate(sideBySideLink(runs[0]!, runs[1]!));
+}
+
+export const repeatRun = async (run: string, untilUs: number, change: RunChange): Promise<void> =>
+  show(await postJson(`${runPath(run)}/repeat`, { ...change, until_us: untilUs, settle: true }), run);
+
+export const openExperiment = async (property: string): Promise<void> => show(await postJson(`/experiments/${property}/open`));

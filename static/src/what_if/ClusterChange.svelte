@@ -1,0 +1,48 @@
+<!--
+@component
+The cluster form for a repetition. It submits only the settings that differ from the run's.
+-->
+<script lang="ts">
+  import { onMount } from 'svelte';
+  import type { RepeatOptions } from '../contract/rest.gen';
+  import ClusterForm from '../design/ClusterForm.svelte';
+  import { fetchRunDesign, type Design } from '../design/design';
+  import { compareText } from '../page/repeat';
+  import { errorText } from '../wire/request_error';
+
+  let { run, options, onsubmit }: { run: string; options: RepeatOptions; onsubmit: (settings: Design['settings']) => void } = $props();
+  let original = $state.raw<Design>();
+  let design = $state.raw<Design>();
+  let scheduler = $state('');
+  let problem = $state('');
+  const changes = $derived(
+    Object.entries({ ...design?.settings, ...(scheduler && { scheduler }) }).filter(([name, value]) => value !== original?.settings[name]),
+  );
+
+  onMount(() => {
+    fetchRunDesign(run).then(
+      ({ scenario, settings }) => (original = design = { scenario, settings }),
+      (error) => (problem = errorText(error)),
+    );
+  });
+</script>
+
+<form class="fields" onsubmit={(event) => (event.preventDefault(), onsubmit(Object.fromEntries(changes)))}>
+  {#if design}
+    <ClusterForm bind:design keepsScenario />
+    <label>
+      {compareText('scheduler')}
+      <select bind:value={scheduler}>
+        <option value="">{compareText('unchanged')}</option>
+        {#each options.profiles as name (name)}<option>{name}</option>{/each}
+      </select>
+    </label>
+    <button class="big-button" disabled={changes.length === 0}>{compareText('repeat')}</button>
+  {:else}{problem}{/if}
+</form>
+
+<style>
+  form { display: grid; grid-template-columns: repeat(2, minmax(0, 1fr)); align-items: end; gap: 0 var(--s-3); }
+  form > :global(.design) { grid-column: 1 / -1; }
+  button { height: auto; min-height: max(32px, var(--hit)); white-space: normal; }
+</style>

@@ -1,0 +1,98 @@
+/** The comparison of two runs, with its seeds and the one that is being watched. */
+import type { Difference, OpenedSeed, RepeatOptions, RunChange, RunComparison } from '../contract/rest.gen';
+import { fetchRepeatOptions, repeatRun } from '../page/repeat';
+import { can } from '../wire/backend';
+import { errorText } from '../wire/request_error';
+import { deleteJson, getJson, postJson, runPath } from '../wire/rest';
+import { poll, retryWithBackoff } from '../wire/retry';
+
+export const SEEDS = 20;
+/** A browser simulates several times more slowly. Fewer seeds would rarely support a verdict. */
+const FIRST_SEEDS_IN_BROWSER = 10;
+const POLL_MS = 400;
+
+export class Comparison {
+  result = $state.raw<RunComparison>();
+  /** Where the logs diverge, unless the second run repeats the first. It also covers runs that cannot be repeated. */
+  difference = $state.raw<Difference>();
+  options = $state.raw<RepeatOptions>();
+  watched = $state.raw<OpenedSeed & { seed: number }>();
+  problem = $state('');
+  busy = $state(false);
+  #polling: object | undefined;
+  #hasStarted = false;
+
+  constructor(readonly runs: readonly string[]) {}
+
+  async load(): Promise<void> {
+    await this.#attempt(async () => {
+      void this.#follow(await retryWithBackoff(() => getJson<RunComparison>(this.#path('comparison'))));
+    });
+    const { result } = this;
+    try {
+      if (!result?.change) this.difference = await retryWithBackoff(() => getJson<Difference>(`${this.#path('difference')}?default_names=true`));
+      if (result) this.options = await fetchRepeatOptions(result.source, result.source_until_us);
+    } catch (error) {
+      this.problem ||= errorText(error);
+    }
+  }
+
+  startSeeds(seeds = can('network') ? SEEDS : FIRST_SEEDS_IN_BROWSER): Promise<void> {
+    this.#hasStarted = true;
+    return this.#attempt(async () => void this.#follow(await postJson(this.#seedsPath(), { seeds })));
+  }
+
+  cancel(): Promise<void> {
+    return this.#attempt(async () => void this.#follow((await deleteJson<RunComparison>(this.#seedsPath()))!));
+  }
+
+  watch(seed: number): Promise<void> {
+    return this.#attempt(async () => {
+      this.watched = { ...(await postJson<OpenedSeed>(this.#seedsPath('/open'), { seed })), seed };
+    });
+  }
+
+  /** Open another change of the same run. */
+  ask(change: RunChange): Promise<void> {
+    const { source, source_until_us: untilUs, change: current } = this.result!;
+    return this.#attempt(async () => {
+      await this.release();
+      await repeatRun(source, untilUs, { ...change, pin: current?.pin ?? [] });
+    });
+  }
+
+  /** Stop the seeds that this page has started, so that they do not delay the next question. */
+  async release(): Promise<void> {
+    if (this.#hasStarted && this.result?.state === 'running') await deleteJson(this.#seedsPath()).catch(() => undefined);
+  }
+
+  close(): void {
+    this.#polling = undefined;
+    void this.release();
+  }
+
+  #path(route: string): string {
+    return `${runPath(this.runs[0]!)}/${route}/${encodeURIComponent(this.runs[1]!)}`;
+  }
+
+  /** Both runs may still be playing, so name the part that is compared. */
+  #seedsPath(suffix = ''): string {
+    return `${this.#path('comparison')}${suffix}?until_us=${this.result!.until_us}`;
+  }
+
+  async #follow(first: RunComparison): Promise<void> {
+    const token = (this.#polling = {});
+    await poll(
+      () => getJson<RunComparison>(this.#seedsPath()),
+      (result) => (this.result = result).state !== 'running',
+      POLL_MS,
+      { first, isWanted: () => this.#polling === token },
+    ).catch((error: unknown) => (this.problem = errorText(error)));
+  }
+
+  async #attempt(work: () => Promise<void>): Promise<void> {
+    [this.busy, this.problem] = [true, ''];
+    await work().catch((error: unknown) => (this.problem = errorText(error)));
+    this.busy = false;
+  }
+}
