@@ -196,7 +196,7 @@ KEY_COMMANDS: tuple[type[Command], ...] = (
 class SubmitTasks(Command, frozen=True, tag="submit-tasks"):
     """Submit a Job of `count` identical tasks through the API server.
 
-    name: a DNS label; "" picks the next free `job-N`.
+    name: a DNS label; "" picks the next free `job-N`. A prefix such as `task-` gets the next of 1, 2, 3.
     cpu_milli, memory_mib: requested by each task.
     duration_ms: how long each task runs.
     priority: higher is scheduled first.
@@ -259,6 +259,7 @@ class SubmitComputation(Command, frozen=True, tag="submit-computation"):
 
     what: "word-count" (of `text`), "primes" (count up to `size`) or "pi" (estimated from `size` samples).
     pieces: the number of tasks.
+    name: as in `submit-tasks`.
     cpu_milli, memory_mib, duration_ms, priority, client: as in `submit-tasks`, for each piece.
     """
 

@@ -23,7 +23,7 @@ DELETED_MAX = 200
 class TaskNumbers:
     """The number of each pod, from 0. A pod that replaces a recently deleted one of the same name keeps its number.
 
-    So does another attempt at the same index of a Job. A Job's pods also have its UID as `job`, and their `attempt`.
+    So does another attempt at the same index of a Job. A Job's pods also have `job` (its UID), `job_name` and `attempt`.
     """
 
     def __init__(self) -> None:
@@ -54,6 +54,8 @@ class TaskNumbers:
         job = stored.job.uid if stored and stored.job else None
         if pod not in self._numbers or (job and self._numbers[pod].get("job") != job):
             self._numbers[pod] = self._next(job, stored.index if stored else None)
+            if stored and stored.job:
+                self._numbers[pod]["job_name"] = stored.job.name
             _annotate(host, seq, pod, self._numbers[pod])
 
     def _next(self, job: str | None, index: int | None) -> Fields:

@@ -114,3 +114,19 @@ def test_the_chosen_scoring_outlasts_the_leader(run, scoring, nodes):
         run.advance(15)
         assert len(set(nodes_of(run, name))) == nodes
         run.do("kill-node", node=run.health.leader)
+
+
+@pytest.mark.slow
+def test_a_prefix_gets_a_number_that_is_never_reused(run):
+    for name in ("task-", "task-"):
+        run.do("submit-tasks", client="w1", name=name, count=1, duration_ms=90_000)
+    run.advance(8)
+    run.do("delete-job", name="task-2")
+    run.advance(8)
+    run.do("submit-computation", client="w1", name="primes-", **PRIMES)
+    run.advance(8)
+    assert list(run.picture["Job"]) == ["default/task-1", "default/primes-3"]
+    assert answers(run) == [("w1", "Deleted", None)]
+    for name in ("-", "A-", "a" * 62 + "-"):
+        with pytest.raises(Error):
+            run.do("submit-tasks", name=name, count=1)

@@ -42,6 +42,7 @@ CPU_MILLI_MAX = 1_000_000
 MEMORY_MIB_MAX = 16 << 20
 DURATION_MS_MAX = 3_600_000
 TRACE_ROWS_MAX = 10_000
+JOB_PREFIX_MAX = 40
 POOL_MAX = 1_000
 POOL_NAME_MAX = 40
 """The pool's name is the prefix of its node names."""
@@ -62,9 +63,14 @@ def _range(field: str, value: int, low: int, high: int) -> Refused | None:
     return Refused("out-of-range", {"field": field, "value": value, "low": low, "high": high})
 
 
+def _check_job_name(name: str) -> None:
+    if name:
+        is_prefix = name.endswith("-") and 1 < len(name) <= JOB_PREFIX_MAX
+        label(name[:-1] if is_prefix else name, "name")
+
+
 def _tasks(command: SubmitTasks) -> Refused | None:
-    if command.name:
-        label(command.name, "name")
+    _check_job_name(command.name)
     return _range("count", command.count, 1, COUNT_MAX) or _task_size(command)
 
 
@@ -91,8 +97,7 @@ def _restore(command: commands.RestoreObjects) -> Refused | None:
 
 
 def _computation(command: SubmitComputation) -> Refused | None:
-    if command.name:
-        label(command.name, "name")
+    _check_job_name(command.name)
     if command.what not in KINDS:
         return Refused("unknown-computation", {"what": command.what[:60], "allowed": ", ".join(KINDS)})
     refused = _range("pieces", command.pieces, 1, PIECES_MAX) or _task_size(command)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from app.orchestration.containers.computation import WORD_COUNT, Computation, split_text
-from app.orchestration.objects.job import IGNORE_DISRUPTIONS, INDEXED, Job, JobSpec
+from app.orchestration.objects.job import IGNORE_DISRUPTIONS, INDEXED, NUMBERED, Job, JobSpec
 from app.orchestration.objects.meta import ObjectMeta
 from app.orchestration.objects.pod import DURATION, Container, PodSpec, PodTemplate, Resources
 from app.orchestration.objects.quantity import CPU, MEMORY, format_mib, format_milli
@@ -37,6 +37,12 @@ def create_job(command: SubmitTasks | SubmitComputation, uid: str, at_us: int) -
         (Container(name, image, Resources(requests)),), restart_policy="Never", priority=command.priority or 0
     )
     template = PodTemplate(spec, ObjectMeta("", annotations=annotations))
-    metadata = ObjectMeta(command.name, NAMESPACE, uid=uid, generate_name="" if command.name else "job-")
+    metadata = _metadata(command.name, uid)
     job = Job(metadata, JobSpec(template, count, count, INDEXED, pod_failure_policy=IGNORE_DISRUPTIONS))
     return CreateObject(job, at_us, inputs=inputs)
+
+
+def _metadata(name: str, uid: str) -> ObjectMeta:
+    if name.endswith("-"):
+        return ObjectMeta("", NAMESPACE, uid=uid, generate_name=name, annotations={NUMBERED: "true"})
+    return ObjectMeta(name, NAMESPACE, uid=uid, generate_name="" if name else "job-")

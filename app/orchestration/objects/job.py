@@ -80,6 +80,9 @@ class SuccessPolicy(KubeStruct, frozen=True):
     rules: Annotated[tuple[SuccessRule, ...], Rule(items=(1, 20))]
 
 
+NUMBERED = "synod/numbered"
+"""The annotation of a Job whose name is its `generateName` and the next of 1, 2, 3."""
+
 IGNORE_DISRUPTIONS = PodFailurePolicy(
     (PodFailureRule(IGNORE, on_pod_conditions=(PodConditionPattern(DISRUPTION_TARGET),)),)
 )

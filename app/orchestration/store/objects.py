@@ -11,7 +11,7 @@ from msgspec.structs import replace
 
 from app.orchestration.manifests.updates import forbidden_change
 from app.orchestration.objects.event import WARNING, Note
-from app.orchestration.objects.job import Job
+from app.orchestration.objects.job import NUMBERED, Job
 from app.orchestration.objects.meta import IMPORTED_UID, KubeObject, ObjectMeta, key_of
 from app.orchestration.objects.namespace import NAME_LABEL, Namespace, NamespaceSpec, NamespaceStatus
 from app.orchestration.objects.node import Node
@@ -152,7 +152,8 @@ def _free_name(store: ObjectStore, kind: str, metadata: ObjectMeta) -> str:
         return str(same.metadata.name)
     while True:
         store.generated += 1
-        name = f"{metadata.generate_name}{store.generated}"
+        number = store.mutate(Tables.next_job_number) if NUMBERED in metadata.annotations else store.generated
+        name = f"{metadata.generate_name}{number}"
         if key_of(metadata.namespace, name) not in table:
             return name
 

@@ -57,6 +57,7 @@ class Tables:
     epoch: the ballot of the latest leader whose first entry has been applied.
     objects: a table for each of KINDS (aliased as `pods`, `nodes` and so on) and for each unmodelled kind.
     finished, finished_jobs: keys in order of finishing. The oldest are removed beyond the limits.
+    job_number: the last number in the name of a `NUMBERED` Job. None is used twice.
     removed_machines: recently removed machines, with their `ForgetNode.before`.
     last_writes: (id, status, result) of the latest API write of each recent session.
     owned: owner UID -> "kind/key" of its dependents.
@@ -82,6 +83,7 @@ class Tables:
         self.revision = 0
         self.epoch: Ballot = ZERO
         self.generated = 0
+        self.job_number = 0
         self.attempts: dict[str, tuple[Attempt, ...]] = {}
         self.inputs: dict[str, tuple[str, ...]] = {}
         self.finished: dict[str, None] = {}
@@ -121,6 +123,7 @@ class Tables:
             self.revision, self.epoch, self.generated, {kind: dict(table) for kind, table in self.objects.items()},
             dict(self.attempts), dict(self.inputs), tuple(self.finished), tuple(self.finished_jobs),
             dict(self.removed_machines), dict(self.last_writes),
+            *([self.job_number] if self.job_number else []),  # The snapshots of stored runs stay the same.
         )  # fmt: skip
 
     def restore(self, snapshot: Any) -> None:
@@ -128,8 +131,9 @@ class Tables:
         if self.steps is not None:
             self.state = self.steps.new_state()
         self.revision, self.epoch, self.generated, objects, attempts, inputs, finished, jobs, gone, writes = (
-            snapshot
+            snapshot[:10]
         )
+        (self.job_number,) = snapshot[10:] or (0,)
         self._set_objects({kind: dict(table) for kind, table in objects.items()})
         self.attempts, self.inputs = dict(attempts), dict(inputs)
         self.finished, self.finished_jobs = dict.fromkeys(finished), dict.fromkeys(jobs)
@@ -303,6 +307,10 @@ class Tables:
         self.removed_machines[node] = before
         if len(self.removed_machines) > REMOVED_MACHINES_MAX:
             del self.removed_machines[next(iter(self.removed_machines))]
+
+    def next_job_number(self) -> int:
+        self.job_number += 1
+        return self.job_number
 
     def set_last_write(self, session: str, write: tuple[str, str, Any]) -> None:
         self.last_writes.pop(session, None)

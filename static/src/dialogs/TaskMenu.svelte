@@ -41,7 +41,7 @@ The menu of **+ Task**: what the tasks compute, their number, size and duration,
     event.preventDefault();
     const { what, count, pieces, cores, memory, seconds, priority, text } = form;
     const each = {
-      name,
+      name: name || `${what === 'tasks' ? 'task' : what}-`,
       client,
       priority,
       cpu_milli: Math.round(1000 * cores),
@@ -116,7 +116,7 @@ The menu of **+ Task**: what the tasks compute, their number, size and duration,
       </label>
     {/if}
     {#if submission.problem}<p class="whole" role="alert">{submission.problem}</p>{/if}
-    <button class="big-button whole" disabled={submission.busy || !app.canAct}>{ui('submit-work')}</button>
+    <button class="big-button whole" disabled={!app.canAct}>{ui('submit-work')}</button>
   </form>
 </ContextMenu>
 

@@ -3,13 +3,11 @@ import type { Landmark } from '../history/types';
 import { formatMessage, formatValue, spanText, type FieldsOf } from '../i18n';
 import { healthOf } from './health';
 import { linksOf } from './health/links';
-import { at, isUp, list, memoizeByKinds, nodesOf, number, text, type Entities, type Fields } from './state';
-import { taskName } from './task_names';
+import { at, isUp, list, nodesOf, number, text, type Entities, type Fields } from './state';
 
 export interface Submission {
   uid: string;
   client: string;
-  /** The names of its tasks, such as "C" or "C–H". */
   name: string;
   state: 'waiting' | 'answered' | 'failed';
   text: string;
@@ -29,28 +27,18 @@ export function submitterOf(state: Entities): { client?: string } {
 export const hasClient = (state: Entities, job: string): boolean =>
   state.get('node', text(at(state.get('Job', job), 'metadata', 'uid')).split('.')[0]!)?.role === 'client';
 
-/** Return each Job's tasks by its UID: their numbers with a pod of each, and how many attempts were repeated. */
-const tasksByJob = memoizeByKinds(['task-number'], (state: Entities) => {
-  const jobs = new Map<unknown, { pods: Map<number, string>; reruns: number }>();
-  for (const [pod, fields] of state.kind('task-number')) {
-    const job = jobs.get(fields.job) ?? { pods: new Map(), reruns: 0 };
-    job.pods.set(number(fields.number), pod);
-    job.reruns += Number(number(fields.attempt) > 1);
-    jobs.set(fields.job, job);
-  }
-  return jobs;
-});
+const jobOf = (state: Entities, uid: unknown): Fields | undefined =>
+  [...state.kind('Job').values()].find((one) => at(one, 'metadata', 'uid') === uid);
 
-/** Name a Job after its tasks, or return "" if it has no pod yet. */
-export function jobName(state: Entities, uid: unknown): string {
-  const pods = [...(tasksByJob(state).get(uid)?.pods ?? [])].sort(([a], [b]) => a - b);
-  return [...new Set([pods[0], pods.at(-1)].flatMap((pod) => (pod ? taskName(state, pod[1]) : [])))].join(
-    '–',
-  );
-}
+const attemptsOf = (state: Entities, uid: unknown): Fields[] =>
+  [...state.kind('task-number').values()].filter(({ job }) => job === uid);
+
+/** Return a Job's name, or "" if it has none yet. Its pods' numbers remember the name after a deletion. */
+export const jobName = (state: Entities, uid: unknown): string =>
+  text(at(jobOf(state, uid), 'metadata', 'name') ?? attemptsOf(state, uid)[0]?.job_name);
 
 function waitingText(state: Entities, { uid, client, count }: Fields): string {
-  const job = [...state.kind('Job').values()].find((one) => at(one, 'metadata', 'uid') === uid);
+  const job = jobOf(state, uid);
   const [api = ''] = nodesOf(state, 'api');
   const { leader, cutOffClients } = healthOf(state);
   if (!isUp(state, text(client))) return work('client-paused', { client });
@@ -68,7 +56,7 @@ function waitingText(state: Entities, { uid, client, count }: Fields): string {
 
 function answerText(state: Entities, { uid, outcome, answer, took_us }: Fields): string {
   if (outcome !== 'Complete') return work('no-result', { outcome });
-  const reruns = tasksByJob(state).get(uid)?.reruns ?? 0;
+  const reruns = attemptsOf(state, uid).filter(({ attempt }) => number(attempt) > 1).length;
   return work('answer', {
     answer: formatValue(answer) || work('done'),
     span: spanText(number(took_us)),
@@ -97,7 +85,8 @@ export function submissionsOf(
         : crashed.has(client)
           ? { state: 'failed', text: work('client-crashed', { client }) }
           : { state: 'waiting', text: waitingText(state, fields) };
-    found.set(uid, { uid, client, name: jobName(state, uid) || work('unnamed'), ...outcome });
+    const name = jobName(state, uid) || formatValue(fields.job).replace(/-$/, '') || work('unnamed');
+    found.set(uid, { uid, client, name, ...outcome });
   }
   return [...found.values()];
 }

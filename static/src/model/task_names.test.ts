@@ -8,13 +8,14 @@ const nameOf = (id: string, number: number): string =>
 describe('taskName', () => {
   it.each([
     [0, 'A'],
-    [14, 'P'],
-    [24, 'Z'],
-    [25, 'AA'],
-    [649, 'ZZ'],
-    [650, 'AAA'],
-    [16_274, 'ZZZ'],
-    [16_275, 'A'],
+    [8, 'J'],
+    [13, 'P'],
+    [23, 'Z'],
+    [24, 'AA'],
+    [599, 'ZZ'],
+    [600, 'AAA'],
+    [14_423, 'ZZZ'],
+    [14_424, 'A'],
   ])('names pod number %i %s', (number, expected) => {
     expect(nameOf('default/job-54-0', number)).toBe(expected);
   });

@@ -1,8 +1,8 @@
 /** Short names for pods, which a task's square and its log entries share: A, B, C in order of creation. */
 import type { Entities } from './state';
 
-/** There is no O, because "Queue O" reads as an empty queue. */
-const LETTERS = 'ABCDEFGHIJKLMNPQRSTUVWXYZ';
+/** There is no I or O, which read as a pronoun and as zero. */
+const LETTERS = 'ABCDEFGHJKLMNPQRSTUVWXYZ';
 const LENGTH_MAX = 3;
 /** The number of names from A to ZZZ, after which they repeat. */
 const NAMES = LETTERS.length + LETTERS.length ** 2 + LETTERS.length ** 3;

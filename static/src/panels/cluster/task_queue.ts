@@ -41,7 +41,7 @@ function uncommittedTasks(state: Entities, landmarks: readonly Landmark[]): [wai
   const created: { key: string; count: number }[] = [];
   const take = (job: string): number => {
     const index = submissions.findIndex(
-      ({ name }) => name === job || (name === '' && job.startsWith(GENERATED_PREFIX)),
+      ({ name }) => name === job || (name || GENERATED_PREFIX) === job.replace(/\d+$/, ''),
     );
     return index < 0 ? 0 : submissions.splice(index, 1)[0]!.count;
   };

@@ -1,5 +1,5 @@
 /** What the Kubernetes drawing shows of pods and compute nodes. Pure. */
-import { formatMessage, has, ui } from '../../i18n';
+import { formatMessage, ui } from '../../i18n';
 import { isFailing } from '../../model/diagnosis';
 import { failureLines, failureSentence } from '../../model/eviction_text';
 import { NO_FAILURES, type NodeFailures } from '../../model/evictions';
@@ -98,13 +98,6 @@ export const amountText = (resource: Resource, amount: number): string =>
     ? formatMessage('work', 'cpu', { amount: coresText(amount) })
     : `${amount === 0 ? '0Mi' : memoryText(amount)}B`;
 
-/** Return what a pod is part of. An unnamed Job is known by its tasks. */
-function workloadOf(state: Entities, pod: Pod): string {
-  const computation = text(at(state.get('Pod', pod.id), 'metadata', 'annotations', 'sim/computation'));
-  if (has('ui', `computation-${computation}`)) return ui(`computation-${computation}`);
-  return /^job-\d+$/.test(pod.job) ? '' : familyStyles(state).get(pod.id)!.family;
-}
-
 function versionOf(state: Entities, pod: Pod): string {
   const attempt = number(state.get('task-number', pod.id)?.attempt);
   if (attempt > 1) return formatMessage('work', 'attempt', { attempt });
@@ -177,7 +170,7 @@ export function taskOf(cluster: Entities, pod: Pod, share = 0, clockUs = NaN): T
   return {
     id: pod.id,
     name,
-    workload: workloadOf(cluster, pod),
+    workload: familyStyles(cluster).get(pod.id)!.family,
     version: versionOf(cluster, pod),
     share,
     progress: state === 'running' || state === 'lingering' ? progressOf(cluster, pod, clockUs) : undefined,

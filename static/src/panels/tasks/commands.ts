@@ -8,6 +8,7 @@ import type { Service } from '../../model/services';
 /** With the trips through the log, its result arrives after about 15 s. */
 export const ONE_TASK = {
   type: 'submit-tasks',
+  name: 'task-',
   count: 1,
   cpu_milli: 1000,
   memory_mib: 256,
