@@ -130,3 +130,16 @@ def test_a_prefix_gets_a_number_that_is_never_reused(run):
     for name in ("-", "A-", "a" * 62 + "-"):
         with pytest.raises(Error):
             run.do("submit-tasks", name=name, count=1)
+
+
+@pytest.mark.slow
+def test_a_patch_with_retry_outlasts_an_outage(run):
+    for node in REPLICAS[:4]:
+        run.do("kill-node", node=node)
+    patch = {"patch_type": "application/merge-patch+json", "object": '{"metadata":{"labels":{"a":"b"}}}'}
+    run.do("api-request", verb="patch", kind="Namespace", name="default", client="test", manager="test", retry=True, **patch)
+    run.advance(60)
+    run.do("heal-everything")
+    run.advance(30)
+    assert [it.event.status for it in run.entries_of("client-answered")] == ["ok"]
+    assert run.picture["Namespace"]["default"]["metadata"]["labels"]["a"] == "b"

@@ -31,7 +31,7 @@ from app.orchestration.protocol.api_events import (
     TasksSubmitted,
     TraceReplayStarted,
 )
-from app.orchestration.protocol.client_operations import ReadObjects, Restore
+from app.orchestration.protocol.client_operations import ApiWrite, ReadObjects, Restore
 from app.orchestration.protocol.commands import CREATE, READ, ApiRequest, RestoreObjects
 from app.orchestration.protocol.leader_hint import LeaderHint
 from app.orchestration.protocol.messages import JobsEnded, JobsWatched, TaskReply, TaskRequest
@@ -199,7 +199,8 @@ class ApiServer:
         op: Operation = ReadObjects()
         if command.verb != READ:
             uid = self._new_uid() if command.verb == CREATE or command.patch_type == APPLY else ""
-            op = write_operation(command, at.wall_us, self.settings, uid=uid)
+            write_id = str(self.requests) if command.retry is True else ""
+            op = write_operation(command, at.wall_us, self.settings, write_id, uid)
         self.client_requests[at.cause] = None
         return [Emit(request_event(self.node, self.requests, command)), *self._submit(at, op)]
 
@@ -259,7 +260,8 @@ class ApiServer:
             return []
         _, cause = self.sent.pop(session.session_id, (None, at.cause))
         effects: list[Effect] = []
-        if cause in self.client_requests:
+        retries = completion.status == "unknown" and type(completion.op) is ApiWrite and completion.op.id
+        if cause in self.client_requests and not retries:
             del self.client_requests[cause]
             return [Emit(response_event(self.node, cause, completion)), *self._submit_next(at, session)]
         application = next((it for it in self.applications if it.number(completion.op)), None)

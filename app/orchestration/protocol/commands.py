@@ -230,6 +230,7 @@ class ApiRequest(Command, frozen=True, tag="api-request"):
     full_validation: also validate the fields that the simulation does not use. The Kubernetes endpoint sets it;
         requests in older runs lack it, so they replay as recorded.
     accepted: set only by replays.
+    retry: repeat a write until it is committed, as other commands do, instead of responding "unknown" after a timeout.
     """
 
     verb: str
@@ -250,6 +251,7 @@ class ApiRequest(Command, frozen=True, tag="api-request"):
     field_validation: str = "Warn"
     full_validation: bool | UnsetType = UNSET
     accepted: shared.Acceptance | UnsetType = UNSET
+    retry: bool | UnsetType = UNSET
 
 
 class RestoreObjects(Command, frozen=True, tag="restore-objects"):

@@ -1,6 +1,7 @@
-import { has, plural, ui, formatMessage } from '../i18n';
+import { firstNames, has, plural, ui, formatMessage } from '../i18n';
 import { faultDescription, faultTitle } from '../i18n/faults';
 import { FAULTS } from '../contract/faults.gen';
+import { commandLabel } from '../model/command_buttons';
 import { errorText } from '../wire/request_error';
 import { RequestError } from '../wire/rest';
 import type { CommandResponse, Command, Refusal } from '../wire/socket';
@@ -74,11 +75,11 @@ export class Toasts {
     });
     if (response.ok && unbatch(command).some((part) => DROPPING_COMMANDS.has(part.type))) this.#appendDropCount(id, app, response.seq);
     if (response.ok && command.type === 'submit-manifest') this.#reportApply(new ApplyTracker(app.timeline, response.seq), app, app.timeline);
-    else if (response.ok && response.status === 'pending') void this.#confirm(id, app, response.seq);
+    if (response.ok && response.status === 'pending') void this.#confirm(id, app, response.seq, command, options.text);
   }
 
   /** Mark a toast as pending until its write commits, and replace it with the error if the write fails. */
-  async #confirm(id: number, app: AppState, seq: number): Promise<void> {
+  async #confirm(id: number, app: AppState, seq: number, command: Command, label?: string): Promise<void> {
     const { timeline, meta } = app;
     if (meta === null) return;
     const note = ` ${ui('not-committed')}`;
@@ -88,7 +89,9 @@ export class Toasts {
     if (result.status !== 'failed' && result.status !== 'unknown') return this.#edit(id, (text) => text.replace(note, ''));
     this.list = this.list.filter((toast) => toast.id !== id);
     if (this.#latest?.id === id) this.#latest = null;
-    this.error(result.sentence);
+    const action = label ?? unbatch(command).map(commandLabel).join(', ');
+    if (result.status === 'unknown') this.add({ text: formatMessage('work', 'action-unknown', { action }), tone: 'refused', action: true });
+    else if (command.type !== 'submit-manifest') this.error(label === undefined ? result.sentence : `${label}: ${result.sentence}`);
   }
 
   #edit(id: number, change: (text: string) => string): void {
@@ -201,7 +204,14 @@ function undoneText(command: Command): string | undefined {
 }
 
 /** Describe a command's result: "s2 is off." rather than "kill s2". */
-function resultText(command: Command): string {
+export function resultText(command: Command): string {
+  const parts = unbatch(command);
+  if (parts[0] !== command) {
+    const isAlike = parts.every(({ type, node }) => node && type === parts[0]!.type);
+    if (!isAlike) return [...new Set(parts.map(resultText))].join(' ');
+    const node = firstNames(parts.map((part) => String(part.node)));
+    return commandLabel({ ...parts[0]!, node });
+  }
   const many = String(command.label ?? '').includes(',') ? '-many' : '';
   const code = `toast-${command.type}${many}`;
   const label = typeof command.label === 'string' ? command.label.replace(/^zone/, 'Zone') : '';

@@ -75,3 +75,4 @@ work-per-node = { $most ->
     [one] task
    *[other] tasks
   } per node
+work-action-unknown = “{ $action }” may be lost: the API server did not confirm it.

@@ -64,3 +64,4 @@ work-tolerance = 个副本，{ $nodes } 个节点
 work-per-node = { $most ->
    *[other] 个任务/节点
   }
+work-action-unknown = “{ $action }”可能已丢失：API 服务器没有确认该操作。

@@ -27,6 +27,7 @@ function patch(kind: string, namespace: string, name: string, object: object): C
     type: 'api-request',
     verb: 'patch',
     client: 'dashboard',
+    retry: true,
     kind,
     namespace,
     name,
