@@ -25,12 +25,12 @@ TEXT = (
 )
 
 
-def compute(kind: str, pieces: int, size: int = 0, text: str = ""):
+def compute(kind: str, pieces: int, size: int = 0, text: str = "", legacy: bool = False):
     computation = Computation(kind, len(text) if kind == WORD_COUNT else size, pieces)
-    texts = split_text(text, pieces)
+    texts = split_text(text, pieces, legacy)
     results = {}
     for index in reversed(range(pieces)):
-        piece = Piece(computation, index, texts[index])
+        piece = Piece(computation, index, texts[index], legacy)
         while not piece.step():
             pass
         results[index] = piece.result
@@ -54,7 +54,7 @@ def test_splitting_does_not_change_numeric_results(kind, size, pieces):
     assert compute(kind, pieces, size) == compute(kind, 1, size)
 
 
-@given(st.text(alphabet="ab 'é\n-_中", max_size=200), st.integers(1, 64))
+@given(st.text(alphabet="ab 'é\n-_中1.,Σ\u0301\u200dก", max_size=200), st.integers(1, 64))
 def test_splitting_does_not_change_word_counts(text, pieces):
     assert compute(WORD_COUNT, pieces, text=text) == compute(WORD_COUNT, 1, text=text)
     assert "".join(split_text(text, pieces)) == text
@@ -85,3 +85,30 @@ def test_step_size_is_bounded(kind, units_max):
         done = done or piece.step()
         assert piece.at - before <= units_max
         assert done or piece.steps < most
+
+
+@pytest.mark.parametrize(
+    ("text", "words", "characters", "distinct", "legacy"),
+    [
+        ("我们喜欢分布式系统。分布式系统需要共识，共识需要多数。", 0, 24, 15, 3),
+        ("用Raft达成", 1, 3, 4, 1),
+        ("हिन्दी भाषा सुंदर है", 4, 0, 4, 8),
+        ("re\u0301sume\u0301 RÉSUMÉ nai\u0308ve", 3, 0, 2, 5),
+        ("3.14, 1,000. a,b", 4, 0, 4, 6),
+        ("안녕 세계 ❤\ufe0f", 2, 0, 2, 2),
+        ("ΟΔΟΣ οδος", 2, 0, 1, 2),
+    ],
+)
+def test_words_in_many_scripts(text, words, characters, distinct, legacy):
+    result = compute(WORD_COUNT, 5, text=text)
+    assert (result["words"], result.get("characters", 0), result["distinct"]) == (words, characters, distinct)
+    assert compute(WORD_COUNT, 5, text=text, legacy=True)["words"] == legacy
+
+
+def test_letters_after_unicode_14_count_the_same_on_every_python():
+    result = compute(WORD_COUNT, 1, text="\U00011f04 \ua7cb \U00031350")
+    assert (result["words"], result["characters"]) == (0, 1)
+
+
+def test_text_without_spaces_is_split_evenly():
+    assert split_text("共识" * 3, 3) == ("共识",) * 3

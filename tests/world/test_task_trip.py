@@ -137,7 +137,16 @@ def test_a_patch_with_retry_outlasts_an_outage(run):
     for node in REPLICAS[:4]:
         run.do("kill-node", node=node)
     patch = {"patch_type": "application/merge-patch+json", "object": '{"metadata":{"labels":{"a":"b"}}}'}
-    run.do("api-request", verb="patch", kind="Namespace", name="default", client="test", manager="test", retry=True, **patch)
+    run.do(
+        "api-request",
+        verb="patch",
+        kind="Namespace",
+        name="default",
+        client="test",
+        manager="test",
+        retry=True,
+        **patch,
+    )
     run.advance(60)
     run.do("heal-everything")
     run.advance(30)

@@ -161,7 +161,9 @@ class ApiServer:
         if refused := admit(request.command):  # A fault can alter a message.
             return [Send(client, TaskReply(uid, "", refused.code))]
         self.awaited[uid], self.submitters[uid] = "", client
-        return self._submit(at, create_job(request.command, uid, at.wall_us))
+        return self._submit(
+            at, create_job(request.command, uid, at.wall_us, self.settings.has_first_service_model)
+        )
 
     def _manifest(self, at: Moment, command: SubmitManifest) -> list[Effect]:
         """Apply a manifest, creating or updating each object. Objects without a name are always created."""
@@ -212,7 +214,11 @@ class ApiServer:
         self.awaited[uid] = ""
         # Persist the pending computation along with the request, so that a crash cannot lose its result.
         remember = Persist(((_AWAITED + uid, ""),))
-        return [Emit(submitted), remember, *self._submit(at, create_job(command, uid, at.wall_us))]
+        return [
+            Emit(submitted),
+            remember,
+            *self._submit(at, create_job(command, uid, at.wall_us, self.settings.has_first_service_model)),
+        ]
 
     def _trace(self, at: Moment, command: ReplayTrace) -> list[Effect]:
         started = TraceReplayStarted(

@@ -13,6 +13,7 @@ from typing import Any
 
 from msgspec import Struct
 
+from app.orchestration.containers import words
 from app.orchestration.objects.pod import COMPUTATION, PIECES, SIZE
 
 WORD_COUNT, PRIMES, PI = "word-count", "primes", "pi"
@@ -28,7 +29,7 @@ TOP_WORDS = 10
 _STEP = {WORD_COUNT: 2_000, PRIMES: 10_000, PI: 500}
 """Units of work (characters, numbers or samples) per step. A step takes well under a millisecond."""
 
-_WORD = re.compile(r"[^\W_]+(?:['’][^\W_]+)*")
+_LEGACY_WORD = re.compile(r"[^\W_]+(?:['’][^\W_]+)*")
 _MASK = (1 << 64) - 1
 
 
@@ -53,11 +54,15 @@ def computation_of(annotations: dict[str, str]) -> Computation | None:
 
 
 class Piece:
-    """One piece in progress. The remaining units of work are range(at, end)."""
+    """One piece in progress. The remaining units of work are range(at, end).
 
-    __slots__ = ("at", "end", "kind", "result", "text")
+    legacy: count words as 1.4.0 did, for its stored runs.
+    """
 
-    def __init__(self, computation: Computation, index: int, text: str) -> None:
+    __slots__ = ("at", "end", "kind", "legacy", "result", "text")
+
+    def __init__(self, computation: Computation, index: int, text: str, legacy: bool = False) -> None:
+        self.legacy = legacy
         self.kind = computation.what
         self.text = text
         if self.kind == WORD_COUNT:
@@ -76,8 +81,8 @@ class Piece:
     def step(self) -> bool:
         """Run one step. Return True if the piece is complete."""
         if self.kind == WORD_COUNT:
-            upto = _word_end(self.text, min(self.end, self.at + _STEP[WORD_COUNT]))
-            count_words(self.text[self.at : upto], self.result)
+            upto = _word_end(self.text, self.at, min(self.end, self.at + _STEP[WORD_COUNT]), self.legacy)
+            (_count_legacy_words if self.legacy else words.count)(self.text[self.at : upto], self.result)
         else:
             upto = min(self.end, self.at + _STEP[self.kind])
             count = count_primes if self.kind == PRIMES else count_inside
@@ -86,9 +91,9 @@ class Piece:
         return self.at >= self.end
 
 
-def count_words(text: str, counts: dict[str, int]) -> None:
+def _count_legacy_words(text: str, counts: dict[str, int]) -> None:
     """Add the lower-cased words of `text` to `counts`."""
-    for word in _WORD.findall(text.lower()):
+    for word in _LEGACY_WORD.findall(text.lower()):
         counts[word] = counts.get(word, 0) + 1
 
 
@@ -127,11 +132,11 @@ def count_inside(low: int, high: int) -> int:
     return inside
 
 
-def split_text(text: str, pieces: int) -> tuple[str, ...]:
+def split_text(text: str, pieces: int, legacy: bool = False) -> tuple[str, ...]:
     """Split a text into pieces of nearly equal length, at word boundaries."""
     cuts = [0]
     for index in range(1, pieces):
-        cuts.append(max(cuts[-1], _word_end(text, len(text) * index // pieces)))
+        cuts.append(max(cuts[-1], _word_end(text, cuts[-1], len(text) * index // pieces, legacy)))
     cuts.append(len(text))
     return tuple(text[start:end] for start, end in pairwise(cuts))
 
@@ -143,8 +148,14 @@ def combine(computation: Computation, results: dict[int, Any]) -> Any:
         for index in sorted(results):
             for word, count in results[index].items():
                 counts[word] = counts.get(word, 0) + count
+        characters = counts.pop(words.CHARACTERS, 0)
         top = sorted(counts.items(), key=lambda item: (-item[1], item[0]))[:TOP_WORDS]
-        return {"words": sum(counts.values()), "distinct": len(counts), "top": [list(item) for item in top]}
+        return {
+            "words": sum(counts.values()) - characters,
+            "distinct": len(counts),
+            "top": [list(item) for item in top],
+            **({"characters": characters} if characters else {}),
+        }
     total = sum(results.values())
     if computation.what == PRIMES:
         return {"primes": total, "upto": computation.size}
@@ -153,8 +164,10 @@ def combine(computation: Computation, results: dict[int, Any]) -> Any:
     return {"pi": pi, "inside": total, "samples": computation.size}
 
 
-def _word_end(text: str, at: int) -> int:
-    """Return the index of the first whitespace at or after `at`, or the length of the text."""
+def _word_end(text: str, start: int, at: int, legacy: bool) -> int:
+    """Return the first index from `at` at which the text can be cut. `start` is the previous cut."""
+    if not legacy:
+        return words.boundary(text, start, at)
     while at < len(text) and not text[at].isspace():
         at += 1
     return at

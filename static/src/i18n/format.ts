@@ -86,6 +86,7 @@ interface TaskResult {
   primes?: unknown;
   upto?: unknown;
   words?: unknown;
+  characters?: number;
   top?: readonly (readonly [word: string, count: number])[];
 }
 
@@ -94,7 +95,8 @@ function taskResultText(result: TaskResult): string | undefined {
   if (result.primes !== undefined) return catalog.text('ui-result-primes', { count: formatValue(result.primes), limit: formatValue(result.upto) });
   if (typeof result.words !== 'number') return undefined;
   const topWord = result.top?.[0];
-  return topWord === undefined ? plural(result.words, 'word') : catalog.text('ui-result-words', { words: plural(result.words, 'word'), top: topWord[0], count: topWord[1] });
+  const words = result.characters ? catalog.text('ui-result-characters', { count: result.characters, words: result.words > 0 ? plural(result.words, 'word') : '' }) : plural(result.words, 'word');
+  return topWord === undefined ? words : catalog.text('ui-result-words', { words, top: topWord[0], count: topWord[1] });
 }
 
 /** Format the value of an event field. */

@@ -129,6 +129,7 @@ describe('values', () => {
     [{ primes: 168, upto: 1000 }, '168 primes up to 1000'],
     [{ pi: '3.141592', inside: 1, samples: 2 }, 'π ≈ 3.141592'],
     [{ words: 15, distinct: 2, top: [['the', 12], ['a', 3]] }, '15 words, "the" 12 times'],
+    [{ words: 1, characters: 4, top: [['共', 2]] }, '4 characters and 1 word, "共" 2 times'],
     [{ words: 0, distinct: 0, top: [] }, '0 words'],
     [{ other: 1 }, '{"other":1}'],
     [null, ''],

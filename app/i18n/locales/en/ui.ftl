@@ -1922,6 +1922,10 @@ ui-time-live = { $at } seconds, live
 ui-time-past = { $at } seconds, { $span } ago
 ui-unit-balance = max/mean
 ui-result-primes = { $count } primes up to { $limit }
+ui-result-characters = { $count } { $count ->
+    [one] character
+   *[other] characters
+  }{ OPTIONAL($words, before: " and ") }
 ui-result-words = { $words }, "{ $top }" { $count } { $count ->
     [one] time
    *[other] times

@@ -1741,6 +1741,7 @@ ui-time-live = { $at } 秒，实时
 ui-time-past = { $at } 秒，{ $span } 前
 ui-unit-balance = 最大/均值
 ui-result-primes = { $limit } 以内有 { $count } 个素数
+ui-result-characters = { $count } 个字{ OPTIONAL($words, before: "和 ") }
 ui-result-words = { $words }，“{ $top }”出现 { $count } 次
 ui-operation-type-get-key = 读取
 ui-operation-type-put-key = 写入
