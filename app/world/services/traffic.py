@@ -20,7 +20,7 @@ from app.vocabulary.events import NodePaused, NodeResumed
 from app.vocabulary.ids import MS, SECOND
 from app.world.host import CALL, Host
 from app.world.scenario import Scenario
-from app.world.services.balancer import Balancer
+from app.world.services.balancer import FIRST_ENDPOINT_US, Balancer
 from app.world.services.data_plane import DataPlane
 from app.world.services.endpoints import Listing, has_starting_pods, list_endpoints
 from app.world.services.protocol import DELAY_MS, LIMITS, BalancerStarted, RequestSettings, SetRequests
@@ -77,6 +77,8 @@ class Traffic:
             if not self.plane.is_first_model:
                 host.log(BalancerStarted(key, bool(self.plane.transit.slowed_us)), cause)
         balancer = self.balancers[key]
+        if not (self.plane.is_first_model or balancer.settings.rate or self._store.get(Service.KIND, key)):
+            balancer.waits_until_us = host.now_us + FIRST_ENDPOINT_US  # A deleted Service is created again.
         balancer.configure(host, replace(balancer.settings, **command.given()), cause)
         if is_new:
             # A proxy watches a Service before its first request arrives.

@@ -1558,6 +1558,7 @@ export interface ApiRequestCommand {
   field_validation?: string;
   full_validation?: boolean;
   accepted?: { version: number; confirmed: boolean; failed_objects: readonly number[] };
+  retry?: boolean;
 }
 
 /** Append `value` to a key through a client. The response is the new value. */
@@ -2402,7 +2403,7 @@ export const COMMANDS: Record<string, readonly string[]> = {
   'add-learner': ['node'],
   'add-node': ['node', 'zone', 'cpu_milli', 'memory_mib', 'gpu', 'labels', 'extended'],
   'add-replica': ['node', 'quorum1', 'quorum2'],
-  'api-request': ['verb', 'kind', 'name', 'namespace', 'client', 'object', 'resource_version', 'uid', 'propagation', 'grace_seconds', 'force', 'node', 'patch_type', 'subresource', 'manager', 'field_validation', 'full_validation', 'accepted'],
+  'api-request': ['verb', 'kind', 'name', 'namespace', 'client', 'object', 'resource_version', 'uid', 'propagation', 'grace_seconds', 'force', 'node', 'patch_type', 'subresource', 'manager', 'field_validation', 'full_validation', 'accepted', 'retry'],
   'append-key': ['client', 'key', 'value'],
   'compare-and-set': ['client', 'key', 'expected', 'value'],
   'cordon-node': ['node'],
