@@ -6,7 +6,9 @@ import { resolveId } from './protocol.svelte';
 export type Ballot = readonly [round: number, node: string];
 
 export function isBallot(value: unknown): value is Ballot {
-  return Array.isArray(value) && value.length === 2 && typeof value[0] === 'number' && typeof value[1] === 'string';
+  return (
+    Array.isArray(value) && value.length === 2 && typeof value[0] === 'number' && typeof value[1] === 'string'
+  );
 }
 
 /** Format a ballot as the server does: `7.s4`, or `none` for round 0. */
@@ -29,7 +31,8 @@ export function listText(names: readonly string[]): string {
 }
 
 /** Format the first four names for a short label: `n1, n2, n3, n4 …`. */
-export const firstNames = (names: readonly string[]): string => names.slice(0, 4).join(', ') + (names.length > 4 ? ' …' : '');
+export const firstNames = (names: readonly string[]): string =>
+  names.slice(0, 4).join(', ') + (names.length > 4 ? ' …' : '');
 
 /** The most items that a message lists by name. */
 const LISTED_MAX = 12;
@@ -92,11 +95,22 @@ interface TaskResult {
 
 function taskResultText(result: TaskResult): string | undefined {
   if (result.pi !== undefined) return `π ≈ ${formatValue(result.pi)}`;
-  if (result.primes !== undefined) return catalog.text('ui-result-primes', { count: formatValue(result.primes), limit: formatValue(result.upto) });
+  if (result.primes !== undefined)
+    return catalog.text('ui-result-primes', {
+      count: formatValue(result.primes),
+      limit: formatValue(result.upto),
+    });
   if (typeof result.words !== 'number') return undefined;
   const topWord = result.top?.[0];
-  const words = result.characters ? catalog.text('ui-result-characters', { count: result.characters, words: result.words > 0 ? plural(result.words, 'word') : '' }) : plural(result.words, 'word');
-  return topWord === undefined ? words : catalog.text('ui-result-words', { words, top: topWord[0], count: topWord[1] });
+  const words = result.characters
+    ? catalog.text('ui-result-characters', {
+        count: result.characters,
+        words: result.words > 0 ? plural(result.words, 'word') : '',
+      })
+    : plural(result.words, 'word');
+  return topWord === undefined
+    ? words
+    : catalog.text('ui-result-words', { words, top: topWord[0], count: topWord[1] });
 }
 
 /** Format the value of an event field. */
@@ -106,17 +120,23 @@ export function formatValue(value: unknown): string {
   if (typeof value === 'boolean') return value ? 'yes' : 'no';
   if (isBallot(value)) return ballotText(value);
   // The label of a single operation: `propose blue`.
-  if (Array.isArray(value) && value.length === 1 && Array.isArray(value[0]) && !isBallot(value[0])) return value[0].map(formatValue).join(' ');
+  if (Array.isArray(value) && value.length === 1 && Array.isArray(value[0]) && !isBallot(value[0]))
+    return value[0].map(formatValue).join(' ');
   if (Array.isArray(value)) {
     const more = value.length > LISTED_MAX ? [moreText(value.length - LISTED_MAX)] : [];
     return listText([...value.slice(0, LISTED_MAX).map(formatValue), ...more]);
   }
-  if (typeof value === 'object') return taskResultText(value as TaskResult) ?? (Object.keys(value).length === 0 ? '' : JSON.stringify(value));
+  if (typeof value === 'object')
+    return (
+      taskResultText(value as TaskResult) ?? (Object.keys(value).length === 0 ? '' : JSON.stringify(value))
+    );
   // Keys of Kubernetes' default namespace are shown as kubectl shows them, by their bare names.
   return String(value).replace(/^default\//, '');
 }
 
 /** Format key-value pairs: `{"k1": "a", "k2": null}` becomes `k1 = a, k2 = ∅`. Empty values are also shown as ∅. */
 export function pairsText(values: object): string {
-  return Object.entries(values).map(([key, value]) => `${key} = ${formatValue(value) || '∅'}`).join(', ');
+  return Object.entries(values)
+    .map(([key, value]) => `${key} = ${formatValue(value) || '∅'}`)
+    .join(', ');
 }

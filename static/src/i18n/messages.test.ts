@@ -33,7 +33,19 @@ ui-tasks = { $count } { $count ->
   },
 }));
 
-const { useProtocolTerms, formatLabel, messageParts, refusalText, spanText, instantText, formatValue, ui, formatMessage, compareBallots, listText } = await import('./index');
+const {
+  useProtocolTerms,
+  formatLabel,
+  messageParts,
+  refusalText,
+  spanText,
+  instantText,
+  formatValue,
+  ui,
+  formatMessage,
+  compareBallots,
+  listText,
+} = await import('./index');
 const { withTerms } = await import('./terms');
 
 describe('formatting', () => {
@@ -43,7 +55,11 @@ describe('formatting', () => {
     ['cut', { label: '{ $label }' }, 'cut: { $label }'],
     ['cut', { label: '' }, 'cut'],
     ['cut', {}, 'cut'],
-    ['units', { rest_us: 1_900_000, at_us: 60_495_000, offset_us: -250_000, loss_ppm: 300_000 }, '1.9 s, 60.495 s, -250 ms, 30 %'],
+    [
+      'units',
+      { rest_us: 1_900_000, at_us: 60_495_000, offset_us: -250_000, loss_ppm: 300_000 },
+      '1.9 s, 60.495 s, -250 ms, 30 %',
+    ],
     ['holder', { holder: [0, 's1'] }, 'nobody'],
     ['holder', { holder: [3, 's1'] }, 'the leader of 3.s1'],
     ['values', { n: 12345, flag: true }, '12,345 and yes'],
@@ -64,7 +80,7 @@ describe('formatting', () => {
     expect(formatMessage('event', 'something-new', { node: 's1' })).toBe('something new: node s1');
   });
 
-  it('uses the current protocol\'s terms where it has overrides', () => {
+  it("uses the current protocol's terms where it has overrides", () => {
     const fields = { node: 's1', ballot: [7, 's4'] };
     expect(formatMessage('event', 'node-killed', fields)).toBe('s1 was killed');
     useProtocolTerms('raft');
@@ -74,7 +90,7 @@ describe('formatting', () => {
     expect(formatMessage('event', 'node-killed', fields)).toBe('s1 was killed');
   });
 
-  it('prefers the server\'s message for a rejection', () => {
+  it("prefers the server's message for a rejection", () => {
     expect(refusalText({ code: 'x', sentence: 'No.' })).toBe('No.');
     expect(refusalText({ code: 'node-up', fields: { node: 's1' } })).toBe('node up: node s1');
   });
@@ -100,7 +116,9 @@ describe('terms', () => {
       ['check-quorum', 'check quorum'],
       ['quorum', 'quorum'],
     ]);
-    expect(marked.map((part) => part.text).join('')).toBe('Slots of slots: check quorum, a quorum, another quorum');
+    expect(marked.map((part) => part.text).join('')).toBe(
+      'Slots of slots: check quorum, a quorum, another quorum',
+    );
   });
 });
 
@@ -128,7 +146,17 @@ describe('values', () => {
     [[['s1', 's2'], ['s3']], 's1 and s2 and s3'],
     [{ primes: 168, upto: 1000 }, '168 primes up to 1000'],
     [{ pi: '3.141592', inside: 1, samples: 2 }, 'π ≈ 3.141592'],
-    [{ words: 15, distinct: 2, top: [['the', 12], ['a', 3]] }, '15 words, "the" 12 times'],
+    [
+      {
+        words: 15,
+        distinct: 2,
+        top: [
+          ['the', 12],
+          ['a', 3],
+        ],
+      },
+      '15 words, "the" 12 times',
+    ],
     [{ words: 1, characters: 4, top: [['共', 2]] }, '4 characters and 1 word, "共" 2 times'],
     [{ words: 0, distinct: 0, top: [] }, '0 words'],
     [{ other: 1 }, '{"other":1}'],
@@ -139,11 +167,21 @@ describe('values', () => {
   ])('shows %j as %s', (value, text) => expect(formatValue(value)).toBe(text));
 
   it('orders ballots by round, then node', () => {
-    const sorted = [[7, 's4'], [6, 's5'], [7, 's1']] as [number, string][];
-    expect(sorted.sort(compareBallots)).toEqual([[6, 's5'], [7, 's1'], [7, 's4']]);
+    const sorted = [
+      [7, 's4'],
+      [6, 's5'],
+      [7, 's1'],
+    ] as [number, string][];
+    expect(sorted.sort(compareBallots)).toEqual([
+      [6, 's5'],
+      [7, 's1'],
+      [7, 's4'],
+    ]);
   });
 
   it('names twelve items and counts the rest', () =>
-    expect(formatValue(Array.from({ length: 1_214 }, (_, n) => `p${n}`))).toMatch(/^p0, .*, p11 and 1,202 more$/));
+    expect(formatValue(Array.from({ length: 1_214 }, (_, n) => `p${n}`))).toMatch(
+      /^p0, .*, p11 and 1,202 more$/,
+    ));
   it('lists names', () => expect(listText(['a', 'b'])).toBe('a and b'));
 });

@@ -1,6 +1,6 @@
 /** Names a log entry in a few characters, such as `x=2` or `A→c1`. Pure. */
 import { formatLabel, formatMessage, has, type FieldsOf } from '../i18n';
-import { at, list, number, type Entities } from './state';
+import { at, list, number, text, type Entities, type Fields } from './state';
 import { podId, taskName } from './task_names';
 
 /** The room for a cell's label, in widths of an average letter. */
@@ -12,9 +12,10 @@ const fits = (text: string): boolean =>
   text.length - 0.45 * countOf(text, NARROW) + 0.3 * countOf(text, WIDE) + 0.85 * countOf(text, DOUBLE) <=
   WIDTH;
 
-/** Lease renewals and status reports about nodes and workloads. */
+/** Lease renewals and status reports about nodes and workloads. Updates of EndpointSlices are routine too. */
 const ROUTINE: ReadonlySet<unknown> = new Set(['lease', 'set-status', 'report-node', 'job']);
-const isRoutineCommand = (label: unknown): boolean => ROUTINE.has(list(label)[0]);
+const isRoutineCommand = (label: unknown): boolean =>
+  ROUTINE.has(list(label)[0]) || list(label)[1] === 'EndpointSlice';
 const WORKLOADS: ReadonlySet<string> = new Set(['Deployment', 'ReplicaSet', 'StatefulSet', 'DaemonSet']);
 
 /** Return whether an entry is known to hold only routine commands. A long batch does not list all of its commands. */
@@ -34,6 +35,32 @@ function runsWell(state: Entities, pod: string): boolean {
       (status) => number(at(status, 'restartCount')) === 0 && !at(status, 'state', 'waiting'),
     )
   );
+}
+
+/** Return whether an entry is routine, or only tidies up or reports on pods that restart or have gone. */
+export const isFolded = (state: Entities, value: readonly unknown[]): boolean =>
+  value.length > 0 &&
+  value
+    .map(list)
+    .every(
+      ([code, pod, phase]) =>
+        isRoutineCommand([code, pod]) ||
+        code === 'release' ||
+        (code === 'status' && phase === 'Running' && !runsWell(state, String(pod))),
+    );
+
+/** Return whether an entry is about the key, object or tasks that a command names. */
+export function isAbout(value: readonly unknown[], command: Fields): boolean {
+  const [name, isJob] = [text(command.name), text(command.type).startsWith('submit-')];
+  return value
+    .map(list)
+    .some(([code, ...fields]) =>
+      command.key
+        ? fields[0] === command.key && (code !== 'put' || String(fields[1]) === String(command.value))
+        : name !== '' &&
+          !ROUTINE.has(code) &&
+          fields.some((one) => (isJob ? text(one).startsWith(name) : one === name)),
+    );
 }
 
 /** Return the names of a command, most specific first. */
@@ -89,7 +116,7 @@ function namesOf(state: Entities, [code = 'no-op', a = '', b = '', c = '']: read
 
 /** Name an entry after the pod that it binds, or else after its first command that is not routine. */
 export function entryLabel(state: Entities, value: readonly unknown[]): string {
-  const notable = value.filter((label) => !isRoutineCommand(label));
+  const notable = value.filter((label) => !isFolded(state, [label]));
   const command = list(notable.find((label) => list(label)[0] === 'bind') ?? notable[0] ?? value[0]);
   const names = namesOf(state, command.map(String));
   return names.find(fits) ?? names.at(-1)!;

@@ -1,8 +1,8 @@
 /** Reads the replicas' logs from the cluster state, and decides which entries are committed and which are lost. Pure. */
 import { compareBallots, isBallot, type Ballot } from '../i18n';
-import { isRoutine } from './entry_label';
+import { isFolded } from './entry_label';
 import { configurationForSlot, configurationsOf } from './quorums';
-import { at, list, memoizeByKinds, nodesOf, number, text, type Entities } from './state';
+import { list, memoizeByKinds, nodesOf, number, text, type Entities } from './state';
 import { isTest, usesTerms } from './test_run';
 
 /** What one replica has on its disk in one slot. */
@@ -25,14 +25,13 @@ const slotsOf = memoizeByKinds(['vote'], (state): Slots => {
   return new Map([...slots].sort(([a], [b]) => a - b));
 });
 
-/** Return whether the grid hides routine entries. A run that does not log lease renewals has few, and shows every slot. */
-export const hidesRoutine = (state: Entities): boolean =>
-  at(state.get('run', 'run'), 'constants', 'unlogged_leases') !== true && !isTest(state);
+/** Return whether the grid folds routine entries. A node program's entries are never known to be routine. */
+export const hidesRoutine = (state: Entities): boolean => !isTest(state);
 
 /** Return whether every replica that stores a slot has a routine entry there, or undefined if none stores it. */
 export function isRoutineSlot(state: Entities, slot: number): boolean | undefined {
   const copies = slotsOf(state).get(slot);
-  return copies && [...copies.values()].every(({ value }) => isRoutine(value));
+  return copies && [...copies.values()].every(({ value }) => isFolded(state, value));
 }
 
 /** How a slot was committed. The state has this for the latest slots (app/world/commits.py). */

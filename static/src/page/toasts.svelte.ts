@@ -58,7 +58,8 @@ export class Toasts {
   #pending: Promise<unknown> = Promise.resolve();
 
   accepted(app: AppState, command: Command, response: CommandResponse, options: SendOptions): void {
-    const undo = options.undo?.command ?? (response.ok ? inverseOf(command, response.seq, app.timeline) : null);
+    const undo =
+      options.undo?.command ?? (response.ok ? inverseOf(command, response.seq, app.timeline) : null);
     const id = this.add({
       text: options.text ?? resultText(command),
       icon: options.icon ?? command.type,
@@ -73,9 +74,12 @@ export class Toasts {
             },
       undoText: options.undo?.text,
     });
-    if (response.ok && unbatch(command).some((part) => DROPPING_COMMANDS.has(part.type))) this.#appendDropCount(id, app, response.seq);
-    if (response.ok && command.type === 'submit-manifest') this.#reportApply(new ApplyTracker(app.timeline, response.seq), app, app.timeline);
-    if (response.ok && response.status === 'pending') void this.#confirm(id, app, response.seq, command, options.text);
+    if (response.ok && unbatch(command).some((part) => DROPPING_COMMANDS.has(part.type)))
+      this.#appendDropCount(id, app, response.seq);
+    if (response.ok && command.type === 'submit-manifest')
+      this.#reportApply(new ApplyTracker(app.timeline, response.seq), app, app.timeline);
+    if (response.ok && response.status === 'pending')
+      void this.#confirm(id, app, response.seq, command, options.text);
   }
 
   /** Mark a toast as pending until its write commits, and replace it with the error if the write fails. */
@@ -86,12 +90,15 @@ export class Toasts {
     this.#edit(id, (text) => text + note);
     const result = await finalResult(timeline, meta.run, seq, () => timeline === app.timeline);
     if (result === undefined || timeline !== app.timeline) return;
-    if (result.status !== 'failed' && result.status !== 'unknown') return this.#edit(id, (text) => text.replace(note, ''));
+    if (result.status !== 'failed' && result.status !== 'unknown')
+      return this.#edit(id, (text) => text.replace(note, ''));
     this.list = this.list.filter((toast) => toast.id !== id);
     if (this.#latest?.id === id) this.#latest = null;
     const action = label ?? unbatch(command).map(commandLabel).join(', ');
-    if (result.status === 'unknown') this.add({ text: formatMessage('work', 'action-unknown', { action }), tone: 'refused', action: true });
-    else if (command.type !== 'submit-manifest') this.error(label === undefined ? result.sentence : `${label}: ${result.sentence}`);
+    if (result.status === 'unknown')
+      this.add({ text: formatMessage('work', 'action-unknown', { action }), tone: 'refused', action: true });
+    else if (command.type !== 'submit-manifest')
+      this.error(label === undefined ? result.sentence : `${label}: ${result.sentence}`);
   }
 
   #edit(id: number, change: (text: string) => string): void {
@@ -103,8 +110,18 @@ export class Toasts {
     setTimeout(() => {
       if (timeline !== app.timeline) return;
       tracker.poll();
-      if (tracker.done) return void this.add({ text: tracker.summary, tone: tracker.refused ? 'refused' : 'done', icon: 'submit-manifest', autoDismiss: !tracker.refused });
-      const why = tracker.isWaiting ? tracker.summary : !timeline.playing && timeline.live ? ui('applied-later') : '';
+      if (tracker.done)
+        return void this.add({
+          text: tracker.summary,
+          tone: tracker.refused ? 'refused' : 'done',
+          icon: 'submit-manifest',
+          autoDismiss: !tracker.refused,
+        });
+      const why = tracker.isWaiting
+        ? tracker.summary
+        : !timeline.playing && timeline.live
+          ? ui('applied-later')
+          : '';
       if (why !== '' && lastReported === '') this.info(why);
       this.#reportApply(tracker, app, timeline, why || lastReported);
     }, APPLY_POLL_MS);
@@ -122,7 +139,12 @@ export class Toasts {
   /** Show a rejection. `retry` is offered if it may be temporary. */
   refused(refused: Refusal, retry?: () => unknown): void {
     const offered = isWorthRetrying(refused) ? retry : undefined;
-    this.add({ text: refused.sentence ?? formatMessage('refused', refused.code, refused.fields), tone: 'refused', autoDismiss: offered === undefined, retry: offered });
+    this.add({
+      text: refused.sentence ?? formatMessage('refused', refused.code, refused.fields),
+      tone: 'refused',
+      autoDismiss: offered === undefined,
+      retry: offered,
+    });
   }
 
   error(text: string): void {
@@ -133,7 +155,12 @@ export class Toasts {
   failed(error: unknown, retry?: () => unknown): void {
     const text = errorText(error);
     const offered = error instanceof RequestError && isWorthRetrying(error) ? retry : undefined;
-    this.add({ text, tone: 'refused', autoDismiss: error instanceof RequestError && error.status === 0, retry: offered });
+    this.add({
+      text,
+      tone: 'refused',
+      autoDismiss: error instanceof RequestError && error.status === 0,
+      retry: offered,
+    });
   }
 
   info(text: string, icon?: string): void {
@@ -192,7 +219,10 @@ export class Toasts {
   resume(id: number): void {
     if (this.list.find((toast) => toast.id === id)?.autoDismiss !== true) return;
     this.pause(id);
-    this.#timers.set(id, setTimeout(() => this.dismiss(id), DISMISS_AFTER_MS));
+    this.#timers.set(
+      id,
+      setTimeout(() => this.dismiss(id), DISMISS_AFTER_MS),
+    );
   }
 }
 
@@ -204,7 +234,7 @@ function undoneText(command: Command): string | undefined {
 }
 
 /** Describe a command's result: "s2 is off." rather than "kill s2". */
-export function resultText(command: Command): string {
+function resultText(command: Command): string {
   const parts = unbatch(command);
   if (parts[0] !== command) {
     const isAlike = parts.every(({ type, node }) => node && type === parts[0]!.type);
@@ -218,7 +248,10 @@ export function resultText(command: Command): string {
   if (has('ui', code)) return ui(code, { ...command, label: label || ui('whole-network') });
   const fault = FAULTS.find((info) => info.begin === command.type);
   // A command may leave out fields that have defaults.
-  const fields = { ...Object.fromEntries(fault?.form.map((field) => [field.name, field.default]) ?? []), ...command };
+  const fields = {
+    ...Object.fromEntries(fault?.form.map((field) => [field.name, field.default]) ?? []),
+    ...command,
+  };
   const description = fault === undefined ? '' : faultDescription(fault.name, fields);
   return description === '' ? formatMessage('command', command.type, fields) : `${description}.`;
 }

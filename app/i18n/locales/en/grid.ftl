@@ -1,5 +1,10 @@
 # The log grid and the figures below the stage.
 
+grid-latest = Latest
+grid-later = Later
+grid-earlier = Earlier
+grid-browse = Show earlier and routine entries
+grid-key-own = your latest action, or the entry being explained
 grid-known-elsewhere = committed, but this replica does not know it yet
 grid-known-nowhere = committed, but no running replica knows it yet
 grid-key-stored = commit not yet known here

@@ -1325,7 +1325,6 @@ ui-picker-subject-own = Your demos
 ui-fact-rollout = Rolling out { $image }: { $updated } of { $desired } updated
 ui-fact-rollout-stalled = Rollout of { $image } stalled: { $updated } of { $desired } updated
 ui-fact-rollout-complete = Version: { $image }
-ui-fact-job = Job { $name }: { $ready } of { $desired } done
 ui-fact-cpu = CPU utilisation { $current } %, target { $target } %
 ui-fact-budget = Disruption budget { $name }. { $rule }
 ui-present-decided = { $value } is decided

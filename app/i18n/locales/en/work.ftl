@@ -22,10 +22,6 @@ work-roll-out-bad = Roll out a bad version ({ $version })
 work-image-crashes = if that image crashes
 work-counts = { $desired } wanted, { $serving } ready
 work-counts-believed = { $desired } wanted, { $ready } believed ready, really { $serving }
-work-service = Service { $name }: { $count } ready { $count ->
-    [one] endpoint
-   *[other] endpoints
-  }
 work-results = Results for clients
 work-results-none = Click + Task. Its result returns here.
 work-result-for = { $name } for { $client }:
@@ -76,3 +72,16 @@ work-per-node = { $most ->
    *[other] tasks
   } per node
 work-action-unknown = “{ $action }” may be lost: the API server did not confirm it.
+work-cancel = Cancel { $name }
+work-delete-owner = Delete { $kind } { $name }
+work-delete-with-service = Delete with its Service
+work-all = All { $count }
+work-filter = Filter by name or kind
+work-back-off = back-off after a failure{ OPTIONAL($seconds, before: ", retry in ", after: " s") }
+work-replacing = waiting for a new pod
+work-lingers = { $task } still runs
+work-first-of = The first { $count } of { $total }
+work-service = Service { $name }: { $count } ready { $count ->
+    [one] endpoint
+   *[other] endpoints
+  }

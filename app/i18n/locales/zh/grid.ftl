@@ -1,5 +1,10 @@
 # The log grid and the figures below the stage.
 
+grid-latest = 最新
+grid-later = 较新
+grid-earlier = 较早
+grid-browse = 显示较早的条目和例行条目
+grid-key-own = 你最近的操作，或正在讲解的条目
 grid-known-elsewhere = 已提交，但此副本还不知道
 grid-known-nowhere = 已提交，但运行中的副本都还不知道
 grid-key-stored = 此副本尚不知已提交

@@ -1210,7 +1210,6 @@ ui-picker-subject-own = 你的演示
 ui-fact-rollout = 正在发布 { $image }：已更新 { $updated }/{ $desired }
 ui-fact-rollout-stalled = { $image } 的发布已停滞：已更新 { $updated }/{ $desired }
 ui-fact-rollout-complete = 版本：{ $image }
-ui-fact-job = Job { $name }：{ $desired } 个中 { $ready } 个完成
 ui-fact-cpu = CPU 利用率 { $current } %，目标 { $target } %
 ui-fact-budget = 干扰预算 { $name }。{ $rule }
 ui-present-decided = 已选定 { $value }

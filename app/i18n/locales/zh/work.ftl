@@ -22,7 +22,6 @@ work-roll-out-bad = 发布有缺陷的版本（{ $version }）
 work-image-crashes = 假设该镜像会崩溃
 work-counts = 期望 { $desired } 个，就绪 { $serving } 个
 work-counts-believed = 期望 { $desired } 个，认为就绪 { $ready } 个，实际 { $serving } 个
-work-service = Service { $name }：{ $count } 个就绪端点
 work-results = 返回客户端的结果
 work-results-none = 点击“+ 任务”，结果会返回到这里。
 work-result-for = { $client } 的 { $name }：
@@ -65,3 +64,13 @@ work-per-node = { $most ->
    *[other] 个任务/节点
   }
 work-action-unknown = “{ $action }”可能已丢失：API 服务器没有确认该操作。
+work-cancel = 取消 { $name }
+work-delete-owner = 删除 { NAME($kind) } { $name }
+work-delete-with-service = 连同其 Service 一起删除
+work-all = 全部 { $count } 个
+work-filter = 按名称或类型筛选
+work-back-off = 失败后退避{ OPTIONAL($seconds, before: "，", after: " 秒后重试") }
+work-replacing = 等待新的 Pod
+work-lingers = { $task } 仍在运行
+work-first-of = 共 { $total } 个，显示前 { $count } 个
+work-service = Service { $name }：{ $count } 个就绪端点

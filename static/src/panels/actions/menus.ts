@@ -1,7 +1,7 @@
 /** The items in the menus of machines, links, messages and the network. */
 import { tick } from 'svelte';
 import { following } from '../../follow/following.svelte';
-import { formatMessage, ui, type FieldsOf } from '../../i18n';
+import { formatMessage, formatValue, ui, type FieldsOf } from '../../i18n';
 import { faultTitle } from '../../i18n/faults';
 import { canPropose, PROPOSED_VALUES, valueName } from '../../model/roles';
 import { linksOf } from '../../model/health/links';
@@ -167,6 +167,7 @@ export function nodeMenu(app: AppState, node: string, openForm: OpenForm): MenuI
   );
   const failZone = {
     label: formatMessage('work', 'fail-zone', { zone }),
+    hint: formatValue(victims),
     run: () => void perform(app, 'kill', victims),
   };
   const details = { label: ui('cluster-details'), run: () => showView(app, 'side', 'inspector') };

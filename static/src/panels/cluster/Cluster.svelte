@@ -220,7 +220,7 @@ the list.
     </button>
   {/if}
   {#if stageView.mode === 'list'}<NodeList />
-  {:else if !isDrawing}<Machines />
+  {:else if !isDrawing}<Machines />{#if hasCompute}<div class="strip"><Work brief /></div>{/if}
   {:else}
     <div
       class="layers"

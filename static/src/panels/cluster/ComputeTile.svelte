@@ -21,7 +21,9 @@ The face of a compute node or zone: its name and real state, what the control pl
   const { note } = $derived(tile);
   const textWidth = $derived(form === 'above' ? place.w : bar.x - place.x);
   const fits = (text: string, width: number): boolean => labelWidth(text, 13 * unit) <= width;
-  const freeInBar = $derived(form === 'above' && fits(tile.free, (1 - tile.used) * bar.w));
+  const freeInBar = $derived(
+    form === 'above' && fits(tile.free, bar.w - Math.max(tile.used * bar.w, place.filled)),
+  );
   const label = $derived(
     tile.label ||
       (note && !freeInBar ? tile.free : tile.zone && ui('cluster-zone-name', { zone: tile.zone })),
@@ -31,7 +33,7 @@ The face of a compute node or zone: its name and real state, what the control pl
     note &&
       (fits(`${tile.title} ${label} ${note.lines.join(' ')}`, textWidth)
         ? note.lines.join(' · ')
-        : note.lines.at(-1)),
+        : (note.brief ?? note.lines.at(-1))),
   );
 </script>
 
@@ -47,7 +49,7 @@ The face of a compute node or zone: its name and real state, what the control pl
   >
     <b>{tile.title}</b>
     {#if form !== 'dense'}
-      {#if form === 'above' || (tile.label && !note)}<span class="label">{label}</span>{/if}
+      {#if form === 'above' || tile.label}<span class="label">{label}</span>{/if}
       {#if note}<span class="note" data-note={note.kind}>{noteText}</span>
       {:else if !freeInBar}<span class="note">{tile.free}</span>{/if}
     {/if}
@@ -121,6 +123,7 @@ The face of a compute node or zone: its name and real state, what the control pl
     border: 1px dashed var(--ink);
   }
   .face:not(.up) .label {
+    flex: none;
     color: var(--bad);
     font-weight: 600;
   }

@@ -26,6 +26,7 @@ The key to every shape and colour of the replicas, their messages and the log.
   {#each ballots as ballot (ballotText(ballot))}
     <li><i style:background="var(--{termColour(ballot)})"></i>{ballotName(ballot)}</li>
   {/each}
+  <li><i class="own"></i>{formatMessage('grid', 'key-own')}</li>
   {#each CELLS as cell (cell)}<li><i class={cell}></i>{ui(`grid-${cell}`)}</li>{/each}
   {#each SHAPES.filter((shape) => shape !== 'timer' || !app.isTest) as shape (shape)}<li>
       <i class={shape}></i>{ui(`cluster-key-${shape}`)}
@@ -59,18 +60,21 @@ The key to every shape and colour of the replicas, their messages and the log.
     height: 14px;
     border-radius: 3px;
   }
-  .committed {
+  .own {
     background: var(--ink-2);
   }
   .stored {
     border: 1.5px dashed var(--ink-2);
   }
   .lost {
-    border: 1.5px dashed var(--ink-2);
+    border: 1.5px dashed var(--bad);
     background: linear-gradient(var(--bad) 0 0) center / 100% 2px no-repeat var(--bad-soft);
   }
-  .learned {
-    border: 1.5px solid var(--ink-2);
+  .learned,
+  .committed {
+    border: 1px solid var(--ink-2);
+  }
+  .committed {
     background: var(--surface-3);
   }
   .snapshot {

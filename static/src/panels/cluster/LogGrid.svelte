@@ -4,11 +4,11 @@ The replicated log as an aligned grid: one row per replica, one column per slot,
 menu with its history. The grid is one tab stop, within which arrow keys move.
 -->
 <script lang="ts">
-  import type { Snippet } from 'svelte';
   import { following } from '../../follow/following.svelte';
   import RuleCard from '../../follow/RuleCard.svelte';
   import { ballotText, formatMessage, ui } from '../../i18n';
-  import type { Copy } from '../../model/replicated_log';
+  import { isAbout } from '../../model/entry_label';
+  import { commitOf, type Copy } from '../../model/replicated_log';
   import { isManual } from '../../model/state';
   import { ballotName, termColour } from '../../model/terms';
   import { Throttle } from '../../model/throttle.svelte';
@@ -35,12 +35,9 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
     wideCells?: boolean;
     /** Show only the cells. */
     small?: boolean;
-    /** Outside the stage: the slots for this number of columns, and a heading with this ID. */
-    page?: (count: number) => readonly number[];
-    heading?: Snippet<[count: number, id: string]>;
   }
 
-  let { unit, violations, continues, wideCells = false, small = false, page, heading }: Props = $props();
+  let { unit, violations, continues, wideCells = false, small = false }: Props = $props();
   const id = $props.id();
   /** Widths and heights at a scale of 1. */
   const [CELL, CELL_MIN, LETTER, NOTE, HEADER, ROW_MIN, TWO_LINES] = [57, 32, 12, 78, 22, 17, 37];
@@ -50,14 +47,16 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
 
   const app = useApp();
   const throttle = new Throttle(app, 200);
+  const run = $derived(app.meta?.run);
   let width = $state(0);
   let height = $state(0);
-  /** An open menu keeps its page in view while the log grows. */
-  let menu = $state.raw<{ node: string; slot: number; anchor: Element; page?: readonly number[] }>();
+  /** The last slot in view, while the reader pages through the log. */
+  let until = $derived<number | undefined>(void [run, following.stepping]);
+  let menu = $state.raw<{ node: string; slot: number; anchor: Element }>();
   /** The row and column of the cell that last had the focus. */
   let focused = $state.raw<readonly [number, number]>([0, Infinity]);
 
-  const showsRule = $derived(following.stepping && page === undefined && !small);
+  const showsRule = $derived(following.stepping && !small);
   const inLesson = $derived(app.look !== null);
   const scale = $derived(
     inLesson ? unit : Math.min(unit, Math.max(app.view === 'dash' ? 1 : UNIT_MAX, GROWTH * unit)),
@@ -95,7 +94,7 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
     const snapshots = receivedSnapshots(landmarks, cursorSeq);
     const grid = logGrid(state, {
       columns: count,
-      slots: menu?.page ?? page?.(count),
+      until,
       slot: slot || menu?.slot || followedSlot,
       pod,
       snapshots,
@@ -113,13 +112,21 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
   const rowHeight = $derived(Math.min(rowMax, (height - HEADER * scale) / Math.max(1, scene.rows.length)));
   /** A log that has no entry yet shows its first slots. */
   const unused = $derived(
-    !page &&
-      scene.columns.length === 0 &&
-      scene.rows.every(({ note }) => note === '') &&
-      scene.log.commitIndex === 0
+    scene.columns.length === 0 && scene.rows.every(({ note }) => note === '') && scene.log.commitIndex === 0
       ? Array.from({ length: count }, (_, index) => index + 1)
       : [],
   );
+  /** The newest slot in view that this user's last command led to. */
+  const ownSlot = $derived.by(() => {
+    const { accepted, timeline } = app;
+    if (followedSlot || !accepted || accepted.run !== run) return followedSlot;
+    return scene.columns.findLast(({ slot }) => {
+      const commit = commitOf(timeline.state, slot);
+      return (
+        commit && commit.seq > accepted.seq && accepted.commands.some((one) => isAbout(commit.value, one))
+      );
+    })?.slot;
+  });
   const isMarked = (column: number): boolean => column === slot || column === scene.podSlot;
   const tall = $derived(rowHeight >= TWO_LINES * scale);
   const tabStop = $derived(nextCell(scene.rows, focused));
@@ -137,7 +144,14 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
   });
 
   function toggleMenu(anchor: Element, node: string, slot: number): void {
-    menu = menu?.anchor === anchor ? undefined : { node, slot, anchor, page: page?.(count) };
+    menu = menu?.anchor === anchor ? undefined : { node, slot, anchor };
+  }
+
+  function itemsOf(subject: { kind: 'slot'; slot: number; node: string }, hasEntry: boolean) {
+    const follow = { label: formatMessage('grid', 'follow'), run: () => following.start(app, subject) };
+    const browse = { label: formatMessage('grid', 'browse'), run: () => (until = subject.slot) };
+    const canBrowse = until === undefined && !inLesson && scene.log.slots.size > scene.columns.length;
+    return [...(hasEntry ? [follow] : []), ...(canBrowse ? [browse] : [])];
   }
 
   function moveFocus(
@@ -160,15 +174,19 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
   });
 </script>
 
+{#snippet turn(name: string, to?: number, disabled = false)}
+  <button class="stage-button" {disabled} onclick={() => (until = to)}>{formatMessage('grid', name)}</button>
+{/snippet}
+
 <section
   class="layer log"
   class:with-rule={showsRule}
   style:--rows-min="{1.6 * (scene.rows.length + 1)}em"
   aria-labelledby={id}
 >
-  {#if heading}{@render heading(count, id)}{:else}<h2 {id} class:sr={small}>
-      {ui(plain ? 'cluster-log-plain' : continues ? 'cluster-log-continued' : 'cluster-log')}
-    </h2>{/if}
+  <h2 {id} class:sr={small}>
+    {ui(plain ? 'cluster-log-plain' : continues ? 'cluster-log-continued' : 'cluster-log')}
+  </h2>
   <div
     class="drawing"
     class:squeezed={(following.stepping || small) && rowHeight < ROW_MIN * scale}
@@ -210,6 +228,7 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
         <button
           class="entry {state}"
           class:dimmed={following.dims('slot', column.slot)}
+          class:own={column.slot === ownSlot}
           class:slot={isMarked(column.slot)}
           class:violated={violations.slots.includes(column.slot)}
           style:--term="var(--{termColour(ballot)})"
@@ -227,7 +246,15 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
       {/snippet}
     </LogTable>
   </div>
-  {#if showsRule && app.isTest}
+  {#if until !== undefined}
+    {@const slots = [...scene.log.slots.keys()]}
+    {@const end = slots.indexOf(scene.columns.at(-1)?.slot ?? 0)}
+    <div class="key">
+      {@render turn('earlier', slots[end - count], end < count)}
+      {@render turn('later', slots[end + count] ?? slots.at(-1), end === slots.length - 1)}
+      {@render turn('latest')}
+    </div>
+  {:else if showsRule && app.isTest}
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
     <div class="input" tabindex="0"><InputDetails node={following.step?.nodes[0] ?? ''} /></div>
   {:else if showsRule}<RuleCard />{:else if !plain && !small}
@@ -260,14 +287,7 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
       <ContextMenu
         title={formatMessage('grid', 'menu-title', subject)}
         anchor={menu.anchor}
-        items={facts.hasEntry
-          ? [
-              { label: formatMessage('grid', 'follow'), run: following.start.bind(following, app, subject) },
-              ...(page && !app.embedded
-                ? [{ label: ui('inspector-title'), run: app.select.bind(app, 'slot', String(subject.slot)) }]
-                : []),
-            ]
-          : []}
+        items={itemsOf(subject, facts.hasEntry)}
         onclose={() => (menu = undefined)}
       >
         <dl>

@@ -253,6 +253,10 @@ The drawing of the log grid: one row per replica and one column per slot. The ca
     text-overflow: ellipsis;
   }
   td > :global(.committed) {
+    border: 1px solid color-mix(in srgb, var(--term) 55%, var(--surface));
+    background: color-mix(in srgb, var(--term) 13%, var(--surface));
+  }
+  tr:not(.down) td > :global(.committed:is(.own, .slot, .violated):not(.dimmed)) {
     background: var(--term);
     color: var(--surface);
   }
@@ -265,12 +269,15 @@ The drawing of the log grid: one row per replica and one column per slot. The ca
     text-decoration: line-through 1px var(--bad);
   }
   td > :global(.lost) {
+    border-color: var(--bad);
     background: var(--bad-soft);
   }
-  td > :global(.learned),
+  td > :global(.learned) {
+    border-width: 1px;
+  }
   .down td > :global(.committed) {
-    background: color-mix(in srgb, var(--term) 20%, var(--surface));
-    color: var(--ink);
+    border-color: transparent;
+    color: var(--ink-2);
   }
   td > :global(.committed.dimmed) {
     border-color: transparent;

@@ -9,7 +9,7 @@ The balancer, a route to each pod that it believes ready, the requests in flight
   import { taskName } from '../../model/task_names';
   import { useApp } from '../../page/app.svelte';
   import { isMoving } from '../actions/catch_message';
-  import { pathOf, pointOn, QUEUE_WIDTH, routesOf } from './request_routes';
+  import { hasColumns, pathOf, pointOn, QUEUE_WIDTH, routesOf } from './request_routes';
   import type { TaskLayout } from './task_layout';
 
   interface Props {
@@ -27,6 +27,8 @@ The balancer, a route to each pod that it believes ready, the requests in flight
   const app = useApp();
   const reducedMotion = new MediaQuery('prefers-reduced-motion: reduce');
   const left = $derived(layout.queue.w + 4 * unit);
+  const namesNodes = $derived(hasColumns(layout.tiles));
+  const queueWidth = $derived((namesNodes ? 1.5 : 1) * QUEUE_WIDTH * unit);
   const believed = $derived(new Set(services.flatMap(({ endpoints }) => endpoints.map(({ pod }) => pod))));
   const routes = $derived.by(() => {
     const pods = new Map(
@@ -34,7 +36,7 @@ The balancer, a route to each pod that it believes ready, the requests in flight
     );
     const tiles = new Map(nodes.map((node, at) => [node, layout.tiles[at]!]));
     const from = { x: left + 0.86 * gutter, y: layout.queue.h };
-    return routesOf([...pods.values()], tiles, from, left + QUEUE_WIDTH * unit);
+    return routesOf([...pods.values()], tiles, from, left + queueWidth);
   });
   const every = $derived(Math.max(...services.map(({ sample }) => sample)));
   const isStale = $derived(services.some(({ stale }) => stale));
@@ -74,7 +76,7 @@ The balancer, a route to each pod that it believes ready, the requests in flight
   {/each}
   <path class="request" d={dots} />
 </svg>
-{#each routes as { pod, to, height, queue, isDead, hasFailed } (pod)}
+{#each routes as { pod, node, to, height, queue, isDead, hasFailed } (pod)}
   {@const name = taskName(app.timeline.state, pod)}
   {@const label = serviceText(isDead ? 'pod-dead' : 'pod-queue', { pod: name, count: queue })}
   {@const isRoomy = height >= 14 * unit}
@@ -85,12 +87,9 @@ The balancer, a route to each pod that it believes ready, the requests in flight
     aria-label={label}
     title={label}
     data-endpoint={pod}
-    style="left: {left}px; top: {to.y}px; width: {QUEUE_WIDTH * unit}px; height: {Math.min(
-      height - 1,
-      20 * unit,
-    )}px"
+    style="left: {left}px; top: {to.y}px; width: {queueWidth}px; height: {Math.min(height - 1, 20 * unit)}px"
   >
-    {#if isRoomy}<b>{name}</b>{/if}
+    {#if isRoomy}<b>{name}</b>{namesNodes ? node : ''}{/if}
     {#if isRoomy && (isDead || queue > PIPS_MAX)}<span>{isDead ? '×' : queue}</span>
     {:else}{#each { length: Math.min(queue, PIPS_MAX) }, at (at)}<i></i>{/each}{/if}
   </div>

@@ -57,7 +57,7 @@ The Kubernetes layer: the task queue and the compute nodes. A task moves to its 
     void [throttle.stamp, app.historyLoaded];
     const { state, landmarks, cursorSeq, nowUs } = app.timeline;
     const past = landmarks.slice(0, landmarks.findLastIndex(({ seq }) => seq <= cursorSeq) + 1);
-    const queue = queueOf(state, past, followed, hidden);
+    const queue = queueOf(state, past, followed, hidden, clockTime(past, nowUs));
     const stepped = following.stepping ? following.step?.pod : '';
     const scored =
       followed || stepped || (app.look === null ? (queue.unschedulable?.id ?? justBound(past, nowUs)) : '');

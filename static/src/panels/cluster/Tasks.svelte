@@ -11,7 +11,8 @@ The tasks, above the queue and the tiles. They share one tab stop: arrow keys ch
   import ContextMenu, { type MenuItem } from '../../widgets/ContextMenu.svelte';
   import { kubectlOf } from '../../model/kubectl';
   import { labelWidth } from './labels';
-  import type { PlacedTask, TaskLayout } from './task_layout';
+  import { ownerItems } from '../tasks/menus';
+  import { nameWidth, type PlacedTask, type TaskLayout } from './task_layout';
   import TaskMark from './TaskMark.svelte';
 
   let { layout, followed, unit }: { layout: TaskLayout; followed: string; unit: number } = $props();
@@ -44,6 +45,7 @@ The tasks, above the queue and the tiles. They share one tab stop: arrow keys ch
   }
 
   function itemsOf(id: string): MenuItem[] {
+    if (!app.timeline.state.get('Pod', id)) return ownerItems(app, id);
     const [namespace, name] = id.split('/');
     const items: MenuItem[] = [
       { label: ui('task-follow'), run: () => following.start(app, { kind: 'pod', id }) },
@@ -60,7 +62,7 @@ The tasks, above the queue and the tiles. They share one tab stop: arrow keys ch
         disabled: !app.canAct,
         run: () => void app.send({ type: 'delete-pod', namespace, name }),
       });
-    return items;
+    return [...items, ...ownerItems(app, id)];
   }
 
   function onkeydown(event: KeyboardEvent): void {
@@ -99,7 +101,7 @@ The tasks, above the queue and the tiles. They share one tab stop: arrow keys ch
 >
   {#each tasks as placed (placed.task.id)}
     {@const { task, x, y, w, h } = placed}
-    {@const isNamed = w >= (9 * task.name.length + 3) * unit && h >= 15 * unit}
+    {@const isNamed = w >= nameWidth(task) * unit && h >= 10 * unit}
     {@const text = isNamed ? textOf(placed) : ''}
     <div
       id="{uid}-{task.id}"
@@ -111,7 +113,7 @@ The tasks, above the queue and the tiles. They share one tab stop: arrow keys ch
       aria-label="{task.name} {text}{task.description.slice(task.name.length)}"
       title="{task.description}{task.guarded ? ` · ${ui('cluster-key-guarded')}` : ''}"
       data-task={task.id}
-      style="translate: {x}px {y}px; width: {w}px; height: {h}px; --hue: var(--family-{task.hue})"
+      style="translate: {x}px {y}px; width: {w}px; height: {h}px; font-size: min(1em, {h}px); --hue: var(--family-{task.hue})"
     >
       <TaskMark shape={task.state}>
         {#if isNamed}<b>{task.name}</b>

@@ -2,7 +2,7 @@
 import type { Landmark } from '../../history/types';
 import { ballotText, compareBallots, formatMessage, ui, type Ballot } from '../../i18n';
 import { replicaMarksOf } from '../../model/health';
-import { canReach, hasLeaders, isManual, list, number, text, type Entities } from '../../model/state';
+import { at, canReach, hasLeaders, isManual, list, number, text, type Entities } from '../../model/state';
 import { ballotName } from '../../model/terms';
 import { bindsPod, entryLabel, entryText, isRoutine } from '../../model/entry_label';
 import {
@@ -65,8 +65,8 @@ export interface LogGrid {
 
 export interface GridOptions {
   columns: number;
-  /** Show exactly these slots, instead of choosing those that matter. */
-  slots?: readonly number[];
+  /** Show consecutive slots up to this one, instead of choosing those that matter. */
+  until?: number | undefined;
   /** A slot that a lesson refers to. */
   slot?: number;
   /** The slots in which a rule was violated. There, cells show only what is on the disks. */
@@ -235,11 +235,19 @@ export function logGrid(state: Entities, options: GridOptions): LogGrid {
   const requested = [options.slot ?? 0, ...(options.disputed ?? []), podSlot].filter((slot) =>
     log.slots.has(slot),
   );
-  // A run that shows every slot keeps them consecutive, unless an entry is about to be lost.
-  const pinned = hidesRoutine(state) && !isManual(state) ? pinnedSlots(log, slots, lost) : [...lost.values()];
+  // A quiet log keeps its slots consecutive, unless an entry is about to be lost.
+  const isQuiet = at(state.get('run', 'run'), 'constants', 'unlogged_leases') === true;
+  const pinned =
+    hidesRoutine(state) && !isQuiet && !isManual(state) ? pinnedSlots(log, slots, lost) : [...lost.values()];
+  const { until, columns: count } = options;
   const columns =
-    options.slots?.filter((slot) => log.slots.has(slot)).map((slot) => ({ slot, afterGap: false })) ??
-    chooseColumns(slots, [...requested, ...pinned], options.columns);
+    until === undefined
+      ? chooseColumns(slots, [...requested, ...pinned], count)
+      : chooseColumns(
+          all.filter((slot, index) => index < count || slot <= until),
+          [],
+          count,
+        );
   const rows = log.nodes.map((node, index): GridRow => {
     const [commitIndex, above] = [log.commitIndexOf(node), log.nodes[index - 1] ?? node];
     return {
@@ -264,7 +272,7 @@ export function logGrid(state: Entities, options: GridOptions): LogGrid {
     lost,
     podSlot,
     ballots: [...ballots.values()].sort(compareBallots),
-    foldsRoutine: hidden.length > 0 && options.slots === undefined,
+    foldsRoutine: hidden.length > 0 && until === undefined,
   };
 }
 

@@ -15,7 +15,9 @@ export interface Route extends Endpoint {
   height: number;
 }
 
-/** Give each pod an equal part of its node's row. Pods whose node is not drawn have no route. */
+export const hasColumns = (tiles: Iterable<PlacedTile>): boolean => [...tiles].some(({ x }) => x > 0);
+
+/** Give each pod an equal part of its node's row or, if nodes share rows, of the gutter. Pods whose node is not drawn have no route. */
 export function routesOf(
   pods: readonly Endpoint[],
   tiles: ReadonlyMap<string, PlacedTile>,
@@ -23,10 +25,12 @@ export function routesOf(
   toX: number,
 ): Route[] {
   const sorted = pods.toSorted((a, b) => a.pod.localeCompare(b.pod));
+  const bottom = Math.max(...[...tiles.values()].map(({ y, h }) => y + h));
+  const gutter = hasColumns(tiles.values()) ? { y: from.y, h: bottom - from.y } : undefined;
   return sorted.flatMap((endpoint) => {
-    const tile = tiles.get(endpoint.node);
+    const tile = tiles.get(endpoint.node) && (gutter ?? tiles.get(endpoint.node));
     if (tile === undefined) return [];
-    const row = sorted.filter(({ node }) => tiles.get(node)?.y === tile.y);
+    const row = gutter ? sorted : sorted.filter(({ node }) => tiles.get(node)?.y === tile.y);
     const height = tile.h / row.length;
     return { ...endpoint, from, to: { x: toX, y: tile.y + (row.indexOf(endpoint) + 0.5) * height }, height };
   });

@@ -10,6 +10,8 @@ export interface PlacedTask extends Rect {
 export interface PlacedTile extends Rect {
   /** The node's capacity. Its pods fill it from the left, each as wide as its request. */
   bar: Rect;
+  /** The width that they take. Small pods are widened to fit their names. */
+  filled: number;
 }
 
 export interface TaskLayout {
@@ -45,13 +47,15 @@ const ROW = {
   besideMin: 20,
   denseMin: 14,
   name: 30,
-  textWidth: 165,
+  textWidth: 180,
   widthMin: 230,
 };
 /** A pod without requests must still be seen. */
 const POD_WIDTH_MIN = 5;
 /** The number of pods that are drawn on all nodes together. */
 const PODS_MAX = 400;
+
+export const nameWidth = ({ name }: Task): number => 9 * name.length + 3;
 
 /** Return the first `count` tasks, with the followed one among them. */
 function firstOf(tasks: readonly Task[], count: number, followed: string): Task[] {
@@ -85,7 +89,7 @@ function placePods(
   bar: Rect,
   limit: number,
   { unit, followed }: Canvas,
-): void {
+): number {
   const room = Math.max(2, Math.min(limit, Math.floor(bar.w / unit / POD_WIDTH_MIN / 2)));
   const tasks = firstOf(all, all.length > room ? room - 1 : room, followed);
   const rest = all.filter((task) => !tasks.includes(task));
@@ -93,15 +97,23 @@ function placePods(
     ...tasks.map(({ share }) => share),
     ...(rest.length > 0 ? [rest.reduce((sum, { share }) => sum + share, 0)] : []),
   ];
-  const widths = shares.map((share) => Math.max(POD_WIDTH_MIN * unit, share * bar.w));
-  const scale = Math.min(1, bar.w / widths.reduce((sum, width) => sum + width, 0));
+  const sum = (widths: number[]): number => widths.reduce((total, width) => total + width, 0);
+  const named = (padding: number) =>
+    shares.map((_, at) => ((tasks[at] ? nameWidth(tasks[at]) : 30) + padding) * unit + 1.5);
+  const least =
+    [named(10), named(0)].find((widths) => sum(widths) <= bar.w) ??
+    shares.map(() => Math.min(POD_WIDTH_MIN * unit, bar.w / shares.length));
+  const extra = shares.map((share, at) => Math.max(0, share * bar.w - least[at]!));
+  const scale = Math.min(1, (bar.w - sum(least)) / (sum(extra) || 1));
   let x = bar.x;
-  widths.forEach((width, index) => {
-    const box = { ...bar, x, w: Math.max(0.5, scale * width - 1) };
+  least.forEach((minimum, index) => {
+    const width = minimum + scale * extra[index]!;
+    const box = { ...bar, x, w: Math.max(0.5, width - 1) };
     if (index < tasks.length) layout.tasks.push({ task: tasks[index]!, ...box });
     else layout.overflows.push({ count: rest.length, ...box });
-    x += scale * width;
+    x += width;
   });
+  return x - bar.x;
 }
 
 /** Choose the roomiest form of rows that fits an area, in units. */
@@ -145,12 +157,12 @@ export function taskLayout(queue: Queue, tiles: readonly Tile[], canvas: Canvas)
       form === 'above'
         ? pad
         : form === 'beside'
-          ? Math.min(0.55 * box.w, ROW.textWidth * unit)
+          ? Math.min(0.65 * box.w, ROW.textWidth * unit)
           : ROW.name * unit;
     const down = form === 'above' ? (ROW.text - 2) * unit + pad : pad;
     const bar = { x: box.x + left, y: box.y + down, w: box.w - left - pad, h: box.h - down - pad };
-    layout.tiles.push({ ...box, bar });
-    placePods(layout, tasks, bar, Math.floor(PODS_MAX / tiles.length), canvas);
+    const filled = placePods(layout, tasks, bar, Math.floor(PODS_MAX / tiles.length), canvas);
+    layout.tiles.push({ ...box, bar, filled });
   });
   return layout;
 }

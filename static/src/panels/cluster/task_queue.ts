@@ -7,14 +7,13 @@ import { at, isUp, list, nodesOf, number, text, type Entities, type Fields } fro
 import { podId, taskName } from '../../model/task_names';
 import { captionOf } from '../caption/latest';
 import { amountText, barsOf, byAge, freeOf, requestOf, taskOf, type Task } from './tasks';
-import { isOngoing, reportOf } from '../../model/report';
-import { episodeTitle } from '../../model/report/text';
+import { retriesOf } from './task_retries';
 import { hasClient } from '../../model/submissions';
 
 export interface Queue {
   /** The oldest waiting tasks, and the followed one. */
   tasks: Task[];
-  /** The number of pods without a node. */
+  /** The number of pods without a node, and of tasks that wait for another attempt. */
   pending: number;
   /** Tasks that were submitted, but whose pods are not in the log yet. */
   uncommitted: number;
@@ -150,28 +149,34 @@ export function queueOf(
   landmarks: readonly Landmark[],
   followed = '',
   hideWinner = false,
+  clockUs = NaN,
 ): Queue {
   const recent = landmarks.slice(-LOOKBACK);
   const pods = podsOf(state).filter((pod) => pod.node === '' && !pod.deleting && pod.phase === 'Pending');
   const shown = pods.sort(byAge).filter(({ id }, index) => index < TASKS_MAX || id === followed);
   const { status } = healthOf(state);
   const [uncommitted, lost] = uncommittedTasks(state, recent);
+  const retries = retriesOf(state, clockUs);
   const queue = {
-    tasks: shown.map((pod) => taskOf(state, pod)),
-    pending: pods.length,
+    tasks: [...shown.map((pod) => taskOf(state, pod)), ...retries],
+    pending: pods.length + retries.length,
     uncommitted,
     blocked: status === 'down' || status === 'no-leader',
     unschedulable: undefined,
   };
   if (queue.blocked) return { ...queue, reason: ui(`cluster-queue-${status}`) };
   const subject = pods.filter(({ id }) => id === followed);
+  const retry = retries.find(({ id }) => id === followed) ?? retries[0];
+  if (retry && subject.length === 0)
+    return {
+      ...queue,
+      reason: formatMessage('work', 'about-task', { task: retry.workload, text: retry.detail }),
+    };
   if (pods.length > 0)
     return { ...queue, ...explainWait(state, subject.length > 0 ? subject : pods, hideWinner) };
   if (lost > 0) return { ...queue, reason: ui('cluster-queue-lost', { count: lost }) };
   if (nodesOf(state, 'api').some((node) => !isUp(state, node)))
     return { ...queue, blocked: true, reason: ui('cluster-queue-api-down') };
-  const retry = reportOf(state).episodes.find((one) => one.kind === 'task-backoff' && isOngoing(one));
-  if (retry && uncommitted === 0) return { ...queue, reason: episodeTitle(retry) };
   return {
     ...queue,
     reason: queue.uncommitted > 0 ? submissionText(state) : idleText(state, recent, followed),

@@ -62,6 +62,8 @@ export interface Task {
 export interface Note {
   kind: 'failure' | 'trouble' | 'chosen' | 'scored' | 'filtered';
   lines: string[];
+  /** Replaces lines that do not fit. */
+  brief?: string;
   description: string;
 }
 
@@ -296,7 +298,12 @@ function troubleNote(tasks: readonly Task[]): Note | undefined {
     ({ state, preempted }) => preempted || state === 'lingering' || state === 'failing',
   );
   return (
-    task && { kind: 'trouble', lines: [aboutTask(task.name, task.detail)], description: task.description }
+    task && {
+      kind: 'trouble',
+      lines: [aboutTask(task.name, task.detail)],
+      description: task.description,
+      ...(task.state === 'lingering' && { brief: formatMessage('work', 'lingers', { task: task.name }) }),
+    }
   );
 }
 

@@ -7,6 +7,8 @@ Starts requests to a Service, at a load that its pods can bear. A few Services h
   import { useApp } from '../../page/app.svelte';
   import { stageFocus } from '../../page/focus.svelte';
   import ContextMenu from '../../widgets/ContextMenu.svelte';
+  import { objectOf } from '../../model/workloads';
+  import WorkloadButton from './WorkloadButton.svelte';
   import { startRequests } from './commands';
 
   let { keys, brief = false }: { keys: string[]; brief?: boolean } = $props();
@@ -14,7 +16,7 @@ Starts requests to a Service, at a load that its pods can bear. A few Services h
   const app = useApp();
   let anchor = $state<HTMLElement>();
   const items = $derived(
-    keys.map((key) => ({ label: `Service ${key.replace(/^default\//, '')}`, run: () => start(key) })),
+    keys.map((key) => ({ key, label: `Service ${key.replace(/^default\//, '')}`, run: () => start(key) })),
   );
 
   function start(key: string): void {
@@ -39,9 +41,9 @@ Starts requests to a Service, at a load that its pods can bear. A few Services h
       onclose={() => (anchor = undefined)}
     />{/if}
 {:else}
-  {#each items as { label, run } (label)}
+  {#each items as { key, label, run } (label)}
     <div role="group" aria-label={label}>
-      <b>{label}</b>
+      <WorkloadButton workload={objectOf(app.timeline.state, 'Service', key)}>{label}</WorkloadButton>
       <button class="stage-button" disabled={!app.canAct} onclick={run}>{serviceText('send')}</button>
     </div>
   {/each}

@@ -10,6 +10,9 @@ one line, which opens the rest.
   import { taskName } from '../../model/task_names';
   import { useApp } from '../../page/app.svelte';
   import ContextMenu from '../../widgets/ContextMenu.svelte';
+  import { objectOf } from '../../model/workloads';
+  import { deleteItems } from './menus';
+  import WorkloadButton from './WorkloadButton.svelte';
   import RequestChart from './RequestChart.svelte';
   import ServiceControls from './ServiceControls.svelte';
   import ServiceResult from './ServiceResult.svelte';
@@ -18,6 +21,7 @@ one line, which opens the rest.
   const app = useApp();
   let anchor = $state<HTMLElement>();
   const { name, recent, seconds, failure } = $derived(service);
+  const workload = $derived(objectOf(app.timeline.state, 'Service', service.key));
   const pods = $derived(service.endpoints.map(({ pod }) => taskName(app.timeline.state, pod)).sort());
   const belief = $derived(
     pods.length > 0 ? serviceText('sends-to', { pods: firstNames(pods) }) : serviceText('no-endpoints'),
@@ -64,14 +68,21 @@ one line, which opens the rest.
     <RequestChart {seconds} /><span>{latency}</span>
   </div>
   {#if anchor}
-    <ContextMenu title="Service {name}" {anchor} onclose={() => (anchor = undefined)}>
+    <ContextMenu
+      title="Service {name}"
+      {anchor}
+      items={deleteItems(app, workload)}
+      onclose={() => (anchor = undefined)}
+    >
       <p>{belief}</p>
       {@render details()}
     </ContextMenu>
   {/if}
 {:else}
   <section class:failing={recent.failed > 0} aria-label="Service {name}" data-service={name}>
-    <p class="title"><b>Service {name}</b><span title={belief}>{belief}</span></p>
+    <div class="title">
+      <WorkloadButton {workload}>Service {name}</WorkloadButton><span title={belief}>{belief}</span>
+    </div>
     {@render details()}
   </section>
 {/if}
@@ -95,7 +106,9 @@ one line, which opens the rest.
     gap: 0 0.6em;
     white-space: nowrap;
   }
-  .title > * {
+  .title > span {
+    flex: 1 0 3em;
+    text-align: right;
     overflow: hidden;
     text-overflow: ellipsis;
   }
@@ -119,7 +132,7 @@ one line, which opens the rest.
   }
   .chart {
     display: flex;
-    height: 4em;
+    height: 2.4em;
   }
   .key {
     flex-wrap: wrap;

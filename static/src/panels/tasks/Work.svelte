@@ -1,22 +1,21 @@
 <!--
 @component
 What users want from Kubernetes and what they get: the workloads with their ready pods, and the results that clients have received. It is
-a column of the stage or, if `brief`, two lines below the nodes.
+a column of the stage or, if `brief`, a few lines below the nodes.
 -->
 <script lang="ts">
   import { ui } from '../../i18n';
   import { submissionsOf } from '../../model/submissions';
   import { Throttle } from '../../model/throttle.svelte';
   import { useApp } from '../../page/app.svelte';
-  import { showView } from '../../page/views.svelte';
   import { startDeployment, startService } from './commands';
-  import { offers, work } from './menus';
+  import { deleteItems, offers, work } from './menus';
   import IdleServices from './IdleServices.svelte';
   import Scale from './Scale.svelte';
   import { workloadFacts } from './workload_facts';
   import WorkloadButton from './WorkloadButton.svelte';
   import { at, memoizeByKinds } from '../../model/state';
-  import { WATCHED } from '../../model/workloads';
+  import { isOpenJob, objectOf, WATCHED } from '../../model/workloads';
   import { servicesOf, serviceText } from '../../model/services';
   import { stageFocus } from '../../page/focus.svelte';
   import ServiceCard from './ServiceCard.svelte';
@@ -26,14 +25,23 @@ a column of the stage or, if `brief`, two lines below the nodes.
   const LISTED_MAX = 12;
   const app = useApp();
   const throttle = new Throttle(app, 250);
-  const factsOf = memoizeByKinds([...WATCHED, 'Pod', 'Service', 'node', 'unavailable'], (state) =>
-    workloadFacts(state, brief ? 2 : LISTED_MAX),
+  const factsOf = memoizeByKinds(
+    [...WATCHED, 'Pod', 'Service', 'node', 'unavailable', 'not-serving', 'episode', 'traffic'],
+    (state) => workloadFacts(state, brief ? 2 : servicesOf(state, 0).length > 0 ? 3 : LISTED_MAX),
   );
-  const { listed, more, notes } = $derived((void throttle.stamp, factsOf(app.timeline.state)));
+  const { listed, total, notes } = $derived((void throttle.stamp, factsOf(app.timeline.state)));
   const results = $derived.by(() => {
     void [throttle.stamp, app.historyLoaded];
     const { state, landmarks, cursorSeq } = app.timeline;
-    return submissionsOf(state, landmarks, cursorSeq, brief ? 1 : LISTED_MAX);
+    return submissionsOf(state, landmarks, cursorSeq, LISTED_MAX).map((one) => {
+      const job = objectOf(state, 'Job', `default/${one.name}`);
+      const isOwn = at(state.get('Job', job.key), 'metadata', 'uid') === one.uid;
+      return {
+        ...one,
+        cancel:
+          isOwn && isOpenJob(job) && offers(app, 'delete-object') ? deleteItems(app, job)[0] : undefined,
+      };
+    });
   });
   const deployment = $derived((app.kind('Deployment'), startDeployment(app.timeline.state)));
   const services = $derived((void throttle.stamp, servicesOf(app.timeline.state, app.timeline.nowUs)));
@@ -81,30 +89,41 @@ a column of the stage or, if `brief`, two lines below the nodes.
 {/snippet}
 
 {#snippet rest()}
-  {#if more > 0}<button
-      class="stage-button"
-      disabled={app.embedded}
-      title={ui('workload-rest', { count: more })}
-      onclick={() => showView(app, 'panel', 'workloads')}
-    >
-      +{more}
-    </button>{/if}
+  {#if total > listed.length}<WorkloadButton>{work('all', { count: total })}</WorkloadButton>{/if}
 {/snippet}
 
 {#snippet answers()}
-  {#each results as { uid, client, name, state, text } (uid)}
-    <p class="result {state}" title="{name}: {text}" data-result={state}>
-      <b>{work('result-for', { name, client })}</b>
-      {text}
-    </p>
-  {:else}{#if hint}<p class="result" title={hint}>{hint}</p>{/if}{/each}
+  <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+  <div
+    class="list results"
+    role="group"
+    aria-label={work('results')}
+    tabindex={results.length > 0 ? 0 : undefined}
+  >
+    {#each results as { uid, client, name, state, text, cancel } (uid)}
+      <div class="row">
+        <p class="result {state}" data-result={state}>
+          <b>{work('result-for', { name, client })}</b>
+          {text}
+        </p>
+        {#if cancel}<button
+            class="stage-button add"
+            aria-label={cancel.label}
+            disabled={cancel.disabled}
+            onclick={cancel.run}
+          >
+            {work('cancel', { name: '' })}
+          </button>{/if}
+      </div>
+    {:else}{#if hint}<p class="result hint" title={hint}>{hint}</p>{/if}{/each}
+  </div>
 {/snippet}
 
 {#if brief}
   <div class="work brief">
     <div class="row">
       {#each listed as { workload, serving, lines, bad } (workload.id)}
-        <WorkloadButton {workload} {lines}>
+        <WorkloadButton {workload}>
           <span class:bad title="{workload.name} {serving}/{workload.desired}: {lines[0]}">
             {workload.name}
             {serving}/{workload.desired}
@@ -122,34 +141,32 @@ a column of the stage or, if `brief`, two lines below the nodes.
   <section class="layer work" aria-labelledby="cluster-work">
     <div class="row">
       <h2 id="cluster-work">{ui('workloads')}</h2>
-      {@render add()}
+      {@render rest()}{@render add()}
     </div>
     <div class="list" data-facts>
-      <IdleServices keys={idle} />
-      {#each services as one (one.key)}<ServiceCard service={one} />{/each}
-      {#each listed as { workload, lines, bad } (workload.id)}
+      {#each listed as { workload, serving, lines, bad } (workload.id)}
+        {@const isFolded = services.length > 0 && !bad && workload.settled && !workload.autoscaler}
         <div class="card" class:bad>
           <div class="row">
-            <WorkloadButton {workload} {lines}>
+            <WorkloadButton {workload}>
               {workload.namespace === 'default' ? workload.name : workload.key} · {workload.kind}
             </WorkloadButton>
+            {#if isFolded}<span aria-hidden="true">{serving}/{workload.desired}</span>{/if}
             {#if workload.scalable && offers(app, 'scale-object')}<span class="add">
                 <Scale {workload} />
               </span>{/if}
           </div>
-          {#each lines as line (line)}<p>{line}</p>{/each}
+          {#each lines as line (line)}<p class:sr={isFolded}>{line}</p>{/each}
         </div>
       {/each}
-      {@render rest()}
+      {#each services as one (one.key)}<ServiceCard service={one} />{/each}
+      <IdleServices keys={idle} />
       {#if offersService}{@render service()}{/if}
       {#each notes as note, index (index)}<p>{note}</p>{/each}
     </div>
     {#if results.length > 0 || (hint && services.length === 0)}
-      <h2 id="cluster-results">{work('results')}</h2>
-      <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-      <div class="list results" role="group" aria-labelledby="cluster-results" tabindex="0">
-        {@render answers()}
-      </div>
+      <h2 class:sr={services.length > 0}>{work('results')}</h2>
+      {@render answers()}
     {/if}
   </section>
 {/if}
@@ -176,6 +193,11 @@ a column of the stage or, if `brief`, two lines below the nodes.
   .results {
     flex: 1 0 5.6em;
   }
+  .sr + .results,
+  .brief .results {
+    flex: none;
+    max-height: 4.2em;
+  }
   p {
     color: var(--ink-2);
     line-height: 1.3;
@@ -185,7 +207,8 @@ a column of the stage or, if `brief`, two lines below the nodes.
     display: grid;
     grid-template-columns: minmax(0, 1fr);
     gap: 0.15em;
-    padding: 0.35em 0.5em;
+    position: relative;
+    padding: 0.2em 0.5em;
     border: 1px solid var(--zone-line);
     border-radius: var(--r-3);
   }
@@ -200,10 +223,15 @@ a column of the stage or, if `brief`, two lines below the nodes.
   .answered {
     color: var(--client);
   }
-  .brief .row {
-    height: 2.2em;
+  .brief > .row {
+    min-height: 2.2em;
   }
-  .brief p {
+  @media (max-width: 700px) {
+    .brief > .row {
+      flex-wrap: wrap;
+    }
+  }
+  .brief .hint {
     white-space: nowrap;
     overflow: hidden;
     text-overflow: ellipsis;

@@ -114,6 +114,15 @@ export function startRequests(state: Entities, key: string): Command {
   };
 }
 
+/** Delete an object. A Service's requests stop first, or they would fail for ever. */
+export function deletion(state: Entities, { kind, key, name, namespace }: Workload): Command[] {
+  const hasRequests = kind === 'Service' && state.get('traffic', key)?.rate;
+  return [
+    ...(hasRequests ? [{ type: 'set-requests', service: name, namespace, rate: 0 }] : []),
+    ...(state.get(kind, key) ? [{ type: 'delete-object', kind, name, namespace }] : []),
+  ];
+}
+
 /** Return the container that serves a Service's port, and a probe of its own port if it needs one. */
 function probeFor(containers: Fields[], { targetPort, protocol = 'TCP' }: Fields): [unknown, object] {
   const portsOf = (one: unknown): Fields[] => list(at(one, 'ports')).map(record);

@@ -3,13 +3,24 @@ import { following, type Subject } from '../../follow/following.svelte';
 import { WORKLOAD_KINDS } from '../../follow/triggers';
 import { formatMessage, ui, type FieldsOf } from '../../i18n';
 import { kubectlOf } from '../../model/kubectl';
+import { podOf } from '../../model/objects';
+import { jobName } from '../../model/submissions';
 import { memoizeByKinds, nodesOf, type Entities } from '../../model/state';
-import { deletionText, podsOfWorkload, WATCHED, workloads, type Workload } from '../../model/workloads';
+import {
+  deletionText,
+  isOpenJob,
+  objectOf,
+  podsOfWorkload,
+  WATCHED,
+  workloads,
+  type Workload,
+} from '../../model/workloads';
 import type { AppState } from '../../page/app.svelte';
+import { showView } from '../../page/views.svelte';
 import type { MenuItem } from '../../widgets/ContextMenu.svelte';
 import type { Command } from '../../wire/socket';
 import { allows } from '../actions/commands';
-import { addGracefulStop, rollOut, rolloutObstacle, setScoring } from './commands';
+import { addGracefulStop, deletion, rollOut, rolloutObstacle, setScoring } from './commands';
 import { backendsOf } from '../../model/service_results';
 import { serviceText, type Service } from '../../model/services';
 
@@ -65,10 +76,51 @@ export function rolloutButtons(app: AppState, { key }: Service): MenuItem[] {
   });
 }
 
+/** Offer to delete an object, also together with the Services whose requests only it answers. */
+export function deleteItems(app: AppState, workload: Workload, label = ui('workload-delete')): MenuItem[] {
+  const { state } = app.timeline;
+  const services = [...state.kind('traffic').keys()]
+    .filter((key) => state.get('Service', key) && backendsOf(state, key).workloads?.join() === workload.id)
+    .map((key) => objectOf(state, 'Service', key));
+  const confirm = () => deletionText(workload, podsOfWorkload(state, workload));
+  const itemOf = (text: string, objects: Workload[]): MenuItem[] => {
+    const commands = objects.flatMap((one) => deletion(state, one));
+    const run = () => void app.sendAll(commands);
+    return commands.slice(-1).flatMap((last) =>
+      item(app, text, last, {
+        run,
+        hint: commands.flatMap((one) => kubectlOf(one) ?? []).join('; '),
+        ...(!isOpenJob(workload) && { confirm }),
+      }),
+    );
+  };
+  return [
+    ...itemOf(isOpenJob(workload) ? work('cancel', { name: workload.name }) : label, [workload]),
+    ...(services.length > 0 ? itemOf(work('delete-with-service'), [...services, workload]) : []),
+  ];
+}
+
+/** Offer to delete what would replace a deleted pod. */
+export function ownerItems(app: AppState, pod: string): MenuItem[] {
+  const { state } = app.timeline;
+  const [object, [namespace]] = [state.get('Pod', pod), pod.split('/')];
+  const owner = object
+    ? podOf(pod, object).owner
+    : `Job/${jobName(state, state.get('task-number', pod)?.job)}`;
+  return workloads(state)
+    .filter(
+      (one) =>
+        one.namespace === namespace &&
+        [one, ...one.owned].some(({ kind, name }) => `${kind}/${name}` === owner),
+    )
+    .flatMap((one) => deleteItems(app, one, work('delete-owner', { kind: one.kind, name: one.name })));
+}
+
 export function workloadMenu(app: AppState, workload: Workload): MenuItem[] {
   const { state } = app.timeline;
   const { kind, name, namespace, owned, paused } = workload;
   const object = { kind, name, namespace };
+  const inspect = () => (app.select(kind, workload.key), showView(app, 'side', 'inspector'));
   const rollouts = () => [
     ...[false, true].flatMap((isBad) => {
       const { version, command, equivalent } = rollOut(state, workload, isBad);
@@ -101,12 +153,8 @@ export function workloadMenu(app: AppState, workload: Workload): MenuItem[] {
         )
       : []),
     ...subjects.map((subject) => ({ label: ui('task-follow'), run: () => following.start(app, subject) })),
-    ...item(
-      app,
-      ui('workload-delete'),
-      { type: 'delete-object', ...object },
-      { confirm: () => deletionText(workload, podsOfWorkload(state, workload)) },
-    ),
+    ...(app.view === 'dash' ? [{ label: ui('cluster-details'), run: inspect }] : []),
+    ...deleteItems(app, workload),
   ];
 }
 

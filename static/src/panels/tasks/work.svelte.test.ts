@@ -24,7 +24,7 @@ async function showWork(names: string, brief: boolean, viewer = {}, kind = 'Depl
 it.each([
   ['', true, {}, '[+ Website]'],
   ['ab', true, { driver: false }, '[a 0/2] [b 0/2]'],
-  ['abc', true, {}, '[a 0/2] [b 0/2] [+1] [+ Website]'],
+  ['abc', true, {}, '[a 0/2] [b 0/2] [All 3] [+ Website]'],
   ['a', true, { embedded: true }, '[a 0/2: disabled]'],
   [
     '',
@@ -72,4 +72,17 @@ it.each([
   await showWork('a', false, {}, kind);
   await click(`a · ${kind}`);
   expect(screen.getByRole('dialog').querySelectorAll('output')).toHaveLength(count);
+});
+
+it.each([
+  ['Job', ['Cancel z']],
+  ['Service', ['Delete', 'Delete']],
+  ['CronJob', ['Delete', 'Delete']],
+])('a %s without a card can be found and deleted', async (kind, labels) => {
+  const send = await showWork('abcz', true, {}, kind);
+  await click('All 4');
+  await fireEvent.input(screen.getByRole('textbox'), { target: { value: 'Z' } });
+  await fireEvent.click(screen.getByRole('menuitem'));
+  for (const name of labels) await fireEvent.click(screen.getByRole('menuitem', { name }));
+  expect(send.mock.calls[0]![0]).toEqual({ type: 'delete-object', kind, name: 'z', namespace: 'default' });
 });

@@ -3,8 +3,16 @@ import { formatMessage, ui } from '../../i18n';
 import { podsOf } from '../../model/objects';
 import { isOngoing, reportOf } from '../../model/report';
 import { isServing } from '../../model/serving';
-import { at, list, record, text, type Entities } from '../../model/state';
-import { podsOfWorkload, selectorOf, workloads, type Workload } from '../../model/workloads';
+import { at, list, memoizeByKinds, record, text, type Entities } from '../../model/state';
+import {
+  isOpenJob,
+  objectOf,
+  podsOfWorkload,
+  selectorOf,
+  WATCHED,
+  workloads,
+  type Workload,
+} from '../../model/workloads';
 import { hasClient } from '../../model/submissions';
 
 export interface WorkloadFacts {
@@ -48,12 +56,26 @@ function utilisation(state: Entities, { namespace, autoscaler }: Workload): stri
   return autoscaler.metrics[0] ?? '';
 }
 
-function factsOf(state: Entities, workload: Workload): WorkloadFacts {
+/** Return everything that has a menu, with the workloads in trouble first. */
+export const allObjects = memoizeByKinds([...WATCHED, 'Service'], (state) => [
+  ...workloads(state).sort((a, b) => Number(a.settled) - Number(b.settled)),
+  ...[...state.kind('Service').keys()].map((key) => objectOf(state, 'Service', key)),
+]);
+
+function summaryOf(state: Entities, { kind, key, ready, desired, summary }: Workload): string[] {
+  if (kind === 'Service')
+    return selectingServices(state).flatMap((one) => (one.key === key ? serviceText(state, one) : []));
+  return kind === 'Job' ? [formatMessage('work', 'progress', { done: ready, count: desired })] : [summary];
+}
+
+export function factsOf(state: Entities, workload: Workload): WorkloadFacts {
   const { id, desired, ready } = workload;
   const serving = podsOfWorkload(state, workload).filter((pod) => isServing(state, pod)).length;
   const hasError = reportOf(state).episodes.some(
     (one) => isOngoing(one) && one.severity === 'error' && one.affected.includes(id),
   );
+  if (!workload.scalable && !workload.rollable)
+    return { workload, serving: ready, lines: summaryOf(state, workload), bad: hasError };
   const counts = formatMessage('work', serving < ready ? 'counts-believed' : 'counts', {
     desired,
     ready,
@@ -86,45 +108,44 @@ function selectingServices(
   });
 }
 
-function serviceTexts(state: Entities, limit: number): string[] {
-  return selectingServices(state)
-    .slice(0, limit)
-    .map(({ key, selects }) => {
-      const pods = podsOf(state).filter(
-        (pod) => isServing(state, pod) && selects(pod.id, state.get('Pod', pod.id)),
-      );
-      return formatMessage('work', 'service', { name: key, count: pods.length });
-    });
+function serviceText(state: Entities, { key, selects }: ReturnType<typeof selectingServices>[0]): string {
+  const pods = podsOf(state).filter(
+    (pod) => isServing(state, pod) && selects(pod.id, state.get('Pod', pod.id)),
+  );
+  return formatMessage('work', 'service', { name: key, count: pods.length });
 }
 
 /**
- * Describe up to `limit` long-running workloads, and count the rest. Those behind a Service come first, next to its card. If there are more
+ * Describe up to `limit` active workloads, except clients' Jobs, which have results. Those behind a Service come first. If there are more
  * than `limit`, those in trouble precede them.
  */
 export function workloadFacts(
   state: Entities,
   limit: number,
-): { listed: WorkloadFacts[]; more: number; notes: string[] } {
+): { listed: WorkloadFacts[]; total: number; notes: string[] } {
   const all = workloads(state);
-  const serving = all.filter(({ scalable, rollable }) => scalable || rollable);
+  const serving = all.filter(
+    (one) =>
+      one.scalable ||
+      one.rollable ||
+      one.kind === 'CronJob' ||
+      (isOpenJob(one) && !hasClient(state, one.key)),
+  );
   const services = selectingServices(state);
   const isExposed = ({ kind, key }: Workload): boolean =>
     services.some(({ selects }) => selects(key, at(state.get(kind, key), 'spec', 'template')));
   const exposed = new Set(serving.filter(isExposed));
   serving.sort((a, b) => Number(exposed.has(b)) - Number(exposed.has(a)));
   if (serving.length > limit) serving.sort((a, b) => Number(a.settled) - Number(b.settled));
-  const some = (isWanted: (workload: Workload) => boolean): Workload[] => all.filter(isWanted).slice(-limit);
   return {
     listed: serving.slice(0, limit).map((workload) => factsOf(state, workload)),
-    more: Math.max(0, serving.length - limit),
+    total: all.length + state.kind('Service').size,
     notes: [
-      ...some(
-        ({ kind, key, ready, desired }) => kind === 'Job' && ready < desired && !hasClient(state, key),
-      ).map(({ name, ready, desired }) => ui('fact-job', { name, ready, desired })),
-      ...some(({ kind }) => kind === 'PodDisruptionBudget').map(({ name, rule }) =>
-        ui('fact-budget', { name, rule }),
-      ),
-      ...serviceTexts(state, limit),
+      ...all
+        .filter(({ kind }) => kind === 'PodDisruptionBudget')
+        .slice(-limit)
+        .map(({ name, rule }) => ui('fact-budget', { name, rule })),
+      ...services.slice(0, limit).map((one) => serviceText(state, one)),
     ],
   };
 }
