@@ -37,7 +37,7 @@ def expect_last_writes_and_their_cost(page):
     expect(page.locator("[data-property=scalability] b")).to_have_text("8.0")
     shown = slots(page)
     assert len(shown) >= 8
-    assert shown == list(range(shown[0], shown[-1] + 1))
+    assert "status" not in page.locator(".entry b").all_inner_texts()
     assert page.locator(".entry b, .entry small").evaluate_all(CLIPPED) == []
     resize(page, 1920, 1080)
     expect(page.locator(".log thead th").nth(len(shown))).to_be_visible()

@@ -16,6 +16,7 @@ list-and = { " " }and{ " " }
 list-more = { $count } more
 count-word = { $count } words
 ui-result-primes = { $count } primes up to { $limit }
+ui-result-characters = { $count } characters and { $words }
 ui-result-words = { $words }, "{ $top }" { $count } times
 ui-leads = leads { $ballot }, promised by { $by }
 ui-cut = cut{ OPTIONAL($label, before: ": ") }

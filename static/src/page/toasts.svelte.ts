@@ -98,7 +98,7 @@ export class Toasts {
     if (result.status === 'unknown')
       this.add({ text: formatMessage('work', 'action-unknown', { action }), tone: 'refused', action: true });
     else if (command.type !== 'submit-manifest')
-      this.error(label === undefined ? result.sentence : `${label}: ${result.sentence}`);
+      this.error(command.type !== 'api-request' ? result.sentence : `${action}: ${result.sentence}`);
   }
 
   #edit(id: number, change: (text: string) => string): void {

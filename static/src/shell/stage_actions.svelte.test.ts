@@ -177,7 +177,7 @@ function expectClient(
   if (state === 'waiting' || state === 'idle') expect(isWaiting).toBe(state === 'waiting');
   else if (log.results.has(node)) {
     expect([state, log.results.get(node)]).toEqual(['answered', 'Complete']);
-    expect(text).toMatch(/^[A-Z]+ ✓$/);
+    expect(text).toMatch(/^task-\d+ ✓$/);
   } else {
     expect(last!.status).toBe(state === 'answered' ? 'ok' : 'unknown');
     expect(text).toContain(last!.op[0] === 'put' ? last!.op.slice(1).join('=') : `read ${last!.op[1]}`);

@@ -73,16 +73,24 @@ describe.each(['raft', 'multipaxos'] as const)('%s', (protocol) => {
     expect(drawn(state)).toEqual(['1 3 4', 'a=1 b=2 | c=3?', 'a=1 | b=2?', 'a=1 | (1 behind)']);
   });
 
-  it('shows consecutive slots if leases are not logged', () => {
+  it.each([
+    [1, [1, 2, 3]],
+    [5, [3, 4, 5]],
+  ])('pages back to slot %i, with routine entries', (until, slots) => {
+    const state = cluster(protocol, Array(3).fill('a=1 b=2 c=3 lease e=5 f=6 |'), [1, 's1']);
+    expect(logGrid(state, { columns: 3, until }).columns.map(({ slot }) => slot)).toEqual(slots);
+  });
+
+  it('shows only the latest slots if leases are not logged', () => {
     const run = {
       run: { constants: { heartbeat_us: 1, terms: protocol === 'raft', unlogged_leases: true } },
     };
     const full = 'a=1 b=2 c=3 lease e=5 f=6 |';
     expect(drawn(cluster(protocol, [full, full, 'a=1 |'], [1, 's1'], { run }))).toEqual([
-      '3 4 5 6',
-      'c=3 lease e=5 f=6 |',
-      'c=3 lease e=5 f=6 |',
-      '| (5 behind)',
+      '2 3 5 6',
+      'b=2 c=3 e=5 f=6 |',
+      'b=2 c=3 e=5 f=6 |',
+      '| (4 behind)',
     ]);
   });
 

@@ -235,7 +235,7 @@ export function logGrid(state: Entities, options: GridOptions): LogGrid {
   const requested = [options.slot ?? 0, ...(options.disputed ?? []), podSlot].filter((slot) =>
     log.slots.has(slot),
   );
-  // A quiet log keeps its slots consecutive, unless an entry is about to be lost.
+  // A quiet log shows only its latest slots, unless an entry is about to be lost.
   const isQuiet = at(state.get('run', 'run'), 'constants', 'unlogged_leases') === true;
   const pinned =
     hidesRoutine(state) && !isQuiet && !isManual(state) ? pinnedSlots(log, slots, lost) : [...lost.values()];

@@ -193,7 +193,9 @@ describe('the layout', () => {
       for (const each of [1, 5, 40]) {
         const state = filled(nodes, each);
         const { queue, tiles, tasks, overflows } = layoutOf(state, canvas);
-        expect(tiles).toEqual(layoutOf(filled(nodes, 0), canvas).tiles);
+        expect(tiles.map((tile) => ({ ...tile, filled: 0 }))).toEqual(
+          layoutOf(filled(nodes, 0), canvas).tiles,
+        );
         for (const box of [queue, ...tiles]) {
           const marks = [...tasks, ...overflows].filter((mark) => contains(box, mark));
           expect(marks.reduce((sum, mark) => sum + ('count' in mark ? mark.count : 1), 0)).toBe(each);
@@ -202,6 +204,14 @@ describe('the layout', () => {
       }
     },
   );
+
+  it('leaves room for the name of a pod without requests, even on a full node', () => {
+    const small = { ...pod('a', 'c1', 'Running', '0'), spec: { nodeName: 'c1' } };
+    const { tasks } = layoutOf(
+      cluster({ Pod: { 'default/a': small, 'default/b': pod('b', 'c1', 'Running', '2') } }),
+    );
+    expect(tasks.map(({ w }) => w > 20)).toEqual([true, true]);
+  });
 
   it('moves a pod from the queue to its node when it is bound', () => {
     const place = (node: string) => {
