@@ -8,6 +8,7 @@ import pytest
 
 from app.scripting import Error, Run
 from tests.support.seeds import wide
+from tests.support.web_service import deployment, manifest, service
 
 REPLICAS = ["s1", "s2", "s3", "s4", "s5"]
 PRIMES = {"what": "primes", "size": 100_000, "pieces": 6, "cpu_milli": 1000, "duration_ms": 12_000}
@@ -152,3 +153,19 @@ def test_a_patch_with_retry_outlasts_an_outage(run):
     run.advance(30)
     assert [it.event.status for it in run.entries_of("client-answered")] == ["ok"]
     assert run.picture["Namespace"]["default"]["metadata"]["labels"]["a"] == "b"
+
+
+@pytest.mark.slow
+def test_a_deleted_website_starts_again_without_failures(run):
+    for _ in range(2):
+        run.do("submit-manifest", manifest=manifest(deployment(2), service()))
+        run.do("set-requests", service="web", rate=5, work_ms=10)
+        run.advance(20)
+        assert (
+            run.picture["traffic"]["default/web"]["failed"],
+            run.picture["traffic"]["default/web"]["waiting"],
+        ) == (0, False)
+        run.do("set-requests", service="web", rate=0)
+        for kind in ("Service", "Deployment"):
+            run.do("delete-object", kind=kind, name="web")
+        run.advance(15)

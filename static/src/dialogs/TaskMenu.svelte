@@ -41,7 +41,7 @@ The menu of **+ Task**: what the tasks compute, their number, size and duration,
     event.preventDefault();
     const { what, count, pieces, cores, memory, seconds, priority, text } = form;
     const each = {
-      name: name || `${what === 'tasks' ? 'task' : what}-`,
+      name: name || `${what === 'tasks' ? 'task' : what === 'word-count' ? 'words' : what}-`,
       client,
       priority,
       cpu_milli: Math.round(1000 * cores),

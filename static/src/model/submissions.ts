@@ -9,7 +9,7 @@ export interface Submission {
   uid: string;
   client: string;
   name: string;
-  state: 'waiting' | 'answered' | 'failed';
+  state: 'waiting' | 'answered' | 'failed' | 'deleted';
   text: string;
 }
 
@@ -81,7 +81,15 @@ export function submissionsOf(
     const [uid, client] = [text(fields.uid), text(fields.client)];
     const outcome: Pick<Submission, 'state' | 'text'> =
       tag === 'task-answered'
-        ? { state: fields.outcome === 'Complete' ? 'answered' : 'failed', text: answerText(state, fields) }
+        ? {
+            state:
+              fields.outcome === 'Complete'
+                ? 'answered'
+                : fields.outcome === 'Deleted'
+                  ? 'deleted'
+                  : 'failed',
+            text: answerText(state, fields),
+          }
         : crashed.has(client)
           ? { state: 'failed', text: work('client-crashed', { client }) }
           : { state: 'waiting', text: waitingText(state, fields) };

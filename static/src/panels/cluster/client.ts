@@ -83,6 +83,7 @@ function activityOf(
   }
   const result = entries.findLast(([, , , [tag, client]]) => tag === 'task-answered' && client === node);
   if (result !== undefined && result[0] > (last?.ended[0] ?? -1)) {
+    if (result[3][4] === 'Deleted') return { state: 'idle', text: '' };
     const [operation, isComplete] = [
       jobName(state, result[3][2]) || formatMessage('work', 'unnamed'),
       result[3][4] === 'Complete',

@@ -85,7 +85,10 @@ export function deleteItems(app: AppState, workload: Workload, label = ui('workl
   const confirm = () => deletionText(workload, podsOfWorkload(state, workload));
   const itemOf = (text: string, objects: Workload[]): MenuItem[] => {
     const commands = objects.flatMap((one) => deletion(state, one));
-    const run = () => void app.sendAll(commands);
+    const run = () =>
+      void app.sendAll(commands, {
+        text: objects.map(({ kind, name }) => ui('toast-delete-object', { kind, name })).join(' '),
+      });
     return commands.slice(-1).flatMap((last) =>
       item(app, text, last, {
         run,
