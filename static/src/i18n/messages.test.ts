@@ -158,7 +158,7 @@ describe('values', () => {
       },
       '15 words, "the" 12 times',
     ],
-    [{ words: 1, characters: 4, top: [['共', 2]] }, '4 characters and 1 word, "共" 2 times'],
+    [{ words: 2, characters: 4, top: [['共', 2]] }, '4 characters and 2 words, "共" 2 times'],
     [{ words: 0, distinct: 0, top: [] }, '0 words'],
     [{ other: 1 }, '{"other":1}'],
     [null, ''],
