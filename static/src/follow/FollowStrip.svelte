@@ -87,6 +87,9 @@ Next and Back.
       </ol>
     {/if}
     <div class="buttons">
+      {#if following.latestSeq !== undefined && !stepping}
+        <button class="big-button" onclick={() => following.followLatest(app)}>{text('latest')}</button>
+      {/if}
       {#if stepping}
         <StepBar bind:this={bar} steps={following} {shortcuts} />
         <button class="big-button" bind:this={play} onclick={() => following.play(app, true)}>

@@ -52,6 +52,8 @@ class Following implements Steps {
   index = $state(-1);
   /** The number of rule cards on the stage. Without one, the strip shows the rule. */
   cards = $state(0);
+  /** The viewer's latest command, if it can be followed but the current subject has kept the strip. */
+  latestSeq = $state<number>();
   step: FollowedStep | undefined = $derived(this.story?.steps[this.index]);
 
   /** Whether the run was playing when the user began to step. */
@@ -113,6 +115,10 @@ class Following implements Steps {
     this.#openAt(app, queryOf(app, subject), 0);
   }
 
+  followLatest(app: AppState): void {
+    if (this.latestSeq !== undefined) void this.#open(app, { command: this.latestSeq });
+  }
+
   /** Follow a subject from one of its steps, or only watch it if `index` is -1. */
   #openAt(app: AppState, query: Query, index: number): void {
     void this.#open(app, query).then(() =>
@@ -137,6 +143,7 @@ class Following implements Steps {
 
   #open(app: AppState, query: Query): Promise<void> {
     this.#query = query;
+    this.latestSeq = undefined;
     this.#run = app.meta?.run ?? '';
     this.#machines = new Set(nodesOf(app.timeline.state, 'storage'));
     this.active = true;
@@ -228,6 +235,7 @@ class Following implements Steps {
     if (parent === this.#run && this.problem !== null) return this.#openAt(app, this.#query, 0);
     if (parent !== this.#run || this.index < 0) return this.close(app);
     this.#run = run;
+    this.latestSeq = undefined;
     this.#targetSeq = -1;
     this.#invalidate(app, app.timeline.headSeq + 1);
   }
@@ -270,6 +278,7 @@ class Following implements Steps {
       isKeyCommand(type) || submits
         ? !(isOpen && this.stepping)
         : !isOpen && (elects || (controls && !this.#holdsAttention));
+    if (!app.isNeutral && (isKeyCommand(type) || submits || elects || controls)) this.latestSeq = seq;
     if (starts && !app.isNeutral) {
       if (submits) this.#submissionSeq = seq;
       void this.#open(app, { command: seq });

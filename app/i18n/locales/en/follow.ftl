@@ -1,6 +1,7 @@
 follow-label = Steps
 follow-title = Following { $subject }
 follow-loading = Replaying the run ({ $done_ppm })…
+follow-latest = Follow the latest action
 follow-step-through = Step through
 follow-play = Just play
 follow-branch = Continue in a branch

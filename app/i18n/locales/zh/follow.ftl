@@ -1,6 +1,7 @@
 follow-label = 步骤
 follow-title = 跟踪 { $subject }
 follow-loading = 正在重放运行（{ $done_ppm }）…
+follow-latest = 跟踪最新操作
 follow-step-through = 逐步查看
 follow-play = 直接播放
 follow-branch = 在分支中继续
