@@ -9,7 +9,7 @@ from typing import Literal
 
 from msgspec import Struct
 
-from app.world.report.model import Backends, Episode
+from app.world.report.model import Backends, Episode, Problem
 from app.world.services.protocol import DELAY_MS
 
 BallotFields = tuple[int, str]
@@ -202,6 +202,7 @@ ENTITIES: dict[str, type[Struct]] = {
     "request": RequestEntity,
     "figures": ReportEntity,
     "episode": Episode,
+    "problem": Problem,
     "outage": OutageEntity,
 }
 """Entity kind -> struct. "memory" covers storage nodes only."""

@@ -72,8 +72,12 @@ def choices(rng, state):
     ]
 
 
-def careless_run(seed, actions=30):
-    """Return a run with a website, after random actions at random intervals."""
+def careless_run(seed, actions=30, only_inside=False):
+    """Return a run with a website, after random actions at random intervals.
+
+    only_inside: stay inside the fault model, by wiping at most one disk and forging nothing.
+    """
+    excluded = {"forge-prepare"} if only_inside else set()
     rng, run = Random(seed), synod.Run(("explore", "explore:raft", "classroom")[seed % 3], seed)
     run.advance(10)
     run.do("submit-manifest", manifest=manifest(service(), deployment()))
@@ -82,5 +86,24 @@ def careless_run(seed, actions=30):
         with suppress(synod.Error):  # The action does not apply to this state.
             run.advance(rng.choice([0.001, 1, 4, 12]))
             name, fields = rng.choice(choices(rng, run.picture))
-            run.do(name, **fields)
+            if name not in excluded:
+                excluded |= {name} & {"wipe-disk"} if only_inside else set()
+                run.do(name, **fields)
     return run
+
+
+def take_repairs(run):
+    """Take the first repair of random problems until none has been listed for 25 s. Return the repairs' names."""
+    rng, taken, quiet = Random(0), [], 0
+    for _ in range(80):
+        problems = list(run.picture.get("problem", {}).values())
+        if (quiet := 0 if problems else quiet + 1) > 5:
+            return taken
+        if offered := [one["repairs"][0] for one in problems if one["repairs"]]:
+            repair = rng.choice(offered)
+            run.do("together", commands=repair["commands"])
+            taken.append(repair["name"])
+        with suppress(synod.Error):  # An action that waited through an outage may no longer apply.
+            run.advance(5)
+    ongoing = [one for one in run.report().episodes if one.to_us is None]
+    raise AssertionError(f"After {taken}, these remain: {problems} {ongoing}")

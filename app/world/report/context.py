@@ -14,10 +14,14 @@ from app.world.report.episodes import Episodes
 from app.world.report.inventory import Inventory
 from app.world.report.latencies import Latencies
 from app.world.report.lines import Lines
-from app.world.report.model import Action, Episode, Severity
+from app.world.report.model import Action, Episode, Problem, Severity
 from app.world.services.protocol import BalancerStarted
 
 NEVER = 1 << 62
+
+
+class FaultsChanged(Struct, frozen=True):
+    """A signal that `Context.faults` or the set of machines has changed."""
 
 
 class Context(Struct):
@@ -27,6 +31,8 @@ class Context(Struct):
     first_outage_us: when the quorum was lost, if that was before the first leader.
     services: the totals of each Service that has received requests.
     doubts, loads: by Service, all doubts that have applied to its requests, and the suggested load.
+    rates: the requests per second to each Service.
+    faults: the active ones, by `kind/ID` of their entity.
     running: the number of running pods on each compute node.
     outage_codes: by kind of episode, the last code passed to `begin_outage`.
     shown: changes of the cluster state to attach to the current entry.
@@ -55,6 +61,8 @@ class Context(Struct):
     services: dict[str, dict[str, Any]] = {}
     doubts: dict[str, dict[str, list[str]]] = {}
     loads: dict[str, dict[str, int]] = {}
+    rates: dict[str, int] = {}
+    faults: dict[str, Problem] = {}
     running: dict[str, int] = {}
     outage_codes: dict[str, str] = {}
     violated: list[str] = []

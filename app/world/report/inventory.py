@@ -60,6 +60,9 @@ class Subject(Struct):
     reduced_by: the action that last took a pod from it.
     timed_out: its rollout has passed the progress deadline.
     has_served: it has had a serving pod since it has wanted one. For a Job, any pod.
+    pod_labels: those of its template, unless it is a Job.
+    pod_problem: the latest `Pod.problem` since one of its pods became ready.
+    revisions: by ReplicaSet of a Deployment, its revision and whether its pods worked.
     """
 
     parent: str = ""
@@ -78,6 +81,9 @@ class Subject(Struct):
     pods: int = 0
     serving: int = 0
     has_served: bool = False
+    pod_labels: dict[str, str] = {}
+    pod_problem: str = ""
+    revisions: dict[str, tuple[int, bool]] = {}
 
 
 class Inventory(Struct):

@@ -69,6 +69,33 @@ class Episode(Struct):
     down_since_us: int | None = None
 
 
+class Repair(Struct, frozen=True):
+    """Commands to apply together. name: selects the message `episode-repair-NAME`."""
+
+    name: str
+    commands: list[dict[str, Any]]
+
+    @classmethod
+    def of(cls, name: str, command: str, /, **fields: object) -> Repair:
+        """Return a repair that consists of one command."""
+        return cls(name, [{"type": command, **fields}])
+
+
+class Problem(Struct):
+    """An active fault, or what can be done about an ongoing episode.
+
+    kind: "episode", "fault" for one that `details` names, or else the message `episode-fault-KIND`.
+    repairs: alternatives, the best first.
+    cause: for an episode, set only if simultaneous actions caused it.
+    """
+
+    kind: str
+    affected: list[str] = []
+    details: dict[str, Any] = {}
+    repairs: list[Repair] = []
+    cause: Action | None = None
+
+
 class Rollout(Struct):
     """A rollout under requests. cause_seq: that of its `Action`. ok, failed: the requests during it, once it has ended."""
 

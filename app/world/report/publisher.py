@@ -11,6 +11,7 @@ from app.vocabulary.ids import MS
 from app.vocabulary.state import fold
 from app.world.report.context import NEVER, Context
 from app.world.report.model import VERSION, Episode
+from app.world.report.problems import Problems
 
 INTERVAL_US = 500 * MS
 """An episode's start and end are published at once. Its growing cost is published at most this often."""
@@ -28,6 +29,7 @@ class Publisher:
         self._ended: dict[int, None] = {}
         self._figures: tuple[object, ...] = ()
         self._changes: Changes = []
+        self._problems = Problems()
 
     def view(self) -> Changes:
         """Return the changes that create all published entities."""
@@ -51,6 +53,9 @@ class Publisher:
                 self._set_outages(context)
                 break
         self._set_figures(context)
+        published = [int(key) for kind, key, _ in self._changes if kind == "episode"]
+        for key, problem in self._problems.changes(context, published, self.state.get("backends", {})):
+            self._set("problem", key, to_builtins(problem))
         changes, self._changes = self._changes, []
         return changes
 

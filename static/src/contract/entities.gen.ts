@@ -134,6 +134,15 @@ export interface Episode {
   down_since_us?: number | null;
 }
 
+/** An active fault, or what can be done about an ongoing episode. */
+export interface Problem {
+  kind: string;
+  affected?: readonly string[];
+  details?: Readonly<Record<string, unknown>>;
+  repairs?: readonly ({ name: string; commands: readonly (Readonly<Record<string, unknown>>)[] })[];
+  cause?: { seq: number; at_us: number; code: string; command: number | null; message: string; arguments: Readonly<Record<string, unknown>> } | null;
+}
+
 /** A period of downtime, merged from all episodes. */
 export interface OutageEntity {
   from_us: number;

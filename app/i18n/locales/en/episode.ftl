@@ -127,8 +127,60 @@ episode-action-heal-network = The network was healed
 episode-action-deliver-message = A message was delivered by hand
 episode-action-heal-partition = The partition was healed
 episode-action-heal-everything = All faults were repaired
+episode-action-set-authentication = Authentication was turned { $on ->
+    [yes] on
+   *[no] off
+  }
 episode-action-set-rate = Client traffic was set to { $rate } per second
 episode-action-submit-tasks = { $count } { $count ->
     [one] task was
    *[other] tasks were
   } submitted
+episode-action-nodes-killed = { $nodes } were killed together
+
+## The list of problems. A repair gets the fields of its first command.
+
+episode-problems = { $count } { $count ->
+    [one] problem
+   *[other] problems
+  }
+episode-problems-omitted = { $count } more will be listed as these end.
+episode-election-due = The next election timer expires in { $seconds } s
+episode-fault-down = { $affected } { $count ->
+    [one] is
+   *[other] are
+  } down
+episode-fault-paused = { $affected } { $count ->
+    [one] is
+   *[other] are
+  } paused
+episode-fault-cordoned = { $affected } { $count ->
+    [one] is cordoned, and gets
+   *[other] are cordoned, and get
+  } no new pods
+episode-fault-blank = { $affected } has lost its data, and waits for a quorum to readmit it
+episode-fault-partition = A partition cuts off { $affected }
+episode-fault-cut = The link { $count ->
+    [one] from { $src } to { $dst }
+   *[other] between { $src } and { $dst }
+  } is cut
+episode-fault-held = A message from { $src } to { $dst } is held
+episode-fault-authentication = Authentication is off, so nodes accept forged messages
+episode-fault-nemesis = Random faults are being injected
+episode-fault-manual = Delivery is manual, so messages and timers wait
+episode-repair-restart = Restart{ OPTIONAL($nodes, before: " ") }
+episode-repair-resume = Resume{ OPTIONAL($nodes, before: " ") }
+episode-repair-uncordon = Uncordon{ OPTIONAL($nodes, before: " ") }
+episode-repair-heal = Heal
+episode-repair-end-faults = End these faults
+episode-repair-release = Release
+episode-repair-turn-on = Turn on
+episode-repair-turn-off = Turn off
+episode-repair-undo = Undo the rollout
+episode-repair-cancel = Cancel
+episode-repair-delete = Delete { $kind } { $name }
+episode-repair-scale = Scale { $name } to { $replicas }
+episode-repair-add-node = Add a node
+episode-repair-stop-clients = Stop client traffic
+episode-repair-stop-requests = Stop the requests
+episode-repair-halve-requests = Reduce to { $rate }/s

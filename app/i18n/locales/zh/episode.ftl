@@ -99,5 +99,43 @@ episode-action-heal-network = 网络恢复
 episode-action-deliver-message = 手动投递了一条消息
 episode-action-heal-partition = 分区恢复
 episode-action-heal-everything = 所有故障已修复
+episode-action-set-authentication = 消息认证已{ $on ->
+    [yes] 开启
+   *[no] 关闭
+  }
 episode-action-set-rate = 客户端流量设为每秒 { $rate } 次
 episode-action-submit-tasks = 提交了 { $count } 个任务
+episode-action-nodes-killed = { $nodes } 同时宕机
+
+episode-problems = { $count } 个问题
+episode-problems-omitted = 另有 { $count } 个，将在以上问题结束后列出。
+episode-election-due = 下一个选举计时器将在 { $seconds } 秒后超时
+episode-fault-down = { $affected } 已宕机
+episode-fault-paused = { $affected } 已暂停
+episode-fault-cordoned = { $affected } 已封锁，不再接收新的 Pod
+episode-fault-blank = { $affected } 丢失了数据，正等待法定人数同意其重新加入
+episode-fault-partition = 网络分区隔离了 { $affected }
+episode-fault-cut = { $count ->
+    [1] 从 { $src } 到 { $dst } 的
+   *[other] { $src } 与 { $dst } 之间的
+  }链路已切断
+episode-fault-held = 从 { $src } 发往 { $dst } 的一条消息被扣留
+episode-fault-authentication = 认证已关闭，节点会接受伪造的消息
+episode-fault-nemesis = 正在注入随机故障
+episode-fault-manual = 当前为手动投递，消息和计时器都在等待
+episode-repair-restart = 重启{ OPTIONAL($nodes, before: " ") }
+episode-repair-resume = 恢复运行{ OPTIONAL($nodes, before: " ") }
+episode-repair-uncordon = 解除封锁{ OPTIONAL($nodes, before: " ") }
+episode-repair-heal = 修复
+episode-repair-end-faults = 结束这些故障
+episode-repair-release = 放行
+episode-repair-turn-on = 开启
+episode-repair-turn-off = 关闭
+episode-repair-undo = 回滚
+episode-repair-cancel = 取消任务
+episode-repair-delete = 删除 { $kind } { $name }
+episode-repair-scale = 将 { $name } 的副本数设为 { $replicas }
+episode-repair-add-node = 添加节点
+episode-repair-stop-clients = 停止客户端流量
+episode-repair-stop-requests = 停止请求
+episode-repair-halve-requests = 降至每秒 { $rate } 个

@@ -3,6 +3,7 @@
 from app.world.report.detector import Detector
 from app.world.report.detectors.actions import Actions
 from app.world.report.detectors.cluster import Cluster
+from app.world.report.detectors.faults import Faults
 from app.world.report.detectors.forgeries import Forgeries
 from app.world.report.detectors.leadership import Leadership
 from app.world.report.detectors.objects import Objects
@@ -33,6 +34,7 @@ DETECTORS: tuple[type[Detector], ...] = (
     Requests,
     Services,
     Tasks,
+    Faults,
 )
 
 KINDS = tuple(kind for detector in DETECTORS for kind in detector.KINDS)

@@ -88,6 +88,8 @@ class Objects(Detector):
                 None if subject.wants_pods else subject.changed_by
             )
             subject.deleted, subject.wants_pods = True, False
+            if parent := inventory.subjects.get(subject.parent):
+                parent.revisions.pop(event.name, None)
             remember(inventory.removed, name, subject.changed_by)
             if not subject.pods:
                 del inventory.subjects[name]
@@ -144,6 +146,7 @@ class Objects(Detector):
         if problem == "no-room" and self._is_too_large(context, stored.get("spec", {})):
             problem = "too-large"
         pod.problem, pod.problem_us = problem, pod.problem_us if pod.problem else context.now_us
+        _note_outcome(context, pod, metadata)
         context.signals.append(PodChanged(pod, status))
 
     def _is_too_large(self, context: Context, spec: Fields) -> bool:
@@ -198,6 +201,26 @@ def _move(context: Context, pod: Pod, owner: str, node: str) -> None:
         on_node.setdefault(node, {})[pod.key] = None
 
 
+def _note_outcome(context: Context, pod: Pod, metadata: Fields) -> None:
+    """Note whether a pod works, for its workload and its revision."""
+    if (
+        (pod.ready or pod.problem)
+        and not pod.has_ended
+        and (owner := context.inventory.subjects.get(pod.owner))
+    ):
+        owner.pod_problem = pod.problem
+        name = metadata["ownerReferences"][0].get("name")
+        if name in owner.revisions and pod.problem in ("", "crashing"):
+            owner.revisions[name] = owner.revisions[name][0], pod.ready
+
+
+def _note_revision(context: Context, deployment: str, metadata: Fields) -> None:
+    number = (metadata.get("annotations") or {}).get("deployment.kubernetes.io/revision", "")
+    if number.isdecimal() and len(number) < 10 and (owner := context.inventory.subjects.get(deployment)):
+        name = metadata["name"]
+        owner.revisions[name] = int(number), name in owner.revisions and owner.revisions[name][1]
+
+
 def _note_preemption(context: Context, event: ObjectStored) -> None:
     for _, note in event.notes:
         if (
@@ -224,6 +247,7 @@ def _store_subject(context: Context, name: str, stored: Fields) -> None:
     if kind == "ReplicaSet":
         subject.parent = _owner(context, key, metadata)
         if subject.parent:
+            _note_revision(context, subject.parent, metadata)
             subject.wants_pods = False
             return
     if (checksum := crc32(msgspec.msgpack.encode(spec))) != subject.spec:
@@ -231,6 +255,8 @@ def _store_subject(context: Context, name: str, stored: Fields) -> None:
         subject.spec = checksum
     if kind == "Service":
         subject.selector = spec.get("selector") or {}
+    elif kind in WORKLOADS:
+        subject.pod_labels = (spec.get("template") or {}).get("metadata", {}).get("labels") or {}
     is_deleting = bool(metadata.get("deletionTimestamp"))
     if is_deleting and subject.wants_pods:
         subject.changed_by = _writer(context, name, _is_deletion)

@@ -62,7 +62,7 @@ class Requests(Detector):
         stream = self._add(context, event.service)
         if event.rate >= stream.rate:
             stream.set_by = context.causes.of_entry(context.seq)
-        stream.rate = event.rate
+        stream.rate = context.rates[event.service] = event.rate
 
     @on("requests-tallied")
     def on_tallied(self, context: Context, event: RequestsTallied) -> None:

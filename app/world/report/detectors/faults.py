@@ -1,0 +1,119 @@
+"""Keep the active faults, each with the command that ends it. They are not episodes: the summary lists their actions."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from app.checking.health import TRACKED_TAGS
+from app.vocabulary.base import ClusterState, Event, Fields
+from app.vocabulary.events import MessageDelivered, MessageDropped, MessageRefused
+from app.world.report.context import Context, FaultsChanged
+from app.world.report.detector import Detector, on
+from app.world.report.model import Action, Problem, Repair
+from app.world.wire import tag_of
+
+_KINDS = ("node", "partition", "cut", "network", "fault", "nemesis", "delivery")
+_RATES = ("loss_ppm", "duplicate_ppm", "reorder_ppm")
+
+
+class Faults(Detector):
+    """Fills `Context.faults`. cordons: by node, the action that is about to cordon it. held: message IDs."""
+
+    cordons: dict[str, Action] = {}
+    held: list[int] = []
+
+    def listens_to(self, context: Context, event: type) -> bool:
+        return event not in (MessageDelivered, MessageDropped, MessageRefused) or bool(self.held)
+
+    @on(*TRACKED_TAGS, "nemesis-set", "delivery-set")
+    def on_structure(self, context: Context, event: Event) -> None:
+        for kind, key, fields in event.changes():
+            if kind in _KINDS and (kind != "node" or fields is None or "state" in fields):
+                _set(context, f"{kind}/{key}", _describe(context, kind, key, fields) if fields else None)
+
+    @on("machine-added", "machine-removed")
+    def on_machine(self, context: Context, event: Event) -> None:
+        context.signals.append(FaultsChanged())
+
+    @on("replica-blank", "replica-rejoined")
+    def on_blank(self, context: Context, event: Any) -> None:
+        is_blank = tag_of(event) == "replica-blank"
+        _set(context, f"blank/{event.node}", Problem("blank", [event.node]) if is_blank else None)
+
+    @on("command-taken")
+    def on_command(self, context: Context, event: Event) -> None:
+        action = context.causes.of_entry(context.seq)
+        if action and action.code in ("cordon-node", "drain-node"):
+            self.cordons[action.arguments["node"]] = action
+
+    @on("object-stored", "object-deleted")
+    def on_object(self, context: Context, event: Any) -> None:
+        if event.kind == "Node":
+            self._store_node(context, event.name, getattr(event, "object", {}))
+
+    @on("message-stopped")
+    def on_held(self, context: Context, event: Any) -> None:
+        self.held.append(event.id)
+        context.resubscribe = True
+        repairs = [Repair.of("release", "release-message", message=event.id)]
+        details = {"src": event.src, "dst": event.dst}
+        _set(context, f"message/{event.id}", Problem("held", [], details, repairs))
+
+    @on("message-released", "message-delivered", "message-dropped", "message-refused")
+    def on_released(self, context: Context, event: Any) -> None:
+        if event.id in self.held:
+            self.held.remove(event.id)
+            context.resubscribe = True
+            _set(context, f"message/{event.id}", None)
+
+    def restore(self, context: Context, state: ClusterState) -> None:
+        context.faults = {}  # Only a live run publishes them, and it reads every entry.
+
+    def _store_node(self, context: Context, node: str, stored: Fields) -> None:
+        key, is_cordoned = f"Node/{node}", bool(stored.get("spec", {}).get("unschedulable"))
+        if is_cordoned != (key in context.faults):
+            repairs = [Repair.of("uncordon", "uncordon-node", node=node)]
+            fault = Problem("cordoned", [node], {}, repairs, self.cordons.pop(node, None))
+            _set(context, key, fault if is_cordoned else None)
+
+
+def _set(context: Context, key: str, fault: Problem | None) -> None:
+    if context.faults.pop(key, None) or fault:
+        context.signals.append(FaultsChanged())
+    if fault:
+        causes = context.causes
+        fault.cause = fault.cause or causes.of_entry(context.seq) or causes.of_entry(context.cause)
+        context.faults[key] = fault
+
+
+def _describe(context: Context, kind: str, key: str, fields: Fields) -> Problem | None:
+    """Return the fault that an entity stands for. What the scenario itself prescribes is none."""
+    match kind:
+        case "node" if fields["state"] == "down":
+            return Problem("down", [key], {}, [Repair.of("restart", "restart-node", node=key)])
+        case "node" if fields["state"] == "paused":
+            return Problem("paused", [key], {}, [Repair.of("resume", "resume-node", node=key)])
+        case "partition":
+            smallest = list(min(fields["groups"], key=len))
+            return Problem(kind, smallest, {}, [Repair.of("heal", "heal-partition", partition=key)])
+        case "cut":
+            link = {"src": fields["src"], "dst": fields["dst"]}
+            return Problem(kind, list(link.values()), link, [Repair.of("heal", "heal-link", **link)])
+        case "network":
+            rates, usual = (
+                {name: one.get(name, 0) for name in _RATES} for one in (fields, context.constants)
+            )
+            if any(rates[name] > usual[name] for name in _RATES):
+                return Problem(
+                    "fault", [], rates | {"fault": "weather"}, [Repair.of("heal", "set-network", **usual)]
+                )
+        case "fault" if key != "authentication":
+            details = {**fields["detail"], "fault": fields["fault"]}
+            return Problem(kind, list(fields["nodes"]), details, [Repair.of("heal", "end-fault", fault=key)])
+        case "fault" if not fields["detail"].get("on"):
+            return Problem(key, repairs=[Repair.of("turn-on", "set-authentication", on=True)])
+        case "nemesis":
+            return Problem(kind, repairs=[Repair.of("turn-off", "set-nemesis", per_1000_s=0)])
+        case "delivery":
+            return Problem("manual", repairs=[Repair.of("turn-off", "set-delivery", manual=False)])
+    return None

@@ -1,0 +1,89 @@
+"""Keep the `problem` entities up to date: the active faults, and the repairs of the ongoing episodes."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+
+from msgspec.structs import replace
+
+from app.vocabulary.base import Fields
+from app.world.report.context import Context, FaultsChanged
+from app.world.report.episodes import AFFECTED_MAX
+from app.world.report.inventory import PodChanged, SubjectChanged
+from app.world.report.model import Episode, Problem
+from app.world.report.repairs import combined, repairs_of
+
+_NODE_KINDS = ("down", "paused", "cordoned")
+Change = tuple[str, Problem | None]
+
+
+class Problems:
+    """Recomputes an episode's repairs only when it, an object that it affects, or a fault has changed."""
+
+    def __init__(self) -> None:
+        self._groups: dict[str, list[Problem]] = {}
+        self._group_of: dict[int, str] = {}  # By the entry of a fault's cause.
+        self._affecting: dict[str, set[int]] = {}
+        self._open: dict[int, Episode] = {}
+
+    def changes(self, context: Context, numbers: Iterable[int], backends: Fields) -> Iterator[Change]:
+        """Yield the problems that may have changed. numbers: the episodes that have just been published."""
+        stale = set(numbers)
+        for number, episode in context.episodes.changed.items():
+            if episode and episode.to_us is None:
+                self._open[number] = episode
+                for name in episode.affected:
+                    self._affecting.setdefault(name, set()).add(number)
+            elif number in self._open:
+                self._forget(number)
+                yield str(number), None
+        if FaultsChanged() in context.signals:
+            yield from self._regroup(context)
+            stale.update(self._open)
+        for name in _changed_objects(context) if self._open else ():
+            stale.update(self._affecting.get(name, ()))
+        for number in sorted(number for number in stale if number in self._open):
+            yield str(number), self._describe(context, self._open[number], backends)
+
+    def _forget(self, number: int) -> None:
+        for name in self._open.pop(number).affected:
+            self._affecting.setdefault(name, set()).discard(number)
+            if not self._affecting[name]:
+                del self._affecting[name]
+
+    def _regroup(self, context: Context) -> Iterator[Change]:
+        """Nodes that fail in the same way at the same instant, such as a zone, are one problem."""
+        before, self._groups, self._group_of = self._groups, {}, {}
+        for entity, fault in context.faults.items():
+            cause = fault.cause
+            key = f"{fault.kind}/{cause.at_us if cause else ''}" if fault.kind in _NODE_KINDS else entity
+            if fault.kind == "cut":
+                key = f"cut/{' '.join(sorted(fault.affected))}"
+            self._groups.setdefault(key, []).append(fault)
+            if cause:
+                self._group_of[cause.seq] = key
+        for key in before | self._groups:
+            if (faults := self._groups.get(key)) != before.get(key):
+                yield key, _merge(faults) if faults else None
+
+    def _describe(self, context: Context, episode: Episode, backends: Fields) -> Problem:
+        faults = self._groups.get(self._group_of.get(episode.cause.seq, ""), []) if episode.cause else []
+        cause = _merge(faults).cause if faults[1:] else None
+        return Problem("episode", repairs=repairs_of(context, episode, faults, backends), cause=cause)
+
+
+def _merge(faults: list[Problem]) -> Problem:
+    first, nodes = faults[0], list(dict.fromkeys(node for fault in faults for node in fault.affected))
+    affected, cause = nodes[:AFFECTED_MAX] + ["…"] * (len(nodes) > AFFECTED_MAX), first.cause
+    if cause and faults[1:] and all(one.cause and one.cause.code == "kill-node" for one in faults):
+        cause = replace(cause, message="episode-action-nodes-killed", arguments={"nodes": affected})
+    return Problem(first.kind, affected, {"count": len(faults), **first.details}, combined(faults), cause)
+
+
+def _changed_objects(context: Context) -> Iterator[str]:
+    for signal in context.signals:
+        if type(signal) is SubjectChanged:
+            yield signal.name
+        elif type(signal) is PodChanged:
+            yield signal.pod.owner or f"Pod/{signal.pod.key}"
+    yield from (f"Service/{key}" for kind, key, _ in context.shown if kind == "backends")

@@ -1,0 +1,126 @@
+"""Choose the commands that end an ongoing episode. Ending a fault comes before changing or deleting a workload."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from itertools import count
+
+from app.vocabulary.base import Fields
+from app.world.registry import TOGETHER_MAX
+from app.world.report.context import Context
+from app.world.report.inventory import Subject
+from app.world.report.model import Episode, Problem, Repair
+
+_STOPPED = ("down", "paused")
+_NETWORK = ("partition", "cut", "fault")
+_SCALABLE = ("Deployment", "ReplicaSet", "StatefulSet")
+
+
+def combined(faults: Iterable[Problem]) -> list[Repair]:
+    """Return one repair for all these faults, or for as many as fit in a batch."""
+    repairs = [repair for fault in faults for repair in fault.repairs]
+    names, commands = {one.name for one in repairs}, [command for one in repairs for command in one.commands]
+    return [Repair("end-faults" if len(names) > 1 else names.pop(), commands[:TOGETHER_MAX])] if names else []
+
+
+def repairs_of(
+    context: Context, episode: Episode, causes: Sequence[Problem], backends: Fields
+) -> list[Repair]:
+    """Return the alternatives, the best first. causes: the active faults that began it. backends: by Service."""
+    name = next(iter(episode.affected), "")
+    if "/" not in name:
+        return _for_replicas(context, episode, causes)
+    if not causes and episode.reason == "no-room":
+        causes = _faults_on(context, "compute", (*_STOPPED, "cordoned"))
+    if episode.kind.startswith("task-") or name.startswith("Job/"):
+        return combined(causes) + _through_api(context, _cancel(context, episode))
+    if causes:
+        return combined(causes)
+    if name.startswith("Service/"):
+        return _for_service(context, episode, backends.get(name.partition("/")[2], {}).get("workloads", []))
+    return _through_api(context, _for_workload(context, name, episode.reason))
+
+
+def _faults_on(context: Context, role: str, kinds: Sequence[str]) -> list[Problem]:
+    return [
+        fault
+        for fault in context.faults.values()
+        if fault.kind in kinds and any(context.node(node).get("role") == role for node in fault.affected)
+    ]
+
+
+def _through_api(context: Context, repairs: list[Repair]) -> list[Repair]:
+    """Put the API server's repair in place of those that it would have to carry out."""
+    return repairs and (combined(_faults_on(context, "api", _STOPPED)) or repairs)
+
+
+def _target(name: str) -> Fields:
+    return dict(zip(("kind", "namespace", "name"), name.split("/", 2), strict=True))
+
+
+def _for_replicas(context: Context, episode: Episode, causes: Sequence[Problem]) -> list[Repair]:
+    if episode.reason == "overloaded":
+        return [*combined(causes), Repair.of("stop-clients", "set-rate", per_1000_s=0)]
+    if episode.kind == "no-quorum" and episode.reason != "electing":
+        faults = _faults_on(context, "storage", (*_STOPPED, *_NETWORK))
+        return combined(faults + [one for one in causes if one.kind in _NETWORK and one not in faults])
+    return combined(causes)
+
+
+def _cancel(context: Context, episode: Episode) -> list[Repair]:
+    commands = []
+    for name in episode.affected:
+        job, pod = context.inventory.subjects.get(name), context.inventory.pods.get(name.removeprefix("Pod/"))
+        if (job and job.wants_pods) or (pod and pod.problem and not pod.has_ended):
+            commands.append({"type": "delete-object", **_target(name)})
+    return [Repair("cancel", commands)] if commands else []
+
+
+def _for_service(context: Context, episode: Episode, workloads: Sequence[str]) -> list[Repair]:
+    name, subjects = episode.affected[0], context.inventory.subjects
+    target, rate = _target(name), context.rates.get(name.partition("/")[2], 0)
+    service = {"service": target["name"], "namespace": target["namespace"]}
+    stop = [Repair.of("stop-requests", "set-requests", **service, rate=0)] if rate else []
+    if name not in subjects or episode.reason in ("no-port", "wrong-port"):
+        return stop
+    if episode.reason in ("queue-full", "timeout") and rate > 1:
+        return [Repair.of("halve-requests", "set-requests", **service, rate=rate // 2), *stop]
+    if workloads or subjects[name].serving:
+        repairs = _for_workload(context, workloads[0], "") if workloads and not subjects[name].serving else []
+        return _through_api(context, repairs) or (stop if episode.reason in ("queue-full", "timeout") else [])
+    repairs = [
+        Repair.of("scale", "scale-object", **_target(other), replicas=1)
+        for other, subject in subjects.items()
+        if other.startswith(tuple(f"{kind}/{target['namespace']}/" for kind in _SCALABLE))
+        and not subject.deleted
+        and subjects[name].selector.items() <= subject.pod_labels.items()
+    ]
+    delete = Repair("delete", [{"type": "delete-object", **target}, *(one.commands[0] for one in stop)])
+    return _through_api(context, [*repairs[:1], delete])
+
+
+def _for_workload(context: Context, name: str, reason: str) -> list[Repair]:
+    subject, target = context.inventory.subjects.get(name), _target(name)
+    if subject is None or not subject.wants_pods or not (reason := reason or subject.pod_problem):
+        return []
+    delete, undo = Repair.of("delete", "delete-object", **target), _undo(subject, target)
+    if reason != "no-room":
+        return undo if undo and target["kind"] == "Deployment" else [*undo, delete]
+    if subject.serving and not subject.is_rolling_out and target["kind"] in _SCALABLE:
+        return [Repair.of("scale", "scale-object", **target, replicas=subject.serving), _add_node(context)]
+    return [_add_node(context), *(undo or [delete])]
+
+
+def _undo(subject: Subject, target: Fields) -> list[Repair]:
+    """Roll a Deployment back to the last revision that worked, because the previous one may be as bad."""
+    if target["kind"] in ("StatefulSet", "DaemonSet") and subject.is_rolling_out:
+        return [Repair.of("undo", "undo-rollout", **target)]
+    working = [number for number, has_worked in sorted(subject.revisions.values())[:-1] if has_worked]
+    return [Repair.of("undo", "undo-rollout", **target, revision=working[-1])] if working else []
+
+
+def _add_node(context: Context) -> Repair:
+    machines = [one for one in context.cluster["node"].values() if one.get("role") == "compute"]
+    name = next(name for number in count(len(machines) + 1) if not context.node(name := f"c{number}"))
+    like = {field: one[field] for one in machines[:1] for field in ("zone", "cpu_milli", "memory_mib")}
+    return Repair.of("add-node", "add-node", node=name, **like)
