@@ -258,13 +258,16 @@ class Archive:
             return connection.execute(query).scalar_one()
 
     def latest(self) -> StoredRun | None:
-        """Return the most recently opened run, except failed runs, sandboxes, lessons, demos and challenges."""
+        """Return the most recently opened run, except failed or reset runs, sandboxes, lessons, demos and challenges."""
         not_teaching = [~Run.origin.startswith(origin) for origin in TEACHING_ORIGINS]
-        usable = select(*COLUMNS).where(Run.owner == "", *not_teaching, Run.state.not_in(("failed", GONE)))
-        query = usable.order_by(Run.opened_at.desc()).limit(1)
+        usable = select(Run.run).where(Run.owner == "", *not_teaching, Run.state.not_in(("failed", GONE)))
+        resets = select(Run.origin).where(Run.owner == "", Run.origin.contains('"replaces":'))
         with self.database.reading() as connection:
-            row = connection.execute(query).one_or_none()
-        return None if row is None else _from_row(row)
+            replaced = {
+                msgspec.json.decode(one)["fields"].get("replaces") for one in connection.scalars(resets)
+            }
+            runs = connection.scalars(usable.order_by(Run.opened_at.desc()).limit(len(replaced) + 1)).all()
+        return next((self.get(run) for run in runs if run not in replaced), None)
 
     def runs(self, limit: int = LISTED_MAX, owner: str | None = None) -> list[StoredRun]:
         """Return the runs, newest first. owner: only this student's, or for "" only those of no student."""

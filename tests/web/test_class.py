@@ -340,3 +340,9 @@ def test_student_reads_only_the_notes_of_their_own_demo(room: Class) -> None:
     assert student.get(f"/runs/{shared}/talk?notes=true").status_code == 403
     assert student.get(f"/runs/{shared}/talk").json["talk"]["steps"][0]["notes"] == ""
     assert [talk["run"] for talk in student.get("/talks").json["talks"]] == [own]
+
+
+def test_student_resets_only_their_own_run(room):
+    student = room.join()
+    assert student.post(f"/runs/{room.run}/afresh?replace=true").status_code == 403
+    student.paused(student.post(f"/runs/{student.sandbox()}/afresh?replace=true"))

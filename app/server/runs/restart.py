@@ -7,6 +7,7 @@ from typing import Any
 import msgspec
 
 from app.orchestration.settings import SERVICE_MODEL
+from app.runs.capacity import is_recording
 from app.runs.info import Origin
 from app.scenarios import shipped
 from app.scenarios.design import SET
@@ -19,7 +20,7 @@ WORKLOAD_ORIGINS = ("cluster", "trace")
 """Origins of runs whose first commands load their workload."""
 
 
-def restart_run(runs: RunControl, replays: Replays, run: str) -> dict[str, Any]:
+def restart_run(runs: RunControl, replays: Replays, run: str, replaces: bool = False) -> dict[str, Any]:
     """Create the new run and start playing it. Raises RefusedError, ScenarioError, TooManyRunsError or WorkerError."""
     stored = runs.stored(run)
     text = stored.scenario_text
@@ -31,12 +32,35 @@ def restart_run(runs: RunControl, replays: Replays, run: str) -> dict[str, Any]:
     if built_in and (has_old_model or stored.core_version != runs.engine.core_version):
         text = scenario_text(stored.scenario)
     commands = runs.archive.commands(run) if origin is not None and origin.code in WORKLOAD_ORIGINS else []
+    mark: dict[str, str | int] = {"replaces": run} if replaces else {}
     if origin is None or not commands:
         # A run that was slowed down to be watched stays so.
+        speed = stored.speed if stored.speed < 1 else None
         return runs.create_run(
-            stored.scenario, text, stored.seed, speed=stored.speed if stored.speed < 1 else None
+            stored.scenario, text, stored.seed, Origin("reset", mark) if mark else None, speed
         )
+    origin = Origin(origin.code, origin.fields | mark)
     last_us = int(origin.fields.get("loaded_us", commands[0].at_us))
     first = to_plain_commands(command for command in commands if command.at_us <= last_us)
     meta = replays.record(stored.scenario, text, stored.seed, first, last_us + 1, origin)
     return runs.set_pace(meta["run"], True, None, None)
+
+
+def reset_run(runs: RunControl, replays: Replays, run: str) -> dict[str, Any]:
+    """Restart a run, and let the new one take its viewers and its place as the default. The old one is paused.
+
+    A lesson's recording and a run of another owner are only restarted. Nothing here waits for a rebuild.
+    """
+    stored, registry = runs.stored(run), runs.registry
+    if is_recording(stored.origin) or stored.owner != runs.archive.new_owner():
+        return restart_run(runs, replays, run)
+    meta = restart_run(runs, replays, run, replaces=True)
+
+    def take_over() -> None:
+        if registry.default == run:
+            registry.default = meta["run"]
+        runs.hub.replace(run, meta["run"], stored.owner)
+
+    runs.call_in_loop(take_over)
+    runs.call_in_loop(lambda: registry.retire(run), run=run)
+    return meta

@@ -305,6 +305,13 @@ class Hub:
             if sid != viewer.sid and not other.scope:
                 self.transport.send("moved", {**data, "late": False}, sid)
 
+    def replace(self, run: str, to: str, owner: str) -> None:
+        """Tell the viewers of a run that was reset about the new one. owner: the student whose runs they are, or ""."""
+        data = {"run": run, "to": to, "title": "", "late": False, "reset": True}
+        for viewer in list(self.viewers.values()):
+            if viewer.run == run and not viewer.scope and owner in ("", viewer.student):
+                self.transport.send("moved", data, viewer.sid)
+
     def project(self, before: str, after: str, projected: str, private_to: str) -> None:
         """Tell all dashboards that the class now watches `after` instead of `before`.
 

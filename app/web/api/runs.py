@@ -17,7 +17,7 @@ from app.server.common.scenario_text import text_of
 from app.server.course.demos import demo_origin, find_demo
 from app.server.queries.verification import verify
 from app.server.runs.replays import report_fields
-from app.server.runs.restart import restart_run
+from app.server.runs.restart import reset_run, restart_run
 from app.server.service import Synod
 from app.vocabulary.base import Refused
 from app.web.access import driver_only, run_readers, student, watchers
@@ -42,6 +42,12 @@ from app.web.api.replay_models import BranchedRun
 from app.web.api.summary_models import FilterMenus
 from app.web.errors import with_retry_after
 from app.world.targets import is_already_removed
+
+
+class RestartQuery(Query):
+    """replace: pause the original run, and move its viewers to the new one, which succeeds it as the default run."""
+
+    replace: bool = False
 
 
 class OpenQuery(Query):
@@ -139,9 +145,12 @@ def branches_api(synod: Synod) -> Any:
 
     @api.post("/runs/<run>/afresh", responses={201: RunMeta})
     @driver_only
-    def begin_afresh(path: RunPath) -> Response:
+    def begin_afresh(path: RunPath, query: RestartQuery) -> Response:
         """Start a new run with the same cluster and seed. The original run is kept."""
-        return make_response(jsonify(restart_run(synod.runs, synod.replays, path.run)), 201)
+        if query.replace and student():
+            synod.classroom.require_owner(student(), path.run)
+        restart = reset_run if query.replace else restart_run
+        return make_response(jsonify(restart(synod.runs, synod.replays, path.run)), 201)
 
     @api.post("/runs/<run>/branch", responses={201: BranchedRun})
     @driver_only

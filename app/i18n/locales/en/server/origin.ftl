@@ -19,3 +19,4 @@ origin-demo = Started for the demo { $title }
 origin-lesson = Recorded for the lesson { $title }
 origin-repeat = Repetition of { $source }
 origin-experiment = Recorded for the experiment { $name }
+origin-reset = Reset of { $replaces }

@@ -16,3 +16,4 @@ origin-demo = 为演示“{ $title }”创建
 origin-lesson = 为课程“{ $title }”而录制
 origin-repeat = { $source } 的重复运行
 origin-experiment = 为实验 { $name } 记录
+origin-reset = 由 { $replaces } 重置而来
