@@ -317,11 +317,6 @@ export class AppState {
     return this.send(batch(commands), options);
   }
 
-  /** Invite the viewers of `run` to the current run. */
-  inviteViewers(run: string, title: string): void {
-    if (this.meta !== null && this.operator) this.link.socket?.move(run, this.meta.run, title);
-  }
-
   async pace(pace: Pace): Promise<void> {
     const { timeline, preview } = this;
     if (preview !== null && pace.step !== undefined) {

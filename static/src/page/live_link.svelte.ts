@@ -1,4 +1,5 @@
 /** The page's socket, which outlives the runs that it joins. Its events go to the run on screen. */
+import { followPresenter } from '../demos/follow';
 import { formatMessage, ui } from '../i18n';
 import { inLanguage } from '../model/questions';
 import { rooted } from '../wire/root';
@@ -40,7 +41,11 @@ export class LiveLink {
         app.session.demo = demo ?? null;
         app.session.caption = caption.text === '' ? null : caption;
       },
-      moved: (moved) => (app.session.moved = moved),
+      moved: (moved) => {
+        if (!moved.reset) app.session.moved = moved;
+        // Whoever reset the run is already on the way.
+        else if (!app.navigating && !app.embedded) void followPresenter(app, moved, false);
+      },
       projector: (change) => {
         app.session.access &&= { ...app.session.access, projected: change.projected };
         app.projector = change;

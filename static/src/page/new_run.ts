@@ -5,12 +5,15 @@ import type { AppState } from './app.svelte';
 import { dialogs } from './dialogs.svelte';
 import { importer, type ImportResult } from './imports.svelte';
 import { rememberOwnRun } from './own_runs';
+import { moveHome } from './preview';
 
-/** Start a new run with the same scenario and seed, and invite the old run's viewers. The old run stays in the list. */
+/** Start a new run with the same scenario and seed, to which the old run's viewers move. The old run stays in the list. */
 export async function restart(app: AppState): Promise<void> {
   if (app.meta === null) return;
   const { run } = app.meta;
-  if (await openNewRun(app, { like: run })) app.inviteViewers(run, '');
+  if (!(await openNewRun(app, { like: run, replace: app.driver }))) return;
+  moveHome(app.requestedRun);
+  app.toasts.info(ui('overview-reset-done'));
 }
 
 export interface NewRunRequest {
@@ -24,6 +27,7 @@ export interface NewRunRequest {
   file?: string | Blob;
   /** A run to restart. */
   like?: string;
+  replace?: boolean;
   seed?: number;
   /** Commands to submit before the run is shown. */
   commands?: readonly object[];
@@ -94,9 +98,9 @@ interface CreatedRun {
 }
 
 /** Create the run, or return undefined if the user cancelled. */
-function create({ file, cluster, like, commands: _, ...params }: NewRunRequest): Promise<CreatedRun | undefined> {
+function create({ file, cluster, like, replace, commands: _, ...params }: NewRunRequest): Promise<CreatedRun | undefined> {
   if (file !== undefined) return importer.open(file);
-  if (like !== undefined) return restartRun(like);
+  if (like !== undefined) return restartRun(like, replace);
   return cluster === undefined ? createRun(params) : importer.openCluster(cluster, params.seed);
 }
 

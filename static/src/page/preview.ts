@@ -30,6 +30,9 @@ const isEmbed = (): boolean => routePath() === '/embed';
 /** Return the run that the site's first page shows, if the visitor has one. It stays the same until the page is loaded again. */
 export const homeRun = (): string | undefined => (engine.failed ? undefined : (home ??= latestRun()));
 
+/** Make a run the site's first page, after a reset. A server keeps track of that itself. */
+export const moveHome = (run: string | undefined): void => void (home &&= run);
+
 /** Return the run that the live site last showed in Explore. */
 export const latestRun = (): string | undefined =>
   siteCatalog()?.engine && !engine.failed && !isEmbed() ? savedRunIn('explore')?.meta.run : undefined;

@@ -59,7 +59,7 @@ it('reports full disks as an outage in every part', () => {
   show('full disks', 30);
   const cause = ui('problem-full-disk', { nodes: ['s1', 's2', 's3'] });
   expect(textOf('[data-status] > p')).toContain(ui('health-quorum', { voters: 2, members: 5, needed: 3 }));
-  expect(textOf('[data-status] > p')).toContain(ui('health-cause', { cause }));
+  expect(textOf('[data-status] > p')).toContain(cause);
   expect(tile('availability')).toContain(ui('status-down'));
   expect(tile('fault-tolerance')).toMatch(new RegExp(`${ui('no-quorum')}.*${cause}`));
   expect(tile('performance')).toContain(ui('no-commits'));
@@ -91,7 +91,7 @@ it.each([
   show('crashed node', atS);
   const fields = { node: 'c6', timing: 'exact', seconds };
   expect(textOf('[data-compute=c6]')).toContain(ui(`eviction-short-${phase}`, fields));
-  expect(textOf('[data-status]')).toContain(ui(`eviction-${phase}`, fields));
+  expect(textOf('[data-status]')).toContain(ui(`eviction-${phase}`, fields).slice(1));
 });
 
 it.each([
@@ -105,10 +105,11 @@ it.each([
 
 it('keeps tasks running without a quorum, and explains why a new one waits', async () => {
   show('no quorum', 22);
-  expect(textOf('[data-status]')).toContain(ui('overview-tasks-continue'));
   expect(textOf('[data-waiting="1"]')).toContain(ui('cluster-queue-down'));
   expect(all('.task.running')).toHaveLength(8);
   await fireEvent.click(all('[data-status] button')[0]!);
+  expect(textOf('[data-status]')).toContain(ui('overview-tasks-continue'));
+  expect([all('[data-problem]').length > 1, all('[data-repair]')]).toEqual([true, []]);
   expect(textOf('[data-status]')).toContain(ui('overview-why-down', { needed: 3, members: 5 }));
   expect(textOf('[data-status] ol')).toContain(formatMessage('event', 'tasks-submitted', { count: 1 }));
 });

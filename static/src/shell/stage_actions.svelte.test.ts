@@ -87,11 +87,12 @@ class Stage extends SimulatedRun {
       report: reportOf(state),
       rates: ratesOf(stats, false),
     });
-    const { headline, detail } = statusOf(state, reportOf(state), nowUs);
+    const { headline, detail, problems } = statusOf(state, reportOf(state), nowUs);
     const recent = timeline.between(nowUs - 15_000_000, nowUs).filter(([seq]) => seq <= cursorSeq);
     const grid = logGrid(state, { columns: 8 });
     return {
-      status: `${headline} ${detail}`,
+      status: headline + detail,
+      problems: problems.map(({ title, note, cause }) => `${title} ${note} ${cause?.code}`).join('\n'),
       tile: Object.fromEntries(
         shown.map(({ code, value, unit, line }) => [code, `${value} ${unit}; ${line}`]),
       ),
@@ -135,7 +136,7 @@ async function playSeededActions(stage: Stage, seed: number): Promise<void> {
   }
 }
 
-function expectStatus({ status, tile, leaders }: Stage['says'], log: LogReading): void {
+function expectStatus({ status, problems, tile, leaders }: Stage['says'], log: LogReading): void {
   const { leader, hasQuorum } = log;
   expect(leaders).toEqual(leader === undefined ? [] : [leader]);
   expect([
@@ -157,13 +158,14 @@ function expectStatus({ status, tile, leaders }: Stage['says'], log: LogReading)
   );
   expect(tile.availability).toMatch(isReached ? /^(Up|Degraded)/ : /^Unreachable/);
   if (!isReached) return;
-  expect(status.includes('API server is not running')).toBe(log.stopped.has('api1'));
+  expect(problems.includes('API server is not running')).toBe(log.stopped.has('api1'));
   const claims = [...log.claims.keys()].filter((node) => !log.stopped.has(node));
-  expect(status).toMatch(
+  expect(status).not.toMatch(problems ? /\. / : /; /);
+  expect(claims.length > 1 ? problems : status).toMatch(
     claims.length > 1
       ? `only ${leader} can commit`
       : new RegExp(
-          `^${leader} is the leader|reach the leader ${leader}|^Degraded|^(A task|Job|Deployment|The uncommitted)|got no result`,
+          `${leader} is the leader|; .*(c\\d|API server|Kubernetes)|reach the leader ${leader}|^Degraded|^(A task|Job|Deployment|The uncommitted)|got no result`,
         ),
   );
 }
@@ -310,7 +312,7 @@ it('leads with a stalled rollout and its cause, but not before that was known', 
   const web = workloadFacts(timeline.state, 9).listed.find(({ workload }) => workload.name === 'web')!;
   stage.send(rollOut(timeline.state, web.workload, true).command);
   await stage.wait(40);
-  expect(stage.says.status).toMatch(/^The rollout of Deployment web has stalled: .* Cause, at 27/);
+  expect(stage.says.status).toMatch(/^The rollout of Deployment web has stalled: [^.]*\.$/);
   expect(stage.says.tile.availability).toMatch(/^Stalled rollout/);
   await timeline.seekUs(28e6);
   expect(stage.says.status).toMatch(/^s1 is the leader/);
@@ -324,7 +326,7 @@ it('does not count a pod without a route, and withholds later costs from a summa
   stage.send({ type: 'isolate-node', node: servicesOf(timeline.state, 0)[0]!.endpoints[0]!.node });
   await stage.wait(4);
   expect(workloadFacts(timeline.state, 9).listed[0]!.lines[0]).toBe('3 wanted, 3 believed ready, really 2');
-  expect(stage.says.status).toMatch(/^Requests to Service web fail: .* was isolated/);
+  expect(stage.says.problems).toMatch(/^Requests to Service web fail: .* isolate-node/);
   const { cursorSeq, nowUs } = timeline;
   await stage.wait(20);
   const { episodes } = reportFromSummary(await stage.summary(), timeline.state, cursorSeq, nowUs);
@@ -338,7 +340,7 @@ it('says that the API server is down, and that a task was lost with it', async (
   await stage.click('Isolate', 'api1');
   stage.send(ONE_TASK);
   await stage.click('Kill', 'api1');
-  expect(stage.says.status).toContain('The API server is not running');
+  expect(stage.says.status).toContain('the API server is not running');
   await stage.click('Restart api1');
   await stage.click('Heal');
   expect(stage.says.queue).toBe('1 task not stored: the API server crashed');

@@ -185,8 +185,8 @@ export const fetchImport = (opening: string): Promise<OpeningAnswer> => getJson(
 
 export const cancelImport = (opening: string): Promise<unknown> => deleteJson(`/openings/${opening}`);
 
-/** Start a new run with the same cluster and seed. */
-export const restartRun = (run: string): Promise<{ run: string; left_out?: undefined }> => postJson(`${runPath(run)}/afresh`);
+/** Start a new run with the same cluster and seed. With `replace`, it takes over from the old one. */
+export const restartRun = (run: string, replace = false): Promise<{ run: string; left_out?: undefined }> => postJson(`${runPath(run)}/afresh${replace ? '?replace=true' : ''}`);
 
 /** Open a stored run. `wait` waits for the check that a run from another simulation version replays identically. */
 export const openRun = (run: string, wait = true): Promise<unknown> => postJson(`${runPath(run)}/open${wait ? '' : '?wait=false'}`);

@@ -33,6 +33,8 @@ export interface Moved {
   to: string;
   title: string;
   late: boolean;
+  /** The run was reset. */
+  reset?: boolean;
   demo?: DemoPlace;
 }
 /** The one-based step of a demo that a presenter shows, plays towards, or has left on a detour. */

@@ -221,7 +221,6 @@ ui-colour-pink = pink
 ui-overview-starting = Electing the first leader.
 ui-overview-leader = { $node } is the leader.
 ui-overview-healthy = Writes commit once { $q2 } of { $members } replicas store them.
-ui-overview-reduced = A quorum remains, so writes still commit ({ $problems }).
 ui-overview-timers-running = The followers' election timers are running down.
 ui-overview-candidate = { $node } timed out and started an election.
 ui-overview-elected = { $node } won the election and is taking over.
@@ -229,16 +228,6 @@ ui-overview-paused = Paused
 ui-overview-api-down = The API server is not running, so no task can be submitted.
 ui-overview-heartbeats-block = { $node } cannot commit, but its heartbeats keep others from timing out.
 ui-overview-tasks-continue = Running tasks continue.
-ui-overview-compute-failed = { $condition ->
-    [down] { $node } crashed.
-    [paused] { $node } is paused.
-    [back] { $node } is back.
-   *[cut] { $node } is cut off.
-  }
-ui-overview-compute-failures = { $count } compute { $count ->
-    [one] node is
-   *[other] nodes are
-  } unavailable.
 ui-overview-why-eviction = Each compute node renews a lease as its heartbeat. After { $grace_us } without a renewal, Kubernetes marks the node unreachable. Pods tolerate that for { $toleration_us } by default, and are then evicted and replaced. Each of these steps is a log entry, so it needs a quorum.
 ui-overview-why-leader = The leader appends every write and every scheduling decision to a replicated log. An entry commits once a quorum, { $q2 } of { $members } replicas, has stored it. Every election needs at least one of those replicas, so no committed entry is lost. The leader's heartbeats reset the followers' election timers.
 ui-overview-why-unanswered = A quorum is not enough: a client is served only if its response arrives before its timeout. Requests that timed out may still be processed, and retries add to the load. Reduce the load or end the faults to recover.
@@ -248,6 +237,8 @@ ui-overview-why-down = A quorum is { $needed } of { $members } replicas that can
 ui-overview-why-leaderless = A proposer first collects promises from { $q1 } of { $members } acceptors, then asks them to accept a value. The value is chosen once { $q2 } have accepted it.
 ui-overview-causes = What happened
 ui-report-unknown = Other problems are unknown: this older run’s report has not loaded.
+ui-overview-reset = Reset
+ui-overview-reset-done = This is a clean cluster. The previous run is kept under Runs.
 ui-overview-kill-leader = Kill the leader
 ui-overview-partition = Partition the network
 ui-overview-restart-one = Restart { $node }
@@ -1092,7 +1083,7 @@ ui-demo-notes-blocked = The browser blocked the notes window. Allow pop-ups for 
 ui-demo-next-step = Coming next
 ui-demo-reset-timer = Reset timer
 ui-moved-to-demo = { $title } is playing in a new run. You have been moved to it.
-ui-moved-restarted = The presenter restarted the run. You have been moved to the new one.
+ui-moved-restarted = The cluster was reset. You have been moved to the new run.
 ui-moved-back = Go back
 ui-moved-elsewhere = The presenter has switched to another run{ OPTIONAL($title, before: ": ") }.
 ui-requested-run-ready = The run you requested is ready.

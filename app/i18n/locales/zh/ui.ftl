@@ -215,7 +215,6 @@ ui-colour-pink = 粉色
 ui-overview-starting = 正在选举第一位领导者。
 ui-overview-leader = { $node } 是领导者。
 ui-overview-healthy = { $members } 个副本中有 { $q2 } 个保存后，写入即提交。
-ui-overview-reduced = { $problems }，写入仍可提交。
 ui-overview-timers-running = 跟随者的选举计时器正在倒计时。
 ui-overview-candidate = { $node } 选举超时，发起了选举。
 ui-overview-elected = { $node } 已当选，正在接管。
@@ -223,13 +222,6 @@ ui-overview-paused = 已暂停
 ui-overview-api-down = API 服务器未运行，因此无法提交任务。
 ui-overview-heartbeats-block = { $node } 无法提交，但它的心跳使其他副本不会超时。
 ui-overview-tasks-continue = 运行中的任务不受影响。
-ui-overview-compute-failed = { $condition ->
-    [down] { $node } 已宕机。
-    [paused] { $node } 已暂停。
-    [back] { $node } 已恢复。
-   *[cut] { $node } 已失联。
-  }
-ui-overview-compute-failures = { $count } 个计算节点不可用。
 ui-overview-why-eviction = 每个计算节点通过续租来发送心跳。{ $grace_us } 内没有续租，Kubernetes 就把该节点标记为不可达。Pod 默认容忍 { $toleration_us }，之后被驱逐并重建。每一步都是一条日志，因此都需要法定人数。
 ui-overview-why-leader = 领导者把每次写入和每个调度决定追加到复制日志中。法定人数（{ $members } 个副本中的 { $q2 } 个）保存后，条目即提交。每次选举都至少需要其中一个副本参与，因此已提交的条目不会丢失。领导者的心跳会重置跟随者的选举计时器。
 ui-overview-why-unanswered = 仅有法定人数还不够：响应必须在超时之前到达，客户端才算得到服务。已超时的请求仍可能被处理，而重试会加重负载。降低负载或结束故障即可恢复。
@@ -239,6 +231,8 @@ ui-overview-why-down = 法定人数是 { $members } 个副本中能够互相通�
 ui-overview-why-leaderless = 提案者先从 { $members } 个接受者中的 { $q1 } 个获得承诺，再请求它们接受一个值。有 { $q2 } 个接受后，该值即被选定。
 ui-overview-causes = 事件经过
 ui-report-unknown = 其他问题未知：这次旧版本运行的报告尚未加载。
+ui-overview-reset = 重置
+ui-overview-reset-done = 已换成全新的集群。之前的运行仍保留在运行列表中。
 ui-overview-kill-leader = 使领导者宕机
 ui-overview-partition = 制造网络分区
 ui-overview-restart-one = 重启 { $node }
@@ -991,7 +985,7 @@ ui-demo-notes-blocked = 浏览器拦截了备注窗口。请允许此页面弹�
 ui-demo-next-step = 接下来
 ui-demo-reset-timer = 重置计时
 ui-moved-to-demo = { $title } 正在新的运行中播放，已为你切换。
-ui-moved-restarted = 演讲者重新开始了运行，已为你切换。
+ui-moved-restarted = 集群已重置，已为你切换到新的运行。
 ui-moved-back = 返回
 ui-moved-elsewhere = 演讲者已切换到另一次运行{ OPTIONAL($title, before: "：") }。
 ui-requested-run-ready = 你请求的运行已经就绪。

@@ -1,5 +1,7 @@
 /** Episodes in words, without a full stop, as in app/world/report/text.py. */
 import { formatMessage, type FieldsOf, type Section } from '../../i18n';
+import type { Entities } from '../state';
+import { taskName } from '../task_names';
 import { isOngoing, type Episode } from '.';
 
 const message = (code: string, fields?: FieldsOf): string => formatMessage('episode', code, fields);
@@ -9,16 +11,20 @@ export const episodeName = ({ kind }: Episode): string => message(`name-${kind}`
 export const costText = (name: string, count: number | string): string =>
   message(`cost-${name.replaceAll('_', '-')}`, { count });
 
-/** Say what went wrong and how. */
-export function episodeTitle({ kind, reason, details, affected }: Episode): string {
-  const fields = { ...details, affected: affected.map((name) => name.replace(/\/(default\/)?/, ' ')) };
+/** Say what went wrong and how. With `state`, pods are named as on the stage. */
+export function episodeTitle({ kind, reason, details, affected }: Episode, state?: Entities): string {
+  const nameOf = (id: string): string =>
+    state && id.startsWith('Pod/')
+      ? `Pod ${taskName(state, id.slice(4))}`
+      : id.replace(/\/(default\/)?/, ' ');
+  const fields = { ...details, affected: affected.map(nameOf) };
   const what = message(kind, fields);
   if (reason === '') return what;
   const how = formatMessage(kind === 'requests-failing' ? 'request' : 'episode', `reason-${reason}`, fields);
   return message('title', { what, how });
 }
 
-export function causeText({ cause }: Episode): string {
+export function causeText({ cause }: Pick<Episode, 'cause'>): string {
   if (cause === null) return message('cause-unknown');
   const [section, ...code] = cause.message.split('-');
   const text = formatMessage(section as Section, code.join('-'), cause.arguments).replace(/[.。]+$/, '');
@@ -26,13 +32,18 @@ export function causeText({ cause }: Episode): string {
   return message('cause', { action, at_us: cause.at_us });
 }
 
-/** Describe an episode with its length, cost and cause. */
-export function episodeText(episode: Episode, nowUs: number): string {
+/** Return an episode's length and cost. */
+export function episodeFacts(episode: Episode, nowUs: number): string {
   const [ongoing, length_us] = [isOngoing(episode), (episode.to_us ?? nowUs) - episode.from_us];
   const costs = Object.entries(episode.cost).filter(([name, count]) => count && name !== 'downtime_us');
-  const facts = [
+  return [
     ...(length_us > 0 || ongoing ? [message('length', { length_us, ongoing })] : []),
     ...costs.map(([name, count]) => costText(name, count)),
   ].join(message('comma'));
+}
+
+/** Describe an episode with its length, cost and cause. */
+export function episodeText(episode: Episode, nowUs: number): string {
+  const facts = episodeFacts(episode, nowUs);
   return message('text', { title: episodeTitle(episode), facts, cause: causeText(episode) });
 }

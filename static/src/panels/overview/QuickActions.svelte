@@ -1,6 +1,6 @@
 <!--
 @component
-The buttons below the overview's drawing: kill the leader, partition or heal the network, and restart crashed nodes.
+The buttons below the overview's drawing: kill the leader, partition or heal the network, restart crashed nodes, and reset.
 -->
 <script lang="ts">
   import { attempt } from '../../challenges/attempt.svelte';
@@ -8,6 +8,8 @@ The buttons below the overview's drawing: kill the leader, partition or heal the
   import { formatMessage, ui } from '../../i18n';
   import { isManual } from '../../model/state';
   import { useApp } from '../../page/app.svelte';
+  import { restart } from '../../page/new_run';
+  import { singleClick } from '../../page/single_click';
   import { showView } from '../../page/views.svelte';
   import { allowedActions, quickActions, type QuickAction } from './actions';
   import Switch from './Switch.svelte';
@@ -41,6 +43,9 @@ The buttons below the overview's drawing: kill the leader, partition or heal the
       {action.label}
     </button>
   {/each}
+  {#if app.driver && !app.embedded && !app.lesson && attempt.challenge === null}
+    <button class="big-button" data-reset onclick={singleClick(() => restart(app))}>{ui('overview-reset')}</button>
+  {/if}
   <TrafficSwitch />
   {#if attempt.challenge === null && (app.canAct || manual)}
     <Switch label={formatMessage('stage', 'delivery')} on={manual} disabled={!app.canAct} onclick={() => void app.send({ type: 'set-delivery', manual: !manual }, { quiet: true })} />

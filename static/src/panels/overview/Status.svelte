@@ -1,31 +1,38 @@
 <!--
 @component
-One sentence about the state of the cluster. "Why?" opens an explanation and the events that led to it.
+One sentence about the worst problem. It opens the list of all problems, an explanation and the latest events.
 -->
 <script lang="ts">
+  import { attempt } from '../../challenges/attempt.svelte';
   import { seconds } from '../../geometry/time_text';
-  import { ui } from '../../i18n';
+  import { formatMessage, ui } from '../../i18n';
   import { currentNodeFailures, currentStatus } from '../../model/shared.svelte';
   import { useApp } from '../../page/app.svelte';
   import { isRecorded } from '../../page/steps';
   import Popover from '../../widgets/Popover.svelte';
   import { captionOf } from '../caption/latest';
+  import Problems from './Problems.svelte';
   import { recentCauses, statusOf } from './status';
   import { servicesOf } from '../../model/services';
 
   const app = useApp();
   let open = $state(false);
   const services = $derived((app.kind('traffic').size > 0 && void app.beat, servicesOf(app.timeline.state, app.timeline.nowUs)));
-  const status = $derived(statusOf(app.timeline.state, currentStatus(app).report, app.timeline.nowUs, currentNodeFailures(app), services));
+  const isPuzzle = $derived(Boolean(attempt.challenge?.objects.length));
+  const isExercise = $derived(Boolean(app.lesson?.model.steps[app.lesson.step]?.check));
+  const status = $derived(statusOf(app.timeline.state, currentStatus(app).report, app.timeline.nowUs, currentNodeFailures(app), services, isPuzzle));
+  const count = $derived(status.problems.length);
+  const label = $derived(count > 0 ? formatMessage('episode', 'problems', { count }) : ui('why-short'));
   const causes = $derived((void app.beat, void app.jumps, recentCauses(app.timeline.landmarks, app.timeline.cursorSeq)));
   const paused = $derived(app.live && !app.playing && !isRecorded(app));
 </script>
 
 <div class="status" data-status>
   {#if paused}<b class="paused" data-paused>{ui('overview-paused')}</b>{/if}
-  <p><b class:alarming={status.alarming}>{status.headline}</b> {status.detail}</p>
-  <Popover bind:open label={ui('why-short')} placement="above">
-    {#snippet trigger()}<span class="why">{ui('why-short')}</span>{/snippet}
+  <p><b class:alarming={status.alarming}>{status.headline}</b>{status.detail}</p>
+  <Popover bind:open {label} placement="above">
+    {#snippet trigger()}<span class="why">{label}</span>{/snippet}
+    {#if count > 0}<Problems problems={status.problems} offersRepairs={!isPuzzle && !isExercise} />{/if}
     <p class="explanation">{status.explanation}</p>
     {#if causes.length > 0}
       <h3>{ui('overview-causes')}</h3>
@@ -44,6 +51,9 @@ One sentence about the state of the cluster. "Why?" opens an explanation and the
   .paused { flex: none; max-width: min-content; padding: 1px var(--s-2); border-radius: var(--r-2); background: var(--ink); color: var(--surface); font-size: var(--t-14); text-align: center; word-break: keep-all; }
   .alarming { color: var(--bad); }
   .why { color: var(--ink-2); text-decoration: underline; text-underline-offset: 3px; white-space: nowrap; }
+  /* The whole headline is the button's target. */
+  .why::after { content: ''; position: absolute; inset: 0; }
+  .status :global(section.card) { left: 0; width: min(100%, 60em); max-height: 55dvh; overflow-y: auto; overscroll-behavior: contain; }
   h3 { margin: var(--s-3) 0 var(--s-1); color: var(--ink-3); }
   li button { display: flex; gap: var(--s-3); width: 100%; padding: 3px 0; text-align: left; }
   li button:hover span { text-decoration: underline; }

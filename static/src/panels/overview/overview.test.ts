@@ -21,21 +21,25 @@ describe('the status sentence', () => {
 
   it.each([
     [cluster('s1'), 's1 is the leader. Writes commit once 3 of 5 replicas store them.'],
-    [cluster('s1', ['s2']), 's1 is the leader. A quorum remains, so writes still commit (s2 down).'],
-    [cluster('', ['s1']), "No leader. The followers' election timers are running down."],
-    [cluster('', ['s1'], prevote), 'No leader. s3 timed out and started an election.'],
+    [cluster('s1', ['s2']), 's2 is down; s1 is the leader.'],
+    [cluster('', ['s1']), "No leader; the followers' election timers are running down."],
+    [cluster('', ['s1'], prevote), 'No leader; s3 timed out and started an election.'],
   ])('case %#', (state, expected) => {
     const { headline, detail } = statusOf(state, reportWith(), 0);
-    expect(`${headline} ${detail}`).toBe(expected);
+    expect(`${headline}${detail}`).toBe(expected);
   });
 
-  it.each([
-    [1, 'c1 crashed. c1 is marked unreachable, and eviction starts in 4 s.'],
-    [2, '2 compute nodes are unavailable. c1 is marked unreachable, and eviction starts in 4 s.'],
-  ])('narrates the failure of %d compute nodes', (count, detail) => {
+  it('counts down to an eviction', () => {
+    const detail = '; c1 is marked unreachable, and eviction starts in 4 s.';
     const state = cluster('s1', [], { run: { run: { constants: { heartbeat_us: 1, grace_us: 6e6, toleration_us: 5e6 } } }, node: { ...storage(...NODES.map((node): [string] => [node])), c1: machine('a', 'down') } });
     const failures = [{ node: 'c1', marked: true, stage: 'evicting', deadline: { atUs: 5e6, exact: true } }] as const;
-    expect(statusOf(state, reportWith(), 0, { failures, count, nowUs: 1e6 })).toMatchObject({ headline: 'No compute node is running.', detail, explanation: expect.stringContaining('After 6.0 s without a renewal') });
+    expect(statusOf(state, reportWith(), 0, { failures, count: 1, nowUs: 1e6 })).toMatchObject({ headline: 'No compute node is running', detail, explanation: expect.stringContaining('After 6.0 s without a renewal') });
+  });
+
+  it('lists the faults of a run without a report, unless a challenge hides them', () => {
+    const listed = (hides: boolean) => statusOf(cluster('s1', ['s2']), reportWith(), 0, undefined, [], hides).problems;
+    expect(listed(false)).toMatchObject([{ repairs: [{ commands: [{ type: 'restart-node', node: 's2' }] }] }]);
+    expect(listed(true)).toEqual([]);
   });
 
   it('explains a lost quorum', () => {

@@ -1,124 +1,260 @@
-/** The overview's status sentence, and the explanation behind its "Why?" button. Pure. */
+/** The headline, the list of problems behind it, and an explanation. Pure. */
+import type { Problem as ProblemEntity } from '../../contract/entities.gen';
 import type { Landmark } from '../../history/types';
 import { formatMessage, ui } from '../../i18n';
 import { punctuation } from '../../i18n/language';
 import { failureSentence } from '../../model/eviction_text';
 import { NO_FAILURES, type NodeFailures } from '../../model/evictions';
 import { healthOf } from '../../model/health';
-import { problemsText, staleLeaders, statusLine, type StatusLine } from '../../model/health/text';
+import { staleLeaders, statusLine } from '../../model/health/text';
 import { loadOf } from '../../model/load';
 import { configurationsOf } from '../../model/quorums';
+import { currentEpisodes, hasReport, isAboutQuorum, type Episode, type Report } from '../../model/report';
+import { episodeFacts, episodeTitle } from '../../model/report/text';
 import { decisionOf } from '../../model/roles';
-import { canReach, hasLeaders, isManual, isUp, nodesOf, record, type Entities } from '../../model/state';
-import { electionOf } from '../log/election';
-import { currentEpisodes, isAboutQuorum, isOngoing, type Episode, type Report } from '../../model/report';
-import { causeText, episodeText, episodeTitle } from '../../model/report/text';
-import { hasNoComputeNode } from '../../model/serving';
 import { serviceText, type Service } from '../../model/services';
+import { hasNoComputeNode } from '../../model/serving';
+import { canReach, hasLeaders, isManual, isUp, number, record, type Entities } from '../../model/state';
+import { activeFaults } from '../faults/scene';
+import { electionOf } from '../log/election';
+import { addNode } from '../tasks/commands';
+
+export type Repair = Required<ProblemEntity>['repairs'][number];
+
+/** A row of the list: an episode or an active fault. */
+export interface Problem {
+  key: string;
+  title: string;
+  /** What follows from it, or what happens next. The headline includes this. */
+  note?: string;
+  facts?: string;
+  /** Null if the log establishes none. */
+  cause?: Episode['cause'];
+  episode?: Episode;
+  repairs: readonly Repair[];
+  alarming?: boolean;
+}
 
 export interface Status {
   headline: string;
+  /** The rest of the line, which is not bold. */
   detail: string;
   explanation: string;
   alarming: boolean;
+  /** The worst first. */
+  problems: Problem[];
 }
 
 /** The key events that explain a change of status: faults, elections and their effects on tasks. */
 const CAUSES: ReadonlySet<string> = new Set([
-  'node-killed', 'node-restarted', 'node-paused', 'node-resumed', 'network-partitioned', 'partition-healed', 'link-cut', 'link-healed',
-  'network-changed', 'fault-began', 'fault-ended', 'prevote-started', 'campaign-started', 'leader-ready', 'leader-stepped-down',
-  'node-unreachable', 'node-reachable', 'tasks-submitted', 'submission-failed', 'configuration-in-force',
+  'node-killed',
+  'node-restarted',
+  'node-paused',
+  'node-resumed',
+  'network-partitioned',
+  'partition-healed',
+  'link-cut',
+  'link-healed',
+  'network-changed',
+  'fault-began',
+  'fault-ended',
+  'prevote-started',
+  'campaign-started',
+  'leader-ready',
+  'leader-stepped-down',
+  'node-unreachable',
+  'node-reachable',
+  'tasks-submitted',
+  'submission-failed',
+  'configuration-in-force',
 ]);
 const CAUSES_MAX = 5;
-const EXPLAINED_MAX = 2;
+const MANUAL = 'delivery/delivery';
 
-const join = (...sentences: string[]): string => sentences.filter((sentence) => sentence !== '').join(punctuation('between-sentences').slice(1));
+const clause = (text: string): string => text.replace(/[.。]$/, '');
+export const sentences = (...parts: (string | false | undefined)[]): string =>
+  parts
+    .flatMap((part) => (part ? clause(part) + punctuation('stop') : []))
+    .join(punctuation('between-sentences').slice(1));
 
-function electionProgress(state: Entities): string {
+function electionProgress(state: Entities, nowUs: number): string {
   const election = electionOf(state);
-  if (election !== undefined) return ui(election.won ? 'overview-elected' : 'overview-candidate', { node: election.node });
+  if (election !== undefined)
+    return ui(election.won ? 'overview-elected' : 'overview-candidate', { node: election.node });
   // A pre-vote changes no state, so it shows only in its messages.
-  const prevote = [...state.kind('message').values()].find(({ kind }) => kind === 'prevote' || kind === 'prevote-reply');
+  const prevote = [...state.kind('message').values()].find(
+    ({ kind }) => kind === 'prevote' || kind === 'prevote-reply',
+  );
   if (prevote === undefined && isManual(state)) return formatMessage('stage', 'timers-wait');
-  const heard = staleLeaders(state).find((node) => healthOf(state).voters.every((voter) => canReach(state, node, voter) && state.get('memory', voter)?.leader === node));
+  const heard = staleLeaders(state).find((node) =>
+    healthOf(state).voters.every(
+      (voter) => canReach(state, node, voter) && state.get('memory', voter)?.leader === node,
+    ),
+  );
   if (heard !== undefined) return ui('overview-heartbeats-block', { node: heard });
-  return prevote === undefined ? ui('overview-timers-running') : ui('overview-candidate', { node: prevote.kind === 'prevote' ? prevote.src : prevote.dst });
+  if (prevote)
+    return ui('overview-candidate', { node: prevote.kind === 'prevote' ? prevote.src : prevote.dst });
+  const timers = healthOf(state).voters.map((node) => number(state.get('memory', node)?.timer_due_us));
+  const seconds = Math.ceil((Math.min(...timers.filter((us) => us > nowUs)) - nowUs) / 1e6);
+  return seconds < Infinity
+    ? formatMessage('episode', 'election-due', { seconds })
+    : ui('overview-timers-running');
 }
 
-/** Say which compute nodes have failed, and what happens next to one of them, preferring one with a countdown. */
-function computeText(state: Entities, { failures, count, nowUs }: NodeFailures): [event: string, next: string] {
-  const failure = failures.find(({ deadline }) => deadline !== undefined) ?? failures[0];
-  if (failure === undefined) return ['', ''];
-  const condition = failure.stage === 'returning' ? 'back' : state.get('node', failure.node)?.state;
-  const event = count > 1 ? ui('overview-compute-failures', { count }) : ui('overview-compute-failed', { node: failure.node, condition });
-  return [event, failureSentence(failure, nowUs)];
+const published = (state: Entities) => state.kind('problem') as ReadonlyMap<string, Partial<ProblemEntity>>;
+
+/** Return the active faults: those with a consequence first, and then the latest. Entries of 1.4.0 lack their causes. */
+function faultRows(state: Entities, { failures, nowUs }: NodeFailures): Problem[] {
+  const noteOn = (nodes: readonly string[]): string => {
+    if (nodes.some((node) => state.get('node', node)?.role === 'api' && !isUp(state, node)))
+      return ui('overview-api-down');
+    const own = failures.filter(({ node }) => nodes.includes(node));
+    return own[0] ? failureSentence(own.find(({ deadline }) => deadline) ?? own[0], nowUs) : '';
+  };
+  if (!hasReport(state))
+    return activeFaults(state).map(({ key, title, nodes, end }) => ({
+      key,
+      title,
+      note: noteOn(nodes),
+      repairs: [{ name: 'heal', commands: [end] }],
+    }));
+  return [...published(state)]
+    .flatMap(([key, { kind = 'episode', affected = [], details = {}, repairs = [], cause = null }]) => {
+      if (kind === 'episode') return [];
+      const title =
+        kind === 'fault'
+          ? formatMessage('fault', `${details.fault}-sentence`, details)
+          : formatMessage('episode', `fault-${kind}`, { ...details, affected });
+      return { key, title, note: kind === 'cordoned' ? '' : noteOn(affected), cause, repairs };
+    })
+    .sort((a, b) => Number(!a.note) - Number(!b.note) || number(b.cause?.seq) - number(a.cause?.seq));
 }
 
-const sentence = (text: string): string => text + punctuation('stop');
-const titleOf = (episode: Episode | undefined): string => (episode ? sentence(episodeTitle(episode)) : '');
-const apiText = (state: Entities): string => (nodesOf(state, 'api').some((node) => !isUp(state, node)) ? ui('overview-api-down') : '');
-
-/** Describe the worst current episode and its cause, with at most one other fact. Without one, describe the machines. */
-export function statusOf(state: Entities, report: Report, nowUs: number, compute = NO_FAILURES, services: readonly Service[] = []): Status {
-  const line = statusLine(state, report, nowUs);
-  const base = machineStatus(state, line, compute);
-  if (report.figures === undefined && state.get('run', 'run')) return { ...base, detail: join(base.detail, ui('report-unknown')) };
-  const current = currentEpisodes(report, nowUs);
-  const episodes = current.filter((episode) => !isAboutQuorum(episode));
-  const [worst, occurred] = [episodes[0], episodes.find((episode) => !isOngoing(episode))];
-  const alarming = worst !== undefined && worst.severity !== 'warning';
-  const described = current.slice(0, EXPLAINED_MAX).map((episode) => sentence(episodeText(episode, nowUs)));
-  if (worst === undefined || base.alarming || (line !== undefined && !alarming)) {
-    const survives = base.alarming && services.some(({ stale, recent }) => stale && recent.ok > 0) && services.every(({ recent }) => recent.failed === 0);
-    const also = survives ? serviceText('survives') : titleOf(alarming ? worst : occurred);
-    return { ...base, detail: join(base.detail, also), explanation: join(...described, base.explanation) };
+function problemsOf(state: Entities, report: Report, nowUs: number, compute: NodeFailures): Problem[] {
+  const [{ status }, line, faults] = [
+    healthOf(state),
+    statusLine(state, report, nowUs),
+    faultRows(state, compute),
+  ];
+  const rows = currentEpisodes(report, nowUs).map((episode): Problem => {
+    const key = String(episode.number);
+    const own = published(state).get(key);
+    const cause = own?.cause ?? episode.cause;
+    const note = faults.find((fault) => cause && fault.cause?.seq === cause.seq)?.note ?? '';
+    const [title, facts] = [episodeTitle(episode, state), episodeFacts(episode, nowUs)];
+    return {
+      key,
+      episode,
+      title,
+      note,
+      facts,
+      cause,
+      repairs: own?.repairs ?? [],
+      alarming: episode.severity !== 'warning',
+    };
+  });
+  if (hasNoComputeNode(state)) {
+    const repairs = [{ name: 'add-node', commands: [addNode(state)] }];
+    rows.unshift({
+      key: 'no-nodes',
+      title: formatMessage('work', 'no-nodes'),
+      note: faults[0]?.note ?? '',
+      repairs,
+      alarming: true,
+    });
   }
-  const [event, next] = computeText(state, compute);
-  const unrelated = episodes.find(({ kind, cause }) => kind !== worst.kind && cause?.seq !== worst.cause?.seq);
-  const also = (occurred !== worst && titleOf(occurred)) || line?.state || apiText(state) || next || titleOf(unrelated && { ...unrelated, reason: '' });
-  const background = worst.cost.failed_requests ? serviceText('why') : event || line ? base.explanation : '';
-  return { headline: titleOf(worst), detail: join(worst.cause ? sentence(causeText(worst)) : '', also), explanation: join(...described, background), alarming };
-}
-
-/** Describe the replicas, and any compute node or API server that has failed. */
-function machineStatus(state: Entities, line: StatusLine | undefined, compute: NodeFailures): Status {
-  const [status, health, api] = [consensusStatus(state, line), healthOf(state), apiText(state)];
-  if (health.leader === '' || status.alarming) return status;
-  const failed = join(...computeText(state, compute));
-  const eviction = failed && ui('overview-why-eviction', record(state.get('run', 'run')?.constants));
-  if (line === undefined && hasNoComputeNode(state)) {
-    return { headline: formatMessage('work', 'no-nodes'), detail: join(failed, api), explanation: eviction || status.explanation, alarming: true };
+  // The quorum model describes the replicas' episode in more detail.
+  const isElecting = status === 'no-leader';
+  const index = rows.findIndex(
+    ({ episode }) =>
+      episode && (isElecting || line?.outage ? isAboutQuorum(episode) : episode.kind === 'two-leaders'),
+  );
+  if (line && (isElecting || line.outage || index >= 0 || rows.length + faults.length === 0)) {
+    const title = isElecting && isManual(state) ? formatMessage('stage', 'no-leader') : line.state;
+    const [note, alarming] = isElecting
+      ? [electionProgress(state, nowUs), !isManual(state)]
+      : [line.cause, line.outage];
+    rows.unshift({
+      key: 'replicas',
+      repairs: [],
+      ...rows.splice(index, index < 0 ? 0 : 1)[0],
+      title,
+      note,
+      alarming,
+    });
   }
-  if (failed === '' && api === '') return status;
-  const routine = line === undefined && problemsText(health) === '';
-  const detail = join(routine || (api && failed) ? '' : status.detail, api, failed);
-  return { ...status, detail, explanation: (routine && eviction) || join(status.explanation, eviction) };
+  // A single event, such as a stale read, is listed only briefly, so it precedes the other warnings.
+  const rank = ({ alarming, episode }: Problem): number => (alarming ? 0 : episode?.to_us ? 1 : 2);
+  return [...rows, ...faults].sort((a, b) => rank(a) - rank(b));
 }
 
 function explanationCode(state: Entities): string {
   const { status } = healthOf(state);
+  if (status === 'no-leader') return 'overview-why-election';
   if (status === 'down') return 'overview-why-down';
   if (status === 'overloaded' || status === 'stalled') return 'overview-why-unanswered';
   if (!hasLeaders(state)) return 'overview-why-leaderless';
   return staleLeaders(state).length > 0 ? 'overview-why-leaders' : 'overview-why-leader';
 }
 
-function consensusStatus(state: Entities, line: StatusLine | undefined): Status {
-  const health = healthOf(state);
+/** Say who leads or what has been chosen, and how. */
+function routine(state: Entities, nowUs: number, quorum: Record<string, number>): [string, string] {
+  const [{ status, leader }, value] = [healthOf(state), hasLeaders(state) ? undefined : decisionOf(state)];
+  if (value !== undefined) return [ui(value === '' ? 'present-undecided' : 'present-decided', { value }), ''];
+  if (status !== 'no-leader')
+    return [ui('overview-leader', { node: leader }), ui('overview-healthy', quorum)];
+  return [
+    isManual(state) ? formatMessage('stage', 'no-leader') : ui('overview-starting'),
+    electionProgress(state, nowUs),
+  ];
+}
+
+/** Describe the worst problem in one sentence. hidesFaults: finding them is the task of a challenge. */
+export function statusOf(
+  state: Entities,
+  report: Report,
+  nowUs: number,
+  compute = NO_FAILURES,
+  services: readonly Service[] = [],
+  hidesFaults = false,
+): Status {
+  const { needed, leader } = healthOf(state);
   const { q1, q2, members } = configurationsOf(state).at(-1)!;
-  const quorum = { needed: health.needed, q1, q2, members: members.length };
-  const tasks = loadOf(state).tasks > 0 ? ui('overview-tasks-continue') : '';
-  if (health.status === 'no-leader') {
-    return { headline: isManual(state) ? formatMessage('stage', 'no-leader') : (line?.state ?? ui('overview-starting')), detail: join(electionProgress(state), line?.cause ?? '', tasks), explanation: ui('overview-why-election', quorum), alarming: line !== undefined && !isManual(state) };
-  }
-  const explanation = ui(explanationCode(state), quorum);
-  if (line !== undefined) return { headline: line.state, detail: join(line.cause, health.status === 'down' ? tasks : ''), explanation, alarming: line.outage };
-  if (!hasLeaders(state)) {
-    const value = decisionOf(state);
-    return { headline: value === '' ? ui('present-undecided') : ui('present-decided', { value }), detail: '', explanation, alarming: false };
-  }
-  const problems = problemsText(health);
-  return { headline: ui('overview-leader', { node: health.leader }), detail: problems === '' ? ui('overview-healthy', quorum) : ui('overview-reduced', { problems }), explanation, alarming: false };
+  const quorum = { needed, q1, q2, members: members.length };
+  const problems = problemsOf(state, report, nowUs, compute).filter(
+    (one) => !hidesFaults || one.episode || one.alarming,
+  );
+  const worst = problems.find(({ key }) => key !== MANUAL);
+  const unknown = report.figures === undefined && state.get('run', 'run') && ui('report-unknown');
+  const survives =
+    services.some(({ stale, recent }) => stale && recent.ok > 0) &&
+    services.every(({ recent }) => recent.failed === 0) &&
+    serviceText('survives');
+  const explanation = sentences(
+    unknown,
+    leader === '' && loadOf(state).tasks > 0 && ui('overview-tasks-continue'),
+    survives,
+    worst?.episode?.cost.failed_requests
+      ? serviceText('why')
+      : leader !== '' && compute.count > 0
+        ? ui('overview-why-eviction', record(state.get('run', 'run')?.constants))
+        : ui(explanationCode(state), quorum),
+  );
+  const [usual, how] = routine(state, nowUs, quorum);
+  if (worst === undefined)
+    return { headline: usual, detail: ` ${unknown || how}`, explanation, alarming: false, problems };
+  const { title, note, episode, alarming = false } = worst;
+  const rest = (alarming && survives) || note || (!episode && !alarming && usual);
+  const continued = rest
+    ? ui('health-separator') + clause(rest).replace(/^(?!Kubernetes)[A-Z]/, (first) => first.toLowerCase())
+    : '';
+  return {
+    headline: clause(title),
+    detail: continued + punctuation('stop'),
+    explanation,
+    alarming,
+    problems,
+  };
 }
 
 /** Return the latest faults and elections up to an entry, oldest first. */

@@ -132,7 +132,7 @@ function availability({ state, nowUs, stats, report, outage: span = outageText(r
   if (hasNoComputeNode(state)) return { ...tile, sign: 'bad', value: formatMessage('work', 'tile-no-nodes'), unit: '', line: average };
   if (report.figures === undefined) return unreported('availability');
   if (worst && worst.severity !== 'warning')
-    return { ...tile, sign: 'warn', value: episodeName(worst), unit: '', line: clauses(episodeTitle(worst), average) };
+    return { ...tile, sign: 'warn', value: episodeName(worst), unit: '', line: clauses(episodeTitle(worst, state), average) };
   const line =
     answered === undefined ? ui('no-ops-yet') : ui('ops-answered', { share: percentText(answered) });
   const recent = (counts: readonly number[]): number => counts.slice(-RECENT_BINS).reduce((sum, count) => sum + count, 0);
