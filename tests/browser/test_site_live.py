@@ -213,6 +213,7 @@ def test_a_demo_arrives_in_a_file_and_leaves_as_an_offline_page(
     expect(offline.locator(".present .caption")).to_have_text("From a server")
 
 
+@pytest.mark.patient
 def test_a_fault_is_repaired_and_the_cluster_reset(running: Page) -> None:
     go_to(running, "ui-nav-explore")
     button(running, "ui-overview-partition").click()
@@ -222,12 +223,12 @@ def test_a_fault_is_repaired_and_the_cluster_reset(running: Page) -> None:
     expect(button(running, "stage-heal-network")).to_be_visible()
     button(running, "ui-overview-reset").click()
     expect(running.get_by_text(text("ui-overview-reset-done"))).to_be_visible()
+    button(running, "ui-pause").click()
     go_to(running, "ui-runs")
     go_to(running, "ui-nav-explore")
     expect(button(running, "ui-overview-partition")).to_be_enabled()
 
 
-@pytest.mark.patient
 def test_a_measurement_can_be_cancelled_and_saved(running: Page) -> None:
     go_to(running, "ui-nav-measure")
     running.get_by_label(text("ui-measure-seeds")).fill("30000")

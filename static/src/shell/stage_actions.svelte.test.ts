@@ -364,3 +364,13 @@ it('keeps Kill in its row while the replica is elected', async () => {
   expect(stage.says.leaders).toEqual(['s2']);
   expect([...rows, stage.rowOf('Kill', 's2')]).toEqual([1, 1]);
 });
+
+it('counts down to the retry of a task in the list of problems', async () => {
+  const stage = await new Stage().open('explore');
+  stage.send({ ...ONE_TASK, count: 6, cpu_milli: 2500, duration_ms: 60_000 });
+  await stage.wait(8);
+  for (const type of ['kill-node', 'restart-node'])
+    for (let index = 1; index <= 6; index++) stage.send({ type, node: `c${index}` });
+  await stage.wait(12);
+  expect(stage.says.problems).toMatch(/waits to retry a task .* retry in \d+ s kill-node/);
+});

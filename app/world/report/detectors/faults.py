@@ -87,14 +87,14 @@ def _set(context: Context, key: str, fault: Problem | None) -> None:
 
 
 def _describe(context: Context, kind: str, key: str, fields: Fields) -> Problem | None:
-    """Return the fault that an entity stands for. What the scenario itself prescribes is none."""
+    """Describe an entity as a fault. Return None for a healthy state or a setting of the scenario."""
     match kind:
         case "node" if fields["state"] == "down":
             return Problem("down", [key], {}, [Repair.of("restart", "restart-node", node=key)])
         case "node" if fields["state"] == "paused":
             return Problem("paused", [key], {}, [Repair.of("resume", "resume-node", node=key)])
         case "partition":
-            smallest = list(min(fields["groups"], key=len))
+            smallest = min((list(group) for group in fields["groups"]), key=len)
             return Problem(kind, smallest, {}, [Repair.of("heal", "heal-partition", partition=key)])
         case "cut":
             link = {"src": fields["src"], "dst": fields["dst"]}

@@ -37,7 +37,7 @@ function lostPods(state: Entities, job: Fields): string[] {
 }
 
 /** See app/orchestration/controllers/job/backoff.py. The time is unknown with a wrong clock, or a back-off per index. */
-function waitText(state: Entities, { spec, status }: Fields, clockUs: number): string {
+export function waitText(state: Entities, { spec, status }: Fields, clockUs: number): string {
   const { job_backoff_us, job_backoff_max_us } = record(state.get('run', 'run')?.constants);
   const streak = number(at(status, 'failureStreak'));
   const waitUs = Math.min(number(job_backoff_max_us), number(job_backoff_us) * 2 ** (streak - 1));

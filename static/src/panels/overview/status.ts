@@ -15,6 +15,7 @@ import { decisionOf } from '../../model/roles';
 import { serviceText, type Service } from '../../model/services';
 import { hasNoComputeNode } from '../../model/serving';
 import { canReach, hasLeaders, isManual, isUp, number, record, type Entities } from '../../model/state';
+import { waitText } from '../cluster/task_retries';
 import { activeFaults } from '../faults/scene';
 import { electionOf } from '../log/election';
 import { addNode } from '../tasks/commands';
@@ -130,6 +131,12 @@ function faultRows(state: Entities, { failures, nowUs }: NodeFailures): Problem[
     .sort((a, b) => Number(!a.note) - Number(!b.note) || number(b.cause?.seq) - number(a.cause?.seq));
 }
 
+/** Count down a Job's back-off, as the queue does. */
+function retryText(state: Entities, { kind, reason, affected }: Episode, nowUs: number): string {
+  const job = kind === 'task-backoff' && !reason && state.get('Job', affected[0]!.replace('Job/', ''));
+  return job ? waitText(state, job, nowUs).replace(/^./, (first) => first.toUpperCase()) : '';
+}
+
 function problemsOf(state: Entities, report: Report, nowUs: number, compute: NodeFailures): Problem[] {
   const [{ status }, line, faults] = [
     healthOf(state),
@@ -140,7 +147,8 @@ function problemsOf(state: Entities, report: Report, nowUs: number, compute: Nod
     const key = String(episode.number);
     const own = published(state).get(key);
     const cause = own?.cause ?? episode.cause;
-    const note = faults.find((fault) => cause && fault.cause?.seq === cause.seq)?.note ?? '';
+    const fault = faults.find((one) => cause && one.cause?.seq === cause.seq);
+    const note = retryText(state, episode, nowUs) || (fault?.note ?? '');
     const [title, facts] = [episodeTitle(episode, state), episodeFacts(episode, nowUs)];
     return {
       key,
