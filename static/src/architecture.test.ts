@@ -71,7 +71,7 @@ const ALLOWED_IMPORTS: Readonly<Record<string, readonly string[]>> = {
   site: [...BASE_FOLDERS, 'challenges', 'demos', 'learn', 'lessons'],
   measure: [...BASE_FOLDERS, 'design', 'panels/header'],
   phone: [...BASE_FOLDERS, 'audience', 'panels/caption', 'panels/cluster'],
-  dialogs: [...BASE_FOLDERS, 'audience', 'classroom', 'demos', 'lessons', 'challenges', 'panels/cluster', 'panels/compare', 'panels/runs'],
+  dialogs: [...BASE_FOLDERS, 'audience', 'classroom', 'demos', 'lessons', 'challenges', 'panels/cluster', 'panels/runs'],
 };
 
 const allowed = (folder: string): readonly string[] =>

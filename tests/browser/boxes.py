@@ -25,7 +25,7 @@ VIEWS = {
 }
 # Presenter mode shows either the pods or the votes first; "v" switches to the other.
 PRESENTER_VIEWS = {"Presenter": "f", "Presenter, second view": "v"}
-OVERLAYS = {"Compare": "c", "Submit work": "n", "Recorded runs": "g", "All keys": "?"}
+OVERLAYS = {"Submit work": "n", "Recorded runs": "g", "All keys": "?"}
 
 LONG_NAME = "recommendations-for-the-spring-catalogue"
 DEPLOYMENT: dict[str, Any] = {

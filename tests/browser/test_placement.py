@@ -11,8 +11,7 @@ from playwright.sync_api import Page, expect
 from tests.browser.conftest import Shot
 from tests.browser.dashboard import Dashboard
 from tests.browser.messages import pattern, starting, text
-from tests.browser.settling import advance, pause
-from tests.support.accessibility import axe_violations
+from tests.browser.settling import advance
 from tests.support.server import ServerProcess
 from tests.support.workload_views import WEB, open_view, send_command, web_is_ready
 
@@ -173,39 +172,3 @@ def test_load_scales_a_deployment_and_shows_why(
     expect(ui.toast(text("ui-toast-delete-object", kind="Deployment", name="web"))).to_be_visible()
     advance(dashboard, server, 10)
     expect(row).to_be_hidden()
-
-
-@pytest.mark.patient
-def test_two_profiles_are_compared_and_a_side_opens_as_a_run(
-    dashboard: Page, server: ServerProcess, shot: Shot
-) -> None:
-    ui = Dashboard(dashboard)
-    before = dashboard.url
-    dashboard.keyboard.press("c")
-    dialog = dashboard.get_by_role("dialog", name=text("ui-compare-title"))
-    expect(dialog.get_by_label(text("ui-compare-b"))).to_have_value("binpack")
-    dialog.get_by_label(text("ui-compare-until")).fill("20")
-    dialog.get_by_role("button", name=text("ui-compare-go"), exact=True).click()
-    opens = dialog.get_by_role("button", name=text("ui-compare-open", profile="binpack"))
-    expect(opens).to_be_visible()
-    metrics = dialog.get_by_role("table", name=text("ui-compare-table"))
-    cells = (
-        metrics.get_by_role("row")
-        .filter(has_text=text("ui-metric-mean-tasks-imbalance"))
-        .locator("td")
-        .all_inner_texts()
-    )
-    even, packed = (float(re.findall(r"[\d.]+", cell)[0]) for cell in cells)
-    assert 1 <= even < packed, "LeastAllocated spreads tasks more evenly than MostAllocated"
-    shot(dashboard, "compare")
-    problems = axe_violations(dashboard)
-    assert not problems, "\n".join(problems)
-    # The comparison survives a reload.
-    dashboard.reload()
-    ui.wait_leader()
-    dashboard.keyboard.press("c")
-    expect(opens).to_be_visible()
-    opens.click()
-    dashboard.wait_for_url(lambda url: url != before)
-    ui.wait_leader()
-    pause(dashboard, server)

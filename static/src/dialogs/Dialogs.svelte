@@ -6,7 +6,6 @@ Renders the open dialog and binds the shortcuts that open dialogs.
   import { Lazy } from '../page/lazy.svelte';
 
   const classDialog = new Lazy(() => import('./ClassDialog.svelte'));
-  const compare = new Lazy(() => import('../panels/compare/Compare.svelte'));
   const addNodeForm = new Lazy(() => import('./AddNodeForm.svelte'));
   const autoscalerForm = new Lazy(() => import('./AutoscalerForm.svelte'));
   const clusterReport = new Lazy(() => import('./ClusterReport.svelte'));
@@ -40,7 +39,6 @@ Renders the open dialog and binds the shortcuts that open dialogs.
       { key: 'j', label: 'key-manifest', group: 'work', notInNeutral: true, run: () => dialogs.open('submit', 'manifest'), when: () => app.canAct },
       { key: '?', label: 'key-help', group: 'view', run: () => dialogs.open('keys') },
       { key: 'u', label: 'until-title', group: 'time', notInTests: true, run: () => dialogs.open('until'), when: () => app.canAct },
-      { key: 'c', label: 'key-compare', group: 'work', run: () => dialogs.open('compare') },
       { key: 'q', label: 'key-invite', group: 'view', notInNeutral: true, run: () => dialogs.open('invite'), when: () => app.canInvite },
     ]);
   });
@@ -75,8 +73,6 @@ Renders the open dialog and binds the shortcuts that open dialogs.
   <LazyView of={autoscalerForm} onclose={close} />
 {:else if dialogs.opened?.name === 'descheduler'}
   <LazyView of={deschedulerForm} onclose={close} />
-{:else if dialogs.opened?.name === 'compare'}
-  <LazyView of={compare} onclose={close} />
 {/if}
 {#if dialogs.imported !== null}<LazyView of={clusterReport} notes={dialogs.imported} onclose={() => (dialogs.imported = null)} />{/if}
 {#if dialogs.replayed.length > 0}<LazyView of={replayReport} runs={dialogs.replayed} onclose={() => (dialogs.replayed = [])} />{/if}

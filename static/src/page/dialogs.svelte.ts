@@ -5,7 +5,6 @@ export type DialogName =
   | 'keys'
   | 'taint'
   | 'add-node'
-  | 'compare'
   | 'node-pool'
   | 'autoscaler'
   | 'descheduler'

@@ -5,7 +5,6 @@ pending, what would have to change.
 -->
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { dialogs } from '../../page/dialogs.svelte';
   import { useApp } from '../../page/app.svelte';
   import { singleClick } from '../../page/single_click';
   import Icon from '../../widgets/Icon.svelte';
@@ -82,7 +81,7 @@ pending, what would have to change.
   }
 </script>
 
-<div class="ph"><h2>{ui('view-why')}</h2><button class="btn compare" disabled={app.connection === 'none'} onclick={() => dialogs.open('compare')}>{ui('compare')}</button></div>
+<div class="ph"><h2>{ui('view-why')}</h2></div>
 {#if explainedPod.pod === ''}
   <div class="scroll why">
     <label class="find">{ui('why-find')} <input type="search" bind:value={query} /></label>
@@ -143,7 +142,6 @@ pending, what would have to change.
 {/if}
 
 <style>
-  .compare { margin-left: auto; flex: none; }
   .why { padding: 2px var(--s-4) 40px; line-height: 19px; }
   header { display: flex; align-items: baseline; gap: 10px; margin-bottom: 4px; }
   h2 { font-size: var(--t-16); overflow-wrap: anywhere; min-width: 0; line-height: 22px; }
