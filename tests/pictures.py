@@ -100,8 +100,9 @@ def growing(run: Run) -> None:
 
 
 def open_pod_explanation(page: Page) -> None:
-    page.keyboard.press("6")
-    page.get_by_role("list", name=text("ui-why-pods")).get_by_role("button", name="big-0").click()
+    page.keyboard.press("Shift+7")
+    page.get_by_text(text("ui-objects-find")).click()
+    page.locator("[data-objects]").get_by_role("button", name="big-0").click()
     page.get_by_role("table", name=text("ui-why-table")).wait_for()
 
 
@@ -124,7 +125,7 @@ def press(*keys: str) -> Callable[[Page], None]:
 SCREENSHOTS: dict[str, tuple[str, Callable[[Run], None], Callable[[Page], None]]] = {
     "dashboard-dark": ("classroom", failover, press()),
     "space-time-dark": ("classroom", failover, press("2", "Shift+4", "+")),
-    "nodes-dark": ("autoscaling", growing, press("4")),
+    "nodes-dark": ("autoscaling", growing, press("Shift+7")),
     "why-dark": ("classroom", full, open_pod_explanation),
     "bugs-dark": ("classroom", failover, step_through_counterexample),
 }
@@ -206,7 +207,7 @@ def save_animation(server: ServerProcess, browser: Browser, path: Path) -> None:
     play(1, 3, 3, 1)
     stage.button("ui-key-heal").click()
     play(2)
-    stage.button("work-focus-kubernetes").click()
+    stage.emphasise("kubernetes")
     play(0.5)
     stage.choose("c2", "ui-action-kill")
     while not page.locator("[data-result=answered]").count():
@@ -241,7 +242,7 @@ def main() -> int:
                 page = browser.new_page(viewport=SIZE, color_scheme="dark")
                 page.set_default_timeout(1_000 * PATIENCE_S)
                 page.goto(f"{server.url}/r/{run.id}?view=panels")
-                page.locator("[data-stat=leader]").wait_for()
+                page.locator("[data-state=leader]").wait_for()
                 prepare(run)
                 show(page)
                 path = FOLDER / f"{name}.png"

@@ -31,7 +31,7 @@ FULL_S = 1_000
 MEMORY_KEYS = "2431"
 """The shortcuts of Space-time, Nodes, Operations and the stage alone."""
 
-VIEWS = {"nodes": "heat map", "map": "map", "workloads": "workloads"}
+VIEWS = {"nodes": "heat map", "map": "map"}
 SPEED = 5
 WARM_S = 8
 TRACE_S = 8

@@ -18,10 +18,9 @@ VIEWS = {
     "Map, Events": "1 Shift+1",
     "Space-time, Checks": "2 Shift+2",
     "Operations, Bugs": "3 Shift+3",
-    "Nodes, Faults": "4 Shift+4",
-    "Workloads, kubectl": "5 Shift+5",
-    "Why, Tasks": "6 Shift+6",
-    "Log, Inspector": "7 Shift+7",
+    "Faults": "1 Shift+4",
+    "kubectl": "Shift+5",
+    "Inspector": "Shift+7",
 }
 # Presenter mode shows either the pods or the votes first; "v" switches to the other.
 PRESENTER_VIEWS = {"Presenter": "f", "Presenter, second view": "v"}

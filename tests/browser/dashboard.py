@@ -11,10 +11,10 @@ from tests.browser.messages import pattern, text
 from tests.browser.stage import NODE_NAME
 
 NOW = "parseFloat(document.querySelector('.playback .clock').textContent.replaceAll(',', ''))"
+LEADER = "document.querySelector('[data-replica][data-state=leader]')?.dataset.replica"
 
 TABS = {
-    "kubernetes": ("workloads", "nodes", "why"),
-    "history": ("spacetime", "log", "operations"),
+    "history": ("spacetime", "operations"),
     "events": ("events",),
     "inspector": ("inspector",),
     "faults": ("faults",),
@@ -33,7 +33,7 @@ OPEN_VIEW = """([tab, view, label]) => {
 
 
 class Dashboard:
-    """The dashboard, open on a run with Details. Reading `log`, `tasks` and so on opens that panel."""
+    """The dashboard, open on a run with Details. Reading `inspector` and so on opens that panel."""
 
     def __init__(self, page: Page) -> None:
         self.page = page
@@ -41,10 +41,10 @@ class Dashboard:
         self.summary = page.locator("dl.stats")
         self.properties = page.get_by_role("region", name=text("ui-properties-title"))
         self.playback = page.get_by_role("contentinfo")
-        self.speed = page.get_by_role("slider", name=text("ui-side-by-side-speed"))
+        self.speed = page.get_by_role("button", name=text("ui-transport-more"))
         self.time = page.get_by_role("slider", name=text("ui-time"))
         self.clock = page.locator(".playback .clock")
-        self.task_counts = self.summary.locator("[data-stat=tasks] dd")
+        self.crashed = page.locator("[data-replica][data-state=down]")
         self.table = page.get_by_role("table", name=text("ui-diagram-lanes"))
 
     # Panels
@@ -71,14 +71,6 @@ class Dashboard:
         return self.page.locator("[data-stage]")
 
     @property
-    def tasks(self) -> Locator:
-        return self.open("workloads")
-
-    @property
-    def log(self) -> Locator:
-        return self.open("log")
-
-    @property
     def events_panel(self) -> Locator:
         return self.open("events")
 
@@ -101,27 +93,19 @@ class Dashboard:
 
     def set_speed(self, speed: int) -> None:
         """Set the playback speed with the keyboard, to 1, 2, 5, 10, 20, 50 or 100."""
-        while (now := float(self.speed.get_attribute("aria-valuenow") or 0)) != speed:
+        while (now := float(self.speed.inner_text().strip()[:-1])) != speed:
             self.page.keyboard.press("]" if now < speed else "[")
-            expect(self.speed).not_to_have_attribute("aria-valuenow", f"{now:g}")
+            expect(self.speed).not_to_have_text(f"{now:g}\N{MULTIPLICATION SIGN}")
 
     # Cluster
 
     def leader(self) -> str:
-        """Return the leader shown in the summary, or ""."""
-        match = re.search(r"\b[a-z]\d+\b", self.summary.locator("[data-stat=leader] dd").inner_text())
-        return match.group() if match else ""
+        """Return the leader shown on the stage, or ""."""
+        return str(self.page.evaluate(f"{LEADER} ?? ''"))
 
     def wait_leader(self, other_than: str = "") -> str:
-        """Wait until the summary shows a leader that can commit."""
-        self.wait_for(
-            """(other) => {
-                const told = document.querySelector('[data-stat=leader]:not(.idle) dd');
-                const name = told?.textContent.match(/s\\d/)?.[0];
-                return name && name !== other;
-            }""",
-            other_than,
-        )
+        """Wait until the stage shows a leader that can commit."""
+        self.wait_for(f"(other) => ({LEADER} ?? other) !== other", other_than)
         return self.leader()
 
     def node(self, node: str) -> Locator:
@@ -138,7 +122,7 @@ class Dashboard:
 
     def menu_item(self, node: str, label: str) -> Locator:
         """Open a node's menu, with all its items, and locate one of them."""
-        self.node(node).click(button="right")
+        self.node(node).click(button="right", position=NODE_NAME)
         menu = self.page.locator(".menu")
         expect(menu).to_be_visible()
         for more in menu.get_by_role("menuitem", name=text("stage-more"), exact=True).all():
@@ -218,21 +202,26 @@ class Dashboard:
         dialog.get_by_role("button", name=text("ui-submit-work")).click()
         expect(dialog).to_be_hidden()
 
-    def job(self, name: str) -> Locator:
-        """Locate a job's row, which shows "done/all" and a summary."""
-        return self.tasks.locator(f"[data-workload={name}]")
+    def find(self, name: str) -> Locator:
+        """Search the inspector for Kubernetes objects, and locate the results."""
+        for back in self.inspector.get_by_role("button", name=text("ui-inspector-cluster")).all():
+            back.click()
+        found = self.inspector.locator("[data-objects]")
+        if found.get_attribute("open") is None:
+            found.locator("> summary").click()
+        found.get_by_role("searchbox").fill(name)
+        found.get_by_role("searchbox").blur()
+        return found
 
-    def expect_running(self, name: str, tasks: int, running: int) -> None:
-        """Wait until `running` of a job's tasks are running and none has finished."""
-        expect(self.job(name).locator(".m")).to_have_text(f"0/{tasks}")
-        expect(self.job(name).locator(".says")).to_have_text(text("ui-job-running", count=running))
+    def workload(self, name: str) -> Locator:
+        """Show a workload in the inspector."""
+        self.find(name).locator(f"[data-workload={name}]").click()
+        return self.inspector
+
+    def expect_running(self, job: str, count: int) -> None:
+        expect(self.find(job).locator(".phase.running")).to_have_count(count)
 
     def pods(self, job: str) -> dict[str, str]:
-        """Expand a job and return pod name -> node."""
-        toggle = self.job(job)
-        if toggle.get_attribute("aria-expanded") == "false":
-            toggle.click()
-        rows = self.tasks.locator("li:has(> button.name)").evaluate_all(
-            "(rows) => rows.map((row) => [row.querySelector('.name').textContent, row.querySelector('.node').textContent])"
-        )
-        return {pod: node for pod, node in rows if pod.startswith(job)}
+        """List a job's pods in the inspector, and return pod name -> node."""
+        rows = self.find(job).locator("li:has(> button.name)").all()
+        return {row.locator(".name").inner_text(): row.locator(".node").inner_text() for row in rows}

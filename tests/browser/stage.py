@@ -17,6 +17,13 @@ NODE_NAME = {"x": 17, "y": 10}
 """Where to click a machine. The middle of a compute node may hold a pod."""
 
 
+def choose_delivery(page: Page, message_id: str) -> None:
+    """Switch manual delivery on or off, in the network's menu."""
+    page.get_by_role("button", name=text("stage-network"), exact=True).click()
+    for item in ("stage-more", message_id):
+        page.get_by_role("menuitem", name=text(item), exact=True).click()
+
+
 class Stage:
     """A paused run on the stage."""
 
@@ -42,6 +49,10 @@ class Stage:
 
     def button(self, message_id: str, **arguments: Any) -> Locator:
         return self.page.get_by_role("button", name=text(message_id, **arguments), exact=True)
+
+    def emphasise(self, focus: str) -> None:
+        self.page.locator("[data-view-menu]").click()
+        self.item(f"work-focus-{focus}").click()
 
     def choose(self, node: str, message_id: str) -> None:
         self.node(node).click(position=NODE_NAME)

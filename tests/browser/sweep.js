@@ -20,10 +20,6 @@
         .map((one) => one.dataset.replica)
         .join();
     }
-    for (const summary of all('[data-stat=leader]')) {
-      const name = /\b[a-z]\d+\b/.exec(summary.querySelector('dd').textContent)?.[0];
-      claims.summary = summary.matches('.idle') ? '' : (name ?? '');
-    }
     for (const { textContent } of all('[data-status] b')) {
       const name = new RegExp(leads).exec(textContent)?.[1];
       if (name !== undefined || new RegExp(leaderless).test(textContent)) claims.status = name ?? '';

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator
 
 import pytest
@@ -50,9 +49,7 @@ def ui(page: Page, server: ServerProcess, busy_run: str) -> Dashboard:
     page.goto(f"{server.url}/r/{busy_run}")
     ui = Dashboard(page)
     ui.select(ui.wait_leader())
-    expect(ui.task_counts).to_have_text(
-        re.compile(rf"^[1-9]\d*{text('name-run')} [1-9]\d*{text('name-wait')}")
-    )
+    expect(page.locator(".task.running").first).to_be_visible()
     return ui
 
 
@@ -77,17 +74,19 @@ def test_axe_finds_nothing_in_the_views(ui: Dashboard) -> None:
     for wide, narrow in (
         ("spacetime", "checks"),
         ("operations", "bugs"),
-        ("nodes", "faults"),
-        ("workloads", "clients"),
-        ("why", "events"),
+        ("operations", "faults"),
+        ("operations", "clients"),
+        ("operations", "inspector"),
     ):
         for view in (wide, narrow):
             ui.open(view)
         settled(ui.page)
         for row in ui.panel(narrow).locator("li button[aria-expanded]").all()[:1]:
             row.click()
-        if wide == "why":
-            ui.panel(wide).get_by_role("list", name=text("ui-why-pods")).get_by_role("button").first.click()
+        if narrow == "inspector":
+            found = ui.find("")
+            assert axe_violations(ui.page, "[data-panel]") == []
+            found.locator("button.name").first.click()
         assert axe_violations(ui.page, "[data-panel]") == [], f"{wide}, {narrow}"
         ui.page.keyboard.press("t")
 
@@ -96,7 +95,7 @@ def test_axe_finds_nothing_in_the_views(ui: Dashboard) -> None:
 def test_no_text_is_clipped_or_overlapping(page: Page, server: ServerProcess, run: str) -> None:
     populate_run(server, run)
     page.goto(f"{server.url}/r/{run}")
-    expect(Dashboard(page).task_counts).to_contain_text(text("name-wait"))
+    expect(page.locator(".task.running").first).to_be_visible()
     problems = find_text_problems(page, (390, 844), (1440, 900))
     assert not problems, "\n".join(problems)
 

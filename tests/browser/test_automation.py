@@ -10,12 +10,11 @@ from tests.browser.dashboard import Dashboard
 from tests.browser.messages import pattern, text
 from tests.browser.settling import advance
 from tests.support.server import ServerProcess
-from tests.support.workload_views import open_view
 
 
 def test_pools_flags_and_strategies(dashboard: Page, server: ServerProcess) -> None:
     ui = Dashboard(dashboard)
-    nodes = open_view(ui, text("ui-view-nodes"))
+    nodes = ui.inspector
     pools = nodes.get_by_role("region", name=text("ui-pools"))
     form = dashboard.get_by_role("dialog")
     pools.get_by_role("button", name=text("ui-pool-add")).click()

@@ -257,6 +257,7 @@ def test_whole_class_with_one_join(lecture: Lecture) -> None:
 def test_header_tells_the_shared_cluster_from_a_copy(page: Page, server: ServerProcess) -> None:
     page.goto(server.url)
     expect_owner(page, text("ui-owner-shared"))
+    page.get_by_title(text("ui-design-title")).click()
     button(page, "ui-owner-action-copy").click()
     expect_owner(page, text("ui-owner-you"))
     pause(page, server)

@@ -13,7 +13,7 @@ from tests.support.server import ServerProcess
 def test_forged_prepare_is_rejected_and_counted(dashboard: Page, server: ServerProcess) -> None:
     ui = Dashboard(dashboard)
     leader = ui.wait_leader()
-    ballot = ui.summary.locator("[data-stat=leader]").inner_text()
+    ballot = ui.map.locator("[data-state=leader] .disc").inner_text()
     expect(ui.property("security", f"0 {text('ui-unit-refused')}")).to_be_visible()
     ui.map.get_by_role("button", name=text("stage-network"), exact=True).click()
     for item in ("stage-more", "ui-action-forge"):
@@ -24,7 +24,7 @@ def test_forged_prepare_is_rejected_and_counted(dashboard: Page, server: ServerP
     rejected = keywords("event-message-refused", dst=..., reason="forged", kind="prepare", claims=...)
     assert ui.event(rejected)[1].startswith(leader)
     # The forged Prepare had a higher ballot than all others, but the leader's ballot is unchanged.
-    assert ui.summary.locator("[data-stat=leader]").inner_text() == ballot
+    assert ui.map.locator("[data-state=leader] .disc").inner_text() == ballot
 
     ui.open_list()
     ui.table.get_by_role("button", name=text("ui-action-forge")).click()

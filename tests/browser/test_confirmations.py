@@ -10,7 +10,7 @@ from tests.browser.dashboard import Dashboard
 from tests.browser.messages import pattern, text
 from tests.browser.settling import advance
 from tests.support.server import ServerProcess
-from tests.support.workload_views import WEB, open_view, send_command, web_is_ready
+from tests.support.workload_views import WEB, send_command, web_is_ready
 
 BUDGET = """
 apiVersion: policy/v1
@@ -27,11 +27,10 @@ def test_node_actions_need_confirmation_and_a_blocked_drain_names_its_budget(
     for manifest in (json.dumps(WEB[0]), BUDGET):
         send_command(server, run, type="submit-manifest", manifest=manifest)
     advance(dashboard, server, 20)
-    workloads = open_view(ui, text("ui-view-workloads"))
-    row = workloads.get_by_role("button", name=web_is_ready(2))
+    workloads = ui.workload("web")
+    row = workloads.get_by_text(web_is_ready(2))
     expect(row).to_be_visible()
 
-    row.click()
     pods = workloads.locator("button.name")
     expect(pods).to_have_count(2)
     old = pods.all_inner_texts()
@@ -48,14 +47,13 @@ def test_node_actions_need_confirmation_and_a_blocked_drain_names_its_budget(
     # Digit shortcuts switch views even while a slider has focus; arrow keys go to the slider.
     load = workloads.get_by_role("slider", name=text("ui-load"))
     load.press("ArrowRight")
-    load.press("4")
-    expect(ui.panel("nodes")).to_be_visible()
-    nodes = open_view(ui, text("ui-view-nodes"))
+    name = workloads.locator("li .node").first.inner_text()
+    load.press("3")
+    expect(ui.panel("operations")).to_be_visible()
+    dashboard.keyboard.press("1")
 
-    busy_node = nodes.locator("li[data-node]").filter(has=dashboard.locator(".seg.running")).first
-    expect(busy_node).to_be_visible()
-    name = str(busy_node.get_attribute("data-node"))
-    node_row = nodes.locator(f"li[data-node={name}]")
+    ui.select(name)
+    node_row = ui.inspector
     menu = dashboard.get_by_role("menu")
     node_row.get_by_role("button", name=text("ui-node-actions", node=name)).press("Enter")
     menu.get_by_role("menuitem", name=text("ui-action-remove-node")).press("Enter")
@@ -72,7 +70,6 @@ def test_node_actions_need_confirmation_and_a_blocked_drain_names_its_budget(
         ui.toast(text("ui-toast-drain-node", node=name)).get_by_role("button", name=text("ui-undo-drain"))
     ).to_be_visible()
     advance(dashboard, server, 10)
-    expect(node_row).to_contain_text(text("ui-node-draining"))
     expect(node_row).to_contain_text(
         pattern("ui-drain-held", budget="all-stay", allowed=0, healthy=..., desired=2)
     )

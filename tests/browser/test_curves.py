@@ -21,7 +21,7 @@ def test_charts_are_shown_in_every_view_and_in_side_by_side_runs(
     curve = dashboard.get_by_role("figure", name=f"s2 · {text('ui-chart-sent')}: ")
     expect(curve.locator("b")).not_to_have_text("–")
     dashboard.reload()
-    dashboard.get_by_role("tab", name=text("ui-panel-kubernetes")).click()
+    dashboard.get_by_role("tab", name=text("ui-panel-history")).click()
     expect(curve).to_be_visible()
     shot(dashboard, "curves")
 

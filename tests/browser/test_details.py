@@ -27,16 +27,16 @@ def test_two_panels_fit_beside_the_stage_on_a_small_laptop(explore: Page) -> Non
     assert box_of(stage)["width"] == 1366
     assert box_of(stage)["height"] >= 395
     ui.header.get_by_role("button", name=text("ui-nav-details")).click()
-    for view in ("nodes", "faults"):
-        ui.open(view)
+    ui.open("spacetime")
+    for part in ("[data-replica=s3] .disc", "[data-compute=c6]", ".work"):
+        expect(stage.locator(part)).to_be_in_viewport(ratio=0.99)
+    ui.open("faults")
     expect(ui.panel("faults").locator("button.row").nth(4)).to_be_in_viewport(ratio=1)
-    for heading in ("ui-field-cpu", "ui-field-memory", "ui-tasks-title"):
-        expect(ui.panel("nodes").get_by_text(text(heading), exact=True).first).to_be_in_viewport(ratio=1)
     assert box_of(stage)["width"] >= 380
     assert explore.evaluate("document.documentElement.scrollHeight") == 650
     assert explore.get_by_role("tab").count() <= 7
     assert len({box_of(tab)["y"] for tab in explore.get_by_role("tab").all()}) == 1
-    explore.get_by_title(text("ui-close-panel", view=text("ui-panel-kubernetes"))).click()
+    explore.get_by_title(text("ui-close-panel", view=text("ui-panel-history"))).click()
     explore.get_by_role("tab", selected=True).press("Delete")
     expect(explore.get_by_role("tab")).to_have_count(0)
 
@@ -85,7 +85,4 @@ def test_challenge_opens_on_its_subject_and_keeps_the_stage_size(page: Page, ser
     hint.click()
     expect(hint).to_have_attribute("aria-expanded", "true")
     assert box_of(stage) == before
-    expect(page.get_by_role("button", name="Drain c1")).to_be_enabled()
-    page.get_by_role("button", name=text("ui-nav-details")).click()
-    page.get_by_role("button", name=text("ui-challenge-node-actions")).click()
-    expect(page.get_by_role("button", name=text("ui-node-actions", node="c1"))).to_be_visible()
+    expect(Dashboard(page).menu_item("c1", text("ui-action-drain"))).to_be_enabled()

@@ -5,10 +5,10 @@ import json
 from playwright.sync_api import expect
 
 from tests.browser.dashboard import Dashboard
-from tests.browser.messages import NUMBER, pattern, text
+from tests.browser.messages import text
 from tests.browser.settling import advance
 from tests.kubeapi.conftest import APPS, config_map, container, deployment
-from tests.support.workload_views import open_view, send_command
+from tests.support.workload_views import send_command
 
 
 def test_field_deleted_in_the_editor_is_removed_from_the_object(page, server, new_run):
@@ -29,13 +29,13 @@ def test_field_deleted_in_the_editor_is_removed_from_the_object(page, server, ne
     (expected,) = containers()
     del expected["workingDir"]
     page.goto(f"{server.url}/r/{run}")
-    workloads = open_view(Dashboard(page), text("ui-view-workloads"))
-
-    workloads.get_by_role("button", name=pattern("ui-objects-kept", count=NUMBER)).click()
+    ui = Dashboard(page)
+    workloads = ui.find("")
     workloads.locator("summary", has_text="notes").click()
     expect(workloads.locator("pre")).to_contain_text("whole end")
 
-    workloads.get_by_role("button", name="YAML").click()
+    workloads.locator("[data-workload]").click()
+    ui.inspector.get_by_role("button", name="YAML").click()
     expect(page.get_by_role("dialog")).to_contain_text("value: test")
     page.get_by_role("button", name=text("ui-edit"), exact=True).click()
     page.locator(".cm-line", has_text="workingDir").click(click_count=3)

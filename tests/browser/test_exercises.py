@@ -7,7 +7,7 @@ from playwright.sync_api import expect
 
 from app.teaching.lessons import builtin_lessons
 from tests.browser.messages import text
-from tests.browser.settling import pause
+from tests.browser.settling import advance, pause
 from tests.support.accessibility import axe_violations
 
 STEPS = next(file.lesson.steps for file in builtin_lessons() if file.lesson.id == "a-vote")
@@ -60,3 +60,20 @@ def test_messages_in_the_wrong_order_end_the_attempt_and_the_right_order_solves_
     click(page, "p1 → a4")
     expect(page.locator(".outcome.wrong")).to_contain_text("Correct answer: No, never. A quorum rejects")
     pause(page, server)
+
+
+@pytest.mark.patient
+def test_the_cards_solve_an_exercise_about_requests(page, server):
+    steps = next(file.lesson.steps for file in builtin_lessons() if file.lesson.id == "safe-rollouts")
+    number = next(number for number, step in enumerate(steps, 1) if step.goals)
+    page.goto(f"{server.url}/?lesson=safe-rollouts&step={number}")
+    click(page, "The one after it.")
+    for met, action in enumerate(("service-graceful", "ui-rollout-restart"), 1):
+        page.locator("[data-workload-menu=web]").click()
+        page.get_by_role("menuitem", name=text(action)).click()
+        if met == 1:
+            expect(page.get_by_role("button", name=text("ui-pause"), exact=True)).to_be_visible()
+            expect(page.locator(".toast")).to_be_visible()
+            pause(page, server)
+        advance(page, server, 45)
+        expect(page.locator(".checklist .met")).to_have_count(met)

@@ -11,7 +11,7 @@ from playwright.sync_api import Locator, Page, expect
 from tests.browser.boxes import resize
 from tests.browser.conftest import Shot
 from tests.browser.messages import pattern, text
-from tests.browser.stage import Stage, centre
+from tests.browser.stage import Stage, centre, choose_delivery
 from tests.support.accessibility import axe_violations
 from tests.support.server import ServerProcess
 
@@ -202,7 +202,7 @@ def test_refusal_offers_a_run_that_can_be_followed(
 
 def test_delivering_a_request_by_hand_leads_to_its_proposal(page: Page, server: ServerProcess) -> None:
     user = User(page, server)
-    page.get_by_text(text("stage-delivery")).click()
+    choose_delivery(page, "stage-delivery")
     user.write()
     user.button("follow-step-through").click()
     expect(user.button("follow-play")).to_be_focused()

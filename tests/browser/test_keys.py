@@ -26,9 +26,8 @@ def test_keys_act_on_what_is_selected(dashboard: Page) -> None:
             (expect(c3).to_have_accessible_name if shown else expect(c3).not_to_have_accessible_name)(state)
     keys.press("k")
     expect(c3).to_have_accessible_name(down)
-    expect(ui.summary.locator("[data-stat=compute]")).to_contain_text("5/6")
     keys.press("z")
-    expect(ui.summary.locator("[data-stat=compute]")).to_contain_text("6/6")
+    expect(c3).not_to_have_accessible_name(down)
     expect(ui.toast(text("ui-toast-restart-node", node="c3")).last).to_be_visible()
 
     keys.press("i")
@@ -84,7 +83,7 @@ def test_view_and_playback_shortcuts(dashboard: Page, server: ServerProcess) -> 
     keys.press("Escape")
     expect(field).to_have_value("")
     # None of the typed characters triggered a shortcut.
-    expect(ui.summary.locator("[data-stat=storage]")).to_contain_text("5/5")
+    expect(ui.crashed).to_have_count(0)
     expect(dashboard.locator(".toast")).to_have_count(0)
     expect(ui.table).to_be_hidden()
     expect(dashboard.get_by_role("dialog")).to_have_count(0)

@@ -17,7 +17,7 @@ pytestmark = pytest.mark.look(width=1366, height=650, reduced_motion="reduce")
 @pytest.fixture
 def stage(page, server):
     opened = Stage(page, server, "explore")
-    opened.button("work-focus-kubernetes").click()
+    opened.emphasise("kubernetes")
     return opened
 
 
@@ -34,13 +34,13 @@ def test_a_prime_count_survives_a_crash_and_a_partition(stage, page):
     assert axe_violations(page) == []
     stage.advance(50)
     page.reload()
-    expect(stage.button("work-focus-kubernetes")).to_have_attribute("aria-pressed", "true")
+    expect(stage.button("ui-nav-view", emphasis="Kubernetes")).to_be_visible()
     expect(page.locator("[data-result]")).to_have_text([re.compile(r"9,?592 primes.* reruns")])
     assert page.evaluate("document.documentElement.scrollHeight") == 650
 
 
 def test_a_bad_rollout_is_undone_and_a_good_one_completes(stage, page):
-    stage.button("work-scoring-spread").click()
+    page.locator("[data-nodes-menu]").click()
     stage.item("work-scoring-pack-about").click()
     stage.advance(5)
     stage.button("work-add-deployment").click()

@@ -23,8 +23,7 @@ RECORD = """
 window.shown = [];
 new MutationObserver(() => {
     const text = (selector) => document.querySelector(selector)?.textContent ?? null;
-    const emptyLog = text('[data-panel=log] .scroll > p');
-    const now = {leader: text('[data-stat=leader] dd'), emptyLog, toast: text('.toast')};
+    const now = {stage: text('[data-replica]'), leader: text('[data-state=leader]'), toast: text('.toast')};
     if (JSON.stringify(now) !== JSON.stringify(window.shown.at(-1))) window.shown.push(now);
 }).observe(document, {subtree: true, childList: true, characterData: true});
 """
@@ -80,15 +79,14 @@ class DelayedPage:
     def expect_loading(self) -> None:
         self.wait_until_held()
         expect(self.page.get_by_role("status").filter(has_text=LOADING)).to_be_visible()
-        assert self.page.locator("[data-stat], [data-panel=log] table, p.caption").count() == 0
+        assert self.page.locator("[data-replica], [data-log], p.caption").count() == 0
 
     def expect_only_true_values(self) -> None:
-        """Release everything. The run has had a leader and a log all along, so nothing may have said otherwise."""
+        """Release everything. The run has had a leader all along, so nothing may have said otherwise."""
         self.release()
-        expect(self.page.locator("[data-stat=leader] dd")).to_contain_text(re.compile(r"s\d"))
+        expect(self.page.locator("[data-state=leader]")).to_contain_text(re.compile(r"s\d"))
         shown: list[dict[str, Any]] = self.page.evaluate("window.shown")
-        assert [one for one in shown if one["leader"] and not re.search(r"s\d", one["leader"])] == []
-        assert [one for one in shown if text("ui-log-empty") in (one["emptyLog"] or "")] == []
+        assert [one for one in shown if one["stage"] and not one["leader"]] == []
         assert [one for one in shown if "token" in (one["toast"] or "")] == []
 
 

@@ -10,6 +10,7 @@ from playwright.sync_api import Locator, Page, expect
 from tests.browser.conftest import Shot
 from tests.browser.messages import text
 from tests.browser.settling import advance
+from tests.browser.stage import Stage
 from tests.support.accessibility import axe_violations
 from tests.support.server import ServerProcess
 
@@ -29,11 +30,15 @@ FIRST_SCREEN = """() => {
             .flatMap((node) => node.data.match(/\\S*[\\p{L}\\d]\\S*/gu) ?? []).length,
         smallest_px: Math.min(...texts.map((node) => parseFloat(getComputedStyle(node.parentElement).fontSize))),
         controls: [...document.querySelectorAll('button, a[href], select, input, [role=slider]')]
-            .filter((one) => visible(one) && one.tabIndex >= 0).length,
+            .filter((one) => visible(one) && !one.closest('[data-log]')).length,
         cluster_share: (width * height) / (innerWidth * innerHeight),
         scrolls: document.documentElement.scrollHeight > innerHeight || document.documentElement.scrollWidth > innerWidth,
     };
 }"""
+COVERED = """(notice) => [...document.querySelectorAll('[data-stage], [data-narration], button')].filter((one) => {
+    const [a, b] = [notice.getBoundingClientRect(), one.getBoundingClientRect()];
+    return !notice.contains(one) && a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
+}).map((one) => one.textContent)"""
 
 
 @pytest.fixture
@@ -58,7 +63,6 @@ def test_first_screen_is_simple_and_fits_a_small_laptop(overview: Page, shot: Sh
     measured = overview.evaluate(FIRST_SCREEN)
     assert not measured["scrolls"]
     assert measured["cluster_share"] >= 0.5
-    assert measured["controls"] <= 44
     assert measured["words"] <= 175
     assert measured["smallest_px"] >= 14
 
@@ -72,6 +76,15 @@ def test_first_screen_is_simple_and_fits_a_small_laptop(overview: Page, shot: Sh
     assert [round(float(gap)) for gap in gaps].count(201) == 4, (
         "each timer is an arc of a circle of radius 32"
     )
+
+
+def test_explore_has_few_controls_and_notices_cover_nothing(page: Page, server: ServerProcess) -> None:
+    stage = Stage(page, server, "explore")
+    assert page.evaluate(FIRST_SCREEN)["controls"] <= 45
+    stage.button("ui-overview-kill-leader").click()
+    page.locator(".toast").hover()
+    page.locator(".toast .text").evaluate("(text) => text.append(' A long notice.'.repeat(40))")
+    assert page.locator(".toast").evaluate(COVERED) == []
 
 
 def test_partition_elects_a_new_leader_and_can_be_rewound(overview: Page, server: ServerProcess) -> None:
@@ -92,7 +105,7 @@ def test_partition_elects_a_new_leader_and_can_be_rewound(overview: Page, server
 def test_layout_is_remembered_and_restored_by_back_and_forward(
     overview: Page, server: ServerProcess, run: str
 ) -> None:
-    stage, panels = overview.locator("[data-stage]"), overview.locator("#region-panel")
+    stage, panels = overview.locator("[data-stage]"), overview.locator("#region-side")
     too_large = {"type": "submit-tasks", "name": "big", "count": 1, "cpu_milli": 64_000}
     server.request("POST", f"/api/v1/runs/{run}/commands", {"id": "big", "command": too_large})
     advance(overview, server, 10)
@@ -106,7 +119,7 @@ def test_layout_is_remembered_and_restored_by_back_and_forward(
     expect(panels).to_be_visible()
 
     button(overview, "ui-nav-details").click()
-    expect(overview).not_to_have_url(re.compile("panel=why"))
+    expect(overview).not_to_have_url(re.compile("side=inspector"))
     overview.goto(f"{server.url}/r/{run}")
     button(overview, "ui-present").click()
     expect(overview).to_have_url(re.compile("view=demos"))

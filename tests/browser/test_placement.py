@@ -1,4 +1,4 @@
-"""Scheduling explanations, the Nodes and Workloads views, and profile comparison."""
+"""Pods, nodes and workloads in the inspector."""
 
 from __future__ import annotations
 
@@ -13,22 +13,18 @@ from tests.browser.dashboard import Dashboard
 from tests.browser.messages import pattern, starting, text
 from tests.browser.settling import advance
 from tests.support.server import ServerProcess
-from tests.support.workload_views import WEB, open_view, send_command, web_is_ready
+from tests.support.workload_views import WEB, send_command, web_is_ready
 
 
 def test_bound_pod_shows_its_scores(dashboard: Page, server: ServerProcess, shot: Shot) -> None:
     ui = Dashboard(dashboard)
     ui.submit_tasks("words", count=3, seconds=3000)
     advance(dashboard, server, 15)
-    ui.pods("words")
-    ui.expect_running("words", tasks=3, running=3)
+    ui.expect_running("words", 3)
     placed = ui.pods("words")
     pod = min(placed)
-    row = ui.tasks.locator("li:has(> button.name)").filter(has_text=pod)
-    row.get_by_role("button", name=text("ui-why-short")).click()
-    explanation_panel = dashboard.locator("section").and_(
-        dashboard.get_by_role("region", name=text("ui-view-why"), exact=True)
-    )
+    ui.inspector.get_by_role("button", name=pod).click()
+    explanation_panel = ui.inspector
     expect(explanation_panel.get_by_role("heading", name=pod)).to_be_visible()
     expect(dashboard).to_have_url(re.compile(f"pod=default%2F{pod}"))
     table = explanation_panel.get_by_role("table", name=text("ui-why-table"))
@@ -40,8 +36,8 @@ def test_bound_pod_shows_its_scores(dashboard: Page, server: ServerProcess, shot
     table.get_by_role("button", name=text("ui-field-node"), exact=True).click()
     expect(table.locator("tbody th")).to_have_text(["c1", "c2", "c3", "c4", "c5", "c6"])
     shot(dashboard, "why-placed")
-    # The URL restores the explanation.
-    dashboard.reload()
+    # A link to the former Scheduling view opens the same explanation.
+    dashboard.goto(dashboard.url.replace("side=inspector", "panel=why"))
     expect(explanation_panel.get_by_role("heading", name=pod)).to_be_visible()
 
 
@@ -59,11 +55,8 @@ def test_pending_pod_shows_suggestions(dashboard: Page, server: ServerProcess, r
         duration_ms=600_000,
     )
     advance(dashboard, server, 10)
-    ui.pods("big")
-    ui.tasks.get_by_role("button", name=text("ui-why-short")).click()
-    explanation_panel = dashboard.locator("section").and_(
-        dashboard.get_by_role("region", name=text("ui-view-why"), exact=True)
-    )
+    ui.find("big").locator("button.name").click()
+    explanation_panel = ui.inspector
     expect(
         explanation_panel.get_by_text("0/6 nodes are available: 6 Insufficient cpu.").first
     ).to_be_visible()
@@ -85,27 +78,13 @@ def test_pending_pod_shows_suggestions(dashboard: Page, server: ServerProcess, r
     ).to_be_visible()
 
 
-def test_nodes_are_cordoned_tainted_added_and_measured(
-    dashboard: Page, server: ServerProcess, shot: Shot
-) -> None:
+def test_nodes_are_tainted_and_added(dashboard: Page, server: ServerProcess, shot: Shot) -> None:
     ui = Dashboard(dashboard)
     ui.submit_tasks("words", count=12, seconds=3000)
     advance(dashboard, server, 20)
-    expect(ui.task_counts).to_contain_text(re.compile(f"^12 *{text('name-run')}"))
-    # Twelve equal tasks over six equal nodes: two each.
-    expect(ui.summary.locator("[data-stat=balance] dd")).to_have_text(re.compile(r"1\.00 .*1\.00 Jain"))
-    nodes = open_view(ui, text("ui-view-nodes"))
-    expect(
-        nodes.get_by_text(re.compile(r"\b12 \S+ " + pattern("ui-over-nodes", nodes=6, out="").pattern))
-    ).to_be_visible()
-    row = nodes.locator("[data-node=c3]")
-    expect(
-        row.get_by_role("img", name=text("ui-node-amounts", kind="cpu", requested=1, allocatable=4, used=""))
-    ).to_be_visible()
-    row.get_by_role("button", name=text("ui-node-actions", node="c3")).click()
-    dashboard.get_by_role("menuitem", name=text("ui-action-cordon")).click()
-    advance(dashboard, server, 4)
-    expect(row.get_by_text(text("ui-node-cordoned"))).to_be_visible()
+    ui.select("c3")
+    row = ui.inspector
+    expect(row).to_contain_text(re.compile(text("ui-field-requested") + " *1000m"))
     row.get_by_role("button", name=text("ui-node-actions", node="c3")).click()
     dashboard.get_by_role("menuitem", name=text("ui-action-taint")).click()
     dialog = dashboard.get_by_role("dialog", name=text("ui-taint-title", node="c3"))
@@ -115,26 +94,17 @@ def test_nodes_are_cordoned_tainted_added_and_measured(
     expect(dialog).to_be_hidden()
     advance(dashboard, server, 4)
     expect(row.get_by_text("disk=old:NoSchedule")).to_be_visible()
-    nodes.get_by_role("button", name=text("ui-add-node")).click()
+    for label in ("ui-inspector-cluster", "ui-add-node-custom"):
+        row.get_by_role("button", name=text(label)).click()
     dialog = dashboard.get_by_role("dialog", name=text("ui-add-node"))
     expect(dialog.get_by_label(text("ui-add-node-name"))).to_have_value("c7")
     dialog.get_by_role("button", name=text("ui-add-node")).click()
     expect(dialog).to_be_hidden()
     advance(dashboard, server, 10)
-    expect(nodes.locator("[data-node=c7]")).to_be_visible()
-    expect(
-        nodes.get_by_text(re.compile(r"\b12 \S+ " + pattern("ui-over-nodes", nodes=7, out="").pattern))
-    ).to_be_visible()
+    expect(ui.node("c7")).to_be_visible()
     shot(dashboard, "nodes")
-    # Shortcuts act on the selected node in any view, and every view and panel has a shortcut.
-    nodes.get_by_role("button", name="c7", exact=True).click()
-    dashboard.keyboard.press("k")
-    expect(ui.toast(text("ui-toast-kill-node", node="c7"))).to_be_visible()
-    for key, view in (("Shift+3", "bugs"), ("6", "why"), ("Shift+1", "events")):
-        dashboard.keyboard.press(key)
-        expect(ui.panel(view)).to_be_visible()
-    dashboard.keyboard.press("Shift+6")
-    expect(ui.panel("workloads").locator(":focus")).to_have_count(1)
+    dashboard.keyboard.press("Shift+7")
+    expect(row.locator(":focus")).to_have_count(1)
 
 
 def test_load_scales_a_deployment_and_shows_why(
@@ -143,14 +113,14 @@ def test_load_scales_a_deployment_and_shows_why(
     ui = Dashboard(dashboard)
     send_command(server, run, type="submit-manifest", manifest=json.dumps(WEB))
     advance(dashboard, server, 20)
-    workloads = open_view(ui, text("ui-view-workloads"))
-    row = workloads.get_by_role("button", name=web_is_ready(2))
+    workloads = ui.workload("web")
+    row = workloads.get_by_text(web_is_ready(2))
     expect(row).to_be_visible()
     slider = workloads.get_by_role("slider", name=text("ui-load"))
     slider.press("End")
     advance(dashboard, server, 70)
     # A load of eight cores on six pods that request 400m is far above the 50% target.
-    row = workloads.get_by_role("button", name=web_is_ready(6))
+    row = workloads.get_by_text(web_is_ready(6))
     expect(row).to_be_visible()
     expect(workloads.get_by_text("SuccessfulRescale").first).to_be_visible()
     expect(workloads.get_by_text(re.compile("above target")).first).to_be_visible()

@@ -59,10 +59,12 @@ def test_idle_log_is_readable_opens_by_keyboard_and_gets_traffic(page, server, i
     expect(page.locator("[data-log=s2] .entry", has_text="x=1")).to_be_focused()
 
     last = slots(page)[-1]
-    switch = page.get_by_role("switch", name=text("grid-traffic"))
-    switch.click()
-    expect(switch).to_be_checked()
+    menu = page.get_by_role("button", name=text("ui-transport-more"))
+    menu.click()
+    page.get_by_role("menuitem", name=text("ui-traffic-start")).click()
     server.play_to(idle, 220)
     expect(page.locator(f"[data-log=s1] [data-slot='{last + 3}']")).to_be_visible()
-    switch.click()
-    expect(switch).not_to_be_checked()
+    menu.click()
+    page.get_by_role("menuitem", name=text("ui-traffic-stop")).click()
+    menu.click()
+    expect(page.get_by_role("menuitem", name=text("ui-traffic-start"))).to_be_visible()

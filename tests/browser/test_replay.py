@@ -68,4 +68,4 @@ def test_exported_replay_plays_offline_and_is_read_only(replay: Page, shot: Shot
     ui.wait_until(TO_S)
     settled(replay)
     assert ui.leader() == leader
-    expect(ui.log.get_by_role("row").last).to_be_visible()
+    expect(ui.map.get_by_role("row").last).to_be_visible()

@@ -69,15 +69,14 @@ def words_in_svg(page: Page, part: str) -> set[str]:
     return {word for line in svg.itertext() for word in line.split()}
 
 
-def test_svg_of_the_stage_and_of_the_log_contains_text_and_paths(dashboard: Page) -> None:
+def test_svg_of_the_stage_and_of_a_panel_contains_text_and_paths(dashboard: Page) -> None:
     on_stage = {text("ui-cluster-queue"), *text("ui-overview-leader", node="s1").split()}
-    cells = Dashboard(dashboard).open("log").locator("[data-cell]")
-    expect(cells.last).not_to_be_empty()
+    expect(Dashboard(dashboard).open("spacetime").locator("canvas").first).to_be_visible()
     dashboard.get_by_role("button", name=text("ui-nav-share"), exact=True).click()
     assert on_stage <= words_in_svg(dashboard, "ui-keys-cluster")
-    in_log = words_in_svg(dashboard, "ui-view-log")
-    assert {"s1", "s5", *cells.last.inner_text().split()} <= in_log
-    assert text("ui-cluster-queue") not in in_log
+    in_panel = words_in_svg(dashboard, "ui-view-spacetime")
+    assert {"s1", "s5"} <= in_panel
+    assert text("ui-cluster-queue") not in in_panel
 
 
 @pytest.mark.patient

@@ -16,8 +16,6 @@ pytestmark = pytest.mark.run(scenario="single-decree")
 
 def test_a_value_is_proposed_and_followed(dashboard: Page, server: ServerProcess, shot: Shot) -> None:
     ui = Dashboard(dashboard)
-    expect(ui.summary.locator("[data-stat=decision]")).to_contain_text(text("ui-stat-undecided"))
-    expect(ui.summary.locator("[data-stat=leader]")).to_have_count(0)
     ui.select("a1")
     expect(ui.inspector.get_by_role("form", name=text("ui-ask-propose-value"))).to_have_count(0)
     ui.select("p1")
@@ -25,10 +23,7 @@ def test_a_value_is_proposed_and_followed(dashboard: Page, server: ServerProcess
     form.get_by_label(text("ui-field-value")).fill("blue")
     form.get_by_role("button", name=text("ui-ask-propose-value")).click()
     advance(dashboard, server, 10)
-    expect(ui.summary.locator("[data-stat=decision]")).to_contain_text("blue")
-    expect(ui.summary.locator("[data-stat=attempt-p1]")).to_contain_text(text("ui-phase-done", count="2/2"))
-    expect(ui.log.locator("thead th")).to_have_count(1)
-    expect(ui.log.locator("tbody")).to_contain_text("blue")
+    expect(ui.inspector).to_contain_text(text("ui-phase-done", count="2/2"))
     expect(dashboard.locator("[data-replica=l1]")).to_have_attribute("data-value", "blue")
     for step in (
         keywords("event-vote-opened", node="p1", ballot=..., of=5),

@@ -6,6 +6,7 @@ from playwright.sync_api import Locator, Page, expect
 
 from tests.browser.messages import text
 from tests.browser.settling import advance, pause
+from tests.browser.stage import choose_delivery
 from tests.support.server import ServerProcess
 
 
@@ -50,7 +51,7 @@ def test_teacher_enters_logs_and_a_student_plays_the_link(page: Page, server: Se
     page.get_by_role("button", name=text("stage-deliver-all")).click()
     expect(waiting(page).filter(has_text="→ s2")).to_have_count(2)
 
-    page.get_by_role("switch", name=text("stage-delivery")).click()
+    choose_delivery(page, "stage-delivery-automatic")
     expect(page.locator("[data-delivery]")).to_have_count(0)
     advance(page, server, 5)
     expect(page.locator("[data-status]")).to_contain_text(text("ui-overview-leader", node="s2"))

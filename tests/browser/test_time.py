@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import re
-
 import pytest
 from playwright.sync_api import Page, expect
 
@@ -34,7 +32,7 @@ def test_every_panel_shows_the_past_while_the_run_continues(
     leader = ui.wait_leader()
     ui.submit_tasks("later", count=6, seconds=3000)
     server.play_to(run, 25)
-    ui.expect_running("later", tasks=6, running=6)
+    ui.expect_running("later", 6)
     ui.wait_until(25)
 
     # Drag the timeline to before the first leader was elected.
@@ -46,11 +44,10 @@ def test_every_panel_shows_the_past_while_the_run_continues(
     dashboard.mouse.up()
     expect(ui.playback).to_contain_text(pattern("ui-ago", span=...))
     # The drag passed later moments, and its last position may still be loading.
-    expect(ui.summary.locator("[data-stat=leader] dd")).not_to_contain_text(re.compile(r"s\d"))
+    expect(ui.map.locator("[data-state=leader]")).to_have_count(0)
     expect(ui.clock).to_have_text("0.000")
     past_s = ui.now_s()
-    expect(ui.tasks).to_contain_text(text("ui-workload-none"))
-    expect(ui.log).to_contain_text(text("ui-log-empty"))
+    expect(ui.map.locator(".task, button.entry")).to_have_count(0)
     expect(ui.events_panel).to_be_visible()
     ui.wait_for(
         "(then) => [...document.querySelectorAll('[data-panel=events] time')]"
@@ -79,7 +76,7 @@ def test_every_panel_shows_the_past_while_the_run_continues(
     dashboard.keyboard.press("l")
     expect(ui.playback).to_contain_text(text("ui-live"))
     assert ui.now_s() > before
-    expect(ui.job("later")).to_contain_text("0/6")
+    ui.expect_running("later", 6)
 
 
 def test_steps_move_by_entry_and_message(dashboard: Page) -> None:
@@ -114,7 +111,7 @@ def test_the_run_survives_a_killed_server_and_a_reload(
     leader = ui.wait_leader()
     ui.submit_tasks("kept", count=4, seconds=1000)
     advance(page, dedicated_server, 15)
-    ui.expect_running("kept", tasks=4, running=4)
+    ui.expect_running("kept", 4)
     ui.select(leader)
     page.keyboard.press("k")
     killed_s = ui.wait_event(text("event-node-killed", node=leader))
@@ -129,7 +126,7 @@ def test_the_run_survives_a_killed_server_and_a_reload(
     frozen_s = ui.now_s()
     expect(banner).to_contain_text(text("ui-lost-frozen", at=f"{frozen_s:.3f}"))
     expect(page.locator("[data-connection]")).to_contain_text(text("ui-connection-lost"))
-    expect(ui.tasks.get_by_role("button", name=text("ui-workload-apply"))).to_be_disabled()
+    expect(ui.map.get_by_role("button", name=text("ui-cluster-add-task"))).to_be_disabled()
     page.keyboard.press("r")
     expect(page.locator(".toast.refused")).to_be_visible()
     shot(page, "lost")
@@ -141,13 +138,13 @@ def test_the_run_survives_a_killed_server_and_a_reload(
     ui.wait_until(frozen_s + 1)
     ui.wait_event(events_before[-1][1])
     assert ui.events()[-len(events_before) :] == events_before
-    expect(ui.job("kept")).to_contain_text("0/4")
+    ui.expect_running("kept", 4)
     entries_after = dedicated_server.request("GET", f"/api/v1/runs/{run}/entries?limit=5000")["entries"]
     assert entries_after[: len(seen)] == seen
 
     # A reload and a link to an entry also work.
     page.reload()
-    expect(ui.summary.locator("[data-stat=storage]")).to_contain_text("4/5")
+    expect(ui.crashed).to_have_count(1)
     ui.wait_event(events_before[-1][1])
     assert ui.events()[-len(events_before) :] == events_before
     ui.wait_until(frozen_s + 1)

@@ -95,6 +95,10 @@ def test_buttons_offer_every_command_of_the_solution(file):
         return command | {"type": command["type"].replace("restart-", "kill-")}
 
     check = recorded_exercise(file).check
+    if not check.actions:
+        on_cards = {"set-requests", "scale-object", "restart-rollout", "submit-manifest"}
+        assert {move["command"]["type"] for goal in check.goals for move in goal.solution} <= on_cards
+        return
     offered = [button(command) for command in check.actions]
     assert [
         move for goal in check.goals for move in goal.solution if button(move["command"]) not in offered

@@ -6,9 +6,6 @@ import re
 import uuid
 from typing import Any
 
-from playwright.sync_api import Locator
-
-from tests.browser.dashboard import Dashboard
 from tests.support.server import ServerProcess
 
 WEB: list[dict[str, Any]] = [
@@ -53,11 +50,6 @@ def send_command(server: ServerProcess, run: str, **command: Any) -> None:
     server.request("POST", f"/api/v1/runs/{run}/commands", {"id": str(uuid.uuid4()), "command": command})
 
 
-def open_view(ui: Dashboard, name: str) -> Locator:
-    """Open the wide view with this label."""
-    return ui.open_named(name)
-
-
 def web_is_ready(replicas: int) -> re.Pattern[str]:
-    """Match the row of the `web` Deployment once all its replicas are ready."""
-    return re.compile(rf"^Deployment web {replicas}\/{replicas} ")
+    """Match the summary of the `web` Deployment once all its replicas are ready."""
+    return re.compile(rf"^Deployment web\D+{replicas}\D+{replicas} ")

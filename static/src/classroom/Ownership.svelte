@@ -12,6 +12,7 @@ Says whose run is open, with one action such as "Make a copy".
   import { describeOwnership } from './ownership';
   import { project } from './projector';
 
+  let { acts = true, onaction }: { acts?: boolean; onaction?: () => void } = $props();
   const app = useApp();
   const run = $derived(app.meta?.run ?? '');
   const view = $derived(can('network') && app.loaded && !app.isTest && app.access !== null ? describeOwnership(app.access, run, wasCreatedHere(run)) : undefined);
@@ -24,8 +25,8 @@ Says whose run is open, with one action such as "Make a copy".
 
 {#if view !== undefined}
   {@const { label, action } = view}
-  {#if action === undefined}<p class="ownership" title={label}><b data-ownership>{label}</b></p>
-  {:else}<button class="ownership" title={label} onclick={singleClick(ACTIONS[action])}><b data-ownership>{label}</b> <span>{ui(`owner-action-${action}`)}</span></button>{/if}
+  {#if !acts || action === undefined}<p class="ownership" title={label}><b data-ownership>{label}</b></p>
+  {:else}<button class="ownership" title={label} onclick={singleClick(() => (void ACTIONS[action](), onaction?.()))}><b data-ownership>{label}</b> <span>{ui(`owner-action-${action}`)}</span></button>{/if}
 {/if}
 
 <style>

@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { LogScale } from './log_scale';
 import { roundStep, tickText, TimeScale } from './time_scale';
 import { duration, seconds, speedText } from './time_text';
 
@@ -8,13 +7,6 @@ describe('scales', () => {
     const scale = new TimeScale(10_000_000, 20_000_000, 500);
     expect(scale.toX(15_000_000)).toBe(250);
     expect(scale.usAt(scale.toX(12_345_678))).toBeCloseTo(12_345_678, 3);
-  });
-
-  it('speeds: equal distances are equal factors, and the ends are clamped', () => {
-    const speeds = new LogScale(0.05, 100);
-    expect([speeds.toFraction(0.05), speeds.toFraction(100), speeds.toFraction(1e9)]).toEqual([0, 1, 1]);
-    expect(speeds.toValue(speeds.toFraction(7))).toBeCloseTo(7, 9);
-    expect(speeds.toFraction(10) - speeds.toFraction(1)).toBeCloseTo(speeds.toFraction(100) - speeds.toFraction(10), 9);
   });
 
   it.each([
@@ -26,10 +18,10 @@ describe('scales', () => {
 
 describe('texts', () => {
   it.each([
-    [12_540_000, 50_000, '12.54'],
-    [12_000_000, 5_000_000, '12'],
-    [605_000_000, 5_000_000, '10:05'],
-    [3_725_000_000, 5_000_000, '1:02:05'],
+    [12_540_000, 50_000, '12.54 s'],
+    [12_000_000, 5_000_000, '12 s'],
+    [605_000_000, 5_000_000, '605 s'],
+    [3_725_000_000, 5_000_000, '3725 s'],
   ])('tick at %i us, every %i: %s', (us, step, text) => expect(tickText(us, step)).toBe(text));
 
   it.each([

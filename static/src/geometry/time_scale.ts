@@ -22,14 +22,8 @@ export function roundStep(spanUs: number, count: number): number {
   return [1, 2, 5, 10].map((factor) => factor * power).find((step) => step >= minStep)!;
 }
 
-/** Format a tick with enough decimals to distinguish it from its neighbours. Axes that reach ten minutes use minutes. */
-export function tickText(us: number, stepUs: number, axisEndUs = us): string {
-  if (axisEndUs >= 600_000_000 && stepUs >= 1_000_000) {
-    const s = Math.round(us / 1e6);
-    const rest = String(s % 60).padStart(2, '0');
-    const minutes = Math.floor(s / 60);
-    return minutes >= 60 ? `${Math.floor(minutes / 60)}:${String(minutes % 60).padStart(2, '0')}:${rest}` : `${minutes}:${rest}`;
-  }
+/** Format a tick in seconds, like the clock, with enough decimals to distinguish it from its neighbours. */
+export function tickText(us: number, stepUs: number): string {
   const digits = Math.max(0, Math.min(6, Math.ceil(-Math.log10(stepUs / 1e6))));
-  return (us / 1e6).toFixed(digits);
+  return `${(us / 1e6).toFixed(digits)} s`;
 }

@@ -22,10 +22,14 @@ export interface OpenPanels {
   side: string;
 }
 
-/** Replace the IDs of former panels: the map is now the stage, and the tasks are listed with the workloads. */
+/** Former panels, whose content is now on the stage and in the inspector. Released links and lessons name them. */
+export const KUBERNETES_PANELS: readonly string[] = ['nodes', 'workloads', 'why'];
+
+/** Replace the IDs of former panels. */
 export function withCurrentIds({ panel, side }: OpenPanels): OpenPanels {
-  const wide = panel === 'map' ? '' : panel;
-  return side === 'tasks' ? { panel: wide || 'workloads', side: '' } : { panel: wide, side };
+  const isFormer = KUBERNETES_PANELS.includes(panel);
+  const inspects = panel === 'why' || side === 'tasks' || (isFormer && side === '');
+  return { panel: isFormer || panel === 'map' ? '' : panel, side: inspects ? 'inspector' : side };
 }
 
 const PAGES: Readonly<Record<string, PageView>> = { '/runs': 'runs', '/measure': 'measure', '/learn': 'learn', '/practice': 'practice' };

@@ -124,8 +124,15 @@ export class AppState {
   );
   /** This viewer's latest command. */
   accepted = $state.raw<Accepted | null>(null);
+  /** The lesson's current step is an exercise that the reader solves with the cards of a Service and its workloads. */
+  exerciseUsesCards = $derived.by(() => {
+    const { lesson } = this;
+    const check = lesson?.model.steps[lesson.step]?.check;
+    return !!check && ['step', 'branch'].includes(lesson.mode) && this.kind('traffic').size > 0;
+  });
   /** A lesson keeps its run still until the reader's first command, so that they have time to act. */
-  heldByLesson = $derived(this.lesson !== undefined && this.accepted?.run !== this.meta?.run);
+  #awaitsReader = $derived(this.lesson !== undefined && this.accepted?.run !== this.meta?.run);
+  heldByLesson = $derived(this.#awaitsReader && !this.exerciseUsesCards);
   stepUnit = $state<StepUnit>('message');
   readonly toasts = new Toasts();
 
@@ -282,7 +289,7 @@ export class AppState {
     )
       await this.seek(() => this.timeline.goLive());
     const branches = this.onLessonRecording || (!this.live && this.canAct);
-    const resumes = (branches || this.heldByLesson) && this.spotlight === null;
+    const resumes = (branches || this.#awaitsReader) && this.spotlight === null;
     if (branches && !(await continueInBranch(this))) {
       // While connected, the attempt to branch has already shown its own error.
       return this.connection === 'connected'

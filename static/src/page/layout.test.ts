@@ -1,7 +1,8 @@
-import { beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import '../panels';
 import { localStore } from '../wire/storage';
 import { AppState } from './app.svelte';
+import { stageFocus } from './focus.svelte';
 import { chooseLayout, restoreLayout } from './layout';
 import { availablePanels, closeView, openView, showView, viewOnStage, viewKeys } from './views.svelte';
 
@@ -17,26 +18,25 @@ const shown = (app: AppState): string =>
   [openView(app, 'panel')?.id, openView(app, 'side')?.id].join(' ').trim();
 
 beforeEach(() => ['synod-layout', 'synod-panels'].forEach((key) => localStore.set(key, '')));
+afterEach(() => void (stageFocus.chosen = 'both'));
 
 describe('Details', () => {
   it.each([
     ['', '', '', ''],
     ['', 'panels', '', 'events'],
-    ['', 'panels', 'nodes,', 'nodes'],
+    ['', 'panels', 'nodes,', 'inspector'],
     ['', 'panels', 'not a choice', 'events'],
     ['?view=panels', '', '', 'events'],
     ['?view=panels&panel=spacetime&side=breakit', '', 'nodes,', 'spacetime bugs'],
     ['', 'panels', 'map,', 'events'],
-    ['', 'panels', 'map,tasks', 'workloads'],
+    ['', 'panels', 'map,tasks', 'inspector'],
     ['?panel=map&side=events', '', '', 'events'],
-    ['?side=tasks', '', '', 'workloads'],
-    ['?panel=log&side=tasks', '', '', 'log'],
-    ...['spacetime', 'operations', 'nodes', 'workloads', 'why', 'log'].map((id) => [
-      `?panel=${id}`,
-      '',
-      '',
-      id,
-    ]),
+    ['?side=tasks', '', '', 'inspector'],
+    ['?panel=log&side=tasks', '', '', 'inspector'],
+    ['?panel=why&side=events', '', '', 'inspector'],
+    ['?panel=log', '', '', ''],
+    ...['nodes', 'workloads', 'why'].map((id) => [`?panel=${id}`, '', '', 'inspector']),
+    ...['spacetime', 'operations'].map((id) => [`?panel=${id}`, '', '', id]),
     ...['events', 'checks', 'bugs', 'faults', 'clients', 'inspector'].map((id) => [
       `?side=${id}`,
       '',
@@ -56,28 +56,27 @@ describe('Details', () => {
     const app = visit('');
     chooseLayout(app, 'panels');
     expect(shown(app)).toBe('events');
-    showView(app, 'panel', 'log');
-    expect(location.search).toBe('?view=panels&side=events&panel=log');
-    expect(shown(visit(''))).toBe('log events');
+    showView(app, 'panel', 'operations');
+    expect(location.search).toBe('?view=panels&side=events&panel=operations');
+    expect(shown(visit(''))).toBe('operations events');
     chooseLayout(app, 'overview');
     expect(shown(visit(''))).toBe('');
     chooseLayout(app, 'panels');
-    expect(shown(app)).toBe('log events');
+    expect(shown(app)).toBe('operations events');
   });
 
   it('has at most seven tabs', () => expect(availablePanels(visit('')).length).toBeLessThanOrEqual(7));
 
   it.each([
     ['1', 'faults'],
-    ...['spacetime', 'operations', 'nodes', 'workloads', 'why', 'log'].map((id, at) => [
-      `${at + 2}`,
-      `${id} faults`,
+    ...['spacetime', 'operations'].map((id, at) => [`${at + 2}`, `${id} faults`]),
+    ...['events', 'checks', 'bugs', 'faults', 'clients'].map((id, at) => [
+      `Shift+${at + 1}`,
+      `operations ${id}`,
     ]),
-    ...['events', 'checks', 'bugs', 'faults', 'clients'].map((id, at) => [`Shift+${at + 1}`, `log ${id}`]),
-    ['Shift+6', 'workloads faults'],
-    ['Shift+7', 'log inspector'],
+    ['Shift+7', 'operations inspector'],
   ])('the key %s shows "%s"', (key, expected) => {
-    const app = visit('?panel=log&side=faults');
+    const app = visit('?panel=operations&side=faults');
     viewKeys(app)
       .find((binding) => binding.key === key)!
       .run(new KeyboardEvent('keydown'));
@@ -85,14 +84,24 @@ describe('Details', () => {
   });
 
   it.each([
-    ...['', 'overview', 'map', 'nonsense'].map((id) => [id, undefined]),
-    ...['spacetime', 'operations', 'nodes', 'workloads', 'why', 'log'].map((id) => [id, id]),
+    ['why', 'inspector'],
+    ...['', 'overview', 'map', 'nodes', 'workloads', 'log', 'nonsense'].map((id) => [id, undefined]),
+    ...['spacetime', 'operations'].map((id) => [id, id]),
   ])('a lesson or an embed that names "%s" replaces the stage with %s', (panel, expected) => {
     expect(viewOnStage(Object.assign(new AppState(), { panel }))?.id).toBe(expected);
   });
 
+  it.each(['?panel=nodes', '?panel=workloads', '?side=tasks'])(
+    '%s puts the emphasis on Kubernetes',
+    (search) => {
+      stageFocus.chosen = 'both';
+      visit(search);
+      expect(stageFocus.chosen).toBe('kubernetes');
+    },
+  );
+
   it('closes with its last panel', () => {
-    const app = visit('?panel=nodes&side=faults');
+    const app = visit('?panel=operations&side=faults');
     closeView(app, 'panel');
     expect([app.layout, shown(app)]).toEqual(['panels', 'faults']);
     closeView(app, 'side');

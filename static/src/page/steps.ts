@@ -1,4 +1,3 @@
-import { LogScale } from '../geometry/log_scale';
 import type { StepUnit } from '../history/timeline';
 import { formatMessage, ui } from '../i18n';
 import { isManual, waitingMessages, type Entities } from '../model/state';
@@ -56,7 +55,6 @@ async function replayFromStart(app: AppState): Promise<void> {
   app.timeline.replay(true);
 }
 
-export const SPEEDS = new LogScale(0.05, 100);
 const SPEED_STEPS = [0.05, 0.1, 0.2, 0.5, 1, 2, 5, 10, 20, 50, 100];
 
 export function setSpeed(app: AppState, speed: number): void {

@@ -1,7 +1,7 @@
 import { tick, type Component } from 'svelte';
 import type { AppState } from './app.svelte';
 import type { Lazy } from './lazy.svelte';
-import { preferences } from './address';
+import { KUBERNETES_PANELS, preferences } from './address';
 import { openPanels, showPanels } from './layout';
 import type { KeyBinding } from './keys.svelte';
 import { ui } from '../i18n';
@@ -16,6 +16,7 @@ export interface View {
   neutral?: boolean;
   /** The component that replaces this view in a test of node programs. */
   inTests?: Component | Lazy;
+  onlyInTests?: boolean;
 }
 
 /** The wide or the narrow place beside the stage. Each shows one panel at a time. */
@@ -36,7 +37,8 @@ export function registerPanels(panels: readonly Panel[]): void {
 
 export const viewsOf = (region: Region): readonly View[] => registry.flatMap((panel) => (panel.region === region ? panel.views : []));
 
-const hasView = (app: AppState, view: View): boolean => !app.isNeutral || view.neutral === true || (app.isTest && view.inTests !== undefined);
+const hasView = (app: AppState, view: View): boolean =>
+  view.onlyInTests ? app.isTest : !app.isNeutral || view.neutral === true || (app.isTest && view.inTests !== undefined);
 
 /** Return the panels that the open run has, each with only the views that it has. */
 export const availablePanels = (app: AppState): readonly Panel[] =>
@@ -50,11 +52,22 @@ const findView = (app: AppState, region: Region, id: string): View | undefined =
 export const openView = (app: AppState, region: Region): View | undefined => findView(app, region, openPanels(app)[region]);
 
 /** Return the view that a lesson, an embed or presenter mode shows in place of the stage, if any. */
-export const viewOnStage = (app: AppState): View | undefined => findView(app, 'panel', app.panel);
+export const viewOnStage = (app: AppState): View | undefined =>
+  app.panel === 'why' ? findView(app, 'side', 'inspector') : findView(app, 'panel', app.panel);
+
+/** Return the stage's topic if a lesson or an embed names a panel that the stage has replaced. */
+export const topicOnStage = (app: AppState): 'pods' | 'votes' | undefined =>
+  KUBERNETES_PANELS.includes(app.panel) ? 'pods' : app.panel === 'log' ? 'votes' : undefined;
 
 /** Show a view, opening Details if necessary. */
 export function showView(app: AppState, region: Region, id: string): void {
   showPanels(app, { ...openPanels(app), [region]: id });
+}
+
+/** Select something, or the whole cluster, and show it in the inspector. */
+export function inspect(app: AppState, kind: string | null = null, id = ''): void {
+  app.select(kind, id);
+  showView(app, 'side', 'inspector');
 }
 
 /** Close a panel. Closing the last one closes Details. */
@@ -67,16 +80,11 @@ export function closeView(app: AppState, region: Region): void {
 const SHORTCUTS: readonly { key: string; id: string; takesFocus?: boolean }[] = [
   { id: 'spacetime', key: '2' },
   { id: 'operations', key: '3' },
-  { id: 'nodes', key: '4' },
-  { id: 'workloads', key: '5' },
-  { id: 'why', key: '6' },
-  { id: 'log', key: '7' },
   { id: 'events', key: 'Shift+1' },
   { id: 'checks', key: 'Shift+2' },
   { id: 'bugs', key: 'Shift+3' },
   { id: 'faults', key: 'Shift+4' },
   { id: 'clients', key: 'Shift+5' },
-  { id: 'workloads', key: 'Shift+6', takesFocus: true },
   { id: 'inspector', key: 'Shift+7', takesFocus: true },
 ];
 

@@ -10,7 +10,6 @@ import { Lazy } from '../page/lazy.svelte';
 import { registerPanels, type View } from '../page/views.svelte';
 import Events from './events/Events.svelte';
 import Inspector from './inspector/Inspector.svelte';
-import Log from './cluster/LogView.svelte';
 import Inputs from './program/Inputs.svelte';
 import Result from './program/Result.svelte';
 
@@ -21,7 +20,7 @@ export const CURVES = new Lazy(() => import('./curves/Curves.svelte'));
 const view = (
   id: string,
   component: View['component'],
-  options: Pick<View, 'neutral' | 'inTests'> = {},
+  options: Pick<View, 'neutral' | 'inTests' | 'onlyInTests'> = {},
 ): View => ({
   id,
   component,
@@ -33,20 +32,11 @@ const view = (
 
 registerPanels([
   {
-    id: 'kubernetes',
-    region: 'panel',
-    views: [
-      view('workloads', new Lazy(() => import('./workloads/Workloads.svelte'))),
-      view('nodes', new Lazy(() => import('./nodes/Nodes.svelte'))),
-      view('why', new Lazy(() => import('./why/Why.svelte'))),
-    ],
-  },
-  {
     id: 'history',
     region: 'panel',
     views: [
       view('spacetime', new Lazy(() => import('./spacetime/SpaceTime.svelte')), { neutral: true }),
-      view('log', Log, { inTests: Inputs }),
+      view('log', Inputs, { onlyInTests: true }),
       view('operations', new Lazy(() => import('./operations/Operations.svelte'))),
     ],
   },

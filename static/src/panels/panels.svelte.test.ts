@@ -13,9 +13,7 @@ import Term from '../i18n/Term.svelte';
 import Events from './events/Events.svelte';
 import './index';
 import Inspector from './inspector/Inspector.svelte';
-import Log from './cluster/LogView.svelte';
 import Properties from './properties/Properties.svelte';
-import Workloads from './workloads/Workloads.svelte';
 
 const S = 1_000_000;
 
@@ -39,24 +37,6 @@ function page(script: (run: ToyRun) => void): AppState {
 }
 
 const onPage = (app: AppState) => ({ context: appContext(app) });
-
-describe('the log panel', () => {
-  it('reaches every slot a page at a time, and its menu opens the inspector', async () => {
-    const app = page((run) => run.until(3 * S));
-    render(Log, onPage(app));
-    const slots = () => screen.getAllByRole('columnheader').map((cell) => Number(cell.textContent));
-    const earlier = screen.getByRole<HTMLButtonElement>('button', { name: /earlier slot/ });
-    const seen = slots();
-    while (!earlier.disabled) {
-      await userEvent.click(earlier);
-      seen.push(...slots());
-    }
-    expect(new Set(seen)).toEqual(new Set([...app.kind('vote').values()].map(({ slot }) => slot)));
-    await userEvent.click(screen.getAllByRole('button', { name: /: s2, / })[0]!);
-    await userEvent.click(screen.getByText('Inspector'));
-    expect(app.selection).toEqual({ kind: 'slot', id: '481' });
-  });
-});
 
 describe('the events panel', () => {
   const story = (run: ToyRun) => (run.until(2 * S), run.kill('s2'), run.until(8 * S));
@@ -111,12 +91,7 @@ describe('the inspector', () => {
   });
 });
 
-describe('tasks and properties', () => {
-  it('an empty cluster shows a message and offers to submit work', () => {
-    render(Workloads, onPage(page((run) => run.until(S))));
-    expect(screen.getByRole('button', { name: /Apply a manifest/ })).toBeTruthy();
-  });
-
+describe('properties', () => {
   it('shows seven tiles, each with an accessible name', () => {
     render(Properties, onPage(page((run) => run.until(5 * S))));
     const names = screen.getAllByRole('button').map((tile) => tile.getAttribute('aria-label')?.split(':')[0]);

@@ -1,23 +1,24 @@
 <!--
 @component
-The challenge view: the part of the stage that the challenge is about, beside its goal and the actions that it allows.
+The challenge view: the part of the stage that the challenge is about, beside its goal.
 -->
 <script lang="ts">
+  import { MediaQuery } from 'svelte/reactivity';
   import { attempt } from '../challenges/attempt.svelte';
   import AttemptBand from '../challenges/AttemptBand.svelte';
   import { ui } from '../i18n';
   import { useApp } from '../page/app.svelte';
   import Cluster from '../panels/cluster/Cluster.svelte';
   import Navigation from '../panels/header/Navigation.svelte';
-  import { challengeButtons } from '../panels/overview/challenge_actions';
   import RepairActions from '../panels/overview/RepairActions.svelte';
   import Status from '../panels/overview/Status.svelte';
   import Playback from '../panels/playback/Playback.svelte';
-  import CommandButtons from '../widgets/CommandButtons.svelte';
   import GuidedLayout from './GuidedLayout.svelte';
+  import Toasts from './Toasts.svelte';
   import Waiting from './Waiting.svelte';
 
   const app = useApp();
+  const narrow = new MediaQuery('max-width: 860px');
 </script>
 
 <GuidedLayout label={ui('keys-cluster')} page={app.meta?.run}>
@@ -25,19 +26,21 @@ The challenge view: the part of the stage that the challenge is about, beside it
   {#snippet stage()}
     {#if app.loaded}<Cluster topic={attempt.topic} focused />{:else}<Waiting />{/if}
   {/snippet}
-  {#snippet below()}<div class="playback"><Playback /></div>{/snippet}
+  {#snippet below()}<div class="playback">
+      {#if narrow.current}<Toasts inline />{/if}
+      <div><Playback /></div>
+    </div>{/snippet}
   {#snippet reading()}
     <AttemptBand>
       {#if app.loaded}
         {#if app.disabledReason}<p>{app.disabledReason}</p>
         {:else if attempt.challenge?.objects.length}<RepairActions objects={attempt.challenge.objects} />
-        {:else}<CommandButtons
-            buttonsOf={(state) => challengeButtons(state, attempt.challenge?.may ?? [])}
-          />{/if}
+        {:else}<p>{ui(attempt.topic === 'pods' ? 'challenge-use-nodes' : 'challenge-use-replicas')}</p>{/if}
         {#if attempt.topic === 'votes'}<Status />{/if}
       {/if}
     </AttemptBand>
   {/snippet}
+  {#snippet footer()}{#if !narrow.current}<Toasts inline />{/if}{/snippet}
 </GuidedLayout>
 
 <style>

@@ -1,36 +1,29 @@
 <!--
 @component
-The toolbar of Details: the run's key figures, the tabs, and buttons for work, charts and shortcuts.
+The toolbar of Details: notices, the tabs, and buttons for charts and shortcuts.
 -->
 <script lang="ts">
+  import type { Snippet } from 'svelte';
   import { ui } from '../i18n';
   import { useApp } from '../page/app.svelte';
   import { curves } from '../page/curves.svelte';
   import { dialogs } from '../page/dialogs.svelte';
-  import Summary from '../panels/header/Summary.svelte';
   import Icon from '../widgets/Icon.svelte';
   import Connection from './Connection.svelte';
   import PanelTabs from './PanelTabs.svelte';
 
+  let { children }: { children?: Snippet } = $props();
   const app = useApp();
 </script>
 
 <section class="bar" aria-label={ui('nav-details')} id="details">
-  <div class="figures">
-    {#if app.loaded && !app.isNeutral}<Summary />{/if}
+  <div class="notices">
+    {@render children?.()}
   </div>
   <PanelTabs />
   <div class="tools">
     <Connection />
     {#if !app.isNeutral}
-      <button
-        class="ib"
-        aria-label={ui('submit-work')}
-        title="{ui('submit-work')} (N)"
-        onclick={() => dialogs.open('tasks')}
-      >
-        <Icon name="plus" />
-      </button>
       <button
         class="ib"
         aria-label={ui('charts-choose')}
@@ -58,7 +51,7 @@ The toolbar of Details: the run's key figures, the tabs, and buttons for work, c
     border-bottom: 1px solid var(--line);
     font-size: var(--t-13);
   }
-  .figures {
+  .notices {
     flex: 1 1 0;
     min-width: 0;
   }

@@ -12,13 +12,13 @@ the URL's fragment, or of the default cluster, with the usual actions. Either ca
   import { spanColour, spansOf } from '../panels/playback/scene';
   import { ui } from '../i18n';
   import { type AppState, provideApp } from '../page/app.svelte';
-  import { preferences } from '../page/address';
+  import { KUBERNETES_PANELS, preferences } from '../page/address';
   import { curves } from '../page/curves.svelte';
   import { parseEmbedUrl } from '../page/embedded';
   import { SeekQueue } from '../page/lockstep';
   import { startAnimationLoop } from '../page/animation_loop.svelte';
   import { playOrPause } from '../page/steps';
-  import { componentOf, viewOnStage, viewsOf } from '../page/views.svelte';
+  import { componentOf, topicOnStage, viewOnStage, viewsOf } from '../page/views.svelte';
   import Icon from '../widgets/Icon.svelte';
   import LazyView from '../widgets/LazyView.svelte';
   import Toasts from './Toasts.svelte';
@@ -48,7 +48,7 @@ the URL's fragment, or of the default cluster, with the usual actions. Either ca
   const isOwn = routePath() === '/embed';
   /** A narrow stage has the tasks below the replicas, and a short frame with actions has no room for them. */
   const isCramped = new MediaQuery('(max-width: 1023px) and (max-height: 779px)');
-  const parsed = parseEmbedUrl(location, ['overview', 'map', ...viewsOf('panel').map(({ id }) => id)]);
+  const parsed = parseEmbedUrl(location, ['overview', 'map', ...KUBERNETES_PANELS, ...viewsOf('panel').map(({ id }) => id)]);
   const params = isOwn || typeof parsed === 'string' ? undefined : parsed;
   const fromUs = params?.fromUs ?? 0;
   const view = $derived(viewOnStage(app));
@@ -166,7 +166,7 @@ the URL's fragment, or of the default cluster, with the usual actions. Either ca
     {#if app.loaded && isOwn}
       <Cluster topic={isCramped.current ? 'votes' : undefined} />
     {:else if app.loaded && app.failure === null}
-      <LazyView of={view ? componentOf(app, view) : Cluster} />
+      {#if view}<LazyView of={componentOf(app, view)} />{:else}<Cluster topic={topicOnStage(app)} />{/if}
       {#if curves.visible && !app.isNeutral}<LazyView of={CURVES} fixed={!params?.follows} />{/if}
       <Caption />
       {#if params?.follows && !app.isNeutral}
@@ -176,13 +176,13 @@ the URL's fragment, or of the default cluster, with the usual actions. Either ca
     {:else}
       <Waiting />
     {/if}
-    {#if !isOwn}<Toasts />{/if}
+    {#if !isOwn}<Toasts inline />{/if}
   </section>
   {#if isOwn}
     <div class="controls">
       {#if app.loaded}{#if inDemo}<Caption />{:else}<Status />{/if}<FollowStrip /><QuickActions />{/if}
       <a href={publicUrl('/') + location.hash} target="_blank">Synod</a>
-      <Toasts />
+      <Toasts inline />
     </div>
   {/if}
   {#if app.loaded && !params?.follows && (isOwn || !inDemo)}<div class="timeline"><Playback excerpt={isOwn ? undefined : { fromUs, toUs, onplay: play }} /></div>{/if}
@@ -201,12 +201,10 @@ the URL's fragment, or of the default cluster, with the usual actions. Either ca
   .loading { position: absolute; inset: 0; display: flex; }
   /* Hide shortcut hints. The parent page handles keys. */
   .embed:not(.own) :global(kbd), .embed :global([role='status'] > a[href$='runs']) { display: none; }
-  .embed :global(.toasts) { bottom: calc(38px * var(--zoom)); }
   .own { background: var(--surface); font-size: var(--t-14); }
   .own .r-map { overflow: auto; }
   .own .timeline { height: 66px; }
   .controls { position: relative; display: flex; flex-wrap: wrap; align-items: center; gap: 0 var(--s-4); padding: 0 10px 8px; }
   .controls > :global(:is(.status, .follow, .demo)) { flex: 1 1 100%; min-width: 0; }
-  .controls :global(.toasts) { bottom: 100%; }
   .controls a { margin-left: auto; color: var(--ink-2); }
 </style>

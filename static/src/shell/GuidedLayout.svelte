@@ -10,7 +10,6 @@ The layout of lessons and challenges: the stage beside a column of text. It fits
   import { keys } from '../page/keys.svelte';
   import Disconnected from './Disconnected.svelte';
   import { stageKeys } from './stage_keys';
-  import Toasts from './Toasts.svelte';
 
   interface Props {
     /** The stage's accessible name. */
@@ -57,7 +56,6 @@ The layout of lessons and challenges: the stage beside a column of text. It fits
     <div class="figure">
       <section class="stage" class:view id="region-panel" aria-label={label} data-stage>
         {@render stage()}
-        <Toasts />
       </section>
       {#if app.loaded}<FollowStrip padded />{@render below()}{/if}
     </div>
@@ -107,8 +105,9 @@ The layout of lessons and challenges: the stage beside a column of text. It fits
     overflow: hidden;
     font-size: var(--t-13);
   }
-  .stage :global(.toasts) {
-    bottom: var(--s-2);
+  .column :global(.toast) {
+    margin-bottom: var(--s-1);
+    font-size: var(--t-14);
   }
   .column {
     border-left: 1px solid var(--line);

@@ -13,7 +13,7 @@ The lesson view: the drawing, or the view that the step names, beside the step's
   import { useApp } from '../page/app.svelte';
   import { dialogs } from '../page/dialogs.svelte';
   import { keys } from '../page/keys.svelte';
-  import { viewOnStage } from '../page/views.svelte';
+  import { topicOnStage, viewOnStage } from '../page/views.svelte';
   import Cluster from '../panels/cluster/Cluster.svelte';
   import Events from '../panels/events/Events.svelte';
   import Inspector from '../panels/inspector/Inspector.svelte';
@@ -27,6 +27,7 @@ The lesson view: the drawing, or the view that the step names, beside the step's
   import { can } from '../wire/backend';
   import { isDemo } from '../wire/catalog';
   import GuidedLayout from './GuidedLayout.svelte';
+  import Toasts from './Toasts.svelte';
   import Waiting from './Waiting.svelte';
 
   const app = useApp();
@@ -39,7 +40,10 @@ The lesson view: the drawing, or the view that the step names, beside the step's
   const check = $derived(course.step?.check);
   const offersUsualActions = $derived(
     check
-      ? check.actions.length === 0 && app.canCreate && (onBranch || course.phase(app) === 'step')
+      ? check.actions.length === 0 &&
+          !app.exerciseUsesCards &&
+          app.canCreate &&
+          (onBranch || course.phase(app) === 'step')
       : onBranch,
   );
 
@@ -62,7 +66,7 @@ The lesson view: the drawing, or the view that the step names, beside the step's
   {#snippet stage()}
     {#if !app.loaded}{#if course.failed === null}<Waiting />{/if}
     {:else if view}<LazyView of={view.component} />
-    {:else}<Cluster topic={isPodDemo ? 'pods' : undefined} />{/if}
+    {:else}<Cluster topic={isPodDemo ? 'pods' : app.look?.view ? topicOnStage(app) : undefined} />{/if}
   {/snippet}
   {#snippet below()}
     {#if panel === 'properties'}<section class="properties" aria-label={ui('properties-title')}>
@@ -87,8 +91,8 @@ The lesson view: the drawing, or the view that the step names, beside the step's
         <Inspector />
       </section>{/if}
     {#if course.lesson !== null}<div class="footer">
-        <LessonPoll /><LessonButtons bind:this={buttons} />
-      </div>{/if}
+        <Toasts inline /><LessonPoll /><LessonButtons bind:this={buttons} />
+      </div>{:else}<Toasts inline />{/if}
   {/snippet}
 </GuidedLayout>
 

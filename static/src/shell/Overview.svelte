@@ -5,6 +5,7 @@ Details opens one or two panels beside the stage, and shows a challenge's goal b
 -->
 <script lang="ts">
   import { onMount, tick, untrack } from 'svelte';
+  import { MediaQuery } from 'svelte/reactivity';
   import { attempt } from '../challenges/attempt.svelte';
   import AttemptBand from '../challenges/AttemptBand.svelte';
   import { following } from '../follow/following.svelte';
@@ -12,6 +13,7 @@ Details opens one or two panels beside the stage, and shows a challenge's goal b
   import { ui } from '../i18n';
   import { useApp } from '../page/app.svelte';
   import { curves } from '../page/curves.svelte';
+  import { stageFocus } from '../page/focus.svelte';
   import { keys } from '../page/keys.svelte';
   import { restoreLayout } from '../page/layout';
   import { openView, showView } from '../page/views.svelte';
@@ -42,6 +44,14 @@ Details opens one or two panels beside the stage, and shows a challenge's goal b
   const details = $derived(app.layout === 'panels');
   const hasPanel = $derived(openView(app, 'panel') !== undefined);
   const hasSide = $derived(openView(app, 'side') !== undefined);
+  const wide = new MediaQuery('min-width: 1024px');
+  const noticesInBar = $derived(details && wide.current);
+  let stageWidth = $state(0);
+  /** Where only two drawings fit beside History, it takes the place of the log. The replicas, nodes and results stay in view. */
+  const focused = $derived(hasPanel && wide.current && stageWidth >= 700 && stageWidth < 950);
+  const topic = $derived(
+    attempt.topic ?? (focused && stageFocus.chosen === 'consensus' ? 'votes' : undefined),
+  );
 
   onMount(() => keys.add(stageKeys(app)));
 
@@ -79,14 +89,14 @@ Details opens one or two panels beside the stage, and shows a challenge's goal b
       </p>{:else if app.stored && app.loaded && !app.talkStep}<Recording />{/if}
   </div>
   <main class:details class:has-panel={hasPanel} class:has-side={hasSide}>
-    <section class="stage" aria-label={ui('keys-cluster')} data-stage>
+    <section class="stage" aria-label={ui('keys-cluster')} data-stage bind:clientWidth={stageWidth}>
       {#if !app.loaded}<Waiting />
-      {:else}<Cluster topic={attempt.topic} {QuestionBar} />{#if curves.visible}<LazyView
-            of={CURVES}
-          />{/if}{/if}
+      {:else}<Cluster {topic} {focused} {QuestionBar} />{#if curves.visible}<LazyView of={CURVES} />{/if}{/if}
     </section>
     {#if app.loaded && attempt.challenge !== null}<div class="goal"><AttemptBand /></div>{/if}
-    {#if details}<DetailsBar /><Panel region="panel" /><Panel region="side" />{/if}
+    {#if details}<DetailsBar>
+        {#if noticesInBar}<Toasts inline />{/if}
+      </DetailsBar><Panel region="panel" /><Panel region="side" />{/if}
     <div class="controls" class:following={following.active} class:stepping={following.stepping}>
       {#if app.loaded}
         {#if app.isTest}<div class="verdict"><Verdict /></div>{/if}
@@ -98,7 +108,7 @@ Details opens one or two panels beside the stage, and shows a challenge's goal b
         </div>
         {#if !following.stepping}{#if app.isNeutral}<Summary />{:else}<QuickActions />{/if}{/if}
       {/if}
-      <Toasts />
+      {#if !noticesInBar}<Toasts inline />{/if}
     </div>
     {#if app.isTest || !app.isNeutral}
       <section class="properties" aria-label={ui('properties-title')}>
@@ -142,7 +152,7 @@ Details opens one or two panels beside the stage, and shows a challenge's goal b
       var(--panel) var(--side);
   }
   .has-panel {
-    --panel: minmax(calc(600px * var(--zoom)), 1fr);
+    --panel: max(570px * var(--zoom), 44%);
   }
   .has-side {
     --side: calc(350px * var(--zoom));
@@ -184,9 +194,12 @@ Details opens one or two panels beside the stage, and shows a challenge's goal b
   .controls > :global(.stats) {
     flex: 1 1 30em;
   }
-  .controls :global(.toasts) {
-    bottom: 7px;
-    max-width: calc(100% - 640px * var(--zoom));
+  .controls > :global(.toasts) {
+    flex: 1 1 26em;
+  }
+  /* An empty live region must stay in the page, but needs no room. */
+  .controls > :global(.toasts:not(:has(*))) {
+    position: absolute;
   }
   .following > .narration {
     display: flex;
@@ -200,11 +213,9 @@ Details opens one or two panels beside the stage, and shows a challenge's goal b
   .stepping.controls {
     padding-bottom: 0;
   }
-  @media (min-width: 1024px) {
-    /* Notices must not cover Next and Back. */
-    .stepping.controls :global(.toasts) {
-      bottom: -43px;
-    }
+  /* A notice must not move Next and Back. */
+  .stepping > :global(.toasts) {
+    order: -1;
   }
   .properties {
     grid-area: properties;
@@ -226,7 +237,7 @@ Details opens one or two panels beside the stage, and shows a challenge's goal b
       border-bottom: 1px solid var(--line);
     }
   }
-  /* The panels need the height of a short window, so the sentence and the actions share a row, and notices move down. */
+  /* The panels need the height of a short window, so the sentence and the actions share a row. */
   @media (min-width: 1280px) and (max-height: 779px) {
     .details .controls {
       min-height: 0;
@@ -234,9 +245,6 @@ Details opens one or two panels beside the stage, and shows a challenge's goal b
     }
     .details .narration {
       flex-basis: 30em;
-    }
-    .details:has(> .properties) .controls :global(.toasts) {
-      bottom: -43px;
     }
   }
   /* Three columns do not fit, so the narrow panel moves below the stage. */
@@ -283,9 +291,8 @@ Details opens one or two panels beside the stage, and shows a challenge's goal b
     .verdict {
       margin: 0 -10px;
     }
-    .controls :global(.toasts) {
-      bottom: calc(100% + 6px);
-      max-width: calc(100% - 32px);
+    .controls > :global(.toasts) {
+      order: -1;
     }
     footer {
       position: sticky;

@@ -39,7 +39,7 @@ The open panel of a region, with a switch if it has several views. It renders no
         {#each views as one (one.id)}
           <button
             aria-pressed={one === view}
-            title="{one.label} ({viewShortcut(one)})"
+            title={viewShortcut(one) && `${one.label} (${viewShortcut(one)})`}
             onclick={() => showView(app, region, one.id)}
           >
             {one.label}

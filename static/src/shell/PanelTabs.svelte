@@ -10,6 +10,7 @@ The tabs of Details. One wide and one narrow panel can be open together. A tab's
 <script lang="ts">
   import { ui } from '../i18n';
   import { useApp } from '../page/app.svelte';
+  import { showPanels } from '../page/layout';
   import { availablePanels, closeView, openView, showView, type Panel } from '../page/views.svelte';
   import Icon from '../widgets/Icon.svelte';
 
@@ -22,7 +23,11 @@ The tabs of Details. One wide and one narrow panel can be open together. A tab's
   });
 
   function open({ id, region, views }: Panel): void {
-    showView(app, region, (views.find((view) => view.id === lastViews[id]) ?? views[0]!).id);
+    const view = (views.find((one) => one.id === lastViews[id]) ?? views[0]!).id;
+    // Beside two panels, a laptop has no room for the whole stage.
+    const isAlone = region === 'panel' && !app.isNeutral && matchMedia('(max-width: 1599px)').matches;
+    if (isAlone) showPanels(app, { panel: view, side: '' });
+    else showView(app, region, view);
   }
 
   function onClick({ target }: MouseEvent, panel: Panel): void {

@@ -3,7 +3,6 @@
 Toasts for recent actions and errors, in the band below the stage, with Undo.
 -->
 <script lang="ts">
-  import { fly } from 'svelte/transition';
   import { useApp } from '../page/app.svelte';
   import type { Toast } from '../page/toasts.svelte';
   import { ui } from '../i18n';
@@ -11,6 +10,8 @@ Toasts for recent actions and errors, in the band below the stage, with Undo.
   import Icon from '../widgets/Icon.svelte';
   import { iconOf } from '../widgets/icons';
 
+  /** `inline` gives the latest notice its own room, as every page with a stage must. Otherwise, notices float. */
+  let { inline = false }: { inline?: boolean } = $props();
   const app = useApp();
   const undoable = $derived(app.toasts.list.findLast((toast) => toast.undo !== undefined)?.id);
 
@@ -20,10 +21,10 @@ Toasts for recent actions and errors, in the band below the stage, with Undo.
   }
 </script>
 
-<div class="toasts" role="status" aria-live="polite">
+<div class="toasts" class:inline role="status" aria-live="polite">
   <EngineNotice />
   {#each app.toasts.list as toast (toast.id)}
-    <div class="toast" class:refused={toast.tone === 'refused'} role="group" transition:fly={{ y: 8, duration: 160 }}
+    <div class="toast" class:refused={toast.tone === 'refused'} role="group"
       onpointerenter={() => app.toasts.pause(toast.id)} onpointerleave={() => app.toasts.resume(toast.id)}
       onfocusin={() => app.toasts.pause(toast.id)} onfocusout={() => app.toasts.resume(toast.id)}>
       <span class="ti"><Icon name={toast.tone === 'refused' ? 'warning' : iconOf(toast.icon)} size={14} /></span>
@@ -48,10 +49,13 @@ Toasts for recent actions and errors, in the band below the stage, with Undo.
   .ti { color: var(--ink-2); display: flex; }
   .refused .ti { color: var(--bad); }
   .refused { font-weight: 500; }
-  .text { padding: 7px 0; line-height: 18px; }
+  .text { padding: 7px 0; line-height: 18px; overflow-wrap: anywhere; }
   .undo { flex: none; height: 28px; padding: 0 10px; border-radius: var(--r-1); font-weight: 600; display: flex; gap: 6px; align-items: center; color: var(--accent-ink); }
   a { font-weight: 600; color: var(--accent-ink); }
   .undo:hover { background: var(--surface-3); }
+  .inline { position: static; min-width: 0; max-width: 100%; }
+  .inline .toast { min-height: 32px; background: var(--surface-2); box-shadow: none; }
+  .inline .toast:not(:last-child) { display: none; }
   /* A small window fits only one toast. An earlier, undismissed one reappears afterwards. */
   @media (max-width: 1279px), (max-height: 779px) { .toast:not(:last-child) { display: none; } }
 </style>

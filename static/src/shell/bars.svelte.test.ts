@@ -1,10 +1,10 @@
 import { fireEvent, screen } from '@testing-library/svelte';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { ui } from '../i18n';
-import { choose, click, openPage, refusal, shown } from '../page/component.testing';
+import { click, openPage, refusal, shown } from '../page/component.testing';
 import Connection from './Connection.svelte';
 import Disconnected from './Disconnected.svelte';
-import FocusSwitch from '../panels/header/FocusSwitch.svelte';
+import ViewMenu from '../panels/header/ViewMenu.svelte';
 import QuestionBar from './QuestionBar.svelte';
 import Toasts from './Toasts.svelte';
 import '../learn/Question.svelte';
@@ -85,17 +85,12 @@ it.each([
   expect([dismiss.mock.calls, action.mock.calls.length]).toEqual([[[id]], calls]);
 });
 
-it.each([
-  [true, 'overview', click],
-  [true, 'panels', choose],
-  [false, 'overview', choose],
-] as const)('chooses the emphasis (wide: %s, layout: %s)', async (matches, layout, pick) => {
-  const { app, show } = await openPage();
-  vi.stubGlobal('matchMedia', () => Object.assign(new EventTarget(), { matches }));
+it('chooses the emphasis', async () => {
+  const { show } = await openPage();
   onTestFinished(() => stageFocus.choose('both'));
-  app.layout = layout;
-  await show(FocusSwitch);
-  await pick('Kubernetes');
+  await show(ViewMenu, { hasEmphasis: true });
+  await click('View: Both');
+  await click('Kubernetes');
   expect(location.search).toContain('focus=kubernetes');
-  expect(shown('[aria-pressed=true]')).toBe(pick === click ? '[Kubernetes]' : '');
+  expect(shown('[data-view-menu]')).toBe('[View: Kubernetes]');
 });

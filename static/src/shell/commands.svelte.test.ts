@@ -30,11 +30,9 @@ import { isEdit } from '../panels/faults/hold';
 import Nemesis from '../panels/faults/Nemesis.svelte';
 import { activeFaults } from '../panels/faults/scene';
 import * as keys from '../panels/inspector/keys';
-import NetworkConditions from '../panels/inspector/NetworkConditions.svelte';
 import Rate from '../panels/inspector/Rate.svelte';
 import Automation from '../panels/nodes/Automation.svelte';
 import { quickActions } from '../panels/overview/actions';
-import TrafficSwitch from '../panels/overview/TrafficSwitch.svelte';
 import { addNode, startService } from '../panels/tasks/commands';
 import { scoringMenu, work, workloadMenu } from '../panels/tasks/menus';
 import ServiceControls from '../panels/tasks/ServiceControls.svelte';
@@ -256,8 +254,7 @@ async function checkForms(page: Page): Promise<void> {
     Object.keys(keys.FIELDS).map((kind) => keys.commandOf(kind as keys.Kind, 'w1', values)),
   );
   await page.checkControls(Rate, { client: 'w1' });
-  for (const panel of [Automation, Nemesis, NetworkConditions, TaskButtons, TrafficSwitch])
-    await page.checkControls(panel, {});
+  for (const panel of [Automation, Nemesis, TaskButtons]) await page.checkControls(panel, {});
   await page.apply(0, { type: 'set-delivery', manual: true }, { type: 'time-out-node', node: 's2' });
   await page.checkControls(Delivery, {});
 }
@@ -355,7 +352,8 @@ it('keeps a task waiting for a gap until a node is added', async () => {
   expect(textsOf('[data-note=filtered]')).toHaveLength(6);
   await click(ui('cluster-queue-why'));
   expect(textsOf('[data-waiting]')[0]).toContain(work('fragmented', { total: '7 CPU' }));
-  await click(work('add-node'));
+  await click(ui('nodes-menu', { scoring: work('scoring-spread') }));
+  await fireEvent.click(screen.getByRole('menuitem', { name: ui('add-node') }));
   await page.showStage(10);
   expect(textsOf('[data-compute=c7][data-tasks="1"]')).toHaveLength(1);
 });

@@ -10,7 +10,6 @@ import { formatMessage, ui, useProtocolTerms } from '../i18n';
 import { AppState, appContext } from '../page/app.svelte';
 import { showTimeline, stubSize } from '../page/testing';
 import Cluster from '../panels/cluster/Cluster.svelte';
-import Summary from '../panels/header/Summary.svelte';
 import Status from '../panels/overview/Status.svelte';
 import Properties from '../panels/properties/Properties.svelte';
 
@@ -43,7 +42,6 @@ function show(name: string, atS: number): void {
   showTimeline(app, timeline);
   const options = { context: appContext(app), props: {} };
   render(Cluster, options);
-  render(Summary, options);
   render(Status, options);
   render(Properties, options);
 }
@@ -63,7 +61,6 @@ it('reports full disks as an outage in every part', () => {
   expect(tile('availability')).toContain(ui('status-down'));
   expect(tile('fault-tolerance')).toMatch(new RegExp(`${ui('no-quorum')}.*${cause}`));
   expect(tile('performance')).toContain(ui('no-commits'));
-  expect(textOf('[data-stat=storage] dd')).toBe(`2/5${ui('stat-needed', { needed: 3 })}`);
 });
 
 it('is healthy after healing, with the same latency in the summary and the tile', () => {
@@ -71,16 +68,13 @@ it('is healthy after healing, with the same latency in the summary and the tile'
   expect(tile('availability')).toContain(ui('status-healthy'));
   expect(tile('fault-tolerance')).toContain('2 replicas, 5 nodes');
   expect(all('[data-status] .alarming')).toEqual([]);
-  expect(tile('performance')).toContain(
-    `p50 / p99: ${/\d+ \/ \d+/.exec(textOf('[data-stat=latency] dd'))![0]} ms`,
-  );
+  expect(tile('performance')).toMatch(/p50 \/ p99: \d+ \/ \d+ ms/);
 });
 
 it('says who is cut off and who is down', () => {
   show('cut off', 15);
   const problems = [ui('problem-cut-off', { nodes: ['s1', 's2'] }), ui('problem-down', { nodes: 's4' })];
   expect(textOf('[data-status] > p')).toContain(problems.join(ui('health-separator')));
-  expect(textOf('[data-stat=compute]')).toContain('2 cut off');
 });
 
 it.each([

@@ -16,7 +16,6 @@ term-heartbeat = A heartbeat is a periodic message that shows the leader is aliv
 term-pre-vote = A pre-vote first checks that other replicas have also lost the leader, so that one isolated replica cannot disrupt the cluster.
 term-no-op = A no-op is an empty command that a new leader uses to fill a gap in the log.
 term-lease = A lease is a compute node's heartbeat record in the store. When it expires, the node's status becomes unknown.
-term-tasks-over-nodes = Task balance shows how evenly running tasks are spread over the nodes that are up. The first number is the busiest node divided by the mean (1.00 is even, 2.00 is twice its share). The second is Jain's fairness index (1.00 is even, 1/n is everything on one of n nodes). Nodes that are cut off count; nodes that are down or paused do not. Finished tasks do not count, even if there is no leader to record that they finished.
 term-taint = A taint keeps pods away from a node unless they tolerate it.
 term-toleration = A toleration lets a pod be scheduled on, or stay on, a node with a taint. It can have a time limit.
 term-eviction = An eviction deletes a pod from a node, for example one that has been unreachable too long, so that a replacement can run elsewhere.

@@ -1,16 +1,13 @@
 # The Kubernetes half of the stage: tasks, results, capacity and workloads.
 
-work-focus = Emphasis
 work-focus-consensus = Consensus
 work-focus-both = Both
 work-focus-kubernetes = Kubernetes
 work-task-menu = Choose the size, number or computation
 work-client = Client that gets the result
 work-other-work = Manifest, trace or real cluster…
-work-add-node = + Node
 work-add-deployment = + Deployment
 work-fail-zone = Fail zone { $zone }
-work-scoring = How the scheduler scores nodes
 work-scoring-spread = Spread
 work-scoring-pack = Pack
 work-scoring-own = Custom

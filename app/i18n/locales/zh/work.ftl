@@ -1,16 +1,13 @@
 # The Kubernetes half of the stage: tasks, results, capacity and workloads.
 
-work-focus = 侧重
 work-focus-consensus = 共识
 work-focus-both = 两者
 work-focus-kubernetes = Kubernetes
 work-task-menu = 选择大小、数量或计算内容
 work-client = 接收结果的客户端
 work-other-work = 清单、负载轨迹或真实集群…
-work-add-node = + 节点
 work-add-deployment = + Deployment
 work-fail-zone = 使可用区 { $zone } 宕机
-work-scoring = 调度器如何为节点打分
 work-scoring-spread = 分散
 work-scoring-pack = 装箱
 work-scoring-own = 自定义

@@ -27,8 +27,8 @@ steps:
     claim: {all_up: true, pods: 5}
     look: {panel: pod}
   - title: {en: "Submit", zh: "提交"}
-    watch: {en: "We submit one task. Watch the queue.", zh: "我们提交一个任务。注意观察队列。"}
-    do: {type: submit-tasks, name: job-1, count: 1, cpu_milli: 2000, memory_mib: 4000, duration_ms: 4000}
+    watch: {en: "Client w1 submits one task. Watch the queue.", zh: "客户端 w1 提交一个任务。注意观察队列。"}
+    do: {type: submit-tasks, client: w1, name: job-1, count: 1, cpu_milli: 2000, memory_mib: 4000, duration_ms: 4000}
     until: {job_exists: job-1}
     say:
       en: "A **Job** asks for tasks to be run to completion: here, one that needs two cores. The **API server** stores the Job in the replicated log. Kubernetes will create a **pod**, the smallest unit that it runs, for each task."
@@ -66,12 +66,13 @@ steps:
       zh: "每个计算节点上都有一个代理程序 **kubelet**，它会查找绑定到本节点的 Pod。{home} 的 kubelet 发现并启动了 F，所以 F 变成了实心。"
     claim: {running_at_least: 1, job: job-1, unless: {empty: $home}}
     look: {panel: pod, pod: job-1-0, machine: $home}
-  - title: {en: "Report", zh: "上报"}
+  - title: {en: "Result", zh: "结果"}
     watch: {en: "The task takes four seconds. Watch it finish.", zh: "这个任务需要四秒。观察它运行结束。"}
     until: {job_done: job-1}
+    rest_s: 2
     say:
-      en: "The kubelet reported that F had succeeded. With that result in the log, the Job is complete, and the cores of {home} are free again."
-      zh: "kubelet 上报了 F 已成功结束。这个结果写入日志后，Job 即告完成，{home} 的核也被释放。"
+      en: "The kubelet reported that F had succeeded. With that in the log, the Job is complete, and the cores of {home} are free again. Client w1 has received the result, shown below the nodes."
+      zh: "kubelet 上报了 F 已成功结束。这个结果写入日志后，Job 即告完成，{home} 的核也被释放。客户端 w1 已收到结果，显示在节点下方。"
     claim: {status: phase = Succeeded, of: Pod/default/job-1-0, empty: $home}
     look: {panel: pod, pod: job-1-0, machine: $home, slot: $slot_of(Succeeded)}
   - title: {en: "Desired state", zh: "期望状态"}
@@ -167,7 +168,7 @@ steps:
       zh: "调度器会过滤掉已知不可用的节点，再为其余节点打分。你不需要指定 Pod 在哪里运行。"
   - title: {en: "Recap", zh: "小结"}
     say:
-      en: "You submit a desired state to the API server. The scheduler binds each pod to a node. That node's kubelet runs the pod and reports the result. A pod that fits nowhere waits until there is room."
-      zh: "你向 API 服务器提交期望状态；调度器把每个 Pod 绑定到一个节点；该节点的 kubelet 运行 Pod 并上报结果。暂时放不下的 Pod 会一直等到有空余资源。"
+      en: "You submit a desired state to the API server. The scheduler binds each pod to a node. That node's kubelet runs the pod and reports the result, which returns to the client. A pod that fits nowhere waits until there is room."
+      zh: "你向 API 服务器提交期望状态；调度器把每个 Pod 绑定到一个节点；该节点的 kubelet 运行 Pod 并上报结果，结果再返回给客户端。暂时放不下的 Pod 会一直等到有空余资源。"
     claim: {job_done: crowd}
     look: {panel: tasks}

@@ -84,7 +84,7 @@ steps:
       - say: {en: "No.", zh: "不必知道。"}
         when: {requests_within_ms: 1500}
         feedback: {en: "Unanswered requests reveal a slow pod, whatever the reason.", zh: "不论原因是什么，未响应的请求都会暴露出慢 Pod。"}
-    exercise: {en: "End the failures by changing only the policy.", zh: "只改变策略，消除请求失败。"}
+    exercise: {en: "End the failures by changing only the policy, on the Service's card.", zh: "在 Service 卡片上只改变策略，消除请求失败。"}
     allows: reversible
     goals:
       - say: {en: "Serve every request for 5 s, within 1.5 s on average", zh: "连续 5 秒处理所有请求，平均耗时不超过 1.5 秒"}
@@ -95,8 +95,6 @@ steps:
     mistakes:
       - say: {en: "You have changed the users' traffic. Change only the policy.", zh: "你改变了用户的流量。请只改变策略。"}
         when: {unless: {fields: {rate: 14, work_ms: 100}}, of: traffic/default/web}
-    actions:
-      - {type: set-requests, service: web, each: [random, least-requests, two-choices], policy: $each}
     hint: {en: "Which policies react to a long queue?", zh: "哪些策略会对长队列作出反应？"}
     explanation:
       en: "The slow pod now gets a request only when it has no more open ones than another pod, so its queue stays short."

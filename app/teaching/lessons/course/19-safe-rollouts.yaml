@@ -100,7 +100,7 @@ steps:
       - say: {en: "The one after it.", zh: "之后的那一次。"}
         correct: true
         feedback: {en: "The hook must be in the pods that are being stopped.", zh: "钩子必须存在于被停止的 Pod 中。"}
-    exercise: {en: "Replace all three pods without losing a request.", zh: "替换全部三个 Pod，且不丢失任何请求。"}
+    exercise: {en: "Replace all three pods without losing a request. In the menu of web, “Make later rollouts safe” adds the hook.", zh: "替换全部三个 Pod，且不丢失任何请求。web 菜单中的“让之后的滚动更新更安全”会添加钩子。"}
     allows: reversible
     within_s: 90
     goals:
@@ -128,21 +128,7 @@ steps:
     mistakes:
       - say: {en: "You have changed the users' traffic instead of the pods.", zh: "你改变的是用户的流量，而不是 Pod。"}
         when: {unless: {fields: {rate: 10, retries: 0}}, of: traffic/default/web}
-    actions:
-      - type: submit-manifest
-        manifest:
-          apiVersion: apps/v1
-          kind: Deployment
-          metadata: {name: web}
-          spec:
-            replicas: 3
-            selector: {matchLabels: {app: web}}
-            template:
-              metadata: {labels: {app: web}, annotations: {sim/listen-after: 5s}}
-              spec:
-                containers: [{name: web, image: "web:2", resources: {requests: {cpu: 1}}, readinessProbe: {httpGet: {port: 80}, periodSeconds: 1}, lifecycle: {preStop: {sleep: {seconds: 5}}}}]
-      - {type: restart-rollout, kind: Deployment, name: web}
-    hint: {en: "Submit the manifest, and wait for the first goal before you restart.", zh: "先提交清单，等第一个目标完成后再重启。"}
+    hint: {en: "Add the hook, and wait for the first goal before you restart the rollout.", zh: "先添加钩子，等第一个目标完成后再重启。"}
     explanation:
       en: "Each new pod got traffic only once it was listening, and each old pod served until its traffic had stopped."
       zh: "每个新 Pod 开始监听后才收到流量，每个旧 Pod 则一直服务到流量停止。"

@@ -75,7 +75,7 @@ steps:
       - say: {en: "After several seconds.", zh: "几秒之后。"}
         correct: true
         feedback: {en: "New pods must be scheduled and start, and the balancer must learn of them.", zh: "新 Pod 需要调度和启动，负载均衡器还要获知它们。"}
-    exercise: {en: "End the overload with as few pods as possible.", zh: "用尽可能少的 Pod 消除过载。"}
+    exercise: {en: "End the overload with as few pods as possible. Click web to scale it.", zh: "用尽可能少的 Pod 消除过载。点击 web 即可扩容。"}
     allows: reversible
     within_s: 60
     goals:
@@ -87,10 +87,6 @@ steps:
         when: {status: replicas >= 5, of: Deployment/default/web}
       - say: {en: "You have changed the users' traffic instead of the pods.", zh: "你改变的是用户的流量，而不是 Pod。"}
         when: {unless: {fields: {rate: 32, work_ms: 100}}, of: traffic/default/web}
-    actions:
-      - {type: scale-object, kind: Deployment, name: web, replicas: 3}
-      - {type: scale-object, kind: Deployment, name: web, replicas: 4}
-      - {type: scale-object, kind: Deployment, name: web, replicas: 6}
     hint: {en: "The pods must serve more requests than arrive.", zh: "Pod 的处理能力必须高于请求到达的速率。"}
     explanation:
       en: "Four pods serve 40 requests a second, so the queues drain. They are 80% busy, which leaves little room for a failure."
@@ -119,6 +115,6 @@ steps:
   - title: {en: "Recap", zh: "小结"}
     say:
       en: "Above capacity, queues fill and requests fail under every policy. Retries hide the failure of one pod, but add to an overload. Only more capacity or less traffic ends it."
-      zh: "负载超过容量时，无论采用哪种策略，队列都会填满，请求都会失败。重试能掩盖单个 Pod 的故障，却会加重过载。只有增加容量或减少流量才能消除过载。"
+      zh: "负载超过容量时，无论采用哪种策略，队列都会填满，请求都会失败。重试能掩盖单个 Pod 的故障，却会加重过载。只有增加容量或减少流量才能消除过载。点击 web 即可扩容。"
     claim: {broken: 0}
     look: {panel: tasks}

@@ -39,9 +39,9 @@ The banner for the first violation at or before the cursor, which names the rule
 {#if violation !== undefined && !(story.open && story.run === run)}
   {@const rule = violation.assumption ? assumptionText(violation.assumption) : ui('violation-of', { check: checkName(violation.check) })}
   {@const sentence = violation.sentence + punctuation('stop')}
-  <div class="alarm" class:outside={!!violation.assumption} role="alert">
+  <div class="violation" class:outside={!!violation.assumption} role="alert">
     <Icon name="warning" size={16} />
-    <p title="{rule} {sentence} {isPaused ? ui('violation-paused') : ''}"><b>{rule}</b> {sentence}
+    <p><b>{rule}</b> {sentence}
       {#if isPaused}<span>{ui('violation-paused')}</span>{/if}</p>
     {#if hasButtons}<button onclick={showEvidence}>{ui('violation-evidence')}</button>{/if}
     {#if isPaused}<button onclick={resume}>{ui('violation-resume')}</button>{/if}
@@ -49,9 +49,9 @@ The banner for the first violation at or before the cursor, which names the rule
 {/if}
 
 <style>
-  .alarm { flex: none; margin: .2em 1.4em 0; padding: .25em .7em; border-radius: var(--r-2); display: flex; gap: 10px; align-items: center; background: var(--bad); color: var(--on-bad); line-height: 1.25; }
+  .violation { flex: none; flex-wrap: wrap; margin: .2em 1.4em 0; padding: .25em .7em; border-radius: var(--r-2); display: flex; gap: 2px 10px; align-items: center; background: var(--bad); color: var(--on-bad); line-height: 1.25; }
   .outside { background: var(--bad-soft); color: var(--ink); border-top: 2px solid var(--bad); }
-  p { flex: 1; min-width: 0; overflow-wrap: anywhere; }
+  p { flex: 1 1 16em; min-width: 0; overflow-wrap: anywhere; }
   button { flex: none; min-height: 28px; padding: 0 10px; border: 1.5px solid currentColor; border-radius: var(--r-1); font-weight: 600; }
   button:focus-visible { outline-color: currentColor; }
 </style>

@@ -11,7 +11,7 @@ The Kubernetes layer: the task queue and the compute nodes. A task moves to its 
   import { podId, taskName } from '../../model/task_names';
   import { useApp } from '../../page/app.svelte';
   import { explainPlacement } from '../../page/explained_pod.svelte';
-  import { showView } from '../../page/views.svelte';
+  import { inspect } from '../../page/views.svelte';
   import Popover from '../../widgets/Popover.svelte';
   import ComputeTile from './ComputeTile.svelte';
   import { followedPod, hidesScores, isAsking } from './lesson.svelte';
@@ -100,25 +100,26 @@ The Kubernetes layer: the task queue and the compute nodes. A task moves to its 
       <button
         class="stage-button opens"
         aria-haspopup="menu"
-        title={work('scoring')}
+        data-nodes-menu
         onclick={({ currentTarget }) => (scoringButton = scoringButton ? undefined : currentTarget)}
       >
-        {work(`scoring-${scoring}`)}
+        {ui('nodes-menu', { scoring: work(`scoring-${scoring}`) })}
       </button>
       {#if scoringButton}<ContextMenu
-          title={work('scoring')}
+          title={ui('nodes-menu-about')}
           anchor={scoringButton}
-          items={scoringMenu(app)}
+          items={[
+            {
+              label: ui('add-node'),
+              disabled: !app.canAct,
+              run: () => void app.send(addNode(app.timeline.state)),
+            },
+            ...scoringMenu(app),
+            ...(app.view === 'dash' ? [{ label: ui('nodes-automation'), run: () => inspect(app) }] : []),
+          ]}
           onclose={() => (scoringButton = undefined)}
         />{/if}
     {/if}
-    {#if offers(app, 'add-node') && app.look === null}<button
-        class="stage-button"
-        disabled={!app.canAct}
-        onclick={() => app.send(addNode(app.timeline.state))}
-      >
-        {work('add-node')}
-      </button>{/if}
   </div>
   <div class="drawing" bind:clientWidth={width} bind:clientHeight={height}>
     {#if height > 0}
@@ -164,7 +165,7 @@ The Kubernetes layer: the task queue and the compute nodes. A task moves to its 
           data-tasks={tile.tasks.length}
         >
           {#if tile.isZone}
-            <button disabled={app.embedded} onclick={() => showView(app, 'panel', 'nodes')}>
+            <button disabled={app.embedded} onclick={() => inspect(app)}>
               {@render face()}
             </button>
           {:else}

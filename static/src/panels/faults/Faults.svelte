@@ -13,9 +13,12 @@ The fault palette: active faults with buttons to end them, available faults with
   import { faultTitle } from '../../i18n/faults';
   import { activeFaults, type ActiveFault } from './scene';
 
+  /** The menus of machines and of the network offer these first. */
+  const ON_STAGE = ['kill', 'pause', 'partition', 'cut-link'];
+
   const app = useApp();
   const throttle = new Throttle(app, 150);
-  const groups = $derived((app.kind('run'), groupFaults(faultsOf(app.timeline.state))));
+  const groups = $derived((app.kind('run'), groupFaults(faultsOf(app.timeline.state).filter(({ name }) => !ON_STAGE.includes(name)))));
   const active = $derived((void throttle.stamp, activeFaults(app.timeline.state)));
   let open = $state<string | null>(null);
 

@@ -4,24 +4,22 @@ The header of every view: the destinations, the current run, and the switches fo
 -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { following } from '../../follow/following.svelte';
   import { attempt } from '../../challenges/attempt.svelte';
   import { openClass } from '../../classroom/open';
   import Ownership from '../../classroom/Ownership.svelte';
-  import { formatMessage, LANGUAGES, ui } from '../../i18n';
+  import { formatMessage, ui } from '../../i18n';
   import { course } from '../../lessons/course.svelte';
-  import { showsRun, switchLanguage } from '../../page/address';
+  import { showsRun } from '../../page/address';
   import { useApp } from '../../page/app.svelte';
   import { dialogs } from '../../page/dialogs.svelte';
   import { showPage } from '../../page/pages';
   import { chooseLayout } from '../../page/layout';
-  import { setPresenterMode, toggleTheme } from '../../page/present';
+  import { setPresenterMode } from '../../page/present';
   import RunMenu from './RunMenu.svelte';
-  import Icon from '../../widgets/Icon.svelte';
   import { can } from '../../wire/backend';
   import { pageUrl, runUrl } from '../../wire/root';
   import { hasLeaders, nodesOf } from '../../model/state';
-  import FocusSwitch from './FocusSwitch.svelte';
+  import ViewMenu from './ViewMenu.svelte';
 
   interface Props {
     current?: 'explore' | 'learn' | 'present' | 'measure' | 'runs';
@@ -33,7 +31,6 @@ The header of every view: the destinations, the current run, and the switches fo
 
   let { current = 'explore', children, home }: Props = $props();
   const app = useApp();
-  const otherLanguage = document.documentElement.lang === 'zh' ? 'en' : 'zh';
   const offline = !can('simulation');
   /** A site of recordings has its contents in place of the destinations. */
   const hasContents = offline && can('course');
@@ -48,8 +45,7 @@ The header of every view: the destinations, the current run, and the switches fo
 
   function explore(): void {
     if (current === 'learn' && (showsRun(app.view) || course.lesson !== null)) void course.exit(app);
-    else if (current !== 'explore') setPresenterMode(app, false);
-    else app.select(null);
+    else setPresenterMode(app, false);
   }
 
   /** Open the demos, unless a lesson, a challenge or an exported run is what the user wants to show. */
@@ -78,7 +74,8 @@ The header of every view: the destinations, the current run, and the switches fo
       <a href={pageUrl('/measure')}>{ui('nav-measure')}</a>
       <a href={pageUrl('/runs')} aria-current={current === 'runs' && 'page'}>{ui('runs')}</a>
     {:else}
-      <button aria-current={current === 'explore' && 'page'} onclick={explore}>{ui('nav-explore')}</button>
+      {#if current === 'explore'}<span aria-current="page">{ui('nav-explore')}</span>
+      {:else}<button onclick={explore}>{ui('nav-explore')}</button>{/if}
       <button
         aria-current={current === 'learn' && 'page'}
         disabled={offline}
@@ -108,7 +105,7 @@ The header of every view: the destinations, the current run, and the switches fo
   </nav>
   {#if children}{@render children()}{:else if !hasContents}
     <div class="run-menu">
-      {#if hasBothHalves}<FocusSwitch />{/if}<Ownership /><RunMenu />
+      <Ownership acts={app.access?.in_class === true} /><RunMenu />
     </div>
     <button
       class="big-button"
@@ -121,21 +118,7 @@ The header of every view: the destinations, the current run, and the switches fo
       {ui('nav-share')}
     </button>
   {/if}
-  <button
-    class="ib"
-    aria-label={ui(app.theme === 'dark' ? 'theme-light' : 'theme-dark')}
-    onclick={() => toggleTheme(app)}
-  >
-    <Icon name="theme" />
-  </button>
-  <button
-    class="ib"
-    lang={otherLanguage}
-    aria-label={LANGUAGES[otherLanguage]}
-    onclick={() => (following.save(), switchLanguage(otherLanguage))}
-  >
-    {otherLanguage === 'en' ? 'EN' : LANGUAGES[otherLanguage]}
-  </button>
+  <ViewMenu hasEmphasis={hasBothHalves && !children && !hasContents} />
 </header>
 
 <style>

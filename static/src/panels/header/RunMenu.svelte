@@ -5,6 +5,7 @@ The cluster button, and the form that designs and runs a cluster.
 <script lang="ts">
   import { MediaQuery } from 'svelte/reactivity';
   import { useApp } from '../../page/app.svelte';
+  import Ownership from '../../classroom/Ownership.svelte';
   import Icon from '../../widgets/Icon.svelte';
   import { clusterTitle } from '../../design/design';
   import NewCluster from '../../design/NewCluster.svelte';
@@ -35,6 +36,7 @@ The cluster button, and the form that designs and runs a cluster.
     <span class="name" class:given={app.meta?.name}>{title}</span> <small>{app.meta ? `${termName('seed')} ${app.meta.seed}` : ''}</small><Icon name="chevron" size={12} /></button>
   {#if open}
     <div class="panel" role="dialog" aria-label={ui('design-title')} data-own-keys>
+      {#if !app.access?.in_class}<Ownership onaction={close} />{/if}
       <NewCluster onstarted={close} />
     </div>
   {/if}
@@ -43,6 +45,7 @@ The cluster button, and the form that designs and runs a cluster.
 <style>
   .root { position: relative; }
   .run { height: var(--hit); display: flex; align-items: center; gap: 6px; padding: 0 10px; border-radius: var(--r-2); background: var(--surface-2); font-weight: 600; white-space: nowrap; }
+  .panel > :global(.ownership) { display: flex; align-items: center; gap: var(--s-2); margin-inline: -6px; }
   .run:hover { background: var(--surface-3); }
   .name::first-letter { text-transform: uppercase; }
   .name { display: inline-block; max-width: min(44ch, 45vw); overflow: hidden; text-overflow: ellipsis; }

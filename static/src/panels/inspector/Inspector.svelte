@@ -2,7 +2,20 @@
 @component
 Shows the selected entity's state at the cursor. Changed fields are highlighted, with their previous values.
 -->
+<script lang="ts" module>
+  import { Lazy } from '../../page/lazy.svelte';
+
+  const heat = new Lazy(() => import('../nodes/Heat.svelte'));
+  const kubernetes = new Lazy(() => import('./Kubernetes.svelte'));
+</script>
+
 <script lang="ts">
+  import { onMount } from 'svelte';
+  import { WATCHED } from '../../model/workloads';
+  import { storeUrlOption, urlOptions } from '../../page/address';
+  import LazyView from '../../widgets/LazyView.svelte';
+  import { electionsOf, electionText } from '../log/election';
+  import { leaseWaitOf, waitText } from '../log/lease_wait';
   import { useApp } from '../../page/app.svelte';
   import { dialogs } from '../../page/dialogs.svelte';
   import { spanText, ui } from '../../i18n';
@@ -10,17 +23,16 @@ Shows the selected entity's state at the cursor. Changed fields are highlighted,
   import InputDetails from '../program/InputDetails.svelte';
   import Cross from '../../widgets/Cross.svelte';
   import { Throttle } from '../../model/throttle.svelte';
-  import { at, leaderOf, list, text } from '../../model/state';
+  import { at, hasLeaders, leaderOf, list, nodesOf, text } from '../../model/state';
   import { podsOf } from '../../model/objects';
-  import { explainPlacement } from '../../page/explained_pod.svelte';
   import { ChangeMarks } from './changes';
   import RoleCommands from './RoleCommands.svelte';
   import KeyValue from './KeyValue.svelte';
   import Rate from './Rate.svelte';
-  import EventList from './EventList.svelte';
-  import NetworkConditions from './NetworkConditions.svelte';
   import NodeThumbnail from './NodeThumbnail.svelte';
   import { lastContactTimes, peersOf, subjectOf } from './scene';
+
+  const HEAT_NODES_MIN = 13;
 
   const app = useApp();
   const throttle = new Throttle(app, 120);
@@ -43,7 +55,7 @@ Shows the selected entity's state at the cursor. Changed fields are highlighted,
 
   /** The reference of a Kubernetes object, such as "Pod/default/web", or "" for other entities. */
   const objectRef = $derived.by(() => {
-    if (selection === null) return '';
+    if (selection === null || WATCHED.includes(selection.kind)) return '';
     const kind = selection.kind === 'node' ? 'Node' : selection.kind;
     return at(app.entity(kind, selection.id), 'metadata', 'name') === undefined ? '' : `${kind}/${selection.id}`;
   });
@@ -61,14 +73,40 @@ Shows the selected entity's state at the cursor. Changed fields are highlighted,
     return podsOf(app.timeline.state).filter((pod) => pod.node === selection.id && pod.phase !== 'Succeeded' && pod.phase !== 'Failed');
   });
   const runningPods = $derived(selection === null ? [] : list(app.entity('memory', selection.id)?.running).map((row) => String(list(row)[0])));
+  const hasKubernetes = $derived((app.kind('run'), !app.isNeutral && hasLeaders(app.timeline.state)));
+  const isLarge = $derived((app.kind('node'), nodesOf(app.timeline.state, 'compute').length >= HEAT_NODES_MIN));
+  /** What the log is waiting for. */
+  const waits = $derived.by(() => {
+    const { state, landmarks, nowUs } = (void throttle.stamp, app.timeline);
+    const wait = leaseWaitOf(state, landmarks, nowUs);
+    return [...electionsOf(state).map(electionText), ...(wait ? [waitText(wait, nowUs)] : [])];
+  });
+
+  // While the inspector is open, the URL names its pod: `?pod=namespace/name`.
+  onMount(() => {
+    const [pod] = urlOptions('pod', 1);
+    if (pod && app.selection === null) app.select('Pod', pod);
+    return () => void (urlOptions('pod', 1).length > 0 && storeUrlOption('pod', '', ''));
+  });
+  $effect(() => {
+    const pod = selection?.kind === 'Pod' ? selection.id : '';
+    if (app.look === null && pod !== (urlOptions('pod', 1)[0] ?? '')) storeUrlOption('pod', pod, '');
+  });
 </script>
 
 <h2 class="sr">{ui('view-inspector')}</h2>
-{#if selection === null || subject === undefined}
-  <div class="insp"><p class="none">{selection === null ? ui('nothing-selected') : ui('selected-gone', { id: selection.id })}</p>{#if app.isTest}<InputDetails />{:else if !app.isNeutral}<KeyValue />{/if}<NetworkConditions /></div>
-{:else}
-  <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-  <div class="insp" tabindex="0" role="group" aria-label={ui('inspector-of', { id: subject.title })}>
+<!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+<div class="insp" tabindex="0" role="group" aria-label={subject ? ui('inspector-of', { id: subject.title }) : ui('inspector-cluster')}>
+  {#if isLarge && (selection === null || role === 'compute')}<LazyView of={heat} />{/if}
+  {#if selection !== null && hasKubernetes}<button class="link back" onclick={() => app.select(null)}>{ui('inspector-cluster')}</button>{/if}
+  {#if selection === null || subject === undefined}
+    <p class="none">{selection === null ? ui('nothing-selected') : ui('selected-gone', { id: selection.id })}</p>
+    {#if app.isTest}<InputDetails />{/if}
+    {#if hasKubernetes}
+      {#each waits as wait, index (index)}<p>{wait}</p>{/each}
+      <LazyView of={kubernetes} />
+    {/if}
+  {:else}
     <div class="ih">
       {#if machine !== undefined}<NodeThumbnail node={selection.id} {role} state={subject.state} {leading} />{/if}
       <div><h3>{subject.title} <small>{subject.kind}</small></h3><p>{subject.summary}</p></div>
@@ -79,10 +117,7 @@ Shows the selected entity's state at the cursor. Changed fields are highlighted,
         <div class:chg={changed.has(row.name)}><dt>{row.name}</dt><dd>{#if changed.has(row.name)}<s>{changed.get(row.name)}</s> {/if}{row.value}</dd></div>
       {/each}
     </dl>
-    {#if selection.kind === 'Pod'}
-      <div class="more"><button class="link" onclick={() => explainPlacement(app, selection.id)}>{ui('why-here')}</button></div>
-      <EventList of="Pod/{selection.id}" />
-    {/if}
+    {#if hasKubernetes && (objectRef !== '' || WATCHED.includes(selection.kind))}<LazyView of={kubernetes} />{/if}
     {#if objectRef !== ''}<div class="more"><button class="link" disabled={app.connection === 'none'} onclick={() => dialogs.open('yaml', objectRef)}>YAML</button></div>{/if}
     {#if selection.kind === 'message'}<MessageActions id={selection.id} />{/if}
     {#if selection.kind === 'node'}<RoleCommands node={selection.id} />{/if}
@@ -107,14 +142,14 @@ Shows the selected entity's state at the cursor. Changed fields are highlighted,
       </table>
     {/if}
     {#if role === 'client' && !app.isTest}<Rate client={selection.id} />{/if}
-    {#if role === 'compute'}<EventList of="Node/{selection.id}" />{/if}
-    {#if !app.isNeutral}<KeyValue />{/if}
-  </div>
-{/if}
+  {/if}
+  {#if !app.isNeutral}<KeyValue />{/if}
+</div>
 
 <style>
   .insp { padding: 0 var(--s-4); display: flex; flex-direction: column; flex: 1; min-height: 0; overflow: auto; scrollbar-width: thin; scrollbar-color: var(--line-strong) transparent; }
   .insp:focus-visible { outline-offset: -2px; }
+  .back { flex: none; align-self: start; min-height: 24px; }
   .none { color: var(--ink-3); line-height: 20px; }
   .ih { display: flex; gap: 10px; align-items: center; margin-bottom: 6px; }
   h3 { font-size: var(--t-16); line-height: 20px; overflow-wrap: anywhere; }

@@ -7,6 +7,11 @@ import { attemptsOf, rolesOf, progressText, valueText } from '../../model/roles'
 import { at, hasLeaders, leaderOf, list, nodesOf, number, canReach, record, text, type Entities, type Fields } from '../../model/state';
 import { marksOf } from '../../model/health';
 import { podOf } from '../../model/objects';
+import { boundPods } from '../../model/load';
+import { taintText } from '../../model/node_text';
+import { taskName } from '../../model/task_names';
+import { WATCHED } from '../../model/workloads';
+import { barOf } from '../nodes/scene';
 import { isNeutral } from '../../model/neutral';
 import { isTest } from '../../model/test_run';
 import { replicaFacts } from '../../model/replica_facts';
@@ -71,8 +76,9 @@ function roleRows(state: Entities, node: string, machine: Fields, memory: Fields
 function computeRows(state: Entities, node: string, machine: Fields): FieldRow[] {
   const kube = state.get('Node', node);
   const ready = list(record(kube?.status).conditions).find((condition) => record(condition).type === 'Ready');
-  const taints = list(record(kube?.spec).taints).map((taint) => text(record(taint).key));
+  const taints = list(record(kube?.spec).taints).map(taintText);
   const running = list(state.get('memory', node)?.running);
+  const { cpu, memory } = barOf(state, node, '', boundPods(state).get(node) ?? []);
   const gpu = number(machine.gpu);
   const drain = text(record(at(kube, 'metadata', 'annotations'))['sim/drain']);
   return [
@@ -82,6 +88,8 @@ function computeRows(state: Entities, node: string, machine: Fields): FieldRow[]
     row('running', running.length),
     row('cpu', `${number(machine.cpu_milli)}m`),
     row('memory', `${number(machine.memory_mib)}Mi`),
+    row('requested', `${cpu.requested}m, ${Math.round(memory.requested)}Mi`),
+    ...(cpu.used === undefined ? [] : [row('used', `${cpu.used}m, ${Math.round(memory.used ?? 0)}Mi`)]),
     ...(gpu > 0 ? [row('gpu', gpu)] : []),
     ...Object.entries(record(record(kube?.status).allocatable)).filter(([name]) => name.includes('/') && name !== GPU).map(([name, value]) => ({ name, value: formatValue(value) })),
   ];
@@ -161,7 +169,7 @@ function podSubject(state: Entities, id: string): Subject | undefined {
   if (object === undefined) return undefined;
   const pod = podOf(id, object);
   return {
-    title: pod.name,
+    title: state.get('task-number', id) ? `${taskName(state, id)} · ${pod.name}` : pod.name,
     kind: pod.job !== '' ? ui('pod-of-job', { job: pod.job }) : pod.owner !== '' ? ui('pod-of-job', { job: pod.owner.replace('/', ' ') }) : 'Pod',
     summary: pod.waitingMessage || pod.message || pod.reason || pod.status,
     rows: [
@@ -190,6 +198,7 @@ export function subjectOf(state: Entities, selection: Selection, nowUs: number):
   if (kind === 'slot' || kind === 'vote') return slotSubject(state, id);
   if (kind === 'message') return messageSubject(state, id, nowUs);
   if (kind === 'Pod') return podSubject(state, id);
+  if (WATCHED.includes(kind) && kind !== 'Event' && state.get(kind, id)) return { title: formatValue(id), kind, summary: '', rows: [], state: '' };
   return plainSubject(state, kind, id);
 }
 

@@ -4,29 +4,30 @@ A heat map for large clusters: one cell per node, grouped by zone and coloured b
 a node, and a click selects it.
 -->
 <script lang="ts">
+  import { Throttle } from '../../model/throttle.svelte';
+  import { storeUrlOption, urlOption } from '../../page/address';
   import { useApp } from '../../page/app.svelte';
   import { countText, ui } from '../../i18n';
   import { fitCanvas, CanvasTheme, pixelRatio } from '../../widgets/canvas.svelte';
-  import { cellAt, HeatPainter, heatLayout, legendOf, scaleOf, STEPS, type Measure } from './heat';
+  import { cellAt, HeatPainter, heatLayout, legendOf, MEASURES, scaleOf, STEPS, type Measure } from './heat';
   import { coresText, memoryText } from '../../model/node_text';
-  import { type NodeBar, type NodesScene } from './scene';
+  import { BarCache, nodesScene, type NodeBar } from './scene';
 
-  interface Props {
-    scene: NodesScene;
-    measure: Measure;
-    onmenu: (node: string, x: number, y: number) => void;
-  }
+  /** The height that the cells aim for, in pixels. */
+  const HEIGHT = 200;
 
-  let { scene, measure, onmenu }: Props = $props();
   const app = useApp();
+  const throttle = new Throttle(app, 300);
+  const cache = new BarCache();
+  const scene = $derived((void throttle.stamp, nodesScene(app.timeline.state, cache)));
+  let measure = $state<Measure>(urlOption('heat', MEASURES));
   let frame = $state<HTMLDivElement>();
   let canvas = $state<HTMLCanvasElement>();
   let width = $state(0);
-  let height = $state(0);
   let pointer = $state.raw<{ x: number; y: number } | null>(null);
   const theme = new CanvasTheme(() => frame, () => app.theme);
   const painter = new HeatPainter();
-  const plan = $derived(heatLayout(scene.zones, Math.max(1, width), Math.max(1, height - 30)));
+  const plan = $derived(heatLayout(scene.zones, Math.max(1, width), HEIGHT));
   const scale = $derived(scaleOf(measure, scene.nodes));
   const legend = $derived(legendOf(scale));
   const hovered = $derived(pointer === null ? undefined : cellAt(plan, pointer.x, pointer.y));
@@ -57,12 +58,12 @@ a node, and a click selects it.
   const tooltipText = (bar: NodeBar): string => ui('heat-tip', { node: bar.node, tasks: bar.tasks, cpu: coresText(bar.cpu.requested), cpus: coresText(bar.cpu.allocatable), memory: memoryText(bar.memory.requested), memories: memoryText(bar.memory.allocatable), used: bar.cpu.used === undefined ? '' : coresText(bar.cpu.used), gpu: bar.gpu.allocatable > 0 ? `${bar.gpu.requested / 1000}/${bar.gpu.allocatable / 1000}` : '' });
 </script>
 
-<div class="heat" bind:this={frame} bind:clientWidth={width} bind:clientHeight={height}>
+<div class="heat" bind:this={frame} bind:clientWidth={width}>
+  <label>{ui('heat-by')} <select bind:value={() => measure, (one) => storeUrlOption('heat', (measure = one), MEASURES[0])}>{#each MEASURES as one (one)}<option value={one}>{ui(`heat-by-${one}`)}</option>{/each}</select></label>
   <!-- svelte-ignore a11y_no_noninteractive_tabindex, a11y_no_noninteractive_element_interactions -->
   <div class="paper" tabindex="0" role="group" aria-label={ui('heat-summary', { nodes: countText(scene.nodes.length), zones: scene.zones.length })} style:height="{plan.height}px" onkeydown={move}>
     <canvas bind:this={canvas} aria-hidden="true" style:height="{plan.height}px"
-      onpointermove={trackPointer} onpointerleave={() => (pointer = null)} onclick={() => hovered && app.select('node', hovered.bar.node)}
-      oncontextmenu={(event) => { event.preventDefault(); trackPointer(event); if (hovered) { app.select('node', hovered.bar.node); onmenu(hovered.bar.node, event.clientX, event.clientY); } }}></canvas>
+      onpointermove={trackPointer} onpointerleave={() => (pointer = null)} onclick={() => hovered && app.select('node', hovered.bar.node)}></canvas>
     {#each plan.zones as zone (zone.zone)}<h3 style:top="{zone.y}px">{ui('zone-head', { zone: zone.zone || '–', nodes: zone.nodes, tasks: zone.tasks })}</h3>{/each}
     {#if hovered !== undefined && pointer !== null}
       <div class="tip" role="tooltip" style:left="{Math.min(pointer.x + 12, width - 250)}px" style:top={pointer.y > plan.height - 60 ? `${pointer.y - 52}px` : `${pointer.y + 16}px`}>{tooltipText(hovered.bar)}</div>
@@ -72,13 +73,14 @@ a node, and a click selects it.
 </div>
 
 <style>
-  .heat { position: relative; height: 100%; min-height: 0; }
+  .heat { position: relative; flex: none; margin-bottom: var(--s-2); }
+  select { min-height: 24px; background: var(--surface-2); border: 1px solid var(--line-strong); border-radius: var(--r-1); color: var(--ink); }
   .paper { position: relative; }
   .paper:focus-visible { outline-offset: 2px; }
   canvas { display: block; width: 100%; cursor: crosshair; }
   h3 { position: absolute; left: 0; font-size: var(--t-12); line-height: 18px; color: var(--ink-3); font-weight: 500; pointer-events: none; }
   .tip { position: absolute; width: 242px; padding: 6px 10px; background: var(--raise); border-radius: var(--r-1); box-shadow: var(--shadow); font-size: var(--t-12); line-height: 17px; color: var(--ink-2); pointer-events: none; z-index: 3; overflow-wrap: anywhere; }
-  .legend { display: flex; align-items: center; gap: 2px; margin-top: 8px; font-size: 11px; color: var(--ink-3); }
+  .legend { display: flex; flex-wrap: wrap; align-items: center; gap: 2px; margin-top: 8px; font-size: 11px; color: var(--ink-3); }
   .legend span { padding: 0 6px 0 0; }
   .legend .end { padding: 0 0 0 6px; }
   .legend .mid { padding: 0 4px; }

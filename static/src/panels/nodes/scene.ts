@@ -75,7 +75,7 @@ function isReady(object: Fields | undefined): boolean {
   return ready?.status === 'True';
 }
 
-function barOf(state: Entities, node: string, mark: Mark, pods: readonly Pod[]): NodeBar {
+export function barOf(state: Entities, node: string, mark: Mark, pods: readonly Pod[]): NodeBar {
   const machine = record(state.get('node', node));
   const object = state.get('Node', node);
   const allocatable = record(record(object?.status).allocatable);

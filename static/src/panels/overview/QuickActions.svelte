@@ -5,15 +5,13 @@ The buttons below the overview's drawing: kill the leader, partition or heal the
 <script lang="ts">
   import { attempt } from '../../challenges/attempt.svelte';
   import { HEALTH_KINDS } from '../../model/health';
-  import { formatMessage, ui } from '../../i18n';
+  import { ui } from '../../i18n';
   import { isManual } from '../../model/state';
   import { useApp } from '../../page/app.svelte';
   import { restart } from '../../page/new_run';
   import { singleClick } from '../../page/single_click';
   import { showView } from '../../page/views.svelte';
   import { allowedActions, quickActions, type QuickAction } from './actions';
-  import Switch from './Switch.svelte';
-  import TrafficSwitch from './TrafficSwitch.svelte';
 
   const app = useApp();
   const actions = $derived.by(() => {
@@ -46,14 +44,7 @@ The buttons below the overview's drawing: kill the leader, partition or heal the
   {#if app.driver && !app.embedded && !app.lesson && attempt.challenge === null}
     <button class="big-button" data-reset onclick={singleClick(() => restart(app))}>{ui('overview-reset')}</button>
   {/if}
-  <TrafficSwitch />
-  {#if attempt.challenge === null && (app.canAct || manual)}
-    <Switch label={formatMessage('stage', 'delivery')} on={manual} disabled={!app.canAct} onclick={() => void app.send({ type: 'set-delivery', manual: !manual }, { quiet: true })} />
-  {/if}
-  {#if attempt.topic === 'pods'}<button class="big-button" onclick={() => showView(app, 'panel', 'nodes')}>
-      {ui('challenge-node-actions')}
-    </button>
-  {:else if attempt.topic === 'votes'}<button
+  {#if attempt.topic === 'votes'}<button
       class="big-button"
       onclick={() => showView(app, 'side', 'faults')}
     >

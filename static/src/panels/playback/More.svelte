@@ -10,6 +10,7 @@ Shows the speed, and opens a menu of speeds, steps and other playback commands.
   import ContextMenu, { type MenuItem } from '../../widgets/ContextMenu.svelte';
   import { ui } from '../../i18n';
   import { transportMenuItems } from './keys';
+  import { trafficItems } from './traffic';
 
   interface Props {
     extraItems?: readonly MenuItem[];
@@ -23,6 +24,7 @@ Shows the speed, and opens a menu of speeds, steps and other playback commands.
     ...transportMenuItems(app),
     ...(app.isTest ? [] : [{ label: ui('until-title'), run: () => dialogs.open('until') }]),
     { label: ui('share'), run: () => dialogs.open('share') },
+    ...(menu === null ? [] : trafficItems(app)),
     ...extraItems,
   ]);
 </script>

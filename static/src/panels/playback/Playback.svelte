@@ -5,8 +5,8 @@ The timeline: play or pause, a menu with speeds and steps, the time bar and a bu
 <script lang="ts">
   import { onMount } from 'svelte';
   import { canMakeDemo, editor } from '../../demos/editor.svelte';
-  import { duration, seconds } from '../../geometry/time_text';
-  import { ui } from '../../i18n';
+  import { duration, seconds, speedText } from '../../geometry/time_text';
+  import { termName, ui } from '../../i18n';
   import { useApp } from '../../page/app.svelte';
   import { branchHere } from '../../page/branch';
   import { keys } from '../../page/keys.svelte';
@@ -16,13 +16,12 @@ The timeline: play or pause, a menu with speeds and steps, the time bar and a bu
   import { bugs } from '../bugs/state.svelte';
   import { transportKeys } from './keys';
   import More from './More.svelte';
-  import SpeedSlider from './SpeedSlider.svelte';
   import Steps from './Steps.svelte';
   import TimeBar from './TimeBar.svelte';
   import type { Window } from './window';
 
   interface Props {
-    /** Show the steps and the speed as controls, the faults on the bar, and the time in milliseconds. */
+    /** Show the steps as controls, the faults on the bar, and the time in milliseconds. */
     detailed?: boolean;
     /** For an embed: the part of the run that can be played, and its own way to play or pause. */
     excerpt?: Window & { onplay: () => void };
@@ -47,6 +46,11 @@ The timeline: play or pause, a menu with speeds and steps, the time bar and a bu
       );
     const { loading, headUs, nowUs } = (void [app.tick, app.beat], app.timeline);
     return loading ? ui('loading') : ui('ago', { span: duration(Math.max(0, headUs - nowUs)) });
+  });
+  /** The actual speed, if the server cannot keep up. */
+  const actualSpeed = $derived.by(() => {
+    const { live, playing, speed, trueSpeed } = (void app.beat, app.timeline);
+    return live && playing && trueSpeed < speed * 0.9 ? trueSpeed : 0;
   });
   let whole = $state(false);
   const fit = $derived({
@@ -83,11 +87,15 @@ The timeline: play or pause, a menu with speeds and steps, the time bar and a bu
   {#if excerpt === undefined}<More
       extraItems={[fit, ...(app.connection === 'none' ? [] : branchCommands)]}
     />{/if}
-  {#if detailed}<div class="extra"><Steps /><SpeedSlider /></div>{/if}
+  {#if detailed}<div class="extra"><Steps /></div>{/if}
   <TimeBar faults={detailed} range={excerpt} {whole} />
   <div class="now">
     <b><span class="clock">{seconds(app.nowUs, detailed ? 3 : 1)}</span> s</b>
-    {#if detailed}<small class="extra">{position}</small>{/if}
+    {#if detailed && actualSpeed > 0}<small title={ui('speed-behind')}>
+        {termName('really')}
+        {speedText(actualSpeed)}
+      </small>
+    {:else if detailed}<small class="extra">{position}</small>{/if}
     {#if !app.live && excerpt === undefined && !(app.talkStep && app.onLessonRecording)}<button
         onclick={() => app.seek(() => app.timeline.goLive())}
       >

@@ -90,15 +90,15 @@ function paintBlock(g: CanvasRenderingContext2D, colours: Colours, block: Block,
 
 function paintLabel(g: CanvasRenderingContext2D, colours: Colours, label: Label, u: number): void {
   const time = label.row === 'below' && label.tone === 'faint';
-  g.font = barFont(colours, u, time ? 400 : label.tone === 'plain' ? 500 : 700, time);
+  g.font = barFont(colours, u, time ? 400 : label.tone === 'plain' ? 500 : 700);
   g.textAlign = 'left';
   g.textBaseline = 'alphabetic';
   g.fillStyle = colours[TONE_COLOURS[label.tone]];
   g.fillText(label.text, label.x, (label.row === 'above' ? 17 : 58) * u);
 }
 
-export function barFont(colours: Colours, u: number, weight: number, data = false): string {
-  return `${weight} ${12 * u}px ${colours[data ? 'font-data' : 'font-ui']}`;
+export function barFont(colours: Colours, u: number, weight: number): string {
+  return `${weight} ${12 * u}px ${colours['font-ui']}`;
 }
 
 /** Paint the cursor: a gold disc when live, and hollow in the past. */

@@ -293,7 +293,7 @@ function ticksOf(input: BarInput, taken: Label[]): Label[] {
   const labels: Label[] = [];
   const step = roundStep(scale.usAt(scale.width) - scale.fromUs, Math.min(8, scale.width / 90));
   for (let us = Math.ceil(scale.fromUs / step) * step; us <= scale.toUs; us += step) {
-    const text = tickText(us, step, scale.toUs);
+    const text = tickText(us, step);
     const width = input.measure(text);
     const x = scale.toX(us) - width / 2;
     if (x < 0 || x + width > scale.width) continue;

@@ -197,7 +197,7 @@ function paintAxis(g: CanvasRenderingContext2D, colours: Colours, { scale, top, 
     const x = Math.round(scale.toX(us));
     g.fillStyle = colours.line;
     g.fillRect(x, top, 1, bottom - top);
-    const text = tickText(us, step, scale.toUs);
+    const text = tickText(us, step);
     const half = g.measureText(text).width / 2;
     if (x - half < 2 || x + half > scale.width - 2) continue;
     g.fillStyle = colours['ink-3'];

@@ -40,7 +40,7 @@ A table of nodes by scheduler plugin: which were filtered out and why, the other
   <div class="wide" tabindex="0" role="group" aria-label={ui('why-table')}>
     <table>
       <caption class="sr">{ui('why-table')}</caption>
-      <thead><tr>{@render head('node', ui('field-node'), true)}{#each plugins as plugin (plugin)}{@render head(plugin, splitCamelCase(plugin))}{/each}{#if plugins.length > 0}{@render head('total', ui('total'))}{/if}<th scope="col" class="l">{ui('verdict')}</th></tr></thead>
+      <thead><tr>{@render head('node', ui('field-node'), true)}{#if plugins.length > 0}{@render head('total', ui('total'))}{/if}<th scope="col" class="l">{ui('verdict')}</th>{#each plugins as plugin (plugin)}{@render head(plugin, splitCamelCase(plugin))}{/each}</tr></thead>
       <tbody>
         {#each shown as row (row.node)}
           <tr class:won={row.won} class:out={row.refusals.length > 0}>
@@ -48,12 +48,12 @@ A table of nodes by scheduler plugin: which were filtered out and why, the other
             {#if row.refusals.length > 0}
               <td class="l" colspan={plugins.length + 2}>{#each row.refusals as [plugin, messages] (plugin)}<span class="refusal"><b>{plugin}</b> {messages.join('; ')}</span>{/each}</td>
             {:else}
+              <td class="total">{row.total === undefined ? '' : countText(row.total)}</td>
+              <td class="l verdict">{#if row.won}<Icon name="check" size={13} /> {ui('bound-here')}{:else if row.tied}{ui('score-tied')}{:else}{ui('fits')}{/if}</td>
               {#each plugins as plugin (plugin)}
                 {@const score = row.scores[plugin]}
                 <td>{#if score}<span title={ui('score-parts', { ...score })}>{countText(score.weighted)}{#if score.raw !== score.weighted}<small>{countText(score.raw)}</small>{/if}</span>{/if}</td>
               {/each}
-              <td class="total">{row.total === undefined ? '' : countText(row.total)}</td>
-              <td class="l verdict">{#if row.won}<Icon name="check" size={13} /> {ui('bound-here')}{:else if row.tied}{ui('score-tied')}{:else}{ui('fits')}{/if}</td>
             {/if}
           </tr>
         {/each}

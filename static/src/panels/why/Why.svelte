@@ -4,149 +4,98 @@ Explains a pod's problems and its placement: each scheduling attempt, its filter
 pending, what would have to change.
 -->
 <script lang="ts">
-  import { untrack } from 'svelte';
+  import { onDestroy, untrack } from 'svelte';
   import { useApp } from '../../page/app.svelte';
   import { singleClick } from '../../page/single_click';
   import Icon from '../../widgets/Icon.svelte';
   import { countText, instantText, plural, formatValue, spanText, ui } from '../../i18n';
-  import { Throttle } from '../../model/throttle.svelte';
-  import { podOf, podsOf } from '../../model/objects';
+  import { podOf } from '../../model/objects';
   import { Advice } from './advice.svelte';
   import Diagnoses from './Diagnoses.svelte';
   import EventTable from '../../widgets/EventTable.svelte';
   import { findEvents } from '../../model/workloads';
-  import { explainedPod } from '../../page/explained_pod.svelte';
   import { firstSuccessAfter, remedyCommands, type Suggestion } from './remedy';
-  import { attemptsOf, searchPods } from './scene';
+  import { attemptsOf } from './scene';
   import VerdictTable from './VerdictTable.svelte';
 
-  const PODS_MAX = 60;
   const EVENTS_MAX = 20;
 
+  let { id }: { id: string } = $props();
   const app = useApp();
-  const throttle = new Throttle(app, 400);
   const advice = new Advice();
-  let query = $state('');
   /** The selected attempt, or 0 for the newest. */
   let selectedAttempt = $state(0);
 
-  // Follow the pod selected anywhere on the page.
-  $effect(() => {
-    const { selection } = app;
-    if (selection?.kind === 'Pod') untrack(() => selection.id !== explainedPod.pod && pick(selection.id));
-  });
-
-  const object = $derived(explainedPod.pod === '' ? undefined : app.entity('Pod', explainedPod.pod));
-  const pod = $derived(object === undefined ? undefined : podOf(explainedPod.pod, object));
-  const entity = $derived(explainedPod.pod === '' ? undefined : app.entity('placement', explainedPod.pod));
+  const object = $derived(app.entity('Pod', id));
+  const pod = $derived(object === undefined ? undefined : podOf(id, object));
+  const entity = $derived(app.entity('placement', id));
   const attempts = $derived(entity === undefined ? [] : attemptsOf(entity));
   const attempt = $derived(attempts.find((one) => one.attempt === selectedAttempt) ?? attempts.at(-1));
   const isPending = $derived(pod !== undefined && pod.node === '' && pod.phase === 'Pending' && !pod.deleting);
   const events = $derived.by(() => {
-    if (explainedPod.pod === '') return [];
     app.kind('Event');
-    return findEvents(app.timeline.state, (of) => of === `Pod/${explainedPod.pod}`, EVENTS_MAX);
+    return findEvents(app.timeline.state, (of) => of === `Pod/${id}`, EVENTS_MAX);
   });
   /** The suggestion that the user applied, and the last attempt before it. */
   let applied = $state.raw<{ pod: string; sentence: string; after: number } | null>(null);
-  const proof = $derived(applied === null || applied.pod !== explainedPod.pod ? undefined : { ...applied, confirmation: firstSuccessAfter(attempts, applied.after) });
-  const choice = $derived.by(() => {
-    void throttle.stamp;
-    return explainedPod.pod === '' ? searchPods(app.timeline.state, podsOf(app.timeline.state), query, PODS_MAX) : { pods: [], rest: 0 };
-  });
+  const proof = $derived(applied === null || applied.pod !== id ? undefined : { ...applied, confirmation: firstSuccessAfter(attempts, applied.after) });
 
   $effect(() => {
     const run = app.meta?.run;
     const tries = attempts.at(-1)?.attempt ?? 0;
     if (!isPending || run === undefined) return untrack(() => advice.reset());
-    const id = explainedPod.pod;
     untrack(() => advice.request(run, id, app.live ? undefined : app.timeline.cursorSeq, tries));
   });
 
-  function pick(id: string): void {
-    selectedAttempt = 0;
-    explainedPod.choose(id);
-    if (id !== '' && app.selection?.id !== id) app.select('Pod', id);
-  }
+  onDestroy(() => advice.reset());
 
   async function applySuggestion(one: Suggestion): Promise<void> {
-    const [pod, after] = [explainedPod.pod, attempts.at(-1)?.attempt ?? 0];
+    const [pod, after] = [id, attempts.at(-1)?.attempt ?? 0];
     for (const command of remedyCommands(app.timeline.state, one)) if (!(await app.send(command)).ok) return;
     applied = { pod, sentence: one.sentence, after };
   }
-
-  function clearSelection(): void {
-    app.select(null);
-    pick('');
-  }
 </script>
 
-<div class="ph"><h2>{ui('view-why')}</h2></div>
-{#if explainedPod.pod === ''}
-  <div class="scroll why">
-    <label class="find">{ui('why-find')} <input type="search" bind:value={query} /></label>
-    {#if choice.pods.length === 0}<p class="quiet">{query === '' ? ui('why-no-pods') : ui('why-none-found', { typed: query })}</p>
-    {:else}
-      <ul class="pods" aria-label={ui('why-pods')}>
-        {#each choice.pods as one (one.id)}
-          <li><button onclick={() => pick(one.id)}><b>{formatValue(one.id)}</b><span>{one.node === '' ? one.status : `${one.status}, ${one.node}`}</span></button></li>
+<div class="why" role="group" aria-label={ui('why-of', { pod: id })}>
+  {#if pod !== undefined}<Diagnoses {pod} />{/if}
+  {#if proof !== undefined}<p class="proof" role="status"><Icon name={proof.confirmation ? 'check' : 'power'} size={12} /> {ui('why-followed', { sentence: proof.sentence })} {proof.confirmation ? ui('why-confirmed', { attempt: proof.confirmation.attempt, node: proof.confirmation.node }) : isPending ? ui('why-will-retry') : ''}</p>{/if}
+  {#if attempt === undefined}
+    <p>{pod?.message || ui(pod === undefined ? 'why-unknown' : pod.phase === 'Pending' ? 'not-tried' : 'no-placement')}</p>
+  {:else}
+    {#if attempts.length > 1}
+      <div class="tries" role="group" aria-label={ui('why-attempts')}>
+        {#each attempts as one (one.attempt)}
+          <button aria-pressed={one.attempt === attempt.attempt} title={one.message} onclick={() => (selectedAttempt = one.attempt === attempts.at(-1)?.attempt ? 0 : one.attempt)}>
+            <Icon name={one.node === '' ? 'cross' : 'check'} size={11} /> {ui('why-attempt', { attempt: one.attempt })} <small>{instantText(one.atUs)}</small></button>
         {/each}
-      </ul>
-      {#if choice.rest > 0}<p class="quiet">{ui('more-pods', { count: choice.rest })}</p>{/if}
+      </div>
     {/if}
-  </div>
-{:else}
-  <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-  <div class="scroll why" tabindex="0" role="group" aria-label={ui('why-of', { pod: explainedPod.pod })}>
-    <header>
-      <h2 title={explainedPod.pod}>{formatValue(explainedPod.pod)}</h2>
-      <span class="state">{#if pod === undefined}{ui('why-gone')}{:else if pod.node !== ''}{ui('why-on', { phase: pod.status, node: pod.node })}{:else}{pod.status}{#if pod.reason !== '' && pod.reason !== pod.status}, {pod.reason}{/if}{/if}{#if pod !== undefined && pod.restarts > 0}, {ui('pod-restarts', { count: pod.restarts })}{/if}</span>
-      <button class="btn" onclick={clearSelection}>{ui('why-another')}</button>
-    </header>
-    {#if pod !== undefined}<Diagnoses {pod} />{/if}
-    {#if proof !== undefined}<p class="proof" role="status"><Icon name={proof.confirmation ? 'check' : 'power'} size={12} /> {ui('why-followed', { sentence: proof.sentence })} {proof.confirmation ? ui('why-confirmed', { attempt: proof.confirmation.attempt, node: proof.confirmation.node }) : isPending ? ui('why-will-retry') : ''}</p>{/if}
-    {#if attempt === undefined}
-      <p>{pod?.message || ui(pod === undefined ? 'why-unknown' : pod.phase === 'Pending' ? 'not-tried' : 'no-placement')}</p>
-    {:else}
-      {#if attempts.length > 1}
-        <div class="tries" role="group" aria-label={ui('why-attempts')}>
-          {#each attempts as one (one.attempt)}
-            <button aria-pressed={one.attempt === attempt.attempt} title={one.message} onclick={() => (selectedAttempt = one.attempt === attempts.at(-1)?.attempt ? 0 : one.attempt)}>
-              <Icon name={one.node === '' ? 'cross' : 'check'} size={11} /> {ui('why-attempt', { attempt: one.attempt })} <small>{instantText(one.atUs)}</small></button>
-          {/each}
-        </div>
-      {/if}
-      <p class="says">{#if attempt.node === ''}{attempt.message || ui('why-no-node')}{:else}{ui('why-bound', { node: attempt.node, at: instantText(attempt.atUs), ballot: attempt.ballot, attempt: attempt.attempt })} {ui(attempt.feasible > 1 ? 'why-highest' : attempt.nominatedOnly ? 'why-kept' : 'why-only', { node: attempt.node })}{/if}</p>
-      <p class="quiet">{#if attempt.evaluated !== undefined && !attempt.nominatedOnly}{ui('why-looked', { looked: attempt.evaluated, nodes: attempt.nodes })} {/if}{ui('why-summary', { feasible: attempt.feasible, nodes: attempt.nodes, profile: attempt.profile, waited: attempt.waitedUs > 0 ? spanText(attempt.waitedUs) : '' })}
-        {#if attempt.tied > 1}{ui('why-ties', { count: attempt.tied, nodes: attempt.ties.join(', '), more: attempt.tied > attempt.ties.length ? countText(attempt.tied - attempt.ties.length) : '' })}{/if}
-        {#if attempt.retryTriggers.length > 0}{ui('why-retried', { woke: attempt.retryTriggers.join(', ') })}{/if}
-        {#if attempt.sameAs > 0}{ui('why-same', { attempt: attempt.sameAs })}{/if}</p>
-      {#if attempt.nominated !== ''}<p><Icon name="power" size={12} /> {ui('why-nominated', { node: attempt.nominated })}</p>{/if}
-      {#if attempt.victims.length > 0}
-        <h3>{ui('why-victims', { pods: plural(attempt.victims.length, 'pod') })}</h3>
-        <ul class="victims">{#each attempt.victims as victim (victim.pod)}<li><button class="link" onclick={() => pick(victim.pod)}>{formatValue(victim.pod)}</button> {ui('why-victim', { node: victim.node, priority: victim.priority })}{#if victim.why !== ''}: {victim.why}{/if}</li>{/each}</ul>
-      {/if}
-      {#if isPending && attempt === attempts.at(-1)}
-        <section class="advice" aria-label={ui('why-change')} aria-live="polite">
-          <h3>{ui('why-change')}{#if advice.state === 'ready'}<small>{ui('why-as-of', { at: instantText(advice.atUs) })}</small>{/if}</h3>
-          {#if advice.state === 'loading'}<p class="quiet">{ui('why-analysing')}</p>
-          {:else if advice.state === 'failed'}<p class="quiet">{advice.problem}</p>
-          {:else if advice.suggestions.length === 0}<p class="quiet">{ui('why-no-advice')}</p>
-          {:else}<ol>{#each advice.suggestions as one (one.sentence)}{@const can = app.live && !app.stored && remedyCommands(app.timeline.state, one).length > 0}<li>{one.sentence}{#if can} <button class="btn" disabled={!app.canAct} aria-label={ui('why-follow-this', { sentence: one.sentence })} onclick={singleClick(() => applySuggestion(one))}>{ui('why-follow')}</button>{/if}</li>{/each}</ol>{/if}
-        </section>
-      {/if}
-      <VerdictTable {attempt} />
+    <p class="says">{#if attempt.node === ''}{attempt.message || ui('why-no-node')}{:else}{ui('why-bound', { node: attempt.node, at: instantText(attempt.atUs), ballot: attempt.ballot, attempt: attempt.attempt })} {ui(attempt.feasible > 1 ? 'why-highest' : attempt.nominatedOnly ? 'why-kept' : 'why-only', { node: attempt.node })}{/if}</p>
+    <p class="quiet">{#if attempt.evaluated !== undefined && !attempt.nominatedOnly}{ui('why-looked', { looked: attempt.evaluated, nodes: attempt.nodes })} {/if}{ui('why-summary', { feasible: attempt.feasible, nodes: attempt.nodes, profile: attempt.profile, waited: attempt.waitedUs > 0 ? spanText(attempt.waitedUs) : '' })}
+      {#if attempt.tied > 1}{ui('why-ties', { count: attempt.tied, nodes: attempt.ties.join(', '), more: attempt.tied > attempt.ties.length ? countText(attempt.tied - attempt.ties.length) : '' })}{/if}
+      {#if attempt.retryTriggers.length > 0}{ui('why-retried', { woke: attempt.retryTriggers.join(', ') })}{/if}
+      {#if attempt.sameAs > 0}{ui('why-same', { attempt: attempt.sameAs })}{/if}</p>
+    {#if attempt.nominated !== ''}<p><Icon name="power" size={12} /> {ui('why-nominated', { node: attempt.nominated })}</p>{/if}
+    {#if attempt.victims.length > 0}
+      <h3>{ui('why-victims', { pods: plural(attempt.victims.length, 'pod') })}</h3>
+      <ul class="victims">{#each attempt.victims as victim (victim.pod)}<li><button class="link" onclick={() => app.select('Pod', victim.pod)}>{formatValue(victim.pod)}</button> {ui('why-victim', { node: victim.node, priority: victim.priority })}{#if victim.why !== ''}: {victim.why}{/if}</li>{/each}</ul>
     {/if}
-    {#if events.length > 0}<section class="said"><h3>{ui('why-events')}</h3><EventTable {events} caption={ui('why-events')} /></section>{/if}
-  </div>
-{/if}
+    {#if isPending && attempt === attempts.at(-1)}
+      <section class="advice" aria-label={ui('why-change')} aria-live="polite">
+        <h3>{ui('why-change')}{#if advice.state === 'ready'}<small>{ui('why-as-of', { at: instantText(advice.atUs) })}</small>{/if}</h3>
+        {#if advice.state === 'loading'}<p class="quiet">{ui('why-analysing')}</p>
+        {:else if advice.state === 'failed'}<p class="quiet">{advice.problem}</p>
+        {:else if advice.suggestions.length === 0}<p class="quiet">{ui('why-no-advice')}</p>
+        {:else}<ol>{#each advice.suggestions as one (one.sentence)}{@const can = app.live && !app.stored && remedyCommands(app.timeline.state, one).length > 0}<li>{one.sentence}{#if can} <button class="btn" disabled={!app.canAct} aria-label={ui('why-follow-this', { sentence: one.sentence })} onclick={singleClick(() => applySuggestion(one))}>{ui('why-follow')}</button>{/if}</li>{/each}</ol>{/if}
+      </section>
+    {/if}
+    <VerdictTable {attempt} />
+  {/if}
+  {#if events.length > 0}<section class="said"><h3>{ui('why-events')}</h3><EventTable {events} caption={ui('why-events')} /></section>{/if}
+</div>
 
 <style>
-  .why { padding: 2px var(--s-4) 40px; line-height: 19px; }
-  header { display: flex; align-items: baseline; gap: 10px; margin-bottom: 4px; }
-  h2 { font-size: var(--t-16); overflow-wrap: anywhere; min-width: 0; line-height: 22px; }
-  .state { color: var(--ink-3); white-space: nowrap; }
-  header .btn { margin-left: auto; flex: none; }
+  .why { padding: var(--s-2) 0; line-height: 19px; }
   h3 { font-size: var(--t-12); line-height: 18px; margin-top: 8px; }
   p { color: var(--ink-2); overflow-wrap: anywhere; }
   .says { color: var(--ink); }
@@ -167,10 +116,4 @@ pending, what would have to change.
   .link { font-weight: 600; color: var(--ink); }
   .link:hover { text-decoration: underline; }
   p :global(svg) { display: inline-block; vertical-align: -1px; }
-  .find { display: flex; gap: 8px; align-items: center; color: var(--ink-2); margin-bottom: 8px; }
-  .find input { height: 28px; flex: 1; max-width: 320px; background: var(--surface-2); border: 1px solid var(--line-strong); border-radius: var(--r-1); padding: 0 8px; color: var(--ink); }
-  .pods button { display: flex; justify-content: space-between; gap: 12px; width: 100%; text-align: left; padding: 3px 6px; border-radius: var(--r-1); }
-  .pods button:hover { background: var(--surface-2); }
-  .pods b { font-weight: 600; overflow-wrap: anywhere; }
-  .pods span { color: var(--ink-3); white-space: nowrap; }
 </style>

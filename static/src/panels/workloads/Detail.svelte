@@ -1,6 +1,6 @@
 <!--
 @component
-An expanded workload: its actions, load, conditions, autoscaler, pods, dependents and Events.
+A workload in the inspector: its actions, load, conditions, autoscaler, pods, dependents and Events.
 -->
 <script lang="ts">
   import { useApp } from '../../page/app.svelte';
@@ -65,14 +65,14 @@ An expanded workload: its actions, load, conditions, autoscaler, pods, dependent
     <ul class="owned" aria-label={ui('workload-owns')}>{#each workload.owned.slice(0, 6) as one (one.name)}<li>{one.kind} <b>{one.name}</b> {one.ready}/{one.desired}{#if one.revision !== ''}, {ui('workload-revision', { revision: one.revision, images: one.images })}{/if}</li>{/each}</ul>
   {/if}
   {#if pods.length > 0}
-    <section aria-label={ui('workload-pods')}><h4>{kind === 'PodDisruptionBudget' ? ui('pdb-pods', { pods: plural(pods.length, 'pod') }) : plural(pods.length, 'pod')}</h4><PodList {pods} keepOrder /></section>
+    <section aria-label={ui('workload-pods')}><h4>{kind === 'PodDisruptionBudget' ? ui('pdb-pods', { pods: plural(pods.length, 'pod') }) : plural(pods.length, 'pod')}</h4><PodList {pods} /></section>
   {/if}
   {#if events.length > 0}<EventTable {events} caption={ui('workload-events')} showObject />
   {:else}<p class="quiet">{ui('workload-no-events')}</p>{/if}
 </div>
 
 <style>
-  .detail { padding: 4px 8px 12px 20px; font-size: var(--t-12); line-height: 18px; color: var(--ink-2); display: flex; flex-direction: column; gap: 5px; }
+  .detail { padding: var(--s-2) 0; font-size: var(--t-12); line-height: 18px; color: var(--ink-2); display: flex; flex-direction: column; gap: 5px; }
   .acts { display: flex; flex-wrap: wrap; gap: 6px; align-items: center; }
   .load { display: grid; grid-template-columns: auto minmax(80px, 320px) 1fr; gap: 10px; align-items: center; }
   input[type='range'] { accent-color: var(--ink-2); width: 100%; }

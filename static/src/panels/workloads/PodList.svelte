@@ -1,42 +1,26 @@
 <!--
 @component
-A job's pods, each with its node, its phase and any reason why it is pending.
+Pods, each with its node, its phase and any reason why it is pending.
 -->
 <script lang="ts">
   import { useApp } from '../../page/app.svelte';
   import { ui } from '../../i18n';
   import { taskName } from '../../model/task_names';
-  import { topK } from '../../model/top_k';
-  import { byName } from '../../model/state';
   import { isFailing } from '../../model/diagnosis';
-  import { explainPlacement } from '../../page/explained_pod.svelte';
   import type { Pod } from '../../model/objects';
 
   interface Props {
     pods: readonly Pod[];
-    /** The pods are already sorted. */
-    keepOrder?: boolean;
   }
 
   const SHOWN = 40;
-  const ORDER = ['Running', 'Pending', 'Failed', 'Succeeded'];
 
-  let { pods, keepOrder = false }: Props = $props();
+  let { pods }: Props = $props();
   const app = useApp();
-  const shown = $derived(
-    keepOrder
-      ? pods.slice(0, SHOWN)
-      : topK(
-          pods,
-          SHOWN,
-          (a, b) => ORDER.indexOf(a.phase) - ORDER.indexOf(b.phase) || byName(a.name, b.name),
-        ),
-  );
-  const placed = $derived(app.kind('placement'));
 </script>
 
 <ul>
-  {#each shown as pod (pod.id)}
+  {#each pods.slice(0, SHOWN) as pod (pod.id)}
     <li class:lit={app.selection?.kind === 'Pod' && app.selection.id === pod.id}>
       <b>{taskName(app.timeline.state, pod.id)}</b>
       <button class="name" onclick={() => app.select('Pod', pod.id)}>{pod.name}</button>
@@ -52,9 +36,6 @@ A job's pods, each with its node, its phase and any reason why it is pending.
             'task-state-unready',
           )}{/if}{#if pod.restarts > 0}, {ui('pod-restarts', { count: pod.restarts })}{/if}
       </span>
-      {#if placed.has(pod.id)}<button class="why" onclick={() => explainPlacement(app, pod.id)}>
-          {ui('why-short')}
-        </button>{/if}
     </li>
   {/each}
   {#if pods.length > SHOWN}<li class="rest">{ui('more-pods', { count: pods.length - SHOWN })}</li>{/if}
@@ -62,13 +43,13 @@ A job's pods, each with its node, its phase and any reason why it is pending.
 
 <style>
   ul {
-    padding: 0 0 4px 14px;
+    padding: 0 0 4px;
     font-size: var(--t-12);
-    line-height: 18px;
+    line-height: 24px;
   }
   li {
     display: grid;
-    grid-template-columns: 2.2em minmax(70px, 1fr) minmax(30px, auto) minmax(70px, 1fr) auto;
+    grid-template-columns: 2.2em minmax(70px, 1fr) minmax(30px, auto) minmax(70px, 1fr);
     gap: 10px;
     color: var(--ink-2);
     border-radius: 2px;
@@ -79,8 +60,7 @@ A job's pods, each with its node, its phase and any reason why it is pending.
     font-weight: 500;
     color: var(--ink);
   }
-  .name:hover,
-  .why:hover {
+  .name:hover {
     text-decoration: underline;
   }
   .node {
@@ -98,12 +78,6 @@ A job's pods, each with its node, its phase and any reason why it is pending.
   }
   .failed {
     color: var(--bad);
-  }
-  .why {
-    color: var(--ink-3);
-    text-decoration: underline;
-    text-decoration-color: var(--line-strong);
-    text-underline-offset: 2px;
   }
   .rest {
     color: var(--ink-3);

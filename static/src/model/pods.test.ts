@@ -1,10 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { stateOf, storage } from '../../model/fixture';
-import type { Fields } from '../../model/state';
-import { cpuMilli, memoryMib, podOf, podStatus } from '../../model/objects';
-import { loadOf } from '../../model/load';
-import { headerMetrics } from '../header/metrics';
-import { tasksScene } from './jobs';
+import { stateOf, storage } from './fixture';
+import type { Fields } from './state';
+import { cpuMilli, familiesOf, memoryMib, podOf, podsOf, podStatus } from './objects';
+import { loadOf, pendingCount } from './load';
 
 function pod(name: string, job: string, phase: string, node = '', extra: Fields = {}): Fields {
   return {
@@ -52,137 +50,29 @@ describe('quantities', () => {
   ])('memory %s is %d MiB', (quantity, mib) => expect(memoryMib(quantity)).toBe(mib));
 });
 
-describe('jobs', () => {
-  const state = stateOf({
-    Job: {
-      'default/done': job(
-        'done',
-        4,
-        {
-          succeeded: 4,
-          conditions: [{ type: 'Complete', status: 'True' }],
-          result: { pi: '3.141592', samples: 9 },
-        },
-        1,
-      ),
-      'default/words': job('words', 8, { succeeded: 5 }, 2),
-      'default/first': job('first', 2, { succeeded: 0, failed: 1 }, 1),
-    },
-    Pod: {
-      'default/words-5': pod('words-5', 'words', 'Running', 'c1'),
-      'default/words-6': pod('words-6', 'words', 'Running', 'c2'),
-      'default/words-7': pod('words-7', 'words', 'Pending'),
-      'default/words-0': pod('words-0', 'words', 'Succeeded', 'c1'),
-    },
-  });
-  const scene = tasksScene(state);
-
-  it('puts open jobs first, the oldest on top', () => {
-    expect(scene.jobs.map((row) => row.name)).toEqual(['first', 'words', 'done']);
-  });
-
-  it('counts running and pending from the pods, and completions from the status', () => {
-    const words = scene.jobs[1]!;
-    expect([words.succeeded, words.running, words.waiting]).toEqual([5, 2, 1]);
-    expect(words.summary).toBe('2 running, 1 pending');
-  });
-
-  it.each([
-    [0, '2 not created yet, 1 failed attempt'],
-    [2, 'π ≈ 3.141592'],
-  ])('describes the state of job %i', (at, expected) => expect(scene.jobs[at]!.summary).toBe(expected));
-});
-
-describe('pending pods', () => {
-  it('counts the pods of a trace together, and leaves others alone', () => {
-    const names = ['openb-pod-0000', 'openb-pod-0001', 'openb-pod-0002', 'web', 'db-1'];
-    const pods = Object.fromEntries(
-      names.map((name, at) => [name, pod(name, '', at === 0 ? 'Succeeded' : 'Pending')]),
-    );
-    const scene = tasksScene(stateOf({ Pod: pods }));
-    expect(scene.jobs.map((row) => [row.name, row.succeeded, row.completions, row.summary])).toEqual([
-      ['openb-pod', 1, 3, '2 pending'],
+describe('pods', () => {
+  it('groups the pods of a trace by name, and those of a ReplicaSet under its Deployment', () => {
+    const ownedBy = (kind: string, name: string) => ({ ownerReferences: [{ kind, name, controller: true }] });
+    const bare = ['trace-1', 'trace-2', 'trace-3', 'alone'].map((name) => [
+      `default/${name}`,
+      pod(name, '', 'Pending'),
     ]);
-    expect(scene.singles.map((single) => single.name)).toEqual(['web', 'db-1']);
-  });
-
-  it('counts the pods of a controller together, a ReplicaSet of a Deployment as the Deployment', () => {
-    const owned = (kind: string, name: string, status: Fields): Fields => ({
-      metadata: { name: `${name}-x`, ownerReferences: [{ kind, name, controller: true }] },
-      spec: {},
-      status,
+    const state = stateOf({
+      ReplicaSet: { 'default/web-1': { metadata: ownedBy('Deployment', 'web') } },
+      Pod: {
+        ...Object.fromEntries(bare),
+        'default/a': pod('a', '', 'Running', 'c1', ownedBy('ReplicaSet', 'web-1')),
+        'default/b': pod('b', '', 'Running', 'c1', {
+          ...ownedBy('ReplicaSet', 'web-1'),
+          deletionTimestamp: 5,
+        }),
+      },
     });
-    const healthy = { phase: 'Running', conditions: [{ type: 'Ready', status: 'True' }] };
-    const crashLooping = {
-      phase: 'Running',
-      containerStatuses: [{ restartCount: 3, state: { waiting: { reason: 'CrashLoopBackOff' } } }],
-    };
-    const scene = tasksScene(
-      stateOf({
-        Job: {
-          'default/done': job('done', 1, {
-            succeeded: 1,
-            conditions: [{ type: 'Complete', status: 'True' }],
-          }),
-          'default/open': job('open', 1),
-        },
-        ReplicaSet: {
-          'default/web-1': {
-            metadata: { ownerReferences: [{ kind: 'Deployment', name: 'web', controller: true }] },
-          },
-        },
-        Pod: {
-          'default/a': owned('ReplicaSet', 'web-1', healthy),
-          'default/b': owned('ReplicaSet', 'web-1', crashLooping),
-          'default/c': owned('StatefulSet', 'db', healthy),
-        },
-      }),
-    );
-    expect(
-      scene.jobs.map((row) => [row.kind, row.name, row.succeeded, row.completions, row.summary]),
-    ).toEqual([
-      ['Job', 'open', 0, 1, '1 not created yet'],
-      ['StatefulSet', 'db', 1, 1, '1 running'],
-      ['Deployment', 'web', 1, 2, '2 running, 1 CrashLoopBackOff'],
-      ['Job', 'done', 1, 1, 'done'],
-    ]);
-    expect(scene.singles).toEqual([]);
-    expect(scene.pods.filter((one) => scene.belongs(one, scene.jobs[2]!)).map((one) => one.id)).toEqual([
-      'default/a',
-      'default/b',
-    ]);
-  });
-
-  it('does not count terminating pods of a long-running workload, because they have replacements', () => {
-    const of = (name: string, more: Fields = {}): Fields => ({
-      metadata: { name, ...more, ownerReferences: [{ kind: 'ReplicaSet', name: 'web', controller: true }] },
-      spec: {},
-      status: { phase: 'Running', conditions: [{ type: 'Ready', status: 'True' }] },
+    const { families } = familiesOf(state, podsOf(state));
+    expect(Object.fromEntries(families.map(({ name, completions }) => [name, completions]))).toEqual({
+      trace: 3,
+      web: 1,
     });
-    const [row] = tasksScene(
-      stateOf({ Pod: { 'default/a': of('a'), 'default/b': of('b', { deletionTimestamp: 5 }) } }),
-    ).jobs;
-    expect([row?.succeeded, row?.completions, row?.summary]).toEqual([1, 1, '1 running, 1 Terminating']);
-  });
-
-  it('counts a Job with two running pods and three terminating on a dead node as two, plus three Terminating', () => {
-    const leaves = { deletionTimestamp: 5 };
-    const scene = tasksScene(
-      stateOf({
-        Job: { 'default/w': { metadata: { name: 'w' }, spec: { completions: 5 }, status: {} } },
-        Pod: Object.fromEntries(
-          [{}, {}, leaves, leaves, leaves].map((more, at) => [
-            `default/w-${at}`,
-            pod(`w-${at}`, 'w', 'Running', 'c1', more),
-          ]),
-        ),
-      }),
-    );
-    expect([scene.waiting, scene.jobs[0]?.running, scene.jobs[0]?.summary]).toEqual([
-      0,
-      2,
-      '2 running, 3 Terminating',
-    ]);
   });
 
   it("reads a pod's owner, index and deletion state", () => {
@@ -304,39 +194,11 @@ describe('tasks per node', () => {
     expect(load).toMatchObject({ tasks: 1, up: 1, out: 1, imbalance: 1, jain: 1 });
   });
 
-  it.each<[name: string, node: Fields, memory: Fields, expected: string, unrecorded: number]>([
-    ['it runs', compute(1), running(1), '1 running', 0],
-    [
-      'it has ended, and nobody leads who could record it',
-      compute(1),
-      running(0),
-      '1 stopped, not recorded yet',
-      1,
-    ],
-    ['its node is down', compute(1, 'down'), {}, '1 stopped, not recorded yet', 1],
-    ['its node has told nothing', compute(1), {}, '1 running', 0],
-  ])('a pod recorded as running: %s', (_name, node, memory, expected, unrecorded) => {
-    const scene = tasksScene(
-      stateOf({
-        node: { c1: node },
-        memory: { c1: memory },
-        Job: { w: job('w', 1) },
-        Pod: { p0: pod('p0', 'w', 'Running', 'c1') },
-      }),
-    );
-    expect([scene.jobs[0]?.summary, scene.unrecorded]).toEqual([expected, unrecorded]);
-  });
-
-  it.each<[name: string, memory: Fields, expected: string, waiting: number]>([
-    ['waits, where the leader will soon hear of it', leading, '1 pending', 1],
-    [
-      'has finished or not started, while there is no leader',
-      {},
-      '1 finished or not started, not recorded yet',
-      0,
-    ],
-  ])('a bound pod that its node is not running %s', (_name, leader, expected, waiting) => {
-    const scene = tasksScene(
+  it.each<[name: string, memory: Fields, waiting: number]>([
+    ['waits, where the leader will soon hear of it', leading, 1],
+    ['has finished or not started, while there is no leader', {}, 0],
+  ])('a bound pod that its node is not running %s', (_name, leader, waiting) => {
+    const count = pendingCount(
       stateOf({
         node: { ...storage(['s1']), c1: compute(4) },
         memory: { s1: leader, c1: running(0) },
@@ -345,11 +207,7 @@ describe('tasks per node', () => {
         Pod: { p0: pod('p0', 'w', 'Pending', 'c1') },
       }),
     );
-    expect([scene.jobs[0]?.summary, scene.waiting, scene.unreported]).toEqual([
-      expected,
-      waiting,
-      1 - waiting,
-    ]);
+    expect(count).toBe(waiting);
   });
 
   it('a running pod is not also counted as pending before its status commits', () => {
@@ -365,13 +223,7 @@ describe('tasks per node', () => {
         p3: pod('p3', 'w', 'Pending'),
       },
     });
-    const scene = tasksScene(state);
-    expect([loadOf(state).tasks, scene.waiting, scene.jobs[0]?.summary]).toEqual([
-      2,
-      2,
-      '2 running, 2 pending',
-    ]);
-    expect(headerMetrics(state).tasks).toEqual({ running: 2, waiting: 2 });
+    expect([loadOf(state).tasks, pendingCount(state)]).toEqual([2, 2]);
   });
 
   it('has no balance metric when nothing runs', () => {
