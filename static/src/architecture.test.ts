@@ -44,7 +44,6 @@ const NEIGHBOURS: Readonly<Record<string, readonly string[]>> = {
   spacetime: ['actions', 'events', 'playback'],
   playback: ['bugs'],
   tasks: ['actions'],
-  workloads: ['tasks'],
 };
 
 /** The other folders that each folder may import. `shell`, `panels/index.ts`, `main.ts` and `phone.ts` may import anything. */

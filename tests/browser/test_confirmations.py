@@ -34,11 +34,12 @@ def test_node_actions_need_confirmation_and_a_blocked_drain_names_its_budget(
     pods = workloads.locator("button.name")
     expect(pods).to_have_count(2)
     old = pods.all_inner_texts()
-    workloads.get_by_role("button", name=text("ui-workload-actions")).click()
-    workloads.get_by_role("menuitem", name=text("stage-more")).click()
-    workloads.get_by_role("menuitem", name=text("ui-rollout-restart"), exact=True).dblclick()
+    ui.map.locator("[data-workload-menu=web]").click()
+    dashboard.get_by_role("menuitem", name=text("stage-more")).click()
+    dashboard.get_by_role("menuitem", name=text("ui-rollout-restart"), exact=True).dblclick()
     expect(ui.toast(text("ui-toast-restart-rollout", kind="Deployment", name="web"))).to_have_count(1)
     advance(dashboard, server, 45)
+    ui.workload("web")
     # The rollout has finished, so that the node chosen below keeps its pod.
     for name in old:
         expect(pods.filter(has_text=name)).to_have_count(0)

@@ -33,7 +33,6 @@ SINGLE_DECREE_ONLY = {
     "ui-decree-proposed",
     "ui-decree-proposers",
     "ui-health-no-proposer",
-    "ui-log-empty-leaderless",
     "ui-overview-why-leaderless",
     "ui-part-ballot",
     "ui-part-idle",

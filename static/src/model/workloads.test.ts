@@ -5,6 +5,8 @@ import { AppState, appContext } from '../page/app.svelte';
 import type { CommandResponse } from '../wire/socket';
 import { stateOf } from './fixture';
 import type { Fields } from './state';
+import type { Component } from 'svelte';
+import Scale from '../panels/tasks/Scale.svelte';
 import Detail from '../panels/workloads/Detail.svelte';
 import { deletionText, podsOfWorkload, workloadEvents, selectorOf, screenReaderText, workloads, type Workload } from './workloads';
 
@@ -147,7 +149,7 @@ describe('the effects of deletion', () => {
 });
 
 describe('an expanded workload', () => {
-  const renderDetail = (over: Partial<Workload> = {}) => {
+  const renderDetail = (over: Partial<Workload> = {}, component: Component<any> = Detail) => {
     const app = new AppState();
     const sent: Record<string, unknown>[] = [];
     // Enable commands without a server.
@@ -155,13 +157,12 @@ describe('an expanded workload', () => {
     app.meta = { state: 'live' } as typeof app.meta;
     app.send = (command) => (sent.push(command), Promise.resolve({ ok: true, seq: 1 } as CommandResponse));
     const workload = { ...workloadNamed('web'), ...over };
-    const view = render(Detail, { props: { workload, pods: podsOfWorkload(state, workload), events: [] }, context: appContext(app) });
+    const view = render(component, { props: { workload, pods: podsOfWorkload(state, workload), events: [], withHint: true }, context: appContext(app) });
     return { sent, view, workload };
   };
 
   it('two quick clicks request two more replicas, and later changes by others are shown', async () => {
-    const { sent, view, workload } = renderDetail();
-    await userEvent.click(screen.getByRole('button', { name: /Scale or roll out/ }));
+    const { sent, view, workload } = renderDetail({}, Scale);
     const more = screen.getByRole('button', { name: 'Add a replica to web' });
     await userEvent.dblClick(more);
     expect(sent.map((command) => command.replicas)).toEqual([8, 9]);

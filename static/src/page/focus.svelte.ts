@@ -1,13 +1,19 @@
 /** The stage's emphasis. The user's choice is in the URL, as `?focus=kubernetes`. */
 import { setUrl } from '../wire/root';
+import { KUBERNETES_PANELS } from './address';
 
 export const FOCUSES = ['consensus', 'both', 'kubernetes'] as const;
 export type Focus = (typeof FOCUSES)[number];
 
+/** Return the emphasis that a URL names, or the one that replaces a former panel. */
+export function focusOf(search: string): Focus {
+  const query = new URLSearchParams(search);
+  const isFormer = KUBERNETES_PANELS.includes(query.get('panel') ?? '') || query.get('side') === 'tasks';
+  return FOCUSES.find((focus) => focus === query.get('focus')) ?? (isFormer ? 'kubernetes' : 'both');
+}
+
 class StageFocus {
-  chosen = $state<Focus>(
-    FOCUSES.find((focus) => focus === new URLSearchParams(location.search).get('focus')) ?? 'both',
-  );
+  chosen = $state(focusOf(location.search));
   /** What a demo, a challenge or a followed step needs. It holds until the user chooses. */
   suggested = $state<Focus>();
 

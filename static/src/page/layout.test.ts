@@ -1,8 +1,8 @@
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import '../panels';
 import { localStore } from '../wire/storage';
 import { AppState } from './app.svelte';
-import { stageFocus } from './focus.svelte';
+import { focusOf } from './focus.svelte';
 import { chooseLayout, restoreLayout } from './layout';
 import { availablePanels, closeView, openView, showView, viewOnStage, viewKeys } from './views.svelte';
 
@@ -18,7 +18,6 @@ const shown = (app: AppState): string =>
   [openView(app, 'panel')?.id, openView(app, 'side')?.id].join(' ').trim();
 
 beforeEach(() => ['synod-layout', 'synod-panels'].forEach((key) => localStore.set(key, '')));
-afterEach(() => void (stageFocus.chosen = 'both'));
 
 describe('Details', () => {
   it.each([
@@ -45,7 +44,7 @@ describe('Details', () => {
     ]),
     ['?side=faults', '', 'nodes,', 'faults'],
     ['?view=overview&panel=nodes', 'panels', '', ''],
-    ['?view=present', 'panels', 'nodes,', ''],
+    ['?view=present', 'panels', 'spacetime,', ''],
   ])('URL "%s" with the preferences "%s" and "%s" shows "%s"', (search, layout, panels, expected) => {
     localStore.set('synod-layout', layout);
     localStore.set('synod-panels', panels);
@@ -94,9 +93,7 @@ describe('Details', () => {
   it.each(['?panel=nodes', '?panel=workloads', '?side=tasks'])(
     '%s puts the emphasis on Kubernetes',
     (search) => {
-      stageFocus.chosen = 'both';
-      visit(search);
-      expect(stageFocus.chosen).toBe('kubernetes');
+      expect(focusOf(search)).toBe('kubernetes');
     },
   );
 

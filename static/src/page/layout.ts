@@ -1,15 +1,6 @@
 /** Opens and closes Details, the panels beside the stage, and keeps the URL and the user's preference in step. */
-import {
-  KUBERNETES_PANELS,
-  parseRoute,
-  preferences,
-  pushView,
-  storeViews,
-  withCurrentIds,
-  type OpenPanels,
-} from './address';
+import { parseRoute, preferences, pushView, storeViews, withCurrentIds, type OpenPanels } from './address';
 import type { AppState, Layout } from './app.svelte';
-import { stageFocus } from './focus.svelte';
 
 const NO_PANELS: OpenPanels = { panel: '', side: '' };
 /** What Details opens with the first time. One narrow panel leaves the stage most of its width. */
@@ -25,7 +16,6 @@ export function restoreLayout(app: AppState): void {
   const { layout, view, panel, side } = parseRoute(location);
   app.layout = layout ?? (app.isTest ? 'panels' : preferences.layout());
   const usual = app.isTest ? testPanels(app) : (preferences.panels() ?? FIRST_PANELS);
-  if (KUBERNETES_PANELS.includes(panel ?? '') || side === 'tasks') stageFocus.chosen = 'kubernetes';
   // Presenter mode has no narrow panel, so it shows a pod's placement in place of the stage.
   if (view === 'present' && panel === 'why') Object.assign(app, { panel, side: '' });
   else if (panel !== undefined || side !== undefined)

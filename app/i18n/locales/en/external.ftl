@@ -16,7 +16,6 @@ external-fault-ring-sentence = Each node can reach only its two neighbours
 external-fault-bridge-sentence = The nodes are split in two; only { $node } can reach both sides
 external-ui-view-checks = Result
 external-ui-view-log = Received messages
-external-ui-log-title = Received messages
 external-ui-properties-title = Statistics
 external-ui-diagram-lanes = Nodes
 external-ui-fault-group-machines = Nodes

@@ -21,7 +21,6 @@ grid-fact-committed = Chosen
 grid-commit = at { $time } s, when { $node } had heard from { $voters }
 grid-fact-state = State
 grid-follow = Follow this entry
-grid-traffic = Background traffic
 grid-per-write = per write
 grid-per-read = per read
 grid-throughput = { $rate } requests/s; { $commits }

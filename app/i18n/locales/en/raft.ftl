@@ -153,14 +153,6 @@ raft-ui-field-ballot = term
 raft-ui-field-promised = term, vote
 raft-ui-field-open = uncommitted entries
 raft-ui-votes-label = stored by { $votes } of { $replicas }, { $needed } needed
-raft-ui-log-earlier = { $count } earlier entr{ $count ->
-    [one] y
-   *[other] ies
-  }
-raft-ui-log-later = { $count } newer entr{ $count ->
-    [one] y
-   *[other] ies
-  }
 raft-ui-election-runs = { $node } requests votes in term { ROUND($ballot) }: { $given } of { $of } received, { $needed } needed
 raft-ui-election-waits = Election delayed: { $nodes } cannot vote for another { $span }, because they may have granted leases
 raft-ui-election-waits-one = Election delayed: { $nodes } cannot vote for another { $span }, because it may have granted a lease

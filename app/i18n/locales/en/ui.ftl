@@ -1659,7 +1659,6 @@ ui-workload-moves = progressing
 ui-workload-settled = up to date
 ui-workload-label = { $kind } { $name }: { $ready } of { $desired } ready{ OPTIONAL($updated, before: ", ", after: " up to date") }, { $says }
 ui-workload-scale = Replicas
-ui-workload-actions = Scale or roll out
 ui-workload-delete = Delete
 ui-delete-confirm = Delete { $kind } { $name }?
 ui-delete-dependents = This also deletes { $what }.{ OPTIONAL($scaler, before: " Autoscaler ", after: " remains, with nothing to scale.") }

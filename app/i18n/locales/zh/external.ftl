@@ -16,7 +16,6 @@ external-fault-ring-sentence = 每个节点只能连通相邻的两个节点
 external-fault-bridge-sentence = 节点被分成两组，只有 { $node } 能连通两边
 external-ui-view-checks = 结果
 external-ui-view-log = 收到的消息
-external-ui-log-title = 收到的消息
 external-ui-properties-title = 统计
 external-ui-diagram-lanes = 节点
 external-ui-fault-group-machines = 节点

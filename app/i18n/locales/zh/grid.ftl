@@ -21,7 +21,6 @@ grid-fact-committed = 选定
 grid-commit = { $time } s，{ $node } 收到 { $voters } 的确认时
 grid-fact-state = 状态
 grid-follow = 跟踪此条目
-grid-traffic = 后台流量
 grid-per-write = / 次写入
 grid-per-read = / 次读取
 grid-throughput = 每秒 { $rate } 个请求；{ $commits }

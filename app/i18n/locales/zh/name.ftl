@@ -16,7 +16,6 @@ name-heartbeat = 心跳
 name-pre-vote = 预投票
 name-no-op = 空操作
 name-lease = 租约
-name-tasks-over-nodes = 任务分布
 name-taint = 污点
 name-toleration = 容忍度
 name-eviction = 驱逐

@@ -1511,7 +1511,6 @@ ui-workload-moves = 变更中
 ui-workload-settled = 符合期望
 ui-workload-label = { NAME($kind) } { $name }：{ $desired } 个中 { $ready } 个就绪{ OPTIONAL($updated, before: "，", after: " 个已是最新") }，{ $says }
 ui-workload-scale = 副本数
-ui-workload-actions = 扩缩或发布
 ui-workload-delete = 删除
 ui-delete-confirm = 删除 { NAME($kind) } { $name }？
 ui-delete-dependents = 将同时删除 { $what }。{ OPTIONAL($scaler, before: "自动扩缩器 ", after: " 会保留，但不再有扩缩目标。") }

@@ -203,6 +203,10 @@ The Kubernetes layer: the task queue and the compute nodes. A task moves to its 
 </section>
 
 <style>
+  /* The pods' letters alone would add a 40 kB font to the first screen. */
+  .compute {
+    --font-data: ui-monospace, Menlo, Consolas, monospace;
+  }
   .heading {
     display: flex;
     align-items: center;

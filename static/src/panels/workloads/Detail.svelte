@@ -12,7 +12,6 @@ A workload in the inspector: its actions, load, conditions, autoscaler, pods, de
   import Delete from './Delete.svelte';
   import EventTable from '../../widgets/EventTable.svelte';
   import { deletionText, OWNERS, type KubeEvent, type Workload } from '../../model/workloads';
-  import WorkloadButton from '../tasks/WorkloadButton.svelte';
 
   interface Props {
     workload: Workload;
@@ -43,7 +42,6 @@ A workload in the inspector: its actions, load, conditions, autoscaler, pods, de
 <div class="detail">
   {#if app.disabledReason !== '' && app.connection === 'connected'}<p class="quiet">{app.disabledReason}</p>{/if}
   <div class="acts">
-    {#if workload.scalable || workload.rollable}<WorkloadButton {workload}>{ui('workload-actions')}</WorkloadButton>{/if}
     <button class="btn" disabled={app.connection === 'none'} onclick={() => dialogs.open('yaml', `${kind}/${namespace === '' ? name : `${namespace}/${name}`}`)}>YAML</button>
     <Delete {workload} description={deletionText(workload, pods)} hasDependents={OWNERS.has(kind) && (pods.length > 0 || workload.owned.length > 0)} />
   </div>
