@@ -51,11 +51,6 @@ function isRunningOnNode(state: Entities, pod: Pod): boolean | undefined {
   return Array.isArray(running) ? running.some((row) => list(row)[0] === pod.id) : undefined;
 }
 
-/** Return the pods recorded as Running that their nodes are not running: they ended or stalled, and this is not yet committed. */
-export const stoppedUncommittedPods: (state: Entities) => readonly Pod[] = memoizeByKinds(['Pod', 'memory', 'node'], (state) =>
-  podsOf(state).filter((pod) => pod.node !== '' && pod.phase === 'Running' && pod.status === 'Running' && isRunningOnNode(state, pod) === false),
-);
-
 /** Return the pods recorded as Pending that their nodes are already running. */
 export const startedUncommittedPods: (state: Entities) => readonly Pod[] = memoizeByKinds(['Pod', 'memory', 'node'], (state) =>
   podsOf(state).filter((pod) => pod.node !== '' && pod.phase === 'Pending' && !pod.deleting && isRunningOnNode(state, pod) === true),

@@ -44,7 +44,6 @@ export interface Job {
   failed: number;
   running: number;
   waiting: number;
-  abnormal: [status: string, pods: number][];
   state: 'open' | 'complete' | 'failed';
   createdUs: number;
   doneUs: number | undefined;
@@ -166,7 +165,7 @@ export function podStatus(object: Fields): string {
     if (display === 'Completed' && isRunning) display = conditionOf(object, 'Ready')?.status === 'True' ? 'Running' : 'NotReady';
   }
   if (!isDeleting(record(object.metadata))) return display;
-  return status.reason === 'NodeLost' ? 'Unknown' : TERMINATING;
+  return status.reason === 'NodeLost' ? 'Unknown' : 'Terminating';
 }
 
 /** Return a container's waiting or termination reason, or "" while it is running. */
@@ -182,7 +181,7 @@ function containerReason(container: Fields): string {
 function initStatus(object: Fields): string {
   // A sidecar that stops after the containers does not decide the status.
   const containers = list(at(object, 'status', 'containerStatuses')).map(record);
-  if (isTrue(object, 'Initialized') && containers.some((container) => containerReason(container) !== '')) return '';
+  if (conditionOf(object, 'Initialized')?.status === 'True' && containers.some((container) => containerReason(container) !== '')) return '';
   const all = list(at(object, 'status', 'initContainerStatuses')).map(record);
   const sidecars = new Set(list(at(object, 'spec', 'initContainers')).map(record).filter((container) => container.restartPolicy === 'Always').map((container) => container.name));
   const index = all.findIndex((container) => {
@@ -209,35 +208,6 @@ export function phasesOf(pods: readonly Pod[]): Readonly<Record<string, number>>
 }
 
 const isFinished = (phase: string): boolean => phase === 'Succeeded' || phase === 'Failed';
-
-export const TERMINATING = 'Terminating';
-
-function isTrue(object: Fields, type: string): boolean {
-  return conditionOf(object, type)?.status === 'True';
-}
-
-export function jobOf(id: string, object: Fields, pods: readonly Pod[]): Job {
-  const metadata = record(object.metadata);
-  const status = record(object.status);
-  const done = status.completionTime;
-  const phases = phasesOf(pods);
-  return {
-    id,
-    kind: 'Job',
-    name: text(metadata.name) || id,
-    serving: false,
-    abnormal: countAbnormal(pods),
-    completions: number(at(object, 'spec', 'completions'), 1),
-    succeeded: number(status.succeeded),
-    failed: number(status.failed),
-    running: phases.Running ?? 0,
-    waiting: phases.Pending ?? 0,
-    state: isTrue(object, 'Complete') ? 'complete' : isTrue(object, 'Failed') ? 'failed' : 'open',
-    createdUs: number(metadata.creationTimestamp),
-    doneUs: typeof done === 'number' ? done : undefined,
-    result: status.result ?? undefined,
-  };
-}
 
 /** Controllers of long-running pods, whose progress is the number of ready pods. */
 const SERVING: ReadonlySet<string> = new Set(['Deployment', 'ReplicaSet', 'ReplicationController', 'StatefulSet', 'DaemonSet']);
@@ -287,40 +257,9 @@ function familyOf(id: string, all: readonly Pod[]): Job {
     failed: phases.Failed ?? 0,
     running: phases.Running ?? 0,
     waiting: phases.Pending ?? 0,
-    abnormal: countAbnormal(all),
     state: 'open',
     createdUs: all.reduce((earliest, pod) => Math.min(earliest, pod.sinceUs), Infinity),
     doneUs: undefined,
     result: undefined,
   };
-}
-
-const NORMAL_STATUSES: ReadonlySet<string> = new Set(['Running', 'Pending', 'Succeeded', 'Failed', 'Completed', 'ContainerCreating']);
-
-/** Count pods by abnormal status (CrashLoopBackOff, Evicted, SchedulingGated, ...), with terminating pods last. */
-function countAbnormal(pods: readonly Pod[]): Job['abnormal'] {
-  const counts = new Map<string, number>();
-  for (const { status, deleting } of pods) if (!deleting && !NORMAL_STATUSES.has(status) && !/^Init:\d/.test(status)) counts.set(status, (counts.get(status) ?? 0) + 1);
-  const terminating = pods.filter((pod) => pod.deleting && !isFinished(pod.phase)).length;
-  const abnormal = [...counts].sort((a, b) => b[1] - a[1] || byName(a[0], b[0]));
-  return terminating === 0 ? abnormal : [...abnormal, [TERMINATING, terminating]];
-}
-
-/** Return the jobs: unfinished ones first, oldest first, then finished ones, newest first. */
-export function jobsOf(state: Entities, pods: readonly Pod[]): Job[] {
-  const byJob = new Map<string, Pod[]>();
-  for (const pod of pods) {
-    if (pod.job === '') continue;
-    const jobPods = byJob.get(pod.job);
-    if (jobPods === undefined) byJob.set(pod.job, [pod]);
-    else jobPods.push(pod);
-  }
-  const jobs = [...state.kind('Job')].map(([id, object]) =>
-    jobOf(id, object, byJob.get(text(record(object.metadata).name)) ?? []),
-  );
-  return jobs.sort((a, b) => {
-    const open = Number(a.state !== 'open') - Number(b.state !== 'open');
-    if (open !== 0) return open;
-    return (a.state === 'open' ? a.createdUs - b.createdUs : b.createdUs - a.createdUs) || byName(a.name, b.name);
-  });
 }
