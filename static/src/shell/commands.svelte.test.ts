@@ -35,6 +35,7 @@ import Automation from '../panels/nodes/Automation.svelte';
 import { quickActions } from '../panels/overview/actions';
 import { addNode, startService } from '../panels/tasks/commands';
 import { scoringMenu, work, workloadMenu } from '../panels/tasks/menus';
+import Scale from '../panels/tasks/Scale.svelte';
 import ServiceControls from '../panels/tasks/ServiceControls.svelte';
 import TaskButtons from '../panels/tasks/TaskButtons.svelte';
 import { remedyCommands } from '../panels/why/remedy';
@@ -212,6 +213,7 @@ async function checkWorkloads(page: Page): Promise<void> {
   await page.checkMenu('bad version', workloadMenu(app, page.web));
   await page.checkControls(ServiceControls, { service: servicesOf(page.state, 0)[0]! });
   await page.checkControls(Detail, { workload: page.web, pods: [], events: [] });
+  await page.checkControls(Scale, { workload: page.web });
   await page.apply(
     4,
     { type: 'pause-rollout', name: 'web' },
