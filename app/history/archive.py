@@ -62,7 +62,7 @@ class StoredCommand(msgspec.Struct, frozen=True):
     secrets: dict[str, str] = {}
 
 
-TEACHING_ORIGINS = ('{"code":"lesson"', '{"code":"demo"', '{"code":"detour"', '{"code":"challenge"')
+NEVER_DEFAULT = ("lesson", "demo", "detour", "challenge", "repeat", "experiment")
 """The starts of the origins of runs that never become the default run; see `app.runs.info.Origin`."""
 BATCH_CHARS, BATCH_ROWS = 1_000_000, 1_000
 """A batch of commands ends at either size. It is written or read within some milliseconds."""
@@ -258,9 +258,9 @@ class Archive:
             return connection.execute(query).scalar_one()
 
     def latest(self) -> StoredRun | None:
-        """Return the most recently opened run, except failed or reset runs, sandboxes, lessons, demos and challenges."""
-        not_teaching = [~Run.origin.startswith(origin) for origin in TEACHING_ORIGINS]
-        usable = select(Run.run).where(Run.owner == "", *not_teaching, Run.state.not_in(("failed", GONE)))
+        """Return the most recently opened run, except failed or reset runs, sandboxes and `NEVER_DEFAULT` origins."""
+        may_be_default = [~Run.origin.startswith(f'{{"code":"{code}"') for code in NEVER_DEFAULT]
+        usable = select(Run.run).where(Run.owner == "", *may_be_default, Run.state.not_in(("failed", GONE)))
         resets = select(Run.origin).where(Run.owner == "", Run.origin.contains('"replaces":'))
         with self.database.reading() as connection:
             replaced = {

@@ -69,7 +69,8 @@ const ALLOWED_IMPORTS: Readonly<Record<string, readonly string[]>> = {
   site: [...BASE_FOLDERS, 'challenges', 'demos', 'learn', 'lessons'],
   measure: [...BASE_FOLDERS, 'design', 'panels/header'],
   phone: [...BASE_FOLDERS, 'audience', 'panels/caption', 'panels/cluster'],
-  dialogs: [...BASE_FOLDERS, 'audience', 'classroom', 'demos', 'lessons', 'challenges', 'panels/cluster', 'panels/runs'],
+  what_if: [...BASE_FOLDERS, 'dialogs', 'panels/header', 'panels/playback'],
+  dialogs: [...BASE_FOLDERS, 'design', 'audience', 'classroom', 'demos', 'lessons', 'challenges', 'panels/cluster', 'panels/runs'],
 };
 
 const allowed = (folder: string): readonly string[] =>

@@ -102,6 +102,8 @@ class TaskStory(SubmissionStory):
             self.progress[RESULT] = Progress(self.finished)
         elif self._end or self._phase == "Failed":
             self.progress[RESULT] = Progress(False, self._end or "failed")
+            if self._end and self._containers:
+                self.progress[RUN] = Progress(False, "not-stopped")
         else:
             self.progress[RESULT] = Progress(False, "endless" if self._is_endless else "")
 

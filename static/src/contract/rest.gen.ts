@@ -1665,7 +1665,7 @@ export interface RunChange {
  * verdict: on the second run; null without enough seeds. notes: what qualifies it. rest: the other properties.
  *
  * figures: over the `done` seeds, or for the two runs themselves if there are none.
- * change: set if the second run repeats `source` up to `source_until_us`.
+ * change: set if the second run repeats `source` up to `source_until_us`. has_pods: the actions concern Kubernetes.
  */
 export interface RunComparison {
   actions: readonly (readonly RepeatedAction[])[];
@@ -1673,6 +1673,7 @@ export interface RunComparison {
   done: number;
   error: string;
   figures: readonly ComparedFigure[];
+  has_pods: boolean;
   inputs: readonly DifferingInput[];
   names: readonly string[];
   notes: readonly string[];

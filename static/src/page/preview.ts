@@ -25,7 +25,7 @@ const ELAPSED_MAX_MS = 250;
 let home: string | undefined;
 
 /** An embed uses a separate run, not the visitor's. */
-const isEmbed = (): boolean => routePath() === '/embed';
+export const isEmbed = (): boolean => routePath() === '/embed';
 
 /** Return the run that the site's first page shows, if the visitor has one. It stays the same until the page is loaded again. */
 export const homeRun = (): string | undefined => (engine.failed ? undefined : (home ??= latestRun()));

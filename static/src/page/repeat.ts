@@ -9,8 +9,8 @@ import { rememberOwnRun } from './own_runs';
 
 export const compareText = (code: string, fields?: FieldsOf): string => formatMessage('compare', code, fields);
 
-export function fetchRepeatOptions(run: string, untilUs?: number, episode?: string): Promise<RepeatOptions> {
-  const query = new URLSearchParams({ ...(untilUs !== undefined && { until_us: String(untilUs) }), ...(episode && { episode }) });
+export function fetchRepeatOptions(run: string, untilUs?: number, episode?: number): Promise<RepeatOptions> {
+  const query = new URLSearchParams({ ...(untilUs !== undefined && { until_us: String(untilUs) }), ...(episode !== undefined && { episode: String(episode) }) });
   return retryWithBackoff(() => getJson<RepeatOptions>(`${runPath(run)}/repeat?${query}`));
 }
 

@@ -126,6 +126,7 @@ the URL's fragment, or of the default cluster, with the usual actions. Either ca
 
   // In side-by-side mode, the parent page sets the time and receives reports of what is shown.
   let reportedUs = $state(-1);
+  let topic = $state<'votes' | 'pods'>('votes');
   let targetUs = $state(-1);
   /** While playing, the shared clock is always slightly ahead. A lag below this does not show the loading state. */
   const STEP_US = 500_000;
@@ -139,6 +140,7 @@ the URL's fragment, or of the default cluster, with the usual actions. Either ca
   function onMessage({ origin, source, data }: MessageEvent): void {
     if (!params?.follows || origin !== location.origin || source !== parent) return;
     if (data?.theme === 'dark' || data?.theme === 'light') app.theme = data.theme;
+    if (data?.topic === 'votes' || data?.topic === 'pods') topic = data.topic;
     if (Array.isArray(data?.curves)) curves.follow(data.curves.map(String));
     if (app.loaded && typeof data?.us === 'number') void seekQueue.request((targetUs = data.us));
   }
@@ -146,7 +148,7 @@ the URL's fragment, or of the default cluster, with the usual actions. Either ca
   function reportStatus(): void {
     const { headUs, leaderChanges, landmarks } = app.timeline;
     const spans = spansOf(leaderChanges, headUs, app.report.whole.outages).map((span) => ({ ...span, colour: spanColour(span, landmarks) }));
-    parent.postMessage({ us: reportedUs, headUs, live: app.meta?.state === 'live' && app.driver, spans }, location.origin);
+    parent.postMessage({ us: reportedUs, headUs, seq: app.timeline.cursorSeq, canCreate: app.canCreate, live: app.meta?.state === 'live' && app.driver, spans }, location.origin);
   }
 
   $effect(() => {
@@ -166,7 +168,7 @@ the URL's fragment, or of the default cluster, with the usual actions. Either ca
     {#if app.loaded && isOwn}
       <Cluster topic={isCramped.current ? 'votes' : undefined} />
     {:else if app.loaded && app.failure === null}
-      {#if view}<LazyView of={componentOf(app, view)} />{:else}<Cluster topic={topicOnStage(app)} />{/if}
+      {#if view}<LazyView of={componentOf(app, view)} />{:else if params?.follows}<Cluster {topic} half />{:else}<Cluster topic={topicOnStage(app)} />{/if}
       {#if curves.visible && !app.isNeutral}<LazyView of={CURVES} fixed={!params?.follows} />{/if}
       <Caption />
       {#if params?.follows && !app.isNeutral}

@@ -17,7 +17,7 @@ Two runs on one clock: an iframe for each, a shared time bar, and the verdict on
   import { errorText } from '../wire/request_error';
   import { branchRun, playRun, postJson, runPath } from '../wire/rest';
   import { formatMessage, ui } from '../i18n';
-  import ChangeDialog from './ChangeDialog.svelte';
+  import ChangeDialog from '../dialogs/ChangeDialog.svelte';
   import ClockBar from './ClockBar.svelte';
   import { Comparison } from './comparison.svelte';
   import Lanes, { type Period } from './Lanes.svelte';

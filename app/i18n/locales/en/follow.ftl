@@ -49,6 +49,7 @@ follow-note-failed = failed
 follow-note-lost = lost
 follow-note-skipped = not needed
 follow-note-unknown = unknown
+follow-note-not-stopped = not yet stopped
 follow-note-stopped = stopped
 follow-note-evicted = evicted
 follow-note-deleted = deleted

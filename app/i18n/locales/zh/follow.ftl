@@ -49,6 +49,7 @@ follow-note-failed = 失败
 follow-note-lost = 已丢失
 follow-note-skipped = 不需要
 follow-note-unknown = 未知
+follow-note-not-stopped = 尚未停止
 follow-note-stopped = 已停止
 follow-note-evicted = 已驱逐
 follow-note-deleted = 已删除

@@ -39,13 +39,15 @@ the list.
     topic?: 'votes' | 'pods' | undefined;
     /** Show as little as a lesson does: pods without the log, and at most two drawings on a phone. */
     focused?: boolean;
+    /** One side of a comparison: two layers, with smaller text. */
+    half?: boolean;
     /** Do not scale text below this size. It has no effect below 14. */
     minFontPx?: number;
     /** Shows an entered state's question with its buttons. Without it, the question is only text. */
     QuestionBar?: Component;
   }
 
-  let { topic: suggestedTopic, focused = false, minFontPx = 14, QuestionBar }: Props = $props();
+  let { topic: suggestedTopic, focused = false, half = false, minFontPx = 14, QuestionBar }: Props = $props();
   /** Each layer's width, and the height, at which text is 14 px. It never gets smaller. */
   const BASE = {
     replicas: 380,
@@ -72,6 +74,7 @@ the list.
   const TOPICS = { consensus: 'votes', both: undefined, kubernetes: 'pods' } as const;
   const CONSENSUS_SUBJECTS: readonly string[] = ['entry', 'read', 'election'];
   const STACKED_WIDTH = 700;
+  const HALF = { unitMin: 6 / 7, width: 800, height: 300, stackedWidth: 500 };
 
   const app = useApp();
   const violations = new Violations(app);
@@ -100,13 +103,13 @@ the list.
   const topic = $derived(
     teachesRequests && layoutLook(app)?.panel === 'tasks'
       ? 'pods'
-      : app.look !== null || focused
+      : app.look !== null || focused || half
         ? suggestedTopic
         : TOPICS[stageFocus.current],
   );
   /** With the emphasis on Kubernetes, the workloads get a column, and the replicas and the log share one. */
   const workColumn = $derived(hasCompute && topic === 'pods' && !compact);
-  const control = $derived(workColumn && app.look === null && !focused);
+  const control = $derived(workColumn && app.look === null && !focused && !half);
   const isLarge = $derived((app.kind('node'), nodesOf(app.timeline.state, 'compute').length > TILES_MAX));
   const {
     replicas: consensus,
@@ -170,11 +173,11 @@ the list.
       (app.view === 'dash' && app.look === null && log && !decree ? 0.5 : 1),
   );
   const unit = $derived(
-    Math.max(1, minFontPx / 14, Math.min(fit, height / (BASE.height + (strip ? BASE.strip : 0)))),
+    half ? Math.max(HALF.unitMin, Math.min(width / HALF.width, height / HALF.height)) : Math.max(1, minFontPx / 14, Math.min(fit, height / (BASE.height + (strip ? BASE.strip : 0)))),
   );
   const columns = $derived(
     [4, 3, 2].find(
-      (count) => !compact && count <= widths.length && width >= SHRINK * unit * widthOf(count),
+      (count) => !compact && count <= widths.length && width >= (half ? HALF.stackedWidth : SHRINK * unit * widthOf(count)),
     ) ?? 1,
   );
   const wraps = $derived(columns < widths.length);
@@ -199,6 +202,7 @@ the list.
 <div
   class="cluster"
   class:compact
+  class:half
   class:crowded
   class:with-strip={strip !== undefined}
   class:wide={!decree &&
@@ -284,6 +288,12 @@ the list.
     flex-direction: column;
     min-width: 0;
     min-height: 0;
+  }
+  .half :global(:is(.layer > h2, .compute > .heading, .log > .key)) {
+    display: none;
+  }
+  .half .layers {
+    padding-top: 0;
   }
   .question {
     order: -2;

@@ -7,6 +7,7 @@ What is wrong at the cursor, each with its cause and the repairs that this viewe
   import { causeText } from '../../model/report/text';
   import { useApp } from '../../page/app.svelte';
   import { singleClick } from '../../page/single_click';
+  import WhatIfButton from '../../widgets/WhatIfButton.svelte';
   import type { Command } from '../../wire/socket';
   import { sentences, type Problem, type Repair } from './status';
 
@@ -26,7 +27,7 @@ What is wrong at the cursor, each with its cause and the repairs that this viewe
 </script>
 
 <ul>
-  {#each problems.slice(0, ROWS_MAX) as { key, title, note, facts, cause, repairs, alarming } (key)}
+  {#each problems.slice(0, ROWS_MAX) as { key, title, note, facts, cause, repairs, alarming, episode } (key)}
     <li data-problem={key}>
       <p>
         <b class:alarming>{sentences(title)}</b>
@@ -42,6 +43,7 @@ What is wrong at the cursor, each with its cause and the repairs that this viewe
           {labelOf(repair)}
         </button>
       {/each}
+      {#if episode}<WhatIfButton episode={episode.number} />{/if}
     </li>
   {/each}
   {#if problems.length > ROWS_MAX}

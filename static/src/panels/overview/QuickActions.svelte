@@ -11,6 +11,7 @@ The buttons below the overview's drawing: kill the leader, partition or heal the
   import { restart } from '../../page/new_run';
   import { singleClick } from '../../page/single_click';
   import { showView } from '../../page/views.svelte';
+  import WhatIfButton from '../../widgets/WhatIfButton.svelte';
   import { allowedActions, quickActions, type QuickAction } from './actions';
 
   const app = useApp();
@@ -41,6 +42,7 @@ The buttons below the overview's drawing: kill the leader, partition or heal the
       {action.label}
     </button>
   {/each}
+  <WhatIfButton />
   {#if app.driver && !app.embedded && !app.lesson && attempt.challenge === null}
     <button class="big-button" data-reset onclick={singleClick(() => restart(app))}>{ui('overview-reset')}</button>
   {/if}
@@ -67,7 +69,7 @@ The buttons below the overview's drawing: kill the leader, partition or heal the
     .actions {
       gap: 6px;
     }
-    button {
+    .actions > :global(button) {
       flex: auto;
       padding: 0 8px;
     }

@@ -5,6 +5,7 @@ The seven properties as one strip. Each shows its value at the cursor, and opens
 <script lang="ts">
   import { useApp } from '../../page/app.svelte';
   import { showPage } from '../../page/pages';
+  import { compareText, openExperiment } from '../../page/repeat';
   import { hasLeaders, protocolOf } from '../../model/state';
   import Icon from '../../widgets/Icon.svelte';
   import { ui, formatMessage } from '../../i18n';
@@ -87,6 +88,12 @@ The seven properties as one strip. Each shows its value at the cursor, and opens
 
   const showCurve = (): void =>
     showPage(app, 'measure', `?curve=${encodeURIComponent(protocolOf(input.state))}`);
+  let isOpening = $state(false);
+  async function experiment(property: string): Promise<void> {
+    isOpening = true;
+    await openExperiment(property).catch((error: unknown) => app.toasts.failed(error));
+    isOpening = false;
+  }
   const showViolation = (): void => void app.seek(() => app.timeline.seekSeq(violationSeqs[0]!));
 </script>
 
@@ -116,12 +123,20 @@ The seven properties as one strip. Each shows its value at the cursor, and opens
         {:else if tile.code === 'scalability' && hasLeaders(input.state) && app.connection !== 'none'}
           <button class="btn" onclick={showCurve}>{ui('scalability-curve')}</button>
         {/if}
+        {#if app.canCreate}
+          <button class="btn experiment" onclick={() => isOpening || experiment(tile.code)}>{compareText(isOpening ? 'repeating' : `experiment-${tile.code}`)}</button>
+        {/if}
       </Popover>
     </li>
   {/each}
 </ul>
 
 <style>
+  .experiment {
+    height: auto;
+    min-height: var(--hit);
+    text-align: left;
+  }
   .props {
     display: flex;
     flex-wrap: wrap;

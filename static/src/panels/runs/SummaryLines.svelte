@@ -5,6 +5,7 @@ The lines of a run's summary. Each is a link to its moment.
 <script lang="ts">
   import type { RunSummary } from '../../contract/rest.gen';
   import { instantText, ui } from '../../i18n';
+  import WhatIfButton from '../../widgets/WhatIfButton.svelte';
   import { runUrl } from '../../wire/root';
 
   interface Props {
@@ -18,11 +19,13 @@ The lines of a run's summary. Each is a link to its moment.
 </script>
 
 <ol aria-label={ui('runs-summary')}>
-  {#each summary.lines as { seq, at_us, kind, text }, at (at)}
+  {#each summary.lines as { seq, at_us, kind, text, episode: number }, at (at)}
+    {@const episode = summary.episodes.find((one) => one.number === number || (kind === 'outage' && one.from_us === at_us))}
     <li data-kind={kind}>
       <a href={runUrl(run, `?at=${seq}`)} onclick={(event) => onopen(event, run, seq)}>
         <time>{instantText(at_us)} s</time><i></i><span>{text}</span>
       </a>
+      {#if episode}<WhatIfButton {run} episode={episode.number} small />{/if}
     </li>
   {:else}
     <li>{ui('runs-summary-empty')}</li>
@@ -38,6 +41,14 @@ The lines of a run's summary. Each is a link to its moment.
     max-height: 320px;
     overflow-y: auto;
     white-space: normal;
+  }
+  li {
+    display: flex;
+    align-items: center;
+    gap: 10px;
+  }
+  li > :global(button) {
+    flex: none;
   }
   a {
     display: flex;

@@ -14,7 +14,7 @@ Chooses what to change in a repetition: a suggestion, an action or the cluster.
   interface Props {
     run: string;
     onclose: () => void;
-    episode?: string | undefined;
+    episode?: number | undefined;
     /** The end of the part to repeat. */
     untilUs?: number | undefined;
     /** An earlier end, which the user may choose. */

@@ -30,7 +30,7 @@ Edits the fields of a recorded command. It submits only those that were changed.
   const labelOf = (code: string): string => (has('compare', `field-${code}`) ? compareText(`field-${code}`) : code);
 
   const attachEditor: Attachment<HTMLElement> = (parent) => {
-    const opened = track('component', Promise.all([import('../dialogs/editor'), import('../dialogs/yaml_text')])).then(([{ openEditor }, { yamlText }]) => {
+    const opened = track('component', Promise.all([import('./editor'), import('./yaml_text')])).then(([{ openEditor }, { yamlText }]) => {
       const text = [JSON.parse(String(command[document!]))].flat(document === 'manifest' ? 1 : 0).map(yamlText).join('---\n');
       return openEditor(parent, text, ui('manifest'), (edited) => (changed[document!] = edited), (version) => fetchOpenApi(run, version));
     });

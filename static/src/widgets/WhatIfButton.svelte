@@ -1,0 +1,24 @@
+<!--
+@component
+Opens the choice of a change for a run, or for one of its episodes.
+-->
+<script lang="ts">
+  import { useApp } from '../page/app.svelte';
+  import { dialogs } from '../page/dialogs.svelte';
+  import { isEmbed } from '../page/preview';
+  import { compareText } from '../page/repeat';
+
+  /** Without `run`, it is about the run on the stage. */
+  let { run, episode, small = false }: { run?: string; episode?: number; small?: boolean } = $props();
+  const app = useApp();
+  const suitsStage = $derived(!app.isTest && !app.lesson && !app.allowedCommands && !isEmbed());
+
+  async function open(): Promise<void> {
+    if (run === undefined && app.session.preview !== null && !(await app.session.preview.hold())) return;
+    dialogs.opened = { name: 'what-if', subject: run, episode };
+  }
+</script>
+
+{#if app.canCreate && (run !== undefined || suitsStage)}
+  <button class={small ? 'btn' : 'big-button'} onclick={open}>{compareText('button')}</button>
+{/if}
