@@ -51,7 +51,7 @@ TERMS = {
 }  # fmt: skip
 HEADINGS = {
     "a-vote": ["Prepare", "Promise", "Accept", "Decide", "Learn"],
-    "tasks-and-nodes": ["Submit", "Schedule", "Run", "Report"],
+    "tasks-and-nodes": ["Submit", "Schedule", "Run", "Result"],
     "measure-it": [
         "Fault tolerance", "Availability", "Performance", "Scalability", "Load balance", "Consistency", "Security",
     ],
