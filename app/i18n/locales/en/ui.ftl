@@ -1764,6 +1764,7 @@ ui-panel-clients = kubectl
 ui-panel-clients-about = How do I connect, and what did clients request?
 ui-view-spacetime = Space-time
 ui-view-operations = Operations
+ui-view-nodes = Nodes
 ui-view-log = Log
 ui-view-inspector = Inspector
 ui-close-panel = Close { $view }

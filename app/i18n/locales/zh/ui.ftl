@@ -1601,6 +1601,7 @@ ui-panel-clients = kubectl
 ui-panel-clients-about = 如何连接，客户端发出了哪些请求？
 ui-view-spacetime = 时空图
 ui-view-operations = 操作
+ui-view-nodes = 节点
 ui-view-log = 日志
 ui-view-inspector = 检查器
 ui-close-panel = 关闭{ $view }

@@ -3,8 +3,8 @@ id: tasks-and-nodes
 track: kubernetes
 title: {en: "Kubernetes in four steps", zh: "Kubernetes 的四个步骤"}
 about:
-  en: "How a task reaches a node: submit, schedule, run and report."
-  zh: "一个任务如何在节点上运行起来：提交、调度、运行、上报。"
+  en: "The life of a task: submit, schedule, run and result."
+  zh: "一个任务的全过程：提交、调度、运行、结果。"
 after: [many-slots]
 scenario: classroom
 seed: 10
