@@ -67,8 +67,6 @@ the list.
   };
   /** A layer can be this much narrower before it wraps to the next row. */
   const SHRINK = 0.71;
-  /** From this width, a violation fits on one line. */
-  const BANNER_WIDTH = 1000;
   /** Beside Details, the log loses columns before the replicas lose room. */
   const RING_WIDTH_MIN = '23em';
   const TOPICS = { consensus: 'votes', both: undefined, kubernetes: 'pods' } as const;
@@ -205,12 +203,6 @@ the list.
   class:half
   class:crowded
   class:with-strip={strip !== undefined}
-  class:wide={!decree &&
-    !app.isNeutral &&
-    stageView.mode === 'drawing' &&
-    !wraps &&
-    !question &&
-    width >= BANNER_WIDTH * unit}
   style:font-size="{14 * unit}px"
   bind:offsetWidth={width}
   bind:offsetHeight={height}
@@ -256,7 +248,7 @@ the list.
         {#if log}<LogGrid
             {unit}
             {violations}
-            wideCells={app.look !== null && kubernetes && !consensus}
+            wideCells={focused || (app.look !== null && kubernetes && !consensus)}
             continues={consensus && columns > 1}
           />{/if}
         {#if app.look?.chart}<Chart chart={app.look.chart} {compact} />{/if}
@@ -344,28 +336,6 @@ the list.
   .layers :global(:is(.links, .gl)) {
     --p1: var(--ink);
     --p2: var(--ink);
-  }
-  /* A violation takes the place of the headings, so that nothing moves. */
-  .wide {
-    position: relative;
-  }
-  .wide > :global(.alarm) {
-    position: absolute;
-    inset: 0.1em 1.4em auto;
-    height: 2.1em;
-    margin: 0;
-    padding-block: 0;
-  }
-  .wide > :global(.alarm p) {
-    white-space: nowrap;
-    overflow: hidden;
-    text-overflow: ellipsis;
-  }
-  .wide > :global(.alarm button) {
-    min-height: 24px;
-  }
-  .wide:has(> :global(.alarm)) :global(h2) {
-    opacity: 0;
   }
   .layers {
     flex: 1 1 auto;
