@@ -63,7 +63,7 @@ class StoredCommand(msgspec.Struct, frozen=True):
 
 
 NEVER_DEFAULT = ("lesson", "demo", "detour", "challenge", "repeat", "experiment")
-"""The starts of the origins of runs that never become the default run; see `app.runs.info.Origin`."""
+"""The origin codes of runs that never become the default run; see `app.runs.info.Origin`."""
 BATCH_CHARS, BATCH_ROWS = 1_000_000, 1_000
 """A batch of commands ends at either size. It is written or read within some milliseconds."""
 LISTED_MAX = 1_000

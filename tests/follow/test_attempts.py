@@ -111,6 +111,15 @@ def test_a_stopped_task_is_not_shown_as_running(fault):
     assert steps[-1].progress[3].code == "endless"
 
 
+def test_an_evicted_task_on_an_isolated_node_has_yet_to_stop():
+    run = FollowedRun("explore")
+    key, pod = min(run.world.view()["Pod"].items())
+    partition(run, pod["spec"]["nodeName"])
+    run.wait(30)
+    last = [step for step in run.follow(pod=key).steps if step.pod == key][-1]
+    assert [one.code for one in last.progress[2:]] == ["not-stopped", "evicted"]
+
+
 @pytest.mark.parametrize("is_isolated", [True, False])
 @pytest.mark.parametrize("delay_s", [0, 0.3])
 def test_a_task_is_lost_with_the_api_server_unless_a_leader_receives_it(is_isolated, delay_s):

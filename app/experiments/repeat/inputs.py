@@ -104,9 +104,10 @@ def _input(name: str, old: str, new: str, label: str = "", is_implied: bool = Fa
     code = re.sub("[_.]", "-", name)
     own = translate_code("repeat", f"input-{code}") if has_message(f"repeat-input-{code}") else name
     side = f"side-{code}" if has_message(f"repeat-side-{code}") else "side"
-    values = [shorten(old) or "-", shorten(new) or "-"]
+    values = [shorten(one) or translate("repeat-unset") for one in (old, new)]
     fields = [
-        {"value": one, "count": int(one) if one.isdecimal() else 0, "has": one != "-"} for one in values
+        {"value": one, "count": int(one) if one.isdecimal() else 0, "has": one != translate("repeat-unset")}
+        for one in values
     ]
     names = [translate_code("repeat", side, one | {"label": own}) for one in fields]
     return Input(label or own, values, names, is_implied)
@@ -196,5 +197,7 @@ def _field_inputs(one: Plain, other: Plain, action: str) -> Iterator[Input]:
             name = re.sub(r"^.*(\]|\bspec)\.", "", path)
             name = "pre_stop" if name == "lifecycle.preStop.sleep.seconds" else name
             name = "replicas_of_workload" if name == "replicas" else name
-            label = f"{action}{translate('list-colon')}{path}" if action else path
+            label = re.sub(r"^manifest\[(.*?)\]\.", r"\1 ", path).replace("spec.template.spec.", "")
+            if action and not path.startswith("manifest["):
+                label = f"{action}{translate('list-colon')}{label}"
             yield _input(name, old.get(path, ""), new.get(path, ""), label)

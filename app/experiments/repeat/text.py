@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator, Sequence
 from itertools import groupby
 
@@ -152,7 +153,11 @@ def _sentence(verdict: Verdict, name: str, findings: list[Finding]) -> str:
         price = first("lower", among=["may_fail"]) or first("higher", among=["messages", "nodes_used"])
         price = price or (gain and first("incomparable", among=["request_mean_us"]))
     is_down = any(one.name == "downtime_us" and one.trend == "open" for one in findings)
-    fields = {"name": name[:1].upper() + name[1:], "gain": gain, "price": price}
+    fields = {
+        "name": re.sub("^[a-z]+ ", lambda word: word[0].capitalize(), name),
+        "gain": gain,
+        "price": price,
+    }
     sentence = translate_code("repeat", f"verdict-{verdict}", fields)
     return translate("repeat-verdict-both-down", sentence=sentence) if is_down else sentence
 

@@ -20,7 +20,12 @@ The fields of a design, with the server's verdict on it. The parent supplies the
     keepsScenario?: boolean;
   }
 
-  let { design = $bindable(), valid = $bindable(), report = $bindable(), keepsScenario = false }: Props = $props();
+  let {
+    design = $bindable(),
+    valid = $bindable(),
+    report = $bindable(),
+    keepsScenario = false,
+  }: Props = $props();
 
   const TYPING_MS = 200;
   const MAIN = ['election_timeout', 'disk_sync'];
@@ -122,32 +127,36 @@ The fields of a design, with the server's verdict on it. The parent supplies the
     </select>
   </label>
   {@render field('replicas')}
-  {#if keepsScenario}{#each ['compute_nodes', 'zones', 'regions'] as setting (setting)}{@render field(setting)}{/each}{:else}
-  <label class="wide">
-    {ui('design-preset')}
-    <select
-      value={name}
-      onchange={({ currentTarget }) => (design = withScenario(design, currentTarget.value))}
-    >
-      {#snippet option(one: string)}
-        <option value={one}>
-          {one === name && split
-            ? ui('design-preset-split', { name: scenarioName(one), split })
-            : scenarioName(one)}
-        </option>
-      {/snippet}
-      {#each PRESETS as one (one)}{@render option(one)}{/each}
-      <optgroup label={ui('design-other-scenarios')}>
-        {#each others as one (one)}{@render option(one)}{/each}
-      </optgroup>
-    </select>
-  </label>
+  {#if keepsScenario}{#each ['compute_nodes', 'zones', 'regions'] as setting (setting)}{@render field(
+        setting,
+      )}{/each}{:else}
+    <label class="wide">
+      {ui('design-preset')}
+      <select
+        value={name}
+        onchange={({ currentTarget }) => (design = withScenario(design, currentTarget.value))}
+      >
+        {#snippet option(one: string)}
+          <option value={one}>
+            {one === name && split
+              ? ui('design-preset-split', { name: scenarioName(one), split })
+              : scenarioName(one)}
+          </option>
+        {/snippet}
+        {#each PRESETS as one (one)}{@render option(one)}{/each}
+        <optgroup label={ui('design-other-scenarios')}>
+          {#each others as one (one)}{@render option(one)}{/each}
+        </optgroup>
+      </select>
+    </label>
   {/if}
   {#each MAIN as setting (setting)}{@render field(setting)}{/each}
   {@render toggle('more')}
   {@render toggle('yaml')}
   {#if shown === 'more'}
-    {#each MORE.filter((one) => !keepsScenario || one !== 'compute_nodes') as setting (setting)}{@render field(setting)}{/each}
+    {#each MORE.filter((one) => !keepsScenario || one !== 'compute_nodes') as setting (setting)}{@render field(
+        setting,
+      )}{/each}
   {:else if shown === 'yaml'}
     <pre class="wide">{problem ? '' : report?.yaml}</pre>
   {/if}

@@ -12,10 +12,19 @@ Edits the fields of a recorded command. It submits only those that were changed.
   import { compareText } from '../page/repeat';
   import { fetchOpenApi } from '../wire/rest';
 
-  let { run, command, onsubmit }: { run: string; command: Fields; onsubmit: (fields: Fields) => void } = $props();
+  let { run, command, onsubmit }: { run: string; command: Fields; onsubmit: (fields: Fields) => void } =
+    $props();
   /** The fields that a command may have left out. Null is an unknown number. */
   const OPTIONAL: Record<string, Fields> = {
-    'set-requests': { policy: '', retries: null, rate: null, timeout_ms: null, work_ms: null, queue: null, delay_ms: null },
+    'set-requests': {
+      policy: '',
+      retries: null,
+      rate: null,
+      timeout_ms: null,
+      work_ms: null,
+      queue: null,
+      delay_ms: null,
+    },
     'get-key': { replica: '' },
   };
   const HIDDEN = ['type', 'accepted', 'manifest', 'namespace', 'service'];
@@ -27,13 +36,25 @@ Edits the fields of a recorded command. It submits only those that were changed.
   );
   const changed = $state<Record<string, unknown>>({});
   const valueOf = (name: string, recorded: unknown): unknown => (name in changed ? changed[name] : recorded);
-  const labelOf = (code: string): string => (has('compare', `field-${code}`) ? compareText(`field-${code}`) : code);
+  const labelOf = (code: string): string =>
+    has('compare', `field-${code}`) ? compareText(`field-${code}`) : code;
 
   const attachEditor: Attachment<HTMLElement> = (parent) => {
-    const opened = track('component', Promise.all([import('./editor'), import('./yaml_text')])).then(([{ openEditor }, { yamlText }]) => {
-      const text = [JSON.parse(String(command[document!]))].flat(document === 'manifest' ? 1 : 0).map(yamlText).join('---\n');
-      return openEditor(parent, text, ui('manifest'), (edited) => (changed[document!] = edited), (version) => fetchOpenApi(run, version));
-    });
+    const opened = track('component', Promise.all([import('./editor'), import('./yaml_text')])).then(
+      ([{ openEditor }, { yamlText }]) => {
+        const text = [JSON.parse(String(command[document!]))]
+          .flat(document === 'manifest' ? 1 : 0)
+          .map(yamlText)
+          .join('---\n');
+        return openEditor(
+          parent,
+          text,
+          ui('manifest'),
+          (edited) => (changed[document!] = edited),
+          (version) => fetchOpenApi(run, version),
+        );
+      },
+    );
     return () => void opened.then((editor) => editor.destroy());
   };
 </script>
@@ -49,11 +70,18 @@ Edits the fields of a recorded command. It submits only those that were changed.
           {#each POLICIES as one (one)}<option value={one}>{serviceText(`policy-${one}`)}</option>{/each}
         </select>
       {:else if typeof value === 'boolean'}
-        <input type="checkbox" bind:checked={() => valueOf(name, value) === true, (one) => (changed[name] = one)} />
+        <input
+          type="checkbox"
+          bind:checked={() => valueOf(name, value) === true, (one) => (changed[name] = one)}
+        />
       {:else if typeof value === 'string'}
         <input bind:value={() => valueOf(name, value), (one) => (changed[name] = one)} />
       {:else}
-        <input type="number" placeholder={value === null ? compareText('unchanged') : ''} bind:value={() => valueOf(name, value), (one) => (changed[name] = one)} />
+        <input
+          type="number"
+          placeholder={value === null ? compareText('unchanged') : ''}
+          bind:value={() => valueOf(name, value), (one) => (changed[name] = one)}
+        />
       {/if}
     </label>
   {/each}
@@ -61,8 +89,22 @@ Edits the fields of a recorded command. It submits only those that were changed.
 </form>
 
 <style>
-  form { display: grid; grid-template-columns: repeat(2, minmax(0, 1fr)); gap: var(--s-2) var(--s-3); width: 100%; padding-bottom: var(--s-2); }
-  .editor, button { grid-column: 1 / -1; }
-  .editor { height: 260px; border: 1px solid var(--line-strong); }
-  [type='checkbox'] { width: 20px; }
+  form {
+    display: grid;
+    grid-template-columns: repeat(2, minmax(0, 1fr));
+    gap: var(--s-2) var(--s-3);
+    width: 100%;
+    padding-bottom: var(--s-2);
+  }
+  .editor,
+  button {
+    grid-column: 1 / -1;
+  }
+  .editor {
+    height: 260px;
+    border: 1px solid var(--line-strong);
+  }
+  [type='checkbox'] {
+    width: 20px;
+  }
 </style>

@@ -54,12 +54,17 @@ Chooses what to change in a repetition: a suggestion, an action or the cluster.
 <Dialog title={compareText('button')} focusField={false} {onclose}>
   <fieldset disabled={busy}>
     <p>{compareText('about')}</p>
-    {#if cursorUs !== undefined}<label><input type="checkbox" bind:checked={endsAtCursor} /> {compareText('until-cursor', { time: spanText(cursorUs) })}</label>{/if}
+    {#if cursorUs !== undefined}<label>
+        <input type="checkbox" bind:checked={endsAtCursor} />
+        {compareText('until-cursor', { time: spanText(cursorUs) })}
+      </label>{/if}
     {#await request}
       <p>{compareText('reading')}</p>
     {:then options}
       {#each options.suggestions as { text, change } (text)}
-        <button class="big-button suggestion" onclick={() => ask(change)}>{compareText('question', { text })}</button>
+        <button class="big-button suggestion" onclick={() => ask(change)}>
+          {compareText('question', { text })}
+        </button>
       {/each}
       <details>
         <summary>{compareText('cluster')}</summary>
@@ -73,17 +78,30 @@ Chooses what to change in a repetition: a suggestion, an action or the cluster.
               <small>{number} · {spanText(at_us)}</small>
               <span>
                 {#if text === meaning}{text}{:else}
-                  <select aria-label={compareText('meaning', { number })} bind:value={() => pin.includes(number), (isPinned) => setPinned(number, isPinned)}>
+                  <select
+                    aria-label={compareText('meaning', { number })}
+                    bind:value={() => pin.includes(number), (isPinned) => setPinned(number, isPinned)}
+                  >
                     <option value={false}>{meaning}</option>
                     <option value={true}>{compareText('by-name', { text })}</option>
                   </select>
                 {/if}
               </span>
               {#if command && Object.keys(command).length > 1}
-                <button class="btn" aria-expanded={editing === number} onclick={() => (editing = editing === number ? undefined : number)}>{compareText('edit')}</button>
+                <button
+                  class="btn"
+                  aria-expanded={editing === number}
+                  onclick={() => (editing = editing === number ? undefined : number)}
+                >
+                  {compareText('edit')}
+                </button>
               {/if}
               <button class="btn" onclick={() => ask({ remove: [number] })}>{compareText('remove')}</button>
-              {#if command && editing === number}<ActionForm {run} {command} onsubmit={(fields) => ask({ edit: { [number]: fields } })} />{/if}
+              {#if command && editing === number}<ActionForm
+                  {run}
+                  {command}
+                  onsubmit={(fields) => ask({ edit: { [number]: fields } })}
+                />{/if}
             </li>
           {:else}
             <li>{compareText('no-actions')}</li>
@@ -94,20 +112,81 @@ Chooses what to change in a repetition: a suggestion, an action or the cluster.
       <p class="problem" role="alert">{errorText(error)}</p>
     {/await}
   </fieldset>
-  {#if busy || problem}<p class="outcome" class:problem role="alert">{problem || compareText('repeating')}</p>{/if}
+  {#if busy || problem}<p class="outcome" class:problem role="alert">
+      {problem || compareText('repeating')}
+    </p>{/if}
 </Dialog>
 
 <style>
-  fieldset { display: grid; grid-template-columns: minmax(0, 1fr); gap: var(--s-2); min-width: 0; margin: 0; padding: 0; border: 0; font-size: var(--t-14); }
-  p, small { color: var(--ink-2); }
-  .suggestion { height: auto; padding-block: var(--s-2); text-align: left; white-space: normal; overflow-wrap: anywhere; }
-  summary { align-content: center; min-height: var(--hit); font-weight: 600; cursor: pointer; }
-  ul { margin: 0; padding: 0; }
-  li { display: flex; flex-wrap: wrap; align-items: center; gap: var(--s-1) var(--s-2); padding: var(--s-1) 0; border-top: 1px solid var(--line); }
-  small { min-width: 4.5em; font-size: var(--t-12); }
-  span { flex: 1 1 12em; min-width: 0; overflow-wrap: anywhere; }
-  select { width: 100%; background: var(--surface); color: inherit; font: inherit; }
-  select, .btn { min-height: var(--hit); border: 1px solid var(--line-strong); border-radius: var(--r-1); }
-  .outcome { position: sticky; bottom: calc(-1 * var(--s-6)); padding: var(--s-3) 0; background: var(--raise); font-size: var(--t-14); overflow-wrap: anywhere; }
-  .problem { color: var(--bad); }
+  fieldset {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--s-2);
+    min-width: 0;
+    margin: 0;
+    padding: 0;
+    border: 0;
+    font-size: var(--t-14);
+  }
+  p,
+  small {
+    color: var(--ink-2);
+  }
+  .suggestion {
+    height: auto;
+    padding-block: var(--s-2);
+    text-align: left;
+    white-space: normal;
+    overflow-wrap: anywhere;
+  }
+  summary {
+    align-content: center;
+    min-height: var(--hit);
+    font-weight: 600;
+    cursor: pointer;
+  }
+  ul {
+    margin: 0;
+    padding: 0;
+  }
+  li {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--s-1) var(--s-2);
+    padding: var(--s-1) 0;
+    border-top: 1px solid var(--line);
+  }
+  small {
+    min-width: 4.5em;
+    font-size: var(--t-12);
+  }
+  span {
+    flex: 1 1 12em;
+    min-width: 0;
+    overflow-wrap: anywhere;
+  }
+  select {
+    width: 100%;
+    background: var(--surface);
+    color: inherit;
+    font: inherit;
+  }
+  select,
+  .btn {
+    min-height: var(--hit);
+    border: 1px solid var(--line-strong);
+    border-radius: var(--r-1);
+  }
+  .outcome {
+    position: sticky;
+    bottom: calc(-1 * var(--s-6));
+    padding: var(--s-3) 0;
+    background: var(--raise);
+    font-size: var(--t-14);
+    overflow-wrap: anywhere;
+  }
+  .problem {
+    color: var(--bad);
+  }
 </style>

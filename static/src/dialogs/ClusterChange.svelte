@@ -10,13 +10,19 @@ The cluster form for a repetition. It submits only the settings that differ from
   import { compareText } from '../page/repeat';
   import { errorText } from '../wire/request_error';
 
-  let { run, options, onsubmit }: { run: string; options: RepeatOptions; onsubmit: (settings: Design['settings']) => void } = $props();
+  let {
+    run,
+    options,
+    onsubmit,
+  }: { run: string; options: RepeatOptions; onsubmit: (settings: Design['settings']) => void } = $props();
   let original = $state.raw<Design>();
   let design = $state.raw<Design>();
   let scheduler = $state('');
   let problem = $state('');
   const changes = $derived(
-    Object.entries({ ...design?.settings, ...(scheduler && { scheduler }) }).filter(([name, value]) => value !== original?.settings[name]),
+    Object.entries({ ...design?.settings, ...(scheduler && { scheduler }) }).filter(
+      ([name, value]) => value !== original?.settings[name],
+    ),
   );
 
   onMount(() => {
@@ -42,7 +48,18 @@ The cluster form for a repetition. It submits only the settings that differ from
 </form>
 
 <style>
-  form { display: grid; grid-template-columns: repeat(2, minmax(0, 1fr)); align-items: end; gap: 0 var(--s-3); }
-  form > :global(.design) { grid-column: 1 / -1; }
-  button { height: auto; min-height: max(32px, var(--hit)); white-space: normal; }
+  form {
+    display: grid;
+    grid-template-columns: repeat(2, minmax(0, 1fr));
+    align-items: end;
+    gap: 0 var(--s-3);
+  }
+  form > :global(.design) {
+    grid-column: 1 / -1;
+  }
+  button {
+    height: auto;
+    min-height: max(32px, var(--hit));
+    white-space: normal;
+  }
 </style>

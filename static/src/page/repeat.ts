@@ -7,19 +7,28 @@ import { navigate } from '../wire/root';
 import { sideBySideLink } from './address';
 import { rememberOwnRun } from './own_runs';
 
-export const compareText = (code: string, fields?: FieldsOf): string => formatMessage('compare', code, fields);
+export const compareText = (code: string, fields?: FieldsOf): string =>
+  formatMessage('compare', code, fields);
 
 export function fetchRepeatOptions(run: string, untilUs?: number, episode?: number): Promise<RepeatOptions> {
-  const query = new URLSearchParams({ ...(untilUs !== undefined && { until_us: String(untilUs) }), ...(episode !== undefined && { episode: String(episode) }) });
+  const query = new URLSearchParams({
+    ...(untilUs !== undefined && { until_us: String(untilUs) }),
+    ...(episode !== undefined && { episode: String(episode) }),
+  });
   return retryWithBackoff(() => getJson<RepeatOptions>(`${runPath(run)}/repeat?${query}`));
 }
 
-function show({ runs }: RunPair, source = ''): void {
+/** Return the run from which the user came. An experiment repeats another one. */
+export const returnRun = (): string | undefined =>
+  new URLSearchParams(location.search).get('back') ?? undefined;
+
+function show({ runs }: RunPair, source: string, back = returnRun() ?? source): void {
   for (const run of runs) if (run !== source) rememberOwnRun(run);
-  navigate(sideBySideLink(runs[0]!, runs[1]!));
+  navigate(sideBySideLink(runs[0]!, runs[1]!, back === source ? '' : `?back=${encodeURIComponent(back)}`));
 }
 
 export const repeatRun = async (run: string, untilUs: number, change: RunChange): Promise<void> =>
   show(await postJson(`${runPath(run)}/repeat`, { ...change, until_us: untilUs, settle: true }), run);
 
-export const openExperiment = async (property: string): Promise<void> => show(await postJson(`/experiments/${property}/open`));
+export const openExperiment = async (property: string, from?: string): Promise<void> =>
+  show(await postJson(`/experiments/${property}/open`), '', from);

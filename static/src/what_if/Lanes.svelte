@@ -28,14 +28,17 @@ The actions of a comparison, above each side's leaders and outages.
   /** Actions that are too close for a label each share one. */
   const labels = $derived.by(() => {
     const sides = actions.map((side) => new Map(side.map((one) => [keyOf(one), one])));
-    const all = [...new Map([...sides].reverse().flatMap((side) => [...side]))].sort(([, a], [, b]) => a.at_us - b.at_us);
+    const all = [...new Map([...sides].reverse().flatMap((side) => [...side]))].sort(
+      ([, a], [, b]) => a.at_us - b.at_us,
+    );
     const found: { left: number; texts: string[]; hasProblem: boolean }[] = [];
     for (const [key, { at_us, meaning }] of all) {
       const both = sides.map((side) => side.get(key));
       const names = both.map((one) => (one ? one.problem || one.names.join(', ') || '✓' : '–'));
       const detail = [...new Set(names)].join(' | ');
       const left = Math.min(share(at_us) * width, width - LABEL_PX_MIN);
-      if (left - (found.at(-1)?.left ?? -Infinity) >= LABEL_PX_MIN) found.push({ left, texts: [], hasProblem: false });
+      if (left - (found.at(-1)?.left ?? -Infinity) >= LABEL_PX_MIN)
+        found.push({ left, texts: [], hasProblem: false });
       found.at(-1)!.texts.push(detail === '✓' ? meaning : `${meaning} (${detail})`);
       found.at(-1)!.hasProblem ||= both.some((one) => one?.status === 'skipped' || one?.status === 'partial');
     }
@@ -46,13 +49,27 @@ The actions of a comparison, above each side's leaders and outages.
 <div class="lanes" bind:clientWidth={width}>
   <div class="actions">
     {#each labels as { left, texts, hasProblem }, index (index)}
-      <button class:problem={hasProblem} style:left="{left}px" style:max-width="{(labels[index + 1]?.left ?? width) - left - 2}px" title={texts.join('\n')} disabled={!onaction} onclick={onaction}>{texts.join('; ')}</button>
+      <button
+        class:problem={hasProblem}
+        style:left="{left}px"
+        style:max-width="{(labels[index + 1]?.left ?? width) - left - 2}px"
+        title={texts.join('\n')}
+        disabled={!onaction}
+        onclick={onaction}
+      >
+        {texts.join('; ')}
+      </button>
     {/each}
   </div>
   {#each spans as lane, side (side)}
     <div class="lane" aria-hidden="true" data-mark={side ? '●' : '○'}>
       {#each lane.filter((span) => span.leader !== UNKNOWN_LEADER && !isStartup(span)) as span (span.fromUs)}
-        <i class:outage={span.leader === ''} style:--colour="var(--{span.colour})" style:left="{100 * share(span.fromUs)}%" style:right="{100 - 100 * share(span.toUs)}%"></i>
+        <i
+          class:outage={span.leader === ''}
+          style:--colour="var(--{span.colour})"
+          style:left="{100 * share(span.fromUs)}%"
+          style:right="{100 - 100 * share(span.toUs)}%"
+        ></i>
       {/each}
     </div>
   {/each}
@@ -60,12 +77,50 @@ The actions of a comparison, above each side's leaders and outages.
 
 <style>
   /* The slider's thumb is inset by half its width at both ends. */
-  .lanes { display: grid; gap: 3px; margin: 0 8px; }
-  .actions { position: relative; height: 24px; }
-  button { position: absolute; height: 24px; padding: 0 6px; overflow: hidden; border: 1px solid var(--line-strong); border-radius: var(--r-1) var(--r-1) var(--r-1) 0; color: var(--ink); font-size: var(--t-12); text-overflow: ellipsis; white-space: nowrap; }
-  .problem { border: 1px dashed var(--bad); color: var(--bad); }
-  .lane { position: relative; height: 9px; background: var(--surface-3); }
-  .lane::before { content: attr(data-mark); position: absolute; right: calc(100% + 4px); font-size: var(--t-12); line-height: 9px; }
-  i { position: absolute; top: 0; bottom: 0; background: var(--colour); }
-  .outage { background: repeating-linear-gradient(135deg, var(--bad) 0 2px, var(--surface) 2px 5px); }
+  .lanes {
+    display: grid;
+    gap: 3px;
+    margin: 0 8px;
+  }
+  .actions {
+    position: relative;
+    height: 24px;
+  }
+  button {
+    position: absolute;
+    height: 24px;
+    padding: 0 6px;
+    overflow: hidden;
+    border: 1px solid var(--line-strong);
+    border-radius: var(--r-1) var(--r-1) var(--r-1) 0;
+    color: var(--ink);
+    font-size: var(--t-12);
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  .problem {
+    border: 1px dashed var(--bad);
+    color: var(--bad);
+  }
+  .lane {
+    position: relative;
+    height: 9px;
+    background: var(--surface-3);
+  }
+  .lane::before {
+    content: attr(data-mark);
+    position: absolute;
+    right: calc(100% + 4px);
+    font-size: var(--t-12);
+    line-height: 9px;
+  }
+  i {
+    position: absolute;
+    top: 0;
+    bottom: 0;
+    background: var(--colour);
+  }
+  .outage {
+    background: repeating-linear-gradient(135deg, var(--bad) 0 2px, var(--surface) 2px 5px);
+  }
 </style>

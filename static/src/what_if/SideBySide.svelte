@@ -12,7 +12,7 @@ Two runs on one clock: an iframe for each, a shared time bar, and the verdict on
   import { Lockstep, type FrameStatus } from '../page/lockstep';
   import Navigation from '../panels/header/Navigation.svelte';
   import { rememberOwnRun } from '../page/own_runs';
-  import { compareText } from '../page/repeat';
+  import { compareText, returnRun } from '../page/repeat';
   import { retryWithBackoff } from '../wire/retry';
   import { errorText } from '../wire/request_error';
   import { branchRun, playRun, postJson, runPath } from '../wire/rest';
@@ -31,7 +31,12 @@ Two runs on one clock: an iframe for each, a shared time bar, and the verdict on
   let { app }: Props = $props();
   // svelte-ignore state_referenced_locally
   provideApp(app);
-  type Status = FrameStatus & { seq: number; canCreate: boolean; spans: readonly Period[]; curves?: readonly string[] };
+  type Status = FrameStatus & {
+    seq: number;
+    canCreate: boolean;
+    spans: readonly Period[];
+    curves?: readonly string[];
+  };
   const SPEEDS = [0.1, 0.2, 0.5, 1, 2, 5, 10, 20];
   /** Start this long before the divergence, so that the viewer sees it happen. */
   const LEAD_IN_US = 1_000_000;
@@ -60,10 +65,14 @@ Two runs on one clock: an iframe for each, a shared time bar, and the verdict on
   let isShown = $state(false);
   const seqs = [0, 0];
   const names = $derived(result?.names ?? difference?.names ?? runs);
+  const home = $derived(returnRun() ?? result?.source ?? runs[0]!);
   const suggestedTopic = $derived(result?.has_pods ? 'pods' : 'votes');
   let topic = $derived(suggestedTopic);
-  const openingUs = $derived((watched ?? result)?.parts_us ?? (difference && Math.max(0, difference.at_us - LEAD_IN_US)));
-  const isCurrent = (change: object): boolean => JSON.stringify(change) === JSON.stringify({ ...result?.change, pin: undefined });
+  const openingUs = $derived(
+    (watched ?? result)?.parts_us ?? (difference && Math.max(0, difference.at_us - LEAD_IN_US)),
+  );
+  const isCurrent = (change: object): boolean =>
+    JSON.stringify(change) === JSON.stringify({ ...result?.change, pin: undefined });
   const showError = (error: unknown): void => void (comparison.problem = errorText(error));
 
   $effect(() => {
@@ -84,7 +93,8 @@ Two runs on one clock: an iframe for each, a shared time bar, and the verdict on
   // The seeds would compete with the stages for the CPU.
   const wantsSeeds = $derived(isShown && canAct && Boolean(result?.inputs.length));
   $effect(() => {
-    if (wantsSeeds) untrack(() => result!.state === 'done' || result!.state === 'running' || comparison.startSeeds());
+    if (wantsSeeds)
+      untrack(() => result!.state === 'done' || result!.state === 'running' || comparison.startSeeds());
   });
 
   async function continueSide(side: number): Promise<void> {
@@ -117,7 +127,13 @@ Two runs on one clock: an iframe for each, a shared time bar, and the verdict on
     reportedUs = us;
     runs.forEach((run, side) => {
       const running = clock.playbackChange(side);
-      if (running !== undefined) pendingPlayback[side] = setPlayback(run, side, running ? { playing: true, speed } : { playing: false }, pendingPlayback[side]);
+      if (running !== undefined)
+        pendingPlayback[side] = setPlayback(
+          run,
+          side,
+          running ? { playing: true, speed } : { playing: false },
+          pendingPlayback[side],
+        );
     });
     if (ended) refreshComparison();
   }
@@ -125,14 +141,21 @@ Two runs on one clock: an iframe for each, a shared time bar, and the verdict on
   /** Playback requests are serialised and retried. A lost one would leave a run playing, or stall the clock forever. */
   const pendingPlayback: (Promise<void> | undefined)[] = [];
   const requests: object[] = [];
-  async function setPlayback(run: string, side: number, params: object, previous?: Promise<void>): Promise<void> {
+  async function setPlayback(
+    run: string,
+    side: number,
+    params: object,
+    previous?: Promise<void>,
+  ): Promise<void> {
     requests[side] = params;
     await previous;
     const isWanted = () => requests[side] === params;
-    if (isWanted()) await retryWithBackoff(() => postJson(`${runPath(run)}/pace`, params), isWanted).catch(showError);
+    if (isWanted())
+      await retryWithBackoff(() => postJson(`${runPath(run)}/pace`, params), isWanted).catch(showError);
   }
 
-  const sendTime = (side: number): void => frames[side]?.contentWindow?.postMessage({ us: clock.us, topic }, location.origin);
+  const sendTime = (side: number): void =>
+    frames[side]?.contentWindow?.postMessage({ us: clock.us, topic }, location.origin);
 
   function onMessage({ origin, source, data }: MessageEvent<Status>): void {
     const side = frames.findIndex((frame) => frame?.contentWindow === source);
@@ -189,73 +212,214 @@ Two runs on one clock: an iframe for each, a shared time bar, and the verdict on
 
 <div class="beside">
   <div class="screen">
-  <Navigation current="runs" home={result?.source ?? runs[0]!}>
-    <select class="big-button" aria-label={formatMessage('work', 'focus')} bind:value={topic}>
-      <option value="votes">{formatMessage('work', 'focus-consensus')}</option>
-      <option value="pods">{formatMessage('work', 'focus-kubernetes')}</option>
-    </select>
-    <button class="big-button" onclick={() => (dialog = 'share')}>{ui('nav-share')}</button>
-  </Navigation>
-  <fieldset disabled={!canAct || !options || comparison.busy} aria-label={compareText('title')}>
-    <b>{compareText('title')}</b>
-    {#each options?.suggestions ?? [] as { text, change } (text)}
-      <button class="big-button" title={text} aria-pressed={isCurrent(change)} onclick={() => isCurrent(change) || comparison.ask(change)}>{text}</button>
-    {/each}
-    <button class="big-button" onclick={() => (dialog = 'change')}>{compareText('other')}</button>
-    <a href={runUrl(result?.source ?? runs[0]!)}>{ui('close')}</a>
-  </fieldset>
-  <main aria-label={ui('side-by-side-title')}>
-    {#each runs as run, side (side)}
-      <section aria-label={names[side]}>
-        <header>
-          <h2 title={names[side]}>{side ? '●' : '○'} <a href={runUrl(run)}>{names[side]}</a>
-            <small>{watched ? compareText('seed', { seed: watched.seed }) : result?.change ? compareText(side ? 'changed' : 'original') : difference?.names[side]}</small></h2>
-          {#if canAct && result}<button class="btn" onclick={() => continueSide(side).catch(showError)}>{compareText('continue')}</button>{/if}
-        </header>
-        {#key runs}<iframe bind:this={frames[side]} title={names[side]} src={pageUrl(`/embed/${encodeURIComponent(run)}`, `?follows&theme=${untrack(() => app.theme)}${curveQuery}`)}></iframe>{/key}
-      </section>
-    {/each}
-  </main>
-  <ClockBar {us} toUs={endUs} {playing} onplay={play} onseek={seek}>
-    <Lanes {endUs} {spans} actions={(watched ?? result)?.actions ?? []} onaction={canAct ? () => (dialog = 'change') : undefined} />
-    {#snippet more()}
-      <select class="big-button" aria-label={ui('side-by-side-speed')} value={speed} onchange={onSpeedChange}>{#each SPEEDS as one (one)}<option value={one}>{one}×</option>{/each}</select>
-    {/snippet}
-  </ClockBar>
+    <Navigation current="runs" {home}>
+      <select class="big-button" aria-label={formatMessage('work', 'focus')} bind:value={topic}>
+        <option value="votes">{formatMessage('work', 'focus-consensus')}</option>
+        <option value="pods">{formatMessage('work', 'focus-kubernetes')}</option>
+      </select>
+      <button class="big-button" onclick={() => (dialog = 'share')}>{ui('nav-share')}</button>
+    </Navigation>
+    <fieldset disabled={!canAct || !options || comparison.busy} aria-label={compareText('title')}>
+      <b>{compareText('title')}</b>
+      {#each options?.suggestions ?? [] as { text, change } (text)}
+        <button
+          class="big-button"
+          title={text}
+          aria-pressed={isCurrent(change)}
+          onclick={() => isCurrent(change) || comparison.ask(change)}
+        >
+          {text}
+        </button>
+      {/each}
+      <button class="big-button" onclick={() => (dialog = 'change')}>{compareText('other')}</button>
+      <a href={runUrl(home)}>{ui('close')}</a>
+    </fieldset>
+    <main aria-label={ui('side-by-side-title')}>
+      {#each runs as run, side (side)}
+        <section aria-label={names[side]}>
+          <header>
+            <h2 title={names[side]}>
+              {side ? '●' : '○'} <a href={runUrl(run)}>{names[side]}</a>
+              <small>
+                {watched
+                  ? compareText('seed', { seed: watched.seed })
+                  : result?.change
+                    ? compareText(side ? 'changed' : 'original')
+                    : difference?.names[side]}
+              </small>
+            </h2>
+            {#if canAct && result}<button class="btn" onclick={() => continueSide(side).catch(showError)}>
+                {compareText('continue')}
+              </button>{/if}
+          </header>
+          {#key runs}<iframe
+              bind:this={frames[side]}
+              title={names[side]}
+              src={pageUrl(
+                `/embed/${encodeURIComponent(run)}`,
+                `?follows&theme=${untrack(() => app.theme)}${curveQuery}`,
+              )}
+            ></iframe>{/key}
+        </section>
+      {/each}
+    </main>
+    <ClockBar {us} toUs={endUs} {playing} onplay={play} onseek={seek}>
+      <Lanes
+        {endUs}
+        {spans}
+        actions={(watched ?? result)?.actions ?? []}
+        onaction={canAct ? () => (dialog = 'change') : undefined}
+      />
+      {#snippet more()}
+        <select
+          class="big-button"
+          aria-label={ui('side-by-side-speed')}
+          value={speed}
+          onchange={onSpeedChange}
+        >
+          {#each SPEEDS as one (one)}<option value={one}>{one}×</option>{/each}
+        </select>
+      {/snippet}
+    </ClockBar>
   </div>
   <footer><Verdict {comparison} {names} {canAct} /></footer>
 </div>
 {#if dialog === 'share'}
-  <ShareComparison {link} {runs} frames={frames.filter((frame) => frame !== undefined)} {us} {endUs} {show} onclose={() => (dialog = undefined)} />
+  <ShareComparison
+    {link}
+    {runs}
+    frames={frames.filter((frame) => frame !== undefined)}
+    {us}
+    {endUs}
+    {show}
+    onclose={() => (dialog = undefined)}
+  />
 {:else if dialog === 'change' && result}
   {@const { source, source_until_us: untilUs, change } = untrack(() => result)}
-  <ChangeDialog run={source} {untilUs} current={change ?? undefined} beforeAsking={() => comparison.release()} onclose={() => (dialog = undefined)} />
+  <ChangeDialog
+    run={source}
+    {untilUs}
+    current={change ?? undefined}
+    beforeAsking={() => comparison.release()}
+    onclose={() => (dialog = undefined)}
+  />
 {/if}
 
 <style>
-  .beside { height: 100dvh; overflow-y: auto; background: var(--surface); font-size: var(--t-14); }
+  .beside {
+    height: 100dvh;
+    overflow-y: auto;
+    background: var(--surface);
+    font-size: var(--t-14);
+  }
   /* The stages keep their size while the verdict grows below them. */
-  .screen { display: flex; flex-direction: column; height: max(490px, 100dvh - max(150px, 23dvh)); }
-  fieldset { display: flex; align-items: center; gap: var(--s-2); min-width: 0; margin: 0; padding: var(--s-1) var(--s-4); border: 0; border-bottom: 1px solid var(--line); white-space: nowrap; }
-  fieldset button { max-width: 100%; height: auto; overflow: hidden; text-overflow: ellipsis; }
-  fieldset button[aria-pressed='true'], fieldset button[aria-pressed='true']:hover { background: var(--ink); color: var(--surface); }
-  fieldset a { margin-left: auto; }
-  main { flex: 1; min-height: 0; display: grid; grid-template-columns: repeat(2, minmax(0, 1fr)); gap: 1px; background: var(--line); }
-  section { display: flex; flex-direction: column; min-height: 0; background: var(--surface); }
-  header { display: flex; align-items: center; gap: var(--s-2); min-height: 28px; padding: 0 var(--s-4); white-space: nowrap; }
-  h2 { flex: 1; font: 600 var(--t-14) var(--font-ui); overflow: hidden; text-overflow: ellipsis; }
-  h2 small { font: 400 var(--t-12) var(--font-ui); color: var(--ink-3); margin-left: 6px; }
-  a { color: var(--ink); }
-  iframe { flex: 1; min-height: 0; width: 100%; border: 0; display: block; }
-  select { padding: 0 var(--s-1); color: var(--ink); }
+  .screen {
+    display: flex;
+    flex-direction: column;
+    height: max(490px, 100dvh - max(150px, 23dvh));
+  }
+  fieldset {
+    display: flex;
+    align-items: center;
+    gap: var(--s-2);
+    min-width: 0;
+    margin: 0;
+    padding: var(--s-1) var(--s-4);
+    border: 0;
+    border-bottom: 1px solid var(--line);
+    white-space: nowrap;
+  }
+  fieldset button {
+    max-width: 100%;
+    height: auto;
+    overflow: hidden;
+    text-overflow: ellipsis;
+  }
+  fieldset button[aria-pressed='true'],
+  fieldset button[aria-pressed='true']:hover {
+    background: var(--ink);
+    color: var(--surface);
+  }
+  fieldset a {
+    margin-left: auto;
+  }
+  main {
+    flex: 1;
+    min-height: 0;
+    display: grid;
+    grid-template-columns: repeat(2, minmax(0, 1fr));
+    gap: 1px;
+    background: var(--line);
+  }
+  section {
+    display: flex;
+    flex-direction: column;
+    min-height: 0;
+    background: var(--surface);
+  }
+  header {
+    display: flex;
+    align-items: center;
+    gap: var(--s-2);
+    min-height: 28px;
+    padding: 0 var(--s-4);
+    white-space: nowrap;
+  }
+  h2 {
+    flex: 1;
+    font: 600 var(--t-14) var(--font-ui);
+    overflow: hidden;
+    text-overflow: ellipsis;
+  }
+  h2 small {
+    font: 400 var(--t-12) var(--font-ui);
+    color: var(--ink-3);
+    margin-left: 6px;
+  }
+  a {
+    color: var(--ink);
+  }
+  iframe {
+    flex: 1;
+    min-height: 0;
+    width: 100%;
+    border: 0;
+    display: block;
+  }
+  select {
+    padding: 0 var(--s-1);
+    color: var(--ink);
+  }
   /* On narrow screens, the verdict comes first, the runs are stacked, and the time bar stays visible. */
   @media (max-width: 799px) {
-    .beside { display: grid; grid-template-columns: minmax(0, 1fr); height: auto; overflow: visible; }
-    .screen { display: contents; }
-    fieldset { flex-wrap: wrap; }
-    main { order: 1; grid-template-columns: minmax(0, 1fr); }
-    iframe { flex: none; height: 480px; }
-    .btn { min-height: var(--hit); }
-    .screen > :global(.bar) { order: 2; position: sticky; bottom: 0; z-index: 1; }
+    .beside {
+      display: grid;
+      grid-template-columns: minmax(0, 1fr);
+      height: auto;
+      overflow: visible;
+    }
+    .screen {
+      display: contents;
+    }
+    fieldset {
+      flex-wrap: wrap;
+    }
+    main {
+      order: 1;
+      grid-template-columns: minmax(0, 1fr);
+    }
+    iframe {
+      flex: none;
+      height: 590px;
+    }
+    .btn {
+      min-height: var(--hit);
+    }
+    .screen > :global(.bar) {
+      order: 2;
+      position: sticky;
+      bottom: 0;
+      z-index: 1;
+    }
   }
 </style>

@@ -30,7 +30,10 @@ export class Comparison {
     });
     const { result } = this;
     try {
-      if (!result?.change) this.difference = await retryWithBackoff(() => getJson<Difference>(`${this.#path('difference')}?default_names=true`));
+      if (!result?.change)
+        this.difference = await retryWithBackoff(() =>
+          getJson<Difference>(`${this.#path('difference')}?default_names=true`),
+        );
       if (result) this.options = await fetchRepeatOptions(result.source, result.source_until_us);
     } catch (error) {
       this.problem ||= errorText(error);
@@ -43,7 +46,9 @@ export class Comparison {
   }
 
   cancel(): Promise<void> {
-    return this.#attempt(async () => void this.#follow((await deleteJson<RunComparison>(this.#seedsPath()))!));
+    return this.#attempt(
+      async () => void this.#follow((await deleteJson<RunComparison>(this.#seedsPath()))!),
+    );
   }
 
   watch(seed: number): Promise<void> {
@@ -63,7 +68,8 @@ export class Comparison {
 
   /** Stop the seeds that this page has started, so that they do not delay the next question. */
   async release(): Promise<void> {
-    if (this.#hasStarted && this.result?.state === 'running') await deleteJson(this.#seedsPath()).catch(() => undefined);
+    if (this.#hasStarted && this.result?.state === 'running')
+      await deleteJson(this.#seedsPath()).catch(() => undefined);
   }
 
   close(): void {

@@ -171,11 +171,16 @@ the list.
       (app.view === 'dash' && app.look === null && log && !decree ? 0.5 : 1),
   );
   const unit = $derived(
-    half ? Math.max(HALF.unitMin, Math.min(width / HALF.width, height / HALF.height)) : Math.max(1, minFontPx / 14, Math.min(fit, height / (BASE.height + (strip ? BASE.strip : 0)))),
+    half
+      ? Math.max(HALF.unitMin, Math.min(width / HALF.width, height / HALF.height))
+      : Math.max(1, minFontPx / 14, Math.min(fit, height / (BASE.height + (strip ? BASE.strip : 0)))),
   );
   const columns = $derived(
     [4, 3, 2].find(
-      (count) => !compact && count <= widths.length && width >= (half ? HALF.stackedWidth : SHRINK * unit * widthOf(count)),
+      (count) =>
+        !compact &&
+        count <= widths.length &&
+        width >= (half ? HALF.stackedWidth : SHRINK * unit * widthOf(count)),
     ) ?? 1,
   );
   const wraps = $derived(columns < widths.length);

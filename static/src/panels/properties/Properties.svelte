@@ -91,7 +91,7 @@ The seven properties as one strip. Each shows its value at the cursor, and opens
   let isOpening = $state(false);
   async function experiment(property: string): Promise<void> {
     isOpening = true;
-    await openExperiment(property).catch((error: unknown) => app.toasts.failed(error));
+    await openExperiment(property, app.meta?.run).catch((error: unknown) => app.toasts.failed(error));
     isOpening = false;
   }
   const showViolation = (): void => void app.seek(() => app.timeline.seekSeq(violationSeqs[0]!));
@@ -124,7 +124,9 @@ The seven properties as one strip. Each shows its value at the cursor, and opens
           <button class="btn" onclick={showCurve}>{ui('scalability-curve')}</button>
         {/if}
         {#if app.canCreate}
-          <button class="btn experiment" onclick={() => isOpening || experiment(tile.code)}>{compareText(isOpening ? 'repeating' : `experiment-${tile.code}`)}</button>
+          <button class="btn experiment" onclick={() => isOpening || experiment(tile.code)}>
+            {compareText(isOpening ? 'repeating' : `experiment-${tile.code}`)}
+          </button>
         {/if}
       </Popover>
     </li>

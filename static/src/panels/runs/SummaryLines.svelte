@@ -20,7 +20,9 @@ The lines of a run's summary. Each is a link to its moment.
 
 <ol aria-label={ui('runs-summary')}>
   {#each summary.lines as { seq, at_us, kind, text, episode: number }, at (at)}
-    {@const episode = summary.episodes.find((one) => one.number === number || (kind === 'outage' && one.from_us === at_us))}
+    {@const episode = summary.episodes.find(
+      (one) => one.number === number || (kind === 'outage' && one.from_us === at_us),
+    )}
     <li data-kind={kind}>
       <a href={runUrl(run, `?at=${seq}`)} onclick={(event) => onopen(event, run, seq)}>
         <time>{instantText(at_us)} s</time><i></i><span>{text}</span>

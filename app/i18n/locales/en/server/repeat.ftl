@@ -187,3 +187,4 @@ repeat-note-extended = Both sides run { $length_us } longer than the original, s
 repeat-note-version = Another version of Synod recorded this run. Both sides were simulated again with this one.
 repeat-created = Repeated as run { $run }. Watch both at { $url }
 repeat-not-repeated = "{ $action }" at { $time_us } was not repeated in full: { $problem }.
+repeat-unset = not set

@@ -165,3 +165,4 @@ repeat-note-extended = 两侧都比原运行多运行 { $length_us }，以便看
 repeat-note-version = 此运行由另一版本的 Synod 记录。两侧都已用当前版本重新模拟。
 repeat-created = 已重复为运行 { $run }。可在 { $url } 同时观看两者
 repeat-not-repeated = { $time_us } 时的“{ $action }”未能完整重复：{ $problem }。
+repeat-unset = 未设置
