@@ -64,7 +64,8 @@ def test_options_interpret_the_record(user, two_kills):
 
 
 def test_no_change_gives_the_same_log(user, two_kills):
-    one, other, _ = repeat(user, two_kills)
+    one, other, path = repeat(user, two_kills)
+    assert user.get(path).json["sentence"].startswith("Both sides have the same cluster and actions")
     difference = user.get(f"/runs/{one}/difference/{other}").json
     assert (one, difference["same"], difference["goes_on"]) == (two_kills, True, "")
 

@@ -121,7 +121,7 @@ def _settings(one: Scenario, other: Scenario) -> Iterator[Input]:
     is_moved = not {"replicas", "zones", "regions", "compute_nodes"}.isdisjoint(names)
     for name in names:
         is_implied = is_moved and name.startswith(
-            ("placement", "round_trip", "network.pairs", "network.regions")
+            ("placement", "round_trip", "network.pairs", "network.regions", "consensus.acceptors")
         )
         if not (is_implied and "." in name):
             yield _input(name, old.get(name, ""), new.get(name, ""), is_implied=is_implied)

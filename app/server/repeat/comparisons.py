@@ -16,7 +16,7 @@ from app.experiments.repeat.trial import Outcome, with_seed
 from app.experiments.workers.interface import WorkerPool
 from app.experiments.workers.tasks import Task, result_of
 from app.history.ownership import creator
-from app.i18n import translate
+from app.i18n import translate, translate_code
 from app.runs.info import Origin, code_of
 from app.server.common.offload import call_in_thread
 from app.server.common.permissions import writes
@@ -171,13 +171,12 @@ def _describe(comparison: Comparison, pairs: list[list[Outcome]], is_final: bool
     elif request:
         names = [translate("repeat-name-original"), translate("repeat-name-unchanged")]
     conclusion = conclude(plans, names, pairs or [comparison.outcomes], is_final)
-    if len(distinct) > 1:
+    changes = len(distinct) - (plans[0].seed != plans[1].seed)
+    if not changes:
+        conclusion.sentence = translate("repeat-verdict-same-design")
+    if changes > 1:
         conclusion.notes.append(translate("repeat-note-inputs"))
-    if request and request.gaps:
-        length_us = sum(to_us - from_us for from_us, to_us in request.gaps)
-        conclusion.notes.append(translate("repeat-note-shortened", length_us=length_us))
-    if request and request.extra_us:
-        conclusion.notes.append(translate("repeat-note-extended", length_us=request.extra_us))
+    conclusion.notes += _timing_notes(request) if request else []
     if not all(record.is_current for record in comparison.records):
         conclusion.notes.append(translate("repeat-note-version"))
     described: Plain = msgspec.to_builtins(conclusion) | _timeline(plans, comparison.outcomes)
@@ -191,6 +190,16 @@ def _describe(comparison: Comparison, pairs: list[list[Outcome]], is_final: bool
         "source_until_us": comparison.records[0].until_us,
         "change": msgspec.to_builtins(request.change, str_keys=True) if request else None,
     }
+
+
+def _timing_notes(request: Request) -> list[str]:
+    lengths_us = {
+        "shortened": sum(to_us - from_us for from_us, to_us in request.gaps),
+        "extended": request.extra_us,
+    }
+    return [
+        translate_code("repeat", f"note-{code}", {"length_us": us}) for code, us in lengths_us.items() if us
+    ]
 
 
 def _timeline(plans: list[Plan], outcomes: list[Outcome]) -> Plain:

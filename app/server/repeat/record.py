@@ -27,6 +27,7 @@ class Record:
         self, runs: RunControl, run: str, until_us: int | None = None, count: int | None = None
     ) -> None:
         runs.require_no_programs(run)
+        runs.flush_run(run)  # The time of a run that is being rebuilt is not its end.
         self._runs, now_us = runs, runs.meta(run)["now_us"]
         self.stored = stored = runs.flush_run(run)
         self.until_us: int = now_us if until_us is None else min(until_us, now_us)

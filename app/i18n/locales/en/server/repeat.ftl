@@ -188,3 +188,5 @@ repeat-note-version = Another version of Synod recorded this run. Both sides wer
 repeat-created = Repeated as run { $run }. Watch both at { $url }
 repeat-not-repeated = "{ $action }" at { $time_us } was not repeated in full: { $problem }.
 repeat-unset = not set
+repeat-action-remove-node = remove { $node }
+repeat-verdict-same-design = Both sides have the same cluster and actions, so any difference between them is luck.

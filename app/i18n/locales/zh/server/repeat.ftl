@@ -166,3 +166,5 @@ repeat-note-version = 此运行由另一版本的 Synod 记录。两侧都已用
 repeat-created = 已重复为运行 { $run }。可在 { $url } 同时观看两者
 repeat-not-repeated = { $time_us } 时的“{ $action }”未能完整重复：{ $problem }。
 repeat-unset = 未设置
+repeat-action-remove-node = 移除 { $node }
+repeat-verdict-same-design = 两侧的集群和操作相同，因此任何差异都只是运气。
