@@ -11,14 +11,14 @@ import click
 
 from app.cli.base import command
 from app.cli.client import Server, server_options
-from app.cli.options import DURATION, SEED, NumberRange, force_json_option, set_option
+from app.cli.options import DURATION, SEED, force_json_option, set_option
 from app.cli.output import print_result, seconds
 from app.cli.summary import printable
 from app.i18n import translate
 from app.i18n.columns import table_lines
 
 POLL_S = 0.3
-ACTION = NumberRange(1, 1_000_000)
+ACTION = click.IntRange(1, 1_000_000)
 
 
 def _parse_edits(ctx: click.Context, param: click.Parameter, texts: tuple[str, ...]) -> dict[str, Any]:
@@ -44,7 +44,7 @@ def _parse_edits(ctx: click.Context, param: click.Parameter, texts: tuple[str, .
 @click.option("--edit", metavar="N.FIELD=VALUE", multiple=True, callback=_parse_edits)
 @click.option("--pin", type=ACTION, metavar="N", multiple=True)
 @click.option("--seed", type=SEED)
-@click.option("--seeds", type=NumberRange(0, 200), default=20, show_default=True)
+@click.option("--seeds", type=click.IntRange(0, 200), default=20, show_default=True)
 @click.option("--until", type=DURATION)
 @force_json_option
 @server_options

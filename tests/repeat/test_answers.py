@@ -6,7 +6,7 @@ from statistics import fmean
 
 import pytest
 
-from app.experiments.repeat.change import both_sides, validated
+from app.experiments.repeat.change import Change, both_sides, validated
 from app.experiments.repeat.inputs import differing_inputs
 from app.experiments.repeat.presets import load_preset, preset_names
 from app.experiments.repeat.suggestions import suggest
@@ -96,7 +96,7 @@ def test_more_compute_nodes_finish_tasks_sooner():
         ),
         (
             45,
-            (13, "set-requests", {"service": "web", "timeout_ms": 2_000}),
+            (13, "set-requests", {"service": "web", "rate": 40}),
             "failed requests had 2 retries",
             {"worse", "unclear"},
         ),
@@ -111,6 +111,15 @@ def test_first_suggestion_for_failed_requests(rate, action, question, trends):
         next(row.trend for row in compare(run, first.change, 10).figures if row.name == "failed_requests")
         in trends
     )
+
+
+def test_rollout_that_never_starts_is_not_simply_better():
+    update = 13, "submit-manifest", {"manifest": manifest(deployment(image="nginx:1.28"))}
+    run = scripted([WEBSITE, (11, "set-requests", {"service": "web", "work_ms": 10}), update], 36)
+    too_large = manifest(deployment(resources={"requests": {"cpu": "500"}}))
+    found = compare(run, Change(edit={3: {"manifest": too_large}}), 10)
+    assert found.verdict == "mixed"
+    assert found.sentence.endswith("an unfinished rollout rose from 0 to 1.")
 
 
 @pytest.mark.parametrize("name", preset_names())

@@ -12,9 +12,13 @@ S = 1_000_000
 BASE = dict.fromkeys(MEASURES, 0) | {"answered_operations": 2, "successful_requests": 100}
 
 
+def figures(given):
+    return BASE | {"unserved_requests": given.get("failed_requests", 0)} | given
+
+
 def decide(*groups):
     """Judge groups of (seeds, first side, second side). Return the verdict and the trends."""
-    pairs = [(BASE | one, BASE | other) for count, one, other in groups for _ in range(count)]
+    pairs = [(figures(one), figures(other)) for count, one, other in groups for _ in range(count)]
     findings = judge(pairs)
     return overall(findings, pairs, False), {one.name: one.trend for one in findings}
 
@@ -49,6 +53,11 @@ def test_verdict_on_downtime(groups, verdict, trend):
 def test_side_that_fails_more_is_not_faster():
     verdict, trends = decide((20, {"request_mean_us": S}, {"request_mean_us": S // 2, "failed_requests": 30}))
     assert (verdict, trends["request_mean_us"]) == ("worse", "incomparable")
+
+
+def test_request_that_still_waits_is_no_gain():
+    sides = ({"failed_requests": count, "unserved_requests": 223} for count in (83, 76))
+    assert decide((20, *sides))[0] == "unclear"
 
 
 def test_sending_no_requests_is_not_better():

@@ -55,7 +55,7 @@ def differing_inputs(one: Plan, other: Plan, by_number: bool) -> list[Input]:
         found += _step_inputs(old, new)
     if one.seed != other.seed:
         found.append(_input("seed", str(one.seed), str(other.seed)))
-    return found
+    return list({(one.label, *one.values): one for one in found}.values())
 
 
 def recorded_text(step: Step) -> str:
@@ -79,6 +79,11 @@ def _role_text(role: Role) -> str:
 
 
 def _text(step: Step, names: dict[str, str]) -> str:
+    """Chinese messages put spaces around a node's name, which a role does not need."""
+    return re.sub("(?<=[\u4e00-\u9fff]) (?=[\u4e00-\u9fff])", "", _spaced_text(step, names))
+
+
+def _spaced_text(step: Step, names: dict[str, str]) -> str:
     command, texts = step.commands[0], list(names.values())
     with suppress(msgspec.ValidationError):
         command = msgspec.to_builtins(decode_command(command))  # Messages need the default values too.
@@ -182,7 +187,7 @@ def _step_inputs(old: Step | None, new: Step | None) -> Sequence[Input]:
     action = translate("repeat-action", action=meaning(step), time_us=step.at_us)
     if old is None or new is None:
         names = [translate("repeat-side-action", action=action, has=bool(side)) for side in (old, new)]
-        return [Input(action, [translate("cli-yes" if side else "cli-no") for side in (old, new)], names)]
+        return [Input(action, [translate("repeat-taken", has=bool(side)) for side in (old, new)], names)]
     defaults = msgspec.to_builtins(RequestSettings()) if step.type == "set-requests" else {}
     sides = [defaults | side.commands[0] | {"time_us": side.at_us} for side in (old, new)]
     if len(old.commands) + len(new.commands) > 2:

@@ -101,7 +101,7 @@ class Player:
             self._bindings[step.number] = {}
             return
         result.status = "partial" if errors or result.missing else "repeated"
-        result.names = [name for names in binding.values() for name in names]
+        result.names = sorted(name for names in binding.values() for name in names)
         if step.job_prefix:
             self._submitted[step.number] = result.at_us, step.job_prefix
 

@@ -36,7 +36,7 @@ _IDEAS = {
     "task-unschedulable": ("more_nodes", "scheduler"),
 }
 """By kind of episode, the methods of `_Ideas` to try."""
-_GENERAL = ("policy", "scheduler", "protocol", "fewer_replicas", "more_replicas")
+_GENERAL = ("policy", "retries", "scheduler", "protocol", "fewer_replicas", "more_replicas")
 _SEVERITIES = ("warning", "error", "outage")
 _STOPS_PODS = ("set-image", "restart-rollout", "undo-rollout", "scale-object", "drain-node", "delete-pod")
 

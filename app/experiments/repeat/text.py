@@ -56,12 +56,18 @@ def conclude(plans: Sequence[Plan], names: Sequence[str], pairs: Pairs, is_final
     if len(failures) > LISTED_MAX:
         notes.append(translate("repeat-note-more", count=len(failures) - LISTED_MAX))
     if not is_judged:
+        sentence = translate("repeat-verdict-none", count=len(pairs), final=is_final)
         return Conclusion(
-            None, translate("repeat-verdict-none", count=len(pairs), final=is_final), rows, notes
+            None,
+            translate("repeat-verdict-qualified", sentence=sentence) if failures else sentence,
+            rows,
+            notes,
         )
     has_actions = any(step.is_listed for plan in plans for step in plan.steps)
     verdict = overall(findings, figures, not has_actions and not plans[0].scenario().clients.per_1000_s)
     sentence = _sentence(verdict, names[1], listed)
+    if all(side.get("is_failing") and not side["is_down"] for pair in figures for side in pair):
+        sentence = translate("repeat-verdict-both-failing", sentence=sentence)
     if failures:
         sentence = translate("repeat-verdict-qualified", sentence=sentence)
     return Conclusion(verdict, sentence, rows, notes, _rest(listed, pairs, has_actions))
@@ -99,7 +105,7 @@ def _worth_listing(findings: list[Finding]) -> Iterator[Finding]:
             if downtime.trend == "open" and one.trend in _CLEAR:
                 yield one
         elif (
-            (one.name in ("downtime_us", "failed_requests") and any(one.means))
+            (one.name in ("downtime_us", "failed_requests", "stuck_workloads") and any(one.means))
             or one.trend in _CLEAR
             or (
                 one.trend not in ("same", "not-exercised")
@@ -131,7 +137,7 @@ def _row(finding: Finding, seeds: int, is_judged: bool) -> Row:
     group = translate_code("repeat", f"property-{MEASURES[finding.name].property}")
     label = f"{group}{translate('list-colon')}{_label(finding.name)}"
     row = Row(finding.name, label, [_value_text(finding, side) for side in (0, 1)], finding.values)
-    if is_judged:
+    if is_judged or finding.trend == "not-exercised":
         counts = {"count": max(finding.lower, finding.higher), "seeds": seeds}
         row.trend, row.remark = finding.trend, translate_code("repeat", f"trend-{finding.trend}", counts)
     return row
@@ -151,7 +157,6 @@ def _sentence(verdict: Verdict, name: str, findings: list[Finding]) -> str:
         price = price or first("unclear", among=["violated_checks"])
     elif verdict != "worse":
         price = first("lower", among=["may_fail"]) or first("higher", among=["messages", "nodes_used"])
-        price = price or (gain and first("incomparable", among=["request_mean_us"]))
     is_down = any(one.name == "downtime_us" and one.trend == "open" for one in findings)
     fields = {
         "name": re.sub("^[a-z]+ ", lambda word: word[0].capitalize(), name),

@@ -102,6 +102,8 @@ class _Trial:
         figures = self._reporter.report(now_us).figures.flat()
         jobs: list[Any] = list(self._world.objects.objects.get("Job", {}).values())
         spans_us = [(job.status.completion_time or now_us) - job.metadata.creation_timestamp for job in jobs]
+        pods = context.inventory.pods.values()
+        stuck = {pod.owner for pod in pods if pod.problem and not (pod.is_task or pod.has_ended)}
         is_down = bool(context.downtime.sources)
         if context.first_leader_us is None and hasattr(self._world.scenario.consensus, "election_us_max"):
             # The report measures from the first leader on. A design that never elects one must not look best.
@@ -112,4 +114,13 @@ class _Trial:
             "job_us": max(spans_us, default=None),
             "unfinished_jobs": sum(not job.status.completion_time for job in jobs),
             "nodes_used": self._nodes_used,
+            "unserved_requests": sum(
+                one.tally.sent - one.tally.ok for one in self._world.traffic.balancers.values()
+            ),
+            "is_failing": int(any(one.kind == "requests-failing" for one in context.episodes.open.values())),
+            "stuck_workloads": len(stuck | self._rolling_out()),
         }
+
+    def _rolling_out(self) -> set[str]:
+        subjects = self._reporter.context.inventory.subjects
+        return {name for name, one in subjects.items() if one.is_rolling_out and one.wants_pods}

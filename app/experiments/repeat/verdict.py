@@ -48,6 +48,7 @@ MEASURES = {
     "leaderless_us": Measure("availability", is_outcome=False),
     "failed_requests": Measure("availability", _REQUESTS),
     "unanswered_operations": Measure("availability", _OPERATIONS),
+    "stuck_workloads": Measure("availability"),
     "stale_reads": Measure("consistency", _OPERATIONS),
     "overwritten_writes": Measure("consistency", _OPERATIONS),
     "job_us": Measure("performance", ("job_us",), "unfinished_jobs"),
@@ -124,10 +125,15 @@ def _sign(name: str, pair: Pair) -> int:
     old, new = pair[0].get(name), pair[1].get(name)
     if old is None or new is None:
         return 0
-    tolerance = TOLERANCE * max(old, new) if name.endswith("_us") or name == "messages" else 0
-    if abs(new - old) <= min(tolerance, TOLERANCE_US_MAX) or pair[new < old].get(MEASURES[name].open_if):
+    open_if = MEASURES[name].open_if if name in MEASURES else ""
+    tolerance = (
+        TOLERANCE * max(old, new) if name.endswith("_us") or name in ("messages", "unserved_requests") else 0
+    )
+    if abs(new - old) <= min(tolerance, TOLERANCE_US_MAX) or pair[new < old].get(open_if):
         return 0
-    return -1 if new < old else 1
+    sign = -1 if new < old else 1
+    # A request that is still waiting at the end has not been saved from failing.
+    return 0 if name == "failed_requests" and _sign("unserved_requests", pair) != sign else sign
 
 
 def _trend(finding: Finding, pairs: Sequence[Pair], alpha: float) -> Trend:

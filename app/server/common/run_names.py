@@ -26,6 +26,13 @@ def default_name(archive: Archive, run: StoredRun, first_commands: Mapping[str, 
 
     A run of a demo, lesson or challenge has its title instead. first_commands: see `Archive.first_commands`.
     """
+    name = _plain_name(archive, run, first_commands)
+    if code_of(run.origin) == "repeat":
+        return translate("runname-repeat", name=name, changed=bool(parent_of(run.origin)))
+    return name
+
+
+def _plain_name(archive: Archive, run: StoredRun, first_commands: Mapping[str, Any] | None) -> str:
     if title := title_of(run.origin):
         return title
     if title := _lesson_title(archive, run):

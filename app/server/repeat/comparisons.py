@@ -67,7 +67,9 @@ class RunComparisons:
         if job and state != "done" and (job.active or job.state == "failed"):
             state = job.state
         names = distinct_names(self._runs.archive, [self._runs.stored(run) for run in (one, other)])
-        described = call_in_thread(lambda: _describe(comparison, pairs, state != "running", names))
+        described = call_in_thread(
+            lambda: _describe(comparison, pairs, state not in ("none", "running"), names)
+        )
         progress = {
             "state": state,
             "done": len(pairs),
@@ -176,7 +178,9 @@ def _describe(comparison: Comparison, pairs: list[list[Outcome]], is_final: bool
         conclusion.sentence = translate("repeat-verdict-same-design")
     if changes > 1:
         conclusion.notes.append(translate("repeat-note-inputs"))
-    conclusion.notes += _timing_notes(request) if request else []
+    conclusion.notes += (
+        _timing_notes(request) if request else [translate("repeat-note-until", length_us=plans[0].until_us)]
+    )
     if not all(record.is_current for record in comparison.records):
         conclusion.notes.append(translate("repeat-note-version"))
     described: Plain = msgspec.to_builtins(conclusion) | _timeline(plans, comparison.outcomes)

@@ -6,7 +6,7 @@ and starts the demo of a file that has been opened.
 <script lang="ts">
   import { untrack } from 'svelte';
   import { canMakeDemo, editor } from '../demos/editor.svelte';
-  import { followPresenter } from '../demos/follow';
+  import { followPresenter } from '../page/follow_presenter';
   import { playlist } from '../demos/playlist.svelte';
   import { ui } from '../i18n';
   import { useApp } from '../page/app.svelte';

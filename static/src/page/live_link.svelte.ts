@@ -1,5 +1,5 @@
 /** The page's socket, which outlives the runs that it joins. Its events go to the run on screen. */
-import { followPresenter } from '../demos/follow';
+import { followPresenter } from './follow_presenter';
 import { formatMessage, ui } from '../i18n';
 import { inLanguage } from '../model/questions';
 import { rooted } from '../wire/root';

@@ -34,7 +34,7 @@ The actions of a comparison, above each side's leaders and outages.
     const found: { left: number; texts: string[]; hasProblem: boolean }[] = [];
     for (const [key, { at_us, meaning }] of all) {
       const both = sides.map((side) => side.get(key));
-      const names = both.map((one) => (one ? one.problem || one.names.join(', ') || '✓' : '–'));
+      const names = both.map((one) => (one ? one.names.join(', ') || (one.problem ? '✗' : '✓') : '–'));
       const detail = [...new Set(names)].join(' | ');
       const left = Math.min(share(at_us) * width, width - LABEL_PX_MIN);
       if (left - (found.at(-1)?.left ?? -Infinity) >= LABEL_PX_MIN)

@@ -6,7 +6,7 @@ Two runs on one clock: an iframe for each, a shared time bar, and the verdict on
   import { onMount, untrack } from 'svelte';
   import { animate, wake } from '../activity';
   import ShareComparison from '../dialogs/ShareComparison.svelte';
-  import { preferences, sideBySideLink } from '../page/address';
+  import { preferences, sideBySideLink, storeUrlOption } from '../page/address';
   import { type AppState, provideApp } from '../page/app.svelte';
   import { curves } from '../page/curves.svelte';
   import { Lockstep, type FrameStatus } from '../page/lockstep';
@@ -89,6 +89,14 @@ Two runs on one clock: an iframe for each, a shared time bar, and the verdict on
     wake();
   });
   $effect(() => frames.forEach((_, side) => sendTime(side)));
+
+  let linkedSeed = Number(new URLSearchParams(location.search).get('seed'));
+  $effect(() => storeUrlOption('seed', String(watched?.seed ?? ''), ''));
+  $effect(() => {
+    if (!canAct || !result || !linkedSeed) return;
+    void comparison.watch(linkedSeed);
+    linkedSeed = 0;
+  });
 
   // The seeds would compete with the stages for the CPU.
   const wantsSeeds = $derived(isShown && canAct && Boolean(result?.inputs.length));

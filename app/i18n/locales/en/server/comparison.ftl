@@ -42,3 +42,4 @@ comparison-figure-jain-milli = pods, Jain's index
 comparison-figure-job-us = time for the slowest Job
 comparison-figure-unfinished-jobs = incomplete Jobs
 comparison-figure-nodes-used = compute nodes in use
+comparison-figure-stuck-workloads = workloads with a stuck pod or an unfinished rollout

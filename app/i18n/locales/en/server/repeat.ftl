@@ -190,3 +190,9 @@ repeat-not-repeated = "{ $action }" at { $time_us } was not repeated in full: { 
 repeat-unset = not set
 repeat-action-remove-node = remove { $node }
 repeat-verdict-same-design = Both sides have the same cluster and actions, so any difference between them is luck.
+repeat-verdict-both-failing = { $sentence } Requests still fail on both sides at the end.
+repeat-note-until = Only the first { $length_us } of both runs are compared.
+repeat-taken = { $has ->
+    [yes] taken
+   *[no] left out
+  }

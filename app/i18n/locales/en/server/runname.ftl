@@ -26,3 +26,7 @@ runname-command-submit-tasks = { $count } { $count ->
     [one] task
    *[other] tasks
   } submitted
+runname-repeat = { $changed ->
+    [yes] What if
+   *[no] Repeated
+  }: { $name }

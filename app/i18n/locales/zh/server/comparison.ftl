@@ -41,3 +41,4 @@ comparison-figure-jain-milli = Pod 分布的 Jain 指数
 comparison-figure-job-us = 最慢 Job 的用时
 comparison-figure-unfinished-jobs = 未完成的 Job
 comparison-figure-nodes-used = 使用中的计算节点
+comparison-figure-stuck-workloads = 有 Pod 无法运行或更新未完成的工作负载

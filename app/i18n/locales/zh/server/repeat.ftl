@@ -168,3 +168,9 @@ repeat-not-repeated = { $time_us } 时的“{ $action }”未能完整重复：{
 repeat-unset = 未设置
 repeat-action-remove-node = 移除 { $node }
 repeat-verdict-same-design = 两侧的集群和操作相同，因此任何差异都只是运气。
+repeat-verdict-both-failing = { $sentence }结束时两侧的请求都仍在失败。
+repeat-note-until = 只比较两次运行的前 { $length_us }。
+repeat-taken = { $has ->
+    [yes] 执行
+   *[no] 略去
+  }

@@ -21,3 +21,7 @@ runname-command-submit-manifest = 提交清单
 runname-command-replay-trace = 重放集群轨迹
 runname-command-restore-objects = 导入对象
 runname-command-submit-tasks = 提交 { $count } 个任务
+runname-repeat = { $changed ->
+    [yes] 假如
+   *[no] 重复
+  }：{ $name }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { AppState } from '../page/app.svelte';
-import { FakeServer } from '../page/testing';
-import { followPresenter } from './follow';
+import type { AppState } from './app.svelte';
+import { FakeServer } from './testing';
+import { followPresenter } from './follow_presenter';
 
 async function page(live = true): Promise<AppState> {
   const { app } = new FakeServer();
@@ -26,7 +26,7 @@ describe('when a presenter moves to another run', () => {
   it('a viewer also follows a restart of the same run', async () => {
     const app = await page();
     await followPresenter(app, { to: 'new', title: '', late: false }, false);
-    expect([app.meta?.run, app.toasts.list[0]!.text]).toEqual(['new', 'The presenter restarted the run. You have been moved to the new one.']);
+    expect([app.meta?.run, app.toasts.list[0]!.text]).toEqual(['new', 'The cluster was reset. You have been moved to the new run.']);
   });
 
   it.each([

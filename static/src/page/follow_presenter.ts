@@ -1,5 +1,5 @@
 /** When a presenter moves to a new run, the viewers of the old run follow. */
-import type { AppState } from '../page/app.svelte';
+import type { AppState } from './app.svelte';
 import type { Moved } from '../wire/socket';
 import { ui } from '../i18n';
 
