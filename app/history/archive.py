@@ -8,11 +8,11 @@ from secrets import token_bytes
 from typing import Any
 
 import msgspec
-from sqlalchemy import bindparam, delete, func, insert, select, update
+from sqlalchemy import bindparam, func, insert, select, update
 
-from app.history.database import Database
+from app.history.database import Database, DatabaseUnavailableError
 from app.history.finished_log import store_log
-from app.history.lineage import GONE, delete_run, segments, share_prefix
+from app.history.lineage import GONE, mark_deleted, segments, share_prefix
 from app.history.models import Chunk, Command, Keyframe, Replay, Run, Snapshot
 from app.history.ownership import creator
 from app.history.recorder import RunRecorder
@@ -121,6 +121,7 @@ class Archive:
         self.database = database
         self._signer = signer or SnapshotSigner(token_bytes(KEY_BYTES), "")
         self.retention = Retention(database, retain_bytes, core_version)
+        self.cleanup = self.retention.cleanup
 
     def create(
         self,
@@ -136,6 +137,8 @@ class Archive:
 
         hidden: it counts as deleted until `store_commands` has finished. After a crash, `recover` removes it.
         """
+        while self.cleanup.release(run):
+            pass
         now = utc_now()
         row = {"run": run, "scenario": scenario, "scenario_text": scenario_text, "seed": seed}
         with self.database.writing() as connection:
@@ -198,7 +201,7 @@ class Archive:
     def rename(self, run: str, name: str) -> None:
         """Set a run's name. "" removes it."""
         with self.database.writing() as connection:
-            connection.execute(update(Run).where(Run.run == run).values(name=name))
+            connection.execute(update(Run).where(Run.run == run, Run.state != GONE).values(name=name))
 
     def set_version(self, run: str, core_version: str, upgraded_from: str) -> None:
         """Assign a run to another simulation version, which reproduces its log."""
@@ -401,26 +404,36 @@ class Archive:
         """Mark the runs that were live when the last server exited as stored, and return them in the order opened.
 
         Also restores runs that commit 1fe0500 wrongly marked as failed because of a database outage or a viewer
-        disconnect, and removes those whose commands were stored only in part.
+        disconnect, and removes those that were stored or deleted only in part.
         """
         infrastructure_error = Run.error.contains("sqlalchemy.exc.") | Run.error.contains("/socketio/")
         recoverable = (Run.state == "failed") & infrastructure_error
         was_live = Run.state.in_(("live", "halted"))
         were_live = select(Run.run).where(was_live).order_by(Run.opened_at)
-        parents = select(Run.parent).where(Run.parent.is_not(None)).correlate(None)
-        with self.database.durable.begin() as connection:
-            connection.execute(
-                delete(Run).where(Run.state == GONE, Run.head_seq < 0, Run.run.not_in(parents))
-            )
+        with self.database.writing() as connection:
+            connection.execute(update(Run).where(Run.state == GONE).values(opened_at=""))
+        self.cleanup.resume()
         with self.database.writing() as connection:
             runs = list(connection.execute(were_live).scalars())
             connection.execute(update(Run).where(was_live | recoverable).values(state="stored", error=""))
         return runs
 
-    def delete(self, run: str) -> int:
-        """Delete a run, except for entries that its branches share. Return the bytes freed."""
-        with self.database.durable.begin() as connection:
-            return delete_run(connection, run)
+    def delete(self, run: str) -> None:
+        """Hide a run, and start removing its rows, except for entries that its branches share."""
+        try:
+            self._mark_deleted(run)
+        except DatabaseUnavailableError as error:
+            if error.transient or self.database.durable.dialect.name != "sqlite":
+                raise
+            self.database.check_ownership()
+            self.database.checkpoint()  # On a full disk, this makes room in the write-ahead log.
+            self._mark_deleted(run)
+        self.cleanup.add(run)
+        self.cleanup.start()
+
+    def _mark_deleted(self, run: str) -> None:
+        with self.database.writing() as connection:
+            mark_deleted(connection, run)
 
     def enforce_retention(self) -> None:
         """Enforce `retain_bytes` now. Recording does this by itself at intervals."""

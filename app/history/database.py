@@ -5,6 +5,7 @@ from __future__ import annotations
 import math
 import os
 import shutil
+import sqlite3
 import time
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager, nullcontext
@@ -43,8 +44,11 @@ POSTGRES_OPTIONS = "-c synchronous_commit=on -c timezone=UTC"
 
 
 INCREMENTAL_VACUUM = 2
-SHRINK_PAGES = 250
-"""The number of 4 KiB pages released at a time, which takes a few milliseconds."""
+PAGE_BYTES = 4_096
+BATCH_BYTES = 1_000_000
+"""How much is deleted or released at a time, which takes a few milliseconds."""
+WAL_BYTES_KEPT = 5_000_000
+"""SQLite's write-ahead log is cut back to this size. The space that it keeps helps to delete a run on a full disk."""
 QUERY_TIMEOUT_S = 5.0
 TRANSIENT_ERRORS = ("is locked", "is busy", "starting up", "shutting down", "lock timeout")
 REQUEST_RETRY_S = 15.0
@@ -122,9 +126,17 @@ class Database:
         except DatabaseUnavailableError as error:
             return str(error)
         path, (failure, failed_s) = file_of(self.url), self._failure
-        if path is not None and shutil.disk_usage(Path(path).parent).free < FREE_BYTES_MIN:
+        if self.disk_free_bytes() < FREE_BYTES_MIN:
             return translate("error-database-disk-full", path=str(path))
         return failure if time.monotonic() < failed_s + FAILURE_MEMORY_S else ""
+
+    def disk_free_bytes(self) -> float:
+        """Return the free space on a SQLite file's disk, or infinity if it is unknown."""
+        path = file_of(self.url)
+        try:
+            return math.inf if path is None else shutil.disk_usage(path.parent).free
+        except (OSError, AttributeError):  # Not every platform has `disk_usage`.
+            return math.inf
 
     def check_ownership(self) -> None:
         """Check that this server still owns the database and its files are unchanged. Runs before every durable write.
@@ -177,17 +189,45 @@ class Database:
         with query_timeout(), self.durable.begin() as connection:
             yield connection
 
-    def shrink(self) -> None:
-        """Return some of the space of deleted rows to the file system. Repeated calls release all of it.
+    def free_pages(self) -> int:
+        """Return the number of unused pages in a SQLite file, or 0 for other databases."""
+        if self._files is None:
+            return 0
+        with self._sqlite() as driver:
+            return int(driver.execute("PRAGMA freelist_count").fetchone()[0])
 
-        PostgreSQL does this automatically.
+    def shrink(self, bytes_max: int = BATCH_BYTES) -> bool:
+        """Release some of the space of deleted rows, and return whether there was any.
+
+        The file shrinks at the next checkpoint. PostgreSQL's autovacuum does this by itself.
+        """
+        if not (before := self.free_pages()):
+            return False
+        with self._sqlite() as driver:
+            # `execute` would run only one step of the pragma, which frees a single page.
+            driver.executescript(f"PRAGMA incremental_vacuum({bytes_max // PAGE_BYTES})")
+        return self.free_pages() < before
+
+    def checkpoint(self, wait: Callable[[Callable[[], Any]], Any] = lambda work: work()) -> None:
+        """Move SQLite's write-ahead log into the main file, so that later writes reuse the log's space.
+
+        wait: calls the part that waits for the disk. Other connections can read and write meanwhile.
         """
         if self._files is None:
             return
+        with self._sqlite() as driver:
+            # A browser turns checkpoints off, because it must read the log first.
+            if driver.execute("PRAGMA wal_autocheckpoint").fetchone()[0]:
+                wait(lambda: driver.execute("PRAGMA wal_checkpoint(PASSIVE)").fetchall())
+
+    @contextmanager
+    def _sqlite(self) -> Iterator[Any]:
+        """Open a connection of SQLite's own driver. Raises DatabaseUnavailableError."""
         with self.relaxed.connect() as connection:
-            driver: Any = connection.connection.driver_connection
-            # `execute` would run only one step of the pragma, which frees a single page.
-            driver.executescript(f"PRAGMA incremental_vacuum({SHRINK_PAGES})")
+            try:
+                yield connection.connection.driver_connection
+            except sqlite3.OperationalError as error:
+                raise _unavailable(error) from error
 
     def startup_error(self, error: Exception) -> DatabaseError:
         """Wrap a startup failure in an error for the user."""
@@ -338,6 +378,7 @@ def _sqlite_engine(url: str, durable: bool) -> Engine:
             cursor.execute("PRAGMA auto_vacuum=INCREMENTAL")
         cursor.execute("PRAGMA journal_mode=WAL")
         cursor.execute(f"PRAGMA synchronous={'FULL' if durable else 'NORMAL'}")
+        cursor.execute(f"PRAGMA journal_size_limit={WAL_BYTES_KEPT}")
         cursor.execute("PRAGMA foreign_keys=ON")
         cursor.close()
 
@@ -352,11 +393,15 @@ def _convert_error(context: ExceptionContext) -> None:
     if isinstance(error, DataError | IntegrityError | ProgrammingError):
         return
     if isinstance(error, Unusable | InterfaceError):
-        unavailable = DatabaseUnavailableError(
-            translate("error-database-unavailable", problem=error_summary(error))
-        )
-        unavailable.transient = any(text in str(error) for text in TRANSIENT_ERRORS)
-        raise unavailable from context.original_exception
+        raise _unavailable(error) from context.original_exception
+
+
+def _unavailable(error: Exception) -> DatabaseUnavailableError:
+    unavailable = DatabaseUnavailableError(
+        translate("error-database-unavailable", problem=error_summary(error))
+    )
+    unavailable.transient = any(text in str(error) for text in TRANSIENT_ERRORS)
+    return unavailable
 
 
 def error_summary(error: BaseException) -> str:

@@ -17,25 +17,20 @@ from sqlalchemy import Connection, bindparam, delete, func, insert, select, upda
 from app.checking.verdict import INVALID
 from app.history.models import (
     Chunk,
-    ClockAnchor,
-    Command,
     CountedRow,
-    Episode,
     Keyframe,
-    Landmark,
     Operation,
     Placement,
     Replay,
     Run,
     RunTalk,
-    Snapshot,
     Summary,
-    SummaryLine,
     Verdict,
 )
 
 GONE = "gone"
-"""The state of a deleted run that still holds entries for its branches, or of a new one until its commands are stored."""
+"""The state of a deleted run that still has rows, or of a new one until its commands are stored."""
+IS_DELETED = (Run.state == GONE) & (Run.opened_at == "")
 MAX_SEQ = (1 << 63) - 1
 LOG_ROWS = (Operation, Placement)
 ROW_BYTES = {"sqlite": 45, "postgresql": 140}
@@ -76,7 +71,10 @@ def segment_of(connection: Connection, run: str, seq: int) -> Segment:
 
 def share_prefix(connection: Connection, run: str, source: str, last_seq: int) -> None:
     """Make an empty run share another's entries up to `last_seq`, limited to complete chunks that still exist."""
-    _share_prefix(connection, run, source, first_seq_of(connection, source), last_seq)
+    # The source may have been deleted meanwhile, and have gaps. The lock keeps it whole until the branch exists.
+    lock = update(Run).where(Run.run == source, Run.state != GONE).values(bytes=Run.bytes)
+    if connection.execute(lock).rowcount:
+        _share_prefix(connection, run, source, first_seq_of(connection, source), last_seq)
 
 
 def _share_prefix(connection: Connection, run: str, source: str, first_seq: int, last_seq: int) -> None:
@@ -105,35 +103,12 @@ def _share_prefix(connection: Connection, run: str, source: str, first_seq: int,
     connection.execute(update(Run).where(Run.run == run).values(violations=violations))
 
 
-def delete_run(connection: Connection, run: str) -> int:
-    """Delete a run, except for entries that its branches use. Return the bytes freed."""
-    last_shared = select(func.max(Run.forked_at_seq)).where(Run.parent == run)
-    last_seq: int | None = connection.execute(last_shared).scalar_one()
-    row = connection.execute(select(Run.parent, Run.bytes).where(Run.run == run)).one()
-    if last_seq is not None:
-        return int(row.bytes) - _keep_shared(connection, run, last_seq) + delete_unused(connection, run)
-    connection.execute(delete(Run).where(Run.run == run))
-    deleted_parent = select(Run.run).where(Run.run == row.parent, Run.state == GONE)
-    if connection.execute(deleted_parent).one_or_none() is None:
-        return int(row.bytes) + (delete_unused(connection, row.parent) if row.parent else 0)
-    return int(row.bytes) + delete_run(connection, row.parent)
-
-
-def _keep_shared(connection: Connection, run: str, last_seq: int) -> int:
-    """Reduce a run to the entries that its branches use, and return their size in bytes."""
-    for table in (Command, Replay, Snapshot, ClockAnchor, Summary, SummaryLine, Episode, RunTalk):
-        connection.execute(delete(table).where(table.run == run))
-    connection.execute(delete(Chunk).where(Chunk.run == run, Chunk.first_seq > last_seq))
-    for seq_table in (Keyframe, Landmark, Verdict, *LOG_ROWS):
-        connection.execute(delete(seq_table).where(seq_table.run == run, seq_table.seq > last_seq))
-    size = 0
-    for data_table in (Chunk, Keyframe, *LOG_ROWS):
-        total_size = select(func.coalesce(func.sum(size_of(data_table)), 0)).where(data_table.run == run)
-        size += connection.execute(total_size).scalar_one()
+def mark_deleted(connection: Connection, run: str) -> None:
+    """Hide a run for good. `Cleanup` removes its rows, except for the entries that its branches use."""
     # Clearing `opened_at` makes any remaining recorder see that it no longer owns the run.
-    values = {"state": GONE, "name": "", "origin": "", "opened_at": "", "bytes": size}
-    connection.execute(update(Run).where(Run.run == run).values(**values))
-    return size
+    connection.execute(update(Run).where(Run.run == run).values(state=GONE, name="", origin="", opened_at=""))
+    for table in (Replay, Summary, RunTalk):
+        connection.execute(delete(table).where(table.run == run))
 
 
 def first_seq_of(connection: Connection, run: str) -> int:
@@ -154,7 +129,8 @@ class UnusedRange(Struct, frozen=True):
 
     def chunks(self) -> Any:
         """Return the condition for the chunks that lie entirely in this range."""
-        return (Chunk.run == self.run) & (Chunk.first_seq >= self.start) & (Chunk.last_seq < self.end)
+        begins = Chunk.first_seq.between(self.start, self.end - 1)
+        return (Chunk.run == self.run) & begins & (Chunk.last_seq < self.end)
 
     def keyframes(self) -> Any:
         """Return the condition for its keyframes, except one that the next entry builds on."""
@@ -181,30 +157,6 @@ def unused_ranges(connection: Connection, owner: str, ignoring: str = "") -> lis
             ranges.append(UnusedRange(owner, position, start))
         position = max(position, end)
     return ranges if position == MAX_SEQ else [*ranges, UnusedRange(owner, position, MAX_SEQ)]
-
-
-def delete_unused(connection: Connection, run: str) -> int:
-    """Delete the unused rows of a run and its ancestors, and return the bytes freed.
-
-    The last snapshot before a range in use stays, so that a branch from that range starts quickly.
-    """
-    freed = 0
-    for segment in segments(connection, run):
-        for unused in unused_ranges(connection, segment.run):
-            last = (
-                connection.execute(select(func.max(Snapshot.seq)).where(unused.condition(Snapshot))).scalar()
-                or 0
-            )
-            freed += delete_rows(
-                connection, segment.run, Snapshot, unused.condition(Snapshot) & (Snapshot.seq < last)
-            )
-            freed += delete_rows(connection, segment.run, Keyframe, unused.keyframes())
-            freed += delete_rows(connection, segment.run, Chunk, unused.chunks())
-            freed += sum(
-                delete_rows(connection, segment.run, table, unused.condition(table)) for table in LOG_ROWS
-            )
-            connection.execute(delete(Landmark).where(unused.condition(Landmark)))
-    return freed
 
 
 def size_of(table: Any) -> Any:

@@ -25,7 +25,7 @@ class Run(Base):
     created_at: ISO 8601, UTC.
     bytes: the size of its chunks, keyframes, snapshots and `CountedRow`s.
     state: live, stored, failed, halted (live at shutdown, resumes at the next start), unloaded (resumes on demand)
-    or gone (deleted but still shared).
+    or gone (deleted, but still shared or not yet removed).
     origin: what created it; see `app.runs.info`.
     name: a user-defined name, or "".
     replay_warnings: how many commands and objects its `Replay` reports as not carried over.

@@ -21,14 +21,14 @@ from sqlalchemy import Connection, func, select, update
 
 from app.formats.chunks import KEYFRAME_ENTRIES
 from app.formats.talk import Talk
+from app.history.cleanup import Cleanup
 from app.history.database import Database
 from app.history.lineage import (
     GONE,
     LOG_ROWS,
     UnusedRange,
     delete_rows,
-    delete_run,
-    delete_unused,
+    mark_deleted,
     segments,
     unused_ranges,
 )
@@ -87,7 +87,10 @@ class _Candidate(NamedTuple):
 
 
 class _Removal(NamedTuple):
-    """what: "" for nothing. must_wait: more can be removed once the run's summary has read it."""
+    """what: "" for nothing. freed_bytes: apart from what `Cleanup` then removes.
+
+    must_wait: more can be removed once the run's summary has read it.
+    """
 
     what: str
     freed_bytes: int
@@ -107,6 +110,7 @@ class Retention:
 
     def __init__(self, database: Database, limit_bytes: int, core_version: str) -> None:
         self._database = database
+        self.cleanup = Cleanup(database)
         self._limit_bytes = limit_bytes
         self._core_version = core_version
         self._unchecked_bytes = 0
@@ -136,14 +140,21 @@ class Retention:
             return
         self._unchecked_bytes, self.is_waiting = 0, False
         try:
-            self._remove_excess()
+            with self.cleanup.lock:
+                self._remove_excess(self._excess())
         finally:
             self._enforcing.release()
 
-    def _remove_excess(self) -> None:
+    def _excess(self) -> int:
+        """Return the bytes over the limit, after removing as much of the deleted runs as that requires."""
         with self._database.reading() as connection:
-            total = connection.execute(select(func.coalesce(func.sum(Run.bytes), 0))).scalar_one()
-            excess = int(total) - self._limit_bytes
+            excess = int(connection.scalar(select(func.sum(Run.bytes))) or 0) - self._limit_bytes
+        while excess > 0 and (freed := self.cleanup.remove_batch()) is not None:
+            excess -= freed
+        return excess
+
+    def _remove_excess(self, excess: int) -> None:
+        with self._database.reading() as connection:
             protected = _protected_bytes(connection) if excess > 0 else 0
             exempt = max(0, protected - self._limit_bytes * TALKS_PERCENT // 100)
             candidates = _candidates(connection) if excess > exempt else []
@@ -151,10 +162,13 @@ class Retention:
             with self._database.relaxed.begin() as connection:
                 removal = action(connection, candidate.run, excess - exempt)
             if removal and removal.what:
-                excess -= removal.freed_bytes
+                self.cleanup.add(candidate.run)
+                freed = removal.freed_bytes + sum(iter(self.cleanup.remove_batch, None))
+                self.cleanup.start()
+                excess -= freed
                 log.warning(
                     f"Stored runs exceed SYNOD_RETAIN_BYTES ({self._limit_bytes:,}): removed {removal.what} of run "
-                    f"{candidate.label} and freed {removal.freed_bytes:,} bytes. {reason}"
+                    f"{candidate.label} and freed {freed:,} bytes. {reason}"
                 )
             if excess <= exempt:
                 break
@@ -245,7 +259,7 @@ def _trim(
     if first_seq is None:
         return _Removal("", 0, must_wait)
     connection.execute(update(Run).where(Run.run == run).values(first_seq=first_seq))
-    freed = delete_unused(connection, run) + _trim_episodes(connection, run, first_seq)
+    freed = _trim_episodes(connection, run, first_seq)
     return _Removal(f"the events before entry {first_seq:,}", freed, must_wait)
 
 
@@ -321,4 +335,5 @@ def _delete(connection: Connection, run: str, _excess: int) -> _Removal | None:
     unwanted = select(Run.run).where(Run.run == run, Run.name == "", Run.state.not_in(("live", GONE)))
     if connection.execute(unwanted.where(~_IS_OWN_DEMO).with_for_update()).first() is None:
         return None
-    return _Removal("all", delete_run(connection, run))
+    mark_deleted(connection, run)
+    return _Removal("all", 0)

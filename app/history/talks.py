@@ -57,7 +57,8 @@ class Talks:
         data = "" if talk is None else msgspec.json.encode(talk).decode()
         with self._database.writing() as connection:
             # This locks the run's row, which orders concurrent writers even before a talk exists.
-            if not connection.execute(update(Run).where(Run.run == run).values(name=Run.name)).rowcount:
+            lock = update(Run).where(Run.run == run, Run.state != GONE).values(name=Run.name)
+            if not connection.execute(lock).rowcount:
                 return None
             row = connection.execute(select(RunTalk).where(RunTalk.run == run)).one_or_none()
             current: int = row.revision if row else 0

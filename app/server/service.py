@@ -37,6 +37,7 @@ from app.server.process.garbage import manage_garbage_collection
 from app.server.process.stalls import StallMonitor
 from app.server.repeat.comparisons import RunComparisons
 from app.server.repeat.repetitions import Repetitions
+from app.server.runs.background_cleanup import BackgroundCleanup
 from app.server.runs.replays import Replays
 from app.server.runs.summary_updates import update_summaries_forever
 
@@ -59,6 +60,7 @@ class Synod:
         self.exercises = Exercises(runs, processes, self.lessons, self.classroom.record_exercise)
         self.challenges = Challenges(runs, processes, self.replays)
         self.attempts = AttemptRecorder(runs, self.classroom, self.challenges)
+        self._cleanup = BackgroundCleanup(runs)
         self._lock = threading.Lock()
         self._started = False
         self._unrecorded = ""
@@ -88,6 +90,7 @@ class Synod:
             self._release = runs.host.lock(database, address)
             try:
                 runs.open(database)
+                runs.archive.cleanup.start = self._cleanup.request
                 self._create_experiments()
                 were_live = call_with_retry(runs.archive.recover)
                 call_with_retry(self.classroom.load)
@@ -105,6 +108,7 @@ class Synod:
             if self.classroom.enabled:
                 self.attempts.start()
             runs.ready = True
+            self._cleanup.start()
 
     def _create_experiments(self) -> None:
         database, version = self.runs.database, self.runs.engine.core_version
@@ -140,6 +144,7 @@ class Synod:
             if not runs.ready:
                 return self._unrecorded
             runs.ready = False
+            self._cleanup.join()
             self.attempts.stop()
             self.jobs.close()
             self.processes.close()

@@ -11,7 +11,6 @@ from sqlalchemy import update
 from app.history import leaders, recorder
 from app.history.archive import Archive
 from app.history.leaders import Leaders, Period, leaders_of
-from app.history.lineage import delete_unused
 from app.history.models import Run
 from app.history.reader import Reader
 from app.history.summaries import Summaries
@@ -84,6 +83,6 @@ def test_unknown_periods_are_left_out(archive: Archive, monkeypatch: pytest.Monk
         first_seq = Reader(archive.database).keyframe("r1", at_us=35 * SECOND).seq
         with archive.database.writing() as connection:
             connection.execute(update(Run).values(first_seq=first_seq))
-            delete_unused(connection, "r1")
+        archive.cleanup.resume()
     found = summary(archive)
     assert (found.periods, found.unknown) == (scanned(recording)[-1:], reason)

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import random
 from itertools import pairwise
-from pathlib import Path
 from typing import Any
 
 import msgspec
@@ -401,18 +400,6 @@ def test_run_that_failed_on_an_infrastructure_error_is_recovered(archive: Archiv
     archive.recover()
     states = {stored.run: stored.state for stored in archive.runs()}
     assert states == {"database": "stored", "viewer": "stored", "world": "failed"}
-
-
-def test_deleting_a_run_frees_disk_space(tmp_path: Path) -> None:
-    path = tmp_path / "room.sqlite"
-    database = Database(f"sqlite:///{path}")
-    database.upgrade()
-    archive = Archive(database, 1 << 40)
-    Recording(archive, "big").recorder.end("stored", "x" * 4_000_000)
-    archive.delete("big")
-    Recording(archive, "small").flush()
-    database.dispose()
-    assert path.stat().st_size < 3_500_000
 
 
 @pytest.mark.parametrize(

@@ -11,6 +11,7 @@ import msgspec
 
 from app.experiments.workers.tasks import Task
 from app.history.clock_anchors import ClockAnchors
+from app.history.database import call_with_retry
 from app.history.talks import Talks
 from app.i18n import translate, translate_code
 from app.runs.info import Origin
@@ -78,15 +79,23 @@ class Replays:
         If commands had other effects than originally, the replay is repeated with their adapted form.
         Raises TooManyRunsError, ScenarioError, RefusedError or JobStoppedError.
         """
-        run = run or new_run_id()
+        run = (yield from self._free_id(run)) if run else new_run_id()
         meta = yield from self.follow(run, on_progress, script)
         if script.version is not None and self.report(run).not_reapplied:
             yield from self._discard(run)
+            run = yield from self._free_id(run)
             meta = yield from self.follow(run, on_progress, adapted(script))
         if script.talk is not None and self.report(run).identical:
             # Only `_create` has written the talk so far, unless a user has edited it during the replay.
             Talks(self._runs.database).put(run, script.talk, revision=1)
         return meta
+
+    def _free_id(self, run: str) -> Task[str]:
+        """Wait until no deleted run has this ID, and return it. Return a new ID if a branch still needs that run."""
+        cleanup = self._runs.archive.cleanup
+        while call_with_retry(lambda: cleanup.release(run), only_transient=True):
+            yield ()
+        return new_run_id() if cleanup.holds(run) else run
 
     def follow(self, run: str, on_progress: OnProgress, script: Script | None = None) -> Task[Plain]:
         """Wait for a run's replay, after creating it from `script`, if given. The run is deleted if the job stops."""
