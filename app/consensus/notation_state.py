@@ -21,9 +21,10 @@ _LABEL = re.compile(
     re.IGNORECASE,
 )
 _FINAL_NOTES = re.compile(rf"(?:[ ,;|\t]{_NOTE}|[ ,;|\t]?{_NOTES})(?=[ ,;|\t]*$)", re.IGNORECASE)
+_RULE = r"[-:| ]*---[-:| ]*"
 _HEADING = re.compile(
-    r"(?:(?:log )?index|slot|entry|position|(?:server|node|replica)(?= ?[|\t])|(?:日志)?索引|槽位)"
-    r"(?P<numbers>[\s:|,0-9]*)|[-:| ]*---[-:| ]*",
+    r"(?:(?:log )?index|slot|entry|position|(?:server|node|replica)(?= ?[|\t,])|(?:日志)?索引|槽位)"
+    rf"(?P<numbers>[\s:|,0-9]*)|{_RULE}",
     re.IGNORECASE,
 )
 _NEXT_REPLICA = re.compile(r" / |(?:[;,] ?| )(?=(?:[SsAa]|节点|服务器)[0-9]:)")
@@ -56,7 +57,11 @@ def read_lines(text: str, protocol: str, first: int, limit: int) -> dict[str, Fi
 
 def _replica_lines(text: str, protocol: str) -> list[str]:
     """Split text into one line for each replica, without a table's heading."""
-    rows = [_plain_row(row, protocol) for row in text.splitlines()]
+    rows = [_plain_row(row, protocol) for row in text.splitlines() if row.strip()]
+    # In Markdown, a single rule follows the header. With more rules, the first row may be a log.
+    rules = [index for index, row in enumerate(rows) if re.fullmatch(_RULE, row)]
+    if rules == [1] and "|" in rows[1] and _is_heading(f"index {rows[0]}"):
+        del rows[0]
     rows = [row for row in rows if row.strip("| ") and not _is_heading(row.lstrip("| \t"))]
     is_numbered = len(rows) > 1 and "2" in rows[0] and _is_heading(f"index {rows[0]}")
     label = is_numbered and _LABEL.match(rows[1].lstrip("| "))

@@ -33,6 +33,13 @@ def test_demo_in_the_released_format_still_plays() -> None:
     assert (playback.state, playback.error) == ("done", None)
 
 
+def test_empty_notes_are_no_notes() -> None:
+    assert (
+        parse_demo(RELEASED_FORMAT + "    notes:\n", "a.yaml").demo
+        == parse_demo(RELEASED_FORMAT, "a.yaml").demo
+    )
+
+
 def test_documented_example_plays() -> None:
     page = (Path(__file__).parents[2] / "docs/reference/scripts.md").read_text("utf-8")
     example = page.partition("## Demos")[2].partition("```yaml\n")[2].partition("```")[0]
@@ -42,6 +49,8 @@ def test_documented_example_plays() -> None:
 @pytest.mark.parametrize(
     ("old", "new", "message"),
     [
+        ("title: Mine", "title:\xa0Mine", "line 2.*no-break spaces"),
+        ("    rest_s", "    \xa0rest_s", "line 9.*no-break spaces"),
         ("say:", "sya:", r"line 8.*sya"),
         ("rest_s: 1", "rest_s: -1", r"line 9.*rest_s"),
         ("title: Mine\n", "", "title"),
@@ -50,7 +59,7 @@ def test_documented_example_plays() -> None:
         ("leader_other_than", "leader_othre_than", 'line 11: Unknown condition "leader_othre_than"'),
         ("rest_s: 1", "ask: Why?", "line 9: The field ask is not supported"),
         ("steps:", "steps: []\nrest:", r"line 4.*steps"),
-        ("steps:", "steps", "mine.yaml: "),
+        ("steps:", "steps", "mine.yaml, line 5: invalid YAML"),
         (RELEASED_FORMAT, "", "mine.yaml"),
     ],
 )

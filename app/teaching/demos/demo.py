@@ -10,13 +10,14 @@ from msgspec import Meta, Struct, field
 from msgspec.structs import replace
 
 from app.environment.manual import Topic, manual_url
+from app.formats.diagnostics import cause_in_name, invalid_format
 from app.formats.talk import Emphasis
 from app.i18n.language import ENGLISH
 from app.scenarios import Scenario, ScenarioError, load_scenario, load_shipped
 from app.scenarios.document import Lines, Where
 from app.scenarios.loader import SUFFIXES
 from app.scenarios.preparsed import find_preparsed
-from app.scenarios.yaml_loader import Loader
+from app.scenarios.yaml_loader import Loader, describe_yaml_error
 from app.teaching.script import queries
 from app.teaching.script.cluster import DEFAULT_SCENARIO, DEMO_PREFIX, LESSON_PREFIX, DedicatedCluster
 from app.teaching.script.errors import ScriptError
@@ -150,8 +151,14 @@ def parse_demo(text: str, name: str) -> DemoFile:
     """Parse and validate a demo. A scenario file is relative to the file `name`. Raises ScriptError."""
     try:
         document, lines = find_preparsed(Loader, text) or read_demo_yaml(text)
-    except (yaml.YAMLError, ValueError) as error:
+    except yaml.YAMLError as error:
+        line, problem = describe_yaml_error(error, text)
+        raise unreadable(ValueError(invalid_format(line, "YAML", problem, name))) from None
+    except ValueError as error:
         raise ScriptError("script-wrong-kind", file=name, error=" ".join(str(error).split())) from None
+    for where, line in lines.items():
+        if where and (cause := cause_in_name(str(where[-1]))):
+            raise unreadable(ValueError(invalid_format(line, "YAML", cause, name)))
     source = Source(name, text, lines)
     demo = source.convert(document, Demo, manual_url(Topic.SCRIPTS))
     with source.locating_errors():
@@ -170,6 +177,10 @@ def read_demo_yaml(text: str) -> tuple[Any, Lines]:
     """Return a demo's document and the lines of its fields. Raises YAMLError or ValueError."""
     # Demo files come from the server's operator, so they may use YAML aliases, which `read_document` rejects.
     document, root = yaml.load(text, Loader), yaml.compose(text, Loader)
+    steps = document.get("steps") if isinstance(document, dict) else None
+    for step in steps if isinstance(steps, list) else ():
+        if isinstance(step, dict) and step.get("notes", "") is None:
+            del step["notes"]
     return document, _lines(root, ()) if root else {}
 
 
