@@ -40,14 +40,20 @@ def test_dashboard_stays_under_a_prefix_that_the_server_does_not_know(
 
 
 @pytest.mark.console_errors("WebSocket")
-@pytest.mark.parametrize(
-    ("habit", "message"),
-    [({"websockets": False}, "ui-lost-proxy-websockets"), ({"rewrite_host": True}, "ui-lost-proxy-host")],
-)
-def test_page_names_what_the_proxy_does_wrong(
-    page: Page, server: ServerProcess, run: str, habit: dict[str, bool], message: str
-) -> None:
-    with Proxy(server.url, PREFIX, **habit) as proxy:
+def test_page_polls_if_the_proxy_drops_websockets(page: Page, server: ServerProcess, run: str) -> None:
+    with Proxy(server.url, PREFIX, websockets=False) as proxy:
+        ui = Dashboard(page)
         page.goto(f"{proxy.url}/r/{run}")
-        expect(page.get_by_text(text(message, url=proxy.url))).to_be_visible()
+        leader = ui.wait_leader()
+        ui.select(leader)
+        page.keyboard.press("k")
+        expect(ui.toast(text("ui-toast-kill-node", node=leader))).to_be_visible()
+        page.goto("about:blank")
+
+
+@pytest.mark.console_errors("WebSocket|403")
+def test_page_says_that_the_proxy_changes_the_host(page: Page, server: ServerProcess, run: str) -> None:
+    with Proxy(server.url, PREFIX, rewrite_host=True) as proxy:
+        page.goto(f"{proxy.url}/r/{run}")
+        expect(page.get_by_text(text("ui-lost-proxy-host", url=proxy.url))).to_be_visible()
         page.goto("about:blank")

@@ -69,11 +69,11 @@ class SocketTransport:
 
     def send(self, event: str, data: dict[str, Any], to: str) -> None:
         encoded = self._server.packet_class(EVENT, namespace=self._namespace, data=[event, data]).encode()
-        packet = Packet(MESSAGE, encoded)
         for _, eio_sid in self._server.manager.get_participants(self._namespace, to):
             direct = self._direct.get(eio_sid)
             if direct is None or not direct.push(encoded):
-                self._server.eio.send_packet(eio_sid, packet)
+                # A packet caches its encoding, which differs between polling and WebSockets.
+                self._server.eio.send_packet(eio_sid, Packet(MESSAGE, encoded))
         if self._primary._sender is not None:
             self._primary._sender.flush()
 

@@ -1,7 +1,7 @@
 import { io, type Socket } from 'socket.io-client';
 import * as msgpackParser from 'socket.io-msgpack-parser';
 import type { Fields, View } from '../history/types';
-import { onNetworkLoss } from './network';
+import { noteOpening, onNetworkLoss, TRANSPORTS } from './network';
 import { retryEvent } from './retry';
 import { isTransient } from './transient';
 import { newId, token } from './session';
@@ -125,13 +125,14 @@ export class SessionSocket {
     this.#socket = io('/room', {
       path: rooted('/socket.io'),
       parser: msgpackParser,
-      transports: ['websocket'],
+      ...TRANSPORTS,
       // Do not share the dashboard's connection, which opens and closes independently.
       forceNew: true,
       reconnectionDelay: 500,
       reconnectionDelayMax: 5000,
       auth: { token: token(), lang: document.documentElement.lang },
     });
+    noteOpening(this.#socket);
     onNetworkLoss(this.#socket, () => this.#socket.disconnect().connect());
     this.#socket.on('connect', () => handlers.connected());
     this.#socket.on('disconnect', (reason) => {

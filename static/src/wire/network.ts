@@ -13,12 +13,19 @@ export function onNetworkLoss(socket: Socket, reconnect: () => void): void {
 
 let hasOpened = false;
 
-/** Remember that a WebSocket has reached the server, so that a later failure is not blamed on a proxy. */
+/** Socket options that fall back to long polling if a proxy does not forward WebSockets. */
+export const TRANSPORTS = { transports: ['websocket', 'polling'], tryAllTransports: true };
+
+/** Remember that a socket has reached the server, so that a later failure is not blamed on a proxy. */
 export function noteOpening(socket: Socket): void {
-  socket.io.on('open', () => (hasOpened = true));
+  // Polling opens even if the server rejects this page's origin, so wait for a packet.
+  socket.io.on('packet', () => {
+    hasOpened = true;
+    if (socket.io.engine.transport.name === 'websocket') socket.io.opts.tryAllTransports = false;
+  });
 }
 
-/** Return what a proxy does wrong, if the server answers requests although no WebSocket has ever reached it. */
+/** Return what a proxy does wrong, if the server answers requests although no socket has ever reached it. */
 export async function findProxyProblem(): Promise<'host' | 'websockets' | undefined> {
   if (hasOpened) return undefined;
   const response = await fetch(rooted('/healthz')).catch(() => undefined);

@@ -2,7 +2,7 @@
 import { io } from 'socket.io-client';
 import * as msgpackParser from 'socket.io-msgpack-parser';
 import type { Backend } from './backend';
-import { noteOpening, onNetworkLoss } from './network';
+import { noteOpening, onNetworkLoss, TRANSPORTS } from './network';
 import { rooted } from './root';
 
 export const serverBackend: Backend = {
@@ -12,7 +12,7 @@ export const serverBackend: Backend = {
     const socket = io('/live', {
       path: rooted('/socket.io'),
       parser: msgpackParser,
-      transports: ['websocket'],
+      ...TRANSPORTS,
       reconnection: false,
       autoConnect: false,
       auth,
