@@ -113,7 +113,7 @@ class Replay(Rebuild):
 
     def _report(self) -> ReplayReport:
         plan = self._plan
-        report = replace(plan.report, identical=True if plan.digests else None)
+        report = replace(plan.report, identical=True if plan.digests and not plan.partial else None)
         for seq, digest in sorted(plan.digests.items()):
             if self.progress.digests.get(seq) != digest:
                 report = replace(report, identical=False, differs_by=seq)

@@ -36,6 +36,7 @@ class ReplayReport(Struct, frozen=True):
     omitted_secrets: Secrets whose values the source lacks, as `namespace/name`.
     truncated_objects: objects of which an earlier release recorded only a part.
     removed_fields: values that this version cannot store, as `Kind name: path`.
+    is_branch: the source is a run whose past the user expects to keep.
     """
 
     identical: bool | None = None
@@ -47,11 +48,17 @@ class ReplayReport(Struct, frozen=True):
     omitted_secrets: tuple[str, ...] = ()
     truncated_objects: tuple[str, ...] = ()
     removed_fields: tuple[str, ...] = ()
+    is_branch: bool = False
+
+    @property
+    def has_other_past(self) -> bool:
+        """Whether this is a branch that is known to differ from its original."""
+        return self.is_branch and self.identical is False
 
     @property
     def warnings(self) -> int:
-        """The number of commands and objects that did not carry over completely."""
-        return sum(
+        """The number of commands and objects that did not carry over completely, plus one for another past."""
+        return self.has_other_past + sum(
             map(len, (self.not_reapplied, self.omitted_secrets, self.truncated_objects, self.removed_fields))
         )
 
@@ -62,11 +69,13 @@ class ReplayPlan(Struct, frozen=True):
     digests: of the original log, by seq.
     outcomes: of the original writes, by command number; None if the commands have never been executed.
     report: what is known before the replay starts.
+    partial: the digests end early, so they can prove only a difference.
     """
 
     digests: dict[int, str] = {}
     outcomes: dict[int, Outcome] | None = None
     report: ReplayReport = ReplayReport()
+    partial: bool = False
 
 
 def describe(command: dict[str, Any]) -> str:

@@ -111,6 +111,28 @@ def test_diverging_stored_run_continues_in_a_branch(client: FlaskClient, origina
 
 
 @pytest.mark.slow
+@pytest.mark.parametrize(
+    ("changes", "before_end", "identical"),
+    [
+        ({}, 0, True),
+        ({}, 3, True),
+        ({"seed": 8}, 0, False),
+        ({"seed": 8}, 3, False),
+        ({"first_seq": 1}, 3, None),
+    ],
+)
+def test_branch_says_whether_its_past_differs(
+    client: FlaskClient, original: str, changes: dict[str, int], before_end: int, identical: bool | None
+) -> None:
+    path = f"/api/v1/runs/{stored_as_older(client, saved(client, original), **changes)}"
+    body = {"at_seq": client.get(path).get_json()["head_seq"] - before_end, "detour": bool(before_end)}
+    branch = client.post(f"{path}/branch", json=body).get_json()
+    assert branch["identical"] is identical
+    assert branch["sentence"].startswith("different") == (identical is False)
+    assert branch["replay_warnings"] == len(branch["warnings"]) == (identical is False)
+
+
+@pytest.mark.slow
 def test_old_file_reports_empty_secrets_and_truncated_objects(client: FlaskClient, run: str) -> None:
     documents = [
         {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "s"}, "data": {"word": ""}},

@@ -10,6 +10,7 @@ from typing import Any, TypeVar
 import msgspec
 
 from app.experiments.workers.tasks import Task
+from app.history.archive import StoredRun
 from app.history.clock_anchors import ClockAnchors
 from app.history.database import call_with_retry
 from app.history.talks import Talks
@@ -149,8 +150,40 @@ class Replays:
             if meta := self._jobs.complete(self._branch_exactly(shared)):
                 return meta
         outcomes = stored_outcomes(runs.reader, stored, runs.archive.commands(run))
-        plan = ReplayPlan({}, outcomes, ReplayReport(other_version=other_version))
-        return self.execute(adapted(as_replay(script, plan, runs.engine.decode_command)))
+        digests = self._digests(stored, at_seq)
+        report = ReplayReport(other_version=other_version, is_branch=True)
+        plan = ReplayPlan(digests, outcomes, report, partial=at_seq not in digests)
+        return self._jobs.complete(
+            self._branch_by_replay(as_replay(script, plan, runs.engine.decode_command))
+        )
+
+    def _digests(self, stored: StoredRun, last_seq: int) -> dict[int, str]:
+        """Return a run's digests up to an entry. That entry's own may be unknown if the run has been trimmed."""
+        reader = self._runs.reader
+        digests = {seq: one for seq, one in self._runs.archive.digests(stored.run).items() if seq <= last_seq}
+        if last_seq not in digests and not stored.first_seq:
+            digest = self._runs.engine.digest()
+            for wire in islice(reader.wire_entries(stored.run, 0, reader.throttle.begin()), last_seq + 1):
+                digest.add(wire)
+            digests[last_seq] = digest.hex
+        return digests
+
+    @writes
+    def _branch_by_replay(self, script: Script) -> Task[Plain]:
+        """Replay a branch's commands. Adapting them changes the log, so they are first tried unchanged."""
+        changed = adapted(script)
+        if changed.commands != script.commands:
+            run = new_run_id()
+            try:
+                meta = yield from self.follow(run, report_to_job, script)
+                report = self.report(run)
+                if report.identical is not False and not report.not_reapplied:
+                    return meta
+            except RefusedError as error:
+                if error.code != "run-failed":
+                    raise
+            yield from self._discard(run)
+        return (yield from self.replay(changed))
 
     @writes
     def _branch_exactly(self, script: Script) -> Task[Plain | None]:
@@ -248,7 +281,8 @@ def _retry(request: Callable[[], T]) -> Task[T]:
 def report_fields(report: ReplayReport) -> Plain:
     """Format a report for the REST API, in the current language."""
     commands = [_not_reapplied(item) for item in report.not_reapplied]
-    warnings = [translate_code("replay", "command", item) for item in commands]
+    warnings = [translate_code("replay", "other-past")] if report.has_other_past else []
+    warnings += [translate_code("replay", "command", item) for item in commands]
     for code, names in (("secrets", report.omitted_secrets), ("truncated", report.truncated_objects)):
         if names:
             warnings.append(translate_code("replay", code, {"names": format_names(names)}))

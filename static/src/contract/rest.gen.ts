@@ -1428,13 +1428,13 @@ export interface RepeatedAction {
 }
 
 /**
- * identical: whether the log matches the digests of the file; null without a file. sentence: a summary.
+ * identical: whether the log matches that of the file or original run; null if unknown. sentence: a summary.
  *
  * cursor_us: the time to show first, if the file names one.
  * omitted_secrets: Secrets without values, as `namespace/name`.
  * truncated_objects: objects of which an earlier release recorded only a part.
  * removed_fields: values that were accepted originally but cannot be stored now, as `Kind name: path`.
- * warnings: the four lists as messages.
+ * warnings: the four lists as messages, after one for a branch with a different past.
  */
 export interface ReplayReportModel {
   cursor_us: number | null;

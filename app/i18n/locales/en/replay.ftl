@@ -4,6 +4,7 @@ replay-failed = The write succeeded originally but failed now{ OPTIONAL($message
 replay-failed-unrecorded = The write failed, and its original result is not recorded{ OPTIONAL($message, before: ": ") }
 replay-unconfirmed = The write succeeded originally but was not confirmed now
 replay-succeeded = The write failed originally but succeeded now
+replay-other-past = This branch has a different past from the original run. The commands were replayed, but events and their times may differ
 replay-secrets = These Secrets have no values: { $names }
 replay-secrets-not-saved = The values of these Secrets were omitted: { $names }. Use --include-secrets to save them
 replay-truncated = An earlier release recorded only part of these objects: { $names }

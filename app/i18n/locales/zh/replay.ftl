@@ -4,6 +4,7 @@ replay-failed = 这次写入原本成功，现在失败{ OPTIONAL($message, befo
 replay-failed-unrecorded = 这次写入失败，原来的结果没有记录{ OPTIONAL($message, before: "：") }
 replay-unconfirmed = 这次写入原本成功，现在未得到确认
 replay-succeeded = 这次写入原本失败，现在成功
+replay-other-past = 此分支的历史与原运行不同。命令已重放，但事件及其发生时间可能不同
 replay-secrets = 以下 Secret 没有值：{ $names }
 replay-secrets-not-saved = 已省略以下 Secret 的值：{ $names }。如需保存，请使用 --include-secrets
 replay-truncated = 早期版本只记录了以下对象的部分内容：{ $names }
