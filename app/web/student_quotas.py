@@ -42,6 +42,7 @@ QUERIES = {
     "GET /runs/<run>/exercise",
     "GET /runs/<run>/difference/<other>",
     "GET /runs/<run>/comparison/<other>",
+    "DELETE /runs/<run>/comparison/<other>",
     "GET /runs/<run>/repeat",
     "GET /runs/<run>/follow",
     "GET /runs/<run>/messages/<message>",

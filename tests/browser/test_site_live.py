@@ -229,6 +229,17 @@ def test_a_fault_is_repaired_and_the_cluster_reset(running: Page) -> None:
     expect(button(running, "ui-overview-partition")).to_be_enabled()
 
 
+@pytest.mark.patient
+def test_a_tile_opens_its_experiment_with_a_verdict(running: Page) -> None:
+    go_to(running, "ui-nav-explore")
+    running.locator("[data-property=security] button").click()
+    button(running, "compare-experiment-security").click()
+    expect(running.locator("[data-verdict=better]")).to_be_visible()
+    expect(running.frame_locator("iframe").last.locator("[data-replica]").first).to_be_visible()
+    running.get_by_role("link", name=text("ui-close")).click()
+    expect(button(running, "compare-button")).to_be_visible()
+
+
 def test_a_measurement_can_be_cancelled_and_saved(running: Page) -> None:
     go_to(running, "ui-nav-measure")
     running.get_by_label(text("ui-measure-seeds")).fill("30000")

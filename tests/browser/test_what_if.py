@@ -8,6 +8,7 @@ from playwright.sync_api import expect
 from tests.browser.messages import text
 
 
+@pytest.mark.look(width=1366, height=650)
 @pytest.mark.patient
 @pytest.mark.real_time
 def test_change_is_judged_and_a_seed_is_watched_and_continued(page, server, shot):
@@ -21,7 +22,6 @@ def test_change_is_judged_and_a_seed_is_watched_and_continued(page, server, shot
         )
     server.play_for(run, 21)
     end_us = server.request("GET", f"/api/v1/runs/{run}")["now_us"]
-    page.set_viewport_size({"width": 1366, "height": 650})
     page.goto(f"{server.url}/r/{run}")
     page.get_by_role("button", name=text("compare-button")).click()
     page.get_by_role("button", name=text("repeat-idea-replicas", count=5)).click()

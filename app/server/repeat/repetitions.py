@@ -161,9 +161,10 @@ class Repetitions:
         archive, commands = self._runs.archive, [(one.at_us, one.command) for one in script.commands]
         inputs = script.text, script.seed, commands, script.until_us, script.origin
         run = content_id(inputs, self._runs.engine.core_version, creator.get().student)
-        while stored := archive.get(run):
+        while (stored := archive.get(run)) or archive.cleanup.holds(run):
             if (
-                stored.state != "failed"
+                stored
+                and stored.state != "failed"
                 and not stored.first_seq
                 and len(archive.commands(run)) == len(commands)
             ):

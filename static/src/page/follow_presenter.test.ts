@@ -18,7 +18,10 @@ describe('when a presenter moves to another run', () => {
     await follow(app);
     expect([app.meta?.run, location.pathname + location.search]).toEqual(['new', '/r/new?theme=light']);
     const [toast] = app.toasts.list;
-    expect([toast!.text, toast!.undoText]).toEqual(['Lose a zone is playing in a new run. You have been moved to it.', 'Go back']);
+    expect([toast!.text, toast!.undoText]).toEqual([
+      'Lose a zone is playing in a new run. You have been moved to it.',
+      'Go back',
+    ]);
     await toast!.undo!();
     expect(app.meta?.run).toBe('old');
   });
@@ -26,14 +29,17 @@ describe('when a presenter moves to another run', () => {
   it('a viewer also follows a restart of the same run', async () => {
     const app = await page();
     await followPresenter(app, { to: 'new', title: '', late: false }, false);
-    expect([app.meta?.run, app.toasts.list[0]!.text]).toEqual(['new', 'The cluster was reset. You have been moved to the new run.']);
+    expect([app.meta?.run, app.toasts.list[0]!.text]).toEqual([
+      'new',
+      'The cluster was reset. You have been moved to the new run.',
+    ]);
   });
 
   it.each([
     ['looks at the past', false, false, false],
     ['came later', true, true, false],
     ['plays a demo', true, false, true],
-  ])('a viewer who %s stays, and gets a link to the presenter\'s run', async (_, live, late, isPlaying) => {
+  ])("a viewer who %s stays, and gets a link to the presenter's run", async (_, live, late, isPlaying) => {
     const app = await page(live);
     await follow(app, late, isPlaying);
     expect(app.meta?.run).toBe('old');

@@ -11,9 +11,20 @@ export async function followPresenter(app: AppState, moved: Moved, isPlaying: bo
   const from = app.meta?.run;
   if (from === undefined || from === moved.to) return;
   if (moved.late || isPlaying || !app.live) {
-    app.toasts.add({ text: ui('moved-elsewhere', { title: moved.title }), tone: 'done', autoDismiss: false, undo: () => app.navigate({ run: moved.to }), undoText: ui('moved-there') });
+    app.toasts.add({
+      text: ui('moved-elsewhere', { title: moved.title }),
+      tone: 'done',
+      autoDismiss: false,
+      undo: () => app.navigate({ run: moved.to }),
+      undoText: ui('moved-there'),
+    });
     return;
   }
   if ((await app.navigate({ run: moved.to })) !== 'ready') return;
-  app.toasts.add({ text: moved.title === '' ? ui('moved-restarted') : ui('moved-to-demo', { title: moved.title }), tone: 'done', undo: () => app.navigate({ run: from }), undoText: ui('moved-back') });
+  app.toasts.add({
+    text: moved.title === '' ? ui('moved-restarted') : ui('moved-to-demo', { title: moved.title }),
+    tone: 'done',
+    undo: () => app.navigate({ run: from }),
+    undoText: ui('moved-back'),
+  });
 }

@@ -149,7 +149,12 @@ it('links each line of a summary to its moment', async () => {
   ).show(SummaryLines, { run: 'a', onopen, summary: { lines: [], omitted: 0 } });
   expect(shown()).toBe('Nothing has happened yet.');
   await rerender({
-    summary: { lines: [{ seq: 4, at_us: 1_234_000, text: 's1 crashed' }], episodes: [], omitted: 1, omitted_episodes: 1 },
+    summary: {
+      lines: [{ seq: 4, at_us: 1_234_000, text: 's1 crashed' }],
+      episodes: [],
+      omitted: 1,
+      omitted_episodes: 1,
+    },
   });
   expect(shown()).toMatch(/^1\.2\d* s s1 crashed Not listed: 2 more\.$/);
   expect(attributes('a', 'href')).toEqual(['/r/a?at=4']);
