@@ -119,7 +119,7 @@ def test_long_imports_block_only_their_own_student(room: Class) -> None:
     student, classmate, small = students[0], room.join(), saved_file(room, 1)
     for route in JOBS:
         method, rule = route.split()
-        path = rule.replace("<run>", runs[0]).replace("<", "").replace(">", "")
+        path = rule.replace("<run>", runs[0]).replace("<other>", runs[1]).replace("<", "").replace(">", "")
         assert error(student.client.open(API + path, method=method, json={})) == (409, "student-jobs-max"), (
             route
         )
