@@ -11,7 +11,7 @@ from tests.browser.messages import text
 @pytest.mark.look(width=1366, height=650)
 @pytest.mark.patient
 @pytest.mark.real_time
-def test_change_is_judged_and_a_seed_is_watched_and_continued(page, server, shot):
+def test_change_gets_a_verdict_and_a_seed_is_watched_and_continued(page, server, shot):
     run = server.create_run(scenario="explore", seed=1, settings={"replicas": 3})
     for node in ("s1", "s2"):
         server.play_for(run, 8)
@@ -24,7 +24,7 @@ def test_change_is_judged_and_a_seed_is_watched_and_continued(page, server, shot
     end_us = server.request("GET", f"/api/v1/runs/{run}")["now_us"]
     page.goto(f"{server.url}/r/{run}")
     page.get_by_role("button", name=text("compare-button")).click()
-    page.get_by_role("button", name=text("repeat-idea-replicas", count=5)).click()
+    page.get_by_role("button", name=text("repeat-idea-replicas", total=5)).click()
 
     expect(page.locator("[data-verdict=better]")).to_be_in_viewport(ratio=1)
     sides = [page.frame_locator("iframe").nth(side) for side in (0, 1)]

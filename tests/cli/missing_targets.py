@@ -60,7 +60,7 @@ def unclassified_fields() -> list[str]:
         f"{tag}.{field.name}"
         for tag, kind in COMMANDS.items()
         for field in msgspec.structs.fields(kind)
-        if field.type not in (int, bool, int | None, int | msgspec.UnsetType)
+        if field.type not in (int, bool, int | None, int | msgspec.UnsetType, bool | msgspec.UnsetType)
         and field.name not in (*REFERENCES, *PLAIN_TEXT)
     ]
 

@@ -6,7 +6,7 @@ from random import Random
 
 import pytest
 
-from app.experiments.repeat.verdict import MEASURES, judge, overall
+from app.experiments.repeat.verdict import MEASURES, compare_figures, overall
 
 S = 1_000_000
 BASE = dict.fromkeys(MEASURES, 0) | {"answered_operations": 2, "successful_requests": 100}
@@ -17,9 +17,9 @@ def figures(given):
 
 
 def decide(*groups):
-    """Judge groups of (seeds, first side, second side). Return the verdict and the trends."""
+    """Compare groups of (seeds, first side, second side). Return the verdict and the trends."""
     pairs = [(figures(one), figures(other)) for count, one, other in groups for _ in range(count)]
-    findings = judge(pairs)
+    findings = compare_figures(pairs)
     return overall(findings, pairs, False), {one.name: one.trend for one in findings}
 
 

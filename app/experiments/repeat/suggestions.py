@@ -93,11 +93,11 @@ class _Ideas:
 
     def more_replicas(self) -> Ideas:
         count = (int(self._values["replicas"]) + 1) | 1
-        return self._set("replicas", {"replicas": count}, count=count)
+        return self._set("replicas", {"replicas": count}, total=count)
 
     def fewer_replicas(self) -> Ideas:
         if (count := int(self._values["replicas"]) - 2) >= 3:
-            yield from self._set("replicas", {"replicas": count}, count=count)
+            yield from self._set("replicas", {"replicas": count}, total=count)
 
     def zones(self) -> Ideas:
         if len(self._scenario.zones()) < 3 and any(
@@ -108,7 +108,7 @@ class _Ideas:
 
     def more_nodes(self) -> Ideas:
         if count := 2 * int(self._values["compute_nodes"]):
-            yield from self._set("nodes", {"compute_nodes": count}, count=count)
+            yield from self._set("nodes", {"compute_nodes": count}, total=count)
 
     def scheduler(self) -> Ideas:
         if self._of_type(*SUBMISSIONS, "submit-manifest", "replay-trace", "api-request"):

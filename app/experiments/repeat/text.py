@@ -12,7 +12,7 @@ from app.experiments.repeat.inputs import meaning
 from app.experiments.repeat.plan import Plan, Step
 from app.experiments.repeat.player import StepResult
 from app.experiments.repeat.trial import Outcome, sample_us
-from app.experiments.repeat.verdict import MEASURES, Finding, Trend, Verdict, judge, overall
+from app.experiments.repeat.verdict import MEASURES, Finding, Trend, Verdict, compare_figures, overall
 from app.i18n import format_rejection, show, span_text, translate, translate_code, without_full_stop
 from app.vocabulary.ids import SECOND
 
@@ -48,14 +48,14 @@ class Conclusion(Struct):
 def conclude(plans: Sequence[Plan], names: Sequence[str], pairs: Pairs, is_final: bool) -> Conclusion:
     """Compare the outcomes of both sides, for one or more seeds."""
     figures = [(one.figures, other.figures) for one, other in pairs]
-    findings, is_judged = judge(figures), is_final and len(pairs) >= SEEDS_MIN
-    listed = sorted(_worth_listing(findings), key=lambda one: is_judged and one.trend not in _CLEAR)
-    rows = [_row(one, len(pairs), is_judged) for one in listed]
+    findings, has_verdict = compare_figures(figures), is_final and len(pairs) >= SEEDS_MIN
+    listed = sorted(_worth_listing(findings), key=lambda one: has_verdict and one.trend not in _CLEAR)
+    rows = [_row(one, len(pairs), has_verdict) for one in listed]
     failures = list(_failures(plans, names, pairs))
     notes = [*failures[:LISTED_MAX], *_doubts(plans, names, pairs)]
     if len(failures) > LISTED_MAX:
         notes.append(translate("repeat-note-more", count=len(failures) - LISTED_MAX))
-    if not is_judged:
+    if not has_verdict:
         sentence = translate("repeat-verdict-none", count=len(pairs), final=is_final)
         return Conclusion(
             None,
@@ -133,11 +133,11 @@ def _value_text(finding: Finding, side: int) -> str:
     return text
 
 
-def _row(finding: Finding, seeds: int, is_judged: bool) -> Row:
+def _row(finding: Finding, seeds: int, has_verdict: bool) -> Row:
     group = translate_code("repeat", f"property-{MEASURES[finding.name].property}")
     label = f"{group}{translate('list-colon')}{_label(finding.name)}"
     row = Row(finding.name, label, [_value_text(finding, side) for side in (0, 1)], finding.values)
-    if is_judged or finding.trend == "not-exercised":
+    if has_verdict or finding.trend == "not-exercised":
         counts = {"count": max(finding.lower, finding.higher), "seeds": seeds}
         row.trend, row.remark = finding.trend, translate_code("repeat", f"trend-{finding.trend}", counts)
     return row

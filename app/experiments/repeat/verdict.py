@@ -26,7 +26,7 @@ Verdict = Literal["better", "worse", "mixed", "unclear", "not-exercised"]
 
 
 class Measure(NamedTuple):
-    """How a figure is judged.
+    """How a figure is compared.
 
     needs: it is exercised if one of these figures is above zero on both sides.
     open_if: if this figure is above zero, the value is only a lower bound.
@@ -79,7 +79,7 @@ class Finding(Struct):
     trend: Trend = "unclear"
 
 
-def judge(pairs: Sequence[Pair]) -> list[Finding]:
+def compare_figures(pairs: Sequence[Pair]) -> list[Finding]:
     """Return a finding for each of `MEASURES`."""
     findings = [_count(name, pairs) for name in MEASURES]
     # A figure that differs in too few seeds cannot pass, so it needs no share of ALPHA (Tarone, 1990).

@@ -37,12 +37,12 @@ The result of a comparison: one sentence, the inputs and figures that differ, an
     {#if result?.state === 'running'}
       <label>
         <progress value={result.done} max={result.seeds}></progress>
-        {compareText('progress', { done: result.done, seeds: result.seeds })}
+        {compareText('progress', { done: result.done, total: result.seeds })}
       </label>
       {#if canAct}<button class="btn" onclick={() => comparison.cancel()}>{compareText('stop')}</button>{/if}
     {:else if result && result.done < SEEDS && canAct}
       <button class="btn" disabled={busy} onclick={() => comparison.startSeeds(SEEDS)}>
-        {compareText('start', { seeds: SEEDS })}
+        {compareText('start', { total: SEEDS })}
       </button>
     {/if}
   </div>

@@ -1874,6 +1874,7 @@ ui-class-job-new-run = New run
 ui-class-job-export = Export
 ui-class-job-verification = Verification
 ui-class-job-measurement = Measurement
+ui-class-job-seeds = Comparison of two runs
 ui-class-job-stop = Stop
 ui-class-result-void = Broke the rules
 

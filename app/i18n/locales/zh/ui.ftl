@@ -1702,6 +1702,7 @@ ui-class-job-new-run = 新建运行
 ui-class-job-export = 导出
 ui-class-job-verification = 验证
 ui-class-job-measurement = 测量
+ui-class-job-seeds = 比较两次运行
 ui-class-job-stop = 停止
 ui-class-result-void = 违反规则
 

@@ -50,8 +50,8 @@ repeat-unneeded = not needed
 
 repeat-idea-without = { $action } had not happened
 repeat-idea-protocol = it used { $name }
-repeat-idea-replicas = there were { $count } replicas
-repeat-idea-nodes = there were { $count } compute nodes
+repeat-idea-replicas = there were { $total } replicas
+repeat-idea-nodes = there were { $total } compute nodes
 repeat-idea-zones = there were 3 zones
 repeat-idea-regions = there were 3 regions
 repeat-idea-binpack = the scheduler packed the pods

@@ -50,8 +50,8 @@ repeat-unneeded = 无需执行
 
 repeat-idea-without = 没有 { $action }
 repeat-idea-protocol = 改用 { $name }
-repeat-idea-replicas = 有 { $count } 个副本
-repeat-idea-nodes = 有 { $count } 个计算节点
+repeat-idea-replicas = 有 { $total } 个副本
+repeat-idea-nodes = 有 { $total } 个计算节点
 repeat-idea-zones = 有 3 个可用区
 repeat-idea-regions = 有 3 个区域
 repeat-idea-binpack = 调度器集中放置 Pod
