@@ -64,10 +64,11 @@ def test_action_prints_only_its_result_and_log_prints_columns(terminal: Any) -> 
 
 @pytest.mark.slow
 def test_repeat_prints_the_inputs_and_no_verdict_from_one_seed(terminal: Any) -> None:
-    assert "no action 99" in terminal("runs repeat --remove 99 --pin 1 --edit 1.retries=2").output
     output = terminal("runs repeat --set replicas=3 --seeds 1 --until 5s").stdout
     assert output.startswith("No verdict: 1 seed cannot tell design from luck.")
     assert "replicas: 5 → 3" in output
+    terminal("node kill c6")
+    assert "taken → left out" in terminal("runs repeat --remove 1 --pin 1 --edit 1.node=c1 --seeds 0").stdout
 
 
 @pytest.mark.slow
