@@ -47,6 +47,7 @@ work-free = { $amount } free
 work-attempt = (try { $attempt })
 work-priority = priority { $priority }
 work-about-task = { $task }: { $text }
+work-was-filtered = was ruled out for { $task }
 work-when-placed = { $task }, when placed
 work-when-tried = { $task }, last attempt
 work-refused-cpu = Insufficient cpu

@@ -46,6 +46,7 @@ work-free = 空闲 { $amount }
 work-attempt = （第 { $attempt } 次）
 work-priority = 优先级 { $priority }
 work-about-task = { $task }：{ $text }
+work-was-filtered = 曾不适合 { $task }
 work-when-placed = { $task } 调度时
 work-when-tried = { $task } 上次尝试时
 work-refused-cpu = CPU 不足

@@ -47,7 +47,7 @@ const ROW = {
   besideMin: 20,
   denseMin: 14,
   name: 30,
-  textWidth: 180,
+  textWidth: 205,
   widthMin: 230,
 };
 /** A pod without requests must still be seen. */

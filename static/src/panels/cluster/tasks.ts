@@ -254,8 +254,9 @@ function verdictNote(state: Entities, pod: string, verdict: Verdict): Note {
   const reasons = refusals.flatMap(([, texts]) => texts);
   if (reasons.length > 0) {
     const description = ui('task-filtered-about', { node, task, reasons });
-    const line = aboutTask(refusedName(state, pod, verdict), refusalText(reasons[0]!));
-    return { kind: 'filtered', lines: [line], description };
+    const name = refusedName(state, pod, verdict);
+    const brief = name !== task && { brief: formatMessage('work', 'was-filtered', { task }) };
+    return { kind: 'filtered', lines: [aboutTask(name, refusalText(reasons[0]!))], description, ...brief };
   }
   // The scheduler skips scoring if only one node passes the filters.
   const line = total === undefined ? ui('task-passed') : ui('task-score', { total });
