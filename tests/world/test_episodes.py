@@ -294,3 +294,31 @@ def test_stalls_do_not_overlap():
     stalls = [one for one in run.report().episodes if one.kind == "leader-stalled"]
     assert {one.cause.code for one in stalls} == {"slow-disk"}
     assert all(one.to_us <= other.from_us for one, other in pairwise(stalls))
+
+
+@pytest.mark.parametrize("fields", [{}, {"client": "w1"}])
+def test_task_with_a_generated_name_has_a_cause(fields):
+    run = started()
+    act(run, 10, "submit-tasks", count=1, cpu_milli=8_000, name="task-", **fields)
+    assert story(run) == ["task-unschedulable/too-large < submit-tasks..."]
+
+
+def test_simultaneous_faults_of_different_types_explain_their_own_failures():
+    run = website()
+    first, second, _ = nodes_of(run, "web")
+    run.do("isolate-node", node=first)
+    act(run, 5, "kill-node", node=second)
+    causes = ["node-down < kill-node", "unreachable < isolate-node"]
+    assert sorted(story(run)) == [f"requests-failing/{cause}..." for cause in causes]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("order", [1, -1])
+def test_overload_is_not_blamed_on_a_repaired_fault(order):
+    run = website(service(), deployment(resources={"limits": {"cpu": "1"}}))
+    work = (1, "set-requests", {"service": "web", "work_ms": 1000})
+    for seconds, command, fields in [work, (12, "pause-node", {"node": nodes_of(run, "web")[0]})][::order]:
+        act(run, seconds, command, **fields)
+    act(run, 25, "heal-everything")
+    [ongoing] = [one for one in run.summary["episodes"] if one["to_us"] is None]
+    assert "CPU time per request was raised" in ongoing["text"]

@@ -48,6 +48,13 @@ def test_simultaneous_kills_are_one_cause(run):
     assert [one["cause"]["arguments"] for one in problems(run)] == [{"nodes": nodes}] * 2
 
 
+def test_episode_keeps_its_own_cause_among_simultaneous_pauses(run):
+    for node in ("c6", "s2", "s3", "s4"):
+        run.do("pause-node", node=node)
+    assert [one["cause"] for one in problems(run) if one["kind"] == "episode"] == [None]
+    assert run.report().episodes[0].cause.arguments["node"] == "s4"
+
+
 @pytest.mark.sweep
 @pytest.mark.parametrize(
     ("commands", "repair"),

@@ -80,23 +80,37 @@ class Route(Struct):
         return template is not None and self.selector.items() <= template.labels.items()
 
 
+class Capacity(Struct, frozen=True):
+    """In millicores: what the slowest pod can count on, and the most that all wanted pods can use, if that is known."""
+
+    slowest: int
+    total: int | None
+
+    @classmethod
+    def of(cls, route: Route, templates: Sequence[Template]) -> Capacity:
+        ranges = [(*_cpu_milli(one, route.port), one.replicas) for one in templates]
+        is_known = templates and not any(one.name.startswith(("DaemonSet", "Job")) for one in templates)
+        total = sum(most * replicas for _, most, replicas in ranges) if is_known else None
+        return cls(min((least for least, _, _ in ranges), default=100), total)
+
+
 def suggested_load(route: Route, templates: Sequence[Template]) -> dict[str, int]:
     """Return settings that leave the slowest pod mostly idle, even while another pod is being replaced."""
-    cpu_milli = min((_cpu_milli(one, route.port) for one in templates), default=100)
+    cpu_milli = Capacity.of(route, templates).slowest
     budget_ms = cpu_milli * max(1, sum(one.replicas for one in templates) - 1) * BUSY_PERCENT // 100
     work_ms = min(budget_ms // RATE, cpu_milli * SERVICE_TIME_MS // 1000)
     return {"rate": max(1, min(RATE, budget_ms)), "work_ms": max(1, work_ms)}
 
 
-def _cpu_milli(template: Template, port: int | str) -> int:
-    """Return the CPU that the serving container can count on, up to one core."""
+def _cpu_milli(template: Template, port: int | str) -> tuple[int, int]:
+    """Return the CPU that the serving container can count on, up to one core, and the most that it can use."""
     containers = list(template.containers())
     serving = next((one for one in containers if port in _declared(one)), containers[0])
     limit, shared, request = (
         parse_quantity(str((part.get("resources") or {}).get(field, {}).get("cpu", "0")), "cpu")
         for part, field in ((serving, "limits"), (template.spec, "limits"), (serving, "requests"))
     )
-    return min(limit or 1000, shared or 1000, max(request, 100), 1000)
+    return min(limit or 1000, shared or 1000, max(request, 100), 1000), limit or shared or 1000
 
 
 def _declared(container: Fields) -> set[int | str]:

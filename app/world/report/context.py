@@ -8,6 +8,7 @@ from msgspec import Struct, field
 
 from app.checking.health.responses import Responses
 from app.vocabulary.base import Changes, ClusterState, Fields
+from app.world.report.backends import Capacity
 from app.world.report.causes import Causes
 from app.world.report.downtime import Downtime
 from app.world.report.episodes import Episodes
@@ -31,7 +32,8 @@ class Context(Struct):
     first_outage_us: when the quorum was lost, if that was before the first leader.
     services: the totals of each Service that has received requests.
     doubts, loads: by Service, all doubts that have applied to its requests, and the suggested load.
-    rates: the requests per second to each Service.
+    rates, work_ms: the requests per second to each Service, and the CPU time of each.
+    capacities: by Service, the CPU of its pods.
     faults: the active ones, by `kind/ID` of their entity.
     running: the number of running pods on each compute node.
     outage_codes: by kind of episode, the last code passed to `begin_outage`.
@@ -62,6 +64,8 @@ class Context(Struct):
     doubts: dict[str, dict[str, list[str]]] = {}
     loads: dict[str, dict[str, int]] = {}
     rates: dict[str, int] = {}
+    work_ms: dict[str, int] = {}
+    capacities: dict[str, Capacity] = {}
     faults: dict[str, Problem] = {}
     running: dict[str, int] = {}
     outage_codes: dict[str, str] = {}

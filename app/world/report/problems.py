@@ -68,14 +68,18 @@ class Problems:
 
     def _describe(self, context: Context, episode: Episode, backends: Fields) -> Problem:
         faults = self._groups.get(self._group_of.get(episode.cause.seq, ""), []) if episode.cause else []
-        cause = _merge(faults).cause if faults[1:] else None
+        cause = _merge(faults).cause if _are_kills(faults) else None
         return Problem("episode", repairs=repairs_of(context, episode, faults, backends), cause=cause)
+
+
+def _are_kills(faults: list[Problem]) -> bool:
+    return len(faults) > 1 and all(one.cause and one.cause.code == "kill-node" for one in faults)
 
 
 def _merge(faults: list[Problem]) -> Problem:
     first, nodes = faults[0], list(dict.fromkeys(node for fault in faults for node in fault.affected))
     affected, cause = nodes[:AFFECTED_MAX] + ["…"] * (len(nodes) > AFFECTED_MAX), first.cause
-    if cause and faults[1:] and all(one.cause and one.cause.code == "kill-node" for one in faults):
+    if cause and _are_kills(faults):
         cause = replace(cause, message="episode-action-nodes-killed", arguments={"nodes": affected})
     return Problem(first.kind, affected, {"count": len(faults), **first.details}, combined(faults), cause)
 

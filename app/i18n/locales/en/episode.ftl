@@ -136,6 +136,7 @@ episode-action-submit-tasks = { $count } { $count ->
     [one] task was
    *[other] tasks were
   } submitted
+episode-action-work-raised = The CPU time per request was raised to { $work_ms } ms, at { $rate } requests per second
 episode-action-nodes-killed = { $nodes } were killed together
 
 ## The list of problems. A repair gets the fields of its first command.

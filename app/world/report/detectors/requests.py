@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from msgspec import Struct
+from msgspec.structs import replace
 
 from app.vocabulary.base import ClusterState
 from app.vocabulary.ids import SECOND
@@ -11,7 +12,7 @@ from app.world.report.context import Context
 from app.world.report.detector import Detector, on
 from app.world.report.model import Action, Episode
 from app.world.report.pod_facts import stop_cause
-from app.world.services.protocol import RequestEnded, RequestsSet, RequestsTallied
+from app.world.services.protocol import RequestEnded, RequestSettings, RequestsSet, RequestsTallied
 
 GAP_US, RECOVERY_REQUESTS = 3 * SECOND, 10
 """A burst ends after this long without a failure, if this many requests have ended since or the traffic has stopped."""
@@ -60,8 +61,14 @@ class Requests(Detector):
     @on("requests-set")
     def on_set(self, context: Context, event: RequestsSet) -> None:
         stream = self._add(context, event.service)
-        if event.rate >= stream.rate:
-            stream.set_by = context.causes.of_entry(context.seq)
+        action, before_ms = context.causes.of_entry(context.seq), context.work_ms[event.service]
+        work_ms = action.arguments.get("work_ms", before_ms) if action else before_ms
+        if action and work_ms > before_ms:
+            action = replace(action, message="episode-action-work-raised")
+        growth = event.rate * work_ms - stream.rate * before_ms
+        if growth > 0 or (growth == 0 and not _exceeds_capacity(context, event.service)):
+            stream.set_by = action
+        context.work_ms[event.service] = work_ms
         stream.rate = context.rates[event.service] = event.rate
 
     @on("requests-tallied")
@@ -98,6 +105,7 @@ class Requests(Detector):
             stream = self._add(context, service)
             stream.rate, stream.sent, stream.retried = traffic["rate"], traffic["sent"], traffic["retried"]
             stream.ended = traffic["sent"]
+            context.rates[service], context.work_ms[service] = traffic["rate"], traffic["work_ms"]
             if not context.from_us:
                 context.services[service] |= {
                     name: traffic[name] for name in ("sent", "ok", "failed", "retried")
@@ -105,6 +113,7 @@ class Requests(Detector):
 
     def _add(self, context: Context, service: str) -> Stream:
         context.services.setdefault(service, {"sent": 0, "ok": 0, "failed": 0, "retried": 0, "reasons": {}})
+        context.work_ms.setdefault(service, RequestSettings().work_ms)
         return self.streams.setdefault(service, Stream())
 
 
@@ -118,17 +127,40 @@ def _end_bursts(context: Context, stream: Stream, has_stopped: bool) -> None:
             del stream.bursts[subject]
 
 
-def _burst_of(context: Context, event: RequestEnded, stream: Stream) -> tuple[Burst, Episode]:
-    """Return the burst that a failure belongs to. Simultaneous actions, such as the loss of a zone, share one."""
+def _exceeds_capacity(context: Context, service: str) -> bool:
+    """Return whether the requests would overload the pods even without a fault."""
+    total = context.capacities[service].total if service in context.capacities else None
+    return total is not None and context.rates.get(service, 0) * context.work_ms[service] >= total
+
+
+def _overload_cause(context: Context, event: RequestEnded, stream: Stream) -> Action | None:
+    """Return the action that raised the load or shrank the workload."""
+    pod, subjects = context.inventory.pods.get(event.pod), context.inventory.subjects
+    owner, service = subjects.get(pod.owner if pod else ""), subjects.get(f"Service/{event.service}")
+    shrunk_by = owner.changed_by if owner and service and owner.changed_by == service.reduced_by else None
+    return latest(stream.set_by, shrunk_by)
+
+
+def _subject_of(context: Context, event: RequestEnded, stream: Stream) -> tuple[str, Action | None]:
+    """Return a failure's burst and cause. Simultaneous actions of one type, such as a zone's loss, share a burst."""
+    if event.outcome in ("queue-full", "timeout") and not context.causes.of_entry(context.cause):
+        subject = f"{event.service} overload"
+        if subject in stream.bursts or _exceeds_capacity(context, event.service):
+            return subject, _overload_cause(context, event, stream)
     for subject, burst in stream.bursts.items() if event.outcome in _LASTING else ():
         if event.outcome in burst.reasons:
-            return burst, context.begin(KIND, subject, "error", None)
+            return subject, None
     cause = _cause(context, event, stream)
-    subject = f"{event.service} {cause.at_us if cause else ''}"
+    subject = f"{event.service} {cause.at_us} {cause.code}" if cause else event.service
     if cause is None or cause == stream.set_by:
         subject = next(
             (key for key, burst in stream.bursts.items() if event.outcome in burst.reasons), subject
         )
+    return subject, cause
+
+
+def _burst_of(context: Context, event: RequestEnded, stream: Stream) -> tuple[Burst, Episode]:
+    subject, cause = _subject_of(context, event, stream)
     if cause and subject not in stream.bursts and event.outcome in _LIFECYCLE:
         context.resume(KIND, subject, ROLLOUT_GAP_US)
     episode = context.begin(KIND, subject, "error", cause)

@@ -6,7 +6,7 @@ from msgspec import to_builtins
 
 from app.orchestration.protocol.events import ObjectDeleted, ObjectStored
 from app.vocabulary.base import ClusterState, Fields
-from app.world.report.backends import Doubt, Route, Template, doubts_of, suggested_load
+from app.world.report.backends import Capacity, Doubt, Route, Template, doubts_of, suggested_load
 from app.world.report.context import Context
 from app.world.report.detector import Detector, on
 from app.world.report.inventory import WORKLOADS
@@ -63,7 +63,7 @@ class Services(Detector):
         ):
             return
         cause = workload.revised_by if workload else None
-        if cause and context.ongoing("requests-failing", f"{key} {cause.at_us}"):
+        if cause and context.ongoing("requests-failing", f"{key} {cause.at_us} {cause.code}"):
             return  # The balancer learns of the new pods later.
         (ok, failed), totals = self.before.pop(key), context.services[key]
         rollout.ongoing, rollout.ok, rollout.failed = False, totals["ok"] - ok, totals["failed"] - failed
@@ -115,6 +115,7 @@ class Services(Detector):
         namespace = key.partition("/")[0]
         if (route := self.routes.get(namespace, {}).get(key)) is None:
             context.loads.pop(key, None)
+            context.capacities.pop(key, None)
             context.shown.append(("backends", key, None))
             return
         selected = {
@@ -122,6 +123,7 @@ class Services(Detector):
         }
         templates = list(selected.values())
         context.loads[key] = suggested_load(route, templates)
+        context.capacities[key] = Capacity.of(route, templates)
         doubts = list(doubts_of(route, templates, not context.balancer)) if key in context.services else []
         if key in self.doubts:
             self.doubts[key] = doubts
