@@ -322,3 +322,14 @@ def test_overload_is_not_blamed_on_a_repaired_fault(order):
     act(run, 25, "heal-everything")
     [ongoing] = [one for one in run.summary["episodes"] if one["to_us"] is None]
     assert "CPU time per request was raised" in ongoing["text"]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("fields", "rate"), [({"rate": 150}, 18), ({"work_ms": 1000}, 15)])
+def test_one_repair_ends_an_overload(fields, rate):
+    run = website(service(), deployment(resources={"limits": {"cpu": "1"}}))
+    act(run, 8, "set-requests", service="web", queue=20, **fields)
+    [[command]] = [one["repairs"][0]["commands"] for one in run.picture["problem"].values()]
+    assert (command["rate"], command["work_ms"]) == (rate, 100)
+    act(run, 40, "together", commands=[command])
+    assert story(run) == ["requests-failing/queue-full < set-requests"]

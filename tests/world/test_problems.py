@@ -65,7 +65,6 @@ def test_episode_keeps_its_own_cause_among_simultaneous_pauses(run):
         ([("delete-object", {"kind": "Service", "name": "web"})], "stop-requests"),
         ([("scale-object", {**WEB, "replicas": 0})], "scale"),
         ([("scale-object", {**WEB, "replicas": 30})], "scale"),
-        ([("set-requests", {"service": "web", "rate": 30, "work_ms": 600, "queue": 10})], "halve-requests"),
     ],
 )
 def test_workload_is_repaired(run, commands, repair):

@@ -10,7 +10,9 @@ from app.world.registry import TOGETHER_MAX
 from app.world.report.context import Context
 from app.world.report.inventory import Subject
 from app.world.report.model import Episode, Problem, Repair
+from app.world.services.protocol import RequestSettings
 
+_BUSY_PERCENT = 60  # The rest of the CPU drains the queues.
 _STOPPED = ("down", "paused")
 _NETWORK = ("partition", "cut", "fault")
 _SCALABLE = ("Deployment", "ReplicaSet", "StatefulSet")
@@ -83,8 +85,8 @@ def _for_service(context: Context, episode: Episode, workloads: Sequence[str]) -
     stop = [Repair.of("stop-requests", "set-requests", **service, rate=0)] if rate else []
     if name not in subjects or episode.reason in ("no-port", "wrong-port"):
         return stop
-    if episode.reason in ("queue-full", "timeout") and rate > 1:
-        return [Repair.of("halve-requests", "set-requests", **service, rate=rate // 2), *stop]
+    if episode.reason in ("queue-full", "timeout") and rate and (load := _bearable_load(context, name)):
+        return [Repair.of("reduce-load", "set-requests", **service, **load), *stop]
     if workloads or subjects[name].serving:
         repairs = _for_workload(context, workloads[0], "") if workloads and not subjects[name].serving else []
         return _through_api(context, repairs) or (stop if episode.reason in ("queue-full", "timeout") else [])
@@ -97,6 +99,18 @@ def _for_service(context: Context, episode: Episode, workloads: Sequence[str]) -
     ]
     delete = Repair("delete", [{"type": "delete-object", **target}, *(one.commands[0] for one in stop)])
     return _through_api(context, [*repairs[:1], delete])
+
+
+def _bearable_load(context: Context, name: str) -> dict[str, int]:
+    """Return a lower load that the serving pods can bear, or nothing if they can bear the current one."""
+    key, serving = name.partition("/")[2], context.inventory.subjects[name].serving
+    if not serving or key not in context.capacities:
+        return {}
+    budget_ms = max(1, context.capacities[key].slowest * serving * _BUSY_PERCENT // 100)
+    if context.rates[key] * context.work_ms[key] <= budget_ms:
+        return {}
+    work_ms = min(context.work_ms[key], RequestSettings().work_ms, budget_ms)
+    return {"rate": min(context.rates[key], budget_ms // work_ms), "work_ms": work_ms}
 
 
 def _for_workload(context: Context, name: str, reason: str) -> list[Repair]:

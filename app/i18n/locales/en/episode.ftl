@@ -184,4 +184,4 @@ episode-repair-scale = Scale { $name } to { $replicas }
 episode-repair-add-node = Add a node
 episode-repair-stop-clients = Stop client traffic
 episode-repair-stop-requests = Stop the requests
-episode-repair-halve-requests = Reduce to { $rate }/s
+episode-repair-reduce-load = Reduce to { $rate }/s, { $work_ms } ms each

@@ -139,4 +139,4 @@ episode-repair-scale = 将 { $name } 的副本数设为 { $replicas }
 episode-repair-add-node = 添加节点
 episode-repair-stop-clients = 停止客户端流量
 episode-repair-stop-requests = 停止请求
-episode-repair-halve-requests = 降至每秒 { $rate } 个
+episode-repair-reduce-load = 降至每秒 { $rate } 个，每个 { $work_ms } ms
