@@ -170,7 +170,7 @@ def test_service_that_answers_nobody_is_one_outage(spec, reason, rate):
 
 def test_bad_rollout_stalls_until_it_is_undone():
     run = website(rate=0)
-    act(run, 25, "api-request", **BAD_ROLLOUT)
+    act(run, 9, "api-request", **BAD_ROLLOUT)
     assert story(run) == ["rollout-stalled/crashing < api-request..."]
     act(run, 15, "undo-rollout", **WEB)
     assert story(run) == ["rollout-stalled/crashing < api-request"]

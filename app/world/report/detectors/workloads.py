@@ -92,6 +92,7 @@ class Workloads(Detector):
             kind, since_us = "workload-not-started", subject.wanted_us
         elif is_rollout or (pod and context.ongoing("rollout-stalled", name)):
             kind = "rollout-stalled"
+            due_us = since_us if pod and pod.problem not in ("", "no-room") else due_us
         elif pod and subject.serving:
             kind = "pods-not-ready"
         else:
