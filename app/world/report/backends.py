@@ -87,10 +87,11 @@ class Capacity(Struct, frozen=True):
     total: int | None
 
     @classmethod
-    def of(cls, route: Route, templates: Sequence[Template]) -> Capacity:
+    def of(cls, route: Route, templates: Sequence[Template], node_milli: int = 0) -> Capacity:
+        """node_milli: the largest node's CPU, which bounds a pod without a limit."""
         ranges = [(*_cpu_milli(one, route.port), one.replicas) for one in templates]
         is_known = templates and not any(one.name.startswith(("DaemonSet", "Job")) for one in templates)
-        total = sum(most * replicas for _, most, replicas in ranges) if is_known else None
+        total = sum((limit or node_milli) * replicas for _, limit, replicas in ranges) if is_known else None
         return cls(min((least for least, _, _ in ranges), default=100), total)
 
 
@@ -103,14 +104,14 @@ def suggested_load(route: Route, templates: Sequence[Template]) -> dict[str, int
 
 
 def _cpu_milli(template: Template, port: int | str) -> tuple[int, int]:
-    """Return the CPU that the serving container can count on, up to one core, and the most that it can use."""
+    """Return the CPU that the serving container can count on, up to one core, and its limit or 0."""
     containers = list(template.containers())
     serving = next((one for one in containers if port in _declared(one)), containers[0])
     limit, shared, request = (
         parse_quantity(str((part.get("resources") or {}).get(field, {}).get("cpu", "0")), "cpu")
         for part, field in ((serving, "limits"), (template.spec, "limits"), (serving, "requests"))
     )
-    return min(limit or 1000, shared or 1000, max(request, 100), 1000), limit or shared or 1000
+    return min(limit or 1000, shared or 1000, max(request, 100), 1000), limit or shared
 
 
 def _declared(container: Fields) -> set[int | str]:

@@ -123,7 +123,9 @@ class Services(Detector):
         }
         templates = list(selected.values())
         context.loads[key] = suggested_load(route, templates)
-        context.capacities[key] = Capacity.of(route, templates)
+        if key in context.services:
+            node_milli = max(one.get("cpu_milli", 0) for one in context.cluster["node"].values())
+            context.capacities[key] = Capacity.of(route, templates, node_milli)
         doubts = list(doubts_of(route, templates, not context.balancer)) if key in context.services else []
         if key in self.doubts:
             self.doubts[key] = doubts
