@@ -70,8 +70,11 @@ The buttons below the overview's drawing: kill the leader, partition or heal the
       gap: 6px;
     }
     .actions > :global(button) {
-      flex: auto;
-      padding: 0 8px;
+      flex: 1 1 min-content;
+      align-self: stretch;
+      padding: 0 4px;
+      line-height: 1.1;
+      white-space: normal;
     }
     .unusable {
       display: none;

@@ -25,9 +25,15 @@ One sentence about the worst problem. It opens the list of all problems, an expl
   const label = $derived(count > 0 ? formatMessage('episode', 'problems', { count }) : ui('why-short'));
   const causes = $derived((void app.beat, void app.jumps, recentCauses(app.timeline.landmarks, app.timeline.cursorSeq)));
   const paused = $derived(app.live && !app.playing && !isRecorded(app));
+
+  // On a scrolled page, there may be too little room above the headline.
+  let root = $state<HTMLElement>();
+  $effect(() => {
+    if (open) root?.querySelector('.card')?.scrollIntoView?.({ block: 'nearest' });
+  });
 </script>
 
-<div class="status" data-status>
+<div class="status" data-status bind:this={root}>
   {#if paused}<b class="paused" data-paused>{ui('overview-paused')}</b>{/if}
   <p><b class:alarming={status.alarming}>{status.headline}</b>{status.detail}</p>
   <Popover bind:open {label} placement="above">
