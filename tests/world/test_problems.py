@@ -55,6 +55,13 @@ def test_episode_keeps_its_own_cause_among_simultaneous_pauses(run):
     assert run.report().episodes[0].cause.arguments["node"] == "s4"
 
 
+def test_repair_of_the_api_server_is_named_as_a_first_step(run):
+    run.do("submit-tasks", count=1, cpu_milli=8_000)
+    run.advance(10)
+    run.do("kill-node", node="api1")
+    assert sorted(one["repairs"][0]["name"] for one in problems(run)) == ["api-first", "restart"]
+
+
 @pytest.mark.sweep
 @pytest.mark.parametrize(
     ("commands", "repair"),

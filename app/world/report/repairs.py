@@ -53,7 +53,8 @@ def _faults_on(context: Context, role: str, kinds: Sequence[str]) -> list[Proble
 
 def _through_api(context: Context, repairs: list[Repair]) -> list[Repair]:
     """Put the API server's repair in place of those that it would have to carry out."""
-    return repairs and (combined(_faults_on(context, "api", _STOPPED)) or repairs)
+    first = [Repair("api-first", one.commands) for one in combined(_faults_on(context, "api", _STOPPED))]
+    return repairs and (first or repairs)
 
 
 def _target(name: str) -> Fields:

@@ -48,7 +48,7 @@ const APPLY_POLL_MS = 400;
 /** Commands that drop in-flight messages immediately. */
 const DROPPING_COMMANDS = new Set(['kill-node', 'partition', 'cut-link']);
 
-/** The toasts: at most two, newest last. A toast for a user's change offers Undo. */
+/** The toasts: the latest two and any lost actions, newest last. A toast for a user's change offers Undo. */
 export class Toasts {
   list = $state.raw<readonly Toast[]>([]);
   #next = 1;
@@ -172,7 +172,10 @@ export class Toasts {
     const added: Toast = { autoDismiss: toast.tone === 'done', ...toast, id };
     // Deduplicate repeated messages, such as those from retries.
     const others = this.list.filter(({ text, undo }) => text !== added.text || undo !== undefined);
-    this.list = [...others, added].slice(-SHOWN_MAX);
+    // A lost action is reported during the repairs, whose own toasts must not evict it.
+    this.list = [...others, added].filter(
+      ({ action, tone }, index, all) => index >= all.length - SHOWN_MAX || (action && tone === 'refused'),
+    );
     if (added.undo !== undefined) this.#latest = added;
     this.resume(id);
     return id;

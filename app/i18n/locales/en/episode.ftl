@@ -172,6 +172,7 @@ episode-fault-manual = Delivery is manual, so messages and timers wait
 episode-repair-restart = Restart{ OPTIONAL($nodes, before: " ") }
 episode-repair-resume = Resume{ OPTIONAL($nodes, before: " ") }
 episode-repair-uncordon = Uncordon{ OPTIONAL($nodes, before: " ") }
+episode-repair-api-first = First restore the API server
 episode-repair-heal = Heal
 episode-repair-end-faults = End these faults
 episode-repair-release = Release

@@ -127,6 +127,7 @@ episode-fault-manual = 当前为手动投递，消息和计时器都在等待
 episode-repair-restart = 重启{ OPTIONAL($nodes, before: " ") }
 episode-repair-resume = 恢复运行{ OPTIONAL($nodes, before: " ") }
 episode-repair-uncordon = 解除封锁{ OPTIONAL($nodes, before: " ") }
+episode-repair-api-first = 先恢复 API 服务器
 episode-repair-heal = 修复
 episode-repair-end-faults = 结束这些故障
 episode-repair-release = 放行
