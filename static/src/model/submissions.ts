@@ -64,7 +64,7 @@ function answerText(state: Entities, { uid, outcome, answer, took_us }: Fields):
   });
 }
 
-/** Return up to `limit` submissions, the one with the latest news first. */
+/** Return up to `limit` submissions: the unfinished ones first, and then by their latest news. */
 export function submissionsOf(
   state: Entities,
   landmarks: readonly Landmark[],
@@ -96,5 +96,5 @@ export function submissionsOf(
     const name = jobName(state, uid) || formatValue(fields.job).replace(/-$/, '') || work('unnamed');
     found.set(uid, { uid, client, name, ...outcome });
   }
-  return [...found.values()];
+  return [...found.values()].sort((a, b) => Number(b.state === 'waiting') - Number(a.state === 'waiting'));
 }

@@ -511,7 +511,7 @@ ui-health-quorum = { $voters } of { $members } { $members ->
     [one] replica
    *[other] replicas
   } can vote, { $needed } needed
-ui-health-cause = Cause: { $cause }
+ui-health-cause = Currently: { $cause }
 ui-health-separator = ;{ " " }
 ui-health-no-leader = No leader{ OPTIONAL($span, before: " for ") }
 ui-health-no-ready-pod = No ready pod in { $workloads }

@@ -230,7 +230,7 @@ follow-node-phase-1 = 故障
 follow-node-phase-2 = 发现
 follow-node-phase-3 = 驱逐
 follow-node-phase-4 = 替换
-follow-drain-phase-1 = 封锁
+follow-drain-phase-1 = 停止调度
 follow-drain-phase-2 = 驱逐
 follow-drain-phase-3 = 停止
 follow-drain-phase-4 = 替换
@@ -279,9 +279,9 @@ follow-node-replaced = { $value } 上已有 { $count } 个 Pod 的替代者就�
    *[other] 另有 { $lost } 个 Pod 没有控制器，不会被替换。
   }
 follow-drain-requested = API 服务器收到排空 { $value } 的请求。
-follow-cordoned = { $node } 已封锁，调度器不再向它分配新的 Pod。
-follow-drain-empty = { $value } 已封锁，没有需要驱逐的 Pod。
-follow-drain-cancelled = { $value } 已解除封锁，排空随之结束。
+follow-cordoned = { $node } 已停止调度，调度器不再向它分配新的 Pod。
+follow-drain-empty = { $value } 已停止调度，没有需要驱逐的 Pod。
+follow-drain-cancelled = { $value } 已恢复调度，排空随之结束。
 follow-change-requested = API 服务器收到关于 { $value } 的请求，并转交给存储节点。
 follow-change-rejected = 请求被拒绝：{ $why }
 follow-change-unknown = API 服务器不再等待响应，无法确定请求是否会生效。

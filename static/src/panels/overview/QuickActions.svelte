@@ -44,12 +44,11 @@ The buttons below the overview's drawing: kill the leader, partition or heal the
   {/each}
   <WhatIfButton />
   {#if app.driver && !app.embedded && !app.lesson && attempt.challenge === null}
-    <button class="big-button" data-reset onclick={singleClick(() => restart(app))}>{ui('overview-reset')}</button>
+    <button class="big-button" data-reset onclick={singleClick(() => restart(app))}>
+      {ui('overview-reset')}
+    </button>
   {/if}
-  {#if attempt.topic === 'votes'}<button
-      class="big-button"
-      onclick={() => showView(app, 'side', 'faults')}
-    >
+  {#if attempt.topic === 'votes'}<button class="big-button" onclick={() => showView(app, 'side', 'faults')}>
       {ui('challenge-faults')}
     </button>{/if}
   {#if app.disabledReason}<p>{app.disabledReason}</p>{/if}

@@ -142,3 +142,8 @@ describe('the window', () => {
     [100, 1000 * S],
   ])('at %dx it spans %i us', (speed, span) => expect(spanUs(speed, 1)).toBe(span));
 });
+
+it('labels simultaneous kills as a group', () => {
+  const kills = ['s5', 'c5', 'c6'].map((node, seq) => mark(seq, 9, 'node-killed', { node }));
+  expect(barScene(input({ landmarks: kills })).labels[0]!.text).toBe('s5, c5, c6 node-killed');
+});

@@ -2,7 +2,7 @@
 import { roundStep, tickText, TimeScale } from '../../geometry/time_scale';
 import { UNKNOWN_LEADER } from '../../history/timeline';
 import type { Landmark, LeaderChange } from '../../history/types';
-import { spanText, ui } from '../../i18n';
+import { firstNames, spanText, ui } from '../../i18n';
 import { termColour } from '../../model/terms';
 import type { Episode, Outage, Report } from '../../model/report';
 import { serviceText } from '../../model/services';
@@ -186,7 +186,7 @@ function marksOf(input: BarInput, taken: Label[]): { marks: Mark[]; labels: Labe
   );
   const labels: Label[] = [];
   for (const mark of ranked(inView)) {
-    const text = input.name(mark);
+    const text = input.name(withGroup(mark, inView));
     if (text === '') continue;
     const width = input.measure(text);
     const x = Math.min(
@@ -196,6 +196,15 @@ function marksOf(input: BarInput, taken: Label[]): { marks: Mark[]; labels: Labe
     place({ text, x, width, tone: toneOf(mark), row: 'above' }, taken, labels);
   }
   return { marks, labels };
+}
+
+/** Name all the nodes that were stopped or started together, such as those of a zone. */
+function withGroup(mark: Landmark, inView: readonly Landmark[]): Landmark {
+  if (!mark.tag.startsWith('node-')) return mark;
+  const nodes = inView
+    .slice(firstAtOrAfter(inView, mark.atUs), firstAtOrAfter(inView, mark.atUs + 1))
+    .flatMap(({ tag, fields }) => (tag === mark.tag ? String(fields.node) : []));
+  return { ...mark, fields: { ...mark.fields, node: firstNames([...new Set(nodes)]) } };
 }
 
 /** Rank label candidates by weight, then by recency. Most have zero weight and need no sorting. */

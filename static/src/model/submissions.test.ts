@@ -1,0 +1,16 @@
+import { expect, it } from 'vitest';
+import { stateOf } from './fixture';
+import { submissionsOf } from './submissions';
+
+it('lists a running Job before one that finished later', () => {
+  const landmarks = ['task-requested', 'task-answered'].map((tag, seq) => ({
+    seq,
+    atUs: seq,
+    tag,
+    fields: { uid: tag, client: 'w1', job: 'task', outcome: 'Complete' },
+  }));
+  expect(submissionsOf(stateOf({}), landmarks, 9, 9).map(({ state }) => state)).toEqual([
+    'waiting',
+    'answered',
+  ]);
+});
