@@ -7,7 +7,7 @@ from typing import Any, Literal
 from msgspec import Struct, field
 from msgspec.structs import asdict
 
-VERSION = 1
+VERSION = 2
 """Increase this when the same entries give another report or reporter state. Stored reports are then recomputed."""
 
 Severity = Literal["outage", "error", "warning"]
