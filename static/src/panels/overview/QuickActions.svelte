@@ -68,8 +68,14 @@ The buttons below the overview's drawing: kill the leader, partition or heal the
     .actions {
       gap: 6px;
     }
+    .actions:not(:has(> p)) {
+      flex-wrap: nowrap;
+    }
     .actions > :global(button) {
-      flex: 1 1 min-content;
+      flex: auto;
+      min-width: 3.6em;
+      height: auto;
+      min-height: max(var(--hit), 2.5em);
       align-self: stretch;
       padding: 0 4px;
       line-height: 1.1;
