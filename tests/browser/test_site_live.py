@@ -235,7 +235,7 @@ def test_a_tile_opens_its_experiment_with_a_verdict(running: Page) -> None:
     running.locator("[data-property=security] button").click()
     button(running, "compare-experiment-security").click()
     expect(running.locator("[data-verdict=better]")).to_be_visible()
-    expect(running.frame_locator("iframe").last.locator("[data-replica]").first).to_be_visible()
+    expect(running.frame_locator("iframe").last.locator("button[data-node=s1]")).to_be_visible()
     running.get_by_role("link", name=text("ui-close")).click()
     expect(button(running, "compare-button")).to_be_visible()
 

@@ -28,9 +28,9 @@ def test_change_gets_a_verdict_and_a_seed_is_watched_and_continued(page, server,
 
     expect(page.locator("[data-verdict=better]")).to_be_in_viewport(ratio=1)
     sides = [page.frame_locator("iframe").nth(side) for side in (0, 1)]
-    expect(sides[0].locator(".outage")).to_be_in_viewport()
+    expect(sides[0].locator(".health.outage")).to_be_in_viewport()
     expect(sides[1].locator("[data-replica]")).to_have_count(5)
-    expect(sides[1].locator(".outage")).to_have_count(0)
+    expect(sides[1].locator(".health.outage")).to_have_count(0)
     shot(page, "what-if")
     page.get_by_role("combobox", name=text("work-focus")).select_option("pods")
     expect(sides[1].locator("[data-node=c6]")).to_be_in_viewport(ratio=1)

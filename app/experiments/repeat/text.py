@@ -47,6 +47,7 @@ class Conclusion(Struct):
 
 def conclude(plans: Sequence[Plan], names: Sequence[str], pairs: Pairs, is_final: bool) -> Conclusion:
     """Compare the outcomes of both sides, for one or more seeds."""
+    names = [re.sub("^[a-z]+ ", lambda word: word[0].capitalize(), name) for name in names]
     figures = [(one.figures, other.figures) for one, other in pairs]
     findings, has_verdict = compare_figures(figures), is_final and len(pairs) >= SEEDS_MIN
     listed = sorted(_worth_listing(findings), key=lambda one: has_verdict and one.trend not in _CLEAR)
@@ -159,7 +160,7 @@ def _sentence(verdict: Verdict, name: str, findings: list[Finding]) -> str:
         price = first("lower", among=["may_fail"]) or first("higher", among=["messages", "nodes_used"])
     is_down = any(one.name == "downtime_us" and one.trend == "open" for one in findings)
     fields = {
-        "name": re.sub("^[a-z]+ ", lambda word: word[0].capitalize(), name),
+        "name": name,
         "gain": gain,
         "price": price,
     }

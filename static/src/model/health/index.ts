@@ -11,16 +11,7 @@ import { linksOf } from './links';
 import { Replicas } from './replicas';
 import { bitCount, fatalSets } from './tolerance';
 
-export type Status =
-  | 'down'
-  | 'no-proposer'
-  | 'no-leader'
-  | 'unreachable'
-  | 'overloaded'
-  | 'stalled'
-  | 'degraded'
-  | 'reduced'
-  | 'healthy';
+export type Status = 'down' | 'no-proposer' | 'no-leader' | 'unreachable' | 'overloaded' | 'stalled' | 'degraded' | 'reduced' | 'healthy';
 
 export interface Health {
   status: Status;
@@ -38,23 +29,11 @@ export interface Health {
 }
 
 /** The entity kinds that health depends on. */
-export const HEALTH_KINDS = [
-  'run',
-  'node',
-  'memory',
-  'configuration',
-  'partition',
-  'cut',
-  'fault',
-  'network',
-  'tally',
-  'unavailable',
-];
+export const HEALTH_KINDS = ['run', 'node', 'memory', 'configuration', 'partition', 'cut', 'fault', 'network', 'tally', 'unavailable'];
 
 function clientsOf(cluster: Entities): string[] {
   const clients: string[] = [];
-  for (const [node, { role, state }] of cluster.kind('node'))
-    if ((role === 'client' || role === 'api') && state === 'up') clients.push(node);
+  for (const [node, { role, state }] of cluster.kind('node')) if ((role === 'client' || role === 'api') && state === 'up') clients.push(node);
   return clients;
 }
 
@@ -64,45 +43,25 @@ function largestSide(state: Entities, replicas: Replicas, leader: string): strin
   const best = hubs.filter((hub) => replicas.reachedBy(hub).length === maxReach);
   if (best.length === 0) return [];
   if (best[0] === leader || maxReach === replicas.voters.length) return replicas.reachedBy(best[0]!);
-  const machines = best.map(
-    (hub) => [...state.kind('node').keys()].filter((node) => replicas.links.connected(hub, node)).length,
-  );
+  const machines = best.map((hub) => [...state.kind('node').keys()].filter((node) => replicas.links.connected(hub, node)).length);
   return replicas.reachedBy(best[machines.indexOf(Math.max(...machines))]!);
 }
 
-function degradingFaults(
-  { links, candidates, voters, stuck, degradedBy }: Replicas,
-  leader: string,
-  clients: readonly string[],
-): string[] {
+function degradingFaults({ links, candidates, voters, stuck, degradedBy }: Replicas, leader: string, clients: readonly string[]): string[] {
   const pairs = [...candidates, ...stuck].flatMap((one) => voters.map((other) => [one, other] as const));
   if (leader !== '') pairs.push(...clients.map((client) => [client, leader] as const));
   const onLinks = pairs.flatMap((pair) => (links.connected(...pair) ? links.degradedBy(...pair) : []));
   return [...new Set([...links.outside, ...[...degradedBy.values()].flat(), ...onLinks])].sort();
 }
 
-function problemsOf(
-  { members, problems, links }: Replicas,
-  voters: readonly string[],
-): Record<string, string> {
-  const isolation = (node: string): string =>
-    voters.some((peer) => links.connected(node, peer)) ? 'partly-cut-off' : 'cut-off';
-  return Object.fromEntries(
-    members
-      .filter((node) => !voters.includes(node))
-      .map((node) => [node, problems.get(node) ?? isolation(node)]),
-  );
+function problemsOf({ members, problems, links }: Replicas, voters: readonly string[]): Record<string, string> {
+  const isolation = (node: string): string => (voters.some((peer) => links.connected(node, peer)) ? 'partly-cut-off' : 'cut-off');
+  return Object.fromEntries(members.filter((node) => !voters.includes(node)).map((node) => [node, problems.get(node) ?? isolation(node)]));
 }
 
-const isReconfiguring = (state: Entities): boolean =>
-  new Set(configurationsOf(state).map(({ members, q1, q2 }) => `${members.join()} ${q1} ${q2}`)).size > 1;
+const isReconfiguring = (state: Entities): boolean => new Set(configurationsOf(state).map(({ members, q1, q2 }) => `${members.join()} ${q1} ${q2}`)).size > 1;
 
-function statusOf(
-  state: Entities,
-  health: Omit<Health, 'status'>,
-  clients: number,
-  { members, q1, q2, proposers }: Replicas,
-): Status {
+function statusOf(state: Entities, health: Omit<Health, 'status'>, clients: number, { members, q1, q2, proposers }: Replicas): Status {
   if (health.toleratesAtMost < 0) return 'down';
   if (proposers?.length === 0) return 'no-proposer';
   if (health.leader === '' && hasLeaders(state)) return 'no-leader';
@@ -110,26 +69,11 @@ function statusOf(
   const cause = state.get('tally', 'service')?.cause;
   if (cause === 'overloaded' || cause === 'stalled') return cause;
   if (health.degradedBy.length > 0) return 'degraded';
-  return health.toleratesAtMost < members.length - Math.max(q1, q2) || health.cutOffClients.length > 0
-    ? 'reduced'
-    : 'healthy';
+  return health.toleratesAtMost < members.length - Math.max(q1, q2) || health.cutOffClients.length > 0 ? 'reduced' : 'healthy';
 }
 
 /** A neutral run has no members, because its protocol and its quorums are unknown. */
-const NO_MEMBERS: Health = {
-  status: 'healthy',
-  leader: '',
-  members: [],
-  voters: [],
-  needed: 0,
-  problems: {},
-  tolerates: 0,
-  toleratesAtMost: 0,
-  fatal: [],
-  degradedBy: [],
-  cutOffClients: [],
-  unavailableWorkloads: [],
-};
+const NO_MEMBERS: Health = { status: 'healthy', leader: '', members: [], voters: [], needed: 0, problems: {}, tolerates: 0, toleratesAtMost: 0, fatal: [], degradedBy: [], cutOffClients: [], unavailableWorkloads: [] };
 
 export const healthOf: (state: Entities) => Health = memoizeByKinds(HEALTH_KINDS, (state) => {
   if (isNeutral(state)) return NO_MEMBERS;
@@ -145,16 +89,9 @@ export const healthOf: (state: Entities) => Health = memoizeByKinds(HEALTH_KINDS
   const toleratesAtMost = fatal === 0 ? voters.length - needed : bitCount(fatal) - 1;
   const clients = clientsOf(state);
   const degradedBy = fatal === 0 ? [] : degradingFaults(replicas, leader, clients);
-  if (tolerates < toleratesAtMost && degradedBy.length === 0)
-    degradedBy.push(reconfiguring ? 'reconfiguration' : 'partial-connectivity');
+  if (tolerates < toleratesAtMost && degradedBy.length === 0) degradedBy.push(reconfiguring ? 'reconfiguration' : 'partial-connectivity');
   const health = {
-    leader,
-    members,
-    voters,
-    needed,
-    tolerates,
-    toleratesAtMost,
-    degradedBy,
+    leader, members, voters, needed, tolerates, toleratesAtMost, degradedBy,
     unavailableWorkloads: [...state.kind('unavailable').keys()].sort(),
     problems: problemsOf(replicas, voters),
     fatal: members.filter((node) => (replicas.mask([node]) & fatal) !== 0),
@@ -164,8 +101,7 @@ export const healthOf: (state: Entities) => Health = memoizeByKinds(HEALTH_KINDS
 });
 
 /** Return the failures that are safe, or minus the number of missing voters. */
-export const mayFail = ({ tolerates, toleratesAtMost }: Health): number =>
-  Math.min(toleratesAtMost, Math.max(0, tolerates));
+export const mayFail = ({ tolerates, toleratesAtMost }: Health): number => Math.min(toleratesAtMost, Math.max(0, tolerates));
 
 /** A machine's state in one word. "cut": it runs, and is connected to none of the voters or, in a neutral run, to no other node. */
 export type Mark = '' | 'down' | 'paused' | 'cut';
@@ -175,11 +111,7 @@ export function marksOf(cluster: Entities): (node: string) => Mark {
   const neutral = isNeutral(cluster);
   const voters = neutral ? nodesOf(cluster, 'storage') : healthOf(cluster).voters;
   const { connected } = linksOf(cluster);
-  const nobodyIsCut =
-    voters.length === 0 ||
-    (isFullyConnected(cluster) &&
-      cluster.kind('fault').size === 0 &&
-      !cluster.get('network', 'network')?.loss_ppm);
+  const nobodyIsCut = voters.length === 0 || (isFullyConnected(cluster) && cluster.kind('fault').size === 0 && !cluster.get('network', 'network')?.loss_ppm);
   // Without a quorum, the remaining voters may be the ones that are cut off.
   const reachesQuorum = (node: string): boolean => {
     const { members, needed } = healthOf(cluster);
@@ -192,8 +124,7 @@ export function marksOf(cluster: Entities): (node: string) => Mark {
   return (node) => {
     const state = cluster.get('node', node)?.state;
     if (state === 'down' || state === 'paused') return state;
-    if (nobodyIsCut) return '';
-    if (!neutral && reachesQuorum(node)) return '';
+    if (nobodyIsCut || (!neutral && reachesQuorum(node))) return '';
     const peers = neutral && voters.length > 1 ? voters.filter((voter) => voter !== node) : voters;
     return peers.some((peer) => connected(node, peer)) ? '' : 'cut';
   };

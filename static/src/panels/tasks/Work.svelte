@@ -180,6 +180,9 @@ a column of the stage or, if `brief`, a few lines below the nodes.
     align-items: center;
     gap: 0.4em;
   }
+  section > .row {
+    flex-wrap: wrap;
+  }
   .add {
     margin-left: auto;
   }

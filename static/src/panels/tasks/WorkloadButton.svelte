@@ -47,7 +47,10 @@ A button that opens the menu of a workload, Job or Service. Without `workload`, 
   class:all={!workload}
   aria-haspopup="dialog"
   disabled={app.embedded}
-  title={workload && `${workload.key} · ${workload.kind}`}
+  title={workload &&
+    (workload.kind === 'Service'
+      ? `Service ${formatValue(workload.key)}`
+      : `${workload.key} · ${workload.kind}`)}
   onclick={({ currentTarget }) => (anchor ? onclose() : (anchor = currentTarget))}
   data-workload-menu={workload?.kind === 'Service' ? undefined : workload?.name}
 >
