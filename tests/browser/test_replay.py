@@ -62,10 +62,10 @@ def test_exported_replay_plays_offline_and_is_read_only(replay: Page, shot: Shot
     replay.keyboard.press(" ")
     shot(replay, "replay")
 
+    expect(ui.map.get_by_role("row").last).to_be_visible()
     ui.open("spacetime")
     expect(replay.get_by_role("img", name=DIAGRAM)).to_be_visible()
     replay.keyboard.press("End")
     ui.wait_until(TO_S)
     settled(replay)
     assert ui.leader() == leader
-    expect(ui.map.get_by_role("row").last).to_be_visible()
