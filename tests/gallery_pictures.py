@@ -23,7 +23,7 @@ from app.teaching.demos.library import known_demos
 from app.teaching.lessons.lesson import LessonFile
 from app.teaching.lessons.library import builtin_lessons
 from app.teaching.recordings.demos import record_demo
-from tests.browser.conftest import FLAGS, INSTALL_HINT, find_chromium
+from tests.browser.conftest import FLAGS, find_chromium
 from tests.support.server import ROOT
 
 FOLDER = ROOT / "static" / "src" / "demos" / "pictures"
@@ -85,7 +85,7 @@ def addresses(demos: dict[str, DemoFile], lessons: dict[str, LessonFile]) -> Ite
 def main(names: list[str]) -> int:
     chromium = find_chromium()
     if chromium is None:
-        print(INSTALL_HINT, file=sys.stderr)
+        print("Chromium is not installed. Run `make test-tools`.", file=sys.stderr)
         return 2
     demos = {name: file for name, file in known_demos().items() if name in names or not names}
     lessons = {f"lesson-{file.lesson.id}": file for file in builtin_lessons()}

@@ -19,7 +19,7 @@ from PIL import Image
 from playwright.sync_api import Browser, Page, ViewportSize, sync_playwright
 
 from app.consensus.multipaxos.broken import forgets_promise
-from tests.browser.conftest import FLAGS, INSTALL_HINT, find_chromium
+from tests.browser.conftest import FLAGS, find_chromium
 from tests.browser.messages import text
 from tests.browser.stage import Stage
 from tests.patience import PATIENCE_S, eventually
@@ -226,7 +226,7 @@ def save_animation(server: ServerProcess, browser: Browser, path: Path) -> None:
 def main() -> int:
     chromium = find_chromium()
     if chromium is None:
-        print(INSTALL_HINT, file=sys.stderr)
+        print("Chromium is not installed. Run `make test-tools`.", file=sys.stderr)
         return 2
     with tempfile.TemporaryDirectory(prefix="synod-pictures-") as folder, sync_playwright() as playwright:
         server = ServerProcess(Path(folder))
