@@ -95,7 +95,7 @@ LECTURER_ONLY = {
         )
     ),
 }
-WITHOUT_CONTROL = {"branch", "afresh", "documents"}
+WITHOUT_CONTROL = {"branch", "afresh", "documents", "repeat"}
 """The only requests other than GET that a student may send for the lecturer's run."""
 
 
@@ -124,7 +124,7 @@ def test_every_route_with_a_student_token(room: Class, whose: str) -> None:
         if allowed and "run" in rule.arguments and grant is not Grant.PAGE and whose != "own":
             last = rule.rule.rpartition("/")[2]
             reads = (method in ("GET", "HEAD") and last != "embed") or last in WITHOUT_CONTROL
-            allowed = whose == "lecturer" and reads
+            allowed = whose == "lecturer" and (reads or "/comparison/" in rule.rule)
         if (whose, method, rule.rule) == ("own", "DELETE", f"{API}/runs/<run>"):
             continue  # The remaining routes need the run.
         body = None if method in ("GET", "HEAD") else []

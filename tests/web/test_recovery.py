@@ -52,6 +52,7 @@ BODIES: dict[str, Plain] = {
     "documents": {"kind": "Pod", "key": "default/web", "fields": {"metadata": {"name": "web"}}},
     "preview": {"manifest": json.dumps(POD)},
     "talk": {"revision": 9, "talk": None},
+    "repeat": {"until_us": HELD_AT_US},
     "futures": {"count": 1, "horizon_s": 0.01},
 }
 """A body for each route that changes or copies a run, by the last part of its path."""
@@ -98,6 +99,8 @@ class Server:
     def _requests_to(
         self, rule: Rule, method: str, seqs: list[int]
     ) -> Iterator[tuple[str, str, str, Plain | None]]:
+        if "other" in rule.arguments and method != "GET":
+            return  # These read the runs as GET does, and then start or stop background work.
         variants: list[Plain] = [{"seq": seq} for seq in seqs] if "seq" in rule.arguments else [{}]
         if "path" in rule.arguments and not rule.defaults:
             variants = [

@@ -111,6 +111,8 @@ class RunComparisons:
     def _get(self, one: str, other: str, until_us: int | None) -> Comparison:
         runs, request = self._runs, self._request(one, other)
         if request is None:
+            for run in (one, other):
+                runs.flush_run(run)  # Wait for a rebuild, which may not have reached the end.
             ends_us = [runs.meta(run)["now_us"] for run in (one, other)]
             until_us = min(ends_us if until_us is None else [*ends_us, until_us])
             counts = [
