@@ -92,7 +92,6 @@ name-torn = 写入不完整
 name-rotten = 损坏
 name-kill = 宕机
 name-restart = 重启
-name-was = 原为
 name-run = 运行中
 name-wait = 等待中
 name-watching = 人在观看
