@@ -32,7 +32,7 @@ def test_change_gets_a_verdict_and_a_seed_is_watched_and_continued(page, server,
     expect(sides[1].locator("[data-replica]")).to_have_count(5)
     expect(sides[1].locator(".health.outage")).to_have_count(0)
     shot(page, "what-if")
-    page.get_by_role("combobox", name=text("work-focus")).select_option("pods")
+    page.get_by_role("combobox", name=text("compare-emphasis")).select_option("pods")
     expect(sides[1].locator("[data-node=c6]")).to_be_in_viewport(ratio=1)
 
     time = page.get_by_role("slider", name=text("ui-time"))

@@ -221,7 +221,7 @@ Two runs on one clock: an iframe for each, a shared time bar, and the verdict on
 <div class="beside">
   <div class="screen">
     <Navigation current="runs" {home}>
-      <select class="big-button" aria-label={formatMessage('work', 'focus')} bind:value={topic}>
+      <select class="big-button" aria-label={compareText('emphasis')} bind:value={topic}>
         <option value="votes">{formatMessage('work', 'focus-consensus')}</option>
         <option value="pods">{formatMessage('work', 'focus-kubernetes')}</option>
       </select>

@@ -50,3 +50,4 @@ compare-experiment-fault-tolerance = Experiment: three replicas against five
 compare-experiment-scalability = Experiment: more compute nodes
 compare-experiment-security = Experiment: a forgery, with and without authentication
 compare-experiment-load-balance = Experiment: two balancing policies
+compare-emphasis = What the stages show

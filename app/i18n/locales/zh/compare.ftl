@@ -49,3 +49,4 @@ compare-experiment-fault-tolerance = 实验：三个副本与五个副本
 compare-experiment-scalability = 实验：增加计算节点
 compare-experiment-security = 实验：有无消息认证时的伪造消息
 compare-experiment-load-balance = 实验：两种均衡策略
+compare-emphasis = 画面显示的内容
