@@ -199,7 +199,7 @@ class Database:
     def shrink(self, bytes_max: int = BATCH_BYTES) -> bool:
         """Release some of the space of deleted rows, and return whether there was any.
 
-        The file shrinks at the next checkpoint. PostgreSQL's autovacuum does this by itself.
+        The file shrinks at the next checkpoint. PostgreSQL's autovacuum does this automatically.
         """
         if not (before := self.free_pages()):
             return False

@@ -104,7 +104,7 @@ def _share_prefix(connection: Connection, run: str, source: str, first_seq: int,
 
 
 def mark_deleted(connection: Connection, run: str) -> None:
-    """Hide a run for good. `Cleanup` removes its rows, except for the entries that its branches use."""
+    """Mark a run as deleted. `Cleanup` removes its rows, except for the entries that its branches use."""
     # Clearing `opened_at` makes any remaining recorder see that it no longer owns the run.
     connection.execute(update(Run).where(Run.run == run).values(state=GONE, name="", origin="", opened_at=""))
     for table in (Replay, Summary, RunTalk):

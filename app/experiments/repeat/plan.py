@@ -52,7 +52,7 @@ class Step(Struct, frozen=True):
     number: the position of its first command in the run, as in `Action.command`.
     roles: by name. Names without a role stay as they are.
     group: the role of its nodes as a whole, or of the smaller side of its partition.
-    others: the names on the side of a partition that stands for "all other nodes".
+    others: the names on the side of a partition that means "all other nodes".
     portable: an API request without its preconditions, which hold only in the original run.
     renamed: the nodes that an edit has replaced.
     """

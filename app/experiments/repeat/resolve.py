@@ -14,7 +14,7 @@ from app.experiments.repeat.roles import SIZED_ROLES, Cluster, targets
 from app.faults.partition import LABEL_MAX
 
 Binding = dict[str, list[str]]
-"""The names that each recorded name stands for. The key "" has the ID of the fault that the step began."""
+"""The names that replace each recorded name. The key "" has the ID of the fault that the step began."""
 ZONES, MINORITIES = ("zone", "leader-zone"), ("minority", "leader-minority")
 
 

@@ -44,7 +44,7 @@ class Cluster:
         self.voters = queries.voters(state)
 
     def role_of(self, kind: str, name: str, namespace: str = "") -> Role | None:
-        """Return what a name stands for, or None if it stands only for itself."""
+        """Return the role of a name, or None if the name is kept as it is."""
         key = f"{namespace or 'default'}/{name}" if kind in ("Pod", "Job") else name
         if (fields := self.state.get(kind, {}).get(key)) is None:
             return None

@@ -43,7 +43,7 @@ export class LiveLink {
       },
       moved: (moved) => {
         if (!moved.reset) app.session.moved = moved;
-        // Whoever reset the run is already on the way.
+        // The page that requested the reset is already opening the new run.
         else if (!app.navigating && !app.embedded) void followPresenter(app, moved, false);
       },
       projector: (change) => {
