@@ -6,13 +6,14 @@ from itertools import pairwise
 from typing import Annotated, Any, Literal
 
 import msgspec
-from msgspec import Meta, Struct
+from msgspec import UNSET, Meta, Struct, UnsetType
 from msgspec.structs import replace
 
 from app.i18n import translate
 from app.i18n.validation import validation_message
 
 STEPS_MAX, HIGHLIGHTS_MAX = 200, 50
+FIGURES_MAX, SEEDS_MAX = 30, 200
 TITLE_MAX, CAPTION_MAX, NOTES_MAX = 600, 2_000, 4_000
 """In characters. The editor's limits are lower, but a demo file's caption also holds its variables and its quote."""
 
@@ -20,13 +21,42 @@ Text = str | dict[str, str]
 """Plain text: one for all languages, or one for each language code."""
 Emphasis = Literal["consensus", "both", "kubernetes"]
 Microseconds = Annotated[int, Meta(ge=0, le=2**53)]
+SeedValues = Annotated[list[Annotated[int, Meta(ge=0, le=2**53)] | None], Meta(max_length=SEEDS_MAX)]
+
+
+class StepFigure(Struct, frozen=True, forbid_unknown_fields=True):
+    """A row of a comparison. texts: the mean of each side. values: by side and seed. trend: of the second side."""
+
+    label: Text
+    texts: tuple[Text, Text]
+    values: tuple[SeedValues, SeedValues]
+    trend: Annotated[str, Meta(max_length=20)] | None = None
+    remark: Text = ""
+
+
+class StepComparison(Struct, frozen=True, forbid_unknown_fields=True):
+    """The result of a What if comparison. It is copied into the step, so showing it needs neither run.
+
+    sentence: the verdict. remarks: what qualifies it. simulation_version: the one that measured it.
+    """
+
+    names: tuple[Text, Text]
+    sentence: Text
+    seeds: Annotated[int, Meta(ge=0, le=SEEDS_MAX)]
+    simulation_version: Annotated[int, Meta(ge=1, le=2**31)]
+    figures: Annotated[list[StepFigure], Meta(max_length=FIGURES_MAX)] = []
+    remarks: Text = ""
+
+    def texts(self) -> list[Text]:
+        rows = [text for one in self.figures for text in (one.label, *one.texts, one.remark)]
+        return [*self.names, self.sentence, self.remarks, *rows]
 
 
 class TalkStep(Struct, frozen=True, forbid_unknown_fields=True):
     """A caption, and the moment at which the run stops for it.
 
     play_us: how much of the run before `at_us` is played. None plays everything since the previous step.
-    highlight: node IDs.
+    highlight: node IDs. comparison: shown in place of the stage.
     """
 
     at_us: Microseconds
@@ -35,6 +65,7 @@ class TalkStep(Struct, frozen=True, forbid_unknown_fields=True):
     highlight: list[Annotated[str, Meta(max_length=253)]] = []
     emphasis: Emphasis = "both"
     notes: Text = ""
+    comparison: StepComparison | UnsetType = UNSET
 
 
 class Talk(Struct, frozen=True, forbid_unknown_fields=True):
@@ -73,6 +104,8 @@ def parse_talk(plain: Any, until_us: int) -> Talk:
         _check_length(f"steps[{index}].caption", step.caption, CAPTION_MAX)
         _check_length(f"steps[{index}].notes", step.notes, NOTES_MAX)
         _check_length(f"steps[{index}].highlight", step.highlight, HIGHLIGHTS_MAX)
+        for text in step.comparison.texts() if step.comparison else ():
+            _check_length(f"steps[{index}].comparison", text, NOTES_MAX)
     return talk
 
 

@@ -18,10 +18,32 @@ from app.web.api import blueprint
 from app.web.api.models import RunPath, Strict
 
 
+class StepFigure(BaseModel):
+    """texts: the mean of each side. values: by side and seed. trend: of the second side."""
+
+    label: Text
+    texts: list[Text]
+    values: list[list[int | None]]
+    trend: str | None
+    remark: Text
+
+
+class StepComparison(BaseModel):
+    """A copy of the result of a What if comparison. sentence: the verdict. remarks: what qualifies it."""
+
+    names: list[Text]
+    sentence: Text
+    seeds: int
+    simulation_version: int
+    figures: list[StepFigure]
+    remarks: Text
+
+
 class TalkStep(BaseModel):
     """A caption for the moment at_us. Texts are plain, and may be keyed by language. highlight: node IDs.
 
     play_us: how much of the run before at_us is played; null for everything since the previous step.
+    comparison: shown in place of the stage. Other steps omit the field.
     """
 
     at_us: int
@@ -30,6 +52,7 @@ class TalkStep(BaseModel):
     highlight: list[str]
     emphasis: Emphasis
     notes: Text
+    comparison: StepComparison | None = None
 
 
 class Talk(BaseModel):

@@ -2071,6 +2071,25 @@ export interface StateText {
   text: string;
 }
 
+/** A copy of the result of a What if comparison. sentence: the verdict. remarks: what qualifies it. */
+export interface StepComparison {
+  figures: readonly StepFigure[];
+  names: readonly (string | Readonly<Record<string, string>>)[];
+  remarks: string | Readonly<Record<string, string>>;
+  seeds: number;
+  sentence: string | Readonly<Record<string, string>>;
+  simulation_version: number;
+}
+
+/** texts: the mean of each side. values: by side and seed. trend: of the second side. */
+export interface StepFigure {
+  label: string | Readonly<Record<string, string>>;
+  remark: string | Readonly<Record<string, string>>;
+  texts: readonly (string | Readonly<Record<string, string>>)[];
+  trend: string | null;
+  values: readonly (readonly (number | null)[])[];
+}
+
 export interface StepModel {
   at_us: number;
   command: Readonly<Record<string, unknown>>;
@@ -2192,10 +2211,12 @@ export interface TalkList {
  * A caption for the moment at_us. Texts are plain, and may be keyed by language. highlight: node IDs.
  *
  * play_us: how much of the run before at_us is played; null for everything since the previous step.
+ * comparison: shown in place of the stage. Other steps omit the field.
  */
 export interface TalkStep {
   at_us: number;
   caption: string | Readonly<Record<string, string>>;
+  comparison?: StepComparison | null;
   emphasis: 'consensus' | 'both' | 'kubernetes';
   highlight: readonly string[];
   notes: string | Readonly<Record<string, string>>;
