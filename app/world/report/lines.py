@@ -71,5 +71,5 @@ def message_of(code: str, fields: dict[str, Any]) -> tuple[str, dict[str, Any]]:
     arguments.pop("command", None)
     if "per_1000_s" in arguments:
         arguments["rate"] = f"{arguments['per_1000_s'] / 1_000:g}"
-    own = f"episode-action-{code}"
+    own = "episode-action-patch" if "changes" in fields else f"episode-action-{code}"
     return own if has_message(own) else f"command-{code}", arguments

@@ -137,6 +137,7 @@ episode-action-submit-tasks = { $count } { $count ->
    *[other] tasks were
   } submitted
 episode-action-work-raised = The CPU time per request was raised to { $work_ms } ms, at { $rate } requests per second
+episode-action-patch = A change to { $kind } { $name } was requested: { $changes }
 episode-action-nodes-killed = { $nodes } were killed together
 
 ## The list of problems. A repair gets the fields of its first command.

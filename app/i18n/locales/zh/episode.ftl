@@ -106,6 +106,7 @@ episode-action-set-authentication = 消息认证已{ $on ->
 episode-action-set-rate = 客户端流量设为每秒 { $rate } 次
 episode-action-submit-tasks = 提交了 { $count } 个任务
 episode-action-work-raised = 每个请求的 CPU 时间增至 { $work_ms } ms，每秒 { $rate } 个请求
+episode-action-patch = 请求修改 { $kind } { $name }：{ $changes }
 episode-action-nodes-killed = { $nodes } 同时宕机
 
 episode-problems = { $count } 个问题

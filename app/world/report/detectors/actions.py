@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from typing import Any
 
 import msgspec
@@ -29,7 +30,12 @@ _REPORTED_BY_EVENTS = (
 )
 _FROM_TEST_HARNESS = ("record-", "invoke-operation", "set-test-phase")
 _BULKY_FIELDS = ("rows", "objects", "object", "accepted", "text")
-_TEXT_CHARS_MAX = 200
+_TEXT_CHARS_MAX, _PATCH_CHARS_MAX, _CHANGES_MAX = 200, 10_000, 4
+_CHANGE = re.compile(
+    r'"(image|replicas|sim/scoring)": ?"?([^",{}]{1,80})'
+    r'|"(preStop|[a-z]{1,9}Probe|resources|env|command|strategy|affinity|tolerations|selector)": ?[\[{]'
+)
+"""The fields by which a patch is described. Only the first group's values are shown."""
 
 
 class Actions(Detector):
@@ -53,6 +59,12 @@ class Actions(Detector):
         fields: Fields = {"command": _plain(given, (*_BULKY_FIELDS, "manifest"))}
         if node := given.get("node"):
             fields |= {"node": node, "role": _role(context, node)}
+        if (
+            given.get("verb") == "patch"
+            and given["kind"] != "Secret"
+            and (changes := _changes(given["object"]))
+        ):
+            fields["changes"] = changes
         if code not in _REPORTED_BY_EVENTS:
             context.lines.add(
                 context.seq, context.now_us, "fault" if number is None else "action", code, fields
@@ -92,6 +104,11 @@ class Actions(Detector):
                 causes.active.pop(f"{kind}/{key}", None)
             elif action and (kind in NETWORK_KINDS or (kind == "node" and "state" in fields)):
                 causes.active[f"{kind}/{key}"] = action
+
+
+def _changes(patch: str) -> list[str]:
+    found = (" ".join(groups).strip() for groups in _CHANGE.findall(patch[:_PATCH_CHARS_MAX]))
+    return list(dict.fromkeys(found))[:_CHANGES_MAX]
 
 
 def _add_line(context: Context, kind: str, tag: str, fields: Fields) -> None:
