@@ -44,6 +44,7 @@ QUERIES = {
     "GET /runs/<run>/comparison/<other>",
     "DELETE /runs/<run>/comparison/<other>",
     "GET /runs/<run>/repeat",
+    "GET /runs/<run>/draft",
     "GET /runs/<run>/follow",
     "GET /runs/<run>/messages/<message>",
     "GET /runs/<run>/operations",

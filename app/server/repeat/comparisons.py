@@ -76,7 +76,7 @@ class RunComparisons:
             "seeds": comparison.seeds,
             "error": job.error if job else "",
         }
-        return described | progress
+        return described | progress | {"simulation_version": int(self._runs.engine.core_version)}
 
     @writes
     def begin(self, one: str, other: str, until_us: int | None, seeds: int) -> None:

@@ -41,6 +41,7 @@ APIS = (
     "embed:embed_api",
     "objects:objects_api",
     "placement:placement_api",
+    "talk_drafts:talk_drafts_api",
     "follow:follow_api",
     "comparison:comparison_api",
     "comparison:profiles_api",

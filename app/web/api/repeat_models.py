@@ -144,6 +144,7 @@ class RunComparison(fields_of(Conclusion, "figures"), PairTimeline):  # type: ig
     figures: list[ComparedFigure]
     until_us: int
     has_pods: bool
+    simulation_version: int
     source: str
     source_until_us: int
     change: RunChange | None

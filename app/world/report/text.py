@@ -156,7 +156,7 @@ def _headline(context: Context, report: Report) -> str:
         translate("summary-headline-outages", count=figures["outages"], length_us=figures["downtime_us"])
         if figures["outages"] or context.first_leader_us is not None
         else translate("summary-headline-no-leader"),
-        *_costs({name: figures[name] for name in ("failed_requests", *_HEADLINE_COSTS)}),
+        *cost_texts({name: figures[name] for name in ("failed_requests", *_HEADLINE_COSTS)}),
         *(
             translate_code("summary", f"headline-{kind}", {"count": context.episodes.counts[kind]})
             for kind in _HEADLINE_KINDS
@@ -177,12 +177,15 @@ def describe_episode(episode: Episode, now_us: int, protocol: str) -> dict[str, 
     return fields | {"ongoing": episode.to_us is None, "text": episode_text(episode, now_us, protocol)}
 
 
+def episode_arguments(episode: Episode) -> dict[str, Any]:
+    """Return the arguments of the messages about an episode."""
+    affected = [re.sub("/(default/)?", " ", name, count=1) for name in episode.affected]
+    return episode.details | {"affected": affected}
+
+
 def episode_title(episode: Episode) -> str:
     """Say what went wrong and how. `static/src/model/report` does the same for the dashboard."""
-    arguments = {
-        **episode.details,
-        "affected": [re.sub("/(default/)?", " ", name, count=1) for name in episode.affected],
-    }
+    arguments = episode_arguments(episode)
     what = translate_code("episode", episode.kind, arguments)
     if not episode.reason:
         return what
@@ -199,7 +202,7 @@ def episode_text(episode: Episode, now_us: int, protocol: str) -> str:
     facts = (
         [translate("episode-length", length_us=length_us, ongoing=ongoing)] if length_us or ongoing else []
     )
-    facts += _costs(asdict(episode.cost) | {"downtime_us": 0})
+    facts += cost_texts(asdict(episode.cost) | {"downtime_us": 0})
     cause = translate("episode-cause-unknown")
     if action := episode.cause:
         cause = translate(
@@ -215,7 +218,7 @@ def episode_text(episode: Episode, now_us: int, protocol: str) -> str:
     )
 
 
-def _costs(counts: dict[str, int | None]) -> list[str]:
+def cost_texts(counts: dict[str, int | None]) -> list[str]:
     return [
         translate_code("episode", f"cost-{name.replace('_', '-')}", {"count": count})
         for name, count in counts.items()

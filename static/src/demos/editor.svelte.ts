@@ -1,11 +1,8 @@
-import type { RunSummary, Talk } from '../contract/rest.gen';
-import { ui } from '../i18n';
 import type { AppState } from '../page/app.svelte';
 import { setLayout } from '../page/layout';
 import { setPresenterMode } from '../page/present';
-import { getJson, runPath } from '../wire/rest';
 import { sessionStore } from '../wire/storage';
-import { draftSteps, LIMITS } from './draft';
+import { draftTalk } from './draft';
 import { DraftTalk } from './draft_talk.svelte';
 import { fetchTalk } from './talk';
 
@@ -17,16 +14,6 @@ export const canMakeDemo = (app: AppState): boolean =>
 
 /** Return the latest time for a step. At the very end, the cursor would follow the live run. */
 export const lastMomentUs = (app: AppState): number => Math.max(0, Math.floor(app.timeline.headUs) - 1);
-
-async function draftTalk(app: AppState, run: string): Promise<Talk> {
-  let summary: RunSummary;
-  do summary = await getJson<RunSummary>(`${runPath(run)}/summary`);
-  while (!summary.complete);
-  const { steps, omitted } = draftSteps(summary.lines, lastMomentUs(app));
-  if (omitted > 0) app.toasts.info(ui('demo-draft-shortened'));
-  const title = (app.meta?.name || summary.headline || ui('demo-untitled')).slice(0, LIMITS.title);
-  return { title, steps, source: '', speed: 1 };
-}
 
 /** Opens and closes the editor, which a reload keeps open. */
 class Editor {

@@ -264,7 +264,7 @@ def _store_subject(context: Context, name: str, stored: Fields) -> None:
     if not subject.wants_pods:
         subject.wanted_us = context.now_us
     subject.wants_pods = not is_deleting and _wants_pods(kind, spec, status)
-    subject.is_rolling_out = subject.is_rolling_out and not _is_rolled_out(kind, stored)
+    subject.is_rolling_out = subject.is_rolling_out and not is_rolled_out(kind, stored)
     subject.timed_out = condition(status, "Progressing").get("reason") == "ProgressDeadlineExceeded"
     context.signals.append(SubjectChanged(name))
 
@@ -302,7 +302,7 @@ def _on_spec_changed(context: Context, name: str, subject: Subject, stored: Fiel
         )
 
 
-def _is_rolled_out(kind: str, stored: Fields) -> bool:
+def is_rolled_out(kind: str, stored: Fields) -> bool:
     status = stored.get("status") or {}
     wanted, counts = (
         stored.get("spec", {}).get("replicas", 1),

@@ -20,16 +20,12 @@ import StepForm from './StepForm.svelte';
 import StepPins from './StepPins.svelte';
 import { stubSize } from '../../page/testing';
 
-const [READ, SAVE, SUMMARY] = [
-  'GET /runs/home/talk?notes=true',
-  'PUT /runs/home/talk',
-  'GET /runs/home/summary',
-];
+const [READ, SAVE, DRAFT] = ['GET /runs/home/talk?notes=true', 'PUT /runs/home/talk', 'GET /runs/home/draft'];
 const talk = { title: 'Failover', source: '', speed: 1, steps: [newStep(1e6, 'One'), newStep(3e6, 'Two')] };
 const RESPONSES: Record<string, object> = {
   [READ]: { revision: 0, talk: null },
   [SAVE]: { revision: 2 },
-  [SUMMARY]: { complete: true, headline: 'Quiet', lines: [] },
+  [DRAFT]: { talk: { ...talk, title: 'Quiet' }, shortened: false },
 };
 
 afterEach(() => editor.close());
@@ -63,15 +59,14 @@ describe('opening the editor', () => {
     expect(server.requests).toContainEqual(expect.stringMatching(/^pace .* false$/));
   });
 
-  it('drafts one demo from the complete summary on a double click', async () => {
-    const summary = vi.fn().mockReturnValueOnce({ complete: false }).mockReturnValue(RESPONSES[SUMMARY]);
-    const { app, server, writes } = await openPage({ ...RESPONSES, [SUMMARY]: summary });
+  it('drafts one talk on a double click', async () => {
+    const { app, server, writes } = await openPage(RESPONSES);
     void [editor.open(app), editor.open(app)];
     await server.frame();
     expect(writes).toMatchObject([[SAVE, { revision: 0, talk: { title: 'Quiet' } }]]);
   });
 
-  it.each([READ, SUMMARY, SAVE])('stays on the run that the user opened during %s', async (request) => {
+  it.each([READ, DRAFT, SAVE])('stays on the run that the user opened during %s', async (request) => {
     const late = deferred();
     const { app, server, open, writes } = await openPage({ ...RESPONSES, [request]: late.promise });
     void editor.open(app);
@@ -86,7 +81,7 @@ describe('opening the editor', () => {
     ]);
   });
 
-  it.each([READ, SUMMARY, SAVE])('reports a failure of %s', async (request) => {
+  it.each([READ, DRAFT, SAVE])('reports a failure of %s', async (request) => {
     const { app, toasts } = await openPage({ ...RESPONSES, [request]: refusal() });
     await editor.open(app);
     expect([toasts(), editor.draftOn(app)]).toEqual([['Refused.'], undefined]);

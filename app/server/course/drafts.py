@@ -1,0 +1,35 @@
+"""Draft a talk from a stored run. Only the entries of its latest actions are read, however long it is."""
+
+from __future__ import annotations
+
+import msgspec
+
+from app.server.common.errors import RunNotReadyError
+from app.server.common.offload import convert_in_thread
+from app.server.control import RunControl
+from app.teaching.drafts.story import Draft, Entries, draft_talk, story_start_us
+from app.vocabulary.base import ClusterState
+
+
+def draft_from(runs: RunControl, run: str, until_us: int | None) -> Draft:
+    """Raises RefusedError, which is a RunNotReadyError until the run's summary is complete."""
+    stored, summary = runs.flush_run(run), runs.summary(run)
+    reader, budget = runs.reader, runs.reader.throttle.begin()
+    oldest_us = reader.starting_keyframe(run, 0).at_us if stored.first_seq else 0
+    end_us = max(oldest_us, summary["to_us"] if until_us is None else min(until_us, summary["to_us"]))
+    actions_us = [one.at_us for one in runs.archive.commands(run) if one.command.get("verb") != "read"]
+    others_us = [line["at_us"] for line in summary["lines"] if line["kind"] != "leader"]
+    from_us = max(oldest_us, story_start_us(actions_us or others_us, end_us))
+    if summary["complete"] and (summary["omitted"] or summary["omitted_episodes"]):
+        summary = runs.summary(run, from_us)
+    if not summary["complete"]:
+        raise RunNotReadyError(run)
+
+    def log(at_us: int) -> tuple[ClusterState, Entries]:
+        keyframe = reader.starting_keyframe(run, at_us=at_us - 1)
+        state = convert_in_thread(lambda: msgspec.msgpack.decode(keyframe.view), len(keyframe.view))
+        return state, map(msgspec.msgpack.decode, reader.wire_entries(run, keyframe.seq + 1, budget))
+
+    draft = draft_talk(summary, log, from_us, end_us)
+    draft.shortened |= any(at_us < from_us for at_us in actions_us)
+    return draft

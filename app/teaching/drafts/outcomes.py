@@ -1,0 +1,204 @@
+"""Read what a report omits because nothing went wrong: the results of operations, rollouts and tasks."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from typing import Any
+
+from app.i18n import translate_code
+from app.teaching.drafts.facts import Fact, Plain, sentence
+from app.vocabulary.base import ClusterState
+from app.vocabulary.ids import SECOND
+from app.vocabulary.state import fold
+from app.world.report.detectors.objects import is_rolled_out
+from app.world.wire import entry_as_dict
+
+SLOW_US, WAVE_US = 2_500_000, 2 * SECOND
+"""An operation that takes longer is reported as waiting. Tasks that start within one wave share a sentence."""
+_WORKLOADS = ("Deployment", "StatefulSet", "DaemonSet")
+_QUOTED = ("result-returned", "result-missing", "task-answered", "submission-failed", "node-reachable")
+
+
+def nodes_of(state: ClusterState, role: str, only_up: bool = False) -> list[str]:
+    """Return the machines of a role. Of the storage nodes, only the members count."""
+    members = configuration_of(state).get("members") if role == "storage" else None
+    return [
+        name
+        for name, node in state.get("node", {}).items()
+        if node.get("role") == role
+        and (not members or name in members)
+        and (node.get("state") == "up" or not only_up)
+    ]
+
+
+def configuration_of(state: ClusterState) -> Plain:
+    """Return the members and quorums that are in force."""
+    return state.get("configuration", {}).get("current", {})
+
+
+class Outcomes:
+    """Reads wire entries in order, from `state` on.
+
+    commands: by entry. replicas: by entry of a storage node's fault or repair, those that are up, and all.
+    episodes: by number, when each was first published, and its fields then.
+    keys: those that a user's operation named.
+    """
+
+    def __init__(self, state: ClusterState) -> None:
+        self.state, self.facts = state, list[Fact]()
+        self.commands: dict[int, Plain] = {}
+        self.replicas: dict[int, tuple[list[str], list[str]]] = {}
+        self.episodes: dict[int, tuple[int, Plain]] = {}
+        self.keys: dict[str, None] = {}
+        self._now_us = 0
+        self._operations: dict[tuple[str, int], tuple[Plain, Fact]] = {}
+        self._waves: dict[str, Fact] = {}
+        self._told: set[str] = set()
+        self._finished: set[str] = set()
+        self._handlers: dict[str, Callable[[Plain], None]] = {
+            **dict.fromkeys(_QUOTED, self._quote),
+            **dict.fromkeys(("machine-added", "machine-removed"), self._on_machine),
+            **dict.fromkeys(("client-answered", "object-applied"), self._on_response),
+            **dict.fromkeys(("node-killed", "node-restarted", "node-paused", "node-resumed"), self._on_node),
+            **dict.fromkeys(("command-taken", "nemesis-acted"), self._on_command),
+            "operation-invoked": self._on_invoked,
+            "operation-ended": self._on_ended,
+            "container-started": self._on_started,
+            "container-finished": self._on_finished,
+            "node-unreachable": lambda event: self._add(sentence("unreachable", **event), [event["node"]]),
+            "pod-evicted": self._on_evicted,
+            "job-finished": self._on_job_finished,
+            "configuration-in-force": self._on_configuration,
+        }
+
+    def read(self, entry: Sequence[Any]) -> None:
+        _, self._now_us, _, event, changes = entry
+        for kind, key, fields in changes:
+            if fields and kind in _WORKLOADS:
+                self._on_workload(kind, key, fields)
+            elif fields and kind == "backends":
+                self._on_backends(key, fields.get("rollout"))
+            elif fields and kind == "episode" and "kind" in fields:
+                self._on_episode(int(key), fields)
+        fold(self.state, changes)
+        if handler := self._handlers.get(event[0]):
+            handler(entry_as_dict(entry))
+
+    def _add(self, text: str, nodes: Sequence[str] = (), is_detail: bool = False) -> None:
+        """Add a fact about Kubernetes, unless it repeats one since the last command."""
+        if text not in self._told:
+            self._told.add(text)
+            role: Any = "detail" if is_detail else "effect"
+            self.facts.append(Fact(self._now_us, text, "kubernetes", nodes, role))
+
+    def _quote(self, event: Plain) -> None:
+        self._add(translate_code("event", event["type"], event), is_detail=event["type"] == "node-reachable")
+
+    def _on_command(self, event: Plain) -> None:
+        self.commands[event["seq"]] = event["command"] if isinstance(event["command"], dict) else {}
+        self._told.clear()
+        self._on_node(event)
+
+    def _on_node(self, event: Plain) -> None:
+        self.replicas[event["seq"]] = nodes_of(self.state, "storage", True), nodes_of(self.state, "storage")
+
+    def _on_configuration(self, event: Plain) -> None:
+        if event["number"]:
+            self.facts.append(Fact(self._now_us, sentence("members", **event), "consensus"))
+
+    def _on_machine(self, event: Plain) -> None:
+        if event["cause"] not in self.commands:
+            self._quote(event)
+
+    def _on_response(self, event: Plain) -> None:
+        if event.get("why") and event.get("status") != "unknown" and event.get("did") != "waiting":
+            self._add(sentence("rejected", why=event.get("message") or event["why"]))
+
+    def _on_invoked(self, event: Plain) -> None:
+        if command := self.commands.get(event["cause"]):
+            fields = {"client": event["client"], "operation": sentence("operation", **command)}
+            text = sentence("waiting", **fields)
+            waiting = Fact(self._now_us + SLOW_US, text, "consensus", [event["client"]], "detail")
+            self.facts.append(waiting)
+            self._operations[event["session"], event["number"]] = command | fields, waiting
+            self.keys |= {command["key"]: None} if "key" in command else {}
+
+    def _on_ended(self, event: Plain) -> None:
+        if found := self._operations.pop((event["session"], event["number"]), None):
+            fields, waiting = found
+            waiting.until_us = self._now_us
+            code = event["status"] if event["status"] in ("ok", "unknown") else "failed"
+            if code == "ok" and fields["type"] == "get-key":
+                code = "absent" if event["result"] is None else "read"
+            text = sentence(f"operation-{code}", **(event | fields))
+            self.facts.append(Fact(self._now_us, text, "consensus", [event["client"]]))
+
+    def _job_of(self, pod: str) -> str:
+        owners = self.state.get("Pod", {}).get(pod, {}).get("metadata", {}).get("ownerReferences") or ()
+        return next((one["name"] for one in owners if one["kind"] == "Job"), "")
+
+    def _on_started(self, event: Plain) -> None:
+        """Report where a Job's first tasks start, and those that follow an episode."""
+        if job := self._job_of(event["pod"]):
+            key = f"{job} {len(self.episodes)}"
+            if key not in self._waves:
+                self._waves[key] = Fact(self._now_us, "", "kubernetes", role="detail")
+                self.facts.append(self._waves[key])
+            wave = self._waves[key]
+            if self._now_us - wave.at_us <= WAVE_US and (key in self._told or not wave.text):
+                self._told.add(key)
+                wave.at_us, wave.nodes = self._now_us, sorted({*wave.nodes, event["node"]})
+                wave.text = sentence("started", job=job, nodes=wave.nodes, count=len(wave.nodes))
+
+    def _on_finished(self, event: Plain) -> None:
+        is_running = any(row[0] == event["pod"] for row in event["running"])
+        if not event["exit_code"] and not is_running and self._job_of(event["pod"]):
+            self._finished.add(event["pod"])
+
+    def _on_evicted(self, event: Plain) -> None:
+        self._add(sentence("evicted", node=event["node"]), [event["node"]], is_detail=True)
+        if event["pod"] in self._finished:
+            self._add(sentence("unreported", node=event["node"]))
+
+    def _on_job_finished(self, event: Plain) -> None:
+        if event["condition"] == "Complete":
+            self._add(sentence("job-complete", **event))
+
+    def _on_episode(self, number: int, fields: Plain) -> None:
+        if number not in self.episodes and fields["kind"] == "rollout-stalled":
+            kind, _, key = fields["affected"][0].partition("/")
+            if count := _ready(self.state.get(kind, {}).get(key, {})):
+                self._add(sentence("still-ready", kind=kind, name=key, count=count), is_detail=True)
+        self.episodes.setdefault(number, (self._now_us, dict(fields)))
+
+    def _on_workload(self, kind: str, key: str, new: Plain) -> None:
+        old = self.state.get(kind, {}).get(key)
+        if not old or not {"metadata", "spec"} <= new.keys():
+            return
+        fields = {"kind": kind, "name": key, "images": _images(new), "before": _images(old)}
+        replicas = [one["spec"].get("replicas", 1) for one in (old, new)]
+        if old["spec"].get("template") != new["spec"].get("template"):
+            self._add(sentence("rollout", **fields, same=fields["images"] == fields["before"]))
+            if "preStop" in str(new["spec"]) and "preStop" not in str(old["spec"]):
+                self._add(sentence("hook"))
+        elif replicas[0] != replicas[1]:
+            self._add(sentence("scaled", **fields, old=replicas[0], new=replicas[1]), is_detail=True)
+        elif is_rolled_out(kind, new) and not is_rolled_out(kind, old) and _ready(new):
+            self._add(sentence("ready", **fields, count=_ready(new)))
+
+    def _on_backends(self, key: str, rollout: Plain | None) -> None:
+        before = self.state.get("backends", {}).get(key, {}).get("rollout")
+        if not rollout or rollout["ongoing"] or rollout == before:
+            return
+        if rollout["ok"] and not rollout["failed"]:
+            self._add(sentence("lossless", count=rollout["ok"]))
+
+
+def _ready(workload: Plain) -> int:
+    status = workload.get("status") or {}
+    return int(status.get("readyReplicas") or status.get("numberReady") or 0)
+
+
+def _images(workload: Plain) -> list[str]:
+    containers = workload["spec"].get("template", {}).get("spec", {}).get("containers", ())
+    return [one.get("image", "") for one in containers]

@@ -1,0 +1,181 @@
+"""A drafted talk tells each action, its effect, its cost and the recovery."""
+
+import json
+
+import msgspec
+import pytest
+
+from app.formats.talk import parse_talk
+from app.i18n.language import use_locale
+from app.teaching.drafts import story
+from app.teaching.drafts.steps import CAPTION_CHARS
+from app.world.wire import encode_entry
+from tests.support.careless_run import BAD_ROLLOUT, WEB, careless_run, failing_job
+from tests.support.repetition import kill, leader, scripted
+from tests.support.web_service import deployment, manifest, service
+
+pytestmark = pytest.mark.slow
+WEBSITE = [
+    (10, "submit-manifest", {"manifest": manifest(service(), deployment())}),
+    (20, "set-requests", {"service": "web", "rate": 15}),
+]
+HOOK = {"spec": {"containers": [{"name": "web", "lifecycle": {"preStop": {"sleep": {"seconds": 6}}}}]}}
+SPLIT = [
+    (12, "partition", {"groups": [["s1", "s2", "w2"], ["s3", "s4", "s5", "w1", "api1"]]}),
+    (24, "put-key", {"client": "w1", "key": "x", "value": "7", "via": leader}),
+    (27, "put-key", {"client": "w2", "key": "x", "value": "9", "via": "s1"}),
+    (31, "heal-network", {}),
+]
+TASK = (12, "submit-tasks", {"count": 1, "name": "sum"})
+
+
+def node_of(name):
+    return lambda run: next(pod["spec"]["nodeName"] for key, pod in run.picture["Pod"].items() if name in key)
+
+
+def drafted(run):
+    summary, wires = run.summary, [encode_entry(entry) for entry in run.entries]
+    actions_us = [line["at_us"] for line in summary["lines"] if line["kind"] == "action"]
+    from_us = story.story_start_us(actions_us, summary["to_us"])
+    draft = story.draft_talk(
+        summary, lambda _: ({}, map(msgspec.msgpack.decode, wires)), from_us, summary["to_us"]
+    )
+    parse_talk(msgspec.to_builtins(draft.talk), summary["to_us"])
+    assert all(0 < len(step.caption) <= CAPTION_CHARS for step in draft.talk.steps)
+    return draft
+
+
+STORIES = {
+    "split brain": (
+        SPLIT,
+        50,
+        [
+            "s1, s2 and w2 (2 of 5 replicas)",
+            "split brain: s1 and s5",
+            "x=7 was committed",
+            "no answer to its write x=9",
+            "was healed",
+            "x=9 was overwritten",
+            "holds x=7. In total: 4.8 s of downtime",
+        ],
+    ),
+    "failed rollout": (
+        [*WEBSITE, (25, "api-request", BAD_ROLLOUT), (50, "undo-rollout", WEB)],
+        80,
+        [
+            "has stalled: a container keeps exiting. Deployment web still has 3 ready pods",
+            "roll back",
+            "All 3 pods",
+            "no outage and no failed request",
+        ],
+    ),
+    "lost task": (
+        [TASK, kill(16, node_of("sum"))],
+        70,
+        [
+            "started work on c5",
+            "is interrupted",
+            "noticed that c5",
+            "another attempt",
+            "completed",
+            "c5 is down. In total: no outage and 1 rerun",
+        ],
+    ),
+    "isolated task": (
+        [TASK, (16, "isolate-node", {"node": node_of("sum")}), (50, "heal-network", {})],
+        70,
+        ["c5 was isolated", "had finished on c5", "completed"],
+    ),
+    "website": (
+        [
+            *WEBSITE,
+            (25, "set-image", WEB | {"image": "web:v2"}),
+            (50, "api-request", BAD_ROLLOUT | {"object": json.dumps({"spec": {"template": HOOK}})}),
+            kill(80, node_of("web")),
+        ],
+        120,
+        [
+            "web:v2 instead of nginx",
+            "1 failed request",
+            "was requested: preStop",
+            "cost 6 failed",
+            "c5 was killed",
+            "cost 33 failed",
+            "40 failed",
+        ],
+    ),
+    "lost quorum": (
+        [
+            kill(12),
+            kill(13, "s2"),
+            kill(14, "s3"),
+            (15, "put-key", {"client": "w1", "key": "x", "value": "2"}),
+            (30, "restart-node", {"node": "s2"}),
+        ],
+        50,
+        [
+            "4 of 5",
+            "2 of 5. Too few replicas",
+            "ended without a confirmation",
+            "s2 was restarted",
+            "stopped writes for 18 s",
+            "holds x=1",
+        ],
+    ),
+    "failed job": (
+        [(12, "submit-manifest", {"manifest": failing_job()})],
+        80,
+        ["exited with code 3", "BackoffLimitExceeded", "3 failed tasks and 2 reruns"],
+    ),
+    "no recovery": ([kill(12)], 13, ["was killed", "s1 is down. No leader can commit"]),
+    "nothing": ([], 15, ["s1 is the leader"]),
+}
+
+
+@pytest.mark.parametrize("name", STORIES)
+def test_story_is_told_in_order(name):
+    actions, until_s, phrases = STORIES[name]
+    run = scripted(actions, until_s)
+    draft = drafted(run)
+    captions = iter(step.caption for step in draft.talk.steps)
+    for phrase in phrases:
+        assert any(phrase in caption for caption in captions), phrase
+    assert not draft.shortened
+    with use_locale("zh"):
+        assert all(step.caption.endswith("。") for step in drafted(run).talk.steps)
+
+
+@pytest.mark.parametrize("scenario", ["explore", "explore:raft"])
+def test_step_stops_while_the_stage_shows_its_caption(scenario):
+    run = scripted(SPLIT, 50, scenario=scenario)
+    steps, episodes = drafted(run).talk.steps, {one.kind: one for one in run.report().episodes}
+    for kind, phrase in {"no-leader": "No leader can", "two-leaders": "is a split brain"}.items():
+        [step] = [step for step in steps if phrase in step.caption]
+        assert episodes[kind].from_us <= step.at_us < episodes[kind].to_us
+    assert {step.emphasis for step in steps} == {"consensus"}
+
+
+def test_only_the_latest_actions_are_told(monkeypatch):
+    monkeypatch.setattr(story, "QUIET_US", 20_000_000)
+    steps = drafted(scripted([kill(10), kill(40, "c6")], 45)).talk.steps
+    assert "s1 is down" in steps[0].caption
+    assert steps[1].caption == "c6 was killed."
+    assert steps[-1].caption.endswith("In total: no outage.")
+
+
+@pytest.mark.parametrize(("limit", "value"), [("STEPS_MAX", 2), ("ENTRIES_MAX", 300)])
+def test_shortened_story_says_so_and_has_no_totals(monkeypatch, limit, value):
+    monkeypatch.setattr(story, limit, value)
+    draft = drafted(scripted(SPLIT, 50))
+    assert draft.shortened
+    assert draft.talk.steps[-1].caption.endswith("The run continues after this step.")
+
+
+@pytest.mark.parametrize("seed", range(3))
+def test_every_action_of_a_random_run_has_a_step(seed):
+    run = careless_run(seed, actions=10)
+    steps = drafted(run).talk.steps
+    for line in run.summary["lines"]:
+        assert line["kind"] != "action" or any(0 <= step.at_us - line["at_us"] < 2.2e6 for step in steps), (
+            line
+        )
