@@ -116,7 +116,10 @@ export class AppState {
   /** The demo's step whose highlight and emphasis the stage shows. A detour keeps only the emphasis. */
   talkStep = $derived.by(() => {
     const step = this.lesson?.model.talk?.steps[this.lesson.step];
-    return this.draftStep ?? (step && !this.onLessonRecording ? { ...step, highlight: [] } : step);
+    return (
+      this.draftStep ??
+      (step && !this.onLessonRecording ? { ...step, highlight: [], comparison: null } : step)
+    );
   });
   /** Machines that a step or a lesson highlights without selecting them. */
   highlighted: ReadonlySet<string> = $derived(

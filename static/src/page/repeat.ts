@@ -1,11 +1,16 @@
 /** Repeats a run with a change, or runs a built-in experiment, and opens the comparison. */
 import type { RepeatOptions, RunChange, RunPair } from '../contract/rest.gen';
 import { formatMessage, type FieldsOf } from '../i18n';
+import { can } from '../wire/backend';
 import { getJson, postJson, runPath } from '../wire/rest';
 import { retryWithBackoff } from '../wire/retry';
 import { navigate } from '../wire/root';
 import { sideBySideLink } from './address';
 import { rememberOwnRun } from './own_runs';
+
+export const SEEDS = 20;
+/** A browser simulates several times more slowly. Fewer than ten seeds would rarely support a verdict. */
+export const firstSeeds = (): number => (can('network') ? SEEDS : 10);
 
 export const compareText = (code: string, fields?: FieldsOf): string =>
   formatMessage('compare', code, fields);

@@ -5,8 +5,8 @@ The result of a comparison: one sentence, the inputs and figures that differ, an
 <script lang="ts">
   import type { ComparedFigure } from '../contract/rest.gen';
   import { ui } from '../i18n';
-  import { compareText } from '../page/repeat';
-  import { SEEDS, type Comparison } from './comparison.svelte';
+  import { compareText, SEEDS } from '../page/repeat';
+  import type { Comparison } from './comparison.svelte';
 
   let { comparison, names, canAct }: { comparison: Comparison; names: readonly string[]; canAct: boolean } =
     $props();

@@ -1,14 +1,11 @@
 /** The comparison of two runs, with its seeds and the one that is being watched. */
 import type { Difference, OpenedSeed, RepeatOptions, RunChange, RunComparison } from '../contract/rest.gen';
-import { fetchRepeatOptions, repeatRun } from '../page/repeat';
-import { can } from '../wire/backend';
+import { rememberComparison } from '../demos/comparison';
+import { fetchRepeatOptions, firstSeeds, repeatRun } from '../page/repeat';
 import { errorText } from '../wire/request_error';
 import { deleteJson, getJson, postJson, runPath } from '../wire/rest';
 import { poll, retryWithBackoff } from '../wire/retry';
 
-export const SEEDS = 20;
-/** A browser simulates several times more slowly. Fewer seeds would rarely support a verdict. */
-const FIRST_SEEDS_IN_BROWSER = 10;
 const POLL_MS = 400;
 
 export class Comparison {
@@ -40,7 +37,7 @@ export class Comparison {
     }
   }
 
-  startSeeds(seeds = can('network') ? SEEDS : FIRST_SEEDS_IN_BROWSER): Promise<void> {
+  startSeeds(seeds = firstSeeds()): Promise<void> {
     this.#hasStarted = true;
     return this.#attempt(async () => void this.#follow(await postJson(this.#seedsPath(), { seeds })));
   }
@@ -94,6 +91,7 @@ export class Comparison {
       POLL_MS,
       { first, isWanted: () => this.#polling === token },
     ).catch((error: unknown) => (this.problem = errorText(error)));
+    if (this.result?.verdict) rememberComparison(this.result);
   }
 
   async #attempt(work: () => Promise<void>): Promise<void> {

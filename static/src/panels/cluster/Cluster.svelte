@@ -5,6 +5,7 @@ with it. During a lesson, `app.look` selects its layers and highlights. The canv
 the list.
 -->
 <script lang="ts">
+  import ComparisonSlide from '../../demos/ComparisonSlide.svelte';
   import { following } from '../../follow/following.svelte';
   import RuleCard from '../../follow/RuleCard.svelte';
   import { formatMessage } from '../../i18n';
@@ -220,7 +221,8 @@ the list.
       {formatMessage('stage', 'back')}
     </button>
   {/if}
-  {#if stageView.mode === 'list'}<NodeList />
+  {#if app.talkStep?.comparison}<ComparisonSlide comparison={app.talkStep.comparison} />
+  {:else if stageView.mode === 'list'}<NodeList />
   {:else if !isDrawing}<Machines />{#if hasCompute}<div class="strip"><Work brief /></div>{/if}
   {:else}
     <div

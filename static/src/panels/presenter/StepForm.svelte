@@ -10,6 +10,7 @@ The fields of the demo editor's selected step.
   import { nodesOf } from '../../model/state';
   import { useApp } from '../../page/app.svelte';
   import { FOCUSES } from '../../page/focus.svelte';
+  import AddComparison from './AddComparison.svelte';
 
   const PLAYED_US = [0, 2_000_000, 5_000_000, 15_000_000, null];
 
@@ -91,6 +92,7 @@ The fields of the demo editor's selected step.
       </select>
     </label>
   </div>
+  <AddComparison {draft} />
 </div>
 
 <style>
