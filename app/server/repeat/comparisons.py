@@ -27,6 +27,7 @@ from app.server.jobs.processes import Processes
 from app.server.jobs.service import Jobs
 from app.server.repeat.record import Record
 from app.server.repeat.repetitions import CACHED_MAX, Repetitions, Request, content_id, decode_outcomes
+from app.world.version import BEHAVIOUR
 
 NAMED_MAX = 2
 INPUTS_MAX = 200
@@ -76,7 +77,7 @@ class RunComparisons:
             "seeds": comparison.seeds,
             "error": job.error if job else "",
         }
-        return described | progress | {"simulation_version": int(self._runs.engine.core_version)}
+        return described | progress | {"simulation_version": BEHAVIOUR}
 
     @writes
     def begin(self, one: str, other: str, until_us: int | None, seeds: int) -> None:
