@@ -50,7 +50,7 @@ STORIES = {
         SPLIT,
         50,
         [
-            "s1, s2 and w2 (2 of 5 replicas)",
+            "s1, s2 and w2 (replicas: 2 of 5)",
             "split brain: s1 and s5",
             "x=7 was committed",
             "no answer to its write x=9",
@@ -127,7 +127,9 @@ STORIES = {
         80,
         ["exited with code 3", "BackoffLimitExceeded", "3 failed tasks and 2 reruns"],
     ),
-    "no recovery": ([kill(12)], 13, ["was killed", "s1 is down. No leader can commit"]),
+    "no recovery": ([kill(12)], 13, ["was killed", "writes must wait. s1 is down"]),
+    "local read": ([(10, "get-key", {"client": "w1", "key": "x", "replica": "s2"})], 14, ["w1 read x=1."]),
+    "lasting fault": ([(10, "fill-disk", {"node": "s5"})], 14, ["s5's disk", "fault is active"]),
     "nothing": ([], 15, ["s1 is the leader"]),
 }
 

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 import msgspec
 
 from app.formats.talk import Emphasis
-from app.i18n import has_message
+from app.i18n import has_message, translate_code
 from app.teaching.drafts.facts import Fact, Plain, sentence
 from app.teaching.drafts.outcomes import Outcomes
 from app.vocabulary.ids import SECOND
@@ -121,6 +121,8 @@ def episode_facts(
     arguments = episode_arguments(msgspec.convert(episode, Episode)) | {"costs": costs}
     if kind in _LEADERLESS and to_us not in led_us:
         return
+    if kind == "requests-failing":
+        arguments["how"] = translate_code("request", f"reason-{episode['reason']}")
     if has_end:
         text = sentence(f"after-{kind}", **arguments, length_us=to_us - from_us)
         yield Fact(to_us, sentence("cost", text=text, costs=costs) if costs else text, _emphasis(kind))

@@ -16,6 +16,7 @@ from app.world.wire import entry_as_dict
 SLOW_US, WAVE_US = 2_500_000, 2 * SECOND
 """An operation that takes longer is reported as waiting. Tasks that start within one wave share a sentence."""
 _WORKLOADS = ("Deployment", "StatefulSet", "DaemonSet")
+_DECREE = ("vote-opened", "value-chosen", "vote-abandoned", "decision-known")
 _QUOTED = ("result-returned", "result-missing", "task-answered", "submission-failed", "node-reachable")
 
 
@@ -34,6 +35,10 @@ def nodes_of(state: ClusterState, role: str, only_up: bool = False) -> list[str]
 def configuration_of(state: ClusterState) -> Plain:
     """Return the members and quorums that are in force."""
     return state.get("configuration", {}).get("current", {})
+
+
+def is_single_decree(state: ClusterState) -> bool:
+    return bool(state["run"]["run"]["constants"].get("protocol") == "singledecree")
 
 
 class Outcomes:
@@ -61,6 +66,7 @@ class Outcomes:
             **dict.fromkeys(("client-answered", "object-applied"), self._on_response),
             **dict.fromkeys(("node-killed", "node-restarted", "node-paused", "node-resumed"), self._on_node),
             **dict.fromkeys(("command-taken", "nemesis-acted"), self._on_command),
+            **dict.fromkeys(_DECREE, self._on_decree),
             "operation-invoked": self._on_invoked,
             "operation-ended": self._on_ended,
             "container-started": self._on_started,
@@ -93,6 +99,11 @@ class Outcomes:
 
     def _quote(self, event: Plain) -> None:
         self._add(translate_code("event", event["type"], event), is_detail=event["type"] == "node-reachable")
+
+    def _on_decree(self, event: Plain) -> None:
+        if is_single_decree(self.state):
+            text = translate_code("event", event["type"], event)
+            self.facts.append(Fact(self._now_us, text, "consensus", [event["node"]]))
 
     def _on_command(self, event: Plain) -> None:
         self.commands[event["seq"]] = event["command"] if isinstance(event["command"], dict) else {}
@@ -129,6 +140,8 @@ class Outcomes:
             waiting.until_us = self._now_us
             code = event["status"] if event["status"] in ("ok", "unknown") else "failed"
             if code == "ok" and fields["type"] == "get-key":
+                if isinstance(event["result"], dict):  # A read from a replica's own state.
+                    event["result"] = event["result"].get("value")
                 code = "absent" if event["result"] is None else "read"
             text = sentence(f"operation-{code}", **(event | fields))
             self.facts.append(Fact(self._now_us, text, "consensus", [event["client"]]))

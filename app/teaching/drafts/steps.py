@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Sequence
 
 from app.formats.talk import HIGHLIGHTS_MAX, NOTES_MAX, TalkStep
@@ -12,12 +13,12 @@ from app.vocabulary.ids import MS, SECOND
 CAPTION_CHARS = 300
 """The editor's limit, which fits below the stage."""
 TOGETHER_US, SETTLE_US, LEAD_IN_US = 1_500 * MS, 600 * MS, 5 * SECOND
+_SPACE_IN_CHINESE = re.compile("(?<=[\u4e00-\u9fff]) (?=[\u4e00-\u9fff])")
 
 
 def caption_of(texts: Iterable[str]) -> str:
-    return "".join(
-        sentence("sentence", text=without_full_stop(text)) for text in dict.fromkeys(texts)
-    ).strip()
+    caption = "".join(sentence("sentence", text=without_full_stop(text)) for text in dict.fromkeys(texts))
+    return _SPACE_IN_CHINESE.sub("", caption).strip()
 
 
 def group_facts(facts: Iterable[Fact]) -> list[list[Fact]]:

@@ -11,10 +11,10 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from app.formats.talk import Talk
-from app.i18n import translate_code
+from app.i18n import has_message, translate_code
 from app.teaching.drafts.facts import Fact, Plain, common_emphasis, sentence
 from app.teaching.drafts.narration import describe_state, episode_facts, is_notable, line_facts
-from app.teaching.drafts.outcomes import Outcomes, configuration_of, nodes_of
+from app.teaching.drafts.outcomes import Outcomes, configuration_of, is_single_decree, nodes_of
 from app.teaching.drafts.steps import group_facts, step_of
 from app.vocabulary.base import ClusterState
 from app.vocabulary.ids import SECOND
@@ -132,7 +132,13 @@ def _ongoing(episodes: list[Plain], at_us: int) -> list[Plain]:
 def _introduction(state: ClusterState, facts: list[Fact]) -> list[str]:
     emphasis, compute, texts = common_emphasis(facts), nodes_of(state, "compute"), []
     if emphasis != "kubernetes" and (quorum := configuration_of(state).get("q2")):
-        texts.append(sentence("storage", count=len(nodes_of(state, "storage")), quorum=quorum))
+        texts.append(
+            sentence(
+                "acceptors" if is_single_decree(state) else "storage",
+                count=len(nodes_of(state, "storage")),
+                quorum=quorum,
+            )
+        )
     if emphasis != "consensus" and compute:
         texts.append(sentence("compute", count=len(compute)))
     return texts + _leader(state, facts) or [sentence("start")]
@@ -148,21 +154,26 @@ def _condition(state: ClusterState, outcomes: Outcomes, episodes: list[Plain], a
     texts, keys = [], state.get("key", {})
     if values := [f"{key}={keys[key]['value']}" for key in outcomes.keys if key in keys][:LISTED_MAX]:
         texts.append(sentence("values", values=values))
-    wrong = [
-        translate_code("episode", f"fault-{one['kind']}", one["details"] | {"affected": one["affected"]})
-        for one in state.get("problem", {}).values()
-        if one["kind"] not in ("episode", "fault")
-    ]
-    shown = state.get("episode", {})
-    wrong += [describe_state(one | shown.get(str(one["number"]), {})) for one in _ongoing(episodes, at_us)]
+    ongoing = sorted(_ongoing(episodes, at_us), key=lambda one: one["severity"] != "outage")
+    wrong = [describe_state(one | state.get("episode", {}).get(str(one["number"]), {})) for one in ongoing]
+    wrong += [_fault_text(one) for one in state.get("problem", {}).values() if one["kind"] != "episode"]
     if len(wrong) > LISTED_MAX:
         wrong[LISTED_MAX - 1 :] = [sentence("more-problems", count=len(wrong) - LISTED_MAX + 1)]
     return texts + wrong
 
 
+def _fault_text(problem: Plain) -> str:
+    arguments = problem["details"] | {"affected": problem["affected"]}
+    if has_message(f"episode-fault-{problem['kind']}"):
+        return translate_code("episode", f"fault-{problem['kind']}", arguments)
+    return sentence("fault", **arguments)
+
+
 def _are_totals_known(summary: Plain, episodes: list[Plain], from_us: int, end_us: int) -> bool:
     """An episode's cost cannot be divided between the story and the rest of the run."""
     continues = _ongoing(episodes, end_us) and summary["to_us"] > end_us + 1
+    if summary["figures"]["availability"]["uptime_ppm"] is None:
+        return False
     is_partial = summary["omitted"] or summary["omitted_episodes"] or summary["partial"]
     return not (is_partial or continues or any(one["from_us"] < from_us for one in episodes))
 
@@ -171,8 +182,6 @@ def _totals(summary: Plain, episodes: list[Plain], from_us: int) -> str:
     costs = sum((Counter(one["cost"]) for one in episodes), Counter[str]())
     downtime_us = sum(one["length_us"] for one in summary["outages"] if one["at_us"] >= from_us)
     parts = [sentence("downtime", length_us=downtime_us) if downtime_us else sentence("no-outage")]
-    if summary["figures"]["availability"]["uptime_ppm"] is None:
-        return sentence("never-led")
     parts += cost_texts({**costs, "downtime_us": 0})
     if summary["services"] and not costs["failed_requests"]:
         parts.append(sentence("no-failed-request"))

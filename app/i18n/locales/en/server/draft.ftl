@@ -18,12 +18,11 @@ draft-totals = In total: { $costs }
 draft-downtime = { $length_us } of downtime
 draft-no-outage = no outage
 draft-no-failed-request = no failed request
-draft-never-led = Availability was not measured
 
 draft-partition = A partition cut off { $one } from { $others }
 draft-side = { $nodes }{ $count ->
     [0] { "" }
-   *[other] { " " }({ $count } of { $total } replicas)
+   *[other] { " " }(replicas: { $count } of { $total })
   }
 draft-others = { $count } other nodes
 draft-replicas = Replicas running: { $up } of { $count }
@@ -78,7 +77,7 @@ draft-after-workload-down = The outage of { $affected } ended after { $length_us
 draft-after-workload-not-started = The wait for { $affected } to start ended after { $length_us }
 draft-after-rollout-stalled = The stall of { $affected } ended after { $length_us }
 draft-after-pods-not-ready = { $affected } had lacked pods for { $length_us }
-draft-after-requests-failing = That burst of failures at { $affected } lasted { $length_us }
+draft-after-requests-failing = The burst of failures at { $affected } ({ $how }) ended after { $length_us }
 draft-after-task-unschedulable = { $affected } had waited { $length_us } for a node
 draft-after-task-interrupted = The interruption had held up { $affected } for { $length_us }
 draft-after-task-backoff = { $affected } had waited { $length_us } to retry
@@ -89,3 +88,5 @@ draft-still-ready = { $kind } { $name } still has { $count } ready { $count ->
     [one] pod
    *[other] pods
   }
+draft-fault = An injected fault is active{ OPTIONAL($affected, before: " on ") }
+draft-acceptors = A value is chosen once a quorum of the acceptors ({ $quorum } of { $count }) has accepted it in one ballot
