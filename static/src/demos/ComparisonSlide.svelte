@@ -18,7 +18,7 @@ A step's What if comparison, which covers the stage: the verdict, and for each f
 </script>
 
 <div class="frame" data-comparison>
-  <div class="comparison">
+  <div class="comparison" class:few={figures.length <= 2}>
     <h2>{textOf(sentence)}</h2>
     <div class="figures">
       {#each figures.slice(0, DRAWN_MAX) as { label, texts, values, trend, remark }, row (row)}
@@ -64,6 +64,12 @@ A step's What if comparison, which covers the stage: the verdict, and for each f
     line-height: 1.25;
     overflow-wrap: anywhere;
   }
+  .few {
+    font-size: max(14px, min(2cqw, 4.6cqh));
+  }
+  .few .track {
+    height: 1.5em;
+  }
   h2 {
     font-size: 1.35em;
     font-weight: 700;
@@ -100,6 +106,7 @@ A step's What if comparison, which covers the stage: the verdict, and for each f
   .track div {
     height: 100%;
     background: var(--line-strong);
+    opacity: 0.6;
   }
   .second div {
     background: var(--p1);

@@ -47,7 +47,9 @@ Draws each step of an offline page's demo as a slide for printing. It runs in a 
     <section data-stage><Cluster /></section>
     <CaptionBand
       title={textOf(talk.title)}
-      position={ui('lesson-step', { step: number, steps: talk.steps.length })}
+      position="{ui('lesson-step', { step: number, steps: talk.steps.length })} · {(
+        app.draftStep.at_us / 1e6
+      ).toFixed(1)} s"
       caption={textOf(app.draftStep.caption)}
       source={textOf(talk.source)}
       big

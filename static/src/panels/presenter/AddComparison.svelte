@@ -32,6 +32,7 @@ Adds a step that shows a What if comparison: a suggested change of the talk's ru
   function add(comparison: StepComparison, caption: string): void {
     const { at_us, emphasis } = draft.talk.steps.at(-1)!;
     draft.add({ ...newStep(at_us, caption.slice(0, LIMITS.caption)), emphasis, play_us: 0, comparison });
+    void app.seek(() => app.timeline.seekUs(at_us));
   }
 
   async function compare(change: RunChange, caption: string): Promise<void> {

@@ -1,0 +1,38 @@
+"""A drafted talk gets a What if step, which the offline page and its printout show."""
+
+import pytest
+from playwright.sync_api import expect
+
+from tests.browser.messages import text
+from tests.browser.settling import advance, settled
+from tests.support.accessibility import axe_violations
+
+
+def click(page, message):
+    page.get_by_role("button", name=text(message), exact=True).click()
+
+
+@pytest.mark.patient
+def test_comparison_step_is_shown_offline_and_printed(new_page, server, tmp_path):
+    page, offline = new_page(1366, 650, layout="overview"), new_page(offline=True)
+    page.goto(f"{server.url}/r/{server.create_run(scenario='explore', playing=False)}")
+    advance(page, server, 10)
+    click(page, "ui-overview-kill-leader")
+    advance(page, server, 10)
+    for button in ("ui-present", "ui-demo-make-this", "compare-add-step"):
+        click(page, button)
+    page.get_by_role("menuitem").first.click()
+    verdict = page.locator("[data-comparison] h2").inner_text()
+    expect(page.locator("[data-comparison] .track").first.locator("i")).to_have_count(20)
+    assert axe_violations(settled(page)) == []
+    click(page, "ui-nav-share")
+    with page.expect_download() as saved:
+        page.get_by_role("link", name=text("ui-share-download", file="HTML")).click()
+    saved.value.save_as(tmp_path / "talk.html")
+
+    offline.goto((tmp_path / "talk.html").as_uri())
+    expect(offline.locator(".present .caption")).to_contain_text("s1 is the leader")
+    settled(offline).evaluate("dispatchEvent(new Event('beforeprint'))")
+    slides = offline.locator(".slide")
+    expect(slides.nth(1)).to_contain_text("The leader s1 was killed")
+    expect(slides.last.locator("[data-comparison] h2")).to_have_text(verdict)
