@@ -102,7 +102,8 @@ class Outcomes:
 
     def _on_decree(self, event: Plain) -> None:
         if is_single_decree(self.state):
-            text = translate_code("event", event["type"], event)
+            is_chosen = event["type"] == "value-chosen"
+            text = sentence("chosen", **event) if is_chosen else translate_code("event", event["type"], event)
             self.facts.append(Fact(self._now_us, text, "consensus", [event["node"]]))
 
     def _on_command(self, event: Plain) -> None:

@@ -24,7 +24,10 @@ draft-side = { $nodes }{ $count ->
     [0] { "" }
    *[other] { " " }(replicas: { $count } of { $total })
   }
-draft-others = { $count } other nodes
+draft-others = { $count } other { $count ->
+    [one] node
+   *[other] nodes
+  }
 draft-replicas = Replicas running: { $up } of { $count }
 draft-members = The members are now { $members }, and a write needs { $q2 }
 draft-action-put-key = The client { $client } sent the write { $key }={ $value }{ OPTIONAL($via, before: " to ") }
@@ -90,3 +93,4 @@ draft-still-ready = { $kind } { $name } still has { $count } ready { $count ->
   }
 draft-fault = An injected fault is active{ OPTIONAL($affected, before: " on ") }
 draft-acceptors = A value is chosen once a quorum of the acceptors ({ $quorum } of { $count }) has accepted it in one ballot
+draft-chosen = A quorum accepted “{ $value }” in ballot { $ballot }, so it is chosen
