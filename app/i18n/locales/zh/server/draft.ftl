@@ -75,4 +75,4 @@ draft-hook = 只有新 Pod 带有 preStop 钩子，因此它保护不了这一�
 draft-still-ready = { $kind } { $name } 仍有 { $count } 个就绪的 Pod
 draft-fault = { OPTIONAL($affected, after: " 上") }仍有注入的故障
 draft-acceptors = { $count } 个接受者中有 { $quorum } 个在同一轮中接受某个值，该值即被选定
-draft-chosen = 法定人数在选票 { $ballot } 中接受了“{ $value }”，该值已被选定
+draft-chosen = 法定人数以提案编号 { $ballot } 接受了“{ $value }”，该值已被选定
