@@ -25,6 +25,7 @@ from app.world.registry import decode_command
 from app.world.scenario import Scenario, to_plain
 from app.world.services.protocol import RequestSettings
 
+NAMED_MAX = 2
 _SHORT_PATHS = {path for setting in SETTINGS.values() for path in setting.paths}
 _UNLISTED = (
     "name",
@@ -56,6 +57,19 @@ def differing_inputs(one: Plan, other: Plan, by_number: bool) -> list[Input]:
     if one.seed != other.seed:
         found.append(_input("seed", str(one.seed), str(other.seed)))
     return list({(one.label, *one.values): one for one in found}.values())
+
+
+def distinct_changes(inputs: Sequence[Input]) -> list[tuple[str, ...]]:
+    """Return the two names of each input that does not follow from another, without repeats."""
+    return list(dict.fromkeys(tuple(one.names) for one in inputs if not one.is_implied))
+
+
+def side_names(changes: Sequence[tuple[str, ...]]) -> list[str]:
+    """Name both sides after the first few of `distinct_changes`."""
+    more = ["…"] * (len(changes) > NAMED_MAX)
+    return [
+        translate("episode-comma").join([*side, *more]) for side in zip(*changes[:NAMED_MAX], strict=True)
+    ]
 
 
 def recorded_text(step: Step) -> str:

@@ -8,7 +8,7 @@ from dataclasses import dataclass, field
 
 import msgspec
 
-from app.experiments.repeat.inputs import differing_inputs, meaning
+from app.experiments.repeat.inputs import differing_inputs, distinct_changes, meaning, side_names
 from app.experiments.repeat.plan import ENTRIES_MAX, SEEDS, Plain, Plan, RepeatError
 from app.experiments.repeat.text import conclude, parting_us, problem_text
 from app.experiments.repeat.timing import estimate_entries
@@ -29,7 +29,6 @@ from app.server.repeat.record import Record
 from app.server.repeat.repetitions import CACHED_MAX, Repetitions, Request, content_id, decode_outcomes
 from app.world.version import BEHAVIOUR
 
-NAMED_MAX = 2
 INPUTS_MAX = 200
 
 
@@ -166,13 +165,9 @@ def _simulate_seeds(comparison: Comparison, pool: WorkerPool) -> Task[None]:
 def _describe(comparison: Comparison, pairs: list[list[Outcome]], is_final: bool, names: list[str]) -> Plain:
     plans, request = comparison.plans, comparison.request
     inputs = differing_inputs(plans[0], plans[1], request is not None)
-    distinct = list(dict.fromkeys(tuple(one.names) for one in inputs if not one.is_implied))
+    distinct = distinct_changes(inputs)
     if distinct:
-        more = ["…"] * (len(distinct) > NAMED_MAX)
-        names = [
-            translate("episode-comma").join([*side, *more])
-            for side in zip(*distinct[:NAMED_MAX], strict=True)
-        ]
+        names = side_names(distinct)
     elif request:
         names = [translate("repeat-name-original"), translate("repeat-name-unchanged")]
     conclusion = conclude(plans, names, pairs or [comparison.outcomes], is_final)
