@@ -28,7 +28,7 @@ from tests.support.server import ROOT
 
 FOLDER = ROOT / "static" / "src" / "demos" / "pictures"
 THEMES = ("light", "dark")
-DIFFER_AT_THE_END = ("raft-figure-8-bug", "raft-figure-8-rule")
+STEPS_BEFORE_THE_END = {"raft-figure-8-bug": 0, "raft-figure-8-rule": 0, "tour": 20, "kill-the-leader": 2}
 LESSON_STEPS = {
     "log-with-holes": 1,
     "possible-logs": 3,
@@ -74,7 +74,7 @@ def addresses(demos: dict[str, DemoFile], lessons: dict[str, LessonFile]) -> Ite
     for name, demo in demos.items():
         # Most demos have caused their failure halfway through, and not yet repaired it.
         steps = len(record_demo(demo).recording.steps)
-        yield name, f"demo={name}&step={steps if name in DIFFER_AT_THE_END else steps // 2 + 1}"
+        yield name, f"demo={name}&step={steps - STEPS_BEFORE_THE_END.get(name, (steps - 1) // 2)}"
     for name, file in lessons.items():
         yield (
             name,

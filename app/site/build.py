@@ -171,7 +171,7 @@ def _record_demo(file: DemoFile, cache: Cache) -> RecordedScript:
     """Record a demo. The user's own are not cached, because they may depend on other files."""
     if file.demo.id not in known_demos():
         return record_demo(file)
-    return _cached(file.source.text, partial(record_demo, file), cache)
+    return prerecorded(file) or _cached(file.source.text, partial(record_demo, file), cache)
 
 
 def _cached(script: str, record: Callable[[], RecordedScript], cache: Cache) -> RecordedScript:
@@ -241,7 +241,9 @@ def _add_demo(files: SiteFiles, file: DemoFile, recorded: RecordedScript) -> Pla
     demo = file.demo
     lesson = describe_demo(demo, ID_PREFIX + demo.id, recorded)
     lesson |= {"subject": demo.subject, "order": demo.order, "then": demo.then and ID_PREFIX + demo.then}
-    return _add_recording(files, lesson, recorded, demo.build_scenario(), seed_of(demo))
+    if demo.id in known_demos():  # Only the user's own notes are private.
+        lesson["talk"] = msgspec.to_builtins(recorded.talk)
+    return _add_recording(files, lesson, recorded, file.scenario(), seed_of(demo))
 
 
 def _add_recording(

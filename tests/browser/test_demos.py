@@ -210,7 +210,7 @@ def test_gallery_shows_every_demo_and_presents_the_current_cluster(
     # Other tests may have made demos, which have no picture.
     cards = page.get_by_role("main").get_by_role("listitem").filter(has=page.locator("img"))
     expect(cards).to_have_count(len(demos))
-    expect(cards.first).to_contain_text(localize(demos["kill-the-leader"].demo.about, "en"))
+    expect(cards.first).to_contain_text(localize(demos["tour"].demo.about, "en"))
     expect(cards.first.locator("img")).to_have_js_property("naturalWidth", 560)
     shot(page, "gallery")
     page.get_by_role("button", name=text("ui-picker-live")).click()

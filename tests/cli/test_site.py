@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import gzip
 import json
 import re
 from pathlib import Path
@@ -10,9 +11,11 @@ import pytest
 from click.testing import CliRunner, Result
 
 from app.cli.groups import root
+from app.site.build import write_site
 from app.site.files import MANUAL_MARKER
 from tests.support.registry import use_registry
 from tests.support.valid_lesson import VALID_LESSON
+from tests.teaching.harness import demo_of
 
 
 @pytest.fixture(autouse=True)
@@ -139,3 +142,13 @@ def test_unknown_scenario_is_reported_before_any_download(
     assert result.exit_code == 2
     assert "SYNOD_SCENARIO: " in result.output
     assert "Downloading" not in result.output
+
+
+@pytest.mark.parametrize("talk", ["tour", "mine"])
+def test_recorded_talk_has_its_comparison_and_only_builtin_notes(talk: str) -> None:
+    write_site(
+        Path("out"), [], [demo_of({"say": "a", "notes": "an aside", "experiment": "security"}, id=talk)]
+    )
+    recorded = b"".join(gzip.decompress(path.read_bytes()) for path in Path("out").rglob("*.bin"))
+    assert b"with authentication" in recorded
+    assert (b"an aside" in recorded) == (talk == "tour")

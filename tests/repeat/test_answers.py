@@ -4,13 +4,18 @@ from __future__ import annotations
 
 from statistics import fmean
 
+import msgspec
 import pytest
 
 from app.experiments.repeat.change import Change, both_sides, validated
-from app.experiments.repeat.inputs import differing_inputs
+from app.experiments.repeat.inputs import differing_inputs, distinct_changes, side_names
 from app.experiments.repeat.presets import load_preset, preset_names
 from app.experiments.repeat.suggestions import suggest
 from app.experiments.repeat.text import conclude
+from app.formats.talk import StepComparison, StepFigure
+from app.i18n.language import LANGUAGES, use_locale
+from app.teaching.recordings.demos import EXPERIMENTS, experiment_result
+from app.world.version import BEHAVIOUR
 from tests.support.repetition import changed, kill, outcomes, plan, scripted
 from tests.support.web_service import deployment, manifest, service
 
@@ -122,12 +127,44 @@ def test_rollout_that_never_starts_is_not_simply_better():
     assert found.sentence.endswith("an unfinished rollout rose from 0 to 1.")
 
 
+def step_comparison(plans, pairs):
+    """Return what a talk shows of a comparison, in every language."""
+    names, found = {}, {}
+    for language in LANGUAGES:
+        with use_locale(language):
+            names[language] = side_names(distinct_changes(differing_inputs(*plans, True)))
+            found[language] = conclude(plans, names[language], pairs, True)
+
+    def text(translations):
+        return dict(zip(LANGUAGES, translations, strict=True))
+
+    figures = [
+        StepFigure(
+            text(row.label for row in rows),
+            tuple(text(row.texts[side] for row in rows) for side in (0, 1)),
+            tuple(rows[0].values),
+            rows[0].trend,
+            text(row.remark for row in rows),
+        )
+        for rows in zip(*(one.figures for one in found.values()), strict=True)
+    ]
+    sides = tuple(map(text, zip(*names.values(), strict=True)))
+    sentence = text(one.sentence for one in found.values())
+    remarks = text(" ".join(one.notes) for one in found.values())
+    return StepComparison(sides, sentence, len(pairs), BEHAVIOUR, figures, remarks)
+
+
 @pytest.mark.parametrize("name", preset_names())
-def test_experiment_shows_what_it_claims(name):
+def test_experiment_shows_what_it_claims(name, pytestconfig):
     preset = load_preset(name)
     actions = [(one["at_us"] / 1e6, one["command"].pop("type"), one["command"]) for one in preset.commands()]
-    found = compare(
-        scripted(actions, preset.until_s, preset.settings, preset.scenario, preset.seed), preset.change
-    )
+    original = plan(scripted(actions, preset.until_s, preset.settings, preset.scenario, preset.seed))
+    plans = both_sides(original, validated(original, preset.change))
+    sides = list(map(outcomes, plans))
+    found = conclusion(plans, *sides)
     assert {row.name: row.trend for row in found.figures if row.name in preset.claims} == preset.claims
     assert "Not every action" not in found.sentence
+    shown = step_comparison(plans, list(zip(*sides, strict=True)))
+    if pytestconfig.getoption("--rewrite"):
+        (EXPERIMENTS / f"{name}.json").write_bytes(msgspec.json.encode(shown) + b"\n")
+    assert experiment_result(name) == shown, "The tour shows another result. Run this test with --rewrite."

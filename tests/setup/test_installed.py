@@ -238,7 +238,8 @@ def test_package_has_current_recordings_and_writes_the_site(installed, home):
     check = (
         "from synod.app.teaching.lessons.library import builtin_lessons\n"
         "from synod.app.teaching.recordings.lessons import prerecorded\n"
-        "assert all(map(prerecorded, builtin_lessons()))"
+        "from synod.app.teaching.demos.library import known_demos\n"
+        "assert all(map(prerecorded, [*builtin_lessons(), known_demos()['tour']]))"
     )
     run(installed / "python", "-c", check, **options)
     # The user's own registries and cache, in which the compiled modules equal those of the checkout.

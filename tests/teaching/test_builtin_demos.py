@@ -7,9 +7,11 @@ import re
 
 import pytest
 
+from app.experiments.repeat.presets import preset_names
 from app.i18n.language import LANGUAGES
 from app.teaching.demos.demo import DemoFile
 from app.teaching.demos.library import DIRECTORIES, known_demos
+from app.teaching.recordings.demos import record_demo
 from app.teaching.script import queries
 from app.teaching.script.cluster import DEFAULT_SCENARIO
 from app.vocabulary.ids import SECOND
@@ -17,9 +19,10 @@ from app.world.world import World
 from tests.support.seeds import wide
 from tests.teaching.harness import SimulatedRun
 
+WORDS_PER_MINUTE = 130
 each_demo = pytest.mark.parametrize("file", known_demos().values(), ids=known_demos())
 SHARED = {name: file for name, file in known_demos().items() if not file.demo.cluster}
-DEDICATED = {name: file for name, file in known_demos().items() if file.demo.cluster}
+DEDICATED = {name: file for name, file in known_demos().items() if file.demo.cluster and name != "tour"}
 
 
 def play_and_check(run: SimulatedRun, file: DemoFile) -> None:
@@ -68,7 +71,7 @@ def test_incident_plays_on_its_own_cluster_and_cites_its_source(file: DemoFile) 
 @each_demo
 def test_first_caption_shows_a_settled_cluster(file: DemoFile) -> None:
     seed = file.demo.cluster.seed if file.demo.cluster else 42
-    run = SimulatedRun(world=World(file.demo.build_scenario(), seed))
+    run = SimulatedRun(world=World(file.scenario(), seed))
     playback = run.start(file)
     playback.update(0)
     while playback.preparing and playback.limit_us is not None:
@@ -79,7 +82,7 @@ def test_first_caption_shows_a_settled_cluster(file: DemoFile) -> None:
     assert queries.leader(state) or file.demo.scenario == "single-decree"
     if file.demo.topic == "pods" and file.demo.scenario:
         assert {queries.phase(pod) for pod in queries.pods(state)} == {"Running"}
-        assert queries.served(state) == 0, "no unrelated client writes"
+        assert queries.served(state) <= len(file.scenario().opening), "no unrelated client writes"
 
 
 def test_pressing_next_does_not_change_an_incident() -> None:
@@ -119,7 +122,11 @@ def test_demo_finishes_within_a_minute_and_any_demo_can_follow(file: DemoFile, s
 def test_texts_are_translated_and_use_only_defined_variables(file: DemoFile) -> None:
     demo = file.demo
     defined = {name for step in demo.steps for name in step.let}
-    for text in (demo.title, demo.about, *(step.say for step in demo.steps if step.say)):
+    for text in (
+        demo.title,
+        demo.about,
+        *(text for step in demo.steps for text in (step.say, step.notes) if text),
+    ):
         assert isinstance(text, dict)
         assert tuple(text) == LANGUAGES
         english, chinese = (set(re.findall(r"\{(\w+)\}", text[language])) for language in LANGUAGES)
@@ -128,7 +135,25 @@ def test_texts_are_translated_and_use_only_defined_variables(file: DemoFile) -> 
 
 @each_demo
 def test_every_caption_has_a_checked_condition(file):
-    assert [step.say for step in file.demo.steps if step.say and not (step.claim or step.until)] == []
+    unchecked = [step for step in file.demo.steps if not (step.claim or step.until or step.experiment)]
+    assert [step.say for step in unchecked if step.say] == []
+
+
+@each_demo
+def test_pods_are_said_to_serve_only_under_requests(file):
+    steps = file.demo.steps
+    if file.demo.topic == "pods" and any(re.search(r"\bserv(e|ing|ice)", str(step.say)) for step in steps):
+        assert "set-requests" in [command["type"] for step in steps for command in step.commands]
+
+
+@pytest.mark.slow
+def test_tour_takes_ten_minutes_and_shows_every_experiment():
+    file = known_demos()["tour"]
+    steps = record_demo(file).talk.steps
+    assert 9 <= sum(len(step.notes["en"].split()) for step in steps) / WORDS_PER_MINUTE <= 11
+    assert steps[0].emphasis == "both"
+    assert len({step.comparison.sentence["zh"] for step in steps if step.comparison}) == len(preset_names())
+    play_and_check(SimulatedRun.dedicated_to(file), file)
 
 
 @pytest.mark.sweep

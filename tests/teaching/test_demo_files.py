@@ -58,6 +58,8 @@ def test_documented_example_plays() -> None:
         ("title: Mine", "title: Mine\nshows: map", r"line 3.*shows"),
         ("leader_other_than", "leader_othre_than", 'line 11: Unknown condition "leader_othre_than"'),
         ("rest_s: 1", "ask: Why?", "line 9: The field ask is not supported"),
+        ("rest_s: 1", "experiment: speed", "line 9.*experiment"),
+        ("within_s: 20", "experiment: security", "line 6.*needs a caption"),
         ("steps:", "steps: []\nrest:", r"line 4.*steps"),
         ("steps:", "steps", "mine.yaml, line 5: invalid YAML"),
         (RELEASED_FORMAT, "", "mine.yaml"),
@@ -108,6 +110,12 @@ def test_can_play_on(needs: dict[str, Any], commands: int, objects: dict[str, An
     state = SimulatedRun().world.view() | objects
     state["run"]["run"]["commands"] = commands
     assert demo_of({}, **needs).demo.can_play_on(state) == expected
+
+
+def test_quiet_talk_needs_the_clients_that_it_uses() -> None:
+    state = SimulatedRun().world.view()
+    talks = [demo_of({"do": {"type": "put-key", "client": client}}, quiet=True) for client in ("w1", "w9")]
+    assert [file.demo.can_play_on(state) for file in talks] == [True, False]
 
 
 def test_generic_demo_needs_a_protocol_with_a_leader() -> None:

@@ -22,7 +22,7 @@ from app.server.course.recorded_runs import store_recording
 from app.server.jobs.processes import Processes
 from app.teaching.demos.demo import ID_PREFIX, Demo, DemoFile
 from app.teaching.recordings.demos import seed_of
-from app.teaching.recordings.lessons import RecordedScript
+from app.teaching.recordings.lessons import RecordedScript, prerecorded
 from app.teaching.script.errors import ScriptError
 from app.teaching.script.schema import Text, localize, translations
 from app.vocabulary.errors import SynodError
@@ -108,11 +108,12 @@ class DemoRecordings:
 
     def _record(self, status: _Status) -> None:
         demo, source = status.file.demo, status.file.source
-        result = self._processes.interactive().submit("demo", text=source.text, name=source.name).result()
-        if "error" in result:
-            status.error = result["error"]
-            return
-        recorded = msgspec.convert(result, RecordedScript)
+        if (recorded := prerecorded(status.file)) is None:
+            result = self._processes.interactive().submit("demo", text=source.text, name=source.name).result()
+            if "error" in result:
+                status.error = result["error"]
+                return
+            recorded = msgspec.convert(result, RecordedScript)
         origin = Origin("demo", demo_origin(status.file).fields | {"script": demo.id})
         run = store_recording(self._runs, status.scenario, seed_of(demo), origin, recorded)
         Talks(self._runs.database).put(run, recorded.talk)

@@ -7,11 +7,12 @@ about:
   zh: "三个投票成员可容忍一个故障；通过日志中的配置变更再加入两个后，集群可容忍两个故障。"
 scenario: spares
 shows: votes
+quiet: true
 steps:
   - until: {leader: true, same_ballot: true, replicas_level: true}
     within_s: 20
-    # Let a new cluster register its nodes and start its pods.
-    rest_s: 6
+    # Let a new cluster register its nodes and write its first keys.
+    rest_s: 8
   - say:
       en: "s1, s2 and s3 are voters. A majority is two, so one can fail. s4, s5 and s6 are running but do not vote."
       zh: "s1、s2 和 s3 是投票成员。多数派为两个，因此可容忍一个故障。s4、s5 和 s6 也在运行，但不参与投票。"
@@ -39,12 +40,14 @@ steps:
     do: {type: kill-node, each: [s1, s2], node: $each}
     rest_s: 1
     claim: {up: 3, down: [s1, s2]}
-  - until: {leader: true, slots_decided: 2}
+  - until: {leader: true}
     within_s: 25
   - say:
-      en: "s3, s4 and s5 keep committing. In the old configuration, s3 alone would have had no majority."
-      zh: "s3、s4 和 s5 继续提交。若还是旧配置，只剩 s3 一个，无法构成多数派。"
-    rest_s: 2
+      en: "s3, s4 and s5 still commit a client's write, a=1. In the old configuration, s3 alone would have had no majority."
+      zh: "s3、s4 和 s5 仍能提交客户端的写入 a=1。若还是旧配置，只剩 s3 一个，无法构成多数派。"
+    do: {type: put-key, client: w1, key: a, value: "1"}
+    until: {key: a, value: "1", served: 1}
+    rest_s: 1
     claim: {leader: [s3, s4, s5], slots_decided: 1}
   - say:
       en: "s1 and s2 restart from their disks and catch up on the entries they missed."
@@ -52,4 +55,5 @@ steps:
     do: {type: restart-node, each: [s1, s2], node: $each}
     until: {all_up: true, same_ballot: true, replicas_level: true}
     within_s: 20
+    rest_s: 2
     claim: {broken: 0}

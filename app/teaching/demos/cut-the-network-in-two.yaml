@@ -5,11 +5,12 @@ order: 2
 about:
   en: "A partition leaves the leader in a minority that cannot commit, while the majority elects a new one."
   zh: "网络分区使领导者落入少数派；多数派一侧选出新的领导者，少数派一侧无法提交。"
+quiet: true
 steps:
   - until: {leader: true, same_ballot: true, replicas_level: true}
     within_s: 20
-    # Let a new cluster register its nodes and start its pods.
-    rest_s: 6
+    # Let a new cluster register its nodes and write its first keys.
+    rest_s: 8
   - let: {old: $leader, zone: $zone($old), inside: $zone_of_leader, outside: $outside_zone_of_leader}
     say:
       en: "{old} is the leader and runs in zone {zone}. That zone is about to be cut off from the others."
@@ -20,28 +21,29 @@ steps:
       en: "Zone {zone} is now partitioned. {old} cannot reach a majority, so it cannot commit any request."
       zh: "可用区 {zone} 已被隔离。{old} 联系不到多数派，无法提交任何请求。"
     do: {type: partition, groups: [$inside, $outside], label: $leader_zone}
-    until: {no_longer_leads: $old}
-    within_s: 15
-    claim: {whole_network: false}
+    rest_s: 2
+    claim: {whole_network: false, unless: {leader: $old}}
   - say:
-      en: "Without responses from a majority, {old} has stepped down. The other side misses its heartbeats and starts an election."
-      zh: "{old} 收不到多数派的响应，已主动退位。另一侧收不到心跳，开始选举。"
+      en: "The other side misses the heartbeats of {old}. It has a majority, so it elects a leader of its own."
+      zh: "另一侧收不到 {old} 的心跳。这一侧占多数，于是选出了自己的领导者。"
     until: {leader_other_than: $old}
     within_s: 20
-    claim: {no_longer_leads: $old}
+    claim: {leader: $outside}
   - let: {new: $leader}
     say:
-      en: "{new} now leads the majority side, so clients are being served again."
-      zh: "{new} 成为多数派一侧的领导者，客户端的请求恢复处理。"
-    until: {slots_decided: 4}
+      en: "{new} now leads the majority side, and commits a client's write, c=3. Zone {zone} does not receive it."
+      zh: "{new} 成为多数派一侧的领导者，并提交了客户端的写入 c=3。可用区 {zone} 收不到这次写入。"
+    do: {type: put-key, client: w1, key: c, value: "3"}
+    until: {key: c, value: "3", served: 1}
     within_s: 15
     rest_s: 1
-    claim: {leader: $outside}
-  - say:
+    claim: {leader: $outside, quorum_without: $inside}
+  - let: {slot: $slot}
+    say:
       en: "The partition heals. The replicas in zone {zone} follow {new} and catch up."
       zh: "网络分区恢复。可用区 {zone} 的副本开始跟随 {new}，并补齐日志。"
     do: {type: heal-network}
-    until: {whole_network: true, same_ballot: true, replicas_level: true}
+    until: {whole_network: true, same_ballot: true, replicas_level: true, of: $old, applied_at_least: $slot}
     within_s: 20
     claim: {leader: $new}
   - say:

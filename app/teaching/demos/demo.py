@@ -13,7 +13,7 @@ from app.environment.manual import Topic, manual_url
 from app.formats.diagnostics import cause_in_name, invalid_format
 from app.formats.talk import Emphasis
 from app.i18n.language import ENGLISH
-from app.scenarios import Scenario, ScenarioError, load_scenario, load_shipped
+from app.scenarios import Scenario, ScenarioError, load_scenario, load_shipped, scenario_from, to_plain
 from app.scenarios.document import Lines, Where
 from app.scenarios.loader import SUFFIXES
 from app.scenarios.preparsed import find_preparsed
@@ -49,6 +49,7 @@ class Demo(Struct, frozen=True):
     leases will do.
     offered_from: has no effect, because the gallery offers every demo.
     compute: the number of idle compute nodes that it needs.
+    quiet: record it with the settings of `explore`, which has no background writes. A live run keeps its own.
     shows: what presenter mode displays next to the captions.
     speed: the playback speed.
     cluster: a dedicated cluster. The demo then always starts a new run.
@@ -70,9 +71,10 @@ class Demo(Struct, frozen=True):
     cluster: DemoCluster | None = None
     source: Text = ""
     then: str = ""
-    subject: Literal["consensus", "kubernetes", "incidents", "other"] = "other"
+    subject: Literal["tour", "consensus", "kubernetes", "incidents", "other"] = "other"
     order: int = 0
     needs_map: bool = False
+    quiet: bool = False
 
     @property
     def topic(self) -> str:
@@ -101,10 +103,20 @@ class Demo(Struct, frozen=True):
             return False
         if self.scenario:
             return self.scenario == run["scenario"] and not run.get("commands")
+        clients = {str(one["client"]) for step in self.steps for one in step.commands if "client" in one}
+        if self.quiet and not clients <= state["node"].keys():
+            return False
         compute = sum(node["role"] == "compute" for node in state["node"].values())
         # Demos wait for log entries, which keep coming only if lease renewals are logged.
         is_busy = "heartbeat_us" in run["constants"] and not run["constants"].get("unlogged_leases")
         return is_busy and compute >= self.compute and (not self.compute or _is_idle(state))
+
+
+def _quiet(scenario: Scenario, demo: Demo) -> Scenario:
+    """Return `explore` without its tasks, and with the protocol and the nodes of `scenario`."""
+    plain = to_plain(load_shipped(f"explore:{scenario.protocol}"))
+    plain |= {"name": DEMO_PREFIX + demo.id, "about": localize(demo.title, ENGLISH)}
+    return scenario_from(plain | {"machines": to_plain(scenario)["machines"], "objects": []})
 
 
 def _is_idle(state: ClusterState) -> bool:
@@ -126,9 +138,10 @@ class DemoFile(Struct, frozen=True):
         return {**self.document, "steps": steps}
 
     def scenario(self) -> Scenario:
-        """Return the scenario of a new run for the demo. Raises ScriptError."""
+        """Return the scenario of the talk's recording. Raises ScriptError."""
         try:
-            return self.demo.build_scenario()
+            scenario = self.demo.build_scenario()
+            return _quiet(scenario, self.demo) if self.demo.quiet else scenario
         except ScenarioError as error:
             raise self.source.locate(
                 unreadable(error).at("cluster" if self.demo.cluster else "scenario")
@@ -164,6 +177,8 @@ def parse_demo(text: str, name: str) -> DemoFile:
     with source.locating_errors():
         check_script(demo.title, demo.about, demo.steps, unsupported=LESSON_FIELDS)
         for index, step in enumerate(demo.steps):
+            if step.experiment and not step.say:
+                raise ScriptError("script-experiment-caption").at("steps", index, "experiment")
             if step.look != Look(
                 step.look.machine, panel=step.look.panel if step.look.panel in EMPHASES else ""
             ):

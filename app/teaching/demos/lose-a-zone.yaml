@@ -6,10 +6,9 @@ about:
   en: "A failed zone's pods are replaced elsewhere, but no pod is evicted when every node is unreachable."
   zh: "一个可用区故障时，其中的 Pod 会在其他可用区重建；所有节点都不可达时，则不驱逐任何 Pod。"
 scenario: classroom
+quiet: true
 steps:
-  # Keep unrelated client writes out of the log.
-  - do: {type: set-rate, per_1000_s: 0}
-    until: {leader: true, same_ballot: true, replicas_level: true, nodes_ready: true}
+  - until: {leader: true, same_ballot: true, replicas_level: true, nodes_ready: true}
     within_s: 20
   - do:
       type: submit-manifest
@@ -31,20 +30,26 @@ steps:
               containers: [{name: shop, image: task, resources: {requests: {cpu: 500m, memory: 256Mi}}}]
     until: {of: Deployment/default/shop, status: availableReplicas >= 6}
     within_s: 20
+  - do:
+      type: submit-manifest
+      manifest: {apiVersion: v1, kind: Service, metadata: {name: shop}, spec: {selector: *labels, ports: [{port: 80}]}}
+    until: {of: Service/default/shop, fields: {metadata.name: shop}}
+  - do: {type: set-requests, service: shop, rate: 10}
+    until: {requests_within_ms: 500}
   - say:
       en: "The shop spreads six pods over three zones, so that it survives the loss of any one zone."
-      zh: "shop 把六个 Pod 分布在三个可用区，任何一个可用区故障都不会中断服务。"
+      zh: "shop 把六个 Pod 分布在三个可用区，因此能承受任何一个可用区的故障。"
     rest_s: 1
-    claim: {on_each_node: 1, pods: 6}
+    claim: {on_each_node: 1, pods: 6, requests_succeed: true}
   - say:
-      en: "Both nodes in zone c crash. After six seconds without a heartbeat, they are marked unreachable."
-      zh: "可用区 c 的两个节点都宕机了。六秒没有心跳后，它们被标记为不可达。"
+      en: "Both nodes in zone c crash, and requests to their pods fail. After six seconds without a heartbeat, the nodes are marked unreachable."
+      zh: "可用区 c 的两个节点都宕机了，发往其 Pod 的请求随之失败。六秒没有心跳后，这两个节点被标记为不可达。"
     do:
       - {type: kill-node, node: c5}
       - {type: kill-node, node: c6}
     until: {of: Deployment/default/shop, status: availableReplicas <= 4}
     within_s: 20
-    claim: {down: [c5, c6]}
+    claim: {down: [c5, c6], requests_succeed: false}
   - say:
       en: "Their pods tolerate this for five more seconds, in case the nodes return. Then they are evicted and replaced."
       zh: "它们的 Pod 会再容忍五秒，以防节点恢复；之后被驱逐，并在其他节点上重建。"
@@ -81,6 +86,5 @@ steps:
   - say:
       en: "All six pods are available again on the same nodes. Evicting them would have been a mistake."
       zh: "六个 Pod 在原来的节点上恢复可用。不驱逐它们是正确的。"
-    rest_s: 2
+    until: {requests_within_ms: 500}
     claim: {empty: [c5, c6], of: Deployment/default/shop, status: availableReplicas = 6}
-  - do: {type: set-rate, per_1000_s: 2000}

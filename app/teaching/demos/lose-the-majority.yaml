@@ -6,11 +6,12 @@ about:
   en: "While three of five replicas are down, running tasks continue but nothing new is scheduled."
   zh: "五个副本中有三个宕机；运行中的任务不受影响，但在副本恢复之前无法调度新任务。"
 compute: 6
+quiet: true
 steps:
   - until: {leader: true, same_ballot: true, replicas_level: true}
     within_s: 20
-    # Let a new cluster register its nodes and start its pods.
-    rest_s: 6
+    # Let a new cluster register its nodes and write its first keys.
+    rest_s: 8
   - let: {job: $free_job_name(majority), doomed: $majority_to_lose}
     say:
       en: "A Job submits thirty tasks. Each binding to a node is committed to the log. Tasks that do not fit stay Pending."

@@ -6,10 +6,9 @@ about:
   en: "A high-priority pod in a full cluster preempts a pod that no disruption budget protects."
   zh: "高优先级 Pod 进入已满的集群，调度器选择抢占不受干扰预算保护的 Pod。"
 scenario: classroom
+quiet: true
 steps:
-  # Keep unrelated client writes out of the log.
-  - do: {type: set-rate, per_1000_s: 0}
-    until: {leader: true, same_ballot: true, replicas_level: true, nodes_ready: true}
+  - until: {leader: true, same_ballot: true, replicas_level: true, nodes_ready: true}
     within_s: 20
   - do:
       - type: submit-manifest
@@ -92,4 +91,3 @@ steps:
     quote: $said(FailedScheduling)
     rest_s: 4
     claim: {pending_at_least: 1, of: Deployment/default/shop, status: availableReplicas = 6}
-  - do: {type: set-rate, per_1000_s: 2000}

@@ -31,6 +31,12 @@ steps:
               spec:
                 containers: &containers [{name: main, image: task, resources: {requests: {cpu: "3"}}}]
     until: &all {of: Deployment/default/ingester, status: availableReplicas = 6}
+  - do:
+      type: submit-manifest
+      manifest: {apiVersion: v1, kind: Service, metadata: {name: ingester}, spec: {selector: *labels, ports: [{port: 80}]}}
+    until: {of: Service/default/ingester, fields: {metadata.name: ingester}}
+  - do: {type: set-requests, service: ingester, rate: 10}
+    until: {requests_within_ms: 500}
   - say:
       en: "In July 2019, pod priorities caused an outage of about 30 minutes at Grafana Cloud. This model shows how priorities can do that; it is not a reconstruction."
       zh: "2019 年 7 月，Pod 优先级导致 Grafana Cloud 中断约 30 分钟。这个模型展示优先级如何造成此类故障，并非对事故的还原。"
@@ -61,7 +67,7 @@ steps:
       en: "The service is down until the replacements have started. Only five fit now."
       zh: "在替代的 Pod 启动之前，服务一直中断。现在只放得下五个。"
     until: {of: Deployment/default/ingester, status: availableReplicas = 5}
-    claim: {pending_at_least: 1, of: Pod/default/newcomer, status: phase = Running}
+    claim: {requests_succeed: false, pending_at_least: 1, of: Pod/default/newcomer, status: phase = Running}
   - say:
       en: "The fix is to give important pods an explicit, higher priority. We delete the new pod, and recreate the ingesters with priority 1000."
       zh: "解决办法是为重要的 Pod 明确设置更高的优先级。我们删除新 Pod，并以优先级 1000 重建 ingester。"

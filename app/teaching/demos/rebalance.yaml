@@ -6,10 +6,9 @@ about:
   en: "The scheduler never moves running pods, so the descheduler fills two nodes that return empty."
   zh: "两个节点维护后空着回到集群；调度器不会迁移运行中的 Pod，需要由重调度器恢复均衡。"
 scenario: classroom
+quiet: true
 steps:
-  # Keep unrelated client writes out of the log.
-  - do: {type: set-rate, per_1000_s: 0}
-    until: {leader: true, same_ballot: true, replicas_level: true, nodes_ready: true}
+  - until: {leader: true, same_ballot: true, replicas_level: true, nodes_ready: true}
     within_s: 20
   - do:
       type: submit-manifest
@@ -68,4 +67,3 @@ steps:
       zh: "每个节点又各运行两个 Pod 了。"
     rest_s: 2
     claim: {on_each_node: 2, running_at_most: 12}
-  - do: {type: set-rate, per_1000_s: 2000}

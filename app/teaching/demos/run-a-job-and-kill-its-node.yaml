@@ -6,11 +6,12 @@ about:
   en: "A node crashes while it runs part of a Job, and its tasks are rerun elsewhere."
   zh: "一个节点在运行 Job 的部分任务时宕机，这些任务在其他节点上重新运行。"
 compute: 2
+quiet: true
 steps:
   - until: {leader: true, same_ballot: true, replicas_level: true}
     within_s: 20
-    # Let a new cluster register its nodes and start its pods.
-    rest_s: 6
+    # Let a new cluster register its nodes and write its first keys.
+    rest_s: 8
   - let: {job: $free_job_name(hello)}
     say:
       en: "A Job has six tasks. The scheduler picks a node for each, and each binding is committed to the log."

@@ -72,7 +72,7 @@ def parse_lesson(text: str, name: str) -> LessonFile:
     source = Source(name, text, lines)
     lesson = source.convert(document, Lesson, manual_url(Topic.SCRIPTS))
     with source.locating_errors():
-        check_script(lesson.title, lesson.about, lesson.steps, unsupported=("quote", "notes"))
+        check_script(lesson.title, lesson.about, lesson.steps, unsupported=("quote", "notes", "experiment"))
         for index, step in enumerate(lesson.steps):
             _check_step(step, ("steps", index), is_last=index + 1 == len(lesson.steps))
             _check_exercise(step, ("steps", index))

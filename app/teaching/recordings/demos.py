@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
+from pathlib import Path
 from typing import Any
 
 import msgspec
 
 from app.checking.invariants import Checker
 from app.checking.linearizability.live import LiveHistory
-from app.formats.talk import Talk, TalkStep
+from app.formats.talk import StepComparison, Talk, TalkStep
 from app.i18n import translate
 from app.i18n.language import LANGUAGES, use_locale
 from app.scenarios import Scenario
@@ -20,13 +21,15 @@ from app.teaching.recordings.log import record_log
 from app.teaching.script.errors import ScriptError, located
 from app.teaching.script.player import Caption, Player, Submit, Wait
 from app.teaching.script.scene import Scene
-from app.teaching.script.schema import Look, Translations, localize, translations
+from app.teaching.script.schema import Look, Text, Translations, localize, translations
 from app.vocabulary.base import Command, Entry
 from app.vocabulary.ids import SECOND
 from app.world.runner import Runner
 from app.world.world import World
 
 DEFAULT_SEED = 42
+EXPERIMENTS = Path(__file__).with_name("experiments")
+"""The results of the built-in experiments, which take too long to simulate on demand. Their test generates them."""
 
 
 def seed_of(demo: Demo) -> int:
@@ -55,6 +58,11 @@ def record_demo_job(text: str, name: str) -> dict[str, Any]:
         return {"error": error.translations()}
 
 
+def experiment_result(name: str) -> StepComparison:
+    """Return the stored result of a built-in experiment."""
+    return msgspec.json.decode((EXPERIMENTS / f"{name}.json").read_bytes(), type=StepComparison)
+
+
 class _Recorder:
     def __init__(self, demo: Demo, scenario: Scenario) -> None:
         self.talk_steps: list[TalkStep] = []
@@ -78,9 +86,11 @@ class _Recorder:
                     min(effect.until_us, runner.now_us + POLL_US) if effect.polling else effect.until_us
                 )
             else:
+                if not steps and self._player.index:
+                    self._begin_step(self._player.index - 1, self._demo.about)
                 steps.append(self._step(text))
                 text = _with_quote(effect)
-                self._begin_step(text)
+                self._begin_step(self._player.index, text)
         return Recording(self._commands, runner.now_us + SECOND, [*steps, self._step(text)])
 
     def _submit(self, command: Command) -> None:
@@ -96,15 +106,17 @@ class _Recorder:
         self._scene.now_us = self._runner.now_us
         self._entries += len(entries)
 
-    def _begin_step(self, text: Translations) -> None:
+    def _begin_step(self, index: int, text: Text) -> None:
         """Resolve the highlight and the notes in the state that the caption announces."""
         player = self._player
-        step = self._demo.steps[player.index]
-        with located("steps", player.index, "look"):
+        step = self._demo.steps[index]
+        with located("steps", index, "look"):
             nodes = self._scene.nodes(player.resolve(step.look.machine) or [])
         self._look = Look(nodes, panel=step.look.panel or self._default_look.panel)
         notes = player.format(step.notes) if step.notes else ""
         self._shown = TalkStep(0, text, None, nodes, EMPHASES[self._look.panel], notes)
+        if step.experiment:
+            self._shown = msgspec.structs.replace(self._shown, comparison=experiment_result(step.experiment))
 
     def _step(self, text: Translations) -> RecordedStep:
         look, empty = self._look, translations("")

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Generator, Iterable
+from collections.abc import Callable, Generator, Iterable
 from functools import cache
 from hashlib import blake2b
 from pathlib import Path
@@ -12,6 +12,7 @@ import msgspec
 
 from app.environment.release import stamped
 from app.formats.talk import Talk
+from app.teaching.demos.demo import DemoFile
 from app.teaching.lessons.lesson import LessonFile, parse_lesson
 from app.teaching.lessons.recorder import Recording, record_lesson, record_lesson_job
 from app.teaching.recordings.log import RunLog, record_log
@@ -53,8 +54,8 @@ def _with_log(file: LessonFile, recording: Recording) -> RecordedScript:
     return RecordedScript(recording, log)
 
 
-def prerecorded(file: LessonFile) -> RecordedScript | None:
-    """Return the recording that this code made of this lesson at build time, or None."""
+def prerecorded(file: LessonFile | DemoFile) -> RecordedScript | None:
+    """Return the recording that this code made of this script at build time, or None."""
     if not BUILT.is_dir():
         return None
     try:
@@ -63,8 +64,10 @@ def prerecorded(file: LessonFile) -> RecordedScript | None:
         return None
 
 
-def prerecord(files: Iterable[LessonFile]) -> None:
-    """Record the lessons that have no current recording, and delete all other recordings. Raises ScriptError."""
+def prerecord(
+    files: Iterable[LessonFile | DemoFile], record: Callable[[Any], RecordedScript] = record
+) -> None:
+    """Record the scripts that have no current recording, and delete all other recordings. Raises ScriptError."""
     BUILT.mkdir(exist_ok=True)
     current = {_path(file): file for file in files}
     for stale in set(BUILT.glob("*.msgpack")) - current.keys():
@@ -79,7 +82,7 @@ def recording_name(text: str) -> str:
     return f"{blake2b(input_fingerprint() + text.encode(), digest_size=16).hexdigest()}.msgpack"
 
 
-def _path(file: LessonFile) -> Path:
+def _path(file: LessonFile | DemoFile) -> Path:
     return BUILT / recording_name(file.source.text)
 
 

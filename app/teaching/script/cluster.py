@@ -66,4 +66,4 @@ class DedicatedCluster(Struct, frozen=True, forbid_unknown_fields=True):
             {"node": f"s{number + 1}", "role": "storage", "zone": "a"} for number in range(self.replicas)
         ]
         clients = [{"node": f"w{number + 1}", "role": "client"} for number in range(self.clients)]
-        return to_plain(load_shipped(name)) | {"machines": [*storage, *clients]}
+        return to_plain(load_shipped(name)) | {"machines": [*storage, *clients], "objects": []}

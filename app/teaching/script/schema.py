@@ -19,6 +19,9 @@ Conditions = dict[str, Any]
 CommandTemplate = dict[str, Any]
 """A command whose fields may contain symbols."""
 Seconds = Annotated[float, Meta(ge=0, le=300)]
+Property = Literal[
+    "", "availability", "performance", "consistency", "fault-tolerance", "scalability", "security", "load-balance"
+]  # fmt: skip
 EXERCISE_FIELDS = ("hint", "explanation", "actions", "mistakes", "allows")
 """The step fields that require `goals`."""
 LESSON_FIELDS = ("ask", "answers", "title", "watch", "exercise", "goals", *EXERCISE_FIELDS)
@@ -103,9 +106,7 @@ class Look(Struct, frozen=True, forbid_unknown_fields=True):
     chart: Chart | None = None
     scores: bool = True
     plain: bool = False
-    property: Literal[
-        "", "availability", "performance", "consistency", "fault-tolerance", "scalability", "security", "load-balance"
-    ] = ""  # fmt: skip
+    property: Property = ""
 
 
 class Step(Struct, frozen=True, forbid_unknown_fields=True):
@@ -121,6 +122,7 @@ class Step(Struct, frozen=True, forbid_unknown_fields=True):
     claim: conditions that must hold at the end of the step.
     quote: a Kubernetes message to show under the caption. Demos only.
     notes: for the speaker. Demos only.
+    experiment: show the result of this built-in experiment in place of the stage. Talks only.
     look: what to highlight. Demos support `machine` and `panel`.
     ask, answers: a question about the next step. Lessons only.
     title, watch, exercise: a heading, what to watch while the step plays, and a task for the student. Lessons only.
@@ -142,6 +144,7 @@ class Step(Struct, frozen=True, forbid_unknown_fields=True):
     claim: Conditions = {}
     quote: str = ""
     notes: Text = ""
+    experiment: Property = ""
     look: Look = Look()
     ask: Text = ""
     answers: Annotated[list[Answer], Meta(max_length=6)] = []

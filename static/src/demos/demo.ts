@@ -8,7 +8,7 @@ export interface Demo {
   order?: number;
 }
 
-const SUBJECTS = ['own', 'consensus', 'kubernetes', 'incidents', 'other'] as const;
+const SUBJECTS = ['tour', 'own', 'consensus', 'kubernetes', 'incidents', 'other'] as const;
 type Subject = (typeof SUBJECTS)[number];
 
 /** Group demos by subject, easiest first. Subjects without demos are omitted. */

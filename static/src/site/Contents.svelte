@@ -1,6 +1,6 @@
 <!--
 @component
-The first page of a site without a simulator: the lessons by track, and the demos by subject.
+The first page of a site without a simulator: the tour, the lessons by track, and the other talks by subject.
 -->
 <script lang="ts">
   import { groupBySubject } from '../demos/demo';
@@ -15,12 +15,14 @@ The first page of a site without a simulator: the lessons by track, and the demo
 
   let { demos }: Pick<SiteCatalog, 'demos'> = $props();
   const app = useApp();
+  const tour = $derived(demos.find(({ subject }) => subject === 'tour'));
 </script>
 
 <main>
+  {#if tour}<ul class="tour"><Card {...cardOf(app, tour)} /></ul>{/if}
   <Lessons />
   <h2>{ui('demos')}</h2>
-  {#each groupBySubject(demos) as group (group.subject)}
+  {#each groupBySubject(demos.filter((demo) => demo !== tour)) as group (group.subject)}
     <Section id="demos-{group.subject}" title={ui(`picker-subject-${group.subject}`)}>
       {#each group.demos as demo (demo.id)}<Card {...cardOf(app, demo)} />{/each}
     </Section>
@@ -35,6 +37,12 @@ The first page of a site without a simulator: the lessons by track, and the demo
     padding: 1em 1em 3em;
     font-size: var(--t-16);
     overflow-wrap: anywhere;
+  }
+  .tour {
+    --t-13: var(--t-16);
+    max-width: 40em;
+    margin-bottom: 1em;
+    font-size: 1.3em;
   }
   h2 {
     margin-top: 1.2em;

@@ -1277,6 +1277,7 @@ ui-picker-live = Present the current cluster
 ui-picker-queue = Queue
 ui-picker-play-demo = Play: { $title }
 ui-picker-queue-demo = Queue: { $title }
+ui-picker-subject-tour = Start here
 ui-picker-subject-consensus = Consensus
 ui-picker-subject-kubernetes = Kubernetes
 ui-picker-subject-incidents = Real incidents and papers

@@ -1177,6 +1177,7 @@ ui-picker-live = 演示当前集群
 ui-picker-queue = 加入队列
 ui-picker-play-demo = 播放：{ $title }
 ui-picker-queue-demo = 加入队列：{ $title }
+ui-picker-subject-tour = 从这里开始
 ui-picker-subject-consensus = 共识
 ui-picker-subject-kubernetes = Kubernetes
 ui-picker-subject-incidents = 真实事故与论文

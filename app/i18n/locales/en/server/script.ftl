@@ -8,6 +8,7 @@ script-too-long = { $file } has { $length } characters; the limit is { $limit }.
 script-directory-missing = SYNOD_LESSONS is not a directory: { $directory }
 script-duplicate-id = A lesson with the ID "{ $id }" already exists.
 script-demo-unknown = Demo "{ $demo }" not found. Available demos: { $available }.
+script-experiment-caption = A step with "experiment" needs a caption in "say".
 script-demo-duplicate = Another demo already has the ID "{ $id }".
 script-demos-missing = SYNOD_DEMOS is not a directory: { $directory }
 script-demo-look = In a demo, "look" supports only "machine", and "panel" with the value log, map or tasks.

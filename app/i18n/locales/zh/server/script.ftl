@@ -8,6 +8,7 @@ script-too-long = { $file } 有 { $length } 个字符，上限为 { $limit }。
 script-directory-missing = SYNOD_LESSONS 不是目录：{ $directory }
 script-duplicate-id = ID 为“{ $id }”的课程已存在。
 script-demo-unknown = 找不到演示“{ $demo }”。可用的演示：{ $available }。
+script-experiment-caption = 带有 "experiment" 的步骤需要用 "say" 给出字幕。
 script-demo-duplicate = 已有其他演示使用 ID“{ $id }”。
 script-demos-missing = SYNOD_DEMOS 不是目录：{ $directory }
 script-demo-look = 在演示中，“look”仅支持“machine”，以及取值为 log、map 或 tasks 的“panel”。
