@@ -16,9 +16,10 @@ steps:
     say:
       en: "A Job submits thirty tasks. Each binding to a node is committed to the log. Tasks that do not fit stay Pending."
       zh: "一个 Job 提交了三十个任务。每次绑定节点都要提交到日志，暂时放不下的任务处于 Pending 状态。"
-    do: {type: submit-tasks, name: $job, count: 30, cpu_milli: 1000, memory_mib: 256, duration_ms: 6000}
-    until: {running_at_least: 8, job: $job}
+    do: {type: submit-tasks, name: $job, count: 30, cpu_milli: 1000, memory_mib: 256, duration_ms: 9000}
+    until: {pods_running_at_least: 8, job: $job}
     within_s: 15
+    rest_s: 3
     claim: {pending_at_least: 1, job: $job}
   - say:
       en: "{doomed} crash at the same time. The remaining replicas are not a majority, so nothing can be committed."
@@ -45,7 +46,7 @@ steps:
       en: "{new} is the leader. The finished tasks are recorded, and the pending ones are scheduled."
       zh: "{new} 成为领导者。已结束的任务得到记录，等待中的任务陆续被调度。"
     until: {job_done: $job}
-    within_s: 20
+    within_s: 30
     claim: {pending_at_most: 0, job: $job}
   - say:
       en: "All thirty tasks are complete. None was lost or counted twice."

@@ -73,5 +73,5 @@ steps:
   - say:
       en: "The autoscaler waits for its five-second stabilisation window, then scales down to one pod."
       zh: "自动扩缩器等待五秒的稳定窗口结束后，缩容到一个 Pod。"
-    until: {of: Deployment/default/shop, status: replicas = 1, running_at_most: 1}
+    until: {of: Deployment/default/shop, status: replicas = 1, pods: 1}
     within_s: 45

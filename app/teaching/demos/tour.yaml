@@ -166,7 +166,7 @@ steps:
   # Kubernetes
   - say:
       en: "Kubernetes step 1, submit: a client asks for the number of primes up to 10,000. The task waits in the queue."
-      zh: "Kubernetes 第 1 步，提交：客户端想知道 10,000 以内有多少个质数。任务进入队列等待。"
+      zh: "Kubernetes 第 1 步，提交：客户端想知道 10,000 以内有多少个素数。任务进入队列等待。"
     do: {type: submit-computation, client: w1, name: primes, what: primes, size: 10000, pieces: 1, cpu_milli: 2000, duration_ms: 4000}
     until: {pending_at_least: 1, job: primes}
     claim: {in_log: primes, running_at_most: 0, job: primes}
