@@ -24,7 +24,7 @@ steps:
     rest_s: 2
     claim: {whole_network: false, unless: {leader: $old}}
   - say:
-      en: "The other side misses the heartbeats of {old}. It has a majority, so it elects a leader of its own."
+      en: "The other side misses the heartbeats of {old}. It has a majority, so it elects its own leader."
       zh: "另一侧收不到 {old} 的心跳。这一侧占多数，于是选出了自己的领导者。"
     until: {leader_other_than: $old}
     within_s: 20

@@ -86,7 +86,7 @@ class _Recorder:
                     min(effect.until_us, runner.now_us + POLL_US) if effect.polling else effect.until_us
                 )
             else:
-                if not steps and self._player.index:
+                if not self.talk_steps and self._player.index:
                     self._begin_step(self._player.index - 1, self._demo.about)
                 steps.append(self._step(text))
                 text = _with_quote(effect)
