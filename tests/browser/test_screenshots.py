@@ -1,7 +1,8 @@
-"""Exporting the dashboard as PNG, SVG, WebM and GIF."""
+"""Exporting the dashboard as PNG, SVG, video and GIF."""
 
 from __future__ import annotations
 
+import base64
 import re
 import struct
 from pathlib import Path
@@ -29,6 +30,14 @@ CANCEL_WHEN_RECORDING = """([recording, cancel]) => {
         window.cancelled = true;
     });
     observer.observe(document.body, {subtree: true, childList: true});
+}"""
+VIDEO_METADATA = """(data) => new Promise((resolve, onerror) => {
+    const onloadeddata = ({ target }) => resolve([target.videoWidth, target.videoHeight, target.duration]);
+    Object.assign(document.createElement('video'), { onloadeddata, onerror, src: `data:video/mp4;base64,${data}` });
+})"""
+WITHOUT_H264 = """() => {
+    const ask = VideoEncoder.isConfigSupported;
+    VideoEncoder.isConfigSupported = async (config) => config.codec.startsWith('avc') ? { supported: false } : ask(config);
 }"""
 
 
@@ -79,6 +88,28 @@ def test_svg_of_the_stage_and_of_a_panel_contains_text_and_paths(dashboard: Page
     assert text("ui-cluster-queue") not in in_panel
 
 
+def check_one_second_of_video(page: Page, extension: str) -> None:
+    page.get_by_role("spinbutton", name=text("ui-share-video")).fill("1")
+    with page.expect_download() as saved:
+        page.get_by_role("button", name=text("ui-share-video-save")).click()
+    assert saved.value.suggested_filename.endswith(extension)
+    with page.context.new_page() as player:
+        metadata = player.evaluate(VIDEO_METADATA, base64.b64encode(saved.value.path().read_bytes()).decode())
+    assert metadata == pytest.approx([1600, 900, 1], abs=0.01)
+
+
+@pytest.mark.patient
+def test_video_falls_back_to_webm_and_then_to_an_explanation(dashboard: Page) -> None:
+    share = dashboard.get_by_role("button", name=text("ui-nav-share"), exact=True)
+    dashboard.evaluate(WITHOUT_H264)
+    share.click()
+    check_one_second_of_video(dashboard, ".webm")
+    dashboard.get_by_role("dialog").get_by_role("button", name=text("ui-close")).click()
+    dashboard.evaluate("delete window.VideoEncoder; delete window.isSecureContext")
+    share.click()
+    expect(dashboard.get_by_text(text("ui-share-video-insecure"))).to_be_visible()
+
+
 @pytest.mark.patient
 def test_video_and_gif_export_and_cancellation(dashboard: Page, tmp_path: Path) -> None:
     ui = Dashboard(dashboard)
@@ -88,14 +119,7 @@ def test_video_and_gif_export_and_cancellation(dashboard: Page, tmp_path: Path) 
     dashboard.evaluate(CANCEL_WHEN_RECORDING, [text("ui-share-video-recording"), text("ui-cancel")])
     dashboard.get_by_role("button", name=text("ui-share-video-save")).click()
     ui.wait_for("() => window.cancelled")
-    duration.fill("1")
-    with dashboard.expect_download() as saved:
-        dashboard.get_by_role("button", name=text("ui-share-video-save")).click()
-    saved.value.save_as(tmp_path / "slide.webm")
-    data = (tmp_path / "slide.webm").read_bytes()
-    assert data.startswith(b"\x1aE\xdf\xa3"), "WebM files start with an EBML header"
-    assert b"webm" in data[:64]
-    assert len(data) > 10_000, "the file contains frames"
+    check_one_second_of_video(dashboard, ".mp4")
     expect(ui.playback.get_by_text(text("ui-live"))).to_be_visible()
     with dashboard.expect_download() as saved:
         dashboard.get_by_role("button", name=text("ui-share-gif-save")).click()

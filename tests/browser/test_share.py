@@ -15,7 +15,7 @@ from tests.support.accessibility import axe_violations
 from tests.support.server import ServerProcess
 
 pytestmark = [pytest.mark.run(scenario="intro"), pytest.mark.look(width=1366, height=650)]
-CAPTION_PX = 34  # One line of the status sentence, with its margin.
+CAPTION_PX = 58  # One line of the status sentence, with its margin.
 
 
 def test_overview_is_shared_in_every_format(page: Page, server: ServerProcess, run: str) -> None:

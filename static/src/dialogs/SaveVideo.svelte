@@ -8,12 +8,13 @@ Exports a whole demo, or a few seconds of a panel, as a video or GIF. The replay
   import { clipsOf } from '../lessons/clips';
   import { seconds } from '../geometry/time_text';
   import { useApp } from '../page/app.svelte';
-  import { canRecordVideo, recordWebm, recordGif, type Clip, type Seek } from '../widgets/export/video';
+  import { recordPanel, type Clip, type Seek } from '../widgets/export/video';
   import { saveAs } from '../page/download';
   import { ui } from '../i18n';
 
   let { panel, talk }: { panel: HTMLElement; talk?: Talk } = $props();
   const app = useApp();
+  const canEncode = 'VideoEncoder' in globalThis;
   let durationS = $state(10);
   let clips = $state.raw<readonly Clip[]>([]);
   let index = $state(0);
@@ -35,7 +36,7 @@ Exports a whole demo, or a few seconds of a panel, as a video or GIF. The replay
 
   async function save(event: SubmitEvent): Promise<void> {
     event.preventDefault();
-    const extension = event.submitter?.dataset.ending ?? 'webm';
+    const format = event.submitter?.dataset.ending === 'gif' ? 'gif' : 'video';
     const { timeline, draftStep } = app;
     const { live, nowUs } = timeline;
     const { signal } = (cancel = new AbortController());
@@ -44,18 +45,13 @@ Exports a whole demo, or a few seconds of a panel, as a video or GIF. The replay
       [index, app.draftStep] = [clip, talk?.steps[clip]];
       return app.seek(() => timeline.seekUs(us));
     };
-    const play = ({ speed, untilUs }: Clip) => {
-      timeline.replay(true, speed);
-      return () => timeline.live || timeline.nowUs >= untilUs || timeline !== app.timeline;
-    };
     [clips, index] = [talk ? clipsOf(talk) : [clipAtCursor()], 0];
     try {
-      const video = await (extension === 'gif' ? recordGif(panel, clips, seek, signal) : recordWebm(panel, clips, seek, play, signal));
-      if (video !== null) saveAs(video, `${app.meta?.run ?? 'synod'}-${seconds(clips[0]!.fromUs).replaceAll(',', '')}s.${extension}`);
+      const video = await recordPanel(panel, clips, seek, signal, format);
+      if (video !== null) saveAs(video, `${app.meta?.run ?? 'synod'}-${seconds(clips[0]!.fromUs).replaceAll(',', '')}s.${video.type.split('/')[1]}`);
     } catch (error) {
       app.toasts.failed(error);
     }
-    timeline.replay(false);
     app.draftStep = draftStep;
     await app.seek(() => (live ? timeline.goLive() : timeline.seekUs(nowUs)));
     cancel = null;
@@ -66,10 +62,11 @@ Exports a whole demo, or a few seconds of a panel, as a video or GIF. The replay
   {#if talk}<p>{ui('share-video-demo')}</p>
   {:else}<label>{ui('share-video')} <input type="number" min="1" max="120" required disabled={cancel !== null} bind:value={durationS} /></label>{/if}
   {#if cancel === null}
-    {#if canRecordVideo()}<button class="big-button">{ui('share-video-save')}</button>{/if}
+    <button class="big-button" disabled={!canEncode}>{ui('share-video-save')}</button>
     <button class="big-button" data-ending="gif">{ui('share-gif-save')}</button>
   {:else}<progress aria-label={ui('share-video-recording')} value={progress}></progress><button class="big-button" type="button" onclick={() => cancel?.abort()}>{ui('cancel')}</button>{/if}
 </form>
+{#if !canEncode}<p>{ui(globalThis.isSecureContext ? 'share-video-unsupported' : 'share-video-insecure')}</p>{/if}
 
 <style>
   label { color: var(--ink-2); }

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { newStep } from '../demos/draft';
-import { gifFrames } from '../widgets/export/video';
+import { framesOf } from '../widgets/export/video';
 import { clipsOf } from './clips';
 
 const SECOND = 1_000_000;
@@ -13,7 +13,7 @@ const talkAt = (...seconds: number[]) => ({
 
 it('skips idle time, and rests on each step under its caption', () => {
   const clips = clipsOf(talkAt(5, 3600));
-  const frames = gifFrames(clips);
+  const frames = framesOf(clips, 'gif');
   const rests = frames.filter(({ delay }) => delay > 2000);
   expect(rests.map(({ us, index }) => [us / SECOND, clips[index]!.caption])).toEqual([
     [5, 'At 5'],
@@ -25,7 +25,7 @@ it('skips idle time, and rests on each step under its caption', () => {
 });
 
 it('keeps every step of a long demo in a bounded number of frames', () => {
-  const frames = gifFrames(clipsOf(talkAt(...Array.from({ length: 100 }, (_, step) => 10 * step))));
+  const frames = framesOf(clipsOf(talkAt(...Array.from({ length: 100 }, (_, step) => 10 * step))), 'gif');
   expect(new Set(frames.map(({ index }) => index)).size).toBe(100);
   expect(frames.length).toBeLessThanOrEqual(220);
 });

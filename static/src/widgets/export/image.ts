@@ -3,12 +3,16 @@ import { tick } from 'svelte';
 import { ui } from '../../i18n';
 import { coloursOf, type Colours } from '../colours';
 import { raisePixelRatio, recordDrawing } from '../canvas.svelte';
-import { OMITTED, PagePainter, type Brush } from './page_painter';
+import { PagePainter } from './page_painter';
+import { OMITTED, snapshot } from './snapshot';
 import { SvgBrush } from './svg_brush';
+
+type Brush = CanvasRenderingContext2D;
 
 export const RATIO = 2;
 export const MARGIN = 12;
-const LINE = 22;
+/** A caption grows with the image, so that it is readable on a slide. */
+const CAPTION = { minPx: 14, emsPerLine: 52, lineHeight: 1.3 };
 
 /** Return the visible panels, with the stage first. */
 export const visiblePanels = (): HTMLElement[] =>
@@ -32,15 +36,16 @@ export async function atExportResolution<T>(work: () => Promise<T>): Promise<T> 
 
 /** Render a panel as a PNG at twice its on-screen size. `caption` replaces the page's. */
 export const renderPng = (panel: HTMLElement, caption?: string): Promise<Blob> =>
-  atExportResolution(async () => {
-    const canvas = document.createElement('canvas');
-    const sheet = layOut(panel, caption);
-    [canvas.width, canvas.height] = [Math.round(sheet.width * RATIO), Math.round(sheet.height * RATIO)];
-    const g = canvas.getContext('2d')!;
-    g.setTransform(RATIO, 0, 0, RATIO, 0, 0);
-    paint(sheet, g, new PagePainter(g));
-    return blobOf(canvas, 'image/png');
-  });
+  atExportResolution(async () => blobOf(await rasterise(panel, layOut(panel, caption), RATIO), 'image/png'));
+
+/** Draw a panel and its caption with `scale` pixels per CSS pixel. */
+export async function rasterise(panel: HTMLElement, sheet: Sheet, scale: number): Promise<HTMLCanvasElement> {
+  const canvas = Object.assign(document.createElement('canvas'), { width: Math.round(sheet.width * scale), height: Math.round(sheet.height * scale) });
+  const [g, image] = [canvas.getContext('2d')!, await snapshot(panel)];
+  g.scale(scale, scale);
+  paint(sheet, g, (block) => g.drawImage(image, -panel.clientLeft, panel.getBoundingClientRect().top - block.getBoundingClientRect().top));
+  return canvas;
+}
 
 export async function blobOf(canvas: HTMLCanvasElement, type: string): Promise<Blob> {
   const blob = await new Promise<Blob | null>((resolve) => canvas.toBlob(resolve, type));
@@ -57,7 +62,7 @@ export async function renderSvg(panel: HTMLElement, caption?: string): Promise<B
     const sheet = layOut(panel, caption);
     const [width, height] = [Math.round(sheet.width), Math.round(sheet.height)];
     const brush = new SvgBrush(width, height, ruler);
-    paint(sheet, brush as unknown as Brush, new PagePainter(brush as unknown as Brush, (canvas) => drawn.get(canvas)));
+    paint(sheet, brush as unknown as Brush, (block) => new PagePainter(brush, drawn).paint(block));
     const head = `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}">`;
     return new Blob([`${head}\n${brush.svg}\n</svg>\n`], { type: 'image/svg+xml' });
   } finally {
@@ -73,6 +78,7 @@ export interface Sheet {
   caption: readonly string[];
   captionTop: number;
   captionFont: string;
+  lineHeight: number;
   colours: Colours;
 }
 
@@ -91,11 +97,13 @@ export function layOut(panel: HTMLElement, text?: string, reservedLines?: number
     top += height;
   }
   const ruler = document.createElement('canvas').getContext('2d')!;
-  const captionFont = (ruler.font = `500 ${text === undefined ? 14 : 18}px ${colours['font-ui']}`);
+  const fontPx = Math.max(CAPTION.minPx, Math.round(width / CAPTION.emsPerLine));
+  const lineHeight = Math.round(fontPx * CAPTION.lineHeight);
+  const captionFont = (ruler.font = `600 ${fontPx}px ${colours['font-ui']}`);
   const source = text ?? captionOf(panel)?.innerText;
   const caption = wrapText(source?.replace(/\s+/g, ' ').trim() ?? '', width - 2 * MARGIN, (line) => ruler.measureText(line).width).slice(0, reservedLines);
   const lines = source === undefined ? 0 : (reservedLines ?? caption.length);
-  return { width, height: Math.max(1, top) + (lines === 0 ? 0 : lines * LINE + MARGIN), blocks, caption, captionTop: top, captionFont, colours };
+  return { width, height: Math.max(1, top) + (lines === 0 ? 0 : lines * lineHeight + 2 * MARGIN), blocks, caption, captionTop: top, captionFont, lineHeight, colours };
 }
 
 /** Return the panel's own caption, or else the sentence that the page shows below the stage. */
@@ -112,7 +120,7 @@ function heightOf(element: Element): number {
   return height === 0 ? box.height : Math.min(box.height, bottom - box.top + MARGIN);
 }
 
-export function paint({ width, height, blocks, caption, captionTop, captionFont, colours }: Sheet, g: Brush, painter: PagePainter): void {
+function paint({ width, height, blocks, caption, captionTop, captionFont, lineHeight, colours }: Sheet, g: Brush, paintBlock: (element: Element) => void): void {
   g.fillStyle = colours.surface;
   g.fillRect(0, 0, width, height);
   for (const { element, top, height } of blocks) {
@@ -121,11 +129,11 @@ export function paint({ width, height, blocks, caption, captionTop, captionFont,
     g.beginPath();
     g.rect(0, 0, width, height);
     g.clip();
-    painter.paint(element);
+    paintBlock(element);
     g.restore();
   }
   Object.assign(g, { font: captionFont, fillStyle: colours.ink, textAlign: 'left', textBaseline: 'middle' });
-  caption.forEach((line, at) => g.fillText(line, MARGIN, captionTop + (at + 0.5) * LINE));
+  caption.forEach((line, at) => g.fillText(line, MARGIN, (captionTop + height) / 2 + (at + 0.5 - caption.length / 2) * lineHeight));
 }
 
 /** Wrap text to a width. Only a word that is wider than a line, such as a Chinese sentence, is split. */

@@ -1,20 +1,17 @@
-/** Paints a DOM subtree onto a canvas context: text, boxes, borders, icons and nested canvases. */
-import { SvgBrush } from './svg_brush';
+/** Converts a DOM subtree to plain SVG shapes and text. Slide and drawing programs cannot show the HTML inside a `snapshot`. */
+import { OMITTED } from './snapshot';
+import type { SvgBrush } from './svg_brush';
 
-export type Brush = CanvasRenderingContext2D;
-
-/** Selects the controls that are omitted from exported images. */
-export const OMITTED = '.ph, .sr, .toasts, kbd, [role=tooltip], [role=menu], [data-off-slides]';
 const CLIPPING_OVERFLOW = new Set(['hidden', 'clip', 'auto', 'scroll']);
 
-/** `recordingOf` returns a canvas's SVG recording, for vector export. */
+/** `recordings` holds what each canvas has drawn. */
 export class PagePainter {
   /** Sticky headers, which are painted over their lists. */
   #sticky: Element[] = [];
 
   constructor(
-    private g: Brush,
-    private recordingOf: (canvas: HTMLCanvasElement) => SvgBrush | undefined = () => undefined,
+    private g: SvgBrush,
+    private recordings: ReadonlyMap<HTMLCanvasElement, SvgBrush>,
   ) {}
 
   /** Paint an element with its top left corner at the context's origin. */
@@ -60,11 +57,16 @@ export class PagePainter {
       if (child instanceof Element) this.#paintElement(child);
       else if (child instanceof Text && child.data.trim() !== '') this.#paintText(child, style);
     }
+    // A positioned `::after` is a marker, such as the log's commit bar.
+    const after = getComputedStyle(element, '::after');
+    if (after.content !== '""' || after.position !== 'absolute' || style.position === 'static') return;
+    const { left, top } = element.getBoundingClientRect();
+    this.#paintBox(new DOMRect(left + parseFloat(after.left), top + parseFloat(after.top), parseFloat(after.width), parseFloat(after.height)), after);
   }
 
   #paintCanvas(canvas: HTMLCanvasElement, { left, top, width, height }: DOMRect): void {
-    const drawn = this.recordingOf(canvas);
-    if (drawn !== undefined && this.g instanceof SvgBrush) this.g.drawSvg(drawn, left, top, width, height);
+    const drawn = this.recordings.get(canvas);
+    if (drawn !== undefined) this.g.drawSvg(drawn, left, top, width, height);
     else if (canvas.width > 0 && canvas.height > 0) this.g.drawImage(canvas, left, top, width, height);
   }
 
@@ -87,6 +89,9 @@ export class PagePainter {
       g.fill();
     }
     const sides = (['Top', 'Right', 'Bottom', 'Left'] as const).map((side) => ({ wide: style[`border${side}Style`] === 'none' ? 0 : parseFloat(style[`border${side}Width`]), colour: style[`border${side}Color`], lineStyle: style[`border${side}Style`] }));
+    // The log draws a partition as a dashed background.
+    const dashes = /^repeating-linear-gradient\((?:to right|90deg), (\w+\([^)]*\))/.exec(style.backgroundImage);
+    if (dashes) sides[0] = { wide: 2, colour: dashes[1]!, lineStyle: 'dashed' };
     const [first] = sides as [(typeof sides)[0]];
     if (sides.every(({ wide }) => wide === 0)) return;
     if (sides.every(({ wide, colour }) => wide === first.wide && colour === first.colour)) {
@@ -144,16 +149,11 @@ export class PagePainter {
     const content = style.whiteSpace.startsWith('pre') ? text : text.replace(/\s+/g, ' ').trim();
     Object.assign(g, { font: `${style.fontStyle} ${style.fontWeight} ${style.fontSize} ${style.fontFamily}`, fillStyle: colour, textAlign: 'left', textBaseline: 'alphabetic' });
     const displayText = style.textTransform === 'uppercase' ? content.toUpperCase() : style.textTransform === 'capitalize' ? content.replace(/\b\p{L}/gu, (letter) => letter.toUpperCase()) : content;
-    // Canvas text has no tabular figures, so match the width with letter spacing.
-    g.letterSpacing = '0px';
-    const { width: wide, fontBoundingBoxAscent: above, fontBoundingBoxDescent: below } = g.measureText(displayText);
-    if (!(g instanceof SvgBrush)) g.letterSpacing = `${((width - wide) / displayText.length).toFixed(3)}px`;
+    const { fontBoundingBoxAscent: above, fontBoundingBoxDescent: below } = g.measureText(displayText);
     const y = top + (height - above - below) / 2 + above;
-    if (g instanceof SvgBrush) g.fillText(displayText, left, y, width);
-    else g.fillText(displayText, left, y);
-    if (style.textDecorationLine !== 'underline') return;
+    g.fillText(displayText, left, y, width);
     g.fillStyle = style.textDecorationColor;
-    g.fillRect(left, y + 2.5, width, 1);
+    if (style.textDecorationLine !== 'none') g.fillRect(left, style.textDecorationLine === 'underline' ? y + 2.5 : top + height / 2, width, 1);
   }
 
   #paintField(field: HTMLInputElement | HTMLSelectElement | HTMLTextAreaElement, box: DOMRect, style: CSSStyleDeclaration): void {
@@ -189,8 +189,7 @@ export class PagePainter {
         const strokeScale = style.vectorEffect === 'non-scaling-stroke' ? Math.sqrt(Math.abs(a * d - b * c)) : 1;
         Object.assign(g, { fillStyle: style.fill, strokeStyle: style.stroke, lineWidth: parseFloat(style.strokeWidth) / strokeScale, lineCap: style.strokeLinecap, lineJoin: style.strokeLinejoin });
         g.setLineDash(dashesOf(shape as SVGGeometryElement, style));
-        // SvgBrush takes a path string, and a canvas context takes a Path2D.
-        const path = (g instanceof SvgBrush ? pathOf(shape) : new Path2D(pathOf(shape))) as Path2D;
+        const path = pathOf(shape);
         if (style.fill !== 'none') g.fill(path);
         if (style.stroke !== 'none') g.stroke(path);
       });
