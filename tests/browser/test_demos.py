@@ -48,7 +48,7 @@ def test_clicker_plays_the_queued_demos_in_presenter_mode(dashboard: Page, shot:
     third = press(page, "PageDown")
     assert third[0] != second[0]
     assert press(page, "PageUp") == second
-    page.keyboard.press("Home")
+    page.keyboard.press(",")
     assert press(page, "PageDown") == second
     page.reload()
     assert press(page, "PageDown") == third
@@ -181,24 +181,6 @@ def test_demo_that_replays_differently_waits_for_a_review(
     click(page, "ui-present")
     expect(page.locator(".present .caption")).to_have_text("One </script>")
     expect(page.locator(".follow"), "what was followed before stays out of the talk").to_have_count(0)
-
-
-def test_embedded_demo_takes_the_clicker_and_returns_it(
-    page: Page, server: ServerProcess, talk_run: str
-) -> None:
-    frame = f"""<iframe src="/embed/{talk_run}?step=1" width="1100" height="600"
-        onload="this.contentWindow.postMessage('slide:start', '*')"></iframe>"""
-    deck = f"{frame}<script>onmessage = ({{ data }}) => (document.title = data)</script>"
-    page.route("**/deck", lambda route: route.fulfill(content_type="text/html", body=deck))
-    page.goto(f"{server.url}/deck")
-    caption = page.frame_locator("iframe").locator(".demo .caption")
-    expect(caption).to_have_text("One </script>")
-    expect(page.locator("iframe")).to_be_focused()
-    page.keyboard.press("PageDown")
-    expect(caption).to_have_text("第二")
-    expect(page.frame_locator("iframe").locator("html")).to_have_attribute("data-page-state", "settled")
-    page.keyboard.press("PageDown")
-    expect(page).to_have_title('{"method":"next"}')
 
 
 def test_gallery_shows_every_demo_and_presents_the_current_cluster(

@@ -86,7 +86,7 @@ def test_demo_advances_rewinds_and_changes_language(reader: Page, site: str) -> 
     click(reader, "Next")
     expect_step(reader, 3)
     expect(reader.locator(".lesson")).to_contain_text("crashes")
-    reader.keyboard.press("Home")
+    reader.keyboard.press(",")
     click(reader, "Back to step 3")
     reader.get_by_role("button", name=re.compile("^s1 ")).click()
     expect(reader.locator("button:disabled:visible")).to_have_count(0)

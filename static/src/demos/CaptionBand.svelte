@@ -67,6 +67,10 @@ A demo's title, controls and caption, below the stage. The caption is plain text
     font-size: var(--t-16);
     line-height: 1.25;
   }
+  /* `anywhere` would shrink a badge to one letter per line. */
+  .instead {
+    overflow-wrap: break-word;
+  }
   .caption {
     font-weight: 600;
   }

@@ -6,18 +6,12 @@ The speaker's second window: the caption, its notes, the next step and a clock. 
   import { onMount } from 'svelte';
   import { ui } from '../i18n';
   import { preferences } from '../page/address';
-  import { blurClickedButton } from '../page/keys.svelte';
+  import { blurClickedButton, keys } from '../page/keys.svelte';
+  import { slideKeys } from '../page/slide_keys';
   import { sessionStore } from '../wire/storage';
   import { openChannel, windowChannel, type NotesRequest, type NotesView } from './notes';
 
   const START_KEY = 'synod-talk-start';
-  const MOVES: Readonly<Record<string, 1 | -1>> = {
-    PageDown: 1,
-    ArrowRight: 1,
-    ' ': 1,
-    PageUp: -1,
-    ArrowLeft: -1,
-  };
 
   const channel = openChannel(windowChannel()!);
   const send = (request: NotesRequest): void => channel.postMessage(request);
@@ -43,15 +37,10 @@ The speaker's second window: the caption, its notes, the next step and a clock. 
     };
   });
 
-  function onkeydown(event: KeyboardEvent): void {
-    const by = MOVES[event.key];
-    if (by === undefined || (event.key === ' ' && event.target instanceof HTMLButtonElement)) return;
-    event.preventDefault();
-    send(event.shiftKey ? -1 : by);
-  }
+  onMount(() => keys.add(slideKeys(send)));
 </script>
 
-<svelte:window {onkeydown} onclick={blurClickedButton} />
+<svelte:window onkeydown={(event) => keys.handle(event)} onclick={blurClickedButton} />
 
 <main>
   <header>
@@ -76,8 +65,8 @@ The speaker's second window: the caption, its notes, the next step and a clock. 
         <h2>{ui('demo-next-step')}</h2>
         <p dir="auto">{view.next}</p>
       </section>
-      <button class="big-button" onclick={() => send(-1)}>{ui('lesson-back')}</button>
-      <button class="big-button" onclick={() => send(1)}>{ui('lesson-next')}</button>
+      <button class="big-button" onclick={() => send('back')}>{ui('lesson-back')}</button>
+      <button class="big-button" onclick={() => send('next')}>{ui('lesson-next')}</button>
     </footer>
   {/if}
 </main>

@@ -13,6 +13,10 @@ class Deck {
     });
   }
 
+  setBlank(isBlank: boolean): void {
+    if (this.isShown) parent.postMessage(JSON.stringify({ method: 'togglePause', args: [isBlank] }), '*');
+  }
+
   /** Return the clicker to the slides, and move them. */
   move(by: 1 | -1): void {
     if (!this.isShown) return;

@@ -1,4 +1,5 @@
 /** The channel between the speaker's tab and its notes window. It stays inside the browser, and survives a reload of either. */
+import type { SlideAction } from '../page/slide_keys';
 import { hasEnclosedRun } from '../wire/offline';
 import { pageUrl } from '../wire/root';
 import { newId } from '../wire/session';
@@ -17,8 +18,8 @@ export interface NotesView {
   notice: string;
 }
 
-/** The window asks for the view, or moves by one step. */
-export type NotesRequest = 'view' | 1 | -1;
+/** The window asks for the view, or passes on a key. */
+export type NotesRequest = 'view' | SlideAction;
 
 export const openChannel = (id: string): BroadcastChannel => new BroadcastChannel(`${CHANNEL_KEY}-${id}`);
 

@@ -190,11 +190,13 @@ describe('speaker notes', () => {
     const channel = await showWindow(view);
     await click('Back');
     await click('Next');
-    for (const key of ['PageDown', 'ArrowRight', ' ', 'x', 'PageUp', 'ArrowLeft'])
+    for (const key of ['PageDown', 'ArrowRight', ' ', 'x', 'PageUp', 'ArrowLeft', 'Home', 'End', '.', 'B'])
       await fireEvent.keyDown(window, { key });
     await fireEvent.keyDown(window, { key: ' ', shiftKey: true });
     await fireEvent.keyDown(screen.getByText('Next'), { key: ' ' });
-    expect(channel.postMessage.mock.calls.flat()).toEqual(['view', -1, 1, 1, 1, 1, -1, -1, -1]);
+    expect(channel.postMessage.mock.calls.join(' ')).toBe(
+      'view back next next next next back back first last blank blank back',
+    );
   });
 
   it('keep the timer across a reload until it is reset', async () => {

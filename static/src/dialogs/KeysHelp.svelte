@@ -25,14 +25,10 @@ Help: links to the manual, and all shortcuts by group, with a toggle to disable 
     return has('ui', binding.label) ? ui(binding.label) : binding.label;
   }
 
-  // A key may have several bindings for different contexts. List each label once.
-  const uniqueBindings = $derived.by(() => {
-    const seen = new Set<string>();
-    return keys.bindings.filter((binding) => {
-      const line = `${binding.key} ${binding.label}`;
-      return !seen.has(line) && seen.add(line);
-    });
-  });
+  // A key that a lesson or a talk overrides is listed with what it does now.
+  const overriding = $derived(keys.bindings.filter(({ first, when }) => first && (when?.() ?? true)));
+  const listed = $derived([...overriding, ...keys.bindings.filter(({ first, key }) => !first && !overriding.some((other) => other.key === key))]);
+  const keysFor = (action: string) => new Set(listed.filter((binding) => describe(binding) === action).map(keyLabel));
 </script>
 
 <Dialog title={ui('keys')} {onclose}>
@@ -40,11 +36,11 @@ Help: links to the manual, and all shortcuts by group, with a toggle to disable 
   <h3 class="shortcuts">{ui('keys-title')}</h3>
   <div class="groups">
     {#each GROUPS as group (group)}
-      {@const groupBindings = uniqueBindings.filter((binding) => binding.group === group)}
+      {@const groupBindings = listed.filter((binding) => binding.group === group)}
       {#if groupBindings.length > 0}
         <section>
           <h4>{ui(`keys-${group}`)}</h4>
-          <dl>{#each groupBindings as binding (binding.key + binding.label)}<div><dt><kbd>{keyLabel(binding)}</kbd></dt><dd>{describe(binding)}</dd></div>{/each}</dl>
+          <dl>{#each new Set(groupBindings.map(describe)) as action (action)}<div><dt>{#each keysFor(action) as key (key)}<kbd>{key}</kbd>{/each}</dt><dd>{action}</dd></div>{/each}</dl>
         </section>
       {/if}
     {/each}
@@ -58,7 +54,7 @@ Help: links to the manual, and all shortcuts by group, with a toggle to disable 
   .shortcuts { font-size: var(--t-14); margin-bottom: 8px; }
   h4 { margin-top: 0; color: var(--ink-3); font-weight: 500; font-size: var(--t-12); margin-bottom: 4px; }
   dl div { display: flex; gap: 10px; line-height: 24px; }
-  dt { min-width: 58px; }
+  dt { flex: none; min-width: 58px; max-width: 50%; display: flex; flex-wrap: wrap; align-content: start; gap: 3px; padding-block: 3px; }
   dd { color: var(--ink-2); }
   .foot { display: flex; justify-content: space-between; align-items: center; border-top: 1px solid var(--line); padding-top: 12px; }
   label { display: flex; gap: 8px; align-items: center; color: var(--ink-2); cursor: pointer; }

@@ -67,7 +67,10 @@ The sections that a run and a comparison share: offline pages, embed code and da
   {:catch problem}<p role="alert">{problem.message}</p>{/await}
 </ShareSection>
 <ShareSection title={ui('share-section-embed')}>
-  {#await embed then code}<CopyField description={can('network') ? ui(runs.length > 1 ? 'side-by-side-embed' : 'share-embed') : formatMessage('site', 'share-embed')} value={code} />{:catch problem}<p role="alert">{problem.message}</p>{/await}
+  {#await embed then code}<CopyField description={can('network') ? ui(runs.length > 1 ? 'side-by-side-embed' : 'share-embed') : formatMessage('site', 'share-embed')} value={code} />
+    <!-- reveal.js announces a slide before a frame with `src` can listen. With `data-src`, it waits for the frame. -->
+    {#if app.talkStep}<CopyField description={ui('share-embed-reveal')} value={code.replace(' src=', ' data-src=')} />{/if}
+  {:catch problem}<p role="alert">{problem.message}</p>{/await}
 </ShareSection>
 <ShareSection title={ui('share-section-data')}>
   <p>{ui('share-file')}</p>

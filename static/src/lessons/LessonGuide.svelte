@@ -42,7 +42,7 @@ Keeps the open lesson in step with the timeline in every view, binds its shortcu
   $effect(() => {
     const { pace } = course;
     const hasExercise = localize(course.step?.exercise ?? {}) !== '';
-    if (pausedStep === null || pace === 'off' || pausedStep.question !== null || hasExercise || (pausedStep.step === pausedStep.steps && !course.talk)) return;
+    if (pausedStep === null || pace === 'off' || speaker.isBlank || pausedStep.question !== null || hasExercise || (pausedStep.step === pausedStep.steps && !course.talk)) return;
     const timer = setTimeout(() => course.next(app), readingTimeMs(localize(pausedStep.say), pace));
     return () => clearTimeout(timer);
   });
@@ -63,6 +63,7 @@ Keeps the open lesson in step with the timeline in every view, binds its shortcu
 </script>
 
 {#if speaker.channel !== null}<NotesSync />{/if}
+{#if speaker.isBlank}<button class="blank" data-blank aria-label={ui('talk-blank')} onclick={() => speaker.act(app, 'blank')}></button>{/if}
 {#if course.opening !== null}
   {@const title = localize(course.opening.title)}
   {@const message = title === '' ? ui(isDemo(course.opening.position.id) ? 'demo-loading' : 'lesson-loading') : ui('lesson-opening', { title })}
@@ -83,6 +84,7 @@ Keeps the open lesson in step with the timeline in every view, binds its shortcu
 {/if}
 
 <style>
+  .blank { position: fixed; z-index: 1000; inset: 0; width: 100%; height: 100%; background: black; cursor: none; }
   .opening { position: fixed; z-index: 61; left: 50%; top: 96px; font-size: var(--t-14); translate: -50%; width: min(420px, calc(100vw - 24px)); padding: 12px 16px; background: var(--raise); border: 1px solid var(--line); border-radius: var(--r-3); box-shadow: var(--shadow); }
   .problem { margin: 4px 0 8px; color: var(--bad); overflow-wrap: anywhere; }
   .inspect { margin-bottom: 8px; text-decoration: underline; }

@@ -50,7 +50,7 @@ Keeps the speaker's notes window current, and takes its clicks. Notes are loaded
       caption: textOf(talk.steps[at]!.caption),
       notes: textOf((withNotes ?? talk).steps[at]?.notes ?? ''),
       next: textOf(next ?? formatMessage('site', 'demo-complete')),
-      notice: problem || (isAway ? ui('demo-notes-away') : ''),
+      notice: speaker.isBlank ? ui('talk-blank') : problem || (isAway ? ui('demo-notes-away') : ''),
     };
   });
 
@@ -59,7 +59,7 @@ Keeps the speaker's notes window current, and takes its clicks. Notes are loaded
   onMount(() => {
     channel.onmessage = ({ data }: MessageEvent<NotesRequest>) => {
       if (data === 'view') channel.postMessage(view);
-      else if (typeof data === 'number' && view !== null) course.move(app, data);
+      else if (typeof data === 'string' && view !== null) speaker.act(app, data);
     };
     return () => channel.close();
   });

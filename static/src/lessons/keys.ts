@@ -1,25 +1,36 @@
+import { following } from '../follow/following.svelte';
 import type { AppState } from '../page/app.svelte';
 import type { KeyBinding } from '../page/keys.svelte';
 import { showPage } from '../page/pages';
+import { slideKeys, type SlideAction } from '../page/slide_keys';
 import { can } from '../wire/backend';
 import { course } from './course.svelte';
+import { speaker } from './speaker.svelte';
 
 const ANSWERS_MAX = 6;
 
-/** Return the shortcuts that override the playback keys during a lesson. Clickers send PageDown and PageUp. */
+/** Return whether a key acts as it does in slides. Otherwise it keeps its use in playback. */
+function isSlideKey(app: AppState, key: string, action: SlideAction): boolean {
+  const presents = app.view === 'present' || (course.isShown(app) && !!course.talk);
+  if (speaker.isBlank || action === 'blank') return speaker.isBlank || presents;
+  if (!course.isShown(app)) return false;
+  // Space pauses a detour, and only PageUp abandons an exercise.
+  if (!app.onLessonRecording && (key === ' ' || !course.talk)) return key === 'PageUp';
+  // The arrows step through messages for someone who studies a lesson, and through a followed write.
+  return key === ' ' || key.startsWith('Page') || (presents && !following.stepping);
+}
+
+/** Return the shortcuts that override the playback keys during a lesson or a talk. */
 export function lessonKeys(app: AppState): KeyBinding[] {
   const duringLesson = { first: true, when: () => course.isShown(app) && app.onLessonRecording } as const;
   const hasAnswer = (number: number) => course.isShown(app) && course.phase(app) === 'step' && (course.step?.question?.answers.length ?? 0) >= number;
-  // In a demo, the clicker first returns from a detour or another moment.
-  const advance = () => (course.talk ? course.move(app, 1) : course.advance(app));
   return [
-    { key: ' ', shown: 'Space', label: 'key-lesson-next', group: 'time', run: (event) => (event.shiftKey ? course.back(app) : advance()), ...duringLesson },
-    { key: 'PageDown', label: 'key-lesson-next', group: 'time', run: advance, first: true, when: () => course.isShown(app) && (app.onLessonRecording || !!course.talk) },
-    { key: 'PageUp', label: 'key-lesson-back', group: 'time', run: () => course.back(app), first: true, when: () => course.isShown(app) },
+    ...slideKeys((action) => speaker.act(app, action), (key, action) => isSlideKey(app, key, action)),
+    { key: 'Escape', label: 'key-lesson-blank', group: 'time', run: () => speaker.act(app, 'blank'), first: true, when: () => speaker.isBlank },
     { key: 'a', label: 'key-lesson-auto', group: 'time', run: () => course.toggleAutoplay(), ...duringLesson },
     ...Array.from({ length: ANSWERS_MAX }, (_, at): KeyBinding => ({
       key: String(at + 1), label: 'key-lesson-answer', group: 'time', run: () => course.answer(app, at), first: true, when: () => hasAnswer(at + 1),
     })),
-    { key: 'e', label: 'lessons', group: 'view', run: () => showPage(app, 'learn'), when: () => can('simulation') },
+    { key: 'e', label: 'lessons', group: 'view', run: () => showPage(app, 'learn'), when: () => can('simulation') && !app.embedded },
   ];
 }

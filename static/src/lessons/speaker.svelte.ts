@@ -1,15 +1,18 @@
-/** What the speaker can do around a demo, besides stepping through it. */
+/** What the speaker can do during a talk. */
+import { deck } from '../demos/deck.svelte';
 import { openNotesWindow, speakerChannel } from '../demos/notes';
 import { playlist } from '../demos/playlist.svelte';
 import { runOfDemo } from '../demos/talk';
 import { ui } from '../i18n';
 import type { AppState } from '../page/app.svelte';
 import { presentStage } from '../page/present';
+import type { SlideAction } from '../page/slide_keys';
 import { course } from './course.svelte';
 
 class Speaker {
   /** The channel to this tab's notes window, once one has been opened. */
   channel = $state(speakerChannel());
+  isBlank = $state(false);
   /** The run that was open before the demo. */
   #previousRun: string | undefined;
 
@@ -20,6 +23,17 @@ class Speaker {
     presentStage(app);
     playlist.setQueued(id, false);
     await course.start(app, id);
+  }
+
+  /** Do what a slide key asks. On a blank screen, each one only restores the picture. */
+  act(app: AppState, action: SlideAction): void {
+    if (this.isBlank || action === 'blank') return deck.setBlank((this.isBlank = !this.isBlank));
+    if (action === 'first' || action === 'last')
+      return void course.goToStep(app, action === 'first' ? 0 : Infinity);
+    const by = action === 'next' ? 1 : -1;
+    if (deck.isShown && !course.canMove(app, by)) deck.move(by);
+    else if (course.talk || by < 0) course.move(app, by);
+    else course.advance(app);
   }
 
   openNotes(app: AppState): void {

@@ -55,6 +55,9 @@ the URL's fragment, or of the default cluster, with the usual actions. Either ca
   const headUs = $derived((void app.tick, void app.beat, app.timeline.headUs));
   const toUs = $derived(Math.min(params?.toUs ?? Infinity, Math.max(headUs, app.nowUs)));
   const playing = $derived((void app.tick, app.live ? app.playing : app.timeline.replaying));
+  /** A talk's run opens at its end, which must stay hidden until the step is loaded. */
+  let opening = $state(true);
+  const loaded = $derived(app.loaded && !opening);
 
   onMount(() => {
     app.embedded = !isOwn;
@@ -67,7 +70,8 @@ the URL's fragment, or of the default cluster, with the usual actions. Either ca
       const step = Number(new URLSearchParams(location.search).get('step'));
       void app
         .navigate({ run: params.run, at: at === undefined ? undefined : { us: at }, history: 'keep' })
-        .then((outcome) => outcome === 'ready' && step >= 1 && course.showTalk(app, Math.floor(step) - 1));
+        .then((outcome) => outcome === 'ready' && step >= 1 && course.showTalk(app, Math.floor(step) - 1))
+        .finally(() => (opening = false));
     }
     const stopLoop = startAnimationLoop(app);
     return () => {
@@ -83,25 +87,15 @@ the URL's fragment, or of the default cluster, with the usual actions. Either ca
     const file = await decodeRunLink(location.hash);
     const imported = file === undefined ? undefined : await importer.open(file);
     const outcome = await app.navigate({ run: imported?.run, at: imported?.at, history: 'keep' });
-    if (outcome !== 'ready' || !imported || imported.at || (await course.showTalk(app))) return;
-    if ((await app.session.rebuilt()) && app.canAct) await app.pace({ playing: true });
+    const plays = outcome === 'ready' && imported && !imported.at && !(await course.showTalk(app));
+    opening = false;
+    if (plays && (await app.session.rebuilt()) && app.canAct) await app.pace({ playing: true });
   }
 
-  const CLICKER: Readonly<Record<string, 1 | -1>> = { PageDown: 1, ArrowRight: 1, ' ': 1, PageUp: -1, ArrowLeft: -1 };
   const inDemo = $derived(course.talk !== undefined);
   $effect(() => {
     if (inDemo && deck.isShown) focus();
   });
-
-  /** Step through a demo, and beyond its ends through the slides around it. */
-  function onKey(event: KeyboardEvent): void {
-    const by = CLICKER[event.key];
-    const isClick = event.key.startsWith('Page') || event.target === document.body;
-    if (!inDemo || by === undefined || !isClick) return void (isOwn && keys.handle(event));
-    event.preventDefault();
-    if (course.canMove(app, by)) course.move(app, by);
-    else deck.move(by);
-  }
 
   $effect(() => {
     document.documentElement.dataset.theme = app.theme;
@@ -161,13 +155,13 @@ the URL's fragment, or of the default cluster, with the usual actions. Either ca
   });
 </script>
 
-<svelte:window onmessage={onMessage} onclick={blurClickedButton} onkeydown={onKey} />
+<svelte:window onmessage={onMessage} onclick={blurClickedButton} onkeydown={(event) => (isOwn || inDemo) && keys.handle(event)} />
 
 <main class="embed" class:own={isOwn}>
   <section class="r-map" class:behind={behind && app.loaded && app.failure === null} aria-label={view?.label ?? ui('keys-cluster')} data-stage>
-    {#if app.loaded && isOwn}
+    {#if loaded && isOwn}
       <Cluster topic={isCramped.current ? 'votes' : undefined} />
-    {:else if app.loaded && app.failure === null}
+    {:else if loaded && app.failure === null}
       {#if view}<LazyView of={componentOf(app, view)} />{:else if params?.follows}<Cluster {topic} half />{:else}<Cluster topic={topicOnStage(app)} />{/if}
       {#if curves.visible && !app.isNeutral}<LazyView of={CURVES} fixed={!params?.follows} />{/if}
       <Caption />
@@ -182,12 +176,12 @@ the URL's fragment, or of the default cluster, with the usual actions. Either ca
   </section>
   {#if isOwn}
     <div class="controls">
-      {#if app.loaded}{#if inDemo}<Caption />{:else}<Status />{/if}<FollowStrip /><QuickActions />{/if}
+      {#if loaded}{#if inDemo}<Caption />{:else}<Status />{/if}<FollowStrip /><QuickActions />{/if}
       <a href={publicUrl('/') + location.hash} target="_blank">Synod</a>
       <Toasts inline />
     </div>
   {/if}
-  {#if app.loaded && !params?.follows && (isOwn || !inDemo)}<div class="timeline"><Playback excerpt={isOwn ? undefined : { fromUs, toUs, onplay: play }} /></div>{/if}
+  {#if loaded && !params?.follows && (isOwn || !inDemo)}<div class="timeline"><Playback excerpt={isOwn ? undefined : { fromUs, toUs, onplay: play }} /></div>{/if}
 </main>
 {#if inDemo || course.failed !== null}<LessonGuide />{/if}
 {#if isOwn}<DetailsDialog /><Dialogs />{/if}

@@ -225,8 +225,8 @@ acts as a slider for keyboards and screen readers.
   }
 
   function onKey(event: KeyboardEvent): void {
-    // The clicker keeps controlling a demo after a click on the bar.
-    if (app.talkStep && event.key.startsWith('Page')) return;
+    // The slide keys keep controlling a talk after a click on the bar. With Shift, they move the cursor.
+    if (app.talkStep && !event.shiftKey && (!app.draftStep || event.key.startsWith('Page'))) return;
     const moves: Record<string, () => void> = {
       ArrowLeft: () => step(app, -1, app.stepUnit),
       ArrowRight: () => step(app, 1, app.stepUnit),
