@@ -100,7 +100,7 @@ The cluster's automation: node pools and their autoscaler, the descheduler, and 
   .link:disabled { color: var(--ink-3); text-decoration: none; }
   .head { display: flex; flex-wrap: wrap; gap: 0 10px; align-items: baseline; }
   .head b { max-width: 40%; overflow: hidden; text-overflow: ellipsis; white-space: nowrap; font-size: var(--t-13); }
-  .nodes li { display: grid; grid-template-columns: minmax(60px, 168px) 66px minmax(0, 1fr); gap: 10px; padding-left: 10px; }
+  .nodes li { display: flex; flex-wrap: wrap; gap: 0 10px; padding-left: 10px; }
   .name { text-align: left; overflow: hidden; text-overflow: ellipsis; white-space: nowrap; color: var(--ink); }
   .name:hover { text-decoration: underline; }
   .notable { color: var(--ink); font-weight: 600; }
