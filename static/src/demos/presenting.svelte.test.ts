@@ -150,7 +150,7 @@ describe('speaker notes', () => {
     await show(NotesSync);
     expect(channel.postMessage).toHaveBeenLastCalledWith({ ...view, ...expected });
     channel.postMessage.mockClear();
-    for (const data of ['view', -1]) channel.onmessage({ data });
+    for (const data of ['view', 'back']) channel.onmessage({ data });
     expect(channel.postMessage).toHaveBeenCalledOnce();
     expect(move.mock.calls.map(([, by]) => by)).toEqual([-1]);
   });

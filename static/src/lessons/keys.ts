@@ -1,4 +1,3 @@
-import { following } from '../follow/following.svelte';
 import type { AppState } from '../page/app.svelte';
 import type { KeyBinding } from '../page/keys.svelte';
 import { showPage } from '../page/pages';
@@ -16,8 +15,8 @@ function isSlideKey(app: AppState, key: string, action: SlideAction): boolean {
   if (!course.isShown(app)) return false;
   // Space pauses a detour, and only PageUp abandons an exercise.
   if (!app.onLessonRecording && (key === ' ' || !course.talk)) return key === 'PageUp';
-  // The arrows step through messages for someone who studies a lesson, and through a followed write.
-  return key === ' ' || key.startsWith('Page') || (presents && !following.stepping);
+  // The arrows step through messages for someone who studies a lesson.
+  return key === ' ' || key.startsWith('Page') || presents;
 }
 
 /** Return the shortcuts that override the playback keys during a lesson or a talk. */

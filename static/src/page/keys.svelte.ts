@@ -15,7 +15,7 @@ export interface KeyBinding {
   notInTests?: boolean;
   /** Neither a test nor a run of a plugin's protocol has this shortcut. */
   notInNeutral?: boolean;
-  /** Takes priority over other bindings of the same key. */
+  /** Takes priority over other bindings of the same key. Of several, the newest wins. */
   first?: boolean;
   /** Applies only if the key has no other binding. */
   last?: boolean;
@@ -73,7 +73,7 @@ class Keys {
 
   #findBinding(name: string): KeyBinding | undefined {
     const bound = this.bindings.filter((binding) => binding.key === name && (binding.when?.() ?? true));
-    return bound.find((binding) => binding.first) ?? bound.findLast((binding) => !binding.last) ?? bound.at(-1);
+    return bound.findLast((binding) => binding.first) ?? bound.findLast((binding) => !binding.last) ?? bound.at(-1);
   }
 }
 
@@ -98,6 +98,8 @@ export function keyNames(event: Pick<KeyboardEvent, 'key' | 'code' | 'shiftKey'>
 
 function isTyping(target: EventTarget | null): boolean {
   if (!(target instanceof HTMLElement)) return false;
+  // A dialog loses the focus when its button is disabled or removed, as during an export.
+  if (target === document.body) return document.querySelector('dialog[open]') !== null;
   if (target.isContentEditable || target.closest('.cm-editor, [data-own-keys]') !== null) return true;
   return target.matches('textarea, select, input:not([type=checkbox], [type=radio], [type=button], [type=range])');
 }

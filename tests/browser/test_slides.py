@@ -1,0 +1,124 @@
+"""A talk behaves like slides: its keys, its exported pictures, and its embed in reveal.js."""
+
+from __future__ import annotations
+
+import io
+
+import pytest
+from PIL import Image, ImageChops, ImageFilter
+from playwright.sync_api import Page, expect
+
+from tests.browser.conftest import NewPage
+from tests.browser.messages import text
+from tests.browser.settling import settled
+from tests.support.server import ROOT, ServerProcess
+
+REVEAL = ROOT / "static" / "node_modules" / "reveal.js" / "dist"
+DECK = """<!doctype html><link rel="stylesheet" href="reveal.css"><script src="reveal.js"></script>
+<div class="reveal"><div class="slides"><section>Before</section><section>%s</section><section>After</section></div></div>
+<script>Reveal.initialize({ hash: true, transition: 'none' })</script>"""
+WATCH_FOR_FINAL_STATE = """new MutationObserver(() => {
+    if (document.querySelector('tr.cut')) window.sawPartition = true;
+}).observe(document, { subtree: true, childList: true, attributes: true })"""
+
+
+@pytest.fixture
+def talk(new_page: NewPage, server: ServerProcess) -> Page:
+    """Present a talk whose last step has a partition and an entry that will be overwritten."""
+    run = server.create_run(scenario="explore", seed=42)
+    server.play_to(run, 12)
+    for command in (
+        {"type": "partition", "groups": [["s1", "s2", "w1"], ["s3", "s4", "s5", "w2"]]},
+        {"type": "put-key", "client": "w1", "key": "x", "value": "9"},
+    ):
+        server.request("POST", f"/api/v1/runs/{run}/commands", {"id": command["type"], "command": command})
+    server.play_to(run, 21)
+    steps = [{"at_us": at_s * 1_000_000, "caption": f"At {at_s}", "play_us": 0} for at_s in (5, 10, 20)]
+    body = {"revision": 0, "talk": {"title": "Split", "steps": steps}}
+    server.request("PUT", f"/api/v1/runs/{run}/talk", body)
+    page = new_page(1280, 600, reduced_motion="reduce", device_scale_factor=2)
+    page.goto(f"{server.url}/?view=present&demo=run.{run}")
+    expect(page.locator(".demo .caption")).to_have_text("At 5")
+    return settled(page)
+
+
+def share(page: Page) -> None:
+    page.get_by_role("button", name=text("ui-nav-share"), exact=True).click()
+
+
+def save(page: Page, message: str) -> Image.Image:
+    with page.expect_download() as saved:
+        page.get_by_role("button", name=text(message)).click()
+    return Image.open(io.BytesIO(saved.value.path().read_bytes())).convert("RGB")
+
+
+def test_slide_keys_stay_in_the_talk(talk: Page) -> None:
+    talk.get_by_role("slider", name=text("ui-time")).focus()
+    for key, at_s, blank in (
+        ("ArrowRight", 10, 0),
+        ("b", 10, 1),
+        ("PageDown", 10, 0),
+        ("End", 20, 0),
+        ("ArrowUp", 10, 0),
+        (".", 10, 1),
+        ("Escape", 10, 0),
+        ("Home", 5, 0),
+    ):
+        talk.keyboard.press(key)
+        expect(settled(talk).locator(".present .caption"), key).to_have_text(f"At {at_s}")
+        expect(talk.locator("[data-blank]"), key).to_have_count(blank)
+    talk.keyboard.press("?")
+    expect(talk.get_by_role("dialog")).to_contain_text(text("ui-key-lesson-blank"))
+    expect(talk.get_by_role("dialog")).not_to_contain_text(text("ui-key-branch"))
+    talk.keyboard.press("Escape")
+    talk.keyboard.press(",")
+    expect(talk.locator(".demo [data-status]")).to_have_css("overflow-wrap", "break-word")
+
+
+@pytest.mark.patient
+def test_exports_match_a_screenshot_and_fill_the_slide(talk: Page) -> None:
+    talk.keyboard.press("End")
+    stage = settled(talk).locator("[data-stage]")
+    for mark in ("td .lost", "tr.cut", ".marker"):
+        expect(stage.locator(mark).first).to_be_visible()
+    real = Image.open(io.BytesIO(stage.screenshot(style="[data-off-slides] { opacity: 0 }"))).convert("RGB")
+    share(talk)
+    exported = save(talk, "ui-share-image-save").crop((0, 0, *real.size))
+    # An edge may move by a pixel, but neither picture may have a mark that the other lacks.
+    for one, other in ((real, exported), (exported, real)):
+        lighter = ImageChops.subtract(one, other.filter(ImageFilter.MaxFilter(5)))
+        darker = ImageChops.subtract(other.filter(ImageFilter.MinFilter(5)), one)
+        assert sum(ImageChops.add(lighter, darker).convert("L").histogram()[64:]) == 0
+
+    frame = save(talk, "ui-share-gif-save")
+    ink = ImageChops.difference(frame, Image.new("RGB", frame.size, frame.getpixel((0, 0))))
+    assert ink.point(lambda level: level > 32).getbbox() == pytest.approx((0, 0, 1280, 720), abs=40)
+    talk.keyboard.press("Escape")
+    expect(talk.get_by_role("dialog")).to_be_hidden()
+
+
+def test_reveal_deck_that_loads_on_the_talk_shares_the_clicker(talk: Page, server: ServerProcess) -> None:
+    share(talk)
+    code = talk.get_by_role("textbox", name=text("ui-share-embed-reveal")).input_value()
+    talk.route(
+        "**/deck/reveal.*", lambda route: route.fulfill(path=REVEAL / route.request.url.split("/")[-1])
+    )
+    talk.route("**/deck/", lambda route: route.fulfill(content_type="text/html", body=DECK % code))
+    talk.add_init_script(WATCH_FOR_FINAL_STATE)
+    talk.goto(f"{server.url}/deck/#/1")
+    embed = talk.frame_locator("iframe")
+
+    def press_at(caption: str, key: str) -> None:
+        expect(embed.locator("[data-page-state=settled] .demo .caption")).to_have_text(caption)
+        expect(talk.locator("iframe")).to_be_focused()
+        talk.keyboard.press(key)
+
+    press_at("At 5", "b")
+    expect(talk.locator(".reveal.paused")).to_be_attached()
+    assert not talk.frames[1].evaluate("window.sawPartition"), "the end of the run appeared while loading"
+    for caption, key in (("At 5", "b"), ("At 5", "ArrowRight"), ("At 10", "End"), ("At 20", "PageDown")):
+        press_at(caption, key)
+    expect(talk.locator("section.present")).to_have_text("After")
+    talk.keyboard.press("PageUp")
+    press_at("At 5", "PageUp")
+    expect(talk.locator("section.present")).to_have_text("Before")
