@@ -74,7 +74,7 @@ def test_run_becomes_a_talk_with_notes_a_detour_and_a_viewer(
     advance(page, server, 15)
     click(page, "ui-present")
     click(page, "ui-demo-make-this")
-    click(page, "ui-lesson-step", step=2, steps=3)
+    click(page, "ui-lesson-step", step=2, steps=4)
     caption = page.get_by_label(text("ui-demo-caption", step=2))
     expect(caption).to_have_value(re.compile("was killed"))
     caption.fill("<b>**Gone**</b>")
@@ -94,7 +94,7 @@ def test_run_becomes_a_talk_with_notes_a_detour_and_a_viewer(
     viewer.get_by_role("button", name=text("ui-moved-there")).click()
     expect(viewer.locator(".demo .caption")).to_have_text(second[0])
 
-    page.locator("[data-node=c1]").first.click(position={"x": 20, "y": 10})
+    page.locator("button[data-node=s3]").click()
     page.get_by_role("menuitem", name=text("ui-action-kill")).click()
     expect(viewer.locator(".demo")).to_contain_text(text("ui-demo-detour", step=2))
     detour = pause(page, server)
