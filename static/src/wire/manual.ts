@@ -1,4 +1,4 @@
-/** Links to the manual, which is in English. tests/docs/test_manual.py checks each page and anchor. */
+/** Links to the manual. tests/docs/test_manual.py checks each page and anchor. */
 import { siteCatalog } from './catalog';
 import { hasEnclosedRun } from './offline';
 import { rooted } from './root';
@@ -6,6 +6,7 @@ import { rooted } from './root';
 const TOPICS = {
   contents: 'index.html',
   start: 'tutorials/getting-started.html',
+  startInChinese: 'tutorials/getting-started.zh.html',
   stage: 'guides/stage.html',
   lessons: 'tutorials/lessons.html',
   glossary: 'reference/glossary.html',
@@ -18,5 +19,6 @@ export type ManualTopic = keyof typeof TOPICS;
 export function manualUrl(topic: ManualTopic = 'contents'): string | undefined {
   const catalog = siteCatalog();
   const root = catalog ? catalog.manual : hasEnclosedRun() ? null : rooted('/manual/');
-  return root ? root + TOPICS[topic] : undefined;
+  const isTranslated = topic === 'start' && document.documentElement.lang === 'zh';
+  return root ? root + TOPICS[isTranslated ? 'startInChinese' : topic] : undefined;
 }
