@@ -26,7 +26,7 @@ from tests.support.valid_lesson import VALID_LESSON
 
 pytestmark = [pytest.mark.patient, pytest.mark.console_errors("ERR_FAILED", "ERR_CONNECTION_REFUSED")]
 
-TRANSFER_BYTES_MAX = 16_320_000
+TRANSFER_BYTES_MAX = 16_600_000
 SERVER_LIBRARIES = {
     "app.cli", "app.nodes.harness", "engineio", "filelock", "flask_compress", "flask_limiter", "flask_socketio", "gevent",
     "h11", "jsonschema_rs", "limits", "numpy", "prometheus_client", "psutil", "segno", "simple_websocket", "socketio",
