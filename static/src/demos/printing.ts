@@ -52,24 +52,6 @@ async function drawSlides(): Promise<void> {
   frame.remove();
 }
 
-/** Return a copy of a slide that keeps what its canvases and fields show. */
-export function copyOf(slide: Element): Element {
-  const copy = slide.cloneNode(true) as Element;
-  const stateful = (root: Element) => [...root.querySelectorAll('canvas, option')];
-  const copies = stateful(copy);
-  stateful(slide).forEach((original, index) => {
-    const target = copies[index]!;
-    if (original instanceof HTMLOptionElement)
-      return void target.toggleAttribute('selected', original.selected);
-    const image = Object.assign(new Image(), { src: (original as HTMLCanvasElement).toDataURL() });
-    for (const { name, value } of target.attributes) image.setAttribute(name, value);
-    const { position, left, top, width, height } = getComputedStyle(original);
-    Object.assign(image.style, { position, left, top, width, height });
-    target.replaceWith(image);
-  });
-  return copy;
-}
-
 /** Hand the finished slides to the page that contains this frame. */
 export function deliverSlides(slides: readonly Element[]): void {
   frameElement!.dispatchEvent(new CustomEvent(FRAME_NAME, { detail: slides }));

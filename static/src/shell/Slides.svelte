@@ -6,13 +6,14 @@ Draws each step of an offline page's demo as a slide for printing. It runs in a 
   import { onMount } from 'svelte';
   import type { Talk } from '../contract/rest.gen';
   import CaptionBand from '../demos/CaptionBand.svelte';
-  import { copyOf, deliverSlides } from '../demos/printing';
+  import { deliverSlides } from '../demos/printing';
   import { fetchTalk, textOf } from '../demos/talk';
   import { ui } from '../i18n';
   import { startAnimationLoop } from '../page/animation_loop.svelte';
   import { type AppState, provideApp } from '../page/app.svelte';
   import Cluster from '../panels/cluster/Cluster.svelte';
   import { nextFrame } from '../widgets/export/image';
+  import { copyOf } from '../widgets/export/snapshot';
 
   let { app }: { app: AppState } = $props();
   // svelte-ignore state_referenced_locally
