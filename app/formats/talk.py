@@ -57,6 +57,7 @@ class TalkStep(Struct, frozen=True, forbid_unknown_fields=True):
 
     play_us: how much of the run before `at_us` is played. None plays everything since the previous step.
     highlight: node IDs. comparison: shown in place of the stage.
+    changed: the parts of the stage that differ from when the caption was written; see `app.history.fingerprints`.
     """
 
     at_us: Microseconds
@@ -66,12 +67,13 @@ class TalkStep(Struct, frozen=True, forbid_unknown_fields=True):
     emphasis: Emphasis = "both"
     notes: Text = ""
     comparison: StepComparison | UnsetType = UNSET
+    changed: Annotated[list[Annotated[str, Meta(max_length=20)]], Meta(max_length=20)] | UnsetType = UNSET
 
 
 class Talk(Struct, frozen=True, forbid_unknown_fields=True):
     """Steps in time order. source: a publication to cite. speed: the lowest playback speed.
 
-    outdated: it was written for a run that this one does not reproduce, so it is not played until it has been reviewed.
+    outdated: its run may have replayed differently, and its steps could not be checked.
     """
 
     title: Text
@@ -79,6 +81,15 @@ class Talk(Struct, frozen=True, forbid_unknown_fields=True):
     source: Text = ""
     speed: Annotated[float, Meta(ge=0.05, le=1)] = 1.0
     outdated: bool = False
+
+    @property
+    def end_us(self) -> int:
+        """The time just after the last step."""
+        return self.steps[-1].at_us + 1
+
+    def as_written(self) -> Talk:
+        """Return it without the results of checking its steps."""
+        return replace(self, outdated=False, steps=[replace(step, changed=UNSET) for step in self.steps])
 
     def without_notes(self) -> Talk:
         """Return what viewers may see."""

@@ -12,8 +12,8 @@ from sqlalchemy import bindparam, func, insert, select, update
 
 from app.history.database import Database, DatabaseUnavailableError
 from app.history.finished_log import store_log
-from app.history.lineage import GONE, mark_deleted, segments, share_prefix
-from app.history.models import Chunk, Command, Keyframe, Replay, Run, Snapshot
+from app.history.lineage import EXPIRES, GONE, IS_TALK, delete_rows, mark_deleted, segments, share_prefix
+from app.history.models import Chunk, Command, Keyframe, Replay, Run, RunTalk, Snapshot
 from app.history.ownership import creator
 from app.history.recorder import RunRecorder
 from app.history.retention import Retention
@@ -62,7 +62,7 @@ class StoredCommand(msgspec.Struct, frozen=True):
     secrets: dict[str, str] = {}
 
 
-NEVER_DEFAULT = ("lesson", "demo", "detour", "challenge", "repeat", "experiment")
+NEVER_DEFAULT = ("lesson", "demo", "talk", "detour", "challenge", "repeat", "experiment")
 """The origin codes of runs that never become the default run; see `app.runs.info.Origin`."""
 BATCH_CHARS, BATCH_ROWS = 1_000_000, 1_000
 """A batch of commands ends at either size. It is written or read within some milliseconds."""
@@ -77,7 +77,7 @@ def _from_row(row: Any) -> StoredRun:
     return run if run.state not in ("halted", "unloaded") else msgspec.structs.replace(run, state="stored")
 
 
-def _command_batches(run: str, commands: Sequence[StoredCommand]) -> list[list[dict[str, Any]]]:
+def command_batches(run: str, commands: Sequence[StoredCommand]) -> list[list[dict[str, Any]]]:
     """Seal and encode commands, and group the rows into at least one batch."""
     with_secrets = creator.get().copies_secrets
     sealed = seal_all(Sealed(item.command, item.secrets if with_secrets else {}) for item in commands)
@@ -173,7 +173,7 @@ class Archive:
         log: its complete log, if it has been executed elsewhere. It can then be read without being opened.
         compute: calls a long computation. pause: called between transactions.
         """
-        *earlier, last = compute(lambda: _command_batches(run, commands))
+        *earlier, last = compute(lambda: command_batches(run, commands))
         for rows in earlier:
             with self.database.writing() as connection:
                 connection.execute(insert(Command), rows)
@@ -255,10 +255,18 @@ class Archive:
         return creator.get().student
 
     def count(self, owner: str) -> int:
-        """Return the number of a student's runs."""
-        query = select(func.count()).select_from(Run).where(Run.owner == owner, Run.state != GONE)
+        """Return the number of a student's runs, without those that expire."""
+        query = select(func.count()).select_from(Run).where(Run.owner == owner, Run.state != GONE, ~EXPIRES)
         with self.database.reading() as connection:
             return connection.execute(query).scalar_one()
+
+    def expired(self, owner: str, kept: int, age: timedelta) -> list[str]:
+        """Return an owner's runs that expire, except the `kept` most recently opened ones that are younger than `age`."""
+        query = select(Run.run, Run.opened_at).where(Run.owner == owner, Run.state != GONE, EXPIRES)
+        with self.database.reading() as connection:
+            rows = connection.execute(query.order_by(Run.opened_at.desc())).all()
+        oldest = _timestamp(datetime.now(UTC) - age)
+        return [run for index, (run, opened_at) in enumerate(rows) if index >= kept or opened_at < oldest]
 
     def latest(self) -> StoredRun | None:
         """Return the most recently opened run, except failed or reset runs, sandboxes and `NEVER_DEFAULT` origins."""
@@ -280,7 +288,7 @@ class Archive:
         with self.database.reading() as connection:
             return [_from_row(row) for row in connection.execute(query)]
 
-    def commands(self, run: str, pause: Callable[[], None] | None = None) -> list[StoredCommand]:
+    def commands(self, run: str, pause: Callable[[], object] | None = None) -> list[StoredCommand]:
         """Return a run's commands in order.
 
         pause: read in batches, and call this between them. Not while the run's replay may finish.
@@ -297,7 +305,7 @@ class Archive:
             for n, id, at_us, seq, text, secrets in rows
         ]
 
-    def _in_batches(self, query: Any, pause: Callable[[], None]) -> Iterator[Any]:
+    def _in_batches(self, query: Any, pause: Callable[[], object]) -> Iterator[Any]:
         """Yield the rows of a query for commands. PostgreSQL sends all that is requested, so the limit adapts."""
         page, limit = query, 16
         while True:
@@ -347,6 +355,7 @@ class Archive:
                 for row in connection.execute(
                     select(Chunk.last_seq, Chunk.digest).where(part.condition(Chunk, Chunk.last_seq))
                 )
+                if row.digest
             }
 
     def snapshot_seqs(self, run: str) -> list[int]:
@@ -370,6 +379,22 @@ class Archive:
                 if snapshot is not None:
                     return snapshot
         return None
+
+    def add_snapshot(
+        self, run: str, seq: int, snapshot: bytes, compute: Callable[[Callable[[], bytes]], bytes]
+    ) -> None:
+        """Store a snapshot of a run that is not live. compute: calls a long computation."""
+        data = compute(lambda: self._signer.sign(run, snapshot))
+        with self.database.writing() as connection:
+            if connection.execute(
+                update(Run).where(Run.run == run).values(bytes=Run.bytes + len(data))
+            ).rowcount:
+                delete_rows(connection, run, Snapshot, (Snapshot.run == run) & (Snapshot.seq == seq))
+                connection.execute(insert(Snapshot), {"run": run, "seq": seq, "data": data})
+
+    def drop_snapshots(self, run: str) -> None:
+        with self.database.writing() as connection:
+            delete_rows(connection, run, Snapshot, Snapshot.run == run)
 
     def open_journal(
         self,
@@ -412,6 +437,10 @@ class Archive:
         were_live = select(Run.run).where(was_live).order_by(Run.opened_at)
         with self.database.writing() as connection:
             connection.execute(update(Run).where(Run.state == GONE).values(opened_at=""))
+            for run in connection.scalars(
+                select(Run.run).where(IS_TALK, Run.run.not_in(select(RunTalk.run)))
+            ).all():
+                mark_deleted(connection, run)
         self.cleanup.resume()
         with self.database.writing() as connection:
             runs = list(connection.execute(were_live).scalars())

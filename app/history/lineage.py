@@ -31,6 +31,14 @@ from app.history.models import (
 GONE = "gone"
 """The state of a deleted run that still has rows, or of a new one until its commands are stored."""
 IS_DELETED = (Run.state == GONE) & (Run.opened_at == "")
+IS_TALK = Run.origin.startswith('{"code":"talk"')
+HAS_TALK = Run.run.in_(select(RunTalk.run).where(RunTalk.data != "").correlate(None)) & ~Run.origin.contains(
+    '"script":'
+)
+"""The recording of a talk file does not count, because it can be made again."""
+_HAD_TALK = IS_TALK & Run.run.in_(select(RunTalk.run))
+EXPIRES = ((Run.origin.startswith('{"code":"detour"') & (Run.name == "")) | _HAD_TALK) & ~HAS_TALK
+"""An unnamed detour, or the recording of a deleted talk, which is kept so that the deletion can be undone."""
 MAX_SEQ = (1 << 63) - 1
 LOG_ROWS = (Operation, Placement)
 ROW_BYTES = {"sqlite": 45, "postgresql": 140}
@@ -83,7 +91,7 @@ def _share_prefix(connection: Connection, run: str, source: str, first_seq: int,
     final = select(func.max(Chunk.first_seq)).where(Chunk.run == base.run).scalar_subquery()
     query = select(Chunk.last_seq, Chunk.last_us, Chunk.digest).order_by(Chunk.first_seq.desc()).limit(1)
     shared = (Chunk.run == base.run) & Chunk.last_seq.between(first_seq, last_seq) & (Chunk.first_seq < final)
-    row = connection.execute(query.where(shared)).one_or_none()
+    row = connection.execute(query.where(shared, Chunk.digest != "")).one_or_none()
     if row is None:
         # Any shared entries are stored under an ancestor of the other run.
         ancestors = segments(connection, base.run)[:-1]

@@ -12,7 +12,7 @@ from app.formats.chunks import filter_entries, unpack_view
 from app.history.batching import QueryBudget, QueryThrottle
 from app.history.database import Database
 from app.history.lineage import MAX_SEQ, first_seq_of, segment_of, segments
-from app.history.models import Chunk, Keyframe, Landmark, Verdict
+from app.history.models import Chunk, Keyframe, Landmark, Run, Verdict
 
 _WIRE = msgspec.msgpack.Decoder(list[Any])
 CHUNKS_PER_QUERY = 4
@@ -99,6 +99,15 @@ class Reader:
                 return
             if entry[1] >= from_us:
                 yield entry
+
+    def seq_at(self, run: str, at_us: int) -> int:
+        """Return the last entry up to a time, or -1 if there is none or retention has removed it."""
+        with self._engine.connect() as connection:
+            query = select(Run.first_seq, Run.head_seq, Run.head_us).where(Run.run == run)
+            first_seq, seq, head_us = connection.execute(query).first() or (0, -1, 0)
+        if at_us < head_us:
+            seq = next(self.entries_between(run, at_us + 1), [0])[0] - 1
+        return int(seq) if seq >= first_seq else -1
 
     def of_types(
         self, run: str, tags: tuple[str, ...], to_us: int | None = None, budget: QueryBudget | None = None

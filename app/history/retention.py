@@ -1,14 +1,13 @@
 """Keep the stored runs within `SYNOD_RETAIN_BYTES`. The policy is documented in docs/guides/storage.md.
 
 Trimming a run moves its `first_seq` forward to one of its keyframes, so every remaining entry can still be shown. Its
-scenario, seed, commands and verdicts stay, and so do the entries that another branch still uses. A run with a talk
-is never trimmed beyond the talk's first step.
+scenario, seed, commands and verdicts stay, and so do the entries that another branch still uses. Talks are left
+alone, and have a limit of their own.
 """
 
 from __future__ import annotations
 
 import logging
-import math
 import threading
 from collections import deque
 from collections.abc import Callable, Iterator
@@ -16,15 +15,15 @@ from functools import partial
 from itertools import pairwise
 from typing import NamedTuple
 
-import msgspec
 from sqlalchemy import Connection, func, select, update
 
 from app.formats.chunks import KEYFRAME_ENTRIES
-from app.formats.talk import Talk
 from app.history.cleanup import Cleanup
 from app.history.database import Database
 from app.history.lineage import (
     GONE,
+    HAS_TALK,
+    IS_TALK,
     LOG_ROWS,
     UnusedRange,
     delete_rows,
@@ -39,7 +38,6 @@ from app.history.models import (
     Episode,
     Keyframe,
     Run,
-    RunTalk,
     Snapshot,
     Student,
     Summary,
@@ -52,12 +50,10 @@ CHECK_PERCENT = 1
 """The limit is checked whenever this share of it has been written."""
 RESERVE_PERCENT = 5
 """A playing run keeps this share of the limit for its newest events, so that its recent past can always be viewed."""
-TALKS_PERCENT = 50
-"""What talks protect counts up to this share of the limit. A talk's run may play on, and would displace all others."""
 UNREAD_BYTES_MAX = 64_000_000
 """The limit may be exceeded by this much while summaries read the entries that are to be removed."""
-_IS_OWN_DEMO = Run.run.in_(select(RunTalk.run).where(RunTalk.data != "")) & ~Run.origin.contains('"script":')
-"""The recording of a demo file does not count, because it can be made again."""
+_IS_SPARED = IS_TALK | HAS_TALK
+"""A talk of 1.4.0 is stored with its source until it has been migrated."""
 
 
 class _Candidate(NamedTuple):
@@ -65,7 +61,7 @@ class _Candidate(NamedTuple):
 
     Attributes:
         idle_entries: How many entries follow its last command.
-        kept: It has a name or a demo, or belongs to a current student, so it is trimmed last and never deleted.
+        kept: It has a name or belongs to a current student, so it is trimmed last and never deleted.
     """
 
     run: str
@@ -148,19 +144,20 @@ class Retention:
     def _excess(self) -> int:
         """Return the bytes over the limit, after removing as much of the deleted runs as that requires."""
         with self._database.reading() as connection:
-            excess = int(connection.scalar(select(func.sum(Run.bytes))) or 0) - self._limit_bytes
+            excess = (
+                int(connection.scalar(select(func.sum(Run.bytes)).where(~_IS_SPARED)) or 0)
+                - self._limit_bytes
+            )
         while excess > 0 and (freed := self.cleanup.remove_batch()) is not None:
             excess -= freed
         return excess
 
     def _remove_excess(self, excess: int) -> None:
         with self._database.reading() as connection:
-            protected = _protected_bytes(connection) if excess > 0 else 0
-            exempt = max(0, protected - self._limit_bytes * TALKS_PERCENT // 100)
-            candidates = _candidates(connection) if excess > exempt else []
+            candidates = _candidates(connection) if excess > 0 else []
         for candidate, action, reason in self._steps(candidates):
             with self._database.relaxed.begin() as connection:
-                removal = action(connection, candidate.run, excess - exempt)
+                removal = action(connection, candidate.run, excess)
             if removal and removal.what:
                 self.cleanup.add(candidate.run)
                 freed = removal.freed_bytes + sum(iter(self.cleanup.remove_batch, None))
@@ -170,20 +167,15 @@ class Retention:
                     f"Stored runs exceed SYNOD_RETAIN_BYTES ({self._limit_bytes:,}): removed {removal.what} of run "
                     f"{candidate.label} and freed {freed:,} bytes. {reason}"
                 )
-            if excess <= exempt:
+            if excess <= 0:
                 break
             if removal and removal.must_wait:
                 self.is_waiting = True  # The next steps would remove more valuable data instead.
                 return
         if excess > 0 and not self._warned:
-            cause = (
-                f"runs with a demo keep {protected:,} bytes from its first step on"
-                if exempt
-                else "only named and live runs, demos and students' sandboxes are left"
-            )
             log.warning(
-                f"Stored runs exceed SYNOD_RETAIN_BYTES ({self._limit_bytes:,}) by {excess:,} bytes, but {cause}. "
-                "Raise the limit or delete some runs."
+                f"Stored runs exceed SYNOD_RETAIN_BYTES ({self._limit_bytes:,}) by {excess:,} bytes, but only named "
+                "and live runs and students' sandboxes are left. Raise the limit or delete some runs."
             )
         self._warned = excess > 0
 
@@ -218,27 +210,20 @@ def _candidates(connection: Connection) -> list[_Candidate]:
     columns = (Run.run, Run.name, Run.state, Run.playing, Run.core_version, Run.head_seq - Run.first_seq)
     current_class = select(func.max(Classroom.number)).scalar_subquery()
     students = select(Student.student).where(Student.classroom == current_class)
-    kept = ((Run.name != "") | _IS_OWN_DEMO | Run.owner.in_(students)).label("kept")
-    query = select(*columns, idle_entries, kept).where(Run.state != GONE).order_by(kept, Run.opened_at)
+    kept = ((Run.name != "") | Run.owner.in_(students)).label("kept")
+    query = (
+        select(*columns, idle_entries, kept)
+        .where(Run.state != GONE, ~_IS_SPARED)
+        .order_by(kept, Run.opened_at)
+    )
     return [_Candidate(*row) for row in connection.execute(query)]
-
-
-def _protected_bytes(connection: Connection) -> int:
-    """Return the size of what cannot be trimmed from the runs that have a talk."""
-    total = 0
-    for run, size in connection.execute(select(Run.run, Run.bytes).where(_IS_OWN_DEMO)).all():
-        if cuts := _cut_points(connection, run):
-            size -= sum(length for seq, length in _exclusive_rows(connection, run) if seq < cuts[-1])
-            size -= _log_row_bytes(connection, _exclusive_ranges(connection, run), 0, cuts[-1])
-        total += max(0, size)
-    return total
 
 
 def _trim(
     connection: Connection, run: str, excess: int, will_be_read: Callable[[str], bool], reserve_bytes: int = 0
 ) -> _Removal | None:
     """Remove a run's oldest events, up to the first keyframe that frees `excess` bytes or the last one allowed."""
-    # Lock the run's row, as saving a talk does, so that a talk cannot appear between reading and cutting.
+    # Lock the run's row, as a branch or a talk does while it takes the run's entries.
     connection.execute(update(Run).where(Run.run == run).values(name=Run.name))
     rows = deque(_exclusive_rows(connection, run))
     spare = sum(size for _, size in rows) - reserve_bytes
@@ -290,23 +275,13 @@ def _cut_points(connection: Connection, run: str) -> list[int]:
     """
     first_seq = connection.execute(select(Run.first_seq).where(Run.run == run)).scalar_one()
     starts: list[int] = []
-    keyframes: list[tuple[int, int]] = []
+    keyframes: list[int] = []
     for part in segments(connection, run):
         later = part.condition(Chunk, Chunk.last_seq) & (Chunk.first_seq > first_seq)
         starts += connection.execute(select(Chunk.first_seq).where(later).order_by(Chunk.first_seq)).scalars()
-        query = select(Keyframe.seq, Keyframe.at_us).where(part.condition(Keyframe, Keyframe.seq))
-        keyframes += [(seq, at_us) for seq, at_us in connection.execute(query.order_by(Keyframe.seq))]
-    first_us = max((at_us for seq, at_us in keyframes if seq <= first_seq), default=0)
-    talk_us = _first_step_us(connection, run, first_us)
-    return [seq for seq, at_us in keyframes if starts and starts[0] <= seq < starts[-1] and at_us < talk_us]
-
-
-def _first_step_us(connection: Connection, run: str, first_us: int) -> float:
-    """Return the time of the first step of a run's talk that has not been trimmed yet, or infinity."""
-    query = select(RunTalk.data).join(Run, Run.run == RunTalk.run).where(Run.run == run, _IS_OWN_DEMO)
-    data = connection.execute(query).scalar()
-    steps = msgspec.json.decode(data, type=Talk).steps if data else []
-    return min((step.at_us for step in steps if step.at_us >= first_us), default=math.inf)
+        query = select(Keyframe.seq).where(part.condition(Keyframe, Keyframe.seq))
+        keyframes += connection.scalars(query.order_by(Keyframe.seq))
+    return [seq for seq in keyframes if starts and starts[0] <= seq < starts[-1]]
 
 
 def _exclusive_ranges(connection: Connection, run: str) -> list[UnusedRange]:
@@ -333,7 +308,7 @@ def _drop_snapshots(connection: Connection, run: str, _excess: int) -> _Removal 
 def _delete(connection: Connection, run: str, _excess: int) -> _Removal | None:
     """Delete a run, unless it was named or opened since the candidates were listed."""
     unwanted = select(Run.run).where(Run.run == run, Run.name == "", Run.state.not_in(("live", GONE)))
-    if connection.execute(unwanted.where(~_IS_OWN_DEMO).with_for_update()).first() is None:
+    if connection.execute(unwanted.where(~_IS_SPARED).with_for_update()).first() is None:
         return None
     mark_deleted(connection, run)
     return _Removal("all", 0)

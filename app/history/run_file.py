@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from contextlib import suppress
 from itertools import pairwise
-from typing import TYPE_CHECKING, Annotated, Any
+from typing import Annotated, Any
 
 import msgspec
 from msgspec import Meta, Struct
@@ -17,9 +17,6 @@ from app.formats.large_json import split_array
 from app.formats.text import normalize_text
 from app.i18n import translate
 from app.vocabulary.errors import SynodError
-
-if TYPE_CHECKING:  # `synod test` writes files without loading SQLAlchemy.
-    from app.history.archive import StoredRun
 
 FORMAT = 1
 EXTENSION = ".synod"
@@ -74,6 +71,7 @@ class RunFile(Struct, frozen=True, omit_defaults=True):
     omitted_secrets: the Secrets whose values are not in the file.
     clock: the wall-clock times behind the timestamps that Kubernetes clients have read; see `clock_anchors.py`.
     talk: the `Talk` of a demo. A reader validates it separately.
+    fingerprints: of what each step shows, by its time; see `fingerprints.py`.
     """
 
     synod: int
@@ -90,14 +88,13 @@ class RunFile(Struct, frozen=True, omit_defaults=True):
     omitted_secrets: tuple[str, ...] = ()
     clock: tuple[_Anchor, ...] = ()
     talk: dict[str, Any] | None = None
+    fingerprints: dict[_Count, dict[str, str]] = {}
 
 
-def sample_digests(stored: StoredRun, digests: dict[int, str]) -> dict[int, str]:
+def sample_digests(digests: dict[int, str]) -> dict[int, str]:
     """Choose the digests for a file from those at the ends of a run's chunks."""
-    seqs = sorted(seq for seq in digests if seq < stored.head_seq)
-    return {seq: digests[seq] for seq in seqs[:: len(seqs) // DIGEST_SAMPLES_MAX + 1]} | {
-        stored.head_seq: stored.digest
-    }
+    seqs = sorted(digests)
+    return {seq: digests[seq] for seq in (*seqs[:: len(seqs) // DIGEST_SAMPLES_MAX + 1], *seqs[-1:])}
 
 
 def encode(file: RunFile) -> str:

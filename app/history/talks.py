@@ -1,25 +1,39 @@
-"""Store the talk of each run that is a demo."""
+"""Store the steps of each talk with its recording.
+
+In 1.4.0, a talk had the ID of its source run. For the talk that was saved under that ID, it remains an alias.
+"""
 
 from __future__ import annotations
 
 from typing import NamedTuple
 
 import msgspec
-from sqlalchemy import insert, select, update
+from sqlalchemy import func, insert, select, update
 
 from app.formats.talk import Talk
 from app.history.database import Database
-from app.history.lineage import GONE
-from app.history.models import Run, RunTalk
+from app.history.lineage import GONE, HAS_TALK, IS_TALK
+from app.history.models import Replay, Run, RunTalk
 
-LISTED_MAX = 200
+TALKS_MAX = 200
+
+
+def talk_origin(source: str, is_alias: bool) -> str:
+    """Return the stored origin of a recording. is_alias: the source's ID leads to it."""
+    fields = {"source": source} | ({"alias": source} if is_alias else {})
+    return msgspec.json.encode({"code": "talk", "fields": fields}).decode()
 
 
 class StoredTalk(NamedTuple):
-    """revision: counts the changes, including deletions, from 0."""
+    """revision: counts the changes, including deletions, from 0. run: the one that holds it."""
 
     revision: int = 0
     talk: Talk | None = None
+    run: str = ""
+
+    def shared(self, include_notes: bool) -> Talk | None:
+        """Return the talk as it leaves the server."""
+        return self.talk if self.talk is None or include_notes else self.talk.without_notes()
 
 
 class Talks:
@@ -29,25 +43,57 @@ class Talks:
         self._database = database
 
     def get(self, run: str) -> StoredTalk:
-        """Return a run's talk, with its notes."""
+        """Return the talk that a run holds or is the alias of, with its notes."""
+        query = select(RunTalk).join(Run).where((Run.run == run) | (Run.origin == talk_origin(run, True)))
         with self._database.reading() as connection:
-            row = connection.execute(select(RunTalk).where(RunTalk.run == run)).one_or_none()
+            row = connection.execute(query.order_by(RunTalk.data == "", RunTalk.revision.desc())).first()
         if row is None:
             return StoredTalk()
-        return StoredTalk(row.revision, msgspec.json.decode(row.data, type=Talk) if row.data else None)
+        return StoredTalk(
+            row.revision, msgspec.json.decode(row.data, type=Talk) if row.data else None, row.run
+        )
 
-    def shared(self, run: str, include_notes: bool) -> Talk | None:
-        """Return a run's talk for a file that leaves the server."""
-        talk = self.get(run).talk
-        return talk if talk is None or include_notes else talk.without_notes()
-
-    def of_owner(self, owner: str) -> list[tuple[str, str, Talk]]:
-        """Return `(run, origin, talk)` for the newest runs of a student, or of no student."""
-        query = select(Run.run, Run.origin, RunTalk.data).join(RunTalk, RunTalk.run == Run.run)
-        query = query.where(Run.owner == owner, Run.state != GONE, RunTalk.data != "")
+    def of_owners(self, owners: list[str] | None) -> list[tuple[str, str, Talk]]:
+        """Return `(run, origin, talk)`, newest first, for some students ("" for no student) or for everyone."""
+        query = select(Run.run, Run.origin, RunTalk.data).join(RunTalk).where(HAS_TALK)
+        if owners is not None:
+            query = query.where(Run.owner.in_(owners))
         with self._database.reading() as connection:
-            rows = connection.execute(query.order_by(Run.created_at.desc()).limit(LISTED_MAX)).all()
+            rows = connection.execute(query.order_by(Run.created_at.desc())).all()
         return [(run, origin, msgspec.json.decode(data, type=Talk)) for run, origin, data in rows]
+
+    def holders(self) -> set[str]:
+        """Return the runs that hold a talk."""
+        with self._database.reading() as connection:
+            return set(connection.scalars(select(Run.run).where(HAS_TALK)))
+
+    def usage(self, owner: str) -> tuple[int, int]:
+        """Return the number and the bytes of an owner's talks."""
+        query = select(func.count(), func.sum(Run.bytes)).where(Run.owner == owner, IS_TALK, HAS_TALK)
+        with self._database.reading() as connection:
+            count, size = connection.execute(query).one()
+        return count, int(size or 0)
+
+    def unfinished(self) -> list[str]:
+        """Return the runs that hold a talk but are no finished recording. Trimmed ones take longest, and come last."""
+        is_replaying = Run.run.in_(select(Replay.run).where(Replay.plan != ""))
+        query = select(Run.run).where(HAS_TALK, ~IS_TALK | is_replaying | (Run.state == "live"))
+        with self._database.reading() as connection:
+            return list(connection.scalars(query.order_by(Run.first_seq)))
+
+    def set_range(self, run: str, first_seq: int | None, end_us: int) -> None:
+        """Set where a recording begins, unless that is None, and where it ends."""
+        values = {"reached_us": end_us} | ({} if first_seq is None else {"first_seq": first_seq})
+        with self._database.writing() as connection:
+            connection.execute(update(Run).where(Run.run == run).values(**values, playing=False))
+
+    def publish(self, run: str, talk: Talk, revision: int, replaces: str) -> None:
+        """Reveal a new recording with its talk, and delete the talk of the run `replaces`, atomically."""
+        row = {"run": run, "revision": revision, "data": msgspec.json.encode(talk).decode()}
+        with self._database.writing() as connection:
+            connection.execute(update(Run).where(Run.run == run, IS_TALK).values(state="stored"))
+            connection.execute(update(RunTalk).where(RunTalk.run == replaces).values(data=""))
+            connection.execute(insert(RunTalk), row)
 
     def put(self, run: str, talk: Talk | None, revision: int | None = None) -> int | None:
         """Replace or delete a talk, and return its new revision. Repeating a call changes nothing.

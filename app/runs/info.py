@@ -18,6 +18,10 @@ class Origin(Struct, frozen=True):
     code: str
     fields: dict[str, str | int]
 
+    @classmethod
+    def parse(cls, serialized: str) -> Origin:
+        return msgspec.json.decode(serialized, type=cls) if serialized else cls("", {})
+
     def serialize(self) -> str:
         """Serialise the origin for the database."""
         return msgspec.json.encode(self).decode()
@@ -43,17 +47,24 @@ def code_of(serialized: str) -> str:
     return msgspec.json.decode(serialized, type=Origin).code if serialized else ""
 
 
+def field_of(serialized: str, name: str) -> str:
+    """Return a field of a stored origin, or ""."""
+    return str(Origin.parse(serialized).fields.get(name, ""))
+
+
+def is_talk(serialized: str) -> bool:
+    """Return whether a run is the recording of a user's talk."""
+    return code_of(serialized) == "talk"
+
+
 def script_of(serialized: str) -> str:
     """Return the ID of the demo file that a run is the recording of, or ""."""
-    return str(msgspec.json.decode(serialized, type=Origin).fields.get("script", "")) if serialized else ""
+    return field_of(serialized, "script")
 
 
 def parent_of(serialized: str) -> str:
     """Return the run that this one continues from, possibly on another server, or ""."""
-    if not serialized:
-        return ""
-    origin = msgspec.json.decode(serialized, type=Origin)
-    return str(origin.fields.get("run", ""))
+    return field_of(serialized, "run")
 
 
 def branched_at_us(serialized: str) -> int | None:

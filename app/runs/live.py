@@ -179,6 +179,11 @@ class LiveRun:
         """See `Snapshots.recent`. It is replaced as a whole, so it can be read outside the loop."""
         return self._snapshots.recent
 
+    def snapshot(self) -> tuple[int, bytes]:
+        """Return the last entry, and a snapshot after it. The run must be `ready`."""
+        data = self._snapshots.serialize(self._responses.commands)
+        return self.run_state.tail.head_seq, data
+
     def meta(self) -> dict[str, Any]:
         """Return the run's metadata for the API. During a rebuild, only `rebuilding` shows the progress."""
         position = {

@@ -17,7 +17,7 @@ import msgspec
 from app.i18n import translate, without_full_stop
 from app.runs.calls import Inbox, PendingCall
 from app.runs.capacity import STUDENT_LIVE_MAX, Capacity, is_recording
-from app.runs.info import code_of, parent_of, run_metadata
+from app.runs.info import code_of, is_talk, parent_of, run_metadata
 from app.runs.lane import BUSY_SLEEP_S, Lane, Offload
 from app.runs.live import HOUSEKEEPING_S, LiveRun
 from app.runs.ports import Archive, Engine, Shared, Sink, StoredRun
@@ -199,6 +199,8 @@ class RunRegistry:
         stored = self.archive.get(run)
         if stored is None:
             raise RunNotFoundError(translate("error-run-not-found", run=repr(run)))
+        if is_talk(stored.origin) and not self.archive.replay_plan(run):
+            raise ReadOnlyRunError(translate("error-run-is-talk", run=run))
         other_version = stored.core_version != self.engine.core_version
         if run in self._diverged and not other_version:
             if self.engine.uses_plugin(stored.scenario_text):
@@ -323,6 +325,9 @@ class RunRegistry:
 
     def rename(self, run: str, name: str) -> dict[str, Any]:
         """Set a run's name; "" removes it. Raises RunNotFoundError."""
+        before = self.archive.get(run)
+        if name and before and before.owner and not before.name and code_of(before.origin) == "detour":
+            self.require_sandbox_quota(before.owner, 1)  # With a name, it no longer expires.
         self.archive.rename(run, name)
         stored = self.archive.get(run)
         if stored is None:
@@ -441,7 +446,7 @@ class RunRegistry:
             raise SandboxQuotaError(student, self._sandboxes_max)
 
     def _make_room_for_new(self, origin: str) -> None:
-        if owner := self.archive.new_owner():
+        if (owner := self.archive.new_owner()) and code_of(origin) not in ("detour", "talk"):
             self.require_sandbox_quota(owner, 1)
         self._ensure_capacity(origin, owner)
 

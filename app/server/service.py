@@ -22,6 +22,7 @@ from app.server.course.challenges import Challenges
 from app.server.course.demo_recordings import DemoRecordings
 from app.server.course.exercises import Exercises
 from app.server.course.lessons import LessonService
+from app.server.course.talks import TalkService
 from app.server.experiments.comparisons import ComparisonService
 from app.server.experiments.measurement_store import MeasurementStore
 from app.server.experiments.measurements import MeasurementService
@@ -91,7 +92,7 @@ class Synod:
             try:
                 runs.open(database)
                 runs.archive.cleanup.start = self._cleanup.request
-                self._create_experiments()
+                self._create_stored_services()
                 were_live = call_with_retry(runs.archive.recover)
                 call_with_retry(self.classroom.load)
                 self.searches.store.mark_stopped()
@@ -109,10 +110,12 @@ class Synod:
                 self.attempts.start()
             runs.ready = True
             self._cleanup.start()
+            self.talks.migrate()
 
-    def _create_experiments(self) -> None:
+    def _create_stored_services(self) -> None:
         database, version = self.runs.database, self.runs.engine.core_version
         jobs, processes, replays = self.jobs, self.processes, self.replays
+        self.talks = TalkService(self.runs, jobs, replays)
         self.searches = SearchService(Searches(database), version, jobs, processes, replays)
         self.what_if = WhatIfService(self.runs, jobs, processes, replays)
         self.comparisons = ComparisonService(Comparisons(database), version, jobs, processes, replays)

@@ -56,7 +56,7 @@ _API_ROUTES = {
     """,
     Grant.COPY: """
         POST /runs/<run>/afresh, POST /runs/<run>/branch, POST /runs/<run>/repeat,
-        POST /runs/<run>/comparison/<other>/open
+        POST /runs/<run>/comparison/<other>/open, POST /runs/<run>/talks
     """,
     Grant.OWN: """
         POST /runs/<run>/commands, POST /runs/<run>/demo, POST /runs/<run>/demo/control, GET /runs/<run>/embed,

@@ -25,7 +25,8 @@ JOBS = {
     "POST /measurements/<measurement>/open": (NEW_RUN, 1),
     "POST /traces/<switch>/open": (NEW_RUN, 1),
     "POST /runs/<run>/afresh": (NEW_RUN, 1),
-    "POST /runs/<run>/branch": (NEW_RUN, 1),
+    "POST /runs/<run>/branch": (NEW_RUN, 0),  # A detour does not count.
+    "POST /runs/<run>/talks": (NEW_RUN, 1),
     "POST /runs/<run>/repeat": (NEW_RUN, 1),
     "POST /runs/<run>/comparison/<other>": (SEEDS, 0),
     "POST /runs/<run>/comparison/<other>/open": (NEW_RUN, 2),
@@ -59,6 +60,7 @@ QUERIES = {
     "POST /runs",
     "POST /runs/<run>/preview",
     "POST /texts",
+    "PUT /runs/<run>/talk",
 }
 """Short requests that use a shared worker or the parser thread. A page sends several at once, so they queue."""
 

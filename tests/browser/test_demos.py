@@ -90,6 +90,7 @@ def test_run_becomes_a_talk_with_notes_a_detour_and_a_viewer(
     with page.expect_popup() as popup:
         click(page, "ui-demo-notes")
     expect(popup.value.get_by_text("Ask who wins.")).to_be_visible()
+    run = shown_run(page)
     viewer.goto(f"{server.url}/r/{run}")
     viewer.get_by_role("button", name=text("ui-moved-there")).click()
     expect(viewer.locator(".demo .caption")).to_have_text(second[0])
@@ -163,20 +164,24 @@ def test_autoplay_advances_a_demo_until_it_is_switched_off(
     assert settled(page).locator(".demo .caption").inner_text() == "One </script>"
 
 
-def test_demo_that_replays_differently_waits_for_a_review(
+def test_talk_that_cannot_be_checked_plays_with_a_warning(
     page: Page, server: ServerProcess, talk_run: str
 ) -> None:
-    file = server.request("GET", f"/api/v1/runs/{talk_run}/file") | {"seed": 1, "behaviour": "b99"}
+    file = server.request("GET", f"/api/v1/runs/{talk_run}/file") | {
+        "seed": 1,
+        "behaviour": "b99",
+        "fingerprints": {},
+    }
     run = server.request("POST", "/api/v1/files", {"file": json.dumps(file)})["run"]
     for path in (f"/embed/{run}?step=1", f"/?demo=run.{run}"):
         page.goto(server.url + path)
-        expect(page.get_by_role("alert")).to_contain_text(text("ui-demo-outdated"))
-        expect(page.locator(".demo")).to_have_count(0)
+        expect(page.get_by_role("note")).to_contain_text(text("ui-demo-outdated"))
+        expect(page.locator(".demo .caption")).to_have_text("One </script>")
     page.goto(f"{server.url}/r/{run}?view=overview")
     click(page, "ui-cluster-add-task")
     expect(page.locator(".follow")).to_be_visible()
     click(page, "ui-present")
-    click(page, "ui-demo-edit-this")
+    page.get_by_role("button", name=f"{text('ui-demo-edit')}: Mine").first.click()
     click(page, "ui-demo-reviewed")
     click(page, "ui-present")
     expect(page.locator(".present .caption")).to_have_text("One </script>")

@@ -6,8 +6,8 @@ from app.consensus import protocol
 from app.experiments.follow import reading
 from app.experiments.measure import plan, trial
 from app.experiments.repeat import plan as repeat_plan
-from app.formats import text
-from app.history import run_file
+from app.formats import talk, text
+from app.history import run_file, talks
 from app.orchestration.api import admission
 from app.orchestration.containers import computation
 from app.orchestration.custom import patterns, validation
@@ -15,6 +15,7 @@ from app.orchestration.manifests import DOCUMENTS_MAX, MANIFEST_MAX, config_data
 from app.orchestration.store import events, objects
 from app.scenarios import document, production_trace, yaml_text
 from app.server.files import imports
+from app.server.runs import replays
 from app.simulation import cpu
 from app.teaching.audience import people, session
 from app.vocabulary.ids import SECOND
@@ -48,6 +49,12 @@ LIMITS = {
     "Commands in a repeated run": repeat_plan.COMMANDS_MAX,
     "Estimated events of a repeated run, with up to 20 seeds": repeat_plan.ENTRIES_MAX,
     "Seeds in a comparison of two runs": repeat_plan.SEEDS_MAX,
+    "Talks of the server, and of each student": talks.TALKS_MAX,
+    "Steps in a talk": talk.STEPS_MAX,
+    "Characters in a caption": talk.CAPTION_MAX,
+    "Characters in a step's speaker notes": talk.NOTES_MAX,
+    "Unnamed detours": replays.DETOURS_MAX,
+    "Unnamed detours of a student": replays.STUDENT_DETOURS_MAX,
     "Messages in a replica's CPU queue": cpu.QUEUE_MAX,
     "Key length": keys.KEY_MAX,
     "Value length": keys.VALUE_MAX,

@@ -12,7 +12,7 @@ from tests.docs.parts import app
 ROWS = {
     "Requests of fixed size": """
         static swagger oauth2-redirect doc_url openapi page embed join class_start favicon healthz readyz metrics
-        manual_start manual_file get_talk list_talks put_talk list_run_filters
+        manual_start manual_file get_talk list_talks list_run_filters
         list_runs rename_run list_exports get_replay_report get_opening stop_opening list_checks list_scenarios
         get_scalability list_demos list_lessons get_lesson list_challenges get_class list_students export_results project
         renew_class join_class rename_student record_progress get_kubeconfig get_embed_link list_comparisons
@@ -34,7 +34,7 @@ ROWS = {
     "Joining and controlling a run": "get_run set_pace get_demo steer_demo /live:join /live:pace",
     "Log reads and exports": """
         list_entries get_keyframe list_landmarks list_verdicts get_command_result export_run save_run get_difference
-        get_score get_exercise list_leaders get_summary get_draft
+        get_score get_exercise list_leaders get_summary create_talk put_talk get_draft
     """,
     "Analyses": """
         verify_run list_operations why balance begin_comparison begin_search fan_out list_cluster_targets

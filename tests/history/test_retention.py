@@ -236,39 +236,15 @@ def test_sandboxes_of_the_current_class_are_never_deleted(database: Database, ar
     assert [run.run for run in archive.runs()] == ["current"]
 
 
-def save_talk(database: Database, run: str, *seconds: int) -> None:
-    Talks(database).put(run, Talk("Mine", [TalkStep(at_s * SECOND, "A step") for at_s in seconds]))
-
-
-def first_us(database: Database, run: str) -> int:
-    return Reader(database).starting_keyframe(run, -1).at_us
-
-
 @pytest.mark.slow
-def test_run_is_trimmed_only_up_to_its_talk(database: Database, archive: Archive) -> None:
-    recording = record(archive, "talk")
-    save_talk(database, "talk", 0, 49)
-    retain(database, 100)
-    assert archive.get("talk").first_seq == 0
-    save_talk(database, "talk", 29, 49)
-    retain(database, 100)
-    assert 0 < first_us(database, "talk") < 29 * SECOND
-    assert_readable(archive, recording)
-    save_talk(database, "talk", 0)  # A step that is already lost protects nothing.
-    retain(database, 100)
-    assert first_us(database, "talk") > 29 * SECOND
-
-
-@pytest.mark.slow
-def test_talk_takes_at_most_half_of_the_limit_from_other_runs(
-    database: Database, archive: Archive, caplog
+def test_talk_that_awaits_migration_is_kept_and_displaces_nothing(
+    database: Database, archive: Archive
 ) -> None:
     record(archive, "unnamed")
-    limit = total_bytes(database) * 19 // 10
-    playing = Recording(Archive(database, limit, core_version="core"), "talk")
-    save_talk(database, "talk", 0)
-    playing.advance(130 * SECOND)
-    assert removals(caplog) == [("events", "unnamed")]
-    assert limit // 4 < archive.get("unnamed").bytes <= limit // 2
-    assert archive.get("talk").first_seq == 0
-    assert "runs with a demo keep" in caplog.messages[-1]
+    limit = total_bytes(database)
+    record(archive, "talk")
+    Talks(database).put("talk", Talk("Mine", [TalkStep(49 * SECOND, "A step")]))
+    retain(database, limit)
+    assert archive.get("unnamed").first_seq == 0
+    retain(database, 1)
+    assert [(run.run, run.first_seq) for run in archive.runs()] == [("talk", 0)]

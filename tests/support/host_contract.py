@@ -80,6 +80,13 @@ class HostContract:
         assert host.get(f"/runs/{host.finished(f'/openings/{opening}')['run']}/replay")["identical"]
         assert host.post(f"/runs/{run}/verify")["identical"]
 
+    def test_talk_is_recorded_copied_and_opened_from_its_file(self, host):
+        talk = {"title": "Mine", "steps": [{"at_us": 1_000_000, "caption": "One"}]}
+        made = host.post(f"/runs/{host.paused_run('explore', 3)}/talks", talk=talk)
+        copy = host.post(f"/runs/{made['recording']}/talks")["recording"]
+        opening = host.post("/openings", file=host.download(f"/runs/{copy}/file").decode())["opening"]
+        assert host.get(f"/runs/{host.finished(f'/openings/{opening}')['run']}/talk")["talk"] == made["talk"]
+
     def test_write_is_followed_with_the_source_of_its_rules(self, host):
         run = host.paused_run("explore:raft", 10)
         seq = host.command(run, type="put-key", client="w1", key="x", value="1")["seq"]

@@ -52,6 +52,7 @@ BODIES: dict[str, Plain] = {
     "documents": {"kind": "Pod", "key": "default/web", "fields": {"metadata": {"name": "web"}}},
     "preview": {"manifest": json.dumps(POD)},
     "talk": {"revision": 9, "talk": None},
+    "talks": {"talk": {}},
     "repeat": {"until_us": HELD_AT_US},
     "futures": {"count": 1, "horizon_s": 0.01},
 }

@@ -180,27 +180,16 @@ def test_page_of_a_time_range_has_only_its_steps(demo, query, times) -> None:
 
 
 @pytest.mark.usefixtures("built_page")
-def test_trimmed_demo_says_so_and_its_file_restores_it(client: FlaskClient) -> None:
+def test_talk_about_trimmed_events_is_rebuilt(client: FlaskClient) -> None:
     run = client.post(f"{API}/runs", json={"scenario": "classroom", "playing": False}).get_json()["run"]
     client.post(f"{API}/runs/{run}/pace", json={"until": "40s", "wait": True})
     runs = client.application.extensions["synod"].runs
     runs.flush_run(run)
     Retention(runs.database, 100, "").enforce()
-    assert save(client, run, TALK).get_json()["trimmed"]
-    assert client.get(f"{API}/runs/{run}/talk").get_json()["trimmed"]
-    assert enclosed_talk(client.get(f"{API}/runs/{run}/exports/replay.html").text, run, "trimmed")
-    restored, talk = opened(client, client.get(f"{API}/runs/{run}/file").get_json())
-    assert not talk["outdated"]
-    assert "trimmed" not in client.get(f"{API}/runs/{restored}/talk").get_json()
-
-
-def test_demo_that_replays_differently_is_outdated_also_when_saved_again(demo) -> None:
-    client, run = demo
-    file = client.get(f"{API}/runs/{run}/file").get_json()
-    other, talk = opened(client, file | {"seed": file["seed"] + 1, "behaviour": "b99"})
-    assert talk["outdated"]
-    assert opened(client, client.get(f"{API}/runs/{other}/file").get_json())[1]["outdated"]
-    assert not opened(client, file | {"behaviour": "b99"})[1]["outdated"]
+    saved = save(client, run, TALK).get_json()
+    assert ("trimmed" in saved, saved["talk"]["outdated"]) == (False, False)
+    page = client.get(f"{API}/runs/{run}/exports/replay.html").text
+    assert not enclosed_talk(page, saved["recording"], "trimmed")
 
 
 def test_edit_during_the_import_is_kept(demo, monkeypatch) -> None:

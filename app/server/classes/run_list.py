@@ -9,7 +9,8 @@ from typing import Any
 from app.history.archive import LISTED_MAX, StoredRun
 from app.history.run_filters import RunFilters
 from app.history.run_search import search_runs
-from app.runs.info import code_of
+from app.history.talks import Talks
+from app.runs.info import code_of, is_talk
 from app.server.classes.classroom import Classroom
 from app.server.common.errors import RefusedError
 from app.server.common.run_names import default_names, search_labels
@@ -77,13 +78,16 @@ def _described(runs: RunControl, stored: Sequence[Any]) -> list[dict[str, Any]]:
     def metas(batch: Sequence[StoredRun]) -> list[dict[str, Any]]:
         return [runs.registry.meta_of(run) for run in batch]
 
-    described = []
+    described, talks = [], Talks(runs.database).holders()
+    # The recording of a deleted talk is kept only for Undo.
+    stored = [run for run in stored if run.run in talks or not is_talk(run.origin)]
     for start in range(0, len(stored), BATCH_RUNS):
         batch = stored[start : start + BATCH_RUNS]
         rows = zip(
             batch, runs.call_in_loop(partial(metas, batch)), default_names(runs.archive, batch), strict=True
         )
         described += [
-            meta | {"default_name": name, "origin_code": code_of(run.origin)} for run, meta, name in rows
+            meta | {"default_name": name, "origin_code": code_of(run.origin), "is_talk": run.run in talks}
+            for run, meta, name in rows
         ]
     return described

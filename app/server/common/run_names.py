@@ -11,14 +11,18 @@ from functools import cache
 from typing import Any
 
 from app.history.archive import Archive, StoredRun
+from app.history.talks import Talks
 from app.i18n import has_message, translate, translate_code, translate_or
-from app.runs.info import branched_at_us, code_of, parent_of, title_of
+from app.i18n.language import current_locale
+from app.runs.info import branched_at_us, code_of, is_talk, parent_of, title_of
 from app.scenarios.design import SET, split_label
 from app.scenarios.setting_values import shorten
 from app.server.common.scenario_text import runs_programs
 
 COMMAND_CHARS_MAX = 60
 ANCESTORS_MAX = 5
+TALK_WORDS = "talks demos 演示"
+"""A search for one of these finds every talk."""
 
 
 def default_name(archive: Archive, run: StoredRun, first_commands: Mapping[str, Any] | None = None) -> str:
@@ -33,6 +37,11 @@ def default_name(archive: Archive, run: StoredRun, first_commands: Mapping[str, 
 
 
 def _plain_name(archive: Archive, run: StoredRun, first_commands: Mapping[str, Any] | None) -> str:
+    if is_talk(run.origin) and (talk := Talks(archive.database).get(run.run).talk):
+        titles = talk.title if isinstance(talk.title, dict) else {"en": talk.title}
+        return (
+            titles.get(current_locale()) or next(iter(titles.values()), "") or translate("ui-demo-untitled")
+        )
     if title := title_of(run.origin):
         return title
     if title := _lesson_title(archive, run):
@@ -62,10 +71,17 @@ def default_names(archive: Archive, runs: Sequence[StoredRun]) -> list[str]:
 
 
 def search_labels(archive: Archive, owners: list[str] | None = None) -> dict[str, str]:
-    """Return each run's name, scenario and title as one text, newest first."""
+    """Return each run's name, scenario, title and captions as one text, newest first."""
     scenario_title, title = cache(_scenario_title), cache(title_of)
+    talks = {
+        run: " ".join(
+            one if isinstance(one, str) else " ".join(one.values())
+            for one in (TALK_WORDS, talk.title, *(step.caption for step in talk.steps))
+        )
+        for run, _, talk in Talks(archive.database).of_owners(owners)
+    }
     return {
-        run: f"{name} {scenario} {scenario_title(scenario)} {title(origin)}"
+        run: f"{name} {scenario} {scenario_title(scenario)} {title(origin)} {talks.get(run, '')}"
         for run, name, scenario, origin in archive.labels(owners)
     }
 

@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Sequence
+from itertools import islice
 from typing import Any
 
 import msgspec
 from msgspec.structs import replace
 
 from app.formats.talk import Talk
-from app.history.archive import StoredCommand, StoredRun
+from app.history.archive import Archive, StoredCommand, StoredRun
 from app.history.clock_anchors import Anchor
 from app.history.reader import EntryFilter, Reader
 from app.runs.acceptance import mark_accepted, version_number
@@ -22,7 +23,7 @@ from app.runs.report import NotReapplied, ReplayPlan, ReplayReport
 from app.server.common.offload import parse_in_thread
 from app.server.common.omissions import omitted_secrets, truncated_objects
 from app.vocabulary.base import Command, Refused
-from app.world.wire import entry_as_dict
+from app.world.wire import Digest, entry_as_dict
 
 Plain = dict[str, Any]
 UNASSIGNED = -1
@@ -39,7 +40,7 @@ class Script(msgspec.Struct, frozen=True):
     plan: None if every command is known to be accepted as entry `seq`; otherwise the run is a replay.
     clock: the anchors of the original run, so that objects keep their timestamps.
     version: the simulation version that executed the commands before, until they have been `adapted`.
-    talk: the captions that were written for the original run.
+    talk: the captions that were written for the original run. fingerprints: of what its steps showed there.
     """
 
     scenario: str
@@ -54,6 +55,7 @@ class Script(msgspec.Struct, frozen=True):
     clock: Sequence[Anchor] = ()
     version: str | None = None
     talk: Talk | None = None
+    fingerprints: dict[int, dict[str, str]] = {}
 
 
 def to_stored_commands(commands: Iterable[Plain]) -> list[StoredCommand]:
@@ -125,6 +127,19 @@ def _decodable(
         except (msgspec.ValidationError, RecursionError) as error:
             unknown.append(rejected(item, Refused("command-malformed", {"problem": str(error)})))
     return known, unknown
+
+
+def digests_until(archive: Archive, reader: Reader, stored: StoredRun, last_seq: int) -> dict[int, str]:
+    """Return a run's digests up to an entry. That entry's own may be unknown if the run has been trimmed."""
+    digests = {seq: one for seq, one in archive.digests(stored.run).items() if seq <= last_seq}
+    if last_seq not in digests and not stored.first_seq:
+        digest = Digest()
+        for wire in islice(reader.wire_entries(stored.run, 0, reader.throttle.begin()), last_seq + 1):
+            digest.add(wire)
+        digests[last_seq] = digest.hex
+    if not digests and (keyframe := reader.keyframe(stored.run, last_seq)).digest:
+        digests[keyframe.seq] = keyframe.digest
+    return digests
 
 
 def stored_outcomes(

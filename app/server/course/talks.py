@@ -1,38 +1,340 @@
-"""Edit and list the demos that users make from their runs."""
+"""Make and edit talks. Each is a recording of its own: a read-only run that ends at its last step."""
 
 from __future__ import annotations
 
-from typing import Any
+import logging
+from contextvars import Context, copy_context
+from functools import partial
+from typing import Any, TypeVar
 
-from app.formats.talk import parse_talk
-from app.history.talks import StoredTalk, Talks
+from app.experiments.workers.tasks import Task
+from app.formats.talk import Talk, parse_talk
+from app.history.archive import StoredRun, command_batches
+from app.history.clock_anchors import ClockAnchors
+from app.history.excerpts import copy_commands, copy_entries, excerpt_bytes
+from app.history.fingerprints import step_fingerprints, with_changes
+from app.history.ownership import Creator, creator
+from app.history.talks import TALKS_MAX, StoredTalk, Talks, talk_origin
 from app.runs.capacity import is_recording
-from app.server.common.errors import RefusedError
+from app.runs.info import Origin, field_of, is_talk
+from app.runs.registry import new_run_id
+from app.runs.report import ReplayPlan
+from app.server.common.errors import RefusedError, RunNotReadyError
+from app.server.common.offload import call_in_thread
 from app.server.common.permissions import writes
+from app.server.common.scripts import Script, as_replay, stored_outcomes
 from app.server.control import RunControl
+from app.server.jobs.job import TALK_UPKEEP, ServerStoppingError, report_to_job
+from app.server.jobs.service import Jobs
+from app.server.runs.replays import Replays
+from app.vocabulary.errors import SynodError
+from app.vocabulary.ids import SECOND
+from app.world.wire import is_same_entry
+
+T = TypeVar("T")
+
+CONTEXT_US = 120 * SECOND
+"""A recording begins at least this long before its first step, because the stage also shows recent history."""
+SPACE_PERCENT, STUDENT_SPACE_PERCENT = 50, 1
+"""The space for the server's talks, and for each student's, relative to `SYNOD_RETAIN_BYTES` and in addition to it."""
+SNAPSHOT_ENTRIES, SNAPSHOTS_MAX = 10_000, 20
+"""A step gets a snapshot unless there is one within this many entries. A long talk spaces them further apart."""
 
 
-@writes
-def save_talk(runs: RunControl, run: str, plain: Any, revision: int) -> StoredTalk:
-    """Store a talk together with the entries that it describes. None deletes it. Raises RefusedError."""
-    if is_recording(runs.stored(run).origin):
-        raise RefusedError("talk-on-recording", 409)
-    try:
-        talk = None if plain is None else parse_talk(plain, runs.meta(run)["now_us"])
-    except ValueError as error:
-        raise RefusedError("talk-invalid", 422, problem=str(error)) from None
-    if run in runs.registry.live:
-        runs.flush_run(run)
-    saved = Talks(runs.database).put(run, talk, revision)
-    if saved is None:
-        raise RefusedError("talk-changed", 409)
-    return StoredTalk(saved, talk)
+class TalkService:
+    """Its methods raise RefusedError."""
 
+    def __init__(self, runs: RunControl, jobs: Jobs, replays: Replays) -> None:
+        self._runs, self._jobs, self._replays = runs, jobs, replays
+        self._archive, self._reader, self.store = runs.archive, runs.reader, Talks(runs.database)
+        self._turns: dict[str, object] = {}
+        self._prepared: dict[str, list[int]] = {}
+        replays.finish_talk = self._finish_import
 
-def own_talks(runs: RunControl, student: str) -> list[dict[str, Any]]:
-    """Describe the demos of a student, or those of no student. Recordings of demo files are left out."""
-    return [
-        {"run": run, "title": talk.title, "length": len(talk.steps)}
-        for run, origin, talk in Talks(runs.database).of_owner(student)
-        if not is_recording(origin)
-    ]
+    @writes
+    def create(self, source: str, plain: Any) -> StoredTalk:
+        """Make a new talk from a run."""
+        stored = self._runs.flush_run(source)
+        return self._jobs.complete(self._record(stored, self._parse(plain, source), 1, is_alias=False))
+
+    @writes
+    def save(self, run: str, plain: Any, revision: int, source: str = "") -> StoredTalk:
+        """Replace or, with None, delete the talk that a run's ID leads to. source: where later events come from."""
+        return self._jobs.complete(
+            self._in_turn(self.store.get(run).run or run, self._save(run, plain, revision, source))
+        )
+
+    def _save(self, run: str, plain: Any, revision: int, source: str) -> Task[StoredTalk]:
+        current = self.store.get(run)
+        holder = self._runs.stored(current.run or run)
+        if is_recording(holder.origin):
+            raise RefusedError("talk-on-recording", 409)
+        other = self._archive.get(source or field_of(holder.origin, "source"))
+        source = other.run if other and other.owner == holder.owner else ""
+        talk = None if plain is None else self._parse(plain, holder.run, source)
+        if talk == current.talk:
+            return current
+        if revision != current.revision:
+            raise RefusedError("talk-changed", 409)
+        creator.set(Creator(holder.owner))
+        if talk and not current.talk and is_talk(holder.origin):
+            self._require_room(holder.bytes, 1)
+        if talk and not (is_talk(holder.origin) and (yield from self._extend(holder, talk, source))):
+            if is_talk((stored := self._runs.flush_run(run)).origin):
+                raise RefusedError("talk-outside-recording", 409)
+            return (
+                yield from self._record(stored, self._parse(plain, run), revision + 1, replaces=current.run)
+            )
+        if self.store.put(holder.run, talk, revision) is None:
+            raise RefusedError("talk-changed", 409)
+        return StoredTalk(revision + 1, talk, holder.run)
+
+    def _parse(self, plain: Any, *runs: str) -> Talk:
+        until_us = max(
+            (self._runs.meta(one.run)["now_us"] for one in self._archive.get_many(runs)), default=0
+        )
+        try:
+            return parse_talk(plain, until_us)
+        except ValueError as error:
+            raise RefusedError("talk-invalid", 422, problem=str(error)) from None
+
+    def _in_turn(self, key: str, task: Task[T]) -> Task[T]:
+        """Run a task once no other has this key. A lock would block a browser's only thread."""
+        while self._turns.setdefault(key, task) is not task:
+            yield ()
+        try:
+            return (yield from task)
+        finally:
+            del self._turns[key]
+
+    def _require_room(self, size: int, count: int = 0) -> None:
+        owner = creator.get().student
+        most = self._runs.settings.retain_bytes * (STUDENT_SPACE_PERCENT if owner else SPACE_PERCENT) // 100
+        talks, used = self.store.usage(owner)
+        if talks + count > TALKS_MAX:
+            raise RefusedError("talks-max", 409, most=TALKS_MAX)
+        if used + size > most:
+            raise RefusedError(
+                "talks-full", 409, needed=f"{(used + size) / 1e6:,.2f}", most=f"{most / 1e6:,.2f}"
+            )
+        if owner:
+            self._runs.registry.require_sandbox_quota(owner, count)
+
+    # -- recordings ---------------------------------------------------------------------------------
+
+    def start_us(self, run: str) -> int:
+        """Return the earliest moment that a run can show."""
+        return self._reader.starting_keyframe(run, -1).at_us
+
+    def _first_seq(self, run: str, talk: Talk) -> int:
+        return max(0, self._reader.starting_keyframe(run, at_us=talk.steps[0].at_us - CONTEXT_US).seq)
+
+    def _record(
+        self,
+        source: StoredRun,
+        talk: Talk,
+        revision: int,
+        is_alias: bool = True,
+        replaces: str = "",
+        limited: bool = True,
+    ) -> Task[StoredTalk]:
+        """Create a recording. It gets the talk in the last transaction, in which the run `replaces` loses it."""
+        run, origin = new_run_id(), talk_origin(source.run, is_alias)
+        first_seq, last_seq = (
+            self._first_seq(source.run, talk),
+            self._reader.seq_at(source.run, talk.end_us - 1),
+        )
+        if limited:
+            size = excerpt_bytes(self._runs.database, source.run, first_seq, last_seq)
+            self._require_room(size, 0 if replaces else 1)
+            self._replays.expire_detours()
+        try:
+            if talk.steps[0].at_us < self.start_us(source.run):
+                talk = yield from self._rebuild(source, run, origin, talk)
+            else:
+                inputs = source.scenario, source.scenario_text, source.seed, source.core_version
+                self._archive.create(run, *inputs, origin, hidden=True)
+                self.store.set_range(run, first_seq, 0)
+                yield from self._copy(source, run, first_seq, -1, talk)
+                self._copy_snapshot(source.run, run, talk)
+            if limited and not replaces:
+                self._require_room(
+                    excerpt_bytes(self._runs.database, run, self._first_seq(run, talk), 1 << 62)
+                )
+            self.store.publish(run, talk, revision, replaces)
+        except Exception:
+            self._runs.call_in_loop(lambda: self._runs.registry.discard(run), run=run)
+            self._archive.delete(run)  # It may still be hidden.
+            raise
+        return StoredTalk(revision, talk, run)
+
+    def _copy(self, source: StoredRun, run: str, first_seq: int, head_seq: int, talk: Talk) -> Task[None]:
+        database, budget = self._runs.database, self._reader.throttle.begin()
+        last_seq = self._reader.seq_at(source.run, talk.end_us - 1)
+        commands = [
+            one for one in self._archive.commands(source.run, budget.checkpoint) if one.seq <= last_seq
+        ]
+        batches = call_in_thread(partial(copy_context().run, command_batches, run, commands))
+        copy_commands(database, run, batches, head_seq, budget)
+        try:
+            for _ in copy_entries(database, source.run, run, first_seq, last_seq):
+                if not budget.checkpoint():
+                    yield ()
+                    budget = self._reader.throttle.begin()
+        except LookupError:
+            raise RunNotReadyError(source.run) from None
+        anchors = ClockAnchors(database)
+        if head_seq < 0 and (clock := [one for one in anchors.of(source.run) if one[0] < talk.end_us]):
+            anchors.add(run, clock)
+        self.store.set_range(run, None, talk.end_us)
+
+    def _rebuild(self, source: StoredRun, run: str, origin: str, talk: Talk) -> Task[Talk]:
+        """Execute the commands again, because retention has removed the events. Return the checked talk."""
+        commands = [one for one in self._archive.commands(source.run) if one.at_us < talk.end_us]
+        last_seq = self._reader.seq_at(source.run, talk.end_us - 1)
+        digests = {seq: one for seq, one in self._archive.digests(source.run).items() if seq <= last_seq}
+        inputs = source.scenario, source.scenario_text, source.seed, commands, talk.end_us
+        plan = ReplayPlan(digests, stored_outcomes(self._reader, source, commands))
+        script = as_replay(Script(*inputs, Origin.parse(origin)), plan, self._runs.engine.decode_command)
+        yield from self._replays.follow(run, report_to_job, script)
+        self._close(run, talk)
+        is_identical = self._replays.report(run).identical
+        if is_identical is None:
+            is_identical = self._runs.registry.may_resume(self._archive.get(source.run) or source)
+        before, after = (step_fingerprints(self._reader, one, talk) for one in (source.run, run))
+        return with_changes(talk, before, after, is_identical)
+
+    def _close(self, run: str, talk: Talk) -> None:
+        """End the replay of a recording, and drop its events from long before the first step."""
+        registry = self._runs.registry
+        self._runs.call_in_loop(lambda: registry.close(run) if run in registry.live else None, run=run)
+        self.store.set_range(run, self._first_seq(run, talk), talk.end_us)
+        self._archive.cleanup.add(run)
+        self._archive.cleanup.start()
+
+    def continuation(self, recording: StoredRun, run: str = "") -> StoredRun | None:
+        """Return a run, by default the talk's source, if its log goes on from the end of the recording."""
+        other = self._archive.get(run or field_of(recording.origin, "source"))
+        if other is None or is_recording(other.origin) or is_talk(other.origin):
+            return None
+        budget = self._reader.throttle.begin()
+
+        def inputs(one: StoredRun) -> tuple[Any, ...]:
+            commands = self._archive.commands(one.run, budget.checkpoint)
+            past = [(item.seq, item.command) for item in commands if item.seq <= recording.head_seq]
+            return one.owner, one.seed, one.scenario_text, past
+
+        ends = [
+            next(self._reader.wire_entries(one.run, recording.head_seq), b"") for one in (recording, other)
+        ]
+        return other if is_same_entry(*ends) and inputs(other) == inputs(recording) else None
+
+    def _extend(self, recording: StoredRun, talk: Talk, source: str) -> Task[bool]:
+        """Add events to a recording if its talk has become longer. Return whether it has every step."""
+        if talk.steps[0].at_us < self.start_us(recording.run):
+            return False
+        if talk.steps[-1].at_us <= recording.reached_us:
+            return True
+        self._runs.flush_run(source)
+        if (other := self.continuation(recording, source)) is None:
+            return False
+        head_seq, last_seq = recording.head_seq, self._reader.seq_at(source, talk.end_us - 1)
+        self._require_room(excerpt_bytes(self._runs.database, source, head_seq + 1, last_seq))
+        yield from self._copy(other, recording.run, head_seq + 1, head_seq, talk)
+        return True
+
+    # -- talks from files and from 1.4.0 ------------------------------------------------------------
+
+    def _finish_import(self, run: str, script: Script) -> Task[None]:
+        assert script.talk is not None
+        after = step_fingerprints(self._reader, run, script.talk)
+        talk = with_changes(
+            script.talk, script.fingerprints, after, bool(self._replays.report(run).identical)
+        )
+        self.store.put(run, talk, revision=1)  # Unless a user has edited it during the replay.
+        yield from self._in_turn(run, self._detach(run))
+        stored = self.store.get(run)
+        try:
+            self._require_room(0)
+        except RefusedError:
+            for one in {run, stored.run or run}:
+                yield from self._replays.discard(one)
+            raise
+        self.prepare(stored)
+
+    def _detach(self, run: str) -> Task[None]:
+        """Turn the talk that is stored with a run into a finished recording."""
+        if self._archive.replay_plan(run):
+            yield from self._replays.follow(run, report_to_job)
+        (revision, talk, holder), stored = self.store.get(run), self._runs.stored(run)
+        creator.set(Creator(stored.owner))
+        if talk and is_talk(stored.origin):
+            self._close(run, talk)
+        elif talk and holder == run:
+            yield from self._record(stored, talk, revision, replaces=run, limited=False)
+
+    def migrate(self) -> None:
+        """Give each talk of 1.4.0 its recording, and finish interrupted imports, in the background."""
+
+        def detach_all() -> Task[None]:
+            for run in pending:
+                yield ()
+                try:
+                    yield from self._in_turn(run, self._detach(run))
+                except ServerStoppingError:
+                    raise
+                except SynodError as error:
+                    logging.getLogger(__name__).warning(
+                        "The talk of run %s stays with that run. %s", run, error
+                    )
+
+        if pending := self.store.unfinished():
+            self._start(detach_all())
+
+    def _start(self, task: Task[None]) -> None:
+        Context().run(self._jobs.start, TALK_UPKEEP, new_run_id(), self, task)
+
+    # -- snapshots ----------------------------------------------------------------------------------
+
+    def prepare(self, stored: StoredTalk) -> None:
+        """Take the snapshots that detours start from, in the background. An upgrade invalidates the earlier ones."""
+        times = [step.at_us for step in stored.talk.steps] if stored.talk else []
+        if times and self._prepared.get(stored.run) != times:
+            self._prepared[stored.run] = times
+            self._start(self._in_turn("", self._take_snapshots(stored.run, times)))
+
+    def _snapshot_seq(self, run: str, at_us: int) -> int:
+        """Return where a step's snapshot belongs. A branch uses only those within the whole chunks that it shares."""
+        step_seq = self._reader.seq_at(run, at_us)
+        return max(sorted(seq for seq in self._archive.digests(run) if seq < step_seq)[:-1], default=-1)
+
+    def _copy_snapshot(self, source: str, run: str, talk: Talk) -> None:
+        last_seq = self._snapshot_seq(source, talk.steps[0].at_us)
+        seq = max((seq for seq in self._archive.snapshot_seqs(source) if seq <= last_seq), default=-1)
+        if snapshot := self._archive.snapshot(source, seq):
+            self._archive.add_snapshot(run, seq, snapshot, call_in_thread)
+
+    def _take_snapshots(self, run: str, times: list[int]) -> Task[None]:
+        archive, stored, version = self._archive, self._runs.stored(run), self._runs.engine.core_version
+        if (
+            not is_talk(stored.origin)
+            or stored.head_seq < SNAPSHOT_ENTRIES
+            or run in self._runs.registry.live
+        ):
+            return
+        creator.set(Creator(stored.owner))
+        if archive.snapshot(run) is None:
+            archive.drop_snapshots(run)
+        gap = max(SNAPSHOT_ENTRIES, (stored.head_seq - stored.first_seq) // SNAPSHOTS_MAX)
+        for at_us in times:
+            yield ()
+            if self._prepared[run] is not times:
+                return
+            seq = self._snapshot_seq(run, at_us)
+            usable_seq = min((one for one in archive.digests(run) if one > seq), default=0)
+            if seq >= gap and not any(seq - gap < one < usable_seq for one in archive.snapshot_seqs(run)):
+                if (taken := (yield from self._replays.snapshot_at(run, seq))) is None:
+                    return
+                archive.add_snapshot(run, *taken, call_in_thread)
+        if stored.core_version != version and (yield from self._replays.snapshot_at(run, stored.head_seq)):
+            archive.set_version(run, version, stored.upgraded_from or stored.core_version)

@@ -7,12 +7,12 @@ from collections.abc import Iterator
 import msgspec
 
 from app.formats.talk import Talk
-from app.history.archive import StoredRun
+from app.history.archive import Archive, StoredRun
 from app.history.batching import QueryBudget
 from app.history.exports import EXPORTS, RunSegment
 from app.history.reader import Reader
 from app.history.talks import Talks
-from app.runs.info import run_metadata
+from app.runs.info import is_talk, run_metadata
 from app.server.common.verdicts import checks, verdicts
 from app.world.wire import entry_as_dict
 
@@ -42,7 +42,14 @@ def export_chunks(
         return write(map(entry_as_dict, reader.of_types(run, export.history_types, to_us, budget)), from_us)
     if not export.playable:
         return write(map(entry_as_dict, reader.entries_between(run, from_us, to_us, budget)))
-    talk = Talks(reader.database).shared(run, include_notes)
+    held = Talks(reader.database).get(run)
+    talk = held.shared(include_notes)
+    if talk and from_us <= talk.steps[0].at_us < reader.starting_keyframe(run, -1).at_us:
+        # The source has lost these events, but the talk's recording has them.
+        stored = Archive(reader.database, 1 << 62).get(held.run) or stored
+    if talk and is_talk(stored.origin):
+        to_us = talk.end_us if to_us is None else min(to_us, talk.end_us)
+        stored = msgspec.structs.replace(stored, head_seq=reader.seq_at(stored.run, talk.end_us - 1))
     return write(_segment(reader, stored, talk, from_us, to_us, budget))
 
 
@@ -55,13 +62,13 @@ def _segment(
     budget: QueryBudget | None,
 ) -> RunSegment:
     """Return a time range, with the steps of the talk that are in it."""
-    run, end_us = stored.run, max(stored.head_us, talk.steps[-1].at_us + 1 if talk else 0)
+    run, end_us = stored.run, max(stored.head_us, talk.end_us if talk else 0)
     from_us, until_us = min(from_us, stored.head_us), end_us if to_us is None else min(to_us, end_us)
     keyframe = reader.starting_keyframe(run, at_us=from_us - 1)
     entries = (
         entry
         for entry in reader.entries_between(run, keyframe.at_us, to_us, budget)
-        if entry[0] > keyframe.seq
+        if keyframe.seq < entry[0] <= stored.head_seq
     )
     metadata = run_metadata(stored) | {"head_seq": stored.head_seq, "now_us": until_us}
     metadata |= {"state": "stored", "playing": False, "speed": 1.0, "true_speed": 0.0}
@@ -74,7 +81,10 @@ def _segment(
     }
     if talk and (steps := [step for step in talk.steps if from_us <= step.at_us <= until_us]):
         in_range = msgspec.to_builtins(msgspec.structs.replace(talk, steps=steps))
-        trimmed = steps[0].at_us < keyframe.at_us
-        metadata["answers"][f"/runs/{run}/talk"] = {"revision": 0, "talk": in_range, "trimmed": trimmed}
+        metadata["answers"][f"/runs/{run}/talk"] = {
+            "revision": 0,
+            "talk": in_range,
+            "trimmed": steps[0].at_us < keyframe.at_us,
+        }
     from_us = max(from_us, keyframe.at_us)
     return RunSegment(metadata, msgspec.msgpack.decode(keyframe.view), keyframe.seq, from_us, entries)

@@ -15,12 +15,14 @@ from app.experiments.workers.tasks import Task
 from app.history.importer import COPY_BYTES, PAUSE_S, is_database, runs_in
 from app.history.ownership import creator
 from app.history.run_file import RunFileError
+from app.history.talks import Talks
 from app.i18n import translate
-from app.runs.info import code_of
+from app.runs.info import code_of, is_talk
 from app.runs.registry import new_run_id
 from app.runs.report import ReplayReport
 from app.server.common.errors import RefusedError
 from app.server.common.permissions import read_only
+from app.server.common.scripts import Script
 from app.server.control import RunControl
 from app.server.files.cluster_import import ClusterRun, ClusterService
 from app.server.files.run_file import parse_script, save_with_secrets
@@ -65,7 +67,20 @@ class ImportService:
     def begin_file(self, text: str) -> RunImport:
         """Start importing a run file. Raises RunFileError, ScenarioError or RefusedError."""
         script, run = parse_script(text, self._runs.engine), new_run_id()
+        if script.talk and (known := self._opened_before(script)):
+            return self._recover(known)
         return self._begin(RunImport(run, 1), {"": partial(self._replays.replay, script, run)})
+
+    def _opened_before(self, script: Script) -> str:
+        """Return the unedited result of opening the same talk. Otherwise every visit to a link would keep a copy."""
+        archive, origin = self._runs.archive, script.origin.serialize()
+        for run, *_, other in archive.labels([archive.new_owner()]):
+            if other == origin and (stored := self._runs.stored(run)).reached_us == script.until_us:
+                talk = Talks(archive.database).get(run).talk
+                is_whole = archive.replay_report(run) and (is_talk(origin) or not stored.first_seq)
+                if is_whole and talk and script.talk and talk.as_written() == script.talk.as_written():
+                    return str(run)
+        return ""
 
     def begin_database(self, upload: IO[bytes]) -> RunImport:
         """Start importing all runs of an SQLite database, oldest first. Raises RunFileError or RefusedError."""
@@ -110,7 +125,7 @@ class ImportService:
         stored = archive.get(run)
         if (
             stored is None
-            or code_of(stored.origin) != "file"
+            or code_of(stored.origin) not in ("file", "talk")
             or creator.get().student not in ("", stored.owner)
         ):
             raise RefusedError("opening-unknown", 404, opening=run)

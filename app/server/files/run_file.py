@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import time
+from hashlib import blake2b
 from typing import Any, NamedTuple
 
 import msgspec
@@ -11,12 +12,13 @@ from msgspec.structs import replace
 from app.formats.talk import Talk, parse_talk
 from app.history.archive import Archive, StoredCommand, StoredRun
 from app.history.clock_anchors import ClockAnchors
+from app.history.fingerprints import step_fingerprints
 from app.history.reader import Reader
 from app.history.run_file import FORMAT, RunFile, RunFileError, TimedCommand, encode, read, sample_digests
 from app.history.talks import Talks
 from app.i18n import translate
 from app.runs.acceptance import version_number
-from app.runs.info import Origin
+from app.runs.info import Origin, is_talk, script_of
 from app.runs.lane import BUSY_SLEEP_S
 from app.runs.outcomes import UNKNOWN, Outcome
 from app.runs.ports import Engine
@@ -26,7 +28,14 @@ from app.scenarios import scenario_from
 from app.server.common.offload import call_in_thread, parse_in_thread
 from app.server.common.omissions import omitted_secrets
 from app.server.common.scenario_text import text_of
-from app.server.common.scripts import Script, adapted, as_replay, stored_outcomes, to_stored_commands
+from app.server.common.scripts import (
+    Script,
+    adapted,
+    as_replay,
+    digests_until,
+    stored_outcomes,
+    to_stored_commands,
+)
 from app.server.control import RunControl
 from app.server.runs.replays import Replays, report_fields
 from app.vocabulary.commands import Acceptance
@@ -49,34 +58,51 @@ def save(
     cursor_us: int | None = None,
     include_secrets: bool = False,
     include_notes: bool = False,
+    include_alias: bool = True,
 ) -> SavedRun:
-    """Write a run as a file, up to the end of its stored log. Raises RunFileError if that file could not be opened."""
+    """Write a run as a file. Raises RunFileError if that file could not be opened."""
+    reader, held = Reader(archive.database), Talks(archive.database).get(stored.run)
+    talk = held.shared(include_notes) if include_alias or held.run == stored.run else None
+    last_seq, until_us, digests = _extent(archive, reader, stored, talk)
     commands = [
         item if include_secrets else replace(item, secrets={})
         for item in _read_commands(archive, stored.run)
-        if item.seq <= stored.head_seq and item.at_us <= stored.head_us
+        if item.seq <= last_seq and item.at_us <= stored.head_us
     ]
-    outcomes = stored_outcomes(Reader(archive.database), stored, commands)
-    talk = Talks(archive.database).shared(stored.run, include_notes)
+    outcomes = stored_outcomes(reader, replace(stored, head_seq=last_seq), commands)
+    anchors = ClockAnchors(archive.database).of(stored.run)
     file = RunFile(
         synod=FORMAT,
         run=stored.run,
         name=stored.scenario,
         seed=stored.seed,
-        until_us=max(_end_us(stored), talk.steps[-1].at_us + 1 if talk else 0),
+        until_us=until_us,
         behaviour=stored.core_version,
-        digests=sample_digests(stored, archive.digests(stored.run)),
+        digests=sample_digests(digests),
         commands=[_timed(item, outcomes.get(item.n, Outcome())) for item in commands],
         scenario=msgspec.json.decode(stored.scenario_text),
         cursor_us=cursor_us,
         run_name=stored.name,
         omitted_secrets=call_in_thread(lambda: omitted_secrets(commands)),
-        clock=tuple(
-            item for item in ClockAnchors(archive.database).of(stored.run) if item[0] <= stored.head_us
-        ),
+        clock=tuple(item for item in anchors if item[0] <= min(stored.head_us, until_us)),
         talk=msgspec.to_builtins(talk),
+        fingerprints=step_fingerprints(reader, held.run, talk) if talk else {},
     )
     return SavedRun(call_in_thread(lambda: encode(file)), file.omitted_secrets)
+
+
+def _extent(
+    archive: Archive, reader: Reader, stored: StoredRun, talk: Talk | None
+) -> tuple[int, int, dict[int, str]]:
+    """Return a file's last entry, its end and its digests. A talk ends at its last step, and a run with its log."""
+    if is_talk(stored.origin) or script_of(stored.origin):
+        until_us = talk.end_us if talk else stored.reached_us
+        last_seq = reader.seq_at(stored.run, until_us - 1)
+        if last_seq >= 0:
+            return last_seq, until_us, digests_until(archive, reader, stored, last_seq)
+    digests = {seq: one for seq, one in archive.digests(stored.run).items() if seq < stored.head_seq}
+    until_us = max(_end_us(stored), talk.end_us if talk else 0)
+    return stored.head_seq, until_us, digests | {stored.head_seq: stored.digest}
 
 
 def _end_us(stored: StoredRun) -> int:
@@ -103,7 +129,7 @@ def _timed(item: StoredCommand, outcome: Outcome) -> TimedCommand:
 
 def save_with_secrets(archive: Archive, stored: StoredRun) -> str:
     """Return the text of a run's file with its Secret values and speaker notes, to move it to another database."""
-    return save(archive, stored, include_secrets=True, include_notes=True).text
+    return save(archive, stored, include_secrets=True, include_notes=True, include_alias=False).text
 
 
 def run_file_text(
@@ -124,31 +150,47 @@ def _talk_of(file: RunFile) -> Talk | None:
         raise RunFileError(translate("error-run-file-talk", problem=str(error))) from None
 
 
+def _origin_of(file: RunFile, talk: Talk | None, text: str) -> Origin:
+    """A file that ends at its last step is a talk. A longer one is a run, from which its talk is then made."""
+    fields: dict[str, str | int] = {"run": file.run, "behaviour": file.behaviour}
+    if talk:
+        fields["file"] = parse_in_thread(
+            lambda: blake2b(text.encode(), digest_size=16).hexdigest(), len(text)
+        )
+    return Origin("talk" if talk and file.until_us <= talk.end_us else "file", fields)
+
+
+def _outcomes_of(file: RunFile) -> dict[int, Outcome]:
+    return {
+        n: Outcome(item.outcome, item.failed_objects)
+        for n, item in enumerate(file.commands, 1)
+        if item.outcome != UNKNOWN
+    }
+
+
 def parse_script(text: str, engine: Engine) -> Script:
     """Parse a file. Raises RunFileError or ScenarioError."""
     file = parse_in_thread(lambda: read(text), len(text))
     commands = to_stored_commands(
         {"at_us": item.at_us, "command": item.command, "secrets": item.secrets} for item in file.commands
     )
+    talk = _talk_of(file)
+    origin = _origin_of(file, talk, text)
     script = Script(
         file.name[-SCENARIO_NAME_MAX:],
         text_of(scenario_from(file.scenario)),
         file.seed,
         commands,
         file.until_us,
-        Origin("file", {"run": file.run, "behaviour": file.behaviour}),
-        name=file.run_name,
+        origin,
+        name="" if origin.code == "talk" else file.run_name,
         clock=file.clock,
         version=file.behaviour,
-        talk=_talk_of(file),
+        talk=talk,
+        fingerprints=file.fingerprints,
     )
-    outcomes = {
-        n: Outcome(item.outcome, item.failed_objects)
-        for n, item in enumerate(file.commands, 1)
-        if item.outcome != UNKNOWN
-    }
     report = ReplayReport(other_version=file.behaviour != engine.core_version, cursor_us=file.cursor_us)
-    plan = ReplayPlan(file.digests, outcomes, report)
+    plan = ReplayPlan(file.digests, _outcomes_of(file), report)
     script = parse_in_thread(lambda: as_replay(script, plan, engine.decode_command), len(text))
     if report.other_version and Acceptance(version_number(file.behaviour)).predates_schemas:
         # A newer file may replay identically, so it is adapted only if its commands turn out to have other effects.

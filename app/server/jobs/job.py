@@ -41,6 +41,7 @@ SEARCH = Kind("search", 4, "too-many-searches", save_s=0.5)
 SHRINK = Kind("shrink")
 COMPARISON = Kind("comparison", 2, "too-many-comparisons")
 WHAT_IF = Kind("what-if", 4, "too-many-futures")
+TALK_UPKEEP = Kind("talk-upkeep")
 SCALABILITY = Kind("scalability")
 
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable
+from datetime import timedelta
 from functools import partial
 from itertools import islice
 from typing import Any, TypeVar
@@ -25,6 +26,7 @@ from app.server.common.scripts import (
     Script,
     adapted,
     as_replay,
+    digests_until,
     stored_outcomes,
     to_plain_commands,
     to_stored_commands,
@@ -39,10 +41,15 @@ T = TypeVar("T")
 Plain = dict[str, Any]
 OnProgress = Callable[[int], None]
 """Receives the share of a replay that is done, in parts per million."""
+DETOURS_MAX, STUDENT_DETOURS_MAX = 50, 10
+DETOUR_AGE = timedelta(days=1)
 
 
 class Replays:
     """Replays run in the loop, in slices, like any other live run. These methods wait outside it."""
+
+    finish_talk: Callable[[str, Script], Task[None]]
+    """Completes a replayed script that has a talk. `TalkService` sets it."""
 
     def __init__(self, runs: RunControl, jobs: Jobs, kubernetes: Kubernetes) -> None:
         self._runs, self._jobs, self._kubernetes = runs, jobs, kubernetes
@@ -83,12 +90,12 @@ class Replays:
         run = (yield from self._free_id(run)) if run else new_run_id()
         meta = yield from self.follow(run, on_progress, script)
         if script.version is not None and self.report(run).not_reapplied:
-            yield from self._discard(run)
+            yield from self.discard(run)
             run = yield from self._free_id(run)
             meta = yield from self.follow(run, on_progress, adapted(script))
-        if script.talk is not None and self.report(run).identical:
-            # Only `_create` has written the talk so far, unless a user has edited it during the replay.
-            Talks(self._runs.database).put(run, script.talk, revision=1)
+        if script.talk is not None:
+            yield from self.finish_talk(run, script)
+            return self._meta(run)
         return meta
 
     def _free_id(self, run: str) -> Task[str]:
@@ -107,7 +114,7 @@ class Replays:
                 yield ()
             return (yield from self._wait(run, on_progress))
         except JobStoppedError:
-            yield from self._discard(run)
+            yield from self.discard(run)
             raise
 
     def _try_create(self, script: Script, run: str) -> bool:
@@ -130,19 +137,10 @@ class Replays:
         Raises RefusedError or TooManyRunsError.
         """
         runs = self._runs
-        runs.require_no_programs(run)
-        stored, at_us, before = runs.past(run, at_seq)
-        origin = Origin("detour" if detour else "branch", {"run": run, "at_us": at_us - 1})
-        script = Script(
-            stored.scenario,
-            stored.scenario_text,
-            stored.seed,
-            to_stored_commands(to_plain_commands(before)),
-            at_us,
-            origin,
-            clock=self._kubernetes.clock_anchors(run, at_us),
-            version=stored.core_version,
-        )
+        stored, script = self._branch_script(run, at_seq, detour)
+        origin = script.origin
+        if detour:
+            self.expire_detours(run)
         other_version = stored.core_version != runs.engine.core_version
         if not other_version and not runs.archive.replay_plan(run):
             exact = Origin(origin.code, origin.fields | {"head_seq": at_seq})
@@ -150,23 +148,46 @@ class Replays:
             if meta := self._jobs.complete(self._branch_exactly(shared)):
                 return meta
         outcomes = stored_outcomes(runs.reader, stored, runs.archive.commands(run))
-        digests = self._digests(stored, at_seq)
+        digests = digests_until(runs.archive, runs.reader, stored, at_seq)
         report = ReplayReport(other_version=other_version, is_branch=True)
         plan = ReplayPlan(digests, outcomes, report, partial=at_seq not in digests)
         return self._jobs.complete(
             self._branch_by_replay(as_replay(script, plan, runs.engine.decode_command))
         )
 
-    def _digests(self, stored: StoredRun, last_seq: int) -> dict[int, str]:
-        """Return a run's digests up to an entry. That entry's own may be unknown if the run has been trimmed."""
-        reader = self._runs.reader
-        digests = {seq: one for seq, one in self._runs.archive.digests(stored.run).items() if seq <= last_seq}
-        if last_seq not in digests and not stored.first_seq:
-            digest = self._runs.engine.digest()
-            for wire in islice(reader.wire_entries(stored.run, 0, reader.throttle.begin()), last_seq + 1):
-                digest.add(wire)
-            digests[last_seq] = digest.hex
-        return digests
+    def _branch_script(self, run: str, at_seq: int, detour: bool) -> tuple[StoredRun, Script]:
+        self._runs.require_no_programs(run)
+        stored, at_us, before = self._runs.past(run, at_seq)
+        return stored, Script(
+            stored.scenario,
+            stored.scenario_text,
+            stored.seed,
+            to_stored_commands(to_plain_commands(before)),
+            at_us,
+            Origin("detour" if detour else "branch", {"run": run, "at_us": at_us - 1}),
+            clock=self._kubernetes.clock_anchors(run, at_us),
+            version=stored.core_version,
+        )
+
+    @writes
+    def expire_detours(self, in_use: str = "") -> None:
+        """Delete the caller's old unnamed detours, to make room for one more. A student cannot keep more by watching."""
+        runs, owner = self._runs, self._runs.archive.new_owner()
+        for run in runs.archive.expired(
+            owner, (STUDENT_DETOURS_MAX if owner else DETOURS_MAX) - 1, DETOUR_AGE
+        ):
+            if run != in_use and (owner or not runs.hub.watched(run)):
+                runs.call_in_loop(partial(runs.registry.discard, run), run=run)
+
+    def snapshot_at(self, run: str, at_seq: int) -> Task[tuple[int, bytes] | None]:
+        """Return `LiveRun.snapshot` of a stored run at an entry's time, or None if this code does not reproduce it."""
+        _, script = self._branch_script(run, at_seq, detour=True)
+        meta = yield from self._branch_exactly(msgspec.structs.replace(script, shared=(run, at_seq)))
+        if meta is None:
+            return None
+        taken = self._runs.call_on_run(meta["run"], lambda live: live.snapshot())
+        yield from self.discard(meta["run"])
+        return taken
 
     @writes
     def _branch_by_replay(self, script: Script) -> Task[Plain]:
@@ -182,7 +203,7 @@ class Replays:
             except RefusedError as error:
                 if error.code != "run-failed":
                     raise
-            yield from self._discard(run)
+            yield from self.discard(run)
         return (yield from self.replay(changed))
 
     @writes
@@ -203,7 +224,7 @@ class Replays:
         except RefusedError as error:
             if error.code != "run-failed":
                 raise
-        yield from self._discard(run)
+        yield from self.discard(run)
         return None
 
     def _has_same_entries(self, run: str, parent: str, last_seq: int) -> bool:
@@ -218,7 +239,7 @@ class Replays:
                 digest.add(wire)
         return digests[0].hex == digests[1].hex
 
-    def _discard(self, run: str) -> Task[None]:
+    def discard(self, run: str) -> Task[None]:
         runs = self._runs
         yield from _retry(lambda: runs.call_in_loop(lambda: runs.registry.discard(run), run=run))
 
@@ -262,7 +283,7 @@ class Replays:
         if script.clock:
             ClockAnchors(self._runs.database).add(live.run, script.clock)
         if script.talk is not None:
-            # Until the replay proves identical, the captions may describe other events.
+            # Until the steps have been checked, the captions may describe other events.
             Talks(self._runs.database).put(live.run, msgspec.structs.replace(script.talk, outdated=True))
         return live.meta()
 

@@ -8,7 +8,7 @@ import msgspec
 
 from app.orchestration.settings import SERVICE_MODEL
 from app.runs.capacity import is_recording
-from app.runs.info import Origin
+from app.runs.info import Origin, is_talk
 from app.scenarios import shipped
 from app.scenarios.design import SET
 from app.server.common.scenario_text import scenario_text
@@ -49,10 +49,10 @@ def restart_run(runs: RunControl, replays: Replays, run: str, replaces: bool = F
 def reset_run(runs: RunControl, replays: Replays, run: str) -> dict[str, Any]:
     """Restart a run, and let the new one take its viewers and its place as the default. The old one is paused.
 
-    A lesson's recording and a run of another owner are only restarted. Nothing here waits for a rebuild.
+    A recording and a run of another owner are only restarted. Nothing here waits for a rebuild.
     """
     stored, registry = runs.stored(run), runs.registry
-    if is_recording(stored.origin) or stored.owner != runs.archive.new_owner():
+    if is_recording(stored.origin) or is_talk(stored.origin) or stored.owner != runs.archive.new_owner():
         return restart_run(runs, replays, run)
     meta = restart_run(runs, replays, run, replaces=True)
 

@@ -154,10 +154,12 @@ class ListedRun(RunMeta):
     """A run in the list. default_name: derived from its scenario and first command, to be shown if `name` is "".
 
     origin_code: the kind of `origin`, such as "demo", "lesson" or "branch", or "".
+    is_talk: it is the recording of a talk, whose title is its `default_name`.
     """
 
     default_name: str
     origin_code: str
+    is_talk: bool = False
 
 
 class LeaderPeriod(BaseModel):

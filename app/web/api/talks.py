@@ -5,13 +5,13 @@ from __future__ import annotations
 from typing import Any
 
 import msgspec
-from flask import Response, jsonify
+from flask import Response, jsonify, make_response
 from pydantic import BaseModel, Field
 
 from app.formats.talk import Emphasis, Text
-from app.history.talks import StoredTalk, Talks
+from app.history.talks import StoredTalk
+from app.runs.info import field_of, is_talk
 from app.server.common.errors import RefusedError
-from app.server.course.talks import own_talks, save_talk
 from app.server.service import Synod
 from app.web.access import driver_only, role_on, run_readers, student, watchers
 from app.web.api import blueprint
@@ -44,6 +44,7 @@ class TalkStep(BaseModel):
 
     play_us: how much of the run before at_us is played; null for everything since the previous step.
     comparison: shown in place of the stage. Other steps omit the field.
+    changed: what differs since a replay, if anything: leaders, nodes, keys, pods or episodes.
     """
 
     at_us: int
@@ -53,12 +54,13 @@ class TalkStep(BaseModel):
     emphasis: Emphasis
     notes: Text
     comparison: StepComparison | None = None
+    changed: list[str] = []
 
 
 class Talk(BaseModel):
     """The steps that make a run a demo, in time order. source: a publication to cite.
 
-    outdated: they came in a file that replayed differently, so the dashboard does not play them.
+    outdated: their run may have replayed differently, and they could not be checked.
     """
 
     title: Text
@@ -69,18 +71,35 @@ class Talk(BaseModel):
 
 
 class RunTalk(BaseModel):
-    """talk: null if the run is not a demo. trimmed: retention has removed the events of a step."""
+    """talk: null if there is none. trimmed: a talk of 1.4.0 has lost its events, and has not been rebuilt yet.
+
+    recording: the run that holds the talk and its events, from the time start_us on.
+    continued_in: a run that has these events and later ones, which steps may be moved to. It is sent with the notes.
+    """
 
     revision: int
     talk: Talk | None
     trimmed: bool = False
+    recording: str = ""
+    start_us: int = 0
+    continued_in: str = ""
+
+
+class NewTalk(Strict):
+    """talk: a `Talk`. By default, the run's own talk is copied."""
+
+    talk: dict[str, Any] | None = None
 
 
 class SaveTalk(Strict):
-    """revision: the one that was edited. talk: a `Talk`, or null to delete it. A step needs only at_us and caption."""
+    """revision: the one that was edited. talk: a `Talk`, or null to delete it. A step needs only at_us and caption.
+
+    continued_in: the run with the events after the recording's end, such as a branch. By default, the talk's source.
+    """
 
     revision: int = Field(ge=0)
     talk: dict[str, Any] | None
+    continued_in: str = Field("", pattern=r"^[a-z0-9]{0,16}$")
 
 
 class TalkQuery(BaseModel):
@@ -103,38 +122,72 @@ class TalkList(BaseModel):
     talks: list[ListedTalk]
 
 
-def _talk_response(synod: Synod, run: str, stored: StoredTalk) -> Response:
-    body = {"revision": stored.revision, "talk": msgspec.to_builtins(stored.talk)}
-    if stored.talk and stored.talk.steps[0].at_us < synod.runs.reader.starting_keyframe(run, -1).at_us:
-        body["trimmed"] = True
-    return jsonify(body)
+def _describe(synod: Synod, stored: StoredTalk, notes: bool = True) -> dict[str, Any]:
+    body = {"revision": stored.revision, "talk": msgspec.to_builtins(stored.shared(notes))}
+    if stored.talk is None:
+        return body
+    if role_on(stored.run) == "drive":
+        synod.talks.prepare(stored)
+    start_us = synod.talks.start_us(stored.run)
+    trimmed = {"trimmed": True} if stored.talk.steps[0].at_us < start_us else {}
+    return body | trimmed | {"recording": stored.run, "start_us": start_us}
+
+
+def _read(synod: Synod, run: str, notes: bool) -> dict[str, Any]:
+    stored = synod.talks.store.get(run)
+    holder = synod.runs.stored(stored.run or run)
+    if notes and role_on(holder.run) != "drive":
+        raise RefusedError("watch-only", 403)
+    source = synod.talks.continuation(holder) if notes and is_talk(holder.origin) else None
+    is_whole = source and source.first_seq <= holder.first_seq
+    return _describe(synod, stored, notes) | ({"continued_in": source.run} if source and is_whole else {})
+
+
+def _listed(synod: Synod) -> list[dict[str, Any]]:
+    """List the caller's talks. One with an alias is listed under that, as long as its source exists."""
+    talks = [
+        (run, field_of(origin, "alias"), talk)
+        for run, origin, talk in synod.talks.store.of_owners([student()])
+    ]
+    sources = {one.run for one in synod.runs.archive.get_many([alias for _, alias, _ in talks])}
+    return [
+        {"run": alias if alias in sources else run, "title": talk.title, "length": len(talk.steps)}
+        for run, alias, talk in talks
+    ]
 
 
 def talks_api(synod: Synod) -> Any:
     """Create the blueprint."""
-    api = blueprint("talks", "The captioned steps that make a run a demo.")
+    api = blueprint("talks", "Talks: recordings with captioned steps.")
 
     @api.get("/talks", responses={200: TalkList})
     @watchers
     def list_talks() -> Response:
-        """List the demos made from runs."""
-        return jsonify(talks=own_talks(synod.runs, student()))
+        """List the talks made from runs."""
+        return jsonify(talks=_listed(synod))
+
+    @api.post("/runs/<run>/talks", responses={201: RunTalk})
+    @driver_only
+    def create_talk(path: RunPath, body: NewTalk) -> Response:
+        """Make a new talk from a run. Its recording ends at the last step, and does not depend on that run."""
+        run, talk = path.run, body.talk
+        if talk is None:
+            own = synod.talks.store.get(run)
+            run, talk = own.run or run, msgspec.to_builtins(own.shared(role_on(run) == "drive"))
+        return make_response(jsonify(_read(synod, synod.talks.create(run, talk).run, True)), 201)
 
     @api.get("/runs/<run>/talk", responses={200: RunTalk})
     @run_readers
     def get_talk(path: RunPath, query: TalkQuery) -> Response:
-        """Get a run's captioned steps."""
-        run = synod.runs.stored(path.run).run
-        if query.notes and role_on(run) != "drive":
-            raise RefusedError("watch-only", 403)
-        revision, talk = Talks(synod.runs.database).get(run)
-        visible = talk if talk is None or query.notes else talk.without_notes()
-        return _talk_response(synod, run, StoredTalk(revision, visible))
+        """Get the talk of a recording, or the one that was saved under the ID of its source run."""
+        return jsonify(_read(synod, path.run, query.notes))
 
     @api.put("/runs/<run>/talk", responses={200: RunTalk})
     @driver_only
     def put_talk(path: RunPath, body: SaveTalk) -> Response:
-        """Replace a run's captioned steps, unless they have changed since `revision`."""
-        return _talk_response(synod, path.run, save_talk(synod.runs, path.run, body.talk, body.revision))
+        """Replace a talk, unless it has changed since `revision`. For a run without one, this makes a recording."""
+        return jsonify(
+            _describe(synod, synod.talks.save(path.run, body.talk, body.revision, body.continued_in))
+        )
 
     return api

@@ -858,6 +858,7 @@ export interface LessonStepReached {
  * A run in the list. default_name: derived from its scenario and first command, to be shown if `name` is "".
  *
  * origin_code: the kind of `origin`, such as "demo", "lesson" or "branch", or "".
+ * is_talk: it is the recording of a talk, whose title is its `default_name`.
  */
 export interface ListedRun {
   core_version: string;
@@ -867,6 +868,7 @@ export interface ListedRun {
   digest: string;
   error: string;
   head_seq: number;
+  is_talk?: boolean;
   name: string;
   now_us: number;
   origin: string;
@@ -1078,6 +1080,11 @@ export interface NewStorm {
   scenario?: string;
   seconds?: number;
   seed?: number;
+}
+
+/** talk: a `Talk`. By default, the run's own talk is copied. */
+export interface NewTalk {
+  talk?: Readonly<Record<string, unknown>> | null;
 }
 
 export interface NewWork {
@@ -1813,9 +1820,17 @@ export interface RunSummary {
   violations: readonly string[];
 }
 
-/** talk: null if the run is not a demo. trimmed: retention has removed the events of a step. */
+/**
+ * talk: null if there is none. trimmed: a talk of 1.4.0 has lost its events, and has not been rebuilt yet.
+ *
+ * recording: the run that holds the talk and its events, from the time start_us on.
+ * continued_in: a run that has these events and later ones, which steps may be moved to. It is sent with the notes.
+ */
 export interface RunTalk {
+  continued_in?: string;
+  recording?: string;
   revision: number;
+  start_us?: number;
   talk: Talk | null;
   trimmed?: boolean;
 }
@@ -1837,8 +1852,13 @@ export interface RunVerdict {
   verdict: 'valid' | 'invalid' | 'stalled' | 'unknown';
 }
 
-/** revision: the one that was edited. talk: a `Talk`, or null to delete it. A step needs only at_us and caption. */
+/**
+ * revision: the one that was edited. talk: a `Talk`, or null to delete it. A step needs only at_us and caption.
+ *
+ * continued_in: the run with the events after the recording's end, such as a branch. By default, the talk's source.
+ */
 export interface SaveTalk {
+  continued_in?: string;
   revision: number;
   talk: Readonly<Record<string, unknown>> | null;
 }
@@ -2203,7 +2223,7 @@ export interface TakenModel {
 /**
  * The steps that make a run a demo, in time order. source: a publication to cite.
  *
- * outdated: they came in a file that replayed differently, so the dashboard does not play them.
+ * outdated: their run may have replayed differently, and they could not be checked.
  */
 export interface Talk {
   outdated?: boolean;
@@ -2229,10 +2249,12 @@ export interface TalkList {
  *
  * play_us: how much of the run before at_us is played; null for everything since the previous step.
  * comparison: shown in place of the stage. Other steps omit the field.
+ * changed: what differs since a replay, if anything: leaders, nodes, keys, pods or episodes.
  */
 export interface TalkStep {
   at_us: number;
   caption: string | Readonly<Record<string, string>>;
+  changed?: readonly string[];
   comparison?: StepComparison | null;
   emphasis: 'consensus' | 'both' | 'kubernetes';
   highlight: readonly string[];

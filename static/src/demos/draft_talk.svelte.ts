@@ -11,7 +11,12 @@ export class DraftTalk {
   at = $state(0);
   state = $state<'saved' | 'saving' | 'failed' | 'conflict'>('saved');
   problem = $state('');
+  /** The talk's recording. */
   readonly run: string;
+  /** The run on screen: the recording, or one that goes on after it, from which later steps take their events. */
+  shownRun: string;
+  /** The earliest time for a step. */
+  readonly startUs: number;
   #revision: number;
   #stored: Talk | null;
   #saving: Promise<boolean> | undefined;
@@ -19,6 +24,8 @@ export class DraftTalk {
   constructor(run: string, stored: RunTalk, talk: Talk) {
     [this.run, this.#revision, this.#stored] = [run, stored.revision, stored.talk];
     this.talk = $state.raw(talk);
+    this.shownRun = $state(run);
+    this.startUs = stored.start_us ?? 0;
   }
 
   get step(): TalkStep {
@@ -90,6 +97,7 @@ export class DraftTalk {
     const { revision } = await putJson<RunTalk>(`${runPath(this.run)}/talk`, {
       revision: this.#revision,
       talk,
+      ...(this.shownRun !== this.run && { continued_in: this.shownRun }),
     });
     [this.#revision, this.#stored] = [revision, talk];
   }

@@ -1,12 +1,22 @@
+import type { LessonModel, RunTalk, Talk } from '../contract/rest.gen';
+import { ui } from '../i18n';
 import type { AppState } from '../page/app.svelte';
 import { setLayout } from '../page/layout';
+import { rememberOwnRun } from '../page/own_runs';
 import { setPresenterMode } from '../page/present';
+import { requestPersistence } from '../wire/progress_store';
+import { branchRun, fetchRun, getJson, postJson, runPath } from '../wire/rest';
+import { poll } from '../wire/retry';
 import { sessionStore } from '../wire/storage';
 import { draftTalk } from './draft';
 import { DraftTalk } from './draft_talk.svelte';
-import { fetchTalk } from './talk';
+import { demoIdOf, fetchTalk, runOfDemo } from './talk';
 
 const RUN_KEY = 'synod-edited-demo';
+const EXTENSION_S = 30;
+const POLL_INTERVAL_MS = 150;
+/** The editor's timeline goes at most this far beyond the last step. */
+export const AHEAD_US = 120_000_000;
 
 /** Return whether this viewer may make the open run a demo. All readers of a lesson or demo file share its run. */
 export const canMakeDemo = (app: AppState): boolean =>
@@ -18,53 +28,116 @@ export const lastMomentUs = (app: AppState): number => Math.max(0, Math.floor(ap
 /** Opens and closes the editor, which a reload keeps open. */
 class Editor {
   #draft = $state.raw<DraftTalk>();
-  #opening = false;
+  /** A talk is being made, loaded or extended. */
+  busy = $state(false);
 
   /** Return the talk that is being edited on the open run. */
   draftOn(app: AppState): DraftTalk | undefined {
-    return app.loaded && app.lesson === undefined && this.#draft?.run === app.meta?.run
+    return app.loaded && app.lesson === undefined && this.#draft?.shownRun === app.meta?.run
       ? this.#draft
       : undefined;
   }
 
-  /** Pause the open run and edit its demo, which is drafted if it has none. */
-  async open(app: AppState, stepIndex = 0): Promise<void> {
-    if (this.#opening) return;
-    this.#opening = true;
+  /** Pause the open run, and make a new talk from it. */
+  open(app: AppState): Promise<void> {
+    return this.#attempt(app, async (run, isWanted) => {
+      if (app.playing && !app.stored) await app.pace({ playing: false });
+      const talk = await draftTalk(app, run!);
+      const stored = isWanted() && (await createTalk(run!, talk));
+      if (stored && isWanted()) await this.#load(app, stored, 0, stored.continued_in);
+    });
+  }
+
+  /** Edit a talk of the gallery. A built-in one is copied first, as is any other if `copies` is set. */
+  edit(app: AppState, id: string, stepIndex = 0, copies = false): Promise<void> {
+    return this.#attempt(app, async (shown, isWanted) => {
+      const run = runOfDemo(id);
+      const stored = await (run && !copies
+        ? fetchTalk(run, true)
+        : createTalk(run ?? (await recordingOf(id))));
+      if (isWanted())
+        await this.#load(app, stored, stepIndex, shown === stored.continued_in ? shown : undefined);
+    });
+  }
+
+  /** Show later events: those of the talk's source if it has any, or else what happens without further commands. */
+  extend(app: AppState, draft: DraftTalk): Promise<void> {
+    return this.#attempt(app, async (shown, isWanted) => {
+      const { headUs, headSeq } = app.timeline;
+      let run = shown === draft.run ? (await fetchTalk(draft.run, true)).continued_in : undefined;
+      if (!run || (await fetchRun(run)).now_us <= headUs + 1) {
+        ({ run } = await branchRun(shown!, headSeq, true));
+        await postJson(`${runPath(run)}/pace`, {
+          until: `${Math.ceil(headUs / 1e6) + EXTENSION_S}s`,
+          wait: true,
+        });
+      }
+      if (isWanted() && this.#draft === draft) await this.#show(app, draft, run);
+    });
+  }
+
+  /** Do one thing at a time. `isWanted` becomes false if the user opens another run. */
+  async #attempt(
+    app: AppState,
+    work: (run: string | undefined, isWanted: () => boolean) => Promise<void>,
+  ): Promise<void> {
+    if (this.busy) return;
+    this.busy = true;
     try {
-      if (app.preview === null || (await app.preview.hold())) await this.#load(app, app.meta!.run, stepIndex);
+      if (app.preview !== null && !(await app.preview.hold())) return;
+      const run = app.meta?.run;
+      await work(run, () => app.meta?.run === run);
     } catch (error) {
-      app.toasts.failed(error, () => this.open(app, stepIndex));
+      app.toasts.failed(error, () => this.#attempt(app, work));
     } finally {
-      this.#opening = false;
+      this.busy = false;
     }
   }
 
-  async #load(app: AppState, run: string, stepIndex: number): Promise<void> {
-    if (app.playing && !app.stored) await app.pace({ playing: false });
-    const stored = await fetchTalk(run, true);
-    const unsaved = this.#draft?.run === run && this.#draft.state !== 'saved' ? this.#draft : undefined;
-    const draft = unsaved ?? new DraftTalk(run, stored, stored.talk ?? (await draftTalk(app, run)));
-    if (app.meta?.run !== run) return;
-    if (!(await draft.save()) && !unsaved) throw new Error(draft.problem);
-    if (app.meta?.run !== run) return;
+  async #load(app: AppState, stored: RunTalk, stepIndex: number, shownRun?: string): Promise<void> {
+    const { talk, recording } = stored;
+    if (!talk || !recording || stored.trimmed) throw new Error(ui(talk ? 'demo-trimmed' : 'talk-gone'));
+    const unsaved = this.#draft?.run === recording && this.#draft.state !== 'saved' ? this.#draft : undefined;
+    const draft = unsaved ?? new DraftTalk(recording, stored, talk);
     draft.at = Math.min(stepIndex, draft.talk.steps.length - 1);
     setPresenterMode(app, false);
     if (app.layout !== 'overview') setLayout(app, 'overview');
     app.toasts.clearActions();
-    this.#draft = draft;
-    sessionStore.set(RUN_KEY, run);
+    await this.#show(app, draft, shownRun ?? recording);
+  }
+
+  async #show(app: AppState, draft: DraftTalk, run: string): Promise<void> {
+    [this.#draft, draft.shownRun] = [draft, run];
+    sessionStore.set(RUN_KEY, `${run} ${draft.run}`);
     await app.navigate({ run, at: { us: draft.step.at_us }, lesson: null });
   }
 
   restore(app: AppState): void {
-    if (this.#draft === undefined && sessionStore.get(RUN_KEY) === app.meta?.run) void this.open(app);
+    const [shown, recording] = (sessionStore.get(RUN_KEY) ?? '').split(' ');
+    if (this.#draft === undefined && recording && shown === app.meta?.run)
+      void this.edit(app, demoIdOf(recording));
   }
 
   close(): void {
     this.#draft = undefined;
     sessionStore.remove(RUN_KEY);
   }
+}
+
+/** Make a talk with a recording of its own. By default, the run's own talk is copied. */
+async function createTalk(run: string, talk?: Talk): Promise<RunTalk> {
+  const stored = await postJson<RunTalk>(`${runPath(run)}/talks`, { talk });
+  rememberOwnRun(stored.recording!);
+  requestPersistence();
+  return stored;
+}
+
+/** Return the run of a built-in talk, once it has been recorded. */
+async function recordingOf(id: string): Promise<string> {
+  const read = () => getJson<LessonModel>(`/lessons/${encodeURIComponent(id)}`);
+  const model = await poll(read, ({ state }) => state !== 'running', POLL_INTERVAL_MS);
+  if (model?.state !== 'done') throw new Error(model?.sentence);
+  return model.run;
 }
 
 export const editor = new Editor();

@@ -1,8 +1,8 @@
 /** A talk is the captioned steps of a run (app/formats/talk.py). The player shows it as a lesson. */
-import type { LessonModel, RunTalk, Talk } from '../contract/rest.gen';
-import { ui } from '../i18n';
+import type { LessonModel, RunTalk, Talk, TalkStep } from '../contract/rest.gen';
+import { listText, ui } from '../i18n';
 import { DEMO_PREFIX } from '../wire/catalog';
-import { getJson, runPath } from '../wire/rest';
+import { getJson, RequestError, runPath } from '../wire/rest';
 
 type Text = Talk['title'];
 
@@ -62,17 +62,31 @@ export function modelOf(talk: Talk, run: string): LessonModel {
 export const fetchTalk = (run: string, notes = false): Promise<RunTalk> =>
   getJson(`${runPath(run)}/talk${notes ? '?notes=true' : ''}`);
 
-/** Return a run's talk, or null if it has none. Throws a user-facing Error if it must not be played. */
-export async function fetchPlayable(run: string): Promise<Talk | null> {
-  const { talk, trimmed } = await fetchTalk(run);
-  if (trimmed) throw new Error(ui('demo-trimmed', { run }));
-  if (talk?.outdated) throw new Error(ui('demo-outdated'));
+/** Return why a step's caption may be wrong, or "". */
+export const changeText = ({ changed }: TalkStep): string =>
+  changed?.length
+    ? ui('talk-changed', { parts: listText(changed.map((part) => ui('talk-part', { part }))) })
+    : '';
+
+/** Like `fetchTalk`, but a deleted run has no talk. */
+export const findTalk = (run: string): Promise<RunTalk> =>
+  fetchTalk(run).catch((error: unknown) => {
+    if (error instanceof RequestError && error.code === 'run-unknown') return { revision: 0, talk: null };
+    throw error;
+  });
+
+function playable({ talk, trimmed }: RunTalk): Talk | null {
+  if (trimmed) throw new Error(ui('demo-trimmed'));
   return talk;
 }
 
-/** Load the demo that was made from a run, without its notes. */
+/** Return a run's talk, or null if it has none. Throws a user-facing Error if it cannot be played yet. */
+export const fetchPlayable = (run: string): Promise<Talk | null> => fetchTalk(run).then(playable);
+
+/** Load a user's talk, without its notes. A link of 1.4.0 names its source run, not its recording. */
 export async function fetchModel(run: string): Promise<LessonModel> {
-  const talk = await fetchPlayable(run);
-  if (talk === null) throw new Error(ui('demo-none', { run }));
-  return modelOf(talk, run);
+  const stored = await findTalk(run);
+  const talk = playable(stored);
+  if (talk === null) throw new Error(ui('talk-gone'));
+  return modelOf(talk, stored.recording ?? run);
 }

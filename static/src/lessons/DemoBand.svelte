@@ -8,7 +8,7 @@ The open demo's caption and controls. Away from the step, on a detour or at anot
   import { editor } from '../demos/editor.svelte';
   import { playlist } from '../demos/playlist.svelte';
   import { prepareSlides } from '../demos/printing';
-  import { runOfDemo, textOf } from '../demos/talk';
+  import { changeText, runOfDemo, textOf } from '../demos/talk';
   import { ui } from '../i18n';
   import { sideBySideLink } from '../page/address';
   import { useApp } from '../page/app.svelte';
@@ -39,6 +39,10 @@ The open demo's caption and controls. Away from the step, on a detour or at anot
   const upNext = $derived(hasEnded ? playlist.after(lesson?.id) : undefined);
   const isDashboard = $derived(can('simulation') && !routePath().startsWith('/embed'));
   const hasNotes = $derived(isDashboard ? app.driver : talk?.steps.some(({ notes }) => notes !== ''));
+  const isOwn = $derived(app.driver && runOfDemo(lesson?.id) !== undefined);
+  const warning = $derived(
+    talk && !isAway && (changeText(talk.steps[at]!) || (talk.outdated && ui('demo-outdated'))),
+  );
   const firstPart = $derived(
     hasEnded && playlist.find(course.previous?.id)?.then === lesson?.id ? course.previous : undefined,
   );
@@ -83,10 +87,12 @@ The open demo's caption and controls. Away from the step, on a detour or at anot
         {#if hasNotes}<button class="wide" onclick={() => speaker.openNotes(app)}>
             {ui('demo-notes')}
           </button>{/if}
-        {#if isDashboard && app.driver && runOfDemo(lesson.id) === app.meta?.run}<button
-            onclick={() => editor.open(app, at)}
+        {#if isDashboard && app.canCreate && app.onLessonRecording}<button
+            class:wide={!isOwn}
+            disabled={editor.busy}
+            onclick={() => editor.edit(app, lesson.id, at, !isOwn)}
           >
-            {ui('demo-edit')}
+            {ui(isOwn ? 'demo-edit' : 'talk-copy')}
           </button>{/if}
         {#if isDashboard && app.view === 'present' && app.onLessonRecording}<button
             class="wide"
@@ -106,9 +112,14 @@ The open demo's caption and controls. Away from the step, on a detour or at anot
       />
     {/if}
   </CaptionBand>
+  {#if warning}<p class="warning" role="note">{warning}</p>{/if}
 {/if}
 
 <style>
+  .warning {
+    color: var(--bad);
+    font-size: var(--t-13);
+  }
   .tools {
     display: flex;
     flex-wrap: wrap;

@@ -8,6 +8,7 @@ and starts the demo of a file that has been opened.
   import { canMakeDemo, editor } from '../demos/editor.svelte';
   import { followPresenter } from '../page/follow_presenter';
   import { playlist } from '../demos/playlist.svelte';
+  import { demoIdOf, findTalk, runOfDemo } from '../demos/talk';
   import { ui } from '../i18n';
   import { useApp } from '../page/app.svelte';
   import { importer } from '../page/imports.svelte';
@@ -39,7 +40,24 @@ and starts the demo of a file that has been opened.
   $effect(() => {
     if (run === undefined || run !== importer.wholeRun || app.navigating) return;
     importer.wholeRun = undefined;
-    untrack(() => void course.showTalk(app).then((isDemo) => isDemo && presentStage(app)));
+    untrack(() => void startTalk(run).catch((error: unknown) => app.toasts.failed(error)));
+  });
+
+  async function startTalk(opened: string): Promise<void> {
+    const { talk, recording = opened } = await findTalk(opened);
+    if (talk === null || run !== opened) return;
+    await course.restore(app, { id: demoIdOf(recording), stepIndex: 0 });
+    if (course.talk) presentStage(app);
+  }
+
+  // The server's error names only a run ID.
+  $effect(() => {
+    const recording = runOfDemo(course.lesson?.id);
+    if (recording && app.failure !== null && app.failure !== ui('talk-gone'))
+      findTalk(recording).then(
+        ({ talk }) => talk === null && course.lesson?.run === recording && app.showFailure(ui('talk-gone')),
+        () => undefined,
+      );
   });
 
   $effect(() => {

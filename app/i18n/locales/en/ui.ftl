@@ -1014,10 +1014,28 @@ ui-demo-auto = Autoplay
 ui-demo-plays = Demo { $title }
 ui-demo-loading = Opening the demo ...
 ui-demo-not-opened = The demo could not be opened
-ui-demo-none = Run { $run } has no demo.
-ui-demo-trimmed = Some events of this demo were removed to save space. To restore them, open run { $run } under Runs, choose Share, download the .synod file and open it.
-ui-demo-outdated = This version of Synod replays the run differently, so its captions may describe other events. Open the file with the version that saved it, or check the steps under Present.
-ui-demo-outdated-review = This run did not replay as it was recorded. Check that each caption is still true.
+ui-demo-trimmed = This talk’s events are being rebuilt from its commands. Try again shortly. If this message stays, the server’s log says why.
+ui-demo-outdated = This talk was recorded by another version of Synod and may replay differently. Its steps could not be checked.
+ui-demo-deleted = The talk was deleted.
+ui-talk-gone = This talk has been deleted, or is on another server.
+ui-talk-changed = This step has changed since its caption was written: { $parts }.
+ui-talk-part = { $part ->
+    [leaders] the leader
+    [nodes] node states
+    [keys] key values
+    [pods] pods
+    [episodes] ongoing problems
+   *[other] the stage
+  }
+ui-talk-changed-steps = Steps to review: { $steps }.
+ui-talk-step-reviewed = This caption is correct
+ui-talk-copy = Edit a copy
+ui-talk-extend = Extend the timeline
+ui-talk-label = Talk
+ui-talk-delete-warning = { $count ->
+    [one] This deletes a talk, with its captions and speaker notes.
+   *[other] This deletes { $count } talks, with their captions and speaker notes.
+  }
 ui-demo-reviewed = The captions are correct
 ui-demo-print = Print slides
 ui-demo-print-unprepared = The slides are still being drawn. Print again in a moment.
@@ -1028,7 +1046,6 @@ ui-demo-length = { $count } { $count ->
 ui-demo-detour = Detour from step { $step }
 ui-demo-make = Make a demo
 ui-demo-make-this = Make a demo from this run
-ui-demo-edit-this = Edit this run’s demo
 ui-demo-edit = Edit
 ui-demo-editor = Edit demo
 ui-demo-title = Title
@@ -1042,7 +1059,6 @@ ui-demo-keep-mine = Replace it with mine
 ui-demo-discard = Discard my changes
 ui-demo-done = Done
 ui-demo-delete = Delete demo
-ui-demo-deleted = The demo was deleted. Its run is kept.
 ui-demo-caption = Caption of step { $step }
 ui-demo-highlight = Highlight
 ui-demo-highlight-none = Click a node, or choose one

@@ -931,10 +931,25 @@ ui-demo-auto = 自动播放
 ui-demo-plays = 演示 { $title }
 ui-demo-loading = 正在打开演示……
 ui-demo-not-opened = 无法打开演示
-ui-demo-none = 运行 { $run } 没有演示。
-ui-demo-trimmed = 为节省空间，此演示的部分事件已被删除。如需恢复，请在运行列表中打开 { $run }，选择“分享”，下载 .synod 文件后再打开它。
-ui-demo-outdated = 此版本的 Synod 重放该运行的结果不同，字幕描述的可能是其他事件。请用保存该文件的版本打开，或在“演示”中检查各个步骤。
-ui-demo-outdated-review = 此运行的重放结果与录制时不同。请检查每条字幕是否仍然正确。
+ui-demo-trimmed = 正在根据命令重建此演示的事件，请稍后重试。如果此消息一直存在，请查看服务器日志中的原因。
+ui-demo-outdated = 此演示由另一版本的 Synod 录制，重放结果可能不同。无法核对各个步骤。
+ui-demo-deleted = 演示已删除。
+ui-talk-gone = 此演示已被删除，或位于另一台服务器上。
+ui-talk-changed = 编写字幕之后，此步骤发生了变化：{ $parts }。
+ui-talk-part = { $part ->
+    [leaders] 领导者
+    [nodes] 节点状态
+    [keys] 键值
+    [pods] Pod
+    [episodes] 当前问题
+   *[other] 画面
+  }
+ui-talk-changed-steps = 需要核对的步骤：{ $steps }。
+ui-talk-step-reviewed = 此字幕正确
+ui-talk-copy = 编辑副本
+ui-talk-extend = 延长时间线
+ui-talk-label = 演示
+ui-talk-delete-warning = 这将删除 { $count } 个演示及其字幕和演讲者备注。
 ui-demo-reviewed = 字幕无误
 ui-demo-print = 打印幻灯片
 ui-demo-print-unprepared = 幻灯片仍在绘制中，请稍后再打印。
@@ -942,7 +957,6 @@ ui-demo-length = { $count } 个步骤
 ui-demo-detour = 第 { $step } 步的临时分支
 ui-demo-make = 制作演示
 ui-demo-make-this = 用此运行制作演示
-ui-demo-edit-this = 编辑此运行的演示
 ui-demo-edit = 编辑
 ui-demo-editor = 编辑演示
 ui-demo-title = 标题
@@ -956,7 +970,6 @@ ui-demo-keep-mine = 用我的版本替换
 ui-demo-discard = 放弃我的修改
 ui-demo-done = 完成
 ui-demo-delete = 删除演示
-ui-demo-deleted = 演示已删除，其运行仍保留。
 ui-demo-caption = 第 { $step } 步的字幕
 ui-demo-highlight = 高亮
 ui-demo-highlight-none = 点击或选择节点

@@ -5,10 +5,10 @@ The demo editor: the stage as the selected step shows it, that step's fields, an
 <script lang="ts">
   import { onMount, type Snippet } from 'svelte';
   import { LIMITS, newStep } from '../../demos/draft';
-  import { editor, lastMomentUs } from '../../demos/editor.svelte';
-  import { demoIdOf, textOf, withText } from '../../demos/talk';
+  import { AHEAD_US, editor, lastMomentUs } from '../../demos/editor.svelte';
+  import { changeText, demoIdOf, textOf, withText } from '../../demos/talk';
   import { seconds } from '../../geometry/time_text';
-  import { ui } from '../../i18n';
+  import { listText, ui } from '../../i18n';
   import { speaker } from '../../lessons/speaker.svelte';
   import { useApp } from '../../page/app.svelte';
   import { keys } from '../../page/keys.svelte';
@@ -22,7 +22,15 @@ The demo editor: the stage as the selected step shows it, that step's fields, an
   const app = useApp();
   const draft = editor.draftOn(app)!;
   const count = $derived(draft.talk.steps.length);
-  const cursorUs = $derived(Math.min(Math.round(app.targetUs ?? app.nowUs), lastMomentUs(app)));
+  const cursorUs = $derived(
+    Math.max(draft.startUs, Math.min(Math.round(app.targetUs ?? app.nowUs), lastMomentUs(app))),
+  );
+  const changed = $derived(
+    draft.talk.steps.flatMap((step, index) => (step.changed?.length ? [String(index + 1)] : [])),
+  );
+  const mayExtend = $derived(
+    (void app.beat, !app.isTest && lastMomentUs(app) < draft.talk.steps.at(-1)!.at_us + AHEAD_US),
+  );
   let form = $state<StepForm>();
 
   $effect(() => {
@@ -83,7 +91,8 @@ The demo editor: the stage as the selected step shows it, that step's fields, an
   async function deleteDemo(): Promise<void> {
     if (!(await draft.delete())) return;
     close();
-    const undo = async () => ((await draft.save()) ? editor.open(app) : app.toasts.error(draft.problem));
+    const undo = async () =>
+      (await draft.save()) ? editor.edit(app, demoIdOf(draft.run)) : app.toasts.error(draft.problem);
     app.toasts.add({ text: ui('demo-deleted'), tone: 'done', action: true, autoDismiss: false, undo });
   }
 
@@ -141,10 +150,21 @@ The demo editor: the stage as the selected step shows it, that step's fields, an
       {/if}
       {#if draft.talk.outdated}
         <div class="row problem" role="alert">
-          <p>{ui('demo-outdated-review')}</p>
+          <p>{ui('demo-outdated')}</p>
           <button class="big-button" onclick={() => draft.change({ outdated: false })}>
             {ui('demo-reviewed')}
           </button>
+        </div>
+      {/if}
+      {#if changed.length > 0}
+        <div class="row problem" role="status">
+          <p>{ui('talk-changed-steps', { steps: listText(changed) })} {changeText(draft.step)}</p>
+          {#if draft.step.changed?.length}<button
+              class="big-button"
+              onclick={() => draft.changeStep({ changed: [] })}
+            >
+              {ui('talk-step-reviewed')}
+            </button>{/if}
         </div>
       {/if}
       <StepForm {draft} bind:this={form} />
@@ -163,6 +183,13 @@ The demo editor: the stage as the selected step shows it, that step's fields, an
           </button>
           <button class="big-button" disabled={count === 1} onclick={remove}>
             {ui('demo-remove-step', { step: draft.at + 1 })}
+          </button>
+          <button
+            class="big-button"
+            disabled={!mayExtend || editor.busy}
+            onclick={() => editor.extend(app, draft)}
+          >
+            {ui('talk-extend')}
           </button>
         </div>
       </div>
@@ -236,6 +263,7 @@ The demo editor: the stage as the selected step shows it, that step's fields, an
   }
   .buttons {
     display: grid;
+    grid-template-columns: 1fr 1fr;
     gap: var(--s-1);
     min-width: 13em;
   }

@@ -8,7 +8,7 @@ The page that Present opens: every demo with a picture and one sentence, by subj
   import { pictureOf } from '../../demos/pictures';
   import { canMakeDemo, editor } from '../../demos/editor.svelte';
   import { playlist } from '../../demos/playlist.svelte';
-  import { demoIdOf } from '../../demos/talk';
+  import { runOfDemo } from '../../demos/talk';
   import { speaker } from '../../lessons/speaker.svelte';
   import { ui } from '../../i18n';
   import { useApp } from '../../page/app.svelte';
@@ -52,8 +52,12 @@ The page that Present opens: every demo with a picture and one sentence, by subj
           {ui('picker-start')}
         </button>{/if}
       <button class="big-button" onclick={() => setPresenterMode(app, true)}>{ui('picker-live')}</button>
-      {#if canMakeDemo(app)}<button class="big-button" onclick={() => editor.open(app)}>
-          {ui(playlist.find(demoIdOf(app.meta!.run)) ? 'demo-edit-this' : 'demo-make-this')}
+      {#if canMakeDemo(app)}<button
+          class="big-button"
+          disabled={editor.busy}
+          onclick={() => editor.open(app)}
+        >
+          {ui('demo-make-this')}
         </button>{/if}
     </div>
     {#each playlist.problems as problem (problem)}<p class="problem">{problem}</p>{/each}
@@ -76,15 +80,27 @@ The page that Present opens: every demo with a picture and one sentence, by subj
             </button>
             <span id="{id}-{demo.id}">{demo.about}</span>
             {#if mayPlay}
-              <button
-                class="queue"
-                aria-label={ui('picker-queue-demo', { title: demo.title })}
-                aria-pressed={position > 0}
-                data-position={position || undefined}
-                onclick={() => playlist.setQueued(demo.id, position === 0)}
-              >
-                {ui('picker-queue')}
-              </button>
+              <div class="actions">
+                <button
+                  class="queue"
+                  aria-label={ui('picker-queue-demo', { title: demo.title })}
+                  aria-pressed={position > 0}
+                  data-position={position || undefined}
+                  onclick={() => playlist.setQueued(demo.id, position === 0)}
+                >
+                  {ui('picker-queue')}
+                </button>
+                {#if app.canCreate}
+                  {@const label = ui(runOfDemo(demo.id) ? 'demo-edit' : 'talk-copy')}
+                  <button
+                    aria-label="{label}: {demo.title}"
+                    disabled={editor.busy}
+                    onclick={() => editor.edit(app, demo.id)}
+                  >
+                    {label}
+                  </button>
+                {/if}
+              </div>
             {/if}
           </li>
         {/each}
@@ -181,16 +197,23 @@ The page that Present opens: every demo with a picture and one sentence, by subj
   .queue[data-position]::after {
     content: ' ' attr(data-position);
   }
-  .queue {
-    position: relative;
-    align-self: start;
-    min-height: var(--hit);
+  .actions {
+    display: flex;
+    gap: 0.5em;
     margin: 0 0.7em 0.7em;
+  }
+  .actions button {
+    position: relative;
+    min-height: var(--hit);
     padding: 0 0.7em;
     border-radius: var(--r-2);
     background: var(--surface-2);
   }
-  .queue[aria-pressed='true'] {
+  .actions button:disabled {
+    color: var(--ink-3);
+    cursor: progress;
+  }
+  .actions .queue[aria-pressed='true'] {
     background: var(--ink);
     color: var(--surface);
   }

@@ -5,8 +5,8 @@ The timeline of the demo editor: a numbered pin for each step, which can be sele
 <script lang="ts">
   import { spread } from '../../demos/draft';
   import type { DraftTalk } from '../../demos/draft_talk.svelte';
-  import { lastMomentUs } from '../../demos/editor.svelte';
-  import { startOf, textOf } from '../../demos/talk';
+  import { AHEAD_US, lastMomentUs } from '../../demos/editor.svelte';
+  import { changeText, startOf, textOf } from '../../demos/talk';
   import { ui } from '../../i18n';
   import { useApp } from '../../page/app.svelte';
   import TimeBar from '../playback/TimeBar.svelte';
@@ -19,9 +19,12 @@ The timeline of the demo editor: a numbered pin for each step, which can be sele
   let width = $state(0);
   let pressedX: number | undefined;
   let draggedUs = $state<number>();
-  const toUs = $derived((void app.beat, Math.max(1, lastMomentUs(app))));
-  const xOf = (us: number): number => (us / toUs) * width;
   const { steps } = $derived(draft.talk);
+  const fromUs = $derived(draft.startUs);
+  const toUs = $derived(
+    (void app.beat, Math.max(fromUs + 1, Math.min(lastMomentUs(app), steps.at(-1)!.at_us + AHEAD_US))),
+  );
+  const xOf = (us: number): number => ((us - fromUs) / (toUs - fromUs)) * width;
   const resting = $derived(
     spread(
       steps.map(({ at_us }) => xOf(at_us)),
@@ -42,8 +45,8 @@ The timeline of the demo editor: a numbered pin for each step, which can be sele
     if (pressedX === undefined || (draggedUs === undefined && Math.abs(clientX - pressedX) < DRAG_MIN))
       return;
     const us = Math.max(
-      0,
-      Math.min(toUs, Math.round(draft.step.at_us + ((clientX - pressedX) / width) * toUs)),
+      fromUs,
+      Math.min(toUs, Math.round(draft.step.at_us + ((clientX - pressedX) / width) * (toUs - fromUs))),
     );
     draggedUs = us;
     void app.seek(() => app.timeline.seekUs(us));
@@ -65,10 +68,11 @@ The timeline of the demo editor: a numbered pin for each step, which can be sele
         </g>
       {/each}
     </svg>
-    {#each steps as { caption }, index (index)}
+    {#each steps as step, index (index)}
       <button
         style:left="{pins[index]}px"
-        title={textOf(caption)}
+        class:changed={step.changed?.length}
+        title={changeText(step) || textOf(step.caption)}
         aria-label={ui('lesson-step', { step: index + 1, steps: steps.length })}
         aria-current={index === draft.at ? 'step' : undefined}
         onpointerdown={(event) => press(event, index)}
@@ -79,7 +83,7 @@ The timeline of the demo editor: a numbered pin for each step, which can be sele
         {index + 1}
       </button>
     {/each}
-    <TimeBar faults={false} range={{ fromUs: 0, toUs }} />
+    <TimeBar faults={false} range={{ fromUs, toUs }} />
   </div>
 </div>
 
@@ -123,5 +127,8 @@ The timeline of the demo editor: a numbered pin for each step, which can be sele
     border-color: var(--accent-ink);
     background: var(--accent);
     color: var(--on-accent);
+  }
+  button.changed {
+    border: 2px dashed var(--bad);
   }
 </style>

@@ -20,19 +20,31 @@ import StepForm from './StepForm.svelte';
 import StepPins from './StepPins.svelte';
 import { stubSize } from '../../page/testing';
 
-const [READ, SAVE, DRAFT] = ['GET /runs/home/talk?notes=true', 'PUT /runs/home/talk', 'GET /runs/home/draft'];
+vi.mock('../../demos/draft', async (original) => ({
+  ...(await original<object>()),
+  draftTalk: vi.fn(async () => talk),
+}));
+
+const [READ, SAVE, CREATE] = [
+  'GET /runs/home/talk?notes=true',
+  'PUT /runs/home/talk',
+  'POST /runs/home/talks',
+];
 const talk = { title: 'Failover', source: '', speed: 1, steps: [newStep(1e6, 'One'), newStep(3e6, 'Two')] };
 const RESPONSES: Record<string, object> = {
   [READ]: { revision: 0, talk: null },
   [SAVE]: { revision: 2 },
-  [DRAFT]: { talk: { ...talk, title: 'Quiet' }, shortened: false },
+  [CREATE]: { revision: 1, talk, recording: 'made', continued_in: 'home' },
 };
 
 afterEach(() => editor.close());
 
 async function edit(fields = {}, step = 0) {
-  const page = await openPage({ ...RESPONSES, [READ]: { revision: 1, talk: { ...talk, ...fields } } });
-  void editor.open(page.app, step);
+  const page = await openPage({
+    ...RESPONSES,
+    [READ]: { revision: 1, recording: 'home', talk: { ...talk, ...fields } },
+  });
+  void editor.edit(page.app, 'demo:run.home', step);
   await page.server.frame();
   const draft = editor.draftOn(page.app)!;
   return { ...page, draft, captions: () => draft.talk.steps.map(({ caption }) => caption) };
@@ -53,36 +65,37 @@ describe('opening the editor', () => {
   it.each([
     [0, 1e6],
     [9, 3e6],
-  ])('pauses at step %i or the last one, and saves nothing', async (step, us) => {
-    const { app, server, writes } = await edit({}, step);
+  ])('opens at step %i or the last one, and saves nothing', async (step, us) => {
+    const { app, writes } = await edit({}, step);
     expect([app.nowUs, writes]).toEqual([us, []]);
+  });
+
+  it('makes one talk on a double click, and edits it on its paused source', async () => {
+    const { app, server, writes } = await openPage({ ...RESPONSES, 'PUT /runs/made/talk': { revision: 2 } });
+    void [editor.open(app), editor.open(app)];
+    await server.frame();
+    editor.draftOn(app)!.changeStep({ at_us: 4e6 });
+    await settle();
+    expect(writes).toMatchObject([
+      [CREATE, { talk }],
+      ['PUT /runs/made/talk', { continued_in: 'home' }],
+    ]);
     expect(server.requests).toContainEqual(expect.stringMatching(/^pace .* false$/));
   });
 
-  it('drafts one talk on a double click', async () => {
-    const { app, server, writes } = await openPage(RESPONSES);
-    void [editor.open(app), editor.open(app)];
-    await server.frame();
-    expect(writes).toMatchObject([[SAVE, { revision: 0, talk: { title: 'Quiet' } }]]);
-  });
-
-  it.each([READ, DRAFT, SAVE])('stays on the run that the user opened during %s', async (request) => {
+  it('stays on the run that the user opened meanwhile', async () => {
     const late = deferred();
-    const { app, server, open, writes } = await openPage({ ...RESPONSES, [request]: late.promise });
+    const { app, server, open } = await openPage({ [CREATE]: late.promise });
     void editor.open(app);
     await settle();
     await open('other');
-    late.resolve(RESPONSES[request]);
+    late.resolve(RESPONSES[CREATE]);
     await server.frame();
-    expect([app.meta?.run, editor.draftOn(app), writes.length]).toEqual([
-      'other',
-      undefined,
-      request === SAVE ? 1 : 0,
-    ]);
+    expect([app.meta?.run, editor.draftOn(app)]).toEqual(['other', undefined]);
   });
 
-  it.each([READ, DRAFT, SAVE])('reports a failure of %s', async (request) => {
-    const { app, toasts } = await openPage({ ...RESPONSES, [request]: refusal() });
+  it('reports a refusal', async () => {
+    const { app, toasts } = await openPage({ [CREATE]: refusal() });
     await editor.open(app);
     expect([toasts(), editor.draftOn(app)]).toEqual([['Refused.'], undefined]);
   });
@@ -91,7 +104,7 @@ describe('opening the editor', () => {
     const { app, server, routes, draft, open } = await edit();
     routes[SAVE] = refusal();
     draft.change({ title: 'Mine' });
-    void editor.open(app);
+    void editor.edit(app, 'demo:run.home');
     await server.frame();
     expect(editor.draftOn(app)?.talk.title).toBe('Mine');
     await open('other');
@@ -102,8 +115,8 @@ describe('opening the editor', () => {
     ['home', 1],
     ['other', 0],
   ])('after a reload, restores the editor of %s %i times', async (run, times) => {
-    const open = vi.spyOn(editor, 'open').mockResolvedValue();
-    sessionStorage.setItem('synod-edited-demo', run);
+    const open = vi.spyOn(editor, 'edit').mockResolvedValue();
+    sessionStorage.setItem('synod-edited-demo', `${run} made`);
     editor.restore((await openPage()).app);
     expect(open).toHaveBeenCalledTimes(times);
   });
@@ -115,11 +128,11 @@ describe('the editor', () => {
     await show(DemoEditor);
     expect(shown('.editor > header')).toBe('Edit demo Saved [Delete demo] [Done] [Share] [Present]');
     expect(shown('.timeline > .buttons')).toBe(
-      '[Add a step at 1.0 s] [Move step 1 here: disabled] [Remove step 1]',
+      '[Add a step at 1.0 s] [Move step 1 here: disabled] [Remove step 1] [Extend the timeline]',
     );
     await click('Remove step 1');
     expect(shown('.timeline > .buttons')).toBe(
-      '[Add a step at 3.0 s] [Move step 1 here: disabled] [Remove step 1: disabled]',
+      '[Add a step at 3.0 s] [Move step 1 here: disabled] [Remove step 1: disabled] [Extend the timeline]',
     );
     await app.toasts.undo();
     expect(captions()).toEqual(['One', 'Two']);
@@ -165,6 +178,14 @@ describe('the editor', () => {
     expect(writes.map(([, body]) => body)).toMatchObject(saved);
     expect(editor.draftOn(app) !== undefined).toBe(staysOpen);
     expect(present).toHaveBeenCalledTimes(button === 'Present' ? 1 : 0);
+  });
+
+  it('flags a changed step until its caption is confirmed', async () => {
+    const { show } = await edit({ steps: [talk.steps[0], { ...talk.steps[1], changed: ['pods'] }] }, 1);
+    await show(DemoEditor);
+    expect(shown('.problem > p')).toMatch(/^Steps to review: 2\..*: pods\.$/);
+    await click('This caption is correct');
+    expect(shown('.problem, button.changed')).toBe('');
   });
 
   it('changes each field of the selected step only', async () => {

@@ -18,6 +18,7 @@ Asks for confirmation, and then deletes runs.
 
   let { runs, onclose }: Props = $props();
   const app = useApp();
+  const talks = $derived(runs.filter((run) => run.is_talk));
   let busy = $state(false);
   let problem = $state('');
 
@@ -42,13 +43,17 @@ Asks for confirmation, and then deletes runs.
 
 <Dialog title={ui('runs-delete-count', { count: runs.length })} {onclose}>
   <p>{ui('runs-delete-warning')}</p>
+  {#if talks.length > 0}<p><b>{ui('talk-delete-warning', { count: talks.length })}</b></p>{/if}
   <div>
     <button class="btn delete" disabled={busy} onclick={deleteAll}>{ui('runs-delete')}</button>
     <button class="btn" disabled={busy} onclick={onclose}>{ui('cancel')}</button>
   </div>
   {#if problem}<p role="alert">{problem}</p>{/if}
   <ul>
-    {#each runs as run (run.run)}<li>{displayName(run)} <small>{run.run}</small></li>{/each}
+    {#each new Set([...talks, ...runs]) as run (run.run)}<li>
+        {#if run.is_talk}<b>{ui('talk-label')} · {run.default_name}</b>{:else}{displayName(run)}{/if}
+        <small>{run.run}</small>
+      </li>{/each}
   </ul>
 </Dialog>
 

@@ -264,6 +264,7 @@ error-run-other-version = Run { $run } was recorded with simulation version { $r
 error-run-plugin-changed = Run { $run } was recorded with a plugin that has since changed. It can be viewed but not resumed.
 error-run-diverged = Run { $run } no longer replays as it was recorded. It can be viewed but not resumed. To continue it, branch it.
 error-run-failed = Run { $run } stopped with an error. It can be viewed but not resumed.
+error-run-is-talk = Run { $run } is the finished recording of a talk. Branch it to continue.
 error-run-read-only = Run { $run } can be viewed but not resumed: { $reason }.
 error-too-many-runs = The server is full: it is already playing { $count ->
     [one] { $count } run

@@ -14,6 +14,10 @@ origin-file = { HAS($run) ->
    *[no] Started from a file of commands
   }
 origin-branch = Branched from { $run } at { $at_us }
+origin-talk = { HAS($source) ->
+    [yes] Talk made from run { $source }
+   *[no] Talk opened from a file or link
+  }
 origin-detour = Detour from the demo { $run } at { $at_us }
 origin-demo = Started for the demo { $title }
 origin-lesson = Recorded for the lesson { $title }

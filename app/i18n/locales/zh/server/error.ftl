@@ -273,6 +273,7 @@ error-run-other-version = 运行 { $run } 由模拟版本 { $recorded } 记录�
 error-run-plugin-changed = 记录运行 { $run } 所用的插件已被修改，该运行可以查看，但不能恢复。
 error-run-diverged = 运行 { $run } 的重放结果已与记录不一致，可以查看，但不能恢复。如需继续，请创建分支。
 error-run-failed = 运行 { $run } 因错误而停止，可以查看，但不能恢复。
+error-run-is-talk = 运行 { $run } 是已完成的演示录制。如需继续，请创建分支。
 error-run-read-only = 运行 { $run } 可以查看，但不能恢复：{ $reason }。
 error-too-many-runs = 服务器已满：已有 { $count } 个运行正在播放且有人观看。请在其中一个暂停后重试。你仍然可以阅读课程。
 error-raise-runs-max = { $problem }如需允许更多运行，请调高 SYNOD_RUNS_MAX。

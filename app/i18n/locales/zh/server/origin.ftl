@@ -11,6 +11,10 @@ origin-file = { HAS($run) ->
    *[no] 由命令文件创建
   }
 origin-branch = 在 { $at_us } 从 { $run } 创建的分支
+origin-talk = { HAS($source) ->
+    [yes] 由运行 { $source } 制作的演示
+   *[no] 从文件或链接打开的演示
+  }
 origin-detour = 在 { $at_us } 从演示 { $run } 创建的临时分支
 origin-demo = 为演示“{ $title }”创建
 origin-lesson = 为课程“{ $title }”而录制

@@ -1,0 +1,89 @@
+"""Hash what the steps of a talk show, so that a replay by another version can be compared step by step.
+
+Run files store these hashes. To change what a part covers, give it a new name: only parts on both sides are compared.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from hashlib import blake2b
+from typing import Any
+
+import msgspec
+from msgspec import UNSET
+from msgspec.structs import replace
+
+from app.formats.talk import Talk
+from app.history.reader import Reader
+from app.vocabulary.base import ClusterState, Fields
+from app.vocabulary.state import fold
+
+Fingerprints = Mapping[int, Mapping[str, str]]
+"""The time of a step -> part -> hash."""
+
+
+def fingerprint(state: ClusterState) -> dict[str, str]:
+    """Hash each part of the stage. Times, ballots, log positions and generated names are left out."""
+    parts: dict[str, list[Any]] = {
+        "leaders": [node for node, one in state.get("memory", {}).items() if one.get("role") == "leader"],
+        "nodes": [(node, one.get("state")) for node, one in state.get("node", {}).items()],
+        "keys": [(key, one.get("value")) for key, one in state.get("key", {}).items()],
+        "pods": [_pod(one) for one in state.get("Pod", {}).values()],
+    }
+    if "figures" in state:  # Logs of 1.4.0 have no episodes.
+        parts["episodes"] = [
+            one.get("kind") for one in state.get("episode", {}).values() if one.get("to_us") is None
+        ]
+    return {
+        name: blake2b(b"".join(sorted(map(msgspec.json.encode, items))), digest_size=4).hexdigest()
+        for name, items in parts.items()
+    }
+
+
+def _pod(pod: Fields) -> list[Any]:
+    metadata, spec, status = (pod.get(name) or {} for name in ("metadata", "spec", "status"))
+    name = metadata.get("generateName") or metadata.get("name", "")
+    template = (metadata.get("labels") or {}).get("pod-template-hash", "")
+    images = [one.get("image") for one in spec.get("containers") or ()]
+    is_ready = any(
+        (one.get("type"), one.get("status")) == ("Ready", "True") for one in status.get("conditions") or ()
+    )
+    return [
+        metadata.get("namespace"),
+        name.replace(template, ""),
+        images,
+        spec.get("nodeName"),
+        status.get("phase"),
+        is_ready,
+    ]
+
+
+def step_fingerprints(reader: Reader, run: str, talk: Talk) -> dict[int, dict[str, str]]:
+    """Return the fingerprints of the steps whose events a run has."""
+    found, budget, seq = {}, reader.throttle.begin(), -1
+    state: ClusterState = {}
+    for at_us in sorted({step.at_us for step in talk.steps}):
+        keyframe = reader.starting_keyframe(run, at_us=at_us)
+        if keyframe.at_us > at_us:
+            continue
+        if keyframe.seq > seq:
+            state, seq = msgspec.msgpack.decode(keyframe.view), keyframe.seq
+        for entry in map(msgspec.msgpack.decode, reader.wire_entries(run, seq + 1, budget)):
+            if entry[1] > at_us:
+                break
+            seq = entry[0]
+            fold(state, entry[4])
+        found[at_us] = fingerprint(state)
+        budget.checkpoint()
+    return found
+
+
+def with_changes(talk: Talk, before: Fingerprints, after: Fingerprints, is_identical: bool) -> Talk:
+    """Flag the steps that show something else after a replay. Earlier flags stay until the author clears them."""
+    steps, is_unchecked = [], False
+    for step in talk.steps:
+        old, new = before.get(step.at_us, {}), after.get(step.at_us, {})
+        is_unchecked |= not (is_identical or old.keys() & new.keys())
+        parts = {name for name in new if old.get(name, new[name]) != new[name] and not step.comparison}
+        steps.append(replace(step, changed=sorted(parts.union(step.changed or ())) or UNSET))
+    return replace(talk, steps=steps, outdated=talk.outdated or is_unchecked)

@@ -1,0 +1,216 @@
+"""A talk is a finished recording, which outlives its source and survives upgrades."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterator
+from datetime import timedelta
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from app import create_app
+from app.formats.talk import parse_talk
+from app.history.retention import Retention
+from app.history.talks import Talks, talk_origin
+from app.runs.run_state import RunState
+from app.server.course import talks
+from app.server.jobs.job import TALK_UPKEEP
+from app.server.runs import replays
+from app.vocabulary.ids import SECOND
+from tests.patience import eventually
+from tests.support.class_members import Class
+from tests.web.conftest import browser, settings
+
+COMPARISON = {"names": ["A", "B"], "sentence": "Same.", "seeds": 1, "simulation_version": 10}
+
+
+def talk_at(*seconds: int) -> dict[str, Any]:
+    return {"title": "Zebra", "steps": [{"at_us": one * SECOND, "caption": "Giraffe"} for one in seconds]}
+
+
+class Server:
+    def __init__(self, folder: Path) -> None:
+        self.folder = folder
+        self.start()
+
+    def start(self) -> None:
+        self.app = create_app(settings(self.folder, scenario="explore", token_drive="drive-token"))
+        self.synod, self.client = self.app.extensions["synod"], browser(self.app)
+        self.client.environ_base["HTTP_AUTHORIZATION"] = "Bearer drive-token"
+        self.synod.start()
+        self.runs = self.synod.runs
+        self.runs.set_pace(self.runs.registry.default, False, None, None)
+        self.settle()
+
+    def settle(self) -> None:
+        eventually(lambda: not self.synod.jobs.active(TALK_UPKEEP), "the talks are prepared")
+
+    def __call__(self, request: str, **body: Any) -> Any:
+        method, path = request.split()
+        return self.client.open(
+            "/api/v1" + path, method=method, json=None if method == "GET" else body
+        ).get_json(silent=True)
+
+    def source(self, *script: int | str, scenario: str = "explore") -> str:
+        """Play to each time, and kill each node."""
+        run = self("POST /runs", scenario=scenario, playing=False)["run"]
+        for one in script:
+            if isinstance(one, int):
+                self(f"POST /runs/{run}/pace", until=f"{one}s", wait=True)
+            else:
+                self(f"POST /runs/{run}/commands", id=one, command={"type": "kill-node", "node": one})
+        return str(run)
+
+    def talk(self, source: str, *seconds: int) -> str:
+        return str(self(f"POST /runs/{source}/talks", talk=talk_at(*seconds))["recording"])
+
+    def log(self, run: str, to_s: int | None = None) -> list[Any]:
+        return list(self.runs.reader.entries_between(run, 0, to_s and to_s * SECOND))
+
+    def detour(self, run: str, at_s: int) -> str:
+        seq = self.runs.reader.seq_at(run, at_s * SECOND)
+        return str(self(f"POST /runs/{run}/branch", at_seq=seq, detour=True)["run"])
+
+    def opened(self, file: Any) -> Any:
+        return self(f"GET /runs/{self('POST /files', file=json.dumps(file))['run']}/talk")
+
+
+@pytest.fixture
+def api(tmp_path: Path) -> Iterator[Server]:
+    server = Server(tmp_path)
+    yield server
+    server.synod.stop()
+
+
+def test_talk_ends_at_its_last_step_and_outlives_its_source(api: Server) -> None:
+    source = api.source(1, "s1", 3, "s2", 4)
+    first, second, log = api.talk(source, 0, 2), api.talk(source, 4), api.log(source, 2)
+    api(f"DELETE /runs/{source}")
+    Retention(api.runs.database, 1, "").enforce()
+    assert [one["run"] for one in api("GET /talks")["talks"]] == [second, first]
+    assert api.log(first) == log
+    file = api(f"GET /runs/{first}/file")
+    assert (file["until_us"], len(file["commands"])) == (2 * SECOND + 1, 1)
+    assert api(f"POST /runs/{first}/open")["error"]["code"] == "run-read-only"
+    for word in ("zebra", "giraffe", "talk"):
+        found = api(f"GET /runs?search={word}")["runs"]
+        assert [(one["default_name"], one["is_talk"]) for one in found] == [("Zebra", True)] * 2
+
+
+@pytest.mark.slow
+def test_later_step_extends_the_recording_from_a_run_with_the_same_past(api: Server) -> None:
+    source = api.source(8, "s1", 14, "s2", 20)
+    run = api.talk(source, 7)
+    assert api(f"PUT /runs/{run}/talk", revision=1, talk=talk_at(7, 12))["recording"] == run
+    assert api.log(run) == api.log(source, 12)
+    branch = api.detour(run, 12)
+    api(f"POST /runs/{branch}/pace", until="18s", wait=True)
+    api(f"PUT /runs/{run}/talk", revision=2, talk=talk_at(17), continued_in=branch)
+    assert api.log(run) == api.log(branch, 17) == api.log(api.detour(run, 17))
+    assert api(f"POST /runs/{run}/verify")["identical"]
+    assert (
+        api(f"PUT /runs/{run}/talk", revision=3, talk=talk_at(19))["error"]["code"]
+        == "talk-outside-recording"
+    )
+    api(f"PUT /runs/{run}/talk", revision=3, talk=talk_at(7))
+    file = api(f"GET /runs/{run}/file")
+    assert (file["commands"], api("POST /files", file=json.dumps(file))["identical"]) == ([], True)
+
+
+@pytest.mark.slow
+def test_detour_executes_little_even_after_the_snapshots_became_invalid(api: Server, monkeypatch) -> None:
+    monkeypatch.setattr(talks, "CONTEXT_US", 10 * SECOND)
+    source = api.source(100, scenario="classroom")
+    run, executed, append = api.talk(source, 90, 95), [], RunState.append
+    assert api.runs.stored(run).first_seq > 15_000
+    monkeypatch.setattr(
+        RunState, "append", lambda state, new: (executed.append(len(new)), append(state, new))
+    )
+    for _ in range(2):
+        api(f"GET /runs/{run}/talk")
+        api.settle()
+        executed.clear()
+        detour = api.detour(run, 95)
+        assert 0 < sum(executed) < talks.SNAPSHOT_ENTRIES + 3_000
+        for one in (source, detour):
+            api(f"DELETE /runs/{one}")
+        api.synod.stop()
+        monkeypatch.setattr("app.server.control.source_fingerprint", lambda: "upgraded")
+        api.start()
+    assert not api.opened(api(f"GET /runs/{run}/file"))["talk"]["outdated"]
+
+
+@pytest.mark.slow
+def test_only_steps_that_show_something_else_are_flagged(api: Server) -> None:
+    talk = talk_at(1, 3, 3)
+    talk["steps"][2]["comparison"] = COMPARISON
+    run = api(f"POST /runs/{api.source(2, 'c1', 4)}/talks", talk=talk)["recording"]
+    file = api(f"GET /runs/{run}/file") | {"behaviour": "b99"}
+    for change, outdated, flagged in (
+        ({"digests": {"0": "other bytes"}}, False, [False] * 3),
+        ({"commands": []}, False, [False, True, False]),
+        ({"fingerprints": {}}, False, [False] * 3),
+        ({"fingerprints": {}, "commands": []}, True, [False] * 3),
+    ):
+        opened = api.opened(file | change)
+        steps = opened["talk"]["steps"]
+        assert (opened["talk"]["outdated"], ["changed" in step for step in steps]) == (outdated, flagged)
+        assert steps[2]["comparison"].items() >= COMPARISON.items()
+        assert api.opened(api(f"GET /runs/{opened['recording']}/file"))["talk"] == opened["talk"]
+    again = api("POST /openings", file=json.dumps(file | change))
+    assert again["run"] == opened["recording"]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("is_trimmed", [False, True])
+def test_talk_of_1_4_is_migrated_after_an_interrupted_attempt(api: Server, is_trimmed: bool) -> None:
+    source = api.source(6, "s1", 40, scenario="classroom")
+    log, stored = api.log(source, 9), api.runs.stored(source)
+    embed = api(f"GET /runs/{source}/embed")["url"] + "&step=1"
+    if is_trimmed:
+        Retention(api.runs.database, 1, "").enforce()
+    Talks(api.runs.database).put(source, parse_talk(talk_at(5, 9), 9 * SECOND))
+    assert api(f"GET /runs/{source}/talk").get("trimmed", False) == is_trimmed
+    api.runs.archive.create(
+        "half", "classroom", stored.scenario_text, 1, stored.core_version, talk_origin(source, True)
+    )
+    api.synod.stop()
+    api.start()
+    assert api.runs.archive.get("half") is None
+    api(f"DELETE /runs/{source}")
+    run = api(f"PUT /runs/{source}/talk", revision=1, talk=talk_at(6, 9))["recording"]
+    assert api.log(run) == log
+    assert api(f"GET /runs/{run}/embed")["token"] in browser(api.app).get(embed).location
+
+
+@pytest.mark.slow
+def test_full_space_refuses_new_talks_but_not_edits(api: Server, monkeypatch) -> None:
+    source = api.source(2)
+    run = api.talk(source, 1)
+    monkeypatch.setattr(talks, "SPACE_PERCENT", 0)
+    assert api(f"POST /runs/{run}/talks")["error"]["code"] == "talks-full"
+    assert api("POST /files", file=json.dumps(api(f"GET /runs/{run}/file")))["error"]["code"] == "talks-full"
+    assert api(f"PUT /runs/{run}/talk", revision=1, talk=talk_at(0))["revision"] == 2
+    assert len(api("GET /talks")["talks"]) == 1
+
+
+@pytest.mark.slow
+def test_students_detours_expire_and_do_not_use_the_quota(tmp_path: Path, monkeypatch) -> None:
+    monkeypatch.setattr(replays, "STUDENT_DETOURS_MAX", 2)
+    with Class(tmp_path, scenario="explore", student_runs_max=1) as room:
+        student, talk = room.join(), talk_at(0)
+        talk["steps"][0]["notes"] = "private"
+        shared = room.lecturer.post(f"/runs/{room.run}/talks", talk=talk).json["recording"]
+        copy = student.post(f"/runs/{shared}/talks")
+        assert "private" not in copy.text
+        assert student.post(f"/runs/{shared}/talks").status_code == 409
+        path = f"/runs/{copy.json['recording']}/branch"
+        assert student.post(path, at_seq=0).status_code == 409
+        detours = [student.post(path, at_seq=0, detour=True).json["run"] for _ in range(3)]
+        assert [student.get(f"/runs/{one}").status_code for one in detours] == [404, 200, 200]
+        assert student.client.put(f"/api/v1/runs/{detours[2]}/name", json={"name": "Kept"}).status_code == 409
+        monkeypatch.setattr(replays, "DETOUR_AGE", timedelta(0))
+        student.post(path, at_seq=0, detour=True)
+        assert student.get(f"/runs/{detours[2]}").status_code == 404
