@@ -24,6 +24,7 @@ from flask import (
 from werkzeug.wrappers import Response as BaseResponse
 
 from app.server.classes.links import JOIN_PATH
+from app.server.common.permissions import embed_token, token_scope
 from app.web.access import public, role, run_readers, set_token_cookie, student, watchers
 from app.web.errors import error_response
 from app.web.guard import own_hosts
@@ -121,7 +122,7 @@ def pages(app: Flask) -> Blueprint:
     @run_readers
     def embed(run: str) -> BaseResponse:
         """Serve the embedded view. It takes the token from its URL and leaves the cookie untouched."""
-        return dashboard.render()
+        return _redirect_to_recording(run) or dashboard.render()
 
     @blueprint.get("/join")
     @blueprint.get("/join/<code>")
@@ -150,6 +151,17 @@ def favicon() -> BaseResponse:
     if not (Path(str(current_app.static_folder)) / "favicon.svg").exists():
         return Response(status=204)
     return redirect_within("/static/favicon.svg", 308)
+
+
+def _redirect_to_recording(run: str) -> BaseResponse | None:
+    """Redirect an embedded talk of 1.4.0, which names its source run, to its recording."""
+    synod, query = current_app.extensions["synod"], request.args.to_dict()
+    recording = synod.talks.store.get(run).run if "step" in query and synod.ready else ""
+    if recording in ("", run):
+        return None
+    if token_scope(synod.settings, query.get("token")) == run:
+        query["token"] = embed_token(synod.settings, recording) or ""
+    return redirect_within(f"{EMBEDDED}{recording}?{urlencode(query)}")
 
 
 def _store_token(token: str) -> BaseResponse:

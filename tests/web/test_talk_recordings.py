@@ -58,7 +58,7 @@ class Server:
         run = self("POST /runs", scenario=scenario, playing=False)["run"]
         for one in script:
             if isinstance(one, int):
-                self(f"POST /runs/{run}/pace", until=f"{one}s", wait=True)
+                self(f"POST /runs/{run}/pace", until=f"{one}s", speed=100, wait=True)
             else:
                 self(f"POST /runs/{run}/commands", id=one, command={"type": "kill-node", "node": one})
         return str(run)
@@ -106,7 +106,7 @@ def test_later_step_extends_the_recording_from_a_run_with_the_same_past(api: Ser
     assert api(f"PUT /runs/{run}/talk", revision=1, talk=talk_at(7, 12))["recording"] == run
     assert api.log(run) == api.log(source, 12)
     branch = api.detour(run, 12)
-    api(f"POST /runs/{branch}/pace", until="18s", wait=True)
+    api(f"POST /runs/{branch}/pace", until="18s", speed=100, wait=True)
     api(f"PUT /runs/{run}/talk", revision=2, talk=talk_at(17), continued_in=branch)
     assert api.log(run) == api.log(branch, 17) == api.log(api.detour(run, 17))
     assert api(f"POST /runs/{run}/verify")["identical"]
@@ -199,10 +199,11 @@ def test_full_space_refuses_new_talks_but_not_edits(api: Server, monkeypatch) ->
 @pytest.mark.slow
 def test_students_detours_expire_and_do_not_use_the_quota(tmp_path: Path, monkeypatch) -> None:
     monkeypatch.setattr(replays, "STUDENT_DETOURS_MAX", 2)
-    with Class(tmp_path, scenario="explore", student_runs_max=1) as room:
+    with Class(tmp_path, scenario="explore", student_runs_max=2) as room:
         student, talk = room.join(), talk_at(0)
         talk["steps"][0]["notes"] = "private"
         shared = room.lecturer.post(f"/runs/{room.run}/talks", talk=talk).json["recording"]
+        student.sandbox()
         copy = student.post(f"/runs/{shared}/talks")
         assert "private" not in copy.text
         assert student.post(f"/runs/{shared}/talks").status_code == 409

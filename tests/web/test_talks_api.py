@@ -155,7 +155,7 @@ def demo(folder: Path) -> Iterator[tuple[FlaskClient, str]]:
     """Yield a run with two steps, of which the second is later than its last entry."""
     with serving(folder) as client:
         run = client.post(f"{API}/runs", json={"scenario": "intro", "playing": False}).get_json()["run"]
-        client.post(f"{API}/runs/{run}/pace", json={"until": "2s", "wait": True})
+        client.post(f"{API}/runs/{run}/pace", json={"until": "2s", "speed": 100, "wait": True})
         assert save(client, run, TALK | {"steps": [STEP, STEP | {"at_us": 1_999_999}]}).status_code == 200
         yield client, run
 
@@ -182,7 +182,7 @@ def test_page_of_a_time_range_has_only_its_steps(demo, query, times) -> None:
 @pytest.mark.usefixtures("built_page")
 def test_talk_about_trimmed_events_is_rebuilt(client: FlaskClient) -> None:
     run = client.post(f"{API}/runs", json={"scenario": "classroom", "playing": False}).get_json()["run"]
-    client.post(f"{API}/runs/{run}/pace", json={"until": "40s", "wait": True})
+    client.post(f"{API}/runs/{run}/pace", json={"until": "40s", "speed": 100, "wait": True})
     runs = client.application.extensions["synod"].runs
     runs.flush_run(run)
     Retention(runs.database, 100, "").enforce()

@@ -14,6 +14,7 @@ import { demoIdOf, fetchTalk, runOfDemo } from './talk';
 
 const RUN_KEY = 'synod-edited-demo';
 const EXTENSION_S = 30;
+const EXTENSION_SPEED = 100;
 const POLL_INTERVAL_MS = 150;
 /** The editor's timeline goes at most this far beyond the last step. */
 export const AHEAD_US = 120_000_000;
@@ -69,6 +70,7 @@ class Editor {
         ({ run } = await branchRun(shown!, headSeq, true));
         await postJson(`${runPath(run)}/pace`, {
           until: `${Math.ceil(headUs / 1e6) + EXTENSION_S}s`,
+          speed: EXTENSION_SPEED,
           wait: true,
         });
       }
