@@ -73,6 +73,7 @@ class Editor {
           speed: EXTENSION_SPEED,
           wait: true,
         });
+        await postJson(`${runPath(run)}/pace`, { speed: 1 });
       }
       if (isWanted() && this.#draft === draft) await this.#show(app, draft, run);
     });

@@ -95,7 +95,7 @@ describe('the caption', () => {
     const { show, toasts } = await openPage();
     const spies = [
       stubDemo(1, 'step'),
-      vi.spyOn(editor, 'open').mockResolvedValue(),
+      vi.spyOn(editor, 'edit').mockResolvedValue(),
       vi.spyOn(speaker, 'exit').mockResolvedValue(),
     ];
     vi.stubGlobal('open', () => null);

@@ -87,7 +87,7 @@ The open demo's caption and controls. Away from the step, on a detour or at anot
         {#if hasNotes}<button class="wide" onclick={() => speaker.openNotes(app)}>
             {ui('demo-notes')}
           </button>{/if}
-        {#if isDashboard && app.canCreate && app.onLessonRecording}<button
+        {#if isDashboard && app.canCreate && phase !== 'branch'}<button
             class:wide={!isOwn}
             disabled={editor.busy}
             onclick={() => editor.edit(app, lesson.id, at, !isOwn)}
@@ -111,14 +111,14 @@ The open demo's caption and controls. Away from the step, on a detour or at anot
         nextText={isAway ? ui('lesson-return', { step: at + 1 }) : ui('lesson-next')}
       />
     {/if}
+    {#if warning}<p class="warning" role="note">{warning}</p>{/if}
   </CaptionBand>
-  {#if warning}<p class="warning" role="note">{warning}</p>{/if}
 {/if}
 
 <style>
   .warning {
     color: var(--bad);
-    font-size: var(--t-13);
+    flex-basis: 100%;
   }
   .tools {
     display: flex;

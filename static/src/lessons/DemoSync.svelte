@@ -50,14 +50,17 @@ and starts the demo of a file that has been opened.
     if (course.talk) presentStage(app);
   }
 
-  // The server's error names only a run ID.
+  /** The server's error names only a run ID. What has been loaded stays on screen. */
+  async function explainFailure(recording: string): Promise<void> {
+    if ((await findTalk(recording)).talk !== null || course.lesson?.run !== recording) return;
+    if (app.failure === app.session.error) app.session.error = ui('talk-gone');
+    else app.showFailure(ui('talk-gone'));
+  }
+
   $effect(() => {
     const recording = runOfDemo(course.lesson?.id);
     if (recording && app.failure !== null && app.failure !== ui('talk-gone'))
-      findTalk(recording).then(
-        ({ talk }) => talk === null && course.lesson?.run === recording && app.showFailure(ui('talk-gone')),
-        () => undefined,
-      );
+      explainFailure(recording).catch(() => undefined);
   });
 
   $effect(() => {

@@ -1,0 +1,21 @@
+"""Copies of built-in talks on the static site, whose simulator runs in the browser."""
+
+from __future__ import annotations
+
+import pytest
+from playwright.sync_api import expect
+
+from tests.browser.conftest import NewPage
+from tests.browser.messages import text
+
+
+@pytest.mark.patient
+def test_built_in_talk_is_copied_edited_and_kept(new_page: NewPage, live_site: str) -> None:
+    page = new_page(layout="overview")
+    page.goto(f"{live_site}?view=present&demo=kill-the-leader")
+    page.get_by_role("button", name=text("ui-talk-copy")).click()
+    page.get_by_label(text("ui-demo-caption", step=1)).fill("My words")
+    page.get_by_role("button", name=text("ui-present"), exact=True).click()
+    expect(page.locator(".present .caption")).to_have_text("My words")
+    page.reload()
+    expect(page.locator(".present .caption")).to_have_text("My words")
