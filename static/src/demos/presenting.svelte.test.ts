@@ -103,7 +103,7 @@ describe('the caption', () => {
     for (const button of ['Back', 'Next', 'Edit', 'Exit', 'Speaker notes']) await click(button);
     expect(spies.map(({ mock }) => mock.calls.map((call) => call.slice(1)))).toEqual([
       [[-1], [1]],
-      [[1]],
+      [['demo:run.home', 1, false]],
       [[]],
     ]);
     expect(toasts()).toEqual([ui('demo-notes-blocked')]);

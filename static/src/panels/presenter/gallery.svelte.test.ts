@@ -30,7 +30,7 @@ it.each([
   [
     2,
     {},
-    `1. other [${START}] [${LIVE}] [Edit this run’s demo] [home] About [${QUEUE}] [other] About [${QUEUE}]`,
+    `1. other [${START}] [${LIVE}] [Make a demo from this run] [home] About [${QUEUE}] [Edit] [other] About [${QUEUE}] [Edit]`,
   ],
   [
     2,
