@@ -18,7 +18,7 @@ from app.history.summaries import Summaries
 from app.i18n.validation import validation_message
 from app.orchestration.custom.validation import lacks_library_for
 from app.runs.calls import PendingCall, QueueFullError
-from app.runs.info import Origin
+from app.runs.info import Origin, is_talk
 from app.runs.live import LiveRun
 from app.runs.outcomes import is_write
 from app.runs.ports import Engine
@@ -205,6 +205,8 @@ class RunControl:
 
         wait: wait for the check of a run from another simulation version or a plugin, up to the API timeout.
         """
+        if not wait and (stored := self.archive.get(run)) and is_talk(stored.origin):
+            return self.meta(run)  # The dashboard tries every stored run. This one stays a recording.
         until_s = time.monotonic() + (self.rebuild_wait_s if wait else 0)
 
         def resume() -> tuple[Response, bool]:
