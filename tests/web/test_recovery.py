@@ -52,7 +52,7 @@ BODIES: dict[str, Plain] = {
     "documents": {"kind": "Pod", "key": "default/web", "fields": {"metadata": {"name": "web"}}},
     "preview": {"manifest": json.dumps(POD)},
     "talk": {"revision": 9, "talk": None},
-    "talks": {"talk": {}},
+    "talks": {"talk": {"title": "Mine", "steps": [{"at_us": 0, "caption": "One"}]}},
     "repeat": {"until_us": HELD_AT_US},
     "futures": {"count": 1, "horizon_s": 0.01},
 }
@@ -64,7 +64,7 @@ WELL_FORMED: dict[str, Plain] = {
 CHANGING = [f"POST {API}/runs/<run>/{route}" for route in ("demo", "futures", "pace")]
 """These are sent only during the rebuild, and must be refused."""
 KUBERNETES_PATHS = ("api/v1/pods", "api/v1/namespaces/default/pods/web", "api/v1/nodes", "apis", "version")
-VOLATILE = ("rebuilding", "pace_changes", "true_speed", "viewers")
+VOLATILE = ("recording", "rebuilding", "pace_changes", "true_speed", "viewers")
 OF_A_NEW_RUN = ("run", "created_at", "digest", "head_seq", "now_us", "reached_us")
 
 
@@ -228,7 +228,7 @@ def test_every_request_during_recovery(tmp_path: Path, servers: list[Server], ca
         else:
             synod.runs.call_in_loop(lambda: synod.runs.registry.close(run, "unloaded"))
             assert without(server.meta(), (*VOLATILE, "state")) == without(
-                before["GET /runs"], ("state", "default_name", "origin_code")
+                before["GET /runs"], ("state", "default_name", "origin_code", "is_talk")
             )
             synod.runs.call_in_loop(lambda: synod.runs.registry.load(run))
         during = observe_rebuild(server)

@@ -297,17 +297,7 @@ export interface ComparedFigure {
   name: string;
   remark: string;
   texts: readonly string[];
-  trend:
-    | 'better'
-    | 'worse'
-    | 'higher'
-    | 'lower'
-    | 'unclear'
-    | 'same'
-    | 'open'
-    | 'incomparable'
-    | 'not-exercised'
-    | null;
+  trend: 'better' | 'worse' | 'higher' | 'lower' | 'unclear' | 'same' | 'open' | 'incomparable' | 'not-exercised' | null;
   values: readonly (readonly (number | null)[])[];
 }
 
@@ -371,7 +361,7 @@ export interface DemoStatus {
 
 /** The contents of each demo file, with its texts in the language of the request, and an error for each invalid one. */
 export interface Demos {
-  demos: readonly Readonly<Record<string, unknown>>[];
+  demos: readonly (Readonly<Record<string, unknown>>)[];
   problems: readonly string[];
 }
 
@@ -738,7 +728,7 @@ export interface LessonChart {
  * actions: the commands to offer as buttons.
  */
 export interface LessonCheck {
-  actions: readonly Readonly<Record<string, unknown>>[];
+  actions: readonly (Readonly<Record<string, unknown>>)[];
   explanation: Readonly<Record<string, string>>;
   goals: readonly LessonGoal[];
   hint: Readonly<Record<string, string>>;
@@ -825,8 +815,8 @@ export interface LessonMove {
  * feedback: one text per answer, which may be empty.
  */
 export interface LessonQuestion {
-  answers: readonly Readonly<Record<string, string>>[];
-  feedback: readonly Readonly<Record<string, string>>[];
+  answers: readonly (Readonly<Record<string, string>>)[];
+  feedback: readonly (Readonly<Record<string, string>>)[];
   right: number;
   say: Readonly<Record<string, string>>;
 }
@@ -1346,7 +1336,7 @@ export interface PracticeQuestion {
   choices: readonly PracticeChoice[];
   explanation: readonly string[];
   multiple: boolean;
-  opening: readonly Readonly<Record<string, unknown>>[];
+  opening: readonly (Readonly<Record<string, unknown>>)[];
   situation: PracticeSituation;
   text: string;
 }
@@ -1389,7 +1379,7 @@ export interface Projection {
 
 /** lesson, step: "" and 0 for a poll about a live run. counts: how many students chose each of the answers. */
 export interface QuestionRow {
-  answers: readonly Readonly<Record<string, string>>[];
+  answers: readonly (Readonly<Record<string, string>>)[];
   counts: readonly number[];
   lesson: string;
   question: string;
@@ -2001,7 +1991,7 @@ export interface SideModel {
   placement: Readonly<Record<string, string>>;
   profile: string;
   refused: Readonly<Record<string, unknown>> | null;
-  series: readonly Readonly<Record<string, number>>[];
+  series: readonly (Readonly<Record<string, number>>)[];
 }
 
 /** A side without its series, nodes and placement. */
