@@ -63,7 +63,7 @@ The page that Present opens: every demo with a picture and one sentence, by subj
     {#each playlist.problems as problem (problem)}<p class="problem">{problem}</p>{/each}
     {#each groupBySubject(playlist.demos) as { subject, demos } (subject)}
       <h3>{ui(`picker-subject-${subject}`)}</h3>
-      <ul>
+      <ul data-subject={subject}>
         {#each demos as demo (demo.id)}
           {@const position = playlist.queue.indexOf(demo) + 1}
           {@const picture = pictureOf(demo.id.slice(DEMO_PREFIX.length), app.theme) ?? sitePictureOf(demo.id)}
@@ -216,5 +216,22 @@ The page that Present opens: every demo with a picture and one sentence, by subj
   .actions .queue[aria-pressed='true'] {
     background: var(--ink);
     color: var(--surface);
+  }
+  ul[data-subject='tour'] {
+    grid-template-columns: 1fr;
+  }
+  [data-subject='tour'] b {
+    font-size: 1.8em;
+  }
+  @media (min-width: 800px) {
+    [data-subject='tour'] li {
+      min-height: 15.4em;
+      padding: 1.5em 0 0.5em 30em;
+    }
+    [data-subject='tour'] img {
+      position: absolute;
+      inset: 0.7em;
+      width: 28em;
+    }
   }
 </style>
