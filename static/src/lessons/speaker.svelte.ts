@@ -2,7 +2,6 @@
 import { deck } from '../demos/deck.svelte';
 import { openNotesWindow, speakerChannel } from '../demos/notes';
 import { playlist } from '../demos/playlist.svelte';
-import { runOfDemo } from '../demos/talk';
 import { ui } from '../i18n';
 import type { AppState } from '../page/app.svelte';
 import { presentStage } from '../page/present';
@@ -18,7 +17,7 @@ class Speaker {
 
   /** Start a demo in presenter mode. It waits for the clicker. */
   async present(app: AppState, id: string): Promise<void> {
-    if (app.lesson === undefined && app.preview === null) this.#previousRun = app.meta?.run;
+    if (app.lesson === undefined && app.preview === null && !app.stored) this.#previousRun = app.meta?.run;
     course.pace = 'off';
     presentStage(app);
     playlist.setQueued(id, false);
@@ -42,9 +41,9 @@ class Speaker {
     else this.channel = channel;
   }
 
-  /** Close the demo. A user's demo leaves its run on screen. */
+  /** Close the talk, and return to a run that can be played. */
   async exit(app: AppState): Promise<void> {
-    const run = runOfDemo(course.lesson?.id) ?? this.#previousRun;
+    const run = this.#previousRun;
     course.pauseBranch(app);
     if (run === undefined) await course.exit(app);
     else await app.navigate({ run, at: 'live', lesson: null, history: 'push', reload: app.stored });

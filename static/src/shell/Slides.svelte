@@ -7,7 +7,7 @@ Draws each step of an offline page's demo as a slide for printing. It runs in a 
   import type { Talk } from '../contract/rest.gen';
   import CaptionBand from '../demos/CaptionBand.svelte';
   import { deliverSlides } from '../demos/printing';
-  import { fetchTalk, textOf } from '../demos/talk';
+  import { changeText, fetchTalk, textOf } from '../demos/talk';
   import { ui } from '../i18n';
   import { startAnimationLoop } from '../page/animation_loop.svelte';
   import { type AppState, provideApp } from '../page/app.svelte';
@@ -54,7 +54,9 @@ Draws each step of an offline page's demo as a slide for printing. It runs in a 
       caption={textOf(app.draftStep.caption)}
       source={textOf(talk.source)}
       big
-    />
+    >
+      {changeText(app.draftStep) || (talk.outdated ? ui('demo-outdated') : '')}
+    </CaptionBand>
   {/if}
 </div>
 

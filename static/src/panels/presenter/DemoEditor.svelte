@@ -12,6 +12,7 @@ The demo editor: the stage as the selected step shows it, that step's fields, an
   import { speaker } from '../../lessons/speaker.svelte';
   import { useApp } from '../../page/app.svelte';
   import { keys } from '../../page/keys.svelte';
+  import { slideKeys, type SlideAction } from '../../page/slide_keys';
   import Cluster from '../cluster/Cluster.svelte';
   import StepForm from './StepForm.svelte';
   import StepPins from './StepPins.svelte';
@@ -38,12 +39,11 @@ The demo editor: the stage as the selected step shows it, that step's fields, an
     return () => (app.draftStep = undefined);
   });
 
-  onMount(() =>
-    keys.add([
-      { key: 'PageDown', label: 'key-lesson-next', group: 'time', run: () => select(draft.at + 1) },
-      { key: 'PageUp', label: 'key-lesson-back', group: 'time', run: () => select(draft.at - 1) },
-    ]),
-  );
+  /** The other keys move the cursor, from which steps are added. B must not branch the run here. */
+  const STEP_KEYS = ['PageDown', 'PageUp', 'ArrowDown', 'ArrowUp', 'Home', 'End', 'b'];
+  const move = (action: SlideAction): void =>
+    select({ next: draft.at + 1, back: draft.at - 1, first: 0, last: count, blank: draft.at }[action]);
+  onMount(() => keys.add(slideKeys(move, (key) => STEP_KEYS.includes(key))));
 
   function select(index = draft.at): void {
     draft.at = Math.max(0, Math.min(index, count - 1));
