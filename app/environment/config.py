@@ -112,7 +112,7 @@ class Settings(BaseSettings):
         (), description="scheduler plugins and protocols: .py files or entry points, comma-separated"
     )
     lessons: str = Field("", description="directory of custom lessons (.yaml)")
-    demos: str = Field("", description="directory of custom demos (.yaml)")
+    demos: str = Field("", description="directory of custom talks (.yaml)")
     scalability: bool = Field(
         True, description="measure the curve of GET /scalability when it is first requested"
     )

@@ -329,9 +329,9 @@ cli-conformance-ignored = ignored in { $case }: { $fields }
 
 cli-list-takes-no-file = 'list' takes no FILE.
 cli-score-needs-file = 'score' needs at least one FILE.
-cli-site-recording = Recording lessons and demos
-cli-site-written = Wrote { $lessons } lessons and { $demos } demos to { $directory } ({ $megabytes } MB). Upload the directory to any static host, or preview it:
-cli-site-written-live = Wrote the simulator, with { $lessons } lessons and { $demos } demos, to { $directory } ({ $megabytes } MB). Upload the directory to any static host, or preview it:
+cli-site-recording = Recording lessons and talks
+cli-site-written = Wrote { $lessons } lessons and { $demos } talks to { $directory } ({ $megabytes } MB). Upload the directory to any static host, or preview it:
+cli-site-written-live = Wrote the simulator, with { $lessons } lessons and { $demos } talks, to { $directory } ({ $megabytes } MB). Upload the directory to any static host, or preview it:
 cli-site-downloading = Downloading packages for the browser: { $count }
 cli-site-compiling = Compiling modules for the browser: { $count }
 cli-site-conflict = --recordings-only and --require-simulator cannot be used together.

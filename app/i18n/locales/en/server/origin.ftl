@@ -18,8 +18,8 @@ origin-talk = { HAS($source) ->
     [yes] Talk made from run { $source }
    *[no] Talk opened from a file or link
   }
-origin-detour = Detour from the demo { $run } at { $at_us }
-origin-demo = Started for the demo { $title }
+origin-detour = Detour from the talk { $run } at { $at_us }
+origin-demo = Started for the talk { $title }
 origin-lesson = Recorded for the lesson { $title }
 origin-repeat = Repetition of { $source }
 origin-experiment = Recorded for the experiment { $name }

@@ -1,4 +1,4 @@
-# Errors in demos, lessons and challenges (app/teaching/script).
+# Errors in talks, lessons and challenges (app/teaching/script).
 
 script-in-file = { $file }, line { $line }: { $error }
 script-in-condition = { $condition }: { $error }
@@ -7,11 +7,11 @@ script-wrong-kind = { $file }: { $error }.
 script-too-long = { $file } has { $length } characters; the limit is { $limit }.
 script-directory-missing = SYNOD_LESSONS is not a directory: { $directory }
 script-duplicate-id = A lesson with the ID "{ $id }" already exists.
-script-demo-unknown = Demo "{ $demo }" not found. Available demos: { $available }.
+script-demo-unknown = Talk "{ $demo }" not found. Available talks: { $available }.
 script-experiment-caption = A step with "experiment" needs a caption in "say".
-script-demo-duplicate = Another demo already has the ID "{ $id }".
+script-demo-duplicate = Another talk already has the ID "{ $id }".
 script-demos-missing = SYNOD_DEMOS is not a directory: { $directory }
-script-demo-look = In a demo, "look" supports only "machine", and "panel" with the value log, map or tasks.
+script-demo-look = In a talk, "look" supports only "machine", and "panel" with the value log, map or tasks.
 script-languages = { $field } must include en and may only use { $supported } (got { $given }).
 script-field-unsupported = The field { $field } is not supported in this kind of script.
 script-wait-and-until = wait and until are synonyms; use only one of them.
