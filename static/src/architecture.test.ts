@@ -17,9 +17,7 @@ const shipped = handwritten.filter((file) => !/\.test\.ts$|testing\.ts$|fixture\
 
 /** Return a file's runtime imports. Type-only imports are not dependencies. */
 function importsOf(file: string): string[] {
-  const found = readFileSync(file, 'utf8').matchAll(
-    /(?:^|\n)\s*(?:import|export)\s+(?!type )(?:[^;'"]*?from\s+)?'([^']+)'|import\('([^']+)'\)/g,
-  );
+  const found = readFileSync(file, 'utf8').matchAll(/(?:^|\n)\s*(?:import|export)\s+(?!type )(?:[^;'"]*?from\s+)?'([^']+)'|import\('([^']+)'\)/g);
   return [...found].map((match) => (match[1] ?? match[2])!);
 }
 
@@ -29,35 +27,14 @@ function folderOf(path: string): string {
   return parts[0] === 'panels' && parts.length > 2 ? `panels/${parts[1]}` : parts[0]!;
 }
 
-const BASE_FOLDERS = [
-  'activity',
-  'geometry',
-  'i18n',
-  'contract',
-  'history',
-  'wire',
-  'model',
-  'page',
-  'widgets',
-];
+const BASE_FOLDERS = ['activity', 'geometry', 'i18n', 'contract', 'history', 'wire', 'model', 'page', 'widgets'];
 /** Allowed imports between panels. Keep this list short. */
 const NEIGHBOURS: Readonly<Record<string, readonly string[]>> = {
   actions: ['faults', 'inspector'],
   bugs: ['events'],
   caption: ['bugs', 'properties'],
   checks: ['bugs', 'events', 'properties'],
-  cluster: [
-    'actions',
-    'caption',
-    'checks',
-    'log',
-    'nodes',
-    'operations',
-    'program',
-    'properties',
-    'tasks',
-    'why',
-  ],
+  cluster: ['actions', 'caption', 'checks', 'log', 'nodes', 'operations', 'program', 'properties', 'tasks', 'why'],
   inspector: ['faults', 'log', 'nodes', 'program', 'why', 'workloads'],
   operations: ['spacetime'],
   overview: ['caption', 'clients', 'cluster', 'faults', 'log', 'tasks'],
@@ -93,35 +70,13 @@ const ALLOWED_IMPORTS: Readonly<Record<string, readonly string[]>> = {
   measure: [...BASE_FOLDERS, 'design', 'panels/header'],
   phone: [...BASE_FOLDERS, 'audience', 'panels/caption', 'panels/cluster'],
   what_if: [...BASE_FOLDERS, 'demos', 'dialogs', 'panels/header', 'panels/playback'],
-  dialogs: [
-    ...BASE_FOLDERS,
-    'design',
-    'audience',
-    'classroom',
-    'demos',
-    'lessons',
-    'challenges',
-    'panels/cluster',
-    'panels/runs',
-  ],
+  dialogs: [...BASE_FOLDERS, 'design', 'audience', 'classroom', 'demos', 'lessons', 'challenges', 'panels/cluster', 'panels/runs'],
 };
 
 const allowed = (folder: string): readonly string[] =>
-  ALLOWED_IMPORTS[folder] ?? [
-    ...BASE_FOLDERS,
-    'follow',
-    'demos',
-    'design',
-    'lessons',
-    'challenges',
-    'audience',
-    'classroom',
-    ...(NEIGHBOURS[folder.slice('panels/'.length)] ?? []).map((panel) => `panels/${panel}`),
-  ];
+  ALLOWED_IMPORTS[folder] ?? [...BASE_FOLDERS, 'follow', 'demos', 'design', 'lessons', 'challenges', 'audience', 'classroom', ...(NEIGHBOURS[folder.slice('panels/'.length)] ?? []).map((panel) => `panels/${panel}`)];
 
-const folders = [...new Set(shipped.map(folderOf))]
-  .filter((folder) => !['shell', 'panels', 'main.ts', 'phone.ts'].includes(folder))
-  .sort();
+const folders = [...new Set(shipped.map(folderOf))].filter((folder) => !['shell', 'panels', 'main.ts', 'phone.ts'].includes(folder)).sort();
 
 describe('folders', () => {
   it.each(folders)('%s imports only what it may', (folder) => {
@@ -139,29 +94,19 @@ describe('folders', () => {
 
   it('have no import cycles', () => {
     const findCycle = (folder: string, trail: readonly string[]): readonly string[] | undefined =>
-      trail.includes(folder)
-        ? [...trail, folder]
-        : allowed(folder)
-            .map((next) => findCycle(next, [...trail, folder]))
-            .find((found) => found !== undefined);
+      trail.includes(folder) ? [...trail, folder] : allowed(folder).map((next) => findCycle(next, [...trail, folder])).find((found) => found !== undefined);
     expect(folders.map((folder) => findCycle(folder, [])).filter((found) => found !== undefined)).toEqual([]);
   });
 
   it('only wire and engine import Socket.IO and MessagePack', () => {
-    const importers = shipped.filter((file) =>
-      importsOf(file).some((path) => /socket\.io|msgpack/.test(path)),
-    );
+    const importers = shipped.filter((file) => importsOf(file).some((path) => /socket\.io|msgpack/.test(path)));
     expect(importers.map(folderOf).every((folder) => folder === 'wire' || folder === 'engine')).toBe(true);
   });
 
   it('scenes are pure: no component, no canvas, no clock, no network', () => {
     const scenes = shipped.filter((file) => /\/(scene|layout|gestures|paths|window)\.ts$/.test(file));
     expect(scenes.length).toBeGreaterThan(5);
-    const impure = scenes.filter((file) =>
-      /(?<!type [^;]{0,200})from '[^']*\.svelte'|\bdocument\.|performance\.now|Date\.now|fetch\(/.test(
-        readFileSync(file, 'utf8'),
-      ),
-    );
+    const impure = scenes.filter((file) => /(?<!type [^;]{0,200})from '[^']*\.svelte'|\bdocument\.|performance\.now|Date\.now|fetch\(/.test(readFileSync(file, 'utf8')));
     expect(impure.map((file) => relative(SRC, file))).toEqual([]);
   });
 
@@ -171,24 +116,17 @@ describe('folders', () => {
   });
 
   it('only the navigator changes which run is shown', () => {
-    const changesRun =
-      /\bapp\.(session|timeline|meta|driver|access|lesson|loaded|failure|connection|preview) = |\bapp\.use\(|setUrl\(runUrl/;
+    const changesRun = /\bapp\.(session|timeline|meta|driver|access|lesson|loaded|failure|connection|preview) = |\bapp\.use\(|setUrl\(runUrl/;
     expect(shipped.filter((file) => changesRun.test(readFileSync(file, 'utf8')))).toEqual([]);
   });
 
   it('error messages come from the message catalogue', () => {
-    const english = shipped.filter((file) =>
-      /new \w*(Error|Failed)\((\w+, )*(\d+, '[^']*', )?['`][A-Z][a-z]* [a-z]/.test(
-        readFileSync(file, 'utf8'),
-      ),
-    );
+    const english = shipped.filter((file) => /new \w*(Error|Failed)\((\w+, )*(\d+, '[^']*', )?['`][A-Z][a-z]* [a-z]/.test(readFileSync(file, 'utf8')));
     expect(english.map((file) => relative(SRC, file))).toEqual([]);
   });
 
   it('production code does not import test helpers', () => {
-    const violations = shipped.filter((file) =>
-      importsOf(file).some((path) => /testing$|fixture$/.test(path)),
-    );
+    const violations = shipped.filter((file) => importsOf(file).some((path) => /testing$|fixture$/.test(path)));
     expect(violations.map((file) => relative(SRC, file))).toEqual([]);
   });
 });

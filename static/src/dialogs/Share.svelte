@@ -36,33 +36,19 @@ they share that.
   const isSandbox = app.access?.whose === 'own' || app.access?.whose === 'student';
   const talk = app.onLessonRecording ? course.talk : editor.draftOn(app)?.talk;
   const link = talk
-    ? publicUrl(
-        '/',
-        withLesson('view=present', { model: course.lesson ?? { id: demoIdOf(run) }, step: 0, mode: 'step' }),
-      )
+    ? publicUrl('/', withLesson('view=present', { model: course.lesson ?? { id: demoIdOf(run) }, step: 0, mode: 'step' }))
     : inCurrentLayout(momentLink(serverAddress(), run, app.timeline.cursorSeq));
   const cursorUs = app.live || talk ? undefined : app.nowUs;
   const file = fetchText(savedLink(run, cursorUs));
-  const hasNotes =
-    app.driver &&
-    fetchTalk(run, true).then(
-      (stored) => stored.talk?.steps.some(({ notes }) => notes !== ''),
-      () => false,
-    );
+  const hasNotes = app.driver && fetchTalk(run, true).then((stored) => stored.talk?.steps.some(({ notes }) => notes !== ''), () => false);
   let includeNotes = $state(false);
-  const range = talk && {
-    from_us: String(Math.max(0, talk.steps[0]!.at_us - CONTEXT_US)),
-    to_us: String(talk.steps.at(-1)!.at_us + 1),
-  };
-  const pageQuery = $derived(
-    String(new URLSearchParams({ ...range, ...(includeNotes ? { include_notes: 'true' } : {}) })),
-  );
+  const range = talk && { from_us: String(Math.max(0, talk.steps[0]!.at_us - CONTEXT_US)), to_us: String(talk.steps.at(-1)!.at_us + 1) };
+  const pageQuery = $derived(String(new URLSearchParams({ ...range, ...(includeNotes ? { include_notes: 'true' } : {}) })));
 
   /** Make a link open the panels that are on screen. */
   function inCurrentLayout(link: string): string {
     const url = new URL(link);
-    for (const [name, value] of Object.entries({ view: app.layout, ...openPanels(app) }))
-      if (value !== '') url.searchParams.set(name, value);
+    for (const [name, value] of Object.entries({ view: app.layout, ...openPanels(app) })) if (value !== '') url.searchParams.set(name, value);
     return url.href;
   }
 
@@ -77,27 +63,16 @@ they share that.
 
 <Dialog title={ui(talk ? 'share-demo' : 'share')} wide focusField={false} {onclose}>
   <ShareSection title={ui('share-section-link')}>
-    {#if can('network')}<CopyField
-        description={ui(isSandbox ? 'share-here-sandbox' : talk ? 'share-here-demo' : 'share-here')}
-        value={link}
-      />{/if}
+    {#if can('network')}<CopyField description={ui(isSandbox ? 'share-here-sandbox' : talk ? 'share-here-demo' : 'share-here')} value={link} />{/if}
     <RunLink {file} description={can('network') ? ui('share-whole') : formatMessage('site', 'share-link')} />
   </ShareSection>
   <SaveImage {talk} />
   {#await hasNotes then shown}
     {#if shown}
-      <ShareSection title={ui('demo-notes')}>
-        <label class="row"><input type="checkbox" bind:checked={includeNotes} />{ui('share-notes')}</label>
-      </ShareSection>
+      <ShareSection title={ui('demo-notes')}><label class="row"><input type="checkbox" bind:checked={includeNotes} />{ui('share-notes')}</label></ShareSection>
     {/if}
   {/await}
-  <ShareFiles
-    runs={[run]}
-    label={(name) => ui('share-download', { file: name })}
-    embedUrl={withCurrentView}
-    {cursorUs}
-    {pageQuery}
-  >
+  <ShareFiles runs={[run]} label={(name) => ui('share-download', { file: name })} embedUrl={withCurrentView} {cursorUs} {pageQuery}>
     <SaveRun {run} driver={app.driver} {cursorUs} {includeNotes} {file} />
   </ShareFiles>
 </Dialog>
