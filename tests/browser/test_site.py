@@ -69,7 +69,7 @@ def test_answers_survive_a_reload_and_a_solution_completes_the_lesson(reader: Pa
     click(reader, "Back")
     expect_step(reader, number)
     reader.go_back()
-    expect(reader.get_by_role("heading", name="Demos")).to_be_visible()
+    expect(reader.get_by_role("heading", name="Talks")).to_be_visible()
 
     number = next(number for number, step in enumerate(FIRST.steps, 1) if step.goals)
     reader.goto(f"{site}?lesson={FIRST.id}&step={number}")

@@ -42,7 +42,7 @@ def test_empty_notes_are_no_notes() -> None:
 
 def test_documented_example_plays() -> None:
     page = (Path(__file__).parents[2] / "docs/reference/scripts.md").read_text("utf-8")
-    example = page.partition("## Demos")[2].partition("```yaml\n")[2].partition("```")[0]
+    example = page.partition("## Talks")[2].partition("```yaml\n")[2].partition("```")[0]
     assert SimulatedRun().play(parse_demo(example, "example.yaml")).state == "done"
 
 

@@ -95,7 +95,7 @@ LECTURER_ONLY = {
         )
     ),
 }
-WITHOUT_CONTROL = {"branch", "afresh", "documents", "repeat"}
+WITHOUT_CONTROL = {"branch", "talks", "afresh", "documents", "repeat"}
 """The only requests other than GET that a student may send for the lecturer's run."""
 
 
@@ -329,7 +329,7 @@ def test_class_survives_a_restart_and_a_new_class_revokes_it(tmp_path: Path) -> 
 
 def test_student_reads_only_the_notes_of_their_own_demo(room: Class) -> None:
     student = room.join()
-    own, shared = student.sandbox(), room.lecturer.get("/runs").json["default"]
+    own, shared = student.sandbox(), room.lecturer.paused(room.lecturer.post("/runs", scenario="raft"))
     body = {
         "revision": 0,
         "talk": {"title": "Talk", "steps": [{"at_us": 0, "caption": "Hi", "notes": "private"}]},

@@ -250,13 +250,13 @@ def test_run_records_the_demo_it_was_started_for(client: FlaskClient) -> None:
     created = client.post("/api/v1/runs", json=params)
     assert (created.status_code, created.get_json()["origin"]) == (
         201,
-        "Started for the demo Duelling proposers",
+        "Started for the talk Duelling proposers",
     )
     result = client.get(f"/api/v1/runs/{created.get_json()['run']}", headers={"Accept-Language": "zh"})
     assert result.get_json()["origin"] == "为演示“提案者竞争”创建"
     rejected = client.post("/api/v1/runs", json={**params, "demo": "duel"})
     assert rejected.status_code == 422
-    assert rejected.get_json()["error"]["sentence"].startswith('Demo "duel" not found. Available demos: ')
+    assert rejected.get_json()["error"]["sentence"].startswith('Talk "duel" not found. Available talks: ')
 
 
 @pytest.mark.slow

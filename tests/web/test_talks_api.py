@@ -209,7 +209,7 @@ def test_file_with_an_invalid_demo_is_rejected(demo) -> None:
     client, run = demo
     file = client.get(f"{API}/runs/{run}/file").get_json() | {"talk": TALK | {"steps": []}}
     response = client.post(f"{API}/files", json={"file": json.dumps(file)})
-    assert (response.status_code, "The demo in this file" in response.text) == (422, True)
+    assert (response.status_code, "The talk in this file" in response.text) == (422, True)
 
 
 @pytest.mark.slow

@@ -133,7 +133,7 @@ describe('speaker notes', () => {
       1,
       'step',
       stored,
-      { step: 2, caption: 'Two', notes: 'On Two', next: 'This is the end of the demo.' },
+      { step: 2, caption: 'Two', notes: 'On Two', next: 'This is the end of the talk.' },
     ],
     ['a detour', 0, 'branch', stored, { notes: 'On One', notice: ui('demo-notes-away') }],
     [
@@ -175,7 +175,7 @@ describe('speaker notes', () => {
   }
 
   it.each([
-    [null, 'Speaker notes Play a demo in the main window to see its notes here.'],
+    [null, 'Speaker notes Play a talk in the main window to see its notes here.'],
     [view, 'Failover Step 1 of 2 One This step has no notes. Coming next Two [Back] [Next]'],
     [
       { ...view, notes: 'Ask', notice: 'Away' },

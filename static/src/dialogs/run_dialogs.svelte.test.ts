@@ -55,7 +55,7 @@ describe('Share', () => {
   it('shares the edited demo from two minutes before its first step', async () => {
     vi.spyOn(editor, 'draftOn').mockReturnValue({ talk } as never);
     await share({}, { draftStep: talk.steps[0], live: false });
-    expect(shown('h2')).toBe('Share this demo');
+    expect(shown('h2')).toBe('Share this talk');
     expect(await valueOf(ui('share-embed'))).toContain('?step=1" width="1100"');
     expect(downloads()).toEqual([
       'exports/run.html?from_us=10000000&to_us=140000001',

@@ -126,7 +126,7 @@ describe('the editor', () => {
   it('adds, moves, removes and restores steps', async () => {
     const { app, server, show, captions } = await edit();
     await show(DemoEditor);
-    expect(shown('.editor > header')).toBe('Edit demo Saved [Delete demo] [Done] [Share] [Present]');
+    expect(shown('.editor > header')).toBe('Edit talk Saved [Delete talk] [Done] [Share] [Present]');
     expect(shown('.timeline > .buttons')).toBe(
       '[Add a step at 1.0 s] [Move step 1 here: disabled] [Remove step 1] [Extend the timeline]',
     );
@@ -168,7 +168,7 @@ describe('the editor', () => {
   it.each([
     ['Done', [], false],
     ['Present', [], false],
-    ['Delete demo', [{ talk: null }], false],
+    ['Delete talk', [{ talk: null }], false],
     ['The captions are correct', [{ talk: { outdated: false } }], true],
   ])('on "%s" saves %j', async (button, saved, staysOpen) => {
     const present = vi.spyOn(speaker, 'present').mockResolvedValue();

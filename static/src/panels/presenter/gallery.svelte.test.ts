@@ -25,12 +25,12 @@ async function showGallery(listed: typeof demos, viewer = {}) {
 const [START, LIVE, QUEUE] = ['start', 'live', 'queue'].map((name) => ui(`picker-${name}`));
 
 it.each([
-  [0, {}, `${ui('picker-hint')} [${LIVE}] [Make a demo from this run]`],
+  [0, {}, `${ui('picker-hint')} [${LIVE}] [Make a talk from this run]`],
   [0, { driver: false }, `${ui('picker-hint')} [${LIVE}]`],
   [
     2,
     {},
-    `1. other [${START}] [${LIVE}] [Make a demo from this run] [home] About [${QUEUE}] [Edit] [other] About [${QUEUE}] [Edit]`,
+    `1. other [${START}] [${LIVE}] [Make a talk from this run] [home] About [${QUEUE}] [Edit] [other] About [${QUEUE}] [Edit]`,
   ],
   [
     2,

@@ -84,7 +84,7 @@ describe('the list', () => {
   it('shows lesson recordings on request, and opens a run', async () => {
     const { app } = await list();
     expect(shown('th a')).toBe('Run a Mine');
-    await click('Show lesson and demo recordings (1)');
+    await click('Show lesson and talk recordings (1)');
     await click('Run c');
     expect(app.requestedRun).toBe('c');
   });
