@@ -53,10 +53,10 @@ STORIES = {
             "s1, s2 and w2 (replicas: 2 of 5)",
             "split brain: s1 and s5",
             "x=7 was committed",
-            "no answer to its write x=9",
+            "x=9 is stored on s1 and s2, but",
             "was healed",
             "x=9 was overwritten",
-            "holds x=7. In total: 4.8 s of downtime",
+            "Committed: x=7. In total: 4.8 s of downtime",
         ],
     ),
     "failed rollout": (
@@ -99,9 +99,9 @@ STORIES = {
             "1 failed request",
             "was requested: preStop",
             "cost 6 failed",
-            "c5 was killed",
+            "c5 was killed. c5 had pods of web.",
             "cost 33 failed",
-            "40 failed",
+            "no complete outage and 40 failed",
         ],
     ),
     "lost quorum": (
@@ -115,11 +115,11 @@ STORIES = {
         50,
         [
             "4 of 5",
-            "2 of 5. Too few replicas",
+            "2 of 5. Too few working replicas",
             "ended without a confirmation",
             "s2 was restarted",
             "stopped writes for 18 s",
-            "holds x=1",
+            "Committed: x=1",
         ],
     ),
     "failed job": (
@@ -130,6 +130,14 @@ STORIES = {
     "no recovery": ([kill(12)], 13, ["was killed", "writes must wait. s1 is down"]),
     "local read": ([(10, "get-key", {"client": "w1", "key": "x", "replica": "s2"})], 14, ["w1 read x=1."]),
     "lasting fault": ([(10, "fill-disk", {"node": "s5"})], 14, ["s5's disk", "fault is active"]),
+    "task that runs twice": (
+        [
+            (12, "submit-tasks", TASK[2] | {"duration_ms": 25_000}),
+            (16, "isolate-node", {"node": node_of("sum")}),
+        ],
+        60,
+        ["still running on c5", "has now finished there", "completed"],
+    ),
     "nothing": ([], 15, ["s1 is the leader"]),
 }
 

@@ -77,8 +77,10 @@ def _describe_partition(fact: Fact, groups: list[list[str]], replicas: list[str]
         ordered = sorted(group, key=lambda node: (node not in replicas, not node.startswith("w")))
         count = len(set(group) & set(replicas))
         if len(ordered) > NAMED_MAX:
-            ordered[NAMED_MAX - 3 :] = [sentence("others", count=len(ordered) - NAMED_MAX + 3)]
-        sides.append(sentence("side", nodes=ordered, count=count, total=len(replicas)))
+            named = min(NAMED_MAX, sum(node in replicas or node.startswith("w") for node in group))
+            ordered[named:] = [sentence("others", count=len(ordered) - named)]
+        divided = count if count < len(replicas) else 0
+        sides.append(sentence("side", nodes=ordered, count=divided, total=len(replicas)))
     fact.text, fact.nodes = sentence("partition", one=sides[0], others=sides[1:]), groups[0]
     if any(node not in replicas and not node.startswith("w") for node in groups[0]):
         fact.emphasis = "both"
@@ -87,8 +89,9 @@ def _describe_partition(fact: Fact, groups: list[list[str]], replicas: list[str]
 def describe_state(fields: Plain) -> str:
     """Say what is wrong during an episode."""
     episode = msgspec.convert(fields, Episode)
-    if has_message(f"draft-during-{episode.kind}") and not episode.reason:
-        return sentence(f"during-{episode.kind}", **episode_arguments(episode))
+    code = f"during-{episode.kind}-{episode.reason}".rstrip("-")
+    if has_message(f"draft-{code}"):
+        return sentence(code, **episode_arguments(episode))
     return episode_title(episode)
 
 
@@ -112,7 +115,9 @@ def episode_facts(
     text, cause = describe_state(episode | first), episode["cause"]
     earlier = [action.at_us for action in actions if action.at_us <= at_us]
     if cause and earlier[-1:] != [cause["at_us"]]:
-        text = sentence("cause", text=text, action=cause["text"])
+        text = sentence(
+            "cause-partition" if cause["code"] == "partition" else "cause", text=text, action=cause["text"]
+        )
     nodes = [] if kind in _LEADERLESS else [one for one in first["affected"] if "/" not in one]
     has_end = to_us is not None and to_us > at_us and has_message(f"draft-after-{kind}")
     yield Fact(

@@ -60,6 +60,7 @@ class Outcomes:
         self._waves: dict[str, Fact] = {}
         self._told: set[str] = set()
         self._finished: set[str] = set()
+        self._evicted: set[str] = set()
         self._handlers: dict[str, Callable[[Plain], None]] = {
             **dict.fromkeys(_QUOTED, self._quote),
             **dict.fromkeys(("machine-added", "machine-removed"), self._on_machine),
@@ -68,6 +69,8 @@ class Outcomes:
             **dict.fromkeys(("command-taken", "nemesis-acted"), self._on_command),
             **dict.fromkeys(_DECREE, self._on_decree),
             "operation-invoked": self._on_invoked,
+            "vote-cast": self._on_vote,
+            "leader-stepped-down": self._on_stepped_down,
             "operation-ended": self._on_ended,
             "container-started": self._on_started,
             "container-finished": self._on_finished,
@@ -113,6 +116,8 @@ class Outcomes:
 
     def _on_node(self, event: Plain) -> None:
         self.replicas[event["seq"]] = nodes_of(self.state, "storage", True), nodes_of(self.state, "storage")
+        if event["type"] == "node-killed" and (names := _workloads_on(self.state, event["node"])):
+            self._add(sentence("hosted", node=event["node"], names=names), is_detail=True)
 
     def _on_configuration(self, event: Plain) -> None:
         if event["number"]:
@@ -134,6 +139,17 @@ class Outcomes:
             self.facts.append(waiting)
             self._operations[event["session"], event["number"]] = command | fields, waiting
             self.keys |= {command["key"]: None} if "key" in command else {}
+
+    def _on_vote(self, event: Plain) -> None:
+        for fields, waiting in self._operations.values():
+            is_stored = ["put", fields.get("key"), fields.get("value")] in event["value"]
+            if is_stored and self._now_us <= waiting.at_us:
+                waiting.nodes = sorted({*waiting.nodes, event["node"]} - {fields["client"]})
+                waiting.text = sentence("stored", **fields, nodes=waiting.nodes)
+
+    def _on_stepped_down(self, event: Plain) -> None:
+        text = sentence("stepped-down", **event)
+        self.facts.append(Fact(self._now_us, text, "consensus", [event["node"]], "detail"))
 
     def _on_ended(self, event: Plain) -> None:
         if found := self._operations.pop((event["session"], event["number"]), None):
@@ -168,9 +184,12 @@ class Outcomes:
         is_running = any(row[0] == event["pod"] for row in event["running"])
         if not event["exit_code"] and not is_running and self._job_of(event["pod"]):
             self._finished.add(event["pod"])
+            if event["pod"] in self._evicted:
+                self._add(sentence("finished-late", **event), [event["node"]])
 
     def _on_evicted(self, event: Plain) -> None:
         self._add(sentence("evicted", node=event["node"]), [event["node"]], is_detail=True)
+        self._evicted.add(event["pod"])
         if event["pod"] in self._finished:
             self._add(sentence("unreported", node=event["node"]))
 
@@ -183,6 +202,7 @@ class Outcomes:
             kind, _, key = fields["affected"][0].partition("/")
             if count := _ready(self.state.get(kind, {}).get(key, {})):
                 self._add(sentence("still-ready", kind=kind, name=key, count=count), is_detail=True)
+                self._add(sentence("new-images", images=_images(self.state[kind][key])), is_detail=True)
         self.episodes.setdefault(number, (self._now_us, dict(fields)))
 
     def _on_workload(self, kind: str, key: str, new: Plain) -> None:
@@ -206,6 +226,17 @@ class Outcomes:
             return
         if rollout["ok"] and not rollout["failed"]:
             self._add(sentence("lossless", count=rollout["ok"]))
+
+
+def _workloads_on(state: ClusterState, node: str) -> list[str]:
+    """Name the workloads, other than Jobs, that have a running pod on a node."""
+    names = set()
+    for pod in state.get("Pod", {}).values():
+        if pod["spec"].get("nodeName") == node and pod.get("status", {}).get("phase") == "Running":
+            suffix = "-" + pod["metadata"].get("labels", {}).get("pod-template-hash", "")
+            owners = pod["metadata"].get("ownerReferences", ())
+            names |= {one["name"].removesuffix(suffix) for one in owners if one["kind"] != "Job"}
+    return sorted(names)
 
 
 def _ready(workload: Plain) -> int:

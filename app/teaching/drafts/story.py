@@ -26,7 +26,15 @@ QUIET_US, ACTIONS_MAX = 600 * SECOND, 30
 STEPS_MAX, ENTRIES_MAX, LISTED_MAX = 40, 300_000, 4
 CALM_US = 12 * SECOND
 """After this long, the stage's rates no longer include the last failure."""
-_TITLES = ("two-leaders", "no-quorum", "rollout-stalled", "workload-down", "job-failed", "task-interrupted")
+_TITLES = (
+    "two-leaders",
+    "no-quorum",
+    "rollout-stalled",
+    "workload-down",
+    "job-failed",
+    "task-interrupted",
+    "task-rerun",
+)
 
 Entries = Iterator[Sequence[Any]]
 Log = Callable[[int], tuple[ClusterState, Entries]]
@@ -181,7 +189,8 @@ def _are_totals_known(summary: Plain, episodes: list[Plain], from_us: int, end_u
 def _totals(summary: Plain, episodes: list[Plain], from_us: int) -> str:
     costs = sum((Counter(one["cost"]) for one in episodes), Counter[str]())
     downtime_us = sum(one["length_us"] for one in summary["outages"] if one["at_us"] >= from_us)
-    parts = [sentence("downtime", length_us=downtime_us) if downtime_us else sentence("no-outage")]
+    code = "no-complete-outage" if costs["failed_requests"] else "no-outage"
+    parts = [sentence("downtime", length_us=downtime_us) if downtime_us else sentence(code)]
     parts += cost_texts({**costs, "downtime_us": 0})
     if summary["services"] and not costs["failed_requests"]:
         parts.append(sentence("no-failed-request"))
