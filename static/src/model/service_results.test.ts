@@ -19,10 +19,17 @@ it.each([
     /^This rollout dropped 8 requests, mainly because the pod had stopped/,
   ],
   [{ ok: 9 }, [burst(2, 5)], /^This rollout dropped no requests \(9 served\).$/],
-  [{ ongoing: true }, [], /^Rolling out/],
+  [{ ongoing: true }, [], /^No request has failed since/],
   [{ ok: 9, failed: 4 }, [burst(2)], /may not be the cause.*c1 was killed/],
   [{}, [], /^$/],
 ])('describes the rollout %j', (fields, episodes, expected) => {
   const rollout = { workload: '', from_us: 10, cause_seq: 1, ongoing: false, ok: 0, failed: 0, ...fields };
-  expect(costTexts({ episodes, outages: [] }, 'default/web', { rollout }).join(' ')).toMatch(expected);
+  expect(
+    costTexts({ episodes, outages: [], figures: {} as never }, 'default/web', { rollout }).join(' '),
+  ).toMatch(expected);
+});
+
+it('does not call a rollout harmless without a report', () => {
+  const rollout = { workload: 'web', from_us: 0, cause_seq: 1, ongoing: true, ok: 0, failed: 0 };
+  expect(costTexts({ episodes: [], outages: [] }, 'default/web', { rollout })).toEqual([]);
 });

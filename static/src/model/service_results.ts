@@ -36,7 +36,7 @@ export function costTexts(report: Report, key: string, { rollout }: Partial<Back
     texts.push(serviceText('rollout-dropped', { ...costOf(own), ongoing: rollout?.ongoing }));
   else if (rollout?.failed) texts.push(serviceText('rollout-unclear', { count: rollout.failed }));
   else if (rollout?.ok) texts.push(serviceText('rollout-lossless', { count: rollout.ok }));
-  else if (rollout?.ongoing && !other) texts.push(serviceText('rollout-ongoing'));
+  else if (rollout?.ongoing && !other && report.figures) texts.push(serviceText('rollout-ongoing'));
   if (other) {
     const cost = costOf(other.cause ? causedBy(other.cause.seq) : [other]);
     texts.push(serviceText('fault-cost', { ...cost, cause: causeText(other) }));

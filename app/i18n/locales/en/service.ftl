@@ -40,7 +40,7 @@ service-rollout-dropped = { $ongoing ->
    *[other] requests, mainly
   } because { $reason }.
 service-rollout-lossless = This rollout dropped no requests ({ $count } served).
-service-rollout-ongoing = Rolling out. No request has failed so far.
+service-rollout-ongoing = No request has failed since this rollout began.
 service-rollout-unclear = { $count } failed during this rollout, which may not be the cause.
 service-fault-cost = { $count } failed, mainly because { $reason }. { $cause }.
 service-advice-all-at-once = Its strategy can stop all old pods before a new one is ready. Use RollingUpdate with maxUnavailable: 0.

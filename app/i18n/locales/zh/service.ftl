@@ -37,7 +37,7 @@ service-rollout-dropped = 本次滚动更新{ $ongoing ->
    *[no] 丢失了
   } { $count } 个请求，主要原因：{ $reason }。
 service-rollout-lossless = 本次滚动更新没有丢失请求（已处理 { $count } 个）。
-service-rollout-ongoing = 正在滚动更新，目前没有请求失败。
+service-rollout-ongoing = 这次滚动更新开始以来，没有请求失败。
 service-rollout-unclear = 本次滚动更新期间有 { $count } 个请求失败，但未必由它引起。
 service-fault-cost = { $count } 个请求失败，主要是因为：{ $reason }。{ $cause }。
 service-advice-all-at-once = 其更新策略可能在新 Pod 就绪前停止所有旧 Pod。请改用 RollingUpdate，并设置 maxUnavailable: 0。
