@@ -4,7 +4,7 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.browser.messages import text
-from tests.browser.settling import advance, settled
+from tests.browser.settling import advance, settled, shown_run
 from tests.support.accessibility import axe_violations
 
 
@@ -15,7 +15,8 @@ def click(page, message):
 @pytest.mark.patient
 def test_comparison_step_is_shown_offline_and_printed(new_page, server, tmp_path):
     page, offline = new_page(1366, 650, layout="overview"), new_page(offline=True)
-    page.goto(f"{server.url}/r/{server.create_run(scenario='explore', playing=False)}")
+    run = server.create_run(scenario="explore", playing=False)
+    page.goto(f"{server.url}/r/{run}")
     advance(page, server, 10)
     click(page, "ui-overview-kill-leader")
     advance(page, server, 10)
@@ -29,6 +30,12 @@ def test_comparison_step_is_shown_offline_and_printed(new_page, server, tmp_path
     with page.expect_download() as saved:
         page.get_by_role("link", name=text("ui-share-download", file="HTML")).click()
     saved.value.save_as(tmp_path / "talk.html")
+    page.keyboard.press("Escape")
+    click(page, "ui-present")
+    expect(page.locator(".present .demo")).to_be_visible()
+    click(settled(page), "ui-nav-explore")
+    expect(page.get_by_role("button", name=text("ui-overview-reset"), exact=True)).to_be_enabled()
+    assert shown_run(settled(page)) == run
 
     offline.goto((tmp_path / "talk.html").as_uri())
     expect(offline.locator(".present .caption")).to_contain_text("s1 is the leader")

@@ -10,6 +10,7 @@ import { poll } from '../wire/retry';
 import { sessionStore } from '../wire/storage';
 import { draftTalk } from './draft';
 import { DraftTalk } from './draft_talk.svelte';
+import { rememberRun } from './previous_run';
 import { demoIdOf, fetchTalk, runOfDemo } from './talk';
 
 const RUN_KEY = 'synod-edited-demo';
@@ -89,6 +90,7 @@ class Editor {
     try {
       if (app.preview !== null && !(await app.preview.hold())) return;
       const run = app.meta?.run;
+      rememberRun(app);
       await work(run, () => app.meta?.run === run);
     } catch (error) {
       app.toasts.failed(error, () => this.#attempt(app, work));

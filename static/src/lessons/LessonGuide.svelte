@@ -66,7 +66,7 @@ Keeps the open lesson in step with the timeline in every view, binds its shortcu
 {#if speaker.isBlank}<button class="blank" data-blank aria-label={ui('talk-blank')} onclick={() => speaker.act(app, 'blank')}></button>{/if}
 {#if course.opening !== null}
   {@const title = localize(course.opening.title)}
-  {@const message = title === '' ? ui(isDemo(course.opening.position.id) ? 'demo-loading' : 'lesson-loading') : ui('lesson-opening', { title })}
+  {@const message = isDemo(course.opening.position.id) ? ui('demo-loading') : title === '' ? ui('lesson-loading') : ui('lesson-opening', { title })}
   <div class="opening" role="status">
     <p>{message}</p>
     <progress max="1000000" value={course.opening.reachedPpm} aria-label={message}></progress>

@@ -2,6 +2,7 @@
 import { deck } from '../demos/deck.svelte';
 import { openNotesWindow, speakerChannel } from '../demos/notes';
 import { playlist } from '../demos/playlist.svelte';
+import { previousRun, rememberRun } from '../demos/previous_run';
 import { ui } from '../i18n';
 import type { AppState } from '../page/app.svelte';
 import { presentStage } from '../page/present';
@@ -12,12 +13,10 @@ class Speaker {
   /** The channel to this tab's notes window, once one has been opened. */
   channel = $state(speakerChannel());
   isBlank = $state(false);
-  /** The run that was open before the demo. */
-  #previousRun: string | undefined;
 
   /** Start a demo in presenter mode. It waits for the clicker. */
   async present(app: AppState, id: string): Promise<void> {
-    if (app.lesson === undefined && app.preview === null && !app.stored) this.#previousRun = app.meta?.run;
+    rememberRun(app);
     course.pace = 'off';
     presentStage(app);
     playlist.setQueued(id, false);
@@ -43,10 +42,17 @@ class Speaker {
 
   /** Close the talk, and return to a run that can be played. */
   async exit(app: AppState): Promise<void> {
-    const run = this.#previousRun;
     course.pauseBranch(app);
-    if (run === undefined) await course.exit(app);
-    else await app.navigate({ run, at: 'live', lesson: null, history: 'push', reload: app.stored });
+    const outcome =
+      previousRun &&
+      (await app.navigate({
+        run: previousRun,
+        at: 'live',
+        lesson: null,
+        history: 'push',
+        reload: app.stored,
+      }));
+    if (!outcome || outcome === 'failed') await course.exit(app);
   }
 }
 

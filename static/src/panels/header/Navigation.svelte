@@ -9,6 +9,7 @@ The header of every view: the destinations, the current run, and the switches fo
   import Ownership from '../../classroom/Ownership.svelte';
   import { formatMessage, ui } from '../../i18n';
   import { course } from '../../lessons/course.svelte';
+  import { speaker } from '../../lessons/speaker.svelte';
   import { showsRun } from '../../page/address';
   import { useApp } from '../../page/app.svelte';
   import { dialogs } from '../../page/dialogs.svelte';
@@ -45,7 +46,10 @@ The header of every view: the destinations, the current run, and the switches fo
 
   function explore(): void {
     if (current === 'learn' && (showsRun(app.view) || course.lesson !== null)) void course.exit(app);
-    else setPresenterMode(app, false);
+    else {
+      setPresenterMode(app, false);
+      if (course.talk && !offline) void speaker.exit(app);
+    }
   }
 
   /** Open the demos, unless a lesson, a challenge or an exported run is what the user wants to show. */

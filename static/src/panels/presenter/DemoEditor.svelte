@@ -6,6 +6,7 @@ The demo editor: the stage as the selected step shows it, that step's fields, an
   import { onMount, type Snippet } from 'svelte';
   import { LIMITS, newStep } from '../../demos/draft';
   import { AHEAD_US, editor, lastMomentUs } from '../../demos/editor.svelte';
+  import { previousRun } from '../../demos/previous_run';
   import { changeText, demoIdOf, textOf, withText } from '../../demos/talk';
   import { seconds } from '../../geometry/time_text';
   import { listText, ui } from '../../i18n';
@@ -75,10 +76,10 @@ The demo editor: the stage as the selected step shows it, that step's fields, an
     });
   }
 
-  function close(): void {
+  async function close(): Promise<void> {
     editor.close();
     app.toasts.clearActions();
-    void app.moveTo('live');
+    await (app.meta?.run === previousRun ? app.moveTo('live') : speaker.exit(app));
   }
 
   async function present(): Promise<void> {
@@ -90,7 +91,7 @@ The demo editor: the stage as the selected step shows it, that step's fields, an
 
   async function deleteDemo(): Promise<void> {
     if (!(await draft.delete())) return;
-    close();
+    await close();
     const undo = async () =>
       (await draft.save()) ? editor.edit(app, demoIdOf(draft.run)) : app.toasts.error(draft.problem);
     app.toasts.add({ text: ui('demo-deleted'), tone: 'done', action: true, autoDismiss: false, undo });
@@ -98,7 +99,7 @@ The demo editor: the stage as the selected step shows it, that step's fields, an
 
   async function resolve(keep: 'mine' | 'theirs'): Promise<void> {
     await draft.resolve(keep);
-    if (draft.isDeleted) close();
+    if (draft.isDeleted) await close();
     else select();
   }
 </script>
