@@ -23,7 +23,7 @@ SCRIPT = Path(__file__).parents[3] / "static" / "dist" / "alone" / "page.js"
 POLICY = "default-src 'none'; script-src 'unsafe-inline'; style-src 'unsafe-inline'; font-src data:; img-src data: blob:"
 """Blocks all network access, whatever the run contains."""
 HEAD = """<!doctype html>
-<html lang="en">
+<html lang="en" data-captions="{language}">
 <head>
 <meta charset="utf-8">
 <meta http-equiv="Content-Security-Policy" content="{policy}">
@@ -51,11 +51,21 @@ def style_sheet() -> str:
 def page(segment: RunSegment) -> Iterator[str]:
     """Yield the text of the HTML file."""
     title = f"{segment.metadata['scenario']}, seed {segment.metadata['seed']} - Synod"
-    yield HEAD.format(policy=escape(POLICY), title=escape(title), style=style_sheet())
+    yield HEAD.format(
+        policy=escape(POLICY), title=escape(title), style=style_sheet(), language=_caption_language(segment)
+    )
     yield from _gzip_base64(_encode_segment(segment))
     # Escape the sequences that would close the script element or hide its end tag.
     script = SCRIPT.read_text("utf-8").replace("</script", "\\x3C/script").replace("<!--", "\\x3C!--")
     yield f"</script>\n<script>{script}</script>\n</body>\n</html>\n"
+
+
+def _caption_language(segment: RunSegment) -> str:
+    """Return "zh" if most of a talk's captions exist only in Chinese, so that the stage can match them."""
+    answer = segment.metadata.get("answers", {}).get(f"/runs/{segment.metadata.get('run')}/talk", {})
+    captions = [step["caption"] for step in (answer.get("talk") or {}).get("steps", ())]
+    chinese = [one for one in captions if isinstance(one, str) and re.search("[\u4e00-\u9fff]", one)]
+    return "zh" if 2 * len(chinese) > len(captions) else ""
 
 
 def _encode_segment(segment: RunSegment) -> Iterator[bytes]:

@@ -186,10 +186,10 @@ export const preferences = {
   savePanels({ panel, side }: OpenPanels): void {
     localStore.set(PANELS_KEY, `${panel},${side}`);
   },
-  /** Return the language: from the URL (remembered for this tab), else the last one chosen, else the browser's preference. */
+  /** Return the language: from the URL (remembered for this tab), else that of an offline talk's captions, else the last one chosen, else the browser's preference. */
   language(): Language {
     const requested = new URLSearchParams(location.search).get('lang');
     if (requested !== null) sessionStore.set(LANGUAGE_KEY, requested);
-    return languageOf([requested, sessionStore.get(LANGUAGE_KEY), localStore.get(LANGUAGE_KEY), ...navigator.languages]);
+    return languageOf([requested, sessionStore.get(LANGUAGE_KEY), document.documentElement.dataset.captions ?? null, localStore.get(LANGUAGE_KEY), ...navigator.languages]);
   },
 };
