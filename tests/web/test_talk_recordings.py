@@ -225,3 +225,20 @@ def test_draft_of_a_late_action_can_be_stored_unedited(api: Server) -> None:
     assert "s2 is down" in talk["steps"][-1]["caption"]
     recording = api(f"POST /runs/{source}/talks", talk=talk)["recording"]
     assert api.log(recording)[-1] == api.log(source)[-1]
+
+
+@pytest.mark.slow
+def test_offline_page_takes_the_language_of_its_captions(api: Server) -> None:
+    source = api.source(2)
+    for caption, language in (("领导者宕机", "zh"), ("A crash", ""), ({"en": "A crash", "zh": "宕机"}, "")):
+        talk = {"title": "Zebra", "steps": [{"at_us": 0, "caption": caption}]}
+        run = api(f"POST /runs/{source}/talks", talk=talk)["recording"]
+        assert f'data-captions="{language}"' in api.client.get(f"/api/v1/runs/{run}/exports/replay.html").text
+
+
+@pytest.mark.slow
+def test_what_if_shortens_the_quiet_time_before_a_recording(api: Server) -> None:
+    run = api.talk(api.source(500, "s1", 510), 499, 509)
+    assert api.runs.stored(run).first_seq > 0
+    one, other = api(f"POST /runs/{run}/repeat", settings={"replicas": 3})["runs"]
+    assert api(f"GET /runs/{one}/comparison/{other}")["until_us"] < 60 * SECOND

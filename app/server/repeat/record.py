@@ -61,7 +61,7 @@ class Record:
     def events_us(self) -> list[int]:
         """Return when the report notes anything. If it lists only part, nothing after that counts as quiet."""
         summary = self.summary
-        times = [line["at_us"] for line in summary["lines"]] + [
+        times = [line["at_us"] for line in summary["lines"] if line["kind"] != "unknown"] + [
             one["to_us"] or 0 for one in summary["episodes"]
         ]
         if summary["omitted"] or summary["omitted_episodes"]:

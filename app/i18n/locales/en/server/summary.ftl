@@ -37,7 +37,7 @@ summary-pods-preempted = { $count ->
    *[other] { $count } pods were preempted, starting here
   }
 summary-violation = Violation{ OPTIONAL($assumption, before: " (outside the fault model: ", after: ")") }: { $what }
-summary-trimmed = The preceding { $length_us } are unknown: retention removed their events
+summary-trimmed = The preceding { $length_us } are unknown: their events were not kept
 summary-downtime = downtime
 summary-range = From { $from_us } to { $to_us }{ $partial ->
     [yes] { " " }(retention removed earlier events)
