@@ -143,7 +143,7 @@ STORIES = {
 
 
 @pytest.mark.parametrize("name", STORIES)
-def test_story_is_told_in_order(name):
+def test_story_is_narrated_in_order(name):
     actions, until_s, phrases = STORIES[name]
     run = scripted(actions, until_s)
     draft = drafted(run)
@@ -165,7 +165,7 @@ def test_step_stops_while_the_stage_shows_its_caption(scenario):
     assert {step.emphasis for step in steps} == {"consensus"}
 
 
-def test_only_the_latest_actions_are_told(monkeypatch):
+def test_only_the_latest_actions_are_drafted(monkeypatch):
     monkeypatch.setattr(story, "QUIET_US", 20_000_000)
     steps = drafted(scripted([kill(10), kill(40, "c6")], 45)).talk.steps
     assert "s1 is down" in steps[0].caption

@@ -58,7 +58,7 @@ class Outcomes:
         self._now_us = 0
         self._operations: dict[tuple[str, int], tuple[Plain, Fact]] = {}
         self._waves: dict[str, Fact] = {}
-        self._told: set[str] = set()
+        self._reported: set[str] = set()
         self._finished: set[str] = set()
         self._evicted: set[str] = set()
         self._handlers: dict[str, Callable[[Plain], None]] = {
@@ -95,8 +95,8 @@ class Outcomes:
 
     def _add(self, text: str, nodes: Sequence[str] = (), is_detail: bool = False) -> None:
         """Add a fact about Kubernetes, unless it repeats one since the last command."""
-        if text not in self._told:
-            self._told.add(text)
+        if text not in self._reported:
+            self._reported.add(text)
             role: Any = "detail" if is_detail else "effect"
             self.facts.append(Fact(self._now_us, text, "kubernetes", nodes, role))
 
@@ -111,7 +111,7 @@ class Outcomes:
 
     def _on_command(self, event: Plain) -> None:
         self.commands[event["seq"]] = event["command"] if isinstance(event["command"], dict) else {}
-        self._told.clear()
+        self._reported.clear()
         self._on_node(event)
 
     def _on_node(self, event: Plain) -> None:
@@ -175,8 +175,8 @@ class Outcomes:
                 self._waves[key] = Fact(self._now_us, "", "kubernetes", role="detail")
                 self.facts.append(self._waves[key])
             wave = self._waves[key]
-            if self._now_us - wave.at_us <= WAVE_US and (key in self._told or not wave.text):
-                self._told.add(key)
+            if self._now_us - wave.at_us <= WAVE_US and (key in self._reported or not wave.text):
+                self._reported.add(key)
                 wave.at_us, wave.nodes = self._now_us, sorted({*wave.nodes, event["node"]})
                 wave.text = sentence("started", job=job, nodes=wave.nodes, count=len(wave.nodes))
 
