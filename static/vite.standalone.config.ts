@@ -15,13 +15,20 @@ const withoutGifWorker: Plugin = {
   load: (id) => (/modern-gif.*worker.*\?url$/.test(id) ? 'export default undefined;' : null),
 };
 
-/** Builds the static site's workers, each as one file. */
+/** The encoder is large, and an exported run does not use it. */
+const withoutVideoEncoder: Plugin = {
+  name: 'without-video-encoder',
+  load: (id) => (id.endsWith('/export/video_encoder.ts') ? "export * from '../../wire/site_video_encoder';" : null),
+};
+
+/** Builds the static site's workers and its video encoder, each as one file. */
 const withWorkers: Plugin = {
   name: 'with-workers',
   async closeBundle() {
-    for (const name of ['worker', 'service_worker']) {
-      const output = { codeSplitting: false, entryFileNames: `${name}.js` };
-      const rolldownOptions = { input: `src/engine/${name}.ts`, output };
+    for (const name of ['widgets/export/video_encoder', 'engine/worker', 'engine/service_worker']) {
+      const isEncoder = name.endsWith('encoder');
+      const output = { codeSplitting: false, entryFileNames: '[name].js' };
+      const rolldownOptions = { input: `src/${name}.ts`, output, preserveEntrySignatures: isEncoder && ('strict' as const) };
       await build({
         configFile: false,
         publicDir: false,
@@ -30,6 +37,7 @@ const withWorkers: Plugin = {
           emptyOutDir: false,
           target: 'es2022',
           modulePreload: false,
+          license: isEncoder && { fileName: 'video_licenses.txt' },
           rolldownOptions,
         },
       });
@@ -40,7 +48,7 @@ const withWorkers: Plugin = {
 // Builds the dashboard as one script and one style sheet with inlined fonts, which `synod export --html` embeds
 // (app/history/exports/replay.py). It must run after the main build, which empties dist.
 export default defineConfig({
-  plugins: [svelte(), withoutPictures, withoutGifWorker, withWorkers],
+  plugins: [svelte(), withoutPictures, withoutGifWorker, withoutVideoEncoder, withWorkers],
   publicDir: false,
   css: { postcss: { plugins: [scaleOnLargeScreens] } },
   build: {

@@ -94,6 +94,8 @@ def write_site(
     for row in catalog["demos"]:
         row |= _add_pictures(files, row["id"].removeprefix(ID_PREFIX))
     style = _add_compressed(files, style_sheet().encode())
+    catalog["video_encoder"] = _add_compressed(files, SCRIPT.with_name("video_encoder.js").read_bytes())
+    video_licenses = SCRIPT.with_name("video_licenses.txt").read_text("utf-8")
     # The engine plays lessons and demos itself, so it needs none of the files so far to work offline.
     on_demand = files.urls
     for row in catalog["lessons"]:
@@ -103,7 +105,7 @@ def write_site(
     script = _add_compressed(files, SCRIPT.read_bytes())
     catalog["engine"]["offline_page"] = {f"{OFFLINE_PAGE}.js": script, f"{OFFLINE_PAGE}.css": style}
     catalog["explore"] = _add_first_run(files, first_run)
-    return _write_page(files, catalog, f"\n{engine.licenses}", on_demand)
+    return _write_page(files, catalog, f"\n{video_licenses}\n{engine.licenses}", on_demand)
 
 
 def _write_page(files: SiteFiles, catalog: Plain, more_licenses: str, on_demand: Collection[str]) -> int:

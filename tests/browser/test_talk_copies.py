@@ -19,3 +19,17 @@ def test_built_in_talk_is_copied_edited_and_kept(new_page: NewPage, live_site: s
     expect(page.locator(".present .caption")).to_have_text("My words")
     page.reload()
     expect(page.locator(".present .caption")).to_have_text("My words")
+
+
+@pytest.mark.patient
+def test_site_loads_its_video_encoder_on_demand(new_page: NewPage, live_site: str) -> None:
+    page = new_page(layout="overview")
+    page.goto(f"{live_site}?view=present&demo=kill-the-leader")
+    page.get_by_role("button", name=text("ui-talk-copy")).click()
+    remove = page.get_by_role("button", name=text("ui-demo-remove-step", step=1))
+    while remove.is_enabled():
+        remove.click()
+    page.get_by_role("button", name=text("ui-nav-share"), exact=True).click()
+    with page.expect_download() as saved:
+        page.get_by_role("button", name=text("ui-share-video-save")).click()
+    assert saved.value.suggested_filename.endswith((".mp4", ".webm"))

@@ -1,4 +1,5 @@
 /** Records a panel as a slide-sized video or GIF, with a caption. Frames are drawn one by one, however long each takes. */
+import { ui } from '../../i18n';
 import { atExportResolution, layOut, nextFrame, rasterise } from './image';
 
 /** Frames are held in memory, so a recording that would exceed `framesMax` gets a lower frame rate. */
@@ -113,7 +114,7 @@ async function recordImages(
     }
   }
   const encode = format === 'gif' ? encodeGif : (await import('./video_encoder')).encodeVideo;
-  const file = await encode(g.canvas, draw()).catch((error: unknown) =>
+  const file = await encode(g.canvas, draw(), ui('share-video-unsupported')).catch((error: unknown) =>
     cancelled.aborted ? null : Promise.reject(error),
   );
   return cancelled.aborted ? null : file;

@@ -7,20 +7,23 @@ import {
   Output,
   WebMOutputFormat,
 } from 'mediabunny';
-import { ui } from '../../i18n';
 
 const BITS_PER_S = 6_000_000;
 /** A still picture is repeated, because players seek badly within a long frame. */
 const FRAME_MAX_MS = 250;
 
 /** Encode what the canvas shows each time that `delays` yields a duration in milliseconds. */
-export async function encodeVideo(canvas: HTMLCanvasElement, delays: AsyncIterable<number>): Promise<Blob> {
+export async function encodeVideo(
+  canvas: HTMLCanvasElement,
+  delays: AsyncIterable<number>,
+  unsupportedText: string,
+): Promise<Blob> {
   const codec = await getFirstEncodableVideoCodec(['avc', 'vp9', 'vp8'], {
     width: canvas.width,
     height: canvas.height,
     bitrate: BITS_PER_S,
   });
-  if (codec === null) throw new Error(ui('share-video-unsupported'));
+  if (codec === null) throw new Error(unsupportedText);
   const format = codec === 'avc' ? new Mp4OutputFormat() : new WebMOutputFormat();
   const output = new Output({ format, target: new BufferTarget() });
   const source = new CanvasSource(canvas, { codec, bitrate: BITS_PER_S });
