@@ -99,7 +99,7 @@ def test_demo_advances_rewinds_and_changes_language(reader: Page, site: str) -> 
 
 def test_unknown_lesson_and_damaged_download_are_explained(reader: Page, site: str) -> None:
     reader.goto(f"{site}?lesson=nowhere")
-    expect(reader.get_by_role("alert")).to_contain_text('no lesson or demo named "nowhere"')
+    expect(reader.get_by_role("alert")).to_contain_text('no lesson or talk named "nowhere"')
     click(reader, "Dismiss")
     reader.route("**/*.bin", lambda route: route.fulfill(body="<html>"), times=1)
     reader.get_by_role("link", name="Start the first lesson").click()
