@@ -76,7 +76,7 @@ class DaskPool:
                 translate("error-dask-unreachable", address=repr(address), problem=reason)
             ) from None
         # Dask would log a traceback for each failure that `submit` reports.
-        for name in ("distributed.batched", "distributed.client"):
+        for name in ("distributed.batched", "distributed.client", "tornado.application"):
             logging.getLogger(name).setLevel(logging.CRITICAL)
         self._address = address
         self._check_installed()
