@@ -2,7 +2,7 @@
 
 Trimming a run moves its `first_seq` forward to one of its keyframes, so every remaining entry can still be shown. Its
 scenario, seed, commands and verdicts stay, and so do the entries that another branch still uses. Talks are left
-alone, and have a limit of their own.
+alone, and have a separate limit.
 """
 
 from __future__ import annotations

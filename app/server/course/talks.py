@@ -213,7 +213,7 @@ class TalkService:
         self._archive.cleanup.start()
 
     def continuation(self, recording: StoredRun, run: str = "") -> StoredRun | None:
-        """Return a run, by default the talk's source, if its log goes on from the end of the recording."""
+        """Return a run, by default the talk's source, if its log continues from the end of the recording."""
         other = self._archive.get(run or field_of(recording.origin, "source"))
         if other is None or is_recording(other.origin) or is_talk(other.origin):
             return None

@@ -13,7 +13,7 @@ export class DraftTalk {
   problem = $state('');
   /** The talk's recording. */
   readonly run: string;
-  /** The run on screen: the recording, or one that goes on after it, from which later steps take their events. */
+  /** The run on screen: the recording, or one that continues it, from which later steps take their events. */
   shownRun: string;
   /** The earliest time for a step. */
   readonly startUs: number;

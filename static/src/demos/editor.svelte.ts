@@ -129,7 +129,7 @@ class Editor {
   }
 }
 
-/** Make a talk with a recording of its own. By default, the run's own talk is copied. */
+/** Create a talk and its recording. By default, the run's existing talk is copied. */
 async function createTalk(run: string, talk?: Talk): Promise<RunTalk> {
   const stored = await postJson<RunTalk>(`${runPath(run)}/talks`, { talk });
   rememberOwnRun(stored.recording!);

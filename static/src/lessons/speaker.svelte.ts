@@ -23,7 +23,7 @@ class Speaker {
     await course.start(app, id);
   }
 
-  /** Do what a slide key asks. On a blank screen, each one only restores the picture. */
+  /** Handle a slide key. While the screen is blank, any slide key only restores it. */
   act(app: AppState, action: SlideAction): void {
     if (this.isBlank || action === 'blank') return deck.setBlank((this.isBlank = !this.isBlank));
     if (action === 'first' || action === 'last')
