@@ -83,6 +83,7 @@ def run_metadata(stored: StoredRun) -> dict[str, Any]:
         "current_version": stored.core_version,
         "created_at": stored.created_at,
         "origin": origin_text(stored.origin),
+        "origin_code": code_of(stored.origin),
         "parent": parent_of(stored.origin),
         "name": stored.name,
         "owner": stored.owner,

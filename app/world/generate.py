@@ -22,6 +22,7 @@ from app.faults import FAULTS
 from app.faults.nemesis import DEFAULT as NEMESIS_FAULTS
 from app.world.entities import ENTITIES
 from app.world.registry import COMMANDS, EVENTS, LANDMARKS
+from app.world.report.model import VERSION as REPORT_VERSION
 
 ROOT = Path(__file__).parents[2]
 EVENTS_TS = ROOT / "static" / "src" / "contract" / "events.gen.ts"
@@ -181,6 +182,7 @@ export interface FaultInfo {
 def entities_ts() -> str:
     """Return the text of entities.gen.ts."""
     lines = [_HEADER.format(source="app/world/entities.py"), ""]
+    lines += [f"export const REPORT_VERSION = {REPORT_VERSION};", ""]
     for kind in ENTITIES.values():
         interface = _interface(kind.__name__, kind, _OPTIONAL, _summary(kind))
         lines += [*(line for line in interface if line != _OPTIONAL), ""]

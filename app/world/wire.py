@@ -28,6 +28,7 @@ _split = msgspec.msgpack.Decoder(list[msgspec.Raw])
 _DERIVED_KINDS = (
     "figures",
     "episode",
+    "problem",
     "outage",
     "unavailable",
     "not-serving",

@@ -10,7 +10,7 @@ from app.history.archive import LISTED_MAX, StoredRun
 from app.history.run_filters import RunFilters
 from app.history.run_search import search_runs
 from app.history.talks import Talks
-from app.runs.info import code_of, is_talk
+from app.runs.info import is_talk
 from app.server.classes.classroom import Classroom
 from app.server.common.errors import RefusedError
 from app.server.common.run_names import default_names, search_labels
@@ -86,8 +86,5 @@ def _described(runs: RunControl, stored: Sequence[Any]) -> list[dict[str, Any]]:
         rows = zip(
             batch, runs.call_in_loop(partial(metas, batch)), default_names(runs.archive, batch), strict=True
         )
-        described += [
-            meta | {"default_name": name, "origin_code": code_of(run.origin), "is_talk": run.run in talks}
-            for run, meta, name in rows
-        ]
+        described += [meta | {"default_name": name, "is_talk": run.run in talks} for run, meta, name in rows]
     return described

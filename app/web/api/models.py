@@ -112,6 +112,7 @@ class RunMeta(BaseModel):
     waiting: why it is blocked on a database write, or "".
     parent: the run that it continues from, possibly on another server, or "". name: a user-defined name, or "".
     origin: what created it, such as a what-if run, a comparison or a counterexample; "" if a user chose a scenario.
+    origin_code: the kind of `origin`, such as "demo", "lesson" or "branch", or "".
     core_version: the simulation version that began the run. current_version: the one that executed it last.
     owner: the ID of the student whose sandbox it is, or "".
     replay_warnings: how many commands and objects did not carry over into this run; see `GET /runs/{run}/replay`.
@@ -133,6 +134,7 @@ class RunMeta(BaseModel):
     current_version: str
     created_at: str
     origin: str
+    origin_code: str
     parent: str
     name: str
     owner: str
@@ -153,12 +155,10 @@ class RunName(Strict):
 class ListedRun(RunMeta):
     """A run in the list. default_name: derived from its scenario and first command, to be shown if `name` is "".
 
-    origin_code: the kind of `origin`, such as "demo", "lesson" or "branch", or "".
     is_talk: it is the recording of a talk, whose title is its `default_name`.
     """
 
     default_name: str
-    origin_code: str
     is_talk: bool = False
 
 

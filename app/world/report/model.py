@@ -7,8 +7,11 @@ from typing import Any, Literal
 from msgspec import Struct, field
 from msgspec.structs import asdict
 
-VERSION = 2
-"""Increase this when the same entries give another report or reporter state. Stored reports are then recomputed."""
+VERSION = 3
+"""Increase this when the same entries give another report or reporter state.
+
+Stored reports are then recomputed, and the dashboard reads them instead of the report in older entries.
+"""
 
 Severity = Literal["outage", "error", "warning"]
 
@@ -200,7 +203,7 @@ class Report(Struct, frozen=True):
     """What happened in a time range, as it was known at its end.
 
     episodes: those that overlap the range, with their cost within it.
-    partial: retention has removed entries, so the figures and episodes are incomplete.
+    partial: the figures and episodes are incomplete, because of retention or an internal error.
     """
 
     version: int

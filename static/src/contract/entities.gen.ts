@@ -1,5 +1,7 @@
 // Generated from app/world/entities.py by `python -m app.generate`. Do not edit.
 
+export const REPORT_VERSION = 3;
+
 /** A node. */
 export interface NodeEntity {
   role: 'storage' | 'compute' | 'client' | 'api' | 'intruder';

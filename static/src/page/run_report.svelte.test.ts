@@ -31,6 +31,24 @@ it.each<[string, View, before: number, after: number]>([
   expect(report.whole.outages).toHaveLength(after);
 });
 
+it.each<[string, origin: string, isOnline: boolean, before: number, after: number]>([
+  ['a run', '', true, 0, 1],
+  ['a talk', 'talk', true, 3, 3],
+  ['an offline page', '', false, 3, 3],
+])(
+  'chooses the report of %s with entries of an older version',
+  async (_, origin, isOnline, before, after) => {
+    const { app } = await openPage({ 'GET /runs/home/summary': SUMMARY });
+    const view = { run: { run: {} }, figures: { run: { ...FIGURES, version: 2 } }, outage: outages(3) };
+    const timeline = new Timeline();
+    timeline.reset({ seq: 500, at_us: 500, digest: '', view }, { ...app.meta!, origin_code: origin }, 0);
+    const report = new RunReport(timeline, () => isOnline);
+    expect(report.atCursor.outages).toHaveLength(before);
+    await settle();
+    expect([report.atCursor.outages.length, report.whole.outages.length]).toEqual([after, after]);
+  },
+);
+
 it('gives the timeline no episode or end that was unknown at the cursor', () => {
   const [dropped, open] = [
     episode('no-leader', 1, { number: 1, end_seq: 2 }),

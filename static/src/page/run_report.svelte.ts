@@ -1,11 +1,14 @@
 /** The report of the run on the page. Its summary is requested only for what the entries lack. */
+import { REPORT_VERSION } from '../contract/entities.gen';
 import type { Timeline } from '../history/timeline';
-import { hasReport, reportOf, type Report } from '../model/report';
+import { hasReport, reportOf, UNKNOWN_REPORT, type Report } from '../model/report';
 import { droppedUntilUs, reportFromSummary, withDropped, type Summary } from '../model/report/summary';
 import type { Entities } from '../model/state';
 import { getJson, runPath } from '../wire/rest';
 
 const REQUEST_INTERVAL_MS = 10_000;
+
+const isCurrent = (state: Entities): boolean => state.get('figures', 'run')?.version === REPORT_VERSION;
 
 export class RunReport {
   /** The last summary, and where the log ended when it was requested. */
@@ -25,7 +28,7 @@ export class RunReport {
   /** The outages and episodes of the whole run. */
   get whole(): Report {
     const { latestState, headSeq, headUs } = this.timeline;
-    if (!hasReport(latestState)) return this.#at(latestState, headSeq, headUs);
+    if (!isCurrent(latestState)) return this.#at(latestState, headSeq, headUs);
     const report = reportOf(latestState);
     if (droppedUntilUs(report) > (this.loaded?.us ?? -1)) void this.#load();
     return this.loaded ? withDropped(report, this.loaded.summary) : report;
@@ -42,11 +45,14 @@ export class RunReport {
   }
 
   #at(state: Entities, seq: number, nowUs: number): Report {
-    if (hasReport(state) || state.get('run', 'run') === undefined) return reportOf(state);
+    if (isCurrent(state) || state.get('run', 'run') === undefined) return reportOf(state);
+    // A talk's captions describe the report that it recorded, and an offline page has no other.
+    if (hasReport(state) && (this.timeline.meta?.origin_code === 'talk' || !this.canRequest()))
+      return reportOf(state);
     if (this.loaded && seq <= this.loaded.seq)
       return reportFromSummary(this.loaded.summary, state, seq, nowUs);
     void this.#load();
-    return reportOf(state);
+    return UNKNOWN_REPORT;
   }
 
   async #load(): Promise<void> {

@@ -12,6 +12,8 @@ export interface Report {
   figures?: Omit<ReportEntity, 'version'>;
   /** The counts among the figures may be too low. */
   isLowerBound?: boolean;
+  /** It does not come from the entries, so the state's problems do not belong to it. */
+  isFromSummary?: boolean;
   episodes: readonly Episode[];
   outages: readonly Outage[];
 }
@@ -21,12 +23,14 @@ const RECENT_US = 5_000_000;
 const SEVERITIES = ['outage', 'error', 'warning'];
 const QUORUM_KINDS = ['no-quorum', 'no-leader', 'leader-stalled', 'clients-cut-off', 'two-leaders'];
 
-/** Entries that 1.4.0 or earlier recorded have no report. See `summary.ts`. */
+export const UNKNOWN_REPORT: Report = { episodes: [], outages: [] };
+
+/** Entries have no report if 1.4.0 or earlier recorded them, or after an error in it. See `summary.ts`. */
 export const hasReport = (state: Entities): boolean => state.get('figures', 'run')?.version !== undefined;
 
-/** Return what was known when the cluster had this state. */
+/** Return the report that was recorded in this state, by any version. Panels read `RunReport` instead. */
 export const reportOf = memoizeByKinds(['figures', 'episode', 'outage'], (state): Report => {
-  if (!hasReport(state)) return { episodes: [], outages: [] };
+  if (!hasReport(state)) return UNKNOWN_REPORT;
   const all = <T>(kind: string) => [...state.kind(kind).values()].filter((one) => 'from_us' in one) as T[];
   const figures = state.get('figures', 'run') as unknown as ReportEntity;
   return { figures, episodes: all('episode'), outages: all('outage') };

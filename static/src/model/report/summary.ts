@@ -1,7 +1,7 @@
-/** Takes from a run's summary what its entries lack: the report of a run from 1.4.0 or earlier, and old episodes. Pure. */
+/** Takes from a run's summary what its entries lack: a report of the current version, and old episodes. Pure. */
 import type { RunSummary } from '../../contract/rest.gen';
 import { number, record, type Entities } from '../state';
-import type { Episode, Outage, Report } from '.';
+import { UNKNOWN_REPORT, type Episode, type Outage, type Report } from '.';
 
 export interface Summary extends Pick<RunSummary, 'complete' | 'lines' | 'outages'> {
   episodes: readonly Episode[];
@@ -25,6 +25,7 @@ function outagesAt({ outages }: Summary, seq: number, nowUs: number): Outage[] {
 
 /** Return the report as of an entry. An episode that was ongoing then has no cost, because only its total is stored. */
 export function reportFromSummary(summary: Summary, state: Entities, seq: number, nowUs: number): Report {
+  if (summary.lines.some((line) => line.code === 'stopped' && line.seq <= seq)) return UNKNOWN_REPORT;
   const outages = outagesAt(summary, seq, nowUs);
   const downUs = outages.find(({ to_us }) => to_us === null)?.from_us ?? null;
   const begun = summary.episodes.filter((one) => one.seq <= seq);
@@ -42,7 +43,7 @@ export function reportFromSummary(summary: Summary, state: Entities, seq: number
   };
   const isWhole =
     !summary.partial && sum(summary.outages.map((line) => number(line.length_us))) >= summary.downtime_us;
-  const first = summary.lines.find((line) => line.kind === 'leader' && line.seq <= seq);
+  const first = summary.lines.find((line) => ['leader', 'outage'].includes(line.kind) && line.seq <= seq);
   const switched = record(state.get('fault', 'authentication')?.detail).on;
   const figures = {
     measured_from_us: isWhole && first ? first.at_us : null,
@@ -54,7 +55,7 @@ export function reportFromSummary(summary: Summary, state: Entities, seq: number
     accepted_forgeries: count('accepted_forgeries'),
     rejected_messages: sum([...state.kind('node').values()].map(({ refused }) => number(refused))),
   };
-  return { figures, isLowerBound, episodes, outages };
+  return { figures, isLowerBound, isFromSummary: true, episodes, outages };
 }
 
 /** Return the time up to which the cluster state may have dropped outages or episodes, or -1. */

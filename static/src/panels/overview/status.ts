@@ -102,24 +102,28 @@ function electionProgress(state: Entities, nowUs: number): string {
     : ui('overview-timers-running');
 }
 
-const published = (state: Entities) => state.kind('problem') as ReadonlyMap<string, Partial<ProblemEntity>>;
+type Published = ReadonlyMap<string, Partial<ProblemEntity>>;
 
-/** Return the active faults: those with a consequence first, and then the latest. Entries of 1.4.0 lack their causes. */
-function faultRows(state: Entities, { failures, nowUs }: NodeFailures): Problem[] {
+/** Return the problems in the entries, unless they belong to another report. */
+const publishedWith = (state: Entities, { figures, isFromSummary }: Report): Published | undefined =>
+  hasReport(state) && figures && !isFromSummary ? state.kind('problem') : undefined;
+
+/** Return the active faults: those with a consequence first, and then the latest. Only published ones have causes. */
+function faultRows(state: Entities, { failures, nowUs }: NodeFailures, published?: Published): Problem[] {
   const noteOn = (nodes: readonly string[]): string => {
     if (nodes.some((node) => state.get('node', node)?.role === 'api' && !isUp(state, node)))
       return ui('overview-api-down');
     const own = failures.filter(({ node }) => nodes.includes(node));
     return own[0] ? failureSentence(own.find(({ deadline }) => deadline) ?? own[0], nowUs) : '';
   };
-  if (!hasReport(state))
+  if (published === undefined)
     return activeFaults(state).map(({ key, title, nodes, end }) => ({
       key,
       title,
       note: noteOn(nodes),
       repairs: [{ name: 'heal', commands: [end] }],
     }));
-  return [...published(state)]
+  return [...published]
     .flatMap(([key, { kind = 'episode', affected = [], details = {}, repairs = [], cause = null }]) => {
       if (kind === 'episode') return [];
       const title =
@@ -138,14 +142,15 @@ function retryText(state: Entities, { kind, reason, affected }: Episode, nowUs: 
 }
 
 function problemsOf(state: Entities, report: Report, nowUs: number, compute: NodeFailures): Problem[] {
+  const published = publishedWith(state, report);
   const [{ status }, line, faults] = [
     healthOf(state),
     statusLine(state, report, nowUs),
-    faultRows(state, compute),
+    faultRows(state, compute, published),
   ];
   const rows = currentEpisodes(report, nowUs).map((episode): Problem => {
     const key = String(episode.number);
-    const own = published(state).get(key);
+    const own = published?.get(key);
     const cause = own?.cause ?? episode.cause;
     const fault = faults.find((one) => cause && one.cause?.seq === cause.seq);
     const note = retryText(state, episode, nowUs) || (fault?.note ?? '');

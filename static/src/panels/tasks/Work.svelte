@@ -12,7 +12,7 @@ a column of the stage or, if `brief`, a few lines below the nodes.
   import { deleteItems, offers, work } from './menus';
   import IdleServices from './IdleServices.svelte';
   import Scale from './Scale.svelte';
-  import { workloadFacts } from './workload_facts';
+  import { withErrors, workloadFacts } from './workload_facts';
   import WorkloadButton from './WorkloadButton.svelte';
   import { at, memoizeByKinds } from '../../model/state';
   import { isOpenJob, objectOf, WATCHED } from '../../model/workloads';
@@ -26,10 +26,14 @@ a column of the stage or, if `brief`, a few lines below the nodes.
   const app = useApp();
   const throttle = new Throttle(app, 250);
   const factsOf = memoizeByKinds(
-    [...WATCHED, 'Pod', 'Service', 'node', 'unavailable', 'not-serving', 'episode', 'traffic'],
+    [...WATCHED, 'Pod', 'Service', 'node', 'unavailable', 'not-serving', 'traffic'],
     (state) => workloadFacts(state, brief ? 2 : servicesOf(state, 0).length > 0 ? 3 : LISTED_MAX),
   );
-  const { listed, total, notes } = $derived((void throttle.stamp, factsOf(app.timeline.state)));
+  const { listed, total, notes } = $derived.by(() => {
+    void throttle.stamp;
+    const facts = factsOf(app.timeline.state);
+    return { ...facts, listed: facts.listed.map((one) => withErrors(one, app.report.atCursor)) };
+  });
   const results = $derived.by(() => {
     void [throttle.stamp, app.historyLoaded];
     const { state, landmarks, cursorSeq } = app.timeline;

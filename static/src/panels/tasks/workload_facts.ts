@@ -1,7 +1,7 @@
 /** What the stage says about workloads and Services: wanted and ready pods, rollouts, autoscalers and disruption budgets. Pure. */
 import { formatMessage, ui } from '../../i18n';
 import { podsOf } from '../../model/objects';
-import { isOngoing, reportOf } from '../../model/report';
+import { isOngoing, type Report } from '../../model/report';
 import { isServing } from '../../model/serving';
 import { at, list, memoizeByKinds, record, text, type Entities } from '../../model/state';
 import {
@@ -71,11 +71,8 @@ function summaryOf(state: Entities, { kind, key, ready, desired, summary }: Work
 export function factsOf(state: Entities, workload: Workload): WorkloadFacts {
   const { id, desired, ready } = workload;
   const serving = podsOfWorkload(state, workload).filter((pod) => isServing(state, pod)).length;
-  const hasError = reportOf(state).episodes.some(
-    (one) => isOngoing(one) && one.severity === 'error' && one.affected.includes(id),
-  );
   if (!workload.scalable && !workload.rollable)
-    return { workload, serving: ready, lines: summaryOf(state, workload), bad: hasError };
+    return { workload, serving: ready, lines: summaryOf(state, workload), bad: false };
   const counts = formatMessage('work', serving < ready ? 'counts-believed' : 'counts', {
     desired,
     ready,
@@ -86,11 +83,16 @@ export function factsOf(state: Entities, workload: Workload): WorkloadFacts {
     serving,
     lines: [counts, rolloutText(state, workload), utilisation(state, workload)].filter(Boolean),
     bad:
-      isStalled(workload) ||
-      serving < Math.min(ready, desired) ||
-      state.get('unavailable', id) !== undefined ||
-      hasError,
+      isStalled(workload) || serving < Math.min(ready, desired) || state.get('unavailable', id) !== undefined,
   };
+}
+
+/** Mark a workload as bad if an ongoing error affects it. */
+export function withErrors(facts: WorkloadFacts, { episodes }: Report): WorkloadFacts {
+  const hasError = episodes.some(
+    (one) => isOngoing(one) && one.severity === 'error' && one.affected.includes(facts.workload.id),
+  );
+  return hasError ? { ...facts, bad: true } : facts;
 }
 
 /** Return the Services that have a selector. `selects` takes the key of a pod or workload, and the pod or its template. */
