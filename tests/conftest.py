@@ -119,8 +119,8 @@ def other_hash_seed() -> None:
 
 @pytest.fixture(scope="session", autouse=True)
 def strict_messages() -> None:
-    """Make a missing message argument an error in servers and commands too, as `filterwarnings` does in this process."""
-    os.environ["PYTHONWARNINGS"] = "error:Missing message argument"
+    """Make Synod's own warnings errors in servers and commands too, as `filterwarnings` does in this process."""
+    os.environ["PYTHONWARNINGS"] = "error:Missing message argument,error:The report has stopped"
 
 
 @pytest.fixture(scope="session", autouse=True)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence
 from datetime import UTC, datetime, timedelta
+from itertools import islice
 from secrets import token_bytes
 from typing import Any
 
@@ -15,11 +16,14 @@ from app.history.finished_log import store_log
 from app.history.lineage import EXPIRES, GONE, IS_TALK, delete_rows, mark_deleted, segments, share_prefix
 from app.history.models import Chunk, Command, Keyframe, Replay, Run, RunTalk, Snapshot
 from app.history.ownership import creator
+from app.history.reader import Reader
 from app.history.recorder import RunRecorder
 from app.history.retention import Retention
 from app.history.signing import KEY_BYTES, SnapshotSigner
 from app.orchestration.api.secrets import Sealed, seal_all
 from app.teaching.recordings.log import RunLog
+from app.vocabulary.base import ClusterState
+from app.vocabulary.state import fold
 
 
 class StoredRun(msgspec.Struct, frozen=True):
@@ -357,6 +361,21 @@ class Archive:
                 )
                 if row.digest
             }
+
+    def state(self, run: str, seq: int, compute: Callable[[Callable[[], Any]], Any]) -> ClusterState:
+        """Return the recorded cluster state after an entry. compute: calls a long computation."""
+        reader = Reader(self.database)
+        keyframe = reader.starting_keyframe(run, seq)
+        wires = list(islice(reader.wire_entries(run, keyframe.seq + 1), max(0, seq - keyframe.seq)))
+
+        def folded() -> ClusterState:
+            state: ClusterState = msgspec.msgpack.decode(keyframe.view)
+            for wire in wires:
+                fold(state, msgspec.msgpack.decode(wire)[4])
+            return state
+
+        state: ClusterState = compute(folded)
+        return state
 
     def snapshot_seqs(self, run: str) -> list[int]:
         """Return the entries after which the run, or an ancestor before the fork, has a snapshot."""

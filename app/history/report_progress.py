@@ -93,7 +93,7 @@ class Progress:
             yield
 
     def _add(self, entries: list[Entry]) -> None:
-        self.reporter.read(entries[max(0, self.kept_seq - self.last_seq) :])
+        self.reporter.read_or_stop(entries[max(0, self.kept_seq - self.last_seq) :])
         for table in self.tables:
             table.read(entries)
         self.last_seq, self.last_us = entries[-1].seq, max(self.last_us, entries[-1].at_us)
@@ -155,7 +155,7 @@ class RangeProgress(Progress):
                 return False
             self._from_seq, self.reporter.keeps_history = self.last_seq + 1, True
             self.reporter.begin_range(max(self._from_us, self.last_us))
-            self.reporter.context.partial = self.last_seq >= 0 and self.last_us >= self._from_us
+            self.reporter.context.partial |= self.last_seq >= 0 and self.last_us >= self._from_us
         if not all(budget.checkpoint() for _ in self.read(budget, self._to_us)):
             return False
         self.add_violations(self._from_seq)

@@ -24,6 +24,7 @@ class Frames:
         self._last_s = -1.0
         self._last_sent: tuple[Any, ...] = ()
         self._keyframe: Keyframe | None = None
+        self._continues_from_seq = 0
 
     def extend(self, wires: list[bytes]) -> None:
         """Buffer entries for the next frame."""
@@ -32,6 +33,10 @@ class Frames:
     def drop(self) -> None:
         """Discard the buffered entries, which viewers already have from before a rebuild."""
         self._pending.clear()
+
+    def require_keyframes(self) -> None:
+        """Let no viewer catch up from the entries so far, because it may have read another state from them."""
+        self._continues_from_seq = self._run_state.tail.head_seq + 1
 
     def due(self, now_s: float, interval_s: float) -> bool:
         """Return whether `interval_s` has passed since this last returned True."""
@@ -80,7 +85,7 @@ class Frames:
 
     def catch_up(self, after_seq: int | None, digest: str | None) -> Frame | None:
         """Return the entries after `after_seq` if they are in the tail and the viewer's digest matches, else None."""
-        if after_seq is None or digest is None or after_seq < 0:
+        if after_seq is None or digest is None or after_seq < self._continues_from_seq:
             return None
         tail = self._run_state.tail
         if self._run_state.digest_at(after_seq) != digest:

@@ -487,6 +487,7 @@ class LiveRun:
             if isinstance(self._journal, UpgradeJournal):
                 self._journal = self._journal.commit()
                 self._monitor.record_to(self._journal)
+            self._replace_outdated_report()
             self._flush()
             self._responses = rebuild.finish(self._journal) or self._responses
             self.stored = self._archive.get(self.run) or self.stored
@@ -496,6 +497,13 @@ class LiveRun:
             self.pace.rebase(self.run_state.world.now_us, self._clock())
             self.frames.make_due()
         return True
+
+    def _replace_outdated_report(self) -> None:
+        """New entries carry only the report's changes, which must not be applied to that of another version."""
+        if self._stored_seq >= 0:
+            recorded = self._archive.state(self.run, self._stored_seq, self.lane.compute)
+            if self.run_state.world.replace_report(recorded):
+                self.frames.require_keyframes()
 
     def _run(self, until_us: int) -> None:
         world, run_state, feed = self.run_state.world, self.run_state, self._feed

@@ -79,6 +79,8 @@ class World(Protocol):
 
     def view(self) -> ClusterState: ...
 
+    def replace_report(self, recorded: ClusterState) -> bool: ...
+
     def next_at_us(self) -> int | None: ...
 
     def fault_context(self) -> FaultContext: ...
@@ -321,6 +323,10 @@ class Archive(Protocol):
 
     def digests(self, run: str) -> dict[int, str]:
         """Return the recorded digests by seq."""
+        ...
+
+    def state(self, run: str, seq: int, compute: Callable[[Callable[[], Any]], Any]) -> ClusterState:
+        """Return the recorded cluster state after an entry."""
         ...
 
     def snapshot(self, run: str) -> bytes | None:

@@ -37,7 +37,7 @@ from app.world.plugin_protocols import event_types
 from app.world.programs import Programs, composite_state
 from app.world.registry import parts_of
 from app.world.report.detectors import DETECTORS
-from app.world.report.publisher import Publisher
+from app.world.report.publisher import Publisher, is_current
 from app.world.report.reporter import Reporter
 from app.world.scenario import Scenario
 from app.world.services.protocol import SetRequests
@@ -269,11 +269,7 @@ class World:
 
     def _drain_entries(self) -> list[Entry]:
         if not self._host.terse:
-            try:
-                self.reporter.read(self._host.entries)
-            except Exception as error:
-                if self.failure is None:
-                    self._fail(error)
+            self.reporter.read_or_stop(self._host.entries)
         entries, self._host.entries = self._host.entries, []
         return entries
 
@@ -296,6 +292,13 @@ class World:
             state["run"]["run"]["commands"] = self._command_count
         state["run"]["run"].update(self._display_facts())
         return state
+
+    def replace_report(self, recorded: ClusterState) -> bool:
+        """If a recorded state's report is of another version, attach the whole current one to the next entry."""
+        if self.reporter.publisher is None or is_current(recorded):
+            return False
+        self.reporter.publisher.replace(recorded)
+        return True
 
     def _display_facts(self) -> Fields:
         """Return the fields of the run's entity that are not logged."""

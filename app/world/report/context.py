@@ -41,6 +41,7 @@ class Context(Struct):
     signals: notifications from one detector to the others, which receive them like events.
     due_us: when the first detector is to be woken.
     resubscribe: the result of a detector's `listens_to` has changed.
+    error: the internal error at which the report has stopped, or "".
     balancer: the last that started, or None in service model 1.
     """
 
@@ -53,6 +54,7 @@ class Context(Struct):
     first_outage_us: int | None = None
     led_before_us: int = 0
     partial: bool = False
+    error: str = ""
     lines: Lines = field(default_factory=Lines)
     downtime: Downtime = field(default_factory=Downtime)
     episodes: Episodes = field(default_factory=Episodes)

@@ -16,15 +16,30 @@ from app.world.report.problems import Problems
 INTERVAL_US = 500 * MS
 """An episode's start and end are published at once. Its growing cost is published at most this often."""
 _FIGURES = ("version", "measured_from_us", "downtime_us", "down_since_us", "authentication")
+_KINDS = ("figures", "episode", "problem", "outage", "not-serving", "backends", "unavailable")
 _COUNTS = ("stale_reads", "overwritten_writes", "accepted_forgeries", "rejected_messages")
 
 
+def is_current(state: ClusterState) -> bool:
+    """Return whether a cluster state has a report of the current version."""
+    return bool(state.get("figures", {}).get("run", {}).get("version") == VERSION)
+
+
+def _removals(state: ClusterState) -> Changes:
+    removals: Changes = [(kind, key, None) for kind in _KINDS for key in state.get(kind, ())]
+    return [*removals, ("tally", "service", None)]
+
+
 class Publisher:
-    """state: all that has been published. due_us: when the postponed changes are published."""
+    """state: all that has been published. due_us: when the postponed changes are published.
+
+    replacement: changes to attach to the next entry, before any others.
+    """
 
     def __init__(self) -> None:
         self.state: ClusterState = {}
         self.due_us = NEVER
+        self.replacement: Changes = []
         self._postponed: dict[int, Episode] = {}
         self._ended: dict[int, None] = {}
         self._figures: tuple[object, ...] = ()
@@ -34,6 +49,17 @@ class Publisher:
     def view(self) -> Changes:
         """Return the changes that create all published entities."""
         return [(kind, key, fields) for kind, some in self.state.items() for key, fields in some.items()]
+
+    def replace(self, recorded: ClusterState) -> None:
+        """Publish the whole report again, in place of the one in a state that another version has recorded."""
+        self.replacement = [
+            *_removals(recorded),
+            *((kind, key, dict(one or {})) for kind, key, one in self.view()),
+        ]
+
+    def withdraw(self) -> Changes:
+        """Return the changes that remove the report, even if `changes` has raised an error."""
+        return [*_removals(self.state), *(change for change in self._changes if change[2] is None)]
 
     def changes(self, context: Context) -> Changes:
         """Return what has changed since the last call."""

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import traceback
+import warnings
 from collections import Counter
 from collections.abc import Callable, Iterable, Sequence
 from copy import deepcopy
@@ -69,6 +71,8 @@ class Reporter:
     def read(self, entries: list[Entry]) -> None:
         """Read the next entries."""
         context, handlers, messages = self.context, self._handlers, 0
+        if self.publisher and self.publisher.replacement and entries:
+            entries[0], self.publisher.replacement = _annotated(entries[0], self.publisher.replacement), []
         for index, entry in enumerate(entries):
             kind = type(entry.event)
             if kind is MessageSent:
@@ -82,10 +86,26 @@ class Reporter:
                 handler(context, entry.event)
             has_news = context.signals or context.shown or context.lines.changed or context.episodes.changed
             if (is_due or has_news or context.resubscribe or kind.LANDMARK) and (changes := self._settle()):
-                annotations = (*getattr(entry, "annotations", ()), *changes)
-                entries[index] = AnnotatedEntry(entry.seq, entry.at_us, entry.cause, entry.event, annotations)
+                entries[index] = _annotated(entry, changes)
         if messages:
             context.count("messages", messages)
+
+    def read_or_stop(self, entries: list[Entry]) -> None:
+        """Like `read`, but after an internal error, warn and report the rest of the log as unknown."""
+        context = self.context
+        if context.error:
+            return
+        try:
+            self.read(entries)
+        except Exception as error:
+            warnings.warn(f"The report has stopped:\n{traceback.format_exc()}", RuntimeWarning, stacklevel=2)
+            context.partial, context.error = True, f"{type(error).__name__}: {error}"
+            self._end_episodes(context.now_us)
+            context.lines.add(context.seq, context.now_us, "unknown", "stopped", {"error": context.error})
+            self._collect()
+            if self.publisher:
+                index = max(0, context.seq - entries[0].seq)
+                entries[index], self.publisher = _annotated(entries[index], self.publisher.withdraw()), None
 
     def add_verdict(self, verdict: Verdict, at_us: int) -> None:
         """Report the first violation of each check. The checkers are independent of the report."""
@@ -106,7 +126,7 @@ class Reporter:
         context, episodes = self.context, self.context.episodes
         context.from_us, context.led_before_us = from_us, context.responses.led_us(from_us)
         context.counts, context.latencies, context.violated, context.lines.totals = {}, {}, [], {}
-        context.partial = False
+        context.partial = bool(context.error)
         for totals in context.services.values():
             totals.update(sent=0, ok=0, failed=0, retried=0, reasons={})
         for episode in [*episodes.open.values(), *(episode for _, episode in episodes.recent.values())]:
@@ -122,10 +142,9 @@ class Reporter:
     def skip_to(self, seq: int, at_us: int, state: ClusterState, known_us: int) -> None:
         """Continue from a keyframe, because retention has removed the entries since `known_us`."""
         context = self.context
-        for key in list(context.episodes.open):
-            kind, _, subject = key.partition(" ")
-            context.end(kind, subject, known_us)
-        context.seq, context.now_us, context.cause, context.partial = seq, at_us, None, True
+        self._end_episodes(known_us)
+        context.seq, context.now_us, context.cause = seq, at_us, None
+        context.partial, context.error = True, ""
         context.lines.add(seq, at_us, "unknown", "trimmed", {"length_us": at_us - known_us})
         context.responses = Responses(context.responses.timeout_us)
         context.causes, context.inventory, context.resubscribe = Causes(), Inventory(), True
@@ -145,6 +164,11 @@ class Reporter:
                 listed.append(episode)
         listed.sort(key=lambda episode: (episode.from_us, episode.number))
         return Report(VERSION, context.from_us, now_us, context.partial, figures_of(context, now_us), listed)
+
+    def _end_episodes(self, at_us: int) -> None:
+        for key in list(self.context.episodes.open):
+            kind, _, subject = key.partition(" ")
+            self.context.end(kind, subject, at_us)
 
     def _subscribe(self) -> None:
         self._handlers.clear()
@@ -173,8 +197,17 @@ class Reporter:
         if self.publisher:
             changes = self.publisher.changes(context)
             context.due_us = min(context.due_us, self.publisher.due_us)
+        self._collect()
+        return changes
+
+    def _collect(self) -> None:
+        context = self.context
         if self.keeps_history:
             self.lines |= context.lines.changed
             self.episodes |= context.episodes.changed
         context.signals, context.shown, context.lines.changed, context.episodes.changed = [], [], {}, {}
-        return changes
+
+
+def _annotated(entry: Entry, changes: Changes) -> Entry:
+    annotations = (*getattr(entry, "annotations", ()), *changes)
+    return AnnotatedEntry(entry.seq, entry.at_us, entry.cause, entry.event, annotations)

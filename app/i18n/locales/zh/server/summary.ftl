@@ -17,6 +17,7 @@ summary-tasks-rerun = 任务重新运行（共 { $count } 次）
 summary-pods-evicted = Pod 被驱逐（共 { $count } 个）
 summary-pods-preempted = Pod 被抢占（共 { $count } 个）
 summary-violation = 违反规则{ OPTIONAL($assumption, before: "（超出故障模型：", after: "）") }：{ $what }
+summary-stopped = 报告发生内部错误，此后的情况未知：{ $error }
 summary-trimmed = 此前 { $length_us } 的情况未知：事件未保留
 summary-downtime = 不可用时长
 summary-range = 从 { $from_us } 到 { $to_us }{ $partial ->
