@@ -10,17 +10,15 @@ import shutil
 import sqlite3
 from contextlib import closing
 from pathlib import Path
-from typing import Any
 
 from msgspec import Struct
-from sqlalchemy import Engine, event
+
+from app.history.checkpoints import EXCLUDED_FILES
 
 TEMPLATE = Path(__file__).with_name("empty.sqlite")
 """An empty database, which `synod site` adds to the bundle. It spares a first visit the migrations."""
 PAGE_BYTES = 4096
 LOG_HEADER_BYTES, FRAME_HEADER_BYTES = 32, 24
-_watched: set[Path] = set()
-"""The listener below sees every connection of the process, and must leave other databases alone."""
 
 
 class Changes(Struct):
@@ -28,14 +26,6 @@ class Changes(Struct):
 
     pages: list[tuple[int, bytes]]
     count: int
-
-
-def _keep_log(connection: Any, _record: Any) -> None:
-    """An automatic checkpoint would empty the log before its frames were read."""
-    if isinstance(connection, sqlite3.Connection):
-        file = connection.execute("PRAGMA database_list").fetchone()[2]
-        if Path(file) in _watched:
-            connection.execute("PRAGMA wal_autocheckpoint=0")
 
 
 class ChangedPages:
@@ -48,9 +38,7 @@ class ChangedPages:
             if TEMPLATE.exists():
                 shutil.copyfile(TEMPLATE, file)
             self._changed.update(range(1, 2 + (self._count() if file.exists() else 0)))
-        _watched.add(file.resolve())
-        if not event.contains(Engine, "connect", _keep_log):
-            event.listen(Engine, "connect", _keep_log)
+        EXCLUDED_FILES.add(file.resolve())  # A checkpoint would empty the log before its frames were read.
 
     def take(self) -> Changes | None:
         """Return the changes since the last call, which end at a commit, or None if there are none yet."""

@@ -6,6 +6,7 @@ table `run` alone, so the work continues after a crash.
 
 from __future__ import annotations
 
+import logging
 import threading
 from collections.abc import Callable, Iterator
 from typing import Any
@@ -16,6 +17,7 @@ from app.history import models
 from app.history.database import BATCH_BYTES, Database, DatabaseUnavailableError, query_timeout
 from app.history.lineage import IS_DELETED, LOG_ROWS, size_of, unused_ranges
 from app.history.models import Chunk, Command, Episode, Keyframe, Landmark, Run, Snapshot, Verdict
+from app.i18n import translate
 
 BATCH_BYTES_MIN = 16_000
 DISK_BYTES_PER_BYTE = 8
@@ -46,6 +48,8 @@ class Cleanup:
 
     def resume(self) -> None:
         """Continue what an earlier server may have left."""
+        if not self._database.can_shrink():
+            logging.getLogger(__name__).warning("%s", translate("error-database-no-vacuum"))
         with self._database.reading() as connection:
             self._pending += connection.scalars(select(Run.run).where(IS_DELETED | (Run.first_seq > 0)))
         if self._pending or self._database.free_pages():

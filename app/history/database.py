@@ -21,6 +21,7 @@ from sqlalchemy.exc import DataError, IntegrityError, InterfaceError, Programmin
 
 from app.environment.extras import install_command
 from app.environment.greenlets import is_module_patched
+from app.history.checkpoints import WAL_BYTES_KEPT, Checkpointer, Wait
 from app.history.files import FileWatcher, create_private, file_of, restrict_to_owner
 from app.history.upgrade import IncompatibleDatabaseError, upgrade
 from app.i18n import translate, translate_code, without_full_stop
@@ -47,8 +48,6 @@ INCREMENTAL_VACUUM = 2
 PAGE_BYTES = 4_096
 BATCH_BYTES = 1_000_000
 """How much is deleted or released at a time, which takes a few milliseconds."""
-WAL_BYTES_KEPT = 5_000_000
-"""SQLite's write-ahead log is cut back to this size. The space that it keeps helps to delete a run on a full disk."""
 QUERY_TIMEOUT_S = 5.0
 TRANSIENT_ERRORS = ("is locked", "is busy", "starting up", "shutting down", "lock timeout")
 REQUEST_RETRY_S = 15.0
@@ -100,6 +99,11 @@ class Database:
         event.listen(self.durable, "begin", lambda _connection: self.check_ownership())
         path = file_of(url)
         self._files = None if path is None else FileWatcher(path)
+        self._checkpointer: Checkpointer | None = None
+        if path is not None and self._files is not None:
+            self._checkpointer = Checkpointer(path, self._files, _lock_timeout_s())
+            self._checkpointer.attach(self.durable)
+            self._checkpointer.attach(self.relaxed)
         self.guard: Callable[[], None] = lambda: None
         self._failure = "", -math.inf
         """The message and the time of the last failure, unless a durable write has succeeded since."""
@@ -196,29 +200,35 @@ class Database:
         with self._sqlite() as driver:
             return int(driver.execute("PRAGMA freelist_count").fetchone()[0])
 
+    def can_shrink(self) -> bool:
+        """Return False for a SQLite file without incremental `auto_vacuum`, such as one restored from a SQL dump."""
+        if self._files is None:
+            return True
+        with self._sqlite() as driver:
+            return bool(driver.execute("PRAGMA auto_vacuum").fetchone()[0] == INCREMENTAL_VACUUM)
+
     def shrink(self, bytes_max: int = BATCH_BYTES) -> bool:
         """Release some of the space of deleted rows, and return whether there was any.
 
         The file shrinks at the next checkpoint. PostgreSQL's autovacuum does this automatically.
         """
-        if not (before := self.free_pages()):
+        if self._checkpointer is None or not (before := self.free_pages()):
             return False
         with self._sqlite() as driver:
+            self._checkpointer.wait_until_idle()
             # `execute` would run only one step of the pragma, which frees a single page.
             driver.executescript(f"PRAGMA incremental_vacuum({bytes_max // PAGE_BYTES})")
         return self.free_pages() < before
 
-    def checkpoint(self, wait: Callable[[Callable[[], Any]], Any] = lambda work: work()) -> None:
-        """Move SQLite's write-ahead log into the main file, so that later writes reuse the log's space.
+    def checkpoint(self, wait: Wait = lambda work: work()) -> bool:
+        """Move SQLite's write-ahead log into the main file. Return False if a reader holds back part of it.
 
-        wait: calls the part that waits for the disk. Other connections can read and write meanwhile.
+        wait: calls the part that waits for the disk. Meanwhile, other connections can read, and writers wait.
         """
-        if self._files is None:
-            return
-        with self._sqlite() as driver:
-            # A browser turns checkpoints off, because it must read the log first.
-            if driver.execute("PRAGMA wal_autocheckpoint").fetchone()[0]:
-                wait(lambda: driver.execute("PRAGMA wal_checkpoint(PASSIVE)").fetchall())
+        try:
+            return self._checkpointer is None or self._checkpointer.run(wait)
+        except sqlite3.OperationalError as error:
+            raise _unavailable(error) from error
 
     @contextmanager
     def _sqlite(self) -> Iterator[Any]:
@@ -351,6 +361,10 @@ def _not_in(url: URL, defaults: dict[str, Any]) -> dict[str, Any]:
     return {name: value for name, value in defaults.items() if name not in url.query}
 
 
+def _lock_timeout_s() -> float:
+    return LOCK_TIMEOUT_S if is_module_patched("select") else THREADED_LOCK_TIMEOUT_S
+
+
 def _sqlite_engine(url: str, durable: bool) -> Engine:
     parsed = make_url(url)
     if parsed.database and parsed.database != ":memory:":
@@ -360,8 +374,7 @@ def _sqlite_engine(url: str, durable: bool) -> Engine:
             raise DatabaseError(
                 translate("error-database-folder", path=parsed.database, problem=error.strerror)
             ) from error
-    timeout_s = LOCK_TIMEOUT_S if is_module_patched("select") else THREADED_LOCK_TIMEOUT_S
-    arguments = {**_not_in(parsed, {"timeout": timeout_s}), "check_same_thread": False}
+    arguments = {**_not_in(parsed, {"timeout": _lock_timeout_s()}), "check_same_thread": False}
     engine = create_engine(parsed, connect_args=arguments)
 
     if (path := file_of(url)) is not None:

@@ -40,12 +40,13 @@ def test_command_is_saved_before_it_is_acknowledged(worker):
     assert worker.stored_file() == worker.file.read_bytes()
 
 
-def test_other_databases_keep_their_automatic_checkpoints(tmp_path):
+def test_only_the_watched_database_is_never_checkpointed(tmp_path):
     ChangedPages(tmp_path / "watched.sqlite")
-    for name, pages in {"watched": 0, "other": 1000}.items():
-        database = Database(f"sqlite:///{tmp_path / name}.sqlite")
-        with database.relaxed.connect() as connection:
-            assert connection.exec_driver_sql("PRAGMA wal_autocheckpoint").scalar() == pages
+    for name, count in {"watched": 0, "other": 1}.items():
+        database, checkpoints = Database(f"sqlite:///{tmp_path / name}.sqlite"), []
+        database.upgrade()
+        database.checkpoint(lambda work, seen=checkpoints: seen.append(work) or work())
+        assert len(checkpoints) == count
         database.dispose()
 
 

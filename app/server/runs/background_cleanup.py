@@ -21,7 +21,7 @@ class BackgroundCleanup:
 
     def __init__(self, runs: RunControl) -> None:
         self._runs = runs
-        self._is_wanted = False
+        self._is_wanted, self._due_s = False, 0.0
         self._running, self._stepping = threading.Lock(), threading.Lock()
 
     def request(self) -> None:
@@ -40,14 +40,14 @@ class BackgroundCleanup:
             pass
 
     def _work(self) -> Task[None]:
-        self._is_wanted, due_s = False, 0.0
+        self._is_wanted, self._due_s = False, 0.0
         while self._runs.ready:
             yield ()
             try:
-                if time.monotonic() >= due_s and not self._step():
+                if time.monotonic() >= self._due_s and not self._step():
                     break
             except DatabaseUnavailableError:
-                due_s = time.monotonic() + RETRY_S
+                self._due_s = time.monotonic() + RETRY_S
             except Exception:
                 logging.getLogger(__name__).exception("Deleted runs could not be removed")
                 break
@@ -60,5 +60,8 @@ class BackgroundCleanup:
                 return False
             # On a full disk, a checkpoint may succeed only after some rows are gone.
             with suppress(DatabaseUnavailableError):
-                self._runs.database.checkpoint(call_in_thread)
+                if not self._runs.database.checkpoint(call_in_thread):
+                    # Until the reader has finished, every batch would only make the log grow.
+                    self._due_s = time.monotonic() + RETRY_S
+                    return True
             return self._runs.archive.cleanup.step()

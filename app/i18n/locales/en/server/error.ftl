@@ -212,6 +212,7 @@ error-database-folder = Cannot create the directory for the database { $path } (
 error-database-unavailable = The database is not responding: { $problem }.
 
 error-database-disk-full = The disk of the database { $path } is full.
+error-database-no-vacuum = The SQLite file will not shrink when runs are deleted, because auto_vacuum is off, as after a restore from a SQL dump. Stop Synod, and run this in a SQL client: PRAGMA auto_vacuum=INCREMENTAL; VACUUM;
 error-database-deleted = was deleted
 error-database-replaced = was replaced
 error-database-file = The database file { $path } { $what }. Restore it, or restart Synod.

@@ -224,6 +224,7 @@ error-database-folder = 无法为数据库 { $path } 创建目录（{ $problem }
 error-database-unavailable = 数据库没有响应：{ $problem }。
 
 error-database-disk-full = 数据库 { $path } 所在的磁盘已满。
+error-database-no-vacuum = auto_vacuum 已关闭（从 SQL 转储恢复后会这样），删除运行后 SQLite 文件不会缩小。请停止 Synod，然后在 SQL 客户端中执行：PRAGMA auto_vacuum=INCREMENTAL; VACUUM;
 error-database-deleted = 已被删除
 error-database-replaced = 已被替换
 error-database-file = 数据库文件 { $path } { $what }。请恢复该文件，或重启 Synod。
