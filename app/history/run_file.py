@@ -63,6 +63,7 @@ class RunFile(Struct, frozen=True, omit_defaults=True):
     """The contents of a run file.
 
     synod: the format version.
+    kind: "run" or "talk". Files of 1.5.0 and earlier do not state it; see `holds_only_talk`.
     run, name: the run's ID and its scenario's name.
     until_us: the end of the run. behaviour: the simulation version (`core_version`).
     digests: the log's digest at sampled entries, always including the last.
@@ -83,12 +84,21 @@ class RunFile(Struct, frozen=True, omit_defaults=True):
     digests: Annotated[dict[_Count, str], Meta(min_length=1, max_length=10 * DIGEST_SAMPLES_MAX)]
     commands: list[TimedCommand]
     scenario: dict[str, Any]
+    kind: str = ""
     cursor_us: Annotated[int, Meta(ge=0, le=UNTIL_US_MAX)] | None = None
     run_name: Annotated[str, Meta(max_length=100, pattern=r"^[^\x00-\x1f\x7f]*\Z")] = ""
     omitted_secrets: tuple[str, ...] = ()
     clock: tuple[_Anchor, ...] = ()
     talk: dict[str, Any] | None = None
     fingerprints: dict[_Count, dict[str, str]] = {}
+
+
+def holds_only_talk(file: RunFile, talk_end_us: int) -> bool:
+    """Return whether a file with a talk is that talk's recording, and not a run that has one."""
+    if file.kind in ("run", "talk"):
+        return file.kind == "talk"
+    # 1.4.0 saved only runs, and no fingerprints. 1.5.0 ended a talk's file at its last step.
+    return bool(file.fingerprints) and file.until_us <= talk_end_us
 
 
 def sample_digests(digests: dict[int, str]) -> dict[int, str]:

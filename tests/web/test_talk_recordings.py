@@ -242,3 +242,29 @@ def test_what_if_shortens_the_quiet_time_before_a_recording(api: Server) -> None
     assert api.runs.stored(run).first_seq > 0
     one, other = api(f"POST /runs/{run}/repeat", settings={"replicas": 3})["runs"]
     assert api(f"GET /runs/{one}/comparison/{other}")["until_us"] < 60 * SECOND
+
+
+@pytest.mark.parametrize(
+    ("saved", "omitted", "is_talk"),
+    [
+        pytest.param("run", (), False, id="run"),
+        pytest.param("run", ("kind", "fingerprints"), False, id="run of 1.4.0"),
+        pytest.param("talk", ("fingerprints",), True, id="talk"),
+        pytest.param("talk", ("kind",), True, id="talk of 1.5.0"),
+    ],
+)
+@pytest.mark.sweep
+def test_file_that_ends_at_its_last_step_opens_as_what_was_saved(
+    api: Server, saved: str, omitted: tuple[str, ...], is_talk: bool
+) -> None:
+    source = api.source(1)
+    api(f"PUT /runs/{source}/name", name="Lecture")
+    recording = api(f"PUT /runs/{source}/talk", revision=0, talk=talk_at(1))["recording"]
+    file = api(f"GET /runs/{source if saved == 'run' else recording}/file")
+    assert (file["kind"], file["until_us"]) == (saved, SECOND + 1)
+    opened = api("POST /files", file=json.dumps({key: file[key] for key in file if key not in omitted}))
+    run, talk = opened["run"], api(f"GET /runs/{opened['run']}/talk")
+    assert (talk["talk"]["title"], talk["recording"] == run) == ("Zebra", is_talk)
+    assert (opened["state"], opened["name"]) == (("stored", "") if is_talk else ("live", "Lecture"))
+    result = api(f"POST /runs/{run}/commands", id="a", command={"type": "kill-node", "node": "s1"})
+    assert ("refused" in result) == is_talk

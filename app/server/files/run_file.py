@@ -14,7 +14,16 @@ from app.history.archive import Archive, StoredCommand, StoredRun
 from app.history.clock_anchors import ClockAnchors
 from app.history.fingerprints import step_fingerprints
 from app.history.reader import Reader
-from app.history.run_file import FORMAT, RunFile, RunFileError, TimedCommand, encode, read, sample_digests
+from app.history.run_file import (
+    FORMAT,
+    RunFile,
+    RunFileError,
+    TimedCommand,
+    encode,
+    holds_only_talk,
+    read,
+    sample_digests,
+)
 from app.history.talks import Talks
 from app.i18n import translate
 from app.runs.acceptance import version_number
@@ -81,6 +90,7 @@ def save(
         digests=sample_digests(digests),
         commands=[_timed(item, outcomes.get(item.n, Outcome())) for item in commands],
         scenario=msgspec.json.decode(stored.scenario_text),
+        kind="talk" if talk and _is_recording(stored) else "run",
         cursor_us=cursor_us,
         run_name=stored.name,
         omitted_secrets=call_in_thread(lambda: omitted_secrets(commands)),
@@ -91,11 +101,15 @@ def save(
     return SavedRun(call_in_thread(lambda: encode(file)), file.omitted_secrets)
 
 
+def _is_recording(stored: StoredRun) -> bool:
+    return is_talk(stored.origin) or bool(script_of(stored.origin))
+
+
 def _extent(
     archive: Archive, reader: Reader, stored: StoredRun, talk: Talk | None
 ) -> tuple[int, int, dict[int, str]]:
     """Return a file's last entry, its end and its digests. A talk ends at its last step, and a run with its log."""
-    if is_talk(stored.origin) or script_of(stored.origin):
+    if _is_recording(stored):
         until_us = talk.end_us if talk else stored.reached_us
         last_seq = reader.seq_at(stored.run, until_us - 1)
         if last_seq >= 0:
@@ -151,13 +165,13 @@ def _talk_of(file: RunFile) -> Talk | None:
 
 
 def _origin_of(file: RunFile, talk: Talk | None, text: str) -> Origin:
-    """A file that ends at its last step is a talk. A longer one is a run, from which its talk is then made."""
+    """Return the origin of the new run. The talk in a run's file gets a recording of its own afterwards."""
     fields: dict[str, str | int] = {"run": file.run, "behaviour": file.behaviour}
     if talk:
         fields["file"] = parse_in_thread(
             lambda: blake2b(text.encode(), digest_size=16).hexdigest(), len(text)
         )
-    return Origin("talk" if talk and file.until_us <= talk.end_us else "file", fields)
+    return Origin("talk" if talk and holds_only_talk(file, talk.end_us) else "file", fields)
 
 
 def _outcomes_of(file: RunFile) -> dict[int, Outcome]:
