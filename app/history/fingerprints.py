@@ -16,7 +16,6 @@ from msgspec.structs import replace
 from app.formats.talk import Talk
 from app.history.reader import Reader
 from app.vocabulary.base import ClusterState, Fields
-from app.vocabulary.state import fold
 
 Fingerprints = Mapping[int, Mapping[str, str]]
 """The time of a step -> part -> hash."""
@@ -60,20 +59,11 @@ def _pod(pod: Fields) -> list[Any]:
 
 def step_fingerprints(reader: Reader, run: str, talk: Talk) -> dict[int, dict[str, str]]:
     """Return the fingerprints of the steps whose events a run has."""
-    found, budget, seq = {}, reader.throttle.begin(), -1
-    state: ClusterState = {}
+    found, budget, cursor = {}, reader.throttle.begin(), None
     for at_us in sorted({step.at_us for step in talk.steps}):
-        keyframe = reader.starting_keyframe(run, at_us=at_us)
-        if keyframe.at_us > at_us:
-            continue
-        if keyframe.seq > seq:
-            state, seq = msgspec.msgpack.decode(keyframe.view), keyframe.seq
-        for entry in map(msgspec.msgpack.decode, reader.wire_entries(run, seq + 1, budget)):
-            if entry[1] > at_us:
-                break
-            seq = entry[0]
-            fold(state, entry[4])
-        found[at_us] = fingerprint(state)
+        cursor = reader.cursor(run, at_us=at_us, budget=budget, previous=cursor)
+        if cursor.at_us <= at_us:
+            found[at_us] = fingerprint(cursor.state)
         budget.checkpoint()
     return found
 

@@ -5,7 +5,6 @@ Its reporter's state is unusable. A new reporter takes its totals from the store
 
 from __future__ import annotations
 
-from itertools import islice
 from typing import Any
 
 import msgspec
@@ -15,7 +14,6 @@ from app.history import models
 from app.history.batching import QueryBudget
 from app.history.reader import Reader
 from app.history.summary_rows import episode_from, line_from
-from app.vocabulary.state import fold
 from app.world.report.context import Context
 from app.world.report.latencies import Latencies
 from app.world.report.reporter import Reporter
@@ -50,13 +48,11 @@ def continue_summary(reporter: Reporter, reader: Reader, summary: Any, budget: Q
         _continue_lines(connection, reporter, summary.run, summary.last_us)
         _continue_episodes(connection, reporter, summary.run, seq, summary.last_us)
     context.partial = True
-    keyframe = reader.starting_keyframe(summary.run, seq)
-    if keyframe.seq > seq:
+    cursor = reader.cursor(summary.run, seq, budget=budget)
+    if cursor.seq > seq:
         return  # The next update skips to this keyframe.
-    state, counts = msgspec.msgpack.decode(keyframe.view), dict(context.counts)
-    for wire in islice(reader.wire_entries(summary.run, keyframe.seq + 1, budget), seq - keyframe.seq):
-        fold(state, msgspec.msgpack.decode(wire)[4])
-    reporter.skip_to(seq, summary.last_us, state, summary.last_us)
+    counts = dict(context.counts)
+    reporter.skip_to(seq, summary.last_us, cursor.state, summary.last_us)
     # No entry was skipped, and the current leader is already listed and counted.
     context.counts |= counts
     reporter.lines = {

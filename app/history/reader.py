@@ -8,11 +8,12 @@ from typing import Any
 import msgspec
 from sqlalchemy import func, select
 
-from app.formats.chunks import filter_entries, unpack_view
+from app.formats.chunks import KEYFRAME_ENTRIES, filter_entries, unpack_view
 from app.history.batching import QueryBudget, QueryThrottle
 from app.history.database import Database
 from app.history.lineage import MAX_SEQ, first_seq_of, segment_of, segments
 from app.history.models import Chunk, Keyframe, Landmark, Run, Verdict
+from app.vocabulary.cursor import StateCursor
 
 _WIRE = msgspec.msgpack.Decoder(list[Any])
 CHUNKS_PER_QUERY = 4
@@ -204,6 +205,27 @@ class Reader:
                 for segment in segments(connection, run)
             ]
         return next((self.keyframe(run, candidate) for candidate in oldest if candidate is not None), EMPTY)
+
+    def cursor(
+        self,
+        run: str,
+        seq: int | None = None,
+        at_us: int | None = None,
+        budget: QueryBudget | None = None,
+        previous: StateCursor | None = None,
+    ) -> StateCursor:
+        """Return the state after an entry, or after all entries up to a time. By default, that is the latest state.
+
+        If the run does not have that moment, the cursor is at the nearest one: compare its `seq` or `at_us`.
+        previous: a cursor of the same run, which is advanced instead if that is quicker.
+        """
+        if previous and seq is not None and 0 <= seq - previous.seq < KEYFRAME_ENTRIES:
+            return previous.advance(seq)
+        start = self.starting_keyframe(run, seq, at_us)
+        if previous and at_us is not None and start.seq <= previous.seq and previous.at_us <= at_us:
+            return previous.advance(seq, at_us)
+        wires = self.wire_entries(run, start.seq + 1, budget)
+        return StateCursor(start.view, wires, start.seq, start.at_us).advance(seq, at_us)
 
     def landmarks(
         self,

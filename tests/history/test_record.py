@@ -10,15 +10,15 @@ import msgspec
 import pytest
 from alembic.autogenerate import compare_metadata
 from alembic.migration import MigrationContext
-from sqlalchemy import func, select, update
+from sqlalchemy import func, insert, select, update
 
 from app.checking.verdict import Verdict
 from app.experiments.replay_jobs import replay_wire_entries as execute_again
-from app.formats.chunks import pack, unpack
+from app.formats.chunks import pack, pack_view, unpack
 from app.history.archive import Archive
 from app.history.batching import QueryThrottle
 from app.history.database import Database, DatabaseError
-from app.history.models import Base, Chunk, Keyframe, Snapshot
+from app.history.models import Base, Chunk, Keyframe, Run, Snapshot
 from app.history.reader import EntryFilter, Reader
 from app.history.thinning import RECENT, SNAPSHOTS_MAX
 from app.history.verification import block_digests, compare, first_block_that_differs
@@ -425,3 +425,24 @@ def test_unusable_database_gives_a_one_line_error(url: str, expected: str, close
         use()
     assert "secret" not in str(raised.value)
     assert "\n" not in str(raised.value)
+
+
+def test_cursor_gives_the_state_at_an_entry_or_a_time(archive: Archive, reader: Reader) -> None:
+    """Entry n sets x to n at n // 2 microseconds. There are keyframes after the entries 1 and 5."""
+    archive.create("r", "classroom", "{}", 1, "core")
+    wires = [msgspec.msgpack.encode([n, n // 2, None, ["e"], [["key", "x", {"n": n}]]]) for n in range(8)]
+    chunk = dict(zip(("first_us", "last_us", "data"), pack(wires), strict=True))
+    with archive.database.writing() as connection:
+        connection.execute(insert(Chunk), chunk | {"run": "r", "first_seq": 0, "last_seq": 7, "digest": ""})
+        for n in (1, 5):
+            row = {"run": "r", "seq": n, "at_us": n // 2, "digest": ""}
+            connection.execute(insert(Keyframe), row | {"data": pack_view({"key": {"x": {"n": n}}})})
+    cursor = reader.cursor("r", at_us=-1)
+    assert (cursor.seq, cursor.state) == (-1, {})
+    for seq, at_us, n in [(0, None, 0), (None, 1, 3), (4, None, 4), (2, None, 2), (None, 9, 7), (None, 0, 1)]:
+        cursor = reader.cursor("r", seq, at_us, previous=cursor)
+        assert (cursor.seq, cursor.at_us, cursor.state) == (n, n // 2, {"key": {"x": {"n": n}}})
+    assert [entry.seq for entry in reader.cursor("r", at_us=2).remaining()] == [6, 7]
+    with archive.database.writing() as connection:
+        connection.execute(update(Run).values(first_seq=5))
+    assert (reader.cursor("r", 2).seq, reader.cursor("r", at_us=1).at_us) == (5, 2)

@@ -32,10 +32,10 @@ def entries() -> list[Any]:
 
 
 def time_range(from_s: int, to_s: int) -> RunSegment:
-    """Build a time range as the database returns it, starting at an earlier keyframe."""
+    """Build a time range as the database returns it."""
     known = {"playing": False, "speed": 1.0, "true_speed": 0.0, "head_seq": len(entries()) - 1}
     about = ABOUT | known | {"now_us": to_s * S}
-    state, seq = state_before((from_s - 1) * S)
+    state, seq = state_before(from_s * S)
     until = [entry for entry in entries()[seq + 1 :] if entry[1] <= to_s * S]
     return RunSegment(about, state, seq, from_s * S, until)
 

@@ -9,6 +9,7 @@ from app.formats.talk import parse_talk
 from app.i18n.language import use_locale
 from app.teaching.drafts import story
 from app.teaching.drafts.steps import CAPTION_CHARS
+from app.vocabulary.cursor import StateCursor
 from app.world.wire import encode_entry
 from tests.support.careless_run import BAD_ROLLOUT, WEB, careless_run, failing_job
 from tests.support.repetition import kill, leader, scripted
@@ -38,7 +39,7 @@ def drafted(run):
     actions_us = [line["at_us"] for line in summary["lines"] if line["kind"] == "action"]
     from_us = story.story_start_us(actions_us, summary["to_us"])
     draft = story.draft_talk(
-        summary, lambda _: ({}, map(msgspec.msgpack.decode, wires)), from_us, summary["to_us"]
+        summary, lambda at_us: StateCursor(None, wires).advance(at_us=at_us), from_us, summary["to_us"]
     )
     parse_talk(msgspec.to_builtins(draft.talk), summary["to_us"])
     assert all(0 < len(step.caption) <= CAPTION_CHARS for step in draft.talk.steps)

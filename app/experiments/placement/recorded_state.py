@@ -16,21 +16,12 @@ from app.orchestration.scheduler.profile import Nominator
 from app.orchestration.scheduler.snapshot import Snapshot
 from app.orchestration.scheduler.storage import STORAGE_KINDS
 from app.vocabulary.base import ClusterState
-from app.vocabulary.state import fold
-
-_WIRE = msgspec.msgpack.Decoder(list[Any])
+from app.vocabulary.cursor import StateCursor
 
 
 def state_at(view: bytes, wires: Iterable[bytes]) -> ClusterState:
-    """Return a keyframe's cluster state with the following wire entries applied.
-
-    view: the keyframe, a full cluster state in MessagePack.
-    wires: encoded `[seq, at_us, cause, event, changes]` entries. Only the changes are used.
-    """
-    state: ClusterState = msgspec.msgpack.decode(view)
-    for wire in wires:
-        fold(state, _WIRE.decode(wire)[4])
-    return state
+    """Return a keyframe's cluster state after these entries, for a process that has no database."""
+    return StateCursor(view, wires).advance().state
 
 
 class Cluster(Struct, frozen=True):

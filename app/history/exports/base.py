@@ -22,7 +22,7 @@ class RunSegment(Struct, frozen=True):
     """A time range of a run, with everything needed to play it in a standalone page.
 
     metadata: the run's metadata.
-    state: the cluster state after entry `seq`, which precedes the start of the range, `from_us`.
+    state: the cluster state after entry `seq`, which is the last before the start of the range, `from_us`.
     entries: the following wire entries, up to the end of the range.
     """
 

@@ -11,13 +11,11 @@ import zlib
 from base64 import b64encode
 from collections.abc import Iterable, Iterator
 from html import escape
-from itertools import chain
 from pathlib import Path
 
 import msgspec
 
 from app.history.exports.base import RunSegment
-from app.vocabulary.state import fold
 
 SCRIPT = Path(__file__).parents[3] / "static" / "dist" / "alone" / "page.js"
 POLICY = "default-src 'none'; script-src 'unsafe-inline'; style-src 'unsafe-inline'; font-src data:; img-src data: blob:"
@@ -71,16 +69,9 @@ def _caption_language(segment: RunSegment) -> str:
 def _encode_segment(segment: RunSegment) -> Iterator[bytes]:
     """Yield the metadata, the initial cluster state and each entry as MessagePack."""
     encode = msgspec.msgpack.Encoder().encode
-    entries, seq = iter(segment.entries), segment.seq
-    for entry in entries:
-        if entry[1] >= segment.from_us:
-            entries = chain([entry], entries)
-            break
-        fold(segment.state, entry[4])
-        seq = entry[0]
     yield encode(segment.metadata)
-    yield encode({"seq": seq, "at_us": segment.from_us, "digest": "", "view": segment.state})
-    yield from map(encode, entries)
+    yield encode({"seq": segment.seq, "at_us": segment.from_us, "digest": "", "view": segment.state})
+    yield from map(encode, segment.entries)
 
 
 def _gzip_base64(parts: Iterable[bytes]) -> Iterator[str]:

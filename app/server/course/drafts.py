@@ -2,13 +2,10 @@
 
 from __future__ import annotations
 
-import msgspec
-
 from app.server.common.errors import RunNotReadyError
-from app.server.common.offload import convert_in_thread
 from app.server.control import RunControl
-from app.teaching.drafts.story import Draft, Entries, draft_talk, story_start_us
-from app.vocabulary.base import ClusterState
+from app.teaching.drafts.story import Draft, draft_talk, story_start_us
+from app.vocabulary.cursor import StateCursor
 
 
 def draft_from(runs: RunControl, run: str, until_us: int | None) -> Draft:
@@ -25,10 +22,8 @@ def draft_from(runs: RunControl, run: str, until_us: int | None) -> Draft:
     if not summary["complete"]:
         raise RunNotReadyError(run)
 
-    def log(at_us: int) -> tuple[ClusterState, Entries]:
-        keyframe = reader.starting_keyframe(run, at_us=at_us - 1)
-        state = convert_in_thread(lambda: msgspec.msgpack.decode(keyframe.view), len(keyframe.view))
-        return state, map(msgspec.msgpack.decode, reader.wire_entries(run, keyframe.seq + 1, budget))
+    def log(at_us: int) -> StateCursor:
+        return reader.cursor(run, at_us=at_us, budget=budget)
 
     draft = draft_talk(summary, log, from_us, end_us)
     draft.shortened |= any(at_us < from_us for at_us in actions_us)

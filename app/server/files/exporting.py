@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from itertools import takewhile
 
 import msgspec
 
@@ -64,11 +65,10 @@ def _segment(
     """Return a time range, with the steps of the talk that are in it."""
     run, end_us = stored.run, max(stored.head_us, talk.end_us if talk else 0)
     from_us, until_us = min(from_us, stored.head_us), end_us if to_us is None else min(to_us, end_us)
-    keyframe = reader.starting_keyframe(run, at_us=from_us - 1)
-    entries = (
-        entry
-        for entry in reader.entries_between(run, keyframe.at_us, to_us, budget)
-        if keyframe.seq < entry[0] <= stored.head_seq
+    cursor = reader.cursor(run, stored.head_seq, from_us - 1, budget)
+    entries = takewhile(
+        lambda entry: entry.seq <= stored.head_seq and (to_us is None or entry.at_us <= to_us),
+        cursor.remaining(),
     )
     metadata = run_metadata(stored) | {"head_seq": stored.head_seq, "now_us": until_us}
     metadata |= {"state": "stored", "playing": False, "speed": 1.0, "true_speed": 0.0}
@@ -84,7 +84,6 @@ def _segment(
         metadata["answers"][f"/runs/{run}/talk"] = {
             "revision": 0,
             "talk": in_range,
-            "trimmed": steps[0].at_us < keyframe.at_us,
+            "trimmed": steps[0].at_us < cursor.at_us,
         }
-    from_us = max(from_us, keyframe.at_us)
-    return RunSegment(metadata, msgspec.msgpack.decode(keyframe.view), keyframe.seq, from_us, entries)
+    return RunSegment(metadata, cursor.state, cursor.seq, max(from_us, cursor.at_us), entries)

@@ -11,7 +11,6 @@ from typing import TypeVar
 
 import msgspec
 
-from app.experiments.placement.recorded_state import state_at
 from app.history.archive import StoredRun
 from app.history.clock_anchors import Anchor, ClockAnchors
 from app.kubeapi.cache import ObjectCache
@@ -220,10 +219,7 @@ class Kubernetes:
         if known is not None:
             return known
         reader, commands = self.runs.reader, self.runs.archive.commands(stored.run)
-        keyframe = reader.keyframe(stored.run)
-        state = state_at(
-            keyframe.view, reader.wire_entries(stored.run, keyframe.seq + 1, reader.throttle.begin())
-        )
+        state = reader.cursor(stored.run, budget=reader.throttle.begin()).state
         restore_documents(state, [item.command for item in commands])
         secrets = SecretValues(Sealed(item.command, item.secrets) for item in commands)
         cache = call_in_thread(partial(ObjectCache, state, Clock(self._anchors(stored))))

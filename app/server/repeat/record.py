@@ -3,21 +3,16 @@
 from __future__ import annotations
 
 from functools import cached_property
-from itertools import islice
-
-import msgspec
 
 from app.experiments.repeat.interpret import Recorded, interpret
 from app.experiments.repeat.plan import COMMANDS_MAX, Plain, Plan, RepeatError
-from app.formats.chunks import KEYFRAME_ENTRIES
 from app.runs.preconditions import adapt
 from app.server.common.errors import RunNotReadyError
-from app.server.common.offload import convert_in_thread
 from app.server.common.scripts import stored_outcomes
 from app.server.control import RunControl
 from app.vocabulary.base import ClusterState
+from app.vocabulary.cursor import StateCursor
 from app.vocabulary.ids import SECOND
-from app.vocabulary.state import fold
 
 
 class Record:
@@ -37,8 +32,7 @@ class Record:
         self.entries_per_s: float = stored.head_seq * SECOND / max(now_us, 10 * SECOND)
         self.is_current = stored.core_version == runs.engine.core_version
         self._budget = runs.reader.throttle.begin()
-        self._state: ClusterState = {}
-        self._next_seq = -KEYFRAME_ENTRIES
+        self._cursor: StateCursor | None = None
 
     @cached_property
     def plan(self) -> Plan:
@@ -69,23 +63,15 @@ class Record:
         return times
 
     def state_at(self, at_us: int) -> ClusterState | None:
-        """Return the cluster state at a time, or None if retention has removed it."""
-        entry = next(self._runs.reader.entries_between(self.stored.run, at_us, budget=self._budget), None)
-        seq = self.stored.head_seq + 1 if entry is None else entry[0]
-        return self._state_before(seq) if seq > self.stored.first_seq else None
+        """Return the cluster state just before a time, or None if the run does not have it."""
+        cursor = self._seek(None, at_us - 1)
+        return cursor.state if cursor.seq < 0 or cursor.at_us < at_us else None
 
     def _state_before(self, seq: int) -> ClusterState | None:
-        reader, run = self._runs.reader, self.stored.run
+        cursor = self._seek(seq - 1, None)
+        return cursor.state if cursor.seq < seq else None
+
+    def _seek(self, seq: int | None, at_us: int | None) -> StateCursor:
         self._budget.checkpoint()
-        if not 0 <= seq - self._next_seq < KEYFRAME_ENTRIES:
-            keyframe = reader.keyframe(run, seq - 1)
-            if keyframe.seq + 1 < self.stored.first_seq:
-                return None
-            self._state = convert_in_thread(lambda: msgspec.msgpack.decode(keyframe.view), len(keyframe.view))
-            self._next_seq = keyframe.seq + 1
-        for wire in islice(
-            reader.wire_entries(run, self._next_seq, self._budget), max(0, seq - self._next_seq)
-        ):
-            fold(self._state, msgspec.msgpack.decode(wire)[4])
-        self._next_seq = seq
-        return self._state
+        self._cursor = self._runs.reader.cursor(self.stored.run, seq, at_us, self._budget, self._cursor)
+        return self._cursor

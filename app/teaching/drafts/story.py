@@ -3,9 +3,8 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Callable, Iterator, Sequence
-from itertools import chain, takewhile
-from typing import Any
+from collections.abc import Callable, Sequence
+from itertools import takewhile
 
 from msgspec import Struct
 from msgspec.structs import replace
@@ -17,8 +16,8 @@ from app.teaching.drafts.narration import describe_state, episode_facts, is_nota
 from app.teaching.drafts.outcomes import Outcomes, configuration_of, is_single_decree, nodes_of
 from app.teaching.drafts.steps import group_facts, step_of
 from app.vocabulary.base import ClusterState
+from app.vocabulary.cursor import StateCursor
 from app.vocabulary.ids import SECOND
-from app.vocabulary.state import fold
 from app.world.report.text import cost_texts
 
 QUIET_US, ACTIONS_MAX = 600 * SECOND, 30
@@ -36,9 +35,8 @@ _TITLES = (
     "task-rerun",
 )
 
-Entries = Iterator[Sequence[Any]]
-Log = Callable[[int], tuple[ClusterState, Entries]]
-"""Returns a state from before a time, and the wire entries after that state."""
+Log = Callable[[int], StateCursor]
+"""Returns a new cursor at a time."""
 
 
 class Draft(Struct):
@@ -81,7 +79,7 @@ def draft_talk(summary: Plain, log: Log, from_us: int, until_us: int) -> Draft:
     def framing(at_us: int, texts: list[str]) -> list[list[Fact]]:
         return group_facts(Fact(at_us, text, common_emphasis(facts)) for text in texts)
 
-    before, after = _seek(log, from_us)[0], _seek(log, end_us)[0]
+    before, after = log(from_us).state, log(end_us).state
     opening = [*_introduction(before, facts), *_condition(before, outcomes, episodes, from_us)]
     closing = [*_leader(after, facts), *_condition(after, outcomes, episodes, end_us)]
     if is_cut:
@@ -96,23 +94,13 @@ def draft_talk(summary: Plain, log: Log, from_us: int, until_us: int) -> Draft:
     return Draft(talk, is_cut)
 
 
-def _seek(log: Log, at_us: int) -> tuple[ClusterState, Entries]:
-    """Return the state at a time, and the later entries."""
-    state, entries = log(at_us)
-    for entry in entries:
-        if entry[1] > at_us:
-            return state, chain([entry], entries)
-        fold(state, entry[4])
-    return state, entries
-
-
 def _read(log: Log, from_us: int, to_us: int) -> tuple[Outcomes, int]:
     """Return the outcomes, and the time up to which they are complete."""
-    state, entries = _seek(log, from_us) if from_us else log(0)
-    outcomes = Outcomes(state)
-    for count, entry in enumerate(takewhile(lambda one: one[1] <= to_us, entries)):
+    cursor = log(from_us or -1)
+    outcomes = Outcomes(cursor.state)
+    for count, entry in enumerate(takewhile(lambda one: one.at_us <= to_us, cursor.remaining())):
         if count == ENTRIES_MAX:
-            return outcomes, max(from_us, entry[1] - 1)
+            return outcomes, max(from_us, entry.at_us - 1)
         outcomes.read(entry)
     return outcomes, to_us
 
