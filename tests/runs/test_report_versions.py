@@ -96,7 +96,7 @@ def test_error_in_the_report_does_not_end_the_run(monkeypatch, owner, name):
     state = {}
     for entry in run.entries:
         fold(state, entry.changes())
-    assert published(state) == published(run.picture) == dict.fromkeys(KINDS, {})
+    assert published(state) == published(run.picture) == {kind: {} for kind in KINDS}
 
 
 def test_error_in_the_report_fails_a_test_that_does_not_expect_it(monkeypatch):
