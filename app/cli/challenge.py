@@ -55,7 +55,14 @@ def _score(file: str) -> bool:
     if attempt is None:
         raise CliError(translate("cli-not-an-attempt", file=file))
     replays = Replays(1)
-    result = score(attempt.challenge, commands, saved.until_us, attempt.modified, replays)
+    result = score(
+        attempt.challenge,
+        commands,
+        saved.until_us,
+        attempt.modified,
+        replays,
+        ignores_api_server=attempt.ignores_api_server,
+    )
     if failure := replays.failure():
         raise SimulationFailedError(failure)
     click.echo(

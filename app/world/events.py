@@ -1,4 +1,4 @@
-"""Cluster-wide counters, emitted by the observer."""
+"""Cluster-wide counters and states, emitted by the observer."""
 
 from __future__ import annotations
 
@@ -56,4 +56,30 @@ class ControlPlaneResumed(Event, frozen=True, tag="control-plane-resumed"):
     node: NodeId
 
 
-EVENTS: tuple[type[Event], ...] = (OperationsTallied, LeadershipTallied, ControlPlaneResumed)
+class KubernetesStopped(Event, frozen=True, tag="kubernetes-stopped"):
+    """The API server `node` is down or paused. Pods keep running, but controllers and kubelets can write nothing."""
+
+    LANDMARK = True
+    node: NodeId
+
+    def changes(self) -> Changes:
+        return [("tally", "kubernetes", {"stopped_by": self.node})]
+
+
+class KubernetesResumed(Event, frozen=True, tag="kubernetes-resumed"):
+    """The API server `node` runs again. The controllers catch up, and every node gets a new grace period."""
+
+    LANDMARK = True
+    node: NodeId
+
+    def changes(self) -> Changes:
+        return [("tally", "kubernetes", None)]
+
+
+EVENTS: tuple[type[Event], ...] = (
+    OperationsTallied,
+    LeadershipTallied,
+    ControlPlaneResumed,
+    KubernetesStopped,
+    KubernetesResumed,
+)

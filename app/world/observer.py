@@ -21,6 +21,7 @@ from app.consensus.log_events import LeaderReady
 from app.consensus.state import SessionTable
 from app.orchestration.api.application import steps_of
 from app.orchestration.api.writes import response_event, write_operation
+from app.orchestration.control_plane.api_availability import ApiAvailability
 from app.orchestration.manifests.node import machine_of
 from app.orchestration.objects.meta import entity_fields, key_of
 from app.orchestration.objects.node import Node
@@ -41,6 +42,7 @@ from app.vocabulary.ids import ZERO, NodeId
 from app.vocabulary.replicated import Completion, Outcome, Request
 from app.vocabulary.state import fold
 from app.world import commits, fleet, task_numbers
+from app.world.api_watch import ApiWatch
 from app.world.events import LeadershipTallied, OperationsTallied
 from app.world.host import Host
 from app.world.registry import EVENTS
@@ -54,6 +56,7 @@ _AFFECT_LEADERSHIP = _TRACKED | {event for spec in PROTOCOLS.values() for event 
 _STOP_OR_RESUME = frozenset(
     EVENTS[tag] for tag in ("node-killed", "node-paused", "node-resumed", "machine-removed")
 )
+_LIFECYCLE = _STOP_OR_RESUME | {EVENTS["node-restarted"]}
 _WATCHED: frozenset[type[Event]] = _AFFECT_LEADERSHIP | {
     ValueChosen,
     OperationInvoked,
@@ -94,7 +97,7 @@ class Observer:
 
     watched = _WATCHED
 
-    def __init__(self, state: SessionTable, scenario: Scenario) -> None:
+    def __init__(self, state: SessionTable, scenario: Scenario, api: ApiAvailability) -> None:
         self.state = state
         self.applied = 0
         self.configurations = scenario.configurations()
@@ -104,6 +107,7 @@ class Observer:
         self._task_numbers = task_numbers.TaskNumbers()
         self._commits = commits.Commits()
         self.traffic = Traffic(self.objects, self.effective_leader, scenario)
+        self._api_watch = ApiWatch(scenario, api)
         self._leaders_linger = getattr(scenario.consensus, "check_quorum", None) is False
         self._newest = ZERO  # The highest ballot that has had a ready leader, if leaders linger.
         self._tracker = StateTracker()
@@ -194,6 +198,8 @@ class Observer:
             elif self._leaders_linger and type(event) is LeaderReady:
                 self._newest = max(self._newest, event.ballot)
             self.pending_seq = seq
+            if type(event) in _LIFECYCLE:
+                self._api_watch.on_lifecycle(host, seq)
 
     def settle(self, host: Host) -> None:
         """Update the leadership at the end of an instant. Until then, a resumed leader may still step down."""
@@ -238,6 +244,7 @@ class Observer:
         for tally in (self.operations, self.leadership):
             if tally is not None:
                 fold(tallies, tally.changes())
+        fold(tallies, self._api_watch.view())
         entries = keys.entries.items()
         key_entities = {
             key: {"value": value, "version": version, "slot": slot} for key, (value, version, slot) in entries

@@ -11,6 +11,7 @@ from app.consensus.state import SessionTable
 from app.orchestration.api.server import ApiServer
 from app.orchestration.api.task_client import TaskClient
 from app.orchestration.containers.registry import Registry
+from app.orchestration.control_plane.api_availability import ApiAvailability
 from app.orchestration.control_plane.plane import ControlPlane
 from app.orchestration.kubelet import Kubelet
 from app.orchestration.kubelet.capacity import Capacity, capacity_of
@@ -65,6 +66,7 @@ class Programs:
     added_machines: the nodes added during the run, with their resources.
     steps: shared by the replicas' stores and the observer's.
     registry: the image registry, shared by the kubelets.
+    api: whether the API server runs, shared by the storage nodes.
     """
 
     def __init__(self, scenario: Scenario) -> None:
@@ -73,6 +75,7 @@ class Programs:
         self.added_machines: dict[NodeId, AddMachine] = {}
         self.steps = Steps()
         self.registry = Registry(scenario.kube.images)
+        self.api = ApiAvailability()
         self.settings = {machine.node: machine for machine in scenario.machines}
         self.recorder = PROTOCOLS[scenario.protocol].parts(scenario.switches).recorder
 
@@ -129,7 +132,7 @@ class Programs:
             process: Process = replica
             return process
         configuration = read_configuration(scenario.scheduler)
-        control = ControlPlane(machine.node, store, scenario.kube, configuration, machine.rng)
+        control = ControlPlane(machine.node, store, scenario.kube, configuration, machine.rng, api=self.api)
         return StorageNode(replica, control)
 
     def _kubelet(self, machine: Machine, now_us: int) -> Kubelet:

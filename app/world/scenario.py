@@ -419,6 +419,7 @@ class Scenario(Struct, frozen=True, forbid_unknown_fields=True):
             "logs_stale",
             "accepts_placeholder",
             "service_model",
+            "needs_api_server",
             "request_us_min",
             "request_us_max",
         ):
@@ -580,6 +581,8 @@ def scenario_from(document: Any) -> Scenario:
         ) from None
     if "service_model" not in document["kube"]:  # It was stored by 1.4.0 or earlier.
         scenario = replace(scenario, kube=replace(scenario.kube, service_model=1))
+    if "needs_api_server" not in document["kube"]:  # It was stored by 1.5.0 or earlier.
+        scenario = replace(scenario, kube=replace(scenario.kube, needs_api_server=None))
     for _, problem in check(scenario):
         raise ScenarioError(translate("error-scenario-invalid", problem=problem))
     return scenario

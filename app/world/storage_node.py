@@ -11,6 +11,7 @@ from typing import Any
 from app.consensus.member import Member
 from app.consensus.protocol import Replica
 from app.orchestration import MESSAGES as KUBE_MESSAGES
+from app.orchestration.control_plane.api_availability import refuse_kubelet_write
 from app.orchestration.control_plane.plane import ControlPlane, is_renewal
 from app.orchestration.protocol.effects import Propose
 from app.vocabulary.base import Command, Message, Moment, Operation
@@ -64,6 +65,12 @@ class StorageNode:
         return self.after_replica(at, self.replica.on_start(at))
 
     def on_message(self, at: Moment, sender: NodeId, message: Message) -> list[Effect]:
+        if (
+            self.control.api.up_seq is None
+            and self.leading
+            and (refusal := refuse_kubelet_write(sender, message))
+        ):
+            return refusal
         if type(message) in _KUBE or (self._renews_leases and self.leading and is_renewal(message)):
             return self.after_replica(
                 at, self._route_proposals(at, self.control.on_message(at, sender, message))
@@ -104,7 +111,7 @@ class StorageNode:
                 self._last_proposal = None
                 # It reads the current store, which already includes the applied slots.
                 control_effects = self.control.on_lead(at, replica.ballot)
-                if replica.ballot == self._stopped_ballot:
+                if replica.ballot == self._stopped_ballot and self.control.api.is_up:
                     control_effects.insert(0, Emit(ControlPlaneResumed(self.control.node)))
             elif was_leading and not is_leading:
                 control_effects = self.control.on_step_down(at)

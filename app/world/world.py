@@ -78,7 +78,7 @@ class World:
                 machines[spec.node].cpu = Cpu(scenario.cpu.message_us, first)
         programs = Programs(scenario)
         observed_state = composite_state(scenario, programs.steps, listened=True)
-        self._observer = Observer(observed_state, scenario)
+        self._observer = Observer(observed_state, scenario, programs.api)
         self._host = Host(Loop(), network, machines, programs, self._observer)
         self._host.rules = scenario.rules(seed)
         self._host.terse = terse

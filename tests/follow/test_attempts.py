@@ -130,8 +130,10 @@ def test_a_task_is_lost_with_the_api_server_unless_a_leader_receives_it(is_isola
     run.wait(delay_s)
     run.do("kill-node", node="api1")
     run.wait(5)
+    run.do("restart-node", node="api1")
     found = codes(run.follow(command=command))
     assert ("submission-lost" in found, "started" in found) == (is_isolated, not is_isolated)
+    assert is_isolated or found.index("kubernetes-resumed") < found.index("queued")
 
 
 def test_retries_to_a_paused_replica_do_not_fill_the_story():

@@ -78,6 +78,25 @@ def return_in_time(run: Run) -> None:
     run.do("resume-node", node="c1")
 
 
+def stop_api_server(after_s: float, pauses_leader: bool = False) -> Script:
+    """Return a script that kills a node, and later the API server for 6 s."""
+
+    def script(run: Run) -> None:
+        leader = run.health.leader
+        kill(run, "c1")
+        run.advance(after_s)
+        kill(run, "api1")
+        run.advance(6)
+        if pauses_leader:
+            run.do("pause-node", node=leader)
+        run.do("restart-node", node="api1")
+        if pauses_leader:
+            run.advance(1.3)
+            run.do("resume-node", node=leader)
+
+    return script
+
+
 SCRIPTS: dict[str, Script] = {
     "crash": lambda run: kill(run, "c1"),
     "pause": lambda run: run.do("pause-node", node="c1"),
@@ -96,6 +115,9 @@ SCRIPTS: dict[str, Script] = {
     "return in time": return_in_time,
     "unlogged leases": lambda run: kill(run, "c1"),
     "unlogged leases and a new leader": kill_leader_during_grace_period,
+    "no API server during the grace period": stop_api_server(0),
+    "no API server during the toleration": stop_api_server(9),
+    "no API server and a paused leader": stop_api_server(0, pauses_leader=True),
 }
 
 

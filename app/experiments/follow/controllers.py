@@ -14,6 +14,14 @@ from app.orchestration.protocol.events import ObjectDeleted, ObjectStored, entit
 from app.vocabulary.base import Entry
 from app.world.world import World
 
+_CLUSTER_CHANGES = (
+    "leader-ready",
+    "disruption-began",
+    "disruption-ended",
+    "kubernetes-stopped",
+    "kubernetes-resumed",
+)
+
 
 class ControllerStory(Story):
     """Begins at the entry `seq`, and compares the stored objects with the goal whenever they change.
@@ -64,7 +72,7 @@ class ControllerStory(Story):
         self.dirty |= isinstance(event, ObjectStored | ObjectDeleted) and event.kind != "Lease"
         self.group.read(event)
         self.read(entry, tag, event)
-        if tag in ("leader-ready", "disruption-began", "disruption-ended"):
+        if tag in _CLUSTER_CHANGES:
             self.describe_event(entry, weight=2)
         elif tag in ("submission-failed", "client-answered") and event.command == self._seq:
             if getattr(event, "status", "failed") == "failed":

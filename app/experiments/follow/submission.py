@@ -28,6 +28,7 @@ from app.vocabulary.base import Entry
 from app.vocabulary.events import CommandTaken, MessageDropped, NodeKilled
 from app.vocabulary.replicated import ClientReply, ClientRequest
 from app.world.dispatch import api_process
+from app.world.events import KubernetesResumed, KubernetesStopped
 from app.world.world import World
 
 SUBMIT, SCHEDULE, RUN, RESULT = range(4)
@@ -67,6 +68,8 @@ class SubmissionStory(Story):
             NodeUnreachable: self._on_cluster_event,
             LeaderReady: self._on_cluster_event,
             LeaderSteppedDown: self._on_cluster_event,
+            KubernetesStopped: self._on_api_server_event,
+            KubernetesResumed: self._on_api_server_event,
         }
 
     def depends_on(self, node: str) -> bool:
@@ -199,6 +202,10 @@ class SubmissionStory(Story):
         self.progress[phase] = Progress(not failure, failure)
         self.settled = self.finished = True
         self.describe(code, phase, node, None, 4, **fields)
+
+    def _on_api_server_event(self, entry: Entry, event: KubernetesStopped | KubernetesResumed) -> None:
+        if self.steps and not self.finished:
+            self.describe_event(entry, event.node, weight=2)
 
     def _on_cluster_event(
         self, entry: Entry, event: NodeUnreachable | LeaderReady | LeaderSteppedDown

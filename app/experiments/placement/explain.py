@@ -65,6 +65,7 @@ def explain(cluster_state: ClusterState, configuration: Any, key: str) -> Plain:
         "profile": pod.spec.scheduler_name,
         "gates": [gate.name for gate in pod.spec.scheduling_gates],
         "message": attempts[-1]["message"] if attempts else _condition(pod) if state == PENDING else "",
+        "stopped_by": cluster_state.get("tally", {}).get("kubernetes", {}).get("stopped_by", ""),
         "attempts": attempts,
         "events": _events(cluster_state, pod),
         "suggestions": _suggestions(cluster_state, profiles, pod) if state in (PENDING, GATED) else [],

@@ -4,6 +4,8 @@ They read the local object store, follow the events of applied operations as inf
 proposing operations that carry the leader's ballot. In-flight writes are tracked until they are applied, so nothing
 is proposed twice, and the scheduler assumes in-flight bindings. All of this state is in memory; a new leader
 rebuilds it from the store.
+
+While the API server is stopped, the control plane only follows the store. Work accumulates until the timer `RESUME`.
 """
 
 from __future__ import annotations
@@ -12,8 +14,9 @@ from collections.abc import Sequence
 
 from msgspec.structs import replace
 
+from app.orchestration.control_plane.api_availability import ApiAvailability
 from app.orchestration.control_plane.memory import LeaderState
-from app.orchestration.control_plane.node_watch import DUE, SILENT
+from app.orchestration.control_plane.node_watch import DUE, SILENT, NodeWatch
 from app.orchestration.control_plane.work_queue import Item
 from app.orchestration.controllers import CONTROLLERS
 from app.orchestration.controllers.base import Controller, ReconcileContext
@@ -39,6 +42,8 @@ from app.vocabulary.replicated import ClientReply, ClientRequest, Outcome, Rando
 
 MONITOR, SCHEDULE, WORK = "cp:monitor", "cp:schedule", "cp:work"
 TIMERS = (MONITOR, SCHEDULE, WORK)
+RESUME = "cp:resume"
+"""The timer that the world sets on a leader when the API server returns."""
 
 Applied = Sequence[tuple[int, Value, Sequence[Outcome]]]
 _OBJECT_OPERATIONS = frozenset(OPERATIONS)
@@ -60,6 +65,7 @@ class ControlPlane:
         configuration: Configuration | None = None,
         rng: RandomSource | None = None,
         controllers: tuple[Controller, ...] = CONTROLLERS,
+        api: ApiAvailability | None = None,
     ) -> None:
         self.node = node
         self.store = store
@@ -69,6 +75,12 @@ class ControlPlane:
         self.controllers = controllers
         self.memory: LeaderState | None = None
         self.last_cause = 0
+        self.api = api or ApiAvailability()
+        self._started_with: int | None = None  # `api.up_seq` when this leader last started or resumed.
+
+    @property
+    def _is_running(self) -> bool:
+        return self.api.is_up and self._started_with == self.api.up_seq
 
     # Calls from the storage node
 
@@ -77,7 +89,18 @@ class ControlPlane:
         memory = self.memory = LeaderState(
             at, ballot, self.store, self.settings, self.configuration, self.rng, self.controllers
         )
+        return self._start(at, memory)
+
+    def _start(self, at: Moment, memory: LeaderState) -> list[Effect]:
+        self._started_with = self.api.up_seq
         return [SetTimer(MONITOR, self.settings.monitor_us), *self._process_pending(at, memory)]
+
+    def _resume(self, at: Moment, memory: LeaderState) -> list[Effect]:
+        """Catch up after the API server's return. No kubelet could report, so grace periods start again."""
+        memory.nodes = NodeWatch(self.store, self.settings, memory.ballot, at)
+        memory.usage.clear()
+        memory.work.enqueue_due(at.now_us, at.cause)
+        return self._start(at, memory)
 
     def on_step_down(self, at: Moment) -> list[Effect]:
         """Stop leading: discard all state."""
@@ -110,6 +133,8 @@ class ControlPlane:
         memory = self.memory
         if memory is None:
             return []
+        if not self._is_running:
+            return self._resume(at, memory) if name == RESUME and self.api.is_up else []
         effects: list[Effect] = []
         if name == MONITOR:
             effects += memory.nodes.monitor(at, memory.writes)
@@ -131,7 +156,7 @@ class ControlPlane:
         """Handle a request from a kubelet or api1. Only the leader replies; senders retry with the next node."""
         memory = self.memory
         self._record_cause(at)
-        if memory is None:
+        if memory is None or not self._is_running:
             return []
         if type(message) is KubeletSync:
             memory.record_usage(message)
@@ -210,6 +235,8 @@ class ControlPlane:
 
     def _process_pending(self, at: Moment, memory: LeaderState) -> list[Effect]:
         """Process all pending work that is ready, and set timers for the rest."""
+        if not self._is_running:
+            return []
         effects: list[Effect] = []
         for name in memory.nodes.dirty:
             for op in memory.nodes.writes_for(at, name):
@@ -274,4 +301,4 @@ class ControlPlane:
         return [Propose(op, because)] if memory.writes.send(op, at.now_us, item) else []
 
 
-__all__ = ["TIMERS", "Applied", "ControlPlane", "is_renewal"]
+__all__ = ["RESUME", "TIMERS", "Applied", "ControlPlane", "is_renewal"]

@@ -77,7 +77,8 @@ class Challenges:
         known = self._latest.get(run)
         if known is None or known[0] != key:
             job = {"challenge": attempt.challenge.id, "commands": commands, "until_us": stored.head_us + 1}
-            known = self._latest[run] = key, self._score_in_slices(**job, modified=attempt.modified)
+            job |= {"modified": attempt.modified, "ignores_api_server": attempt.ignores_api_server}
+            known = self._latest[run] = key, self._score_in_slices(**job)
             if len(self._latest) > CACHED_SCORES_MAX:
                 self._latest.popitem(last=False)
         self.on_score(stored, known[1])

@@ -23,7 +23,7 @@ WORKLOAD_ORIGINS = ("cluster", "trace")
 def restart_run(runs: RunControl, replays: Replays, run: str, replaces: bool = False) -> dict[str, Any]:
     """Create the new run and start playing it. Raises RefusedError, ScenarioError, TooManyRunsError or WorkerError."""
     stored = runs.stored(run)
-    text = stored.scenario_text
+    text = with_api_server_rule(stored.scenario_text)
     origin = msgspec.json.decode(stored.origin, type=Origin) if stored.origin else None
     built_in = stored.scenario.partition(":")[0] in shipped() and SET not in stored.scenario
     built_in = built_in and (origin is None or origin.code != "cluster")
@@ -44,6 +44,15 @@ def restart_run(runs: RunControl, replays: Replays, run: str, replaces: bool = F
     first = to_plain_commands(command for command in commands if command.at_us <= last_us)
     meta = replays.record(stored.scenario, text, stored.seed, first, last_us + 1, origin)
     return runs.set_pace(meta["run"], True, None, None)
+
+
+def with_api_server_rule(text: str) -> str:
+    """Turn `kube.needs_api_server` on in a scenario of 1.5.0 or earlier. A user's `false` stays."""
+    plain = msgspec.json.decode(text)
+    if "kube" not in plain or plain["kube"].get("needs_api_server") is not None:
+        return text
+    plain["kube"]["needs_api_server"] = True
+    return msgspec.json.encode(plain).decode()
 
 
 def reset_run(runs: RunControl, replays: Replays, run: str) -> dict[str, Any]:

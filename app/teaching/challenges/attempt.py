@@ -2,7 +2,7 @@
 
 An attempt names its challenge and simulation version in the `about` field of its scenario. That field does not affect
 the event log, and files, links and branches all carry it. The name is only a claim: scoring always uses the
-challenge's own scenario, seed and setup commands.
+challenge's own scenario, seed and setup commands. An attempt of 1.5.0 or earlier keeps `kube.needs_api_server` off.
 """
 
 from __future__ import annotations
@@ -26,11 +26,15 @@ KEY_READS = (GetKey.__struct_config__.tag, ReadRange.__struct_config__.tag)
 
 
 class Attempt(Struct, frozen=True):
-    """version: the simulation version that it was made with. modified: it does not have the challenge's setup."""
+    """version: the simulation version that it was made with. modified: it does not have the challenge's setup.
+
+    ignores_api_server: see `Challenge.ignoring_api_server`.
+    """
 
     challenge: Challenge
     version: str
     modified: bool = False
+    ignores_api_server: bool = False
 
 
 def attempt_scenario(challenge: Challenge, version: str) -> Scenario:
@@ -47,13 +51,15 @@ def attempt_of(
         version: The simulation version that the run was recorded with.
     """
     label = LABEL_PATTERN.fullmatch(scenario.about)
+    ignores_api_server = scenario.kube.needs_api_server is None
     if label is None or label[1] not in builtin_challenges():
         found = challenge_of(scenario, seed, commands)
-        return None if found is None else Attempt(found, version)
+        return None if found is None else Attempt(found, version, False, ignores_api_server)
     challenge, version = builtin_challenges()[label[1]], label[2]
     # Another simulation version may have had other constants. Its moves are scored on the current ones.
     scenario_fits = version != current_version or _has_scenario(challenge, scenario)
-    return Attempt(challenge, version, not (scenario_fits and _has_setup(challenge, seed, commands)))
+    modified = not (scenario_fits and _has_setup(challenge, seed, commands))
+    return Attempt(challenge, version, modified, ignores_api_server)
 
 
 def challenge_of(scenario: Scenario, seed: int, commands: Sequence[Plain]) -> Challenge | None:
@@ -82,6 +88,8 @@ def _has_scenario(challenge: Challenge, scenario: Scenario) -> bool:
         expected = structs.replace(
             expected, kube=kube, network=structs.replace(expected.network, request_us=())
         )
+    if scenario.kube.needs_api_server is None:
+        expected = structs.replace(expected, kube=structs.replace(expected.kube, needs_api_server=None))
     display_only = {name: getattr(expected, name) for name in ("name", "about", "show_election_timers")}
     return structs.replace(scenario, **display_only) == expected
 

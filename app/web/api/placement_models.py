@@ -97,6 +97,7 @@ class WhyModel(BaseModel):
 
     state: pending, gated (blocked by scheduling gates), unclaimed (no profile matches its schedulerName), bound,
     terminating or finished.
+    stopped_by: the API server, if Kubernetes has stopped because that is down or paused. Otherwise "".
     """
 
     run: str
@@ -110,6 +111,7 @@ class WhyModel(BaseModel):
     profile: str
     gates: list[str]
     message: str
+    stopped_by: str
     sentence: str
     attempts: list[AttemptModel]
     events: list[KubeEventModel]

@@ -46,6 +46,8 @@ export const FIELDS: Record<string, readonly string[]> = {
   'key-deleted': ['key', 'slot', 'client', 'number'],
   'key-written': ['key', 'value', 'version', 'slot', 'client', 'number'],
   'kubelet-started': ['node'],
+  'kubernetes-resumed': ['node'],
+  'kubernetes-stopped': ['node'],
   'leader-believed': ['node', 'leader', 'ballot'],
   'leader-elected': ['node', 'ballot', 'promised_by', 'adopted', 'gaps'],
   'leader-extended': ['node', 'ballot', 'configuration', 'promised_by'],
@@ -174,6 +176,8 @@ export const LANDMARKS: readonly string[] = [
   'handler-failed',
   'job-finished',
   'job-started',
+  'kubernetes-resumed',
+  'kubernetes-stopped',
   'leader-elected',
   'leader-ready',
   'leader-stepped-down',
@@ -564,6 +568,16 @@ export interface KeyWrittenEvent {
 
 /** A kubelet started, with no containers. */
 export interface KubeletStartedEvent {
+  node: string;
+}
+
+/** The API server `node` runs again. The controllers catch up, and every node gets a new grace period. */
+export interface KubernetesResumedEvent {
+  node: string;
+}
+
+/** The API server `node` is down or paused. Pods keep running, but controllers and kubelets can write nothing. */
+export interface KubernetesStoppedEvent {
   node: string;
 }
 
@@ -1409,6 +1423,8 @@ export interface EventFields {
   'key-deleted': KeyDeletedEvent;
   'key-written': KeyWrittenEvent;
   'kubelet-started': KubeletStartedEvent;
+  'kubernetes-resumed': KubernetesResumedEvent;
+  'kubernetes-stopped': KubernetesStoppedEvent;
   'leader-believed': LeaderBelievedEvent;
   'leader-elected': LeaderElectedEvent;
   'leader-extended': LeaderExtendedEvent;

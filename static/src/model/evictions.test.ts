@@ -77,6 +77,19 @@ describe.each<[name: string, node: string, stages: string | RegExp, exact: Stage
   ['return in time', 'c1', 'unnoticed evicting returning', ['unnoticed']],
   ['unlogged leases', 'c1', EVICTED, ['unnoticed', 'evicting']],
   ['unlogged leases and a new leader', 'c1', `unnoticed no-leader ${EVICTED}`, ['evicting']],
+  ['no API server during the grace period', 'c1', `no-api-server ${EVICTED}`, ['unnoticed', 'evicting']],
+  [
+    'no API server during the toleration',
+    'c1',
+    'unnoticed evicting no-api-server evicting evicted',
+    ['evicting'],
+  ],
+  [
+    'no API server and a paused leader',
+    'c1',
+    `no-api-server no-leader ${EVICTED}`,
+    ['unnoticed', 'evicting'],
+  ],
 ])('%s', (name, node, stages, exact) => {
   it.each([true, false])('is predicted (entries in memory: %s)', (inMemory) => {
     const line = runs.find((run) => run.startsWith(`{"name":"${name}"`))!;
@@ -87,15 +100,17 @@ describe.each<[name: string, node: string, stages: string | RegExp, exact: Stage
     const samples = samplesOf(entries, inMemory).filter((sample) => sample.node === node);
     const seen = samples.map(({ stage }) => stage).filter((stage, index, all) => stage !== all[index - 1]);
     expect(seen.join(' ')).toMatch(typeof stages === 'string' ? new RegExp(`^${stages}$`) : stages);
+    const stoppedUs = samples.find(({ stage }) => stage === 'no-api-server')?.nowUs ?? 0;
     const confirmed = new Set<Stage>();
     for (const sample of samples) {
       expect(
         [...failureLines(sample, sample.nowUs), failureSentence(sample, sample.nowUs)].join(),
       ).not.toMatch(/[{}]/);
       const actualUs = decisions.get(sample.stage);
-      // A countdown holds until the next fault. A new leader starts it again.
+      // A countdown holds until the next fault. A new leader, or the return of the API server, starts it again.
       const sameLeader = sample.leader === samples.findLast(({ stage }) => stage === sample.stage)!.leader;
-      if (sample.deadline === undefined || actualUs === undefined || !sameLeader) continue;
+      const isBeforeStop = sample.nowUs < stoppedUs;
+      if (sample.deadline === undefined || actualUs === undefined || !sameLeader || isBeforeStop) continue;
       expect(actualUs).toBeGreaterThanOrEqual(sample.deadline.atUs);
       if (!sample.deadline.exact) continue;
       expect(actualUs - sample.deadline.atUs).toBeLessThan(1_000);

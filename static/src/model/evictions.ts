@@ -8,7 +8,18 @@ import type { Landmark, WireEntry } from '../history/types';
 import { healthOf } from './health';
 import { linksOf } from './health/links';
 import { boundPods, loadOf } from './load';
-import { at, canReach, isUp, list, number, record, text, type Entities, type Fields } from './state';
+import {
+  at,
+  canReach,
+  isKubernetesStopped,
+  isUp,
+  list,
+  number,
+  record,
+  text,
+  type Entities,
+  type Fields,
+} from './state';
 
 export type Stage =
   /** The lease has not expired. The deadline is when the node is marked unreachable. */
@@ -25,6 +36,8 @@ export type Stage =
   | 'returning'
   /** Nothing can commit. */
   | 'no-leader'
+  /** The API server is down or paused. */
+  | 'no-api-server'
   /** Every node is silent, so the control plane suspects itself. */
   | 'all-silent'
   /** Most of a small zone is silent. */
@@ -60,6 +73,7 @@ const UNREACHABLE = 'node.kubernetes.io/unreachable';
 const NO_EXECUTE = 'NoExecute';
 /** A zone is partially disrupted if more than this many nodes, and at least this share, are silent. */
 const DISRUPTION = { nodes: 2, share: 0.55 };
+const PAUSE_TAGS = ['node-paused', 'node-resumed'];
 const SECOND_US = 1_000_000;
 
 const setting = (state: Entities, name: string): number =>
@@ -86,6 +100,17 @@ function tolerationUs(pod: Fields | undefined): number {
   return matching.length === 0 ? 0 : Math.max(0, Math.min(...seconds)) * SECOND_US;
 }
 
+/** Return when a leader's controllers last resumed after a stop of the API server, or 0. A paused leader does so late. */
+function controllersResumedUs({ landmarks, cursorSeq }: History, leader: string): number {
+  const returned = landmarks.findLast(({ seq, tag }) => seq <= cursorSeq && tag === 'kubernetes-resumed');
+  if (returned === undefined) return 0;
+  const next = landmarks.find(
+    ({ seq, tag, fields }) =>
+      seq > returned.seq && seq <= cursorSeq && fields.node === leader && PAUSE_TAGS.includes(tag),
+  );
+  return next?.tag === 'node-resumed' ? next.atUs : returned.atUs;
+}
+
 /** When each version of a lease was committed. State objects are replaced, never mutated. */
 const commitTimes = new WeakMap<Fields, number>();
 
@@ -109,11 +134,12 @@ class Lifecycle {
       ({ tag, fields }) =>
         (tag === 'leader-ready' || tag === 'control-plane-resumed') && fields.node === leader,
     );
+    const resumedUs = controllersResumedUs(history, leader);
+    const isUnknown = healthOf(state).members.some((node) => hasChangedClock(state, node));
     this.#state = state;
-    this.#startUs = healthOf(state).members.some((node) => hasChangedClock(state, node))
-      ? undefined
-      : readyUs;
-    this.#graceFromUs = Math.max(readyUs ?? 0, lastUs(({ tag }) => tag === 'disruption-ended') ?? 0);
+    this.#startUs = isUnknown || readyUs === undefined ? undefined : Math.max(readyUs, resumedUs);
+    const recoveredUs = lastUs(({ tag }) => tag === 'disruption-ended') ?? 0;
+    this.#graceFromUs = Math.max(readyUs ?? 0, resumedUs, recoveredUs);
   }
 
   failureOf(node: string): NodeFailure {
@@ -232,10 +258,12 @@ export const NO_FAILURES: NodeFailures = { failures: [], count: 0, nowUs: 0 };
 /** Only this many failed nodes are described. */
 const DESCRIBED_MAX = 12;
 
-/** Describe a failed node while nothing can commit. */
-function withoutLeader(state: Entities, node: string): NodeFailure {
+/** Describe a failed node while the controllers do not run. */
+function withoutControllers(state: Entities, node: string): NodeFailure {
   const marked = isMarked(state.get('Node', node));
   const pods = boundPods(state).get(node) ?? [];
+  if (isKubernetesStopped(state) && (!marked || pods.length > 0))
+    return { node, marked, stage: 'no-api-server' };
   if (!marked || pods.some((pod) => !pod.deleting)) return { node, marked, stage: 'no-leader' };
   return { node, marked, stage: pods.length > 0 ? 'evicted' : 'empty' };
 }
@@ -253,9 +281,9 @@ export function nodeFailures(history: History): NodeFailures {
     );
   });
   if (failed.length === 0) return NO_FAILURES;
-  const lifecycle = leader === '' ? undefined : new Lifecycle(history, leader);
+  const lifecycle = leader === '' || isKubernetesStopped(state) ? undefined : new Lifecycle(history, leader);
   const failures = failed
     .slice(0, DESCRIBED_MAX)
-    .map(({ node }) => lifecycle?.failureOf(node) ?? withoutLeader(state, node));
+    .map(({ node }) => lifecycle?.failureOf(node) ?? withoutControllers(state, node));
   return { failures, count: failed.length, nowUs };
 }

@@ -1,6 +1,6 @@
 /** Task distribution over nodes. All load metrics come from here. */
 import { evenness } from './balance';
-import { isUp, memoizeByKinds, list, nodesOf, record, text, type Entities } from './state';
+import { isKubernetesStopped, isUp, memoizeByKinds, list, nodesOf, record, text, type Entities } from './state';
 import { phasesOf, podsOf, type Pod } from './objects';
 import { HEALTH_KINDS, healthOf, marksOf } from './health';
 import { linksOf } from './health/links';
@@ -65,7 +65,7 @@ export const unreportedPods: (state: Entities) => readonly Pod[] = memoizeByKind
   if (notRunning.length === 0) return notRunning;
   const { leader } = healthOf(state);
   const { connected } = linksOf(state);
-  return notRunning.filter((pod) => leader === '' || !connected(pod.node, leader));
+  return notRunning.filter((pod) => leader === '' || isKubernetesStopped(state) || !connected(pod.node, leader));
 });
 
 /** Count the pending pods, excluding those that `loadOf` counts as running and those that may have finished. */

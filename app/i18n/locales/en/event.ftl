@@ -19,6 +19,8 @@ event-operations-tallied = { $ok } of { $invoked } client { $invoked ->
   } served so far
 event-leadership-tallied = The active leader changed{ OPTIONAL($leader, before: ": ") }
 event-control-plane-resumed = { $node } has a quorum again, and restarted the scheduler and the controllers
+event-kubernetes-stopped = Kubernetes stopped without its API server { $node }: pods keep running, but none is scheduled, evicted or replaced
+event-kubernetes-resumed = The API server { $node } is back: Kubernetes catches up, and every node gets a new grace period
 event-message-refused = { $dst } rejected a { $reason } { $kind } claiming to be from { $claims }
 event-network-partitioned = The network was partitioned{ OPTIONAL($label, before: ": ") }
 event-partition-healed = The partition{ OPTIONAL($label, before: " (", after: ")") } was healed

@@ -3,7 +3,17 @@ import type { Landmark } from '../../history/types';
 import { formatMessage, ui } from '../../i18n';
 import { healthOf } from '../../model/health';
 import { podOf, podsOf, type Pod } from '../../model/objects';
-import { at, isUp, list, nodesOf, number, text, type Entities, type Fields } from '../../model/state';
+import {
+  at,
+  isKubernetesStopped,
+  isUp,
+  list,
+  nodesOf,
+  number,
+  text,
+  type Entities,
+  type Fields,
+} from '../../model/state';
 import { podId, taskName } from '../../model/task_names';
 import { captionOf } from '../caption/latest';
 import { amountText, barsOf, byAge, freeOf, requestOf, taskOf, type Task } from './tasks';
@@ -165,6 +175,8 @@ export function queueOf(
     unschedulable: undefined,
   };
   if (queue.blocked) return { ...queue, reason: ui(`cluster-queue-${status}`) };
+  if (isKubernetesStopped(state) && queue.pending > 0)
+    return { ...queue, blocked: true, reason: ui('cluster-queue-stopped') };
   const subject = pods.filter(({ id }) => id === followed);
   const retry = retries.find(({ id }) => id === followed) ?? retries[0];
   if (retry && subject.length === 0)

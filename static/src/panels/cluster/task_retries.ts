@@ -2,7 +2,7 @@
 import { formatMessage } from '../../i18n';
 import { podOf } from '../../model/objects';
 import { familyStyles } from '../../model/pod_colours';
-import { at, number, record, text, type Entities, type Fields } from '../../model/state';
+import { at, isKubernetesStopped, number, record, text, type Entities, type Fields } from '../../model/state';
 import { taskName } from '../../model/task_names';
 import { isOpenJob, objectOf } from '../../model/workloads';
 import type { Task } from './tasks';
@@ -38,6 +38,7 @@ function lostPods(state: Entities, job: Fields): string[] {
 
 /** See app/orchestration/controllers/job/backoff.py. The time is unknown with a wrong clock, or a back-off per index. */
 export function waitText(state: Entities, { spec, status }: Fields, clockUs: number): string {
+  if (isKubernetesStopped(state)) return formatMessage('work', 'replacing');
   const { job_backoff_us, job_backoff_max_us } = record(state.get('run', 'run')?.constants);
   const streak = number(at(status, 'failureStreak'));
   const waitUs = Math.min(number(job_backoff_max_us), number(job_backoff_us) * 2 ** (streak - 1));

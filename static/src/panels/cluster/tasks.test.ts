@@ -68,6 +68,17 @@ describe('the task queue', () => {
     expect(queueOf(cluster({}, down), events(submitted))).toMatchObject({ reason, blocked });
   });
 
+  it('blames the API server for a pending pod while Kubernetes is stopped', () => {
+    const kinds = {
+      Pod: { 'default/a': pod('a', '', 'Pending', '1') },
+      tally: { leadership: { leader: 's1' }, kubernetes: { stopped_by: 'api1' } },
+    };
+    expect(queueOf(cluster(kinds, ['api1']), [])).toMatchObject({
+      reason: 'No API server: scheduling has stopped',
+      blocked: true,
+    });
+  });
+
   const held = (name: string, reason: string) => ({
     ...pod(name, '', 'Pending', '1'),
     status: { phase: 'Pending', conditions: [{ type: 'PodScheduled', status: 'False', reason }] },

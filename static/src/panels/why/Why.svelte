@@ -10,6 +10,7 @@ pending, what would have to change.
   import Icon from '../../widgets/Icon.svelte';
   import { countText, instantText, plural, formatValue, spanText, ui } from '../../i18n';
   import { podOf } from '../../model/objects';
+  import { isKubernetesStopped } from '../../model/state';
   import { Advice } from './advice.svelte';
   import Diagnoses from './Diagnoses.svelte';
   import EventTable from '../../widgets/EventTable.svelte';
@@ -32,6 +33,10 @@ pending, what would have to change.
   const attempts = $derived(entity === undefined ? [] : attemptsOf(entity));
   const attempt = $derived(attempts.find((one) => one.attempt === selectedAttempt) ?? attempts.at(-1));
   const isPending = $derived(pod !== undefined && pod.node === '' && pod.phase === 'Pending' && !pod.deleting);
+  const isStopped = $derived.by(() => {
+    app.kind('tally');
+    return isKubernetesStopped(app.timeline.state);
+  });
   const events = $derived.by(() => {
     app.kind('Event');
     return findEvents(app.timeline.state, (of) => of === `Pod/${id}`, EVENTS_MAX);
@@ -57,8 +62,9 @@ pending, what would have to change.
 </script>
 
 <div class="why" role="group" aria-label={ui('why-of', { pod: id })}>
+  {#if isStopped && pod !== undefined}<p class="says">{ui('why-stopped')}</p>{/if}
   {#if pod !== undefined}<Diagnoses {pod} />{/if}
-  {#if proof !== undefined}<p class="proof" role="status"><Icon name={proof.confirmation ? 'check' : 'power'} size={12} /> {ui('why-followed', { sentence: proof.sentence })} {proof.confirmation ? ui('why-confirmed', { attempt: proof.confirmation.attempt, node: proof.confirmation.node }) : isPending ? ui('why-will-retry') : ''}</p>{/if}
+  {#if proof !== undefined}<p class="proof" role="status"><Icon name={proof.confirmation ? 'check' : 'power'} size={12} /> {ui('why-followed', { sentence: proof.sentence })} {proof.confirmation ? ui('why-confirmed', { attempt: proof.confirmation.attempt, node: proof.confirmation.node }) : isPending && !isStopped ? ui('why-will-retry') : ''}</p>{/if}
   {#if attempt === undefined}
     <p>{pod?.message || ui(pod === undefined ? 'why-unknown' : pod.phase === 'Pending' ? 'not-tried' : 'no-placement')}</p>
   {:else}
@@ -86,7 +92,7 @@ pending, what would have to change.
         {#if advice.state === 'loading'}<p class="quiet">{ui('why-analysing')}</p>
         {:else if advice.state === 'failed'}<p class="quiet">{advice.problem}</p>
         {:else if advice.suggestions.length === 0}<p class="quiet">{ui('why-no-advice')}</p>
-        {:else}<ol>{#each advice.suggestions as one (one.sentence)}{@const can = app.live && !app.stored && remedyCommands(app.timeline.state, one).length > 0}<li>{one.sentence}{#if can} <button class="btn" disabled={!app.canAct} aria-label={ui('why-follow-this', { sentence: one.sentence })} onclick={singleClick(() => applySuggestion(one))}>{ui('why-follow')}</button>{/if}</li>{/each}</ol>{/if}
+        {:else}<ol>{#each advice.suggestions as one (one.sentence)}{@const can = app.live && !app.stored && !isStopped && remedyCommands(app.timeline.state, one).length > 0}<li>{one.sentence}{#if can} <button class="btn" disabled={!app.canAct} aria-label={ui('why-follow-this', { sentence: one.sentence })} onclick={singleClick(() => applySuggestion(one))}>{ui('why-follow')}</button>{/if}</li>{/each}</ol>{/if}
       </section>
     {/if}
     <VerdictTable {attempt} />
