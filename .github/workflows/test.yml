@@ -1,4 +1,5 @@
-# Runs the static checks and the quick tests, and once a week the seeds that CI leaves out.
+# Runs the static checks, and the quick tests on the oldest and the newest supported Python.
+# Once a week, it also runs the slow tests and the seeds that CI leaves out. Tests that need ../shared are skipped.
 name: Test
 
 on:
@@ -17,25 +18,31 @@ concurrency:
 
 jobs:
   test:
+    strategy:
+      fail-fast: false
+      matrix:
+        python: ["3.11", "3.14"]
     runs-on: ubuntu-latest
     # `make test-tools` installs Debian's Chromium and PostgreSQL. Ubuntu packages Chromium only as a snap.
     container:
-      image: python:3.11-bookworm
+      image: python:${{ matrix.python }}-bookworm
       options: --init --shm-size=1g
-    timeout-minutes: ${{ github.event_name == 'schedule' && 180 || 30 }}
+    env:
+      PYTHON: /usr/local/bin/python3 # The image also has Debian's 3.11, which make would prefer.
+    timeout-minutes: ${{ github.event_name == 'schedule' && 240 || 30 }}
     steps:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
       - name: Let the tests run git in a checkout that another user owns
         run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
-      - run: make check test
-      - if: github.event_name == 'schedule'
-        run: make test-tools test-seeds
+      - run: make ${{ matrix.python == '3.11' && 'check test' || 'test' }}
+      - if: ${{ !cancelled() && github.event_name == 'schedule' && matrix.python == '3.11' }}
+        run: make test-tools test-slow test-seeds MAXFAIL=0
       - if: failure()
         uses: actions/upload-artifact@v6
         with:
-          name: logs
+          name: logs-${{ matrix.python }}
           include-hidden-files: true
           path: |
             .build/stages
