@@ -49,16 +49,18 @@ CHECKS := test check test-slow test-seeds
 .PHONY: $(CHECKS)
 test: stages  ## Run the quick tests of every feature (STAGES=pytest or STAGES=vitest selects one language)
 check: stages  ## Run the linters and type checkers (STAGES="ruff mypy" selects some)
-test-slow: stages  ## Run the other tests: real servers, installation, the browser, PostgreSQL, and types on Windows and macOS
+test-slow: stages  ## Run the other tests: real servers, installation, the browser, PostgreSQL, and types on Windows and macOS (RESUME=1 continues)
 test-seeds: stages  ## Run the seeds that CI leaves out, after a change to the core, a lesson or a demo
 $(CHECKS):
 	@:
 
 # Several of these targets, as in `make check test`, run as one queue.
+# RESUME=1 continues their last run. MAXFAIL=0 does not stop after five failed tests.
 .PHONY: stages
 stages:
 	@since=$$(date +%s); $(MAKE) --silent --jobs=2 dev; \
-	exec $(PY) .ci/stages.py --since $$since $(addprefix --target=,$(filter $(CHECKS),$(MAKECMDGOALS))) $(STAGES)
+	exec $(PY) .ci/stages.py --since $$since $(if $(filter-out 0,$(RESUME)),--resume) $(addprefix --maxfail=,$(MAXFAIL)) \
+		$(addprefix --target=,$(filter $(CHECKS),$(MAKECMDGOALS))) $(STAGES)
 
 .PHONY: test-tools
 test-tools:  ## Install Chromium and PostgreSQL for test-slow, with apt

@@ -19,7 +19,7 @@ if [ "$(id -u)" -eq 0 ]; then
 fi
 
 status=0
-(cd "$clone" && ${unprivileged[@]+"${unprivileged[@]}"} env -i "${variables[@]}" make test) || status=$?
+(cd "$clone" && ${unprivileged[@]+"${unprivileged[@]}"} env -i "${variables[@]}" make test "MAXFAIL=${MAXFAIL:-}") || status=$?
 rm -rf .build/plain-clone && mkdir -p .build && cp -r "$clone/.build/stages" .build/plain-clone
 if grep -E '^SKIPPED|Tests .* skipped' .build/plain-clone/*.log; then
     echo "CI runs the quick tests only here, so none may be skipped. Mark these tests slow." >&2

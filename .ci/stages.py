@@ -3,6 +3,7 @@
 A failed stage does not stop the others. Its output is printed; the output of every stage is in `.build/stages/`.
 The processes that a stage starts are terminated when it ends, or when this program is interrupted.
 Arguments select stages, along with their prerequisites. The Makefile creates .venv first.
+`--resume` continues the last run of these stages: first the tests that failed, then whatever has not passed yet.
 """
 
 from __future__ import annotations
@@ -18,7 +19,7 @@ import threading
 import time
 import uuid
 from collections import Counter
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 
 CPUS = len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else os.cpu_count() or 1
@@ -36,6 +37,9 @@ LEFT_OUT = """Skipped by make test:
   make check      linters and type checkers
   make test-slow  slow tests, and those that need Chromium or PostgreSQL (make test-tools installs both), Go or ../shared
 """
+BUILDS = ("front end", "manual", "lessons", "go", "etcd")
+"""Stages that bring files up to date. A resumed run repeats them, because a fix may have changed their sources."""
+RESUME_PLUGIN = "tests.resume"
 SEED = 1
 """Fixes the order of the tests and of their sets, so that a failure can be repeated. Plain `pytest` draws new seeds."""
 
@@ -48,6 +52,7 @@ class Stage:
     waits_for: stages that must end first if they are selected, with any outcome.
     quiet_s:   the stage is stopped and fails after this many seconds without output.
     targets:   the make targets that run it when no stage is named.
+    options:   more arguments, which differ between a run and its continuation.
     """
 
     name: str
@@ -56,6 +61,7 @@ class Stage:
     waits_for: tuple[str, ...] = ()
     quiet_s: float = 1_000
     targets: tuple[str, ...] = (QUICK,)
+    options: tuple[str, ...] = ()
     outcome: str = "waiting"
     seconds: float = 0.0
     output: str = ""
@@ -66,35 +72,67 @@ class Stage:
     def log(self) -> Path:
         return LOGS / f"{self.name.replace(' ', '-')}.log"
 
+    @property
+    def receipt(self) -> Path:
+        """The file that has the stage's `selection`, if its last run passed."""
+        return self.log.with_suffix(".passed")
+
+    @property
+    def outcomes(self) -> Path:
+        """The file in which tests/resume.py records the stage's tests."""
+        return self.log.with_suffix(".outcomes")
+
+    @property
+    def selection(self) -> str:
+        """What the stage runs, which depends on the make targets."""
+        return " ".join(self.command)
+
 
 def pytest(markers: str, *arguments: str, workers: int = WORKERS) -> list[str]:
     """Return the command that runs tests from one queue of modules, in the order that tests/conftest.py gives."""
     return [
-        *(f"{BIN}python", "-m", "pytest", "-q", f"--randomly-seed={SEED}", "--maxfail=5", "-m", markers),
+        *(
+            f"{BIN}python",
+            "-m",
+            "pytest",
+            "-q",
+            f"--randomly-seed={SEED}",
+            "-p",
+            RESUME_PLUGIN,
+            "-m",
+            markers,
+        ),
         *("-n", str(workers), "--dist", "loadfile", "--no-loadscope-reorder"),
         *("-p", "tests.durations", f"--record-durations={LOGS / DURATIONS}", *arguments),
     ]
 
 
-def all_stages(targets: set[str]) -> list[Stage]:
-    """Return the stages in the order in which they start. The make targets decide which tests they select."""
-    markers = (
-        "not wide" + ("" if QUICK in targets else " and slow") + ("" if SLOW in targets else " and not slow")
-    )
-    built, tools = ("front end",), ("manual", "lessons", "go", "etcd")
-    projects = [*["--project=quick"] * (QUICK in targets), *["--project=slow*"] * (SLOW in targets)]
-    vitest = [".ci/npm.sh", "run", "test", "--"]
-    # The quick tests need no build, and rarely wait.
-    needs, workers = (built, WORKERS) if SLOW in targets else ((), min(CPUS, WORKERS))
+def inventory_modules() -> list[str]:
+    """Return the modules that have inventory tests. Collecting all modules would take longer than running these."""
+    modules = sorted(Path("tests").rglob("test_*.py"))
+    return [str(path) for path in modules if b"mark.inventory" in path.read_bytes()]
+
+
+def early_stages() -> list[Stage]:
+    """Return the builds, and the inventories, which start as soon as they can."""
     return [
-        Stage("ruff", [f"{BIN}ruff", "check", "."], targets=(STATIC,)),
-        Stage("format", [f"{BIN}ruff", "format", "--check", "."], targets=(STATIC,)),
         Stage("front end", ["make", "build"], targets=()),
         Stage("manual", ["make", "manual"], targets=(SLOW, WIDE)),
         Stage("lessons", ["make", ".build/recorded"], targets=(SLOW, WIDE)),
+        Stage(
+            "inventories",
+            pytest("inventory and not wide", *inventory_modules(), workers=min(CPUS, WORKERS)),
+            after=("front end", "manual", "lessons"),
+            targets=(SLOW,),
+        ),
         Stage("go", [".ci/go.sh"], targets=(SLOW, WIDE)),
         Stage("etcd", [".ci/etcd_raft.sh", "--only-in-ci"], targets=(SLOW,)),
-        Stage("vitest", [*vitest, *projects], after=needs, targets=(QUICK, SLOW)),
+    ]
+
+
+def analysis_stages() -> list[Stage]:
+    """Return the linters and type checkers, except Ruff, which is fast enough to run first."""
+    return [
         Stage("svelte-check", [".ci/npm.sh", "run", "check"], targets=(STATIC,)),
         Stage("lint", [".ci/npm.sh", "run", "lint"], targets=(STATIC,)),
         Stage("mypy", [f"{BIN}mypy"], targets=(STATIC,)),
@@ -109,7 +147,26 @@ def all_stages(targets: set[str]) -> list[Stage]:
         Stage("actionlint", [".ci/actionlint.sh"], waits_for=("go",), targets=(STATIC,)),
         Stage("imports", [f"{BIN}lint-imports", "--no-logo"], targets=(STATIC,)),
         Stage("deptry", [f"{BIN}deptry", "."], targets=(STATIC,)),
-        Stage("tests", pytest(markers), after=built, waits_for=tools, targets=(SLOW,)),
+    ]
+
+
+def all_stages(targets: set[str]) -> list[Stage]:
+    """Return the stages in the order in which they start. The make targets decide which tests they select."""
+    markers = (
+        "not wide" + ("" if QUICK in targets else " and slow") + ("" if SLOW in targets else " and not slow")
+    )
+    built, tools = BUILDS[:1], BUILDS[1:]
+    projects = [*["--project=quick"] * (QUICK in targets), *["--project=slow*"] * (SLOW in targets)]
+    vitest = [".ci/npm.sh", "run", "test", "--"]
+    # The quick tests need no build, and rarely wait.
+    needs, workers = (built, WORKERS) if SLOW in targets else ((), min(CPUS, WORKERS))
+    return [
+        Stage("ruff", [f"{BIN}ruff", "check", "."], targets=(STATIC,)),
+        Stage("format", [f"{BIN}ruff", "format", "--check", "."], targets=(STATIC,)),
+        *early_stages(),
+        Stage("vitest", [*vitest, *projects], after=needs, targets=(QUICK, SLOW)),
+        *analysis_stages(),
+        Stage("tests", pytest(f"{markers} and not inventory"), after=built, waits_for=tools, targets=(SLOW,)),
         Stage(
             "pytest",
             pytest(markers, "--ignore", "tests/browser", workers=workers),
@@ -131,13 +188,23 @@ def main() -> int:
         "--since", type=float, default=time.time(), help="start of the set-up, as a Unix time"
     )
     parser.add_argument("--target", action="append", choices=TARGETS, help=f"default: {QUICK}")
+    parser.add_argument("--resume", action="store_true", help="skip what passed in the last run")
+    parser.add_argument(
+        "--maxfail", type=int, default=5, help="failures that end a pytest stage; 0: no limit"
+    )
     parser.add_argument("names", nargs="*", metavar="STAGE")
     arguments = parser.parse_args()
     setup = Stage("set-up", [], outcome="passed", seconds=time.time() - arguments.since)
     targets = set(arguments.target or [QUICK])
     stages = select_stages(arguments.names, targets, parser)
     LOGS.mkdir(parents=True, exist_ok=True)
-    (LOGS / DURATIONS).unlink(missing_ok=True)
+    for stage in stages:
+        if RESUME_PLUGIN in stage.command:
+            stage.options = (f"--maxfail={arguments.maxfail}", f"--outcomes={stage.outcomes}")
+    if arguments.resume:
+        stages = resumed(stages)
+    else:
+        forget(stages)
     signal.signal(signal.SIGTERM, signal.default_int_handler)
     signal.signal(signal.SIGHUP, signal.default_int_handler)
     try:
@@ -163,6 +230,37 @@ def select_stages(names: list[str], targets: set[str], parser: argparse.Argument
         if stage.name in selected:
             selected.update(stage.after)
     return [stage for stage in stages if stage.name in selected]
+
+
+def forget(stages: list[Stage]) -> None:
+    """Remove the records of the last run of these stages."""
+    (LOGS / DURATIONS).unlink(missing_ok=True)
+    for stage in stages:
+        stage.receipt.unlink(missing_ok=True)
+        stage.outcomes.unlink(missing_ok=True)
+
+
+def resumed(stages: list[Stage]) -> list[Stage]:
+    """Return the stages that continue the last run: the builds, the tests that failed, and what has not passed."""
+    builds = [stage for stage in stages if stage.name in BUILDS]
+    retries, rest = [], []
+    for stage in [stage for stage in stages if stage.name not in BUILDS]:
+        if has_failed_tests(stage):
+            retry = replace(stage, name=f"{stage.name} again", mark=uuid.uuid4().hex)
+            retry.options += ("--only=failed",)
+            retries.append(retry)
+            stage.waits_for += (retry.name,)
+        if stage.receipt.exists() and stage.receipt.read_text() == stage.selection:
+            print(f"passed  {stage.name:<13} in an earlier run")
+        else:
+            stage.options += ("--only=new",) * (RESUME_PLUGIN in stage.command)
+            rest.append(stage)
+    return [*builds, *retries, *rest]
+
+
+def has_failed_tests(stage: Stage) -> bool:
+    """Return whether the latest outcome of one of the stage's tests is a failure."""
+    return "failed" in runpy.run_path("tests/resume.py")["read_outcomes"](stage.outcomes).values()
 
 
 class Runner:
@@ -220,6 +318,8 @@ class Runner:
             return
         stage.seconds = time.monotonic() - started
         stage.tests = counts(stage.output)
+        if passed:
+            stage.receipt.write_text(stage.selection)
         with self.change:
             stage.outcome = "passed" if passed else "FAILED"
             self.free += 1
@@ -239,7 +339,7 @@ def execute(stage: Stage) -> bool:
     environment["PYTHONHASHSEED"] = str(SEED)
     with log.open("w") as sink:
         process = subprocess.Popen(
-            stage.command,
+            [*stage.command, *stage.options],
             stdin=subprocess.DEVNULL,
             stdout=sink,
             stderr=subprocess.STDOUT,

@@ -2,6 +2,7 @@
 
 import importlib.util
 import os
+import re
 import signal
 import subprocess
 import sys
@@ -75,8 +76,59 @@ def test_make_test_builds_nothing_and_ci_runs_no_stage_twice(stages):
     ]
     assert selections == [
         ["--project=quick", "not wide and not slow"],
-        ["--project=slow*", "not wide and slow"],
+        ["--project=slow*", "not wide and slow and not inventory"],
     ]
+
+
+def test_inventories_start_before_all_other_tests_and_type_checkers(stages):
+    selected = stages.select_stages([], {"check", "test-slow"}, None)
+    checks = [stage for stage in selected if stage.name not in stages.BUILDS]
+    assert [stage.name for stage in checks[:3]] == ["ruff", "format", "inventories"]
+    assert str(Path("tests/properties/test_behaviour.py")) in checks[2].command
+
+
+def test_resumed_run_repeats_builds_then_failed_tests_then_what_has_not_passed(stages):
+    def selected():
+        tests = stages.Stage("tests", ["false", stages.RESUME_PLUGIN])
+        return [
+            stages.Stage("mypy", ["true"]),
+            stages.Stage("lint", ["false"]),
+            stages.Stage("lessons", ["true"]),
+            tests,
+        ]
+
+    first = selected()
+    stages.Runner(first).run()
+    first[-1].outcomes.write_text('["a", "passed"]\n["b", "failed"]\n')
+    assert [(stage.name, stage.options) for stage in stages.resumed(selected())] == [
+        ("lessons", ()),
+        ("tests again", ("--only=failed",)),
+        ("lint", ()),
+        ("tests", ("--only=new",)),
+    ]
+    assert len(stages.resumed([stages.Stage("mypy", ["true", "--other-selection"])])) == 1
+    stages.forget(first)
+    assert [stage.name for stage in stages.resumed(selected())] == ["lessons", "mypy", "lint", "tests"]
+
+
+@pytest.mark.slow
+def test_resumed_tests_are_those_that_failed_or_did_not_run(tmp_path):
+    def run(*options):
+        plugins = ("-p", "xdist", "-n", "1", "-p", "tests.resume", f"--outcomes={tmp_path / 'outcomes'}")
+        variables = {"PYTHONPATH": str(STAGES.parents[1]), "PYTEST_DISABLE_PLUGIN_AUTOLOAD": "1"}
+        command = [sys.executable, "-m", "pytest", "-rpf", *plugins, *options]
+        done = subprocess.run(command, cwd=tmp_path, env=variables, capture_output=True, text=True)
+        return done.returncode == 0, re.findall(
+            r"^(?:PASSED|FAILED) \S+::test_(\w)", done.stdout, re.MULTILINE
+        )
+
+    module = "def test_a(): pass\ndef test_b(): assert {}\ndef test_c(): pass\n"
+    (tmp_path / "test_it.py").write_text(module.format(False))
+    assert run("-k", "not test_c") == (False, ["a", "b"])
+    assert run("--only=new") == (True, ["c"])
+    (tmp_path / "test_it.py").write_text(module.format("True, 'fixed'"))
+    assert run("--only=failed") == (True, ["b"])
+    assert run("--only=failed") == (True, [])
 
 
 def test_system_packages_are_not_installed_unasked(tmp_path):

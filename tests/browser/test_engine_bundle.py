@@ -21,12 +21,11 @@ from app.teaching.lessons.lesson import parse_lesson
 from tests.browser.conftest import NewPage
 from tests.browser.messages import text
 from tests.patience import eventually
-from tests.support.static_site import PREFIX, serve
+from tests.support.static_site import PREFIX, precached_bytes, serve
 from tests.support.valid_lesson import VALID_LESSON
 
 pytestmark = [pytest.mark.patient, pytest.mark.console_errors("ERR_FAILED", "ERR_CONNECTION_REFUSED")]
 
-TRANSFER_BYTES_MAX = 16_600_000
 SERVER_LIBRARIES = {
     "app.cli", "app.nodes.harness", "engineio", "filelock", "flask_compress", "flask_limiter", "flask_socketio", "gevent",
     "h11", "jsonschema_rs", "limits", "numpy", "prometheus_client", "psutil", "segno", "simple_websocket", "socketio",
@@ -123,7 +122,7 @@ def test_one_visit_within_the_budget_is_enough_to_work_offline(
         visitor.goto(site)
         visitor.get_by_role("button", name=text("ui-pause"), exact=True).click()
         wait_until_stored(visitor)
-    assert sum(size for _, size in host.sent) < TRANSFER_BYTES_MAX
+    assert sum(size for _, size in host.sent) < 1.02 * precached_bytes(live_site_folder)
 
     visitor.goto(f"{site}?lesson=a-vote&step=2")
     expect(visitor.locator(".lesson[data-phase=step]")).to_contain_text("Step 2 of")

@@ -90,6 +90,7 @@ def test_file_is_accepted_or_its_problem_is_named(synod: Any, files: Path, tmp_p
     assert (result.exit_code, message in result.output) == (status, True), result.output
 
 
+@pytest.mark.inventory
 def test_every_listed_file_has_a_case(files: Path) -> None:
     listed = json.loads((files / "index.json").read_text())
     assert {row["file"].split(" ")[0] for row in listed} == set(CASES)

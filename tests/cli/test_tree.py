@@ -41,6 +41,7 @@ def sent(monkeypatch: pytest.MonkeyPatch) -> Any:
     return run
 
 
+@pytest.mark.inventory
 def test_generated_table_is_current() -> None:
     assert actions.TABLE.read_text("utf-8") == actions_json(), "run `python -m app.generate`"
 

@@ -66,6 +66,7 @@ def unknown_names(node: Definition, classes: Classes) -> list[str]:
 
 
 @pytest.mark.slow
+@pytest.mark.inventory
 def test_described_parameters_and_attributes_exist(modules: Modules) -> None:
     classes = defaultdict(list)
     for node in (node for nodes in modules.values() for node in nodes if isinstance(node, ast.ClassDef)):
@@ -80,6 +81,7 @@ def test_described_parameters_and_attributes_exist(modules: Modules) -> None:
 
 
 @pytest.mark.slow
+@pytest.mark.inventory
 def test_methods_called_in_examples_exist(modules: Modules) -> None:
     nodes = [node for nodes in modules.values() for node in nodes]
     known = {node.name for node in nodes if isinstance(node, Definition)}

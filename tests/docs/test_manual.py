@@ -51,6 +51,7 @@ def test_every_link_from_the_product_exists() -> None:
     assert [url for url in urls if not exists(url)] == []
 
 
+@pytest.mark.inventory
 def test_every_command_has_a_manual_topic() -> None:
     paths = [path for path, _ in walk()]
     assert [path for path in paths if topic_of(path) is Topic.CONTENTS] == []

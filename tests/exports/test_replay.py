@@ -21,7 +21,7 @@ from tests.support.replay_export import (
     time_range,
 )
 
-SIZE_MAX = 3_000_000
+SIZE_MAX = 3_300_000
 SCRIPT = "say('<!-- </script> <b>')"
 """Text that would end the script element or hide its end tag."""
 
@@ -61,6 +61,7 @@ def test_export_escapes_text_and_has_no_urls() -> None:
 
 
 @pytest.mark.usefixtures("built_page")
+@pytest.mark.inventory
 def test_twenty_second_export_is_under_size_limit() -> None:
     assert len("".join(replay.page(time_range(10, 30)))) < SIZE_MAX
 

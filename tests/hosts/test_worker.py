@@ -82,6 +82,7 @@ def test_changed_pages_rebuild_the_file(tmp_path, seed):
         assert check.execute("PRAGMA integrity_check").fetchone() == ("ok",)
 
 
+@pytest.mark.inventory
 def test_each_route_is_the_servers_own_unless_it_needs_a_server(worker):
     server, missing = create_app(Settings()), set()
     for rule in server.url_map.iter_rules():

@@ -48,6 +48,7 @@ def displayed(source):
 @pytest.mark.parametrize(
     "path", sorted(LOCALES.rglob("*.ftl")), ids=lambda path: str(path.relative_to(LOCALES))
 )
+@pytest.mark.inventory
 def test_file_is_valid(path):
     text = path.read_text("utf-8")
     body = [entry for entry in FluentParser().parse(text).body if not isinstance(entry, ftl.BaseComment)]
@@ -62,6 +63,7 @@ def test_file_is_valid(path):
 
 
 @pytest.mark.parametrize("language", OTHERS)
+@pytest.mark.inventory
 def test_language_has_every_message(language):
     assert messages(language).keys() ^ messages(ENGLISH).keys() == set()
 
@@ -86,6 +88,7 @@ def test_protocol_overrides_replace_existing_messages(protocol):
 
 
 @pytest.mark.slow
+@pytest.mark.inventory
 def test_translate_is_called_with_known_ids_and_all_required_arguments():
     english, wrong = messages(ENGLISH), []
     for path in (ROOT / "app").rglob("*.py"):

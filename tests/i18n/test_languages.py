@@ -36,6 +36,7 @@ def source_text() -> str:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("language", OTHERS)
+@pytest.mark.inventory
 def test_every_translated_name_is_used(language: str) -> None:
     """A name belongs to a term, a field of a fault form or a string literal in the source."""
     forms = {

@@ -87,6 +87,7 @@ def used_ids(source: str, functions: dict[str, str]) -> set[str]:
         ("tests/pictures.py", BROWSER_FUNCTIONS),
     ],
 )
+@pytest.mark.inventory
 def test_message_ids_exist(paths: str, functions: dict[str, str]) -> None:
     # Some sections, such as `name`, have messages only in the translations.
     known = {

@@ -63,18 +63,21 @@ def assert_unchanged(file: Path, runs: list[str], config: pytest.Config) -> None
     assert file.read_text("utf-8") == found, CHANGED_HINT
 
 
+@pytest.mark.inventory
 def test_digests_match_simulation_version(pytestconfig: pytest.Config) -> None:
     runs = [f"{scenario} {seed} {digest(scenario, seed)}" for scenario, seed in RUNS]
     assert_unchanged(GOLDEN, runs, pytestconfig)
 
 
 @pytest.mark.slow
+@pytest.mark.inventory
 def test_other_scenarios_keep_their_digests(pytestconfig: pytest.Config) -> None:
     others = sorted({*shipped(), "explore:raft", "datacenter:raft", "spares:raft"} - dict(RUNS).keys())
     assert_unchanged(FOLDER / "scenarios.txt", [f"{name} {digest(name, 1)}" for name in others], pytestconfig)
 
 
 @pytest.mark.slow
+@pytest.mark.inventory
 def test_lessons_and_demos_keep_their_digests(pytestconfig: pytest.Config) -> None:
     """They use features that the commands above do not, such as tasks, requests, rollouts and given states."""
     scripts = {f"lesson {file.lesson.id}": prerecorded(file) or record(file) for file in builtin_lessons()}

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import os
 import subprocess
 import sys
@@ -17,6 +18,7 @@ from urllib.parse import quote, unquote
 import pytest
 from filelock import FileLock
 
+from app.site.files import SERVICE_WORKER
 from tests.support.valid_lesson import VALID_LESSON
 
 ROOT = Path(__file__).parents[2]
@@ -64,6 +66,14 @@ def serve(root: Path) -> Iterator[FileHost]:
             yield host
         finally:
             host.shutdown()
+
+
+def precached_bytes(folder: Path) -> int:
+    """Return the size of what a first visit downloads to work offline."""
+    worker = folder / SERVICE_WORKER
+    site = json.loads(worker.read_text("utf-8").partition(";\n")[0].removeprefix("const SITE = "))
+    files = [worker, folder / "index.html", *(folder / url for url in site["precache"])]
+    return sum(file.stat().st_size for file in files)
 
 
 def build_live_site(folder: Path, *options: str) -> None:

@@ -76,6 +76,7 @@ def test_model_names_are_unique() -> None:
 
 
 @pytest.mark.slow
+@pytest.mark.inventory
 def test_generated_typescript_models_are_current(client: FlaskClient) -> None:
     written = generate.REST_TS.read_text("utf-8")
     assert written == generate.rest_ts(client.get("/api/docs/openapi.json").get_json()), (
@@ -92,6 +93,7 @@ def walk(node: Any) -> Iterator[dict[str, Any]]:
 
 
 @pytest.mark.slow
+@pytest.mark.inventory
 def test_schema_references_and_mentioned_routes_exist(client: FlaskClient) -> None:
     document = client.get("/api/docs/openapi.json").get_json()
     routes = {re.sub(r"{\w+}", "{}", path) for path in document["paths"]}

@@ -55,6 +55,7 @@ def test_every_route_declares_its_permission(site: Site) -> None:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("who", ROLES)
+@pytest.mark.inventory
 def test_every_route_and_method(site: Site, who: str) -> None:
     before = site.state()
     for rule, method in routes(site.app):

@@ -217,6 +217,7 @@ def assert_same_or_not_yet(during: Plain, finished: Plain) -> None:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("cause", ["restart", "unloading"])
+@pytest.mark.inventory
 def test_every_request_during_recovery(tmp_path: Path, servers: list[Server], cause: str) -> None:
     servers.append(server := Server(tmp_path))
     synod, run = server.synod, server.run

@@ -79,6 +79,7 @@ def has_values(client: Browser, run: str) -> bool:
 
 
 @pytest.mark.slow
+@pytest.mark.inventory
 def test_no_export_and_no_response_to_a_watcher_contains_a_value(
     app: Flask, run: str, comparison: str
 ) -> None:

@@ -109,6 +109,7 @@ def test_query_integers_are_strict(model: type[BaseModel], name: str, value: str
         pytest.param("get", "runs/{run}/operations?from=1", None, id="an unknown name"),
     ],
 )
+@pytest.mark.inventory
 def test_routes_reject_wrong_types(
     client: FlaskClient, run: str, method: str, path: str, params: Any
 ) -> None:

@@ -107,6 +107,7 @@ def test_folding_merges_and_removes():
 
 
 @pytest.mark.parametrize("path", outputs(), ids=lambda path: path.name)
+@pytest.mark.inventory
 def test_generated_files_are_up_to_date(path):
     assert path.read_text("utf-8") == outputs()[path], "run `python -m app.generate`"
 
