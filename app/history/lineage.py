@@ -83,6 +83,8 @@ def share_prefix(connection: Connection, run: str, source: str, last_seq: int) -
     lock = update(Run).where(Run.run == source, Run.state != GONE).values(bytes=Run.bytes)
     if connection.execute(lock).rowcount:
         _share_prefix(connection, run, source, first_seq_of(connection, source), last_seq)
+        start = connection.execute(select(Run.start_seq, Run.early_roles).where(Run.run == source)).one()
+        connection.execute(update(Run).where(Run.run == run, Run.first_seq > 0).values(**start._asdict()))
 
 
 def _share_prefix(connection: Connection, run: str, source: str, first_seq: int, last_seq: int) -> None:

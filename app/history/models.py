@@ -31,6 +31,9 @@ class Run(Base):
     replay_warnings: how many commands and objects its `Replay` reports as not carried over.
     upgraded_from: the simulation version that began the run, if `core_version` has since resumed it; else "".
     owner: the student whose sandbox it is, or "" for the lecturer's and shared runs.
+    start_seq: the first entry of a talk's recording, which its branches inherit. Retention has trimmed a run only if
+    `first_seq` is greater.
+    early_roles: JSON, the roles in the commands up to `start_seq`; see `app.server.runs.action_roles`.
     """
 
     __tablename__ = "run"
@@ -61,6 +64,26 @@ class Run(Base):
     replay_warnings: Mapped[int] = mapped_column(BigInteger, default=0, server_default="0")
     upgraded_from: Mapped[str] = mapped_column(String(32), default="", server_default="")
     owner: Mapped[str] = mapped_column(STUDENT_ID, default="", server_default="")
+    start_seq: Mapped[int] = mapped_column(BigInteger, default=0, server_default="0")
+    early_roles: Mapped[str] = mapped_column(Text, default="", server_default="")
+
+
+class DefaultRun(Base):
+    """The shared cluster, which `/` opens. There is at most one row."""
+
+    __tablename__ = "default_run"
+
+    run: Mapped[str] = mapped_column(ForeignKey("run.run", ondelete="CASCADE"), primary_key=True)
+
+
+class RunReset(Base):
+    """The latest Reset of a run, whose log then ended at `head_seq`, created the run `successor`."""
+
+    __tablename__ = "run_reset"
+
+    run: Mapped[str] = mapped_column(ForeignKey("run.run", ondelete="CASCADE"), primary_key=True)
+    head_seq: Mapped[int] = mapped_column(BigInteger)
+    successor: Mapped[str] = mapped_column(RUN_ID)
 
 
 class Replay(Base):

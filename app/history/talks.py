@@ -81,11 +81,19 @@ class Talks:
         with self._database.reading() as connection:
             return list(connection.scalars(query.order_by(Run.first_seq)))
 
-    def set_range(self, run: str, first_seq: int | None, end_us: int) -> None:
-        """Set where a recording begins, unless that is None, and where it ends."""
-        values = {"reached_us": end_us} | ({} if first_seq is None else {"first_seq": first_seq})
+    def set_start(self, run: str, first_seq: int, early_roles: str) -> None:
+        """Set where a recording begins; see `models.Run`."""
+        values = {"first_seq": first_seq, "start_seq": first_seq, "early_roles": early_roles}
         with self._database.writing() as connection:
             connection.execute(update(Run).where(Run.run == run).values(**values, playing=False))
+
+    def set_end(self, run: str, end_us: int) -> None:
+        with self._database.writing() as connection:
+            connection.execute(update(Run).where(Run.run == run).values(reached_us=end_us, playing=False))
+
+    def early_roles(self, run: str) -> str:
+        with self._database.reading() as connection:
+            return connection.scalar(select(Run.early_roles).where(Run.run == run)) or ""
 
     def publish(self, run: str, talk: Talk, revision: int, replaces: str) -> None:
         """Reveal a new recording with its talk, and delete the talk of the run `replaces`, atomically."""

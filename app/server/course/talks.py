@@ -26,6 +26,7 @@ from app.server.common.scripts import Script, as_replay, stored_outcomes
 from app.server.control import RunControl
 from app.server.jobs.job import TALK_UPKEEP, ServerStoppingError, report_to_job
 from app.server.jobs.service import Jobs
+from app.server.runs.action_roles import early_roles
 from app.server.runs.replays import Replays
 from app.vocabulary.errors import SynodError
 from app.vocabulary.ids import SECOND
@@ -154,7 +155,7 @@ class TalkService:
             else:
                 inputs = source.scenario, source.scenario_text, source.seed, source.core_version
                 self._archive.create(run, *inputs, origin, hidden=True)
-                self.store.set_range(run, first_seq, 0)
+                self.store.set_start(run, first_seq, early_roles(self._runs, source.run, first_seq))
                 yield from self._copy(source, run, first_seq, -1, talk)
                 self._copy_snapshot(source.run, run, talk)
             if limited and not replaces:
@@ -186,7 +187,7 @@ class TalkService:
         anchors = ClockAnchors(database)
         if head_seq < 0 and (clock := [one for one in anchors.of(source.run) if one[0] < talk.end_us]):
             anchors.add(run, clock)
-        self.store.set_range(run, None, talk.end_us)
+        self.store.set_end(run, talk.end_us)
 
     def _rebuild(self, source: StoredRun, run: str, origin: str, talk: Talk) -> Task[Talk]:
         """Execute the commands again, because retention has removed the events. Return the checked talk."""
@@ -208,7 +209,9 @@ class TalkService:
         """End the replay of a recording, and drop its events from long before the first step."""
         registry = self._runs.registry
         self._runs.call_in_loop(lambda: registry.close(run) if run in registry.live else None, run=run)
-        self.store.set_range(run, self._first_seq(run, talk), talk.end_us)
+        self.store.set_end(run, talk.end_us)
+        first_seq = self._first_seq(run, talk)
+        self.store.set_start(run, first_seq, early_roles(self._runs, run, first_seq))
         self._archive.cleanup.add(run)
         self._archive.cleanup.start()
 
