@@ -32,7 +32,7 @@ _API_ROUTES = {
         GET /exports, GET /findings/<finding>, GET /lessons, GET /lessons/<lesson>, GET /profiles, GET /runs,
         GET /practice/<kind>/<seed>,
         GET /scalability, GET /scenarios, GET /searches, GET /searches/<search>, GET /switches, GET /traces,
-        GET /workloads, POST /clusters/targets, POST /texts,
+        GET /workloads, POST /clusters/targets, POST /texts, POST /texts/kind,
         GET /questions, GET /measurements, GET /measurements/<measurement>,
         GET /measurements/<measurement>/exports/<format>,
         GET /runs/<run>, GET /runs/<run>/balance, GET /runs/<run>/challenge, GET /runs/<run>/commands/<seq>,

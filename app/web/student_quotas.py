@@ -60,6 +60,7 @@ QUERIES = {
     "POST /runs",
     "POST /runs/<run>/preview",
     "POST /texts",
+    "POST /texts/kind",
     "PUT /runs/<run>/talk",
 }
 """Short requests that use a shared worker or the parser thread. A page sends several at once, so they queue."""

@@ -7,6 +7,9 @@ import gzip
 import pytest
 from flask.testing import FlaskClient
 
+from app.server.files import kinds
+from app.web.application import BODY_BYTES_MAX
+
 API = "/api/v1/texts"
 TEXT = "name: Zoë\n"
 
@@ -28,3 +31,39 @@ def test_binary_file_error_is_translated(client: FlaskClient) -> None:
         response = client.post(API, data=b"%PDF-1.7", headers={"Accept-Language": language})
         assert response.status_code == 422
         assert response.get_json()["error"] == {"code": "file-malformed", "fields": {}, "sentence": message}
+
+
+@pytest.mark.parametrize(
+    ("kind", "text"),
+    [
+        ("cluster", "apiVersion: v1\nitems:\n- apiVersion: v1\n  kind: Node\nkind: List\n"),
+        ("cluster", '{\n  "apiVersion": "v1",\n  "items": [{"kind": "Node"}],\n  "kind": "List"\n}'),
+        ("cluster", '{"kind":"NodeList","apiVersion":"v1","items":[]}'),
+        ("manifest", "apiVersion: v1\nkind: Node\nmetadata: {name: a}\n"),
+        ("manifest", "apiVersion: v1\nitems:\n- kind: Pod\nkind: List\n"),
+        ("manifest", "apiVersion: v1\nkind: ConfigMap\ndata:\n  extends: base\n"),
+        ("manifest", "kind: ConfigMap\ndata:\n  extends: base\n"),
+        ("manifest", "apiVersion: v1\nkind: ConfigMap\ndata:\n  a: |\n    kind: KubeSchedulerConfiguration"),
+        ("scenario", "name: mine\nmachines:\n- {node: s1, role: storage}\n"),
+        ("scenario", "extends: explore\nreplicas: 3\n"),
+        ("scenario", '{"replicas": 3, "extends": "explore"}'),
+        ("scenario", "{extends: explore, replicas: [3"),
+        ("run", '{\n "synod": 1,\n "kind": "talk", "scenario": {"kind": "KubeSchedulerConfiguration"}}'),
+        ("run", '{\n  "run": "x",\n  "synod": 1\n}'),
+        ("run", '{"digests":{},"scenario":{"machines":[]},"synod":1}'),
+        ("trace-pods", "name,cpu_milli,creation_time\np,1,2\n"),
+        ("trace-nodes", 'Our nodes\n\n"SN";"CPU milli";"Memory MiB"\n'),
+        ("unknown", "apiVersion: x\nkind: KubeSchedulerConfiguration"),
+        ("unknown", "steps: []"),
+        ("unknown", ""),
+    ],
+)
+def test_kind_is_recognised_from_the_text(kind: str, text: str, monkeypatch) -> None:
+    assert kinds.kind_of(text) == kind
+    monkeypatch.setattr(kinds, "WINDOW_CHARS", 7)
+    assert kinds.kind_of(text) == kind
+
+
+def test_kind_of_a_large_file(client: FlaskClient) -> None:
+    text = '{"synod": 1' + " " * BODY_BYTES_MAX
+    assert client.post(f"{API}/kind", data=text, content_type="text/plain").json == {"kind": "run"}

@@ -3,12 +3,28 @@ import type { AppState } from './app.svelte';
 import { openDroppedFiles, pastedFiles } from './dropped_files';
 import { stateOf } from '../model/fixture';
 import { dialogs } from './dialogs.svelte';
+import { openNewRun } from './new_run';
+
+vi.mock('../wire/rest', async (original) => ({
+  ...(await original<object>()),
+  kindOf: (text: string) => Promise.resolve(KINDS.find(([start]) => text.startsWith(start))?.[1] ?? 'unknown'),
+}));
+vi.mock('./new_run', async (original) => ({ ...(await original<object>()), openNewRun: vi.fn() }));
+
+/** The server's answers, by the start of a text. */
+const KINDS = [
+  ['apiVersion: v1', 'manifest'],
+  ['{"apiVersion"', 'manifest'],
+  ['name,', 'trace-pods'],
+  ['sn,', 'trace-nodes'],
+  ['extends', 'scenario'],
+] as const;
 
 const POD = 'apiVersion: v1\nkind: Pod\n';
 const PODS = new File(['name,cpu_milli,creation_time\n'], 'pods.csv');
 const NODES = new File(['sn,cpu_milli,gpu\n'], 'nodes.csv');
 const file = (text: string, name = 'a.yaml'): File => new File([text], name);
-const app = { toasts: { say: vi.fn(), failed: vi.fn() } } as unknown as AppState;
+const app = { toasts: { info: vi.fn(), failed: vi.fn() } } as unknown as AppState;
 
 describe('dropped files', () => {
   afterEach(() => dialogs.close());
@@ -39,6 +55,14 @@ describe('dropped files', () => {
     expect(pastedFiles(event as unknown as ClipboardEvent)).toHaveLength(count);
   });
 
+  it('a short scenario starts a run when it is dropped, but not when it is pasted', async () => {
+    const text = 'extends: explore\n# apiVersion: v1';
+    const event = { target: document.body, clipboardData: { getData: () => text } };
+    await openDroppedFiles(app, pastedFiles(event as unknown as ClipboardEvent));
+    await openDroppedFiles(app, [file(text)]);
+    expect(vi.mocked(openNewRun).mock.calls).toEqual([[app, { scenario_yaml: text }]]);
+  });
+
   it('manifests that cannot be applied now open in the submit dialog, concatenated', async () => {
     await openDroppedFiles(app, [file(POD), file('{"apiVersion": "v1", "kind": "Service"}', 'b.json')]);
     expect(dialogs.opened).toMatchObject({
@@ -59,7 +83,7 @@ describe('dropped files', () => {
   it.each([
     [
       'what does not belong together',
-      [file(POD), file('machines: []')],
+      [file(POD), file('extends: explore')],
       'These files cannot be imported together. Drop one at a time',
     ],
     ['two tables of one sort', [PODS, PODS], 'These files cannot be imported together. Drop one at a time'],

@@ -1,4 +1,5 @@
 /** Creates and opens new runs. */
+import type { TextKind } from '../contract/rest.gen';
 import { ui } from '../i18n';
 import { createRun, postJson, restartRun } from '../wire/rest';
 import type { AppState } from './app.svelte';
@@ -33,20 +34,11 @@ export interface NewRunRequest {
   commands?: readonly object[];
 }
 
-/** The type of an uploaded text file. */
-export type UploadKind = 'run' | 'cluster' | 'scenario' | 'trace' | 'manifest';
-
-export function kindOf(text: string): UploadKind {
-  if (/^\s*\{/.test(text) && /^\{?\s{0,4}"synod": ?\d/m.test(text)) return 'run';
-  if (/^[^{:\n]*[,;\t"]cpu[_ -]milli\b/im.test(text)) return 'trace';
-  if (/^kind: "?(?:Node)?List|"kind": ?"(?:Node)?List"/m.test(text) && /kind"?: ?"?Node(?:List)?\b/.test(text)) return 'cluster';
-  return /^(?:machines|extends) *:/m.test(text) || /^ *"machines":|^[ {]*"extends" *:/m.test(text) ? 'scenario' : 'manifest';
-}
-
-/** Return the new-run parameters for a file, or undefined for a manifest or trace, which does not create a run. */
-export function paramsOf(text: string): NewRunRequest | undefined {
-  const kind = kindOf(text);
-  return { run: { file: text }, cluster: { cluster: text }, scenario: { scenario_yaml: text }, trace: undefined, manifest: undefined }[kind];
+/** Return the new-run parameters for a file, or undefined for a kind that does not create a run. */
+export function paramsOf(kind: TextKind['kind'], text: string): NewRunRequest | undefined {
+  if (kind === 'run') return { file: text };
+  if (kind === 'cluster') return { cluster: text };
+  return kind === 'scenario' ? { scenario_yaml: text } : undefined;
 }
 
 /** Return a scenario's name, with a `:protocol` suffix unless the protocol is its default. */

@@ -3,7 +3,7 @@ import { track } from '../activity';
 import { fieldsOf } from '../history/entry';
 import { leaderChangesFromKeyframe } from '../history/marks';
 import type { Fields, HistorySource, Keyframe, Landmark, LeaderChange, RunMeta, WireEntry } from '../history/types';
-import type { ExportModel, Exports, OpeningAnswer, ReplayReportModel, ListedRun, RunList, ScenarioModel, Scenarios } from '../contract/rest.gen';
+import type { ExportModel, Exports, OpeningAnswer, ReplayReportModel, ListedRun, RunList, ScenarioModel, Scenarios, TextKind } from '../contract/rest.gen';
 import { ui } from '../i18n';
 import { backend, can } from './backend';
 import { RequestError } from './request_error';
@@ -90,6 +90,13 @@ export async function fetchFile(path: string): Promise<File> {
 export async function readText(bytes: ArrayBuffer): Promise<string> {
   const headers = { 'Content-Type': 'application/octet-stream' };
   return readBody((await request('/texts', { method: 'POST', headers, body: bytes })).text());
+}
+
+/** Ask the server what kind of file a text is. */
+export async function kindOf(text: string): Promise<TextKind['kind']> {
+  const headers = { 'Content-Type': 'text/plain; charset=utf-8' };
+  const response = await request('/texts/kind', { method: 'POST', headers, body: text });
+  return (await readBody<TextKind>(response.json())).kind;
 }
 
 export async function postJson<T>(path: string, body: unknown = {}): Promise<T> {

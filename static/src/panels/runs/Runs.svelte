@@ -28,7 +28,7 @@ The page at /runs, which lists the recorded runs with the viewer's own first. Ea
   import { isDatabase, readFileText } from '../../wire/files';
   import { requestPersistence } from '../../wire/progress_store';
   import { errorText } from '../../wire/request_error';
-  import { exportLink, fetchExports, fetchRuns, fetchScenarios, getJson, renameRun, runPath, verifyRun, type ScenarioRow } from '../../wire/rest';
+  import { exportLink, fetchExports, fetchRuns, fetchScenarios, getJson, kindOf, renameRun, runPath, verifyRun, type ScenarioRow } from '../../wire/rest';
   import { decodeRunLink } from '../../wire/run_link';
   import { asTree, byPurpose, runRow, verifiedText, withAncestorsFirst, withTitleMatches } from './scene';
   import { navigate, pageUrl, runUrl } from '../../wire/root';
@@ -188,7 +188,7 @@ The page at /runs, which lists the recorded runs with the viewer's own first. Ea
   async function paramsIn(file: File): Promise<NewRunRequest> {
     if (await isDatabase(file)) return { file };
     const text = await readFileText(file);
-    return paramsOf(text) ?? { scenario_yaml: text };
+    return paramsOf(await kindOf(text), text) ?? { scenario_yaml: text };
   }
 
   async function paramsInLink(): Promise<NewRunRequest> {

@@ -1,0 +1,38 @@
+"""Recognise a dropped file from its text. It is not parsed, so a malformed file reaches the reader that explains why."""
+
+from __future__ import annotations
+
+import re
+from typing import Literal
+
+FileKind = Literal["run", "cluster", "scenario", "manifest", "trace-pods", "trace-nodes", "unknown"]
+
+WINDOW_CHARS, OVERLAP_CHARS = 1_000_000, 1_000
+"""A large text is searched in parts, because a search holds the interpreter lock."""
+
+_TABLE = r'(?i)^[^{:\n]*[,;\t"]cpu[_ -]milli\b'
+_RULES: tuple[tuple[FileKind, tuple[str, ...]], ...] = (
+    ("run", (r"\A\s*\{", r'^\{?\s{0,4}"synod": ?\d')),
+    ("run", (r"\A\s*\{", r'"synod"\s*:\s*\d', r'"digests"\s*:')),
+    ("trace-pods", (_TABLE, r"(?i)creation[_ -]time")),
+    ("trace-nodes", (_TABLE,)),
+    ("cluster", (r'^kind: "?(?:Node)?List|"kind": ?"(?:Node)?List"', r'kind"?: ?"?Node(?:List)?\b')),
+    ("scenario", (r'^(?:machines|extends) *:|^ *"machines":|^[ {]*"extends" *:',)),
+    ("unknown", (r"""(?:^kind|"kind"): *["']?KubeSchedulerConfiguration""",)),
+    ("manifest", (r"""(?:\bapiVersion["']?|^kind)\s*:""",)),
+    ("scenario", (r"""\b(?:machines|extends)["']?\s*:""",)),
+    ("manifest", (r"""\bkind["']?\s*:""",)),
+)
+"""The first kind all of whose patterns occur wins."""
+
+
+def kind_of(text: str) -> FileKind:
+    """Return what a file is meant to be."""
+    return next((kind for kind, patterns in _RULES if all(_occurs(one, text) for one in patterns)), "unknown")
+
+
+def _occurs(pattern: str, text: str) -> bool:
+    search = re.compile(pattern, re.MULTILINE).search
+    return any(
+        search(text, at, at + WINDOW_CHARS + OVERLAP_CHARS) for at in range(0, len(text), WINDOW_CHARS)
+    )
