@@ -253,7 +253,7 @@ class CountedRow(Base):
 
 
 class Episode(CountedRow):
-    """An `app.world.report.model.Episode` with its cost. affected, details, cause: JSON."""
+    """An `app.world.report.model.Episode` with its cost. affected, details, cause, sustained_by: JSON."""
 
     __tablename__ = "episode"
 
@@ -269,6 +269,7 @@ class Episode(CountedRow):
     affected: Mapped[str] = mapped_column(Text)
     details: Mapped[str] = mapped_column(Text)
     cause: Mapped[str] = mapped_column(Text)
+    sustained_by: Mapped[str] = mapped_column(Text, default="[]", server_default="[]")
     cause_seq: Mapped[int | None] = mapped_column(BigInteger)
     cause_code: Mapped[str | None] = mapped_column(Text)
     downtime_us: Mapped[int] = mapped_column(BigInteger)

@@ -1,4 +1,4 @@
-"""Store the default run, resets, and where a talk's recording begins (database format 13).
+"""Store the default run, resets, where a talk's recording begins, and what sustains an episode (database format 13).
 
 Earlier releases chose the default run at every start. This migration makes that choice one last time.
 """
@@ -67,11 +67,13 @@ def upgrade() -> None:
     )
     op.add_column("run", sa.Column("start_seq", sa.BigInteger(), nullable=False, server_default="0"))
     op.add_column("run", sa.Column("early_roles", sa.Text(), nullable=False, server_default=""))
+    op.add_column("episode", sa.Column("sustained_by", sa.Text(), nullable=False, server_default="[]"))
     _store_default(op.get_bind())
     _store_starts(op.get_bind())
 
 
 def downgrade() -> None:
+    op.drop_column("episode", "sustained_by")
     op.drop_column("run", "early_roles")
     op.drop_column("run", "start_seq")
     op.drop_table("run_reset")
