@@ -28,6 +28,7 @@ class Totals(msgspec.Struct):
     violated: list[str] = []
     first_leader_us: int | None = None
     led_before_us: int = 0
+    first_outage_us: int | None = None
 
 
 def encode_totals(context: Context) -> str:

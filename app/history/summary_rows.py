@@ -13,7 +13,7 @@ from app.world.report.lines import Line
 from app.world.report.model import Episode
 from app.world.report.text import line_text
 
-_JSON_FIELDS = ("affected", "cause", "details")
+_JSON_FIELDS = ("affected", "cause", "details", "sustained_by")
 
 
 def line_row(run: str, line: Line, protocol: str) -> dict[str, Any]:
@@ -23,7 +23,7 @@ def line_row(run: str, line: Line, protocol: str) -> dict[str, Any]:
             texts[language] = line_text(line, protocol)
     return asdict(line) | {
         "run": run,
-        "node": line.fields.get("node", ""),
+        "node": line.node,
         "role": line.fields.get("role", ""),
         "occurrences": line.fields.get("command", line.fields).get("count", 1),
         "fields": msgspec.json.encode(line.fields).decode(),

@@ -1,6 +1,7 @@
 """Each kind of episode, with its cause and its cost."""
 
 import json
+from contextlib import suppress
 from itertools import pairwise
 from pathlib import Path
 
@@ -333,3 +334,99 @@ def test_one_repair_ends_an_overload(fields, rate):
     assert (command["rate"], command["work_ms"]) == (rate, 100)
     act(run, 40, "together", commands=[command])
     assert story(run) == ["requests-failing/queue-full < set-requests"]
+
+
+def blamed(run, kind):
+    return [[action.code for action in one.actions] for one in run.report().episodes if one.kind == kind]
+
+
+def test_outage_without_a_cause_lists_the_faults_that_could_matter():
+    run = started()
+    act(run, 1, "kill-node", node="c6")
+    act(run, 60, "set-network", loss_ppm=450_000)
+    episode = next(one for one in run.summary["episodes"] if one["kind"] == "no-leader")
+    assert (episode["cause"], [one["code"] for one in episode["sustained_by"]]) == (None, ["set-network"])
+    assert "caused it. Active faults: " in episode["text"]
+
+
+def test_election_that_outlasts_its_cause_names_the_message_loss():
+    run = started()
+    act(run, 1, "kill-node", node="s1")
+    act(run, 1, "set-network", loss_ppm=950_000)
+    act(run, 20, "restart-node", node="s1")
+    assert (story(run)[0], blamed(run, "no-leader")) == ("no-leader < kill-node...", [["set-network"]])
+
+
+def test_one_cut_link_is_the_cause_of_the_election_that_it_starts():
+    run = started()
+    act(run, 40, "cut-link", src="s1", dst="s5", both=True)
+    assert blamed(run, "no-leader") == [["cut-link"]] * 3
+
+
+def test_follower_that_times_out_as_it_resumes_is_named():
+    run = started("explore:raft")
+    act(run, 15, "pause-node", node="s5")
+    act(run, 10, "resume-node", node="s5")
+    assert story(run) == ["no-leader/returned < pause-node"]
+
+
+def test_lost_quorum_names_a_full_disk_and_not_a_slow_one():
+    run = started()
+    act(run, 1, "slow-disk", node="s2", times=2)
+    act(run, 1, "fill-disk", node="s3")
+    for node in ("s4", "s5"):
+        act(run, 1, "kill-node", node=node)
+    assert blamed(run, "no-quorum") == [["kill-node", "fill-disk", "kill-node"]]
+
+
+def test_lost_quorum_sustains_the_outage_of_a_workload():
+    run = website(service(), deployment(1), rate=2)
+    act(run, 1, "kill-node", node=nodes_of(run, "web")[0])
+    for node in ("s3", "s4", "s5"):
+        act(run, 1, "pause-node", node=node)
+    assert blamed(run, "workload-down") == [["kill-node", *["pause-node"] * 3]] * 2
+
+
+def test_full_queues_after_a_kill_are_not_blamed_on_a_bearable_rate():
+    run = website(service(), deployment(resources={"limits": {"cpu": "1"}}), rate=25)
+    for node in nodes_of(run, "web")[:2]:
+        act(run, 0.5, "isolate-node", node=node)
+    run.advance(12)
+    assert {codes[0] for codes in blamed(run, "requests-failing")} == {"isolate-node"}
+
+
+def test_drain_by_a_client_is_blocked_while_it_retries():
+    spec = {
+        "minAvailable": 1,
+        "selector": {"matchExpressions": [{"key": "app", "operator": "In", "values": ["web"]}]},
+    }
+    budget = {
+        "apiVersion": "policy/v1",
+        "kind": "PodDisruptionBudget",
+        "metadata": {"name": "one"},
+        "spec": spec,
+    }
+    run = website(service(), deployment(1), budget, rate=0)
+    pod = next(key for key in run.picture["Pod"] if "web" in key).partition("/")[2]
+    act(run, 3, "cordon-node", node=nodes_of(run, "web")[0])
+    for _ in range(4):
+        with suppress(synod.Error):
+            run.do("api-request", verb="evict", kind="Pod", namespace="default", name=pod)
+        run.advance(4)
+    assert story(run) == ["drain-blocked < cordon-node..."]
+    run.advance(5)
+    assert story(run) == ["drain-blocked < cordon-node"]
+
+
+@pytest.mark.parametrize(("seconds", "downtime_s"), [(14, 0), (16, 16)])
+def test_first_election_is_an_outage_once_it_is_overdue(seconds, downtime_s):
+    run = synod.Run("explore", settings={"disk_sync": "10s"})
+    run.advance(seconds)
+    assert run.summary["downtime_us"] == downtime_s * 1e6
+
+
+def test_first_election_is_not_overdue_while_delivery_is_manual():
+    run = synod.Run("explore")
+    act(run, 30, "set-delivery", manual=True)
+    act(run, 10, "set-delivery", manual=False)
+    assert run.summary["downtime_us"] == 0

@@ -62,6 +62,20 @@ def test_repair_of_the_api_server_is_named_as_a_first_step(run):
     assert sorted(one["repairs"][0]["name"] for one in problems(run)) == ["api-first", "restart"]
 
 
+@pytest.mark.parametrize("stop", ["kill-node", "pause-node"])
+def test_no_repair_needs_a_stopped_api_server(run, stop):
+    for node in range(1, 7):
+        run.do("cordon-node", node=f"c{node}")
+    run.do("submit-tasks", count=1)
+    run.advance(8)
+    run.do(stop, node="api1")
+    offered = {
+        part["node"] for one in problems(run) for repair in one["repairs"] for part in repair["commands"]
+    }
+    assert offered == {"api1"}
+    assert "uncordon" in take_repairs(run)
+
+
 @pytest.mark.sweep
 @pytest.mark.parametrize(
     ("commands", "repair"),

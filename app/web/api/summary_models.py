@@ -27,8 +27,9 @@ if TYPE_CHECKING:
     ReportEpisode = BaseModel
 else:
     ReportFigures = _model_of(model.Figures)
+    ReportAction = _model_of(model.Action, text=str)
     ReportEpisode = _model_of(
-        model.Episode, cause=_model_of(model.Action, text=str) | None, ongoing=bool, text=str
+        model.Episode, cause=ReportAction | None, sustained_by=list[ReportAction], ongoing=bool, text=str
     )
 
 
@@ -85,7 +86,7 @@ class RunSummary(BaseModel):
     """What happened in a run. omitted: the lines past the first 300 of their kind. violations: the violated checks.
 
     complete: false if a long log has been read only in part. Repeat the request to continue.
-    partial: retention has removed entries, so the figures and episodes are incomplete.
+    partial: the figures and episodes are incomplete, because of retention or an internal error.
     omitted_episodes: those past the first 300 of their kind. version: that of the rules which computed the report.
     suggested_loads: for each Service with a selector, a `rate` and `work_ms` that its pods can bear.
     """

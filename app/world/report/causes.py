@@ -5,7 +5,7 @@ Closeness in time is no evidence. Neither is a long causal chain: after a failov
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from typing import Any
 
 from msgspec import Struct
@@ -35,18 +35,31 @@ def latest(*actions: Action | None) -> Action | None:
     return max(filter(None, actions), key=lambda action: action.seq, default=None)
 
 
+def separating(
+    cluster: ClusterState, pairs: Sequence[tuple[str, str]], clients: Sequence[str] = ()
+) -> Iterator[str]:
+    """Yield `kind/ID` of each network fault that by itself keeps one of these pairs from communicating."""
+    for kind in NETWORK_KINDS:
+        for key, fault in cluster.get(kind, {}).items():
+            links = Links({kind: {key: fault}}).with_balancer(clients)
+            if not all(links.connected(*pair) for pair in pairs):
+                yield f"{kind}/{key}"
+
+
 class Causes(Struct):
     """The actions that may still explain something.
 
     by_seq: for commands, and the entries of their direct effects.
     active: by `kind/ID` of a stopped node, a network fault, or a drained or tainted `Node`.
     writes: by object, the writes that are not committed yet, each with the total time with a leader at its start.
+    repaired: the entries of the actions whose faults have ended.
     latest: the entry and time of the latest action or fault.
     """
 
     by_seq: dict[int, Action] = {}
     active: dict[str, Action] = {}
     writes: dict[str, list[tuple[Action, int]]] = {}
+    repaired: dict[int, None] = {}
     latest: tuple[int, int] | None = None
 
     def of_entry(self, seq: int | None) -> Action | None:
@@ -60,13 +73,8 @@ class Causes(Struct):
         clients: needed if one of the two is the balancer.
         """
         keys = [f"node/{one}", f"node/{other}"]
-        for kind in NETWORK_KINDS if one and other else ():
-            faults = cluster.get(kind, {}).items()
-            keys += [
-                f"{kind}/{key}"
-                for key, fault in faults
-                if not Links({kind: {key: fault}}).with_balancer(clients).connected(one, other)
-            ]
+        if one and other:
+            keys += separating(cluster, [(one, other)], clients)
         return min(filter(None, map(self.active.get, keys)), key=lambda action: action.seq, default=None)
 
     def expect_write(self, target: str, action: Action, led_us: int) -> None:

@@ -12,6 +12,7 @@ NAMED_MAX = 3
 _FIRST = (
     "violated_checks",
     "downtime_us",
+    "is_down",
     "failed_requests",
     "unanswered_operations",
     "failed_tasks",

@@ -25,22 +25,29 @@ class FaultsChanged(Struct, frozen=True):
     """A signal that `Context.faults` or the set of machines has changed."""
 
 
+class EpisodeBegan(Struct, frozen=True):
+    """A signal, which is delivered after the episode's detector has described it."""
+
+    episode: Episode
+
+
 class Context(Struct):
     """The state of a report after the entry `seq`, which is at `now_us` and was caused by the entry `cause`.
 
     from_us: where the reported range begins. `counts`, `latencies` and all costs start there.
-    first_outage_us: when the quorum was lost, if that was before the first leader.
+    first_outage_us: when the cluster went down, if that was before the first leader.
     services: the totals of each Service that has received requests.
     doubts, loads: by Service, all doubts that have applied to its requests, and the suggested load.
     rates, work_ms: the requests per second to each Service, and the CPU time of each.
     capacities: by Service, the CPU of its pods.
     faults: the active ones, by `kind/ID` of their entity.
-    running: the number of running pods on each compute node.
+    running: the number of running pods on each compute node that has any.
     outage_codes: by kind of episode, the last code passed to `begin_outage`.
     shown: changes of the cluster state to attach to the current entry.
     signals: notifications from one detector to the others, which receive them like events.
     due_us: when the first detector is to be woken.
     resubscribe: the result of a detector's `listens_to` has changed.
+    stopped_api: the API server without which Kubernetes has stopped, or "".
     error: the internal error at which the report has stopped, or "".
     balancer: the last that started, or None in service model 1.
     """
@@ -54,6 +61,7 @@ class Context(Struct):
     first_outage_us: int | None = None
     led_before_us: int = 0
     partial: bool = False
+    stopped_api: str = ""
     error: str = ""
     lines: Lines = field(default_factory=Lines)
     downtime: Downtime = field(default_factory=Downtime)
@@ -137,6 +145,7 @@ class Context(Struct):
             from_us = max(self.now_us if from_us is None else from_us, cause.at_us if cause else 0)
             episode = Episode(self.episodes.count, kind, severity, self.seq, from_us, cause=cause)
             self.episodes.add(f"{kind} {subject}", episode)
+            self.signals.append(EpisodeBegan(episode))
         return episode
 
     def resume(self, kind: str, subject: str, gap_us: int) -> None:

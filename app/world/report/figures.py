@@ -8,6 +8,7 @@ from app.checking.health import assess
 from app.vocabulary.load_balance import jain_milli
 from app.world.report import model
 from app.world.report.context import Context
+from app.world.report.inventory import Inventory
 from app.world.report.latencies import Latencies
 
 
@@ -17,7 +18,8 @@ def figures_of(context: Context, now_us: int) -> model.Figures:
     requests = Latencies.merge(one for name, one in context.latencies.items() if name in context.services)
     roles = Counter(node.get("role") for node in context.cluster.get("node", {}).values())
     health = assess(context.cluster) if context.has_quorums else None
-    pods = context.pods_per_node()
+    pods, subjects = context.pods_per_node(), context.inventory.subjects.items()
+    jobs = [one for name, one in subjects if name.startswith("Job/") and not one.deleted]
     return model.Figures(
         _availability(context, now_us, counts),
         model.Performance(
@@ -26,6 +28,8 @@ def figures_of(context: Context, now_us: int) -> model.Figures:
             requests.mean_us,
             requests.percentile_us(99),
             context.lines.total("tasks-finished"),
+            max(((job.completed_us or now_us) - job.created_us for job in jobs), default=None),
+            sum(job.completed_us is None for job in jobs),
         ),
         model.Consistency(len(context.violated), counts["stale_reads"], counts["overwritten_writes"]),
         model.FaultTolerance(
@@ -43,7 +47,10 @@ def figures_of(context: Context, now_us: int) -> model.Figures:
         ),
         model.Security(context.is_authenticated, counts["accepted_forgeries"], counts["rejected_messages"]),
         model.LoadBalance(
-            min(pods, default=None), max(pods, default=None), jain_milli(pods) if any(pods) else None
+            min(pods, default=None),
+            max(pods, default=None),
+            jain_milli(pods) if any(pods) else None,
+            max(counts["nodes_used"], len(context.running)),
         ),
     )
 
@@ -60,4 +67,16 @@ def _availability(context: Context, now_us: int, counts: Counter[str]) -> model.
         counts["unanswered_operations"],
         sum(totals["ok"] for totals in context.services.values()),
         sum(totals["failed"] for totals in context.services.values()),
+        sum(max(totals["sent"] - totals["ok"], totals["failed"]) for totals in context.services.values()),
+        context.downtime.current is not None,
+        any(one.kind == "requests-failing" for one in context.episodes.open.values()),
+        _stuck_workloads(context.inventory),
     )
+
+
+def _stuck_workloads(inventory: Inventory) -> int:
+    stuck = {
+        pod.owner for pod in inventory.pods.values() if pod.problem and not (pod.is_task or pod.has_ended)
+    }
+    rolling_out = {name for name, one in inventory.subjects.items() if one.is_rolling_out and one.wants_pods}
+    return len(stuck | rolling_out)

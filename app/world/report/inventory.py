@@ -57,11 +57,12 @@ class Subject(Struct):
     spec, template: checksums.
     revised_by: the action that created it or last changed its pod template, at `revised_us`.
     changed_by: the same for any change of its spec, or its deletion.
-    reduced_by: the action that last took a pod from it.
+    reduced_by: the action that last took a pod from it, at `reduced_us`.
     timed_out: its rollout has passed the progress deadline.
     has_served: it has had a serving pod since it has wanted one. For a Job, any pod.
     pod_labels: those of its template, unless it is a Job.
     pod_problem: the latest `Pod.problem` since one of its pods became ready.
+    created_us, completed_us: those of a Job. One that has failed is not completed.
     revisions: by ReplicaSet of a Deployment, its revision and whether its pods worked.
     """
 
@@ -76,6 +77,7 @@ class Subject(Struct):
     revised_by: Action | None = None
     changed_by: Action | None = None
     reduced_by: Action | None = None
+    reduced_us: int = 0
     is_rolling_out: bool = False
     timed_out: bool = False
     pods: int = 0
@@ -83,6 +85,8 @@ class Subject(Struct):
     has_served: bool = False
     pod_labels: dict[str, str] = {}
     pod_problem: str = ""
+    created_us: int = 0
+    completed_us: int | None = None
     revisions: dict[str, tuple[int, bool]] = {}
 
 

@@ -28,6 +28,11 @@ class Line(Struct, omit_defaults=True):
     until_us: int | None = None
 
     @property
+    def node(self) -> str:
+        """The machine that it is about, or ""."""
+        return str(self.fields.get("node", ""))
+
+    @property
     def order(self) -> tuple[int, int, int]:
         """The key that sorts lines by time."""
         return self.at_us, self.seq, self.number

@@ -7,6 +7,8 @@ from typing import Any, Literal
 from msgspec import Struct, field
 from msgspec.structs import asdict
 
+from app.world.report.lines import Line
+
 VERSION = 3
 """Increase this when the same entries give another report or reporter state.
 
@@ -53,7 +55,9 @@ class Episode(Struct):
     affected: nodes and clients by name, and Kubernetes objects as `Kind/namespace/name`.
     seq, end_seq: the entries at which it and its end became known. These can be later than `from_us` and `to_us`.
     to_us: None while it is ongoing.
-    cause: None if the entries do not establish one.
+    cause: the action that began it, or None if the entries do not establish one.
+    sustained_by: the actions that keep it going, or that did so last. It is empty if `cause` alone explains it, and
+        lacks `cause` once that fault is repaired. Without a cause, these are the faults that were active.
     down_since_us: set while it is an outage.
     """
 
@@ -70,6 +74,16 @@ class Episode(Struct):
     to_us: int | None = None
     end_seq: int | None = None
     down_since_us: int | None = None
+    sustained_by: list[Action] = []
+
+    @property
+    def actions(self) -> list[Action]:
+        """The actions to blame, the most direct first."""
+        return self.sustained_by or ([self.cause] if self.cause else [])
+
+    def overlaps(self, at_us: int) -> bool:
+        """Return whether it had begun, and had not ended, at this time."""
+        return self.from_us <= at_us and (self.to_us is None or at_us < self.to_us)
 
 
 class Repair(Struct, frozen=True):
@@ -120,7 +134,12 @@ class Backends(Struct, frozen=True):
 
 
 class Availability(Struct, frozen=True):
-    """The times count from the first leader on, or from an earlier loss of the quorum."""
+    """The times count from the first leader on, or from an earlier outage.
+
+    unserved_requests: those that failed or are still waiting.
+    is_down, is_failing: at the end, an outage or a burst of failed requests is ongoing.
+    stuck_workloads: at the end, those with a pod that cannot run or an unfinished rollout.
+    """
 
     uptime_ppm: int | None
     downtime_us: int
@@ -130,16 +149,25 @@ class Availability(Struct, frozen=True):
     unanswered_operations: int
     successful_requests: int
     failed_requests: int
+    unserved_requests: int
+    is_down: bool
+    is_failing: bool
+    stuck_workloads: int
 
 
 class Performance(Struct, frozen=True):
-    """Latencies cover answered operations and successful requests. Percentiles are within 1%."""
+    """Latencies cover answered operations and successful requests. Percentiles are within 1%.
+
+    job_us: the time of the slowest Job that exists at the end. An unfinished Job counts until then.
+    """
 
     operation_mean_us: int | None
     operation_p99_us: int | None
     request_mean_us: int | None
     request_p99_us: int | None
     finished_tasks: int
+    job_us: int | None
+    unfinished_jobs: int
 
 
 class Consistency(Struct, frozen=True):
@@ -176,11 +204,15 @@ class Security(Struct, frozen=True):
 
 
 class LoadBalance(Struct, frozen=True):
-    """The running pods of the running compute nodes at the end. jain_milli: Jain's fairness index."""
+    """The running pods of the running compute nodes at the end. jain_milli: Jain's fairness index.
+
+    nodes_used: the most compute nodes that ran a pod at the same time.
+    """
 
     fewest_pods: int | None
     most_pods: int | None
     jain_milli: int | None
+    nodes_used: int
 
 
 class Figures(Struct, frozen=True):
@@ -204,6 +236,9 @@ class Report(Struct, frozen=True):
 
     episodes: those that overlap the range, with their cost within it.
     partial: the figures and episodes are incomplete, because of retention or an internal error.
+    lines: the actions, faults, leaders, outages, totals and violations, in order of time.
+    omitted_lines, omitted_episodes: how many the lists leave out.
+    doubts: for each Service that has received requests, what the model may get wrong, as in `Backends`.
     """
 
     version: int
@@ -212,3 +247,7 @@ class Report(Struct, frozen=True):
     partial: bool
     figures: Figures
     episodes: list[Episode]
+    lines: list[Line]
+    omitted_lines: int
+    omitted_episodes: int
+    doubts: dict[str, dict[str, list[str]]]

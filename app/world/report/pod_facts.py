@@ -56,11 +56,26 @@ def start_cause(context: Context, pod: Pod) -> Action | None:
             return context.causes.active.get(f"fault/{key}")
     if pod.node and not pod.problem and (cause := context.separation(pod.node, context.leader)):
         return cause
+    if pod.problem == "no-room" and (cause := _last_node_lost(context)):
+        return cause
     if (owner := context.inventory.subjects.get(pod.owner)) is None:
         return pod.created_by
     if pod.problem == "no-room":
         return latest(owner.changed_by, owner.reduced_by)
     return owner.revised_by if pod.created_us >= owner.revised_us else None
+
+
+def _last_node_lost(context: Context) -> Action | None:
+    """If no compute node takes pods, return the action that took the last one away."""
+    causes = []
+    for node, fields in context.cluster["node"].items() if context.faults else ():
+        if fields.get("role") == "compute":
+            faults = (context.faults.get(f"{kind}/{node}") for kind in ("node", "Node"))
+            found = [context.separation(node, context.leader), *(one.cause for one in faults if one)]
+            if not any(found):
+                return None
+            causes.append(min(filter(None, found), key=lambda action: action.seq))
+    return latest(*causes)
 
 
 def preemption_cause(context: Context, message: str) -> Action | None:

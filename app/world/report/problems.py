@@ -8,10 +8,11 @@ from msgspec.structs import replace
 
 from app.vocabulary.base import Fields
 from app.world.report.context import Context, FaultsChanged
+from app.world.report.detectors.sustaining import is_about_kubernetes
 from app.world.report.episodes import AFFECTED_MAX
 from app.world.report.inventory import PodChanged, SubjectChanged
-from app.world.report.model import Episode, Problem
-from app.world.report.repairs import combined, repairs_of
+from app.world.report.model import Action, Episode, Problem, Repair
+from app.world.report.repairs import combined, repairs_of, through_api
 
 _NODE_KINDS = ("down", "paused", "cordoned")
 Change = tuple[str, Problem | None]
@@ -63,25 +64,33 @@ class Problems:
             if cause:
                 self._group_of[cause.seq] = key
         for key in before | self._groups:
-            if (faults := self._groups.get(key)) != before.get(key):
-                yield key, _merge(faults) if faults else None
+            faults = self._groups.get(key)
+            if faults != before.get(key) or key.startswith("cordoned/"):
+                yield key, _merge(faults, through_api(context, combined(faults))) if faults else None
 
     def _describe(self, context: Context, episode: Episode, backends: Fields) -> Problem:
-        faults = self._groups.get(self._group_of.get(episode.cause.seq, ""), []) if episode.cause else []
-        cause = _merge(faults).cause if _are_kills(faults) else None
-        return Problem("episode", repairs=repairs_of(context, episode, faults, backends), cause=cause)
+        began = self._faults_of([episode.cause] if episode.cause else [])
+        cause = _merge(began, []).cause if _are_kills(began) else None
+        # Without a cause, a workload's active faults may be unrelated to it.
+        faults = self._faults_of(episode.actions) if episode.cause or not is_about_kubernetes(episode) else []
+        repairs = through_api(context, repairs_of(context, episode, faults, backends))
+        return Problem("episode", repairs=repairs, cause=cause)
+
+    def _faults_of(self, actions: Iterable[Action]) -> list[Problem]:
+        keys = dict.fromkeys(self._group_of.get(action.seq, "") for action in actions)
+        return [fault for key in keys for fault in self._groups.get(key, ())]
 
 
 def _are_kills(faults: list[Problem]) -> bool:
     return len(faults) > 1 and all(one.cause and one.cause.code == "kill-node" for one in faults)
 
 
-def _merge(faults: list[Problem]) -> Problem:
+def _merge(faults: list[Problem], repairs: list[Repair]) -> Problem:
     first, nodes = faults[0], list(dict.fromkeys(node for fault in faults for node in fault.affected))
     affected, cause = nodes[:AFFECTED_MAX] + ["…"] * (len(nodes) > AFFECTED_MAX), first.cause
     if cause and _are_kills(faults):
         cause = replace(cause, message="episode-action-nodes-killed", arguments={"nodes": affected})
-    return Problem(first.kind, affected, {"count": len(faults), **first.details}, combined(faults), cause)
+    return Problem(first.kind, affected, {"count": len(faults), **first.details}, repairs, cause)
 
 
 def _changed_objects(context: Context) -> Iterator[str]:

@@ -93,6 +93,7 @@ class Publisher:
             and (shown["to_us"] is None) == (episode.to_us is None)
             and (shown["down_since_us"], shown["reason"]) == (episode.down_since_us, episode.reason)
             and shown["details"] == episode.details
+            and [one["seq"] for one in shown["sustained_by"]] == [one.seq for one in episode.sustained_by]
         ):
             if self.due_us != NEVER:
                 self._postponed[number] = episode

@@ -8,13 +8,14 @@ from itertools import count
 from app.vocabulary.base import Fields
 from app.world.registry import TOGETHER_MAX
 from app.world.report.context import Context
+from app.world.report.detectors.sustaining import is_about_kubernetes, quorum_faults
 from app.world.report.inventory import Subject
 from app.world.report.model import Episode, Problem, Repair
 from app.world.services.protocol import RequestSettings
 
 _BUSY_PERCENT = 60  # The rest of the CPU drains the queues.
 _STOPPED = ("down", "paused")
-_NETWORK = ("partition", "cut", "fault")
+_THROUGH_API = ("delete-object", "scale-object", "undo-rollout", "uncordon-node", "add-node")
 _SCALABLE = ("Deployment", "ReplicaSet", "StatefulSet")
 
 
@@ -28,19 +29,21 @@ def combined(faults: Iterable[Problem]) -> list[Repair]:
 def repairs_of(
     context: Context, episode: Episode, causes: Sequence[Problem], backends: Fields
 ) -> list[Repair]:
-    """Return the alternatives, the best first. causes: the active faults that began it. backends: by Service."""
-    name = next(iter(episode.affected), "")
-    if "/" not in name:
+    """Return the alternatives, the best first. causes: the active faults that sustain it. backends: by Service."""
+    if not is_about_kubernetes(episode):
         return _for_replicas(context, episode, causes)
+    name = episode.affected[0]
+    if episode.kind == "drain-blocked":
+        return [Repair.of("uncordon", "uncordon-node", node=episode.details["node"])]
     if not causes and episode.reason == "no-room":
         causes = _faults_on(context, "compute", (*_STOPPED, "cordoned"))
     if episode.kind.startswith("task-") or name.startswith("Job/"):
-        return combined(causes) + _through_api(context, _cancel(context, episode))
+        return combined(causes) + _cancel(context, episode)
     if causes:
         return combined(causes)
     if name.startswith("Service/"):
         return _for_service(context, episode, backends.get(name.partition("/")[2], {}).get("workloads", []))
-    return _through_api(context, _for_workload(context, name, episode.reason))
+    return _for_workload(context, name, episode.reason)
 
 
 def _faults_on(context: Context, role: str, kinds: Sequence[str]) -> list[Problem]:
@@ -51,10 +54,14 @@ def _faults_on(context: Context, role: str, kinds: Sequence[str]) -> list[Proble
     ]
 
 
-def _through_api(context: Context, repairs: list[Repair]) -> list[Repair]:
-    """Put the API server's repair in place of those that it would have to carry out."""
-    first = [Repair("api-first", one.commands) for one in combined(_faults_on(context, "api", _STOPPED))]
-    return repairs and (first or repairs)
+def through_api(context: Context, repairs: list[Repair]) -> list[Repair]:
+    """While the API server is stopped, put its repair in place of those that it would have to carry out."""
+    direct = [one for one in repairs if not any(part["type"] in _THROUGH_API for part in one.commands)]
+    stopped = combined(_faults_on(context, "api", _STOPPED)) if direct != repairs else []
+    if not stopped:
+        return repairs
+    is_offered = any(stopped[0].commands[0] in one.commands for one in direct)
+    return direct if is_offered else [Repair("api-first", stopped[0].commands), *direct]
 
 
 def _target(name: str) -> Fields:
@@ -65,8 +72,7 @@ def _for_replicas(context: Context, episode: Episode, causes: Sequence[Problem])
     if episode.reason == "overloaded":
         return [*combined(causes), Repair.of("stop-clients", "set-rate", per_1000_s=0)]
     if episode.kind == "no-quorum" and episode.reason != "electing":
-        faults = _faults_on(context, "storage", (*_STOPPED, *_NETWORK))
-        return combined(faults + [one for one in causes if one.kind in _NETWORK and one not in faults])
+        return combined(quorum_faults(context))
     return combined(causes)
 
 
@@ -90,7 +96,7 @@ def _for_service(context: Context, episode: Episode, workloads: Sequence[str]) -
         return [Repair.of("reduce-load", "set-requests", **service, **load), *stop]
     if workloads or subjects[name].serving:
         repairs = _for_workload(context, workloads[0], "") if workloads and not subjects[name].serving else []
-        return _through_api(context, repairs) or (stop if episode.reason in ("queue-full", "timeout") else [])
+        return repairs or (stop if episode.reason in ("queue-full", "timeout") else [])
     repairs = [
         Repair.of("scale", "scale-object", **_target(other), replicas=1)
         for other, subject in subjects.items()
@@ -99,7 +105,7 @@ def _for_service(context: Context, episode: Episode, workloads: Sequence[str]) -
         and subjects[name].selector.items() <= subject.pod_labels.items()
     ]
     delete = Repair("delete", [{"type": "delete-object", **target}, *(one.commands[0] for one in stop)])
-    return _through_api(context, [*repairs[:1], delete])
+    return [*repairs[:1], delete]
 
 
 def _bearable_load(context: Context, name: str) -> dict[str, int]:

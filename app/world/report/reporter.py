@@ -12,6 +12,7 @@ from operator import or_
 from typing import Any
 
 import msgspec
+from msgspec.structs import replace
 
 from app.checking.health.responses import Responses
 from app.checking.verdict import INVALID, Verdict
@@ -127,6 +128,7 @@ class Reporter:
         context.from_us, context.led_before_us = from_us, context.responses.led_us(from_us)
         context.counts, context.latencies, context.violated, context.lines.totals = {}, {}, [], {}
         context.partial = bool(context.error)
+        context.count("nodes_used", len(context.running))
         for totals in context.services.values():
             totals.update(sent=0, ok=0, failed=0, retried=0, reasons={})
         for episode in [*episodes.open.values(), *(episode for _, episode in episodes.recent.values())]:
@@ -154,8 +156,14 @@ class Reporter:
             detector.restore(context, state)
         self._settle()
 
-    def report(self, now_us: int, episodes: Iterable[Episode] | None = None) -> Report:
-        """Return the report up to `now_us`. episodes: the stored ones to list, instead of `self.episodes`."""
+    def report(
+        self,
+        now_us: int,
+        episodes: Iterable[Episode] | None = None,
+        lines: Iterable[Line] | None = None,
+        omitted_lines: int = 0,
+    ) -> Report:
+        """Return the report up to `now_us`. episodes, lines: those to list, instead of all that it has kept."""
         context, listed = self.context, []
         for episode in map(deepcopy, filter(None, self.episodes.values()) if episodes is None else episodes):
             if episode.down_since_us is not None:
@@ -163,7 +171,19 @@ class Reporter:
             if episode.to_us is None or episode.to_us >= context.from_us or episode.cost != Cost():
                 listed.append(episode)
         listed.sort(key=lambda episode: (episode.from_us, episode.number))
-        return Report(VERSION, context.from_us, now_us, context.partial, figures_of(context, now_us), listed)
+        kept = filter(None, self.lines.values()) if lines is None else lines
+        return Report(
+            VERSION,
+            context.from_us,
+            now_us,
+            context.partial,
+            figures_of(context, now_us),
+            listed,
+            sorted((replace(line, fields=dict(line.fields)) for line in kept), key=lambda line: line.order),
+            omitted_lines,
+            max(0, sum(context.episodes.counts.values()) - len(listed)),
+            {key: deepcopy(context.doubts.get(key, {})) for key in context.services},
+        )
 
     def _end_episodes(self, at_us: int) -> None:
         for key in list(self.context.episodes.open):

@@ -15,12 +15,13 @@ from app.orchestration.settings import DATACENTER
 from app.world.report.context import Context
 from app.world.report.latencies import Latencies
 from app.world.report.lines import Line, message_of
-from app.world.report.model import Cost, Episode, Report
+from app.world.report.model import Action, Cost, Episode, Report
 from app.world.report.reporter import Reporter
 from app.world.services.tally import to_ms
 
 LINES_MAX = 300
 """The limit for the listed lines of each kind, and the ended episodes of each kind. Totals and searches cover all."""
+NAMED_MAX = 3
 _TOTALS = {
     "requests-failing": ("requests", "requests-failed", "failed_requests"),
     "unanswered": ("requests", "unanswered", "unanswered_operations"),
@@ -43,32 +44,39 @@ _HEADLINE_KINDS = (
     "workload-not-started",
     "task-unschedulable",
     "job-failed",
+    "drain-blocked",
 )
 
 
-def summary_report(
+def limited_report(
     reporter: Reporter,
     now_us: int,
-    protocol: str,
     lines: Iterable[Line] | None = None,
     omitted: int = 0,
     episodes: Iterable[Episode] | None = None,
-) -> dict[str, Any]:
-    """Return the summary. lines, episodes: by default the reporter's. omitted: the lines that the caller left out."""
-    context, by_kind = reporter.context, dict[str, list[Line]]()
+) -> Report:
+    """Return a report within `LINES_MAX`. lines, episodes: by default the reporter's. omitted: further lines."""
+    by_kind: dict[str, list[Line]] = {}
     for line in filter(None, reporter.lines.values()) if lines is None else lines:
         by_kind.setdefault(line.kind, []).append(line)
-    listed = sorted(
-        (line for some in by_kind.values() for line in some[:LINES_MAX]), key=lambda line: line.order
+    return reporter.report(
+        now_us,
+        _limited(filter(None, reporter.episodes.values()) if episodes is None else episodes),
+        (line for some in by_kind.values() for line in some[:LINES_MAX]),
+        omitted + sum(len(some[LINES_MAX:]) for some in by_kind.values()),
     )
-    report = reporter.report(
-        now_us, _limited(filter(None, reporter.episodes.values()) if episodes is None else episodes)
-    )
-    described, figures = _describe_lines(listed, report, protocol), report.figures
+
+
+def summary_report(
+    reporter: Reporter, now_us: int, protocol: str, report: Report | None = None
+) -> dict[str, Any]:
+    """Return the summary. report: by default, the `limited_report` of all that the reporter has kept."""
+    context, report = reporter.context, report or limited_report(reporter, now_us)
+    described, figures = _describe_lines(report, protocol), report.figures
     return {
         "headline": _headline(context, report),
         "lines": described,
-        "omitted": omitted + sum(map(len, by_kind.values())) - len(listed),
+        "omitted": report.omitted_lines,
         "leaders": [line["node"] for line in described if line["code"] == "leader"],
         "leaders_killed": figures.fault_tolerance.leaders_killed,
         "outages": [line for line in described if line["kind"] == "outage"],
@@ -79,10 +87,13 @@ def summary_report(
         "violations": sorted(context.violated),
         "services": {key: _service(context, key) for key in context.services},
         "suggested_loads": dict(context.loads),
-        **asdict(report),
+        "version": report.version,
+        "from_us": report.from_us,
+        "to_us": report.to_us,
+        "partial": report.partial,
         "figures": to_builtins(figures),
         "episodes": [describe_episode(episode, now_us, protocol) for episode in report.episodes],
-        "omitted_episodes": max(0, sum(context.episodes.counts.values()) - len(report.episodes)),
+        "omitted_episodes": report.omitted_episodes,
     }
 
 
@@ -95,21 +106,31 @@ def _limited(episodes: Iterable[Episode]) -> Iterable[Episode]:
             yield episode
 
 
-def _describe_lines(lines: list[Line], report: Report, protocol: str) -> list[dict[str, Any]]:
+def _describe_lines(report: Report, protocol: str) -> list[dict[str, Any]]:
     """Describe the lines and the episodes in order of time. A total is left out if episodes account for all of it."""
     added, covered = [], Counter[str]()
     for episode in report.episodes:
         has_earlier_cause = episode.cause is not None and episode.cause.at_us < episode.from_us
-        if has_earlier_cause or episode.kind not in _LISTED_AS_OUTAGES or episode.severity != "outage":
+        if (
+            has_earlier_cause
+            or _has_other_cause(episode)
+            or episode.kind not in _LISTED_AS_OUTAGES
+            or episode.severity != "outage"
+        ):
             kind, code, cost = _TOTALS.get(episode.kind, ("episode", episode.kind, ""))
             covered[code] += getattr(episode.cost, cost, 0)
             where = {"seq": episode.seq, "at_us": episode.from_us, "kind": kind, "code": code, "node": ""}
             added.append(
                 where | {"text": episode_text(episode, report.to_us, protocol), "episode": episode.number}
             )
-    kept = [line for line in lines if line.fields.get("count", -1) != covered[line.code]]
+    kept = [line for line in report.lines if line.fields.get("count", -1) != covered[line.code]]
     described = [describe_line(line, report.to_us, protocol) for line in kept] + added
     return sorted(described, key=lambda line: (line["at_us"], line["seq"]))
+
+
+def _has_other_cause(episode: Episode) -> bool:
+    """Return whether the action at an episode's start is not among those to blame."""
+    return bool(episode.sustained_by) and episode.cause not in episode.sustained_by
 
 
 def _assumptions(context: Context) -> str:
@@ -155,7 +176,10 @@ def _headline(context: Context, report: Report) -> str:
         translate("summary-headline-killed", count=killed) if killed else "",
         translate("summary-headline-outages", count=figures["outages"], length_us=figures["downtime_us"])
         if figures["outages"] or context.first_leader_us is not None
-        else translate("summary-headline-no-leader"),
+        else "",
+        translate("summary-headline-no-leader")
+        if context.first_leader_us is None and not context.error
+        else "",
         *cost_texts({name: figures[name] for name in ("failed_requests", *_HEADLINE_COSTS)}),
         *(
             translate_code("summary", f"headline-{kind}", {"count": context.episodes.counts[kind]})
@@ -172,8 +196,8 @@ def _headline(context: Context, report: Report) -> str:
 def describe_episode(episode: Episode, now_us: int, protocol: str) -> dict[str, Any]:
     """Return an episode's fields, with its text."""
     fields: dict[str, Any] = to_builtins(episode)
-    if cause := episode.cause:
-        fields["cause"]["text"] = action_text(cause.message, cause.arguments, protocol)
+    for action in filter(None, (fields["cause"], *fields["sustained_by"])):
+        action["text"] = action_text(action["message"], action["arguments"], protocol)
     return fields | {"ongoing": episode.to_us is None, "text": episode_text(episode, now_us, protocol)}
 
 
@@ -203,18 +227,32 @@ def episode_text(episode: Episode, now_us: int, protocol: str) -> str:
         [translate("episode-length", length_us=length_us, ongoing=ongoing)] if length_us or ongoing else []
     )
     facts += cost_texts(asdict(episode.cost) | {"downtime_us": 0})
-    cause = translate("episode-cause-unknown")
-    if action := episode.cause:
-        cause = translate(
-            "episode-cause",
-            action=action_text(action.message, action.arguments, protocol),
-            at_us=action.at_us,
-        )
     return translate(
         "episode-text",
         title=episode_title(episode),
         facts=translate("episode-comma").join(facts),
-        cause=cause,
+        cause=_cause_text(episode, protocol),
+    )
+
+
+def _cause_text(episode: Episode, protocol: str) -> str:
+    """Name the cause, unless it has been repaired and other faults sustain the episode."""
+
+    def describe(code: str, action: Action) -> str:
+        return translate(
+            code, action=action_text(action.message, action.arguments, protocol), at_us=action.at_us
+        )
+
+    cause, others = episode.cause, [one for one in episode.sustained_by if one != episode.cause]
+    began = describe("episode-cause", cause) if cause else translate("episode-cause-unknown")
+    if not others:
+        return began
+    named = [describe("episode-action-at", action) for action in others[-NAMED_MAX:]]
+    if more := len(others) - len(named):
+        named.append(translate("episode-earlier-faults", count=more))
+    role = "active" if cause is None else "also" if cause in episode.sustained_by else "instead"
+    return translate(
+        "episode-sustained", role=role, began=began, faults=translate("episode-semicolon").join(named)
     )
 
 
@@ -235,7 +273,7 @@ def action_text(message: str, arguments: dict[str, Any], protocol: str) -> str:
 def describe_line(line: Line, now_us: int, protocol: str) -> dict[str, Any]:
     """Return a line with its text."""
     described = {"seq": line.seq, "at_us": line.at_us, "kind": line.kind, "code": line.code}
-    described |= {"node": line.fields.get("node", ""), "text": line_text(line, protocol)}
+    described |= {"node": line.node, "text": line_text(line, protocol)}
     if line.kind == "outage":
         length = {"length_us": line.length_us(now_us), "ongoing": line.until_us is None}
         text = translate("summary-outage", cause=described["text"], **length)

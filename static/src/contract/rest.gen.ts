@@ -111,6 +111,7 @@ export interface BranchedRun {
   now_us: number;
   omitted_secrets: readonly string[];
   origin: string;
+  origin_code: string;
   owner: string;
   pace_changes: number;
   parent: string;
@@ -847,7 +848,6 @@ export interface LessonStepReached {
 /**
  * A run in the list. default_name: derived from its scenario and first command, to be shown if `name` is "".
  *
- * origin_code: the kind of `origin`, such as "demo", "lesson" or "branch", or "".
  * is_talk: it is the recording of a talk, whose title is its `default_name`.
  */
 export interface ListedRun {
@@ -1156,6 +1156,7 @@ export interface OpenedRun {
   now_us: number;
   omitted_secrets: readonly string[];
   origin: string;
+  origin_code: string;
   owner: string;
   pace_changes: number;
   parent: string;
@@ -1471,15 +1472,25 @@ export interface ReportAction {
   text: string;
 }
 
-/** The times count from the first leader on, or from an earlier loss of the quorum. */
+/**
+ * The times count from the first leader on, or from an earlier outage.
+ *
+ * unserved_requests: those that failed or are still waiting.
+ * is_down, is_failing: at the end, an outage or a burst of failed requests is ongoing.
+ * stuck_workloads: at the end, those with a pod that cannot run or an unfinished rollout.
+ */
 export interface ReportAvailability {
   answered_operations: number;
   downtime_us: number;
   failed_requests: number;
+  is_down: boolean;
+  is_failing: boolean;
   leaderless_us: number;
   outages: number;
+  stuck_workloads: number;
   successful_requests: number;
   unanswered_operations: number;
+  unserved_requests: number;
   uptime_ppm: number | null;
 }
 
@@ -1509,7 +1520,9 @@ export interface ReportCost {
  * affected: nodes and clients by name, and Kubernetes objects as `Kind/namespace/name`.
  * seq, end_seq: the entries at which it and its end became known. These can be later than `from_us` and `to_us`.
  * to_us: None while it is ongoing.
- * cause: None if the entries do not establish one.
+ * cause: the action that began it, or None if the entries do not establish one.
+ * sustained_by: the actions that keep it going, or that did so last. It is empty if `cause` alone explains it, and
+ *     lacks `cause` once that fault is repaired. Without a cause, these are the faults that were active.
  * down_since_us: set while it is an outage.
  */
 export interface ReportEpisode {
@@ -1526,6 +1539,7 @@ export interface ReportEpisode {
   reason: string;
   seq: number;
   severity: 'outage' | 'error' | 'warning';
+  sustained_by: readonly ReportAction[];
   text: string;
   to_us: number | null;
 }
@@ -1550,20 +1564,31 @@ export interface ReportFigures {
   security: ReportSecurity;
 }
 
-/** The running pods of the running compute nodes at the end. jain_milli: Jain's fairness index. */
+/**
+ * The running pods of the running compute nodes at the end. jain_milli: Jain's fairness index.
+ *
+ * nodes_used: the most compute nodes that ran a pod at the same time.
+ */
 export interface ReportLoadBalance {
   fewest_pods: number | null;
   jain_milli: number | null;
   most_pods: number | null;
+  nodes_used: number;
 }
 
-/** Latencies cover answered operations and successful requests. Percentiles are within 1%. */
+/**
+ * Latencies cover answered operations and successful requests. Percentiles are within 1%.
+ *
+ * job_us: the time of the slowest Job that exists at the end. An unfinished Job counts until then.
+ */
 export interface ReportPerformance {
   finished_tasks: number;
+  job_us: number | null;
   operation_mean_us: number | null;
   operation_p99_us: number | null;
   request_mean_us: number | null;
   request_p99_us: number | null;
+  unfinished_jobs: number;
 }
 
 /** The cluster's size at the end, and its work. commits: log entries. */
@@ -1730,6 +1755,7 @@ export interface RunList {
  * waiting: why it is blocked on a database write, or "".
  * parent: the run that it continues from, possibly on another server, or "". name: a user-defined name, or "".
  * origin: what created it, such as a what-if run, a comparison or a counterexample; "" if a user chose a scenario.
+ * origin_code: the kind of `origin`, such as "demo", "lesson" or "branch", or "".
  * core_version: the simulation version that began the run. current_version: the one that executed it last.
  * owner: the ID of the student whose sandbox it is, or "".
  * replay_warnings: how many commands and objects did not carry over into this run; see `GET /runs/{run}/replay`.
@@ -1744,6 +1770,7 @@ export interface RunMeta {
   name: string;
   now_us: number;
   origin: string;
+  origin_code: string;
   owner: string;
   pace_changes: number;
   parent: string;
@@ -1782,7 +1809,7 @@ export interface RunQuestions {
  * What happened in a run. omitted: the lines past the first 300 of their kind. violations: the violated checks.
  *
  * complete: false if a long log has been read only in part. Repeat the request to continue.
- * partial: retention has removed entries, so the figures and episodes are incomplete.
+ * partial: the figures and episodes are incomplete, because of retention or an internal error.
  * omitted_episodes: those past the first 300 of their kind. version: that of the rules which computed the report.
  * suggested_loads: for each Service with a selector, a `rate` and `work_ms` that its pods can bear.
  */
@@ -2252,6 +2279,11 @@ export interface TalkStep {
   play_us: number | null;
 }
 
+/** What a file is meant to be. Its content has not been validated. */
+export interface TextKind {
+  kind: 'run' | 'cluster' | 'scenario' | 'manifest' | 'trace-pods' | 'trace-nodes' | 'unknown';
+}
+
 /**
  * replicas, zones: any this many replicas, or zones or regions, may fail.
  *
@@ -2364,6 +2396,7 @@ export interface VictimModel {
  *
  * state: pending, gated (blocked by scheduling gates), unclaimed (no profile matches its schedulerName), bound,
  * terminating or finished.
+ * stopped_by: the API server, if Kubernetes has stopped because that is down or paused. Otherwise "".
  */
 export interface WhyModel {
   at_us: number;
@@ -2380,6 +2413,7 @@ export interface WhyModel {
   sentence: string;
   seq: number;
   state: string;
+  stopped_by: string;
   suggestions: readonly Suggestion[];
 }
 

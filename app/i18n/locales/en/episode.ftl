@@ -5,6 +5,17 @@ episode-text = { $title }{ OPTIONAL($facts, before: " (", after: ")") }. { $caus
 episode-comma = ,{ " " }
 episode-cause = Cause, at { $at_us }: { $action }
 episode-cause-unknown = The log does not establish which action, if any, caused it
+episode-sustained = { $role ->
+    [active] { $began }. Active faults: { $faults }
+    [also] { $began }. Also sustained by: { $faults }
+   *[instead] Sustained by: { $faults }
+  }
+episode-action-at = { $action } (at { $at_us })
+episode-earlier-faults = { $count } earlier { $count ->
+    [one] fault
+   *[other] faults
+  }
+episode-semicolon = ;{ " " }
 episode-length = { $ongoing ->
     [yes] ongoing for { $length_us }
    *[no] { $length_us }
@@ -50,8 +61,12 @@ episode-task-rerun = { $affected } created another attempt of a task
 episode-name-task-rerun = Task that ran twice
 episode-job-failed = { $affected } failed with the reason { $why }
 episode-name-job-failed = Failed Job
+episode-drain-blocked = The drain of { $node } waits, because the PodDisruptionBudget { $budgets } allows no eviction
+episode-name-drain-blocked = Blocked drain
 
 episode-reason-electing = enough replicas are back, but they have no leader yet
+episode-reason-overdue = the first election is overdue
+episode-reason-returned = { $replica } had not heard from the leader, and deposed it on its return
 episode-reason-overloaded = it is overloaded
 episode-reason-cut-off = the clients cannot reach it
 episode-reason-no-reply = { $replica } did not answer in time
@@ -166,6 +181,11 @@ episode-fault-cut = The link { $count ->
     [one] from { $src } to { $dst }
    *[other] between { $src } and { $dst }
   } is cut
+episode-api-stopped = Running pods keep serving, but nothing is submitted, scheduled or replaced
+episode-api-simplified = Unlike in real Kubernetes, pods are still scheduled and replaced { $cut ->
+    [yes] while the API server is only cut off
+   *[no] without the API server in this run
+  }
 episode-fault-held = A message from { $src } to { $dst } is held
 episode-fault-authentication = Authentication is off, so nodes accept forged messages
 episode-fault-nemesis = Random faults are being injected

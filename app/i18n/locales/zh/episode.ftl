@@ -3,6 +3,14 @@ episode-text = { $title }{ OPTIONAL($facts, before: "（", after: "）") }。{ $
 episode-comma = ，
 episode-cause = 起因（{ $at_us }）：{ $action }
 episode-cause-unknown = 无法从日志确定是否由某个操作引起
+episode-sustained = { $role ->
+    [active] { $began }。当时存在的故障：{ $faults }
+    [also] { $began }。使其持续的还有：{ $faults }
+   *[instead] 持续的原因：{ $faults }
+  }
+episode-action-at = { $action }（{ $at_us }）
+episode-earlier-faults = 另有 { $count } 个更早的故障
+episode-semicolon = ；
 episode-length = { $ongoing ->
     [yes] 已持续 { $length_us }
    *[no] { $length_us }
@@ -48,8 +56,12 @@ episode-task-rerun = { $affected } 重新运行了任务
 episode-name-task-rerun = 任务重复运行
 episode-job-failed = { $affected } 失败，原因为 { $why }
 episode-name-job-failed = Job 失败
+episode-drain-blocked = { $node } 的腾空正在等待，因为 PodDisruptionBudget { $budgets } 不允许驱逐
+episode-name-drain-blocked = 节点腾空受阻
 
 episode-reason-electing = 已有足够的副本恢复，但尚未选出领导者
+episode-reason-overdue = 首次选举迟迟未完成
+episode-reason-returned = { $replica } 此前一直未收到领导者的消息，恢复后迫使领导者下台
 episode-reason-overloaded = 它已过载
 episode-reason-cut-off = 客户端无法与它连接
 episode-reason-no-reply = { $replica } 未及时应答
@@ -121,6 +133,11 @@ episode-fault-cut = { $count ->
     [1] 从 { $src } 到 { $dst } 的
    *[other] { $src } 与 { $dst } 之间的
   }链路已切断
+episode-api-stopped = 运行中的 Pod 继续提供服务，但无法提交、调度或替换任何 Pod
+episode-api-simplified = 与真实的 Kubernetes 不同，{ $cut ->
+    [yes] API 服务器只是被隔离时
+   *[no] 在这次运行中即使没有 API 服务器
+  }，Pod 仍会被调度和替换
 episode-fault-held = 从 { $src } 发往 { $dst } 的一条消息被扣留
 episode-fault-authentication = 认证已关闭，节点会接受伪造的消息
 episode-fault-nemesis = 正在注入随机故障

@@ -3,6 +3,7 @@
 from app.world.report.detector import Detector
 from app.world.report.detectors.actions import Actions
 from app.world.report.detectors.cluster import Cluster
+from app.world.report.detectors.drains import Drains
 from app.world.report.detectors.faults import Faults
 from app.world.report.detectors.forgeries import Forgeries
 from app.world.report.detectors.leadership import Leadership
@@ -13,6 +14,7 @@ from app.world.report.detectors.services import Services
 from app.world.report.detectors.serving import Serving
 from app.world.report.detectors.stale_reads import StaleReads
 from app.world.report.detectors.stalls import Stalls
+from app.world.report.detectors.sustaining import Sustaining
 from app.world.report.detectors.tasks import Tasks
 from app.world.report.detectors.two_leaders import TwoLeaders
 from app.world.report.detectors.unanswered import Unanswered
@@ -35,6 +37,8 @@ DETECTORS: tuple[type[Detector], ...] = (
     Services,
     Tasks,
     Faults,
+    Drains,
+    Sustaining,
 )
 
 KINDS = tuple(kind for detector in DETECTORS for kind in detector.KINDS)

@@ -43,7 +43,11 @@ class Cluster(Detector):
 
     @on("container-started", "container-finished", "container-killed")
     def on_containers(self, context: Context, event: Any) -> None:
-        context.running[event.node] = len(event.running)
+        if event.running:
+            context.running[event.node] = len(event.running)
+            context.counts["nodes_used"] = max(len(context.running), context.counts.get("nodes_used", 0))
+        else:
+            context.running.pop(event.node, None)
 
     @on("kubelet-started", "node-killed", "machine-removed")
     def on_stopped(self, context: Context, event: Any) -> None:
@@ -52,7 +56,7 @@ class Cluster(Detector):
     def restore(self, context: Context, state: ClusterState) -> None:
         context.cluster.update({kind: state[kind] for kind in _TRACKED_KINDS if kind in state})
         memories = state.get("memory", {})
-        context.running = {node: len(memory.get("running", ())) for node, memory in memories.items()}
+        context.running = {node: len(one["running"]) for node, one in memories.items() if one.get("running")}
         self.last_slot = max((memory.get("applied", 0) for memory in memories.values()), default=0)
         if tally := state.get("tally", {}).get("leadership"):
             event = LeadershipTallied(

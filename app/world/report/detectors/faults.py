@@ -7,6 +7,7 @@ from typing import Any
 from app.checking.health import TRACKED_TAGS
 from app.vocabulary.base import ClusterState, Event, Fields
 from app.vocabulary.events import MessageDelivered, MessageDropped, MessageRefused
+from app.world.report.causes import remember
 from app.world.report.context import Context, FaultsChanged
 from app.world.report.detector import Detector, on
 from app.world.report.model import Action, Problem, Repair
@@ -33,6 +34,11 @@ class Faults(Detector):
 
     @on("machine-added", "machine-removed")
     def on_machine(self, context: Context, event: Event) -> None:
+        context.signals.append(FaultsChanged())
+
+    @on("kubernetes-stopped", "kubernetes-resumed")
+    def on_api_server(self, context: Context, event: Any) -> None:
+        context.stopped_api = event.node if tag_of(event) == "kubernetes-stopped" else ""
         context.signals.append(FaultsChanged())
 
     @on("replica-blank", "replica-rejoined")
@@ -67,7 +73,7 @@ class Faults(Detector):
             _set(context, f"message/{event.id}", None)
 
     def restore(self, context: Context, state: ClusterState) -> None:
-        context.faults = {}  # Only a live run publishes them, and it reads every entry.
+        context.faults, context.stopped_api = {}, ""  # The state does not say which actions caused them.
 
     def _store_node(self, context: Context, node: str, stored: Fields) -> None:
         key, is_cordoned = f"Node/{node}", bool(stored.get("spec", {}).get("unschedulable"))
@@ -78,8 +84,10 @@ class Faults(Detector):
 
 
 def _set(context: Context, key: str, fault: Problem | None) -> None:
-    if context.faults.pop(key, None) or fault:
+    if (before := context.faults.pop(key, None)) or fault:
         context.signals.append(FaultsChanged())
+    if before and before.cause:
+        remember(context.causes.repaired, before.cause.seq, None)
     if fault:
         causes = context.causes
         fault.cause = fault.cause or causes.of_entry(context.seq) or causes.of_entry(context.cause)

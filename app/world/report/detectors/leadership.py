@@ -1,4 +1,4 @@
-"""List the leaders, and report the time without a leader or a quorum. The first election is not an episode."""
+"""List the leaders, and report the time without a leader or a quorum. A timely first election is not an episode."""
 
 from __future__ import annotations
 
@@ -8,11 +8,15 @@ from app.checking.health import TRACKED_TAGS, assess
 from app.checking.health.model import CLIENT_ROLES
 from app.consensus.log_events import LeaderReady, LeaderSteppedDown
 from app.vocabulary.base import ClusterState, Event
+from app.vocabulary.ids import SECOND
 from app.world.events import LeadershipTallied
 from app.world.report.causes import remember
-from app.world.report.context import Context
+from app.world.report.context import NEVER, Context
 from app.world.report.detector import Detector, on
+from app.world.report.model import Action, Episode
 
+FIRST_TIMEOUTS, FIRST_US_MAX = 3, 20 * SECOND
+"""The first election is overdue after this many of the longest election timeouts, or after this time."""
 _STEP_DOWN_COMMANDS = {
     "transferred": "transfer-leadership",
     "removed": "remove-replica",
@@ -21,22 +25,55 @@ _STEP_DOWN_COMMANDS = {
 
 
 class Leadership(Detector):
-    """last: the latest leader and its ballot. candidate: the latest candidate since that election."""
+    """last: the latest leader and its ballot. candidate: the latest candidate since that election.
+
+    awaited_us: since when the timers have run without a first leader.
+    outbidding: by replica, the ballot of its campaign while a fault kept it from the last leader, and that fault.
+    pauses: by machine, the action that last paused it. Its timers fire when it resumes.
+    """
 
     KINDS = ("no-quorum", "no-leader")
 
     ballots: dict[str, tuple[int, str]] = {}
     last: tuple[str, tuple[int, str] | None] | None = None
     candidate: str = ""
+    awaited_us: int = 0
+    outbidding: dict[str, tuple[tuple[int, str], Action]] = {}
+    pauses: dict[str, Action | None] = {}
+
+    @on("run-started", "delivery-set")
+    def on_timers(self, context: Context, event: Event | None) -> None:
+        if context.measured_from_us is None and "heartbeat_us" in context.constants:
+            limit_us = min(FIRST_TIMEOUTS * context.constants.get("election_us_max", NEVER), FIRST_US_MAX)
+            self.awaited_us, self.due_us = context.now_us, NEVER
+            self.wake_at(context, context.now_us + limit_us)
+
+    def on_due(self, context: Context) -> None:
+        """A cluster that is still without its first leader has been down all along."""
+        if context.measured_from_us is None and not context.responses.is_manual:
+            context.first_outage_us = self.awaited_us
+            episode = context.begin("no-leader", "", "error", None, self.awaited_us)
+            context.episodes.update(episode, context.responses.running(*CLIENT_ROLES), "overdue")
+            context.episodes.absorb(episode, "unanswered ")
+            context.begin_outage(episode, episode.kind)
 
     @on("leader-ready")
     def on_ready(self, context: Context, event: LeaderReady) -> None:
         self.candidate = ""
-        self.ballots[event.node] = event.ballot.round, event.ballot.node
+        self.ballots[event.node] = ballot = event.ballot.round, event.ballot.node
+        self.outbidding = {node: one for node, one in self.outbidding.items() if one[0] > ballot}
+
+    @on("node-paused")
+    def on_paused(self, context: Context, event: Any) -> None:
+        self.pauses[event.node] = context.causes.of_entry(context.seq)
 
     @on("campaign-started")
     def on_campaign(self, context: Context, event: Any) -> None:
         self.candidate = event.node
+        has_resumed = context.node(event.node).get("since_us") == context.now_us
+        pause = self.pauses.get(event.node) if has_resumed else None
+        if self.last and (fault := context.separation(event.node, self.last[0]) or pause):
+            self.outbidding[event.node] = (event.ballot.round, event.ballot.node), fault
 
     @on("leader-stepped-down")
     def on_stepped_down(self, context: Context, event: LeaderSteppedDown) -> None:
@@ -62,6 +99,10 @@ class Leadership(Detector):
 
     def restore(self, context: Context, state: ClusterState) -> None:
         if (tally := state.get("tally", {}).get("leadership")) is None:
+            if context.measured_from_us is None:
+                self.on_timers(context, None)
+            else:
+                self._on_no_leader(context)
             return
         self.last = "", None
         if context.first_leader_us is None:
@@ -80,7 +121,8 @@ class Leadership(Detector):
     def _on_leader(self, context: Context, at_us: int) -> None:
         for kind in self.KINDS:
             if episode := context.ongoing(kind):
-                context.episodes.update(episode, reason="")
+                if episode.reason == "electing":
+                    context.episodes.update(episode, reason="")
                 context.end(kind)
         if context.first_leader_us is None:
             context.first_leader_us = at_us
@@ -90,6 +132,27 @@ class Leadership(Detector):
         context.lines.add(
             context.seq, at_us, "leader", "resumed" if before == self.last else "leader", fields
         )
+
+    def _begin_election(self, context: Context, cause: Action | None) -> Episode:
+        """Without another cause, look for a replica whose higher ballot has reached the leader or its followers."""
+        if cause is None:
+            others = context.responses.running("storage")
+            for node, (_, fault) in sorted(
+                self.outbidding.items(), key=lambda item: item[1][0], reverse=True
+            ):
+                if fault.seq in context.causes.repaired and node in others:
+                    episode = context.begin("no-leader", "", "error", fault)
+                    context.episodes.update(episode, reason="returned", replica=node)
+                    return episode
+            cause = self._cut_from_leader(context)
+        return context.begin("no-leader", "", "error", cause)
+
+    def _cut_from_leader(self, context: Context) -> Action | None:
+        """Return the fault that keeps a candidate from the last leader, although it reaches other replicas."""
+        known = self.outbidding.get(self.candidate)
+        reached = (node for node in context.responses.running("storage") if node != self.candidate)
+        is_heard = any(context.separation(self.candidate, node) is None for node in reached)
+        return known[1] if known and is_heard else None
 
     def _on_no_leader(self, context: Context) -> None:
         health, cause = assess(context.cluster), context.causes.of_entry(context.seq)
@@ -104,7 +167,7 @@ class Leadership(Detector):
             context.episodes.update(recovering, reason="electing")
             return
         else:
-            episode = context.begin("no-leader", "", "error", cause)
+            episode = context.ongoing("no-leader") or self._begin_election(context, cause)
         context.episodes.update(episode, context.responses.running(*CLIENT_ROLES))
         if self.last or "heartbeat_us" in context.constants:
             if context.measured_from_us is None:

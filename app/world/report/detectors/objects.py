@@ -256,6 +256,9 @@ def _store_subject(context: Context, name: str, stored: Fields) -> None:
         subject.spec = checksum
     if kind == "Service":
         subject.selector = spec.get("selector") or {}
+    elif kind == "Job":
+        subject.created_us = metadata.get("creationTimestamp") or 0
+        subject.completed_us = status.get("completionTime")
     elif kind in WORKLOADS:
         subject.pod_labels = (spec.get("template") or {}).get("metadata", {}).get("labels") or {}
     is_deleting = bool(metadata.get("deletionTimestamp"))

@@ -226,5 +226,6 @@ def _cause(context: Context, event: RequestEnded, stream: Stream) -> Action | No
     if outcome == "not-listening":
         return latest(owner.changed_by, owner.reduced_by) if owner else None
     if outcome == "queue-full" or (outcome == "timeout" and not context.cluster.get("fault")):
-        return latest(stream.set_by, service.reduced_by)
+        has_shrunk = service.reduced_us > (stream.set_by.at_us if stream.set_by else 0)
+        return service.reduced_by if has_shrunk else stream.set_by
     return None

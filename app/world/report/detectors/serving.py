@@ -90,7 +90,7 @@ class Serving(Detector):
             if change and (subject := context.inventory.subjects.get(name)):
                 subject.serving += change
                 if change < 0:
-                    is_cut_off = obstacle == "no-route"
+                    is_cut_off, subject.reduced_us = obstacle == "no-route", context.now_us
                     subject.reduced_by = (
                         self._separation(context, pod.node, services)
                         if is_cut_off

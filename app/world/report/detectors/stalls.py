@@ -188,7 +188,8 @@ class Stalls(Detector):
         elif not episode.reason and context.responses.are_cut_off(episode.affected):
             context.episodes.update(episode, reason="cut-off")
         if episode.cause is None and (cause := self._cause(context, episode)):
-            episode.cause, context.episodes.changed[episode.number] = cause, episode
+            episode.cause, episode.sustained_by = cause, []
+            context.episodes.changed[episode.number] = episode
         code = "overloaded" if episode.reason == "overloaded" else "stalled"
         context.begin_outage(episode, code)
         _show(context, code, episode.from_us, backlog)

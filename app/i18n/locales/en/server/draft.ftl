@@ -83,6 +83,7 @@ draft-after-pods-not-ready = { $affected } had lacked pods for { $length_us }
 draft-after-requests-failing = The burst of failures at { $affected } ({ $how }) ended after { $length_us }
 draft-after-task-unschedulable = { $affected } had waited { $length_us } for a node
 draft-after-task-interrupted = The interruption had held up { $affected } for { $length_us }
+draft-after-drain-blocked = The drain of { $node } had waited { $length_us } for its budget
 draft-after-task-backoff = { $affected } had waited { $length_us } to retry
 draft-unreachable = Kubernetes noticed that { $node } has stopped renewing its lease
 draft-unreported = A task had finished on { $node }, but Kubernetes had not learned of that

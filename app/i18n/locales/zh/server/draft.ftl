@@ -68,6 +68,7 @@ draft-after-pods-not-ready = { $affected } 此前缺少 Pod 共 { $length_us }
 draft-after-requests-failing = { $affected } 的这一轮请求失败（{ $how }）在 { $length_us } 后结束
 draft-after-task-unschedulable = { $affected } 此前等待节点共 { $length_us }
 draft-after-task-interrupted = 这次中断使 { $affected } 耽误了 { $length_us }
+draft-after-drain-blocked = { $node } 的腾空此前因干扰预算等待了 { $length_us }
 draft-after-task-backoff = { $affected } 此前等待重试共 { $length_us }
 draft-unreachable = Kubernetes 发现 { $node } 已停止续租
 draft-unreported = { $node } 上有任务已经完成，但 Kubernetes 并不知道

@@ -1,0 +1,166 @@
+"""Name the faults that keep each episode going. They can differ from the action that began it."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from itertools import combinations, islice, product
+
+from app.checking.health.effects import effect_of
+from app.world.report.causes import separating
+from app.world.report.context import Context, EpisodeBegan, FaultsChanged
+from app.world.report.detector import Detector, on
+from app.world.report.episodes import AFFECTED_MAX
+from app.world.report.inventory import Pod
+from app.world.report.model import Episode, Problem
+
+NODES_MAX = 50
+"""The pods of at most this many failed nodes are examined for one episode."""
+_OWN_REASONS = ("too-large", "image", "config", "crashing", "no-service", "no-match", "no-port", "wrong-port")
+"""A workload with one of these would fail in a healthy cluster too."""
+_WITH_PODS = ("workload-", "rollout-", "pods-", "task-unschedulable", "task-interrupted", "task-backoff")
+
+
+class Sustaining(Detector):
+    """Sets `Episode.sustained_by`.
+
+    Many faults can change at one instant, and each can affect many workloads, so those are updated after that instant.
+    """
+
+    @on(EpisodeBegan)
+    def on_episode(self, context: Context, signal: EpisodeBegan) -> None:
+        if context.faults:
+            _update(context, signal.episode)
+            if signal.episode.kind == "no-quorum":
+                self.wake_at(context, context.now_us + 1)
+
+    @on(FaultsChanged)
+    def on_faults(self, context: Context, signal: FaultsChanged) -> None:
+        for kind in ("no-quorum", "no-leader", "leader-stalled", "clients-cut-off", "two-leaders"):
+            if episode := context.ongoing(kind):
+                _update(context, episode)
+        self.wake_at(context, context.now_us + 1)
+
+    def on_due(self, context: Context) -> None:
+        for episode in filter(is_about_kubernetes, context.episodes.open.values()):
+            _update(context, episode)
+
+
+def is_about_kubernetes(episode: Episode) -> bool:
+    return any("/" in name for name in episode.affected[:1])
+
+
+def quorum_faults(context: Context) -> list[Problem]:
+    """Return the active faults that keep a replica from voting."""
+    members = _members(context)
+    keys = {f"{kind}/{node}" for kind in ("node", "blank") for node in members}
+    keys.update(separating(context.cluster, list(combinations(members, 2))))
+    keys.update(
+        key
+        for key, fault in context.faults.items()
+        if _effect(fault) in ("blocks-writes", "crashes-on-write") and set(fault.affected) & set(members)
+    )
+    return _active(context, keys)
+
+
+def _update(context: Context, episode: Episode) -> None:
+    """While an episode recovers, it keeps the faults that sustained it last."""
+    if episode.reason in ("electing", "returned"):
+        return
+    cause, faults = episode.cause, _faults_of(context, episode)
+    if cause is None and not faults:
+        faults = [one for one in context.faults.values() if _can_matter(context, one, episode)]
+    actions = {fault.cause.seq: fault.cause for fault in faults if fault.cause}
+    is_repaired = cause is None or (cause.seq in context.causes.repaired and cause.seq not in actions)
+    if is_repaired and not actions:
+        return
+    others = [actions[seq] for seq in sorted(actions) if cause is None or seq != cause.seq][
+        1 - AFFECTED_MAX :
+    ]
+    sustained_by = [cause, *others] if cause and others and not is_repaired else others
+    if sustained_by != episode.sustained_by:
+        episode.sustained_by = sustained_by
+        if episode.to_us is None:
+            context.episodes.changed[episode.number] = episode
+
+
+def _faults_of(context: Context, episode: Episode) -> list[Problem]:
+    if is_about_kubernetes(episode):
+        return [] if episode.reason in _OWN_REASONS else _workload_faults(context, episode)
+    match episode.kind:
+        case "no-quorum":
+            return quorum_faults(context)
+        case "clients-cut-off":
+            return _between(context, product(episode.details["clients"], [episode.details["leader"]]))
+        case "two-leaders":
+            return _between(context, combinations(episode.details["leaders"], 2))
+        case "no-leader" | "leader-stalled" if episode.cause and episode.cause.seq in context.causes.repaired:
+            faults = context.faults.values()
+            slowing = (one for one in faults if _effect(one) in ("degrades", "drops-messages"))
+            return [one for one in slowing if _can_matter(context, one, episode)]
+    return []
+
+
+def _workload_faults(context: Context, episode: Episode) -> list[Problem]:
+    if episode.kind == "requests-failing" and episode.reason not in ("queue-full", "no-ready"):
+        is_node_fault = episode.cause and any(one.cause == episode.cause for one in context.faults.values())
+        return _control_plane_faults(context) if is_node_fault else []
+    if not episode.kind.startswith((*_WITH_PODS, "requests-")):
+        return []
+    faults, subject = [], context.inventory.subjects.get(episode.affected[0])
+    lacks_room = episode.reason == "no-room" or (subject and subject.pod_problem == "no-room")
+    for fault, node in islice(_failed_nodes(context), NODES_MAX):
+        pods = () if fault.kind == "cordoned" else context.inventory.pods_on(node)
+        if lacks_room or any(_belongs(context, pod, episode) for pod in pods):
+            faults.append(fault)
+    return faults + (_control_plane_faults(context) if faults or episode.reason != "queue-full" else [])
+
+
+def _failed_nodes(context: Context) -> Iterable[tuple[Problem, str]]:
+    """Yield the compute nodes that are stopped, cordoned or cut off, each with its fault, the latest first."""
+    for key, fault in reversed(context.faults.items()):
+        for node in fault.affected:
+            if context.node(node).get("role") == "compute" and (
+                fault.kind in ("down", "paused", "cordoned")
+                or (context.leader and key in separating(context.cluster, [(node, context.leader)]))
+            ):
+                yield fault, node
+
+
+def _control_plane_faults(context: Context) -> list[Problem]:
+    """Return the faults that keep Kubernetes from noticing a failure and replacing pods."""
+    lost = context.ongoing("no-quorum")
+    faults = quorum_faults(context) if lost and lost.reason != "electing" else []
+    return faults + _active(context, {f"node/{context.stopped_api}"})
+
+
+def _belongs(context: Context, pod: Pod, episode: Episode) -> bool:
+    name = episode.affected[0]
+    if pod.phase in ("Succeeded", "Failed"):
+        return False
+    if name.startswith("Service/") and (service := context.inventory.subjects.get(name)):
+        is_near = name.split("/")[1] == pod.key.partition("/")[0]
+        return is_near and bool(service.selector) and service.selector.items() <= pod.labels.items()
+    return (pod.owner or f"Pod/{pod.key}") in episode.affected
+
+
+def _can_matter(context: Context, fault: Problem, episode: Episode) -> bool:
+    """A fault of compute nodes alone cannot affect the replicas."""
+    roles = {context.node(node).get("role") for node in fault.affected}
+    return is_about_kubernetes(episode) or roles != {"compute"}
+
+
+def _members(context: Context) -> Sequence[str]:
+    members = context.cluster.get("configuration", {}).get("current", {}).get("members")
+    return members or [node for node, one in context.cluster["node"].items() if one["role"] == "storage"]
+
+
+def _effect(fault: Problem) -> str:
+    return effect_of(fault.details["fault"]) if fault.kind == "fault" else "none"
+
+
+def _between(context: Context, pairs: Iterable[tuple[str, str]]) -> list[Problem]:
+    return _active(context, set(separating(context.cluster, list(pairs))))
+
+
+def _active(context: Context, keys: set[str]) -> list[Problem]:
+    return [fault for key, fault in context.faults.items() if key in keys]
