@@ -57,7 +57,7 @@ export function statusLine(cluster: Entities, report: Report, nowUs: number): St
   if (cutOff !== '') {
     return { state: cutOff, cause: status === 'unreachable' ? asSentence(ui('health-no-forwarding')) : '', outage: status === 'unreachable' };
   }
-  // The first election is not an outage.
-  if (status === 'no-leader' && cluster.get('tally', 'leadership') !== undefined) return { state: asSentence(ui(stale.length > 0 ? 'health-stale-leader' : 'health-no-leader', { span })), cause: degraded, outage: false };
+  // The first election is an outage only if it is overdue.
+  if (status === 'no-leader' && (span !== '' || cluster.get('tally', 'leadership') !== undefined)) return { state: asSentence(ui(stale.length > 0 ? 'health-stale-leader' : 'health-no-leader', { span })), cause: degraded, outage: false };
   return degraded === '' ? undefined : { state: degraded, cause: '', outage: false };
 }

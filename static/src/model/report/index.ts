@@ -2,7 +2,9 @@
 import type { Episode as EpisodeEntity, OutageEntity, ReportEntity } from '../../contract/entities.gen';
 import { memoizeByKinds, type Entities } from '../state';
 
-export type Episode = Omit<Required<EpisodeEntity>, 'cost'> & {
+export type Episode = Omit<Required<EpisodeEntity>, 'cost' | 'sustained_by'> & {
+  /** Report version 2 lacks this. */
+  sustained_by?: EpisodeEntity['sustained_by'];
   cost: Partial<Required<EpisodeEntity>['cost']>;
 };
 export type Outage = Pick<OutageEntity, 'from_us' | 'to_us'>;

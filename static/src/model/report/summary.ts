@@ -33,7 +33,9 @@ export function reportFromSummary(summary: Summary, state: Entities, seq: number
   const episodes = begun.map((one): Episode => {
     if (hasEnded(one)) return one;
     const sinceUs = one.severity === 'outage' && downUs !== null ? Math.max(downUs, one.from_us) : null;
-    return { ...one, to_us: null, end_seq: null, cost: {}, down_since_us: sinceUs };
+    // Only the faults that sustained it last are stored, and they may have come later.
+    const sustained_by = one.sustained_by?.every((action) => action.seq <= seq) ? one.sustained_by : [];
+    return { ...one, sustained_by, to_us: null, end_seq: null, cost: {}, down_since_us: sinceUs };
   });
   let isLowerBound = summary.partial || summary.omitted_episodes > 0;
   const count = (name: keyof Episode['cost']): number => {

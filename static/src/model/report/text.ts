@@ -4,6 +4,11 @@ import type { Entities } from '../state';
 import { taskName } from '../task_names';
 import { isOngoing, type Episode } from '.';
 
+type Action = NonNullable<Episode['cause']>;
+export type Blame = Pick<Episode, 'cause' | 'sustained_by'>;
+
+const NAMED_MAX = 3;
+
 const message = (code: string, fields?: FieldsOf): string => formatMessage('episode', code, fields);
 
 export const episodeName = ({ kind }: Episode): string => message(`name-${kind}`);
@@ -24,12 +29,22 @@ export function episodeTitle({ kind, reason, details, affected }: Episode, state
   return message('title', { what, how });
 }
 
-export function causeText({ cause }: Pick<Episode, 'cause'>): string {
-  if (cause === null) return message('cause-unknown');
-  const [section, ...code] = cause.message.split('-');
-  const text = formatMessage(section as Section, code.join('-'), cause.arguments).replace(/[.。]+$/, '');
+function actionText(code: string, { message: id, arguments: fields, at_us }: Action): string {
+  const [section, ...rest] = id.split('-');
+  const text = formatMessage(section as Section, rest.join('-'), fields).replace(/[.。]+$/, '');
   const action = section === 'command' ? text.charAt(0).toUpperCase() + text.slice(1) : text;
-  return message('cause', { action, at_us: cause.at_us });
+  return message(code, { action, at_us });
+}
+
+/** Name the cause, unless it has been repaired and other faults sustain the episode. */
+export function causeText({ cause, sustained_by = [] }: Blame): string {
+  const others = sustained_by.filter(({ seq }) => seq !== cause?.seq);
+  const began = cause ? actionText('cause', cause) : message('cause-unknown');
+  if (others.length === 0) return began;
+  const named = others.slice(-NAMED_MAX).map((action) => actionText('action-at', action));
+  if (others.length > NAMED_MAX) named.push(message('earlier-faults', { count: others.length - NAMED_MAX }));
+  const role = cause === null ? 'active' : others.length < sustained_by.length ? 'also' : 'instead';
+  return message('sustained', { role, began, faults: named.join(message('semicolon')) });
 }
 
 /** Return an episode's length and cost. */

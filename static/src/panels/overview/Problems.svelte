@@ -27,12 +27,14 @@ What is wrong at the cursor, each with its cause and the repairs that this viewe
 </script>
 
 <ul>
-  {#each problems.slice(0, ROWS_MAX) as { key, title, note, facts, cause, repairs, alarming, episode } (key)}
+  {#each problems.slice(0, ROWS_MAX) as { key, title, note, caveat, facts, cause, sustained_by, repairs, alarming, episode } (key)}
     <li data-problem={key}>
       <p>
         <b class:alarming>{sentences(title)}</b>
-        {sentences(note)}
-        <small>{[cause !== undefined && causeText({ cause }), facts].filter(Boolean).join(' · ')}</small>
+        {sentences(note, caveat)}
+        <small>
+          {[cause !== undefined && causeText({ cause, sustained_by }), facts].filter(Boolean).join(' · ')}
+        </small>
       </p>
       {#each repairs.filter(isOffered) as repair, index (index)}
         <button

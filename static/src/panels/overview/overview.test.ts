@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { machine, reportWith, stateOf, storage } from '../../model/fixture';
+import { episode, machine, reportWith, stateOf, storage } from '../../model/fixture';
 import type { Fields } from '../../model/state';
 import { quickActions } from './actions';
 import { statusOf } from './status';
@@ -40,6 +40,21 @@ describe('the status sentence', () => {
     const listed = (hides: boolean) => statusOf(cluster('s1', ['s2']), reportWith(), 0, undefined, [], hides).problems;
     expect(listed(false)).toMatchObject([{ repairs: [{ commands: [{ type: 'restart-node', node: 's2' }] }] }]);
     expect(listed(true)).toEqual([]);
+  });
+
+  it('reports an overdue first election as an outage', () => {
+    const report = reportWith([episode('no-leader', 0, { reason: 'overdue', down_since_us: 0 })]);
+    expect(statusOf(cluster('', [], { tally: {} }), report, 16e6)).toMatchObject({ headline: 'No leader for 16 s', alarming: true });
+  });
+
+  it.each<[string, Record<string, Record<string, Fields>>, string]>([
+    ['down', { tally: { leadership: { leader: 's1' }, kubernetes: { stopped_by: 'api1' } } }, 'Running pods keep serving, but nothing is submitted, scheduled or replaced'],
+    ['down', {}, 'Unlike in real Kubernetes, pods are still scheduled and replaced without the API server in this run'],
+    ['up', { partition: { p1: { groups: [['api1'], NODES], label: '' } } }, 'Unlike in real Kubernetes, pods are still scheduled and replaced while the API server is only cut off'],
+  ])('says what Kubernetes does without its API server, case %#', (api, kinds, expected) => {
+    const node = { ...storage(...NODES.map((one): [string] => [one])), api1: { role: 'api', state: api } };
+    const fault = statusOf(cluster('s1', [], { node, ...kinds }), reportWith(), 0).problems.at(-1)!;
+    expect(fault.caveat || fault.note).toBe(expected);
   });
 
   it('explains a lost quorum', () => {

@@ -10,11 +10,20 @@ import { staleLeaders, statusLine } from '../../model/health/text';
 import { loadOf } from '../../model/load';
 import { configurationsOf } from '../../model/quorums';
 import { currentEpisodes, hasReport, isAboutQuorum, type Episode, type Report } from '../../model/report';
-import { episodeFacts, episodeTitle } from '../../model/report/text';
+import { episodeFacts, episodeTitle, type Blame } from '../../model/report/text';
 import { decisionOf } from '../../model/roles';
 import { serviceText, type Service } from '../../model/services';
 import { hasNoComputeNode } from '../../model/serving';
-import { canReach, hasLeaders, isManual, isUp, number, record, type Entities } from '../../model/state';
+import {
+  canReach,
+  hasLeaders,
+  isKubernetesStopped,
+  isManual,
+  isUp,
+  number,
+  record,
+  type Entities,
+} from '../../model/state';
 import { waitText } from '../cluster/task_retries';
 import { activeFaults } from '../faults/scene';
 import { electionOf } from '../log/election';
@@ -23,14 +32,14 @@ import { addNode } from '../tasks/commands';
 export type Repair = Required<ProblemEntity>['repairs'][number];
 
 /** A row of the list: an episode or an active fault. */
-export interface Problem {
+export interface Problem extends Partial<Blame> {
   key: string;
   title: string;
   /** What follows from it, or what happens next. The headline includes this. */
   note?: string;
   facts?: string;
-  /** Null if the log establishes none. */
-  cause?: Episode['cause'];
+  /** How the model differs from the real system. */
+  caveat?: string;
   episode?: Episode;
   repairs: readonly Repair[];
   alarming?: boolean;
@@ -70,6 +79,7 @@ const CAUSES: ReadonlySet<string> = new Set([
   'configuration-in-force',
 ]);
 const CAUSES_MAX = 5;
+const NETWORK_FAULTS = ['partition', 'cut', 'fault'];
 const MANUAL = 'delivery/delivery';
 
 const clause = (text: string): string => text.replace(/[.。]$/, '');
@@ -110,17 +120,28 @@ const publishedWith = (state: Entities, { figures, isFromSummary }: Report): Pub
 
 /** Return the active faults: those with a consequence first, and then the latest. Only published ones have causes. */
 function faultRows(state: Entities, { failures, nowUs }: NodeFailures, published?: Published): Problem[] {
-  const noteOn = (nodes: readonly string[]): string => {
-    if (nodes.some((node) => state.get('node', node)?.role === 'api' && !isUp(state, node)))
-      return ui('overview-api-down');
+  const isApi = (node: string): boolean => state.get('node', node)?.role === 'api';
+  const isApiCutOff = healthOf(state).cutOffClients.some(isApi);
+  const simplified = (cut: boolean): string => formatMessage('episode', 'api-simplified', { cut });
+  const effectOn = (nodes: readonly string[], isNetwork: boolean): Pick<Problem, 'note' | 'caveat'> => {
+    if (nodes.some((node) => isApi(node) && !isUp(state, node)))
+      return isKubernetesStopped(state)
+        ? { note: formatMessage('episode', 'api-stopped') }
+        : { note: ui('overview-api-down'), caveat: simplified(false) };
     const own = failures.filter(({ node }) => nodes.includes(node));
-    return own[0] ? failureSentence(own.find(({ deadline }) => deadline) ?? own[0], nowUs) : '';
+    return {
+      note: own[0] ? failureSentence(own.find(({ deadline }) => deadline) ?? own[0], nowUs) : '',
+      caveat: isNetwork && isApiCutOff ? simplified(true) : '',
+    };
   };
   if (published === undefined)
     return activeFaults(state).map(({ key, title, nodes, end }) => ({
       key,
       title,
-      note: noteOn(nodes),
+      ...effectOn(
+        nodes,
+        nodes.every((node) => isUp(state, node)),
+      ),
       repairs: [{ name: 'heal', commands: [end] }],
     }));
   return [...published]
@@ -130,7 +151,13 @@ function faultRows(state: Entities, { failures, nowUs }: NodeFailures, published
         kind === 'fault'
           ? formatMessage('fault', `${details.fault}-sentence`, details)
           : formatMessage('episode', `fault-${kind}`, { ...details, affected });
-      return { key, title, note: kind === 'cordoned' ? '' : noteOn(affected), cause, repairs };
+      return {
+        key,
+        title,
+        ...(kind === 'cordoned' ? {} : effectOn(affected, NETWORK_FAULTS.includes(kind))),
+        cause,
+        repairs,
+      };
     })
     .sort((a, b) => Number(!a.note) - Number(!b.note) || number(b.cause?.seq) - number(a.cause?.seq));
 }
@@ -162,6 +189,10 @@ function problemsOf(state: Entities, report: Report, nowUs: number, compute: Nod
       note,
       facts,
       cause,
+      // Simultaneous kills are named together, as the cause.
+      sustained_by: episode.sustained_by?.filter(
+        ({ seq, at_us }) => at_us !== own?.cause?.at_us || seq === own.cause.seq,
+      ),
       repairs: own?.repairs ?? [],
       alarming: episode.severity !== 'warning',
     };

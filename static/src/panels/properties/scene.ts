@@ -111,7 +111,7 @@ function availability({ state, nowUs, stats, report, outage: span = outageText(r
   const chart: Chart = uptime === undefined ? NONE : { kind: 'line', values, low: 0, high: 1 };
   if (members.length === 0)
     return { code: 'availability', sign: 'idle', value: UNKNOWN, unit: '', line: ui('loading'), chart: NONE };
-  if (status === 'no-leader' && state.get('tally', 'leadership') === undefined) {
+  if (status === 'no-leader' && state.get('tally', 'leadership') === undefined && span === '') {
     return {
       code: 'availability',
       sign: 'idle',

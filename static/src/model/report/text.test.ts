@@ -1,0 +1,23 @@
+import { expect, it } from 'vitest';
+import { causeText } from './text';
+
+const kill = (seq: number) => ({
+  seq,
+  at_us: seq * 1e6,
+  code: 'kill-node',
+  command: seq,
+  message: 'episode-action-node-killed',
+  arguments: { node: `c${seq}`, role: 'compute' },
+});
+
+it.each<[number | null, number[], string]>([
+  [1, [], 'Cause, at 1.000 s: c1 was killed'],
+  [1, [1, 2], 'Cause, at 1.000 s: c1 was killed. Also sustained by: c2 was killed (at 2.000 s)'],
+  [1, [2], 'Sustained by: c2 was killed (at 2.000 s)'],
+  [null, [2], 'caused it. Active faults: c2 was killed (at 2.000 s)'],
+  [1, [2, 3, 4, 5], '; c5 was killed (at 5.000 s); 1 earlier fault'],
+])('describes the cause %s with the faults %j', (cause, faults, ending) => {
+  const text = causeText({ cause: cause === null ? null : kill(cause), sustained_by: faults.map(kill) });
+  expect(text.replaceAll('\u00a0', ' ').slice(-ending.length)).toBe(ending);
+  expect(text.includes('c1')).toBe(ending.includes('c1'));
+});
