@@ -11,7 +11,8 @@ from app.nodes.check import WorkloadCheck
 from app.scenarios.library import Workload
 from app.vocabulary.base import Entry, Refused
 from app.world.registry import decode_command
-from app.world.runner import Runner, Timed, raise_rejected
+from app.world.report.model import Report
+from app.world.runner import Runner, SimulationFailedError, Timed, raise_rejected
 from app.world.targets import is_already_removed
 from app.world.wire import Digest
 from app.world.world import World
@@ -48,6 +49,13 @@ def execute(
         if batches:
             yield batches.pop()
     runner.raise_if_failed()
+
+
+def complete_report(world: World, now_us: int) -> Report:
+    """Return a simulation's report, for an experiment. Raises SimulationFailedError if an error has stopped it."""
+    if error := world.reporter.context.error:
+        raise SimulationFailedError(error)
+    return world.reporter.report(now_us)
 
 
 class Summary:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 
-from app.experiments.execute import Summary, execute
+from app.experiments.execute import Summary, complete_report, execute
 from app.faults import pairs
 from app.faults.isolate import IsolateNode
 from app.faults.pairs import FaultPair
@@ -103,20 +103,20 @@ _FAULTS: tuple[Callable[[Stream, Sequence[NodeId], Sequence[NodeId]], FaultPair]
 def run_schedule(scenario: Scenario, seed: int, commands: Sequence[Timed], until_us: int) -> dict[str, int]:
     """Run a fault schedule and return its metrics. Raises CommandRejectedError or SimulationFailedError.
 
-    `messages` are those between replicas. `leaderless_us` counts from the first leader on, if there was one.
+    `messages` are those between replicas. `leaderless_us` is the report's.
     """
     world, summary, replicas, messages = World(scenario, seed), Summary(), set(scenario.of_role("storage")), 0
     for entries in execute(world, commands, until_us):
         summary.add_entries(entries)
         sent = (entry.event for entry in entries if isinstance(entry.event, MessageSent))
         messages += sum(event.src in replicas and event.dst in replicas for event in sent)
-    availability = world.reporter.report(until_us).figures.availability
+    availability = complete_report(world, until_us).figures.availability
     return {
         "decided": summary.decided,
         "messages": messages,
         "messages_a_command_milli": messages * 1_000 // summary.decided if summary.decided else 0,
         "elections": len(summary.leaders),
-        "leaderless_us": until_us if availability.uptime_ppm is None else availability.leaderless_us,
+        "leaderless_us": availability.leaderless_us,
         "answered": availability.answered_operations,
         "lost": availability.unanswered_operations,
         "violations": summary.violations,

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import logging
-from typing import Any
+from typing import Any, NamedTuple
 
 from sqlalchemy import Connection, case, delete, func, insert, select, update
 
@@ -19,9 +19,9 @@ from app.history.reader import Reader
 from app.history.report_progress import Progress, RangeProgress
 from app.history.summary_rows import episode_from, episode_row, line_from, line_row
 from app.world.report.lines import Line
-from app.world.report.model import VERSION, Episode
+from app.world.report.model import VERSION, Episode, Report
 from app.world.report.reporter import Reporter
-from app.world.report.text import LINES_MAX, summary_report
+from app.world.report.text import LINES_MAX, limited_report, summary_report
 
 log = logging.getLogger(__name__)
 
@@ -44,6 +44,21 @@ class _Update(Progress):
             + len(self.reporter.episodes)
             + sum(len(table.changed) for table in self.tables)
         )
+
+
+class Reading(NamedTuple):
+    """A stored run's report. complete: false if the budget ended first. Ask again to continue."""
+
+    report: Report
+    complete: bool
+    progress: Progress
+
+    def summary(self) -> dict[str, Any]:
+        """Return `summary_report` with `complete`."""
+        reporter, protocol = self.progress.reporter, self.progress.scenario.protocol
+        return summary_report(reporter, self.report.to_us, protocol, self.report) | {
+            "complete": self.complete
+        }
 
 
 class Summaries:
@@ -98,8 +113,8 @@ class Summaries:
         self.unreadable.discard(run.run)
         return progress
 
-    def report(self, run: StoredRun, now_us: int, budget: QueryBudget) -> dict[str, Any]:
-        """Return `summary_report` with `complete`, which is false if the budget ended first. Ask again to continue."""
+    def report(self, run: StoredRun, now_us: int, budget: QueryBudget) -> Reading:
+        """Update a run's report, and return it."""
         progress = self.update(run, budget)
         complete = progress.last_seq >= run.head_seq or budget.checkpoint()
         query = (
@@ -115,25 +130,22 @@ class Summaries:
             max(now_us if complete else 0, progress.last_us),
             self._episodes(progress, budget),
         )
-        report = summary_report(
-            progress.reporter, until_us, progress.scenario.protocol, lines, omitted, episodes
+        return Reading(
+            limited_report(progress.reporter, until_us, lines, omitted, episodes), complete, progress
         )
-        return report | {"complete": complete}
 
     def report_range(
         self, run: StoredRun, now_us: int, budget: QueryBudget, from_us: int, to_us: int | None
-    ) -> dict[str, Any]:
+    ) -> Reading:
         """Like `report`, for `from_us <= time < to_us`. This reads the log from its start, and stores nothing."""
         key = run.run, from_us, to_us
         progress = self._ranges.pop(key, None) or RangeProgress(self._reader, run, from_us, to_us)
         complete = progress.advance(budget)
         end_us = now_us if to_us is None else min(now_us, to_us)
-        report = summary_report(
-            progress.reporter, max(end_us if complete else 0, progress.last_us), progress.scenario.protocol
-        )
+        report = limited_report(progress.reporter, max(end_us if complete else 0, progress.last_us))
         if not complete and self._ranges.get(key, progress).last_seq <= progress.last_seq:
             self._ranges = dict([*self._ranges.items(), (key, progress)][-RANGES_MAX:])
-        return report | {"complete": complete}
+        return Reading(report, complete, progress)
 
     def lines(self, run: str, kinds: tuple[str, ...], limit: int, newest: bool = False) -> list[Line]:
         """Return the oldest or newest stored lines of these kinds."""

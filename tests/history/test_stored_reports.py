@@ -21,7 +21,6 @@ from tests.history.conftest import Recording
 from tests.support.lineage import record_branch, total_bytes
 from tests.support.summaries import DOCUMENTED_QUERIES, budget, report, sql
 
-pytestmark = pytest.mark.slow
 
 TOTALS = ("leaders", "leaders_killed", "outages", "downtime_us", "unanswered", "tasks_finished", "services")
 
@@ -176,7 +175,7 @@ def test_range_continues_across_requests_and_starts_after_removed_entries(archiv
     def ranged(limit_s=float("inf")):
         return summaries.report_range(
             archive.get("r1"), 45 * SECOND, budget(limit_s), 11 * SECOND, 44 * SECOND
-        )
+        ).summary()
 
     assert not ranged(0)["complete"]
     assert next(one for one in map(ranged, [0] * 20) if one["complete"]) == ranged()

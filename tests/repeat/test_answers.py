@@ -110,7 +110,7 @@ def test_more_compute_nodes_finish_tasks_sooner():
 )
 def test_first_suggestion_for_failed_requests(rate, action, question, trends):
     run = scripted([WEBSITE, (12, "set-requests", {"service": "web", "rate": rate}), action], 45)
-    first = suggest(plan(run), run.summary["episodes"])[0]
+    first = suggest(plan(run), run.report().episodes)[0]
     assert first.text == question
     assert (
         next(row.trend for row in compare(run, first.change, 10).figures if row.name == "failed_requests")

@@ -24,7 +24,9 @@ def budget(limit_s: float = float("inf")) -> QueryBudget:
 def report(archive: Archive, run: str, limit_s: float = float("inf")) -> dict[str, Any]:
     stored = archive.get(run)
     assert stored is not None
-    return Summaries(archive, Reader(archive.database)).report(stored, stored.head_us, budget(limit_s))
+    return (
+        Summaries(archive, Reader(archive.database)).report(stored, stored.head_us, budget(limit_s)).summary()
+    )
 
 
 def sql(archive: Archive, query: str) -> list[Any]:

@@ -2,20 +2,15 @@
 
 import json
 
-import msgspec
 import pytest
 
-from app.formats.talk import parse_talk
 from app.i18n.language import use_locale
 from app.teaching.drafts import story
-from app.teaching.drafts.steps import CAPTION_CHARS
-from app.vocabulary.cursor import StateCursor
-from app.world.wire import encode_entry
 from tests.support.careless_run import BAD_ROLLOUT, WEB, careless_run, failing_job
+from tests.support.drafts import drafted
 from tests.support.repetition import kill, leader, scripted
 from tests.support.web_service import deployment, manifest, service
 
-pytestmark = pytest.mark.slow
 WEBSITE = [
     (10, "submit-manifest", {"manifest": manifest(service(), deployment())}),
     (20, "set-requests", {"service": "web", "rate": 15}),
@@ -32,18 +27,6 @@ TASK = (12, "submit-tasks", {"count": 1, "name": "sum"})
 
 def node_of(name):
     return lambda run: next(pod["spec"]["nodeName"] for key, pod in run.picture["Pod"].items() if name in key)
-
-
-def drafted(run):
-    summary, wires = run.summary, [encode_entry(entry) for entry in run.entries]
-    actions_us = [line["at_us"] for line in summary["lines"] if line["kind"] == "action"]
-    from_us = story.story_start_us(actions_us, summary["to_us"])
-    draft = story.draft_talk(
-        summary, lambda at_us: StateCursor(None, wires).advance(at_us=at_us), from_us, summary["to_us"]
-    )
-    parse_talk(msgspec.to_builtins(draft.talk), summary["to_us"])
-    assert all(0 < len(step.caption) <= CAPTION_CHARS for step in draft.talk.steps)
-    return draft
 
 
 STORIES = {

@@ -16,6 +16,7 @@ from app.experiments.repeat.plan import SUBMISSIONS, Plain, Plan, Step
 from app.i18n import translate, translate_code
 from app.scenarios import SettingError
 from app.scenarios.design import short_values
+from app.world.report.model import Episode
 from app.world.services.protocol import RequestSettings
 
 SUGGESTIONS_MAX = 3
@@ -48,22 +49,20 @@ class Suggestion(Struct, frozen=True):
     change: Change
 
 
-def suggest(plan: Plan, episodes: Sequence[Plain]) -> list[Suggestion]:
-    """Return changes for these episodes of a summary, the worst first."""
+def suggest(plan: Plan, episodes: Sequence[Episode]) -> list[Suggestion]:
+    """Return changes for these episodes, the worst first."""
     ideas = _Ideas(plan)
-    ranked = sorted(
-        (one for one in episodes if one["cause"] or len(episodes) == 1), key=_weight, reverse=True
-    )
-    names = dict.fromkeys(chain(*(_IDEAS.get(one["kind"], ()) for one in ranked), _GENERAL))
-    causes = (one["cause"]["command"] for one in ranked if one["cause"] and one["cause"]["command"])
+    ranked = sorted((one for one in episodes if one.actions or len(episodes) == 1), key=_weight, reverse=True)
+    names = dict.fromkeys(chain(*(_IDEAS.get(one.kind, ()) for one in ranked), _GENERAL))
+    causes = (action.command for one in ranked for action in one.actions if action.command)
     removal = list(islice(chain.from_iterable(map(ideas.without, causes)), 1))
     designs = chain.from_iterable(getattr(ideas, name)() for name in names)
     return [*islice(designs, SUGGESTIONS_MAX - len(removal)), *removal]
 
 
-def _weight(episode: Plain) -> tuple[bool, int, bool, int]:
-    is_forgery = episode["kind"] == "forgery-accepted"
-    return is_forgery, _SEVERITIES.index(episode["severity"]), episode["to_us"] is None, episode["from_us"]
+def _weight(episode: Episode) -> tuple[bool, int, bool, int]:
+    is_forgery = episode.kind == "forgery-accepted"
+    return is_forgery, _SEVERITIES.index(episode.severity), episode.to_us is None, episode.from_us
 
 
 Ideas = Iterator[Suggestion]

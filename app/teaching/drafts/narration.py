@@ -1,24 +1,32 @@
-"""Turn the lines and episodes of a summary into facts: each action, its effect, its cost and the recovery."""
+"""Turn the lines and episodes of a report into facts: each action, its effect, its cost and the recovery."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
 
-import msgspec
+from msgspec.structs import asdict
 
 from app.formats.talk import Emphasis
 from app.i18n import has_message, translate_code
-from app.teaching.drafts.facts import Fact, Plain, sentence
+from app.teaching.drafts.facts import Fact, sentence
 from app.teaching.drafts.outcomes import Outcomes
 from app.vocabulary.ids import SECOND
-from app.world.report.model import Episode
-from app.world.report.text import cost_texts, episode_arguments, episode_title
+from app.world.report.lines import Line
+from app.world.report.model import Cost, Episode, Report
+from app.world.report.text import (
+    action_text,
+    cost_texts,
+    episode_arguments,
+    episode_text,
+    episode_title,
+    line_text,
+)
 
 BRIEF_US, NAMED_MAX = 2 * SECOND, 8
 """A shorter warning without a cost is left out. A larger group of nodes is not listed in full."""
 _LEADERLESS = ("no-leader", "no-quorum")
 _KUBERNETES_WORDS = frozenset(
-    """api computation image job manifest object objects pod pods requests rollout task tasks trace workload
+    """api computation drain-blocked image job manifest object objects pod pods requests rollout task tasks trace workload
     add-node remove-node""".split()
 )
 
@@ -28,43 +36,38 @@ def _emphasis(code: str) -> Emphasis:
     return "consensus" if _KUBERNETES_WORDS.isdisjoint([code, *code.split("-")]) else "kubernetes"
 
 
-def line_facts(lines: list[Plain], outcomes: Outcomes) -> Iterator[Fact]:
+def line_facts(lines: list[Line], outcomes: Outcomes) -> Iterator[Fact]:
     """Describe the actions, faults, leaders and violations."""
-    last_seqs = {line["at_us"]: line["seq"] for line in lines if _is_replica_fault(line, outcomes)}
+    last_seqs = {line.at_us: line.seq for line in lines if _is_replica_fault(line, outcomes)}
     for line in lines:
-        at_us, command = line["at_us"], outcomes.commands.get(line["seq"], {})
-        if (
-            line["kind"] not in ("action", "fault", "leader", "violation")
-            or line["code"] == "node-unreachable"
-        ):
+        at_us, command = line.at_us, outcomes.commands.get(line.seq, {})
+        if line.kind not in ("action", "fault", "leader", "violation") or line.code == "node-unreachable":
             continue
         named = [command.get(field) for field in ("client", "via", "replica", "src", "dst")]
-        nodes = [node for node in (line["node"], *named) if node in outcomes.state.get("node", {})]
-        fact = Fact(at_us, line["text"], _emphasis(line["code"]), nodes)
-        if line["kind"] == "action":
+        nodes = [node for node in (line.node, *named) if node in outcomes.state.get("node", {})]
+        fact = Fact(at_us, line_text(line, outcomes.protocol), _emphasis(line.code), nodes)
+        if line.kind == "action":
             fact.role = "action"
         if _has_compute(nodes, outcomes):
             fact.emphasis = "kubernetes"
-        if line["code"] == "partition" and command:
-            _describe_partition(fact, command["groups"], outcomes.replicas[line["seq"]][1])
-        elif command and has_message(f"draft-action-{line['code']}"):
-            fact.text = sentence(f"action-{line['code']}", **command)
-        elif line["code"].startswith("heal-"):
+        if line.code == "partition" and command:
+            _describe_partition(fact, command["groups"], outcomes.replicas[line.seq][1])
+        elif command and has_message(f"draft-action-{line.code}"):
+            fact.text = sentence(f"action-{line.code}", **command)
+        elif line.code.startswith("heal-"):
             fact.emphasis = None
-        elif line["kind"] == "violation":
+        elif line.kind == "violation":
             fact.emphasis = "both"
         yield fact
-        if last_seqs.get(at_us) == line["seq"]:
-            up, members = outcomes.replicas[line["seq"]]
+        if last_seqs.get(at_us) == line.seq:
+            up, members = outcomes.replicas[line.seq]
             yield Fact(
                 at_us, sentence("replicas", up=len(up), count=len(members)), "consensus", role="detail"
             )
 
 
-def _is_replica_fault(line: Plain, outcomes: Outcomes) -> bool:
-    return (
-        line["code"].startswith("node-") and line["node"] in outcomes.replicas.get(line["seq"], ((), ()))[1]
-    )
+def _is_replica_fault(line: Line, outcomes: Outcomes) -> bool:
+    return line.code.startswith("node-") and line.node in outcomes.replicas.get(line.seq, ((), ()))[1]
 
 
 def _has_compute(nodes: list[str], outcomes: Outcomes) -> bool:
@@ -86,50 +89,46 @@ def _describe_partition(fact: Fact, groups: list[list[str]], replicas: list[str]
         fact.emphasis = "both"
 
 
-def describe_state(fields: Plain) -> str:
+def describe_state(episode: Episode) -> str:
     """Say what is wrong during an episode."""
-    episode = msgspec.convert(fields, Episode)
     code = f"during-{episode.kind}-{episode.reason}".rstrip("-")
     if has_message(f"draft-{code}"):
         return sentence(code, **episode_arguments(episode))
     return episode_title(episode)
 
 
-def is_notable(episode: Plain) -> bool:
-    is_brief = not episode["ongoing"] and episode["to_us"] - episode["from_us"] < BRIEF_US
-    return not is_brief or episode["severity"] != "warning" or any(episode["cost"].values())
+def is_notable(episode: Episode) -> bool:
+    is_brief = episode.to_us is not None and episode.to_us - episode.from_us < BRIEF_US
+    return not is_brief or episode.severity != "warning" or episode.cost != Cost()
 
 
 def episode_facts(
-    episode: Plain, actions: list[Fact], led_us: set[int], outcomes: Outcomes
+    episode: Episode, actions: list[Fact], report: Report, outcomes: Outcomes
 ) -> Iterator[Fact]:
-    """Describe an episode when it becomes visible, and with its cost when it ends.
-
-    led_us: when a leader became able to commit. A wait for one that ends otherwise has only changed its kind.
-    """
-    from_us, to_us, kind = episode["from_us"], episode["to_us"], episode["kind"]
-    costs = cost_texts(episode["cost"] | {"downtime_us": 0})
-    at_us, first = outcomes.episodes.get(episode["number"], (from_us, episode))
-    if first["kind"] != kind or (to_us is not None and at_us > to_us):
+    """Describe an episode when it becomes visible, and with its cost when it ends."""
+    from_us, to_us, kind = episode.from_us, episode.to_us, episode.kind
+    counts = asdict(episode.cost)
+    costs = cost_texts(counts | {"downtime_us": 0})
+    at_us, first = outcomes.episodes.get(episode.number, (from_us, episode))
+    if first.kind != kind or (to_us is not None and at_us > to_us):
         at_us, first = from_us, episode
-    text, cause = describe_state(episode | first), episode["cause"]
+    text, cause = describe_state(first), first.cause
     earlier = [action.at_us for action in actions if action.at_us <= at_us]
-    if cause and earlier[-1:] != [cause["at_us"]]:
-        text = sentence(
-            "cause-partition" if cause["code"] == "partition" else "cause", text=text, action=cause["text"]
-        )
-    nodes = [] if kind in _LEADERLESS else [one for one in first["affected"] if "/" not in one]
-    has_end = to_us is not None and to_us > at_us and has_message(f"draft-after-{kind}")
-    yield Fact(
-        at_us, text, _emphasis(kind), nodes, until_us=to_us if has_end else None, notes=episode["text"]
-    )
-    arguments = episode_arguments(msgspec.convert(episode, Episode)) | {"costs": costs}
-    if kind in _LEADERLESS and to_us not in led_us:
-        return
+    if cause and earlier[-1:] != [cause.at_us]:
+        action = action_text(cause.message, cause.arguments, outcomes.protocol)
+        is_partition = cause.code == "partition"
+        text = sentence("cause-partition" if is_partition else "cause", text=text, action=action)
+    nodes = [] if kind in _LEADERLESS else [one for one in first.affected if "/" not in one]
+    end_us = to_us if to_us is not None and to_us > at_us and has_message(f"draft-after-{kind}") else None
+    notes = episode_text(episode, report.to_us, outcomes.protocol)
+    yield Fact(at_us, text, _emphasis(kind), nodes, until_us=end_us, notes=notes)
+    arguments = episode_arguments(episode) | {"costs": costs}
+    if kind in _LEADERLESS and not any(one.kind == "leader" and one.at_us == to_us for one in report.lines):
+        return  # The wait for a leader has not ended, but only changed its kind.
     if kind == "requests-failing":
-        arguments["how"] = translate_code("request", f"reason-{episode['reason']}")
-    if has_end:
-        text = sentence(f"after-{kind}", **arguments, length_us=to_us - from_us)
-        yield Fact(to_us, sentence("cost", text=text, costs=costs) if costs else text, _emphasis(kind))
-    elif to_us is not None and costs and (kind == "requests-failing" or max(episode["cost"].values()) > 1):
+        arguments["how"] = translate_code("request", f"reason-{episode.reason}")
+    if end_us is not None:
+        text = sentence(f"after-{kind}", **arguments, length_us=end_us - from_us)
+        yield Fact(end_us, sentence("cost", text=text, costs=costs) if costs else text, _emphasis(kind))
+    elif to_us is not None and costs and (kind == "requests-failing" or max(counts.values()) > 1):
         yield Fact(to_us, sentence("total", **arguments), _emphasis(kind), nodes)

@@ -5,12 +5,16 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from typing import Any
 
+import msgspec
+
 from app.i18n import translate_code
 from app.teaching.drafts.facts import Fact, Plain, sentence
 from app.vocabulary.base import ClusterState
 from app.vocabulary.ids import SECOND
 from app.vocabulary.state import fold
 from app.world.report.detectors.objects import is_rolled_out
+from app.world.report.model import Episode
+from app.world.report.publisher import is_current
 from app.world.wire import entry_as_dict
 
 SLOW_US, WAVE_US = 2_500_000, 2 * SECOND
@@ -45,15 +49,15 @@ class Outcomes:
     """Reads wire entries in order, from `state` on.
 
     commands: by entry. replicas: by entry of a storage node's fault or repair, those that are up, and all.
-    episodes: by number, when each was first published, and its fields then.
+    episodes: by number, when each was first published, and what it was then. Only the current version numbers them alike.
     keys: those that a user's operation named.
     """
 
-    def __init__(self, state: ClusterState) -> None:
-        self.state, self.facts = state, list[Fact]()
+    def __init__(self, state: ClusterState, protocol: str) -> None:
+        self.state, self.protocol, self.facts = state, protocol, list[Fact]()
         self.commands: dict[int, Plain] = {}
         self.replicas: dict[int, tuple[list[str], list[str]]] = {}
-        self.episodes: dict[int, tuple[int, Plain]] = {}
+        self.episodes: dict[int, tuple[int, Episode]] = {}
         self.keys: dict[str, None] = {}
         self._now_us = 0
         self._operations: dict[tuple[str, int], tuple[Plain, Fact]] = {}
@@ -81,13 +85,13 @@ class Outcomes:
         }
 
     def read(self, entry: Sequence[Any]) -> None:
-        _, self._now_us, _, event, changes = entry
+        seq, self._now_us, _, event, changes = entry
         for kind, key, fields in changes:
             if fields and kind in _WORKLOADS:
                 self._on_workload(kind, key, fields)
             elif fields and kind == "backends":
                 self._on_backends(key, fields.get("rollout"))
-            elif fields and kind == "episode" and "kind" in fields:
+            elif fields and kind == "episode" and fields.get("seq") == seq:
                 self._on_episode(int(key), fields)
         fold(self.state, changes)
         if handler := self._handlers.get(event[0]):
@@ -198,12 +202,13 @@ class Outcomes:
             self._add(sentence("job-complete", **event))
 
     def _on_episode(self, number: int, fields: Plain) -> None:
-        if number not in self.episodes and fields["kind"] == "rollout-stalled":
+        if fields["kind"] == "rollout-stalled":
             kind, _, key = fields["affected"][0].partition("/")
             if count := _ready(self.state.get(kind, {}).get(key, {})):
                 self._add(sentence("still-ready", kind=kind, name=key, count=count), is_detail=True)
                 self._add(sentence("new-images", images=_images(self.state[kind][key])), is_detail=True)
-        self.episodes.setdefault(number, (self._now_us, dict(fields)))
+        if is_current(self.state):
+            self.episodes[number] = self._now_us, msgspec.convert(fields, Episode)
 
     def _on_workload(self, kind: str, key: str, new: Plain) -> None:
         old = self.state.get(kind, {}).get(key)

@@ -6,8 +6,9 @@ from collections import Counter
 from collections.abc import Callable, Sequence
 from itertools import takewhile
 
+import msgspec
 from msgspec import Struct
-from msgspec.structs import replace
+from msgspec.structs import asdict, replace
 
 from app.formats.talk import Talk
 from app.i18n import has_message, translate_code
@@ -18,6 +19,8 @@ from app.teaching.drafts.steps import group_facts, step_of
 from app.vocabulary.base import ClusterState
 from app.vocabulary.cursor import StateCursor
 from app.vocabulary.ids import SECOND
+from app.world.report.model import Episode, Report
+from app.world.report.publisher import is_current
 from app.world.report.text import cost_texts
 
 QUIET_US, ACTIONS_MAX = 600 * SECOND, 30
@@ -56,11 +59,11 @@ def story_start_us(actions_us: Sequence[int], until_us: int) -> int:
     return max(0, start_us - 1)
 
 
-def draft_talk(summary: Plain, log: Log, from_us: int, until_us: int) -> Draft:
-    """Draft a talk about a time range, in the current language. The summary must cover that range."""
-    actions_us = [line["at_us"] for line in summary["lines"] if line["kind"] == "action"]
-    outcomes, end_us = _read(log, from_us, min(until_us, max([from_us, *actions_us]) + QUIET_US))
-    facts = _facts(summary, outcomes, from_us, end_us)
+def draft_talk(report: Report, protocol: str, log: Log, from_us: int, until_us: int) -> Draft:
+    """Draft a talk about a time range, in the current language. The report must cover that range."""
+    actions_us = [line.at_us for line in report.lines if line.kind == "action"]
+    outcomes, end_us = _read(log, protocol, from_us, min(until_us, max([from_us, *actions_us]) + QUIET_US))
+    facts = _facts(report, outcomes, from_us, end_us)
     groups = group_facts(facts)
     if len(groups) > STEPS_MAX:
         groups = group_facts(fact for fact in facts if fact.role != "detail")
@@ -69,12 +72,10 @@ def draft_talk(summary: Plain, log: Log, from_us: int, until_us: int) -> Draft:
             groups[:STEPS_MAX],
             max(groups[STEPS_MAX - 1][-1].at_us, groups[STEPS_MAX][0].at_us - 1),
         )
-    episodes = [one for one in summary["episodes"] if one["to_us"] is None or one["to_us"] > from_us]
+    episodes = [one for one in report.episodes if one.to_us is None or one.to_us > from_us]
     if groups and not _ongoing(episodes, end_us):
         end_us = min(end_us, groups[-1][-1].at_us + CALM_US)
-    is_cut = any(
-        at_us > end_us for at_us in [*actions_us, *(one["to_us"] or one["from_us"] for one in episodes)]
-    )
+    is_cut = any(at_us > end_us for at_us in [*actions_us, *(one.to_us or one.from_us for one in episodes)])
 
     def framing(at_us: int, texts: list[str]) -> list[list[Fact]]:
         return group_facts(Fact(at_us, text, common_emphasis(facts)) for text in texts)
@@ -86,18 +87,18 @@ def draft_talk(summary: Plain, log: Log, from_us: int, until_us: int) -> Draft:
         closing.append(sentence("continues"))
     else:
         closing.insert(0, sentence("end"))
-    if not is_cut and _are_totals_known(summary, episodes, from_us, end_us):
-        closing.append(_totals(summary, episodes, from_us))
+    if not is_cut and _are_totals_known(report, episodes, from_us, end_us):
+        closing.append(_totals(report, episodes, from_us))
     groups = [*framing(from_us, opening), *groups, *(framing(end_us, closing) if groups else [])]
     limits_us = [*(group[0].at_us - 1 for group in groups[1:]), end_us]
     talk = Talk(_title(episodes), list(map(step_of, groups, limits_us)))
     return Draft(talk, is_cut)
 
 
-def _read(log: Log, from_us: int, to_us: int) -> tuple[Outcomes, int]:
+def _read(log: Log, protocol: str, from_us: int, to_us: int) -> tuple[Outcomes, int]:
     """Return the outcomes, and the time up to which they are complete."""
     cursor = log(from_us or -1)
-    outcomes = Outcomes(cursor.state)
+    outcomes = Outcomes(cursor.state, protocol)
     for count, entry in enumerate(takewhile(lambda one: one.at_us <= to_us, cursor.remaining())):
         if count == ENTRIES_MAX:
             return outcomes, max(from_us, entry.at_us - 1)
@@ -105,12 +106,11 @@ def _read(log: Log, from_us: int, to_us: int) -> tuple[Outcomes, int]:
     return outcomes, to_us
 
 
-def _facts(summary: Plain, outcomes: Outcomes, from_us: int, to_us: int) -> list[Fact]:
-    facts = list(line_facts(summary["lines"], outcomes))
+def _facts(report: Report, outcomes: Outcomes, from_us: int, to_us: int) -> list[Fact]:
+    facts = list(line_facts(report.lines, outcomes))
     actions = [fact for fact in facts if fact.role == "action"]
-    led_us = {line["at_us"] for line in summary["lines"] if line["kind"] == "leader"}
-    for episode in filter(is_notable, summary["episodes"]):
-        facts += episode_facts(episode, actions, led_us, outcomes)
+    for episode in filter(is_notable, report.episodes):
+        facts += episode_facts(episode, actions, report, outcomes)
     facts += outcomes.facts
     facts = [
         fact
@@ -121,8 +121,8 @@ def _facts(summary: Plain, outcomes: Outcomes, from_us: int, to_us: int) -> list
     return [replace(fact, emphasis=fact.emphasis or emphasis) for fact in facts]
 
 
-def _ongoing(episodes: list[Plain], at_us: int) -> list[Plain]:
-    return [one for one in episodes if one["from_us"] <= at_us and (one["ongoing"] or one["to_us"] > at_us)]
+def _ongoing(episodes: list[Episode], at_us: int) -> list[Episode]:
+    return [one for one in episodes if one.overlaps(at_us)]
 
 
 def _introduction(state: ClusterState, facts: list[Fact]) -> list[str]:
@@ -145,14 +145,15 @@ def _leader(state: ClusterState, facts: list[Fact]) -> list[str]:
     return [sentence("leader", node=leader)] if leader and common_emphasis(facts) != "kubernetes" else []
 
 
-def _condition(state: ClusterState, outcomes: Outcomes, episodes: list[Plain], at_us: int) -> list[str]:
+def _condition(state: ClusterState, outcomes: Outcomes, episodes: list[Episode], at_us: int) -> list[str]:
     """Describe the keys of the story, and what is wrong."""
     texts, keys = [], state.get("key", {})
     if values := [f"{key}={keys[key]['value']}" for key in outcomes.keys if key in keys][:LISTED_MAX]:
         texts.append(sentence("values", values=values))
-    ongoing = sorted(_ongoing(episodes, at_us), key=lambda one: one["severity"] != "outage")
-    wrong = [describe_state(one | state.get("episode", {}).get(str(one["number"]), {})) for one in ongoing]
-    wrong += [_fault_text(one) for one in state.get("problem", {}).values() if one["kind"] != "episode"]
+    ongoing = sorted(_ongoing(episodes, at_us), key=lambda one: one.severity != "outage")
+    then = state.get("episode", {}) if is_current(state) else {}
+    wrong = [describe_state(msgspec.convert(then.get(str(one.number), one), Episode)) for one in ongoing]
+    wrong += [_fault_text(one) for key, one in state.get("problem", {}).items() if not key.isdecimal()]
     if len(wrong) > LISTED_MAX:
         wrong[LISTED_MAX - 1 :] = [sentence("more-problems", count=len(wrong) - LISTED_MAX + 1)]
     return texts + wrong
@@ -165,29 +166,30 @@ def _fault_text(problem: Plain) -> str:
     return sentence("fault", **arguments)
 
 
-def _are_totals_known(summary: Plain, episodes: list[Plain], from_us: int, end_us: int) -> bool:
+def _are_totals_known(report: Report, episodes: list[Episode], from_us: int, end_us: int) -> bool:
     """An episode's cost cannot be divided between the story and the rest of the run."""
-    continues = _ongoing(episodes, end_us) and summary["to_us"] > end_us + 1
-    if summary["figures"]["availability"]["uptime_ppm"] is None:
+    continues = _ongoing(episodes, end_us) and report.to_us > end_us + 1
+    if report.figures.availability.uptime_ppm is None:
         return False
-    is_partial = summary["omitted"] or summary["omitted_episodes"] or summary["partial"]
-    return not (is_partial or continues or any(one["from_us"] < from_us for one in episodes))
+    is_partial = report.omitted_lines or report.omitted_episodes or report.partial
+    return not (is_partial or continues or any(one.from_us < from_us for one in episodes))
 
 
-def _totals(summary: Plain, episodes: list[Plain], from_us: int) -> str:
-    costs = sum((Counter(one["cost"]) for one in episodes), Counter[str]())
-    downtime_us = sum(one["length_us"] for one in summary["outages"] if one["at_us"] >= from_us)
+def _totals(report: Report, episodes: list[Episode], from_us: int) -> str:
+    costs = sum((Counter(asdict(one.cost)) for one in episodes), Counter[str]())
+    outages = (line for line in report.lines if line.kind == "outage" and line.at_us >= from_us)
+    downtime_us = sum(line.length_us(report.to_us) for line in outages)
     code = "no-complete-outage" if costs["failed_requests"] else "no-outage"
     parts = [sentence("downtime", length_us=downtime_us) if downtime_us else sentence(code)]
     parts += cost_texts({**costs, "downtime_us": 0})
-    if summary["services"] and not costs["failed_requests"]:
+    if report.figures.availability.successful_requests and not costs["failed_requests"]:
         parts.append(sentence("no-failed-request"))
-    if count := len(summary["violations"]):
+    if count := report.figures.consistency.violated_checks:
         parts.append(translate_code("summary", "headline-violated", {"count": count}))
     return sentence("totals", costs=parts)
 
 
-def _title(episodes: list[Plain]) -> str:
-    kinds = [one["kind"] for one in episodes if is_notable(one)]
+def _title(episodes: list[Episode]) -> str:
+    kinds = [one.kind for one in episodes if is_notable(one)]
     kind = next((one for one in [*_TITLES, *kinds] if one in kinds), None)
     return translate_code("episode", f"name-{kind}") if kind else sentence("untitled")

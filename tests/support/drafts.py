@@ -1,0 +1,23 @@
+"""Draft a talk from a scripted run, as the server does from a stored one."""
+
+import msgspec
+
+from app.formats.talk import parse_talk
+from app.teaching.drafts import story
+from app.teaching.drafts.steps import CAPTION_CHARS
+from app.vocabulary.cursor import StateCursor
+from app.world.wire import encode_entry
+
+
+def drafted(run):
+    report, wires = run.report(), [encode_entry(entry) for entry in run.entries]
+    from_us = story.story_start_us(
+        [line.at_us for line in report.lines if line.kind == "action"], report.to_us
+    )
+    protocol = run.picture["run"]["run"]["constants"]["protocol"]
+    draft = story.draft_talk(
+        report, protocol, lambda at_us: StateCursor(None, wires).advance(at_us=at_us), from_us, report.to_us
+    )
+    parse_talk(msgspec.to_builtins(draft.talk), report.to_us)
+    assert all(0 < len(step.caption) <= CAPTION_CHARS for step in draft.talk.steps)
+    return draft
