@@ -55,6 +55,7 @@ def test_binary_file_error_is_translated(client: FlaskClient) -> None:
         ("trace-nodes", 'Our nodes\n\n"SN";"CPU milli";"Memory MiB"\n'),
         ("unknown", "apiVersion: x\nkind: KubeSchedulerConfiguration"),
         ("unknown", "steps: []"),
+        ("unknown", "format: 1\nsteps:\n- manifest: {apiVersion: v1, kind: Pod}"),
         ("unknown", ""),
     ],
 )

@@ -18,6 +18,7 @@ _RULES: tuple[tuple[FileKind, tuple[str, ...]], ...] = (
     ("trace-nodes", (_TABLE,)),
     ("cluster", (r'^kind: "?(?:Node)?List|"kind": ?"(?:Node)?List"', r'kind"?: ?"?Node(?:List)?\b')),
     ("scenario", (r'^(?:machines|extends) *:|^ *"machines":|^[ {]*"extends" *:',)),
+    ("unknown", (r"^format *:", r"^steps *:")),  # A lesson may contain manifests.
     ("unknown", (r"""(?:^kind|"kind"): *["']?KubeSchedulerConfiguration""",)),
     ("manifest", (r"""(?:\bapiVersion["']?|^kind)\s*:""",)),
     ("scenario", (r"""\b(?:machines|extends)["']?\s*:""",)),
