@@ -4,17 +4,16 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence
 from datetime import UTC, datetime, timedelta
-from itertools import islice
 from secrets import token_bytes
 from typing import Any
 
 import msgspec
-from sqlalchemy import bindparam, func, insert, select, update
+from sqlalchemy import bindparam, delete, func, insert, literal, select, update
 
 from app.history.database import Database, DatabaseUnavailableError
 from app.history.finished_log import store_log
 from app.history.lineage import EXPIRES, GONE, IS_TALK, delete_rows, mark_deleted, segments, share_prefix
-from app.history.models import Chunk, Command, Keyframe, Replay, Run, RunTalk, Snapshot
+from app.history.models import Chunk, Command, DefaultRun, Keyframe, Replay, Run, RunReset, RunTalk, Snapshot
 from app.history.ownership import creator
 from app.history.reader import Reader
 from app.history.recorder import RunRecorder
@@ -23,7 +22,6 @@ from app.history.signing import KEY_BYTES, SnapshotSigner
 from app.orchestration.api.secrets import Sealed, seal_all
 from app.teaching.recordings.log import RunLog
 from app.vocabulary.base import ClusterState
-from app.vocabulary.state import fold
 
 
 class StoredRun(msgspec.Struct, frozen=True):
@@ -53,6 +51,12 @@ class StoredRun(msgspec.Struct, frozen=True):
     replay_warnings: int = 0
     upgraded_from: str = ""
     owner: str = ""
+    start_seq: int = 0
+
+    @property
+    def missing_reason(self) -> str:
+        """Why entries before `first_seq` are missing: "retention", or "talk" if they precede a talk's recording."""
+        return "retention" if self.first_seq > self.start_seq else "talk"
 
 
 class StoredCommand(msgspec.Struct, frozen=True):
@@ -66,8 +70,6 @@ class StoredCommand(msgspec.Struct, frozen=True):
     secrets: dict[str, str] = {}
 
 
-NEVER_DEFAULT = ("lesson", "demo", "talk", "detour", "challenge", "repeat", "experiment")
-"""The origin codes of runs that never become the default run; see `app.runs.info.Origin`."""
 BATCH_CHARS, BATCH_ROWS = 1_000_000, 1_000
 """A batch of commands ends at either size. It is written or read within some milliseconds."""
 LISTED_MAX = 1_000
@@ -272,17 +274,33 @@ class Archive:
         oldest = _timestamp(datetime.now(UTC) - age)
         return [run for index, (run, opened_at) in enumerate(rows) if index >= kept or opened_at < oldest]
 
-    def latest(self) -> StoredRun | None:
-        """Return the most recently opened run, except failed or reset runs, sandboxes and `NEVER_DEFAULT` origins."""
-        may_be_default = [~Run.origin.startswith(f'{{"code":"{code}"') for code in NEVER_DEFAULT]
-        usable = select(Run.run).where(Run.owner == "", *may_be_default, Run.state.not_in(("failed", GONE)))
-        resets = select(Run.origin).where(Run.owner == "", Run.origin.contains('"replaces":'))
+    def default_run(self) -> StoredRun | None:
+        """Return the shared cluster, or None if there is none yet or it was deleted."""
         with self.database.reading() as connection:
-            replaced = {
-                msgspec.json.decode(one)["fields"].get("replaces") for one in connection.scalars(resets)
-            }
-            runs = connection.scalars(usable.order_by(Run.opened_at.desc()).limit(len(replaced) + 1)).all()
-        return next((self.get(run) for run in runs if run not in replaced), None)
+            run = connection.scalar(select(DefaultRun.run))
+        return None if run is None else self.get(run)
+
+    def set_default_run(self, run: str) -> None:
+        with self.database.writing() as connection:
+            connection.execute(delete(DefaultRun))
+            connection.execute(insert(DefaultRun), {"run": run})
+
+    def record_reset(self, run: str, successor: str) -> None:
+        """Store which run has replaced a run in its present state, unless that has been deleted."""
+        row = select(Run.run, Run.head_seq, literal(successor)).where(Run.run == run)
+        with self.database.writing() as connection:
+            connection.execute(delete(RunReset).where(RunReset.run == run))
+            connection.execute(insert(RunReset).from_select(["run", "head_seq", "successor"], row))
+
+    def successor(self, run: str) -> str:
+        """Return the run that has replaced a run, after any further resets, or "".
+
+        A run that has been continued since its reset is in use again, and has no successor.
+        """
+        query = select(RunReset.successor).join(Run).where(Run.run == run, Run.head_seq <= RunReset.head_seq)
+        with self.database.reading() as connection:
+            found = connection.scalar(query)
+        return "" if found is None else self.successor(found) or (found if self.get(found) else "")
 
     def runs(self, limit: int = LISTED_MAX, owner: str | None = None) -> list[StoredRun]:
         """Return the runs, newest first. owner: only this student's, or for "" only those of no student."""
@@ -362,20 +380,9 @@ class Archive:
                 if row.digest
             }
 
-    def state(self, run: str, seq: int, compute: Callable[[Callable[[], Any]], Any]) -> ClusterState:
-        """Return the recorded cluster state after an entry. compute: calls a long computation."""
-        reader = Reader(self.database)
-        keyframe = reader.starting_keyframe(run, seq)
-        wires = list(islice(reader.wire_entries(run, keyframe.seq + 1), max(0, seq - keyframe.seq)))
-
-        def folded() -> ClusterState:
-            state: ClusterState = msgspec.msgpack.decode(keyframe.view)
-            for wire in wires:
-                fold(state, msgspec.msgpack.decode(wire)[4])
-            return state
-
-        state: ClusterState = compute(folded)
-        return state
+    def state(self, run: str, seq: int) -> ClusterState:
+        """Return the recorded cluster state after an entry."""
+        return Reader(self.database).cursor(run, seq).state
 
     def snapshot_seqs(self, run: str) -> list[int]:
         """Return the entries after which the run, or an ancestor before the fork, has a snapshot."""

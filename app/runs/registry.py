@@ -239,25 +239,30 @@ class RunRegistry:
             raise ReadOnlyRunError(translate("error-run-read-only", run=stored.run, reason=reason)) from error
 
     def open_default(self, scenario: str, load: Callable[[str], str], seed: int) -> LiveRun:
-        """Open the run that `/` shows: the latest if it can resume, else a new one, with the same scenario if
-        possible.
-        """
+        """Open the run that `/` shows. If it cannot resume, replace it, with the same scenario if possible."""
         self._new_default = lambda: self.create(scenario, load(scenario), seed)
-        return self._choose_default(self.archive.latest())
+        return self._choose_default(self.archive.default_run())
 
-    def _choose_default(self, latest: StoredRun | None) -> LiveRun:
+    def set_default(self, run: str) -> None:
+        """Make a run the one that `/` shows, also after a restart. Raises OSError."""
+        self.archive.set_default_run(run)
+        self.default = run
+
+    def _choose_default(self, former: StoredRun | None) -> LiveRun:
         assert self._new_default is not None
-        run = (None if latest is None else self._resume_or_recreate(latest)) or self._new_default()
-        self.default = run.run
+        run = (None if former is None else self._resume_or_recreate(former)) or self._new_default()
+        self.default = run.run  # The former one may be gone, so this holds even if the write fails.
+        if former is None or former.run != run.run:
+            self.set_default(run.run)
         return run
 
-    def _resume_or_recreate(self, latest: StoredRun) -> LiveRun | None:
+    def _resume_or_recreate(self, former: StoredRun) -> LiveRun | None:
         try:
-            return self.open(latest.run)
+            return self.open(former.run)
         except ReadOnlyRunError:
             pass
         try:
-            return self.create(latest.scenario, latest.scenario_text, latest.seed)
+            return self.create(former.scenario, former.scenario_text, former.seed)
         except ValueError:
             return None
 
@@ -306,7 +311,7 @@ class RunRegistry:
             live.director.close()
         self._sink.stopped(run, translate("error-run-not-found", run=repr(run)))
         if run == self.default:
-            self._choose_default(self.archive.latest())
+            self._choose_default(None)
 
     def _close_diverged(self, run: LiveRun) -> None:
         """Close a run that did not replay identically."""

@@ -27,10 +27,10 @@ def crash() -> None:
 def test_a_run_is_hidden_until_its_last_batch(archive: Archive) -> None:
     seen = []
     stored = archive.store_commands(
-        "r", COMMANDS, 50, pause=lambda: seen.append((archive.get("r"), archive.runs(), archive.latest()))
+        "r", COMMANDS, 50, pause=lambda: seen.append((archive.get("r"), archive.runs()))
     )
     assert len(seen) > 1
-    assert all(item == (None, [], None) for item in seen)
+    assert all(item == (None, []) for item in seen)
     assert archive.runs() == [stored]
     assert archive.commands("r") == archive.commands("r", lambda: None) == COMMANDS
 

@@ -379,9 +379,6 @@ def test_recovery_marks_live_runs_as_stored(archive: Archive) -> None:
     stored = archive.get("r9")
     assert stored is not None
     assert stored.state == "stored"
-    latest = archive.latest()
-    assert latest is not None
-    assert latest.run == "r9"
 
 
 def test_run_that_failed_on_an_infrastructure_error_is_recovered(archive: Archive) -> None:

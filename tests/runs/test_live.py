@@ -186,13 +186,14 @@ def test_recovered_run_continues_identically(harness: RegistryHarness, url: str)
 @pytest.mark.parametrize("killed", [False, True])
 def test_live_runs_resume_after_a_restart(harness: RegistryHarness, url: str, killed: bool) -> None:
     stored, older, latest = (harness.new(seed=seed) for seed in (1, 2, 3))
+    harness.registry.set_default(older.run)
     harness.advance(0.2)
     harness.registry.close(stored.run)
     if not killed:
         assert harness.registry.close_all() == ""
     other = RegistryHarness(url)
     other.registry.resume_runs(other.archive.recover())
-    assert other.registry.open_default("classroom", lambda _: other.text, 1).run == latest.run
+    assert other.registry.open_default("classroom", lambda _: other.text, 1).run == older.run
     assert list(other.registry.live) == [older.run, latest.run]
     while any(run.rebuilding for run in other.registry.live.values()):
         other.registry.turn()
@@ -220,6 +221,7 @@ def test_unloadable_run_does_not_block_others_from_resuming(
     caplog: pytest.LogCaptureFixture,
 ) -> None:
     runs = [harness.new(seed=seed).run for seed in (1, 2)]
+    harness.registry.set_default(runs[broken])
     for run in runs:
         harness.registry.live[run].submit("a", KillNode("s1"))
     harness.advance(0.2)

@@ -8,7 +8,9 @@ from contextlib import closing
 
 import msgspec
 import pytest
+from sqlalchemy import select
 
+from app.history.models import Run
 from app.history.reader import Reader
 from app.history.signing import SnapshotSigner
 from app.runs.live import LiveRun
@@ -20,6 +22,7 @@ from tests.runs.conftest import RegistryHarness
 @pytest.fixture
 def old(harness: RegistryHarness) -> LiveRun:
     run = harness.new()
+    harness.registry.set_default(run.run)
     harness.advance(3)
     run.submit("kill", KillNode("s1"))
     harness.advance(3)
@@ -61,7 +64,8 @@ def test_restart_keeps_the_order_in_which_runs_were_opened(
     restarted.registry.resume_runs(restarted.archive.recover())
     restarted.advance(0.2)
     assert restarted.registry.live[resumed.run].ready
-    assert restarted.archive.latest().run == closed.run
+    with restarted.database.reading() as connection:
+        assert list(connection.scalars(select(Run.run).order_by(Run.opened_at))) == [resumed.run, closed.run]
     restarted.database.dispose()
 
 

@@ -196,7 +196,7 @@ def test_lesson_opened_by_a_student_is_shared_and_read_only(room: Class) -> None
     run = eventually(lambda: student.post(path).json["run"], "the lesson is recorded")
     assert error(student.post(f"/runs/{run}/pace", playing=True)) == (403, "not-your-run")
     assert room.join().branch(run)
-    assert room.synod.runs.archive.latest().run != run
+    assert room.synod.runs.archive.default_run().run != run
     assert student.post("/class/progress", lesson=lesson["id"], step=10**30).status_code == 422
     assert student.post("/class/progress", lesson="missing", step=1).status_code == 404
 

@@ -1,5 +1,6 @@
 """Reset replaces a run with a clean one."""
 
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
 
 import pytest
@@ -9,7 +10,6 @@ from app.runs.rebuild import Rebuild
 from tests.web.conftest import browser, settings
 
 RUNS = "/api/v1/runs"
-pytestmark = pytest.mark.slow
 
 
 @contextmanager
@@ -26,6 +26,7 @@ def reset(client, run):
     return client.post(f"{RUNS}/{run}/afresh?replace=true").json["run"]
 
 
+@pytest.mark.slow
 def test_new_run_takes_the_viewers_and_stays_the_default(tmp_path, monkeypatch):
     with serve(tmp_path) as (client, runs):
         old, sent = runs.registry.default, []
@@ -41,6 +42,7 @@ def test_new_run_takes_the_viewers_and_stays_the_default(tmp_path, monkeypatch):
         assert client.get(RUNS).json["default"] == new
 
 
+@pytest.mark.slow
 def test_reset_does_not_wait_for_a_rebuild(tmp_path, monkeypatch):
     with serve(tmp_path) as (client, runs):
         old = runs.registry.default
@@ -51,3 +53,26 @@ def test_reset_does_not_wait_for_a_rebuild(tmp_path, monkeypatch):
             assert runs.registry.live[old].rebuilding
             assert reset(client, old) == runs.registry.default
             assert client.get(f"{RUNS}/{old}").json["digest"] == before["digest"]
+
+
+def test_other_runs_never_become_the_default(tmp_path):
+    with serve(tmp_path) as (client, runs):
+        shared = reset(client, runs.registry.default)
+        other = client.post(RUNS, json={"scenario": "raft", "playing": False}).json["run"]
+    with serve(tmp_path) as (client, runs):
+        assert runs.registry.default == shared
+        client.delete(f"{RUNS}/{shared}")
+        assert runs.archive.default_run().run == runs.registry.default not in (shared, other)
+
+
+def test_second_reset_returns_the_result_of_the_first(tmp_path):
+    with serve(tmp_path) as (client, runs), ThreadPoolExecutor() as pool:
+        old = runs.registry.default
+        (new,) = set(pool.map(reset, [browser(client.application) for _ in range(3)], [old] * 3))
+        assert (runs.registry.default, len(runs.archive.runs())) == (new, 2)
+    with serve(tmp_path) as (client, runs):
+        client.post(f"{RUNS}/{old}/open")
+        assert reset(client, old) == new
+        command = {"id": "a", "command": {"type": "kill-node", "node": "s1"}}
+        assert client.post(f"{RUNS}/{old}/commands", json=command).status_code == 201
+        assert reset(client, old) != new == runs.registry.default

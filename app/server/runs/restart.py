@@ -11,13 +11,16 @@ from app.runs.capacity import is_recording
 from app.runs.info import Origin, is_talk
 from app.scenarios import shipped
 from app.scenarios.design import SET
+from app.server.common.permissions import writes
 from app.server.common.scenario_text import scenario_text
 from app.server.common.scripts import to_plain_commands
-from app.server.control import RunControl
+from app.server.control import POLL_S, RunControl
 from app.server.runs.replays import Replays
 
 WORKLOAD_ORIGINS = ("cluster", "trace")
 """Origins of runs whose first commands load their workload."""
+_resetting: dict[str, object] = {}
+"""The runs that are being reset. A lock for each would block a browser's only thread."""
 
 
 def restart_run(runs: RunControl, replays: Replays, run: str, replaces: bool = False) -> dict[str, Any]:
@@ -55,21 +58,42 @@ def with_api_server_rule(text: str) -> str:
     return msgspec.json.encode(plain).decode()
 
 
+@writes
 def reset_run(runs: RunControl, replays: Replays, run: str) -> dict[str, Any]:
     """Restart a run, and let the new one take its viewers and its place as the default. The old one is paused.
 
-    A recording and a run of another owner are only restarted. Nothing here waits for a rebuild.
+    A repeated request gets the same new run. A recording and a run of another owner are only restarted. Nothing here
+    waits for a rebuild.
     """
-    stored, registry = runs.stored(run), runs.registry
+    stored, turn = runs.stored(run), object()
     if is_recording(stored.origin) or is_talk(stored.origin) or stored.owner != runs.archive.new_owner():
         return restart_run(runs, replays, run)
-    meta = restart_run(runs, replays, run, replaces=True)
+    while _resetting.setdefault(run, turn) is not turn:
+        runs.host.sleep(POLL_S)
+    try:
+        return _earlier_result(runs, run) or _replace(runs, replays, run, stored.owner)
+    finally:
+        del _resetting[run]
+
+
+def _earlier_result(runs: RunControl, run: str) -> dict[str, Any] | None:
+    runs.meta(run)  # This stores any entries since the earlier reset.
+    successor = runs.archive.successor(run)
+    return runs.meta(successor) if successor else None
+
+
+def _replace(runs: RunControl, replays: Replays, run: str, owner: str) -> dict[str, Any]:
+    meta, registry = restart_run(runs, replays, run, replaces=True), runs.registry
 
     def take_over() -> None:
         if registry.default == run:
-            registry.default = meta["run"]
-        runs.hub.replace(run, meta["run"], stored.owner)
+            registry.set_default(meta["run"])
+        runs.hub.replace(run, meta["run"], owner)
+
+    def retire() -> None:
+        registry.retire(run)
+        runs.archive.record_reset(run, meta["run"])
 
     runs.call_in_loop(take_over)
-    runs.call_in_loop(lambda: registry.retire(run), run=run)
+    runs.call_in_loop(retire, run=run)
     return meta

@@ -1,0 +1,68 @@
+"""Migration 0019 stores the default run and the start of each talk."""
+
+from __future__ import annotations
+
+import json
+
+from alembic import command
+from alembic.config import Config
+from sqlalchemy import column, insert, table
+
+from app.history.archive import Archive
+from app.history.database import Database
+from app.history.upgrade import MIGRATIONS
+
+TEXTS = ("scenario", "scenario_text", "core_version", "created_at", "error", "digest")
+NUMBERS = ("seed", "speed", "reached_us", "first_seq", "head_seq", "head_us", "bytes", "violations")
+ROW = dict.fromkeys(TEXTS, "") | dict.fromkeys(NUMBERS, 0) | {"state": "stored", "playing": False}
+RUNS = [
+    ("older", "", {}, {"first_seq": 70}),
+    ("shared", "reset", {"replaces": "retired"}, {}),
+    ("retired", "", {}, {}),
+    ("failed", "", {}, {"state": "failed"}),
+    ("sandbox", "", {}, {"owner": "ana"}),
+    ("talk", "talk", {}, {"first_seq": 50}),
+    ("detour", "detour", {}, {"first_seq": 50, "parent": "talk"}),
+    ("nested", "detour", {}, {"first_seq": 50, "parent": "detour"}),
+    ("trimmed", "detour", {}, {"first_seq": 90, "parent": "talk"}),
+]
+"""In the order in which they were opened."""
+
+
+def migrate(database: Database, step, revision: str) -> None:
+    with database.durable.begin() as connection:
+        config = Config(attributes={"connection": connection})
+        config.set_main_option("script_location", str(MIGRATIONS))
+        step(config, revision)
+
+
+def test_older_database_gets_its_default_run_and_its_talks_starts(
+    database: Database, archive: Archive
+) -> None:
+    migrate(database, command.downgrade, "0018")
+    with database.writing() as connection:
+        for number, (run, code, fields, values) in enumerate(RUNS):
+            origin = code and json.dumps({"code": code, "fields": fields}, separators=(",", ":"))
+            row = ROW | {"run": run, "origin": origin, "opened_at": str(number)} | values
+            connection.execute(insert(table("run", *map(column, row))), row)
+    database.upgrade()
+    assert archive.default_run().run == "shared"
+    assert {one.run: one.missing_reason for one in archive.runs() if one.first_seq} == {
+        "older": "retention",
+        "talk": "talk",
+        "detour": "talk",
+        "nested": "talk",
+        "trimmed": "retention",
+    }
+
+
+def test_successor_follows_resets_until_the_run_is_deleted(archive: Archive) -> None:
+    for run in "abc":
+        archive.create(run, "classroom", "{}", 1, "core")
+        archive.set_default_run(run)
+    archive.record_reset("a", "b")
+    archive.record_reset("b", "c")
+    assert [archive.successor(run) for run in "abc"] == ["c", "c", ""]
+    assert archive.default_run().run == "c"
+    archive.delete("c")
+    assert (archive.successor("b"), archive.default_run()) == ("", None)
