@@ -72,7 +72,7 @@ def diff(one: str, other: str, as_json: bool) -> None:
 def _complete_run(archive: Archive | None, run: str) -> StoredRun:
     stored = find_run(archive, run)
     if stored.first_seq > 0:
-        raise CliError(translate("cli-diff-truncated", run=run))
+        raise CliError(translate("cli-diff-truncated", run=run, reason=stored.missing_reason))
     return stored
 
 

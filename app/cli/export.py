@@ -56,7 +56,11 @@ def export(
         reader = Reader(database)
         _check_supported(requested, msgspec.msgpack.decode(reader.keyframe(run).view))
         if stored.first_seq > 0:
-            warn(translate("cli-export-truncated", run=run, seq=f"{stored.first_seq:,}"))
+            warn(
+                translate(
+                    "cli-export-truncated", run=run, seq=f"{stored.first_seq:,}", reason=stored.missing_reason
+                )
+            )
         if requested and from_us > stored.head_us:
             warn(translate("cli-export-empty-range", run=run, end=seconds(stored.head_us)))
         if run_file is not None and archive is not None:

@@ -14,7 +14,7 @@ from app.history.archive import Archive, StoredCommand, StoredRun
 from app.history.database import Database
 from app.history.reader import Reader
 from app.history.signing import SnapshotSigner, load_or_create_key, source_fingerprint
-from app.history.summaries import Summaries
+from app.history.summaries import Reading, Summaries
 from app.i18n.validation import validation_message
 from app.orchestration.custom.validation import lacks_library_for
 from app.runs.calls import PendingCall, QueueFullError
@@ -40,6 +40,7 @@ from app.server.streaming.hub import Hub
 from app.vocabulary.base import Command, Refused
 from app.vocabulary.commands import without_acceptance
 from app.vocabulary.errors import SynodError
+from app.world.report.model import Report
 
 T = TypeVar("T")
 POLL_S, UNRECORDED_POLL_S = 0.02, 0.05
@@ -163,7 +164,17 @@ class RunControl:
             raise RefusedError("run-unknown", 404, run=run) from None
 
     def summary(self, run: str, from_us: int = 0, to_us: int | None = None) -> Response:
-        """Return the summary of a run's recorded part; see `Summaries.report`. This does not resume the run."""
+        """Return the summary of a run's recorded part. This does not resume the run."""
+        return self._read_report(run, from_us, to_us).summary()
+
+    def report(self, run: str, from_us: int = 0) -> Report:
+        """Return the report behind `summary`. Raises RunNotReadyError until it is complete."""
+        reading = self._read_report(run, from_us, None)
+        if not reading.complete:
+            raise RunNotReadyError(run)
+        return reading.report
+
+    def _read_report(self, run: str, from_us: int, to_us: int | None) -> Reading:
         live = self.registry.live.get(run)
         if live is not None and not live.has_whole_log:
             raise RunNotReadyError(run)
@@ -174,7 +185,7 @@ class RunControl:
         if from_us > (end_us := now_us if to_us is None else min(now_us, to_us)):
             raise RefusedError("range-empty", 422, from_us=from_us, to_us=end_us)
         if stored.first_seq and end_us <= (first_us := self.reader.starting_keyframe(run, 0).at_us):
-            raise RefusedError("range-trimmed", 409, first_us=first_us)
+            raise RefusedError("range-trimmed", 409, first_us=first_us, reason=stored.missing_reason)
         return self.summaries.report_range(stored, now_us, budget, from_us, to_us)
 
     @writes

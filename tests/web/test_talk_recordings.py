@@ -17,6 +17,7 @@ from app.history.talks import Talks, talk_origin
 from app.runs.run_state import RunState
 from app.server.course import talks
 from app.server.jobs.job import TALK_UPKEEP
+from app.server.repeat.record import Record
 from app.server.runs import replays
 from app.vocabulary.ids import SECOND
 from tests.patience import eventually
@@ -268,3 +269,54 @@ def test_file_that_ends_at_its_last_step_opens_as_what_was_saved(
     assert (opened["state"], opened["name"]) == (("stored", "") if is_talk else ("live", "Lecture"))
     result = api(f"POST /runs/{run}/commands", id="a", command={"type": "kill-node", "node": "s1"})
     assert ("refused" in result) == is_talk
+
+
+@pytest.fixture
+def late(api: Server, monkeypatch) -> tuple[str, str]:
+    """Return a run, and a talk of it that begins after the leader and then a whole zone were killed."""
+    monkeypatch.setattr(talks, "CONTEXT_US", 0)
+    monkeypatch.setattr("app.history.recorder.KEYFRAME_ENTRIES", 1)
+    source = api.source(1, scenario="three-zones")
+    state = api.runs.reader.cursor(api.runs.flush_run(source).run).state
+    leader = state["tally"]["leadership"]["leader"]
+    zone = next(one["zone"] for one in state["node"].values() if one["zone"] != state["node"][leader]["zone"])
+    members = [node for node, one in state["node"].items() if one["zone"] == zone]
+    for second, kind, nodes in ((2, "kill", [leader]), (12, "kill", members), (16, "restart", members[-1:])):
+        for node in nodes:
+            api(
+                f"POST /runs/{source}/commands",
+                id=kind + node,
+                command={"type": f"{kind}-node", "node": node},
+            )
+        api(f"POST /runs/{source}/pace", until=f"{second}s", speed=100, wait=True)
+    talk = api.talk(source, 11, 16)
+    assert 2 * SECOND < api.synod.talks.start_us(talk) < 12 * SECOND
+    return source, talk
+
+
+@pytest.mark.slow
+def test_late_talk_keeps_the_roles_of_earlier_actions(api: Server, late: tuple[str, str]) -> None:
+    source, talk = late
+    steps = Record(api.runs, source).plan.steps
+    assert [role.kind for one in steps for role in (one.group, *one.roles.values()) if role] == [
+        "leader",
+        "leader-zone",
+        "earlier",
+    ]
+    api(f"DELETE /runs/{source}")
+    reopened = api.opened(api(f"GET /runs/{talk}/file"))["recording"]
+    for run in (talk, api.detour(talk, 16), reopened, api.talk(talk, 16)):
+        assert Record(api.runs, run).plan.steps == steps
+
+
+@pytest.mark.slow
+def test_late_talk_does_not_blame_retention(api: Server, late: tuple[str, str]) -> None:
+    _, talk = late
+    for run in (talk, api.detour(talk, 16)):
+        for request in (
+            "POST /runs/{0}/verify",
+            "GET /runs/{0}/difference/{0}",
+            "GET /runs/{0}/summary?to_us=5",
+        ):
+            error = api(request.format(run))["error"]
+            assert (error["fields"]["reason"], "talk" in error["sentence"]) == ("talk", True)

@@ -61,7 +61,7 @@ def difference(runs: RunControl, one: str, other: str, default_names: bool = Fal
     stored = [runs.flush_run(run) for run in (one, other)]
     for run in stored:
         if run.first_seq > 0:
-            raise RefusedError("run-trimmed", 409, run=run.run)
+            raise RefusedError("run-trimmed", 409, run=run.run, reason=run.missing_reason)
     names = distinct_names(runs.archive, stored)
     first, second = (translate("runname-quoted", name=name) for name in names)
     labels = (first, second) if default_names else display_names(stored)

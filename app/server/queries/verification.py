@@ -19,7 +19,7 @@ def verify(runs: RunControl, processes: Processes, run: str) -> dict[str, Any]:
     """Replay a run and compare every log entry. Raises RefusedError or WorkerError."""
     stored = runs.flush_run(run)
     if stored.first_seq > 0:
-        raise RefusedError("run-trimmed", 409, run=run)
+        raise RefusedError("run-trimmed", 409, run=run, reason=stored.missing_reason)
     if problem := unknown_protocol(msgspec.json.decode(stored.scenario_text)):
         raise RefusedError("run-protocol-unknown", 409, run=run, problem=problem)
     result = _replay_and_compare(runs, processes, stored)

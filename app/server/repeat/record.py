@@ -4,15 +4,16 @@ from __future__ import annotations
 
 from functools import cached_property
 
-from app.experiments.repeat.interpret import Recorded, interpret
-from app.experiments.repeat.plan import COMMANDS_MAX, Plain, Plan, RepeatError
+from app.experiments.repeat.interpret import Recorded
+from app.experiments.repeat.plan import COMMANDS_MAX, Plan, RepeatError
 from app.runs.preconditions import adapt
-from app.server.common.errors import RunNotReadyError
 from app.server.common.scripts import stored_outcomes
 from app.server.control import RunControl
+from app.server.runs.action_roles import steps_of
 from app.vocabulary.base import ClusterState
 from app.vocabulary.cursor import StateCursor
 from app.vocabulary.ids import SECOND
+from app.world.report.model import Report
 
 
 class Record:
@@ -40,38 +41,27 @@ class Record:
         requests = [one for one in commands if one.command.get("resource_version") or one.command.get("uid")]
         outcomes = stored_outcomes(self._runs.reader, stored, commands) if requests else {}
         pairs = zip(commands, adapt(commands, outcomes), strict=True)
-        steps = interpret(
-            [Recorded(one.at_us, one.seq, one.command, other) for one, other in pairs], self._state_before
-        )
+        recorded = [Recorded(one.at_us, one.seq, one.command, other) for one, other in pairs]
+        steps = steps_of(self._runs, stored.run, recorded)
         return Plan(stored.scenario_text, stored.seed, steps, self.until_us, self.is_current)
 
     @cached_property
-    def summary(self) -> Plain:
-        summary = self._runs.summary(self.stored.run)
-        if not summary["complete"]:
-            raise RunNotReadyError(self.stored.run)
-        return summary
+    def report(self) -> Report:
+        return self._runs.report(self.stored.run)
 
     def events_us(self) -> list[int]:
         """Return when the report notes anything. If it lists only part, nothing after that counts as quiet."""
-        summary = self.summary
-        times = [line["at_us"] for line in summary["lines"] if line["kind"] != "unknown"] + [
-            one["to_us"] or 0 for one in summary["episodes"]
-        ]
-        if summary["omitted"] or summary["omitted_episodes"]:
+        report = self.report
+        times = [line.at_us for line in report.lines if line.kind != "unknown"]
+        times += [one.to_us or 0 for one in report.episodes]
+        if report.omitted_lines or report.omitted_episodes:
             times += [self.until_us - 1, *(one.at_us - 1 for one in self.commands)]
         return times
 
     def state_at(self, at_us: int) -> ClusterState | None:
         """Return the cluster state just before a time, or None if the run does not have it."""
-        cursor = self._seek(None, at_us - 1)
-        return cursor.state if cursor.seq < 0 or cursor.at_us < at_us else None
-
-    def _state_before(self, seq: int) -> ClusterState | None:
-        cursor = self._seek(seq - 1, None)
-        return cursor.state if cursor.seq < seq else None
-
-    def _seek(self, seq: int | None, at_us: int | None) -> StateCursor:
         self._budget.checkpoint()
-        self._cursor = self._runs.reader.cursor(self.stored.run, seq, at_us, self._budget, self._cursor)
-        return self._cursor
+        cursor = self._cursor = self._runs.reader.cursor(
+            self.stored.run, None, at_us - 1, self._budget, self._cursor
+        )
+        return cursor.state if cursor.seq < 0 or cursor.at_us < at_us else None

@@ -72,7 +72,10 @@ refused-not-a-client = { $node } is not a client node
 refused-run-failed = This run was stopped by a bug in Synod or in a plugin; its log has been kept
 refused-run-unknown = Run { $run } not found
 refused-range-empty = The range starts at { $from_us }, which is after its end at { $to_us }
-refused-range-trimmed = This range is unknown: retention removed the events before { $first_us }
+refused-range-trimmed = { $reason ->
+    [talk] This range is unknown: the talk's recording begins at { $first_us }
+   *[retention] This range is unknown: retention removed the events before { $first_us }
+}
 refused-filter-unknown = The filter { $filter } has no value “{ $value }”. Available values: { $allowed }
 refused-challenge-unknown = Challenge { $challenge } not found. Available challenges: { $allowed }
 refused-lesson-unknown = Lesson { $lesson } not found. Available lessons: { $allowed }
@@ -196,7 +199,10 @@ refused-message-not-in-flight = That message is not in flight at this moment of 
 refused-run-other-code = Run { $run } was recorded with a different simulation version and cannot be replayed here. Branch it, or start a new run
 refused-run-protocol-unknown = Run { $run } cannot be replayed: { $problem }
 refused-what-if-protocol = A search from a given moment does not support the protocol { $protocol }
-refused-run-trimmed = The oldest entries of run { $run } were deleted to stay within SYNOD_RETAIN_BYTES, so it cannot be compared
+refused-run-trimmed = { $reason ->
+    [talk] Run { $run } cannot be compared from its start, because a talk keeps only the events from shortly before its first step. Use the talk's source run, or save the run as a file and open that to check the replay
+   *[retention] The oldest entries of run { $run } were deleted to stay within SYNOD_RETAIN_BYTES, so it cannot be compared
+}
 refused-picture-trimmed = The oldest entries of run { $run } were deleted to stay within SYNOD_RETAIN_BYTES, so its state at entry { $seq } is not available
 refused-pod-unknown = Pod "{ $pod }" not found in run { $run_label } at entry { $seq }{ OPTIONAL($closest, before: ". Closest match: ") }
 refused-worker-failed = The worker process failed. See the server log for details

@@ -75,7 +75,10 @@ refused-not-a-client = { $node } 不是客户端节点
 refused-run-failed = Synod 或插件的缺陷使本次运行停止；日志已保留
 refused-run-unknown = 找不到运行 { $run }
 refused-range-empty = 时间范围的起点 { $from_us } 晚于终点 { $to_us }
-refused-range-trimmed = 无法得知这段时间的情况：保留策略已删除 { $first_us } 之前的事件
+refused-range-trimmed = { $reason ->
+    [talk] 无法得知这段时间的情况：演示的录制从 { $first_us } 开始
+   *[retention] 无法得知这段时间的情况：保留策略已删除 { $first_us } 之前的事件
+}
 refused-filter-unknown = 筛选条件 { $filter } 没有“{ $value }”这个值。可用的值：{ $allowed }
 refused-challenge-unknown = 找不到挑战 { $challenge }；现有 { $allowed }
 refused-lesson-unknown = 没有名为 { $lesson } 的课程；可用的有 { $allowed }
@@ -199,7 +202,10 @@ refused-message-not-in-flight = 在运行 { $run } 的这一时刻，该消息�
 refused-run-other-code = 运行 { $run } 是用其他版本的代码录制的，无法在此重新执行。请从它创建分支，或新建一个运行
 refused-run-protocol-unknown = 无法重放运行 { $run }：{ $problem }
 refused-what-if-protocol = 从指定时刻开始的搜索不支持协议 { $protocol }
-refused-run-trimmed = 为了不超过 SYNOD_RETAIN_BYTES，运行 { $run } 最早的条目已被删除，因此无法比较
+refused-run-trimmed = { $reason ->
+    [talk] 演示只保留从第一步之前不久开始的事件，因此无法从头比较运行 { $run }。请改用演示的源运行，或把该运行保存为文件再打开，以检查重放结果
+   *[retention] 为了不超过 SYNOD_RETAIN_BYTES，运行 { $run } 最早的条目已被删除，因此无法比较
+}
 refused-picture-trimmed = 为了不超过 SYNOD_RETAIN_BYTES，运行 { $run } 最早的条目已被删除：它在 { $seq } 处的状态已不可用
 refused-pod-unknown = 运行 { $run_label } 在条目 { $seq } 处找不到 Pod "{ $pod }"{ OPTIONAL($closest, before: "。最接近的是：") }
 refused-worker-failed = 工作进程失败了；详情见服务器日志

@@ -157,10 +157,16 @@ cli-export-same-file = Each format needs a different file name.
 cli-export-reversed-range = --to must not be earlier than --from.
 cli-export-secrets-need-synod = --include-secrets requires --synod.
 cli-export-extension = { $option } needs a file name with one of the extensions { $extensions } (got { $file }).
-cli-export-truncated = The oldest entries of run { $run } have been deleted, so the export starts at entry { $seq }.
+cli-export-truncated = { $reason ->
+    [talk] Run { $run } begins shortly before the first step of a talk, so the export starts at entry { $seq }.
+   *[retention] The oldest entries of run { $run } have been deleted, so the export starts at entry { $seq }.
+}
 cli-export-empty-range = Warning: run { $run } ends at { $end }, before --from.
 cli-export-wrote = Wrote { $file } ({ $size } bytes).
-cli-diff-truncated = Run { $run } cannot be compared, because its oldest entries have been deleted.
+cli-diff-truncated = { $reason ->
+    [talk] Run { $run } cannot be compared, because a talk keeps only the events from shortly before its first step.
+   *[retention] Run { $run } cannot be compared, because its oldest entries have been deleted.
+}
 cli-diff-same = the same, { $entries }
 cli-diff-prefix = the same, { $entries }; { $run } continues
 cli-diff-diverges = the same up to { $time }, { $entries }; then

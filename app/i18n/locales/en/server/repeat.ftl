@@ -179,7 +179,7 @@ repeat-note-violated = { $name }: a check was violated in { $count } of { $seeds
     [one] seed
    *[other] seeds
   }.
-repeat-note-trimmed = Retention has removed the events around some actions. These keep their names, which may have other roles now.
+repeat-note-trimmed = The events around some actions are not stored with this run. These actions keep their names, which may have other roles now.
 repeat-note-nemesis = Random faults are drawn again on each side, so they can differ.
 repeat-note-inputs = More than one input differs, so the result is that of all together.
 repeat-note-shortened = Quiet gaps of { $length_us } in total were left out on both sides. All times refer to the shortened runs.

@@ -120,10 +120,16 @@ cli-export-same-file = 每种格式必须使用不同的文件名。
 cli-export-reversed-range = --to 不能早于 --from。
 cli-export-secrets-need-synod = --include-secrets 必须与 --synod 一起使用。
 cli-export-extension = { $option } 的文件扩展名必须是 { $extensions } 之一（实际为 { $file }）。
-cli-export-truncated = 运行 { $run } 最早的条目已被删除，因此导出从条目 { $seq } 开始。
+cli-export-truncated = { $reason ->
+    [talk] 运行 { $run } 从演示第一步之前不久开始，因此导出从条目 { $seq } 开始。
+   *[retention] 运行 { $run } 最早的条目已被删除，因此导出从条目 { $seq } 开始。
+}
 cli-export-empty-range = 警告：运行 { $run } 结束于 { $end }，早于 --from。
 cli-export-wrote = 已写入 { $file }（{ $size } 字节）。
-cli-diff-truncated = 运行 { $run } 最早的条目已被删除，因此无法比较。
+cli-diff-truncated = { $reason ->
+    [talk] 演示只保留从第一步之前不久开始的事件，因此无法比较运行 { $run }。
+   *[retention] 运行 { $run } 最早的条目已被删除，因此无法比较。
+}
 cli-diff-same = 相同，共 { $entries }
 cli-diff-prefix = 前 { $entries }相同；{ $run } 还有后续条目
 cli-diff-diverges = 截至 { $time } 的 { $entries }相同；此后

@@ -157,7 +157,7 @@ repeat-note-failed = { $name }：{ $action }在 { $seeds } 个种子中有 { $co
   }（{ $problem }）。
 repeat-note-more = 另有 { $count } 个操作未能完整重复。
 repeat-note-violated = { $name }：{ $seeds } 个种子中有 { $count } 个违反了检查。
-repeat-note-trimmed = 部分操作前后的事件已被清理。这些操作沿用原来的名称，但对应的角色可能已不同。
+repeat-note-trimmed = 此运行没有保存部分操作前后的事件。这些操作沿用原来的名称，但对应的角色可能已不同。
 repeat-note-nemesis = 随机故障在两侧分别抽取，因此可能不同。
 repeat-note-inputs = 不止一项输入不同，结果是它们共同作用的结果。
 repeat-note-shortened = 两侧都略去了共 { $length_us } 的平静时段。所有时间均以缩短后的运行为准。
