@@ -501,7 +501,7 @@ class LiveRun:
     def _replace_outdated_report(self) -> None:
         """New entries carry only the report's changes, which must not be applied to that of another version."""
         if self._stored_seq >= 0:
-            recorded = self._archive.state(self.run, self._stored_seq, self.lane.compute)
+            recorded = self._archive.state(self.run, self._stored_seq)
             if self.run_state.world.replace_report(recorded):
                 self.frames.require_keyframes()
 

@@ -37,6 +37,7 @@ from app.server.repeat.record import Record
 from app.server.runs.replays import Replays
 from app.vocabulary.errors import SynodError
 from app.vocabulary.ids import SECOND
+from app.world.report.model import Episode
 
 CACHED_MAX = 32
 
@@ -82,8 +83,8 @@ class Repetitions:
             self._is_warm = True
             self._runs.host.spawn("repeat", self._start_worker())
         record = Record(self._runs, run, until_us)
-        episodes = [one for one in record.summary["episodes"] if one["from_us"] <= record.until_us]
-        plan, chosen = record.plan, [one for one in episodes if one["number"] == episode] or episodes
+        episodes = [one for one in record.report.episodes if one.from_us <= record.until_us]
+        plan, chosen = record.plan, [one for one in episodes if one.number == episode] or episodes
         return call_in_thread(lambda: _options(plan, chosen))
 
     def _start_worker(self) -> Task[None]:
@@ -196,7 +197,7 @@ def _request(record: Record, change: Change, seed: int | None, settle: bool) -> 
     return replace(request, gaps=quiet_gaps(plans, record.events_us(), record.state_at))
 
 
-def _options(plan: Plan, episodes: list[Plain]) -> Plain:
+def _options(plan: Plan, episodes: list[Episode]) -> Plain:
     actions = [
         {
             "number": step.number,
