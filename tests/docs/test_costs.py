@@ -30,7 +30,9 @@ ROWS = {
         open_trace open_finding open_future open_trial begin describe_design get_run_design check_state
         read_state get_run_questions
     """,
-    "Uploads and imports": "open_saved begin_opening begin_database begin_cluster bring_cluster read_text replay_trace",
+    "Uploads and imports": """
+        open_saved begin_opening begin_database begin_cluster bring_cluster read_text recognise_text replay_trace
+    """,
     "Joining and controlling a run": "get_run set_pace get_demo steer_demo /live:join /live:pace",
     "Log reads and exports": """
         list_entries get_keyframe list_landmarks list_verdicts get_command_result export_run save_run get_difference
