@@ -112,6 +112,7 @@ def test_every_route_is_either_granted_or_known_to_be_denied(room: Class) -> Non
 
 @pytest.mark.slow
 @pytest.mark.parametrize("whose", ["own", "lecturer", "classmate"])
+@pytest.mark.inventory
 def test_every_route_with_a_student_token(room: Class, whose: str) -> None:
     student = room.join()
     own = student.sandbox()
