@@ -75,4 +75,4 @@ class Checkpointer:
 
     def _connect(self) -> sqlite3.Connection:
         """Open a connection outside the pools, which waiting writers may have exhausted."""
-        return sqlite3.connect(self._file, self._timeout_s, check_same_thread=False)
+        return sqlite3.connect(self._file, timeout=self._timeout_s, check_same_thread=False)
