@@ -217,8 +217,8 @@ def test_the_log_marks_each_stop_once() -> None:
     run = Cluster()
     folded: ClusterState = {}
     for command, is_stopped in (("pause-node", True), ("kill-node", True), ("restart-node", False)):
-        run.do(command, node="api1")
-        for entry in run.entries:
+        seq = run.do(command, node="api1")
+        for entry in run.entries[: seq + 2]:  # Up to the change of the node.
             fold(folded, entry.changes())
         expected = {"stopped_by": "api1"} if is_stopped else None
         assert folded["tally"].get("kubernetes") == run.world.view()["tally"].get("kubernetes") == expected

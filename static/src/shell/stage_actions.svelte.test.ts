@@ -158,14 +158,14 @@ function expectStatus({ status, problems, tile, leaders }: Stage['says'], log: L
   );
   expect(tile.availability).toMatch(isReached ? /^(Up|Degraded)/ : /^Unreachable/);
   if (!isReached) return;
-  expect(problems.includes('API server is not running')).toBe(log.stopped.has('api1'));
+  expect(problems.includes('nothing is submitted')).toBe(log.stopped.has('api1'));
   const claims = [...log.claims.keys()].filter((node) => !log.stopped.has(node));
   expect(status).not.toMatch(problems ? /\. / : /; /);
   expect(claims.length > 1 ? problems : status).toMatch(
     claims.length > 1
       ? `only ${leader} can commit`
       : new RegExp(
-          `${leader} is the leader|; .*(c\\d|API server|Kubernetes)|reach the leader ${leader}|^Degraded|^(A task|Job|Deployment|The uncommitted)|got no result`,
+          `${leader} is the leader|; .*(c\\d|running pods|Kubernetes)|reach the leader ${leader}|^Degraded|^(A task|Job|Deployment|The uncommitted)|got no result`,
         ),
   );
 }
@@ -340,7 +340,7 @@ it('says that the API server is down, and that a task was lost with it', async (
   await stage.click('Isolate', 'api1');
   stage.send(ONE_TASK);
   await stage.click('Kill', 'api1');
-  expect(stage.says.status).toContain('the API server is not running');
+  expect(stage.says.status).toContain('nothing is submitted, scheduled or replaced');
   await stage.click('Restart api1');
   await stage.click('Heal');
   expect(stage.says.queue).toBe('1 task not stored: the API server crashed');
