@@ -35,11 +35,12 @@ def run_documented(row: str, url: str, folder: Path) -> int:
 def test_restore_across_a_migration(postgres_url: str, tmp_path: Path) -> None:
     database = Database(Settings(database_url=postgres_url).database)
     archive = Archive(database, 1 << 40)
+    database.upgrade()
+    archive.create("before", "classroom", "{}", 1, "core")
     with database.durable.begin() as connection:
         config = Config(attributes={"connection": connection})
         config.set_main_option("script_location", str(MIGRATIONS))
-        command.upgrade(config, "0015")
-    archive.create("before", "classroom", "{}", 1, "core")
+        command.downgrade(config, "0015")
     database.dispose()
     assert run_documented("Restore", postgres_url, tmp_path) != 0, "without a dump, nothing is dropped"
     assert run_documented("Back up", postgres_url, tmp_path) == 0
