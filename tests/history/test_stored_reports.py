@@ -21,7 +21,6 @@ from tests.history.conftest import Recording
 from tests.support.lineage import record_branch, total_bytes
 from tests.support.summaries import DOCUMENTED_QUERIES, budget, report, sql
 
-
 TOTALS = ("leaders", "leaders_killed", "outages", "downtime_us", "unanswered", "tasks_finished", "services")
 
 
