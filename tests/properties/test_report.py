@@ -1,10 +1,12 @@
 """Under seeded actions, the report agrees with a plain count of the log, however the log is read."""
 
+import re
 from collections import Counter
 from contextlib import suppress
 
 import pytest
 from msgspec import to_builtins
+from msgspec.structs import replace
 
 import synod
 from app.i18n.language import use_locale
@@ -19,6 +21,11 @@ from tests.support.careless_run import careless_run
 from tests.support.seeds import wide
 
 pytestmark = pytest.mark.sweep
+
+
+def gist(line):
+    """A violation's number depends on when it was added, and JSON turns tuples into lists."""
+    return line.seq, line.at_us, line.kind, line.code, line.until_us
 
 
 @pytest.fixture(scope="module", params=wide(range(150), 9))
@@ -54,13 +61,18 @@ def test_downtime_is_bounded_by_the_episodes(run):
 
 
 def test_stored_log_gives_the_same_report_in_parts(run):
-    reporter, episodes = Reporter(10 * SECOND), {}
+    reporter, episodes, lines = Reporter(10 * SECOND), {}, {}
     for first in range(0, len(run.entries), 333):
         reporter.read([decode_entry(encode_entry(entry)) for entry in run.entries[first : first + 333]])
         episodes |= reporter.episodes
+        lines |= reporter.lines
         reporter = Reporter.from_json(reporter.to_json())
     reporter.add_verdicts(run.verdicts, run.entries)
-    assert reporter.report(run.report().to_us, filter(None, episodes.values())) == run.report()
+    report = reporter.report(
+        run.report().to_us, filter(None, episodes.values()), filter(None, (lines | reporter.lines).values())
+    )
+    assert replace(report, lines=[]) == replace(run.report(), lines=[])
+    assert list(map(gist, report.lines)) == list(map(gist, run.report().lines))
 
 
 def test_reading_can_start_from_a_keyframe(run):
@@ -99,7 +111,9 @@ def test_entries_carry_the_report_and_storage_episodes_end_with_the_faults(run):
         }
         assert not transient & {one.kind for one in episodes if one.to_us is None}
     with use_locale("zh"):
-        assert all("起因" in one["text"] or one["cause"] is None for one in run.summary["episodes"])
+        assert all(
+            re.search("起因|持续的原因", one["text"]) or not one["cause"] for one in run.summary["episodes"]
+        )
 
 
 def test_state_does_not_grow_with_the_number_of_episodes():
