@@ -70,10 +70,13 @@ class Progress:
         self.reporter = Reporter(self.scenario.timeout_us)
         self.last_seq, self.last_us, self.kept_seq = -1, 0, -1
         self.tables: list[LogRows] = []
+        self._begins_late = run.first_seq > 0 and run.missing_reason == "talk"
 
     def read(self, budget: QueryBudget, before_us: int | None = None) -> Iterator[None]:
         """Read to the end of the log, or to a time. Yield after each chunk, where the caller may stop."""
         decoder = _decoder(tuple(EVENTS.values()))
+        if self._begins_late and self.last_seq < 0:  # Earlier chunks may remain until they are cleaned up.
+            self.skip_to(self._reader.starting_keyframe(self.run, 0))
         for chunk in self._reader.chunks(self.run, self.last_seq + 1):
             if chunk.first_seq > self.last_seq + 1:
                 self.skip_to(self._reader.starting_keyframe(self.run, chunk.first_seq))
@@ -104,16 +107,27 @@ class Progress:
         return Event()
 
     def skip_to(self, keyframe: StoredKeyframe) -> None:
-        """Continue after a keyframe, because retention has removed earlier entries."""
+        """Continue after a keyframe, because the run does not have the earlier entries."""
         if keyframe.seq <= self.last_seq:
             return
-        if keyframe.seq > self.kept_seq:
+        if self._begins_late and self.last_seq < 0:
+            self._begin_at(keyframe)
+        elif keyframe.seq > self.kept_seq:
             self.reporter.skip_to(
                 keyframe.seq, keyframe.at_us, msgspec.msgpack.decode(keyframe.view), self.last_us
             )
         for table in self.tables:
             table.reset()
         self.last_seq, self.last_us = keyframe.seq, max(self.last_us, keyframe.at_us)
+
+    def _begin_at(self, keyframe: StoredKeyframe) -> None:
+        """Report on the time from a talk's start on, of which nothing is missing."""
+        self.reporter.context.from_us = keyframe.at_us
+        self.reporter.skip_to(keyframe.seq, keyframe.at_us, msgspec.msgpack.decode(keyframe.view), 0)
+        self.reporter.context.partial = False
+        for line in filter(None, self.reporter.lines.values()):
+            line.at_us = max(line.at_us, keyframe.at_us)
+            line.code = "late-start" if line.code == "trimmed" else line.code
 
     def add_violations(self, from_seq: int = 0) -> None:
         """Report the first violation of each check, from an entry up to the last one read."""
@@ -155,7 +169,8 @@ class RangeProgress(Progress):
                 return False
             self._from_seq, self.reporter.keeps_history = self.last_seq + 1, True
             self.reporter.begin_range(max(self._from_us, self.last_us))
-            self.reporter.context.partial |= self.last_seq >= 0 and self.last_us >= self._from_us
+            is_cut = self.last_seq >= 0 and self.last_us >= self._from_us
+            self.reporter.context.partial |= is_cut and not self._begins_late
         if not all(budget.checkpoint() for _ in self.read(budget, self._to_us)):
             return False
         self.add_violations(self._from_seq)

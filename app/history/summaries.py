@@ -175,12 +175,13 @@ class Summaries:
         progress.tables = [rows(self._database, run.run, budget) for rows in (OperationRows, PlacementRows)]
         with self._database.reading() as connection:
             row = connection.execute(
-                select(Summary, Run.first_seq).join(Run).where(Run.run == run.run)
+                select(Summary, Run.first_seq, Run.start_seq).join(Run).where(Run.run == run.run)
             ).first()
         if row is None:
             return progress
         progress.stored = row.version, row.last_seq
-        if row.version != VERSION and not row.first_seq:
+        precedes_start = row.start_seq > 0 and row.last_seq < row.start_seq
+        if row.first_seq == row.start_seq and (row.version != VERSION or precedes_start):
             progress.restarts = True
             for table in progress.tables:
                 table.reset()

@@ -9,9 +9,11 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from sqlalchemy import update
 
 from app import create_app
 from app.formats.talk import parse_talk
+from app.history.models import Summary
 from app.history.retention import Retention
 from app.history.talks import Talks, talk_origin
 from app.runs.run_state import RunState
@@ -320,3 +322,23 @@ def test_late_talk_does_not_blame_retention(api: Server, late: tuple[str, str]) 
         ):
             error = api(request.format(run))["error"]
             assert (error["fields"]["reason"], "talk" in error["sentence"]) == ("talk", True)
+
+
+@pytest.mark.slow
+def test_report_of_a_late_talk_is_whole_from_its_start(api: Server, late: tuple[str, str]) -> None:
+    source, talk = late
+    start_us = api.synod.talks.start_us(talk)
+    expected = api(f"GET /runs/{source}/summary?from_us={start_us}&to_us={16 * SECOND}")["figures"][
+        "availability"
+    ]
+    for version in (None, 2):
+        if version:
+            with api.runs.database.writing() as connection:
+                connection.execute(update(Summary).values(version=version, partial=True))
+        summary = api(f"GET /runs/{talk}/summary")
+        availability, first = summary["figures"]["availability"], summary["lines"][0]
+        assert (summary["partial"], summary["from_us"], first["code"]) == (False, start_us, "late-start")
+        assert "unknown" not in summary["headline"]
+        assert availability == pytest.approx(expected, rel=1e-6)  # The talk is a microsecond longer.
+    for path in (f"{talk}/summary?to_us={15 * SECOND}", f"{api.detour(talk, 16)}/summary"):
+        assert api(f"GET /runs/{path}")["partial"] is False

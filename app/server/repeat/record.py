@@ -52,7 +52,9 @@ class Record:
     def events_us(self) -> list[int]:
         """Return when the report notes anything. If it lists only part, nothing after that counts as quiet."""
         report = self.report
-        times = [line.at_us for line in report.lines if line.kind != "unknown"]
+        # The first lines of a talk that begins late only say so, and who was the leader.
+        lines = (one for one in report.lines if (one.kind, one.at_us) != ("leader", report.from_us))
+        times = [line.at_us for line in lines if line.kind != "unknown"]
         times += [one.to_us or 0 for one in report.episodes]
         if report.omitted_lines or report.omitted_episodes:
             times += [self.until_us - 1, *(one.at_us - 1 for one in self.commands)]

@@ -38,6 +38,7 @@ summary-pods-preempted = { $count ->
   }
 summary-violation = Violation{ OPTIONAL($assumption, before: " (outside the fault model: ", after: ")") }: { $what }
 summary-trimmed = The preceding { $length_us } are unknown: their events were not kept
+summary-late-start = The talk's recording begins here. The figures leave out the preceding { $length_us }
 summary-stopped = The rest is unknown, because of an internal error in the report: { $error }
 summary-downtime = downtime
 summary-range = From { $from_us } to { $to_us }{ $partial ->

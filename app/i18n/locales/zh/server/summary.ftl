@@ -19,6 +19,7 @@ summary-pods-preempted = Pod 被抢占（共 { $count } 个）
 summary-violation = 违反规则{ OPTIONAL($assumption, before: "（超出故障模型：", after: "）") }：{ $what }
 summary-stopped = 报告发生内部错误，此后的情况未知：{ $error }
 summary-trimmed = 此前 { $length_us } 的情况未知：事件未保留
+summary-late-start = 演示的录制从这里开始，各项数据不含之前的 { $length_us }
 summary-downtime = 不可用时长
 summary-range = 从 { $from_us } 到 { $to_us }{ $partial ->
     [yes] （保留策略已删除更早的事件）
