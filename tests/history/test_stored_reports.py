@@ -198,6 +198,7 @@ def test_documented_queries_find_slow_writes_and_tasks(archive):
 
 
 @pytest.mark.parametrize("parent_is_read", [True, False])
+@pytest.mark.sweep
 def test_rows_are_shared_with_branches_and_follow_deletion_and_retention(
     archive, parent_is_read, monkeypatch
 ):

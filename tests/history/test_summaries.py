@@ -20,8 +20,6 @@ from tests.history.conftest import Recording
 from tests.support.lineage import RecordingWithVerdicts, record_branch
 from tests.support.summaries import DOCUMENTED_QUERIES, GUIDE, budget, report, sql
 
-pytestmark = pytest.mark.slow
-
 RUNS = {"r0": "", "r1": "LF", "r2": "LL", "r3": "LLL", "r4": "FF", "r5": "PL"}
 """Each letter kills the Leader or a Follower, or Partitions a follower."""
 SEARCHES = {
@@ -75,6 +73,7 @@ def test_report_counts_omitted_lines(archive: Archive, monkeypatch: pytest.Monke
     assert limited["omitted"] == len(whole["lines"]) - len(limited["lines"]) > 0
 
 
+@pytest.mark.slow
 def test_searches_and_documented_queries(archive: Archive, reader: Reader) -> None:
     for run, faults in RUNS.items():
         record(archive, run, faults)
@@ -114,6 +113,7 @@ def test_reading_in_pieces_gives_the_same_summary(archive: Archive) -> None:
     assert pieces == report(archive, "whole")
 
 
+@pytest.mark.slow
 def test_a_deleted_run_leaves_the_views_and_its_branch_stays_whole(archive: Archive) -> None:
     parent = RecordingWithVerdicts(archive)
     parent.advance(8 * SECOND)

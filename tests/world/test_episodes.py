@@ -133,7 +133,6 @@ def test_forgery(is_on, accepted, rejected):
     assert story(run) == ["forgery-accepted < forge-prepare", "no-leader < forge-prepare"] * accepted
 
 
-@pytest.mark.slow
 def test_stalled_leader_is_down_from_the_last_commit():
     run = synod.Run("etcd", 2, {"replicas": 3, "disk.fsync_us": ["4ms"] * 255 + ["4s"]})
     act(run, 60, "set-rate", per_1000_s=10_000)
@@ -430,3 +429,49 @@ def test_first_election_is_not_overdue_while_delivery_is_manual():
     act(run, 30, "set-delivery", manual=True)
     act(run, 10, "set-delivery", manual=False)
     assert run.summary["downtime_us"] == 0
+
+
+def test_unanswered_api_request_is_charged_to_the_outage():
+    run = started()
+    for node in ("s3", "s4", "s5"):
+        run.do("kill-node", node=node)
+    config = json.dumps({"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "one"}})
+    act(run, 15, "api-request", verb="create", kind="ConfigMap", namespace="default", object=config)
+    [episode] = run.report().episodes
+    assert (episode.kind, episode.cost.unanswered_api_requests) == ("no-quorum", 1)
+
+
+def test_deleted_workload_is_forgotten_with_its_last_pod():
+    run = website(rate=0)
+    act(run, 10, "delete-object", **WEB)
+    reporter = Reporter(0)
+    reporter.read(list(run.entries))
+    assert [name for name in reporter.context.inventory.subjects if "web" in name] == ["Service/default/web"]
+
+
+def test_report_that_starts_at_a_keyframe_has_the_earlier_totals():
+    run = website(rate=4)
+    act(run, 3, "compare-and-set", client="w1", key="x", expected="nothing", value="2")
+    act(run, 1, "set-requests", service="web", rate=0)
+    act(run, 12, "kill-node", node="c6")
+    reporter, whole = Reporter(0), run.report().figures
+    reporter.skip_to(run.entries[-1].seq, run.entries[-1].at_us, run.picture, 0)
+    kept = reporter.report(run.report().to_us).figures
+    assert (kept.availability.answered_operations, kept.availability.uptime_ppm) == (3, None)
+    assert kept.availability.successful_requests == whole.availability.successful_requests > 0
+    assert (kept.load_balance.most_pods, kept.fault_tolerance.may_fail) == (whole.load_balance.most_pods, 2)
+
+
+def test_higher_priority_is_the_cause_of_a_preemption():
+    run = started()
+    act(run, 8, "submit-tasks", name="low", count=6, cpu_milli=3_000, duration_ms=90_000)
+    act(run, 10, "submit-tasks", name="high", count=1, cpu_milli=3_000, priority=100)
+    [lost] = [one for one in run.report().episodes if one.kind == "task-rerun"]
+    assert (lost.affected, lost.cause.command) == (["Job/default/low"], 2)
+
+
+def test_missing_registry_is_the_cause_of_a_task_that_cannot_start():
+    run = started()
+    act(run, 1, "stop-registry")
+    act(run, 20, "submit-manifest", manifest=manifest(deployment(1, image="new:1")))
+    assert story(run) == ["workload-not-started/image < stop-registry..."]

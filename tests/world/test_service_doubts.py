@@ -7,8 +7,6 @@ from app.world.report.reporter import Reporter
 from app.world.report.text import summary_report
 from tests.support.web_service import KEY, PROBE, WebService, deployment, service
 
-pytestmark = pytest.mark.sweep
-
 
 def app(port=80, **container):
     return deployment(**{"image": "shop:1", "ports": [{"containerPort": port}] if port else [], **container})

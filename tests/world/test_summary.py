@@ -67,7 +67,6 @@ def test_outages_match_the_timeline_under_random_faults(seed: int) -> None:
     assert run.summary["unanswered"] == run.picture["tally"]["ops"]["unknown"]
 
 
-@pytest.mark.slow
 def test_overload_is_an_outage() -> None:
     run = synod.Run("etcd", settings={"replicas": 3, "message_cost": "5ms", "clients.sessions": 64})
     run.advance(5)
