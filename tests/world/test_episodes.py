@@ -345,7 +345,7 @@ def test_outage_without_a_cause_lists_the_faults_that_could_matter():
     act(run, 60, "set-network", loss_ppm=450_000)
     episode = next(one for one in run.summary["episodes"] if one["kind"] == "no-leader")
     assert (episode["cause"], [one["code"] for one in episode["sustained_by"]]) == (None, ["set-network"])
-    assert "caused it. Active faults: " in episode["text"]
+    assert "caused it. Faults that were active during it: " in episode["text"]
 
 
 def test_election_that_outlasts_its_cause_names_the_message_loss():
@@ -354,6 +354,27 @@ def test_election_that_outlasts_its_cause_names_the_message_loss():
     act(run, 1, "set-network", loss_ppm=950_000)
     act(run, 20, "restart-node", node="s1")
     assert (story(run)[0], blamed(run, "no-leader")) == ("no-leader < kill-node...", [["set-network"]])
+
+
+def test_long_election_names_the_message_loss_beside_its_cause():
+    run = started("explore:raft")
+    act(run, 1, "isolate-node", node="s1")
+    act(run, 5, "set-network", loss_ppm=950_000)
+    assert blamed(run, "no-leader") == [["isolate-node"]]
+    run.advance(15)
+    assert blamed(run, "no-leader") == [["isolate-node", "set-network"]]
+    [repair] = next(one for one in run.picture["problem"].values() if one["kind"] == "episode")["repairs"]
+    assert [command["type"] for command in repair["commands"]] == ["end-fault", "set-network"]
+
+
+def test_ended_episode_names_what_began_it_and_what_sustained_it():
+    run = started()
+    act(run, 1, "partition", groups=[["w2"], ["s1", "s2", "s3", "s4", "s5"]])
+    act(run, 1, "isolate-node", node="w2")
+    act(run, 1, "heal-partition", partition="p1")
+    assert "partitioned" not in run.summary["episodes"][0]["text"]
+    act(run, 1, "heal-everything")
+    assert "partitioned. Later sustained by: w2 was isolated" in run.summary["episodes"][0]["text"]
 
 
 def test_one_cut_link_is_the_cause_of_the_election_that_it_starts():

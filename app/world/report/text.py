@@ -236,7 +236,7 @@ def episode_text(episode: Episode, now_us: int, protocol: str) -> str:
 
 
 def _cause_text(episode: Episode, protocol: str) -> str:
-    """Name the cause, unless it has been repaired and other faults sustain the episode."""
+    """Name the cause, unless it has been repaired and other faults still sustain the episode."""
 
     def describe(code: str, action: Action) -> str:
         return translate(
@@ -249,8 +249,10 @@ def _cause_text(episode: Episode, protocol: str) -> str:
         return began
     named = [describe("episode-action-at", action) for action in others[-NAMED_MAX:]]
     if more := len(others) - len(named):
-        named.append(translate("episode-earlier-faults", count=more))
-    role = "active" if cause is None else "also" if cause in episode.sustained_by else "instead"
+        named.append(translate("episode-more-faults", count=more))
+    role = "active" if cause is None else "also"
+    if _has_other_cause(episode) and cause:
+        role = "instead" if episode.to_us is None else "later"
     return translate(
         "episode-sustained", role=role, began=began, faults=translate("episode-semicolon").join(named)
     )

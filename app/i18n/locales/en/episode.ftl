@@ -6,15 +6,13 @@ episode-comma = ,{ " " }
 episode-cause = Cause, at { $at_us }: { $action }
 episode-cause-unknown = The log does not establish which action, if any, caused it
 episode-sustained = { $role ->
-    [active] { $began }. Active faults: { $faults }
+    [active] { $began }. Faults that were active during it: { $faults }
     [also] { $began }. Also sustained by: { $faults }
+    [later] { $began }. Later sustained by: { $faults }
    *[instead] Sustained by: { $faults }
   }
 episode-action-at = { $action } (at { $at_us })
-episode-earlier-faults = { $count } earlier { $count ->
-    [one] fault
-   *[other] faults
-  }
+episode-more-faults = { $count } more
 episode-semicolon = ;{ " " }
 episode-length = { $ongoing ->
     [yes] ongoing for { $length_us }
@@ -66,7 +64,7 @@ episode-name-drain-blocked = Blocked drain
 
 episode-reason-electing = enough replicas are back, but they have no leader yet
 episode-reason-overdue = the first election is overdue
-episode-reason-returned = { $replica } had not heard from the leader, and deposed it on its return
+episode-reason-returned = { $replica } had lost touch with the leader, and deposed it once they were in touch again
 episode-reason-overloaded = it is overloaded
 episode-reason-cut-off = the clients cannot reach it
 episode-reason-no-reply = { $replica } did not answer in time

@@ -4,12 +4,13 @@ episode-comma = ，
 episode-cause = 起因（{ $at_us }）：{ $action }
 episode-cause-unknown = 无法从日志确定是否由某个操作引起
 episode-sustained = { $role ->
-    [active] { $began }。当时存在的故障：{ $faults }
+    [active] { $began }。期间存在过的故障：{ $faults }
     [also] { $began }。使其持续的还有：{ $faults }
+    [later] { $began }。后来使其持续的是：{ $faults }
    *[instead] 持续的原因：{ $faults }
   }
 episode-action-at = { $action }（{ $at_us }）
-episode-earlier-faults = 另有 { $count } 个更早的故障
+episode-more-faults = 另有 { $count } 项
 episode-semicolon = ；
 episode-length = { $ongoing ->
     [yes] 已持续 { $length_us }
@@ -61,7 +62,7 @@ episode-name-drain-blocked = 节点腾空受阻
 
 episode-reason-electing = 已有足够的副本恢复，但尚未选出领导者
 episode-reason-overdue = 首次选举迟迟未完成
-episode-reason-returned = { $replica } 此前一直未收到领导者的消息，恢复后迫使领导者下台
+episode-reason-returned = { $replica } 曾与领导者失去联系，恢复联系后迫使它下台
 episode-reason-overloaded = 它已过载
 episode-reason-cut-off = 客户端无法与它连接
 episode-reason-no-reply = { $replica } 未及时应答

@@ -30,7 +30,7 @@ class Sustaining(Detector):
     def on_episode(self, context: Context, signal: EpisodeBegan) -> None:
         if context.faults:
             _update(context, signal.episode)
-            if signal.episode.kind == "no-quorum":
+            if signal.episode.kind in ("no-quorum", "no-leader"):
                 self.wake_at(context, context.now_us + 1)
 
     @on(FaultsChanged)
@@ -41,6 +41,10 @@ class Sustaining(Detector):
         self.wake_at(context, context.now_us + 1)
 
     def on_due(self, context: Context) -> None:
+        if election := context.ongoing("no-leader"):
+            _update(context, election)
+            if context.now_us < _overlong_us(context, election):
+                self.wake_at(context, _overlong_us(context, election))
         for episode in filter(is_about_kubernetes, context.episodes.open.values()):
             _update(context, episode)
 
@@ -64,7 +68,7 @@ def quorum_faults(context: Context) -> list[Problem]:
 
 def _update(context: Context, episode: Episode) -> None:
     """While an episode recovers, it keeps the faults that sustained it last."""
-    if episode.reason in ("electing", "returned"):
+    if episode.reason == "electing":
         return
     cause, faults = episode.cause, _faults_of(context, episode)
     if cause is None and not faults:
@@ -93,11 +97,21 @@ def _faults_of(context: Context, episode: Episode) -> list[Problem]:
             return _between(context, product(episode.details["clients"], [episode.details["leader"]]))
         case "two-leaders":
             return _between(context, combinations(episode.details["leaders"], 2))
-        case "no-leader" | "leader-stalled" if episode.cause and episode.cause.seq in context.causes.repaired:
-            faults = context.faults.values()
-            slowing = (one for one in faults if _effect(one) in ("degrades", "drops-messages"))
-            return [one for one in slowing if _can_matter(context, one, episode)]
+        case "no-leader" if context.now_us >= _overlong_us(context, episode):
+            return _slowing_faults(context, episode)
+        case "leader-stalled" if episode.cause and episode.cause.seq in context.causes.repaired:
+            return _slowing_faults(context, episode)
     return []
+
+
+def _overlong_us(context: Context, episode: Episode) -> int:
+    """Return from when an election has taken longer than its cause explains."""
+    return episode.from_us + 2 * int(context.constants.get("election_us_max", 0))
+
+
+def _slowing_faults(context: Context, episode: Episode) -> list[Problem]:
+    slowing = (one for one in context.faults.values() if _effect(one) in ("degrades", "drops-messages"))
+    return [one for one in slowing if _can_matter(context, one, episode)]
 
 
 def _workload_faults(context: Context, episode: Episode) -> list[Problem]:

@@ -14,8 +14,8 @@ it.each<[number | null, number[], string]>([
   [1, [], 'Cause, at 1.000 s: c1 was killed'],
   [1, [1, 2], 'Cause, at 1.000 s: c1 was killed. Also sustained by: c2 was killed (at 2.000 s)'],
   [1, [2], 'Sustained by: c2 was killed (at 2.000 s)'],
-  [null, [2], 'caused it. Active faults: c2 was killed (at 2.000 s)'],
-  [1, [2, 3, 4, 5], '; c5 was killed (at 5.000 s); 1 earlier fault'],
+  [null, [2], 'caused it. Faults that were active during it: c2 was killed (at 2.000 s)'],
+  [1, [2, 3, 4, 5], '; c5 was killed (at 5.000 s); 1 more'],
 ])('describes the cause %s with the faults %j', (cause, faults, ending) => {
   const text = causeText({ cause: cause === null ? null : kill(cause), sustained_by: faults.map(kill) });
   expect(text.replaceAll('\u00a0', ' ').slice(-ending.length)).toBe(ending);

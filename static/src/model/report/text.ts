@@ -36,14 +36,15 @@ function actionText(code: string, { message: id, arguments: fields, at_us }: Act
   return message(code, { action, at_us });
 }
 
-/** Name the cause, unless it has been repaired and other faults sustain the episode. */
-export function causeText({ cause, sustained_by = [] }: Blame): string {
+/** Name the cause, unless it has been repaired and other faults still sustain the episode. */
+export function causeText({ cause, sustained_by = [], to_us }: Blame & { to_us?: number | null }): string {
   const others = sustained_by.filter(({ seq }) => seq !== cause?.seq);
   const began = cause ? actionText('cause', cause) : message('cause-unknown');
   if (others.length === 0) return began;
   const named = others.slice(-NAMED_MAX).map((action) => actionText('action-at', action));
-  if (others.length > NAMED_MAX) named.push(message('earlier-faults', { count: others.length - NAMED_MAX }));
-  const role = cause === null ? 'active' : others.length < sustained_by.length ? 'also' : 'instead';
+  if (others.length > NAMED_MAX) named.push(message('more-faults', { count: others.length - NAMED_MAX }));
+  const role =
+    cause === null ? 'active' : others.length < sustained_by.length ? 'also' : to_us ? 'later' : 'instead';
   return message('sustained', { role, began, faults: named.join(message('semicolon')) });
 }
 
