@@ -5,7 +5,7 @@ An episode reads "kind/reason < the numbers of the commands to blame", with "...
 
 from typing import NamedTuple
 
-from tests.support.careless_run import BAD_ROLLOUT, WEB, failing_job
+from tests.support.careless_run import BAD_ROLLOUT, CRASHES, WEB, failing_job
 from tests.support.repetition import kill, leader
 from tests.support.web_service import LABELS, deployment, manifest, service
 
@@ -231,6 +231,34 @@ STORIES = {
         ["workload-down < 3...", "requests-failing/no-ready < 3..."],
         (8, 10),
         ("scale", "scale"),
+    ),
+    "rollout-under-requests": Story(
+        [apply(service(), deployment(2)), requests(10), (20, "set-image", {**WEB, "image": "nginx:1.28"})],
+        45,
+        ["requests-failing/pod-stopped < 3"],
+    ),
+    "too-many-pods": Story(
+        [apply(deployment(2)), (16, "scale-object", {**WEB, "replicas": 30})],
+        40,
+        ["pods-not-ready/no-room < 2..."],
+        repairs=("scale",),
+    ),
+    "crashing-from-the-start": Story(
+        [apply(deployment(1, CRASHES))], 35, ["workload-not-started/crashing < 1..."], repairs=("delete",)
+    ),
+    "deleted-service": Story(
+        [*ONE_POD, (20, "delete-object", {"kind": "Service", "name": "web"})],
+        30,
+        ["requests-failing/no-service < 3..."],
+        (6, 10),
+        ("stop-requests",),
+    ),
+    "quorum-and-node": Story(
+        [TASK, kill(13, host("sum")), *(kill(14, node) for node in ("s3", "s4", "s5"))],
+        30,
+        ["task-interrupted/node-stopped < 2 3 4 5...", "no-quorum < 5 3 4..."],
+        (16, 16),
+        ("restart",) * 4,
     ),
     "large-task": Story(
         [(10, "submit-tasks", {"name": "big", "count": 1, "cpu_milli": 8_000})],

@@ -1,5 +1,6 @@
 """Every reader tells the same story. `--rewrite` regenerates the texts, which must then be reviewed."""
 
+import json
 from functools import cache
 from pathlib import Path
 
@@ -12,6 +13,8 @@ from app.experiments.repeat.text import conclude, parting_us
 from app.experiments.repeat.trial import simulate
 from app.history.difference import summarize_side
 from app.i18n.language import use_locale
+from app.world.report.comparison import changed_figures, changes_text
+from app.world.report.detectors import KINDS
 from app.world.report.text import action_text
 from tests.stories.table import STORIES
 from tests.support.drafts import drafted
@@ -74,6 +77,23 @@ def describe_problem(key, problem):
     return " | ".join(filter(None, [title, cause, *repairs]))
 
 
+def describe_timing(run, episode):
+    """An episode can become known later than it began."""
+    seconds = [run.entries[seq].at_us / 1e6 for seq in (episode.seq, episode.end_seq) if seq is not None]
+    return f"{episode.kind} ({episode.severity}) of {', '.join(episode.affected)}: {seconds}"
+
+
+def describe_service(run, key):
+    return json.dumps(
+        [run.summary["services"][key], run.picture.get("backends", {}).get(key)], sort_keys=True
+    )
+
+
+def figures_of(run):
+    kinds = [episode.kind for episode in run.report().episodes]
+    return run.report().figures.flat() | {kind: kinds.count(kind) for kind in KINDS}
+
+
 def verdict_of(run, settings):
     plans = both_sides(plan(run), Change(settings))
     pairs = list(zip(*(outcomes(one, 9) for one in plans), strict=True))
@@ -99,6 +119,10 @@ def sections_of(name):
             for group, figures in summary["figures"].items()
         ],
     )
+    yield "Known at", [describe_timing(run, episode) for episode in run.report().episodes]
+    yield "Services", [describe_service(run, key) for key in summary["services"]]
+    changed = changed_figures(*(figures_of(one) for one in (played("healthy"), run)))
+    yield "Difference from the healthy story", [changes_text(changed, ("healthy", name))]
     yield "Problems", [describe_problem(*item) for item in problems_of(run)]
     yield "Suggestions", [one.text for one in suggest(plan(run), run.report().episodes)]
     yield (

@@ -496,3 +496,15 @@ def test_missing_registry_is_the_cause_of_a_task_that_cannot_start():
     act(run, 1, "stop-registry")
     act(run, 20, "submit-manifest", manifest=manifest(deployment(1, image="new:1")))
     assert story(run) == ["workload-not-started/image < stop-registry..."]
+
+
+def test_violation_is_listed_at_the_time_of_its_entry():
+    run = started()
+    act(run, 1, "set-authentication", on=False)
+    run.do("put-key", client="w1", key="x", value="7")
+    for target in ("s2", "s3", "s4"):
+        run.do("forge-message", kind="accept", target=target, claims="s1")
+    run.advance(8)
+    lines = [line for line in run.report().lines if line.kind == "violation"]
+    assert lines
+    assert [line.at_us for line in lines] == [run.entries[line.seq].at_us for line in lines]

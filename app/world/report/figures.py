@@ -18,7 +18,7 @@ def figures_of(context: Context, now_us: int) -> model.Figures:
     requests = Latencies.merge(one for name, one in context.latencies.items() if name in context.services)
     roles = Counter(node.get("role") for node in context.cluster.get("node", {}).values())
     health = assess(context.cluster) if context.has_quorums else None
-    pods, subjects = context.pods_per_node(), context.inventory.subjects.items()
+    subjects = context.inventory.subjects.items()
     jobs = [one for name, one in subjects if name.startswith("Job/") and not one.deleted]
     return model.Figures(
         _availability(context, now_us, counts),
@@ -46,12 +46,17 @@ def figures_of(context: Context, now_us: int) -> model.Figures:
             counts["messages"],
         ),
         model.Security(context.is_authenticated, counts["accepted_forgeries"], counts["rejected_messages"]),
-        model.LoadBalance(
-            min(pods, default=None),
-            max(pods, default=None),
-            jain_milli(pods) if any(pods) else None,
-            max(counts["nodes_used"], len(context.running)),
-        ),
+        _load_balance(context, counts),
+    )
+
+
+def _load_balance(context: Context, counts: Counter[str]) -> model.LoadBalance:
+    pods = context.pods_per_node()
+    return model.LoadBalance(
+        min(pods, default=None),
+        max(pods, default=None),
+        jain_milli(pods) if any(pods) else None,
+        max(counts["nodes_used"], len(context.running)),
     )
 
 
