@@ -4,6 +4,7 @@ import { mount } from 'svelte';
 import { watchPage } from './activity';
 import './tokens.css';
 import './base.css';
+import './components.css';
 import { deck } from './demos/deck.svelte';
 import { isSlideFrame } from './demos/printing';
 import { preferences } from './page/address';

@@ -3,6 +3,7 @@ import { mount } from 'svelte';
 import { watchPage } from './activity';
 import './tokens.css';
 import './base.css';
+import './components.css';
 import { preferences } from './page/address';
 import Phone from './phone/Phone.svelte';
 import { loadLanguage } from './i18n';

@@ -45,14 +45,14 @@ The presenter's controls for a lesson's question: ask it, reveal the answer and 
   {/if}
   {#if asked?.lesson?.key === key && asked.state !== 'told'}
     <div class="poll">
-      <button class="big-button" onclick={reveal}>{formatMessage('audience', 'reveal')}</button>
+      <button class="button" onclick={reveal}>{formatMessage('audience', 'reveal')}</button>
       {#if !presenting}<span role="status">
           {formatMessage('audience', 'votes', { votes: asked.votes.length })}
         </span>{/if}
     </div>
   {:else if hasQuestion}
     <div class="poll">
-      <button class="big-button" onclick={ask}>
+      <button class="button" onclick={ask}>
         {formatMessage('audience', app.access?.in_class ? 'ask-class' : 'ask')}
       </button>
       {#if !presenting}<span>{formatMessage('audience', 'people', { people: host.online })}</span>{/if}

@@ -47,7 +47,7 @@ A strip above the page. The views that fill the window shrink by its height, so 
     min-width: 0;
     color: var(--ink-2);
   }
-  div > :global(.big-button) {
+  div > :global(.button) {
     height: var(--hit);
   }
   @media (min-width: 861px) {

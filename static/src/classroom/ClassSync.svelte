@@ -78,7 +78,7 @@ Connects the dashboard to the class: it follows the projector, sends a student's
 {:else if classIsElsewhere}
   <Bar>
     <p>{formatMessage('audience', 'elsewhere')}</p>
-    <button class="big-button" onclick={() => host.openSession(app)}>
+    <button class="button" onclick={() => host.openSession(app)}>
       {formatMessage('audience', 'bring-here')}
     </button>
   </Bar>

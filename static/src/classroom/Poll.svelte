@@ -58,7 +58,7 @@ The lecturer's poll on a student's page, and the machine that the student may co
         {formatMessage('audience', 'choose-machine')}
         {#each machines as machine (machine)}
           <button
-            class="big-button"
+            class="button"
             disabled={snapshot?.parts?.[machine] !== undefined}
             onclick={() => member.claim(machine)}
           >

@@ -51,7 +51,7 @@ Tells a student which quota they have reached, and lists the runs that they can 
     {/each}
   {:else}
     <Jobs {jobs} onstop={(job) => remove(`/class/jobs/${job}`)} />
-    <button class="big-button" onclick={() => onclose(true)}>{ui('retry')}</button>
+    <button class="button" onclick={() => onclose(true)}>{ui('retry')}</button>
   {/if}
 </Dialog>
 
@@ -79,7 +79,7 @@ Tells a student which quota they have reached, and lists the runs that they can 
     white-space: normal;
     overflow-wrap: anywhere;
   }
-  .big-button {
+  .button {
     align-self: flex-end;
     margin-top: var(--s-4);
   }

@@ -51,7 +51,7 @@ The most missed questions, and a table of the students: who is online, their les
 {#if questions.length > 0}<Questions {questions} />{/if}
 <div class="tools">
   <input type="search" aria-label={ui('class-search')} placeholder={ui('class-search')} bind:value={query} />
-  <a class="big-button" href="{ROOT}/api/v1/class/results.csv" download>{ui('class-export')}</a>
+  <a class="button" href="{ROOT}/api/v1/class/results.csv" download>{ui('class-export')}</a>
 </div>
 {#if students.length === 0}<p>{ui('class-empty')}</p>
 {:else}

@@ -77,14 +77,14 @@ The page behind the join link: a form for a new student, and then the lecturer's
   </header>
   <h1>{status?.role === 'student' ? ui('class-welcome', { name: status.name }) : ui('class-join-title')}</h1>
   {#if problem !== null}
-    <p class="problem" role="alert">{problem.text} {#if problem.retry}<button class="big-button" onclick={problem.retry}>{ui('retry')}</button>{/if}</p>
+    <p class="problem" role="alert">{problem.text} {#if problem.retry}<button class="button" onclick={problem.retry}>{ui('retry')}</button>{/if}</p>
   {/if}
   {#if member !== undefined}<Poll {member} />{/if}
   {#if asksName}
     <form onsubmit={submit}>
       <label>{ui('class-name')}<input bind:value={name} maxlength="40" autocomplete="name" {@attach (field) => field.focus()} /></label>
       <p>{ui('class-name-about')}</p>
-      <button class="big-button primary" disabled={busy}>{ui(status === null ? 'class-join' : 'class-name-save')}</button>
+      <button class="button primary" disabled={busy}>{ui(status === null ? 'class-join' : 'class-name-save')}</button>
     </form>
   {:else if status?.role === 'student'}
     <button class="card" disabled={!screen} onclick={() => screen && follower.open(screen)}><b>{formatMessage('audience', 'follow')}</b><span>{formatMessage('audience', 'follow-about')}</span></button>

@@ -66,15 +66,15 @@ A student's connection to the class on every view: the lecturer's polls, and the
 <Bar>
   {#if follower.active}
     <p role="status">{formatMessage('audience', 'following')}</p>
-    <button class="big-button" onclick={leave}>
+    <button class="button" onclick={leave}>
       {formatMessage('audience', hasExercise ? 'do-exercise' : 'stop-following')}
     </button>
   {:else}
     <p class="name">{member.participant?.name}</p>
-    {#if app.access?.whose !== 'own' || app.meta?.origin}<button class="big-button" onclick={openSandbox}>
+    {#if app.access?.whose !== 'own' || app.meta?.origin}<button class="button" onclick={openSandbox}>
         {ui('owner-you')}
       </button>{/if}
-    <button class="big-button" onclick={() => follower.start(app)}>
+    <button class="button" onclick={() => follower.start(app)}>
       {formatMessage('audience', 'follow')}
     </button>
   {/if}

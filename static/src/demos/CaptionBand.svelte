@@ -46,7 +46,7 @@ A demo's title, controls and caption, below the stage. The caption is plain text
     margin-bottom: var(--s-1);
     font-size: var(--t-13);
   }
-  .bar :global(.big-button) {
+  .bar :global(.button) {
     height: 2.1em;
   }
   .bar :global(.step-bar) {

@@ -26,7 +26,7 @@ The caption that an API client has put on the live run, with a `say` event or th
 
 <CaptionBand title={caption?.title ?? ''} caption={caption?.text ?? ''} {big}>
   {#if demo !== null && app.driver && !app.embedded}
-    <button class="big-button" onclick={() => control('stop')}>{ui('demo-leave')}</button>
+    <button class="button" onclick={() => control('stop')}>{ui('demo-leave')}</button>
     <StepBar
       {steps}
       hasBack={false}

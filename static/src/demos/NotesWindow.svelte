@@ -47,7 +47,7 @@ The speaker's second window: the caption, its notes, the next step and a clock. 
     <h1>{view?.title ?? ui('demo-notes')}</h1>
     <span>{clock.format(nowMs)}</span>
     <b role="timer">{Math.floor(elapsedS / 60)}:{String(elapsedS % 60).padStart(2, '0')}</b>
-    <button class="big-button" onclick={() => (startMs = nowMs = Date.now())}>
+    <button class="button" onclick={() => (startMs = nowMs = Date.now())}>
       {ui('demo-reset-timer')}
     </button>
   </header>
@@ -65,8 +65,8 @@ The speaker's second window: the caption, its notes, the next step and a clock. 
         <h2>{ui('demo-next-step')}</h2>
         <p dir="auto">{view.next}</p>
       </section>
-      <button class="big-button" onclick={() => send('back')}>{ui('lesson-back')}</button>
-      <button class="big-button" onclick={() => send('next')}>{ui('lesson-next')}</button>
+      <button class="button" onclick={() => send('back')}>{ui('lesson-back')}</button>
+      <button class="button" onclick={() => send('next')}>{ui('lesson-next')}</button>
     </footer>
   {/if}
 </main>

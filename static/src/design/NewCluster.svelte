@@ -47,7 +47,7 @@ The form in the header's menu. It starts with the open run's design, and runs th
     <ClusterForm bind:design bind:valid bind:report />
     {#if approximate?.scenario === design.scenario}<p>{ui('design-approximate')}</p>{/if}
     <div class="start fields">
-      <button class="big-button" disabled={busy || !valid}>{ui('design-run')}</button>
+      <button class="button" disabled={busy || !valid}>{ui('design-run')}</button>
       <label>
         {ui('seed')}<input type="number" min="0" max={Number.MAX_SAFE_INTEGER} required bind:value={seed} />
       </label>
@@ -74,8 +74,8 @@ The form in the header's menu. It starts with the open run's design, and runs th
     grid-template-columns: repeat(2, minmax(0, 1fr));
     gap: var(--s-3);
   }
-  .big-button:enabled,
-  .big-button:enabled:hover {
+  .button:enabled,
+  .button:enabled:hover {
     border-color: var(--accent);
     background: var(--accent);
     color: var(--on-accent);

@@ -85,7 +85,7 @@ Edits the fields of a recorded command. It submits only those that were changed.
       {/if}
     </label>
   {/each}
-  <button class="big-button" disabled={Object.keys(changed).length === 0}>{compareText('repeat')}</button>
+  <button class="button" disabled={Object.keys(changed).length === 0}>{compareText('repeat')}</button>
 </form>
 
 <style>

@@ -62,7 +62,7 @@ Chooses what to change in a repetition: a suggestion, an action or the cluster.
       <p>{compareText('reading')}</p>
     {:then options}
       {#each options.suggestions as { text, change } (text)}
-        <button class="big-button suggestion" onclick={() => ask(change)}>
+        <button class="button suggestion" onclick={() => ask(change)}>
           {compareText('question', { text })}
         </button>
       {/each}

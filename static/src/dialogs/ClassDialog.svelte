@@ -48,9 +48,9 @@ The lecturer's Class view. The join link and the results are separate tabs, so t
     {@const mayInvite = roster.join_path !== ''}
     <div class="bar">
       {#if mayInvite}
-        <button class="big-button" aria-pressed={!showsResults} onclick={() => (showsResults = false)}>{ui('class-join-link')}</button>
-        <button class="big-button" aria-pressed={showsResults} onclick={() => (showsResults = true)}>{ui('class-results')}</button>
-        <button class="big-button" onclick={() => dialogs.open('invite')}>{formatMessage('audience', 'ask-class')}</button>
+        <button class="button" aria-pressed={!showsResults} onclick={() => (showsResults = false)}>{ui('class-join-link')}</button>
+        <button class="button" aria-pressed={showsResults} onclick={() => (showsResults = true)}>{ui('class-results')}</button>
+        <button class="button" onclick={() => dialogs.open('invite')}>{formatMessage('audience', 'ask-class')}</button>
       {/if}
       <p role="status">{ui('class-attendance', { joined: roster.students.length, online: roster.students.filter(({ online }) => online).length })}</p>
     </div>
@@ -60,9 +60,9 @@ The lecturer's Class view. The join link and the results are separate tabs, so t
       <div class="bar renew">
         {#if confirming}
           <p role="alert">{ui('class-renew-warning')}</p>
-          <button class="big-button" onclick={renew}>{ui('class-renew-confirm')}</button>
-          <button class="big-button" onclick={() => (confirming = false)}>{ui('cancel')}</button>
-        {:else}<button class="big-button" onclick={() => (confirming = true)}>{ui('class-renew')}</button>{/if}
+          <button class="button" onclick={renew}>{ui('class-renew-confirm')}</button>
+          <button class="button" onclick={() => (confirming = false)}>{ui('cancel')}</button>
+        {:else}<button class="button" onclick={() => (confirming = true)}>{ui('class-renew')}</button>{/if}
       </div>
     {/if}
   {/if}

@@ -43,7 +43,7 @@ The cluster form for a repetition. It submits only the settings that differ from
         {#each options.profiles as name (name)}<option>{name}</option>{/each}
       </select>
     </label>
-    <button class="big-button" disabled={changes.length === 0}>{compareText('repeat')}</button>
+    <button class="button" disabled={changes.length === 0}>{compareText('repeat')}</button>
   {:else}{problem}{/if}
 </form>
 

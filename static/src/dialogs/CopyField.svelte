@@ -31,7 +31,7 @@ A link or code snippet with its description and a button that copies it.
 <p>{description}</p>
 <div class="row">
   <input bind:this={field} readonly {value} aria-label={description} onfocus={() => field?.select()} />
-  <button class="big-button" aria-live="polite" onclick={copy} onblur={() => (copied = false)}>{copied ? ui('copied') : (action ?? ui('copy-lines'))}</button>
+  <button class="button" aria-live="polite" onclick={copy} onblur={() => (copied = false)}>{copied ? ui('copied') : (action ?? ui('copy-lines'))}</button>
 </div>
 
 <style>

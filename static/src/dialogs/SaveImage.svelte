@@ -39,8 +39,8 @@ Exports a panel as a PNG or SVG image for slides.
   <ShareSection title={ui('share-section-image')}>
     <div class="row">
       {#if panels.length > 1}<select aria-label={ui('share-part')} bind:value={selectedIndex}>{#each panels as option, at (at)}<option value={at}>{option.ariaLabel}</option>{/each}</select>{/if}
-      <button class="big-button" disabled={busy} onclick={() => save(renderPng, 'png')}>{ui('share-image-save')}</button>
-      <button class="big-button" disabled={busy} onclick={() => save(renderSvg, 'svg')}>{ui('share-svg-save')}</button>
+      <button class="button" disabled={busy} onclick={() => save(renderPng, 'png')}>{ui('share-image-save')}</button>
+      <button class="button" disabled={busy} onclick={() => save(renderSvg, 'svg')}>{ui('share-svg-save')}</button>
     </div>
     <SaveVideo {panel} {talk} />
   </ShareSection>

@@ -62,9 +62,9 @@ Exports a whole demo, or a few seconds of a panel, as a video or GIF. The replay
   {#if talk}<p>{ui('share-video-demo')}</p>
   {:else}<label>{ui('share-video')} <input type="number" min="1" max="120" required disabled={cancel !== null} bind:value={durationS} /></label>{/if}
   {#if cancel === null}
-    <button class="big-button" disabled={!canEncode}>{ui('share-video-save')}</button>
-    <button class="big-button" data-ending="gif">{ui('share-gif-save')}</button>
-  {:else}<progress aria-label={ui('share-video-recording')} value={progress}></progress><button class="big-button" type="button" onclick={() => cancel?.abort()}>{ui('cancel')}</button>{/if}
+    <button class="button" disabled={!canEncode}>{ui('share-video-save')}</button>
+    <button class="button" data-ending="gif">{ui('share-gif-save')}</button>
+  {:else}<progress aria-label={ui('share-video-recording')} value={progress}></progress><button class="button" type="button" onclick={() => cancel?.abort()}>{ui('cancel')}</button>{/if}
 </form>
 {#if !canEncode}<p>{ui(globalThis.isSecureContext ? 'share-video-unsupported' : 'share-video-insecure')}</p>{/if}
 

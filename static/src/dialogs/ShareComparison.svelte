@@ -78,18 +78,18 @@ Ways to share the side-by-side view: its link, an image or animation of both sid
   </ShareSection>
   <ShareSection title={ui('share-section-image')}>
     <div class="row">
-      <button class="big-button" disabled={busy} onclick={() => save('png', async () => blobOf(await renderFrames(frames), 'image/png'))}>{ui('share-image-save')}</button>
+      <button class="button" disabled={busy} onclick={() => save('png', async () => blobOf(await renderFrames(frames), 'image/png'))}>{ui('share-image-save')}</button>
       <p>{ui('side-by-side-image-about')}</p>
     </div>
     <form class="row" onsubmit={(event) => (event.preventDefault(), save('gif', recordGif))}>
       <label>{ui('share-video')} <input type="number" min="1" max="120" required disabled={busy} bind:value={durationS} /></label>
-      <button class="big-button" disabled={busy}>{ui('share-gif-save')}</button>
+      <button class="button" disabled={busy}>{ui('share-gif-save')}</button>
       {#if busy}<progress aria-label={ui('share-video-recording')} value={progress}></progress>{/if}
     </form>
     {#if problem !== ''}<p role="alert">{problem}</p>{/if}
   </ShareSection>
   <ShareFiles {runs} {label}>
-    <div class="row">{#each runs as run, index (index)}<a class="big-button" {...downloadLink(app, savedLink(run, undefined))}>{label('.synod', index)}</a>{/each}</div>
+    <div class="row">{#each runs as run, index (index)}<a class="button" {...downloadLink(app, savedLink(run, undefined))}>{label('.synod', index)}</a>{/each}</div>
   </ShareFiles>
 </Dialog>
 

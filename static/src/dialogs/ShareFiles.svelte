@@ -54,7 +54,7 @@ The sections that a run and a comparison share: offline pages, embed code and da
 </script>
 
 {#snippet downloads(file: string, shown: string, query = '')}
-  {#each runs as run, index (index)}<a class="big-button" {...downloadLink(app, exportLink(run, file) + (query && `?${query}`))}>{label(shown, index)}</a>{/each}
+  {#each runs as run, index (index)}<a class="button" {...downloadLink(app, exportLink(run, file) + (query && `?${query}`))}>{label(shown, index)}</a>{/each}
 {/snippet}
 
 <ShareSection title={ui('share-section-offline')}>

@@ -157,17 +157,10 @@ The dialog in which a state is typed into the log grid, checked, played and shar
       {/if}
     </div>
     <div class="buttons">
-      <button
-        class="big-button play"
-        disabled={busy || !app.canCreate || (problems.length > 0 && !live.pending)}
-      >
+      <button class="button play" disabled={busy || !app.canCreate || (problems.length > 0 && !live.pending)}>
         {say('play')}
       </button>
-      <button
-        class="big-button"
-        type="button"
-        onclick={() => (setup = { ...setup, initial: {}, question: '' })}
-      >
+      <button class="button" type="button" onclick={() => (setup = { ...setup, initial: {}, question: '' })}>
         {say('clear')}
       </button>
     </div>

@@ -116,7 +116,7 @@ The menu of **+ Task**: what the tasks compute, their number, size and duration,
       </label>
     {/if}
     {#if submission.problem}<p class="whole" role="alert">{submission.problem}</p>{/if}
-    <button class="big-button whole" disabled={!app.canAct}>{ui('submit-work')}</button>
+    <button class="button whole" disabled={!app.canAct}>{ui('submit-work')}</button>
   </form>
 </ContextMenu>
 

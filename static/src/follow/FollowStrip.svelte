@@ -88,15 +88,15 @@ Next and Back.
     {/if}
     <div class="buttons">
       {#if following.latestSeq !== undefined && !stepping}
-        <button class="big-button" onclick={() => following.followLatest(app)}>{text('latest')}</button>
+        <button class="button" onclick={() => following.followLatest(app)}>{text('latest')}</button>
       {/if}
       {#if stepping}
         <StepBar bind:this={bar} steps={following} {shortcuts} />
-        <button class="big-button" bind:this={play} onclick={() => following.play(app, true)}>
+        <button class="button" bind:this={play} onclick={() => following.play(app, true)}>
           {text('play')}
         </button>
       {:else if story?.steps.length}
-        <button class="big-button next" onclick={() => following.goTo(app, 0)}>{text('step-through')}</button>
+        <button class="button next" onclick={() => following.goTo(app, 0)}>{text('step-through')}</button>
       {/if}
       <button class="ib" aria-label={text('close')} onclick={close}><Icon name="cross" size={14} /></button>
     </div>
@@ -106,7 +106,7 @@ Next and Back.
         {:else if story && !following.stale}{text('not-begun')}{/if}
         <span>{ending}</span>
       </p>
-      {#if following.cards === 0 && !app.isTest}<div class="card"><RuleCard inStrip /></div>{/if}
+      {#if following.cards === 0 && !app.isTest}<div class="rule"><RuleCard inStrip /></div>{/if}
     {/if}
   </section>
 {/if}
@@ -188,7 +188,7 @@ Next and Back.
   .failed b {
     color: var(--bad);
   }
-  .buttons :global(.big-button) {
+  .buttons :global(.button) {
     height: 2.2em;
   }
   .next:enabled,
@@ -198,7 +198,7 @@ Next and Back.
     color: var(--surface);
   }
   .sentence,
-  .card {
+  .rule {
     grid-column: 1 / -1;
   }
   .sentence {
@@ -250,7 +250,7 @@ Next and Back.
     li :is(span, button, i) {
       display: none;
     }
-    .buttons :global(.big-button) {
+    .buttons :global(.button) {
       min-width: 0;
       padding-inline: 0.6em;
     }

@@ -33,10 +33,10 @@ The page at /learn: the lessons by track, practice questions and challenges.
 
 <Frame notices={children}>
   <Lessons>
-    <button class="big-button" onclick={() => scrollToSection('practice')}>
+    <button class="button" onclick={() => scrollToSection('practice')}>
       {formatMessage('learn', 'practice')}
     </button>
-    <button class="big-button" onclick={() => scrollToSection('challenges')}>{ui('challenges')}</button>
+    <button class="button" onclick={() => scrollToSection('challenges')}>{ui('challenges')}</button>
   </Lessons>
   {#each [problem, ...course.problems].filter(Boolean) as message (message)}
     <p class="problem" role="alert">{message}</p>

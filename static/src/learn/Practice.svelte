@@ -48,7 +48,7 @@ The page at /practice: one generated question after another. The address names t
 <Frame notices={children}>
   <div class="kinds" role="group" aria-label={formatMessage('learn', 'practice')}>
     {#each KINDS as kind (kind)}
-      <button class="big-button" aria-pressed={kind === place?.kind} onclick={() => show(kind, newSeed())}>
+      <button class="button" aria-pressed={kind === place?.kind} onclick={() => show(kind, newSeed())}>
         {formatMessage('learn', `kind-${kind}`)}
       </button>
     {/each}
@@ -66,7 +66,7 @@ The page at /practice: one generated question after another. The address names t
       <p class="problem" role="alert">
         {isBadLink(error) ? formatMessage('learn', 'bad-link') : error.message}
       </p>
-      {#if !isBadLink(error)}<button class="big-button" onclick={followAddress}>{ui('retry')}</button>{/if}
+      {#if !isBadLink(error)}<button class="button" onclick={followAddress}>{ui('retry')}</button>{/if}
     {/await}
   {/if}
 </Frame>

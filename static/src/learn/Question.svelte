@@ -50,7 +50,7 @@ A practice question: its state, the choices, and after the answer the explanatio
       {#each choices as { text, correct }, index (index)}
         {@const isChosen = chosen.includes(index)}
         <button
-          class="big-button choice"
+          class="button choice"
           class:right={answered && correct}
           class:wrong={answered && isChosen && !correct}
           aria-pressed={isChosen}
@@ -68,17 +68,17 @@ A practice question: its state, the choices, and after the answer the explanatio
         {#each question.explanation as line (line)}<p>{line}</p>{/each}
       </div>
       <div class="row">
-        {#if onnext}<button class="big-button primary" onclick={onnext}>
+        {#if onnext}<button class="button primary" onclick={onnext}>
             {formatMessage('learn', 'next')}
           </button>{/if}
         {#if kind && app.canCreate}
-          <button class="big-button" onclick={play}>{formatMessage('learn', 'play')}</button>
+          <button class="button" onclick={play}>{formatMessage('learn', 'play')}</button>
         {/if}
         {#if kind}<p>{formatMessage('learn', 'score', scoreOf(kind))}</p>{/if}
       </div>
     {:else if multiple}
       <div class="row">
-        <button class="big-button primary" disabled={chosen.length === 0} onclick={check}>
+        <button class="button primary" disabled={chosen.length === 0} onclick={check}>
           {formatMessage('learn', 'check')}
         </button>
       </div>

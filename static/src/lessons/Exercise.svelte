@@ -48,7 +48,7 @@ reader's attempt or the recorded solution. `big` is for presenter mode and has n
 {:else if mistake}
   <div class="mistake" role="alert" {@attach reveal}>
     <p><b>{ui('exercise-failed')}</b> <RichText text={mistake} /></p>
-    {#if !big}<button class="big-button" onclick={() => course.goToStep(app, course.at)}>
+    {#if !big}<button class="button" onclick={() => course.goToStep(app, course.at)}>
         {ui('exercise-again')}
       </button>{/if}
   </div>
@@ -84,7 +84,7 @@ reader's attempt or the recorded solution. `big` is for presenter mode and has n
   <p class="note">{ui(attempt === 'none' ? 'exercise-not-checked' : 'exercise-expired')}</p>
 {:else if acts && attempt === 'open' && app.canAct && !app.playing}
   <!-- A run also pauses by itself, at a violation. -->
-  <button class="big-button" onclick={() => app.pace({ playing: true })}>{ui('exercise-paused')}</button>
+  <button class="button" onclick={() => app.pace({ playing: true })}>{ui('exercise-paused')}</button>
 {/if}
 {#if acts}
   <div class="help">

@@ -105,7 +105,7 @@ The buttons below a lesson's text: Back, "Try it yourself" and Next, those of an
   </p>
 {/if}
 {#if hiddenAnswers}
-  <button class="big-button below" onclick={() => hiddenAnswers?.scrollIntoView({ block: 'center' })}>
+  <button class="button below" onclick={() => hiddenAnswers?.scrollIntoView({ block: 'center' })}>
     {ui(check ? 'exercise-below' : 'lesson-question-below')}
   </button>
 {/if}
@@ -117,7 +117,7 @@ The buttons below a lesson's text: Back, "Try it yourself" and Next, those of an
   bind:this={bar}
 >
   {#each others as { text, run, disabled, suggested }, index (index)}
-    <button class="big-button" class:suggested {disabled} onclick={run}>{text}</button>
+    <button class="button" class:suggested {disabled} onclick={run}>{text}</button>
   {/each}
 </StepBar>
 
@@ -140,7 +140,7 @@ The buttons below a lesson's text: Back, "Try it yourself" and Next, those of an
     margin-bottom: var(--s-2);
   }
   .below.below:enabled,
-  .big-button.suggested:enabled {
+  .button.suggested:enabled {
     border-color: var(--accent-ink);
     background: var(--accent);
     color: var(--on-accent);

@@ -78,8 +78,8 @@ Keeps the open lesson in step with the timeline in every view, binds its shortcu
     <b>{isDemo(course.failed.position.id) ? ui('demo-not-opened') : title === '' ? ui('lesson-not-opened') : ui('lesson-failed', { title })}</b>
     <p class="problem">{course.failed.problem}</p>
     {#if course.failed.failedRun}<p class="inspect"><a href={runUrl(course.failed.failedRun)}>{ui('lesson-inspect')}</a></p>{/if}
-    <button class="big-button" onclick={() => course.retry(app)}>{ui('retry')}</button>
-    <button class="big-button" onclick={() => (app.meta === null ? course.exit(app) : (course.failed = null))}>{ui('lesson-dismiss')}</button>
+    <button class="button" onclick={() => course.retry(app)}>{ui('retry')}</button>
+    <button class="button" onclick={() => (app.meta === null ? course.exit(app) : (course.failed = null))}>{ui('lesson-dismiss')}</button>
   </div>
 {/if}
 

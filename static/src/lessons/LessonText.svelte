@@ -67,7 +67,7 @@ The text of the current lesson step: its heading, the outcome of the last predic
         {#each step.question.answers as answer, number (number)}
           <li>
             {#if big}<b>{number + 1}</b> {localize(answer)}
-            {:else}<button class="big-button" aria-pressed={view.answer === number} onclick={(event) => choose(event, number)}><kbd>{number + 1}</kbd>{localize(answer)}</button>{/if}
+            {:else}<button class="button" aria-pressed={view.answer === number} onclick={(event) => choose(event, number)}><kbd>{number + 1}</kbd>{localize(answer)}</button>{/if}
           </li>
         {/each}
       </ol>

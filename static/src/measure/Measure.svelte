@@ -114,11 +114,11 @@ scalability curve of a protocol.
       <h2>{ui('measure-question')}</h2>
       <QuestionForm {questions} bind:draft />
       <div class="actions">
-        <button class="big-button primary" disabled={!valid || busy || !mayMeasure}>
+        <button class="button primary" disabled={!valid || busy || !mayMeasure}>
           {ui('measure-start')}
         </button>
         <button
-          class="big-button"
+          class="button"
           type="button"
           disabled={!valid || !mayMeasure}
           onclick={() => openNewRun(app, { ...design, speed: report?.speed })}
@@ -144,7 +144,7 @@ scalability curve of a protocol.
           <div class="progress">
             <progress max={status.trials} value={status.done} aria-label={ui('measure-running')}></progress>
             <span>{ui('measure-progress', { done: status.done, total: status.trials })}</span>
-            <button class="big-button" disabled={!mayMeasure} onclick={() => measurement.cancel()}>
+            <button class="button" disabled={!mayMeasure} onclick={() => measurement.cancel()}>
               {ui('measure-cancel')}
             </button>
           </div>
@@ -223,7 +223,7 @@ scalability curve of a protocol.
     padding-block: var(--s-1) var(--s-3);
     background: var(--surface);
   }
-  .big-button.primary:enabled {
+  .button.primary:enabled {
     border-color: var(--ink);
     background: var(--ink);
     color: var(--surface);

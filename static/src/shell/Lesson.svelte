@@ -59,7 +59,7 @@ The lesson view: the drawing, or the view that the step names, beside the step's
     <Navigation current="learn">
       <!-- Without a server, the address of the reader's run works only in this browser. -->
       {#if onBranch && app.loaded && !can('network')}
-        <button class="big-button" onclick={() => dialogs.open('share')}>{ui('nav-share')}</button>
+        <button class="button" onclick={() => dialogs.open('share')}>{ui('nav-share')}</button>
       {:else}<Autoplay />{/if}
     </Navigation>
   {/snippet}

@@ -30,7 +30,7 @@ The timeline of a comparison, whose one clock drives two runs. It is laid out li
 </script>
 
 <div class="bar">
-  <button class="big-button" onclick={onplay}>{ui(playing ? 'pause' : 'play')}</button>
+  <button class="button" onclick={onplay}>{ui(playing ? 'pause' : 'play')}</button>
   {@render more?.()}
   <div class="track">
     {@render children?.()}

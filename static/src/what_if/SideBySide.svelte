@@ -221,17 +221,17 @@ Two runs on one clock: an iframe for each, a shared time bar, and the verdict on
 <div class="beside">
   <div class="screen">
     <Navigation current="runs" {home}>
-      <select class="big-button" aria-label={compareText('emphasis')} bind:value={topic}>
+      <select class="button" aria-label={compareText('emphasis')} bind:value={topic}>
         <option value="votes">{formatMessage('work', 'focus-consensus')}</option>
         <option value="pods">{formatMessage('work', 'focus-kubernetes')}</option>
       </select>
-      <button class="big-button" onclick={() => (dialog = 'share')}>{ui('nav-share')}</button>
+      <button class="button" onclick={() => (dialog = 'share')}>{ui('nav-share')}</button>
     </Navigation>
     <fieldset disabled={!canAct || !options || comparison.busy} aria-label={compareText('title')}>
       <b>{compareText('title')}</b>
       {#each options?.suggestions ?? [] as { text, change } (text)}
         <button
-          class="big-button"
+          class="button"
           title={text}
           aria-pressed={isCurrent(change)}
           onclick={() => isCurrent(change) || comparison.ask(change)}
@@ -239,7 +239,7 @@ Two runs on one clock: an iframe for each, a shared time bar, and the verdict on
           {text}
         </button>
       {/each}
-      <button class="big-button" onclick={() => (dialog = 'change')}>{compareText('other')}</button>
+      <button class="button" onclick={() => (dialog = 'change')}>{compareText('other')}</button>
       <a href={runUrl(home)}>{ui('close')}</a>
     </fieldset>
     <main aria-label={ui('side-by-side-title')}>
@@ -279,12 +279,7 @@ Two runs on one clock: an iframe for each, a shared time bar, and the verdict on
         onaction={canAct ? () => (dialog = 'change') : undefined}
       />
       {#snippet more()}
-        <select
-          class="big-button"
-          aria-label={ui('side-by-side-speed')}
-          value={speed}
-          onchange={onSpeedChange}
-        >
+        <select class="button" aria-label={ui('side-by-side-speed')} value={speed} onchange={onSpeedChange}>
           {#each SPEEDS as one (one)}<option value={one}>{one}×</option>{/each}
         </select>
       {/snippet}

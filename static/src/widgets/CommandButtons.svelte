@@ -25,7 +25,7 @@ A grid of buttons that send commands. `buttonsOf` is evaluated again whenever th
 <div class="commands">
   {#each buttons as { label, command, enabled }, index (index)}
     <button
-      class="big-button"
+      class="button"
       disabled={!enabled || !app.loaded || !app.canAct}
       onclick={singleClick(() => app.send(command, { quiet: true }))}
     >

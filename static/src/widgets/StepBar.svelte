@@ -41,13 +41,13 @@ Back and Next for a sequence of steps: a lesson, a followed write or a counterex
 
 <div class="step-bar">
   {#if hasBack}
-    <button class="big-button" disabled={isDisabled(-1)} onclick={() => steps.move(app, -1)}>
+    <button class="button" disabled={isDisabled(-1)} onclick={() => steps.move(app, -1)}>
       {ui('lesson-back')}
     </button>
   {/if}
   {@render children?.()}
   <button
-    class="big-button next"
+    class="button next"
     class:primary
     bind:this={next}
     disabled={isDisabled(1)}

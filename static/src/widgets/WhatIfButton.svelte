@@ -20,5 +20,5 @@ Opens the choice of a change for a run, or for one of its episodes.
 </script>
 
 {#if app.canCreate && (run !== undefined || suitsStage)}
-  <button class={small ? 'btn' : 'big-button'} onclick={open}>{compareText('button')}</button>
+  <button class={small ? 'btn' : 'button'} onclick={open}>{compareText('button')}</button>
 {/if}

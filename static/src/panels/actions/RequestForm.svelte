@@ -64,8 +64,8 @@ A client's next request. Enter writes "x=7" and reads "x".
     onkeydown={onEnter}
     data-autofocus
   />
-  <button class="big-button" disabled={!canWrite} onclick={write}>{stage('write')}</button>
-  <button class="big-button" disabled={!canRead} onclick={read}>{stage('read')}</button>
+  <button class="button" disabled={!canWrite} onclick={write}>{stage('write')}</button>
+  <button class="button" disabled={!canRead} onclick={read}>{stage('read')}</button>
   <label>
     {stage('via')}
     <select bind:value={via} disabled={!app.canAct}>

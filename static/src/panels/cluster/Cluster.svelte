@@ -288,7 +288,7 @@ the list.
     min-width: 0;
     min-height: 0;
   }
-  .half :global(:is(.layer > h2, .compute > .heading, .log > .key)) {
+  .half :global(:is(.layer > h2, .card-header, .compute > .heading, .log > .key)) {
     display: none;
   }
   .half .layers {
@@ -348,9 +348,9 @@ the list.
     flex: 1 1 auto;
     display: grid;
     grid-template-rows: minmax(0, 1fr);
-    gap: 0 1.6em;
+    gap: 0.57em;
     min-height: 0;
-    padding: 0.7em 1.4em 0;
+    padding: 0.57em 1.14em 0;
   }
   .decree,
   .wraps {
@@ -378,7 +378,7 @@ the list.
     order: -2;
     height: calc(4.2em + 1.6em * var(--replicas));
   }
-  .stacked:has(> :global(.delivery)) > :global(.log > :is(h2, .key)) {
+  .stacked:has(> :global(.delivery)) > :global(.log > :is(h2, .card-header, .key)) {
     display: none;
   }
   .stacked > :global(.delivery) {
@@ -395,6 +395,14 @@ the list.
     flex-direction: column;
     min-width: 0;
     min-height: 0;
+  }
+  /* A layer is a card, except where the stage is too small for borders. */
+  .cluster:not(.half, .compact) .layers :global(.layer:not(.column)) {
+    padding: 0 0.86em 0.57em;
+    border: 1px solid var(--line);
+    border-radius: var(--r-3);
+    background: var(--surface);
+    box-shadow: var(--shadow-card);
   }
   .cluster > :global(.strip) {
     flex: none;
@@ -440,12 +448,9 @@ the list.
   .compact .layers > :global(.chart + .key) {
     min-height: 0;
   }
-  .compact :global(:is(.layer > h2, .compute > .heading, .log > .key, .replicas + .compute > .work)) {
+  .compact
+    :global(:is(.layer > h2, .card-header, .compute > .heading, .log > .key, .replicas + .compute > .work)) {
     display: none;
-  }
-  .cluster :global(.layer h2) {
-    font-size: 1.15em;
-    line-height: 1.3;
   }
   .cluster :global(.drawing) {
     flex: 1;

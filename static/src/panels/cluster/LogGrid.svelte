@@ -175,7 +175,7 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
 </script>
 
 {#snippet turn(name: string, to?: number, disabled = false)}
-  <button class="stage-button" {disabled} onclick={() => (until = to)}>{formatMessage('grid', name)}</button>
+  <button class="button small" {disabled} onclick={() => (until = to)}>{formatMessage('grid', name)}</button>
 {/snippet}
 
 <section

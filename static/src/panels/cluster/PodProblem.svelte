@@ -44,7 +44,7 @@ Names a pod that has a problem, preferably the followed one, and explains it on 
           })}{/if}
         <Diagnoses {pod} />
         {#if !app.embedded}
-          <button class="big-button" onclick={() => explainPlacement(app, pod.id)}>
+          <button class="button" onclick={() => explainPlacement(app, pod.id)}>
             {ui('diagnosis-events')}
           </button>
         {/if}

@@ -98,7 +98,7 @@ The Kubernetes layer: the task queue and the compute nodes. A task moves to its 
     <h2 id="cluster-kubernetes" title={heading}>{heading}</h2>
     {#if offers(app, 'api-request') && app.look === null}
       <button
-        class="stage-button opens"
+        class="button small opens"
         aria-haspopup="menu"
         data-nodes-menu
         onclick={({ currentTarget }) => (scoringButton = scoringButton ? undefined : currentTarget)}
@@ -139,7 +139,7 @@ The Kubernetes layer: the task queue and the compute nodes. A task moves to its 
               <p>{ui('cluster-queue-explanation', { pod: taskName(app.timeline.state, id), ...requests })}</p>
               <p class="message" lang="en">{message.split(' preemption:')[0]}</p>
               {#if !app.embedded}
-                <button class="big-button" onclick={() => explainPlacement(app, id)}>
+                <button class="button" onclick={() => explainPlacement(app, id)}>
                   {ui('cluster-queue-details')}
                 </button>
               {/if}

@@ -112,13 +112,13 @@ The header of every view: the destinations, the current run, and the switches fo
       <Ownership acts={app.access?.in_class === true} /><RunMenu />
     </div>
     <button
-      class="big-button"
+      class="button"
       aria-expanded={app.layout === 'panels'}
       onclick={() => chooseLayout(app, app.layout === 'panels' ? 'overview' : 'panels')}
     >
       {ui('nav-details')}
     </button>
-    <button class="big-button" disabled={offline || app.meta === null} onclick={() => dialogs.open('share')}>
+    <button class="button" disabled={offline || app.meta === null} onclick={() => dialogs.open('share')}>
       {ui('nav-share')}
     </button>
   {/if}
@@ -180,7 +180,7 @@ The header of every view: the destinations, the current run, and the switches fo
     right: 0;
     white-space: normal;
   }
-  .big-button[aria-expanded='true'] {
+  .button[aria-expanded='true'] {
     border-color: var(--ink);
     background: var(--surface-3);
     box-shadow: inset 0 0 0 1px var(--ink);
@@ -225,7 +225,7 @@ The header of every view: the destinations, the current run, and the switches fo
     .run-menu :global(.panel) {
       width: calc(100vw - 20px);
     }
-    .big-button {
+    .button {
       padding: 0 8px;
     }
   }

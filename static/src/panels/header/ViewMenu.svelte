@@ -27,7 +27,7 @@ Chooses how the page looks: the theme, the language and, if the stage has both h
 
 {#if hasEmphasis}
   <button
-    class="big-button"
+    class="button"
     aria-haspopup="menu"
     data-view-menu
     onclick={({ currentTarget }) => (anchor = anchor ? undefined : currentTarget)}
@@ -50,7 +50,7 @@ Chooses how the page looks: the theme, the language and, if the stage has both h
 {/if}
 
 <style>
-  .big-button {
+  .button {
     display: flex;
     align-items: center;
     gap: var(--s-1);

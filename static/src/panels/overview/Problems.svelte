@@ -38,7 +38,7 @@ What is wrong at the cursor, each with its cause and the repairs that this viewe
       </p>
       {#each repairs.filter(isOffered) as repair, index (index)}
         <button
-          class="big-button"
+          class="button"
           data-repair
           onclick={singleClick(() => app.sendAll(repair.commands as Command[]))}
         >

@@ -34,7 +34,7 @@ The buttons below the overview's drawing: kill the leader, partition or heal the
 <div class="actions">
   {#each actions as action (action.id)}
     <button
-      class="big-button"
+      class="button"
       class:unusable={!app.canAct}
       disabled={!app.canAct || action.command === undefined}
       onclick={() => perform(action)}
@@ -44,11 +44,11 @@ The buttons below the overview's drawing: kill the leader, partition or heal the
   {/each}
   <WhatIfButton />
   {#if app.driver && !app.embedded && !app.lesson && attempt.challenge === null}
-    <button class="big-button" data-reset onclick={singleClick(() => restart(app))}>
+    <button class="button" data-reset onclick={singleClick(() => restart(app))}>
       {ui('overview-reset')}
     </button>
   {/if}
-  {#if attempt.topic === 'votes'}<button class="big-button" onclick={() => showView(app, 'side', 'faults')}>
+  {#if attempt.topic === 'votes'}<button class="button" onclick={() => showView(app, 'side', 'faults')}>
       {ui('challenge-faults')}
     </button>{/if}
   {#if app.disabledReason}<p>{app.disabledReason}</p>{/if}

@@ -12,7 +12,7 @@ The tools of a troubleshooting challenge: the manifests of its objects, and kube
 
 {#each objects as object (object)}
   {@const [kind, ...key] = object.split('/')}
-  <button class="big-button" onclick={() => dialogs.open(kind === 'Node' ? 'yaml' : 'edit', object)}>
+  <button class="button" onclick={() => dialogs.open(kind === 'Node' ? 'yaml' : 'edit', object)}>
     {ui(kind === 'Node' ? 'challenge-inspect' : 'challenge-edit', { kind, name: key.at(-1) })}
   </button>
 {/each}

@@ -30,7 +30,7 @@ Shows the speed, and opens a menu of speeds, steps and other playback commands.
 </script>
 
 <button
-  class="big-button more"
+  class="button more"
   aria-haspopup="menu"
   aria-label="{speedText(speed)}: {ui('transport-more')}"
   onclick={({ currentTarget }) => (menu = currentTarget.getBoundingClientRect())}

@@ -77,7 +77,7 @@ The timeline: play or pause, a menu with speeds and steps, the time bar and a bu
 
 <div class="playback" class:detailed>
   <button
-    class="big-button play"
+    class="button play"
     title={locked}
     disabled={locked !== undefined}
     onclick={excerpt?.onplay ?? (() => playOrPause(app))}

@@ -121,14 +121,14 @@ The demo editor: the stage as the selected step shows it, that step's fields, an
     <span class="state">
       {ui(draft.state === 'saved' ? 'demo-saved' : draft.state === 'saving' ? 'demo-saving' : 'demo-unsaved')}
     </span>
-    <button class="big-button" onclick={deleteDemo}>{ui('demo-delete')}</button>
-    <button class="big-button" onclick={async () => (await draft.save()) && close()}>
+    <button class="button" onclick={deleteDemo}>{ui('demo-delete')}</button>
+    <button class="button" onclick={async () => (await draft.save()) && close()}>
       {ui('demo-done')}
     </button>
-    <button class="big-button" onclick={async () => (await draft.save()) && dialogs.open('share')}>
+    <button class="button" onclick={async () => (await draft.save()) && dialogs.open('share')}>
       {ui('nav-share')}
     </button>
-    <button class="big-button primary" onclick={present}>{ui('present')}</button>
+    <button class="button primary" onclick={present}>{ui('present')}</button>
   </header>
   <main>
     <!-- An action here would branch the run, so a click only highlights. -->
@@ -141,18 +141,18 @@ The demo editor: the stage as the selected step shows it, that step's fields, an
         <div class="row problem" role="alert">
           <p>{draft.problem}</p>
           {#if draft.state === 'conflict'}
-            <button class="big-button" onclick={() => resolve('theirs')}>{ui('demo-keep-theirs')}</button>
-            <button class="big-button" onclick={() => resolve('mine')}>{ui('demo-keep-mine')}</button>
+            <button class="button" onclick={() => resolve('theirs')}>{ui('demo-keep-theirs')}</button>
+            <button class="button" onclick={() => resolve('mine')}>{ui('demo-keep-mine')}</button>
           {:else}
-            <button class="big-button" onclick={() => draft.save()}>{ui('retry')}</button>
-            <button class="big-button" onclick={close}>{ui('demo-discard')}</button>
+            <button class="button" onclick={() => draft.save()}>{ui('retry')}</button>
+            <button class="button" onclick={close}>{ui('demo-discard')}</button>
           {/if}
         </div>
       {/if}
       {#if draft.talk.outdated}
         <div class="row problem" role="alert">
           <p>{ui('demo-outdated')}</p>
-          <button class="big-button" onclick={() => draft.change({ outdated: false })}>
+          <button class="button" onclick={() => draft.change({ outdated: false })}>
             {ui('demo-reviewed')}
           </button>
         </div>
@@ -161,7 +161,7 @@ The demo editor: the stage as the selected step shows it, that step's fields, an
         <div class="row problem" role="status">
           <p>{ui('talk-changed-steps', { steps: listText(changed) })} {changeText(draft.step)}</p>
           {#if draft.step.changed?.length}<button
-              class="big-button"
+              class="button"
               onclick={() => draft.changeStep({ changed: [] })}
             >
               {ui('talk-step-reviewed')}
@@ -172,21 +172,21 @@ The demo editor: the stage as the selected step shows it, that step's fields, an
       <div class="row timeline">
         <StepPins {draft} onselect={select} />
         <div class="buttons">
-          <button class="big-button" disabled={count >= LIMITS.steps} onclick={add}>
+          <button class="button" disabled={count >= LIMITS.steps} onclick={add}>
             {ui('demo-add-step', { at: seconds(cursorUs, 1) })}
           </button>
           <button
-            class="big-button"
+            class="button"
             disabled={cursorUs === draft.step.at_us}
             onclick={() => draft.changeStep({ at_us: cursorUs })}
           >
             {ui('demo-move-step', { step: draft.at + 1 })}
           </button>
-          <button class="big-button" disabled={count === 1} onclick={remove}>
+          <button class="button" disabled={count === 1} onclick={remove}>
             {ui('demo-remove-step', { step: draft.at + 1 })}
           </button>
           <button
-            class="big-button"
+            class="button"
             disabled={!mayExtend || editor.busy}
             onclick={() => editor.extend(app, draft)}
           >
@@ -268,7 +268,7 @@ The demo editor: the stage as the selected step shows it, that step's fields, an
     gap: var(--s-1);
     min-width: 13em;
   }
-  .fields .big-button {
+  .fields .button {
     height: 2.2em;
   }
   @media (max-width: 860px) {

@@ -48,15 +48,11 @@ The page that Present opens: every demo with a picture and one sentence, by subj
       <p aria-live="polite">
         {queued.join('  ') || ui('picker-hint')}
       </p>
-      {#if first !== undefined}<button class="big-button" disabled={!mayPlay} onclick={() => play(first)}>
+      {#if first !== undefined}<button class="button" disabled={!mayPlay} onclick={() => play(first)}>
           {ui('picker-start')}
         </button>{/if}
-      <button class="big-button" onclick={() => setPresenterMode(app, true)}>{ui('picker-live')}</button>
-      {#if canMakeDemo(app)}<button
-          class="big-button"
-          disabled={editor.busy}
-          onclick={() => editor.open(app)}
-        >
+      <button class="button" onclick={() => setPresenterMode(app, true)}>{ui('picker-live')}</button>
+      {#if canMakeDemo(app)}<button class="button" disabled={editor.busy} onclick={() => editor.open(app)}>
           {ui('demo-make-this')}
         </button>{/if}
     </div>
@@ -139,7 +135,7 @@ The page that Present opens: every demo with a picture and one sentence, by subj
     color: var(--ink-2);
     white-space: pre-wrap;
   }
-  .big-button {
+  .button {
     font-size: inherit;
   }
   .problem {

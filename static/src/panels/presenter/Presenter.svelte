@@ -79,11 +79,11 @@ the stage. No text is under 18 px at 1920 x 1080.
         {#if !polling}{#if app.access?.in_class}<AudienceBoard />{/if}<LessonPoll />{/if}
         {#if (follower.active && course.lesson === null) || app.access?.whose === 'student' || app.access?.projected}<Ownership
           />{/if}
-        {#if app.driver && !app.embedded}<button class="big-button" onclick={() => showPage(app, 'demos')}>
+        {#if app.driver && !app.embedded}<button class="button" onclick={() => showPage(app, 'demos')}>
             {ui('demos')}
           </button>{/if}
         {#if app.canInvite && !(app.access?.in_class && app.onLessonRecording)}<button
-            class="big-button"
+            class="button"
             title="Q"
             onclick={() => dialogs.open('invite')}
           >
@@ -206,12 +206,12 @@ the stage. No text is under 18 px at 1920 x 1080.
     .idle {
       cursor: none;
     }
-    .top :global(header :is(nav, .big-button, .ib)) {
+    .top :global(header :is(nav, .button, .ib)) {
       transition: opacity var(--d-calm);
     }
     .idle
       .top:not(:hover, :has(:global(:focus-visible)))
-      :global(header :is(nav, .big-button, .ib):not(.poll *)) {
+      :global(header :is(nav, .button, .ib):not(.poll *)) {
       opacity: 0;
     }
   }

@@ -29,7 +29,7 @@ The download of a run's `.synod` file. It names the Secrets whose values are omi
   }
 </script>
 
-{#snippet download()}<a class="big-button" {...downloadLink(app, href)}>{ui('share-download', { file: `${run}.synod` })}</a>{/snippet}
+{#snippet download()}<a class="button" {...downloadLink(app, href)}>{ui('share-download', { file: `${run}.synod` })}</a>{/snippet}
 
 <div class="save">
   {#await omitted}

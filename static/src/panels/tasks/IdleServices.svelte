@@ -27,7 +27,7 @@ Starts requests to a Service, at a load that its pods can bear. A few Services h
 
 {#if brief || keys.length > CARDS_MAX}
   <button
-    class="stage-button opens"
+    class="button small opens"
     aria-haspopup="dialog"
     disabled={!app.canAct}
     onclick={({ currentTarget }) => (anchor = anchor ? undefined : currentTarget)}
@@ -44,7 +44,7 @@ Starts requests to a Service, at a load that its pods can bear. A few Services h
   {#each items as { key, label, run } (label)}
     <div role="group" aria-label={label}>
       <WorkloadButton workload={objectOf(app.timeline.state, 'Service', key)}>{label}</WorkloadButton>
-      <button class="stage-button" disabled={!app.canAct} onclick={run}>{serviceText('send')}</button>
+      <button class="button small" disabled={!app.canAct} onclick={run}>{serviceText('send')}</button>
     </div>
   {/each}
 {/if}

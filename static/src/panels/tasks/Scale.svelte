@@ -39,7 +39,7 @@ The buttons that add and remove a workload's replicas. Quick clicks add up, alth
 
 <span role="group" aria-label={ui('workload-scale')}>
   <button
-    class="stage-button"
+    class="button small"
     disabled={!app.canAct || replicas === 0}
     aria-label={ui('scale-down', { name })}
     onclick={() => scale(-1)}
@@ -48,7 +48,7 @@ The buttons that add and remove a workload's replicas. Quick clicks add up, alth
   </button>
   <output>{withHint ? ui('scale-to', { count: replicas }) : replicas}</output>
   <button
-    class="stage-button"
+    class="button small"
     disabled={!app.canAct}
     aria-label={ui('scale-up', { name })}
     onclick={() => scale(1)}

@@ -40,7 +40,7 @@ one line, which opens the rest.
   <div class="row">
     <b class:bad={recent.failed > 0} data-outcome>{outcomeText(service)}</b>
     {#if failure && app.connection !== 'none' && !app.embedded}
-      <button class="stage-button" title={serviceText('follow')} onclick={follow}>
+      <button class="button small" title={serviceText('follow')} onclick={follow}>
         {recent.failed > 0 ? ui('why-short') : serviceText('earlier-failure')}
       </button>
     {/if}
@@ -58,7 +58,7 @@ one line, which opens the rest.
 {#if brief}
   <div class="row brief" data-service={name}>
     <button
-      class="stage-button opens"
+      class="button small opens"
       class:bad={recent.failed > 0}
       aria-haspopup="dialog"
       onclick={({ currentTarget }) => (anchor = anchor ? undefined : currentTarget)}

@@ -39,7 +39,7 @@ Changes a Service's request rate, work per request, policy and retries.
     </label>
     <div>
       <select
-        class="stage-button"
+        class="button small"
         aria-label={serviceText('policy')}
         value={policy}
         onchange={({ currentTarget }) => change({ policy: currentTarget.value })}
@@ -57,7 +57,7 @@ Changes a Service's request rate, work per request, policy and retries.
     <label>
       {serviceText('work')}
       <select
-        class="stage-button"
+        class="button small"
         value={workMs}
         onchange={({ currentTarget }) => change({ work_ms: Number(currentTarget.value) })}
       >

@@ -21,7 +21,7 @@ What a Service's last rollout or fault cost, the doubts about that, and buttons 
 
 <div>
   {#each buttons as { label, hint, disabled, run }, index (index)}
-    <button class="stage-button" title={hint} {disabled} onclick={run}>{label}</button>
+    <button class="button small" title={hint} {disabled} onclick={run}>{label}</button>
   {/each}
 </div>
 {#each costTexts(app.report.atCursor, service.key, backends) as text (text)}<p data-cost>{text}</p>{/each}

@@ -15,7 +15,7 @@
 
 <span>
   <button
-    class="stage-button"
+    class="button small"
     disabled={!app.canAct}
     title={app.disabledReason || ui('cluster-add-task-about')}
     onclick={() => app.send({ ...ONE_TASK, ...submitterOf(app.timeline.state) })}
@@ -23,7 +23,7 @@
     {ui('cluster-add-task')}
   </button>
   <button
-    class="stage-button opens"
+    class="button small opens"
     disabled={!app.canAct}
     aria-haspopup="dialog"
     aria-label={work('task-menu')}

@@ -69,7 +69,7 @@ a column of the stage or, if `brief`, a few lines below the nodes.
 
 {#snippet service()}
   <button
-    class="stage-button"
+    class="button small"
     class:add={brief}
     disabled={!app.canAct}
     title={serviceText('add-about')}
@@ -82,7 +82,7 @@ a column of the stage or, if `brief`, a few lines below the nodes.
 {#snippet add()}
   {#if offers(app, 'submit-manifest')}
     <button
-      class="stage-button add"
+      class="button small add"
       disabled={!app.canAct}
       title={deployment.hint}
       onclick={() => app.send(deployment.command, { text: deployment.hint })}
@@ -111,7 +111,7 @@ a column of the stage or, if `brief`, a few lines below the nodes.
           {text}
         </p>
         {#if cancel}<button
-            class="stage-button add"
+            class="button small add"
             aria-label={cancel.label}
             disabled={cancel.disabled}
             onclick={cancel.run}

@@ -43,7 +43,7 @@ A button that opens the menu of a workload, Job or Service. Without `workload`, 
 </script>
 
 <button
-  class="stage-button opens"
+  class="button small opens"
   class:all={!workload}
   aria-haspopup="dialog"
   disabled={app.embedded}
@@ -64,7 +64,7 @@ A button that opens the menu of a workload, Job or Service. Without `workload`, 
 {:else if anchor}
   <ContextMenu title={ui('workloads')} {anchor} items={matches.slice(0, LISTED_MAX).map(itemOf)} {onclose}>
     <input
-      class="stage-button"
+      class="button small"
       aria-label={work('filter')}
       placeholder={work('filter')}
       bind:value={filter}
