@@ -10,6 +10,8 @@ and Escape or a click elsewhere closes it and returns the focus. Irreversible ac
     hint?: string | undefined;
     key?: string;
     disabled?: boolean;
+    /** It is the current choice. */
+    chosen?: boolean;
     /** Hidden until "More" is chosen. */
     secondary?: boolean;
     /** The menu stays open after it is chosen. */
@@ -27,7 +29,8 @@ and Escape or a click elsewhere closes it and returns the focus. Irreversible ac
   import { tick, untrack, type Snippet } from 'svelte';
   import { useApp } from '../page/app.svelte';
   import { formatMessage, ui } from '../i18n';
-  import { placeMenu } from './menu_position';
+  import { float, pointAt } from './floating';
+  import Icon from './Icon.svelte';
 
   interface Props {
     title: string;
@@ -51,28 +54,17 @@ and Escape or a click elsewhere closes it and returns the focus. Irreversible ac
   let menu = $state<HTMLDivElement>();
   let confirming = $state.raw<{ item: MenuItem; text: string } | null>(null);
   let expanded = $state(false);
-  let size = $state({ w: 0, h: 0 });
-  let viewportChanges = $state(0);
   const shown = $derived([...items.filter((item) => !item.secondary), ...items.filter((item) => expanded && item.secondary)]);
-  const position = $derived.by(() => {
-    void viewportChanges;
-    const box = anchor?.getBoundingClientRect();
-    const beside = box ? { x: box.x, y: box.y, w: box.width, h: box.height } : { x, y, w: 0, h: 0 };
-    return placeMenu(beside, size, { w: innerWidth, h: innerHeight }, above);
-  });
   const controls = (): HTMLElement[] => [...(menu?.querySelectorAll<HTMLElement>(CONTROLS) ?? [])];
+
+  // A button's menu drops down. That of a drawn thing opens beside it, and leaves it in view.
+  $effect(() => float(menu!, anchor ?? pointAt(x, y), above ? 'top-start' : anchor?.matches('.button') ? 'bottom-start' : 'right-start'));
 
   $effect(() => {
     const element = menu!;
     const previousFocus = document.activeElement;
     // After a click, no item gets the focus, so that Space still pauses the run instead of choosing it.
     const byKeyboard = previousFocus !== null && previousFocus.matches(':focus-visible');
-    // In the top layer, no ancestor can clip, cover or dim it.
-    if ('showPopover' in HTMLElement.prototype) {
-      element.popover = 'manual';
-      element.showPopover();
-    }
-    size = { w: element.offsetWidth, h: element.offsetHeight };
     const first = ['[data-autofocus]:not(:disabled)', '[role=menuitem]:not(:disabled)'].map((selector) => element.querySelector<HTMLElement>(selector));
     untrack(() => (first[0] ?? (byKeyboard ? (first[1] ?? controls()[0]) : null) ?? element).focus({ preventScroll: true }));
     return () => {
@@ -123,9 +115,9 @@ and Escape or a click elsewhere closes it and returns the focus. Irreversible ac
   }
 </script>
 
-<svelte:window onpointerdowncapture={closeIfElsewhere} onresize={() => viewportChanges++} onscrollcapture={() => viewportChanges++} />
+<svelte:window onpointerdowncapture={closeIfElsewhere} />
 
-<div class="menu" role={children ? 'dialog' : 'menu'} aria-label={title} tabindex="-1" bind:this={menu} bind:offsetWidth={size.w} bind:offsetHeight={size.h} style:left="{position.x}px" style:top="{position.y}px" onkeydown={onKeyDown} data-own-keys={confirming === null ? undefined : ''} data-off-slides>
+<div class="menu" role={children ? 'dialog' : 'menu'} aria-label={title} tabindex="-1" bind:this={menu} onkeydown={onKeyDown} data-own-keys={confirming === null ? undefined : ''} data-off-slides>
   {#if confirming === null}
     <p class="title">{title}</p>
     {#if children}<div class="content">{@render children()}</div>{/if}
@@ -137,7 +129,7 @@ and Escape or a click elsewhere closes it and returns the focus. Irreversible ac
       <button role="menuitem" aria-describedby="{id}-says" {@attach focus} onclick={() => onclose('escape')}>{ui('menu-leave')}</button>
     {:else}
       {#each shown as item, index (index)}
-        <button role="menuitem" disabled={item.disabled} aria-keyshortcuts={item.key} data-secondary={item.secondary || undefined} onclick={() => choose(item)} title={item.hint}><span>{item.label}{#if item.hint}<code class="kubectl" aria-hidden="true">{item.hint}</code>{/if}</span>{#if item.key}<kbd aria-hidden="true">{item.key}</kbd>{/if}</button>
+        <button role="menuitem" disabled={item.disabled} aria-keyshortcuts={item.key} aria-current={item.chosen || undefined} data-secondary={item.secondary || undefined} onclick={() => choose(item)} title={item.hint}><span>{item.label}{#if item.hint}<code class="kubectl" aria-hidden="true">{item.hint}</code>{/if}</span>{#if item.chosen}<Icon name="check" size={14} />{/if}{#if item.key}<kbd aria-hidden="true">{item.key}</kbd>{/if}</button>
       {/each}
       {#if shown.length < items.length}<button role="menuitem" onclick={expand}>{formatMessage('stage', 'more')}</button>{/if}
     {/if}
@@ -146,7 +138,7 @@ and Escape or a click elsewhere closes it and returns the focus. Irreversible ac
 </div>
 
 <style>
-  .menu { inset: auto; width: max-content; max-width: min(24em, 100vw - 16px); max-height: calc(100dvh - 16px); margin: 0; overflow-y: auto; border-color: var(--line-strong); color: var(--ink); font-size: max(1em, var(--t-14)); font-weight: 400; line-height: 1.3; text-align: left; white-space: normal; pointer-events: auto; }
+  .menu { width: max-content; max-width: min(24em, 100vw - 16px); font-size: max(1em, var(--t-14)); line-height: 1.3; }
   p, .content { padding: 4px 10px 6px; overflow-wrap: anywhere; }
   .menu:focus-visible { outline: none; }
   span:has(code) { padding-top: 3px; }

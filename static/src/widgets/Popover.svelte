@@ -1,9 +1,11 @@
 <!--
 @component
-A button that opens a non-modal card, positioned against the nearest positioned ancestor. Escape or a click elsewhere closes it.
+A button that opens a non-modal card beside it. Escape or a click elsewhere closes it.
 -->
 <script lang="ts">
+  import type { Placement } from '@floating-ui/dom';
   import type { Snippet } from 'svelte';
+  import { float } from './floating';
 
   interface Props {
     open?: boolean;
@@ -11,7 +13,7 @@ A button that opens a non-modal card, positioned against the nearest positioned 
     label: string;
     /** The button's accessible name, if its text is not enough. */
     buttonLabel?: string;
-    placement: 'above' | 'above-start' | 'above-end' | 'below';
+    placement: Placement;
     trigger: Snippet;
     children: Snippet;
   }
@@ -30,15 +32,10 @@ A button that opens a non-modal card, positioned against the nearest positioned 
 
 <div class="popover" bind:this={root} onfocusout={({ relatedTarget }) => (open &&= relatedTarget === null || root?.contains(relatedTarget as Node) === true)}>
   <button aria-label={buttonLabel} aria-expanded={open} onclick={() => (open = !open)}>{@render trigger()}</button>
-  {#if open}<section class="card {placement}" aria-label={label}>{@render children()}</section>{/if}
+  {#if open}<section class="menu" aria-label={label} {@attach (card) => float(card, root!.firstElementChild!, placement)}>{@render children()}</section>{/if}
 </div>
 
 <style>
   button { display: block; width: 100%; min-height: var(--hit); text-align: left; }
-  .card { position: absolute; z-index: 10; padding: var(--s-3) var(--s-4); border: 1px solid var(--line-strong); border-radius: var(--r-3); background: var(--raise); box-shadow: var(--shadow); font-size: var(--t-14); line-height: 1.45; white-space: normal; }
-  .above { right: 0; bottom: 100%; width: min(100%, 36em); }
-  .below { inset: calc(100% + var(--s-1)) 0 auto; }
-  .above-start, .above-end { bottom: 100%; width: min(26em, 100vw); }
-  .above-start { left: 0; }
-  .above-end { right: 0; }
+  section { width: max-content; max-width: min(30em, 100vw - 16px); padding: var(--s-3) var(--s-4); font-size: var(--t-14); line-height: 1.45; }
 </style>

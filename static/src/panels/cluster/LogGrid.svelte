@@ -275,7 +275,7 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
         <li><i class="stored"></i>{formatMessage('grid', 'key-stored')}</li>
         {#if scene.foldsRoutine && count > 5}<li>{ui('grid-routine-hidden')}</li>{/if}
       </ul>
-      <Popover label={ui('cluster-key')} placement="above">
+      <Popover label={ui('cluster-key')} placement="top">
         {#snippet trigger()}<u>{ui('cluster-key')}</u>{/snippet}
         <Legend ballots={scene.ballots} />
       </Popover>

@@ -33,7 +33,7 @@ Names a pod that has a problem, preferably the followed one, and explains it on 
 {#if problem}
   {@const { pod, task, failing } = problem}
   <div class="problem">
-    <Popover bind:open label={ui('diagnosis-title', { pod: task })} placement="below">
+    <Popover bind:open label={ui('diagnosis-title', { pod: task })} placement="bottom">
       {#snippet trigger()}
         <span class:failing>{ui(failing ? 'diagnosis-failing' : 'diagnosis-restarted', { task })}</span>
         <u>{ui('why-short')}</u>

@@ -6,6 +6,7 @@ The cluster button, and the form that designs and runs a cluster.
   import { MediaQuery } from 'svelte/reactivity';
   import { useApp } from '../../page/app.svelte';
   import Ownership from '../../classroom/Ownership.svelte';
+  import { float } from '../../widgets/floating';
   import Icon from '../../widgets/Icon.svelte';
   import { clusterTitle } from '../../design/design';
   import NewCluster from '../../design/NewCluster.svelte';
@@ -32,10 +33,10 @@ The cluster button, and the form that designs and runs a cluster.
   onkeydown={(event) => open && event.key === 'Escape' && (event.preventDefault(), close())} />
 
 <div class="root" bind:this={root}>
-  <button class="run" aria-expanded={open} aria-haspopup="dialog" title={ui('design-title')} disabled={app.connection === 'none'} onclick={() => (open = !open)}>
+  <button class="button quiet run" aria-expanded={open} aria-haspopup="dialog" title={ui('design-title')} disabled={app.connection === 'none'} onclick={() => (open = !open)}>
     <span class="name" class:given={app.meta?.name}>{title}</span> <small>{app.meta ? `${termName('seed')} ${app.meta.seed}` : ''}</small><Icon name="chevron" size={12} /></button>
   {#if open}
-    <div class="panel" role="dialog" aria-label={ui('design-title')} data-own-keys>
+    <div class="menu panel" {@attach (panel) => float(panel, root!, 'bottom-end')} role="dialog" aria-label={ui('design-title')} data-own-keys>
       {#if !app.access?.in_class}<Ownership onaction={close} />{/if}
       <NewCluster onstarted={close} />
     </div>
@@ -43,14 +44,11 @@ The cluster button, and the form that designs and runs a cluster.
 </div>
 
 <style>
-  .root { position: relative; }
-  .run { height: var(--hit); display: flex; align-items: center; gap: 6px; padding: 0 10px; border-radius: var(--r-2); background: var(--surface-2); font-weight: 600; white-space: nowrap; }
   .panel > :global(.ownership) { display: flex; align-items: center; gap: var(--s-2); margin-inline: -6px; }
-  .run:hover { background: var(--surface-3); }
   .name::first-letter { text-transform: uppercase; }
   .name { display: inline-block; max-width: min(44ch, 45vw); overflow: hidden; text-overflow: ellipsis; }
   .given { max-width: min(20ch, 26vw); }
   .run small { color: var(--ink-3); font-weight: 400; }
-  .panel { position: absolute; top: calc(100% + 6px); left: 0; z-index: 20; width: 330px; max-height: min(100dvh - 110px, 620px); overflow: auto; background: var(--raise); border: 1px solid var(--line); border-radius: var(--r-3); box-shadow: var(--shadow); padding: 12px 16px; }
+  .panel { width: min(330px, 100vw - 16px); max-height: min(100dvh - 110px, 620px); padding: 12px 16px; }
   @media (max-width: 1279px) { .run small { display: none; } }
 </style>

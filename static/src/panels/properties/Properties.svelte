@@ -101,11 +101,7 @@ The seven properties as one strip. Each shows its value at the cursor, and opens
   {#each shown as tile, index (tile.code)}
     {@const name = ui(`property-${tile.code}`)}
     <li data-property={tile.code} class:highlighted={tile.code === app.look?.property}>
-      <Popover
-        label={name}
-        buttonLabel={tileAriaLabel(tile)}
-        placement={index < 4 ? 'above-start' : 'above-end'}
-      >
+      <Popover label={name} buttonLabel={tileAriaLabel(tile)} placement="top">
         {#snippet trigger()}
           <span class="item {tile.sign}">
             <span class="name">
