@@ -22,6 +22,12 @@ const WORKLOADS: ReadonlySet<string> = new Set(['Deployment', 'ReplicaSet', 'Sta
 export const isRoutine = (value: readonly unknown[]): boolean =>
   value.length > 0 && value.every(isRoutineCommand);
 
+const WRITES: ReadonlySet<unknown> = new Set(['put', 'cas', 'del', 'append']);
+
+/** Return an entry's commands that change a key. */
+export const keyWrites = (value: readonly unknown[]): (readonly unknown[])[] =>
+  value.map(list).filter(([code]) => WRITES.has(code));
+
 /** Return whether an entry binds a pod to a node. */
 export const bindsPod = (value: readonly unknown[], pod: string): boolean =>
   value.some((label) => list(label)[0] === 'bind' && podId(String(list(label)[1])) === podId(pod));

@@ -101,6 +101,8 @@ export class AppState {
   group = $state.raw<ReadonlySet<string>>(new Set());
   /** The ID under the pointer, highlighted in every panel. */
   hover = $state<string | null>(null);
+  /** The machines of the event or problem under the pointer. */
+  pointed = $state.raw<readonly string[]>([]);
   theme = $state<Theme>('dark');
   view = $state<PageView>('dash');
   layout = $state<Layout>('overview');

@@ -22,11 +22,13 @@ export function latestLandmark(landmarks: readonly Landmark[], nowUs: number): L
 /** The most list items that a caption names. The events panel shows them all. */
 const MAX_LIST_ITEMS = 3;
 
+/** Shorten a long list of names. Any other value stays as it is. */
+export function shortened(value: unknown): unknown {
+  if (!Array.isArray(value) || value.length <= MAX_LIST_ITEMS + 1 || value.some((one) => typeof one !== 'string')) return value;
+  return [...value.slice(0, MAX_LIST_ITEMS - 1), moreText(value.length - MAX_LIST_ITEMS + 1)];
+}
+
 /** Return a key event's caption, with long lists shortened. */
 export function captionOf({ tag, fields }: Landmark): Part[] {
-  const shorten = (value: unknown): unknown => {
-    if (!Array.isArray(value) || value.length <= MAX_LIST_ITEMS + 1 || value.some((one) => typeof one !== 'string')) return value;
-    return [...value.slice(0, MAX_LIST_ITEMS - 1), moreText(value.length - MAX_LIST_ITEMS + 1)];
-  };
-  return eventParts(tag, Object.fromEntries(Object.entries(fields).map(([name, value]) => [name, shorten(value)])));
+  return eventParts(tag, Object.fromEntries(Object.entries(fields).map(([name, value]) => [name, shortened(value)])));
 }

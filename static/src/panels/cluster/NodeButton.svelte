@@ -48,7 +48,7 @@ a fault that its drawing does not show, such as a slow disk.
 <div class="anchor">
   <button
     class="node"
-    class:hovered={app.hover === node}
+    class:hovered={app.hover === node || app.pointed.includes(node)}
     class:dimmed={following.dims('node', node)}
     bind:this={button}
     aria-describedby={id}

@@ -16,7 +16,7 @@ The key events and the users' reads and writes, newest first, each with its caus
   import { Causes } from './causes.svelte';
   import EventGlyph from './EventGlyph.svelte';
   import RawEntries from './RawEntries.svelte';
-  import { UserRequests } from './requests.svelte';
+  import { requestsOf } from './requests.svelte';
   import { eventRows, rowOf, type EventRow } from './scene';
 
   const PAGE = 40;
@@ -41,7 +41,7 @@ The key events and the users' reads and writes, newest first, each with its caus
 
   const causes = $derived(new Causes(app.timeline));
   const run = $derived(app.meta?.run ?? '');
-  const requests = $derived(new UserRequests(app.timeline, run));
+  const requests = $derived(requestsOf(app.timeline, run));
   $effect(() => {
     void [throttle.stamp, requests];
     // The commands of a test are its programs' output.

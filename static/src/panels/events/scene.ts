@@ -16,8 +16,8 @@ export interface EventRow {
   glyph: Glyph;
 }
 
-/** A row's icon. The shapes match those on the map. */
-export type Glyph = 'leader' | 'campaign' | 'down' | 'up' | 'paused' | 'cut' | 'heal' | 'refused' | 'work' | 'done' | 'bad' | 'dot';
+/** A row's icon. */
+export type Glyph = 'leader' | 'campaign' | 'down' | 'up' | 'paused' | 'cut' | 'heal' | 'refused' | 'work' | 'done' | 'bad' | 'write' | 'dot';
 
 const GLYPHS: Readonly<Record<string, Glyph>> = {
   'leader-elected': 'leader',
@@ -36,6 +36,10 @@ const GLYPHS: Readonly<Record<string, Glyph>> = {
   'handler-failed': 'bad',
   'conflicting-accept-seen': 'bad',
   'pod-bound': 'work',
+  'value-chosen': 'done',
+  'operation-ended': 'refused',
+  'command-taken': 'write',
+  'kubernetes-stopped': 'bad',
 };
 
 const DONE = /(complete|finished|succeeded|answered|computed)/;
@@ -72,7 +76,7 @@ export function rowOf(landmark: Landmark): EventRow {
     parts,
     text: parts.map((part) => part.text).join(''),
     node: nodeOf(landmark.fields),
-    glyph: glyphOf(landmark.tag),
+    glyph: landmark.fields.condition === 'Failed' ? 'refused' : glyphOf(landmark.tag),
   };
   rows.set(landmark, row);
   return row;

@@ -1,0 +1,37 @@
+# The stage's stream. An event or command without a message here uses its `event-*` or `command-*` message.
+
+stream-label = What is happening
+stream-problems = Problems
+stream-live = Live
+stream-folded = Earlier events of this kind
+stream-no-problems = Nothing is wrong at this moment.
+stream-at = at { $time } s
+stream-effect = { $title }{ OPTIONAL($facts, before: " (", after: ")") }
+stream-more-effects = It has { $count } more { $count ->
+    [one] effect
+   *[other] effects
+  }
+stream-network-partitioned = { $nodes } { $count ->
+    [one] was
+   *[other] were
+  } cut off
+stream-campaign-started = { $node } heard no heartbeat and began an election
+stream-leader-ready = { $node } became the leader, with ballot { $ballot }
+raft-stream-leader-ready = { $node } became the leader, in term { ROUND($ballot) }
+stream-value-chosen = { $writes } was chosen, with { $count } { $count ->
+    [one] vote
+   *[other] votes
+  }
+raft-stream-value-chosen = { $writes } was committed, on { $count } { $count ->
+    [one] replica
+   *[other] replicas
+  }
+stream-operation-ended = { $client } got no result for its operation
+stream-put-key = { $client } sent the write { $key }={ $value }
+stream-get-key = { $client } asked for the value of { $key }
+stream-pod-bound = The scheduler picked { $node } for pod { $pod }
+stream-pod-evicted = Pod { $pod } was evicted from { $node }
+stream-job-finished = Job { $job } { $condition ->
+    [Complete] completed
+   *[other] failed
+  }

@@ -1,0 +1,23 @@
+stream-label = 正在发生什么
+stream-problems = 问题
+stream-live = 实时
+stream-folded = 更早的同类事件
+stream-no-problems = 此刻没有任何问题。
+stream-at = 发生于 { $time } s
+stream-effect = { $title }{ OPTIONAL($facts, before: "（", after: "）") }
+stream-more-effects = 另有 { $count } 项影响
+stream-network-partitioned = { $nodes } 被隔离
+stream-campaign-started = { $node } 未收到心跳，发起了选举
+stream-leader-ready = { $node } 成为领导者，提案编号为 { $ballot }
+raft-stream-leader-ready = { $node } 成为任期 { ROUND($ballot) } 的领导者
+stream-value-chosen = { $writes } 以 { $count } 票被选定
+raft-stream-value-chosen = { $writes } 已提交，存于 { $count } 个副本
+stream-operation-ended = { $client } 的操作未得到结果
+stream-put-key = { $client } 发出写入 { $key }={ $value }
+stream-get-key = { $client } 请求读取 { $key }
+stream-pod-bound = 调度器为 Pod { $pod } 选择了 { $node }
+stream-pod-evicted = Pod { $pod } 被从 { $node } 驱逐
+stream-job-finished = Job { $job } { $condition ->
+    [Complete] 已完成
+   *[other] 已失败
+  }

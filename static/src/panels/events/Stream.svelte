@@ -1,0 +1,132 @@
+<!--
+@component
+The latest events on the stage. Pointing at one highlights its nodes, and clicking it goes to its moment and explains it.
+-->
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import { seconds } from '../../geometry/time_text';
+  import { formatMessage, ui } from '../../i18n';
+  import Sentence from '../../i18n/Sentence.svelte';
+  import { Throttle } from '../../model/throttle.svelte';
+  import { useApp } from '../../page/app.svelte';
+  import { reasonOfMark } from '../caption/reason';
+  import CausalChain from './CausalChain.svelte';
+  import { Causes } from './causes.svelte';
+  import EventGlyph from './EventGlyph.svelte';
+  import { requestsOf } from './requests.svelte';
+  import { countUpTo, streamRows, type StreamRow } from './stream';
+
+  const [ROWS_MAX, COUNTED_MAX] = [20, 99];
+  const app = useApp();
+  const throttle = new Throttle(app, 250);
+  const causes = $derived(new Causes(app.timeline));
+  const requests = $derived(requestsOf(app.timeline, app.meta?.run ?? ''));
+  let list = $state<HTMLElement>();
+  let explainedSeq = $state(-1);
+
+  $effect(() => {
+    void [throttle.stamp, requests];
+    untrack(() => void [requests.update(), requests.updateOutcomes(app.connection === 'connected')]);
+  });
+  $effect(() => () => void (app.pointed = []));
+
+  const marks = $derived(
+    (void throttle.stamp,
+    void app.historyLoaded,
+    [app.timeline.landmarks, requests.found, requests.outcomes]),
+  );
+  /** The rows are computed again only when an event arrives or the cursor passes one. */
+  const newest = $derived(
+    marks.map((some) => `${some.length} ${some[countUpTo(some, app.timeline.cursorSeq) - 1]?.seq}`).join(),
+  );
+  const rows = $derived(
+    (void newest, untrack(() => streamRows(app.timeline.state, marks, app.timeline.cursorSeq, ROWS_MAX))),
+  );
+
+  async function explain({ mark }: StreamRow): Promise<void> {
+    explainedSeq = mark.seq;
+    await app.seek(() => app.timeline.seekSeq(mark.seq));
+    list?.scrollTo?.({ top: 0 });
+  }
+</script>
+
+<ol bind:this={list} data-stream>
+  {#each rows as row (row.mark.seq)}
+    {@const { mark, parts, glyph, nodes, more } = row}
+    {@const isExplained = mark.seq === explainedSeq && !app.live}
+    <li class:explained={isExplained}>
+      <button
+        onclick={() => explain(row)}
+        onpointerenter={() => (app.pointed = nodes)}
+        onpointerleave={() => (app.pointed = [])}
+        onfocus={() => (app.pointed = nodes)}
+        onblur={() => (app.pointed = [])}
+      >
+        <time>{seconds(mark.atUs, 1)} s</time>
+        <EventGlyph name={glyph} />
+        <span class="sentence"><Sentence of={parts} quiet /></span>
+        {#if more > 0}<span class="badge" title={formatMessage('stream', 'folded')}>
+            {more > COUNTED_MAX ? `>${COUNTED_MAX}` : `+${more}`}
+          </span>{/if}
+      </button>
+      {#if isExplained}
+        <div class="why">
+          <p>{reasonOfMark(mark)}</p>
+          {#if mark.tag !== 'command-taken'}<CausalChain seq={mark.seq} {causes} eager />{/if}
+        </div>
+      {/if}
+    </li>
+  {:else}
+    <li class="none">{ui(app.historyLoaded ? 'no-events' : 'events-loading')}</li>
+  {/each}
+</ol>
+
+<style>
+  ol {
+    height: 100%;
+    overflow-y: auto;
+    scrollbar-width: thin;
+  }
+  button {
+    display: flex;
+    align-items: baseline;
+    gap: 0.5em;
+    width: 100%;
+    padding: 0.25em 0.86em;
+    line-height: 1.35;
+    text-align: left;
+    outline-offset: -2px;
+  }
+  button:hover,
+  .explained {
+    background: var(--surface-2);
+  }
+  time {
+    flex: none;
+    min-width: 3.1em;
+    color: var(--ink-3);
+    font-size: 0.857em;
+    text-align: right;
+  }
+  .sentence {
+    flex: 1;
+    min-width: 0;
+    overflow-wrap: anywhere;
+  }
+  .sentence :global(b) {
+    font-weight: 600;
+  }
+  .badge {
+    color: var(--ink-2);
+  }
+  .why,
+  .none {
+    padding: 0 0.86em 0.5em;
+    color: var(--ink-2);
+  }
+  @media (pointer: coarse) {
+    button {
+      padding-block: 12px;
+    }
+  }
+</style>

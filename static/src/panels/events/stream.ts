@@ -1,0 +1,135 @@
+/** The stage's stream: the latest events in one plain sentence each, with repeats folded. Pure. */
+import type { Fields, Landmark } from '../../history/types';
+import { has, messageParts, type Part } from '../../i18n';
+import { entryText, keyWrites } from '../../model/entry_label';
+import { list, record, text, type Entities } from '../../model/state';
+import { taskName } from '../../model/task_names';
+import { captionOf, shortened } from '../caption/latest';
+import { rowOf, type Glyph } from './scene';
+
+export interface StreamRow {
+  mark: Landmark;
+  parts: readonly Part[];
+  glyph: Glyph;
+  /** The machines that it is about. */
+  nodes: string[];
+  /** The number of earlier events that are folded into it. */
+  more: number;
+}
+
+/** This bounds the work, however fast events arrive. */
+export const SCANNED_MAX = 5_000;
+/** Another event says the same more plainly. */
+const OMITTED = new Set(['leader-elected', 'job-started', 'decision-saved', 'control-plane-resumed']);
+/** Load produces these, interleaved. They are folded across each other, but never across any other event. */
+const FREQUENT = new Set([
+  'value-chosen',
+  'operation-ended',
+  'pod-bound',
+  'pod-evicted',
+  'job-finished',
+  'message-refused',
+]);
+const UNFOLDED_MAX = 2;
+
+const isOmitted = ({ tag, fields }: Landmark): boolean =>
+  OMITTED.has(tag) || (tag === 'configuration-in-force' && fields.number === 0);
+
+/** Return how many events are at or before an entry. */
+export function countUpTo(marks: readonly Landmark[], seq: number): number {
+  let [low, high] = [0, marks.length];
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if (marks[middle]!.seq <= seq) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}
+
+/** Merge lists that are in the order of the log, from an entry backwards. */
+function* newestFirst(sources: readonly (readonly Landmark[])[], seq: number): Generator<Landmark> {
+  const counts = sources.map((marks) => countUpTo(marks, seq));
+  const seqOf = (index: number): number => sources[index]![counts[index]! - 1]?.seq ?? -1;
+  for (let scanned = 0; scanned < SCANNED_MAX; scanned++) {
+    const index = counts.reduce((best, _, other) => (seqOf(other) > seqOf(best) ? other : best), 0);
+    if (seqOf(index) < 0) return;
+    yield sources[index]![--counts[index]!]!;
+  }
+}
+
+const smallestGroup = ({ groups }: Fields): unknown[] => [
+  ...(list(groups)
+    .map(list)
+    .sort((a, b) => a.length - b.length)[0] ?? []),
+];
+
+function sentenceOf(state: Entities, mark: Landmark): readonly Part[] {
+  const command = mark.tag === 'command-taken' ? record(mark.fields.command) : undefined;
+  const [code, fields] = command ? [text(command.type), command] : [mark.tag, mark.fields];
+  const isPlain = code !== 'campaign-started' || fields.because === 'leader-silent';
+  if (!isPlain || !has('stream', code)) return command ? rowOf(mark).parts : captionOf(mark);
+  const [pod, group] = [text(fields.pod), smallestGroup(fields)];
+  const writes = keyWrites(list(fields.value));
+  return messageParts('stream', code, {
+    ...fields,
+    pod: state.get('task-number', pod) ? taskName(state, pod) : pod.replace('default/', ''),
+    job: text(fields.job).replace('default/', ''),
+    nodes: shortened(group),
+    count: code === 'value-chosen' ? list(fields.voters).length : group.length,
+    writes: writes.map((one) => (one[0] === 'put' ? `${one[1]}=${one[2]}` : entryText([one]))),
+  });
+}
+
+function nodesOf(state: Entities, { fields }: Landmark): string[] {
+  const all = { ...record(fields.command), ...fields };
+  const named = ['node', 'client', 'src', 'dst', 'via', 'replica'].map((name) => all[name]);
+  return [...new Set([...named, ...list(all.voters), ...list(all.nodes), ...smallestGroup(all)])]
+    .map(text)
+    .filter((node) => state.get('node', node));
+}
+
+/** Group the events that one row stands for, newest first. */
+function groupsOf(marks: Iterable<Landmark>, limit: number): Landmark[][] {
+  const [groups, frequent] = [[] as Landmark[][], new Map<string, Landmark[]>()];
+  for (const mark of marks) {
+    if (isOmitted(mark)) continue;
+    const last = groups.at(-1)?.at(-1);
+    const isRepeat =
+      last?.tag === mark.tag && (last.atUs === mark.atUs || rowOf(last).text === rowOf(mark).text);
+    const group = FREQUENT.has(mark.tag) ? frequent.get(mark.tag) : isRepeat ? groups.at(-1) : undefined;
+    if (group) group.push(mark);
+    else if (groups.length === limit) break;
+    else groups.push([mark]);
+    if (!FREQUENT.has(mark.tag)) frequent.clear();
+    else if (!group) frequent.set(mark.tag, groups.at(-1)!);
+  }
+  return groups;
+}
+
+/** Return up to `limit` rows at or before an entry, newest first. */
+export function streamRows(
+  state: Entities,
+  sources: readonly (readonly Landmark[])[],
+  seq: number,
+  limit: number,
+): StreamRow[] {
+  const isSame = ([one, other]: Landmark[]): boolean =>
+    other !== undefined && rowOf(one!).text === rowOf(other).text;
+  return groupsOf(newestFirst(sources, seq), limit)
+    .flatMap((group) =>
+      group.length > UNFOLDED_MAX || isSame(group) ? [group] : group.map((mark) => [mark]),
+    )
+    .sort((a, b) => b[0]!.seq - a[0]!.seq)
+    .slice(0, limit)
+    .map((group) => {
+      const mark = group[0]!;
+      const nodes = [...new Set(group.slice(0, 20).flatMap((one) => nodesOf(state, one)))];
+      return {
+        mark,
+        parts: sentenceOf(state, mark),
+        glyph: rowOf(mark).glyph,
+        nodes,
+        more: group.length - 1,
+      };
+    });
+}
