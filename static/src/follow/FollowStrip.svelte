@@ -96,7 +96,9 @@ Next and Back.
           {text('play')}
         </button>
       {:else if story?.steps.length}
-        <button class="button next" onclick={() => following.goTo(app, 0)}>{text('step-through')}</button>
+        <button class="button small next" onclick={() => following.goTo(app, 0)}>
+          {text('step-through')}
+        </button>
       {/if}
       <button class="ib" aria-label={text('close')} onclick={close}><Icon name="cross" size={14} /></button>
     </div>
@@ -188,14 +190,25 @@ Next and Back.
   .failed b {
     color: var(--bad);
   }
-  .buttons :global(.button) {
-    height: 2.2em;
+  .follow:not(.stepping, .padded) {
+    grid-template-columns: minmax(0, 1fr) auto;
+    font-size: inherit;
   }
-  .next:enabled,
-  .next:hover:enabled {
-    border-color: var(--ink);
-    background: var(--ink);
-    color: var(--surface);
+  .follow:not(.stepping, .padded) ol {
+    grid-area: 2 / 1 / auto / -1;
+    flex-wrap: wrap;
+    gap: 0.2em;
+  }
+  .follow:not(.stepping) li {
+    padding-inline: 0.55em;
+    border-radius: 99px;
+    font-size: max(12px, 0.857em);
+  }
+  .follow:not(.stepping) li:not(.current) {
+    background: var(--surface-2);
+  }
+  .follow:not(.stepping, .padded) p.title {
+    grid-column: 1;
   }
   .sentence,
   .rule {

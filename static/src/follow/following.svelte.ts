@@ -24,6 +24,8 @@ const SUBMISSIONS = ['submit-tasks', 'submit-computation'];
 const SAVED_KEY = 'synod-followed-subject';
 /** An unfinished story is requested again when the run comes this close to its end. */
 const MARGIN_US = 1_000_000;
+/** A task that is only watched stays in the strip for this long after its end. */
+const LINGER_US = 5_000_000;
 
 function queryOf({ timeline }: AppState, subject: Subject): Query {
   const at = { at_us: timeline.nowUs };
@@ -203,6 +205,10 @@ class Following implements Steps {
     const position = Math.max(cursorSeq, Math.min(this.#targetSeq, headSeq));
     this.index = story.steps.findLastIndex(({ seq }) => seq <= position && seq < this.#staleSeq);
     if (live && playing) this.stepping = false;
+    const endUs = story.steps.at(-1)?.at_us ?? Infinity;
+    const hasEnded =
+      story.subject.kind === 'task' && story.state !== 'open' && this.index === story.steps.length - 1;
+    if (hasEnded && live && playing && app.timeline.nowUs > endUs + LINGER_US) return this.close(app);
     this.#highlight(app);
   }
 

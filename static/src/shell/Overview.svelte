@@ -1,6 +1,6 @@
 <!--
 @component
-Explore: the stage, one status sentence, a few actions, the seven properties and the timeline. It fits 1366 x 650 without scrolling.
+Explore: one status sentence with the main actions, the stage with its events, the seven properties and the timeline. It fits 1366 x 650 without scrolling.
 Details opens one or two panels beside the stage, and shows a challenge's goal below them.
 -->
 <script lang="ts">
@@ -23,6 +23,8 @@ Details opens one or two panels beside the stage, and shows a challenge's goal b
   import Cluster from '../panels/cluster/Cluster.svelte';
   import Navigation from '../panels/header/Navigation.svelte';
   import Summary from '../panels/header/Summary.svelte';
+  import Activity from '../panels/overview/Activity.svelte';
+  import { CurrentStatus } from '../panels/overview/current.svelte';
   import QuickActions from '../panels/overview/QuickActions.svelte';
   import Status from '../panels/overview/Status.svelte';
   import Playback from '../panels/playback/Playback.svelte';
@@ -46,6 +48,11 @@ Details opens one or two panels beside the stage, and shows a challenge's goal b
   const hasSide = $derived(openView(app, 'side') !== undefined);
   const wide = new MediaQuery('min-width: 1024px');
   const noticesInBar = $derived(details && wide.current);
+  const roomy = new MediaQuery('min-width: 1280px');
+  const noticesInHeader = $derived(!details && roomy.current);
+  const current = new CurrentStatus(app);
+  /** A step's rule needs the room of the events. A test has its own panels. */
+  const hasActivity = $derived(!app.isNeutral && !following.stepping && !app.talkStep?.comparison);
   let stageWidth = $state(0);
   /** Where only two drawings fit beside History, it takes the place of the log. The replicas, nodes and results stay in view. */
   const focused = $derived(hasPanel && wide.current && stageWidth >= 700 && stageWidth < 950);
@@ -81,37 +88,48 @@ Details opens one or two panels beside the stage, and shows a challenge's goal b
   });
 </script>
 
+{#snippet notices()}<Toasts inline />{/snippet}
+{#snippet activity()}<Activity {current}><FollowStrip /></Activity>{/snippet}
+
 <div class="overview" class:lost>
-  <Navigation />
+  <Navigation notices={noticesInHeader ? notices : undefined} />
   <div class="banner">
     {#if lost}<Disconnected />{:else if app.stallReason !== ''}<p role="status">
         {app.stallReason}
       </p>{:else if app.stored && app.loaded && !app.talkStep}<Recording />{/if}
   </div>
   <main class:details class:has-panel={hasPanel} class:has-side={hasSide}>
+    <div class="controls" class:guided={guideOf(app) !== undefined} class:stepping={following.stepping}>
+      {#if app.loaded}
+        {#if app.isTest}<div class="verdict"><Verdict /></div>{/if}
+        <div class="narration" data-narration>
+          {#if !following.stepping}
+            {#if app.isNeutral || guideOf(app) !== undefined}<Caption />{:else}<Status
+                shared={hasActivity ? current : undefined}
+              />{/if}
+          {/if}
+          {#if !hasActivity}<FollowStrip />{/if}
+        </div>
+        {#if !following.stepping}{#if app.isNeutral}<Summary />{:else}<QuickActions submits />{/if}{/if}
+      {/if}
+      {#if !noticesInBar && !noticesInHeader}<Toasts inline />{/if}
+    </div>
     <section class="stage" aria-label={ui('keys-cluster')} data-stage bind:clientWidth={stageWidth}>
       {#if !app.loaded}<Waiting />
-      {:else}<Cluster {topic} {focused} {QuestionBar} />{#if curves.visible}<LazyView of={CURVES} />{/if}{/if}
+      {:else}<Cluster
+          {topic}
+          {focused}
+          {QuestionBar}
+          activity={hasActivity ? activity : undefined}
+          submits={app.isNeutral}
+        />{#if curves.visible}<LazyView of={CURVES} />{/if}{/if}
     </section>
     {#if app.loaded && attempt.challenge !== null}<div class="goal"><AttemptBand /></div>{/if}
     {#if details}<DetailsBar>
         {#if noticesInBar}<Toasts inline />{/if}
       </DetailsBar><Panel region="panel" /><Panel region="side" />{/if}
-    <div class="controls" class:following={following.active} class:stepping={following.stepping}>
-      {#if app.loaded}
-        {#if app.isTest}<div class="verdict"><Verdict /></div>{/if}
-        <div class="narration" data-narration>
-          {#if !following.stepping}
-            {#if app.isNeutral || guideOf(app) !== undefined}<Caption />{:else}<Status />{/if}
-          {/if}
-          <FollowStrip />
-        </div>
-        {#if !following.stepping}{#if app.isNeutral}<Summary />{:else}<QuickActions />{/if}{/if}
-      {/if}
-      {#if !noticesInBar}<Toasts inline />{/if}
-    </div>
     {#if app.isTest || !app.isNeutral}
-      <section class="properties" aria-label={ui('properties-title')}>
+      <section class="card properties" aria-label={ui('properties-title')}>
         {#if app.loaded}{#if app.isTest}<Statistics />{:else}<Properties />{/if}{/if}
       </section>
     {/if}
@@ -124,10 +142,10 @@ Details opens one or two panels beside the stage, and shows a challenge's goal b
 <style>
   .overview {
     display: grid;
-    grid-template: auto auto minmax(0, 1fr) calc(76px * var(--zoom)) / minmax(0, 1fr);
+    grid-template: auto auto minmax(0, 1fr) calc(60px * var(--zoom)) / minmax(0, 1fr);
     height: 100dvh;
     min-height: 600px;
-    background: var(--surface);
+    background: var(--bg);
     font-size: var(--t-14);
   }
   .banner > :global(*) {
@@ -144,11 +162,8 @@ Details opens one or two panels beside the stage, and shows a challenge's goal b
     --side: 0;
     display: grid;
     grid-template:
-      'bar bar bar' auto 'stage panel side' minmax(0, 1fr)
-      'goal goal goal' auto 'controls controls controls' auto 'properties properties properties' auto / minmax(
-        0,
-        1fr
-      )
+      'controls controls controls' auto 'bar bar bar' auto 'stage panel side' minmax(0, 1fr)
+      'goal goal goal' auto 'properties properties properties' auto / minmax(0, 1fr)
       var(--panel) var(--side);
   }
   .has-panel {
@@ -177,16 +192,30 @@ Details opens one or two panels beside the stage, and shows a challenge's goal b
     flex-wrap: wrap;
     align-items: center;
     gap: 0 var(--s-4);
-    min-height: calc(78px * var(--zoom));
-    padding: 0 calc(20px * var(--zoom)) 7px;
+    min-height: calc(56px * var(--zoom));
+    padding: 0 var(--s-4);
   }
-  .narration,
-  .verdict {
+  .narration {
+    flex: 1 1 17em;
+    min-width: 0;
+  }
+  .verdict,
+  .guided > .narration {
     flex: 1 1 100%;
     min-width: 0;
   }
+  .guided {
+    padding-bottom: var(--s-2);
+  }
   .verdict {
-    margin: 0 calc(-20px * var(--zoom));
+    margin: 0 calc(-1 * var(--s-4));
+  }
+  main:not(.details) > .stage :global(.layers) {
+    padding-top: 0;
+  }
+  .details > :global(:is(.bar, [id^='region-'])),
+  .goal {
+    background: var(--surface);
   }
   .narration > :global(.band) {
     padding: 0;
@@ -201,30 +230,20 @@ Details opens one or two panels beside the stage, and shows a challenge's goal b
   .controls > :global(.toasts:not(:has(*))) {
     position: absolute;
   }
-  .following > .narration {
-    display: flex;
-    flex-wrap: wrap;
-    column-gap: var(--s-4);
-  }
-  .following > .narration > :global(:not(.follow)) {
-    flex: 1 1 22em;
-    min-width: 0;
-  }
   .stepping.controls {
-    padding-bottom: 0;
+    padding-block: var(--s-1);
   }
   /* A notice must not move Next and Back. */
   .stepping > :global(.toasts) {
-    order: -1;
+    flex-basis: 100%;
   }
   .properties {
     grid-area: properties;
     min-height: calc(48px * var(--zoom));
-    border-top: 1px solid var(--line);
+    margin: var(--s-2) var(--s-4) 0;
   }
   footer {
-    border-top: 1px solid var(--line);
-    background: var(--surface);
+    background: var(--bg);
   }
   .lost :is(main, footer) {
     filter: grayscale(1) opacity(0.72);
@@ -237,16 +256,6 @@ Details opens one or two panels beside the stage, and shows a challenge's goal b
       border-bottom: 1px solid var(--line);
     }
   }
-  /* The panels need the height of a short window, so the sentence and the actions share a row. */
-  @media (min-width: 1280px) and (max-height: 779px) {
-    .details .controls {
-      min-height: 0;
-      padding-block: 4px;
-    }
-    .details .narration {
-      flex-basis: 30em;
-    }
-  }
   /* Three columns do not fit, so the narrow panel moves below the stage. */
   @media (min-width: 1024px) and (max-width: 1279px) {
     .has-panel.has-side > .stage {
@@ -254,8 +263,8 @@ Details opens one or two panels beside the stage, and shows a challenge's goal b
     }
     .has-panel.has-side {
       grid-template:
-        'bar bar' auto 'stage panel' minmax(0, 1fr) 'side panel' minmax(0, 1fr)
-        'goal goal' auto 'controls controls' auto 'properties properties' auto / minmax(0, 1fr) var(--panel);
+        'controls controls' auto 'bar bar' auto 'stage panel' minmax(0, 1fr) 'side panel' minmax(0, 1fr)
+        'goal goal' auto 'properties properties' auto / minmax(0, 1fr) var(--panel);
     }
   }
   /* Narrow windows scroll. The status, the buttons and the timeline stay in view. */
@@ -270,7 +279,7 @@ Details opens one or two panels beside the stage, and shows a challenge's goal b
       flex-direction: column;
     }
     main :global(*) {
-      scroll-margin-bottom: 220px;
+      scroll-margin-block: 130px 90px;
     }
     .stage {
       min-height: 460px;
@@ -281,18 +290,25 @@ Details opens one or two panels beside the stage, and shows a challenge's goal b
     }
     .controls {
       position: sticky;
-      bottom: var(--footer);
+      top: 0;
       z-index: 6;
+      order: -2;
       min-height: 0;
       padding: 0 10px 8px;
-      border-top: 1px solid var(--line);
-      background: var(--surface);
+      background: var(--bg);
+    }
+    .narration,
+    .controls > :global(.actions) {
+      flex-basis: 100%;
+    }
+    .properties {
+      margin-inline: 10px;
     }
     .verdict {
       margin: 0 -10px;
     }
     .controls > :global(.toasts) {
-      order: -1;
+      margin-top: var(--s-1);
     }
     footer {
       position: sticky;

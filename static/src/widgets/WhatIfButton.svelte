@@ -7,6 +7,7 @@ Opens the choice of a change for a run, or for one of its episodes.
   import { dialogs } from '../page/dialogs.svelte';
   import { isEmbed } from '../page/preview';
   import { compareText } from '../page/repeat';
+  import Icon from './Icon.svelte';
 
   /** Without `run`, it is about the run on the stage. */
   let { run, episode, small = false }: { run?: string; episode?: number; small?: boolean } = $props();
@@ -20,5 +21,7 @@ Opens the choice of a change for a run, or for one of its episodes.
 </script>
 
 {#if app.canCreate && (run !== undefined || suitsStage)}
-  <button class={small ? 'btn' : 'button'} onclick={open}>{compareText('button')}</button>
+  <button class="button" class:small onclick={open}>
+    {#if !small}<Icon name="branch" />{/if}{compareText('button')}
+  </button>
 {/if}

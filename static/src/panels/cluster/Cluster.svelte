@@ -24,7 +24,7 @@ the list.
   import { layoutLook } from './lesson.svelte';
   import LogGrid from './LogGrid.svelte';
   import PodProgress from './PodProgress.svelte';
-  import type { Component } from 'svelte';
+  import type { Component, Snippet } from 'svelte';
   import Replicas from './Replicas.svelte';
   import Requests from './Requests.svelte';
   import Scheduling from './Scheduling.svelte';
@@ -46,24 +46,37 @@ the list.
     minFontPx?: number;
     /** Shows an entered state's question with its buttons. Without it, the question is only text. */
     QuestionBar?: Component;
+    /** The card of events and problems. It goes below the log or the replicas, or else beside the drawing. */
+    activity?: Snippet | undefined;
+    /** Whether the queue has a button that submits a task. */
+    submits?: boolean;
   }
 
-  let { topic: suggestedTopic, focused = false, half = false, minFontPx = 14, QuestionBar }: Props = $props();
+  let {
+    topic: suggestedTopic,
+    focused = false,
+    half = false,
+    minFontPx = 14,
+    QuestionBar,
+    activity,
+    submits = true,
+  }: Props = $props();
   /** Each layer's width, and the height, at which text is 14 px. It never gets smaller. */
   const BASE = {
-    replicas: 380,
-    log: 520,
-    tasks: 430,
-    control: 350,
-    work: 340,
+    replicas: 490,
+    log: 410,
+    tasks: 425,
+    control: 380,
+    work: 330,
     /** The replicas or the tasks, where they have more room because a layer is left out. */
     roomy: 520,
-    mainTasks: 640,
+    mainTasks: 610,
     decree: 840,
     rule: 440,
+    activity: 360,
     chart: 410,
     delivery: 330,
-    height: 390,
+    height: 430,
     strip: 120,
   };
   /** A layer can be this much narrower before it wraps to the next row. */
@@ -130,13 +143,14 @@ the list.
   const ruleBeside = $derived(following.stepping && width >= (BASE.decree + BASE.rule) * (minFontPx / 14));
   const drawings = $derived(
     decree
-      ? [BASE.decree, ...(ruleBeside ? [BASE.rule] : [])]
+      ? [BASE.decree, ...(ruleBeside ? [BASE.rule] : []), ...(activity ? [BASE.activity] : [])]
       : [
           ...(control ? [BASE.control] : []),
           ...(consensus ? [log ? BASE.replicas : BASE.roomy] : []),
           ...(log ? [BASE.log] : chart ? [BASE.chart] : []),
           ...(kubernetes ? [topic === 'pods' ? BASE.mainTasks : consensus ? BASE.tasks : BASE.roomy] : []),
           ...(workColumn ? [BASE.work] : []),
+          ...(activity && !log && !control ? [BASE.activity] : []),
         ],
   );
   const isEntered = $derived(
@@ -166,11 +180,7 @@ the list.
   );
   const widths = $derived(deliveryColumn ? [...drawings, BASE.delivery] : drawings);
   const widthOf = (layers: number): number => widths.slice(0, layers).reduce((sum, one) => sum + one, 0);
-  /** In Explore, half of any extra width goes to more log columns rather than to larger text. */
-  const fit = $derived(
-    (width / widthOf(widths.length)) **
-      (app.view === 'dash' && app.look === null && log && !decree ? 0.5 : 1),
-  );
+  const fit = $derived(width / widthOf(widths.length));
   const unit = $derived(
     half
       ? Math.max(HALF.unitMin, Math.min(width / HALF.width, height / HALF.height))
@@ -203,6 +213,15 @@ the list.
   });
 </script>
 
+{#snippet logGrid()}
+  <LogGrid
+    {unit}
+    {violations}
+    wideCells={focused || (app.look !== null && kubernetes && !consensus)}
+    continues={consensus && columns > 1}
+  />
+{/snippet}
+
 <div
   class="cluster"
   class:compact
@@ -222,8 +241,14 @@ the list.
     </button>
   {/if}
   {#if app.talkStep?.comparison}<ComparisonSlide comparison={app.talkStep.comparison} />
-  {:else if stageView.mode === 'list'}<NodeList />
-  {:else if !isDrawing}<Machines />{#if hasCompute}<div class="strip"><Work brief /></div>{/if}
+  {:else if !isDrawing}
+    <div class="whole" class:narrow={width < BASE.decree}>
+      <div class:card={activity}>
+        {#if stageView.mode === 'list'}<NodeList />
+        {:else}<Machines />{#if hasCompute}<div class="strip"><Work brief /></div>{/if}{/if}
+      </div>
+      {@render activity?.()}
+    </div>
   {:else}
     <div
       class="layers"
@@ -242,29 +267,36 @@ the list.
     >
       {#if decree}<Decree {unit} />
         {#if ruleBeside}<div class="beside"><RuleCard /></div>{/if}
+        {@render activity?.()}
       {:else}
-        {#if control}<div class="layer control">
+        {#if control}<div class="layer column control">
             <Replicas
               {unit}
               violated={violations.nodes}
               continued={false}
               small
-            />{#if replicas <= DETAILED_MAX}<LogGrid {unit} {violations} small />{/if}
+            />{#if activity}{@render activity()}{:else if replicas <= DETAILED_MAX}<LogGrid
+                {unit}
+                {violations}
+                small
+              />{/if}
           </div>{/if}
         {#if consensus}<Replicas {unit} violated={violations.nodes} continued={log && columns > 1} />{/if}
-        {#if log}<LogGrid
-            {unit}
-            {violations}
-            wideCells={focused || (app.look !== null && kubernetes && !consensus)}
-            continues={consensus && columns > 1}
-          />{/if}
+        {#if log && activity}<div class="layer column history">{@render logGrid()}{@render activity()}</div>
+        {:else if log}{@render logGrid()}{/if}
         {#if app.look?.chart}<Chart chart={app.look.chart} {compact} />{/if}
-        {#if kubernetes}<Scheduling {unit} withWork={!workColumn} continued={log && columns >= 3} />{/if}
-        {#if workColumn}<div class="layer outcomes">
+        {#if kubernetes}<Scheduling
+            {unit}
+            {submits}
+            withWork={!workColumn}
+            continued={log && columns >= 3}
+          />{/if}
+        {#if workColumn}<div class="layer column outcomes">
             {#if following.stepping}<RuleCard fits />{/if}<Work
               hint={offers(app, 'submit-tasks') && !following.stepping ? work('results-none') : ''}
             />
           </div>{/if}
+        {#if !log && !control}{@render activity?.()}{/if}
         {#if app.look !== null}<Key
             drawn={['storage', ...(consensus ? ['client'] : []), ...(hasTiles ? ['compute'] : [])]}
           />{/if}
@@ -312,6 +344,54 @@ the list.
   }
   .control > :global(.log) {
     height: min(40%, 1.7em + 1.45em * var(--replicas));
+  }
+  .column {
+    gap: 0.57em;
+  }
+  .history > :global(.log) {
+    flex: none;
+    height: min(58%, 4.9em + 1.86em * var(--replicas));
+  }
+  .column > :global(.activity) {
+    flex: 1;
+  }
+  .whole {
+    flex: 1;
+    display: flex;
+    gap: 0.57em;
+    min-height: 0;
+  }
+  .whole > div {
+    flex: 1;
+    display: flex;
+    flex-direction: column;
+    min-width: 0;
+    min-height: 0;
+  }
+  .whole > .card {
+    overflow: hidden;
+  }
+  .whole:has(> .card) {
+    padding-inline: 1.14em;
+  }
+  .whole > :global(.activity) {
+    flex: 0 0 24em;
+  }
+  .whole.narrow {
+    flex-direction: column;
+  }
+  .whole.narrow > .card {
+    min-height: 20em;
+  }
+  .whole.narrow > :global(.activity),
+  .compact .layers > :global(.activity) {
+    flex: 0 0 12em;
+  }
+  .wraps > :global(.activity) {
+    height: 16em;
+  }
+  .stacked > .layer:is(.history, .control) {
+    height: calc(21em + 1.86em * var(--replicas));
   }
   .outcomes {
     gap: 0.4em;
@@ -404,6 +484,7 @@ the list.
     background: var(--surface);
     box-shadow: var(--shadow-card);
   }
+  .whole .strip,
   .cluster > :global(.strip) {
     flex: none;
     padding: 0 1.4em 0.4em;

@@ -41,9 +41,11 @@ The Kubernetes layer: the task queue and the compute nodes. A task moves to its 
     withWork: boolean;
     /** The heading ends a sentence that the other layers' headings begin. */
     continued?: boolean;
+    /** The queue has a button that submits a task. */
+    submits?: boolean;
   }
 
-  let { unit, withWork, continued = false }: Props = $props();
+  let { unit, withWork, continued = false, submits = true }: Props = $props();
   const app = useApp();
   const throttle = new Throttle(app, 200);
   let width = $state(0);
@@ -68,7 +70,7 @@ The Kubernetes layer: the task queue and the compute nodes. A task moves to its 
     };
     return { queue, tiles: tilesOf(state, currentNodeFailures(app), scored, options) };
   });
-  const addsTasks = $derived(offers(app, 'submit-tasks'));
+  const addsTasks = $derived(submits && offers(app, 'submit-tasks'));
   const scoring = $derived((app.kind('Namespace'), scoringOf(app.timeline.state)));
   const hint = $derived(
     app.view === 'dash' && app.look === null && !app.embedded && !app.talkStep
@@ -131,7 +133,7 @@ The Kubernetes layer: the task queue and the compute nodes. A task moves to its 
           {#if queue.unschedulable}
             {@const { id, cpuMilli, memoryMib, message } = queue.unschedulable}
             {@const requests = { cores: String(cpuMilli / 1000), memory: Math.round(memoryMib) }}
-            <Popover label={ui('cluster-queue-why')} placement="below">
+            <Popover label={ui('cluster-queue-why')} placement="bottom">
               {#snippet trigger()}
                 <u aria-hidden="true">{ui('why-short')}</u><span class="sr">{ui('cluster-queue-why')}</span>
               {/snippet}

@@ -26,11 +26,21 @@ The header of every view: the destinations, the current run, and the switches fo
     current?: 'explore' | 'learn' | 'present' | 'measure' | 'runs';
     /** Replaces the controls for the run. */
     children?: Snippet;
+    /** Shown in the free middle of the header. */
+    notices?: Snippet | undefined;
     /** The run that the links open, on a page that shows no run. */
     home?: string;
   }
 
-  let { current = 'explore', children, home }: Props = $props();
+  let { current = 'explore', children, notices, home }: Props = $props();
+  /** Five replicas, the first of which leads. */
+  const LOGO = [
+    [11, 3.5],
+    [18.5, 9],
+    [15.6, 18],
+    [6.4, 18],
+    [3.5, 9],
+  ];
   const app = useApp();
   const offline = !can('simulation');
   /** A site of recordings has its contents in place of the destinations. */
@@ -66,31 +76,44 @@ The header of every view: the destinations, the current run, and the switches fo
 
 <header>
   <h1>
+    <svg viewBox="0 0 22 22" aria-hidden="true">
+      {#each LOGO as [cx, cy], index (index)}<circle {cx} {cy} r="3.2" class:leader={index === 0} />{/each}
+    </svg>
     {#if app.layout === 'panels' && !offline}<a href={pageUrl('/')}>Synod</a>{:else}Synod{/if}
   </h1>
   <nav>
     {#if hasContents}
-      {#if current === 'learn'}<button onclick={explore}>{formatMessage('site', 'contents')}</button>{/if}
+      {#if current === 'learn'}<button class="button quiet" onclick={explore}>
+          {formatMessage('site', 'contents')}
+        </button>{/if}
     {:else if home !== undefined}
-      <a href={runUrl(home)}>{ui('nav-explore')}</a>
-      <a href={pageUrl('/learn')}>{ui('nav-learn')}</a>
-      <a href={runUrl(home, '?view=demos')}>{ui('present')}</a>
-      <a href={pageUrl('/measure')}>{ui('nav-measure')}</a>
-      <a href={pageUrl('/runs')} aria-current={current === 'runs' && 'page'}>{ui('runs')}</a>
+      <a class="button quiet" href={runUrl(home)}>{ui('nav-explore')}</a>
+      <a class="button quiet" href={pageUrl('/learn')}>{ui('nav-learn')}</a>
+      <a class="button quiet" href={runUrl(home, '?view=demos')}>{ui('present')}</a>
+      <a class="button quiet" href={pageUrl('/measure')}>{ui('nav-measure')}</a>
+      <a class="button quiet" href={pageUrl('/runs')} aria-current={current === 'runs' && 'page'}>
+        {ui('runs')}
+      </a>
     {:else}
-      {#if current === 'explore'}<span aria-current="page">{ui('nav-explore')}</span>
-      {:else}<button onclick={explore}>{ui('nav-explore')}</button>{/if}
+      {#if current === 'explore'}<span class="button quiet" aria-current="page">{ui('nav-explore')}</span>
+      {:else}<button class="button quiet" onclick={explore}>{ui('nav-explore')}</button>{/if}
       <button
+        class="button quiet"
         aria-current={current === 'learn' && 'page'}
         disabled={offline}
         onclick={() => showPage(app, 'learn')}
       >
         {ui('nav-learn')}
       </button>
-      {#if !app.isNeutral}<button aria-current={current === 'present' && 'page'} onclick={present}>
+      {#if !app.isNeutral}<button
+          class="button quiet"
+          aria-current={current === 'present' && 'page'}
+          onclick={present}
+        >
           {ui('present')}
         </button>{/if}
       <button
+        class="button quiet"
         aria-current={current === 'measure' && 'page'}
         disabled={offline}
         onclick={() => showPage(app, 'measure')}
@@ -98,27 +121,35 @@ The header of every view: the destinations, the current run, and the switches fo
         {ui('nav-measure')}
       </button>
       <button
+        class="button quiet"
         aria-current={current === 'runs' && 'page'}
         disabled={offline}
         onclick={() => showPage(app, 'runs')}
       >
         {ui('runs')}
       </button>
-      {#if app.access?.in_class}<button onclick={() => openClass(app)}>{ui('class')}</button>{/if}
+      {#if app.access?.in_class}<button class="button quiet" onclick={() => openClass(app)}>
+          {ui('class')}
+        </button>{/if}
     {/if}
   </nav>
+  <div class="notices">{@render notices?.()}</div>
   {#if children}{@render children()}{:else if !hasContents}
     <div class="run-menu">
       <Ownership acts={app.access?.in_class === true} /><RunMenu />
     </div>
     <button
-      class="button"
+      class="button quiet"
       aria-expanded={app.layout === 'panels'}
       onclick={() => chooseLayout(app, app.layout === 'panels' ? 'overview' : 'panels')}
     >
       {ui('nav-details')}
     </button>
-    <button class="button" disabled={offline || app.meta === null} onclick={() => dialogs.open('share')}>
+    <button
+      class="button quiet"
+      disabled={offline || app.meta === null}
+      onclick={() => dialogs.open('share')}
+    >
       {ui('nav-share')}
     </button>
   {/if}
@@ -129,72 +160,63 @@ The header of every view: the destinations, the current run, and the switches fo
   header {
     display: flex;
     align-items: center;
-    gap: var(--s-3);
-    height: calc(48px * var(--zoom));
-    padding: 0 calc(20px * var(--zoom));
+    gap: var(--s-1);
+    height: calc(44px * var(--zoom));
+    padding: 0 var(--s-2) 0 var(--s-4);
     border-bottom: 1px solid var(--line);
+    background: var(--surface);
+    font-size: var(--t-14);
     white-space: nowrap;
   }
   h1 {
-    font-size: var(--t-20);
-    letter-spacing: -0.01em;
+    display: flex;
+    align-items: center;
+    gap: var(--s-2);
+    margin-right: var(--s-4);
+    font-size: var(--t-16);
+    font-weight: 600;
   }
   h1 a {
     text-decoration: none;
   }
+  h1 svg {
+    width: 1.4em;
+    fill: currentColor;
+  }
+  .leader {
+    fill: var(--accent);
+  }
   nav {
     display: flex;
-    align-self: stretch;
-    margin-right: auto;
-  }
-  nav > * {
-    display: flex;
     align-items: center;
-    text-decoration: none;
-    padding: 0 var(--s-3);
-    border-block: 2px solid transparent;
-    color: var(--ink-2);
-    font-size: var(--t-16);
+    gap: var(--s-1);
   }
-  nav > :hover:not(:disabled) {
-    color: var(--ink);
-  }
-  nav button:disabled {
-    color: var(--ink-3);
-  }
-  nav [aria-current='page'] {
-    border-bottom-color: var(--ink);
-    color: var(--ink);
+  /* A long notice grows downwards, so that it moves nothing. */
+  .notices {
+    z-index: 7;
+    flex: 1;
+    align-self: start;
+    min-width: 0;
+    padding: 5px var(--s-2) 0;
+    white-space: normal;
   }
   .run-menu {
     display: flex;
     align-items: center;
-    gap: var(--s-2);
   }
   .run-menu :global(.ownership) {
     font-size: var(--t-14);
     line-height: 1.2;
   }
-  .run-menu :global(.panel) {
-    left: auto;
-    right: 0;
-    white-space: normal;
+  .run-menu :global(p.ownership) {
+    padding: 0;
+    color: var(--ink-2);
   }
-  .button[aria-expanded='true'] {
-    border-color: var(--ink);
-    background: var(--surface-3);
-    box-shadow: inset 0 0 0 1px var(--ink);
+  .run-menu :global(p.ownership b) {
+    font-weight: 550;
   }
   header:has(> [aria-expanded='false']) :global(.run small) {
     display: none;
-  }
-  @media (max-width: 1279px) {
-    header {
-      gap: var(--s-2);
-    }
-    nav > * {
-      padding: 0 var(--s-2);
-    }
   }
   @media (max-width: 1023px) {
     header {
@@ -209,11 +231,11 @@ The header of every view: the destinations, the current run, and the switches fo
     nav {
       order: 1;
       flex: 1 0 60%;
-      height: 40px;
+      min-height: 40px;
+      gap: 0;
     }
-    nav > * {
-      padding: 0 7px;
-      font-size: var(--t-14);
+    .notices {
+      display: none;
     }
     .run-menu {
       order: 2;
@@ -221,12 +243,6 @@ The header of every view: the destinations, the current run, and the switches fo
     }
     .run-menu > :global(:last-child) {
       margin-left: auto;
-    }
-    .run-menu :global(.panel) {
-      width: calc(100vw - 20px);
-    }
-    .button {
-      padding: 0 8px;
     }
   }
 </style>

@@ -1,6 +1,6 @@
 <!--
 @component
-Chooses how the page looks: the theme, the language and, if the stage has both halves, its emphasis. All three share one menu.
+Chooses how the page looks: the language, the theme and, if the stage has both halves, its emphasis.
 -->
 <script lang="ts">
   import { following } from '../../follow/following.svelte';
@@ -16,7 +16,13 @@ Chooses how the page looks: the theme, the language and, if the stage has both h
   const app = useApp();
   let anchor = $state<HTMLElement>();
   const nameOf = (focus: Focus): string => formatMessage('work', `focus-${focus}`);
-  const emphases = FOCUSES.map((focus) => ({ label: nameOf(focus), run: () => stageFocus.choose(focus) }));
+  const emphases = $derived(
+    FOCUSES.map((focus) => ({
+      label: nameOf(focus),
+      chosen: focus === stageFocus.current,
+      run: () => stageFocus.choose(focus),
+    })),
+  );
   const other = document.documentElement.lang === 'zh' ? 'en' : 'zh';
   const language = { label: LANGUAGES[other], run: () => (following.save(), switchLanguage(other)) };
   const theme = $derived({
@@ -25,35 +31,28 @@ Chooses how the page looks: the theme, the language and, if the stage has both h
   });
 </script>
 
+<button class="button quiet" lang={other} aria-label={language.label} onclick={language.run}>
+  {other === 'en' ? 'EN' : language.label}
+</button>
 {#if hasEmphasis}
   <button
-    class="button"
+    class="button quiet"
     aria-haspopup="menu"
-    data-view-menu
+    aria-label={ui('nav-view')}
+    title={ui('nav-view-about')}
+    data-view-menu={stageFocus.current}
     onclick={({ currentTarget }) => (anchor = anchor ? undefined : currentTarget)}
   >
-    {ui('nav-view', { emphasis: nameOf(stageFocus.current) })}<Icon name="chevron" size={12} />
+    <Icon name="more" />
   </button>
   {#if anchor}
     <ContextMenu
       title={ui('nav-view-about')}
       {anchor}
-      items={[...emphases, theme, language]}
+      items={[...emphases, theme]}
       onclose={() => (anchor = undefined)}
     />
   {/if}
 {:else}
-  <button class="ib" aria-label={theme.label} onclick={theme.run}><Icon name="theme" /></button>
-  <button class="ib" lang={other} aria-label={language.label} onclick={language.run}>
-    {other === 'en' ? 'EN' : language.label}
-  </button>
+  <button class="button quiet" aria-label={theme.label} onclick={theme.run}><Icon name="theme" /></button>
 {/if}
-
-<style>
-  .button {
-    display: flex;
-    align-items: center;
-    gap: var(--s-1);
-    padding-inline: var(--s-2);
-  }
-</style>

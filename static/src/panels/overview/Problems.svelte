@@ -1,22 +1,26 @@
 <!--
 @component
-What is wrong at the cursor, each with its cause and the repairs that this viewer may make.
+What is wrong at the cursor: one row for each cause, with its effects and the repairs that this viewer may make. An explanation follows.
 -->
 <script lang="ts">
+  import { seconds } from '../../geometry/time_text';
   import { formatMessage } from '../../i18n';
-  import { causeText } from '../../model/report/text';
   import { useApp } from '../../page/app.svelte';
   import { singleClick } from '../../page/single_click';
+  import Icon from '../../widgets/Icon.svelte';
+  import { iconOf } from '../../widgets/icons';
   import WhatIfButton from '../../widgets/WhatIfButton.svelte';
   import type { Command } from '../../wire/socket';
+  import type { CurrentStatus } from './current.svelte';
   import { sentences, type Problem, type Repair } from './status';
 
-  const [ROWS_MAX, NAMED_MAX] = [40, 3];
+  const [ROWS_MAX, EFFECTS_MAX, NAMED_MAX] = [40, 4, 3];
 
-  let { problems, offersRepairs }: { problems: Problem[]; offersRepairs: boolean } = $props();
+  let { current }: { current: CurrentStatus } = $props();
   const app = useApp();
+  let root = $state<HTMLElement>();
   const isOffered = ({ commands }: Repair): boolean =>
-    offersRepairs &&
+    current.offersRepairs &&
     app.canAct &&
     commands.every(({ type }) => app.allowedCommands?.includes(String(type)) ?? true);
 
@@ -24,55 +28,120 @@ What is wrong at the cursor, each with its cause and the repairs that this viewe
     const nodes = commands.length > NAMED_MAX ? '' : commands.map(({ node }) => node).join(', ');
     return formatMessage('episode', `repair-${name}`, { ...commands[0], nodes });
   }
+
+  const effectOf = ({ title, facts }: Problem): string =>
+    formatMessage('stream', 'effect', { title: title.replace(/[.。]$/, ''), facts: facts ?? '' });
+
+  /** The button disappears with its problem, so the list takes the focus. */
+  function repair({ commands }: Repair): void {
+    if (document.activeElement?.matches(':focus-visible')) root?.focus({ preventScroll: true });
+    void app.sendAll(commands as Command[]);
+  }
+
+  $effect(() => () => void (app.pointed = []));
 </script>
 
-<ul>
-  {#each problems.slice(0, ROWS_MAX) as { key, title, note, caveat, facts, cause, sustained_by, repairs, alarming, episode } (key)}
-    <li data-problem={key}>
-      <p>
-        <b class:alarming>{sentences(title)}</b>
-        {sentences(note, caveat)}
-        <small>
-          {[cause !== undefined && causeText({ cause, sustained_by }), facts].filter(Boolean).join(' · ')}
-        </small>
-      </p>
-      {#each repairs.filter(isOffered) as repair, index (index)}
-        <button
-          class="button"
-          data-repair
-          onclick={singleClick(() => app.sendAll(repair.commands as Command[]))}
-        >
-          {labelOf(repair)}
-        </button>
-      {/each}
-      {#if episode}<WhatIfButton episode={episode.number} />{/if}
-    </li>
-  {/each}
-  {#if problems.length > ROWS_MAX}
-    <li>{formatMessage('episode', 'problems-omitted', { count: problems.length - ROWS_MAX })}</li>
+<div tabindex="-1" bind:this={root}>
+  <ul>
+    {#each current.causes.slice(0, ROWS_MAX) as { key, title, atUs, problems, blame, repairs, alarming } (key)}
+      {@const [lead, ...effects] = problems}
+      {@const episode = problems.find((one) => one.episode)?.episode}
+      {@const notes = new Set(problems.flatMap(({ note, caveat }) => [note, caveat]))}
+      {@const icon = iconOf(lead!.nodes && lead!.cause?.code)}
+      <li
+        data-problem={key}
+        onpointerenter={() =>
+          (app.pointed = problems.flatMap((one) => one.nodes ?? one.episode?.affected ?? []))}
+        onpointerleave={() => (app.pointed = [])}
+      >
+        <span class="sign" class:alarming={alarming || lead!.nodes}>
+          <Icon name={icon === 'check' ? 'warning' : icon} />
+        </span>
+        <p>
+          <b>{title.replace(/[.。]$/, '')}</b>
+          <small>
+            {atUs === undefined ? lead!.facts : formatMessage('stream', 'at', { time: seconds(atUs, 1) })}
+          </small>
+        </p>
+        <p class="effects">
+          {sentences(
+            ...effects.slice(0, EFFECTS_MAX).map(effectOf),
+            effects.length > EFFECTS_MAX &&
+              formatMessage('stream', 'more-effects', { count: effects.length - EFFECTS_MAX }),
+            ...notes,
+          )}
+          <small>{blame}</small>
+        </p>
+        <div class="buttons">
+          {#each repairs.filter(isOffered) as one, index (index)}
+            <button class="button small" data-repair onclick={singleClick(() => repair(one))}>
+              {labelOf(one)}
+            </button>
+          {/each}
+          {#if episode}<WhatIfButton episode={episode.number} small />{/if}
+        </div>
+      </li>
+    {/each}
+  </ul>
+  {#if current.causes.length > ROWS_MAX}
+    <p>{formatMessage('episode', 'problems-omitted', { count: current.causes.length - ROWS_MAX })}</p>
+  {:else if current.causes.length === 0 && !current.status.isUnknown}
+    <p><b>{formatMessage('stream', 'no-problems')}</b></p>
   {/if}
-</ul>
+  <p class="explanation">{current.status.explanation}</p>
+</div>
 
 <style>
+  div {
+    outline: none;
+  }
   li {
-    display: flex;
-    flex-wrap: wrap;
+    display: grid;
+    grid-template-columns: auto minmax(0, 1fr) auto;
     align-items: center;
-    gap: var(--s-1) var(--s-2);
-    margin-bottom: var(--s-2);
-    padding-bottom: var(--s-2);
-    border-bottom: 1px solid var(--line-strong);
+    gap: 0 0.5em;
+    margin-bottom: 0.4em;
+    padding-bottom: 0.4em;
+    border-bottom: 1px solid var(--line);
   }
-  p {
-    flex: 1 1 20em;
-    overflow-wrap: anywhere;
-  }
-  small {
-    display: block;
-    color: var(--ink-2);
-    font-size: inherit;
+  .sign {
+    display: flex;
+    color: var(--ink-3);
   }
   .alarming {
     color: var(--bad);
+  }
+  p {
+    line-height: 1.35;
+    overflow-wrap: anywhere;
+  }
+  b {
+    font-weight: 600;
+  }
+  small {
+    color: var(--ink-3);
+    font-size: 0.857em;
+  }
+  .effects {
+    grid-column: 2 / -1;
+    color: var(--ink-2);
+  }
+  .effects small {
+    display: block;
+  }
+  .buttons {
+    display: flex;
+    flex-wrap: wrap;
+    grid-column: 2 / -1;
+    gap: 0.3em;
+    margin-top: 0.2em;
+  }
+  /* A single button fits beside the title. */
+  .buttons:not(:has(> :global(:nth-child(2)))) {
+    grid-area: 1 / 3;
+    margin: 0;
+  }
+  .explanation {
+    color: var(--ink-2);
   }
 </style>

@@ -1,6 +1,6 @@
 <!--
 @component
-The buttons below the overview's drawing: kill the leader, partition or heal the network, restart crashed nodes, and reset.
+The main actions: kill the leader, partition or heal the network, and submit a task. Restart, What if and Reset accompany them.
 -->
 <script lang="ts">
   import { attempt } from '../../challenges/attempt.svelte';
@@ -11,10 +11,18 @@ The buttons below the overview's drawing: kill the leader, partition or heal the
   import { restart } from '../../page/new_run';
   import { singleClick } from '../../page/single_click';
   import { showView } from '../../page/views.svelte';
+  import Icon from '../../widgets/Icon.svelte';
+  import { iconOf } from '../../widgets/icons';
   import WhatIfButton from '../../widgets/WhatIfButton.svelte';
+  import { hasComputeNodes } from '../cluster/tasks';
+  import { offers } from '../tasks/menus';
+  import TaskButtons from '../tasks/TaskButtons.svelte';
   import { allowedActions, quickActions, type QuickAction } from './actions';
 
+  /** Without `submits`, the stage itself has the button that submits a task. */
+  let { submits = false }: { submits?: boolean } = $props();
   const app = useApp();
+  const hasCompute = $derived((app.kind('node'), hasComputeNodes(app.timeline.state)));
   const actions = $derived.by(() => {
     for (const kind of HEALTH_KINDS) app.kind(kind);
     return allowedActions(quickActions(app.timeline.state), attempt.challenge?.may);
@@ -34,18 +42,20 @@ The buttons below the overview's drawing: kill the leader, partition or heal the
 <div class="actions">
   {#each actions as action (action.id)}
     <button
-      class="button"
+      class="button {action.id}"
+      class:primary={action.id !== 'restart'}
       class:unusable={!app.canAct}
       disabled={!app.canAct || action.command === undefined}
       onclick={() => perform(action)}
     >
-      {action.label}
+      <Icon name={iconOf(action.command?.type === 'together' || action.id === 'kill' ? 'kill-node' : action.command?.type)} />{action.label}
     </button>
   {/each}
+  {#if submits && hasCompute && offers(app, 'submit-tasks')}<TaskButtons primary />{/if}
   <WhatIfButton />
   {#if app.driver && !app.embedded && !app.lesson && attempt.challenge === null}
-    <button class="button" data-reset onclick={singleClick(() => restart(app))}>
-      {ui('overview-reset')}
+    <button class="button quiet" data-reset onclick={singleClick(() => restart(app))}>
+      <Icon name="undo" />{ui('overview-reset')}
     </button>
   {/if}
   {#if attempt.topic === 'votes'}<button class="button" onclick={() => showView(app, 'side', 'faults')}>
@@ -59,7 +69,17 @@ The buttons below the overview's drawing: kill the leader, partition or heal the
     display: flex;
     flex-wrap: wrap;
     align-items: center;
-    gap: var(--s-2) var(--s-3);
+    gap: var(--s-2);
+  }
+  /* The other buttons keep their places when this one appears, and when the network's label changes. */
+  .restart {
+    order: -1;
+  }
+  .network {
+    min-width: 13.6em;
+  }
+  .network:lang(zh) {
+    min-width: 9.4em;
   }
   p {
     color: var(--ink-2);
@@ -71,7 +91,13 @@ The buttons below the overview's drawing: kill the leader, partition or heal the
     .actions:not(:has(> p)) {
       flex-wrap: nowrap;
     }
-    .actions > :global(button) {
+    .actions :global(svg) {
+      display: none;
+    }
+    .actions > :global(*) {
+      flex: auto;
+    }
+    .actions.actions :global(button:not(.opens)) {
       flex: auto;
       min-width: 3.6em;
       height: auto;

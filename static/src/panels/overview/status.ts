@@ -1,6 +1,5 @@
 /** The headline, the list of problems behind it, and an explanation. Pure. */
 import type { Problem as ProblemEntity } from '../../contract/entities.gen';
-import type { Landmark } from '../../history/types';
 import { formatMessage, ui } from '../../i18n';
 import { punctuation } from '../../i18n/language';
 import { failureSentence } from '../../model/eviction_text';
@@ -41,6 +40,8 @@ export interface Problem extends Partial<Blame> {
   /** How the model differs from the real system. */
   caveat?: string;
   episode?: Episode;
+  /** The machines of a fault. */
+  nodes?: readonly string[];
   repairs: readonly Repair[];
   alarming?: boolean;
 }
@@ -51,34 +52,12 @@ export interface Status {
   detail: string;
   explanation: string;
   alarming: boolean;
+  /** There may be problems that are not listed. */
+  isUnknown: boolean;
   /** The worst first. */
   problems: Problem[];
 }
 
-/** The key events that explain a change of status: faults, elections and their effects on tasks. */
-const CAUSES: ReadonlySet<string> = new Set([
-  'node-killed',
-  'node-restarted',
-  'node-paused',
-  'node-resumed',
-  'network-partitioned',
-  'partition-healed',
-  'link-cut',
-  'link-healed',
-  'network-changed',
-  'fault-began',
-  'fault-ended',
-  'prevote-started',
-  'campaign-started',
-  'leader-ready',
-  'leader-stepped-down',
-  'node-unreachable',
-  'node-reachable',
-  'tasks-submitted',
-  'submission-failed',
-  'configuration-in-force',
-]);
-const CAUSES_MAX = 5;
 const NETWORK_FAULTS = ['partition', 'cut', 'fault'];
 const MANUAL = 'delivery/delivery';
 
@@ -138,6 +117,7 @@ function faultRows(state: Entities, { failures, nowUs }: NodeFailures, published
     return activeFaults(state).map(({ key, title, nodes, end }) => ({
       key,
       title,
+      nodes,
       ...effectOn(
         nodes,
         nodes.every((node) => isUp(state, node)),
@@ -154,6 +134,7 @@ function faultRows(state: Entities, { failures, nowUs }: NodeFailures, published
       return {
         key,
         title,
+        nodes: affected,
         ...(kind === 'cordoned' ? {} : effectOn(affected, NETWORK_FAULTS.includes(kind))),
         cause,
         repairs,
@@ -253,7 +234,24 @@ function routine(state: Entities, nowUs: number, quorum: Record<string, number>)
   ];
 }
 
-/** Describe the worst problem in one sentence. hidesFaults: finding them is the task of a challenge. */
+const isOutage = ({ key, alarming, episode }: Problem): boolean =>
+  Boolean(alarming) &&
+  (key === 'replicas' || key === 'no-nodes' || typeof episode?.down_since_us === 'number');
+
+/** Return the position of the latest action behind a problem. Without one, its own start counts. */
+const latestSeq = ({ cause, sustained_by = [], episode }: Problem): number =>
+  Math.max(cause?.seq ?? episode?.seq ?? -1, ...sustained_by.map(({ seq }) => seq));
+
+/** Choose an outage, or else the worst effect of the latest action, so that an old problem does not hide what the user has just done. */
+const headlineOf = (problems: readonly Problem[]): Problem | undefined =>
+  problems.find(isOutage) ??
+  problems.find(({ episode }) => episode?.to_us && episode.seq > Math.max(...problems.map(latestSeq))) ??
+  problems.reduce<Problem | undefined>(
+    (best, one) => (best === undefined || latestSeq(one) > latestSeq(best) ? one : best),
+    undefined,
+  );
+
+/** Describe the state in one sentence. hidesFaults: finding them is the task of a challenge. */
 export function statusOf(
   state: Entities,
   report: Report,
@@ -268,7 +266,7 @@ export function statusOf(
   const problems = problemsOf(state, report, nowUs, compute).filter(
     (one) => !hidesFaults || one.episode || one.alarming,
   );
-  const worst = problems.find(({ key }) => key !== MANUAL);
+  const worst = headlineOf(problems.filter(({ key }) => key !== MANUAL));
   const unknown = report.figures === undefined && state.get('run', 'run') && ui('report-unknown');
   const survives =
     services.some(({ stale, recent }) => stale && recent.ok > 0) &&
@@ -284,9 +282,17 @@ export function statusOf(
         ? ui('overview-why-eviction', record(state.get('run', 'run')?.constants))
         : ui(explanationCode(state), quorum),
   );
+  const isUnknown = Boolean(unknown) || hidesFaults;
   const [usual, how] = routine(state, nowUs, quorum);
   if (worst === undefined)
-    return { headline: usual, detail: ` ${unknown || how}`, explanation, alarming: false, problems };
+    return {
+      headline: usual,
+      detail: ` ${unknown || how}`,
+      explanation,
+      alarming: false,
+      isUnknown,
+      problems,
+    };
   const { title, note, episode, alarming = false } = worst;
   const rest = (alarming && survives) || note || (!episode && !alarming && usual);
   const continued = rest
@@ -297,10 +303,7 @@ export function statusOf(
     detail: continued + punctuation('stop'),
     explanation,
     alarming,
+    isUnknown,
     problems,
   };
 }
-
-/** Return the latest faults and elections up to an entry, oldest first. */
-export const recentCauses = (landmarks: readonly Landmark[], cursorSeq: number): Landmark[] =>
-  landmarks.filter(({ seq, tag }) => seq <= cursorSeq && CAUSES.has(tag)).slice(-CAUSES_MAX);

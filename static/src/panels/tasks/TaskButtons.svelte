@@ -1,29 +1,31 @@
 <!--
 @component
-**+ Task**, and the button that opens its menu.
+**Submit a task**, and the button that opens its menu.
 -->
 <script lang="ts">
   import { ui } from '../../i18n';
   import { submitterOf } from '../../model/submissions';
   import { useApp } from '../../page/app.svelte';
   import { dialogs } from '../../page/dialogs.svelte';
+  import Icon from '../../widgets/Icon.svelte';
   import { ONE_TASK } from './commands';
   import { work } from './menus';
 
+  let { primary = false }: { primary?: boolean } = $props();
   const app = useApp();
 </script>
 
 <span>
   <button
-    class="button small"
+    class="button {primary ? 'primary' : 'small'}"
     disabled={!app.canAct}
     title={app.disabledReason || ui('cluster-add-task-about')}
     onclick={() => app.send({ ...ONE_TASK, ...submitterOf(app.timeline.state) })}
   >
-    {ui('cluster-add-task')}
+    {#if primary}<Icon name="plus" />{/if}{ui('cluster-add-task')}
   </button>
   <button
-    class="button small opens"
+    class="button opens {primary ? 'primary' : 'small'}"
     disabled={!app.canAct}
     aria-haspopup="dialog"
     aria-label={work('task-menu')}
@@ -38,10 +40,12 @@
     display: flex;
   }
   button:first-child {
+    border-right: 0;
     border-radius: var(--r-2) 0 0 var(--r-2);
   }
   button:last-child {
-    border-left: 0;
+    padding-inline: 0.5em;
+    border-left-color: var(--line-strong);
     border-radius: 0 var(--r-2) var(--r-2) 0;
   }
 </style>

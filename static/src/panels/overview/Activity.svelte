@@ -1,0 +1,80 @@
+<!--
+@component
+The stage's card of events and problems.
+-->
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import { formatMessage, ui } from '../../i18n';
+  import { useApp } from '../../page/app.svelte';
+  import { isRecorded } from '../../page/steps';
+  import Tabs from '../../widgets/Tabs.svelte';
+  import Stream from '../events/Stream.svelte';
+  import type { CurrentStatus } from './current.svelte';
+  import Problems from './Problems.svelte';
+
+  /** `children` is shown below the list. */
+  let { current, children }: { current: CurrentStatus; children?: Snippet } = $props();
+  const app = useApp();
+  const id = $props.id();
+  const label = formatMessage('stream', 'label');
+  const count = $derived(current.causes.length);
+  const tabs = $derived([
+    { id: 'events' as const, label: ui('view-events') },
+    { id: 'problems' as const, label: formatMessage('stream', 'problems'), count },
+  ]);
+</script>
+
+<section class="card activity" aria-label={label} data-activity>
+  <div class="header">
+    <Tabs {label} {tabs} panel={id} bind:selected={() => current.tab, (tab) => (current.tab = tab)} />
+    {#if app.live && app.playing && !isRecorded(app)}<span>{formatMessage('stream', 'live')}</span>{/if}
+  </div>
+  <div
+    {id}
+    role="tabpanel"
+    aria-label={tabs.find((tab) => tab.id === current.tab)!.label}
+    class={current.tab}
+  >
+    {#if current.tab === 'events'}<Stream />{:else}<Problems {current} />{/if}
+  </div>
+  {@render children?.()}
+</section>
+
+<style>
+  section {
+    display: flex;
+    flex-direction: column;
+    min-width: 0;
+    min-height: 0;
+    overflow: hidden;
+  }
+  .header {
+    flex: none;
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
+    height: 2.57em;
+    padding: 0 0.86em 0 0.43em;
+  }
+  span {
+    color: var(--good);
+    font-size: 0.857em;
+  }
+  span::before {
+    content: '● ';
+  }
+  [role='tabpanel'] {
+    flex: 1;
+    min-height: 0;
+    contain: strict;
+  }
+  .problems {
+    padding: 0 0.86em 0.57em;
+    overflow-y: auto;
+    scrollbar-width: thin;
+  }
+  section > :global(.follow) {
+    padding: 0.3em 0.43em 0.3em 0.86em;
+    border-top: 1px solid var(--line);
+  }
+</style>

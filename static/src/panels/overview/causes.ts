@@ -1,0 +1,59 @@
+/** Groups the problems into one row for each cause. Pure. */
+import { causeText } from '../../model/report/text';
+import type { Problem, Repair } from './status';
+
+export interface Cause {
+  key: string;
+  /** The faults of one action, or else the worst episode. */
+  title: string;
+  atUs: number | undefined;
+  /** The episodes and faults behind the row, the worst first. */
+  problems: Problem[];
+  /** The causes that the title does not name, or "". */
+  blame: string;
+  repairs: Repair[];
+  alarming: boolean;
+}
+
+const REPAIRED_MAX = 64;
+const isFault = ({ nodes }: Problem): boolean => nodes !== undefined;
+const commandsOf = ({ commands }: Repair): string[] => commands.map((one) => JSON.stringify(one));
+
+/** One action can begin several faults, as a drag across links does. An episode belongs to the first action that still sustains it. */
+function keyOf({ key, cause, sustained_by }: Problem): string {
+  const action = cause && (sustained_by?.[0] ?? cause);
+  return action ? `${action.at_us} ${action.code}` : key;
+}
+
+/** Offer one repair for all the faults, and no repair twice. */
+function repairsOf(problems: readonly Problem[]): Repair[] {
+  const own = problems.filter(isFault).flatMap(({ repairs }) => repairs);
+  const commands = [
+    ...new Map(own.flatMap((one) => one.commands).map((one) => [JSON.stringify(one), one])).values(),
+  ];
+  const all = [
+    ...own.slice(0, 1).map(({ name }) => ({ name, commands: commands.slice(0, REPAIRED_MAX) })),
+    ...problems.filter((one) => !isFault(one)).flatMap(({ repairs }) => repairs),
+  ];
+  return [...new Map(all.map((one) => [commandsOf(one).sort().join(), one])).values()];
+}
+
+/** Return the rows in the order of their worst problems. */
+export function causesOf(problems: readonly Problem[]): Cause[] {
+  const groups = new Map<string, Problem[]>();
+  for (const problem of problems)
+    groups.set(keyOf(problem), [...(groups.get(keyOf(problem)) ?? []), problem]);
+  return [...groups].map(([key, group]) => {
+    const lead = group.find(isFault) ?? group[0]!;
+    const blamed = isFault(lead) ? group.find(({ sustained_by = [] }) => sustained_by.length > 1) : lead;
+    return {
+      key,
+      title: lead.title,
+      atUs: isFault(lead) ? lead.cause?.at_us : undefined,
+      problems: [lead, ...group.filter((one) => one !== lead)],
+      blame: blamed?.cause === undefined ? '' : causeText({ ...blamed, cause: blamed.cause }),
+      repairs: repairsOf(group),
+      alarming: group.some(({ alarming }) => alarming),
+    };
+  });
+}
