@@ -88,15 +88,18 @@ function nodesOf(state: Entities, { fields }: Landmark): string[] {
     .filter((node) => state.get('node', node));
 }
 
+const isRepeat = (last: Landmark | undefined, mark: Landmark): boolean =>
+  last?.tag === mark.tag &&
+  !FREQUENT.has(mark.tag) &&
+  (last.atUs === mark.atUs || rowOf(last).text === rowOf(mark).text);
+
 /** Group the events that one row stands for, newest first. */
 function groupsOf(marks: Iterable<Landmark>, limit: number): Landmark[][] {
   const [groups, frequent] = [[] as Landmark[][], new Map<string, Landmark[]>()];
   for (const mark of marks) {
     if (isOmitted(mark)) continue;
-    const last = groups.at(-1)?.at(-1);
-    const isRepeat =
-      last?.tag === mark.tag && (last.atUs === mark.atUs || rowOf(last).text === rowOf(mark).text);
-    const group = FREQUENT.has(mark.tag) ? frequent.get(mark.tag) : isRepeat ? groups.at(-1) : undefined;
+    const previous = isRepeat(groups.at(-1)?.at(-1), mark) ? groups.at(-1) : undefined;
+    const group = FREQUENT.has(mark.tag) ? frequent.get(mark.tag) : previous;
     if (group) group.push(mark);
     else if (groups.length === limit) break;
     else groups.push([mark]);
@@ -114,7 +117,7 @@ export function streamRows(
   limit: number,
 ): StreamRow[] {
   const isSame = ([one, other]: Landmark[]): boolean =>
-    other !== undefined && rowOf(one!).text === rowOf(other).text;
+    !FREQUENT.has(one!.tag) && other !== undefined && rowOf(one!).text === rowOf(other).text;
   return groupsOf(newestFirst(sources, seq), limit)
     .flatMap((group) =>
       group.length > UNFOLDED_MAX || isSame(group) ? [group] : group.map((mark) => [mark]),

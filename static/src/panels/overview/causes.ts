@@ -15,7 +15,8 @@ export interface Cause {
   alarming: boolean;
 }
 
-const REPAIRED_MAX = 64;
+/** The most commands in a batch. */
+const REPAIRED_MAX = 100;
 const isFault = ({ nodes }: Problem): boolean => nodes !== undefined;
 const commandsOf = ({ commands }: Repair): string[] => commands.map((one) => JSON.stringify(one));
 

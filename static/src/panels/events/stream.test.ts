@@ -1,0 +1,75 @@
+import { expect, it } from 'vitest';
+import type { Fields, Landmark } from '../../history/types';
+import { stateOf, storage } from '../../model/fixture';
+import { SCANNED_MAX, streamRows } from './stream';
+
+const STATE = stateOf({
+  node: { ...storage(['s1'], ['s2'], ['s3']), c4: { role: 'compute' } },
+  'task-number': { 'default/sum-0': { number: 5 } },
+});
+const UNUSED = { slot: 1, ballot: [1, 's2'], label: '', succeeded: 0, failed: 1 };
+type Event = [tag: string, fields: Fields];
+
+const marksOf = (events: Event[]): Landmark[] =>
+  events.map(([tag, fields], seq) => ({ seq, atUs: seq * 1e6, tag, fields: { ...UNUSED, ...fields } }));
+const chosen = (value: number): Event => [
+  'value-chosen',
+  { value: [['put', 'y', value]], voters: ['s1', 's2'] },
+];
+const bound = (pod: string): Event => ['pod-bound', { pod, node: 'c4' }];
+const killed = (node: string): Event => ['node-killed', { node }];
+
+function shown(events: Event[], seq = Infinity): string[] {
+  return streamRows(STATE, [marksOf(events)], seq, 5).map(
+    ({ parts, more }) => parts.map(({ text }) => text).join('') + (more ? ` +${more}` : ''),
+  );
+}
+
+it.each<[Event, string, string[]]>([
+  [['network-partitioned', { groups: [['s2', 's3'], ['s1']] }], 's1 was cut off', ['s1']],
+  [
+    ['campaign-started', { node: 's2', because: 'leader-silent' }],
+    's2 heard no heartbeat and began an election',
+    ['s2'],
+  ],
+  [
+    ['campaign-started', { node: 's2', because: 'no-leader', ballot: [1, 's2'] }],
+    's2 started an election with ballot 1.s2',
+    ['s2'],
+  ],
+  [chosen(2), 'y=2 was chosen, with 2 votes', ['s1', 's2']],
+  [bound('default/sum-0'), 'The scheduler picked c4 for pod F', ['c4']],
+  [bound('default/gone-0'), 'The scheduler picked c4 for pod gone-0', ['c4']],
+  [['job-finished', { job: 'default/sum', condition: 'Failed' }], 'Job sum failed', []],
+])('says %j in one sentence, and names its nodes', (event, sentence, nodes) => {
+  expect(shown([event])).toEqual([sentence]);
+  expect(streamRows(STATE, [marksOf([event])], 0, 5)[0]!.nodes).toEqual(nodes);
+});
+
+it('lists two writes, and folds more', () => {
+  expect(shown([chosen(1), chosen(2)])).toEqual([
+    'y=2 was chosen, with 2 votes',
+    'y=1 was chosen, with 2 votes',
+  ]);
+  expect(shown([chosen(1), chosen(2), chosen(3)])).toEqual(['y=3 was chosen, with 2 votes +2']);
+});
+
+it('keeps an action in view under load, and never folds across it', () => {
+  const load = Array.from({ length: 300 }, (_, index) => (index % 2 ? chosen(7) : bound('default/sum-0')));
+  expect(shown([...load, killed('s1'), ...load]).map((row) => row.replace(/.* \+/, '+'))).toEqual([
+    '+149',
+    '+149',
+    's1 was killed',
+    '+149',
+    '+149',
+  ]);
+});
+
+it('shows nothing after the cursor', () => {
+  expect(shown([killed('s1'), killed('s2')], 0)).toEqual(['s1 was killed']);
+});
+
+it('reads a bounded number of events', () => {
+  const flood = Array.from({ length: 10 * SCANNED_MAX }, () => chosen(1));
+  expect(shown(flood)).toEqual([`y=1 was chosen, with 2 votes +${SCANNED_MAX - 1}`]);
+});

@@ -1,0 +1,81 @@
+import { expect, it } from 'vitest';
+import { episode, reportWith, stateOf, storage } from '../../model/fixture';
+import type { Episode } from '../../model/report';
+import type { Fields } from '../../model/state';
+import { FIGURES } from '../../history/testing';
+import { causesOf } from './causes';
+import { statusOf } from './status';
+
+const action = (seq: number, code: string, at_us = seq * 1e6) => ({
+  seq,
+  at_us,
+  code,
+  command: seq,
+  message: 'episode-action-partition',
+  arguments: {},
+});
+const fault = (
+  kind: string,
+  cause: unknown,
+  name: string,
+  command: Fields,
+  details: Fields = { count: 1 },
+) => ({ kind, affected: ['c1'], details, cause, repairs: [{ name, commands: [command] }] });
+const RESTART = { type: 'restart-node', node: 'c1' };
+
+function statusWith(problem: Record<string, Fields>, episodes: Episode[]) {
+  const state = stateOf({
+    node: storage(['s1']),
+    memory: { s1: { role: 'leader', ballot: [1, 's1'], leading: true } },
+    tally: { leadership: { leader: 's1' } },
+    figures: { run: FIGURES },
+    problem,
+  });
+  return statusOf(state, reportWith(episodes), 20e6);
+}
+
+const waiting = episode('task-unschedulable', 1, {
+  number: 1,
+  severity: 'error',
+  affected: ['Job/default/big'],
+  cause: action(1, 'submit-tasks'),
+  down_since_us: null,
+});
+const down = episode('workload-down', 2, {
+  number: 2,
+  affected: ['Deployment/default/web'],
+  cause: action(2, 'scale-object'),
+  down_since_us: 2,
+});
+const kill = action(5, 'kill-node');
+const killed = { 'down/5': fault('down', kill, 'restart', RESTART) };
+
+it.each<[string, Episode[], string]>([
+  ['the latest action before an older error', [waiting], 'c1 is down'],
+  ['an outage before the latest action', [waiting, down], 'Deployment web has no serving pod'],
+  ['the worst effect of the latest action', [{ ...waiting, cause: kill }], 'Job big waits for a node'],
+])('leads with %s', (_, episodes, headline) => {
+  expect(statusWith(killed, episodes).headline).toBe(headline);
+});
+
+it('gives a fault and its effects one row, with each repair once', () => {
+  const own = { kind: 'episode', repairs: [{ name: 'restart', commands: [RESTART] }] };
+  const { problems } = statusWith({ ...killed, 2: own }, [waiting, { ...down, cause: kill }]);
+  expect(causesOf(problems).map((row) => [row.title, row.problems.length, row.repairs.length])).toEqual([
+    ['c1 is down', 2, 1],
+    ['Job big waits for a node', 1, 0],
+  ]);
+});
+
+it('repairs all the links that one drag has cut', () => {
+  const cut = (seq: number, dst: string) =>
+    fault(
+      'cut',
+      action(seq, 'cut-link', 7e6),
+      'heal',
+      { type: 'heal-link', src: 's1', dst },
+      { count: 2, src: 's1', dst },
+    );
+  const [row, ...others] = causesOf(statusWith({ a: cut(7, 's2'), b: cut(8, 's3') }, []).problems);
+  expect([row!.repairs.map(({ commands }) => commands.length), others]).toEqual([[2], []]);
+});
