@@ -34,8 +34,8 @@ external-ui-share-too-long = The programs' output does not fit in a link. To sho
 
 ## Programs that report the state of a Raft. A report says what changed, but not why.
 
-external-ui-cluster-consensus = Your Raft, as its nodes report it
-external-ui-cluster-log-continued = …and their logs
+external-ui-cluster-storage = Your Raft
+external-ui-cluster-consensus = as its nodes report it
 external-ui-cluster-client = clients
 external-ui-grid-on-disk = last report
 external-grid-commit = at { $time } s, as reported by { $node }

@@ -4,10 +4,15 @@ grid-latest = Latest
 grid-later = Later
 grid-earlier = Earlier
 grid-browse = Show earlier and routine entries
+grid-shared = same on { $count ->
+        [2] both
+        [3] all three
+        [5] all five
+       *[other] all { $count }
+    }
 grid-key-own = your latest action, or the entry being explained
 grid-known-elsewhere = committed, but this replica does not know it yet
 grid-known-nowhere = committed, but no running replica knows it yet
-grid-key-stored = commit not yet known here
 grid-key-routine = Routine entries are hidden, and their messages are grey: lease renewals and status reports.
 grid-is-unannounced = Slot { $slot } is chosen, but no running replica knows it yet
 grid-on-majority = Entry { $slot } is on a majority, but no running replica has marked it as committed

@@ -167,6 +167,7 @@ raft-ui-replicas-equal = { $replicas } equal at index { $slot }
 raft-ui-replicas-differ = replicas differ at index { $slot }
 raft-ui-chart-behind = Entries behind
 raft-ui-nothing-selected = Select a machine, an entry, a message or a pod.
+raft-ui-cluster-agreed = agree up to entry { $slot }
 raft-ui-grid-is-committed = Entry { $slot } is committed
 raft-grid-is-unannounced = Entry { $slot } is committed, but no running replica knows it yet
 raft-grid-menu-title = Entry { $slot } on { $node }

@@ -32,8 +32,8 @@ external-ui-mark-partition-healed = 恢复
 external-ui-share-file = 运行文件包含程序的输出，因此不需要程序就能打开和重放。
 external-ui-share-too-long = 程序的输出太多，无法放入链接。要在其他服务器上查看本次测试，请使用下面的运行文件。
 
-external-ui-cluster-consensus = 你的 Raft（根据节点的报告）
-external-ui-cluster-log-continued = ……以及它们的日志
+external-ui-cluster-storage = 你的 Raft
+external-ui-cluster-consensus = 根据节点的报告
 external-ui-cluster-client = 客户端
 external-ui-grid-on-disk = 最后一次报告
 external-grid-commit = { $time } 秒，由 { $node } 报告

@@ -15,6 +15,7 @@ machines. The Network button's menu does the same without gestures.
     interpolate,
     rectAround,
     type Point,
+    type Rect,
   } from '../../geometry/plane';
   import { firstNames, formatMessage, plural, ui } from '../../i18n';
   import { isTopologyFault, text } from '../../model/state';
@@ -40,8 +41,10 @@ machines. The Network button's menu does the same without gestures.
     /** The lines of the newest partition. */
     barriers: readonly (readonly [Point, Point])[];
     messages: readonly DrawnMessage[];
+    labels?: readonly (Rect & { packet: DrawnMessage })[];
     unit: number;
-    /** Where the Network button is. */
+    /** The element that takes the Network button. Without it, the button is in a `corner`. */
+    controls?: HTMLElement | undefined;
     corner: 'top' | 'bottom';
     /** Whether the canvas can show machines that this drawing does not. */
     large?: boolean;
@@ -56,7 +59,18 @@ machines. The Network button's menu does the same without gestures.
     | { kind: 'link'; link: Link }
     | { kind: 'network' };
 
-  let { places, links, barriers, messages, unit, corner, large = false, nodeAt }: Props = $props();
+  let {
+    places,
+    links,
+    barriers,
+    messages,
+    labels = [],
+    unit,
+    controls,
+    corner,
+    large = false,
+    nodeAt,
+  }: Props = $props();
   const DRAG_MIN_PX = 8;
   const TARGETS_MAX = 100;
   /** How near the pointer must be to a message and to a line. */
@@ -77,6 +91,8 @@ machines. The Network button's menu does the same without gestures.
   }>();
   let pressed: { hit: Hit; at: Point; caught: Promise<Catch> } | undefined;
 
+  /** A small card has room only for an icon. */
+  const brief = $derived(controls?.dataset.brief !== undefined);
   const mayCut = $derived(app.canAct && (allows(app, 'partition') || allows(app, 'cut-link')));
   const stroke = $derived(drag && !drag.lasso ? strokeOf(places, links, drag.from, drag.to) : undefined);
   const aimed = $derived(hover?.hit.kind === 'message' ? hover.hit.id : undefined);
@@ -157,10 +173,12 @@ machines. The Network button's menu does the same without gestures.
     if (cut && !(first && distance(first, at) < distance(cut, at) && !app.playing))
       return { kind: 'heal', command: { type: 'heal-link', src: cut.src, dst: cut.dst, both: cut.both } };
     if (first) return { kind: 'message', id: first.id, message: first.message, nearby };
+    const named = labels.find((label) => inRect(at, label))?.packet;
+    if (named) return { kind: 'message', id: named.id, message: named.message, nearby: [] };
     if (hover?.hit.kind === 'message' && app.playing && distance(hover.at, at) < AIM.px) return hover.hit;
     const partition = [...app.kind('partition').keys()].at(-1);
     const onBarrier = barriers.some((line) => distanceToSegment(at, ...line) <= reach.line);
-    if (heals && onBarrier && allows(app, 'heal-partition'))
+    if (heals && onBarrier && partition !== undefined && allows(app, 'heal-partition'))
       return { kind: 'heal', command: { type: 'heal-partition', partition } };
     const link = linkAt(places, [...links, ...faultyLinks], at, reach.line);
     return link ? { kind: 'link', link } : { kind: 'network' };
@@ -328,19 +346,27 @@ machines. The Network button's menu does the same without gestures.
   {/if}
 </div>
 {#if !app.embedded}
-  <button
-    class="network {corner}"
-    class:faulty={faults.some(({ nodes }) => nodes.length === 0)}
-    class:unobtrusive={isPicture(app) && menu === undefined}
-    aria-haspopup="menu"
-    aria-expanded={menu?.hit.kind === 'network'}
-    bind:this={button}
-    onclick={() => (menu ? close('outside') : open({ kind: 'network' }, { anchor: button }))}
-    data-off-slides
-  >
-    {#if faults.some(({ nodes }) => nodes.length === 0)}<Icon name="warning" size={16 * unit} />{/if}
-    {formatMessage('stage', 'network')}
-  </button>
+  {#key controls}<div class="network-home">
+      <button
+        class="button small network {controls ? 'quiet' : corner}"
+        class:opens={!brief}
+        aria-label={formatMessage('stage', 'network')}
+        {@attach (element) => {
+          controls?.append(element);
+          return () => element.remove();
+        }}
+        class:faulty={faults.some(({ nodes }) => nodes.length === 0)}
+        class:unobtrusive={isPicture(app) && menu === undefined}
+        aria-haspopup="menu"
+        aria-expanded={menu?.hit.kind === 'network'}
+        bind:this={button}
+        onclick={() => (menu ? close('outside') : open({ kind: 'network' }, { anchor: button }))}
+        data-off-slides
+      >
+        {#if faults.some(({ nodes }) => nodes.length === 0)}<Icon name="warning" size={14 * unit} />{/if}
+        {#if brief}<Icon name="more" size={16 * unit} />{:else}{formatMessage('stage', 'network')}{/if}
+      </button>
+    </div>{/key}
 {/if}
 {#if menu}
   {@const { hit, caught, position } = menu}
@@ -418,8 +444,7 @@ machines. The Network button's menu does the same without gestures.
   }
   .cut,
   .ring,
-  .hint,
-  .network {
+  .hint {
     position: absolute;
     display: flex;
     align-items: center;
@@ -476,19 +501,13 @@ machines. The Network button's menu does the same without gestures.
     color: var(--on-bad);
     font-weight: 600;
   }
-  .network {
-    z-index: 1;
-    min-height: 1.9em;
-    padding: 0 0.5em;
-    border: 1px solid var(--line-strong);
-    border-radius: var(--r-2);
-    background: var(--surface);
-    color: var(--ink-2);
+  .network-home {
+    display: contents;
   }
-  .network::after {
-    content: '';
+  .top,
+  .bottom {
     position: absolute;
-    inset: min(0px, (100% - var(--hit)) / 2) 0;
+    z-index: 1;
   }
   .network.faulty {
     border-color: var(--bad);

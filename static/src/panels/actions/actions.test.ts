@@ -70,7 +70,7 @@ it.each([
 );
 
 describe('messages', () => {
-  const ports = { client: () => ({ x: 0, y: 0 }), kubernetes: { x: 0, y: 0 } };
+  const ports = { client: () => ({ x: 0, y: 0 }), kubernetes: () => ({ x: 0, y: 0 }) };
   const accept = (dst: string, more = {}) => ({
     kind: 'accept',
     src: 's1',

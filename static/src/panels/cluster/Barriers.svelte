@@ -1,6 +1,6 @@
 <!--
 @component
-Network faults between the replicas, inside an SVG: partition lines, cut links, and the links that still work.
+Network faults on the canvas and on phones, inside an SVG: partition lines, cut links, and the links that still work.
 -->
 <script lang="ts">
   import type { Links, Segment } from './ring';
@@ -8,12 +8,9 @@ Network faults between the replicas, inside an SVG: partition lines, cut links, 
   interface Props {
     barriers: readonly Segment[];
     links: Links;
-    /** Shaded bands that join the machines on the smaller sides of a partition. */
-    bands?: readonly Segment[];
-    bandWidth?: number;
   }
 
-  let { barriers, links, bands = [], bandWidth = 0 }: Props = $props();
+  let { barriers, links }: Props = $props();
 </script>
 
 {#snippet lines(segments: readonly Segment[], kind: string)}
@@ -22,7 +19,6 @@ Network faults between the replicas, inside an SVG: partition lines, cut links, 
   {/each}
 {/snippet}
 
-<g stroke-width={bandWidth}>{@render lines(bands, 'band')}</g>
 {@render lines(links.open, 'open')}
 {@render lines(links.cuts, 'cut')}
 {#if barriers.length > 0}
@@ -33,10 +29,6 @@ Network faults between the replicas, inside an SVG: partition lines, cut links, 
   .open {
     stroke: var(--ink-2);
     stroke-width: 3;
-  }
-  .band {
-    stroke: var(--bad-soft);
-    stroke-linecap: round;
   }
   .cut {
     stroke: var(--bad);

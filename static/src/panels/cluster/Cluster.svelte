@@ -350,7 +350,7 @@ the list.
   }
   .history > :global(.log) {
     flex: none;
-    height: min(58%, 4.9em + 1.86em * var(--replicas));
+    height: min(68%, 4.9em + min(1.86em * var(--replicas), 6em + 0.7em * var(--replicas)));
   }
   .column > :global(.activity) {
     flex: 1;

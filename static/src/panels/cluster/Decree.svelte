@@ -10,13 +10,16 @@ The consensus layer of a single-decree run: proposers, acceptors and learners in
   import { canReach } from '../../model/state';
   import { Throttle } from '../../model/throttle.svelte';
   import { useApp } from '../../page/app.svelte';
+  import CardHeader from '../../widgets/CardHeader.svelte';
   import { colourOf, messageText, participantsOf } from './decree';
   import Key from './Key.svelte';
+  import { wiresOf } from './network';
   import NodeButton from './NodeButton.svelte';
   import { outlineLabels, outlineOf } from './outlines';
   import Outlines from './Outlines.svelte';
   import { LINE_HEIGHT, rowLayout, type RowNode } from './rows';
   import Traffic from './Traffic.svelte';
+  import Wires from './Wires.svelte';
 
   interface Props {
     unit: number;
@@ -27,6 +30,8 @@ The consensus layer of a single-decree run: proposers, acceptors and learners in
   const throttle = new Throttle(app, 100);
   let width = $state(0);
   let height = $state(0);
+  let controls = $state<HTMLElement>();
+  let headerHeight = $state(0);
 
   const participants = $derived.by(() => {
     for (const kind of ['node', 'memory', 'vote']) app.kind(kind);
@@ -44,6 +49,7 @@ The consensus layer of a single-decree run: proposers, acceptors and learners in
     const others = [...nodesInRole(state, 'acceptor'), ...nodesInRole(state, 'learner').filter(isCut)];
     return proposers.flatMap((proposer) => others.map((other) => [proposer, other] as const));
   });
+  const wires = $derived(wiresOf(pairs, (src, dst) => canReach(app.timeline.state, src, dst), { cutOff: [] }, nodesInRole(app.timeline.state, 'proposer')));
 
   const discOf = ({ x, y, radius }: RowNode): Rect => ({ x: x - radius, y: y - radius, w: 2 * radius, h: 2 * radius });
   const space = $derived({ width, height: rows.height, fontPx: rows.fontPx, obstacles: [...rows.titles, ...[...rows.nodes.values()].flatMap((node) => [discOf(node), node.text])] });
@@ -62,11 +68,14 @@ The consensus layer of a single-decree run: proposers, acceptors and learners in
 </script>
 
 <section class="layer decree" aria-labelledby="cluster-consensus">
-  <h2 id="cluster-consensus" class:sr={app.look !== null}>{ui('cluster-consensus', { protocol: ui('protocol-singledecree') })}</h2>
+  <div class:sr={app.look !== null} bind:clientHeight={headerHeight}>
+    <CardHeader id="cluster-consensus" title={ui('cluster-storage')} note={ui('cluster-consensus', { protocol: ui('protocol-singledecree') })}><span bind:this={controls}></span></CardHeader>
+  </div>
   <div class="drawing" bind:clientWidth={width} bind:clientHeight={height} style:min-height="{minHeight}px" style:font-size="{rows.fontPx}px" style:line-height={LINE_HEIGHT}>
     {#if height > 0}
+      <Wires places={rows.nodes} wires={wires.map((wire) => (wire.kind === 'open' && wires.every(({ kind }) => kind === 'open') ? { ...wire, kind: 'quiet' } : wire))} radius={26 * unit} />
       <Outlines {outlines} />
-      <Traffic ring={{ places: rows.nodes, barriers: [] }} ports={{ client: () => ({ x: 0, y: 0 }), kubernetes: { x: width, y: 0 } }} {pairs} corner="top" {unit} {throttle}
+      <Traffic ring={{ places: rows.nodes, barriers: [] }} ports={{ client: () => ({ x: 0, y: 0 }), kubernetes: () => ({ x: width, y: 0 }) }} controls={app.look === null && headerHeight > 0 ? controls : undefined} {pairs} corner="top" {unit} {throttle}
         space={{ ...space, obstacles: [...space.obstacles, ...placedLabels, ...halos] }} inset={Math.max(...[...rows.nodes.values()].map(({ radius }) => radius)) + 10 * unit}
         describe={(message) => messageText(app.timeline.state, message)} />
       {#each rows.titles as title (title.role)}<h3 style={box(title)}>{ui(`decree-${title.role}s`)}</h3>{/each}
@@ -101,6 +110,7 @@ The consensus layer of a single-decree run: proposers, acceptors and learners in
   .down .filled { background: color-mix(in srgb, var(--value) 22%, var(--surface)); color: var(--ink-2); }
   .mark { position: absolute; left: 50%; bottom: -.55em; translate: -50%; padding: 0 .3em; border-radius: var(--r-1); background: var(--surface); color: var(--bad); font-weight: 600; white-space: nowrap; pointer-events: none; }
   p { display: flex; flex-direction: column; color: var(--ink-2); text-align: center; overflow: hidden; overflow-wrap: anywhere; word-break: keep-all; pointer-events: none; }
+  p > span > span { background: var(--surface); }
   p > :first-child { color: var(--ink); }
   .down p > span { color: var(--ink-3); }
   .left, .right { justify-content: center; }

@@ -16,7 +16,7 @@ The key to every shape and colour of the replicas, their messages and the log.
 
   let { ballots }: Props = $props();
   const CELLS = ['committed', 'stored', 'lost', 'learned', 'snapshot', 'hole'];
-  const SHAPES = ['marker', 'violated', 'leader', 'stale', 'timer', 'cut', 'side', 'link'];
+  const SHAPES = ['marker', 'violated', 'leader', 'stale', 'timer', 'link', 'cut', 'side'];
   const app = useApp();
   const families = $derived((app.kind('node'), familiesOf(app.timeline.state)));
 </script>
@@ -75,6 +75,7 @@ The key to every shape and colour of the replicas, their messages and the log.
     border: 1px solid var(--ink-2);
   }
   .committed {
+    border-color: transparent;
     background: var(--surface-3);
   }
   .snapshot {
@@ -84,7 +85,7 @@ The key to every shape and colour of the replicas, their messages and the log.
     border: 1.5px dotted var(--line-strong);
   }
   .marker {
-    background: linear-gradient(var(--ink) 0 0) center / 3px 100% no-repeat;
+    background: linear-gradient(var(--ink) 0 0) center / 2px 100% no-repeat;
   }
   .violated {
     border: 2px solid var(--bad);
@@ -99,8 +100,7 @@ The key to every shape and colour of the replicas, their messages and the log.
     background: var(--accent);
   }
   .stale {
-    border: 2px dashed var(--accent-ink);
-    background: var(--accent-soft);
+    border: 3px dashed var(--accent);
   }
   .timer {
     border: 2px solid var(--ink-2);
@@ -112,9 +112,10 @@ The key to every shape and colour of the replicas, their messages and the log.
     border-top: 2px dashed var(--bad);
   }
   .side {
+    border: 1px dashed var(--bad);
     background: var(--bad-soft);
   }
   .link {
-    border-top: 2px solid var(--line-strong);
+    border-top: 1px solid var(--link);
   }
 </style>

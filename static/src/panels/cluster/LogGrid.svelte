@@ -8,14 +8,17 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
   import RuleCard from '../../follow/RuleCard.svelte';
   import { ballotText, formatMessage, ui } from '../../i18n';
   import { isAbout } from '../../model/entry_label';
+  import { replicaMarksOf } from '../../model/health';
   import { commitOf, type Copy } from '../../model/replicated_log';
   import { isManual } from '../../model/state';
-  import { ballotName, termColour } from '../../model/terms';
+  import { termColour } from '../../model/terms';
   import { Throttle } from '../../model/throttle.svelte';
   import { useApp } from '../../page/app.svelte';
+  import CardHeader from '../../widgets/CardHeader.svelte';
   import ContextMenu from '../../widgets/ContextMenu.svelte';
   import Popover from '../../widgets/Popover.svelte';
   import InputDetails from '../program/InputDetails.svelte';
+  import { labelWidth } from './labels';
   import Legend from './Legend.svelte';
   import { followedPod, isAsking } from './lesson.svelte';
   import { extentOf, isNoOp, isUnnamed, logGrid, nextCell, receivedSnapshots } from './log_grid';
@@ -29,7 +32,7 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
     /** The scale of text and shapes. */
     unit: number;
     violations: Violations;
-    /** Whether the heading continues that of the replicas beside it. */
+    /** Unused. */
     continues?: boolean;
     /** Leave room for a task's name and a term on one line. */
     wideCells?: boolean;
@@ -37,11 +40,15 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
     small?: boolean;
   }
 
-  let { unit, violations, continues, wideCells = false, small = false }: Props = $props();
+  let { unit, violations, wideCells = false, small = false }: Props = $props();
   const id = $props.id();
   /** Widths and heights at a scale of 1. */
-  const [CELL, CELL_MIN, LETTER, NOTE, HEADER, ROW_MIN, TWO_LINES] = [57, 32, 12, 78, 22, 17, 37];
+  const [CELL, CELL_MIN, LETTER, NOTE, HEADER, ROW_MIN, TWO_LINES] = [57, 32, 12, 78, 22, 15, 37];
   const COLUMNS_MAX = 16;
+  /** Explore shows this many of the entries that all replicas share. */
+  const SHARED_SHOWN = 3;
+  /** A lesson or a talk gives no column to the shared prefix if it has fewer than this. */
+  const FOLD_COLUMNS_MIN = 6;
   /** In Explore, and beyond the scale of presenter mode, the grid grows more slowly than the stage, and gains columns instead. */
   const [UNIT_MAX, GROWTH] = [18 / 14, 0.8];
 
@@ -50,6 +57,7 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
   const run = $derived(app.meta?.run);
   let width = $state(0);
   let height = $state(0);
+  let headerHeight = $state(0);
   /** The last slot in view, while the reader pages through the log. */
   let until = $derived<number | undefined>(void [run, following.stepping]);
   let menu = $state.raw<{ node: string; slot: number; anchor: Element }>();
@@ -58,6 +66,9 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
 
   const showsRule = $derived(following.stepping && !small);
   const inLesson = $derived(app.look !== null);
+  const explores = $derived(app.view === 'dash' && !inLesson);
+  /** A small stage hides the header, and with it the buttons that page through the log. */
+  const hasHeader = $derived(headerHeight > 0 && !small);
   const scale = $derived(
     inLesson ? unit : Math.min(unit, Math.max(app.view === 'dash' ? 1 : UNIT_MAX, GROWTH * unit)),
   );
@@ -95,6 +106,9 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
     const grid = logGrid(state, {
       columns: count,
       until,
+      // The text of a lesson or a talk may refer to any entry that fits.
+      keepShared:
+        manual || plain ? undefined : explores ? SHARED_SHOWN : count >= FOLD_COLUMNS_MIN ? count : undefined,
       slot: slot || menu?.slot || followedSlot,
       pod,
       snapshots,
@@ -107,6 +121,7 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
       progress,
       loss: lossOf(state, grid, violations.claims),
       leader: leaderNameOf(state),
+      cutOff: grid.log.nodes.filter((node) => replicaMarksOf(state)(node) === 'cut'),
     };
   });
   const rowHeight = $derived(Math.min(rowMax, (height - HEADER * scale) / Math.max(1, scene.rows.length)));
@@ -129,6 +144,17 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
   });
   const isMarked = (column: number): boolean => column === slot || column === scene.podSlot;
   const tall = $derived(rowHeight >= TWO_LINES * scale);
+  const scrolls = $derived(following.stepping || small || explores);
+  /** Return the first of these texts that fits in a cell beside `label`, or "". */
+  function fitting(texts: readonly string[], label: string): string {
+    const [cell, fontPx] = [(width / scale - NAME - noteWidth) / count, explores && !tall ? 12 : 14];
+    const widthOf = (text: string): number => labelWidth(text, fontPx) - 1.3 * fontPx;
+    return (
+      texts.find(
+        (text) => (tall ? 0.85 * widthOf(text) + 4 : 0.8 * widthOf(text) + widthOf(label) + 10) <= cell,
+      ) ?? ''
+    );
+  }
   const tabStop = $derived(nextCell(scene.rows, focused));
   const facts = $derived.by(() => {
     const column = scene.columns.findIndex((one) => one.slot === menu?.slot);
@@ -150,7 +176,8 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
   function itemsOf(subject: { kind: 'slot'; slot: number; node: string }, hasEntry: boolean) {
     const follow = { label: formatMessage('grid', 'follow'), run: () => following.start(app, subject) };
     const browse = { label: formatMessage('grid', 'browse'), run: () => (until = subject.slot) };
-    const canBrowse = until === undefined && !inLesson && scene.log.slots.size > scene.columns.length;
+    const canBrowse =
+      until === undefined && !inLesson && hasHeader && scene.log.slots.size > scene.columns.length;
     return [...(hasEntry ? [follow] : []), ...(canBrowse ? [browse] : [])];
   }
 
@@ -161,7 +188,7 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
     if (!/^(Arrow|Home|End)/.test(event.key) || event.shiftKey || event.altKey) return;
     event.preventDefault();
     const [row, column] = nextCell(scene.rows, from, event.key) ?? from;
-    event.currentTarget.closest('tbody')?.rows[row]?.cells[column + 1]?.querySelector('button')?.focus();
+    event.currentTarget.closest('tbody')?.rows[row]?.querySelectorAll<HTMLElement>('.entry')[column]?.focus();
   }
 
   // With many replicas the rows scroll, so show the one that acts in the followed step.
@@ -178,18 +205,59 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
   <button class="button small" {disabled} onclick={() => (until = to)}>{formatMessage('grid', name)}</button>
 {/snippet}
 
+{#snippet shared()}
+  <button
+    class="shared"
+    disabled={!hasHeader}
+    title={formatMessage('grid', 'browse')}
+    onclick={() => (until = scene.fold?.until)}
+  >
+    {formatMessage('grid', 'shared', { count: scene.rows.length })}
+  </button>
+{/snippet}
+
+{#snippet summary(brief: boolean)}
+  <div class="summary" class:brief>
+    {#if scene.loss}
+      <p class="loss" data-loss title={scene.loss}>{brief ? scene.loss.split(/: |：/)[0] : scene.loss}</p>
+    {:else if scene.progress}
+      {@const { text, outage, ...votes } = scene.progress}
+      <p class:outage data-progress title={text}>
+        {text}
+        {#if !brief}<Pips {...votes} />{/if}
+      </p>
+    {/if}
+  </div>
+{/snippet}
+
 <section
   class="layer log"
   class:with-rule={showsRule}
   style:--rows-min="{1.6 * (scene.rows.length + 1)}em"
   aria-labelledby={id}
 >
-  <h2 {id} class:sr={small}>
-    {ui(plain ? 'cluster-log-plain' : continues ? 'cluster-log-continued' : 'cluster-log')}
-  </h2>
+  <div class="header" class:sr={small} bind:clientHeight={headerHeight}>
+    <CardHeader {id} title={ui(plain ? 'cluster-log-plain' : 'cluster-log')}>
+      {#if until !== undefined}
+        {@const slots = [...scene.log.slots.keys()]}
+        {@const end = slots.indexOf(scene.columns.at(-1)?.slot ?? 0)}
+        {@render turn('earlier', slots[Math.max(0, end - count)], end < count)}
+        {@render turn('later', slots[end + count] ?? slots.at(-1), end === slots.length - 1)}
+        {@render turn('latest')}
+      {:else if !plain && !small}
+        {#if explores && hasHeader}{@render summary(true)}{/if}
+        <Popover label={ui('cluster-key')} placement="bottom-end">
+          {#snippet trigger()}<span class="button small quiet" data-off-slides>
+              {ui('cluster-key')}
+            </span>{/snippet}
+          <Legend ballots={scene.ballots} />
+        </Popover>
+      {/if}
+    </CardHeader>
+  </div>
   <div
     class="drawing"
-    class:squeezed={(following.stepping || small) && rowHeight < ROW_MIN * scale}
+    class:squeezed={scrolls && rowHeight < ROW_MIN * scale}
     style:max-height="{HEADER * scale + rowMax * scene.rows.length}px"
     bind:clientWidth={width}
     bind:clientHeight={height}
@@ -200,8 +268,14 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
         marked: isMarked(column.slot),
         violated: violations.slots.includes(column.slot),
       }))}
-      rows={scene.rows.map((row) => ({ ...row, leader: row.node === scene.leader }))}
-      rowHeight={Math.max(rowHeight, following.stepping || small ? ROW_MIN * scale : 0)}
+      rows={scene.rows.map((row) => ({
+        ...row,
+        leader: row.node === scene.leader,
+        apart: scene.cutOff.includes(row.node),
+      }))}
+      rowHeight={Math.max(rowHeight, scrolls ? ROW_MIN * scale : 0)}
+      fold={scene.fold && { span: scene.fold.span, range: `1–${scene.fold.until}`, content: shared }}
+      minor={explores && !tall}
       {count}
       {tall}
       {scale}
@@ -220,10 +294,17 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
           !small &&
           !plain &&
           (tall || inLesson || manual || scene.ballots.length > 1) &&
-          (startsBallot || manual || isMarked(column.slot) || violations.slots.includes(column.slot))
-            ? tall && count <= roomFor(CELL)
-              ? ui('stat-ballot', { ballot: ballotText(ballot) })
-              : ballotText(ballot)
+          ((startsBallot && (index > 0 || tall || !explores)) ||
+            manual ||
+            isMarked(column.slot) ||
+            violations.slots.includes(column.slot))
+            ? manual
+              ? (tall && fitting([ui('stat-ballot', { ballot: ballotText(ballot) })], label)) ||
+                ballotText(ballot)
+              : fitting(
+                  [...(tall ? [ui('stat-ballot', { ballot: ballotText(ballot) })] : []), ballotText(ballot)],
+                  label,
+                )
             : ''}
         <button
           class="entry {state}"
@@ -246,41 +327,12 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
       {/snippet}
     </LogTable>
   </div>
-  {#if until !== undefined}
-    {@const slots = [...scene.log.slots.keys()]}
-    {@const end = slots.indexOf(scene.columns.at(-1)?.slot ?? 0)}
-    <div class="key">
-      {@render turn('earlier', slots[end - count], end < count)}
-      {@render turn('later', slots[end + count] ?? slots.at(-1), end === slots.length - 1)}
-      {@render turn('latest')}
-    </div>
-  {:else if showsRule && app.isTest}
+  {#if showsRule && app.isTest}
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
     <div class="input" tabindex="0"><InputDetails node={following.step?.nodes[0] ?? ''} /></div>
-  {:else if showsRule}<RuleCard />{:else if !plain && !small}
-    <div class="summary">
-      {#if scene.loss}<p class="loss" data-loss title={scene.loss}>{scene.loss}</p>
-      {:else if scene.progress}
-        {@const { text, outage, ...votes } = scene.progress}
-        <p class:outage data-progress title={text}>{text} <Pips {...votes} /></p>
-      {/if}
-    </div>
-    <div class="key">
-      <ul>
-        {#each scene.ballots.slice(count < 5 ? -2 : -4) as ballot (ballotText(ballot))}
-          <li>
-            <i style:--term="var(--{termColour(ballot)})"></i>{ballotName(ballot)}
-          </li>
-        {/each}
-        <li><i class="stored"></i>{formatMessage('grid', 'key-stored')}</li>
-        {#if scene.foldsRoutine && count > 5}<li>{ui('grid-routine-hidden')}</li>{/if}
-      </ul>
-      <Popover label={ui('cluster-key')} placement="top">
-        {#snippet trigger()}<u>{ui('cluster-key')}</u>{/snippet}
-        <Legend ballots={scene.ballots} />
-      </Popover>
-    </div>
-  {/if}
+  {:else if showsRule}<RuleCard />{:else if !plain && !small && !(explores && hasHeader)}{@render summary(
+      false,
+    )}{/if}
   {#if menu && facts}
     {@const subject = { kind: 'slot', slot: menu.slot, node: menu.node } as const}
     {#key menu}
@@ -339,39 +391,30 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
     color: var(--bad);
     font-weight: 600;
   }
-  .key {
-    position: relative;
-    display: flex;
-    align-items: center;
-    justify-content: space-between;
-    gap: 1em;
-    height: 2em;
+  .header:has(.brief) :global(.text) {
+    flex: none;
+  }
+  .brief {
+    flex: 1;
+    min-width: 0;
+    padding: 0.2em 0 0 0.35em;
     color: var(--ink-3);
-    white-space: nowrap;
+    font-size: max(12px, 0.857em);
+    line-height: 1.1;
   }
-  ul {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 0 0.9em;
-    height: 2em;
-    overflow: clip;
+  .shared {
+    position: absolute;
+    inset: 1px 2px;
+    padding: 0 0.4em;
+    border-radius: var(--r-1);
+    background: var(--surface-2);
+    color: var(--ink-3);
+    line-height: 1.3;
+    opacity: 1;
+    white-space: normal;
   }
-  li {
-    display: flex;
-    align-items: center;
-    gap: 0.35em;
-    height: 2em;
-  }
-  li i {
-    width: 0.9em;
-    height: 0.9em;
-    border-radius: 3px;
-    background: var(--term);
-  }
-  li .stored {
-    border: 1.5px dashed var(--ink-3);
-  }
-  u {
-    text-underline-offset: 3px;
+  .shared:hover:enabled {
+    background: var(--surface-3);
+    color: var(--ink);
   }
 </style>

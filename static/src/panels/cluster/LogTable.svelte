@@ -22,6 +22,8 @@ The drawing of the log grid: one row per replica and one column per slot. The ca
     node: string;
     down: boolean;
     leader: boolean;
+    /** It is cut off from a quorum. */
+    apart?: boolean;
     cells: readonly { state: string }[];
     /** The number of columns before the commit marker. */
     committed: number | undefined;
@@ -44,7 +46,11 @@ The drawing of the log grid: one row per replica and one column per slot. The ca
     /** An entry has two lines. */
     tall: boolean;
     entry: Snippet<[row: number, column: number]>;
+    /** The shared prefix, as one cell before the columns. */
+    fold?: { span: number; range: string; content: Snippet } | undefined;
     scale?: number;
+    /** Use the size of secondary text. */
+    minor?: boolean;
     /** Without it, the table fills its positioned parent's width. */
     cellWidth?: number;
     noteWidth?: number;
@@ -63,7 +69,9 @@ The drawing of the log grid: one row per replica and one column per slot. The ca
     rowHeight,
     tall,
     entry,
+    fold,
     scale = 1,
+    minor = false,
     cellWidth,
     noteWidth = 0,
     unused = [],
@@ -72,6 +80,7 @@ The drawing of the log grid: one row per replica and one column per slot. The ca
     field,
     labelledBy,
   }: Props = $props();
+  const free = $derived(count - (fold?.span ?? 0));
   const width = $derived(
     cellWidth && [...before, ...after].reduce((sum, one) => sum + one.width, NAME + count * cellWidth),
   );
@@ -81,7 +90,7 @@ The drawing of the log grid: one row per replica and one column per slot. The ca
   class:tall
   class:sized={width}
   style:width={width && `${width}px`}
-  style:font-size="{14 * scale}px"
+  style:font-size="{(minor ? 12 : 14) * scale}px"
   style:--row="{rowHeight}px"
   aria-labelledby={labelledBy}
 >
@@ -95,19 +104,25 @@ The drawing of the log grid: one row per replica and one column per slot. The ca
     <tr>
       <td></td>
       {#each before as { name, label } (name)}<th scope="col">{label}</th>{/each}
+      {#if fold}<td class="range" colspan={fold.span}>{fold.range}</td>{/if}
       {#each columns as { slot, label, afterGap, marked, violated }, index (index)}
         <th scope="col" class:gap={afterGap} class:marked class:violated>{label ?? slot}</th>
       {/each}
       {#each unused as number (number)}<th scope="col">{number}</th>{/each}
-      <td colspan={count - columns.length - unused.length + 1}></td>
+      <td colspan={free - columns.length - unused.length + 1}></td>
       {#each after as { name, label } (name)}<th scope="col">{label}</th>{/each}
     </tr>
   </thead>
   <tbody>
-    {#each rows as { node, down, leader, cells, committed, note, cutFromPrevious }, row (node)}
+    {#each rows as { node, down, leader, apart, cells, committed, note, cutFromPrevious }, row (node)}
       <tr class:down class:cut={cutFromPrevious} data-log={node}>
-        <th scope="row" class:leader class:marker={committed === 0} title={node}>{node}</th>
+        <th scope="row" class:leader class:apart class:marker={committed === 0 && !fold} title={node}>
+          {node}
+        </th>
         {#each before as one (one.name)}<td>{@render field?.(node, one)}</td>{/each}
+        {#if fold && row === 0}
+          <td class="fold" colspan={fold.span} rowspan={rows.length} data-fold>{@render fold.content()}</td>
+        {/if}
         {#each cells as { state }, index (index)}
           {@const column = columns[index]!}
           <td
@@ -122,8 +137,8 @@ The drawing of the log grid: one row per replica and one column per slot. The ca
         {#each unused as number (number)}<td><div class="entry unused"></div></td>{/each}
         <td
           class="note"
-          class:roomy={noteWidth === 0 && cells.length < count}
-          colspan={count - cells.length - unused.length + 1}
+          class:roomy={noteWidth === 0 && cells.length < free}
+          colspan={free - cells.length - unused.length + 1}
           title={note}
         >
           {note}
@@ -160,7 +175,9 @@ The drawing of the log grid: one row per replica and one column per slot. The ca
     padding: 0;
     line-height: 1.15;
   }
-  thead th {
+  thead th,
+  .range {
+    text-align: center;
     height: 1.55em;
     color: var(--ink-3);
     font-weight: 400;
@@ -187,6 +204,7 @@ The drawing of the log grid: one row per replica and one column per slot. The ca
   .leader {
     color: var(--accent-ink);
   }
+  .apart,
   .down th {
     color: var(--bad);
   }
@@ -194,31 +212,31 @@ The drawing of the log grid: one row per replica and one column per slot. The ca
     height: var(--row);
   }
   .cut > * {
-    background: repeating-linear-gradient(to right, var(--bad) 0 7px, transparent 0 12px) top / 100% 2px
+    background: repeating-linear-gradient(to right, var(--bad) 0 5px, transparent 0 9px) top / 100% 1px
       no-repeat;
   }
   .marker::after {
     content: '';
     position: absolute;
-    inset: 4% -0.11em 4% auto;
+    inset: 15% -1px 15% auto;
     z-index: 1;
-    width: 0.22em;
-    background: var(--ink);
+    width: 2px;
+    background: var(--line-strong);
   }
   th.marker::after {
     right: 0;
   }
   td > :global(.entry) {
     position: absolute;
-    inset: 1px;
+    inset: 1px 2px;
     padding: 0;
-    line-height: 1.1;
+    line-height: 1.15;
     display: flex;
     flex-direction: row-reverse;
     align-items: center;
     justify-content: center;
     gap: 0 2px;
-    border: 1.5px solid var(--term);
+    border: 1px solid var(--term);
     border-radius: var(--r-1);
     background: var(--surface);
     color: var(--term);
@@ -232,8 +250,8 @@ The drawing of the log grid: one row per replica and one column per slot. The ca
   }
   td :global(b) {
     max-width: 100%;
-    font-weight: 600;
-    letter-spacing: -0.03em;
+    font-weight: 550;
+    letter-spacing: -0.02em;
     overflow: hidden;
     text-overflow: ellipsis;
   }
@@ -243,7 +261,7 @@ The drawing of the log grid: one row per replica and one column per slot. The ca
   }
   td :global(small) {
     flex: none;
-    font-size: 0.75em;
+    font-size: max(0.75em, min(1em, 11px));
   }
   .tall td :global(small) {
     max-width: 100%;
@@ -253,7 +271,7 @@ The drawing of the log grid: one row per replica and one column per slot. The ca
     text-overflow: ellipsis;
   }
   td > :global(.committed) {
-    border: 1px solid color-mix(in srgb, var(--term) 55%, var(--surface));
+    border-color: transparent;
     background: color-mix(in srgb, var(--term) 13%, var(--surface));
   }
   tr:not(.down) td > :global(.committed:is(.own, .slot, .violated):not(.dimmed)) {
@@ -309,9 +327,9 @@ The drawing of the log grid: one row per replica and one column per slot. The ca
     outline: 2px solid var(--bad);
   }
   .note {
-    padding-left: 0.3em;
-    letter-spacing: -0.03em;
-    color: var(--ink-2);
+    padding-left: 0.5em;
+    letter-spacing: -0.02em;
+    color: var(--ink-3);
     overflow: hidden;
     text-overflow: ellipsis;
   }

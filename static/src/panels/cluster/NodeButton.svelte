@@ -80,10 +80,14 @@ a fault that its drawing does not show, such as a slow disk.
     border-radius: 50%;
     pointer-events: auto;
   }
-  .node[aria-pressed='true'],
-  .hovered {
+  .node[aria-pressed='true'] {
     outline: 2px solid var(--ink);
     outline-offset: 2px;
+  }
+  .node.hovered {
+    outline: 0.22em solid var(--highlight);
+    outline-offset: 0.15em;
+    box-shadow: 0 0 0 0.8em color-mix(in srgb, var(--highlight) 25%, transparent);
   }
   .node:focus-visible {
     outline: 3px solid var(--accent-ink);

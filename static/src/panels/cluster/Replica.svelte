@@ -22,6 +22,9 @@ A storage node on the stage or on a phone: its term or ballot, its election time
     highlighted?: boolean;
     violated?: boolean;
     small?: boolean;
+    /** The text beside the disc, if it is not the replica's label. */
+    role?: string | undefined;
+    above?: boolean;
     /** Wraps the disc in a button. */
     control: Snippet<[disc: Snippet]>;
   }
@@ -35,11 +38,14 @@ A storage node on the stage or on a phone: its term or ballot, its election time
     highlighted = false,
     violated = false,
     small = false,
+    role,
+    above = false,
     control,
   }: Props = $props();
   const { node, state, label, ballot, ballotLabel, ballotNumber, tally } = $derived(replica);
   const detailed = $derived(count <= DETAILED_MAX && !small);
   const ballotFits = $derived(detailed && fitsDisc(ballotLabel, count));
+  const text = $derived(role ?? (count <= 5 || label !== termName('follower') ? label : ''));
 </script>
 
 {#snippet disc()}
@@ -68,16 +74,13 @@ A storage node on the stage or on a phone: its term or ballot, its election time
     </svg>
   {/if}
   {@render control(disc)}
-  {#if detailed && (count <= 5 || label !== termName('follower'))}<span class="role">
-      {label}{#if tally}<Pips {...tally} />{/if}
+  {#if detailed && (text || tally)}<span class="role" class:above>
+      {text}{#if tally}<Pips {...tally} />{/if}
     </span>{/if}
 </div>
 
 <style>
-  .apart .disc {
-    box-shadow: 0 0 0 calc(0.4 * var(--radius)) var(--bad-soft);
-  }
-  .disc.highlighted {
+  .replica .disc.highlighted {
     box-shadow:
       0 0 0 0.15em var(--surface),
       0 0 0 0.4em var(--highlight);
@@ -96,32 +99,31 @@ A storage node on the stage or on a phone: its term or ballot, its election time
     align-content: center;
     width: calc(2 * var(--radius));
     height: calc(2 * var(--radius));
-    border: 2.5px solid var(--term, var(--line-strong));
+    border: 1.5px solid var(--term, var(--line-strong));
     border-radius: 50%;
-    background: var(--node);
+    background: color-mix(in srgb, var(--term, var(--node)) 11%, var(--surface));
     line-height: 1.1;
     text-align: center;
     white-space: nowrap;
   }
   .replica:not(.compact) .disc:has(small) {
-    padding-bottom: 0.4em;
+    padding-bottom: 0.2em;
   }
   .disc > * {
     overflow: hidden;
     text-overflow: ellipsis;
   }
   .disc b {
-    font-size: 1.2em;
+    font-size: 1.15em;
   }
   .disc small {
     margin-inline: -4px;
     color: var(--term);
-    font-size: 1em;
+    font-size: var(--minor, 1em);
     font-weight: 500;
     letter-spacing: -0.04em;
   }
   .compact .disc {
-    border-width: 2px;
     line-height: 1;
   }
   .compact .disc b:not(:only-child) {
@@ -145,8 +147,8 @@ A storage node on the stage or on a phone: its term or ballot, its election time
   }
   .countdown circle {
     fill: none;
-    stroke: var(--ink-2);
-    stroke-width: 3;
+    stroke: var(--link);
+    stroke-width: 2.2;
   }
   .role {
     position: relative;
@@ -154,8 +156,9 @@ A storage node on the stage or on a phone: its term or ballot, its election time
     justify-items: center;
     gap: 0.15em;
     width: max-content;
-    max-width: 7.8em;
-    margin-top: 0.6em;
+    max-width: 9em;
+    margin-top: calc(0.3 * var(--radius));
+    font-size: var(--minor, 1em);
     padding: 0 0.2em;
     border-radius: var(--r-1);
     background: var(--surface);
@@ -164,7 +167,18 @@ A storage node on the stage or on a phone: its term or ballot, its election time
     text-align: center;
     pointer-events: none;
   }
+  .above {
+    position: absolute;
+    bottom: calc(2.3 * var(--radius));
+    left: 0;
+    translate: -50%;
+  }
+  .apart .role {
+    background: none;
+  }
   .leader .disc {
+    border-color: var(--accent);
+    box-shadow: 0 0 0 calc(0.2 * var(--radius)) color-mix(in srgb, var(--accent) 28%, var(--surface));
     background: var(--accent);
     color: var(--on-accent);
   }
@@ -173,11 +187,10 @@ A storage node on the stage or on a phone: its term or ballot, its election time
   }
   .leader .role {
     color: var(--accent-ink);
-    font-weight: 700;
+    font-weight: 600;
   }
   .stale .disc {
-    border-style: dashed;
-    background: var(--accent-soft);
+    border: 3px dashed var(--accent);
   }
   .candidate .role {
     color: var(--term, var(--ink));

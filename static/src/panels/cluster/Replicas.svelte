@@ -4,46 +4,53 @@ The consensus layer: the storage nodes with their roles, terms and election time
 -->
 <script lang="ts">
   import { MediaQuery } from 'svelte/reactivity';
-  import { distance, type Rect } from '../../geometry/plane';
+  import { distance, inPolygon, rectCorners, type Point, type Rect } from '../../geometry/plane';
   import { formatMessage, termName, ui } from '../../i18n';
   import { marksOf } from '../../model/health';
-  import { nodesOf, protocolOf } from '../../model/state';
+  import { reachedLeader } from '../../model/replica_facts';
+  import { canReach, nodesOf, number, protocolOf } from '../../model/state';
   import { Throttle } from '../../model/throttle.svelte';
   import { useApp } from '../../page/app.svelte';
+  import { stageFocus } from '../../page/focus.svelte';
+  import CardHeader from '../../widgets/CardHeader.svelte';
   import { allows, isPicture } from '../actions/commands';
+  import NodeMenu from '../actions/NodeMenu.svelte';
   import { clientOf } from './client';
+  import { labelWidth } from './labels';
   import { isAsking, loadRecentEntries } from './lesson.svelte';
+  import { areaOf, captionOf, edgesOf, exitOf, sidesOf, wiresOf, type Area } from './network';
   import NodeButton from './NodeButton.svelte';
   import { outlineOf } from './outlines';
   import Outlines from './Outlines.svelte';
-  import { regionOf, regionsOf } from './regions';
+  import { regionOf, regionsOf, zonesOf } from './regions';
   import Regions from './Regions.svelte';
   import Replica from './Replica.svelte';
-  import { DETAILED_MAX, markText, partitionSides, radiusOf, replicasOf, timerLeft } from './replicas';
-  import { pairsOf, ringOf, scaleToFit, withClientInside, withClientsOutside } from './ring';
+  import { DETAILED_MAX, markText, radiusOf, replicasOf, timerLeft } from './replicas';
+  import { pairsOf, ringOf, scaleToFit, type Segment } from './ring';
   import { routeBetween } from './traffic';
   import Traffic from './Traffic.svelte';
+  import Wires from './Wires.svelte';
 
   interface Props {
     /** The scale of text and shapes. */
     unit: number;
-    /** Whether the log's heading continues this one. */
-    continued: boolean;
+    /** Unused. */
+    continued?: boolean;
     /** The nodes that have broken a rule. */
     violated: readonly string[];
     /** Draw the replicas as in a large cluster, without their roles. */
     small?: boolean;
   }
 
-  let { unit: stageUnit, continued, violated, small = false }: Props = $props();
-  const CLIENT = $derived({ width: 122, widthMin: 104, height: small ? 40 : 58 });
+  let { unit: stageUnit, violated, small = false }: Props = $props();
   /** Above this, the network's menu offers the canvas. */
   const MANY_NODES = 12;
-  const API_SERVER = { width: 92, height: 26 };
   /** Finer steps would be invisible, and each one costs a style recalculation. */
   const TIMER_STEPS = 50;
-  /** The length of "candidate". A longer role needs more room below its replica. */
-  const SHORT_LABEL_MAX = 9;
+  /** The width of a role's text at most, in em. */
+  const ROLE_WIDTH = 9;
+  /** From this height, the roles of the upper replicas are above them, where no link runs. */
+  const ROOMY_HEIGHT = 340;
   const RESPONSE_US = 15_000_000;
 
   const app = useApp();
@@ -51,23 +58,49 @@ The consensus layer: the storage nodes with their roles, terms and election time
   const reducedMotion = new MediaQuery('prefers-reduced-motion: reduce');
   let width = $state(0);
   let height = $state(0);
+  let headerHeight = $state(0);
+  let controls = $state<HTMLElement>();
+  let writing = $state.raw<{ node: string; anchor: Element }>();
+
+  /** Derive plain data that keeps its identity while it is equal, so that the geometry is not computed again. */
+  function stable<T>(compute: () => T): { readonly current: T } {
+    const json = $derived(JSON.stringify(compute()));
+    const current = $derived(JSON.parse(json) as T);
+    return {
+      get current() {
+        return current;
+      },
+    };
+  }
 
   loadRecentEntries(app, RESPONSE_US);
   const asking = $derived(isAsking(app));
-  const nodes = $derived((app.kind('node'), nodesOf(app.timeline.state, 'storage')));
-  const clientNodes = $derived((app.kind('node'), nodesOf(app.timeline.state, 'client')));
-  const apiServer = $derived((app.kind('node'), nodesOf(app.timeline.state, 'api')[0]));
+  const machines = stable(() => {
+    app.kind('node');
+    return ['storage', 'client', 'api'].map((role) => nodesOf(app.timeline.state, role));
+  });
+  const nodes = $derived(machines.current[0]!);
+  const clientNodes = $derived(machines.current[1]!);
+  const apiServer = $derived(machines.current[2]![0]);
+  const explores = $derived(app.view === 'dash' && app.look === null);
   const hasApiServer = $derived(apiServer !== undefined);
   const large = $derived((app.kind('node'), nodesOf(app.timeline.state, 'compute').length > MANY_NODES));
   /** Details and banners take room from Explore's stage. The other views reserve enough. */
   const scale = $derived(
-    app.view === 'dash' && app.look === null && !small
+    explores && !small
       ? scaleToFit(nodes.length, clientNodes.length, width / stageUnit, height / stageUnit)
       : 1,
   );
   const unit = $derived(stageUnit * scale);
   const detailed = $derived(nodes.length <= DETAILED_MAX && !small);
-  const radius = $derived(radiusOf(small ? Infinity : nodes.length) * unit);
+  const radius = $derived(
+    (small && nodes.length <= 5 ? 20 : radiusOf(small ? Infinity : nodes.length)) * unit,
+  );
+  /** The size of secondary text relative to a name. A lesson or a talk has only one size. */
+  const minor = $derived(explores ? Math.min(1, 12 / 14 / scale) : 1);
+  const fontPx = $derived(14 * unit * minor);
+  const CLIENT = $derived({ width: 122 * minor, widthMin: 104 * minor, height: (small ? 40 : 56) * minor });
+  const isRoomy = $derived(detailed && height >= ROOMY_HEIGHT * unit * minor);
   const plain = $derived(app.look?.plain === true);
   const replicas = $derived.by(() => {
     void throttle.stamp;
@@ -110,84 +143,201 @@ The consensus layer: the storage nodes with their roles, terms and election time
       h,
     }));
   });
-  const ring = $derived.by(() => {
-    app.kind('partition');
+  const ellipse = $derived.by(() => {
     // A lesson may draw outlines around the nodes.
     const margin = app.look === null ? 0 : 10 * unit;
     const fitsBetween =
       boxes.length === 0 ||
       (boxes.length <= 2 && nodes.length <= 5 && width - 2 * boxes[0]!.w > 3.6 * radius);
-    const top = 1.35 * radius + margin + (fitsBetween ? 0 : (CLIENT.height + 2) * unit);
+    const roleHeight = detailed ? 2.4 * fontPx : 0;
+    const top =
+      1.35 * radius + margin + (isRoomy ? roleHeight : 0) + (fitsBetween ? 0 : (CLIENT.height + 2) * unit);
+    const hasFooter = app.look === null && !(small && nodes.length <= 5);
     const bottom =
-      radius +
-      (detailed ? 44 * unit : 8 * unit + margin) +
-      (app.look === null ? (detailed ? 26 : 24) * unit : 0);
+      1.35 * radius +
+      (detailed ? roleHeight : margin) +
+      (hasFooter ? (nodes.length <= 4 ? 28 : 16) * unit : 0);
     // With an odd number of nodes, none is at the bottom of the ring.
     const depth = 1 + (nodes.length % 2 === 1 && nodes.length > 1 ? Math.cos(Math.PI / nodes.length) : 1);
     const available = Math.max(0, (height - top - bottom) / depth);
     const rx = Math.max(
       0,
       Math.min(
-        (small ? 3 : app.look === null ? 1.5 : 2) * available,
-        width / 2 - (detailed ? 54 : 24) * unit - margin,
+        (small ? (nodes.length <= 5 ? 1.6 : 3) : app.look === null ? 1.5 : 2) * available,
+        width / 2 - (detailed ? 56 : 28) * unit - margin,
       ),
     );
     const ry = Math.min(available, 1.35 * rx);
-    const sideOf = partitionSides(app.timeline.state);
-    let placed = ringOf(nodes, sideOf, { x: width / 2, y: top + available, rx, ry });
-    boxes.forEach((box, index) => {
-      const side = sideOf(clientNodes[index]!);
-      const replica = nodes.find((node) => side >= 0 && side !== placed.largest && sideOf(node) === side);
-      if (replica) placed = withClientInside(placed, box, placed.places.get(replica)!, 1.3 * radius);
-    });
-    const centres = boxes.map(
-      ({ x, w, h }, index) => [clientNodes[index]!, { x: x + w / 2, y: h / 2 }] as const,
-    );
-    return withClientsOutside(placed, new Map(centres), sideOf, 1.7 * radius);
+    return { x: width / 2, y: top + available, rx, ry };
   });
-  const apiBox = $derived({
-    x: width - API_SERVER.width * unit,
-    y: height - API_SERVER.height * unit,
-    w: API_SERVER.width * unit,
-    h: API_SERVER.height * unit,
+  const ring = $derived(ringOf(nodes, () => 0, ellipse));
+  const apiBox = $derived.by(() => {
+    const [w, h] = [6.6 * fontPx, 2 * fontPx];
+    return { x: width - w, y: height - h, w, h };
   });
+  const shownClients = $derived(
+    clientNodes.slice(0, boxes.length - Number(boxes.length < clientNodes.length)),
+  );
   const ports = $derived({
-    client(node: string) {
-      // An intruder has no box. It sends from the Network button.
+    client(node: string, towards: Point = ellipse) {
+      // An intruder has no box. It sends from the free corner.
       if (!clientNodes.includes(node)) return { x: 40 * unit, y: apiBox.y };
-      const { x = 0, w = 0, h = 0 } = boxes[clientNodes.indexOf(node)] ?? boxes.at(-1) ?? {};
-      return { x: x + w / 2, y: h + 10 * unit };
+      return exitOf(boxes[clientNodes.indexOf(node)] ?? boxes.at(-1)!, towards);
     },
-    kubernetes: { x: width - 20 * unit, y: apiBox.y },
+    kubernetes: (towards: Point = ellipse) => exitOf(apiBox, towards),
   });
   const pairs = $derived(pairsOf(nodes));
   const places = $derived(
     new Map([
       ...ring.places,
-      ...clientNodes
-        .slice(0, boxes.length - Number(boxes.length < clientNodes.length))
-        .map(
-          (node, index) =>
-            [node, { x: boxes[index]!.x + boxes[index]!.w / 2, y: boxes[index]!.h / 2 }] as const,
-        ),
+      ...shownClients.map(
+        (node, index) =>
+          [node, { x: boxes[index]!.x + boxes[index]!.w / 2, y: boxes[index]!.h / 2 }] as const,
+      ),
     ]),
   );
-  const invites = $derived(app.canAct && !app.isTest && allows(app, 'put-key') && !isPicture(app));
+  /** The client that Write… uses: the selected one, or else the first that is running. */
+  const writer = $derived.by(() => {
+    if (!app.canAct || app.isTest || !allows(app, 'put-key') || isPicture(app)) return undefined;
+    const running = clientNodes.filter((node) => app.entity('node', node)?.state === 'up');
+    return running.find((node) => app.group.has(node)) ?? running[0];
+  });
+  const note = $derived.by(() => {
+    if (plain) return '';
+    if (!small) return ui('cluster-consensus', { protocol: ui(`protocol-${protocol}`) });
+    void throttle.stamp;
+    const slot = Math.max(0, ...nodes.map((node) => number(app.timeline.state.get('memory', node)?.chosen)));
+    return slot > 0 ? ui('cluster-agreed', { slot }) : '';
+  });
 
-  /** Each replica's disc with its timer, and below that its role. */
+  const topology = stable(() => {
+    for (const kind of ['cut', 'fault', 'partition']) app.kind(kind);
+    const { state } = app.timeline;
+    const reaches = (src: string, dst: string): boolean => canReach(state, src, dst);
+    const inState = (...states: string[]) =>
+      replicas.flatMap((one) => (states.includes(one.state) ? one.node : []));
+    const others = [...shownClients, ...(apiServer === undefined ? [] : [apiServer])];
+    const sides = sidesOf(nodes, others, reaches);
+    return {
+      ...sides,
+      wires: wiresOf(pairs, reaches, sides, inState('leader', 'stale'), inState('down')),
+      // A request goes to the leader that its sender reaches.
+      feeds: others.flatMap((node) => {
+        const leader = state.get('node', node)?.state === 'up' ? reachedLeader(state, node) : '';
+        return leader === '' ? [] : { node, leader };
+      }),
+      hasMajority: 2 * sides.main.length > nodes.length && sides.main.includes(inState('leader')[0] ?? ''),
+    };
+  });
+  const apart = $derived(topology.current.cutOff.flatMap((side) => [...side.replicas, ...side.others]));
+  /** The text beside each replica. Explore leaves out what the drawing already says. */
+  const roles = stable(() => {
+    const zones = zonesOf(app.timeline.state, topology.current.main);
+    return replicas.map(({ node, state, label, tally }) => {
+      const text = label === termName('follower') && (explores || nodes.length > 5) ? '' : label;
+      const zone = zones.has(node) ? formatMessage('stage', 'zone', { zone: zones.get(node) }) : '';
+      const isCut = state === 'impaired' && marksOf(app.timeline.state)(node) === 'cut';
+      return { node, text, zone, isCut, hasTally: tally !== undefined };
+    });
+  });
+  const isAbove = (at: Point): boolean => isRoomy && at.y < ellipse.y - 1;
+  const textOf = ({ text, zone }: { text: string; zone: string }): string =>
+    [text, zone].filter(Boolean).join(' · ');
+  /** Return the boxes of the replicas' roles, without those of `unlabelled`. */
+  const roleBoxes = (unlabelled: readonly string[]): Map<string, Rect> =>
+    new Map(
+      roles.current.flatMap((role) => {
+        const at = ring.places.get(role.node);
+        const text = textOf(role.isCut && unlabelled.includes(role.node) ? { ...role, text: '' } : role);
+        if (!detailed || at === undefined || text === '') return [];
+        const full = labelWidth(text, fontPx) - 0.8 * fontPx;
+        const w = role.hasTally
+          ? Math.max(full, (nodes.length + 1) * fontPx)
+          : Math.min(full, ROLE_WIDTH * fontPx);
+        const h = 1.2 * fontPx * (Math.ceil(full / (ROLE_WIDTH * fontPx)) + Number(role.hasTally));
+        const y = isAbove(at) ? at.y - 1.3 * radius - h : at.y + 1.3 * radius;
+        return [[role.node, { x: at.x - w / 2, y, w, h }] as const];
+      }),
+    );
+  const square = ({ x, y }: Point, half: number): Rect => ({
+    x: x - half,
+    y: y - half,
+    w: 2 * half,
+    h: 2 * half,
+  });
+  const feeds = $derived(
+    topology.current.feeds.flatMap(({ node, leader }) => {
+      const to = ring.places.get(leader);
+      if (to === undefined) return [];
+      const others = [...ring.places.values()].filter((at) => distance(at, to) > 0);
+      return [
+        routeBetween(
+          node === apiServer ? ports.kubernetes(to) : ports.client(node, to),
+          to,
+          others,
+          1.3 * radius,
+        ),
+      ];
+    }),
+  );
+  const { areas, majority, captioned, roleRects } = $derived.by(() => {
+    const { main, cutOff, wires, hasMajority } = topology.current;
+    const boxesByNode = new Map(shownClients.map((node, index) => [node, boxes[index]!]));
+    if (apiServer !== undefined) boxesByNode.set(apiServer, apiBox);
+    const lines = wires
+      .filter(({ kind }) => kind !== 'severed')
+      .map(({ from, to }): Segment => [ring.places.get(from)!, ring.places.get(to)!])
+      .concat(feeds.flat());
+    const taken = [...[...ring.places.values()].map((at) => square(at, 1.3 * radius)), ...boxes, apiBox];
+    const layout = (unlabelled: readonly string[]) => {
+      const shapes = { places: ring.places, radius, boxes: boxesByNode, roles: roleBoxes(unlabelled) };
+      return [shapes, { width, height, fontPx, obstacles: [...taken, ...shapes.roles.values()] }] as const;
+    };
+    const count = (code: string, side: readonly string[]): string =>
+      formatMessage('stage', code, { count: side.length, all: nodes.length });
+    const captioned: string[] = [];
+    const areas = cutOff.map((side): Area => {
+      // A caption replaces the label that each member would have.
+      const area = areaOf(
+        side,
+        count('side-cut-off', side.replicas),
+        ...layout([...captioned, ...side.replicas]),
+        lines,
+      );
+      if (area.caption === undefined) return areaOf(side, '', ...layout(captioned));
+      captioned.push(...side.replicas);
+      taken.push(area.caption);
+      return area;
+    });
+    const polygons = areas.flatMap((area) => area.polygons);
+    const [shapes, space] = layout(captioned);
+    const isOutside = (label: Rect): boolean =>
+      ![[...ring.places.values()], ...polygons].some((polygon) =>
+        rectCorners(label).some((corner) => inPolygon(corner, polygon)),
+      );
+    const majority =
+      hasMajority && captioned.length > 0 && !plain && !asking
+        ? captionOf(
+            count('side-majority', main),
+            main,
+            shapes,
+            space,
+            [...lines, ...polygons.flatMap(edgesOf)],
+            isOutside,
+          )
+        : undefined;
+    return { areas, majority, captioned, roleRects: shapes.roles };
+  });
+  const barriers = $derived(areas.flatMap(({ polygons }) => polygons.flatMap(edgesOf)));
+
+  /** Each replica's disc with its timer, and its role. */
   const extents = $derived(
     new Map(
-      [...ring.places].map(([node, { x, y }]) => {
-        const around = (half: number): Rect => ({ x: x - half, y: y - half, w: 2 * half, h: 2 * half });
-        const lines = replicas.some((one) => one.node === node && (one.state === 'stale' || one.tally))
-          ? 2
-          : 1;
-        const isLong = replicas.some((one) => one.node === node && one.label.length > SHORT_LABEL_MAX);
-        const side = (lines === 1 && !isLong ? 38 : 54) * unit;
-        const role = { x: x - side, y: y + radius, w: 2 * side, h: (9 + 17 * lines) * unit };
+      [...ring.places].map(([node, at]) => {
+        const role = roleRects.get(node);
         return [
           node,
-          { boxes: detailed ? [around(1.3 * radius), role] : [around(1.3 * radius)], core: around(radius) },
+          { boxes: [square(at, 1.3 * radius), ...(role ? [role] : [])], core: square(at, radius) },
         ];
       }),
     ),
@@ -198,8 +348,13 @@ The consensus layer: the storage nodes with their roles, terms and election time
   const room = $derived({
     width,
     height: height - (hasApiServer || app.look === null ? apiBox.h : 0),
-    fontPx: 14 * unit,
-    obstacles: [...[...extents.values()].flatMap((extent) => extent.boxes), ...boxes],
+    fontPx,
+    obstacles: [
+      ...[...extents.values()].flatMap((extent) => extent.boxes),
+      ...boxes,
+      ...areas.flatMap(({ caption }) => caption ?? []),
+      ...(majority ? [majority] : []),
+    ],
   });
   const regions = $derived((app.kind('run'), regionsOf(app.timeline.state, ring.places, radius, room)));
   const space = $derived({
@@ -216,7 +371,7 @@ The consensus layer: the storage nodes with their roles, terms and election time
   const clients = $derived.by(() => {
     void [throttle.stamp, app.historyLoaded];
     const { nowUs, state, cursorSeq } = app.timeline;
-    const shown = clientNodes.slice(0, boxes.length - Number(boxes.length < clientNodes.length));
+    const shown = shownClients;
     const recent =
       shown.length === 0 || app.isTest
         ? []
@@ -227,56 +382,67 @@ The consensus layer: the storage nodes with their roles, terms and election time
       clientOf(state, node, recent, nowUs, (seq) => app.timeline.entry(seq), app.report.atCursor),
     );
   });
-  /** Nodes keep their places, so a band joins each replica or client that is cut off to the others on its side. */
-  const apart = $derived.by(() => {
-    app.kind('partition');
-    const { state } = app.timeline;
-    const sideOf = partitionSides(state);
-    const members = [...nodes, ...clientNodes.slice(0, boxes.length)].filter(
-      (node) => sideOf(node) >= 0 && sideOf(node) !== ring.largest,
-    );
-    const bands = members.flatMap((node, index) => {
-      const previous = members
-        .slice(0, index)
-        .filter((other) => sideOf(other) === sideOf(node) && ring.places.has(other));
-      const from = ring.places.get(node) ?? ports.client(node);
-      const nearest = previous
-        .map((other) => ring.places.get(other)!)
-        .sort((a, b) => distance(a, from) - distance(b, from))[0];
-      const others = [...ring.places].flatMap(([other, at]) => (sideOf(other) === sideOf(node) ? [] : at));
-      return nearest === undefined ? [] : routeBetween(from, nearest, others, 1.4 * radius);
-    });
-    return { members, bands };
-  });
   const place = ({ x, y, w, h }: Rect): string => `left: ${x}px; top: ${y}px; width: ${w}px; height: ${h}px`;
 </script>
 
 <section class="layer replicas" aria-labelledby="cluster-consensus">
-  <h2 id="cluster-consensus">
-    {#if plain}{ui('cluster-consensus-plain')}
-    {:else}{ui('cluster-consensus', { protocol: ui(`protocol-${protocol}`) })}{continued ? '…' : ''}{/if}
-  </h2>
+  <div bind:clientHeight={headerHeight}>
+    <CardHeader
+      id="cluster-consensus"
+      title={ui(plain ? 'cluster-consensus-plain' : 'cluster-storage')}
+      {note}
+    >
+      {#if small}
+        <button class="button small quiet" onclick={() => stageFocus.choose('both')} data-off-slides>
+          {formatMessage('stage', 'expand')}
+        </button>
+      {:else if writer !== undefined && !app.embedded}
+        <button
+          class="button small"
+          aria-haspopup="menu"
+          aria-expanded={writing !== undefined}
+          onclick={({ currentTarget }) =>
+            (writing = writing ? undefined : { node: writer, anchor: currentTarget })}
+          data-off-slides
+        >
+          {formatMessage('stage', 'invitation')}
+        </button>
+      {/if}
+      <span class="controls" data-brief={small ? '' : undefined} bind:this={controls}></span>
+    </CardHeader>
+    {#if writing}<NodeMenu {...writing} onclose={() => (writing = undefined)} />{/if}
+  </div>
   <div
     class="drawing"
     bind:clientWidth={width}
     bind:clientHeight={height}
     style:--radius="{radius}px"
+    style:--minor="{fontPx}px"
     style:font-size="{scale}em"
   >
     {#if height > 0}
       {#if regions.length > 0}<Regions {regions} />{/if}
+      <Wires
+        places={ring.places}
+        wires={topology.current.wires}
+        {radius}
+        {feeds}
+        {areas}
+        {majority}
+        {fontPx}
+      />
       <Outlines {outlines} />
       <Traffic
         corner="bottom"
         {large}
         {places}
-        {ring}
+        ring={{ places: ring.places, barriers }}
         {ports}
         {pairs}
         {space}
         {unit}
         {throttle}
-        bands={apart.bands}
+        controls={headerHeight > 0 ? controls : undefined}
         inset={1.3 * radius}
       />
       {#each clients as { node, state, text, problem }, index (node)}
@@ -286,7 +452,7 @@ The consensus layer: the storage nodes with their roles, terms and election time
             <span
               class="client {state}"
               class:small
-              class:apart={apart.members.includes(node)}
+              class:apart={apart.includes(node)}
               class:highlighted={app.highlighted.has(node)}
               title="{ui('cluster-client', { node })} {text} {problem}"
               data-client={node}
@@ -294,10 +460,6 @@ The consensus layer: the storage nodes with their roles, terms and election time
             >
               <b>{region ? `${node} · ${region}` : ui('cluster-client', { node })}</b>{#if text}<span>
                   {text}
-                </span>{/if}{#if invites && problem === '' && (state === 'idle' || state === 'answered')}<span
-                  class="invitation"
-                >
-                  {formatMessage('stage', 'invitation')}
                 </span>{/if}{#if problem && !asking && !plain}<em>
                   {problem}
                 </em>{/if}
@@ -325,14 +487,17 @@ The consensus layer: the storage nodes with their roles, terms and election time
       {#each replicas as replica (replica.node)}
         {@const { node, label, ballotLabel } = replica}
         {@const at = ring.places.get(node)}
-        {#if at}
+        {@const role = roles.current.find((one) => one.node === node)}
+        {#if at && role}
           <Replica
             {replica}
             {small}
             {at}
+            role={textOf(role.isCut && captioned.includes(node) ? { ...role, text: '' } : role)}
+            above={isAbove(at)}
             count={nodes.length}
             timer={plain ? undefined : timers.get(node)}
-            apart={apart.members.includes(node)}
+            apart={apart.includes(node)}
             highlighted={app.highlighted.has(node)}
             violated={violated.includes(node)}
           >
@@ -351,17 +516,22 @@ The consensus layer: the storage nodes with their roles, terms and election time
 </section>
 
 <style>
-  h2 {
-    margin-bottom: 0.35em;
+  .controls {
+    display: flex;
+  }
+  /* An area that is cut off reaches beyond its machines. */
+  .drawing {
+    margin-top: 0.45em;
   }
   .box {
     position: absolute;
+    font-size: var(--minor);
   }
   .box > :global(.anchor),
   .box :global(.node) {
     width: 100%;
     height: 100%;
-    border-radius: var(--r-3);
+    border-radius: var(--r-2);
   }
   .client {
     height: 100%;
@@ -369,8 +539,8 @@ The consensus layer: the storage nodes with their roles, terms and election time
     grid-auto-rows: min-content;
     align-content: center;
     padding: 0 0.3em;
-    border: 1.5px solid var(--client);
-    border-radius: var(--r-3);
+    border: 1px solid var(--link);
+    border-radius: var(--r-2);
     background: var(--surface);
     line-height: 1.22;
     text-align: center;
@@ -395,7 +565,7 @@ The consensus layer: the storage nodes with their roles, terms and election time
     font-style: normal;
   }
   .answered span {
-    color: var(--client);
+    color: var(--good);
   }
   .client.waiting {
     border-color: var(--ink-3);
@@ -404,28 +574,21 @@ The consensus layer: the storage nodes with their roles, terms and election time
     color: var(--bad);
   }
   .client.apart {
-    border: 1.5px dashed var(--bad);
-    background: var(--bad-soft);
-  }
-  .client .invitation {
-    justify-self: center;
-    padding: 0 0.45em;
-    border-radius: var(--r-2);
-    background: var(--client);
-    color: var(--surface);
+    border-color: var(--bad);
   }
   .port {
     display: grid;
     place-items: center;
     height: 100%;
-    border: 1.5px solid var(--kube);
-    border-radius: var(--r-3);
+    border: 1px solid var(--link);
+    color: var(--ink-2);
+    border-radius: var(--r-2);
     background: var(--surface);
     line-height: 1;
     white-space: nowrap;
   }
   .port.impaired {
-    border: 1.5px dashed var(--bad);
+    border: 1px dashed var(--bad);
     color: var(--bad);
   }
 </style>

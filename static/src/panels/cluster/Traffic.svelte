@@ -1,26 +1,27 @@
 <!--
 @component
-The network of the consensus layer: messages in flight with their labels, dropped messages, blocked links and partition lines.
+The messages of the consensus layer: those in flight, with their direction and labels, and those that were dropped.
 Its `Surface` makes them respond to the pointer.
 -->
 <script lang="ts">
   import { MediaQuery } from 'svelte/reactivity';
   import type { MessageEntity } from '../../contract/entities.gen';
+  import { inRect } from '../../geometry/plane';
   import { following } from '../../follow/following.svelte';
   import { shortMessageLabel } from '../../i18n/message_labels';
   import { GLYPH_STROKE, glyphPath } from '../../model/message_shapes';
   import { stepOf } from '../../model/message_styles';
   import { stageStyle } from '../../model/routine_messages';
-  import { isManual } from '../../model/state';
+  import { canReach, isManual } from '../../model/state';
   import type { Throttle } from '../../model/throttle.svelte';
   import { useApp } from '../../page/app.svelte';
   import { isMoving } from '../actions/catch_message';
   import type { Places } from '../actions/gestures';
   import { stageView } from '../actions/stage_view.svelte';
   import Surface from '../actions/Surface.svelte';
-  import Barriers from './Barriers.svelte';
   import { messageLabels, type Space } from './labels';
-  import { linksOf, type Ring, type Segment } from './ring';
+  import { arrowPath, linePath, routePath } from './network';
+  import type { Ring } from './ring';
   import { dropsOf, packetsOf, spread, type Packet, type Ports } from './traffic';
 
   interface Props {
@@ -32,8 +33,8 @@ Its `Surface` makes them respond to the pointer.
     large?: boolean;
     /** The pairs of nodes that exchange messages. */
     pairs: readonly (readonly [string, string])[];
-    /** Shaded bands that join the machines on the smaller sides of a partition. */
-    bands?: readonly Segment[];
+    /** The part of the card's header that takes the Network button. */
+    controls?: HTMLElement | undefined;
     space: Space;
     unit: number;
     /** The distance from a node's centre at which its messages start and end. */
@@ -49,7 +50,7 @@ Its `Surface` makes them respond to the pointer.
     corner,
     large = false,
     pairs,
-    bands = [],
+    controls,
     space,
     unit,
     inset,
@@ -61,14 +62,10 @@ Its `Surface` makes them respond to the pointer.
   const DROP_US = 400_000;
   const GLYPH_SCALE = 1.1;
   const GLYPH_GAP = 18;
+  const ARROW = 8;
 
   const app = useApp();
   const reducedMotion = new MediaQuery('prefers-reduced-motion: reduce');
-
-  const links = $derived.by(() => {
-    for (const kind of ['cut', 'fault', 'partition']) app.kind(kind);
-    return linksOf(app.timeline.state, ring, pairs);
-  });
 
   const isMuted = ({ id }: Packet): boolean => following.dims('message', id);
 
@@ -117,8 +114,9 @@ Its `Surface` makes them respond to the pointer.
   const glyphs = $derived.by(() => {
     const paths = new Map<string, { hue: string; hollow: boolean; muted: boolean; path: string }>();
     for (const packet of frame.drawn) {
+      if (frame.labels.some((label) => label.packet === packet && inRect(packet, label, 3 * unit))) continue;
       const [{ style, x, y, angle }, muted] = [packet, isMuted(packet)];
-      const scale = GLYPH_SCALE * unit * (style.faint && style.shape === 'square' ? style.size : 1);
+      const scale = GLYPH_SCALE * unit * (!style.faint ? 1 : style.shape === 'square' ? style.size : 0.8);
       const key = `${!muted} ${style.hue} ${style.hollow}`;
       const own = paths.get(key) ?? { hue: `var(--${style.hue})`, hollow: style.hollow, muted, path: '' };
       own.path += glyphPath(style, Math.round(x), Math.round(y), angle, scale);
@@ -126,40 +124,49 @@ Its `Surface` makes them respond to the pointer.
     }
     return [...paths].sort(([a], [b]) => a.localeCompare(b));
   });
-  /** The routes in use, as one path per colour. Many messages share a route. */
+  /** The routes in use and their arrowheads, as two paths per colour. Many messages share a route. */
   const routes = $derived.by(() => {
-    const parts = new Map<string, Set<string>>();
-    for (const { style, message, route } of frame.packets) {
-      if (style.faint && !app.look?.messages.includes(message.kind)) continue;
-      const own = parts.get(style.hue) ?? parts.set(style.hue, new Set()).get(style.hue)!;
-      for (const [from, to] of route) own.add(`M${from.x | 0} ${from.y | 0}L${to.x | 0} ${to.y | 0}`);
+    const parts = new Map<string, { lines: Set<string>; arrows: Set<string> }>();
+    for (const packet of frame.packets) {
+      const { style, message, route } = packet;
+      if ((style.faint && !app.look?.messages.includes(message.kind)) || isMuted(packet)) continue;
+      const own = parts.get(style.hue) ?? { lines: new Set(), arrows: new Set() };
+      parts.set(style.hue, own);
+      // A blocked message will not arrive, so only the way that it has come is drawn.
+      if (!canReach(app.timeline.state, message.src, message.dst)) {
+        own.lines.add(linePath([packet.link[0], packet]));
+        continue;
+      }
+      own.lines.add(routePath(route));
+      if (animated) own.arrows.add(arrowPath(route.at(-1)!, ARROW * unit));
     }
-    return [...parts].map(([hue, own]) => [hue, [...own].sort().join('')] as const);
+    const join = (paths: Set<string>): string => [...paths].sort().join('');
+    return [...parts].map(([hue, { lines, arrows }]) => ({ hue, lines: join(lines), arrows: join(arrows) }));
   });
 </script>
 
 <svg class="links" width={space.width} height={space.height} aria-hidden="true">
-  <Barriers {bands} bandWidth={0.7 * inset} {links} barriers={ring.barriers} />
-  {#each routes as [hue, path] (hue)}<path
-      class={animated ? 'link' : 'busy'}
-      d={path}
-      style:stroke={animated ? undefined : `var(--${hue})`}
-    />{/each}
+  {#each routes as { hue, lines, arrows } (hue)}
+    <path class={animated ? 'link' : 'busy'} d={lines} style:stroke="var(--{hue})" />
+    <path d={arrows} style:fill="var(--{hue})" />
+  {/each}
 </svg>
 <Surface
   places={places ?? ring.places}
   links={pairs}
   barriers={ring.barriers}
   messages={frame.drawn}
+  labels={frame.labels}
+  {controls}
   {unit}
   {corner}
   {large}
 />
 <svg class="links messages" width={space.width} height={space.height} aria-hidden="true">
-  {#each frame.drops as { id, x, y } (id)}<path
+  {#each frame.drops as { id, x, y, faint } (id)}<path
       class="drop"
       d="M-5 -5L5 5M5 -5L-5 5"
-      transform="translate({x} {y}) scale({unit})"
+      transform="translate({x} {y}) scale({faint ? 0.6 * unit : unit})"
     />{/each}
   <g stroke-width={GLYPH_STROKE * GLYPH_SCALE * unit} stroke-linejoin="round">
     {#each glyphs as [key, { hue, hollow, muted, path }] (key)}
@@ -176,6 +183,7 @@ Its `Surface` makes them respond to the pointer.
     <g
       class="message-label"
       class:packet={animated}
+      class:solid={!packet.style.hollow}
       transform="translate({x} {y})"
       style:color="var(--{packet.style.hue})"
     >
@@ -199,14 +207,14 @@ Its `Surface` makes them respond to the pointer.
     fill: none;
   }
   .link {
-    stroke: var(--link);
+    stroke-width: 0.1em;
   }
   .busy {
     stroke-width: 2;
   }
   .drop {
     stroke: var(--bad);
-    stroke-width: 2.5;
+    stroke-width: 2;
     stroke-linecap: round;
   }
   rect {
@@ -215,8 +223,14 @@ Its `Surface` makes them respond to the pointer.
   }
   text {
     fill: currentColor;
-    font-weight: 500;
+    font-weight: 600;
     text-anchor: middle;
     dominant-baseline: central;
+  }
+  .solid rect {
+    fill: currentColor;
+  }
+  .solid text {
+    fill: var(--surface);
   }
 </style>

@@ -8,7 +8,7 @@ import { packetsOf } from './traffic';
 
 const NODES = ['s1', 's2', 's3', 's4', 's5'];
 const ELLIPSE = { x: 300, y: 200, rx: 200, ry: 150 };
-const PORTS = { client: () => ({ x: 0, y: 0 }), kubernetes: { x: 600, y: 0 } };
+const PORTS = { client: () => ({ x: 0, y: 0 }), kubernetes: () => ({ x: 600, y: 0 }) };
 
 function cluster(kinds: Record<string, Record<string, Fields>> = {}, down: string[] = []) {
   const memory = Object.fromEntries(NODES.filter((node) => !down.includes(node)).map((node) => [node, { role: node === 's1' ? 'leader' : 'follower', ballot: [1, 's1'], leading: node === 's1' }]));

@@ -11,7 +11,7 @@ import { packetsOf } from './traffic';
 
 const ACCEPTORS = ['a1', 'a2', 'a3', 'a4', 'a5'];
 const BLUE = [['propose', 'blue']];
-const PORTS = { client: () => ({ x: 0, y: 0 }), kubernetes: { x: 0, y: 0 } };
+const PORTS = { client: () => ({ x: 0, y: 0 }), kubernetes: () => ({ x: 0, y: 0 }) };
 const SIZES = [[368, 390, 1], [620, 500, 1], [1076, 380, 1], [912, 550, 1.14], [1280, 960, 1.6]] as const;
 
 /** a1 (crashed) and a3 accepted blue from p1 (crashed). p2 wants green and has a3's promise on its way. */

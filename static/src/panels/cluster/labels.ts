@@ -39,7 +39,7 @@ export function freeLabel(text: string, centres: readonly Point[], space: Space,
   return undefined;
 }
 
-/** Label one message for each distinct text, as close to it as possible. `textOf` returns "" for a message that needs no label. */
+/** Label one message for each distinct text, on its link if there is room, and otherwise beside it. `textOf` returns "" for a message that needs no label. */
 export function messageLabels(packets: readonly Packet[], textOf: (packet: Packet) => string, space: Space): (Label & { packet: Packet })[] {
   const labels: (Label & { packet: Packet })[] = [];
   const half = 0.6 * space.fontPx;
@@ -49,8 +49,11 @@ export function messageLabels(packets: readonly Packet[], textOf: (packet: Packe
   for (const { packet, text } of wanted) {
     if (labels.some((label) => label.text === text)) continue;
     const shares = [packet.share, ...SHARES.toSorted((a, b) => Math.abs(a - packet.share) - Math.abs(b - packet.share))];
-    const centres = shares.map((share) => pointAlong(packet.link, share)).flatMap(({ x, y }) => [-1.5, 1.5].map((lines) => ({ x, y: y + lines * space.fontPx })));
-    const label = freeLabel(text, centres, space, [...labels, ...glyphs]) ?? freeLabel(text, centres, space, labels);
+    const onLink = shares.map((share) => pointAlong(packet.link, share));
+    const beside = onLink.flatMap(({ x, y }) => [-1.5, 1.5].map((lines) => ({ x, y: y + lines * space.fontPx })));
+    // A label may stand in for its own message and cover heartbeats.
+    const others = glyphs.filter((_, index) => packets[index] !== packet && !packets[index]!.style.faint);
+    const label = freeLabel(text, [...onLink, ...beside], space, [...labels, ...others]) ?? freeLabel(text, beside, space, labels);
     if (label !== undefined) labels.push({ ...label, packet });
   }
   return labels;

@@ -7,7 +7,6 @@ import { chartBars } from './chart';
 import { layersOf } from './layers';
 import { decisionOf } from './pod_progress';
 import { missedWrite, operationsAt, requestBars } from './requests';
-import { firstCrossing, ringOf, withClientInside } from './ring';
 
 function operation(op: string[], from: number, to: number, result: unknown = null): Operation {
   const times = { seq: from, invokedUs: from, endedSeq: to, endedUs: to };
@@ -76,18 +75,4 @@ it('leaves out the log on a phone, unless the step is about a slot', () => {
     log: true,
     tasks: true,
   });
-});
-
-it('draws no partition line between a client and the replica below it on its side', () => {
-  const ring = ringOf(['s1', 's2', 's3'], (node) => Number(node === 's2'), {
-    x: 180,
-    y: 175,
-    rx: 118,
-    ry: 128,
-  });
-  const [s1, s2, port] = [ring.places.get('s1')!, ring.places.get('s2')!, { x: 300, y: 58 }];
-  const { barriers } = withClientInside(ring, { x: 240, y: 0, w: 120, h: 58 }, s2, 38);
-  expect(firstCrossing([port, s2], ring.barriers)).toBeDefined();
-  expect(firstCrossing([port, s2], barriers)).toBeUndefined();
-  expect(firstCrossing([s1, s2], barriers)).toBeDefined();
 });

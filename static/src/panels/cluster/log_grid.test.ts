@@ -331,3 +331,31 @@ it.each([
   expect(grid.rows[2]!.cells.map((cell) => cell.state)).toEqual(states);
   expect(lossOf(state, grid) === '').toBe(protocol === 'external');
 });
+
+describe('the shared prefix', () => {
+  const SAME = 'a=1 a=2 a=3 a=4 a=5 a=6';
+  const ALL = `${SAME} |`;
+
+  it.each<[string, string[], Partial<GridOptions>, number | undefined, number[]]>([
+    ['keeps the latest entries', [ALL, ALL, ALL], {}, 4, [5, 6]],
+    ['ends before what a replica lacks', [ALL, ALL, 'a=1 a=2 a=3 a=4 |'], {}, 2, [3, 4, 5, 6]],
+    ['ends with the disk of a crashed replica', [ALL, ALL, 'a=1 a=2 a=3 a=4'], {}, 2, [3, 4, 5, 6]],
+    ['keeps the slot that is pointed at', [ALL, ALL, ALL], { slot: 3 }, 2, [3, 4, 5, 6]],
+    ['is empty if a replica has nothing', [ALL, ALL, '|'], {}, undefined, [2, 3, 4, 5, 6]],
+    [
+      'ends before entries that differ',
+      [ALL, ALL, ALL.replace('a=2', 'b=2')],
+      {},
+      undefined,
+      [2, 3, 4, 5, 6],
+    ],
+    ['is open while the reader pages', [ALL, ALL, ALL], { until: 4 }, undefined, [1, 2, 3, 4, 5]],
+  ])('%s', (_name, lines, options, until, slots) => {
+    const { fold, columns } = logGrid(cluster('multipaxos', lines), {
+      columns: 5,
+      keepShared: 2,
+      ...options,
+    });
+    expect([fold?.until, columns.map(({ slot }) => slot)]).toEqual([until, slots]);
+  });
+});

@@ -53,6 +53,8 @@ export interface Column {
 
 export interface LogGrid {
   log: ReplicatedLog;
+  /** The slots from 1 to `until` are the same on every replica, and take the room of `span` columns. */
+  fold: { until: number; span: number } | undefined;
   columns: Column[];
   rows: GridRow[];
   /** The first entry of each replica that will be overwritten, by replica. */
@@ -60,13 +62,14 @@ export interface LogGrid {
   /** The slot that binds the followed pod, or 0. */
   podSlot: number;
   ballots: Ballot[];
-  foldsRoutine: boolean;
 }
 
 export interface GridOptions {
   columns: number;
   /** Show consecutive slots up to this one, instead of choosing those that matter. */
   until?: number | undefined;
+  /** Fold the prefix that all replicas share, apart from this many of the latest entries. */
+  keepShared?: number | undefined;
   /** A slot that a lesson refers to. */
   slot?: number;
   /** The slots in which a rule was violated. There, cells show only what is on the disks. */
@@ -213,6 +216,49 @@ function pinnedSlots(
   return [...lost.values(), ...ends.sort((a, b) => a - b)];
 }
 
+/** Return the last slot up to which every replica has the same committed entries. */
+function sharedPrefix(log: ReplicatedLog, options: GridOptions): number {
+  const slots = [...log.slots.keys()];
+  const ends = log.nodes.map((node) => {
+    const known = log.commitIndexOf(node);
+    if (known !== undefined) return known;
+    // A crashed replica has only its disk.
+    const lacks = (slot: number) =>
+      !['committed', 'snapshot'].includes(contentOf(log, node, slot, options)[0]);
+    const last = slots.findLast((slot) => log.copyOf(node, slot) !== undefined) ?? 0;
+    return Math.min(last, (slots.find(lacks) ?? Infinity) - 1);
+  });
+  const end = Math.min(log.commitIndex, ...ends, ...(options.disputed ?? []).map((slot) => slot - 1));
+  const differs = (slot: number): boolean => {
+    const [first, ...rest] = log.nodes.flatMap((node) => log.copyOf(node, slot) ?? []);
+    return rest.some((copy) => !log.isSame(copy, first!));
+  };
+  return (slots.find((slot) => slot <= end && differs(slot)) ?? end + 1) - 1;
+}
+
+/** Choose the columns that follow the shared prefix, or return undefined if there is too little to fold. */
+function foldedColumns(
+  log: ReplicatedLog,
+  slots: readonly number[],
+  requested: readonly number[],
+  pinned: readonly number[],
+  options: GridOptions,
+): Pick<LogGrid, 'fold' | 'columns'> | undefined {
+  const { keepShared, columns: count } = options;
+  if (keepShared === undefined || log.isReported || log.nodes.length < 2) return undefined;
+  if (slots.length <= keepShared || count <= LATEST_MIN + 1) return undefined;
+  const shared = sharedPrefix(log, options);
+  const latest = slots.filter((slot) => slot <= shared).slice(-keepShared);
+  const chosen = chooseColumns(slots, [...requested, ...pinned], count - 1);
+  const start = chosen.findIndex(({ slot }) => slot > shared || [...latest, ...requested].includes(slot));
+  const [first, ...rest] = chosen.slice(Math.max(0, start));
+  const until = Math.min(shared, (first?.slot ?? 0) - 1);
+  if (first === undefined || until < 2) return undefined;
+  const afterGap = slots.some((slot) => slot > until && slot < first.slot);
+  // A row that ends early has its note in the columns that it lacks, so the fold takes all spare ones.
+  return { fold: { until, span: count - 1 - rest.length }, columns: [{ ...first, afterGap }, ...rest] };
+}
+
 export function logGrid(state: Entities, options: GridOptions): LogGrid {
   const log = new ReplicatedLog(state, options.snapshots);
   const all = [...log.slots.keys()];
@@ -240,9 +286,10 @@ export function logGrid(state: Entities, options: GridOptions): LogGrid {
   const pinned =
     hidesRoutine(state) && !isQuiet && !isManual(state) ? pinnedSlots(log, slots, lost) : [...lost.values()];
   const { until, columns: count } = options;
+  const folded = until === undefined ? foldedColumns(log, slots, requested, pinned, options) : undefined;
   const columns =
     until === undefined
-      ? chooseColumns(slots, [...requested, ...pinned], count)
+      ? (folded?.columns ?? chooseColumns(slots, [...requested, ...pinned], count))
       : chooseColumns(
           all.filter((slot, index) => index < count || slot <= until),
           [],
@@ -267,12 +314,12 @@ export function logGrid(state: Entities, options: GridOptions): LogGrid {
   );
   return {
     log,
+    fold: folded?.fold,
     columns,
     rows,
     lost,
     podSlot,
     ballots: [...ballots.values()].sort(compareBallots),
-    foldsRoutine: hidden.length > 0 && until === undefined,
   };
 }
 

@@ -1,5 +1,5 @@
 /** Places the storage nodes on a ring, and finds where a partition crosses it. Pure geometry. */
-import { distance, distanceToSegment, intersection, type Point, type Rect } from '../../geometry/plane';
+import { distance, intersection, type Point } from '../../geometry/plane';
 import { canReach, type Entities } from '../../model/state';
 
 export type Segment = readonly [from: Point, to: Point];
@@ -57,38 +57,6 @@ export const pointAlong = ([from, to]: Segment, share: number): Point => ({ x: f
 export function firstCrossing([a, b]: Segment, barriers: readonly Segment[]): number | undefined {
   const shares = barriers.flatMap(([c, d]) => intersection(a, b, c, d) ?? []).filter((share) => share > 0 && share < 1);
   return shares.length === 0 ? undefined : Math.min(...shares);
-}
-
-const angleOf = (from: Point, to: Point): number => Math.atan2(to.y - from.y, to.x - from.x);
-
-/** Turn a barrier that separates a client from a replica on its side towards the client's box, unless a replica is in the way. */
-export function withClientInside(ring: Ring, box: Rect, replica: Point, clearance: number): Ring {
-  const port = { x: box.x + box.w / 2, y: box.y + box.h };
-  const barriers = ring.barriers.map((barrier): Segment => {
-    const [tip, end] = barrier;
-    const corner = { x: port.x > tip.x ? box.x : box.x + box.w, y: port.y };
-    const isBelow = (replica.x - tip.x) * (port.x - tip.x) > 0 && firstCrossing([port, replica], [barrier]) !== undefined;
-    const turn = (from: Point, to: Point): number => Math.sign(Math.sin(angleOf(tip, to) - angleOf(tip, from)));
-    const isPassed = (place: Point): boolean => turn(end, place) === turn(end, corner) && turn(place, corner) === turn(end, corner);
-    return isBelow && [...ring.places.values()].every((place) => !isPassed(place) && distanceToSegment(place, tip, corner) > clearance) ? [tip, corner] : barrier;
-  });
-  return { ...ring, barriers };
-}
-
-/** Close each barrier around its replicas if a client of another side is drawn within it. */
-export function withClientsOutside(ring: Ring, clients: ReadonlyMap<string, Point>, sideOf: (node: string) => number, clearance: number): Ring {
-  const closing = ring.barriers.flatMap(([tip, start], index) => {
-    if (index % 2 === 1) return [];
-    const end = ring.barriers[index + 1]![1];
-    const turn = (point: Point): number => (angleOf(tip, point) - angleOf(tip, start) + 2 * Math.PI) % (2 * Math.PI);
-    const within = (places: ReadonlyMap<string, Point>) => [...places].filter(([, at]) => turn(at) < turn(end)).sort(([, a], [, b]) => turn(a) - turn(b));
-    const replicas = within(ring.places);
-    if (!within(clients).some(([client]) => replicas.some(([node]) => sideOf(node) !== sideOf(client)))) return [];
-    const around = replicas.flatMap(([, at]) =>
-      [-0.7, 0, 0.7].map((by) => ({ x: at.x + clearance * Math.cos(angleOf(tip, at) + by), y: at.y + clearance * Math.sin(angleOf(tip, at) + by) })));
-    return [start, ...around].map((from, step): Segment => [from, around[step] ?? end]);
-  });
-  return { ...ring, barriers: [...ring.barriers, ...closing] };
 }
 
 /** Return the scale, at most 1, at which replicas, their roles and the clients do not overlap in a drawing of this size. */

@@ -21,8 +21,8 @@ export interface Packet extends Point {
 
 /** Where messages to and from machines outside the ring start and end. */
 export interface Ports {
-  client: (node: string) => Point;
-  kubernetes: Point;
+  client: (node: string, towards?: Point) => Point;
+  kubernetes: (towards?: Point) => Point;
 }
 
 interface PacketOptions {
@@ -32,7 +32,9 @@ interface PacketOptions {
 
 const PACKETS_MAX = 60;
 /** The distances of a route's bend from the straight line, in multiples of the clearance. */
-const DETOURS = [1, -1, 1.5, -1.5, 2, -2, 3, -3];
+const DETOURS = [0.5, -0.5, 1, -1, 1.5, -1.5, 2, -2, 3, -3, 4, -4];
+/** The shares of the straight line at which the bend is tried. */
+const BENDS = [0.5, 0.35, 0.65, 0.2, 0.8];
 
 /** The network drops a blocked message at this share of its delay. */
 const DROP_SHARE = 0.5;
@@ -56,18 +58,23 @@ export function routeBetween(from: Point, to: Point, others: readonly Point[], c
   const length = distance(from, to) || 1;
   const isClear = (route: readonly Segment[]): boolean => route.every((part) => others.every((other) => distanceToSegment(other, ...part) >= clearance));
   if (isClear([[from, to]])) return [[from, to]];
-  const routes = DETOURS.map((offset): Segment[] => {
-    const bend = { x: (from.x + to.x) / 2 + (offset * clearance * (to.y - from.y)) / length, y: (from.y + to.y) / 2 - (offset * clearance * (to.x - from.x)) / length };
-    return [[from, bend], [bend, to]];
-  });
-  return routes.find(isClear) ?? [[from, to]];
+  for (const offset of DETOURS) {
+    for (const share of BENDS) {
+      const { x, y } = pointAlong([from, to], share);
+      const bend = { x: x + (offset * clearance * (to.y - from.y)) / length, y: y - (offset * clearance * (to.x - from.x)) / length };
+      const route: Segment[] = [[from, bend], [bend, to]];
+      if (isClear(route)) return route;
+    }
+  }
+  return [[from, to]];
 }
 
 /** Return the route between two machines, at least one of which is a client or on the ring. It stays `inset` away from the centres of nodes. */
 function routeOf(state: Entities, ring: Ring, ports: Ports, src: string, dst: string, inset: number): Segment[] | undefined {
   const [leaves, arrives] = [ring.places.has(src), ring.places.has(dst)];
   if (src === dst || !(leaves || arrives || [src, dst].some((node) => roleOf(state, node) === 'client'))) return undefined;
-  const placeOf = (node: string): Point => ring.places.get(node) ?? (['api', 'compute'].includes(roleOf(state, node)) ? ports.kubernetes : ports.client(node));
+  const replica = ring.places.get(leaves ? src : dst);
+  const placeOf = (node: string): Point => ring.places.get(node) ?? (['api', 'compute'].includes(roleOf(state, node)) ? ports.kubernetes(replica) : ports.client(node, replica));
   const others = leaves && arrives ? [] : [...ring.places].flatMap(([node, place]) => (node === src || node === dst ? [] : place));
   // A request and its response take the same route.
   const route = leaves && !arrives ? routeBetween(placeOf(dst), placeOf(src), others, inset).map(([a, b]): Segment => [b, a]).reverse() : routeBetween(placeOf(src), placeOf(dst), others, inset);
@@ -95,9 +102,11 @@ export function packetsOf(state: Entities, ring: Ring, ports: Ports, nowUs: numb
     // Leave out routine kubelet traffic, which would hide everything else.
     const route = !held && ((style.family === 'kube' && style.faint) || hidden?.has(style.family)) ? undefined : routeOf(state, ring, ports, src, dst, inset);
     if (route === undefined) continue;
-    const progress = route.length * travelled(progressOf(message, nowUs), route[0]!, ring, !canReach(state, src, dst));
-    const part = Math.min(route.length - 1, Math.floor(progress));
-    const [link, share] = [route[part]!, progress - part];
+    const [first, second = 0] = route.map((part) => distance(...part) || 1) as [number, number?];
+    const [progress, isBlocked] = [progressOf(message, nowUs), !canReach(state, src, dst)];
+    const barrier = isBlocked ? firstCrossing(route[0]!, ring.barriers) : undefined;
+    const way = (first + second) * (isBlocked ? blockedShare(progress, barrier && (barrier * first) / (first + second)) : progress);
+    const [link, share] = way > first && second > 0 ? [route[1]!, (way - first) / second] : [route[0]!, way / first];
     const angle = (Math.atan2(link[1].y - link[0].y, link[1].x - link[0].x) * 180) / Math.PI;
     packets.push({ id, style, route, link, angle, share, message, ...pointAlong(link, share) });
   }
@@ -119,14 +128,14 @@ export function spread(packets: readonly Packet[], gap: number): Packet[] {
 }
 
 /** Return where each `message-dropped` entry ended, at least `inset` from a node's centre. Drops outside the ring are left out. */
-export function dropsOf(state: Entities, ring: Ring, drops: readonly WireEntry[], inset: number): (Point & { id: number })[] {
+export function dropsOf(state: Entities, ring: Ring, drops: readonly WireEntry[], inset: number): (Point & { id: number; faint: boolean })[] {
   return drops.slice(-PACKETS_MAX).flatMap(([seq, atUs, , event]) => {
-    const [, , , src, dst, , sentUs, arrivesUs] = event as [string, number, string, string, string, string, number, number];
+    const [, , kind, src, dst, , sentUs, arrivesUs] = event as [string, number, string, string, string, string, number, number];
     const [from, to] = [ring.places.get(src), ring.places.get(dst)];
     if (from === undefined || to === undefined) return [];
     const share = progressOf({ sent_us: sentUs, arrives_us: arrivesUs }, atUs);
     const margin = Math.min(0.4, inset / (distance(from, to) || 1));
     const reached = travelled(share, [from, to], ring, !canReach(state, src, dst));
-    return { id: seq, ...pointAlong([from, to], Math.min(1 - margin, Math.max(margin, reached))) };
+    return { id: seq, faint: messageStyle(kind, '', '').faint, ...pointAlong([from, to], Math.min(1 - margin, Math.max(margin, reached))) };
   });
 }

@@ -91,7 +91,7 @@ export class PagePainter {
     const sides = (['Top', 'Right', 'Bottom', 'Left'] as const).map((side) => ({ wide: style[`border${side}Style`] === 'none' ? 0 : parseFloat(style[`border${side}Width`]), colour: style[`border${side}Color`], lineStyle: style[`border${side}Style`] }));
     // The log draws a partition as a dashed background.
     const dashes = /^repeating-linear-gradient\((?:to right|90deg), (\w+\([^)]*\))/.exec(style.backgroundImage);
-    if (dashes) sides[0] = { wide: 2, colour: dashes[1]!, lineStyle: 'dashed' };
+    if (dashes) sides[0] = { wide: 1, colour: dashes[1]!, lineStyle: 'dashed' };
     const [first] = sides as [(typeof sides)[0]];
     if (sides.every(({ wide }) => wide === 0)) return;
     if (sides.every(({ wide, colour }) => wide === first.wide && colour === first.colour)) {

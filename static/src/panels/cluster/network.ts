@@ -1,0 +1,260 @@
+/** The links between the replicas, and the areas around the machines that are cut off. Pure. */
+import {
+  convexHull,
+  distance,
+  distanceToSegment,
+  inPolygon,
+  inRect,
+  intersection,
+  rectCorners,
+  type Point,
+  type Rect,
+} from '../../geometry/plane';
+import { freeLabel, type Label, type Space } from './labels';
+import { pointAlong, type Segment } from './ring';
+
+export type Reaches = (src: string, dst: string) => boolean;
+
+/** Machines that can exchange no message with any other replica. */
+export interface Side {
+  replicas: string[];
+  /** Clients and the API server. */
+  others: string[];
+}
+
+export interface Sides {
+  /** The replicas of the largest side, or none if several sides are equally large. */
+  main: string[];
+  cutOff: Side[];
+}
+
+/** Split the machines into sides. A bridge or a one-way link joins two groups into one side. */
+export function sidesOf(replicas: readonly string[], others: readonly string[], reaches: Reaches): Sides {
+  const touches: Reaches = (a, b) => reaches(a, b) || reaches(b, a);
+  const groups: string[][] = [];
+  for (const first of replicas) {
+    if (groups.some((group) => group.includes(first))) continue;
+    const group = new Set([first]);
+    for (const member of group) for (const node of replicas) if (touches(member, node)) group.add(node);
+    groups.push(replicas.filter((node) => group.has(node)));
+  }
+  groups.sort((a, b) => b.length - a.length);
+  const main = groups[0]?.length === groups[1]?.length ? [] : groups[0]!;
+  const reached = (node: string) => groups.filter((group) => group.some((one) => touches(node, one)));
+  const within = (group: string[] | undefined) =>
+    others.filter((node) => reached(node).length <= 1 && reached(node)[0] === group);
+  return {
+    main,
+    cutOff: [
+      ...groups
+        .filter((group) => group !== main)
+        .map((group) => ({ replicas: group, others: within(group) })),
+      ...within(undefined).map((node) => ({ replicas: [], others: [node] })),
+    ],
+  };
+}
+
+/** quiet: it works but carries little. severed: it leads out of a side. one-way: it works only from `from` to `to`. */
+export type WireKind = 'open' | 'quiet' | 'severed' | 'cut' | 'one-way';
+
+export interface Wire {
+  kind: WireKind;
+  from: string;
+  to: string;
+}
+
+/** Above this, only the links of leaders and between neighbours are drawn, and those that are cut within a side. */
+const MESH_MAX = 21;
+
+/** Classify the links. Those of `leaders` stand out or, once any link is blocked, all that still work. */
+export function wiresOf(
+  pairs: readonly (readonly [string, string])[],
+  reaches: Reaches,
+  { cutOff }: Pick<Sides, 'cutOff'>,
+  leaders: readonly string[],
+  down: readonly string[] = [],
+): Wire[] {
+  const nodes = [...new Set(pairs.flat())];
+  const sideOf = (node: string) => cutOff.find(({ replicas }) => replicas.includes(node));
+  const isIntact = pairs.every(([a, b]) => reaches(a, b) && reaches(b, a));
+  return pairs.flatMap(([from, to]): Wire | [] => {
+    const [forth, back] = [reaches(from, to), reaches(to, from)];
+    if (forth !== back)
+      return forth ? { kind: 'one-way', from, to } : { kind: 'one-way', from: to, to: from };
+    if (!forth && sideOf(from) === sideOf(to)) return { kind: 'cut', from, to };
+    const leads = leaders.includes(from) || leaders.includes(to);
+    const areNeighbours = [1, nodes.length - 1].includes(Math.abs(nodes.indexOf(from) - nodes.indexOf(to)));
+    if (pairs.length > MESH_MAX && !leads && !areNeighbours) return [];
+    if (!forth) return { kind: 'severed', from, to };
+    const isUsed = (leads || !isIntact) && !down.includes(from) && !down.includes(to);
+    return { kind: isUsed ? 'open' : 'quiet', from, to };
+  });
+}
+
+/** What is drawn of the machines. */
+export interface Shapes {
+  /** The centres of the replicas, in the order of the ring. */
+  places: ReadonlyMap<string, Point>;
+  radius: number;
+  /** The clients and the API server. */
+  boxes: ReadonlyMap<string, Rect>;
+  /** The text beside each replica. */
+  roles: ReadonlyMap<string, Rect>;
+}
+
+export interface Area {
+  /** One polygon if that is possible without enclosing another machine. */
+  polygons: Point[][];
+  caption: Label | undefined;
+}
+
+const BEND_PX = 32;
+const ARC_POINTS = 24;
+/** The margins around a replica's disc that are tried, in radii. */
+const MARGINS = [0.85, 0.55, 0.3, 0.1];
+/** The margin around a box, in radii. */
+const BOX_MARGIN = 0.2;
+/** The offsets from a side's middle at which its caption is tried, in radii and nearest first. */
+const OFFSETS = Array.from({ length: 21 * 21 }, (_, index) => ({
+  x: 0.5 * ((index % 21) - 10),
+  y: 0.4 * (Math.floor(index / 21) - 10),
+})).sort((a, b) => Math.hypot(a.x, a.y) - Math.hypot(b.x, b.y));
+
+const circle = ({ x, y }: Point, radius: number): Point[] =>
+  Array.from({ length: ARC_POINTS }, (_, index) => ({
+    x: x + radius * Math.cos((2 * Math.PI * index) / ARC_POINTS),
+    y: y + radius * Math.sin((2 * Math.PI * index) / ARC_POINTS),
+  }));
+
+function rounded({ x, y, w, h }: Rect, margin: number): Point[] {
+  const inner = { x: x + margin, y: y + margin, w: w - 2 * margin, h: h - 2 * margin };
+  return rectCorners(inner).flatMap((corner) => circle(corner, 2 * margin));
+}
+
+export const edgesOf = (polygon: readonly Point[]): Segment[] =>
+  polygon.map((point, index) => [polygon.at(index - 1)!, point]);
+
+const crosses = ([a, b]: Segment, box: Rect): boolean =>
+  inRect(a, box) || edgesOf(rectCorners(box)).some(([c, d]) => intersection(a, b, c, d) !== null);
+
+/** Return whether a polygon stays clear of every machine that is not one of `members`. */
+function excludesOthers(polygon: Point[], members: readonly string[], shapes: Shapes): boolean {
+  const edges = edgesOf(polygon);
+  const missesDisc = (at: Point): boolean =>
+    !inPolygon(at, polygon) && edges.every((edge) => distanceToSegment(at, ...edge) > 1.1 * shapes.radius);
+  const missesBox = (box: Rect): boolean =>
+    !inPolygon(box, polygon) && !edges.some((one) => crosses(one, box));
+  return (
+    [...shapes.places].every(([node, at]) => members.includes(node) || missesDisc(at)) &&
+    [...shapes.boxes].every(([node, box]) => members.includes(node) || missesBox(box))
+  );
+}
+
+/** Return the roomiest convex polygon around these machines and no other, if there is one. */
+function enclose(members: readonly string[], shapes: Shapes): Point[] | undefined {
+  const { places, radius, boxes, roles } = shapes;
+  const around = (rects: Shapes['boxes']): Point[] =>
+    members.flatMap((node) => (rects.has(node) ? rounded(rects.get(node)!, BOX_MARGIN * radius) : []));
+  for (const texts of [around(roles), []])
+    for (const margin of MARGINS) {
+      const discs = members.flatMap((node) =>
+        places.has(node) ? circle(places.get(node)!, (1 + margin) * radius) : [],
+      );
+      const polygon = convexHull([...discs, ...around(boxes), ...texts]);
+      if (excludesOthers(polygon, members, shapes)) return polygon;
+    }
+  return undefined;
+}
+
+/** Split some replicas into runs of neighbours on the ring. */
+function arcsOf(members: readonly string[], ring: readonly string[]): string[][] {
+  const start = ring.findIndex((node) => !members.includes(node));
+  const arcs: string[][] = [[]];
+  for (const node of [...ring.slice(start), ...ring.slice(0, start)])
+    if (members.includes(node)) arcs.at(-1)!.push(node);
+    else arcs.push([]);
+  return arcs.filter((arc) => arc.length > 0);
+}
+
+/** Place a caption near some replicas, where it covers nothing, crosses none of `lines`, and is accepted by `fits`. */
+export function captionOf(
+  text: string,
+  members: readonly string[],
+  { places, radius }: Shapes,
+  space: Space,
+  lines: readonly Segment[],
+  fits: (label: Label) => boolean,
+): Label | undefined {
+  const mean = (axis: 'x' | 'y'): number =>
+    members.reduce((sum, node) => sum + places.get(node)![axis], 0) / members.length;
+  const [x, y] = [mean('x'), mean('y')];
+  for (const offset of OFFSETS) {
+    const label = freeLabel(text, [{ x: x + offset.x * radius, y: y + offset.y * radius }], space, []);
+    if (label && !lines.some((line) => crosses(line, label)) && fits(label)) return label;
+  }
+  return undefined;
+}
+
+/** Enclose a side. Scattered members get a polygon for each run of neighbours, and no caption. */
+export function areaOf(
+  { replicas, others }: Side,
+  text: string,
+  shapes: Shapes,
+  space: Space,
+  lines: readonly Segment[] = [],
+): Area {
+  const arcs = arcsOf(replicas, [...shapes.places.keys()]);
+  const drawn = others.filter((node) => shapes.boxes.has(node));
+  const joined = [...(arcs.length === 1 ? replicas : [])];
+  if (joined.length > 0) for (const node of drawn) if (enclose([...joined, node], shapes)) joined.push(node);
+  const whole = joined.length > 0 ? enclose(joined, shapes) : undefined;
+  const islands = [
+    ...(whole ? [] : arcs),
+    ...drawn.flatMap((node) => (joined.includes(node) ? [] : [[node]])),
+  ]
+    .flatMap((part) => (enclose(part, shapes) ? [part] : part.map((node) => [node])))
+    .map((part) => enclose(part, shapes))
+    .filter((polygon) => polygon !== undefined);
+  if (whole === undefined) return { polygons: islands, caption: undefined };
+  if (text === '') return { polygons: [whole, ...islands], caption: undefined };
+  const grown = (label: Label) => convexHull([...whole, ...rounded(label, 0.1 * shapes.radius)]);
+  const place = (fits: (label: Label) => boolean) => captionOf(text, replicas, shapes, space, lines, fits);
+  const isInside = (label: Label) => rectCorners(label).every((corner) => inPolygon(corner, whole));
+  const canGrow = (label: Label) => excludesOthers(grown(label), joined, shapes);
+  const caption = place(isInside) ?? place(canGrow) ?? captionOf(text, replicas, shapes, space, [], canGrow);
+  const isGrown = caption !== undefined && !isInside(caption);
+  return { polygons: [isGrown ? grown(caption) : whole, ...islands], caption };
+}
+
+/** Return the point at which a line from the centre of a box towards a point leaves the box. */
+export function exitOf({ x, y, w, h }: Rect, towards: Point): Point {
+  const centre = { x: x + w / 2, y: y + h / 2 };
+  const share = Math.min(1, w / 2 / Math.abs(towards.x - centre.x), h / 2 / Math.abs(towards.y - centre.y));
+  return pointAlong([centre, towards], share);
+}
+
+/** Return the part of a segment between two distances from its start. It ends before the middle. */
+export function stubOf(segment: Segment, from: number, to: number): Segment {
+  const at = (length: number) => pointAlong(segment, Math.min(0.45, length / (distance(...segment) || 1)));
+  return [at(from), at(to)];
+}
+
+export const linePath = ([from, to]: Segment): string =>
+  `M${Math.round(from.x)} ${Math.round(from.y)}L${Math.round(to.x)} ${Math.round(to.y)}`;
+
+/** Return the path of a route, with its bend rounded. */
+export function routePath([first, second]: readonly Segment[]): string {
+  if (second === undefined) return linePath(first!);
+  const text = ({ x, y }: Point): string => `${Math.round(x)} ${Math.round(y)}`;
+  const [before, after] = [first![0], second[1]].map((end) => stubOf([second[0], end], 0, BEND_PX)[1]);
+  return `M${text(first![0])}L${text(before!)}Q${text(second[0])} ${text(after!)}L${text(second[1])}`;
+}
+
+/** Return the path of an arrowhead at the end of a segment. */
+export function arrowPath([from, to]: Segment, size: number): string {
+  const scale = size / (distance(from, to) || 1);
+  const [dx, dy] = [(to.x - from.x) * scale, (to.y - from.y) * scale];
+  const corner = (side: number) =>
+    `${(to.x - dx - side * dy).toFixed(1)} ${(to.y - dy + side * dx).toFixed(1)}`;
+  return `M${corner(0.45)}L${to.x.toFixed(1)} ${to.y.toFixed(1)}L${corner(-0.45)}Z`;
+}
