@@ -1,5 +1,5 @@
 /** The icons in use, from Lucide. */
-import { Box, ChartLine, Check, ChevronDown, ChevronsLeft, ChevronsRight, Clock, Crown, Dot, Ellipsis, Link, List, Minus, Pause, PenLine, Play, Plus, Power, Presentation, RotateCcw, Search, Split, StepBack, StepForward, SunMoon, TriangleAlert, Unlink, Users, X } from 'lucide';
+import { Box, ChartLine, Check, ChevronDown, ChevronsLeft, ChevronsRight, Clock, Crown, Dot, Ellipsis, Link, List, Minus, Pause, PenLine, Play, Plus, Power, Presentation, RotateCcw, Search, Split, StepBack, StepForward, SunMoon, TriangleAlert, Unlink, Users, X, ZoomIn, ZoomOut } from 'lucide';
 
 export const ICONS = {
   chevron: ChevronDown,
@@ -24,6 +24,8 @@ export const ICONS = {
   list: List,
   plus: Plus,
   minus: Minus,
+  zoomIn: ZoomIn,
+  zoomOut: ZoomOut,
   curve: ChartLine,
   dot: Dot,
   more: Ellipsis,

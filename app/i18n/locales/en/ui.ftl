@@ -14,8 +14,8 @@ ui-nav-share = Share
 ui-cluster-storage = Storage nodes
 ui-cluster-consensus = agree by { $protocol }
 ui-cluster-agreed = agree up to slot { $slot }
-ui-cluster-kubernetes = Kubernetes runs the tasks
-ui-cluster-kubernetes-continued = …that drives Kubernetes
+ui-cluster-compute = Compute nodes
+ui-cluster-compute-cores = Kubernetes, { $cores } CPU each
 ui-cluster-crashed = crashed
 ui-cluster-stale-leader = leader without a quorum
 ui-cluster-elected = elected
@@ -69,6 +69,7 @@ ui-cluster-response-read = read { $key }: { $value }
 ui-cluster-response-failed = failed: { $operation }
 ui-cluster-response-unknown = { $operation } unknown
 ui-cluster-queue = Queue
+ui-cluster-queue-empty = empty
 ui-cluster-add-task = Submit a task
 ui-cluster-add-task-about = Submit one task that needs 1 CPU core and runs for 10 s
 ui-cluster-queue-down = No quorum: scheduling has stopped
@@ -587,18 +588,40 @@ ui-tasks-on-nodes = Jain { $jain }, { $tasks } on { $nodes } { $nodes ->
   }
 ui-unit-violation = violation
 ui-unit-violations = violations
-ui-unit-may-fail = more may fail
-ui-unit-messages-per-entry = messages/entry
+ui-unit-may-fail = { $count ->
+    [one] more replica may fail
+   *[other] more replicas may fail
+  }
+ui-unit-stopped = has stopped
+ui-tile-part = { $count } of { $total }
+ui-unit-clients-served = { $count ->
+    [one] client served
+   *[other] clients served
+  }
+ui-unit-nodes-may-fail = { $count ->
+    [one] compute node may fail
+   *[other] compute nodes may fail
+  }
+ui-unit-messages-per-entry = messages per entry
 ui-scalability-counts = Replication messages: { $messages }. Committed entries: { $entries }
 ui-scalability-no-commits = nothing is being committed
 ui-scalability-curve = Measure throughput by number of replicas
-ui-unit-refused = rejected
-ui-unit-accepted = accepted
+ui-unit-refused = { $count ->
+    [0] no forgery seen
+    [one] 1 forgery rejected
+   *[other] { $count } forgeries rejected
+  }
+ui-unit-accepted = { $count ->
+    [one] forgery accepted
+   *[other] forgeries accepted
+  }
+ui-unit-forgeable = forgery is possible
 ui-authentication = { $on ->
     [yes] Authentication on
    *[no] Authentication off
   }
-ui-security-off = Auth off
+ui-security-off = Off
+ui-security-on = On
 ui-security-counts = forgeries: { $accepted } accepted, { $rejected } rejected
 ui-sign-warn = needs attention
 ui-sign-bad = bad
@@ -811,6 +834,8 @@ ui-whole-network = Network
 ui-time = Time
 ui-time-show-whole = Show the whole run on the timeline
 ui-time-show-recent = Zoom the timeline back in
+ui-time-zoom-in = Zoom in on the timeline
+ui-time-zoom-out = Zoom out on the timeline
 ui-traffic-start = Start background traffic
 ui-traffic-stop = Stop background traffic
 ui-transport-more = Speed, steps and sharing
@@ -833,6 +858,7 @@ ui-mark-node-restarted = { $node } restarted
 ui-mark-node-paused = { $node } paused
 ui-mark-node-resumed = { $node } resumed
 ui-mark-network-partitioned = { $label } cut
+ui-mark-partition = partition
 ui-mark-partition-healed = { $label } healed
 ui-mark-link-cut = { $src }→{ $dst } cut
 ui-mark-link-healed = { $src }→{ $dst } healed

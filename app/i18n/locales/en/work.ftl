@@ -20,7 +20,7 @@ work-image-crashes = if that image crashes
 work-counts = { $desired } wanted, { $serving } ready
 work-counts-believed = { $desired } wanted, { $ready } believed ready, really { $serving }
 work-results = Results for clients
-work-results-none = Click + Task. Its result returns here.
+work-results-none = Submit a task, and its result returns here.
 work-result-for = { $name } for { $client }:
 work-unnamed = Task
 work-submitting = being submitted
@@ -47,6 +47,7 @@ work-free = { $amount } free
 work-attempt = (try { $attempt })
 work-priority = priority { $priority }
 work-about-task = { $task }: { $text }
+work-state-and-belief = { $state }, { $belief }
 work-was-filtered = was ruled out for { $task }
 work-when-placed = { $task }, when placed
 work-when-tried = { $task }, last attempt
@@ -58,17 +59,11 @@ work-too-large = { $task } needs { $request }; the largest gap is { $most }
 work-fragmented = The nodes have { $total } free in total, but a pod cannot be split between nodes.
 work-no-nodes = No compute node is running.
 work-tile-no-nodes = No nodes
-work-tolerance = { $replicas ->
-    [one] replica
-   *[other] replicas
-  }, { $nodes } { $nodes ->
-    [one] node
-   *[other] nodes
-  }
 work-per-node = { $most ->
-    [one] task
-   *[other] tasks
+    [one] pod
+   *[other] pods
   } per node
+work-tile-no-pods = pods running
 work-action-unknown = “{ $action }” may be lost: the API server did not confirm it.
 work-cancel = Cancel { $name }
 work-delete-owner = Delete { $kind } { $name }

@@ -14,8 +14,8 @@ ui-nav-share = 分享
 ui-cluster-storage = 存储节点
 ui-cluster-consensus = 通过 { $protocol } 达成共识
 ui-cluster-agreed = 已就前 { $slot } 个槽位达成共识
-ui-cluster-kubernetes = Kubernetes 运行任务
-ui-cluster-kubernetes-continued = …并驱动 Kubernetes
+ui-cluster-compute = 计算节点
+ui-cluster-compute-cores = Kubernetes，每个节点 { $cores } 个 CPU
 ui-cluster-crashed = 已宕机
 ui-cluster-stale-leader = 失去法定人数的领导者
 ui-cluster-elected = 已当选
@@ -66,6 +66,7 @@ ui-cluster-response-read = 读取 { $key }：{ $value }
 ui-cluster-response-failed = 失败：{ $operation }
 ui-cluster-response-unknown = { $operation } 结果未知
 ui-cluster-queue = 队列
+ui-cluster-queue-empty = 空
 ui-cluster-add-task = 提交任务
 ui-cluster-add-task-about = 提交一个需要 1 个 CPU 核、运行 10 s 的任务
 ui-cluster-queue-down = 没有法定人数，调度已停止
@@ -566,18 +567,27 @@ ui-no-tasks-run = 没有任务在运行
 ui-tasks-on-nodes = Jain { $jain }，{ $nodes } 个节点上 { $tasks }
 ui-unit-violation = 次违反
 ui-unit-violations = 次违反
-ui-unit-may-fail = 个故障可容忍
+ui-unit-may-fail = 个副本故障可容忍
+ui-unit-stopped = 已停止
+ui-tile-part = { $count }/{ $total }
+ui-unit-clients-served = 个客户端可获得服务
+ui-unit-nodes-may-fail = 个计算节点故障可容忍
 ui-unit-messages-per-entry = 条消息/条目
 ui-scalability-counts = 复制消息：{ $messages }。已提交条目：{ $entries }
 ui-scalability-no-commits = 当前没有提交
 ui-scalability-curve = 测量不同副本数下的吞吐量
-ui-unit-refused = 条被拒绝
-ui-unit-accepted = 条被接受
+ui-unit-refused = { $count ->
+    [0] 未发现伪造
+   *[other] 已拒绝 { $count } 条伪造消息
+  }
+ui-unit-accepted = 条伪造消息被接受
+ui-unit-forgeable = 消息可被伪造
 ui-authentication = { $on ->
     [yes] 认证已开启
    *[no] 认证已关闭
   }
 ui-security-off = 认证关闭
+ui-security-on = 认证开启
 ui-security-counts = 伪造消息：{ $accepted } 条被接受，{ $rejected } 条被拒绝
 ui-sign-warn = 需要注意
 ui-sign-bad = 异常
@@ -761,6 +771,8 @@ ui-whole-network = 网络
 ui-time = 时间
 ui-time-show-whole = 在时间轴上显示整个运行
 ui-time-show-recent = 重新放大时间轴
+ui-time-zoom-in = 放大时间轴
+ui-time-zoom-out = 缩小时间轴
 ui-traffic-start = 开启后台流量
 ui-traffic-stop = 停止后台流量
 ui-transport-more = 速度、步进和分享
@@ -783,6 +795,7 @@ ui-mark-node-restarted = { $node } 重启
 ui-mark-node-paused = { $node } 暂停
 ui-mark-node-resumed = { $node } 继续
 ui-mark-network-partitioned = { ZONE($label) } 隔离
+ui-mark-partition = 网络分区
 ui-mark-partition-healed = { ZONE($label) } 恢复
 ui-mark-link-cut = { $src }→{ $dst } 断开
 ui-mark-link-healed = { $src }→{ $dst } 恢复

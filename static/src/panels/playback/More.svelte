@@ -30,7 +30,7 @@ Shows the speed, and opens a menu of speeds, steps and other playback commands.
 </script>
 
 <button
-  class="button more"
+  class="button quiet more"
   aria-haspopup="menu"
   aria-label="{speedText(speed)}: {ui('transport-more')}"
   onclick={({ currentTarget }) => (menu = currentTarget.getBoundingClientRect())}
@@ -49,7 +49,7 @@ Shows the speed, and opens a menu of speeds, steps and other playback commands.
 <style>
   .more {
     flex: none;
-    min-width: 3em;
+    min-width: 2.4em;
     padding: 0 var(--s-1);
   }
 </style>

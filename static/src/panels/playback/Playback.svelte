@@ -13,6 +13,7 @@ The timeline: play or pause, a menu with speeds and steps, the time bar and a bu
   import { restart } from '../../page/new_run';
   import { isRecorded, paceLock, playOrPause } from '../../page/steps';
   import { showView } from '../../page/views.svelte';
+  import Icon from '../../widgets/Icon.svelte';
   import { bugs } from '../bugs/state.svelte';
   import { transportKeys } from './keys';
   import More from './More.svelte';
@@ -82,13 +83,13 @@ The timeline: play or pause, a menu with speeds and steps, the time bar and a bu
     disabled={locked !== undefined}
     onclick={excerpt?.onplay ?? (() => playOrPause(app))}
   >
-    {ui(playing ? 'pause' : 'play')}
+    <Icon name={playing ? 'pause' : 'play'} size={14} /><span>{ui(playing ? 'pause' : 'play')}</span>
   </button>
   {#if excerpt === undefined}<More
       extraItems={[fit, ...(app.connection === 'none' ? [] : branchCommands)]}
     />{/if}
   {#if detailed}<div class="extra"><Steps /></div>{/if}
-  <TimeBar faults={detailed} range={excerpt} {whole} />
+  <TimeBar faults={detailed} range={excerpt} {whole} zoomable={excerpt === undefined} />
   <div class="now">
     <b><span class="clock">{seconds(app.nowUs, detailed ? 3 : 1)}</span> s</b>
     {#if detailed && actualSpeed > 0}<small title={ui('speed-behind')}>
@@ -108,12 +109,12 @@ The timeline: play or pause, a menu with speeds and steps, the time bar and a bu
   .playback {
     display: flex;
     align-items: center;
-    gap: var(--s-3);
+    gap: var(--s-2);
     height: 100%;
-    padding: 0 calc(20px * var(--zoom));
+    padding: 0 var(--s-4);
   }
   .play {
-    min-width: 5em;
+    min-width: 6.3em;
   }
   .extra {
     flex: none;
@@ -126,7 +127,7 @@ The timeline: play or pause, a menu with speeds and steps, the time bar and a bu
     flex: none;
     display: grid;
     justify-items: end;
-    width: 6.4em;
+    width: 5.2em;
     white-space: nowrap;
   }
   .now small {
@@ -135,6 +136,7 @@ The timeline: play or pause, a menu with speeds and steps, the time bar and a bu
   .now button {
     min-height: 24px;
     color: var(--ink);
+    font-size: var(--t-12);
     font-weight: 600;
     text-decoration: underline;
     text-underline-offset: 3px;
@@ -151,12 +153,16 @@ The timeline: play or pause, a menu with speeds and steps, the time bar and a bu
   }
   @media (max-width: 700px) {
     .playback {
-      gap: 6px;
+      gap: 2px;
       padding: 0 8px;
     }
     .play {
-      min-width: 0;
+      min-width: var(--hit);
       padding: 0 8px;
+    }
+    .play span {
+      position: absolute;
+      opacity: 0;
     }
   }
 </style>

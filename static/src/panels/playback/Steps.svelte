@@ -64,7 +64,7 @@ Buttons that step through the run, the choice of what one step is, and "Run unti
   .until {
     min-height: 24px;
     border: 0;
-    background: var(--surface);
+    background: var(--bg);
     white-space: nowrap;
   }
   .until:hover:enabled {

@@ -1,7 +1,7 @@
 <!--
 @component
-The time bar. Drag to seek into the past while the run continues, and use the wheel to zoom. It
-acts as a slider for keyboards and screen readers.
+The time bar. Drag to seek into the past while the run continues, and use the wheel or the buttons to zoom. It spans the user's
+actions, and acts as a slider for keyboards and screen readers.
 -->
 <script lang="ts">
   import { duration, seconds } from '../../geometry/time_text';
@@ -15,10 +15,19 @@ acts as a slider for keyboards and screen readers.
   import { story } from '../bugs/story.svelte';
   import { faultTitle } from '../../i18n/faults';
   import { bandsOf, FaultSpanCache } from './bands';
-  import { barFont, paintBar } from './paint';
+  import Icon from '../../widgets/Icon.svelte';
+  import { BAR_HEIGHT, barFont, paintBar } from './paint';
   import { barScene, episodesAt } from './scene';
-  import { step } from '../../page/steps';
-  import { stableWindow, liveWindow, spanUs, zoomWindow, type Window } from './window';
+  import { isRecorded, step } from '../../page/steps';
+  import {
+    actionsWindow,
+    firstActionUs,
+    stableWindow,
+    liveWindow,
+    spanUs,
+    zoomWindow,
+    type Window,
+  } from './window';
   import { episodeText } from '../../model/report/text';
 
   interface Props {
@@ -26,13 +35,19 @@ acts as a slider for keyboards and screen readers.
     unit?: number;
     /** Fit the whole run into the bar. */
     whole?: boolean;
-    /** Underline the time during which each fault was active. */
+    /** Show the zoom buttons. */
+    zoomable?: boolean;
+    /** Underline the time during which each fault was active, and mark minor events too. */
     faults?: boolean;
     /** Show exactly this part of the run, and keep the cursor inside it. */
     range?: Window;
   }
 
-  let { unit: unitOverride, whole = false, faults = true, range }: Props = $props();
+  let { unit: unitOverride, whole = false, zoomable = false, faults = true, range }: Props = $props();
+  const ZOOMS = [
+    { icon: 'zoomOut', label: 'time-zoom-out', factor: 0.5 },
+    { icon: 'zoomIn', label: 'time-zoom-in', factor: 2 },
+  ] as const;
   const app = useApp();
 
   let root = $state<HTMLDivElement>();
@@ -66,6 +81,7 @@ acts as a slider for keyboards and screen readers.
   const FOLLOW_MS = 100;
   /** How far an arrow key moves within a fixed range, where a step to the next message could leave it. */
   const RANGE_STEP_US = 100_000;
+  const SPAN_MIN_US = 5_000;
 
   /** Return whether the bar has visibly changed. At 1x it moves only a quarter of a pixel per frame. */
   function needsRepaint(span: number): boolean {
@@ -78,8 +94,10 @@ acts as a slider for keyboards and screen readers.
     const due = live && playing && performance.now() - paintedMs < FOLLOW_MS ? '' : `${steps} ${history}`;
     const state = [
       live,
+      span,
       zoom,
       whole,
+      faults,
       width,
       unit,
       !app.onLessonRecording,
@@ -105,9 +123,30 @@ acts as a slider for keyboards and screen readers.
   const fitsRun = () => whole || isStoryShown() || app.testEnded;
   const showsWholeRun = () => fitsRun() && zoom === 1;
 
+  /** A live run forgets older actions, so that new ones stay legible. */
+  const REMEMBERED_US = 1_800_000_000;
+  const firstUs = $derived.by(() => {
+    void [app.beat, app.historyLoaded];
+    const { landmarks, headUs } = app.timeline;
+    return firstActionUs(
+      landmarks,
+      app.report.forTimeline.outages,
+      isRecorded(app) ? 0 : headUs - REMEMBERED_US,
+    );
+  });
+
+  /** Return the window that spans the user's actions. Lessons, talks and slow motion keep to the present. */
+  function actions(): Window | undefined {
+    const { headUs, speed } = app.timeline;
+    if (app.onLessonRecording || app.talkStep || speed < 1 || fitsRun()) return undefined;
+    return actionsWindow(firstUs, headUs, spanUs(speed, 1));
+  }
+
   /** Return the bar's time span. The whole of a story or a finished test fits the bar, however short it is. */
   function spanOf(): number {
     if (range !== undefined) return Math.max(1, range.toUs - range.fromUs);
+    const spanned = actions();
+    if (spanned) return (spanned.toUs - spanned.fromUs) / zoom;
     return fitsRun()
       ? Math.max(50_000, app.timeline.headUs * 1.06) / zoom
       : spanUs(app.talkStep && !app.live ? 1 : app.timeline.speed, zoom);
@@ -130,6 +169,8 @@ acts as a slider for keyboards and screen readers.
     if (mark.fields.fault === 'authentication' && mark.tag === 'fault-began')
       return ui('authentication', { on: Boolean(record(mark.fields.detail).on) });
     if (mark.tag === 'fault-began') return faultTitle(String(mark.fields.fault));
+    if (mark.tag === 'campaign-started' && !faults && !app.onLessonRecording) return '';
+    if (mark.tag === 'network-partitioned' && !mark.fields.label) return ui('mark-partition');
     const code = `mark-${mark.tag}`;
     return has('ui', code) ? ui(code, mark.fields) : '';
   }
@@ -138,14 +179,16 @@ acts as a slider for keyboards and screen readers.
     void app.tick;
     const { colours } = theme;
     if (!bar || colours === null || width === 0) return;
-    const g = fitCanvas(bar, width, 64 * unit);
+    const g = fitCanvas(bar, width, BAR_HEIGHT * unit);
     if (g === null) return;
     const { timeline } = app;
     const span = spanOf();
     if (!needsRepaint(span)) return;
+    const spanned = zoom === 1 ? actions() : undefined;
     if (range !== undefined) window = { fromUs: range.fromUs, toUs: range.fromUs + span };
     else if ((whole || app.testEnded) && zoom === 1) window = { fromUs: 0, toUs: span };
-    else if (timeline.live) window = liveWindow(timeline.nowUs, span);
+    else if (spanned && !dragging && timeline.nowUs >= spanned.fromUs) window = spanned;
+    else if (timeline.live && !(spanned && dragging)) window = liveWindow(timeline.nowUs, span);
     else if (!dragging)
       window = showsWholeRun() ? { fromUs: 0, toUs: span } : stableWindow(window, timeline.nowUs, span);
     const scale = new TimeScale(window.fromUs, window.toUs, width);
@@ -170,7 +213,7 @@ acts as a slider for keyboards and screen readers.
         );
     const hovered = hover === null || dragging ? [] : episodesAt(scene, hover);
     tooltip = hovered.map((episode) => episodeText(episode, visibleUntilUs())).join('\n');
-    paintBar(g, colours, scene, { width, unit, hover: dragging ? null : hover, bands });
+    paintBar(g, colours, scene, { width, unit, hover: dragging ? null : hover, bands, detailed: faults });
   });
 
   $effect(() => {
@@ -218,8 +261,13 @@ acts as a slider for keyboards and screen readers.
   function onWheel(event: WheelEvent): void {
     if (range !== undefined) return;
     event.preventDefault();
-    const about = app.timeline.live ? app.timeline.nowUs : usAt(event);
-    zoom = Math.min(200, Math.max(0.02, zoom * 1.0015 ** -event.deltaY));
+    zoomBy(1.0015 ** -event.deltaY, app.timeline.live ? app.timeline.nowUs : usAt(event));
+  }
+
+  function zoomBy(factor: number, about = app.timeline.nowUs): void {
+    const wanted = Math.min((zoom * spanOf()) / SPAN_MIN_US, Math.max(0.02, zoom * factor));
+    // Stop at the automatic scale on the way past it.
+    zoom = (zoom - 1) * (wanted - 1) < 0 ? 1 : wanted;
     window = zoomWindow(window, about, spanOf());
     app.tick++;
   }
@@ -271,11 +319,31 @@ acts as a slider for keyboards and screen readers.
     onpointerleave={() => (hover = null)}
     onwheel={onWheel}
   >
-    <canvas bind:this={bar} style:height="{64 * unit}px" aria-hidden="true"></canvas>
+    <canvas bind:this={bar} style:height="{BAR_HEIGHT * unit}px" aria-hidden="true"></canvas>
   </div>
 </div>
+{#if zoomable}
+  <div class="zoom">
+    {#each ZOOMS as { icon, label, factor } (icon)}
+      <button
+        class="button small quiet"
+        aria-label={ui(label)}
+        title={ui(label)}
+        onclick={() => zoomBy(factor)}
+      >
+        <Icon name={icon} />
+      </button>
+    {/each}
+  </div>
+{/if}
 
 <style>
+  .zoom {
+    display: flex;
+  }
+  button {
+    padding: 0 0.4em;
+  }
   .timebar {
     contain: content;
     flex: 1;

@@ -3,7 +3,15 @@ import { TimeScale } from '../../geometry/time_scale';
 import type { Landmark, LeaderChange } from '../../history/types';
 import { termColour } from '../../model/terms';
 import { LABEL_GAP, barScene, spansOf, type BarInput } from './scene';
-import { stableWindow, LIVE_AT, liveWindow, spanUs, zoomWindow } from './window';
+import {
+  actionsWindow,
+  firstActionUs,
+  stableWindow,
+  LIVE_AT,
+  liveWindow,
+  spanUs,
+  zoomWindow,
+} from './window';
 
 const S = 1_000_000;
 const leaderChanges: LeaderChange[] = [
@@ -128,6 +136,16 @@ describe('the window', () => {
     const window = { fromUs: 0, toUs: 40 * S };
     expect(stableWindow(window, 12 * S, 40 * S)).toBe(window);
     expect(stableWindow(window, 90 * S, 40 * S)).toEqual({ fromUs: 70 * S, toUs: 110 * S });
+  });
+
+  it.each([45, 100, 1140])('spans a kill at 12.3 s until the head at %i s', (headS) => {
+    const { fromUs, toUs } = actionsWindow(firstActionUs(landmarks, [], 0), headS * S, 40 * S)!;
+    expect([fromUs < 12.3 * S, toUs > headS * S, toUs < 1.5 * headS * S]).toEqual([true, true, true]);
+  });
+
+  it('keeps its usual span while that shows every action', () => {
+    expect(actionsWindow(12 * S, 20 * S, 40 * S)).toBeUndefined();
+    expect(actionsWindow(firstActionUs(landmarks, [], 30 * S), 900 * S, 40 * S)).toBeUndefined();
   });
 
   it('zooms around the pointer', () => {

@@ -33,7 +33,7 @@ export interface Label {
 export interface Block {
   x: number;
   width: number;
-  kind: 'led' | 'leaderless' | 'starting' | 'failing' | 'episode';
+  kind: 'led' | 'leaderless' | 'starting' | 'episode';
   /** The colour token of a leader's period. */
   colour: string;
   /** The mark is after the cursor. */
@@ -189,10 +189,7 @@ function marksOf(input: BarInput, taken: Label[]): { marks: Mark[]; labels: Labe
     const text = input.name(withGroup(mark, inView));
     if (text === '') continue;
     const width = input.measure(text);
-    const x = Math.min(
-      scale.width - width,
-      Math.max(0, scale.toX(mark.atUs) - (toneOf(mark) === 'plain' ? width / 2 : 1)),
-    );
+    const x = Math.min(scale.width - width, Math.max(0, scale.toX(mark.atUs) - width / 2));
     place({ text, x, width, tone: toneOf(mark), row: 'above' }, taken, labels);
   }
   return { marks, labels };
@@ -264,7 +261,7 @@ function leaderlessLabels(input: BarInput, spans: readonly Span[], taken: Label[
       ? ui('band-starting')
       : ui('band-no-leader', { span: spanText(toUs - span.fromUs) });
     const width = input.measure(text);
-    if (x1 - x0 < 12 || x1 <= 0 || x0 >= input.scale.width) continue;
+    if (x1 - x0 < (starting ? width : 2) || x1 <= 0 || x0 >= input.scale.width) continue;
     const x = Math.min(input.scale.width - width, Math.max(0, (x0 + x1 - width) / 2));
     place({ text, x, width, tone: starting ? 'plain' : 'bad', row: 'below' }, taken, labels);
   }
@@ -283,9 +280,15 @@ function episodeBlocks(input: BarInput, taken: Label[], labels: Label[]): Block[
       const width = input.measure(text);
       place({ text, x: Math.min(x, scale.width - width), width, tone: 'bad', row: 'below' }, taken, labels);
     }
-    const kind = episode.kind === 'requests-failing' ? 'failing' : 'episode';
     const colour = episode.severity === 'warning' ? 'ink-3' : 'bad';
-    return { x, width: Math.max(4, right - x), kind, colour, ahead: from_us > nowUs, episode };
+    return {
+      x,
+      width: Math.max(4, right - x),
+      kind: 'episode' as const,
+      colour,
+      ahead: from_us > nowUs,
+      episode,
+    };
   });
 }
 

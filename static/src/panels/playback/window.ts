@@ -1,4 +1,7 @@
 /** The time bar's visible range. */
+import type { Landmark } from '../../history/types';
+import type { Outage } from '../../model/report';
+
 export interface Window {
   fromUs: number;
   toUs: number;
@@ -16,6 +19,40 @@ export function spanUs(speed: number, zoom: number): number {
 export function liveWindow(nowUs: number, span: number): Window {
   const fromUs = Math.max(0, nowUs - span * LIVE_AT);
   return { fromUs, toUs: fromUs + span };
+}
+
+/** The events that users cause and will look for. */
+const ACTIONS = new Set([
+  'node-killed',
+  'node-paused',
+  'network-partitioned',
+  'link-cut',
+  'fault-began',
+  'tasks-submitted',
+  'task-requested',
+]);
+/** The bar grows in steps of this factor, so that its labels stand still in between. */
+const GROWTH = 1.25;
+
+/** Return the time of the first action or outage since `sinceUs`, or Infinity. */
+export function firstActionUs(
+  landmarks: readonly Landmark[],
+  outages: readonly Outage[],
+  sinceUs: number,
+): number {
+  return Math.min(
+    landmarks.find(({ tag, atUs }) => atUs >= sinceUs && ACTIONS.has(tag))?.atUs ?? Infinity,
+    outages.find(({ from_us }) => from_us >= sinceUs)?.from_us ?? Infinity,
+  );
+}
+
+/** Return a window from the first action to the head, or undefined if the usual `span` shows both. */
+export function actionsWindow(firstUs: number, headUs: number, span: number): Window | undefined {
+  if (headUs - firstUs < 0.75 * span) return undefined;
+  const steps = Math.max(0, Math.ceil(Math.log((headUs - firstUs) / (0.92 * span)) / Math.log(GROWTH)));
+  const grown = span * GROWTH ** steps;
+  const fromUs = Math.max(0, firstUs - 0.05 * grown);
+  return { fromUs, toUs: fromUs + grown };
 }
 
 /** Keep the window while the cursor is well inside it, and otherwise centre it on the cursor. */
