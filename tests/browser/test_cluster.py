@@ -14,13 +14,13 @@ def test_forged_prepare_is_rejected_and_counted(dashboard: Page, server: ServerP
     ui = Dashboard(dashboard)
     leader = ui.wait_leader()
     ballot = ui.map.locator("[data-state=leader] .disc").inner_text()
-    expect(ui.property("security", f"0 {text('ui-unit-refused')}")).to_be_visible()
+    expect(ui.property("security", text("ui-unit-refused", count=0))).to_be_visible()
     ui.map.get_by_role("button", name=text("stage-network"), exact=True).click()
     for item in ("stage-more", "ui-action-forge"):
         dashboard.get_by_role("menuitem", name=text(item)).click()
     expect(ui.toast(pattern("ui-toast-forge-prepare", target=leader, claims=...))).to_be_visible()
     advance(dashboard, server, 2)
-    expect(ui.property("security", f"1 {text('ui-unit-refused')}")).to_be_visible()
+    expect(ui.property("security", text("ui-unit-refused", count=1))).to_be_visible()
     rejected = keywords("event-message-refused", dst=..., reason="forged", kind="prepare", claims=...)
     assert ui.event(rejected)[1].startswith(leader)
     # The forged Prepare had a higher ballot than all others, but the leader's ballot is unchanged.
@@ -29,4 +29,4 @@ def test_forged_prepare_is_rejected_and_counted(dashboard: Page, server: ServerP
     ui.open_list()
     ui.table.get_by_role("button", name=text("ui-action-forge")).click()
     advance(dashboard, server, 2)
-    expect(ui.property("security", f"2 {text('ui-unit-refused')}")).to_be_visible()
+    expect(ui.property("security", text("ui-unit-refused", count=2))).to_be_visible()

@@ -42,6 +42,10 @@ export interface Costs {
   messages: number;
 }
 
+/** The latest measurements behind `Costs`, oldest first. */
+export type Samples = Record<'writeUs' | 'readUs' | 'messages', number[]>;
+const SAMPLES_MAX = 24;
+
 const names: Readonly<Record<string, readonly string[]>> = FIELDS as Readonly<
   Record<string, readonly string[]>
 >;
@@ -291,6 +295,19 @@ export class SlidingWindow {
       ),
     );
     return { writeUs, readUs, commits: slots.size, messages };
+  }
+
+  /** Return the latest samples in the window that was last read. */
+  samples(): Samples {
+    const samples: Samples = { writeUs: [], readUs: [], messages: [] };
+    const add = (to: number[], value: number) => to.length < SAMPLES_MAX && to.unshift(value);
+    for (const entry of this.#counted.slice(-20 * SAMPLES_MAX).reverse()) {
+      const [replication, wasRead] = [this.#replicationOf.get(entry), this.#wasRead.get(entry)];
+      if (replication) add(samples.messages, replication.messages);
+      if (wasRead !== undefined && valueAt(entry[3], AT.status) !== 'unknown')
+        add(wasRead ? samples.readUs : samples.writeUs, numberAt(entry[3], AT.latencyUs) ?? 0);
+    }
+    return samples;
   }
 
   #resume(log: Log): boolean {

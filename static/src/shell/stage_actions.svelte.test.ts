@@ -151,12 +151,20 @@ function expectStatus({ status, problems, tile, leaders }: Stage['says'], log: L
   expect(uptime).toBeLessThanOrEqual((100 * log.ledUs) / log.elapsedUs + 0.1);
   expect(tile.consistency).toMatch(/^0 violations/);
   if (leader === undefined) return;
-  if (!log.hasCuts) expect(tile['fault-tolerance']).toMatch(new RegExp(`^${log.spare(leader)} replica`));
+  if (!log.hasCuts)
+    expect(tile['fault-tolerance']).toMatch(new RegExp(`(^|; )${log.spare(leader)} more replica`));
   if (status.startsWith('No request answered')) return expect(log.unanswered).toBeGreaterThan(0);
   const isReached = ['w1', 'w2', 'api1'].some(
     (node) => !log.stopped.has(node) && log.connected(node, leader),
   );
-  expect(tile.availability).toMatch(isReached ? /^(Up|Degraded)/ : /^Unreachable/);
+  const clients = ['w1', 'w2'].filter((node) => !log.stopped.has(node));
+  const served = clients.filter((node) => log.connected(node, leader)).length;
+  const whenReached = log.stopped.has('api1')
+    ? '^Kubernetes has stopped'
+    : served < clients.length
+      ? `^${served} of ${clients.length} client`
+      : '^(Up|Degraded)';
+  expect(tile.availability).toMatch(new RegExp(isReached ? whenReached : '^Unreachable'));
   if (!isReached) return;
   expect(problems.includes('nothing is submitted')).toBe(log.stopped.has('api1'));
   const claims = [...log.claims.keys()].filter((node) => !log.stopped.has(node));
@@ -252,7 +260,7 @@ it.each(PROTOCOLS.flatMap((protocol) => [3, 5, 7].map((replicas) => [protocol, r
     await stage.wait(11);
     expect(stage.says.client('w2')).toMatchObject({ text: 'x=9 unknown', problem: 'timed out' });
     expect(stage.says.loss).toMatch(/^x=9 on s1.* will be overwritten/);
-    expect(stage.says.tile.availability).toMatch(/^Up/);
+    expect(stage.says.tile.availability).toMatch(/^1 of 2 clients served/);
     await stage.click('Heal');
     expect(stage.says.loss).toBe('');
     expect(stage.timeline.state.get('key', 'x')?.value).toBe('8');
@@ -351,7 +359,7 @@ it.each(PROTOCOLS)(
   async (protocol) => {
     const stage = await new Stage().open(`explore:${protocol}`);
     while (stage.timeline.nowUs < 67_000_000) {
-      expect(stage.says.tile.scalability).toMatch(protocol === 'raft' ? /^[78]\.\d / : /^8\.0 /);
+      expect(stage.says.tile.scalability).toMatch(protocol === 'raft' ? /^[78](\.\d)? / : /^8 /);
       await stage.wait(0.5);
     }
   },

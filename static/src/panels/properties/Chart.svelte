@@ -1,43 +1,54 @@
 <!--
 @component
-A tile's sparkline. It is decorative, because the adjacent value carries the same information.
+A tile's small chart, in the colour of the text. It is decorative, because the tile's text carries the same information.
 -->
 <script lang="ts">
-  import Icon from '../../widgets/Icon.svelte';
   import type { Chart } from './scene';
-  import { bars, linePath, SPARK, yOf } from './spark';
+  import { bars, linePath, SPARK } from './spark';
 
-  interface Props {
-    chart: Chart;
-  }
-
-  let { chart }: Props = $props();
-  const DOTS = 7;
+  let { chart }: { chart: Chart } = $props();
 </script>
 
-{#if chart.kind === 'tick'}
-  <span class="at"><Icon name="check" size={14} /></span>
-{:else if chart.kind === 'line'}
-  {@const last = chart.values.at(-1)}
-  <svg class="at" width={SPARK.width} height={SPARK.height} viewBox="0 0 58 22" aria-hidden="true">
-    <path d={linePath(chart.values, chart.low, chart.high)} fill="none" stroke="var(--ink-2)" stroke-width="1.6" stroke-linejoin="round" />
-    {#if last !== undefined}<circle cx="56" cy={yOf(last, chart.low, chart.high)} r="2" fill="var(--ink-2)" />{/if}
-  </svg>
-{:else if chart.kind === 'bars'}
-  {@const drawn = bars(chart.values)}
-  <svg class="at" width={SPARK.width} height={SPARK.height} viewBox="0 0 58 22" aria-hidden="true">
-    {#each drawn.bars as bar, at (at)}<rect x={bar.x} y={bar.y} width={bar.width} height={bar.height} rx="1" fill="var(--ink-3)" />{/each}
-    <path d="M0 {drawn.meanY}H58" stroke="var(--line-strong)" stroke-dasharray="2 3" />
-  </svg>
-{:else if chart.kind === 'dots'}
-  <svg class="at" width={SPARK.width} height={SPARK.height} viewBox="0 0 58 22" aria-hidden="true">
-    {#each chart.dots.slice(0, DOTS) as dot, at (dot.node)}
-      {@const pitch = 58 / Math.max(5, Math.min(DOTS, chart.dots.length))}
-      <circle cx={pitch * (at + 0.5)} cy="11" r="3.6" fill={dot.mark === '' ? 'var(--ink-2)' : 'none'} stroke={dot.mark === '' ? 'var(--ink-2)' : 'var(--bad)'} stroke-width="1.8" stroke-dasharray={dot.mark === '' ? undefined : '2 2.5'} />
-    {/each}
+{#if chart.kind !== 'none'}
+  <svg viewBox="0 0 {SPARK.width} {SPARK.height}" preserveAspectRatio="none" aria-hidden="true">
+    {#if chart.kind === 'line'}
+      <path d={linePath(chart.values, chart.low, chart.high)} />
+    {:else if chart.kind === 'bars'}
+      {#each bars(chart.values) as bar, at (at)}<rect {...bar} />{/each}
+    {:else}
+      {@const pitch = SPARK.width / Math.max(5, chart.dots.length)}
+      {#each chart.dots as { node, mark }, at (node)}
+        {@const x = pitch * (at + 0.5)}
+        <path
+          class="dot"
+          class:faulty={mark !== ''}
+          d="M{x} 11h0"
+          style:stroke-width={Math.min(6, 0.6 * pitch) * (mark ? 0.5 : 1)}
+        />
+      {/each}
+    {/if}
   </svg>
 {/if}
 
 <style>
-  .at { position: absolute; right: 16px; top: 10px; color: var(--ink-3); }
+  svg {
+    width: 100%;
+    height: 100%;
+    overflow: visible;
+    fill: currentColor;
+  }
+  path {
+    fill: none;
+    stroke: currentColor;
+    stroke-width: 1.4;
+    stroke-linecap: round;
+    stroke-linejoin: round;
+    vector-effect: non-scaling-stroke;
+  }
+  .dot {
+    stroke: var(--link);
+  }
+  .faulty {
+    stroke: var(--bad);
+  }
 </style>

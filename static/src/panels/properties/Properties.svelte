@@ -1,6 +1,6 @@
 <!--
 @component
-The seven properties as one strip. Each shows its value at the cursor, and opens its chart and definition.
+The seven properties as one strip. Each states its value at the cursor, and opens its definition.
 -->
 <script lang="ts">
   import { useApp } from '../../page/app.svelte';
@@ -58,6 +58,7 @@ The seven properties as one strip. Each shows its value at the cursor, and opens
       nowUs,
       stats: lastValid.update(app.timeline, windowStats(entries, fromUs, nowUs, bins)),
       costs: recent.costs(),
+      samples: recent.samples(),
       verdicts,
       report: app.report.atCursor,
       load: currentLoad(app),
@@ -98,7 +99,7 @@ The seven properties as one strip. Each shows its value at the cursor, and opens
 </script>
 
 <ul class="props">
-  {#each shown as tile, index (tile.code)}
+  {#each shown as tile (tile.code)}
     {@const name = ui(`property-${tile.code}`)}
     <li data-property={tile.code} class:highlighted={tile.code === app.look?.property}>
       <Popover label={name} buttonLabel={tileAriaLabel(tile)} placement="top">
@@ -106,21 +107,22 @@ The seven properties as one strip. Each shows its value at the cursor, and opens
           <span class="item {tile.sign}">
             <span class="name">
               {#if tile.sign === 'warn' || tile.sign === 'bad'}<Icon name="warning" size={14} />{/if}{name}
+              <span class="spark"><Chart chart={tile.chart} /></span>
             </span>
             <span><b>{tile.value}</b> {tile.unit}</span>
           </span>
         {/snippet}
         <h2>{name}</h2>
         <p class="summary">{tile.line}</p>
-        <div class="chart"><Chart chart={tile.chart} /></div>
+        {#if tile.chart.kind !== 'none'}<div class="chart"><Chart chart={tile.chart} /></div>{/if}
         <p>{tile.definition ?? formatMessage('property', tile.code)}</p>
         {#if tile.code === 'consistency' && violationSeqs.length > 0}
-          <button class="btn" onclick={showViolation}>{ui('property-first-violation')}</button>
+          <button class="button" onclick={showViolation}>{ui('property-first-violation')}</button>
         {:else if tile.code === 'scalability' && hasLeaders(input.state) && app.connection !== 'none'}
-          <button class="btn" onclick={showCurve}>{ui('scalability-curve')}</button>
+          <button class="button" onclick={showCurve}>{ui('scalability-curve')}</button>
         {/if}
         {#if app.canCreate}
-          <button class="btn experiment" onclick={() => isOpening || experiment(tile.code)}>
+          <button class="button experiment" onclick={() => isOpening || experiment(tile.code)}>
             {compareText(isOpening ? 'repeating' : `experiment-${tile.code}`)}
           </button>
         {/if}
@@ -134,11 +136,11 @@ The seven properties as one strip. Each shows its value at the cursor, and opens
     height: auto;
     min-height: var(--hit);
     text-align: left;
+    white-space: normal;
   }
   .props {
     display: flex;
     flex-wrap: wrap;
-    padding: 0 var(--s-3);
     font-size: var(--t-14);
   }
   li {
@@ -146,11 +148,15 @@ The seven properties as one strip. Each shows its value at the cursor, and opens
     flex: 1 0 0;
     min-width: max-content;
   }
+  li + li {
+    border-left: 1px solid var(--line);
+  }
   .item {
     contain: layout style;
     display: grid;
-    padding: calc(4px * var(--zoom)) var(--s-2);
-    color: var(--ink-2);
+    padding: calc(5px * var(--zoom)) min(var(--s-3), 0.7vw);
+    color: var(--ink-3);
+    font-size: var(--t-12);
     line-height: calc(19px * var(--zoom));
     white-space: nowrap;
   }
@@ -165,8 +171,8 @@ The seven properties as one strip. Each shows its value at the cursor, and opens
       display: none;
     }
   }
-  .item:hover {
-    background: var(--surface-2);
+  .item:hover .name {
+    color: var(--ink);
   }
   .item b {
     color: var(--ink);
@@ -177,27 +183,30 @@ The seven properties as one strip. Each shows its value at the cursor, and opens
     display: flex;
     gap: 6px;
     align-items: center;
-    color: var(--ink-3);
   }
-  .item.bad b,
+  .spark {
+    flex: 1;
+    width: 0;
+    max-width: 4.7em;
+    height: 1.3em;
+    margin-left: auto;
+    color: var(--link);
+  }
+  .item:is(.warn, .bad) :is(b, .spark),
   .item:is(.warn, .bad) :global(.i) {
     color: var(--bad);
   }
   .summary {
     color: var(--ink-2);
   }
-  .btn {
+  .button {
     margin-top: var(--s-2);
   }
-  .chart :global(svg.at) {
-    position: static;
-    width: 70%;
-    height: auto;
-    margin: var(--s-2) auto;
-    overflow: visible;
-  }
-  .chart :global(path) {
-    vector-effect: non-scaling-stroke;
+  .chart {
+    width: 12em;
+    height: 3.5em;
+    margin: var(--s-2) 0;
+    color: var(--link);
   }
   @media (max-width: 1023px) {
     .props {
@@ -207,6 +216,12 @@ The seven properties as one strip. Each shows its value at the cursor, and opens
     li {
       position: static;
       flex: 0 0 25%;
+    }
+    li + li {
+      border: 0;
+    }
+    .item {
+      padding-inline: var(--s-2);
     }
   }
   @media (max-width: 700px) {

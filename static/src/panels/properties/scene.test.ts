@@ -208,6 +208,21 @@ describe('tiles', () => {
     expect(shown(availability)).toEqual(['Up', '', '75.0 % of requests answered', 'ok']);
   });
 
+  it('availability: counts the clients that reach the leader', () => {
+    const node = { ...five, w1: { role: 'client', state: 'up' }, w2: { role: 'client', state: 'up' } };
+    const partition = { p1: { groups: [['w2'], [...Object.keys(five), 'w1']] } };
+    expect(read({ node, partition, tally: { leadership: led } }).availability).toMatchObject({ value: '1 of 2', unit: 'clients served', sign: 'warn' });
+  });
+
+  it('availability: is not "Up" while Kubernetes is stopped', () => {
+    expect(read({ node: five, tally: { leadership: led, kubernetes: {} } }).availability).toMatchObject({ value: 'Kubernetes', unit: 'has stopped', sign: 'bad' });
+  });
+
+  it('fault tolerance: names the compute nodes if only they have no margin', () => {
+    const node = { ...five, c1: { role: 'compute', state: 'up' } };
+    expect(shown(read({ node, tally: { leadership: led } })['fault-tolerance'])).toEqual(['0', 'compute nodes may fail', '2 more replicas may fail; recovered in 212 ms', 'warn']);
+  });
+
   it('says that it is loading before the cluster is known', () => {
     expect([read({}).availability!.line, read({})['fault-tolerance']!.line]).toEqual(['loading', 'loading']);
   });
@@ -223,7 +238,7 @@ describe('tiles', () => {
   ])('fault tolerance is a range with %s', (_name, kinds, value, line) => {
     expect(shown(read({ node: five, tally: { leadership: led }, ...kinds })['fault-tolerance'])).toEqual([
       value,
-      'more may fail',
+      'more replicas may fail',
       line,
       'warn',
     ]);
@@ -258,6 +273,13 @@ describe('tiles', () => {
     });
 
     it.each([
+      [[], { kind: 'none' }],
+      [[5, 7], { kind: 'line', values: [5, 7] }],
+    ])('charts only the writes that were measured: %j', (writeUs, chart) => {
+      expect(read(leading, [], { costs, samples: { writeUs, readUs: [1, 2], messages: [] } }).performance!.chart).toMatchObject(chart);
+    });
+
+    it.each([
       ['keeps the last write while idle', leading, { earlierCosts: costs }, '1.4 s per write'],
       [
         'uses reads if there are no writes',
@@ -272,7 +294,7 @@ describe('tiles', () => {
     });
   });
 
-  it('consistency: says what a checker skipped, and shows no tick', () => {
+  it('consistency: says what a checker skipped', () => {
     const skipped = { ...verdict('unknown', 7), sentence: 'k1: some operations were not checked' };
     expect(read({}, [], { verdicts: [skipped] }).consistency).toMatchObject({
       value: '0',
@@ -336,10 +358,10 @@ describe('tiles', () => {
   });
 
   it.each([
-    [true, 0, ['3', 'rejected', 'of 18,204 messages', 'ok', 'tick']],
-    [false, 0, ['Auth off', '', 'Authentication off; forgeries: 0 accepted, 3 rejected', 'warn', 'none']],
-    [false, 1, ['Auth off', '1 accepted', 'Authentication off; forgeries: 1 accepted, 3 rejected', 'bad', 'none']],
-    [true, 1, ['1', 'accepted', 'Authentication on; forgeries: 1 accepted, 3 rejected', 'bad', 'none']],
+    [true, 0, ['On', '3 forgeries rejected', 'of 18,204 messages', 'ok', 'none']],
+    [false, 0, ['Off', 'forgery is possible', 'Authentication off; forgeries: 0 accepted, 3 rejected', 'warn', 'none']],
+    [false, 1, ['Off', '1 forgery accepted', 'Authentication off; forgeries: 1 accepted, 3 rejected', 'bad', 'none']],
+    [true, 1, ['On', '1 forgery accepted', 'Authentication on; forgeries: 1 accepted, 3 rejected', 'bad', 'none']],
   ])('security: authentication %s, %d accepted', (authentication, accepted_forgeries, expected) => {
     const report = reportWith([], { authentication, accepted_forgeries, rejected_messages: 3 });
     const { security } = read({}, [entry(1, 'message-sent', 18204, 'accept')], { report });
@@ -352,7 +374,7 @@ describe('tiles', () => {
 
     it('counts the replication messages for each committed entry', () => {
       const { scalability } = read(led, log, { earlierCosts: { ...NO_COSTS, commits: 2, messages: 5 } });
-      expect([scalability!.value, scalability!.unit]).toEqual(['2.5', 'messages/entry']);
+      expect([scalability!.value, scalability!.unit]).toEqual(['2.5', 'messages per entry']);
     });
 
     it.each([
@@ -385,7 +407,7 @@ describe('tiles', () => {
       'load-balance'
     ]!;
     expect([tile.value, tile.line]).toEqual(['1–3', 'Jain 0.80, 4 on 2 nodes']);
-    expect(tileAriaLabel(tile)).toBe('Load balance: 1–3 tasks per node, Jain 0.80, 4 on 2 nodes');
+    expect(tileAriaLabel(tile)).toBe('Load balance: 1–3 pods per node, Jain 0.80, 4 on 2 nodes');
   });
 });
 
@@ -396,9 +418,7 @@ describe('sparklines', () => {
     expect(linePath([5, 5], 5, 5)).toBe('M2 20L56 20');
   });
 
-  it('draw bars with their mean, and a zero as a pixel', () => {
-    const drawn = bars([2, 0]);
-    expect(drawn.bars.map((bar) => bar.height)).toEqual([20, 2]);
-    expect(drawn.meanY).toBe(11);
+  it('draw a zero as a low bar', () => {
+    expect(bars([2, 0]).map((bar) => bar.height)).toEqual([20, 2]);
   });
 });

@@ -1,14 +1,14 @@
 /** The seven properties, each with a value, a status and a one-line description. Pure. */
 import type { RunVerdict } from '../../contract/rest.gen';
 import { countText, formatMessage, listText, spanText, ui } from '../../i18n';
-import { byName, hasLeaders, nodesOf, number, type Entities } from '../../model/state';
+import { byName, hasLeaders, isKubernetesStopped, isUp, nodesOf, number, type Entities } from '../../model/state';
 import { healthOf, replicaMarksOf, type Health, type ReplicaMark, type Status } from '../../model/health';
 import { degradationText, outageText, problemsText } from '../../model/health/text';
 import type { Rates } from '../../model/rates';
 import { formatMetric } from '../../model/balance';
 import { loadOf, type Load } from '../../model/load';
 import { hasEnoughData } from '../../model/last_valid_stats';
-import type { Costs, WindowStats } from '../../model/window';
+import type { Costs, Samples, WindowStats } from '../../model/window';
 import { currentEpisodes, isAboutQuorum, isOngoing, uptimeShare, uptimeShares, type Report } from '../../model/report';
 import { costText, episodeName, episodeTitle } from '../../model/report/text';
 import { hasNoComputeNode, nodeTolerance } from '../../model/serving';
@@ -19,7 +19,6 @@ export type Chart =
   | { kind: 'line'; values: readonly number[]; low: number; high: number }
   | { kind: 'bars'; values: readonly number[] }
   | { kind: 'dots'; dots: readonly { node: string; mark: ReplicaMark }[] }
-  | { kind: 'tick' }
   | { kind: 'none' };
 
 export interface Tile {
@@ -44,6 +43,7 @@ export interface TileInput {
   costs: Costs;
   /** The costs around the last write, for those that the window does not have. */
   earlierCosts?: Costs | undefined;
+  samples?: Samples;
   verdicts: readonly VerdictRow[];
   report: Report;
   load?: Load;
@@ -63,6 +63,7 @@ const LIGHT_TRAFFIC_S = 12;
 const RECENT_BINS = 5;
 
 const clauses = (...parts: string[]): string => parts.filter(Boolean).join(ui('health-separator'));
+const lineOf = (values: readonly number[] = []): Chart => (values.length < 2 ? NONE : { kind: 'line', values, low: 0, high: Math.max(1, ...values) });
 const unreported = (code: string): Tile => ({ code, sign: 'idle', value: UNKNOWN, unit: '', line: ui('report-unknown'), chart: NONE });
 const reportedCount = ({ isLowerBound }: Report, count: number): string => (isLowerBound && count > 0 ? '≥' : '') + countText(count);
 
@@ -105,7 +106,7 @@ const SIGNS: Readonly<Record<Status, Sign>> = {
 
 /** The current state first, then the averages over the run. */
 function availability({ state, nowUs, stats, report, outage: span = outageText(report, nowUs) }: TileInput): Tile {
-  const { status, members } = healthOf(state);
+  const { status, members, cutOffClients } = healthOf(state);
   const uptime = uptimeShare(report, nowUs);
   const values = uptimeShares(report, stats.fromUs, nowUs, stats.bins.served.length);
   const chart: Chart = uptime === undefined ? NONE : { kind: 'line', values, low: 0, high: 1 };
@@ -126,11 +127,16 @@ function availability({ state, nowUs, stats, report, outage: span = outageText(r
   const tile = { code: 'availability', sign: SIGNS[status], value: ui(`status-${status}`), chart };
   if (tile.sign === 'bad' && hasLeaders(state) || status === 'down')
     return { ...tile, unit: span && ui('outage-for', { span }), line: average };
+  if (isKubernetesStopped(state)) return { ...tile, sign: 'bad', value: 'Kubernetes', unit: ui('unit-stopped'), line: clauses(ui('cluster-queue-api-down'), average) };
   const worst = currentEpisodes(report, nowUs).find((one) => isOngoing(one) && !isAboutQuorum(one));
   if (worst && worst.down_since_us !== null)
     return { ...tile, sign: 'bad', value: episodeName(worst), unit: spanText(nowUs - worst.down_since_us), line: average };
   if (hasNoComputeNode(state)) return { ...tile, sign: 'bad', value: formatMessage('work', 'tile-no-nodes'), unit: '', line: average };
   if (report.figures === undefined) return unreported('availability');
+  const clients = nodesOf(state, 'client').filter((node) => isUp(state, node));
+  const reached = clients.filter((node) => !cutOffClients.includes(node)).length;
+  if (reached < clients.length)
+    return { ...tile, sign: 'warn', value: ui('tile-part', { count: reached, total: clients.length }), unit: ui('unit-clients-served', { count: clients.length }), line: average };
   if (worst && worst.severity !== 'warning')
     return { ...tile, sign: 'warn', value: episodeName(worst), unit: '', line: clauses(episodeTitle(worst, state), average) };
   const line =
@@ -143,7 +149,7 @@ function availability({ state, nowUs, stats, report, outage: span = outageText(r
 }
 
 /** The time that a client waits. Throughput is only in the description, because it is the clients' pace unless they saturate the cluster. */
-function performance({ state, stats, rates, costs, earlierCosts }: TileInput): Tile {
+function performance({ state, stats, rates, costs, earlierCosts, samples }: TileInput): Tile {
   const seconds = Math.max(0.001, (stats.toUs - stats.fromUs) / 1_000_000);
   const binSeconds = seconds / Math.max(1, stats.bins.served.length);
   // Use the newest complete bins, for the current rate rather than the minute's average.
@@ -171,7 +177,7 @@ function performance({ state, stats, rates, costs, earlierCosts }: TileInput): T
       rate > 0 && seconds >= RECENT_S
         ? formatMessage('grid', 'throughput', { rate: rateText(rate), commits })
         : commits,
-    chart: { kind: 'line', values: stats.bins.served, low: 0, high: Math.max(1, ...stats.bins.served) },
+    chart: waitUs === undefined ? NONE : lineOf(writeUs === undefined ? samples?.readUs : samples?.writeUs),
   };
 }
 
@@ -208,7 +214,7 @@ function consistency({ stats, verdicts, report }: TileInput): Tile {
           ? ui('unit-violations-incomplete')
           : clauses(ui('unit-violations'), stale > 0 ? costText('stale_reads', reportedCount(report, stale)) : ''),
     line: clauses(line, read && worst === undefined ? episodeTitle(read) : ''),
-    chart: broken > 0 || skipped || stale > 0 || report.figures === undefined ? NONE : { kind: 'tick' },
+    chart: NONE,
   };
 }
 
@@ -250,12 +256,17 @@ function faultTolerance({ state }: TileInput): Tile {
   if (status === 'down') return { ...tile, sign: 'bad', value: ui('no-quorum'), unit: '' };
   const intact = degradedBy.length === 0 && tolerates >= members.length - needed;
   const nodes = nodeTolerance(state);
-  const unit = nodes === undefined ? ui('unit-may-fail') : formatMessage('work', 'tolerance', { replicas: health.toleratesAtMost, nodes: Math.max(0, nodes) });
-  return { ...tile, sign: nodes === -1 ? 'bad' : intact && nodes !== 0 ? 'ok' : 'warn', value: toleranceText(health), unit };
+  const sign = nodes === -1 ? 'bad' : intact && nodes !== 0 ? 'ok' : 'warn';
+  const replicas = { value: toleranceText(health), unit: ui('unit-may-fail', { count: health.toleratesAtMost }) };
+  if (nodes === undefined) return { ...tile, sign, ...replicas };
+  const compute = { value: countText(Math.max(0, nodes)), unit: ui('unit-nodes-may-fail', { count: Math.max(0, nodes) }) };
+  // The tile states the figure that its warning is about.
+  const [first, second] = intact && nodes <= 0 ? [compute, replicas] : [replicas, compute];
+  return { ...tile, sign, ...first, line: clauses(`${second.value} ${second.unit}`, tile.line), chart: first === compute ? NONE : chart };
 }
 
 /** Return the scalability tile: the replication messages for each committed entry, which grow with the number of replicas. */
-function scalability({ state, costs, earlierCosts = costs }: TileInput): Tile {
+function scalability({ state, costs, earlierCosts = costs, samples }: TileInput): Tile {
   const { commits, messages } = costs.commits > 0 ? costs : earlierCosts;
   const unknown = (line: string): Tile => ({
     code: 'scalability',
@@ -272,10 +283,10 @@ function scalability({ state, costs, earlierCosts = costs }: TileInput): Tile {
   return {
     code: 'scalability',
     sign: 'ok',
-    value: (messages / commits).toFixed(1),
+    value: String(Number((messages / commits).toFixed(1))),
     unit: ui('unit-messages-per-entry'),
     line: ui('scalability-counts', { messages: countText(messages), entries: countText(commits) }),
-    chart: NONE,
+    chart: lineOf(samples?.messages),
   };
 }
 
@@ -288,12 +299,12 @@ function security({ stats, report }: TileInput): Tile {
       ? ui(hasEnoughData(stats) ? 'no-messages' : 'metric-loading')
       : ui('of-messages', { count: countText(stats.messages) });
   if (authentication && forgeries === 0)
-    return { code: 'security', sign: 'ok', value: rejected, unit: ui('unit-refused'), line, chart: { kind: 'tick' } };
+    return { code: 'security', sign: 'ok', value: ui('security-on'), unit: ui('unit-refused', { count: rejected_messages }), line, chart: NONE };
   return {
     code: 'security',
     sign: forgeries > 0 ? 'bad' : 'warn',
-    value: authentication ? accepted : ui('security-off'),
-    unit: forgeries === 0 ? '' : `${authentication ? '' : accepted} ${ui('unit-accepted')}`.trim(),
+    value: ui(authentication ? 'security-on' : 'security-off'),
+    unit: forgeries === 0 ? ui('unit-forgeable') : `${accepted} ${ui('unit-accepted', { count: forgeries })}`,
     line: clauses(ui('authentication', { on: authentication }), ui('security-counts', { accepted, rejected })),
     chart: NONE,
   };
@@ -307,8 +318,8 @@ function loadBalance({ state, load = loadOf(state) }: TileInput): Tile {
   return {
     code: 'load-balance',
     sign: load.imbalance === undefined ? 'idle' : uneven ? 'warn' : 'ok',
-    value: load.tasks === 0 ? UNKNOWN : [...new Set([fewest, most])].join('–'),
-    unit: load.imbalance === undefined ? '' : formatMessage('work', 'per-node', { most }),
+    value: load.nodes.length === 0 ? UNKNOWN : load.tasks === 0 ? '0' : [...new Set([fewest, most])].join('–'),
+    unit: load.nodes.length === 0 ? '' : load.tasks === 0 ? formatMessage('work', 'tile-no-pods') : formatMessage('work', 'per-node', { most: fewest === most ? most : 0 }),
     line:
       load.tasks === 0
         ? ui('no-tasks-run')
@@ -317,7 +328,7 @@ function loadBalance({ state, load = loadOf(state) }: TileInput): Tile {
             nodes: load.up,
             jain: formatMetric(load.jain),
           }),
-    chart: load.nodes.length === 0 ? NONE : { kind: 'bars', values: load.nodes.map((node) => node.tasks) },
+    chart: load.tasks === 0 ? NONE : { kind: 'bars', values: load.nodes.map((node) => node.tasks) },
   };
 }
 

@@ -10,7 +10,7 @@ export function linePath(values: readonly number[], low: number, high: number): 
     .join('');
 }
 
-export function yOf(value: number, low: number, high: number): number {
+function yOf(value: number, low: number, high: number): number {
   const share = high > low ? (value - low) / (high - low) : 0;
   return SPARK.bottom - Math.min(1, Math.max(0, share)) * (SPARK.bottom - SPARK.top);
 }
@@ -35,18 +35,16 @@ function downsample(values: readonly number[]): readonly number[] {
   return highest;
 }
 
-/** Return the bars and the y of the mean. Bars are at least one pixel high, so that zeros are visible. */
-export function bars(values: readonly number[]): { bars: Bar[]; meanY: number } {
+/** Return the bars. They are at least one pixel high, so that zeros are visible. */
+export function bars(values: readonly number[]): Bar[] {
   const shown = downsample(values);
   const high = Math.max(1, ...shown);
   const pitch = SPARK.width / Math.max(1, shown.length);
   const width = Math.max(1, Math.min(7, pitch - (pitch > 4 ? 3 : 1)));
-  const drawn = shown.map((value, at) => {
+  return shown.map((value, at) => {
     const y = Math.min(SPARK.height - 1, yOf(value, 0, high));
     return { x: round(at * pitch), y: round(y), width: round(width), height: round(SPARK.height - y) };
   });
-  const mean = values.reduce((sum, value) => sum + value, 0) / Math.max(1, values.length);
-  return { bars: drawn, meanY: round(yOf(mean, 0, high)) };
 }
 
 function round(value: number): number {
