@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import re
+
 import pytest
 from playwright.sync_api import Page, expect
 
@@ -11,6 +13,7 @@ from tests.support.accessibility import axe_violations
 from tests.support.server import ServerProcess
 
 pytestmark = pytest.mark.look(width=1366, height=650, reduced_motion="reduce")
+ALL_SUCCEED = re.compile(r"^\s*100 % succeed")
 
 
 def test_a_dead_node_fails_requests_until_the_balancer_learns(page: Page, server: ServerProcess) -> None:
@@ -18,7 +21,7 @@ def test_a_dead_node_fails_requests_until_the_balancer_learns(page: Page, server
     stage.button("service-add").click()
     page.get_by_label(text("service-policy")).select_option("round-robin")
     stage.advance(25)
-    expect(outcome).to_have_text(text("service-succeeding"))
+    expect(outcome).to_have_text(ALL_SUCCEED)
     expect(page.locator("[data-endpoint]")).to_have_count(3)
     expect(page.locator("[data-property=availability]")).to_contain_text("100 % of requests")
 
@@ -26,11 +29,11 @@ def test_a_dead_node_fails_requests_until_the_balancer_learns(page: Page, server
     stage.send("kill-node", node=bound[-1][3]["node"])
     stage.advance(5)
     expect(page.locator("[data-endpoint].dead")).to_have_count(1)
-    expect(outcome).to_contain_text("of requests fail")
+    expect(outcome).to_have_text(re.compile(r"^\s*\d\d % succeed"))
     assert axe_violations(page) == []
     assert page.evaluate("document.documentElement.scrollHeight") == 650
     stage.advance(30)
-    expect(outcome).to_have_text(text("service-succeeding"))
+    expect(outcome).to_have_text(ALL_SUCCEED)
     page.get_by_title(text("service-follow")).click()
     # The last to fail was in the pod's queue when the node died, and waited for its timeout.
     expect(page.locator("[data-rule]")).to_have_attribute("data-rule", "balance-round-robin")

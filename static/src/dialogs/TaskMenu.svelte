@@ -1,6 +1,6 @@
 <!--
 @component
-The menu of **+ Task**: what the tasks compute, their number, size and duration, and the client that waits for the result.
+The menu of **Submit a task**: what the tasks compute, their number, size and duration, and the client that waits for the result.
 -->
 <script lang="ts" module>
   /** The menu reopens with the last choices. */

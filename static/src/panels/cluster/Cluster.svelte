@@ -285,12 +285,7 @@ the list.
         {#if log && activity}<div class="layer column history">{@render logGrid()}{@render activity()}</div>
         {:else if log}{@render logGrid()}{/if}
         {#if app.look?.chart}<Chart chart={app.look.chart} {compact} />{/if}
-        {#if kubernetes}<Scheduling
-            {unit}
-            {submits}
-            withWork={!workColumn}
-            continued={log && columns >= 3}
-          />{/if}
+        {#if kubernetes}<Scheduling {unit} {submits} withWork={!workColumn} />{/if}
         {#if workColumn}<div class="layer column outcomes">
             {#if following.stepping}<RuleCard fits />{/if}<Work
               hint={offers(app, 'submit-tasks') && !following.stepping ? work('results-none') : ''}

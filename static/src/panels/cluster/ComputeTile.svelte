@@ -1,12 +1,12 @@
 <!--
 @component
-The face of a compute node or zone: its name and real state, what the control plane says about it, and its capacity.
+The row of a compute node or zone: its name and real state, what the control plane says about it, and its cores.
 -->
 <script lang="ts">
   import { ui } from '../../i18n';
-  import { labelWidth } from './labels';
   import type { PlacedTile, TaskLayout } from './task_layout';
   import type { Tile } from './tasks';
+  import { fitText, smallWidth, textsOf } from './tile_text';
 
   interface Props {
     tile: Tile;
@@ -14,150 +14,179 @@ The face of a compute node or zone: its name and real state, what the control pl
     form: TaskLayout['form'];
     unit: number;
     highlighted: boolean;
+    /** Say how much is free even if the cores show it, and give the scheduler's verdict even on a full node. */
+    detailed: boolean;
   }
 
-  let { tile, place, form, unit, highlighted }: Props = $props();
+  let { tile, place, form, unit, highlighted, detailed }: Props = $props();
+  const CORES_MAX = 16;
   const { bar } = $derived(place);
   const { note } = $derived(tile);
-  const textWidth = $derived(form === 'above' ? place.w : bar.x - place.x);
-  const fits = (text: string, width: number): boolean => labelWidth(text, 13 * unit) <= width;
-  const freeInBar = $derived(
-    form === 'above' && fits(tile.free, bar.w - Math.max(tile.used * bar.w, place.filled)),
+  const left = $derived(bar.x - place.x);
+  const titleWidth = $derived((8 * tile.title.length + 14) * unit);
+  const hasCores = $derived(
+    form !== 'dense' && Number.isInteger(tile.cores) && tile.cores > 0 && tile.cores <= CORES_MAX,
   );
-  const label = $derived(
-    tile.label ||
-      (note && !freeInBar ? tile.free : tile.zone && ui('cluster-zone-name', { zone: tile.zone })),
+  const isFaulty = $derived(['down', 'cut', 'paused'].includes(tile.state));
+  const isQuiet = $derived(
+    !detailed && tile.label === '' && note?.kind !== 'failure' && note?.kind !== 'trouble',
   );
-  /** Without room for both, the countdown is more important than the belief. */
-  const noteText = $derived(
-    note &&
-      (fits(`${tile.title} ${label} ${note.lines.join(' ')}`, textWidth)
-        ? note.lines.join(' · ')
-        : (note.brief ?? note.lines.at(-1))),
+  const zone = $derived(tile.zone && ui('cluster-zone-name', { zone: tile.zone }));
+  const text = $derived.by(() => {
+    if (form === 'dense') return undefined;
+    const room =
+      form === 'roomy'
+        ? {
+            inBar: bar.w - Math.max(place.filled, tile.used * bar.w) - 6 * unit,
+            barLines: bar.h >= 24 * unit ? 2 : 1,
+            outside: isQuiet ? 0 : bar.w,
+          }
+        : { inBar: 0, barLines: 0, outside: left - titleWidth };
+    return fitText(textsOf(tile, detailed || !hasCores), room, unit);
+  });
+  const showsZone = $derived(
+    (form === 'roomy' || (form === 'beside' && !text)) &&
+      smallWidth(zone, unit) <= left - titleWidth + 6 * unit,
   );
+  /** A faulty node's text takes the place of its free cores. */
+  const cells = $derived(isFaulty && text?.inBar ? 0 : hasCores ? tile.cores : 1);
 </script>
 
 <span
   class="face {tile.state} {form} {note?.kind ?? ''}"
   class:highlighted
-  title={[tile.title, label, tile.free, note?.description].filter(Boolean).join(' · ')}
+  class:faulty={isFaulty}
+  title={[tile.title, tile.label, zone, tile.free, note?.description].filter(Boolean).join(' · ')}
 >
-  <span
-    class="text"
-    style:width="{textWidth - 2}px"
-    style:height="{form === 'above' ? bar.y - place.y - 1 : place.h - 2}px"
-  >
+  <span class="name" style:width="{left}px">
     <b>{tile.title}</b>
-    {#if form !== 'dense'}
-      {#if form === 'above' || tile.label}<span class="label">{label}</span>{/if}
-      {#if note}<span class="note" data-note={note.kind}>{noteText}</span>
-      {:else if !freeInBar}<span class="note">{tile.free}</span>{/if}
-    {/if}
+    {#if showsZone}<small>{zone}</small>{/if}
   </span>
   <span
     class="bar"
-    style="left: {bar.x - place.x - 1}px; top: {bar.y - place.y - 1}px; width: {bar.w}px; height: {bar.h}px"
+    style="left: {left - 1}px; top: {bar.y - place.y - 1}px; width: {bar.w}px; height: {bar.h}px"
   >
-    {#if tile.isZone}<i style:width="{100 * tile.used}%"></i>{/if}
-    {#if tile.wanted}<i class="wanted" style:left="{100 * tile.used}%" style:width="{100 * tile.wanted}%"
+    {#each { length: cells }, at (at)}<i
+        class="core"
+        style:width="{bar.w / (hasCores ? tile.cores : 1) - 3 * unit}px"
+      ></i>{/each}
+    {#if tile.wanted && (detailed || tile.used < 1)}<i
+        class="wanted"
+        style:left="{100 * tile.used}%"
+        style:width="{100 * Math.min(tile.wanted, 1.02 - tile.used)}%"
       ></i>{/if}
-    {#if freeInBar}{tile.free}{/if}
+    {#if text}
+      <small
+        class="note"
+        class:outside={!text.inBar}
+        style:left={isFaulty && text.inBar ? `${place.filled}px` : undefined}
+        data-note={note?.kind}
+      >
+        {text.lines.join('\n')}
+      </small>
+    {/if}
   </span>
 </span>
 
 <style>
   .face {
+    --fill: var(--surface-2);
     position: relative;
     display: block;
     height: 100%;
-    border: 1px solid var(--zone-line);
+    border: 1px solid transparent;
     border-radius: var(--r-2);
-    background: var(--node);
-    line-height: 1.2;
+    background: var(--fill);
     white-space: nowrap;
-    font-variant-numeric: tabular-nums;
   }
   .face.face.highlighted {
     box-shadow: 0 0 0 0.15em var(--highlight);
   }
-  .text {
+  .name {
     display: flex;
     align-items: center;
-    gap: 0.5em;
-    padding-inline: 0.35em;
-  }
-  .face:has(~ :global([data-fault])) .text {
-    padding-right: 1.3em;
-  }
-  .text > * {
-    overflow: hidden;
-    text-overflow: ellipsis;
+    gap: 0.55em;
+    height: 100%;
+    padding-left: 0.5em;
+    line-height: 1.2;
   }
   b {
-    flex: none;
-    max-width: 45%;
+    overflow: hidden;
+    font-weight: 600;
+    text-overflow: ellipsis;
   }
-  .dense .text {
-    padding: 0 0 0 2px;
+  small {
+    color: var(--ink-3);
+    font-size: max(12px, 0.857em);
+  }
+  .dense .name {
+    padding-left: 2px;
     font-size: 0.8em;
   }
-  .dense b {
-    max-width: 100%;
+  .faulty {
+    --fill: var(--bad-soft);
   }
-  .label {
-    flex-shrink: 20;
-    color: var(--ink-3);
-  }
-  .note {
-    margin-left: auto;
-    color: var(--ink-2);
-  }
-  .down,
   .cut,
-  .paused {
+  .paused,
+  .dense.down {
     border: 1px dashed var(--bad);
-    background: var(--bad-soft);
   }
   .cordoned,
   .tainted {
-    border: 1px dashed var(--ink);
+    border: 1px dashed var(--line-strong);
   }
-  .face:not(.up) .label {
-    flex: none;
-    color: var(--bad);
-    font-weight: 600;
-  }
-  :is(.failure, .trouble, .filtered) .note,
-  .dense.filtered b {
-    color: var(--bad);
-  }
-  .chosen {
-    border-color: var(--ink);
-  }
-  .chosen .note {
-    color: var(--ink);
-    font-weight: 700;
+  .chosen:not(.faulty) {
+    border-color: var(--line-strong);
   }
   .bar {
     position: absolute;
     display: flex;
     align-items: center;
-    justify-content: end;
-    padding-right: 0.35em;
-    border-radius: var(--r-1);
-    background: var(--surface-3);
-    color: var(--ink-2);
-    overflow: clip;
+    gap: 0.214em;
   }
   i {
-    position: absolute;
-    inset: 0 auto 0 0;
-    background: var(--ink-3);
+    flex: none;
+    height: 100%;
+    border-radius: min(0.36em, 25%);
+  }
+  .core {
+    border: 1px solid var(--line);
+    background: var(--surface);
   }
   /* The request of a pod that does not fit runs over the end of the bar. */
   .wanted {
-    border: 1.5px dashed var(--bad);
+    position: absolute;
+    border: 1px dashed var(--bad);
+  }
+  .note {
+    position: absolute;
+    right: 0.5em;
+    padding-inline: 0.3em;
+    line-height: 1.1;
+    text-align: left;
+    white-space: pre;
+  }
+  .face:not(.faulty) .note:not(.outside) {
+    background: var(--surface);
+  }
+  .faulty .note::first-letter {
+    text-transform: uppercase;
+  }
+  .roomy .outside {
+    bottom: calc(100% + 1px);
     border-radius: var(--r-1);
-    background: none;
+    background: var(--fill);
+  }
+  .beside .outside {
+    right: 100%;
+  }
+  .chosen .note {
+    color: var(--ink);
+    font-weight: 600;
+  }
+  :is(.faulty, .failure, .trouble, .filtered) .note,
+  .faulty b,
+  .dense.filtered b {
+    color: var(--bad);
   }
 </style>

@@ -58,7 +58,7 @@ The balancer, a route to each pod that it believes ready, the requests in flight
 <div
   class="balancer"
   title={serviceText('balancer-about')}
-  style="left: {left}px; height: {layout.queue.h}px"
+  style="left: {left}px; min-height: {layout.queue.h}px"
   data-balancer
 >
   <b>{serviceText('balancer')}</b>
@@ -99,6 +99,7 @@ The balancer, a route to each pod that it believes ready, the requests in flight
   div,
   svg {
     position: absolute;
+    font-size: max(12px, 0.857em);
     white-space: nowrap;
   }
   svg {
@@ -106,7 +107,7 @@ The balancer, a route to each pod that it believes ready, the requests in flight
     height: 100%;
     contain: layout size;
     fill: none;
-    stroke: var(--client);
+    stroke: var(--good);
     stroke-width: 1.5;
     pointer-events: none;
   }
@@ -114,13 +115,16 @@ The balancer, a route to each pod that it believes ready, the requests in flight
     right: 0;
     display: grid;
     place-content: center;
-    border: 1px solid var(--client);
-    border-radius: var(--r-3);
+    z-index: 1;
+    margin-left: 0.4em;
+    border: 1px solid var(--line-strong);
+    border-radius: var(--r-2);
+    background: var(--surface);
     line-height: 1.15;
     text-align: center;
   }
   .balancer span {
-    color: var(--ink-2);
+    color: var(--ink-3);
   }
   .route {
     stroke-width: 1;
@@ -135,25 +139,25 @@ The balancer, a route to each pod that it believes ready, the requests in flight
     stroke-dasharray: 2 4;
   }
   .request {
-    fill: var(--client);
+    fill: var(--good);
   }
   .queue {
     display: flex;
     align-items: center;
     gap: 1px;
     padding: 0 0.2em;
-    border: 1px solid var(--client);
     border-radius: var(--r-1);
+    background: var(--good-soft);
+    color: var(--good);
     line-height: 1;
     translate: 0 -50%;
   }
   .queue.dead {
-    border-color: var(--bad);
     background: var(--bad-soft);
+    color: var(--bad);
   }
   .queue b {
     margin-right: 0.15em;
-    font-family: var(--font-data);
   }
   .queue span {
     margin-left: auto;
@@ -162,6 +166,7 @@ The balancer, a route to each pod that it believes ready, the requests in flight
   i {
     flex: 0 1 0.25em;
     height: 70%;
-    background: var(--client);
+    border-radius: 1px;
+    background: currentColor;
   }
 </style>

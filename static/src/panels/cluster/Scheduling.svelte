@@ -12,6 +12,7 @@ The Kubernetes layer: the task queue and the compute nodes. A task moves to its 
   import { useApp } from '../../page/app.svelte';
   import { explainPlacement } from '../../page/explained_pod.svelte';
   import { inspect } from '../../page/views.svelte';
+  import CardHeader from '../../widgets/CardHeader.svelte';
   import Popover from '../../widgets/Popover.svelte';
   import ComputeTile from './ComputeTile.svelte';
   import { followedPod, hidesScores, isAsking } from './lesson.svelte';
@@ -23,7 +24,9 @@ The Kubernetes layer: the task queue and the compute nodes. A task moves to its 
   import { taskLayout } from './task_layout';
   import { queueOf } from './task_queue';
   import TaskMark from './TaskMark.svelte';
-  import { tilesOf } from './tasks';
+  import { commonCores, tilesOf } from './tasks';
+  import { smallWidth } from './tile_text';
+  import ZoneTile from './ZoneTile.svelte';
   import Tasks from './Tasks.svelte';
   import ContextMenu from '../../widgets/ContextMenu.svelte';
   import { addNode, scoringOf } from '../tasks/commands';
@@ -39,17 +42,16 @@ The Kubernetes layer: the task queue and the compute nodes. A task moves to its 
     unit: number;
     /** The workloads and results have no separate column. */
     withWork: boolean;
-    /** The heading ends a sentence that the other layers' headings begin. */
-    continued?: boolean;
     /** The queue has a button that submits a task. */
     submits?: boolean;
   }
 
-  let { unit, withWork, continued = false, submits = true }: Props = $props();
+  let { unit, withWork, submits = true }: Props = $props();
   const app = useApp();
   const throttle = new Throttle(app, 200);
   let width = $state(0);
   let height = $state(0);
+  let reasonWidth = $state(0);
   let scoringButton = $state<HTMLElement>();
 
   const followed = $derived(podId(followedPod(app)));
@@ -90,22 +92,30 @@ The Kubernetes layer: the task queue and the compute nodes. A task moves to its 
     );
     return app.look.groups.map(({ machine }, index) => outlineOf(machine, extents, (2 + 2 * index) * unit));
   });
-  const heading = $derived(ui(continued ? 'cluster-kubernetes-continued' : 'cluster-kubernetes'));
+  const cores = $derived((void throttle.stamp, commonCores(app.timeline.state)));
   const waiting = $derived(queue.pending + queue.uncommitted);
+  const reason = $derived(queue.reason || (waiting === 0 ? ui('cluster-queue-empty') : ''));
+  /** The number of lines that the reason takes in small text. */
+  const reasonLines = $derived(smallWidth(reason, unit) / (reasonWidth || Infinity));
   const box = ({ x, y, w, h }: Rect): string => `left: ${x}px; top: ${y}px; width: ${w}px; height: ${h}px`;
 </script>
 
 <section class="layer compute" aria-labelledby="cluster-kubernetes">
-  <div class="heading">
-    <h2 id="cluster-kubernetes" title={heading}>{heading}</h2>
+  <CardHeader
+    id="cluster-kubernetes"
+    title={ui('cluster-compute')}
+    note={cores ? ui('cluster-compute-cores', { cores }) : 'Kubernetes'}
+  >
     {#if offers(app, 'api-request') && app.look === null}
       <button
-        class="button small opens"
+        class="button small quiet opens"
         aria-haspopup="menu"
+        aria-label={ui('nodes-menu', { scoring: work(`scoring-${scoring}`) })}
+        title={ui('nodes-menu-about')}
         data-nodes-menu
         onclick={({ currentTarget }) => (scoringButton = scoringButton ? undefined : currentTarget)}
       >
-        {ui('nodes-menu', { scoring: work(`scoring-${scoring}`) })}
+        {work(`scoring-${scoring}`)}
       </button>
       {#if scoringButton}<ContextMenu
           title={ui('nodes-menu-about')}
@@ -122,14 +132,26 @@ The Kubernetes layer: the task queue and the compute nodes. A task moves to its 
           onclose={() => (scoringButton = undefined)}
         />{/if}
     {/if}
-  </div>
+  </CardHeader>
   <div class="drawing" bind:clientWidth={width} bind:clientHeight={height}>
     {#if height > 0}
       <div class="queue" class:blocked={queue.blocked} style={box(layout.queue)} data-waiting={waiting}>
-        <b>{ui('cluster-queue')}</b>
-        {#if addsTasks}<TaskButtons />{/if}
-        <div class="reason">
-          <span title={queue.reason}>{queue.reason}</span>
+        <div class="title">
+          <small>
+            {ui('cluster-queue')}
+            {#if waiting > 0 && waiting < 100}<b>{waiting}</b>{/if}
+          </small>
+          {#if addsTasks}<TaskButtons />{/if}
+        </div>
+        <div class="reason" style={box(layout.reason)}>
+          <span
+            title={reason}
+            class:small={reasonLines > 0.85}
+            class:idle={waiting === 0}
+            bind:clientWidth={reasonWidth}
+          >
+            <span class:sr={reasonLines > 1.9}>{reason}</span>
+          </span>
           {#if queue.unschedulable}
             {@const { id, cpuMilli, memoryMib, message } = queue.unschedulable}
             {@const requests = { cores: String(cpuMilli / 1000), memory: Math.round(memoryMib) }}
@@ -152,13 +174,6 @@ The Kubernetes layer: the task queue and the compute nodes. A task moves to its 
       </div>
       {#each tiles as tile, index (tile.id)}
         {@const place = layout.tiles[index]!}
-        {#snippet face()}<ComputeTile
-            {tile}
-            {place}
-            {unit}
-            form={layout.form}
-            highlighted={app.highlighted.has(tile.id)}
-          />{/snippet}
         <div
           class="tile"
           class:dimmed={!tile.isZone && following.dims('node', tile.id)}
@@ -168,7 +183,7 @@ The Kubernetes layer: the task queue and the compute nodes. A task moves to its 
         >
           {#if tile.isZone}
             <button disabled={app.embedded} onclick={() => inspect(app)}>
-              {@render face()}
+              <ZoneTile {tile} {place} {unit} />
             </button>
           {:else}
             {@const count = ui('cluster-tasks-on', { count: tile.tasks.length })}
@@ -176,7 +191,14 @@ The Kubernetes layer: the task queue and the compute nodes. A task moves to its 
               node={tile.id}
               description="{tile.label} {count} {tile.free} {tile.note?.description ?? ''}"
             >
-              {@render face()}
+              <ComputeTile
+                {tile}
+                {place}
+                {unit}
+                form={layout.form}
+                highlighted={app.highlighted.has(tile.id)}
+                detailed={app.look !== null || followed !== '' || following.stepping}
+              />
             </NodeButton>
           {/if}
         </div>
@@ -205,58 +227,51 @@ The Kubernetes layer: the task queue and the compute nodes. A task moves to its 
 </section>
 
 <style>
-  /* The pods' letters alone would add a 40 kB font to the first screen. */
-  .compute {
-    --font-data: ui-monospace, Menlo, Consolas, monospace;
-  }
-  .heading {
-    display: flex;
-    align-items: center;
-    gap: 0.3em;
-    height: 1.5em;
-    margin-bottom: 0.4em;
-  }
-  h2 {
-    flex: 1;
-    white-space: nowrap;
-    overflow: hidden;
-    text-overflow: ellipsis;
-  }
   .queue,
+  .reason,
   .tile,
   .placeholder,
   .more {
     position: absolute;
   }
-  .queue {
-    display: grid;
-    grid-template: 1fr auto / minmax(0, 1fr) auto;
+  .title {
+    display: flex;
     align-items: center;
-    padding: 0.2em 0.5em;
-    border: 1px solid var(--line-strong);
-    border-radius: var(--r-3);
+    justify-content: space-between;
+    height: 2.29em;
     white-space: nowrap;
+  }
+  small,
+  .small,
+  .more,
+  .reason :global(.popover > button) {
+    font-size: max(12px, 0.857em);
+  }
+  small,
+  .idle {
+    color: var(--ink-3);
+  }
+  small b {
+    color: var(--ink);
   }
   /* A stacking context lets the browser reuse a row's paint while messages move. */
   .tile {
     isolation: isolate;
   }
-  .blocked {
-    border-color: var(--bad);
-    background: var(--bad-soft);
-  }
   .reason {
-    grid-column: 1 / -1;
     display: flex;
     align-items: center;
-    gap: 0.7em;
-    height: 1.4em;
+    gap: 0.5em;
+    white-space: nowrap;
   }
   .reason > span {
-    color: var(--ink-2);
-    white-space: nowrap;
-    overflow: hidden;
-    text-overflow: ellipsis;
+    flex: 1;
+    min-width: 0;
+    line-height: 1.15;
+    white-space: normal;
+  }
+  .blocked .reason > span {
+    color: var(--bad);
   }
   .reason u {
     text-underline-offset: 3px;
@@ -266,7 +281,7 @@ The Kubernetes layer: the task queue and the compute nodes. A task moves to its 
   }
   .message {
     margin-block: 0.6em;
-    font-family: var(--font-data);
+    font-family: ui-monospace, Menlo, Consolas, monospace;
   }
   .tile > :global(*),
   .tile :global(.node) {
@@ -279,8 +294,8 @@ The Kubernetes layer: the task queue and the compute nodes. A task moves to its 
     align-items: center;
     justify-content: center;
     border-radius: var(--r-1);
-    background: var(--ink-3);
-    color: var(--surface);
+    background: var(--surface-3);
+    font-weight: 600;
     pointer-events: none;
   }
   /* The rows touch, so a larger target would cover the next node. */

@@ -20,44 +20,48 @@ The shape of a task. It fills its parent and takes its colour from `--hue`.
 
 <style>
   .mark {
+    --colour: var(--hue, var(--ink-3));
     display: flex;
     align-items: center;
-    justify-content: center;
-    gap: 0.35em;
+    justify-content: var(--align, center);
+    gap: 0.3em;
     width: 100%;
     height: 100%;
-    border: 1.5px solid var(--hue, var(--ink-3));
-    border-radius: min(0.35em, 25%);
+    padding-left: var(--inset, 0);
+    border: 1px solid var(--colour);
+    border-radius: min(0.42em, 25%);
     background: var(--surface);
-    color: var(--ink);
+    color: var(--colour);
     transition: background var(--d-calm);
+  }
+  [data-shape='pending'],
+  [data-shape='lingering'],
+  [data-shape='running'] {
+    background: color-mix(in oklab, var(--colour) 11%, var(--surface));
   }
   [data-shape='lingering'] {
     outline: 2px dotted var(--bad);
   }
-  [data-shape='lingering'],
-  [data-shape='running'] {
-    background: var(--hue, var(--ink-3));
-    color: var(--surface);
+  [data-shape='starting'],
+  [data-shape='unready'],
+  [data-shape='uncommitted'],
+  [data-shape='stopped'] {
+    border-style: dashed;
+  }
+  [data-shape='failing'],
+  [data-shape='stopped'] {
+    --colour: var(--bad);
   }
   [data-shape='failing'] {
     background: linear-gradient(135deg, var(--bad) 0.42em, var(--bad-soft) 0) var(--surface);
   }
   [data-shape='finished'] {
-    background: color-mix(in oklab, var(--hue, var(--ink-3)) 25%, var(--surface));
-  }
-  [data-shape='stopped'] {
-    --stripe: color-mix(in oklab, var(--hue, var(--ink-3)) 35%, var(--surface));
-    border-color: var(--stripe);
-    background: repeating-linear-gradient(135deg, var(--stripe) 0 2px, var(--surface) 2px 5px);
+    --colour: var(--ink-3);
   }
   [data-shape='terminating'] {
     border-style: dotted;
     color: var(--ink-2);
     text-decoration: line-through;
-  }
-  [data-shape='uncommitted'] {
-    border: 1.5px dashed var(--line-strong);
   }
   svg {
     flex: none;

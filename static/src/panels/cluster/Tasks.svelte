@@ -10,7 +10,7 @@ The tasks, above the queue and the tiles. They share one tab stop: arrow keys ch
   import { showView } from '../../page/views.svelte';
   import ContextMenu, { type MenuItem } from '../../widgets/ContextMenu.svelte';
   import { kubectlOf } from '../../model/kubectl';
-  import { labelWidth } from './labels';
+  import { smallWidth } from './tile_text';
   import { ownerItems } from '../tasks/menus';
   import { nameWidth, type PlacedTask, type TaskLayout } from './task_layout';
   import TaskMark from './TaskMark.svelte';
@@ -33,12 +33,13 @@ The tasks, above the queue and the tiles. They share one tab stop: arrow keys ch
       [workload, version, detail, percent],
       [version, detail, percent],
       [detail, percent],
+      [task.state === 'running' && !percent ? workload : ''],
       [task.state === 'finished' ? ui('task-state-ended') : percent],
       [version],
     ];
     // The longest percentage decides, so that the text does not change as it grows.
     const fits = (text: string): boolean =>
-      labelWidth(`${name}${text.replace(/\d+%/, '100%')}`, 14 * unit) <= w - (guarded ? 16 * unit : 0);
+      smallWidth(`${name}${text.replace(/\d+%/, '100%')}`, unit) <= w - (guarded ? 28 : 12) * unit;
     return (
       choices.map((parts) => parts.filter(Boolean).join(' ')).find((text) => text !== '' && fits(text)) ?? ''
     );
@@ -106,6 +107,7 @@ The tasks, above the queue and the tiles. They share one tab stop: arrow keys ch
     <div
       id="{uid}-{task.id}"
       class="task {task.state}"
+      class:labelled={text !== ''}
       class:highlighted={task.id === followed}
       class:dimmed={following.dims('pod', task.id)}
       role="option"
@@ -113,7 +115,7 @@ The tasks, above the queue and the tiles. They share one tab stop: arrow keys ch
       aria-label="{task.name} {text}{task.description.slice(task.name.length)}"
       title="{task.description}{task.guarded ? ` · ${ui('cluster-key-guarded')}` : ''}"
       data-task={task.id}
-      style="translate: {x}px {y}px; width: {w}px; height: {h}px; font-size: min(1em, {h}px); --hue: var(--family-{task.hue})"
+      style="translate: {x}px {y}px; width: {w}px; height: {h}px; font-size: min(max(12px, 0.857em), {h}px); --hue: var(--family-{task.hue})"
     >
       <TaskMark shape={task.state}>
         {#if isNamed}<b>{task.name}</b>
@@ -162,15 +164,18 @@ The tasks, above the queue and the tiles. They share one tab stop: arrow keys ch
       0 0 0 1px var(--surface),
       0 0 0 0.25em var(--highlight);
   }
+  .labelled {
+    --align: start;
+    --inset: 0.45em;
+  }
   b {
-    font-family: var(--font-data);
-    font-weight: 600;
+    font-weight: 650;
   }
   i {
     position: absolute;
-    inset: auto 2px 1px;
-    height: max(1.5px, 10%);
-    background: var(--surface);
+    inset: auto 1px 1px;
+    height: max(1.5px, 11%);
+    background: var(--hue);
     transform-origin: left;
   }
 </style>

@@ -4,7 +4,7 @@ import type { Endpoint } from '../../model/services';
 import type { PlacedTile } from './task_layout';
 
 export const gutterWidth = (width: number, unit: number): number =>
-  Math.max(104 * unit, Math.min(200 * unit, width - 430 * unit));
+  Math.max(104 * unit, Math.min(140 * unit, width - 430 * unit));
 /** A pod's name and queue are at the end of its route. In units. */
 export const QUEUE_WIDTH = 52;
 

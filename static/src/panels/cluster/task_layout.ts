@@ -17,8 +17,10 @@ export interface PlacedTile extends Rect {
 export interface TaskLayout {
   queue: Rect;
   tiles: PlacedTile[];
-  /** A node's text is above its bar, or beside it. In a dense layout it has only its name. */
-  form: 'above' | 'beside' | 'dense';
+  /** The part of the queue that its tasks leave for text. */
+  reason: Rect;
+  /** A node's notes are in or above its bar if it is roomy, or else beside it. In a dense layout it has only its name. */
+  form: 'roomy' | 'beside' | 'dense';
   /** In reading order. */
   tasks: PlacedTask[];
   /** The places of the uncommitted tasks. */
@@ -39,14 +41,29 @@ export interface Canvas {
 }
 
 const GAP = 3;
-const QUEUE = { height: 54, titleWidth: 60, buttonWidth: 102, task: { w: 32, h: 22 } };
+const QUEUE = {
+  height: 32,
+  secondLine: 24,
+  /** A narrower queue has its text on a second line. */
+  oneLineMin: 380,
+  titleWidth: 64,
+  buttonWidth: 136,
+  /** The share of one line that the tasks may take. */
+  share: 0.44,
+  task: { min: 24, max: 32, h: 20 },
+  /** The distance between the tasks that have no room for a name. */
+  tick: { min: 4, max: 6 },
+  countWidth: 36,
+};
 const ROW = {
-  text: 17,
-  min: 38,
+  min: 34,
   max: 72,
   besideMin: 20,
   denseMin: 14,
   name: 30,
+  zone: 50,
+  /** A narrower row leaves out its zone. */
+  withZoneMin: 300,
   textWidth: 205,
   widthMin: 230,
 };
@@ -63,24 +80,36 @@ function firstOf(tasks: readonly Task[], count: number, followed: string): Task[
   return late === undefined || count === 0 ? tasks.slice(0, count) : [...tasks.slice(0, count - 1), late];
 }
 
+/** Place the waiting tasks in a line. The first have names and the others are ticks, so that a long queue looks long. */
 function placeQueue(layout: TaskLayout, queue: Queue, { width, unit, followed, addsTasks }: Canvas): void {
-  const { w, h } = QUEUE.task;
-  const room = Math.max(
-    1,
-    Math.floor((width / unit - QUEUE.titleWidth - (addsTasks ? QUEUE.buttonWidth : 2 * GAP)) / (w + GAP)),
-  );
-  const cell = (index: number): Rect => ({
-    x: (QUEUE.titleWidth + index * (w + GAP)) * unit,
-    y: 5 * unit,
-    w: w * unit,
-    h: h * unit,
-  });
+  const isOneLine = layout.queue.h === QUEUE.height * unit;
+  const line = width / unit - QUEUE.titleWidth - (addsTasks ? QUEUE.buttonWidth : 0);
+  const room = isOneLine ? QUEUE.share * line : line;
   const total = queue.pending + queue.uncommitted;
-  const count = total > room ? room - 1 : total;
+  const pitch = Math.min(QUEUE.task.max, Math.max(QUEUE.task.min, ...queue.tasks.map(nameWidth))) + GAP;
+  const tick = Math.max(QUEUE.tick.min, Math.min(QUEUE.tick.max, Math.floor(room / total)));
+  const spare = Math.floor((room - total * tick) / (pitch - tick));
+  const named = Math.max(0, Math.min(total, spare));
+  const count = spare >= 0 ? total : Math.max(1, Math.floor((room - QUEUE.countWidth) / tick));
+  const xOf = (index: number): number =>
+    QUEUE.titleWidth + Math.min(index, named) * pitch + Math.max(0, index - named) * tick;
+  const cell = (index: number, w = index < named ? pitch - GAP : 0.66 * tick): Rect => ({
+    x: xOf(index) * unit,
+    y: ((QUEUE.height - QUEUE.task.h) / 2) * unit,
+    w: w * unit,
+    h: QUEUE.task.h * unit,
+  });
   const tasks = firstOf(queue.tasks, count, followed);
   layout.tasks.push(...tasks.map((task, index) => ({ task, ...cell(index) })));
-  for (let index = tasks.length; index < count; index++) layout.placeholders.push(cell(index));
-  if (total > count) layout.overflows.push({ count: total - count, ...cell(count) });
+  for (let index = tasks.length; index < Math.min(count, total); index++)
+    layout.placeholders.push(cell(index));
+  if (total > count) layout.overflows.push({ count: total - count, ...cell(count, QUEUE.countWidth) });
+  const x =
+    (total === 0 ? QUEUE.titleWidth - 16 : xOf(count) + (total > count ? QUEUE.countWidth : 0) + 5) * unit;
+  layout.reason =
+    isOneLine || (total === 0 && !addsTasks)
+      ? { x, y: 0, w: width - x, h: QUEUE.height * unit }
+      : { x: 0, y: (QUEUE.height - 4) * unit, w: width, h: (QUEUE.secondLine + 4) * unit };
 }
 
 function placePods(
@@ -108,7 +137,7 @@ function placePods(
   let x = bar.x;
   least.forEach((minimum, index) => {
     const width = minimum + scale * extra[index]!;
-    const box = { ...bar, x, w: Math.max(0.5, width - 1) };
+    const box = { ...bar, x, w: Math.max(0.5, width - (width > 5 * GAP * unit ? GAP * unit : 1)) };
     if (index < tasks.length) layout.tasks.push({ task: tasks[index]!, ...box });
     else layout.overflows.push({ count: rest.length, ...box });
     x += width;
@@ -124,18 +153,21 @@ function gridOf(
 ): Pick<TaskLayout, 'form'> & { columns: number } {
   const columnsFor = (rowHeight: number): number =>
     Math.max(1, Math.ceil(count / Math.max(1, Math.floor(height / rowHeight))));
-  const [above, beside] = [columnsFor(ROW.min), columnsFor(ROW.besideMin)];
-  if (above === 1 || width / above >= ROW.widthMin) return { form: 'above', columns: above };
+  const [roomy, beside] = [columnsFor(ROW.min), columnsFor(ROW.besideMin)];
+  if (roomy === 1 || width / roomy >= ROW.widthMin) return { form: 'roomy', columns: roomy };
   if (width / beside >= ROW.widthMin) return { form: 'beside', columns: beside };
   return { form: 'dense', columns: width / beside >= 4 * ROW.name ? beside : columnsFor(ROW.denseMin) };
 }
 
 export function taskLayout(queue: Queue, tiles: readonly Tile[], canvas: Canvas): TaskLayout {
   const { width, height, unit } = canvas;
-  const top = (QUEUE.height + GAP) * unit;
+  const hasSecondLine = canvas.addsTasks || width < QUEUE.oneLineMin * unit;
+  const line = { x: 0, y: 0, w: width, h: (QUEUE.height + (hasSecondLine ? QUEUE.secondLine : 0)) * unit };
+  const top = line.h + GAP * unit;
   const { form, columns } = gridOf(tiles.length, width / unit, (height - top) / unit);
   const layout: TaskLayout = {
-    queue: { x: 0, y: 0, w: width, h: QUEUE.height * unit },
+    queue: line,
+    reason: line,
     form,
     tiles: [],
     tasks: [],
@@ -144,23 +176,28 @@ export function taskLayout(queue: Queue, tiles: readonly Tile[], canvas: Canvas)
   };
   placeQueue(layout, queue, canvas);
   const rows = Math.ceil(tiles.length / columns);
-  const [stepX, stepY] = [(width + GAP * unit) / columns, Math.min(ROW.max * unit, (height - top) / rows)];
-  const pad = (form !== 'above' ? 1 : stepY < 46 * unit ? 2 : 4) * unit;
+  const tallest = (tiles[0]?.isZone ? 1.5 : 1) * ROW.max * unit;
+  const [stepX, stepY] = [(width + GAP * unit) / columns, Math.min(tallest, (height - top) / rows)];
+  const gap = (form === 'roomy' ? 5 : 1) * unit;
+  const longest = Math.max(...tiles.map(({ title }) => title.length));
+  const name = Math.min(0.4 * stepX, Math.max(ROW.name, 8 * longest + 16) * unit);
+  const hasZones = tiles.some(({ zone }) => zone !== '') && stepX >= ROW.withZoneMin * unit;
   tiles.forEach(({ tasks }, index) => {
     const box = {
       x: Math.floor(index / rows) * stepX,
       y: top + (index % rows) * stepY,
       w: stepX - GAP * unit,
-      h: stepY - pad,
+      h: stepY - gap,
     };
-    const left =
-      form === 'above'
-        ? pad
-        : form === 'beside'
-          ? Math.min(0.65 * box.w, ROW.textWidth * unit)
-          : ROW.name * unit;
-    const down = form === 'above' ? (ROW.text - 2) * unit + pad : pad;
-    const bar = { x: box.x + left, y: box.y + down, w: box.w - left - pad, h: box.h - down - pad };
+    const left = {
+      roomy: name + (hasZones ? ROW.zone * unit : 0),
+      beside: Math.min(0.65 * box.w, ROW.textWidth * unit),
+      dense: ROW.name * unit,
+    }[form];
+    // A roomy row leaves a line of text between its bar and the one above.
+    const h =
+      form === 'roomy' ? Math.min(Math.max(26 * unit, stepY / 2), stepY - 15 * unit) : box.h - 2 * gap;
+    const bar = { x: box.x + left, y: box.y + (box.h - h) / 2, w: box.w - left - gap, h };
     const filled = placePods(layout, tasks, bar, Math.floor(PODS_MAX / tiles.length), canvas);
     layout.tiles.push({ ...box, bar, filled });
   });

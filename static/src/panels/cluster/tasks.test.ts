@@ -238,6 +238,16 @@ describe('the layout', () => {
     expect(layoutOf(filled(6, 150), { followed }).tasks.map(({ task }) => task.id)).toContain(followed);
   });
 
+  it('draws every task of a long queue, on one line with its text', () => {
+    const { placeholders, reason } = layoutOf(
+      cluster(),
+      { width: 396 },
+      events(['tasks-submitted', { job: 'a', count: 24 }]),
+    );
+    expect(placeholders).toHaveLength(24);
+    expect(placeholders.every((one) => one.y < reason.h && one.x + one.w < reason.x)).toBe(true);
+  });
+
   it('counts the uncommitted tasks that do not fit', () => {
     const layout = layoutOf(cluster(), {}, events(['tasks-submitted', { job: 'many', count: 500 }]));
     expect(layout.placeholders.length + layout.overflows[0]!.count).toBe(500);
@@ -245,13 +255,16 @@ describe('the layout', () => {
 
   it.each([
     ['1', '256Mi', 0.5, '1 CPU free'],
-    ['100m', '64Mi', 0.0625, '960MiB free'],
+    ['100m', '128Mi', 0.125, '896MiB free'],
     ['500m', '768Mi', 0.75, '256MiB free'],
     ['2', '1Mi', 1, '0 CPU free'],
   ])('makes a pod of %s CPU and %s as wide as its tighter request', (cpu, memory, share, free) => {
     const spec = { nodeName: 'c1', containers: [{ resources: { requests: { cpu, memory } } }] };
     const state = cluster({ Pod: { 'default/a': { ...pod('a', 'c1', 'Running', cpu), spec } } });
-    const { tasks, tiles } = layoutOf(state);
-    expect([tasks[0]!.w / tiles[0]!.bar.w, tilesOf(state)[0]!.free]).toEqual([expect.closeTo(share), free]);
+    const { tiles } = layoutOf(state);
+    expect([tiles[0]!.filled / tiles[0]!.bar.w, tilesOf(state)[0]!.free]).toEqual([
+      expect.closeTo(share),
+      free,
+    ]);
   });
 });

@@ -76,9 +76,13 @@ export interface Tile {
   state: NodeLoad['state'];
   label: string;
   tasks: Task[];
+  /** The nodes of a zone. */
+  members?: readonly NodeLoad[];
   /** The share of its tighter resource that pods have requested, and the rest in words. */
   used: number;
   free: string;
+  /** Its CPUs, or 0 if memory is the tighter resource. */
+  cores: number;
   /** The share that a waiting pod needs, if that is more than is free. */
   wanted?: number;
   note?: Note | undefined;
@@ -331,6 +335,7 @@ function nodeTile(
     label: condition === 'up' ? '' : ui(condition === 'down' ? 'cluster-crashed' : `load-${condition}`),
     tasks,
     used,
+    cores: resource === 'cpu' ? size / 1000 : 0,
     wanted,
     free: condition === 'down' ? '' : free,
     note: isLeaving ? troubleNote(tasks) : (note ?? troubleNote(tasks)),
@@ -353,6 +358,8 @@ function zoneTile(state: Entities, zone: string, members: readonly NodeLoad[]): 
     state: 'up',
     label: label.replaceAll('\n', ' · '),
     tasks: [],
+    cores: 0,
+    members,
     used,
     free,
   };
@@ -389,6 +396,13 @@ export function tilesOf(
       options.clockUs,
     ),
   );
+}
+
+/** Return the number of CPUs that every compute node has, or undefined if they differ or are unknown. */
+export function commonCores(state: Entities): string | undefined {
+  const sizes = new Set([...barsOf(state).values()].map(({ cpu }) => cpu.allocatable));
+  const [size] = sizes;
+  return sizes.size === 1 && size ? coresText(size) : undefined;
 }
 
 /** Return whether `name`, with or without its namespace, refers to the pod with this ID. */

@@ -27,7 +27,7 @@ Starts requests to a Service, at a load that its pods can bear. A few Services h
 
 {#if brief || keys.length > CARDS_MAX}
   <button
-    class="button small opens"
+    class="button small quiet opens"
     aria-haspopup="dialog"
     disabled={!app.canAct}
     onclick={({ currentTarget }) => (anchor = anchor ? undefined : currentTarget)}
@@ -55,9 +55,6 @@ Starts requests to a Service, at a load that its pods can bear. A few Services h
     align-items: center;
     justify-content: space-between;
     gap: 0.4em;
-    padding: 0.35em 0.5em;
-    border: 1px solid var(--client);
-    border-radius: var(--r-3);
     overflow-wrap: anywhere;
   }
 </style>

@@ -24,8 +24,8 @@ A Service's recent seconds: a bar of successes and failures for each, and a line
 
 <div title={label}>
   <svg viewBox="0 0 {CHART_S} 1" preserveAspectRatio="none" role="img" aria-label={label}>
-    <path class="ok" d={seconds.map(({ ok, failed }, at) => bar(at, failed, ok)).join('')} />
-    <path class="failed" d={seconds.map(({ failed }, at) => bar(at, 0, failed)).join('')} />
+    <path class="ok" d={seconds.map(({ ok, failed }, at) => bar(at, 0, ok)).join('')} />
+    <path class="failed" d={seconds.map(({ ok, failed }, at) => bar(at, ok, failed)).join('')} />
     <path class="latency" d={latency.join('')} />
   </svg>
 </div>
@@ -36,7 +36,7 @@ A Service's recent seconds: a bar of successes and failures for each, and a line
     flex: 1;
     align-self: stretch;
     min-width: 3em;
-    border-bottom: 1px solid var(--line-strong);
+    border-bottom: 1px solid var(--line);
   }
   svg {
     position: absolute;
@@ -44,16 +44,16 @@ A Service's recent seconds: a bar of successes and failures for each, and a line
     height: 100%;
   }
   .ok {
-    fill: var(--client);
-    opacity: 0.5;
+    fill: var(--good);
+    opacity: 0.45;
   }
   .failed {
     fill: var(--bad);
   }
   .latency {
     fill: none;
-    stroke: var(--ink);
-    stroke-width: 1.5;
+    stroke: var(--ink-3);
+    stroke-width: 1;
     stroke-linejoin: round;
     vector-effect: non-scaling-stroke;
   }

@@ -65,4 +65,9 @@ The buttons that add and remove a workload's replicas. Quick clicks add up, alth
     gap: 0.4em;
     font-variant-numeric: tabular-nums;
   }
+  output {
+    min-width: 1em;
+    font-weight: 600;
+    text-align: center;
+  }
 </style>

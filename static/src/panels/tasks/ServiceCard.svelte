@@ -4,9 +4,10 @@ What a Service's users get: where the balancer sends their requests, how many fa
 one line, which opens the rest.
 -->
 <script lang="ts">
+  import type { Snippet } from 'svelte';
   import { following } from '../../follow/following.svelte';
   import { firstNames, spanText, ui } from '../../i18n';
-  import { assumptionsOf, outcomeText, serviceText, type Service } from '../../model/services';
+  import { assumptionsOf, failedPercent, outcomeText, serviceText, type Service } from '../../model/services';
   import { taskName } from '../../model/task_names';
   import { useApp } from '../../page/app.svelte';
   import ContextMenu from '../../widgets/ContextMenu.svelte';
@@ -17,7 +18,12 @@ one line, which opens the rest.
   import ServiceControls from './ServiceControls.svelte';
   import ServiceResult from './ServiceResult.svelte';
 
-  let { service, brief = false }: { service: Service; brief?: boolean } = $props();
+  /** `children` are the rows of the workloads behind the Service. */
+  let {
+    service,
+    brief = false,
+    children,
+  }: { service: Service; brief?: boolean; children?: Snippet } = $props();
   const app = useApp();
   let anchor = $state<HTMLElement>();
   const { name, recent, seconds, failure } = $derived(service);
@@ -27,7 +33,7 @@ one line, which opens the rest.
     pods.length > 0 ? serviceText('sends-to', { pods: firstNames(pods) }) : serviceText('no-endpoints'),
   );
   const assumptions = $derived((app.kind('traffic'), assumptionsOf(app.timeline.state)));
-  const latency = $derived(recent.ok > 0 ? spanText(recent.meanUs) : '–');
+  const latency = $derived(recent.ok > 0 ? spanText(recent.meanUs) : '');
 
   function follow(): void {
     anchor = undefined;
@@ -36,29 +42,37 @@ one line, which opens the rest.
 </script>
 
 {#snippet details()}
-  <ServiceControls {service} />
   <div class="row">
-    <b class:bad={recent.failed > 0} data-outcome>{outcomeText(service)}</b>
+    <span data-outcome>
+      {#if recent.ok + recent.failed > 0}
+        <b class:bad={recent.failed > 0}>{100 - failedPercent(recent)} %</b>
+        {serviceText('succeed-in', { latency })}
+      {:else}{outcomeText(service)}{/if}
+    </span>
     {#if failure && app.connection !== 'none' && !app.embedded}
-      <button class="button small" title={serviceText('follow')} onclick={follow}>
+      <button class="button small quiet" title={serviceText('follow')} onclick={follow}>
         {recent.failed > 0 ? ui('why-short') : serviceText('earlier-failure')}
       </button>
     {/if}
   </div>
-  <ServiceResult {service} />
   <div class="chart"><RequestChart {seconds} /></div>
   <p class="key" title={assumptions.full}>
-    <span><i class="ok"></i>{serviceText('key-ok')}</span>
-    <span><i class="failed"></i>{serviceText('key-failed', { count: service.failed })}</span>
-    <span><i class="latency"></i>{serviceText('key-latency', { latency })}</span>
+    <span>{serviceText('key-ok')}</span>
+    <span><i></i>{serviceText('key-latency')}</span>
+    {#if service.failed > 0}<span class="bad">
+        {serviceText('key-failed', { count: service.failed })}
+      </span>{/if}
   </p>
-  {#if assumptions.brief}<p title={assumptions.full}><span>{assumptions.brief}</span></p>{/if}
+  {@render children?.()}
+  <ServiceControls {service} />
+  <ServiceResult {service} />
+  {#if assumptions.brief}<p class="note" title={assumptions.full}>{assumptions.brief}</p>{/if}
 {/snippet}
 
 {#if brief}
   <div class="row brief" data-service={name}>
     <button
-      class="button small opens"
+      class="button small quiet opens"
       class:bad={recent.failed > 0}
       aria-haspopup="dialog"
       onclick={({ currentTarget }) => (anchor = anchor ? undefined : currentTarget)}
@@ -81,22 +95,14 @@ one line, which opens the rest.
 {:else}
   <section class:failing={recent.failed > 0} aria-label="Service {name}" data-service={name}>
     <div class="title">
-      <WorkloadButton {workload}>Service {name}</WorkloadButton><span title={belief}>{belief}</span>
+      <WorkloadButton {workload}>Service {name}</WorkloadButton><span class="note">{belief}</span>
+      <WorkloadButton>{ui('workloads')}</WorkloadButton>
     </div>
     {@render details()}
   </section>
 {/if}
 
 <style>
-  section {
-    flex: none;
-    padding: 0.35em 0.5em;
-    border: 1px solid var(--client);
-    border-radius: var(--r-3);
-  }
-  .failing {
-    border-color: var(--bad);
-  }
   .row,
   .key,
   .title {
@@ -106,15 +112,27 @@ one line, which opens the rest.
     gap: 0 0.6em;
     white-space: nowrap;
   }
-  .title > span {
-    flex: 1 0 3em;
-    text-align: right;
-    overflow: hidden;
-    text-overflow: ellipsis;
+  .key,
+  .title {
+    flex-wrap: wrap;
+  }
+  .title {
+    gap: 0 0.2em;
+    min-height: 2.57em;
+  }
+  .title .note {
+    margin-right: auto;
   }
   .row {
     flex: none;
     height: 2.1em;
+    color: var(--ink-3);
+  }
+  b {
+    color: var(--ink);
+    font-size: 1.7em;
+    font-weight: 600;
+    line-height: 1;
   }
   .brief {
     height: 1.8em;
@@ -124,35 +142,32 @@ one line, which opens the rest.
     min-width: 3.6em;
     text-align: right;
   }
-  span {
-    color: var(--ink-2);
+  .key,
+  .note {
+    color: var(--ink-3);
+    font-size: max(12px, 0.857em);
+  }
+  .key {
+    justify-content: start;
+    margin: 0.2em 0 0.3em;
+  }
+  .key .bad {
+    margin-left: auto;
   }
   .bad {
     color: var(--bad);
   }
   .chart {
     display: flex;
-    height: 2.4em;
-  }
-  .key {
-    flex-wrap: wrap;
+    height: 4.2em;
+    margin-top: 0.2em;
   }
   i {
     display: inline-block;
-    width: 0.7em;
-    height: 0.7em;
+    width: 0.8em;
+    height: 1px;
     margin-right: 0.3em;
-  }
-  .ok {
-    background: var(--client);
-    opacity: 0.5;
-  }
-  .failed {
-    background: var(--bad);
-  }
-  .latency {
-    height: 2px;
-    background: var(--ink);
+    background: var(--ink-2);
     vertical-align: middle;
   }
 </style>

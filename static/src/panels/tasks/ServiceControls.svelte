@@ -28,7 +28,7 @@ Changes a Service's request rate, work per request, policy and retries.
 {#if offers(app, 'set-requests')}
   <fieldset disabled={!app.canAct}>
     <label>
-      <span>{serviceText('rate', { rate })}</span>
+      <span>{serviceText('requests')}</span>
       <input
         type="range"
         max={rates.length - 1}
@@ -36,26 +36,28 @@ Changes a Service's request rate, work per request, policy and retries.
         bind:value={() => rates.indexOf(rate), (at) => (rate = rates[at]!)}
         onchange={() => change({ rate })}
       />
+      <b aria-hidden="true">{serviceText('per-second', { rate })}</b>
     </label>
-    <div>
+    <label>
+      <span>{serviceText('policy')}</span>
       <select
         class="button small"
-        aria-label={serviceText('policy')}
         value={policy}
         onchange={({ currentTarget }) => change({ policy: currentTarget.value })}
       >
         {#each POLICIES as one (one)}<option value={one}>{serviceText(`policy-${one}`)}</option>{/each}
       </select>
-      <label>
-        <input
-          type="checkbox"
-          checked={retries}
-          onchange={({ currentTarget }) => change({ retries: currentTarget.checked ? RETRIES : 0 })}
-        />{serviceText('retry')}
-      </label>
-    </div>
+    </label>
     <label>
-      {serviceText('work')}
+      <span>{serviceText('retry')}</span>
+      <input
+        type="checkbox"
+        checked={retries}
+        onchange={({ currentTarget }) => change({ retries: currentTarget.checked ? RETRIES : 0 })}
+      />
+    </label>
+    <label>
+      <span>{serviceText('work')}</span>
       <select
         class="button small"
         value={workMs}
@@ -80,23 +82,31 @@ Changes a Service's request rate, work per request, policy and retries.
     padding: 0;
     border: 0;
   }
-  div,
   label {
     display: flex;
     align-items: center;
     justify-content: space-between;
     gap: 0.4em;
-    min-height: 1.8em;
+    min-height: 2em;
     white-space: nowrap;
   }
   span {
-    min-width: 7.2em;
+    margin-right: auto;
+    color: var(--ink-2);
+  }
+  b {
+    min-width: 2.6em;
+    font-weight: 600;
+    text-align: right;
+  }
+  select {
+    field-sizing: content;
   }
   input {
-    accent-color: var(--client);
+    accent-color: var(--ink);
   }
   [type='range'] {
-    flex: 1;
+    flex: 0 1 9em;
     min-width: 0;
     height: 1.8em;
   }

@@ -36,12 +36,16 @@ What a Service's last rollout or fault cost, the doubts about that, and buttons 
     flex-wrap: wrap;
     gap: 0.3em;
   }
+  div:has(button) {
+    margin-block: 0.3em;
+  }
   button {
     max-width: 100%;
     overflow: hidden;
   }
   p {
     margin: 0.25em 0;
+    font-size: max(12px, 0.857em);
     line-height: 1.3;
     overflow-wrap: anywhere;
   }

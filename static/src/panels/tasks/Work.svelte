@@ -18,6 +18,9 @@ a column of the stage or, if `brief`, a few lines below the nodes.
   import { isOpenJob, objectOf, WATCHED } from '../../model/workloads';
   import { servicesOf, serviceText } from '../../model/services';
   import { stageFocus } from '../../page/focus.svelte';
+  import { backendsOf } from '../../model/service_results';
+  import CardHeader from '../../widgets/CardHeader.svelte';
+  import Icon from '../../widgets/Icon.svelte';
   import ServiceCard from './ServiceCard.svelte';
 
   /** `hint` is shown until there is a result. */
@@ -49,6 +52,9 @@ a column of the stage or, if `brief`, a few lines below the nodes.
   });
   const deployment = $derived((app.kind('Deployment'), startDeployment(app.timeline.state)));
   const services = $derived((void throttle.stamp, servicesOf(app.timeline.state, app.timeline.nowUs)));
+  /** A workload behind a Service is listed in the first such Service's card. */
+  const serviceOf = (id: string): string | undefined =>
+    services.find(({ key }) => backendsOf(app.timeline.state, key).workloads?.includes(id))?.key;
   const idle = $derived(
     [...(offers(app, 'set-requests') ? app.kind('Service') : [])]
       .filter(([, service]) => at(service, 'spec', 'selector'))
@@ -69,8 +75,7 @@ a column of the stage or, if `brief`, a few lines below the nodes.
 
 {#snippet service()}
   <button
-    class="button small"
-    class:add={brief}
+    class="button small quiet add"
     disabled={!app.canAct}
     title={serviceText('add-about')}
     onclick={addService}
@@ -82,7 +87,7 @@ a column of the stage or, if `brief`, a few lines below the nodes.
 {#snippet add()}
   {#if offers(app, 'submit-manifest')}
     <button
-      class="button small add"
+      class="button small quiet add"
       disabled={!app.canAct}
       title={deployment.hint}
       onclick={() => app.send(deployment.command, { text: deployment.hint })}
@@ -96,6 +101,30 @@ a column of the stage or, if `brief`, a few lines below the nodes.
   {#if total > listed.length}<WorkloadButton>{work('all', { count: total })}</WorkloadButton>{/if}
 {/snippet}
 
+{#snippet workloads(service?: string)}
+  {#each listed.filter(({ workload }) => serviceOf(workload.id) === service) as { workload, serving, lines, bad } (workload.id)}
+    {@const isFolded = services.length > 0 && !bad && workload.settled && !workload.autoscaler}
+    <div class="workload" class:bad>
+      <div class="row">
+        <WorkloadButton {workload}>
+          {workload.namespace === 'default' ? workload.name : workload.key} <small>{workload.kind}</small>
+        </WorkloadButton>
+        {#if isFolded}<span class="badge" class:good={serving > 0} aria-hidden="true">
+            {serving}/{workload.desired}
+          </span>{/if}
+        {#if workload.scalable && offers(app, 'scale-object')}<span class="add">
+            <Scale {workload} />
+          </span>{/if}
+      </div>
+      {#each lines as line (line)}<p class:sr={isFolded}>{line}</p>{/each}
+    </div>
+  {/each}
+{/snippet}
+
+{#snippet heading()}
+  <CardHeader id="cluster-work" title={ui('workloads')}>{@render rest()}{@render add()}</CardHeader>
+{/snippet}
+
 {#snippet answers()}
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
   <div
@@ -106,12 +135,15 @@ a column of the stage or, if `brief`, a few lines below the nodes.
   >
     {#each results as { uid, client, name, state, text, cancel } (uid)}
       <div class="row">
+        <span class={state}>
+          <Icon name={state === 'answered' ? 'check' : state === 'failed' ? 'cross' : 'clock'} />
+        </span>
         <p class="result {state}" data-result={state}>
           <b>{work('result-for', { name, client })}</b>
           {text}
         </p>
         {#if cancel}<button
-            class="button small add"
+            class="button small quiet add"
             aria-label={cancel.label}
             disabled={cancel.disabled}
             onclick={cancel.run}
@@ -119,7 +151,7 @@ a column of the stage or, if `brief`, a few lines below the nodes.
             {work('cancel', { name: '' })}
           </button>{/if}
       </div>
-    {:else}{#if hint}<p class="result hint" title={hint}>{hint}</p>{/if}{/each}
+    {:else}{#if hint}<p class="result hint">{hint}</p>{/if}{/each}
   </div>
 {/snippet}
 
@@ -128,8 +160,13 @@ a column of the stage or, if `brief`, a few lines below the nodes.
     <div class="row">
       {#each listed as { workload, serving, lines, bad } (workload.id)}
         <WorkloadButton {workload}>
-          <span class:bad title="{workload.name} {serving}/{workload.desired}: {lines[0]}">
-            {workload.name}
+          {workload.name}
+          <span
+            class="badge"
+            class:bad
+            class:good={!bad && serving > 0 && serving >= workload.desired}
+            title={lines[0]}
+          >
             {serving}/{workload.desired}
           </span>
         </WorkloadButton>
@@ -143,27 +180,13 @@ a column of the stage or, if `brief`, a few lines below the nodes.
   </div>
 {:else}
   <section class="layer work" aria-labelledby="cluster-work">
-    <div class="row">
-      <h2 id="cluster-work">{ui('workloads')}</h2>
-      {@render rest()}{@render add()}
-    </div>
+    {#if services.length === 0}{@render heading()}{/if}
     <div class="list" data-facts>
-      {#each listed as { workload, serving, lines, bad } (workload.id)}
-        {@const isFolded = services.length > 0 && !bad && workload.settled && !workload.autoscaler}
-        <div class="card" class:bad>
-          <div class="row">
-            <WorkloadButton {workload}>
-              {workload.namespace === 'default' ? workload.name : workload.key} · {workload.kind}
-            </WorkloadButton>
-            {#if isFolded}<span aria-hidden="true">{serving}/{workload.desired}</span>{/if}
-            {#if workload.scalable && offers(app, 'scale-object')}<span class="add">
-                <Scale {workload} />
-              </span>{/if}
-          </div>
-          {#each lines as line (line)}<p class:sr={isFolded}>{line}</p>{/each}
-        </div>
-      {/each}
-      {#each services as one (one.key)}<ServiceCard service={one} />{/each}
+      {#each services as one (one.key)}<ServiceCard service={one}>
+          {@render workloads(one.key)}
+        </ServiceCard>{/each}
+      {#if services.length > 0}<div class="others">{@render heading()}</div>{/if}
+      {@render workloads()}
       <IdleServices keys={idle} />
       {#if offersService}{@render service()}{/if}
       {#each notes as note, index (index)}<p>{note}</p>{/each}
@@ -176,16 +199,24 @@ a column of the stage or, if `brief`, a few lines below the nodes.
 {/if}
 
 <style>
-  section {
-    gap: 0.3em;
-  }
   .row {
     display: flex;
     align-items: center;
     gap: 0.4em;
   }
-  section > .row {
-    flex-wrap: wrap;
+  .others,
+  h2 {
+    border-top: 1px solid var(--line);
+  }
+  h2 {
+    padding-top: 0.5em;
+  }
+  small,
+  .hint,
+  .workload p {
+    color: var(--ink-3);
+    font-size: max(12px, 0.857em);
+    font-weight: 400;
   }
   .add {
     margin-left: auto;
@@ -195,52 +226,55 @@ a column of the stage or, if `brief`, a few lines below the nodes.
     grid-template-columns: minmax(0, 1fr);
     align-content: start;
     gap: 0.3em;
+    margin-inline: -0.4em;
+    padding-inline: 0.4em;
     overflow-y: auto;
+    scrollbar-width: thin;
   }
   .results {
     flex: 1 0 5.6em;
+    margin-top: 0.3em;
   }
   .sr + .results,
   .brief .results {
     flex: none;
     max-height: 4.2em;
+    margin-top: 0;
   }
   p {
     color: var(--ink-2);
     line-height: 1.3;
     overflow-wrap: anywhere;
   }
-  .card {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: 0.15em;
+  .workload {
     position: relative;
-    padding: 0.2em 0.5em;
-    border: 1px solid var(--zone-line);
-    border-radius: var(--r-3);
+    padding-block: 0.15em;
   }
-  .card.bad {
-    border-color: var(--bad);
-  }
-  span.bad,
   .bad p,
   .failed {
     color: var(--bad);
   }
-  .answered {
-    color: var(--client);
+  span.answered {
+    color: var(--good);
+  }
+  .result:not(.failed) b {
+    color: var(--ink);
+    font-weight: 600;
+  }
+  .badge {
+    display: inline-block;
   }
   .brief > .row {
-    min-height: 2.2em;
+    flex-wrap: wrap;
+    gap: 0 0.3em;
+    min-height: 2em;
   }
-  @media (max-width: 700px) {
-    .brief > .row {
-      flex-wrap: wrap;
-    }
+  /* The badge marks these buttons, and the row has no room for arrows. */
+  .brief > .row :global([data-workload-menu]::after) {
+    display: none;
   }
-  .brief .hint {
-    white-space: nowrap;
-    overflow: hidden;
-    text-overflow: ellipsis;
+  .brief .results:has(*) {
+    min-height: 1.72em;
+    align-content: safe center;
   }
 </style>

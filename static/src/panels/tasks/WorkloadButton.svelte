@@ -43,7 +43,7 @@ A button that opens the menu of a workload, Job or Service. Without `workload`, 
 </script>
 
 <button
-  class="button small opens"
+  class="button small quiet opens"
   class:all={!workload}
   aria-haspopup="dialog"
   disabled={app.embedded}
@@ -64,7 +64,7 @@ A button that opens the menu of a workload, Job or Service. Without `workload`, 
 {:else if anchor}
   <ContextMenu title={ui('workloads')} {anchor} items={matches.slice(0, LISTED_MAX).map(itemOf)} {onclose}>
     <input
-      class="button small"
+      class="field"
       aria-label={work('filter')}
       placeholder={work('filter')}
       bind:value={filter}
@@ -80,6 +80,16 @@ A button that opens the menu of a workload, Job or Service. Without `workload`, 
   button:not(.all) {
     flex: 0 1 auto;
     min-width: 0;
+    min-height: 1.72em;
+    margin-left: -0.35em;
+    padding: 0 0.3em;
+    color: var(--ink);
+    font-size: 1em;
+    font-weight: 600;
+  }
+  button::after {
+    scale: 0.85;
+    color: var(--ink-3);
   }
   span {
     overflow: hidden;

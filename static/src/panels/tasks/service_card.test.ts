@@ -13,13 +13,13 @@ function show(traffic: object): HTMLElement {
 }
 
 it.each([
-  [0, 0, '–', false],
-  [0, 3, '–', true],
-  [1, 3, spanText(200_000), true],
-  [1, 0, spanText(200_000), false],
-])('shows %i successes and %i failures with the latency %s', (ok, failed, latency, isFailing) => {
+  [0, 0, 'No response yet', false],
+  [0, 3, '0 % succeed', true],
+  [1, 3, `25 % succeed, in ${spanText(200_000)}`, true],
+  [1, 0, `100 % succeed, in ${spanText(200_000)}`, false],
+])('shows %i successes and %i failures as "%s"', (ok, failed, outcome, isFailing) => {
   const card = show({ series: [[0, ok, failed, ok ? 200 : null]] });
-  expect(card.textContent).toContain(`mean ${latency}`);
+  expect(card.querySelector('[data-outcome]')!.textContent!.trim()).toBe(outcome);
   expect(card.classList.contains('failing')).toBe(isFailing);
 });
 

@@ -36,9 +36,9 @@ it.each([
     'a',
     false,
     {},
-    'Workloads [+ Deployment] [a · Deployment] [−] 2 [+] 2 wanted, 0 ready [+ Website] Results for clients',
+    'Workloads [+ Deployment] [a Deployment] [−] 2 [+] 2 wanted, 0 ready [+ Website] Results for clients',
   ],
-  ['a', false, { driver: false }, 'Workloads [a · Deployment] 2 wanted, 0 ready Results for clients'],
+  ['a', false, { driver: false }, 'Workloads [a Deployment] 2 wanted, 0 ready Results for clients'],
 ])('lists the workloads "%s" (brief: %s) for a viewer with %j', async (names, brief, viewer, text) => {
   await showWork(names, brief, viewer);
   expect(shown()).toBe(`${text} Hint`);
@@ -61,7 +61,7 @@ it.each([
   [['kill-node'], ''],
 ])('offers scaling in the menu if the allowed commands are %j', async (allowedCommands, text) => {
   await showWork('a', true, { allowedCommands });
-  await fireEvent.click(screen.getByText('a 0/2'));
+  await fireEvent.click(screen.getByRole('button', { name: /^a/ }));
   expect(shown('output')).toBe(text);
 });
 
@@ -70,7 +70,7 @@ it.each([
   ['DaemonSet', 0],
 ])('the menu of a %s has %i replica controls', async (kind, count) => {
   await showWork('a', false, {}, kind);
-  await click(`a · ${kind}`);
+  await click(`a ${kind}`);
   expect(screen.getByRole('dialog').querySelectorAll('output')).toHaveLength(count);
 });
 

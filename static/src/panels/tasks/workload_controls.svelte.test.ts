@@ -68,7 +68,7 @@ describe('the request chart', () => {
       seconds: rows.map(([ok, failed, meanUs]) => ({ ok, failed, meanUs })),
     });
 
-  it('stacks successes on failures, and breaks the latency line where nothing succeeded', async () => {
+  it('stacks failures on successes, and breaks the latency line where nothing succeeded', async () => {
     await draw([
       [4, 0, 1000],
       [1, 1, 2000],
@@ -76,8 +76,8 @@ describe('the request chart', () => {
       [2, 0, 1000],
     ]);
     expect(attributes('path', 'd').map((path) => path!.replace(/0{6,}\d+/g, ''))).toEqual([
-      'M0.1 1h.8v-1h-.8zM1.1 0.75h.8v-0.25h-.8zM3.1 1h.8v-0.5h-.8z',
-      'M1.1 1h.8v-0.25h-.8zM2.1 1h.8v-0.5h-.8z',
+      'M0.1 1h.8v-1h-.8zM1.1 1h.8v-0.25h-.8zM3.1 1h.8v-0.5h-.8z',
+      'M1.1 0.75h.8v-0.25h-.8zM2.1 1h.8v-0.5h-.8z',
       'M0.5 0.525L1.5 0.05M3.5 0.525',
     ]);
   });
