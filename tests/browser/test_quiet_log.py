@@ -36,12 +36,22 @@ def expect_last_writes_and_their_cost(page):
     expect(page.locator("[data-property=performance]")).to_contain_text(re.compile(r"\d m?s per write"))
     expect(page.locator("[data-property=scalability] b")).to_have_text("8.0")
     shown = slots(page)
-    assert len(shown) >= 8
+    # The fold ends where the columns begin.
+    expect(page.locator("[data-fold]")).to_have_text("same on all five")
+    expect(page.locator(".log .range")).to_have_text(f"1–{shown[0] - 1}")
+    assert len(shown) == 3
     assert "status" not in page.locator(".entry b").all_inner_texts()
     assert page.locator(".entry b, .entry small").evaluate_all(CLIPPED) == []
+
+    page.locator("[data-fold] button").click()
+    expect(page.locator(".log thead th").last).to_have_text(str(shown[0] - 1))
+    opened = slots(page)
+    assert opened == list(range(shown[0] - len(opened), shown[0]))
     resize(page, 1920, 1080)
-    expect(page.locator(".log thead th").nth(len(shown))).to_be_visible()
+    expect(page.locator(".log thead th").nth(len(opened))).to_be_visible()
     resize(page, 1366, 650)
+    page.get_by_role("button", name=text("grid-latest")).click()
+    expect(page.locator("[data-fold]")).to_be_visible()
 
 
 def test_idle_log_is_readable_opens_by_keyboard_and_gets_traffic(page, server, idle):

@@ -31,8 +31,7 @@ def phone(new_page: NewPage, server: ServerProcess) -> Stage:
 
 def test_client_writes_and_reads(page: Page, open_stage: OpenStage, shot: Shot) -> None:
     stage = open_stage("explore:raft", replicas=15)
-    expect(stage.node("w2")).to_contain_text(text("stage-invitation"))
-    stage.node("w1").click()
+    stage.button("stage-invitation").click()
     expect(stage.menu.get_by_role("combobox")).to_have_value(stage.replicas("leader")[0])
     page.keyboard.type("k=5")
     shot(page, "actions-client-15")
@@ -115,6 +114,7 @@ def test_pointer_partitions_cuts_heals_and_isolates(page: Page, open_stage: Open
     stage = open_stage()
     stage.drag(*stage.line_under_s1())
     expect(page.locator(".replica.apart")).to_have_attribute("data-replica", "s1")
+    expect(page.locator("[data-caption=cut-off]")).to_have_text(text("stage-side-cut-off", count=1, all=5))
     shot(page, "actions-partition")
     page.mouse.click(
         *page.locator("path.barrier").evaluate(

@@ -49,7 +49,7 @@ The consensus layer of a single-decree run: proposers, acceptors and learners in
     const others = [...nodesInRole(state, 'acceptor'), ...nodesInRole(state, 'learner').filter(isCut)];
     return proposers.flatMap((proposer) => others.map((other) => [proposer, other] as const));
   });
-  const wires = $derived(wiresOf(pairs, (src, dst) => canReach(app.timeline.state, src, dst), { cutOff: [] }, nodesInRole(app.timeline.state, 'proposer')));
+  const wires = $derived(wiresOf(pairs, (src, dst) => canReach(app.timeline.state, src, dst), { cutOff: [] }, []));
 
   const discOf = ({ x, y, radius }: RowNode): Rect => ({ x: x - radius, y: y - radius, w: 2 * radius, h: 2 * radius });
   const space = $derived({ width, height: rows.height, fontPx: rows.fontPx, obstacles: [...rows.titles, ...[...rows.nodes.values()].flatMap((node) => [discOf(node), node.text])] });
@@ -73,7 +73,7 @@ The consensus layer of a single-decree run: proposers, acceptors and learners in
   </div>
   <div class="drawing" bind:clientWidth={width} bind:clientHeight={height} style:min-height="{minHeight}px" style:font-size="{rows.fontPx}px" style:line-height={LINE_HEIGHT}>
     {#if height > 0}
-      <Wires places={rows.nodes} wires={wires.map((wire) => (wire.kind === 'open' && wires.every(({ kind }) => kind === 'open') ? { ...wire, kind: 'quiet' } : wire))} radius={26 * unit} />
+      <Wires places={rows.nodes} {wires} radius={26 * unit} />
       <Outlines {outlines} />
       <Traffic ring={{ places: rows.nodes, barriers: [] }} ports={{ client: () => ({ x: 0, y: 0 }), kubernetes: () => ({ x: width, y: 0 }) }} controls={app.look === null && headerHeight > 0 ? controls : undefined} {pairs} corner="top" {unit} {throttle}
         space={{ ...space, obstacles: [...space.obstacles, ...placedLabels, ...halos] }} inset={Math.max(...[...rows.nodes.values()].map(({ radius }) => radius)) + 10 * unit}
@@ -110,7 +110,6 @@ The consensus layer of a single-decree run: proposers, acceptors and learners in
   .down .filled { background: color-mix(in srgb, var(--value) 22%, var(--surface)); color: var(--ink-2); }
   .mark { position: absolute; left: 50%; bottom: -.55em; translate: -50%; padding: 0 .3em; border-radius: var(--r-1); background: var(--surface); color: var(--bad); font-weight: 600; white-space: nowrap; pointer-events: none; }
   p { display: flex; flex-direction: column; color: var(--ink-2); text-align: center; overflow: hidden; overflow-wrap: anywhere; word-break: keep-all; pointer-events: none; }
-  p > span > span { background: var(--surface); }
   p > :first-child { color: var(--ink); }
   .down p > span { color: var(--ink-3); }
   .left, .right { justify-content: center; }

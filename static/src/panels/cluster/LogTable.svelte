@@ -88,6 +88,7 @@ The drawing of the log grid: one row per replica and one column per slot. The ca
 
 <table
   class:tall
+  class:minor
   class:sized={width}
   style:width={width && `${width}px`}
   style:font-size="{(minor ? 12 : 14) * scale}px"
@@ -221,6 +222,9 @@ The drawing of the log grid: one row per replica and one column per slot. The ca
     inset: 15% -1px 15% auto;
     z-index: 1;
     width: 2px;
+    background: var(--ink);
+  }
+  .minor .marker::after {
     background: var(--line-strong);
   }
   th.marker::after {
@@ -340,7 +344,7 @@ The drawing of the log grid: one row per replica and one column per slot. The ca
     td > :global(.committed) {
       border-width: 3px;
     }
-    .marker::after {
+    table .marker::after {
       background: CanvasText;
     }
   }

@@ -45,6 +45,7 @@ The network at rest: the areas that are cut off, and the links with their state.
 </script>
 
 {#snippet caption({ text, x, y, w, h }: Label, kind: string)}
+  {#if kind === 'cut-off'}<rect x={x + 0.04 * w} y={y + 0.15 * h} width={0.92 * w} height={0.7 * h} />{/if}
   <text class={kind} x={x + w / 2} y={y + h / 2} font-size={fontPx} data-caption={kind}>{text}</text>
 {/snippet}
 
@@ -98,6 +99,9 @@ The network at rest: the areas that are cut off, and the links with their state.
   }
   .wire-arrow {
     fill: var(--bad);
+  }
+  rect {
+    fill: var(--bad-soft);
   }
   text {
     fill: var(--bad);
