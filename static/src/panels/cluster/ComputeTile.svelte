@@ -37,7 +37,7 @@ The row of a compute node or zone: its name and real state, what the control pla
     const room =
       form === 'roomy'
         ? {
-            inBar: bar.w - Math.max(place.filled, tile.used * bar.w) - 6 * unit,
+            inBar: bar.w - Math.max(place.filled, tile.used * bar.w) - (isFaulty ? 6 : 12) * unit,
             barLines: bar.h >= 24 * unit ? 2 : 1,
             outside: isQuiet ? 0 : bar.w,
           }
@@ -167,7 +167,9 @@ The row of a compute node or zone: its name and real state, what the control pla
     white-space: pre;
   }
   .face:not(.faulty) .note:not(.outside) {
-    background: var(--surface);
+    padding: 0.1em 0.5em;
+    border-radius: 0.7em;
+    background: var(--surface-2);
   }
   .faulty .note::first-letter {
     text-transform: uppercase;

@@ -138,6 +138,8 @@ The tasks, above the queue and the tiles. They share one tab stop: arrow keys ch
 
 <style>
   .tasks {
+    /* A soft pink would look like a fault. */
+    --family-3: var(--task);
     position: absolute;
     inset: 0;
     /* After the layer has narrowed, tasks glide in from their old places, which would make the page scroll. */

@@ -66,7 +66,7 @@ The row of a zone in a large cluster: a summary, and a square for each node that
     stroke-linejoin: round;
   }
   .busy {
-    fill: var(--task);
+    fill: color-mix(in oklab, var(--task) 35%, var(--surface));
     stroke: var(--task);
   }
   .down {

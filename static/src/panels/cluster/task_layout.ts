@@ -57,7 +57,7 @@ const QUEUE = {
 };
 const ROW = {
   min: 34,
-  max: 72,
+  max: 90,
   besideMin: 20,
   denseMin: 14,
   name: 30,
@@ -176,8 +176,7 @@ export function taskLayout(queue: Queue, tiles: readonly Tile[], canvas: Canvas)
   };
   placeQueue(layout, queue, canvas);
   const rows = Math.ceil(tiles.length / columns);
-  const tallest = (tiles[0]?.isZone ? 1.5 : 1) * ROW.max * unit;
-  const [stepX, stepY] = [(width + GAP * unit) / columns, Math.min(tallest, (height - top) / rows)];
+  const [stepX, stepY] = [(width + GAP * unit) / columns, Math.min(ROW.max * unit, (height - top) / rows)];
   const gap = (form === 'roomy' ? 5 : 1) * unit;
   const longest = Math.max(...tiles.map(({ title }) => title.length));
   const name = Math.min(0.4 * stepX, Math.max(ROW.name, 8 * longest + 16) * unit);
@@ -196,7 +195,9 @@ export function taskLayout(queue: Queue, tiles: readonly Tile[], canvas: Canvas)
     }[form];
     // A roomy row leaves a line of text between its bar and the one above.
     const h =
-      form === 'roomy' ? Math.min(Math.max(26 * unit, stepY / 2), stepY - 15 * unit) : box.h - 2 * gap;
+      form === 'roomy'
+        ? Math.min(Math.max(26 * unit, 0.45 * stepY), stepY - 15 * unit)
+        : Math.min(22 * unit, box.h - 2 * gap);
     const bar = { x: box.x + left, y: box.y + (box.h - h) / 2, w: box.w - left - gap, h };
     const filled = placePods(layout, tasks, bar, Math.floor(PODS_MAX / tiles.length), canvas);
     layout.tiles.push({ ...box, bar, filled });

@@ -189,8 +189,11 @@ function marksOf(input: BarInput, taken: Label[]): { marks: Mark[]; labels: Labe
     const text = input.name(withGroup(mark, inView));
     if (text === '') continue;
     const width = input.measure(text);
-    const x = Math.min(scale.width - width, Math.max(0, scale.toX(mark.atUs) - width / 2));
-    place({ text, x, width, tone: toneOf(mark), row: 'above' }, taken, labels);
+    // Centre the label on its tick if there is room, and otherwise start it there.
+    for (const offset of [width / 2, 4]) {
+      const x = Math.min(scale.width - width, Math.max(0, scale.toX(mark.atUs) - offset));
+      if (place({ text, x, width, tone: toneOf(mark), row: 'above' }, taken, labels)) break;
+    }
   }
   return { marks, labels };
 }
@@ -314,13 +317,14 @@ function ticksOf(input: BarInput, taken: Label[]): Label[] {
   return labels;
 }
 
-function place(label: Label, taken: Label[], labels: Label[]): void {
-  if (label.x < 0) return;
+function place(label: Label, taken: Label[], labels: Label[]): boolean {
+  if (label.x < 0) return false;
   const touches = (other: Label) =>
     other.row === label.row &&
     label.x < other.x + other.width + LABEL_GAP &&
     other.x < label.x + label.width + LABEL_GAP;
-  if (taken.some(touches)) return;
+  if (taken.some(touches)) return false;
   taken.push(label);
   labels.push(label);
+  return true;
 }
