@@ -34,7 +34,7 @@ def test_a_prime_count_survives_a_crash_and_a_partition(stage, page):
     assert axe_violations(page) == []
     stage.advance(50)
     page.reload()
-    expect(stage.button("ui-nav-view", emphasis="Kubernetes")).to_be_visible()
+    expect(page.locator("[data-view-menu=kubernetes]")).to_be_visible()
     expect(page.locator("[data-result]")).to_have_text([re.compile(r"9,?592 primes.* reruns")])
     assert page.evaluate("document.documentElement.scrollHeight") == 650
 

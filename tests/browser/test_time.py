@@ -126,7 +126,7 @@ def test_the_run_survives_a_killed_server_and_a_reload(
     frozen_s = ui.now_s()
     expect(banner).to_contain_text(text("ui-lost-frozen", at=f"{frozen_s:.3f}"))
     expect(page.locator("[data-connection]")).to_contain_text(text("ui-connection-lost"))
-    expect(ui.map.get_by_role("button", name=text("ui-cluster-add-task"))).to_be_disabled()
+    expect(page.get_by_role("button", name=text("ui-cluster-add-task"))).to_be_disabled()
     page.keyboard.press("r")
     expect(page.locator(".toast.refused")).to_be_visible()
     shot(page, "lost")

@@ -94,7 +94,7 @@ actions, and acts as a slider for keyboards and screen readers.
     const due = live && playing && performance.now() - paintedMs < FOLLOW_MS ? '' : `${steps} ${history}`;
     const state = [
       live,
-      span,
+      Math.round(width * Math.log(span)),
       zoom,
       whole,
       faults,
