@@ -8,6 +8,7 @@ The consensus layer: the storage nodes with their roles, terms and election time
   import { formatMessage, termName, ui } from '../../i18n';
   import { marksOf } from '../../model/health';
   import { reachedLeader } from '../../model/replica_facts';
+  import { stable } from '../../model/stable.svelte';
   import { canReach, nodesOf, number, protocolOf } from '../../model/state';
   import { Throttle } from '../../model/throttle.svelte';
   import { useApp } from '../../page/app.svelte';
@@ -62,17 +63,6 @@ The consensus layer: the storage nodes with their roles, terms and election time
   let controls = $state<HTMLElement>();
   let writing = $state.raw<{ node: string; anchor: Element }>();
 
-  /** Derive plain data that keeps its identity while it is equal, so that the geometry is not computed again. */
-  function stable<T>(compute: () => T): { readonly current: T } {
-    const json = $derived(JSON.stringify(compute()));
-    const current = $derived(JSON.parse(json) as T);
-    return {
-      get current() {
-        return current;
-      },
-    };
-  }
-
   loadRecentEntries(app, RESPONSE_US);
   const asking = $derived(isAsking(app));
   const machines = stable(() => {
@@ -102,7 +92,7 @@ The consensus layer: the storage nodes with their roles, terms and election time
   const CLIENT = $derived({ width: 122 * minor, widthMin: 104 * minor, height: (small ? 40 : 56) * minor });
   const isRoomy = $derived(detailed && height >= ROOMY_HEIGHT * unit * minor);
   const plain = $derived(app.look?.plain === true);
-  const replicas = $derived.by(() => {
+  const described = stable(() => {
     void throttle.stamp;
     const all = replicasOf(app.timeline.state, !asking);
     if (!plain) return all;
@@ -115,6 +105,7 @@ The consensus layer: the storage nodes with their roles, terms and election time
       return { ...one, label, ballot: undefined, ballotLabel: '', tally: undefined };
     });
   });
+  const replicas = $derived(described.current);
   const apiMark = $derived(
     (void throttle.stamp, apiServer === undefined ? '' : marksOf(app.timeline.state)(apiServer)),
   );
@@ -211,6 +202,7 @@ The consensus layer: the storage nodes with their roles, terms and election time
   });
 
   const topology = stable(() => {
+    void throttle.stamp;
     for (const kind of ['cut', 'fault', 'partition']) app.kind(kind);
     const { state } = app.timeline;
     const reaches = (src: string, dst: string): boolean => canReach(state, src, dst);
@@ -232,6 +224,7 @@ The consensus layer: the storage nodes with their roles, terms and election time
   const apart = $derived(topology.current.cutOff.flatMap((side) => [...side.replicas, ...side.others]));
   /** The text beside each replica. Explore leaves out what the drawing already says. */
   const roles = stable(() => {
+    app.kind('node');
     const zones = zonesOf(app.timeline.state, topology.current.main);
     return replicas.map(({ node, state, label, tally }) => {
       const text = label === termName('follower') && (explores || nodes.length > 5) ? '' : label;

@@ -21,8 +21,8 @@ Its `Surface` makes them respond to the pointer.
   import Surface from '../actions/Surface.svelte';
   import { messageLabels, type Space } from './labels';
   import { arrowPath, linePath, routePath } from './network';
-  import type { Ring } from './ring';
-  import { dropsOf, packetsOf, spread, type Packet, type Ports } from './traffic';
+  import { firstCrossing, pointAlong, type Ring } from './ring';
+  import { blockedShare, dropsOf, packetsOf, spread, type Packet, type Ports } from './traffic';
 
   interface Props {
     ring: Ring;
@@ -132,9 +132,14 @@ Its `Surface` makes them respond to the pointer.
       if ((style.faint && !app.look?.messages.includes(message.kind)) || isMuted(packet)) continue;
       const own = parts.get(style.hue) ?? { lines: new Set(), arrows: new Set() };
       parts.set(style.hue, own);
-      // A blocked message will not arrive, so only the way that it has come is drawn.
+      // A blocked message will not arrive, so its route ends where it will be dropped.
       if (!canReach(app.timeline.state, message.src, message.dst)) {
-        own.lines.add(linePath([packet.link[0], packet]));
+        own.lines.add(
+          linePath([
+            route[0]![0],
+            pointAlong(route[0]!, blockedShare(1, firstCrossing(route[0]!, ring.barriers))),
+          ]),
+        );
         continue;
       }
       own.lines.add(routePath(route));
@@ -184,7 +189,7 @@ Its `Surface` makes them respond to the pointer.
       class="message-label"
       class:packet={animated}
       class:solid={!packet.style.hollow}
-      transform="translate({x} {y})"
+      transform="translate({Math.round(x)} {Math.round(y)})"
       style:color="var(--{packet.style.hue})"
     >
       <rect width={w} height={h} rx={h / 2} /><text x={w / 2} y={h / 2} font-size={space.fontPx}>{text}</text>

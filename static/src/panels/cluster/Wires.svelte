@@ -71,6 +71,9 @@ The network at rest: the areas that are cut off, and the links with their state.
     inset: 0;
     width: 100%;
     height: 100%;
+    /* A stacking context lets the browser reuse this paint while messages move. */
+    isolation: isolate;
+    contain: layout size;
     overflow: visible;
     pointer-events: none;
   }

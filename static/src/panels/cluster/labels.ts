@@ -22,19 +22,13 @@ const SHARES = Array.from({ length: 19 }, (_, index) => (index + 1) / 20);
 /** Return a generous estimate of a label's width. */
 export const labelWidth = (text: string, fontPx: number): number => (0.54 * text.length + 0.48 * (text.match(WIDE)?.length ?? 0) + 1.3) * fontPx;
 
-/** Return a label centred on a point and moved inside the drawing. */
-function labelAt(text: string, { x, y }: Point, { width, fontPx }: Space): Label {
-  const w = Math.min(width, labelWidth(text, fontPx));
-  const h = 1.6 * fontPx;
-  return { text, x: Math.max(0, Math.min(width - w, x - w / 2)), y: y - h / 2, w, h };
-}
-
-/** Place a label at the first of `centres` where it covers no obstacle and none of `placed`. */
+/** Place a label at the first of `centres` where it covers no obstacle and none of `placed`. It is moved sideways into the drawing. */
 export function freeLabel(text: string, centres: readonly Point[], space: Space, placed: readonly Rect[]): Label | undefined {
   const taken = [...space.obstacles, ...placed];
-  for (const centre of centres) {
-    const label = labelAt(text, centre, space);
-    if (label.y >= 0 && label.y + label.h <= space.height && !taken.some((other) => overlaps(label, other))) return label;
+  const [w, h] = [Math.min(space.width, labelWidth(text, space.fontPx)), 1.6 * space.fontPx];
+  for (const { x, y } of centres) {
+    const label = { text, x: Math.max(0, Math.min(space.width - w, x - w / 2)), y: y - h / 2, w, h };
+    if (label.y >= 0 && label.y + h <= space.height && !taken.some((other) => overlaps(label, other))) return label;
   }
   return undefined;
 }
@@ -50,10 +44,10 @@ export function messageLabels(packets: readonly Packet[], textOf: (packet: Packe
     if (labels.some((label) => label.text === text)) continue;
     const shares = [packet.share, ...SHARES.toSorted((a, b) => Math.abs(a - packet.share) - Math.abs(b - packet.share))];
     const onLink = shares.map((share) => pointAlong(packet.link, share));
-    const beside = onLink.flatMap(({ x, y }) => [-1.5, 1.5].map((lines) => ({ x, y: y + lines * space.fontPx })));
+    const beside = (): Point[] => onLink.flatMap(({ x, y }) => [-1.5, 1.5].map((lines) => ({ x, y: y + lines * space.fontPx })));
     // A label may stand in for its own message and cover heartbeats.
     const others = glyphs.filter((_, index) => packets[index] !== packet && !packets[index]!.style.faint);
-    const label = freeLabel(text, [...onLink, ...beside], space, [...labels, ...others]) ?? freeLabel(text, beside, space, labels);
+    const label = freeLabel(text, onLink, space, [...labels, ...others]) ?? freeLabel(text, beside(), space, [...labels, ...others]) ?? freeLabel(text, beside(), space, labels);
     if (label !== undefined) labels.push({ ...label, packet });
   }
   return labels;
