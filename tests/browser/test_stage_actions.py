@@ -114,6 +114,7 @@ def test_pointer_partitions_cuts_heals_and_isolates(page: Page, open_stage: Open
     stage = open_stage()
     stage.drag(*stage.line_under_s1())
     expect(page.locator(".replica.apart")).to_have_attribute("data-replica", "s1")
+    expect(page.locator("[data-replica=s1]")).to_have_attribute("data-state", "stale")
     expect(page.locator("[data-caption=cut-off]")).to_have_text(text("stage-side-cut-off", count=1, all=5))
     shot(page, "actions-partition")
     page.mouse.click(

@@ -409,6 +409,12 @@ machines. The Network button's menu does the same without gestures.
     touch-action: pan-y pinch-zoom;
     user-select: none;
   }
+  /* The border of an area that is cut off may lie just outside the drawing. */
+  .surface::before {
+    content: '';
+    position: absolute;
+    inset: -0.55em;
+  }
   .surface > * {
     pointer-events: none;
   }
