@@ -43,8 +43,9 @@ The key to every shape and colour of the replicas, their messages and the log.
   ul {
     display: grid;
     grid-template-columns: repeat(auto-fit, minmax(13em, 1fr));
-    gap: 0.15em 1em;
-    max-height: 21em;
+    gap: 0.4em 1em;
+    max-height: min(36em, 70dvh);
+    font-size: var(--t-12);
     color: var(--ink);
     line-height: 1.25;
     overflow: auto;

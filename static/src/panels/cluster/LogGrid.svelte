@@ -45,7 +45,7 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
   /** Widths and heights at a scale of 1. */
   const [CELL, CELL_MIN, LETTER, NOTE, HEADER, ROW_MIN, TWO_LINES] = [57, 32, 12, 78, 22, 15, 37];
   const COLUMNS_MAX = 16;
-  /** Explore shows this many of the entries that all replicas share. */
+  /** Explore shows at least this many of the entries that all replicas share. */
   const SHARED_SHOWN = 3;
   /** A lesson or a talk gives no column to the shared prefix if it has fewer than this. */
   const FOLD_COLUMNS_MIN = 6;
@@ -108,7 +108,13 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
       until,
       // The text of a lesson or a talk may refer to any entry that fits.
       keepShared:
-        manual || plain ? undefined : explores ? SHARED_SHOWN : count >= FOLD_COLUMNS_MIN ? count : undefined,
+        manual || plain
+          ? undefined
+          : explores
+            ? Math.max(SHARED_SHOWN, Math.floor(count / 2))
+            : count >= FOLD_COLUMNS_MIN
+              ? count
+              : undefined,
       slot: slot || menu?.slot || followedSlot,
       pod,
       snapshots,

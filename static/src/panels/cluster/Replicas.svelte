@@ -141,8 +141,10 @@ The consensus layer: the storage nodes with their roles, terms and election time
       boxes.length === 0 ||
       (boxes.length <= 2 && nodes.length <= 5 && width - 2 * boxes[0]!.w > 3.6 * radius);
     const roleHeight = detailed ? 2.4 * fontPx : 0;
+    const [roleRow, clientRow] = [isRoomy ? roleHeight : 0, fitsBetween ? 0 : (CLIENT.height + 2) * unit];
+    // The top replica's role fits between two clients.
     const top =
-      1.35 * radius + margin + (isRoomy ? roleHeight : 0) + (fitsBetween ? 0 : (CLIENT.height + 2) * unit);
+      1.35 * radius + margin + (boxes.length <= 2 ? Math.max(roleRow, clientRow) : roleRow + clientRow);
     const hasFooter = app.look === null && !(small && nodes.length <= 5);
     const bottom =
       1.35 * radius +
@@ -378,7 +380,11 @@ The consensus layer: the storage nodes with their roles, terms and election time
   const place = ({ x, y, w, h }: Rect): string => `left: ${x}px; top: ${y}px; width: ${w}px; height: ${h}px`;
 </script>
 
-<section class="layer replicas" aria-labelledby="cluster-consensus">
+<section
+  class="layer replicas"
+  style:min-height={small && nodes.length > 5 ? (nodes.length > 9 ? '22em' : '19em') : undefined}
+  aria-labelledby="cluster-consensus"
+>
   <div bind:clientHeight={headerHeight}>
     <CardHeader
       id="cluster-consensus"

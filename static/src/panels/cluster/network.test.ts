@@ -105,6 +105,13 @@ describe('an area', () => {
     }
   });
 
+  it('is left out if a member has no room for one', () => {
+    const [shapes, space] = drawing(5, 460);
+    const places = new Map([...shapes.places, ['s4', shapes.places.get('s3')!]]);
+    const side = { replicas: ['s1', 's3'], others: [] };
+    expect(areaOf(side, '', { ...shapes, places }, space).polygons).toEqual([]);
+  });
+
   it.each([
     [['s1', 's2'], ['w2'], 1, true],
     [['s1', 's5'], [], 1, true],

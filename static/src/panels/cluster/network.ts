@@ -208,13 +208,12 @@ export function areaOf(
   const joined = [...(arcs.length === 1 ? replicas : [])];
   if (joined.length > 0) for (const node of drawn) if (enclose([...joined, node], shapes)) joined.push(node);
   const whole = joined.length > 0 ? enclose(joined, shapes) : undefined;
-  const islands = [
-    ...(whole ? [] : arcs),
-    ...drawn.flatMap((node) => (joined.includes(node) ? [] : [[node]])),
-  ]
+  const parts = [...(whole ? [] : arcs), ...drawn.flatMap((node) => (joined.includes(node) ? [] : [[node]]))]
     .flatMap((part) => (enclose(part, shapes) ? [part] : part.map((node) => [node])))
-    .map((part) => enclose(part, shapes))
-    .filter((polygon) => polygon !== undefined);
+    .map((part) => enclose(part, shapes));
+  const islands = parts.filter((polygon) => polygon !== undefined);
+  // In a crowded drawing, an area around only some of the members would mislead.
+  if (islands.length < parts.length) return { polygons: [], caption: undefined };
   if (whole === undefined) return { polygons: islands, caption: undefined };
   if (text === '') return { polygons: [whole, ...islands], caption: undefined };
   const grown = (label: Label) => convexHull([...whole, ...rounded(label, 0.1 * shapes.radius)]);
