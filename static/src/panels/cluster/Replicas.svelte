@@ -84,10 +84,10 @@ The consensus layer: the storage nodes with their roles, terms and election time
   const unit = $derived(stageUnit * scale);
   const detailed = $derived(nodes.length <= DETAILED_MAX && !small);
   const radius = $derived(
-    (small && nodes.length <= 5 ? 20 : radiusOf(small ? Infinity : nodes.length)) * unit,
+    (!small ? radiusOf(nodes.length) : nodes.length <= 5 ? 20 : nodes.length <= 9 ? 17 : 14) * unit,
   );
   /** The size of secondary text relative to a name. A lesson or a talk has only one size. */
-  const minor = $derived(explores ? Math.min(1, 12 / 14 / scale) : 1);
+  const minor = $derived(explores ? Math.min(1, 12 / 14 / Math.min(scale, unit)) : 1);
   const fontPx = $derived(14 * unit * minor);
   const CLIENT = $derived({ width: 122 * minor, widthMin: 104 * minor, height: (small ? 40 : 56) * minor });
   const isRoomy = $derived(detailed && height >= ROOMY_HEIGHT * unit * minor);

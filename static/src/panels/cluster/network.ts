@@ -108,7 +108,7 @@ export interface Area {
   caption: Label | undefined;
 }
 
-const BEND_PX = 32;
+const BEND_PX = 22;
 const ARC_POINTS = 24;
 /** The margins around a replica's disc that are tried, in radii. */
 const MARGINS = [0.85, 0.55, 0.3, 0.1];
