@@ -24,7 +24,7 @@ A Service's recent seconds: a bar of successes and failures for each, and a line
 
 <div title={label}>
   <svg viewBox="0 0 {CHART_S} 1" preserveAspectRatio="none" role="img" aria-label={label}>
-    <path class="ok" d={seconds.map(({ ok, failed }, at) => bar(at, 0, ok)).join('')} />
+    <path class="ok" d={seconds.map(({ ok }, at) => bar(at, 0, ok)).join('')} />
     <path class="failed" d={seconds.map(({ ok, failed }, at) => bar(at, ok, failed)).join('')} />
     <path class="latency" d={latency.join('')} />
   </svg>

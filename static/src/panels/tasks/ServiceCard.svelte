@@ -95,7 +95,9 @@ one line, which opens the rest.
 {:else}
   <section class:failing={recent.failed > 0} aria-label="Service {name}" data-service={name}>
     <div class="title">
-      <WorkloadButton {workload}>Service {name}</WorkloadButton><span class="note">{belief}</span>
+      <WorkloadButton {workload}>Service {name}</WorkloadButton><span class="note belief" title={belief}>
+        <span>{belief}</span>
+      </span>
       <WorkloadButton>{ui('workloads')}</WorkloadButton>
     </div>
     {@render details()}
@@ -109,32 +111,44 @@ one line, which opens the rest.
     display: flex;
     align-items: center;
     justify-content: space-between;
-    gap: 0 0.6em;
+    gap: 0 0.4em;
     white-space: nowrap;
   }
   .key,
-  .title {
+  .row:not(.brief) {
     flex-wrap: wrap;
   }
   .title {
     gap: 0 0.2em;
     min-height: 2.57em;
   }
-  .title .note {
-    margin-right: auto;
+  /* Text that does not fit wraps to below the visible line. */
+  .belief {
+    flex: 1;
+    display: flex;
+    flex-wrap: wrap;
+    min-width: 0;
+    height: 1.4em;
+    overflow: clip;
+  }
+  .belief::before {
+    content: '';
+    width: 1px;
+    height: 100%;
   }
   .row {
     flex: none;
-    height: 2.1em;
+    min-height: 2.1em;
     color: var(--ink-3);
   }
   b {
     color: var(--ink);
-    font-size: 1.7em;
+    font-size: 1.55em;
     font-weight: 600;
     line-height: 1;
   }
   .brief {
+    min-height: 0;
     height: 1.8em;
     margin-top: 0.2em;
   }
@@ -149,6 +163,7 @@ one line, which opens the rest.
   }
   .key {
     justify-content: start;
+    column-gap: 0.8em;
     margin: 0.2em 0 0.3em;
   }
   .key .bad {

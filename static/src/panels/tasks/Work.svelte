@@ -205,6 +205,7 @@ a column of the stage or, if `brief`, a few lines below the nodes.
     gap: 0.4em;
   }
   .others,
+  .sr + .results,
   h2 {
     border-top: 1px solid var(--line);
   }
