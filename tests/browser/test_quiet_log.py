@@ -34,7 +34,7 @@ def slots(page) -> list[int]:
 
 def expect_last_writes_and_their_cost(page):
     expect(page.locator("[data-property=performance]")).to_contain_text(re.compile(r"\d m?s per write"))
-    expect(page.locator("[data-property=scalability] b")).to_have_text("8.0")
+    expect(page.locator("[data-property=scalability] b")).to_have_text("8")
     shown = slots(page)
     # The fold ends where the columns begin.
     expect(page.locator("[data-fold]")).to_have_text("same on all five")
