@@ -95,7 +95,10 @@ one line, which opens the rest.
 {:else}
   <section class:failing={recent.failed > 0} aria-label="Service {name}" data-service={name}>
     <div class="title">
-      <WorkloadButton {workload}>Service {name}</WorkloadButton><span class="note belief" title={belief}>
+      <WorkloadButton {workload}><span class="name">{name}</span> <small>Service</small></WorkloadButton><span
+        class="note belief"
+        title={belief}
+      >
         <span>{belief}</span>
       </span>
       <WorkloadButton>{ui('workloads')}</WorkloadButton>
@@ -140,6 +143,9 @@ one line, which opens the rest.
     flex: none;
     min-height: 2.1em;
     color: var(--ink-3);
+  }
+  .name {
+    white-space: nowrap;
   }
   b {
     color: var(--ink);

@@ -107,7 +107,8 @@ a column of the stage or, if `brief`, a few lines below the nodes.
     <div class="workload" class:bad>
       <div class="row">
         <WorkloadButton {workload}>
-          {workload.namespace === 'default' ? workload.name : workload.key} <small>{workload.kind}</small>
+          <span class="name">{workload.namespace === 'default' ? workload.name : workload.key}</span>
+          <small>{workload.kind}</small>
         </WorkloadButton>
         {#if isFolded}<span class="badge" class:good={serving > 0} aria-hidden="true">
             {serving}/{workload.desired}
@@ -212,7 +213,6 @@ a column of the stage or, if `brief`, a few lines below the nodes.
   h2 {
     padding-top: 0.5em;
   }
-  small,
   .hint,
   .workload p {
     color: var(--ink-3);
@@ -246,6 +246,9 @@ a column of the stage or, if `brief`, a few lines below the nodes.
     color: var(--ink-2);
     line-height: 1.3;
     overflow-wrap: anywhere;
+  }
+  .name {
+    white-space: nowrap;
   }
   .workload {
     position: relative;

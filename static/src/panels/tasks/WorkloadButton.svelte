@@ -95,6 +95,18 @@ A button that opens the menu of a workload, Job or Service. Without `workload`, 
     overflow: hidden;
     text-overflow: ellipsis;
   }
+  /* A kind that does not fit wraps to below the visible line. */
+  span:has(:global(small)) {
+    height: 1.4em;
+    line-height: 1.4;
+    text-align: left;
+    white-space: normal;
+  }
+  span :global(small) {
+    color: var(--ink-3);
+    font-size: max(12px, 0.857em);
+    font-weight: 400;
+  }
   p {
     margin-bottom: 0.3em;
     color: var(--ink-2);
