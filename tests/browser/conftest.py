@@ -6,6 +6,9 @@
 
 A console error or an uncaught exception in the page fails the test, unless it matches a marker such as
 `@pytest.mark.console_errors("ERR_CONNECTION_REFUSED")`. Runs are paused, and `settling.advance` moves their time.
+
+A test gets what a visitor gets: `explore`, with Details closed. `@pytest.mark.details` opens Details, and
+`@pytest.mark.run(scenario="classroom")` adds background traffic.
 """
 
 from __future__ import annotations
@@ -106,7 +109,7 @@ def dedicated_server(tmp_path: Path) -> Iterator[ServerProcess]:
 def new_run(server: ServerProcess) -> NewRun:
     """Return a function that creates a run, paused where its first leader can commit, and returns its ID."""
 
-    def start(scenario: str = "classroom", seed: int = 42) -> str:
+    def start(scenario: str = "explore", seed: int = 42) -> str:
         run = server.create_run(scenario=scenario, seed=seed, speed=1)
         server.advance_to(run, "1ms" if scenario in LEADERLESS else "leader-ready")
         return run
@@ -117,8 +120,12 @@ def new_run(server: ServerProcess) -> NewRun:
 @pytest.fixture
 def run(request: pytest.FixtureRequest, new_run: NewRun) -> str:
     """Start a run and return its ID. `@pytest.mark.run(scenario=..., seed=...)` configures it."""
-    marker = request.node.get_closest_marker("run")
-    return new_run(**(marker.kwargs if marker else {}))
+    markers = reversed(list(request.node.iter_markers("run")))
+    return new_run(**{name: value for marker in markers for name, value in marker.kwargs.items()})
+
+
+def layout_of(item: pytest.Item) -> str:
+    return "panels" if item.get_closest_marker("details") else "overview"
 
 
 def timeout_ms(item: pytest.Item) -> int:
@@ -150,7 +157,7 @@ def controlled_time(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPa
 class Tab:
     """A page in its own browser context, which records console errors and uncaught exceptions."""
 
-    def __init__(self, browser: Browser, layout: str = "panels", **options: Any) -> None:
+    def __init__(self, browser: Browser, layout: str = "overview", **options: Any) -> None:
         """layout: the visitor's preference. `panels` opens Details with the events, and `overview` closes it."""
         self.errors: list[str] = []
         self.context = browser.new_context(**options)
@@ -223,6 +230,7 @@ def new_page(browser: Browser, request: pytest.FixtureRequest) -> Iterator[NewPa
     with ExitStack() as contexts:
 
         def open_page(width: int = 1366, height: int = 650, **options: Any) -> Page:
+            options.setdefault("layout", layout_of(request.node))
             tab = Tab(browser, viewport={"width": width, "height": height}, **options)
             contexts.enter_context(tab.context)
             return tab.lend(request.node)
@@ -257,6 +265,7 @@ def page(
     if page.url != empty:
         page.goto(empty)
     page.evaluate("() => { localStorage.clear(); sessionStorage.clear(); }")
+    page.evaluate("(layout) => localStorage['synod-layout'] = layout", layout_of(request.node))
     page.mouse.move(0, 0)
     yield tab.lend(request.node)
     # Only a passing test returns its tab. A broken one would fail all later tests.

@@ -17,6 +17,8 @@ from tests.support.accessibility import REDUCED_MOTION, axe_violations, too_smal
 from tests.support.server import ServerProcess
 from tests.support.workload_views import send_command
 
+pytestmark = [pytest.mark.details, pytest.mark.run(scenario="classroom")]
+
 
 @pytest.fixture(scope="module")
 def server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[ServerProcess]:

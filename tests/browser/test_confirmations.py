@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 
+import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser.dashboard import Dashboard
@@ -11,6 +12,8 @@ from tests.browser.messages import pattern, text
 from tests.browser.settling import advance
 from tests.support.server import ServerProcess
 from tests.support.workload_views import WEB, send_command, web_is_ready
+
+pytestmark = [pytest.mark.details, pytest.mark.run(scenario="classroom")]
 
 BUDGET = """
 apiVersion: policy/v1

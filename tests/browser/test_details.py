@@ -11,7 +11,11 @@ from tests.browser.messages import text
 from tests.browser.settling import settled
 from tests.support.server import ServerProcess
 
-pytestmark = pytest.mark.look(width=1366, height=650)
+pytestmark = [
+    pytest.mark.details,
+    pytest.mark.run(scenario="classroom"),
+    pytest.mark.look(width=1366, height=650),
+]
 
 
 @pytest.fixture
@@ -68,7 +72,7 @@ def test_phone_scrolls_to_the_result_of_an_action(explore: Page) -> None:
     explore.get_by_role("button", name=text("ui-cluster-add-task")).click()
     queue = box_of(explore.locator("[data-waiting='1']"))
     assert queue["y"] >= 0
-    assert queue["y"] + queue["height"] <= box_of(explore.locator("[data-status]"))["y"]
+    assert queue["y"] + queue["height"] <= box_of(explore.locator("[data-property]").first)["y"]
     explore.get_by_role("button", name=text("ui-overview-kill-leader")).click()
     expect(explore.locator("[data-replica][data-state=down] .disc")).to_be_in_viewport()
 

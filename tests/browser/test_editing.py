@@ -2,6 +2,7 @@
 
 import json
 
+import pytest
 from playwright.sync_api import expect
 
 from tests.browser.dashboard import Dashboard
@@ -9,6 +10,8 @@ from tests.browser.messages import text
 from tests.browser.settling import advance
 from tests.kubeapi.conftest import APPS, config_map, container, deployment
 from tests.support.workload_views import send_command
+
+pytestmark = pytest.mark.details
 
 
 def test_field_deleted_in_the_editor_is_removed_from_the_object(page, server, new_run):

@@ -16,6 +16,8 @@ from tests.browser.messages import pattern, text
 from tests.support.saved_secrets import ENCODED, SUBMIT
 from tests.support.server import ServerProcess
 
+pytestmark = [pytest.mark.details, pytest.mark.run(scenario="classroom")]
+
 DROP = """([data, name]) => {
     const brought = new DataTransfer();
     brought.items.add(new File([Uint8Array.from(atob(data), (one) => one.charCodeAt(0))], name));

@@ -22,7 +22,7 @@ from tests.support.server import ServerProcess
 from tests.support.valid_lesson import VALID_LESSON
 
 # The server records each lesson when it is first opened.
-pytestmark = pytest.mark.patient
+pytestmark = [pytest.mark.details, pytest.mark.patient]
 
 RECORD_PLAYING_TEXT = """() => new MutationObserver(() => {
     window.playingText ??= document.querySelector('.lesson[data-phase=playing]')?.textContent;

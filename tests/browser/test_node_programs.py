@@ -15,6 +15,8 @@ from tests.browser.messages import text
 from tests.nodes.rig import RAFT, install, synod_test
 from tests.support.server import ServerProcess
 
+pytestmark = pytest.mark.details
+
 NODE = Path(__file__).with_name("forgetful_node.py")
 
 

@@ -14,6 +14,8 @@ from tests.browser.settling import pause
 from tests.support.server import ServerProcess
 from tests.support.side_panels import side_panel
 
+pytestmark = [pytest.mark.details, pytest.mark.run(scenario="classroom")]
+
 AT_THE_STEP = f"() => Math.abs({NOW} - parseFloat(document.querySelector('.story time').textContent)) < 0.002"
 
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 
+import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import NewRun, Shot
@@ -12,6 +13,8 @@ from tests.browser.messages import pattern, text
 from tests.browser.settling import pause
 from tests.support.accessibility import axe_violations
 from tests.support.server import ServerProcess
+
+pytestmark = [pytest.mark.details, pytest.mark.run(scenario="classroom")]
 
 
 def test_own_run_comes_first_with_its_leaders_and_outage(

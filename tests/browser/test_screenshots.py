@@ -16,6 +16,8 @@ from tests.browser.dashboard import Dashboard
 from tests.browser.messages import text
 from tests.support.server import ServerProcess
 
+pytestmark = [pytest.mark.details, pytest.mark.run(scenario="classroom")]
+
 GIF_FRAME = re.compile(rb"\x21\xf9\x04.{4}\x00\x2c", re.DOTALL)
 """The header of a GIF frame. Its first three bytes alone also occur by chance in a megabyte of image data."""
 PAUSED_AT_S = 8

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import pytest
 from playwright.sync_api import Page, Route, expect
 
 from tests.browser.boxes import resize
@@ -11,6 +12,8 @@ from tests.browser.messages import pattern, text
 from tests.browser.settling import advance, settled
 from tests.patience import eventually
 from tests.support.server import ServerProcess
+
+pytestmark = [pytest.mark.details, pytest.mark.run(scenario="classroom")]
 
 
 def test_settled_page_has_drawn_each_change(dashboard: Page, server: ServerProcess) -> None:

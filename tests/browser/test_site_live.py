@@ -218,7 +218,7 @@ def test_a_fault_is_repaired_and_the_cluster_reset(running: Page) -> None:
     go_to(running, "ui-nav-explore")
     button(running, "ui-overview-partition").click()
     running.locator("[data-status]").click()
-    running.locator("[data-problem^=partition] [data-repair]").click()
+    running.locator("[data-problem$=partition] [data-repair]").click()
     button(running, "ui-overview-partition").click()
     expect(button(running, "stage-heal-network")).to_be_visible()
     button(running, "ui-overview-reset").click()

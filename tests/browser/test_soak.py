@@ -14,6 +14,8 @@ from tests.browser.dashboard import Dashboard
 from tests.support.seeds import wide
 from tests.support.server import ServerProcess
 
+pytestmark = [pytest.mark.details, pytest.mark.run(scenario="classroom")]
+
 SOAK_S = int(os.environ.get("TEST_SOAK_S", "120"))
 MIB = 1 << 20
 # The dashboard keeps the last 200,000 entries. Until then, its heap may grow by this much per entry, plus a margin.

@@ -161,7 +161,7 @@ The header of every view: the destinations, the current run, and the switches fo
     display: flex;
     align-items: center;
     gap: var(--s-1);
-    height: calc(44px * var(--zoom));
+    min-height: calc(44px * var(--zoom));
     padding: 0 var(--s-2) 0 var(--s-4);
     border-bottom: 1px solid var(--line);
     background: var(--surface);
@@ -191,13 +191,10 @@ The header of every view: the destinations, the current run, and the switches fo
     align-items: center;
     gap: var(--s-1);
   }
-  /* A long notice grows downwards, so that it moves nothing. */
   .notices {
-    z-index: 7;
     flex: 1;
-    align-self: start;
     min-width: 0;
-    padding: 5px var(--s-2) 0;
+    padding: 2px var(--s-2);
     white-space: normal;
   }
   .run-menu {
@@ -221,7 +218,6 @@ The header of every view: the destinations, the current run, and the switches fo
   @media (max-width: 1023px) {
     header {
       flex-wrap: wrap;
-      height: auto;
       gap: 0 var(--s-2);
       padding: 6px 10px 0;
     }
