@@ -51,9 +51,11 @@ Details opens one or two panels beside the stage, and shows a challenge's goal b
   const roomy = new MediaQuery('min-width: 1280px');
   const noticesInHeader = $derived(!details && roomy.current);
   const current = new CurrentStatus(app);
-  /** A step's rule needs the room of the events. A test has its own panels. */
-  const hasActivity = $derived(!app.isNeutral && !following.stepping && !app.talkStep?.comparison);
   let stageWidth = $state(0);
+  /** A step's rule and the panels of Details can need the room of the events. A test has its own panels. */
+  const hasActivity = $derived(
+    !app.isNeutral && !following.stepping && !app.talkStep?.comparison && !(details && wide.current && stageWidth < 950),
+  );
   /** Where only two drawings fit beside History, it takes the place of the log. The replicas, nodes and results stay in view. */
   const focused = $derived(hasPanel && wide.current && stageWidth >= 700 && stageWidth < 950);
   const topic = $derived(
@@ -256,6 +258,15 @@ Details opens one or two panels beside the stage, and shows a challenge's goal b
       border-bottom: 1px solid var(--line);
     }
   }
+  /* The sentence needs a row of its own. */
+  @media (max-width: 1179px) {
+    .narration {
+      flex-basis: 100%;
+    }
+    .controls {
+      padding-bottom: var(--s-2);
+    }
+  }
   /* Three columns do not fit, so the narrow panel moves below the stage. */
   @media (min-width: 1024px) and (max-width: 1279px) {
     .has-panel.has-side > .stage {
@@ -297,7 +308,6 @@ Details opens one or two panels beside the stage, and shows a challenge's goal b
       padding: 0 10px 8px;
       background: var(--bg);
     }
-    .narration,
     .controls > :global(.actions) {
       flex-basis: 100%;
     }
