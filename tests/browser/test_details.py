@@ -38,11 +38,11 @@ def test_two_panels_fit_beside_the_stage_on_a_small_laptop(explore: Page) -> Non
     expect(ui.panel("faults").locator("button.row").nth(4)).to_be_in_viewport(ratio=1)
     assert box_of(stage)["width"] >= 380
     assert explore.evaluate("document.documentElement.scrollHeight") == 650
-    assert explore.get_by_role("tab").count() <= 7
-    assert len({box_of(tab)["y"] for tab in explore.get_by_role("tab").all()}) == 1
+    assert explore.locator("#details").get_by_role("tab").count() <= 7
+    assert len({box_of(tab)["y"] for tab in explore.locator("#details").get_by_role("tab").all()}) == 1
     explore.get_by_title(text("ui-close-panel", view=text("ui-panel-history"))).click()
-    explore.get_by_role("tab", selected=True).press("Delete")
-    expect(explore.get_by_role("tab")).to_have_count(0)
+    explore.locator("#details").get_by_role("tab", selected=True).press("Delete")
+    expect(explore.locator("#details").get_by_role("tab")).to_have_count(0)
 
 
 def test_menu_shows_the_whole_of_a_long_run_and_opens_at_its_button(
@@ -71,8 +71,9 @@ def test_menu_shows_the_whole_of_a_long_run_and_opens_at_its_button(
 def test_phone_scrolls_to_the_result_of_an_action(explore: Page) -> None:
     explore.get_by_role("button", name=text("ui-cluster-add-task")).click()
     queue = box_of(explore.locator("[data-waiting='1']"))
-    assert queue["y"] >= 0
-    assert queue["y"] + queue["height"] <= box_of(explore.locator("[data-property]").first)["y"]
+    button = box_of(explore.get_by_role("button", name=text("ui-cluster-add-task")))
+    assert queue["y"] >= button["y"] + button["height"] > 0
+    assert queue["y"] + queue["height"] <= box_of(explore.get_by_role("contentinfo"))["y"]
     explore.get_by_role("button", name=text("ui-overview-kill-leader")).click()
     expect(explore.locator("[data-replica][data-state=down] .disc")).to_be_in_viewport()
 
@@ -83,7 +84,7 @@ def test_challenge_opens_on_its_subject_and_keeps_the_stage_size(page: Page, ser
     hint, stage = page.get_by_role("button", name=text("ui-challenge-hint")), page.locator("[data-stage]")
     expect(hint).to_be_visible()
     expect(stage.locator("[data-compute]")).to_have_count(4)
-    expect(page.get_by_role("tab")).to_have_count(0)
+    expect(page.locator("#details").get_by_role("tab")).to_have_count(0)
     expect(page.get_by_role("button", name=text("ui-overview-kill-leader"))).to_have_count(0)
     before = box_of(stage)
     hint.click()

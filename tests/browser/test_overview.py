@@ -114,8 +114,8 @@ def test_events_point_at_their_nodes_and_problems_offer_repairs(page: Page, serv
     stage.button("ui-overview-to-live").click()
     page.locator("[data-tab=events]").press("ArrowRight")
     page.locator("[data-problem] [data-repair]").press("Enter")
-    expect(page.locator("[data-activity]")).to_contain_text(text("stream-no-problems"))
-    expect(page.locator("[data-activity] :focus")).to_have_count(1)
+    expect(page.locator("[data-events-card]")).to_contain_text(text("stream-no-problems"))
+    expect(page.locator("[data-events-card] :focus")).to_have_count(1)
 
 
 def test_partition_elects_a_new_leader_and_can_be_rewound(overview: Page, server: ServerProcess) -> None:

@@ -24,7 +24,7 @@ The stage's card of events and problems.
   ]);
 </script>
 
-<section class="card activity" aria-label={label} data-activity>
+<section class="card activity" aria-label={label} data-events-card>
   <div class="header">
     <Tabs {label} {tabs} panel={id} bind:selected={() => current.tab, (tab) => (current.tab = tab)} />
     {#if app.live && app.playing && !isRecorded(app)}<span>{formatMessage('stream', 'live')}</span>{/if}

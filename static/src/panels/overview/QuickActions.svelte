@@ -32,14 +32,17 @@ The main actions: kill the leader, partition or heal the network, and submit a t
   function perform({ command }: QuickAction): void {
     if (command === undefined) return;
     void app.send(command);
-    // On a phone the stage is taller than the screen, so show the part that will change.
-    const result = document.querySelector('[data-stage] [data-replica]');
-    if (matchMedia('(max-width: 1023px)').matches && !manual)
-      (result?.closest('.layer') ?? result)?.scrollIntoView({ block: 'start' });
+    if (!manual) reveal('[data-replica]');
+  }
+
+  /** On a phone the stage is taller than the screen, so show the part that will change. */
+  function reveal(selector: string): void {
+    const part = document.querySelector(`[data-stage] ${selector}`);
+    if (matchMedia('(max-width: 1023px)').matches) (part?.closest('.layer') ?? part)?.scrollIntoView({ block: 'start' });
   }
 </script>
 
-<div class="actions">
+<div class="actions" class:submits>
   {#each actions as action (action.id)}
     <button
       class="button {action.id}"
@@ -51,7 +54,7 @@ The main actions: kill the leader, partition or heal the network, and submit a t
       <Icon name={iconOf(action.command?.type === 'together' || action.id === 'kill' ? 'kill-node' : action.command?.type)} />{action.label}
     </button>
   {/each}
-  {#if submits && hasCompute && offers(app, 'submit-tasks')}<TaskButtons primary />{/if}
+  {#if submits && hasCompute && offers(app, 'submit-tasks')}<TaskButtons primary onsubmit={() => reveal('.compute')} />{/if}
   <WhatIfButton />
   {#if app.driver && !app.embedded && !app.lesson && attempt.challenge === null}
     <button class="button quiet" data-reset onclick={singleClick(() => restart(app))}>
@@ -107,6 +110,8 @@ The main actions: kill the leader, partition or heal the network, and submit a t
       line-height: 1.1;
       white-space: normal;
     }
+    /* The list of problems has it too. */
+    .submits > .restart,
     .unusable {
       display: none;
     }

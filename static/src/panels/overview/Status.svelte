@@ -24,7 +24,7 @@ One sentence about an outage, or else about the effect of the latest action. Its
 
   function showProblems(): void {
     current.tab = 'problems';
-    document.querySelector('[data-activity]')?.scrollIntoView({ block: 'nearest' });
+    document.querySelector('[data-events-card]')?.scrollIntoView({ block: 'nearest' });
   }
 </script>
 

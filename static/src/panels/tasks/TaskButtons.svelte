@@ -11,7 +11,7 @@
   import { ONE_TASK } from './commands';
   import { work } from './menus';
 
-  let { primary = false }: { primary?: boolean } = $props();
+  let { primary = false, onsubmit }: { primary?: boolean; onsubmit?: () => void } = $props();
   const app = useApp();
 </script>
 
@@ -20,7 +20,7 @@
     class="button {primary ? 'primary' : 'small'}"
     disabled={!app.canAct}
     title={app.disabledReason || ui('cluster-add-task-about')}
-    onclick={() => app.send({ ...ONE_TASK, ...submitterOf(app.timeline.state) })}
+    onclick={() => (void app.send({ ...ONE_TASK, ...submitterOf(app.timeline.state) }), onsubmit?.())}
   >
     {#if primary}<Icon name="plus" />{/if}{ui('cluster-add-task')}
   </button>
