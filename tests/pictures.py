@@ -124,7 +124,7 @@ def getting_started(stage: Stage, locale: str = "en") -> None:
     save_png(stage, f"start-break{suffix}")
     page.locator("[data-status] .why").click()
     save_png(stage, f"start-why{suffix}")
-    press(stage, "Escape")
+    page.locator("[data-tab=events]").click()
     stage.advance(10)
     button("compare-button").click()
     page.get_by_role("button", name=text("repeat-idea-protocol", name="Raft", locale=locale)).click()
