@@ -86,7 +86,7 @@ A step's What if comparison, which covers the stage: the verdict, and for each f
   small,
   footer {
     color: var(--ink-2);
-    font-size: max(12px, 0.78em);
+    font-size: max(var(--t-12), 0.78em);
     font-weight: 400;
   }
   p {

@@ -202,7 +202,7 @@ Next and Back.
   .follow:not(.stepping) li {
     padding-inline: 0.55em;
     border-radius: 99px;
-    font-size: max(12px, 0.857em);
+    font-size: max(var(--t-12), 0.857em);
   }
   .follow:not(.stepping) li:not(.current) {
     background: var(--surface-2);

@@ -214,12 +214,7 @@ the list.
 </script>
 
 {#snippet logGrid()}
-  <LogGrid
-    {unit}
-    {violations}
-    wideCells={focused || (app.look !== null && kubernetes && !consensus)}
-    continues={consensus && columns > 1}
-  />
+  <LogGrid {unit} {violations} wideCells={focused || (app.look !== null && kubernetes && !consensus)} />
 {/snippet}
 
 <div
@@ -273,7 +268,6 @@ the list.
             <Replicas
               {unit}
               violated={violations.nodes}
-              continued={false}
               small
             />{#if activity}{@render activity()}{:else if replicas <= DETAILED_MAX}<LogGrid
                 {unit}
@@ -281,7 +275,7 @@ the list.
                 small
               />{/if}
           </div>{/if}
-        {#if consensus}<Replicas {unit} violated={violations.nodes} continued={log && columns > 1} />{/if}
+        {#if consensus}<Replicas {unit} violated={violations.nodes} />{/if}
         {#if log && activity}<div class="layer column history">{@render logGrid()}{@render activity()}</div>
         {:else if log}{@render logGrid()}{/if}
         {#if app.look?.chart}<Chart chart={app.look.chart} {compact} />{/if}

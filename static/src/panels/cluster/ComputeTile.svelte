@@ -117,7 +117,7 @@ The row of a compute node or zone: its name and real state, what the control pla
   }
   small {
     color: var(--ink-3);
-    font-size: max(12px, 0.857em);
+    font-size: max(var(--t-12), 0.857em);
   }
   .dense .name {
     padding-left: 2px;

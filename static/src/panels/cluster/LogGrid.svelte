@@ -32,8 +32,6 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
     /** The scale of text and shapes. */
     unit: number;
     violations: Violations;
-    /** Unused. */
-    continues?: boolean;
     /** Leave room for a task's name and a term on one line. */
     wideCells?: boolean;
     /** Show only the cells. */
@@ -405,7 +403,7 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
     min-width: 0;
     padding: 0.2em 0 0 0.35em;
     color: var(--ink-3);
-    font-size: max(12px, 0.857em);
+    font-size: max(var(--t-12), 0.857em);
     line-height: 1.1;
   }
   .shared {

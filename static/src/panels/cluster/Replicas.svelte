@@ -35,8 +35,6 @@ The consensus layer: the storage nodes with their roles, terms and election time
   interface Props {
     /** The scale of text and shapes. */
     unit: number;
-    /** Unused. */
-    continued?: boolean;
     /** The nodes that have broken a rule. */
     violated: readonly string[];
     /** Draw the replicas as in a large cluster, without their roles. */

@@ -99,7 +99,7 @@ The balancer, a route to each pod that it believes ready, the requests in flight
   div,
   svg {
     position: absolute;
-    font-size: max(12px, 0.857em);
+    font-size: max(var(--t-12), 0.857em);
     white-space: nowrap;
   }
   svg {

@@ -245,7 +245,7 @@ The Kubernetes layer: the task queue and the compute nodes. A task moves to its 
   .small,
   .more,
   .reason :global(.popover > button) {
-    font-size: max(12px, 0.857em);
+    font-size: max(var(--t-12), 0.857em);
   }
   small,
   .idle {

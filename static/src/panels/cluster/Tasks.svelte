@@ -115,7 +115,7 @@ The tasks, above the queue and the tiles. They share one tab stop: arrow keys ch
       aria-label="{task.name} {text}{task.description.slice(task.name.length)}"
       title="{task.description}{task.guarded ? ` · ${ui('cluster-key-guarded')}` : ''}"
       data-task={task.id}
-      style="translate: {x}px {y}px; width: {w}px; height: {h}px; font-size: min(max(12px, 0.857em), {h}px); --hue: var(--family-{task.hue})"
+      style="translate: {x}px {y}px; width: {w}px; height: {h}px; font-size: min(max(var(--t-12), 0.857em), {h}px); --hue: var(--family-{task.hue})"
     >
       <TaskMark shape={task.state}>
         {#if isNamed}<b>{task.name}</b>

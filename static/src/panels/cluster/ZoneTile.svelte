@@ -55,7 +55,7 @@ The row of a zone in a large cluster: a summary, and a square for each node that
   }
   small {
     color: var(--ink-3);
-    font-size: max(12px, 0.857em);
+    font-size: max(var(--t-12), 0.857em);
   }
   small:last-child {
     margin-left: auto;

@@ -105,7 +105,7 @@ The latest events on the stage. Pointing at one highlights its nodes, and clicki
     flex: none;
     min-width: 3.1em;
     color: var(--ink-3);
-    font-size: 0.857em;
+    font-size: max(var(--t-12), 0.857em);
     text-align: right;
   }
   .sentence {

@@ -58,7 +58,7 @@ The stage's card of events and problems.
   }
   span {
     color: var(--good);
-    font-size: 0.857em;
+    font-size: max(var(--t-12), 0.857em);
   }
   span::before {
     content: '● ';

@@ -165,7 +165,7 @@ one line, which opens the rest.
   .key,
   .note {
     color: var(--ink-3);
-    font-size: max(12px, 0.857em);
+    font-size: max(var(--t-12), 0.857em);
   }
   .key {
     justify-content: start;

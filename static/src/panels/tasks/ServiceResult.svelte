@@ -45,7 +45,7 @@ What a Service's last rollout or fault cost, the doubts about that, and buttons 
   }
   p {
     margin: 0.25em 0;
-    font-size: max(12px, 0.857em);
+    font-size: max(var(--t-12), 0.857em);
     line-height: 1.3;
     overflow-wrap: anywhere;
   }

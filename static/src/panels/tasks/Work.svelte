@@ -216,7 +216,7 @@ a column of the stage or, if `brief`, a few lines below the nodes.
   .hint,
   .workload p {
     color: var(--ink-3);
-    font-size: max(12px, 0.857em);
+    font-size: max(var(--t-12), 0.857em);
     font-weight: 400;
   }
   .add {
