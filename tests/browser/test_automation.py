@@ -4,12 +4,15 @@ from __future__ import annotations
 
 import re
 
+import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser.dashboard import Dashboard
 from tests.browser.messages import pattern, text
 from tests.browser.settling import advance
 from tests.support.server import ServerProcess
+
+pytestmark = [pytest.mark.details, pytest.mark.run(scenario="classroom")]
 
 
 def test_pools_flags_and_strategies(dashboard: Page, server: ServerProcess) -> None:

@@ -2,12 +2,15 @@
 
 from __future__ import annotations
 
+import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser.dashboard import Dashboard
 from tests.browser.messages import keywords, pattern, text
 from tests.browser.settling import advance
 from tests.support.server import ServerProcess
+
+pytestmark = [pytest.mark.details, pytest.mark.run(scenario="classroom")]
 
 
 def test_forged_prepare_is_rejected_and_counted(dashboard: Page, server: ServerProcess) -> None:

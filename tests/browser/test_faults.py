@@ -4,12 +4,15 @@ from __future__ import annotations
 
 import re
 
+import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import Shot
 from tests.browser.dashboard import Dashboard
 from tests.browser.messages import pattern, starting, text
 from tests.support.side_panels import active_faults, side_panel
+
+pytestmark = [pytest.mark.details, pytest.mark.run(scenario="classroom")]
 
 
 def test_fault_is_injected_listed_and_healed(dashboard: Page, shot: Shot) -> None:

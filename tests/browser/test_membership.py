@@ -10,6 +10,8 @@ from tests.browser.messages import keywords, text
 from tests.browser.settling import advance
 from tests.support.server import ServerProcess
 
+pytestmark = [pytest.mark.details, pytest.mark.run(scenario="classroom")]
+
 
 @pytest.mark.run(scenario="spares")
 def test_spare_node_can_be_added_and_removed_as_a_voter(dashboard: Page, server: ServerProcess) -> None:

@@ -15,6 +15,8 @@ from tests.browser.settling import advance
 from tests.support.server import ServerProcess
 from tests.support.workload_views import WEB, send_command, web_is_ready
 
+pytestmark = [pytest.mark.details, pytest.mark.run(scenario="classroom")]
+
 
 def test_bound_pod_shows_its_scores(dashboard: Page, server: ServerProcess, shot: Shot) -> None:
     ui = Dashboard(dashboard)

@@ -16,6 +16,8 @@ from tests.browser.settling import settled
 from tests.support.replay_export import KILLED_S, count_key_events, time_range
 from tests.support.spacetime_diagram import DIAGRAM
 
+pytestmark = pytest.mark.details
+
 FROM_S, TO_S = 10, 30
 
 

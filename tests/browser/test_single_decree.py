@@ -11,7 +11,7 @@ from tests.browser.messages import keywords, text
 from tests.browser.settling import advance
 from tests.support.server import ServerProcess
 
-pytestmark = pytest.mark.run(scenario="single-decree")
+pytestmark = [pytest.mark.details, pytest.mark.run(scenario="single-decree")]
 
 
 def test_a_value_is_proposed_and_followed(dashboard: Page, server: ServerProcess, shot: Shot) -> None:

@@ -13,6 +13,8 @@ from tests.browser.settling import advance, settled
 from tests.patience import eventually
 from tests.support.server import ServerProcess
 
+pytestmark = [pytest.mark.details, pytest.mark.run(scenario="classroom")]
+
 HEAD_S = f"document.querySelector('[role=slider][aria-label=\"{text('ui-time')}\"]').ariaValueMax / 1000"
 # Chromium's errors while the server is down.
 SERVER_DOWN_ERRORS = (

@@ -14,6 +14,8 @@ from tests.browser.messages import keywords, pattern, starting, text
 from tests.browser.settling import advance
 from tests.support.server import ServerProcess
 
+pytestmark = [pytest.mark.details, pytest.mark.run(scenario="classroom")]
+
 MANIFEST = """\
 apiVersion: batch/v1
 kind: Job

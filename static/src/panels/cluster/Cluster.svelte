@@ -309,7 +309,7 @@ the list.
     min-width: 0;
     min-height: 0;
   }
-  .half :global(:is(.layer > h2, .card-header, .compute > .heading, .log > .key)) {
+  .half :global(:is(.layer > h2, .card-header, .log > .key)) {
     display: none;
   }
   .half .layers {
@@ -518,8 +518,7 @@ the list.
   .compact .layers > :global(.chart + .key) {
     min-height: 0;
   }
-  .compact
-    :global(:is(.layer > h2, .card-header, .compute > .heading, .log > .key, .replicas + .compute > .work)) {
+  .compact :global(:is(.layer > h2, .card-header, .log > .key, .replicas + .compute > .work)) {
     display: none;
   }
   .cluster :global(.drawing) {

@@ -8,9 +8,9 @@ The stage's card of events and problems.
   import { useApp } from '../../page/app.svelte';
   import { isRecorded } from '../../page/steps';
   import Tabs from '../../widgets/Tabs.svelte';
-  import Stream from '../events/Stream.svelte';
   import type { CurrentStatus } from './current.svelte';
   import Problems from './Problems.svelte';
+  import Stream from './Stream.svelte';
 
   /** `children` is shown below the list. */
   let { current, children }: { current: CurrentStatus; children?: Snippet } = $props();

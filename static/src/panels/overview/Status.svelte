@@ -11,8 +11,9 @@ One sentence about an outage, or else about the effect of the latest action. Its
   import Popover from '../../widgets/Popover.svelte';
   import { CurrentStatus } from './current.svelte';
   import Problems from './Problems.svelte';
+  import Stream from './Stream.svelte';
 
-  /** With `shared`, the problems are in the card beside the stage. Otherwise they open in a popover. */
+  /** With `shared`, the problems are in the card beside the stage. Otherwise they open in a popover, with the events. */
   let { shared }: { shared?: CurrentStatus | undefined } = $props();
   const app = useApp();
   const own = untrack(() => new CurrentStatus(app));
@@ -37,6 +38,7 @@ One sentence about an outage, or else about the effect of the latest action. Its
     <Popover {label} placement="top">
       {#snippet trigger()}<span class="why link">{label}</span>{/snippet}
       <Problems {current} />
+      <div class="events"><Stream /></div>
     </Popover>
   {/if}
 </div>
@@ -66,6 +68,10 @@ One sentence about an outage, or else about the effect of the latest action. Its
   }
   .badge {
     background: var(--surface-3);
+  }
+  .events {
+    height: 10em;
+    margin: var(--s-2) -0.86em 0;
   }
   .sign {
     display: flex;

@@ -5,7 +5,7 @@ import { entryText, keyWrites } from '../../model/entry_label';
 import { list, record, text, type Entities } from '../../model/state';
 import { taskName } from '../../model/task_names';
 import { captionOf, shortened } from '../caption/latest';
-import { rowOf, type Glyph } from './scene';
+import { rowOf, type Glyph } from '../events/scene';
 
 export interface StreamRow {
   mark: Landmark;

@@ -10,10 +10,10 @@ The latest events on the stage. Pointing at one highlights its nodes, and clicki
   import { Throttle } from '../../model/throttle.svelte';
   import { useApp } from '../../page/app.svelte';
   import { reasonOfMark } from '../caption/reason';
-  import CausalChain from './CausalChain.svelte';
-  import { Causes } from './causes.svelte';
-  import EventGlyph from './EventGlyph.svelte';
-  import { requestsOf } from './requests.svelte';
+  import CausalChain from '../events/CausalChain.svelte';
+  import { Causes } from '../events/causes.svelte';
+  import EventGlyph from '../events/EventGlyph.svelte';
+  import { requestsOf } from '../events/requests.svelte';
   import { countUpTo, streamRows, type StreamRow } from './stream';
 
   const [ROWS_MAX, COUNTED_MAX] = [20, 99];
