@@ -37,7 +37,7 @@ def expect_last_writes_and_their_cost(page):
     expect(page.locator("[data-property=scalability] b")).to_have_text("8")
     shown = slots(page)
     # The fold ends where the columns begin.
-    expect(page.locator("[data-fold]")).to_have_text("same on all five")
+    expect(page.locator("[data-fold]")).to_have_text(text("grid-shared", count=5))
     expect(page.locator(".log .range")).to_have_text(f"1–{shown[0] - 1}")
     assert len(shown) == 3
     assert "status" not in page.locator(".entry b").all_inner_texts()

@@ -101,13 +101,11 @@ it('keeps tasks running without a quorum, and explains why a new one waits', asy
   show('no quorum', 22);
   expect(textOf('[data-waiting="1"]')).toContain(ui('cluster-queue-down'));
   expect(all('.task.running')).toHaveLength(8);
-  expect(textOf('[data-stream]')).toContain(
-    formatMessage('event', 'tasks-submitted', { count: 1, job: 'late' }),
-  );
   await fireEvent.click(all('[data-status] button')[0]!);
-  expect(textOf('[role=tabpanel]')).toContain(ui('overview-tasks-continue'));
+  expect(textOf('[data-status]')).toContain(ui('overview-tasks-continue'));
   expect([all('[data-problem]').length, all('[data-repair]')]).toEqual([1, []]);
-  expect(textOf('[role=tabpanel]')).toContain(ui('overview-why-down', { needed: 3, members: 5 }));
+  expect(textOf('[data-status]')).toContain(ui('overview-why-down', { needed: 3, members: 5 }));
+  expect(textOf('[data-status] ol')).toContain(formatMessage('event', 'tasks-submitted', { count: 1 }));
 });
 
 it("shows a crashed replica's disk and lag, in Raft's terms", () => {

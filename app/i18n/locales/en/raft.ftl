@@ -182,3 +182,8 @@ raft-ui-grid-needs-votes = Entry { $slot } has { $votes } of the { $needed } { $
 raft-ui-grid-will-be-lost = { $entry } on { $nodes } will be overwritten: entry { $slot } of term { $ballot } is committed instead
 raft-ui-grid-committed-lost = { $entry } was committed as entry { $slot }, and is lost: { $winner } of term { $ballot } replaced it
 raft-grid-entry-leader-started = no-op
+raft-stream-leader-ready = { $node } became the leader, in term { ROUND($ballot) }
+raft-stream-value-chosen = { $writes } was committed, on { $count } { $count ->
+    [one] replica
+   *[other] replicas
+  }

@@ -17,14 +17,9 @@ stream-network-partitioned = { $nodes } { $count ->
   } cut off
 stream-campaign-started = { $node } heard no heartbeat and began an election
 stream-leader-ready = { $node } became the leader, with ballot { $ballot }
-raft-stream-leader-ready = { $node } became the leader, in term { ROUND($ballot) }
 stream-value-chosen = { $writes } was chosen, with { $count } { $count ->
     [one] vote
    *[other] votes
-  }
-raft-stream-value-chosen = { $writes } was committed, on { $count } { $count ->
-    [one] replica
-   *[other] replicas
   }
 stream-operation-ended = { $client } got no result for its operation
 stream-put-key = { $client } sent the write { $key }={ $value }

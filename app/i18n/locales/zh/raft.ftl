@@ -168,3 +168,5 @@ raft-ui-grid-needs-votes = 条目 { $slot } 有 { $votes } 份副本，需要 { 
 raft-ui-grid-will-be-lost = { $nodes } 上的 { $entry } 将被覆盖：已提交的是任期 { $ballot } 的条目 { $slot }
 raft-ui-grid-committed-lost = { $entry } 已作为条目 { $slot } 提交，却丢失了：被任期 { $ballot } 的 { $winner } 取代
 raft-grid-entry-leader-started = 空操作
+raft-stream-leader-ready = { $node } 成为任期 { ROUND($ballot) } 的领导者
+raft-stream-value-chosen = { $writes } 已提交，存于 { $count } 个副本

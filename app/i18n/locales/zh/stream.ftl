@@ -9,9 +9,7 @@ stream-more-effects = 另有 { $count } 项影响
 stream-network-partitioned = { $nodes } 被隔离
 stream-campaign-started = { $node } 未收到心跳，发起了选举
 stream-leader-ready = { $node } 成为领导者，提案编号为 { $ballot }
-raft-stream-leader-ready = { $node } 成为任期 { ROUND($ballot) } 的领导者
 stream-value-chosen = { $writes } 以 { $count } 票被选定
-raft-stream-value-chosen = { $writes } 已提交，存于 { $count } 个副本
 stream-operation-ended = { $client } 的操作未得到结果
 stream-put-key = { $client } 发出写入 { $key }={ $value }
 stream-get-key = { $client } 请求读取 { $key }
