@@ -171,6 +171,7 @@ def test_partition_pass_an_exercise_reload_and_open_it_on_a_server(
     assert last_digest(server.request("GET", f"/api/v1/runs/{run}/file")) == last_digest(file)
 
 
+@pytest.mark.run(scenario="classroom")
 def test_a_servers_link_opens_with_the_same_digest(
     running: Page, dashboard: Page, server: ServerProcess, run: str
 ) -> None:

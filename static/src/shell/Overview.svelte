@@ -54,7 +54,10 @@ Details opens one or two panels beside the stage, and shows a challenge's goal b
   let stageWidth = $state(0);
   /** A step's rule and the panels of Details can need the room of the events. A test has its own panels. */
   const hasActivity = $derived(
-    !app.isNeutral && !following.stepping && !app.talkStep?.comparison && !(details && wide.current && stageWidth < 950),
+    !app.isNeutral &&
+      !following.stepping &&
+      !app.talkStep?.comparison &&
+      !(details && wide.current && stageWidth < 950),
   );
   /** Where only two drawings fit beside History, it takes the place of the log. The replicas, nodes and results stay in view. */
   const focused = $derived(hasPanel && wide.current && stageWidth >= 700 && stageWidth < 950);
@@ -256,6 +259,15 @@ Details opens one or two panels beside the stage, and shows a challenge's goal b
     .details > .goal {
       height: calc(96px * var(--zoom));
       border-bottom: 1px solid var(--line);
+    }
+  }
+  /* The stage grows with the window, and its headline must not be smaller than its text. */
+  @media (min-width: 1700px) and (min-height: 850px) {
+    .controls {
+      --t-14: calc(16px * var(--zoom));
+      --t-16: calc(20px * var(--zoom));
+      min-height: calc(68px * var(--zoom));
+      font-size: var(--t-14);
     }
   }
   /* The sentence needs a row of its own. */

@@ -28,9 +28,10 @@ The first line of a card: its title, a note that is left out where it does not f
   .card-header {
     flex: none;
     display: flex;
+    flex-wrap: wrap;
     align-items: center;
-    gap: 0.3em;
-    height: 2.57em;
+    gap: 0 0.3em;
+    min-height: 2.57em;
   }
   /* A note that wraps lands below the visible line. */
   .text {
@@ -39,7 +40,7 @@ The first line of a card: its title, a note that is left out where it does not f
     flex-wrap: wrap;
     align-items: baseline;
     gap: 2em 0.6em;
-    min-width: 0;
+    min-width: 5.5em;
     height: 1.5em;
     overflow: clip;
     line-height: 1.5;

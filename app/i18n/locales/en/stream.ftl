@@ -30,3 +30,4 @@ stream-job-finished = Job { $job } { $condition ->
     [Complete] completed
    *[other] failed
   }
+stream-kubernetes-stopped = Kubernetes stopped without its API server

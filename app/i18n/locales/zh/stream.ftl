@@ -19,3 +19,4 @@ stream-job-finished = Job { $job } { $condition ->
     [Complete] 已完成
    *[other] 已失败
   }
+stream-kubernetes-stopped = 没有 API 服务器，Kubernetes 已停止

@@ -180,7 +180,8 @@ the list.
   );
   const widths = $derived(deliveryColumn ? [...drawings, BASE.delivery] : drawings);
   const widthOf = (layers: number): number => widths.slice(0, layers).reduce((sum, one) => sum + one, 0);
-  const fit = $derived(width / widthOf(widths.length));
+  /** In Explore, half of any extra width goes to the drawings rather than to larger text. */
+  const fit = $derived((width / widthOf(widths.length)) ** (activity ? 0.5 : 1));
   const unit = $derived(
     half
       ? Math.max(HALF.unitMin, Math.min(width / HALF.width, height / HALF.height))
@@ -361,7 +362,7 @@ the list.
     overflow: hidden;
   }
   .whole:has(> .card) {
-    padding-inline: 1.14em;
+    padding-inline: var(--s-4);
   }
   .whole > :global(.activity) {
     flex: 0 0 24em;
@@ -419,7 +420,7 @@ the list.
     grid-template-rows: minmax(0, 1fr);
     gap: 0.57em;
     min-height: 0;
-    padding: 0.57em 1.14em 0;
+    padding: 0.57em var(--s-4) 0;
   }
   .decree,
   .wraps {

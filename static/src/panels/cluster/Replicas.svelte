@@ -417,7 +417,7 @@ The consensus layer: the storage nodes with their roles, terms and election time
     style:--minor="{fontPx}px"
     style:font-size="{scale}em"
   >
-    {#if height > 0}
+    {#if width > 0 && height > 0}
       {#if regions.length > 0}<Regions {regions} />{/if}
       <Wires
         places={ring.places}

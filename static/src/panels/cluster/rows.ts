@@ -44,7 +44,7 @@ export const LINE_HEIGHT = 1.25;
 /** Below this width, titles are above their rows and text wraps. */
 const NARROW_BELOW = 700;
 const TITLE_WIDTH = 84;
-const COLUMN = { min: 66, max: 170, unwrapped: 132 };
+const COLUMN = { min: 66, max: 170, tight: 100, unwrapped: 156 };
 /** The lines of text per role, unwrapped and wrapped. */
 const LINES: Readonly<Record<Role, readonly [number, number]>> = { proposer: [3, 5], acceptor: [2, 4], learner: [1, 2] };
 /** The least space below each role's row, for messages and the labels of groups. */
@@ -79,7 +79,7 @@ function placeRow({ role, members }: Row, { left, width, unit, fontPx, narrow, r
       return { x, y, radius, side, text: { x: side === 'left' ? x - offset - w : x + offset, y: y - h / 2, w, h }, box: disc(y) };
     }
     const above = role === 'proposer';
-    const w = column - (narrow ? 4 : 24 * unit);
+    const w = column - (narrow || column < COLUMN.tight * unit ? 4 : 24 * unit);
     const text = { x: x - w / 2, y: above ? 0 : 2 * radius + pad, w, h };
     return { x, y: above ? h + pad + radius : radius, radius, side: above ? 'above' : 'below', text, box: { ...text, y: 0, h: 2 * radius + pad + h } };
   });

@@ -40,6 +40,10 @@ const GLYPHS: Readonly<Record<string, Glyph>> = {
   'operation-ended': 'refused',
   'command-taken': 'write',
   'kubernetes-stopped': 'bad',
+  'kubernetes-resumed': 'up',
+  'fault-began': 'bad',
+  'fault-ended': 'heal',
+  'manifest-submitted': 'work',
 };
 
 const DONE = /(complete|finished|succeeded|answered|computed)/;

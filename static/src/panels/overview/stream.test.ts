@@ -37,6 +37,11 @@ it.each<[Event, string, string[]]>([
     's2 started an election with ballot 1.s2',
     ['s2'],
   ],
+  [
+    ['fault-began', { fault: 'isolate', nodes: ['s3'], detail: { node: 's3', way: 'both' } }],
+    's3 is cut off',
+    ['s3'],
+  ],
   [chosen(2), 'y=2 was chosen, with 2 votes', ['s1', 's2']],
   [bound('default/sum-0'), 'The scheduler picked c4 for pod F', ['c4']],
   [bound('default/gone-0'), 'The scheduler picked c4 for pod gone-0', ['c4']],

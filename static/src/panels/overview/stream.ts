@@ -66,6 +66,9 @@ const smallestGroup = ({ groups }: Fields): unknown[] => [
 function sentenceOf(state: Entities, mark: Landmark): readonly Part[] {
   const command = mark.tag === 'command-taken' ? record(mark.fields.command) : undefined;
   const [code, fields] = command ? [text(command.type), command] : [mark.tag, mark.fields];
+  const fault = `${fields.fault}-sentence`;
+  if (code === 'fault-began' && has('fault', fault) && record(fields.detail).on === undefined)
+    return messageParts('fault', fault, { node: list(fields.nodes)[0] ?? '', ...record(fields.detail) });
   const isPlain = code !== 'campaign-started' || fields.because === 'leader-silent';
   if (!isPlain || !has('stream', code)) return command ? rowOf(mark).parts : captionOf(mark);
   const [pod, group] = [text(fields.pod), smallestGroup(fields)];

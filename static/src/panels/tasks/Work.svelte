@@ -161,7 +161,7 @@ a column of the stage or, if `brief`, a few lines below the nodes.
     <div class="row">
       {#each listed as { workload, serving, lines, bad } (workload.id)}
         <WorkloadButton {workload}>
-          {workload.name}
+          <span class="name">{workload.name}</span>
           <span
             class="badge"
             class:bad
@@ -267,6 +267,13 @@ a column of the stage or, if `brief`, a few lines below the nodes.
   }
   .badge {
     display: inline-block;
+  }
+  .brief .name {
+    display: inline-block;
+    max-width: 11em;
+    overflow: hidden;
+    text-overflow: ellipsis;
+    vertical-align: bottom;
   }
   .brief > .row {
     flex-wrap: wrap;

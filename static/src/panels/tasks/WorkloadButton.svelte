@@ -104,7 +104,7 @@ A button that opens the menu of a workload, Job or Service. Without `workload`, 
   }
   span :global(small) {
     color: var(--ink-3);
-    font-size: max(12px, 0.857em);
+    font-size: max(var(--t-12), 0.857em);
     font-weight: 400;
   }
   p {
