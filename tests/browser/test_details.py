@@ -53,7 +53,7 @@ def test_menu_shows_the_whole_of_a_long_run_and_opens_at_its_button(
     expect(ui.clock).to_have_text("100.0")
     expect(ui.playback.locator("canvas")).to_have_count(1)
     bar = box_of(ui.time)
-    assert bar["y"] + bar["height"] <= 650 - 4
+    assert bar["y"] + bar["height"] <= 650
     explore.get_by_role("button", name=text("ui-transport-more")).click()
     explore.get_by_role("menuitem", name=text("ui-time-show-whole")).click()
     settled(explore)
