@@ -239,20 +239,21 @@ def new_page(browser: Browser, request: pytest.FixtureRequest) -> Iterator[NewPa
 
 
 @pytest.fixture(scope="session")
-def tabs(browser: Browser) -> list[Tab]:
-    """Hold the tab that tests reuse. Creating a browser context takes longer than most tests."""
-    return []
+def tabs(browser: Browser) -> dict[str, Tab]:
+    """Hold the tabs that tests reuse, by layout. Creating a browser context takes longer than most tests."""
+    return {}
 
 
 @pytest.fixture
 def page(
-    browser: Browser, tabs: list[Tab], server: ServerProcess, request: pytest.FixtureRequest
+    browser: Browser, tabs: dict[str, Tab], server: ServerProcess, request: pytest.FixtureRequest
 ) -> Iterator[Page]:
     """Provide a 1440 x 900 page with the dark theme and empty storage. Afterwards all runs are paused.
 
     `@pytest.mark.look(width=..., height=..., color_scheme=..., reduced_motion=...)` overrides the defaults.
     """
-    tab = tabs.pop() if tabs else Tab(browser)
+    layout = layout_of(request.node)
+    tab = tabs.pop(layout, None) or Tab(browser, layout)
     page = tab.page
     marker = request.node.get_closest_marker("look")
     appearance = {"width": 1440, "height": 900, "color_scheme": "dark", "reduced_motion": "no-preference"}
@@ -265,7 +266,6 @@ def page(
     if page.url != empty:
         page.goto(empty)
     page.evaluate("() => { localStorage.clear(); sessionStorage.clear(); }")
-    page.evaluate("(layout) => localStorage['synod-layout'] = layout", layout_of(request.node))
     page.mouse.move(0, 0)
     yield tab.lend(request.node)
     # Only a passing test returns its tab. A broken one would fail all later tests.
@@ -273,7 +273,7 @@ def page(
         tab.context.close()
     else:
         page.goto(empty)
-        tabs.append(tab)
+        tabs[layout] = tab
     server.pause_all()
 
 
