@@ -33,6 +33,7 @@ HAS_SHOWN = "(map, words) => [...window.shown].some((caption) => caption.include
 
 
 @pytest.mark.real_time
+@pytest.mark.run(scenario="classroom")
 def test_two_branches_run_on_one_clock(page: Page, server: ServerProcess, run: str, shot: Shot) -> None:
     branch, leader = branch_without_leader(server, run)
     page.goto(f"{server.url}/runs")
