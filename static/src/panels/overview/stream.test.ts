@@ -28,6 +28,11 @@ function shown(events: Event[], seq = Infinity): string[] {
 it.each<[Event, string, string[]]>([
   [['network-partitioned', { groups: [['s2', 's3'], ['s1']] }], 's1 was cut off', ['s1']],
   [
+    ['network-partitioned', { groups: [['s1'], ['s2'], ['s3']], label: '' }],
+    'The network was partitioned',
+    ['s1'],
+  ],
+  [
     ['campaign-started', { node: 's2', because: 'leader-silent' }],
     's2 heard no heartbeat and began an election',
     ['s2'],

@@ -69,7 +69,8 @@ function sentenceOf(state: Entities, mark: Landmark): readonly Part[] {
   const fault = `${fields.fault}-sentence`;
   if (code === 'fault-began' && has('fault', fault) && record(fields.detail).on === undefined)
     return messageParts('fault', fault, { node: list(fields.nodes)[0] ?? '', ...record(fields.detail) });
-  const isPlain = code !== 'campaign-started' || fields.because === 'leader-silent';
+  const isPlain =
+    code === 'campaign-started' ? fields.because === 'leader-silent' : list(fields.groups).length <= 2;
   if (!isPlain || !has('stream', code)) return command ? rowOf(mark).parts : captionOf(mark);
   const [pod, group] = [text(fields.pod), smallestGroup(fields)];
   const writes = keyWrites(list(fields.value));
