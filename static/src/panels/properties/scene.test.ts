@@ -409,6 +409,14 @@ describe('tiles', () => {
     expect([tile.value, tile.line]).toEqual(['1–3', 'Jain 0.80, 4 on 2 nodes']);
     expect(tileAriaLabel(tile)).toBe('Load balance: 1–3 pods per node, Jain 0.80, 4 on 2 nodes');
   });
+
+  it('load balance: an empty node counts while it is cut off', () => {
+    const compute = { role: 'compute', state: 'up' };
+    const node = { ...five, c1: compute, c2: compute };
+    const partition = { p1: { groups: [['c1', 'c2'], Object.keys(five)] } };
+    const tiles = read({ node, partition, memory: { c1: { running: [1] } }, tally: { leadership: led } });
+    expect(tiles['load-balance']!.value).toBe('0–1');
+  });
 });
 
 describe('sparklines', () => {

@@ -311,7 +311,7 @@ function security({ stats, report }: TileInput): Tile {
 }
 
 function loadBalance({ state, load = loadOf(state) }: TileInput): Tile {
-  const counts = load.nodes.flatMap((node) => (node.state === 'up' || node.tasks > 0 ? node.tasks : []));
+  const counts = load.nodes.flatMap((node) => (node.state === 'up' || node.state === 'cut' || node.tasks > 0 ? node.tasks : []));
   const [fewest, most] = [Math.min(...counts), Math.max(...counts)];
   // Tasks cannot be split, so a small difference is as even as it gets.
   const uneven = most > 2 * Math.ceil(load.tasks / counts.length);
