@@ -64,6 +64,12 @@ def requests(rate):
     return 16, "set-requests", {"service": "web", "rate": rate}
 
 
+def pinned_website(**container):
+    website = deployment(1, **container)
+    website["spec"]["template"]["spec"]["nodeSelector"] = {"kubernetes.io/hostname": "c6"}
+    return apply(service(), website)
+
+
 TASK = 10, "submit-tasks", {"name": "sum", "count": 1}
 ONE_POD = [apply(service(), deployment(1)), requests(4)]
 ONE_CORE = {"limits": {"cpu": "1"}}
@@ -210,6 +216,44 @@ STORIES = {
     ),
     "api-server-and-cordon": Story(
         [on(10, "cordon", "c1"), kill(14, "api1")], 16, [], repairs=("api-first", "restart")
+    ),
+    # The first fault is repaired, and a second one keeps the outage going.
+    "quorum-then-loss": Story(
+        [
+            *(kill(10, node) for node in ("s1", "s2", "s3")),
+            (12, "set-network", {"loss_ppm": 950_000}),
+            *(on(14, "restart", node) for node in ("s1", "s2", "s3")),
+        ],
+        35,
+        ["no-quorum/electing < 4..."],
+        (25, 25),
+        ("heal",) * 2,
+    ),
+    "node-then-registry": Story(
+        [
+            pinned_website(imagePullPolicy="Always"),
+            kill(18, "c6"),
+            (19, "stop-registry", {}),
+            on(21, "restart", "c6"),
+        ],
+        60,
+        ["workload-down < 3..."] * 2,
+        (42, 42),
+        ("heal",) * 3,
+    ),
+    "drain-then-node": Story(
+        [pinned_website(), on(18, "drain", "c6"), kill(24, "c6"), on(26, "uncordon", "c6")],
+        45,
+        ["workload-down < 3..."] * 2,
+        (25, 27),
+        ("restart",) * 3,
+    ),
+    "node-then-api-server": Story(
+        [pinned_website(), requests(4), kill(18, "api1"), kill(20, "c6"), on(26, "restart", "c6")],
+        40,
+        ["workload-down < 3...", "workload-down < 3...", "requests-failing/pod-stopped < 3..."],
+        (20, 20),
+        ("restart",) * 4,
     ),
     # Failures without a fault.
     "overload": Story(

@@ -6,11 +6,12 @@ from collections.abc import Iterable, Sequence
 from itertools import combinations, islice, product
 
 from app.checking.health.effects import effect_of
+from app.vocabulary.ids import SECOND
 from app.world.report.causes import separating
 from app.world.report.context import Context, EpisodeBegan, FaultsChanged
 from app.world.report.detector import Detector, on
 from app.world.report.episodes import AFFECTED_MAX
-from app.world.report.inventory import Pod
+from app.world.report.inventory import Pod, PodChanged, Subject
 from app.world.report.model import Episode, Problem
 
 NODES_MAX = 50
@@ -24,7 +25,11 @@ class Sustaining(Detector):
     """Sets `Episode.sustained_by`.
 
     Many faults can change at one instant, and each can affect many workloads, so those are updated after that instant.
+
+    changed_us: when the faults last changed.
     """
+
+    changed_us: int = 0
 
     @on(EpisodeBegan)
     def on_episode(self, context: Context, signal: EpisodeBegan) -> None:
@@ -35,16 +40,27 @@ class Sustaining(Detector):
 
     @on(FaultsChanged)
     def on_faults(self, context: Context, signal: FaultsChanged) -> None:
+        self.changed_us = context.now_us
         for kind in ("no-quorum", "no-leader", "leader-stalled", "clients-cut-off", "two-leaders"):
             if episode := context.ongoing(kind):
                 _update(context, episode)
         self.wake_at(context, context.now_us + 1)
 
+    @on(PodChanged)
+    def on_pod(self, context: Context, signal: PodChanged) -> None:
+        if context.faults and signal.pod.problem in ("image", "no-room"):
+            self.wake_at(context, context.now_us + SECOND)
+
     def on_due(self, context: Context) -> None:
+        if lost := context.ongoing("no-quorum"):
+            if context.now_us < (due_us := _overlong_us(context, self.changed_us)):
+                self.wake_at(context, due_us)
+            elif lost.reason == "electing" and (faults := _slowing_faults(context, lost)):
+                _attribute(context, lost, faults)
         if election := context.ongoing("no-leader"):
             _update(context, election)
-            if context.now_us < _overlong_us(context, election):
-                self.wake_at(context, _overlong_us(context, election))
+            if context.now_us < _overlong_us(context, election.from_us):
+                self.wake_at(context, _overlong_us(context, election.from_us))
         for episode in filter(is_about_kubernetes, context.episodes.open.values()):
             _update(context, episode)
 
@@ -68,9 +84,12 @@ def quorum_faults(context: Context) -> list[Problem]:
 
 def _update(context: Context, episode: Episode) -> None:
     """While an episode recovers, it keeps the faults that sustained it last."""
-    if episode.reason == "electing":
-        return
-    cause, faults = episode.cause, _faults_of(context, episode)
+    if episode.reason != "electing":
+        _attribute(context, episode, _faults_of(context, episode))
+
+
+def _attribute(context: Context, episode: Episode, faults: list[Problem]) -> None:
+    cause = episode.cause
     if cause is None and not faults:
         faults = [one for one in context.faults.values() if _can_matter(context, one, episode)]
     actions = {fault.cause.seq: fault.cause for fault in faults if fault.cause}
@@ -97,16 +116,16 @@ def _faults_of(context: Context, episode: Episode) -> list[Problem]:
             return _between(context, product(episode.details["clients"], [episode.details["leader"]]))
         case "two-leaders":
             return _between(context, combinations(episode.details["leaders"], 2))
-        case "no-leader" if context.now_us >= _overlong_us(context, episode):
+        case "no-leader" if context.now_us >= _overlong_us(context, episode.from_us):
             return _slowing_faults(context, episode)
         case "leader-stalled" if episode.cause and episode.cause.seq in context.causes.repaired:
             return _slowing_faults(context, episode)
     return []
 
 
-def _overlong_us(context: Context, episode: Episode) -> int:
+def _overlong_us(context: Context, from_us: int) -> int:
     """Return from when an election has taken longer than its cause explains."""
-    return episode.from_us + 2 * int(context.constants.get("election_us_max", 0))
+    return from_us + 2 * int(context.constants.get("election_us_max", 0))
 
 
 def _slowing_faults(context: Context, episode: Episode) -> list[Problem]:
@@ -117,16 +136,37 @@ def _slowing_faults(context: Context, episode: Episode) -> list[Problem]:
 def _workload_faults(context: Context, episode: Episode) -> list[Problem]:
     if episode.kind == "requests-failing" and episode.reason not in ("queue-full", "no-ready"):
         is_node_fault = episode.cause and any(one.cause == episode.cause for one in context.faults.values())
-        return _control_plane_faults(context) if is_node_fault else []
+        return _control_plane_faults(context) if is_node_fault or episode.sustained_by else []
     if not episode.kind.startswith((*_WITH_PODS, "requests-")):
         return []
-    faults, subject = [], context.inventory.subjects.get(episode.affected[0])
-    lacks_room = episode.reason == "no-room" or (subject and subject.pod_problem == "no-room")
+    problems = {episode.reason, *(one.pod_problem for one in _workloads(context, episode.affected[0]))}
+    faults = [
+        fault
+        for fault in (context.faults.values() if "image" in problems else ())
+        if fault.kind == "fault" and fault.details["fault"] in ("registry-down", "missing-image")
+    ]
     for fault, node in islice(_failed_nodes(context), NODES_MAX):
         pods = () if fault.kind == "cordoned" else context.inventory.pods_on(node)
-        if lacks_room or any(_belongs(context, pod, episode) for pod in pods):
+        if "no-room" in problems or any(_belongs(context, pod, episode) for pod in pods):
             faults.append(fault)
     return faults + (_control_plane_faults(context) if faults or episode.reason != "queue-full" else [])
+
+
+def _workloads(context: Context, name: str) -> list[Subject]:
+    """Return a workload, or those behind a Service whose pods have a problem."""
+    subjects = context.inventory.subjects
+    if (subject := subjects.get(name)) is None:
+        return []
+    if not name.startswith("Service/"):
+        return [subject]
+    return [
+        one
+        for key, one in subjects.items()
+        if one.pod_problem
+        and key.split("/")[1] == name.split("/")[1]
+        and subject.selector
+        and subject.selector.items() <= one.pod_labels.items()
+    ]
 
 
 def _failed_nodes(context: Context) -> Iterable[tuple[Problem, str]]:
