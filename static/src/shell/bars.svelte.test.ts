@@ -89,8 +89,9 @@ it('chooses the emphasis', async () => {
   const { show } = await openPage();
   onTestFinished(() => stageFocus.choose('both'));
   await show(ViewMenu, { hasEmphasis: true });
-  await click('View: Both');
+  await click('View');
   await click('Kubernetes');
   expect(location.search).toContain('focus=kubernetes');
-  expect(shown('[data-view-menu]')).toBe('[View: Kubernetes]');
+  await click('View');
+  expect(shown('[role=menuitem][aria-current]')).toBe('[Kubernetes]');
 });
