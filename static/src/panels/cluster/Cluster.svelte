@@ -180,8 +180,13 @@ the list.
   );
   const widths = $derived(deliveryColumn ? [...drawings, BASE.delivery] : drawings);
   const widthOf = (layers: number): number => widths.slice(0, layers).reduce((sum, one) => sum + one, 0);
-  /** In Explore, half of any extra width goes to the drawings rather than to larger text. */
-  const fit = $derived((width / widthOf(widths.length)) ** (activity ? 0.5 : 1));
+  /** In Explore, half of any extra width goes to the drawings, once their text is as large as the page's. */
+  const fit = $derived.by(() => {
+    const ratio = width / widthOf(widths.length);
+    if (!activity || ratio <= 1) return ratio;
+    const zoom = Number(getComputedStyle(document.documentElement).getPropertyValue('--zoom'));
+    return Math.max(Math.sqrt(ratio), Math.min(ratio, zoom));
+  });
   const unit = $derived(
     half
       ? Math.max(HALF.unitMin, Math.min(width / HALF.width, height / HALF.height))
