@@ -5,11 +5,12 @@ The stage's replicas and compute nodes, without its messages and log, which phon
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { ui } from '../i18n';
-  import type { Entities } from '../model/state';
-  import Barriers from '../panels/cluster/Barriers.svelte';
+  import { canReach, type Entities } from '../model/state';
+  import { plainNetwork } from '../panels/cluster/network';
   import Replica from '../panels/cluster/Replica.svelte';
-  import { partitionSides, radiusOf, replicasOf } from '../panels/cluster/replicas';
-  import { linksOf, pairsOf, ringOf } from '../panels/cluster/ring';
+  import { radiusOf, replicasOf } from '../panels/cluster/replicas';
+  import { ringOf } from '../panels/cluster/ring';
+  import Wires from '../panels/cluster/Wires.svelte';
   import { computeNodesOf } from './scene';
 
   interface Props {
@@ -29,12 +30,20 @@ The stage's replicas and compute nodes, without its messages and log, which phon
   let width = $state(0);
   const replicas = $derived(replicasOf(cluster));
   const nodes = $derived(replicas.map(({ node }) => node));
-  const sideOf = $derived(partitionSides(cluster));
-  const ring = $derived.by(() => {
+  const radius = $derived(radiusOf(nodes.length));
+  const { places } = $derived.by(() => {
     const ry = (HEIGHT - MARGIN.top - MARGIN.bottom) / 2;
     const rx = Math.max(0, Math.min(1.5 * ry, width / 2 - MARGIN.side));
-    return ringOf(nodes, sideOf, { x: width / 2, y: MARGIN.top + ry, rx, ry });
+    return ringOf(nodes, { x: width / 2, y: MARGIN.top + ry, rx, ry });
   });
+  const { wires, areas, apart } = $derived(
+    plainNetwork(
+      { places, radius, boxes: new Map() },
+      { width, height: HEIGHT },
+      (src, dst) => canReach(cluster, src, dst),
+      replicas.flatMap(({ node, state }) => (state === 'leader' ? node : [])),
+    ),
+  );
 </script>
 
 {#snippet claim(node: string, label: string, face?: Snippet)}
@@ -53,23 +62,11 @@ The stage's replicas and compute nodes, without its messages and log, which phon
 {/snippet}
 
 <section aria-label={ui('keys-cluster')}>
-  <div
-    class="drawing"
-    bind:clientWidth={width}
-    style:height="{HEIGHT}px"
-    style:--radius="{radiusOf(nodes.length)}px"
-  >
-    <svg {width} height={HEIGHT} aria-hidden="true">
-      <Barriers barriers={ring.barriers} links={linksOf(cluster, ring, pairsOf(nodes))} />
-    </svg>
+  <div class="drawing" bind:clientWidth={width} style:height="{HEIGHT}px" style:--radius="{radius}px">
+    <Wires {places} {wires} {radius} {areas} />
     {#each replicas as replica (replica.node)}
       {@const { node, label } = replica}
-      <Replica
-        {replica}
-        at={ring.places.get(node)!}
-        count={nodes.length}
-        apart={sideOf(node) >= 0 && sideOf(node) !== ring.largest}
-      >
+      <Replica {replica} at={places.get(node)!} count={nodes.length} apart={apart.includes(node)}>
         {#snippet control(disc)}{@render claim(node, label, disc)}{/snippet}
       </Replica>
     {/each}

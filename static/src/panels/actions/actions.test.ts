@@ -9,7 +9,7 @@ import { linkAt, strokeOf } from './gestures';
 import { electionObstacle, reachedLeader, replicaFacts } from '../../model/replica_facts';
 
 const names = (count: number): string[] => Array.from({ length: count }, (_, index) => `s${index + 1}`);
-const ringFor = (count: number) => ringOf(names(count), () => 0, { x: 200, y: 200, rx: 100, ry: 100 });
+const ringFor = (count: number) => ringOf(names(count), { x: 200, y: 200, rx: 100, ry: 100 });
 const replicas = (promised: (node: string) => unknown = () => [2, 's1']) =>
   Object.fromEntries(
     names(5).map((id, index) => [

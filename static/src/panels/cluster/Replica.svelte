@@ -4,9 +4,10 @@ A storage node on the stage or on a phone: its term or ballot, its election time
 -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import type { Point } from '../../geometry/plane';
+  import type { Point, Rect } from '../../geometry/plane';
   import { termName } from '../../i18n';
   import { termColour } from '../../model/terms';
+  import Icon from '../../widgets/Icon.svelte';
   import Pips from './Pips.svelte';
   import { DETAILED_MAX, fitsDisc, type Replica } from './replicas';
 
@@ -25,6 +26,8 @@ A storage node on the stage or on a phone: its term or ballot, its election time
     /** The text beside the disc, if it is not the replica's label. */
     role?: string | undefined;
     above?: boolean;
+    /** Where a compact replica has its label, if it has one. */
+    labelBox?: Rect | undefined;
     /** Wraps the disc in a button. */
     control: Snippet<[disc: Snippet]>;
   }
@@ -40,6 +43,7 @@ A storage node on the stage or on a phone: its term or ballot, its election time
     small = false,
     role,
     above = false,
+    labelBox,
     control,
   }: Props = $props();
   const { node, state, label, ballot, ballotLabel, ballotNumber, tally } = $derived(replica);
@@ -61,6 +65,7 @@ A storage node on the stage or on a phone: its term or ballot, its election time
   class="replica {state}"
   class:apart
   class:violated
+  class:paused={replica.isPaused}
   class:compact={!detailed}
   style:left="{at.x}px"
   style:top="{at.y}px"
@@ -76,7 +81,14 @@ A storage node on the stage or on a phone: its term or ballot, its election time
   {@render control(disc)}
   {#if detailed && (text || tally)}<span class="role" class:above>
       {text}{#if tally}<Pips {...tally} />{/if}
+    </span>{:else if labelBox}<span
+      class="role inner"
+      style:left="{labelBox.x + labelBox.w / 2 - at.x}px"
+      style:top="{labelBox.y - at.y}px"
+    >
+      {label}
     </span>{/if}
+  {#if replica.isPaused}<span class="sign"><Icon name="pause" /></span>{/if}
 </div>
 
 <style>
@@ -173,6 +185,27 @@ A storage node on the stage or on a phone: its term or ballot, its election time
     left: 0;
     translate: -50%;
   }
+  .inner {
+    position: absolute;
+    margin-top: var(--radius);
+    translate: -50%;
+  }
+  .sign {
+    position: absolute;
+    top: calc(0.29 * var(--radius) - 0.85em);
+    left: calc(0.71 * var(--radius) - 0.35em);
+    display: grid;
+    padding: 0.2em;
+    border-radius: 50%;
+    background: var(--bad);
+    color: var(--on-bad);
+    pointer-events: none;
+  }
+  .sign :global(svg) {
+    width: 0.75em;
+    height: 0.75em;
+    fill: currentColor;
+  }
   .apart .role {
     background: none;
   }
@@ -211,6 +244,10 @@ A storage node on the stage or on a phone: its term or ballot, its election time
     border: 2px dashed var(--bad);
     background: var(--surface);
     color: var(--ink-3);
+  }
+  .paused .disc {
+    border: 2px dotted var(--bad);
+    background: var(--surface-2);
   }
   .violated .disc {
     outline: 0.25em solid var(--bad);

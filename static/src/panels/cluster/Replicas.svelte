@@ -19,12 +19,11 @@ The consensus layer: the storage nodes with their roles, terms and election time
   import { clientOf } from './client';
   import { labelWidth } from './labels';
   import { isAsking, loadRecentEntries } from './lesson.svelte';
-  import { areaOf, captionOf, edgesOf, exitOf, sidesOf, wiresOf, type Area } from './network';
+  import { areaOf, barriersOf, captionOf, edgesOf, exitOf, sidesOf, wiresOf, type Area } from './network';
   import NodeButton from './NodeButton.svelte';
   import { outlineOf } from './outlines';
   import Outlines from './Outlines.svelte';
   import { regionOf, regionsOf, zonesOf } from './regions';
-  import Regions from './Regions.svelte';
   import Replica from './Replica.svelte';
   import { DETAILED_MAX, markText, radiusOf, replicasOf, timerLeft } from './replicas';
   import { pairsOf, ringOf, scaleToFit, type Segment } from './ring';
@@ -161,7 +160,7 @@ The consensus layer: the storage nodes with their roles, terms and election time
     const ry = Math.min(available, 1.35 * rx);
     return { x: width / 2, y: top + available, rx, ry };
   });
-  const ring = $derived(ringOf(nodes, () => 0, ellipse));
+  const ring = $derived(ringOf(nodes, ellipse));
   const apiBox = $derived.by(() => {
     const [w, h] = [6.6 * fontPx, 2 * fontPx];
     return { x: width - w, y: height - h, w, h };
@@ -230,18 +229,26 @@ The consensus layer: the storage nodes with their roles, terms and election time
       const text = label === termName('follower') && (explores || nodes.length > 5) ? '' : label;
       const zone = zones.has(node) ? formatMessage('stage', 'zone', { zone: zones.get(node) }) : '';
       const isCut = state === 'impaired' && marksOf(app.timeline.state)(node) === 'cut';
-      return { node, text, zone, isCut, hasTally: tally !== undefined };
+      return { node, text, zone, isCut, leads: state === 'leader', hasTally: tally !== undefined };
     });
   });
   const isAbove = (at: Point): boolean => isRoomy && at.y < ellipse.y - 1;
   const textOf = ({ text, zone }: { text: string; zone: string }): string =>
     [text, zone].filter(Boolean).join(' · ');
+  /** A small or crowded ring has room for a label only on its inside. */
+  function innerBox(at: Point, text: string): Rect {
+    const [w, h] = [labelWidth(text, fontPx) - 0.6 * fontPx, 1.2 * fontPx];
+    const angle = Math.atan2(ellipse.y - at.y, ellipse.x - at.x);
+    const offset = (size: number, share: number): number => share * (1.35 * radius + size / 2) - size / 2;
+    return { x: at.x + offset(w, Math.cos(angle)), y: at.y + offset(h, Math.sin(angle)), w, h };
+  }
   /** Return the boxes of the replicas' roles, without those of `unlabelled`. */
   const roleBoxes = (unlabelled: readonly string[]): Map<string, Rect> =>
     new Map(
       roles.current.flatMap((role) => {
         const at = ring.places.get(role.node);
         const text = textOf(role.isCut && unlabelled.includes(role.node) ? { ...role, text: '' } : role);
+        if (!detailed && at && role.leads) return [[role.node, innerBox(at, role.text)] as const];
         if (!detailed || at === undefined || text === '') return [];
         const full = labelWidth(text, fontPx) - 0.8 * fontPx;
         const w = role.hasTally
@@ -258,7 +265,7 @@ The consensus layer: the storage nodes with their roles, terms and election time
     w: 2 * half,
     h: 2 * half,
   });
-  const feeds = $derived(
+  const feedsAround = (avoided: readonly Segment[]): Segment[][] =>
     topology.current.feeds.flatMap(({ node, leader }) => {
       const to = ring.places.get(leader);
       if (to === undefined) return [];
@@ -269,10 +276,10 @@ The consensus layer: the storage nodes with their roles, terms and election time
           to,
           others,
           1.3 * radius,
+          avoided,
         ),
       ];
-    }),
-  );
+    });
   const { areas, majority, captioned, roleRects } = $derived.by(() => {
     const { main, cutOff, wires, hasMajority } = topology.current;
     const boxesByNode = new Map(shownClients.map((node, index) => [node, boxes[index]!]));
@@ -280,7 +287,7 @@ The consensus layer: the storage nodes with their roles, terms and election time
     const lines = wires
       .filter(({ kind }) => kind !== 'severed')
       .map(({ from, to }): Segment => [ring.places.get(from)!, ring.places.get(to)!])
-      .concat(feeds.flat());
+      .concat(feedsAround([]).flat());
     const taken = [...[...ring.places.values()].map((at) => square(at, 1.3 * radius)), ...boxes, apiBox];
     const layout = (unlabelled: readonly string[]) => {
       const shapes = { places: ring.places, radius, boxes: boxesByNode, roles: roleBoxes(unlabelled) };
@@ -299,7 +306,8 @@ The consensus layer: the storage nodes with their roles, terms and election time
       );
       if (area.caption === undefined) return areaOf(side, '', ...layout(captioned));
       captioned.push(...side.replicas);
-      taken.push(area.caption);
+      // The next area must not grow until it touches this one.
+      taken.push({ ...area.caption, y: area.caption.y - fontPx, h: area.caption.h + 2 * fontPx });
       return area;
     });
     const polygons = areas.flatMap((area) => area.polygons);
@@ -321,7 +329,7 @@ The consensus layer: the storage nodes with their roles, terms and election time
         : undefined;
     return { areas, majority, captioned, roleRects: shapes.roles };
   });
-  const barriers = $derived(areas.flatMap(({ polygons }) => polygons.flatMap(edgesOf)));
+  const barriers = $derived(barriersOf(areas));
 
   /** Each replica's disc with its timer, and its role. */
   const extents = $derived(
@@ -418,12 +426,12 @@ The consensus layer: the storage nodes with their roles, terms and election time
     style:font-size="{scale}em"
   >
     {#if width > 0 && height > 0}
-      {#if regions.length > 0}<Regions {regions} />{/if}
       <Wires
         places={ring.places}
         wires={topology.current.wires}
         {radius}
-        {feeds}
+        feeds={feedsAround(barriers)}
+        {regions}
         {areas}
         {majority}
         {fontPx}
@@ -492,6 +500,7 @@ The consensus layer: the storage nodes with their roles, terms and election time
             {at}
             role={textOf(role.isCut && captioned.includes(node) ? { ...role, text: '' } : role)}
             above={isAbove(at)}
+            labelBox={detailed ? undefined : roleRects.get(node)}
             count={nodes.length}
             timer={plain ? undefined : timers.get(node)}
             apart={apart.includes(node)}

@@ -1,12 +1,22 @@
 <!--
 @component
-The network at rest: the areas that are cut off, and the links with their state. It changes only when the topology or the leader does.
+The network at rest: distant regions, the areas that are cut off, and the links with their state. It changes only when the topology or the leader does.
 -->
 <script lang="ts">
-  import type { Point } from '../../geometry/plane';
+  import { inPolygon, type Point } from '../../geometry/plane';
   import type { Label } from './labels';
-  import { arrowPath, linePath, routePath, stubOf, type Area, type Wire, type WireKind } from './network';
-  import type { Segment } from './ring';
+  import {
+    arrowPath,
+    barriersOf,
+    linePath,
+    routePath,
+    stubOf,
+    type Area,
+    type Wire,
+    type WireKind,
+  } from './network';
+  import type { Region } from './regions';
+  import { firstCrossing, type Segment } from './ring';
 
   interface Props {
     places: ReadonlyMap<string, Point>;
@@ -15,14 +25,16 @@ The network at rest: the areas that are cut off, and the links with their state.
     /** The links of the clients and the API server. */
     feeds?: readonly (readonly Segment[])[];
     areas?: readonly Area[];
+    regions?: readonly Region[];
     /** The caption of the side that is not cut off. */
     majority?: Label | undefined;
     fontPx?: number;
   }
 
-  let { places, wires, radius, feeds = [], areas = [], majority, fontPx }: Props = $props();
+  let { places, wires, radius, feeds = [], areas = [], regions = [], majority, fontPx }: Props = $props();
   const segments = (kind: WireKind): Segment[] =>
     wires.filter((wire) => wire.kind === kind).map(({ from, to }) => [places.get(from)!, places.get(to)!]);
+  const polygons = $derived(areas.flatMap((area) => area.polygons));
   const stubs = $derived(
     segments('severed').flatMap(([a, b]) => [
       stubOf([a, b], 1.35 * radius, 2.05 * radius),
@@ -34,9 +46,20 @@ The network at rest: the areas that are cut off, and the links with their state.
       arrowPath([from, stubOf([to, from], 0, 1.35 * radius)[1]], 0.33 * radius),
     ),
   );
+  /** A link that has no way around an area passes beneath it, so that it does not seem to join its members. */
+  const beneath = $derived(
+    feeds.filter(
+      (route) =>
+        route.some((part) => firstCrossing(part, barriersOf(areas)) !== undefined) &&
+        !polygons.some((one) => inPolygon(route[0]![0], one)),
+    ),
+  );
   const paths = $derived({
     quiet: segments('quiet').map(linePath),
-    open: [...segments('open').map(linePath), ...feeds.map(routePath)],
+    open: [
+      ...segments('open').map(linePath),
+      ...feeds.filter((route) => !beneath.includes(route)).map(routePath),
+    ],
     severed: stubs.map(linePath),
     cut: segments('cut').map(linePath),
     'one-way': segments('one-way').map(linePath),
@@ -50,6 +73,15 @@ The network at rest: the areas that are cut off, and the links with their state.
 {/snippet}
 
 <svg>
+  {#each regions as { name, outline, label } (name)}
+    <g data-region={name}>
+      {#each outline as polygon, index (index)}
+        <polygon points={polygon.map(({ x, y }) => `${x},${y}`).join(' ')} />
+      {/each}
+      {#if label}{@render caption(label, 'region')}{/if}
+    </g>
+  {/each}
+  {#if beneath.length > 0}<path class="wire-open" d={beneath.map(routePath).join('')} />{/if}
   {#each areas.filter(({ polygons }) => polygons.length > 0) as { polygons }, index (index)}
     <path
       class="barrier"
@@ -111,6 +143,13 @@ The network at rest: the areas that are cut off, and the links with their state.
     font-weight: 600;
     text-anchor: middle;
     dominant-baseline: central;
+  }
+  polygon {
+    fill: var(--surface-2);
+    stroke: var(--line-strong);
+  }
+  .region {
+    fill: var(--ink-2);
   }
   .majority {
     fill: var(--good);

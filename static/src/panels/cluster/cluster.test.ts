@@ -2,7 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { machine, stateOf, storage } from '../../model/fixture';
 import type { Fields } from '../../model/state';
 import { distanceToSegment } from '../../geometry/plane';
-import { fitsDisc, partitionSides, replicasOf, timerLeft } from './replicas';
+import { fitsDisc, replicasOf, timerLeft } from './replicas';
+import { barriersOf, plainNetwork } from './network';
 import { firstCrossing, ringOf } from './ring';
 import { packetsOf } from './traffic';
 
@@ -20,13 +21,19 @@ function cluster(kinds: Record<string, Record<string, Fields>> = {}, down: strin
   });
 }
 
+function ringWithout(side: string) {
+  const { places } = ringOf(NODES, { ...ELLIPSE, y: 190 });
+  const { areas } = plainNetwork({ places, radius: 29, boxes: new Map() }, { width: 600, height: 400 }, (a, b) => side.includes(a) === side.includes(b));
+  return { places, barriers: barriersOf(areas) };
+}
+
 describe('the ring', () => {
   const subsets = Array.from({ length: 30 }, (_, bits) => NODES.filter((_node, index) => ((bits + 1) >> index) & 1));
 
-  it.each(subsets.map((side) => [side.join()]))('keeps the nodes in place, and draws a line between %s and the rest', (side) => {
+  it.each(subsets.map((side) => [side.join()]))('separates %s from the rest, inside the drawing', (side) => {
     const sideOf = (node: string) => Number(side.includes(node));
-    const { places, barriers } = ringOf(NODES, sideOf, ELLIPSE);
-    expect(places).toEqual(ringOf(NODES, () => 0, ELLIPSE).places);
+    const { places, barriers } = ringWithout(side);
+    expect(Math.min(...barriers.map(([{ y }]) => y))).toBeGreaterThan(-5);
     const isArc = NODES.filter((node, index) => sideOf(node) !== sideOf(NODES.at(index - 1)!)).length === 2;
     for (const [index, a] of NODES.entries()) {
       for (const b of NODES.slice(index + 1)) {
@@ -41,20 +48,26 @@ describe('messages', () => {
   const message = { kind: 'accept', src: 's1', dst: 's2', sent_us: 0, arrives_us: 100, label: ['accept', 1] };
 
   it('moves a message in proportion to its delay', () => {
-    const ring = ringOf(NODES, () => 0, ELLIPSE);
+    const ring = ringOf(NODES, ELLIPSE);
     const [packet] = packetsOf(cluster({ message: { 1: message } }), ring, PORTS, 25);
     expect(packet!.x).toBeCloseTo(0.75 * ring.places.get('s1')!.x + 0.25 * ring.places.get('s2')!.x);
   });
 
   it.each([50, 99])('stops a blocked message at the partition line (at %d us)', (nowUs) => {
     const state = cluster({ message: { 1: { ...message, dst: 's3' } }, partition: { 1: { groups: [['s1'], NODES.slice(1)] } } });
-    const ring = ringOf(NODES, partitionSides(state), ELLIPSE);
+    const ring = ringWithout('s1');
     const [packet] = packetsOf(state, ring, PORTS, nowUs);
     expect(Math.min(...ring.barriers.map((barrier) => distanceToSegment(packet!, ...barrier)))).toBeCloseTo(0);
   });
 
+  it.each([['s3', 's5'], ['s2,s3', 's5'], ['s3,s4', 's1']])("routes the API server's request around the area of %s to %s", (side, dst) => {
+    const ring = ringWithout(side);
+    const [packet] = packetsOf(cluster({ message: { 1: { ...message, src: 'api1', dst, held_us: 1 } } }), ring, { ...PORTS, kubernetes: () => ({ x: 520, y: 400 }) }, 25, 38);
+    expect(packet!.route.flatMap((part) => firstCrossing(part, ring.barriers) ?? [])).toEqual([]);
+  });
+
   it.each(NODES)('routes a request to %s around the other nodes', (dst) => {
-    const ring = ringOf(NODES, () => 0, ELLIPSE);
+    const ring = ringOf(NODES, ELLIPSE);
     const [packet] = packetsOf(cluster({ message: { 1: { ...message, kind: 'client-request', src: 'w1', dst } } }), ring, PORTS, 25, 40);
     const others = NODES.filter((node) => node !== dst).map((node) => ring.places.get(node)!);
     expect(Math.min(...packet!.route.flatMap((part) => others.map((other) => distanceToSegment(other, ...part))))).toBeGreaterThanOrEqual(40);

@@ -70,7 +70,7 @@ afterEach(() => useProtocolTerms(''));
 describe.each(['raft', 'multipaxos'] as const)('%s', (protocol) => {
   it('gives each replica its own commit marker, and folds lease renewals away', () => {
     const state = cluster(protocol, ['a=1 lease b=2 | c=3', 'a=1 lease | b=2', 'a=1 |']);
-    expect(drawn(state)).toEqual(['1 3 4', 'a=1 b=2 | c=3?', 'a=1 | b=2?', 'a=1 | (1 behind)']);
+    expect(drawn(state)).toEqual(['1 … 3 4', 'a=1 b=2 | c=3?', 'a=1 | b=2?', 'a=1 | (1 behind)']);
   });
 
   it.each([
@@ -87,7 +87,7 @@ describe.each(['raft', 'multipaxos'] as const)('%s', (protocol) => {
     };
     const full = 'a=1 b=2 c=3 lease e=5 f=6 |';
     expect(drawn(cluster(protocol, [full, full, 'a=1 |'], [1, 's1'], { run }))).toEqual([
-      '2 3 5 6',
+      '2 3 … 5 6',
       'b=2 c=3 e=5 f=6 |',
       'b=2 c=3 e=5 f=6 |',
       '| (4 behind)',

@@ -47,7 +47,7 @@ export interface GridRow {
 
 export interface Column {
   slot: number;
-  /** Entries that are not routine are left out before it. */
+  /** Slots are left out before it. */
   afterGap: boolean;
 }
 
@@ -124,7 +124,7 @@ function chooseColumns(slots: readonly number[], pinned: readonly number[], coun
     .sort((a, b) => a - b)
     .map((slot, index, all) => ({
       slot,
-      afterGap: index > 0 && slots.some((other) => other > all[index - 1]! && other < slot),
+      afterGap: index > 0 && slot > all[index - 1]! + 1,
     }));
 }
 
@@ -254,7 +254,7 @@ function foldedColumns(
   const [first, ...rest] = chosen.slice(Math.max(0, start));
   const until = Math.min(shared, (first?.slot ?? 0) - 1);
   if (first === undefined || until < 2) return undefined;
-  const afterGap = slots.some((slot) => slot > until && slot < first.slot);
+  const afterGap = first.slot > until + 1;
   // A row that ends early has its note in the columns that it lacks, so the fold takes all spare ones.
   return { fold: { until, span: count - 1 - rest.length }, columns: [{ ...first, afterGap }, ...rest] };
 }

@@ -74,7 +74,7 @@ describe('links', () => {
 
 describe('an area', () => {
   function drawing(count: number, width: number) {
-    const { places } = ringOf(names(count), () => 0, { x: width / 2, y: 230, rx: width / 2 - 50, ry: 135 });
+    const { places } = ringOf(names(count), { x: width / 2, y: 230, rx: width / 2 - 50, ry: 135 });
     const boxes = new Map<string, Rect>([
       ['w1', { x: 0, y: 0, w: 100, h: 48 }],
       ['w2', { x: width - 100, y: 0, w: 100, h: 48 }],

@@ -11,7 +11,7 @@ import {
   type Rect,
 } from '../../geometry/plane';
 import { freeLabel, type Label, type Space } from './labels';
-import { pointAlong, type Segment } from './ring';
+import { pairsOf, pointAlong, type Segment } from './ring';
 
 export type Reaches = (src: string, dst: string) => boolean;
 
@@ -114,6 +114,8 @@ const ARC_POINTS = 24;
 const MARGINS = [0.85, 0.55, 0.3, 0.1];
 /** The margin around a box, in radii. */
 const BOX_MARGIN = 0.2;
+/** How far an area may reach beyond the drawing, in radii. */
+const OVERHANG = 0.14;
 /** The offsets from a side's middle at which its caption is tried, in radii and nearest first. */
 const OFFSETS = Array.from({ length: 21 * 21 }, (_, index) => ({
   x: 0.5 * ((index % 21) - 10),
@@ -211,18 +213,42 @@ export function areaOf(
   const parts = [...(whole ? [] : arcs), ...drawn.flatMap((node) => (joined.includes(node) ? [] : [[node]]))]
     .flatMap((part) => (enclose(part, shapes) ? [part] : part.map((node) => [node])))
     .map((part) => enclose(part, shapes));
-  const islands = parts.filter((polygon) => polygon !== undefined);
+  const limit = (value: number, size: number): number =>
+    Math.max(-OVERHANG * shapes.radius, Math.min(size + OVERHANG * shapes.radius, value));
+  const trimmed = (polygon: Point[]): Point[] =>
+    convexHull(polygon.map(({ x, y }) => ({ x: limit(x, space.width), y: limit(y, space.height) })));
+  const islands = parts.filter((polygon) => polygon !== undefined).map(trimmed);
   // In a crowded drawing, an area around only some of the members would mislead.
   if (islands.length < parts.length) return { polygons: [], caption: undefined };
   if (whole === undefined) return { polygons: islands, caption: undefined };
-  if (text === '') return { polygons: [whole, ...islands], caption: undefined };
+  if (text === '') return { polygons: [trimmed(whole), ...islands], caption: undefined };
   const grown = (label: Label) => convexHull([...whole, ...rounded(label, 0.1 * shapes.radius)]);
   const place = (fits: (label: Label) => boolean) => captionOf(text, replicas, shapes, space, lines, fits);
   const isInside = (label: Label) => rectCorners(label).every((corner) => inPolygon(corner, whole));
   const canGrow = (label: Label) => excludesOthers(grown(label), joined, shapes);
   const caption = place(isInside) ?? place(canGrow) ?? captionOf(text, replicas, shapes, space, [], canGrow);
   const isGrown = caption !== undefined && !isInside(caption);
-  return { polygons: [isGrown ? grown(caption) : whole, ...islands], caption };
+  return { polygons: [trimmed(isGrown ? grown(caption) : whole), ...islands], caption };
+}
+
+export const barriersOf = (areas: readonly Area[]): Segment[] =>
+  areas.flatMap(({ polygons }) => polygons.flatMap(edgesOf));
+
+/** Lay out the network without captions, for the canvas and for phones. */
+export function plainNetwork(
+  shapes: Omit<Shapes, 'roles'>,
+  size: Pick<Space, 'width' | 'height'>,
+  reaches: Reaches,
+  leaders: readonly string[] = [],
+): { wires: Wire[]; areas: Area[]; apart: string[] } {
+  const nodes = [...shapes.places.keys()];
+  const { cutOff } = sidesOf(nodes, [...shapes.boxes.keys()], reaches);
+  const space = { ...size, fontPx: 0, obstacles: [] };
+  return {
+    wires: wiresOf(pairsOf(nodes), reaches, { cutOff }, leaders),
+    areas: cutOff.map((side) => areaOf(side, '', { ...shapes, roles: new Map() }, space)),
+    apart: cutOff.flatMap(({ replicas }) => replicas),
+  };
 }
 
 /** Return the point at which a line from the centre of a box towards a point leaves the box. */

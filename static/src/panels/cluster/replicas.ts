@@ -3,7 +3,7 @@ import { ballotText, compareBallots, formatMessage, isBallot, termName, ui, type
 import { healthOf, replicaMarksOf, type ReplicaMark } from '../../model/health';
 import { linksOf } from '../../model/health/links';
 import { configurationsOf } from '../../model/quorums';
-import { at, canReach, leaderOf, list, nodesOf, number, text, type Entities } from '../../model/state';
+import { at, canReach, leaderOf, nodesOf, number, text, type Entities } from '../../model/state';
 import { isTest, usesTerms } from '../../model/test_run';
 import { promisesOf } from '../log/election';
 
@@ -21,6 +21,7 @@ export interface Replica {
   /** "stale" is a replica that believes it leads, but cannot commit. "outdated" cannot be elected because of its log. */
   state: 'leader' | 'stale' | 'candidate' | 'follower' | 'outdated' | 'down' | 'impaired';
   label: string;
+  isPaused: boolean;
   /** The highest ballot or term on its disk. */
   ballot: Ballot | undefined;
   /** "ballot 2.s4" or "term 2". */
@@ -98,7 +99,7 @@ export function replicasOf(state: Entities, forecasts = true): Replica[] {
     const ballotNumber = ballot === undefined ? '' : hasTerms ? String(ballot[0]) : ballotText(ballot);
     const ballotLabel = ballotNumber && formatMessage('stage', hasTerms ? 'raft-round' : 'paxos-round', { round: ballotNumber });
     const role = roleOf(state, node, forecasts);
-    return { node, ...role, ballot, ballotLabel, ballotNumber, tally: tallyOf(state, node, role.state === 'candidate') };
+    return { node, ...role, isPaused: state.get('node', node)?.state === 'paused', ballot, ballotLabel, ballotNumber, tally: tallyOf(state, node, role.state === 'candidate') };
   });
 }
 
@@ -108,10 +109,4 @@ export function timerLeft(state: Entities, node: string, nowUs: number): number 
   const [fromUs, dueUs] = [number(memory?.timer_from_us), number(memory?.timer_due_us)];
   if (dueUs <= fromUs || state.get('node', node)?.state !== 'up') return undefined;
   return Math.min(1, Math.max(0, (dueUs - nowUs) / (dueUs - fromUs)));
-}
-
-/** Return a function that numbers the sides of the newest partition. Nodes that it does not list share a side. */
-export function partitionSides(state: Entities): (node: string) => number {
-  const groups = list([...state.kind('partition').values()].at(-1)?.groups);
-  return (node) => groups.findIndex((group) => list(group).includes(node));
 }

@@ -32,7 +32,7 @@ interface PacketOptions {
 
 const PACKETS_MAX = 60;
 /** The distances of a route's bend from the straight line, in multiples of the clearance. */
-const DETOURS = [0.5, -0.5, 1, -1, 1.5, -1.5, 2, -2, 3, -3, 4, -4];
+const DETOURS = [0.5, -0.5, 1, -1, 1.5, -1.5, 2, -2, 3, -3, 4, -4, 5, -5];
 /** The shares of the straight line at which the bend is tried. */
 const BENDS = [0.5, 0.35, 0.65, 0.2, 0.8];
 
@@ -53,20 +53,22 @@ export const blockedShare = (progress: number, barrier = DROP_SHARE): number => 
 
 const roleOf = (state: Entities, node: string): string => text(state.get('node', node)?.role);
 
-/** Return a straight line or, if that would pass through one of `others`, the smallest detour with one bend. */
-export function routeBetween(from: Point, to: Point, others: readonly Point[], clearance: number): Segment[] {
+/** Return a straight line or, if that would pass through one of `others`, the smallest detour with one bend. It avoids `barriers` if it can. */
+export function routeBetween(from: Point, to: Point, others: readonly Point[], clearance: number, barriers: readonly Segment[] = []): Segment[] {
   const length = distance(from, to) || 1;
-  const isClear = (route: readonly Segment[]): boolean => route.every((part) => others.every((other) => distanceToSegment(other, ...part) >= clearance));
+  const isClear = (route: readonly Segment[]): boolean => route.every((part) => others.every((other) => distanceToSegment(other, ...part) >= clearance) && firstCrossing(part, barriers) === undefined);
+  // The way around the outside of an area would leave the drawing.
+  const isAmongNodes = (bend: Point): boolean => (['x', 'y'] as const).every((axis) => [-1, 1].every((sign) => [from, to, ...others].some((at) => sign * (at[axis] - bend[axis]) >= -clearance / 4)));
   if (isClear([[from, to]])) return [[from, to]];
   for (const offset of DETOURS) {
     for (const share of BENDS) {
       const { x, y } = pointAlong([from, to], share);
       const bend = { x: x + (offset * clearance * (to.y - from.y)) / length, y: y - (offset * clearance * (to.x - from.x)) / length };
       const route: Segment[] = [[from, bend], [bend, to]];
-      if (isClear(route)) return route;
+      if ((barriers.length === 0 || isAmongNodes(bend)) && isClear(route)) return route;
     }
   }
-  return [[from, to]];
+  return barriers.length > 0 ? routeBetween(from, to, others, clearance) : [[from, to]];
 }
 
 /** Return the route between two machines, at least one of which is a client or on the ring. It stays `inset` away from the centres of nodes. */
@@ -76,8 +78,9 @@ function routeOf(state: Entities, ring: Ring, ports: Ports, src: string, dst: st
   const replica = ring.places.get(leaves ? src : dst);
   const placeOf = (node: string): Point => ring.places.get(node) ?? (['api', 'compute'].includes(roleOf(state, node)) ? ports.kubernetes(replica) : ports.client(node, replica));
   const others = leaves && arrives ? [] : [...ring.places].flatMap(([node, place]) => (node === src || node === dst ? [] : place));
+  const avoided = (leaves && arrives) || !canReach(state, src, dst) ? [] : ring.barriers;
   // A request and its response take the same route.
-  const route = leaves && !arrives ? routeBetween(placeOf(dst), placeOf(src), others, inset).map(([a, b]): Segment => [b, a]).reverse() : routeBetween(placeOf(src), placeOf(dst), others, inset);
+  const route = leaves && !arrives ? routeBetween(placeOf(dst), placeOf(src), others, inset, avoided).map(([a, b]): Segment => [b, a]).reverse() : routeBetween(placeOf(src), placeOf(dst), others, inset, avoided);
   return route.map((part, index) => {
     const margin = Math.min(0.4, inset / (distance(...part) || 1));
     const [start, end] = [index === 0 ? (leaves ? 1 : PORT_INSET) : 0, index === route.length - 1 ? (arrives ? 1 : PORT_INSET) : 0];

@@ -56,7 +56,7 @@ export function paintBar(
     g.fillStyle = colours['ink-3'];
     g.fillRect(options.hover - 0.5, 19 * u, 1, 18 * u);
   }
-  paintCursor(g, colours, scene, u);
+  paintCursor(g, colours, scene.cursorX, options);
 }
 
 /** Paint a leader's period in its term's colour, and an outage or an episode hatched. */
@@ -109,9 +109,16 @@ export function barFont(colours: Colours, u: number, weight: number): string {
   return `${weight} ${12 * u}px ${colours['font-ui']}`;
 }
 
-function paintCursor(g: CanvasRenderingContext2D, colours: Colours, scene: BarScene, u: number): void {
+function paintCursor(
+  g: CanvasRenderingContext2D,
+  colours: Colours,
+  x: number,
+  { width, unit: u }: BarOptions,
+): void {
+  // The knob stays whole at both ends of the track.
+  const centre = x < -1 || x > width + 1 ? x : Math.max(8.5 * u, Math.min(width - 8.5 * u, x));
   g.beginPath();
-  g.arc(scene.cursorX, (TRACK.y + TRACK.h / 2) * u, 7 * u, 0, 2 * Math.PI);
+  g.arc(centre, (TRACK.y + TRACK.h / 2) * u, 7 * u, 0, 2 * Math.PI);
   g.fillStyle = colours.surface;
   g.fill();
   g.strokeStyle = colours.ink;

@@ -21,10 +21,9 @@ cluster. Links, compute nodes and messages are on canvases, because there may be
   import { describeNode, nodeViews } from '../../actions/node_view';
   import { stageView } from '../../actions/stage_view.svelte';
   import Surface from '../../actions/Surface.svelte';
-  import Barriers from '../Barriers.svelte';
   import NodeButton from '../NodeButton.svelte';
-  import { partitionSides } from '../replicas';
-  import { linksOf, pairsOf } from '../ring';
+  import { pairsOf } from '../ring';
+  import Wires from '../Wires.svelte';
   import { layoutOf } from './layout';
   import { paintMoving } from './paint_moving';
   import { paintStatic } from './paint_static';
@@ -51,24 +50,23 @@ cluster. Links, compute nodes and messages are on canvases, because there may be
     () => app.theme,
   );
 
+  const reaches = (src: string, dst: string): boolean => canReach(app.timeline.state, src, dst);
   const names = $derived([...app.kind('node').keys()].join());
   const layout = $derived.by(() => {
-    void [names, app.kind('partition')];
+    void [names, app.kind('partition'), app.kind('cut'), app.kind('fault')];
     const { state } = app.timeline;
     const machines = [...state.kind('node')].map(([id, { role, zone }]) => ({
       id,
       role: text(role),
       zone: text(zone),
     }));
-    return layoutOf(machines, width, height, partitionSides(state));
+    return layoutOf(machines, width, height, reaches);
   });
   const kinds = $derived((void names, familiesOf(app.timeline.state)));
   const paths = $derived(new Paths(layout));
   const places = $derived([...layout.places.values()]);
   const pairs = $derived((void layout, pairsOf(nodesOf(app.timeline.state, 'storage'))));
-  const links = $derived(
-    (app.kind('cut'), app.kind('fault'), linksOf(app.timeline.state, layout.ring, pairs)),
-  );
+  const working = $derived(pairs.filter(([a, b]) => reaches(a, b) && reaches(b, a)));
   const views = $derived.by(() => {
     if (app.isTest) for (const kind of TEST_KINDS) app.kind(kind);
     else void [throttle.stamp, layout];
@@ -100,7 +98,7 @@ cluster. Links, compute nodes and messages are on canvases, because there may be
   $effect(() => {
     void theme.version;
     const g = staticCanvas && width > 0 ? fitCanvas(staticCanvas, width, height) : null;
-    if (g && theme.colours) paintStatic(g, theme.colours, layout, pairs, views, app.group);
+    if (g && theme.colours) paintStatic(g, theme.colours, layout, working, views, app.group);
   });
   $effect(() => {
     const g = movingCanvas && width > 0 ? fitCanvas(movingCanvas, width, height) : null;
@@ -129,8 +127,8 @@ cluster. Links, compute nodes and messages are on canvases, because there may be
       {zone && ui('board-zone', { zone })}
     </p>
   {/each}
+  <Wires places={layout.ring.places} wires={layout.wires} radius={layout.radius} areas={layout.areas} />
   <canvas bind:this={staticCanvas} aria-hidden="true"></canvas>
-  <svg {width} {height} aria-hidden="true"><Barriers barriers={layout.ring.barriers} {links} /></svg>
   <canvas bind:this={movingCanvas} aria-hidden="true"></canvas>
   <Surface
     places={layout.places}
@@ -183,11 +181,11 @@ cluster. Links, compute nodes and messages are on canvases, because there may be
     flex: 1;
     min-height: 0;
     margin: var(--s-1) var(--s-2) 0;
-    overflow: hidden;
+    overflow: clip;
+    overflow-clip-margin: 8px;
     contain: content;
   }
-  canvas,
-  svg {
+  canvas {
     position: absolute;
     inset: 0;
     width: 100%;

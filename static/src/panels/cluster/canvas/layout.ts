@@ -1,6 +1,7 @@
 /** Places every machine: the nodes on a ring with the others beside it, and the compute nodes as small squares by zone. Pure geometry. */
 import type { Point, Rect } from '../../../geometry/plane';
 import { byName } from '../../../model/state';
+import { barriersOf, plainNetwork, type Area, type Reaches, type Wire } from '../network';
 import { ringOf, type Ring } from '../ring';
 
 export interface Machine {
@@ -20,6 +21,10 @@ export interface Layout {
   height: number;
   unit: number;
   ring: Ring;
+  /** The radius of the nodes on the ring, their blocked links, and the areas that are cut off. */
+  radius: number;
+  wires: Wire[];
+  areas: Area[];
   zones: (Rect & { zone: string })[];
   places: ReadonlyMap<string, NodePlace>;
 }
@@ -61,11 +66,37 @@ function placePills(area: Rect, machines: readonly Machine[], below: boolean, un
   });
 }
 
+function zonesIn(area: Rect, compute: readonly Machine[], margin: number): Layout['zones'] {
+  const names = [...new Set(compute.map(({ zone }) => zone))].sort(byName);
+  const columns = Math.ceil(names.length / 4);
+  const rows = Math.ceil(names.length / columns);
+  return names.map((zone, index) => ({
+    zone,
+    x: area.x + (Math.floor(index / rows) * area.w) / columns,
+    y: area.y + ((index % rows) * area.h) / rows,
+    w: area.w / columns - margin / 2,
+    h: area.h / rows - margin / 2,
+  }));
+}
+
+function networkOn(
+  { places }: Ring,
+  radius: number,
+  pills: readonly NodePlace[],
+  size: Pick<Layout, 'width' | 'height'>,
+  reaches: Reaches,
+): Pick<Layout, 'ring' | 'radius' | 'wires' | 'areas'> {
+  const boxes = new Map(pills.map(({ id, x, y, w, h }) => [id, { x: x - w / 2, y: y - h / 2, w, h }]));
+  const { wires, areas } = plainNetwork({ places, radius, boxes }, size, reaches);
+  const blocked = wires.filter(({ kind }) => kind !== 'open' && kind !== 'quiet');
+  return { ring: { places, barriers: barriersOf(areas) }, radius, wires: blocked, areas };
+}
+
 export function layoutOf(
   unsorted: readonly Machine[],
   width: number,
   height: number,
-  sideOf: (node: string) => number = () => 0,
+  reaches: Reaches = () => true,
 ): Layout {
   const unit = Math.max(1, Math.min(width / 900, height / 440));
   const machines = unsorted.toSorted((a, b) => byName(a.id, b.id));
@@ -93,18 +124,10 @@ export function layoutOf(
   );
   const [rx, ry] = [(Math.min(free.w, 1.8 * free.h) - size) / 2, (Math.min(free.h, 1.3 * free.w) - size) / 2];
   const ids = nodes.map(({ id }) => id);
-  const ring = ringOf(ids, sideOf, { x: area.x + area.w / 2, y: area.y + free.h / 2, rx, ry });
+  const ring = ringOf(ids, { x: area.x + area.w / 2, y: area.y + free.h / 2, rx, ry });
 
-  const names = [...new Set(compute.map(({ zone }) => zone))].sort(byName);
-  const columns = Math.ceil(names.length / 4);
-  const rows = Math.ceil(names.length / columns);
-  const zones = names.map((zone, index) => ({
-    zone,
-    x: rest.x + (Math.floor(index / rows) * rest.w) / columns,
-    y: rest.y + ((index % rows) * rest.h) / rows,
-    w: rest.w / columns - margin / 2,
-    h: rest.h / rows - margin / 2,
-  }));
+  const pills = placePills(area, others, below, unit);
+  const zones = zonesIn(rest, compute, margin);
   const places = [
     ...nodes.map((node): NodePlace => ({
       ...node,
@@ -113,7 +136,7 @@ export function layoutOf(
       w: size,
       h: size,
     })),
-    ...placePills(area, others, below, unit),
+    ...pills,
     ...zones.flatMap((zone) =>
       placeZone(
         zone,
@@ -122,5 +145,12 @@ export function layoutOf(
       ),
     ),
   ];
-  return { width, height, unit, ring, zones, places: new Map(places.map((place) => [place.id, place])) };
+  return {
+    width,
+    height,
+    unit,
+    ...networkOn(ring, size / 2, pills, { width, height }, reaches),
+    zones,
+    places: new Map(places.map((place) => [place.id, place])),
+  };
 }

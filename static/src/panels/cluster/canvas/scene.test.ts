@@ -17,7 +17,7 @@ const MACHINES = [
   ...named('compute', 'c1', 'c2', 'c3', 'c4', 'c5', 'c6'),
   ...named('client', 'w1', 'w2'),
 ];
-const paths = new Paths(layoutOf(MACHINES, 820, 448, (node) => Number(node === 's4')));
+const paths = new Paths(layoutOf(MACHINES, 820, 448, (a, b) => (a === 's4') === (b === 's4')));
 const OPTIONS: FrameOptions = {
   nowUs: 100_000,
   speed: 1,
