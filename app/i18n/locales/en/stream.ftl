@@ -31,3 +31,13 @@ stream-job-finished = Job { $job } { $condition ->
    *[other] failed
   }
 stream-kubernetes-stopped = Kubernetes stopped without its API server
+stream-set-rate = { $what ->
+    [stop] Client traffic was stopped
+   *[rate] Client traffic was set to { $rate } per second
+  }{ OPTIONAL($client, before: " for ") }
+stream-set-requests = Requests to { $service } { $what ->
+    [stop] were stopped
+    [rate] were set to { $rate } per second
+    [policy] now use the policy { $policy }
+   *[other] have new settings
+  }

@@ -20,3 +20,13 @@ stream-job-finished = Job { $job } { $condition ->
    *[other] 已失败
   }
 stream-kubernetes-stopped = 没有 API 服务器，Kubernetes 已停止
+stream-set-rate = { $what ->
+    [stop] 客户端流量已停止
+   *[rate] 客户端流量设为每秒 { $rate } 个操作
+  }{ OPTIONAL($client, before: "（", after: "）") }
+stream-set-requests = 发往 { $service } 的请求{ $what ->
+    [stop] 已停止
+    [rate] 设为每秒 { $rate } 个
+    [policy] 改用 { $policy } 策略
+   *[other] 采用了新的设置
+  }

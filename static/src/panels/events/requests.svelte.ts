@@ -1,4 +1,4 @@
-/** The reads and writes that users gave as commands, and the outcomes of writes. They are not key events, so they are collected from the log. */
+/** The reads, writes and changes of load that users gave as commands, and the outcomes of writes. They are not key events, so they are collected from the log. */
 import { landmarkOf } from '../../history/entry';
 import type { Timeline } from '../../history/timeline';
 import type { Fields, Landmark } from '../../history/types';
@@ -7,13 +7,28 @@ import { keyWrites } from '../../model/entry_label';
 import { list, number, record } from '../../model/state';
 import { getPages, runPath } from '../../wire/rest';
 
+const END = Number.MAX_SAFE_INTEGER;
 const TAG = 'command-taken';
-/** The server reads every entry to find the commands, so only this many of the latest are searched. */
+/** The server reads every entry to search them, so only this many of the latest are searched. */
 const ENTRIES_MAX = 300_000;
-/** Outcomes are far more frequent, so they are known only for this many entries before the cursor. */
-const OUTCOME_ENTRIES = 10_000;
+/** Outcomes are searched backwards from the cursor, this many entries at a time, until enough are known. */
+const CHUNK = 10_000;
+const OUTCOMES_WANTED = 100;
 const OUTCOMES_MAX = 500;
 const OUTCOME_TAGS = ['value-chosen', 'operation-ended'];
+
+const isListed = (type: unknown): boolean =>
+  isKeyCommand(type) || type === 'set-rate' || type === 'set-requests';
+
+type Range = readonly [fromSeq: number, toSeq: number];
+
+const without = (ranges: readonly Range[], [fromSeq, toSeq]: Range): Range[] =>
+  ranges
+    .flatMap(([from, to]): Range[] => [
+      [from, Math.min(to, fromSeq - 1)],
+      [Math.max(from, toSeq + 1), to],
+    ])
+    .filter(([from, to]) => from <= to);
 
 const isOutcome = ({ fields }: Landmark): boolean =>
   fields.status === 'unknown' || keyWrites(list(fields.value)).length > 0;
@@ -23,7 +38,9 @@ export class UserRequests {
   found = $state.raw<readonly Landmark[]>([]);
   /** The chosen writes and the unanswered operations shortly before the cursor, in the same order. */
   outcomes = $state.raw<readonly Landmark[]>([]);
-  #known = { fromSeq: 0, toSeq: -1 };
+  /** The entries that have not been searched for outcomes, in order. */
+  #unread: Range[] = [[0, END]];
+  #isFetching = false;
   #scannedSeq = -1;
   #commandCount = 0;
 
@@ -47,34 +64,58 @@ export class UserRequests {
     // Without a server, the loaded entries are all there is.
     if (commands.length < expected)
       commands = await this.#fetch([TAG], fromSeq, cursorSeq).catch(() => commands);
-    const added = commands.filter(({ fields }) => isKeyCommand(record(fields.command).type));
+    const added = commands.filter(({ fields }) => isListed(record(fields.command).type));
     if (added.length > 0) this.found = [...this.found, ...added].sort((a, b) => a.seq - b.seq);
   }
 
   /** Read the outcomes up to the cursor. canRequest: ask the server for those in entries that are not loaded. */
   async updateOutcomes(canRequest: boolean): Promise<void> {
+    for (let range; (range = this.#nextRange());) {
+      const [fromSeq, toSeq] = range;
+      const loaded: Landmark[] = [];
+      let seq = toSeq;
+      for (let entry; seq >= fromSeq && (entry = this.timeline.entry(seq)); seq--)
+        if (OUTCOME_TAGS.includes(entry[3][0])) loaded.push(landmarkOf(entry));
+      if (seq < toSeq) this.#add([seq + 1, toSeq], loaded);
+      else if (!canRequest || this.#isFetching) return;
+      else {
+        this.#isFetching = true;
+        const fetched = await this.#fetch(OUTCOME_TAGS, fromSeq, toSeq).catch(() => undefined);
+        this.#isFetching = false;
+        // After a failure, older entries are not requested either.
+        this.#add([fetched ? fromSeq : 0, toSeq], fetched ?? []);
+      }
+    }
+  }
+
+  #nextRange(): Range | undefined {
     const { cursorSeq } = this.timeline;
-    const startSeq = Math.max(0, cursorSeq - OUTCOME_ENTRIES);
-    if (cursorSeq < this.#known.fromSeq || startSeq > this.#known.toSeq + 1)
-      [this.outcomes, this.#known] = [[], { fromSeq: startSeq, toSeq: startSeq - 1 }];
-    const [known, fromSeq] = [this.#known, this.#known.toSeq + 1];
-    if (cursorSeq < fromSeq) return;
-    known.toSeq = cursorSeq;
-    const add = (marks: Landmark[]): void => {
-      const added = marks.filter(isOutcome);
-      if (added.length === 0 || known !== this.#known) return;
-      const all = [...this.outcomes, ...added].sort((a, b) => a.seq - b.seq);
-      this.outcomes = all.slice(-OUTCOMES_MAX);
-      if (all.length > OUTCOMES_MAX) known.fromSeq = this.outcomes[0]!.seq;
-    };
-    const loaded: Landmark[] = [];
-    let seq = cursorSeq;
-    for (let entry; seq >= fromSeq && (entry = this.timeline.entry(seq)); seq--)
-      if (OUTCOME_TAGS.includes(entry[3][0])) loaded.push(landmarkOf(entry));
-    add(loaded);
-    // While the run outpaces the page, the loaded entries have enough to show.
-    if (seq >= fromSeq && canRequest && this.outcomes.length === 0)
-      add(await this.#fetch(OUTCOME_TAGS, fromSeq, seq).catch(() => []));
+    const range = this.#unread.findLast(([fromSeq]) => fromSeq <= cursorSeq);
+    if (range === undefined || range[1] < cursorSeq - ENTRIES_MAX) return undefined;
+    const toSeq = Math.min(range[1], cursorSeq);
+    const newer = this.outcomes.filter(({ seq }) => seq > toSeq && seq <= cursorSeq);
+    return newer.length < OUTCOMES_WANTED ? [Math.max(range[0], toSeq - CHUNK + 1), toSeq] : undefined;
+  }
+
+  /** Record what a range holds. Above the limit, forget all but the last outcomes before the cursor. */
+  #add(range: Range, marks: readonly Landmark[]): void {
+    const added = marks.filter(
+      (mark) => isOutcome(mark) && this.#unread.some(([from, to]) => from <= mark.seq && mark.seq <= to),
+    );
+    this.#unread = without(this.#unread, range);
+    if (added.length === 0) return;
+    this.outcomes = [...this.outcomes, ...added].sort((a, b) => a.seq - b.seq);
+    if (this.outcomes.length <= OUTCOMES_MAX) return;
+    const { cursorSeq } = this.timeline;
+    const past = this.outcomes.filter(({ seq }) => seq <= cursorSeq);
+    const [before, after]: [Range, Range] = [
+      [0, past.at(-OUTCOMES_MAX - 1)?.seq ?? -1],
+      [cursorSeq + 1, END],
+    ];
+    this.outcomes = past.slice(-OUTCOMES_MAX);
+    this.#unread = [before, ...without(without(this.#unread, before), after), after].filter(
+      ([, to]) => to >= 0,
+    );
   }
 
   async #fetch(tags: readonly string[], fromSeq: number, toSeq: number): Promise<Landmark[]> {

@@ -17,6 +17,10 @@ const chosen = (value: number): Event => [
   { value: [['put', 'y', value]], voters: ['s1', 's2'] },
 ];
 const bound = (pod: string): Event => ['pod-bound', { pod, node: 'c4' }];
+const taken = (type: string, fields: Fields): Event => [
+  'command-taken',
+  { number: 1, command: { type, ...fields } },
+];
 const killed = (node: string): Event => ['node-killed', { node }];
 
 function shown(events: Event[], seq = Infinity): string[] {
@@ -30,8 +34,30 @@ it.each<[Event, string, string[]]>([
   [
     ['network-partitioned', { groups: [['s1'], ['s2'], ['s3']], label: '' }],
     'The network was partitioned',
-    ['s1'],
+    [],
   ],
+  [
+    [
+      'network-partitioned',
+      {
+        groups: [
+          ['s2', 's3'],
+          ['s1', 'c4', 'w1'],
+        ],
+      },
+    ],
+    's1, c4 and w1 were cut off',
+    ['s1', 'c4'],
+  ],
+  [['network-partitioned', { groups: [['s2'], ['c4']] }], 'The network was partitioned', []],
+  [taken('set-requests', { service: 'web', rate: 40 }), 'Requests to web were set to 40 per second', []],
+  [taken('set-requests', { service: 'web', rate: 0 }), 'Requests to web were stopped', []],
+  [
+    taken('set-requests', { service: 'web', rate: null, retries: 2 }),
+    'Requests to web have new settings',
+    [],
+  ],
+  [taken('set-rate', { per_1000_s: 500 }), 'Client traffic was set to 0.5 per second', []],
   [
     ['campaign-started', { node: 's2', because: 'leader-silent' }],
     's2 heard no heartbeat and began an election',

@@ -2,7 +2,7 @@
 import type { Fields, Landmark } from '../../history/types';
 import { has, messageParts, type Part } from '../../i18n';
 import { entryText, keyWrites } from '../../model/entry_label';
-import { list, record, text, type Entities } from '../../model/state';
+import { list, nodesOf as nodesWithRole, number, record, text, type Entities } from '../../model/state';
 import { taskName } from '../../model/task_names';
 import { captionOf, shortened } from '../caption/latest';
 import { rowOf, type Glyph } from '../events/scene';
@@ -57,11 +57,21 @@ function* newestFirst(sources: readonly (readonly Landmark[])[], seq: number): G
   }
 }
 
-const smallestGroup = ({ groups }: Fields): unknown[] => [
-  ...(list(groups)
-    .map(list)
-    .sort((a, b) => a.length - b.length)[0] ?? []),
-];
+/** Return the side of a partition that has fewer replicas, which the drawing marks. A tie, a bridge or a third group leaves none. */
+function cutOffGroup(state: Entities, fields: Fields): readonly unknown[] {
+  const groups = list(fields.groups).map(list);
+  if (groups.length !== 2) return [];
+  const replicas = nodesWithRole(state, 'storage');
+  const [first = 0, second = 0] = groups.map((group) => replicas.filter((one) => group.includes(one)).length);
+  return first === second || first + second < replicas.length ? [] : groups[first < second ? 0 : 1]!;
+}
+
+/** Describe a change of load. Settings other than the rate and the policy are only mentioned. */
+function loadSentence(code: string, fields: Fields): readonly Part[] {
+  const rate = code === 'set-rate' ? number(fields.per_1000_s) / 1000 : fields.rate;
+  const what = rate === 0 ? 'stop' : rate ? 'rate' : fields.policy ? 'policy' : 'other';
+  return messageParts('stream', code, { client: '', policy: '', ...fields, what, rate: String(rate) });
+}
 
 function sentenceOf(state: Entities, mark: Landmark): readonly Part[] {
   const command = mark.tag === 'command-taken' ? record(mark.fields.command) : undefined;
@@ -69,10 +79,13 @@ function sentenceOf(state: Entities, mark: Landmark): readonly Part[] {
   const fault = `${fields.fault}-sentence`;
   if (code === 'fault-began' && has('fault', fault) && record(fields.detail).on === undefined)
     return messageParts('fault', fault, { node: list(fields.nodes)[0] ?? '', ...record(fields.detail) });
+  if (code === 'set-rate' || code === 'set-requests') return loadSentence(code, fields);
+  const [pod, group] = [text(fields.pod), cutOffGroup(state, fields)];
   const isPlain =
-    code === 'campaign-started' ? fields.because === 'leader-silent' : list(fields.groups).length <= 2;
+    code === 'campaign-started'
+      ? fields.because === 'leader-silent'
+      : code !== 'network-partitioned' || group.length > 0;
   if (!isPlain || !has('stream', code)) return command ? rowOf(mark).parts : captionOf(mark);
-  const [pod, group] = [text(fields.pod), smallestGroup(fields)];
   const writes = keyWrites(list(fields.value));
   return messageParts('stream', code, {
     ...fields,
@@ -87,7 +100,7 @@ function sentenceOf(state: Entities, mark: Landmark): readonly Part[] {
 function nodesOf(state: Entities, { fields }: Landmark): string[] {
   const all = { ...record(fields.command), ...fields };
   const named = ['node', 'client', 'src', 'dst', 'via', 'replica'].map((name) => all[name]);
-  return [...new Set([...named, ...list(all.voters), ...list(all.nodes), ...smallestGroup(all)])]
+  return [...new Set([...named, ...list(all.voters), ...list(all.nodes), ...cutOffGroup(state, all)])]
     .map(text)
     .filter((node) => state.get('node', node));
 }
