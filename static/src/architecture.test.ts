@@ -40,6 +40,7 @@ const NEIGHBOURS: Readonly<Record<string, readonly string[]>> = {
   overview: ['caption', 'clients', 'cluster', 'events', 'faults', 'log', 'tasks'],
   presenter: ['actions', 'bugs', 'caption', 'cluster', 'header', 'overview', 'playback', 'properties'],
   program: ['checks', 'events', 'properties'],
+  properties: ['curves'],
   runs: ['header'],
   spacetime: ['actions', 'events', 'playback'],
   playback: ['bugs'],

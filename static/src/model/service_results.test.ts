@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
+import { reportWith } from './fixture';
 import type { Episode } from './report';
-import { costTexts } from './service_results';
+import { costTexts, failedCount } from './service_results';
 
 const burst = (seq: number, to_us = 20) =>
   ({
@@ -32,4 +33,10 @@ it.each([
 it('does not call a rollout harmless without a report', () => {
   const rollout = { workload: 'web', from_us: 0, cause_seq: 1, ongoing: true, ok: 0, failed: 0 };
   expect(costTexts({ episodes: [], outages: [] }, 'default/web', { rollout })).toEqual([]);
+});
+
+it("counts failed requests as the report does, and uses the balancer's count without one", () => {
+  const service = { key: 'default/web', failed: 9 };
+  expect(failedCount(reportWith([burst(1), burst(2)]), service)).toBe(8);
+  expect(failedCount({ episodes: [], outages: [] }, service)).toBe(9);
 });

@@ -2,8 +2,9 @@
 import type { Backends } from '../contract/entities.gen';
 import { formatMessage } from '../i18n';
 import type { Episode, Report } from './report';
+import { droppedUntilUs } from './report/summary';
 import { causeText } from './report/text';
-import { serviceText } from './services';
+import { serviceText, type Service } from './services';
 import type { Entities } from './state';
 
 export const backendsOf = (state: Entities, key: string): Partial<Backends> =>
@@ -16,6 +17,16 @@ export const doubtTexts = ({ doubts = {} }: Partial<Backends>): string[] =>
 
 const failedIn = ({ cost }: Episode): number => cost.failed_requests ?? 0;
 
+const failuresOf = ({ episodes }: Report, key: string): Episode[] =>
+  episodes.filter(({ kind, affected }) => kind === 'requests-failing' && affected.includes(`Service/${key}`));
+
+/** Count a Service's failed requests. The balancer publishes its count at other times, so that is used only if the report lacks some. */
+export function failedCount(report: Report, { key, failed }: Pick<Service, 'key' | 'failed'>): number {
+  const reported = failuresOf(report, key).reduce((sum, one) => sum + failedIn(one), 0);
+  const isComplete = report.figures && !report.isFromSummary && droppedUntilUs(report) < 0;
+  return isComplete ? reported : Math.max(failed, reported);
+}
+
 function costOf(episodes: Episode[]): { count: number; reason: string } {
   const worst = episodes.reduce((most, one) => (failedIn(one) > failedIn(most) ? one : most));
   const count = episodes.reduce((sum, one) => sum + failedIn(one), 0);
@@ -24,8 +35,7 @@ function costOf(episodes: Episode[]): { count: number; reason: string } {
 
 /** Describe the last rollout, and the last other cause of failures since it began. */
 export function costTexts(report: Report, key: string, { rollout }: Partial<Backends>): string[] {
-  const failing = report.episodes
-    .filter(({ kind, affected }) => kind === 'requests-failing' && affected.includes(`Service/${key}`))
+  const failing = failuresOf(report, key)
     .filter(({ to_us }) => (to_us ?? Infinity) >= (rollout?.from_us ?? 0))
     .sort((a, b) => (a.to_us ?? Number.MAX_VALUE) - (b.to_us ?? Number.MAX_VALUE));
   const causedBy = (seq: unknown): Episode[] => failing.filter(({ cause }) => cause && cause.seq === seq);

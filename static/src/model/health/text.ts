@@ -5,9 +5,10 @@ import { unservedSinceUs, type Report } from '../report';
 import { isUp, nodesOf, number, type Entities } from '../state';
 import { healthOf, type Health } from '.';
 
-/** Return for how long the replicas have served no client, or "" while that is not known. */
-export function outageText(report: Report, nowUs: number): string {
-  const spanUs = nowUs - (unservedSinceUs(report) ?? nowUs);
+/** Return for how long the status has held, or "" while that is not known. "Down" covers the whole outage, as the timeline does. */
+export function outageText(state: Entities, report: Report, nowUs: number): string {
+  const downSinceUs = healthOf(state).status === 'down' ? report.figures?.down_since_us : undefined;
+  const spanUs = nowUs - (downSinceUs ?? unservedSinceUs(report) ?? nowUs);
   return spanUs > 0 ? spanText(spanUs) : '';
 }
 
@@ -37,7 +38,7 @@ export interface StatusLine {
 export function statusLine(cluster: Entities, report: Report, nowUs: number): StatusLine | undefined {
   const health = healthOf(cluster);
   const { status, members, leader, cutOffClients } = health;
-  const span = outageText(report, nowUs);
+  const span = outageText(cluster, report, nowUs);
   const asSentence = (text: string): string => (text === '' ? '' : text + punctuation('stop'));
   const degraded = health.degradedBy.length === 0 ? '' : asSentence(ui('health-degraded', { faults: degradationText(health) }));
   if (members.length === 0) return undefined;

@@ -66,11 +66,14 @@ export const currentEpisodes = ({ episodes }: Report, nowUs: number): Episode[] 
         b.from_us - a.from_us,
     );
 
-/** Return since when the replicas have served no client. A lost quorum continues the election that it interrupted. */
+/** Return since when the replicas have served no client. Lost quorums and elections continue each other. */
 export function unservedSinceUs({ episodes }: Report): number | undefined {
   const sinceUs = episodes.find((one) => one.down_since_us !== null && isAboutQuorum(one))?.down_since_us;
   if (typeof sinceUs !== 'number') return undefined;
-  return episodes.find(({ kind, to_us }) => kind === 'no-leader' && to_us === sinceUs)?.from_us ?? sinceUs;
+  return episodes
+    .filter(({ kind }) => kind === 'no-leader' || kind === 'no-quorum')
+    .sort((a, b) => b.from_us - a.from_us)
+    .reduce((us, { from_us, to_us }) => (to_us === us ? from_us : us), sinceUs);
 }
 
 /** Return the share of the time since the first leader that had no outage. */

@@ -42,6 +42,17 @@ describe('the status sentence', () => {
     expect(listed(true)).toEqual([]);
   });
 
+  it('counts the whole outage, also if it began for another reason', () => {
+    const report = reportWith([episode('no-quorum', 19e6, { down_since_us: 19e6 })], { down_since_us: 10e6 });
+    expect(statusOf(cluster('', ['s1', 's2', 's3']), report, 30e6).headline).toMatch(/^Down for 20 s/);
+  });
+
+  it('counts the time without a leader across a lost quorum', () => {
+    const ended = [episode('no-leader', 10e6, { to_us: 12e6, down_since_us: null }), episode('no-quorum', 12e6, { to_us: 29e6, down_since_us: null })];
+    const report = reportWith([...ended, episode('no-leader', 29e6, { down_since_us: 29e6 })]);
+    expect(statusOf(cluster('', ['s1']), report, 30e6).headline).toBe('No leader for 20 s');
+  });
+
   it('reports an overdue first election as an outage', () => {
     const report = reportWith([episode('no-leader', 0, { reason: 'overdue', down_since_us: 0 })]);
     expect(statusOf(cluster('', [], { tally: {} }), report, 16e6)).toMatchObject({ headline: 'No leader for 16 s', alarming: true });

@@ -3,6 +3,8 @@
 The seven properties as one strip. Each states its value at the cursor, and opens its definition.
 -->
 <script lang="ts">
+  import { untrack } from 'svelte';
+  import { wake } from '../../activity';
   import { useApp } from '../../page/app.svelte';
   import { showPage } from '../../page/pages';
   import { compareText, openExperiment } from '../../page/repeat';
@@ -21,11 +23,17 @@ The seven properties as one strip. Each states its value at the cursor, and open
   import { SlidingWindow, windowStats } from '../../model/window';
   import { servicesOf } from '../../model/services';
   import { withRequests } from './request_tiles';
+  import { Sampler } from '../curves/sampler';
+  import { TREND_READERS, trendsOf } from './trends';
+  import { stable } from '../../model/stable.svelte';
 
   const WINDOW_US = 60_000_000;
   const ENTRIES_MAX = 30_000;
   const BINS_MAX = 30;
   const BIN_US = 2_000_000;
+  /** The time for sampling past states in each refresh. */
+  const SAMPLING_MS = 6;
+  const SAMPLED_SPEED_MAX = 10;
 
   const app = useApp();
   const throttle = new Throttle(app, 500);
@@ -54,6 +62,7 @@ The seven properties as one strip. Each states its value at the cursor, and open
     return {
       firstSeq,
       whole,
+      truncated,
       state: cluster,
       nowUs,
       stats: lastValid.update(app.timeline, windowStats(entries, fromUs, nowUs, bins)),
@@ -64,11 +73,29 @@ The seven properties as one strip. Each states its value at the cursor, and open
       load: currentLoad(app),
     };
   });
+  const sampler = $derived(new Sampler(app.timeline));
+  const firstBeat = untrack(() => app.beat);
+  const trends = stable(() => {
+    // Sampling folds the entries again, which would slow down the first render and a busy run.
+    if (input.truncated || (app.playing && app.timeline.speed > SAMPLED_SPEED_MAX)) return null;
+    if (app.beat === firstBeat) return (wake(), null);
+    const endMs = performance.now() + SAMPLING_MS;
+    sampler.sample(TREND_READERS, () => performance.now() > endMs);
+    if (performance.now() > endMs) wake();
+    return trendsOf(sampler, app.timeline.state);
+  });
   const outage = $derived(currentStatus(app).outage);
   const shown = $derived(
     withRequests(
-      tiles({ ...input, earlierCosts: earlier.costs, rates: currentRates(app), outage }),
+      tiles({
+        ...input,
+        trends: trends.current,
+        earlierCosts: earlier.costs,
+        rates: currentRates(app),
+        outage,
+      }),
       servicesOf(input.state, input.nowUs),
+      trends.current?.queue,
     ),
   );
   const violationSeqs = $derived(violations(input));

@@ -1,9 +1,13 @@
 /** While requests flow, three tiles report what their users get instead of the control plane. Pure. */
 import { formatMessage, spanText } from '../../i18n';
 import { failedPercent, serviceText, sumOf, type Service } from '../../model/services';
-import type { Tile } from './scene';
+import { lineOf, type Tile } from './scene';
 
-export function withRequests(tiles: readonly Tile[], services: readonly Service[]): Tile[] {
+export function withRequests(
+  tiles: readonly Tile[],
+  services: readonly Service[],
+  longestQueues?: readonly number[],
+): Tile[] {
   const recent = sumOf(services.map((service) => service.recent));
   if (recent.ok + recent.failed === 0) return [...tiles];
   const seconds = services[0]!.seconds.map((_, at) => sumOf(services.map((service) => service.seconds[at]!)));
@@ -27,7 +31,7 @@ export function withRequests(tiles: readonly Tile[], services: readonly Service[
       sign: 'ok',
       value: [...new Set([Math.min(...queues), Math.max(...queues)])].join('–'),
       unit: serviceText('unit-queue'),
-      chart: { kind: 'bars', values: queues },
+      chart: lineOf(longestQueues),
     },
   };
   return tiles.map((tile) => {

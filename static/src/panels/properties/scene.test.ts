@@ -15,7 +15,7 @@ vi.mock('../../contract/events.gen', () => ({
   },
 }));
 
-const { bars, linePath } = await import('./spark');
+const { linePath } = await import('./spark');
 const { tileAriaLabel, tiles } = await import('./scene');
 const { lastEntries, percentile, windowStats } = await import('../../model/window');
 
@@ -244,6 +244,11 @@ describe('tiles', () => {
     ]);
   });
 
+  it('fault tolerance: the chart shows its samples', () => {
+    const trends = { replicas: [2, 0, 2], nodes: [], pods: [], queue: [] };
+    expect(read({ node: five, tally: { leadership: led } }, [], { trends })['fault-tolerance']!.chart).toMatchObject({ values: [2, 0, 2] });
+  });
+
   it('availability: the chart shows the start and the outages', () => {
     const report = { ...reportWith([], { measured_from_us: 2 * S }), outages: [{ from_us: 5 * S, to_us: 6 * S }] };
     const { chart } = read({ node: five, tally: { leadership: led } }, [], { report }).availability!;
@@ -424,9 +429,5 @@ describe('sparklines', () => {
     expect(linePath([0, 1], 0, 1)).toBe('M2 20L56 2');
     expect(linePath([1], 0, 1)).toBe('');
     expect(linePath([5, 5], 5, 5)).toBe('M2 20L56 20');
-  });
-
-  it('draw a zero as a low bar', () => {
-    expect(bars([2, 0]).map((bar) => bar.height)).toEqual([20, 2]);
   });
 });

@@ -2,7 +2,7 @@
 import type { RunVerdict } from '../../contract/rest.gen';
 import { countText, formatMessage, listText, spanText, ui } from '../../i18n';
 import { byName, hasLeaders, isKubernetesStopped, isUp, nodesOf, number, type Entities } from '../../model/state';
-import { healthOf, replicaMarksOf, type Health, type ReplicaMark, type Status } from '../../model/health';
+import { healthOf, type Health, type Status } from '../../model/health';
 import { degradationText, outageText, problemsText } from '../../model/health/text';
 import type { Rates } from '../../model/rates';
 import { formatMetric } from '../../model/balance';
@@ -12,13 +12,12 @@ import type { Costs, Samples, WindowStats } from '../../model/window';
 import { currentEpisodes, isAboutQuorum, isOngoing, uptimeShare, uptimeShares, type Report } from '../../model/report';
 import { costText, episodeName, episodeTitle } from '../../model/report/text';
 import { hasNoComputeNode, nodeTolerance } from '../../model/serving';
+import type { Trends } from './trends';
 
 export type Sign = 'ok' | 'warn' | 'bad' | 'idle';
 
 export type Chart =
   | { kind: 'line'; values: readonly number[]; low: number; high: number }
-  | { kind: 'bars'; values: readonly number[] }
-  | { kind: 'dots'; dots: readonly { node: string; mark: ReplicaMark }[] }
   | { kind: 'none' };
 
 export interface Tile {
@@ -44,6 +43,7 @@ export interface TileInput {
   /** The costs around the last write, for those that the window does not have. */
   earlierCosts?: Costs | undefined;
   samples?: Samples;
+  trends?: Trends | null;
   verdicts: readonly VerdictRow[];
   report: Report;
   load?: Load;
@@ -63,7 +63,7 @@ const LIGHT_TRAFFIC_S = 12;
 const RECENT_BINS = 5;
 
 const clauses = (...parts: string[]): string => parts.filter(Boolean).join(ui('health-separator'));
-const lineOf = (values: readonly number[] = []): Chart => (values.length < 2 ? NONE : { kind: 'line', values, low: 0, high: Math.max(1, ...values) });
+export const lineOf = (values: readonly number[] = []): Chart => (values.length < 2 ? NONE : { kind: 'line', values, low: 0, high: Math.max(1, ...values) });
 const unreported = (code: string): Tile => ({ code, sign: 'idle', value: UNKNOWN, unit: '', line: ui('report-unknown'), chart: NONE });
 const reportedCount = ({ isLowerBound }: Report, count: number): string => (isLowerBound && count > 0 ? '≥' : '') + countText(count);
 
@@ -105,7 +105,7 @@ const SIGNS: Readonly<Record<Status, Sign>> = {
 };
 
 /** The current state first, then the averages over the run. */
-function availability({ state, nowUs, stats, report, outage: span = outageText(report, nowUs) }: TileInput): Tile {
+function availability({ state, nowUs, stats, report, outage: span = outageText(state, report, nowUs) }: TileInput): Tile {
   const { status, members, cutOffClients } = healthOf(state);
   const uptime = uptimeShare(report, nowUs);
   const values = uptimeShares(report, stats.fromUs, nowUs, stats.bins.served.length);
@@ -238,7 +238,7 @@ function toleranceText({ tolerates, toleratesAtMost }: Health): string {
       : `${tolerates}–${toleratesAtMost}`;
 }
 
-function faultTolerance({ state }: TileInput): Tile {
+function faultTolerance({ state, trends }: TileInput): Tile {
   const health = healthOf(state);
   const { status, members, needed, tolerates, degradedBy } = health;
   if (members.length === 0)
@@ -250,8 +250,7 @@ function faultTolerance({ state }: TileInput): Tile {
       line: ui('loading'),
       chart: NONE,
     };
-  const markOf = replicaMarksOf(state);
-  const chart: Chart = { kind: 'dots', dots: members.map((node) => ({ node, mark: markOf(node) })) };
+  const chart = lineOf(trends?.replicas);
   const tile = { code: 'fault-tolerance', line: toleranceLine(state, health), chart };
   if (status === 'down') return { ...tile, sign: 'bad', value: ui('no-quorum'), unit: '' };
   const intact = degradedBy.length === 0 && tolerates >= members.length - needed;
@@ -262,7 +261,7 @@ function faultTolerance({ state }: TileInput): Tile {
   const compute = { value: countText(Math.max(0, nodes)), unit: ui('unit-nodes-may-fail', { count: Math.max(0, nodes) }) };
   // The tile states the figure that its warning is about.
   const [first, second] = intact && nodes <= 0 ? [compute, replicas] : [replicas, compute];
-  return { ...tile, sign, ...first, line: clauses(`${second.value} ${second.unit}`, tile.line), chart: first === compute ? NONE : chart };
+  return { ...tile, sign, ...first, line: clauses(`${second.value} ${second.unit}`, tile.line), chart: first === compute ? lineOf(trends?.nodes) : chart };
 }
 
 /** Return the scalability tile: the replication messages for each committed entry, which grow with the number of replicas. */
@@ -310,7 +309,7 @@ function security({ stats, report }: TileInput): Tile {
   };
 }
 
-function loadBalance({ state, load = loadOf(state) }: TileInput): Tile {
+function loadBalance({ state, trends, load = loadOf(state) }: TileInput): Tile {
   const counts = load.nodes.flatMap((node) => (node.state === 'up' || node.state === 'cut' || node.tasks > 0 ? node.tasks : []));
   const [fewest, most] = [Math.min(...counts), Math.max(...counts)];
   // Tasks cannot be split, so a small difference is as even as it gets.
@@ -328,7 +327,7 @@ function loadBalance({ state, load = loadOf(state) }: TileInput): Tile {
             nodes: load.up,
             jain: formatMetric(load.jain),
           }),
-    chart: load.tasks === 0 ? NONE : { kind: 'bars', values: load.nodes.map((node) => node.tasks) },
+    chart: load.tasks === 0 ? NONE : lineOf(trends?.pods),
   };
 }
 

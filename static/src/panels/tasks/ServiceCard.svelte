@@ -7,6 +7,7 @@ one line, which opens the rest.
   import type { Snippet } from 'svelte';
   import { following } from '../../follow/following.svelte';
   import { firstNames, spanText, ui } from '../../i18n';
+  import { failedCount } from '../../model/service_results';
   import { assumptionsOf, failedPercent, outcomeText, serviceText, type Service } from '../../model/services';
   import { taskName } from '../../model/task_names';
   import { useApp } from '../../page/app.svelte';
@@ -33,6 +34,7 @@ one line, which opens the rest.
     pods.length > 0 ? serviceText('sends-to', { pods: firstNames(pods) }) : serviceText('no-endpoints'),
   );
   const assumptions = $derived((app.kind('traffic'), assumptionsOf(app.timeline.state)));
+  const failed = $derived(failedCount(app.report.atCursor, service));
   const latency = $derived(recent.ok > 0 ? spanText(recent.meanUs) : '');
 
   function follow(): void {
@@ -59,8 +61,8 @@ one line, which opens the rest.
   <p class="key" title={assumptions.full}>
     <span>{serviceText('key-ok')}</span>
     <span><i></i>{serviceText('key-latency')}</span>
-    {#if service.failed > 0}<span class="bad">
-        {serviceText('key-failed', { count: service.failed })}
+    {#if failed > 0}<span class="bad">
+        {serviceText('key-failed', { count: failed })}
       </span>{/if}
   </p>
   {@render children?.()}
