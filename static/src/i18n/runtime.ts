@@ -35,6 +35,7 @@ const textOf = (value: FluentValue | undefined): string =>
 export class Catalog {
   readonly ids: readonly string[];
   #bundle: FluentBundle;
+  #unparsed = new Map<string, string>();
   /** The missing arguments that HAS and OPTIONAL have accepted in the pattern that is being formatted. */
   #optional: string[] = [];
 
@@ -55,24 +56,37 @@ export class Catalog {
         PROPOSER: ([value]) => (value instanceof BallotArgument ? value.value[1] : textOf(value).split('.').slice(1).join('.')),
       },
     });
-    const resource = new FluentResource(Object.values(files).join('\n'));
-    this.#bundle.addResource(resource);
-    this.ids = resource.body.map((entry) => entry.id);
+    for (const entry of Object.values(files).join('\n').split(/\n(?=[-a-zA-Z])/)) {
+      const id = /^(-?[a-zA-Z][\w-]*) *=/.exec(entry)?.[1];
+      if (id !== undefined && !this.#unparsed.has(id)) this.#unparsed.set(id, entry);
+    }
+    this.ids = [...this.#unparsed.keys()];
+  }
+
+  /** Parses a message, and those that it refers to, on first use. The first screen needs few of the thousands. */
+  #message(id: string): ReturnType<FluentBundle['getMessage']> {
+    const source = this.#unparsed.get(id);
+    if (source !== undefined) {
+      this.#unparsed.delete(id);
+      this.#bundle.addResource(new FluentResource(source));
+      for (const [, other] of source.matchAll(/[{(,]\s*(-?[a-zA-Z][\w-]*)/g)) this.#message(other!);
+    }
+    return this.#bundle.getMessage(id);
   }
 
   has(id: string): boolean {
-    return this.#bundle.hasMessage(id);
+    return this.#message(id) !== undefined;
   }
 
   text(id: string, fields?: FieldsOf, convert?: Convert): string | undefined {
-    const pattern = this.#bundle.getMessage(id)?.value;
+    const pattern = this.#message(id)?.value;
     if (typeof pattern === 'string') return pattern;
     return pattern ? this.#format(id, pattern, lazyArguments(fields, convert)) : undefined;
   }
 
   /** Formats a message piece by piece, so that its arguments can be emphasised. */
   parts(id: string, fields?: FieldsOf, convert?: Convert): Part[] | undefined {
-    const pattern = this.#bundle.getMessage(id)?.value;
+    const pattern = this.#message(id)?.value;
     if (!pattern) return undefined;
     const args = lazyArguments(fields, convert);
     const parts = (typeof pattern === 'string' ? [pattern] : pattern).map((element) =>
