@@ -34,6 +34,8 @@ The seven properties as one strip. Each states its value at the cursor, and open
   /** The time for sampling past states in each refresh. */
   const SAMPLING_MS = 6;
   const SAMPLED_SPEED_MAX = 10;
+  /** Entries per virtual second. */
+  const SAMPLED_RATE_MAX = 500;
 
   const app = useApp();
   const throttle = new Throttle(app, 500);
@@ -62,7 +64,8 @@ The seven properties as one strip. Each states its value at the cursor, and open
     return {
       firstSeq,
       whole,
-      truncated,
+      isBusy:
+        truncated || (cursorSeq - firstSeq) * 1e6 > SAMPLED_RATE_MAX * Math.max(BIN_US, nowUs - firstUs),
       state: cluster,
       nowUs,
       stats: lastValid.update(app.timeline, windowStats(entries, fromUs, nowUs, bins)),
@@ -77,10 +80,10 @@ The seven properties as one strip. Each states its value at the cursor, and open
   const firstBeat = untrack(() => app.beat);
   const trends = stable(() => {
     // Sampling folds the entries again, which would slow down the first render and a busy run.
-    if (input.truncated || (app.playing && app.timeline.speed > SAMPLED_SPEED_MAX)) return null;
+    if (input.isBusy || (app.playing && app.timeline.speed > SAMPLED_SPEED_MAX)) return null;
     if (app.beat === firstBeat) return (wake(), null);
     const endMs = performance.now() + SAMPLING_MS;
-    sampler.sample(TREND_READERS, () => performance.now() > endMs);
+    if (input.whole) sampler.sample(TREND_READERS, () => performance.now() > endMs);
     if (performance.now() > endMs) wake();
     return trendsOf(sampler, app.timeline.state);
   });
