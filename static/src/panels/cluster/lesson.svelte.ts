@@ -13,11 +13,11 @@ export function isAsking(app: AppState): boolean {
   return step !== undefined && step.question !== null && app.onLessonRecording && app.nowUs <= step.at_us;
 }
 
-/** Keep the entries of the last `spanUs` in memory during a lesson, which opens in the middle of its run. */
+/** Keep the entries of the last `spanUs` in memory in a lesson or an embed, which open in the middle of their run. */
 export function loadRecentEntries(app: AppState, spanUs: number): void {
   const lookback = $derived(new Lookback(app.timeline));
   $effect(() => {
-    if (app.look === null) return;
+    if (app.look === null && !app.embedded) return;
     void app.beat;
     const { cursorSeq, nowUs } = app.timeline;
     const range = app.timeline.ranges().find(({ first, last }) => first <= cursorSeq && cursorSeq <= last);

@@ -110,6 +110,12 @@ The main actions: kill the leader, partition or heal the network, and submit a t
       line-height: 1.1;
       white-space: normal;
     }
+    /* Chinese labels fit on one line, and would otherwise break inside a word. */
+    .actions.actions :global(button:not(.opens):lang(zh)) {
+      min-width: 0;
+      padding: 0 2px;
+      font-size: var(--t-13);
+    }
     /* The list of problems has it too. */
     .submits > .restart,
     .unusable {

@@ -63,7 +63,7 @@ One sentence about an outage, or else about the effect of the latest action. Its
   }
   p b {
     color: var(--ink);
-    font-size: var(--t-16);
+    font-size: max(1em, var(--t-16));
     font-weight: 600;
   }
   .badge {

@@ -86,6 +86,9 @@ The latest events on the stage. Pointing at one highlights its nodes, and clicki
     height: 100%;
     overflow-y: auto;
     scrollbar-width: thin;
+    /* A row that does not fit fades out instead of being sliced. */
+    padding-bottom: 0.6em;
+    mask-image: linear-gradient(to top, transparent, black 0.6em);
   }
   button {
     display: flex;

@@ -246,6 +246,10 @@ cluster. Links, compute nodes and messages are on canvases, because there may be
     translate: -50%;
     pointer-events: none;
   }
+  .cut-off span {
+    border-radius: var(--r-1);
+    background: var(--bad-soft);
+  }
   .report {
     color: var(--ink-2);
     font-weight: 400;

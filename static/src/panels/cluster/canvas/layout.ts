@@ -149,7 +149,7 @@ export function layoutOf(
     width,
     height,
     unit,
-    ...networkOn(ring, size / 2, pills, { width, height }, reaches),
+    ...networkOn(ring, size / 2, pills, { width: area.x + area.w, height: area.y + area.h }, reaches),
     zones,
     places: new Map(places.map((place) => [place.id, place])),
   };
