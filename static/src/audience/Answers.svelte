@@ -36,8 +36,8 @@ The current audience question, with its votes as bars once the answer is reveale
 <!-- A lesson has its own controls. -->
 {#if question.lesson === null}
   <div class="acts">
-    {#if question.state === 'open'}<button class="btn" onclick={() => app.pace({ playing: true })}>{formatMessage('audience', 'continue')}</button>{/if}
-    <button class="btn" onclick={() => host.ask(app, '')}>{formatMessage('audience', 'close-question')}</button>
+    {#if question.state === 'open'}<button class="button" onclick={() => app.pace({ playing: true })}>{formatMessage('audience', 'continue')}</button>{/if}
+    <button class="button" onclick={() => host.ask(app, '')}>{formatMessage('audience', 'close-question')}</button>
   </div>
 {/if}
 
@@ -51,5 +51,5 @@ The current audience question, with its votes as bars once the answer is reveale
   .right i { background: var(--client); }
   small { grid-column: 1 / -1; font-size: calc(.95 * var(--w)); overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
   .acts { display: flex; gap: 8px; margin-top: 8px; }
-  .acts .btn { font-size: calc(1 * var(--w)); height: auto; padding: 4px 12px; }
+  .acts .button { font-size: calc(1 * var(--w)); height: auto; padding: 4px 12px; }
 </style>

@@ -59,7 +59,7 @@ The presenter console: joining instructions, the participants and the session co
     <h3>{formatMessage('audience', inClass ? 'poll' : 'ask')}</h3>
     {#if app.onLessonRecording}<p>{formatMessage('audience', 'lesson-about')}</p>
     {:else if host.isElsewhere(app)}<p>{formatMessage('audience', 'elsewhere')}</p>
-    {:else}<div class="asks">{#each session.questions as question (question)}<button class="btn" onclick={() => ask(question)}>{formatMessage('question', question)}</button>{/each}</div>{/if}
+    {:else}<div class="asks">{#each session.questions as question (question)}<button class="button small" onclick={() => ask(question)}>{formatMessage('question', question)}</button>{/each}</div>{/if}
     <label class="choice"><input type="checkbox" checked={session.parts} onchange={(event) => host.configure(app, { parts: event.currentTarget.checked })} /> {formatMessage('audience', 'give-machines')}</label>
     <label class="choice"><input type="checkbox" checked={session.paused} onchange={(event) => host.configure(app, { paused: event.currentTarget.checked })} /> {formatMessage('audience', 'pause-room')}</label>
     <label class="choice"><input type="checkbox" bind:checked={host.showNames} /> {formatMessage('audience', 'show-names')}</label>
@@ -69,8 +69,8 @@ The presenter console: joining instructions, the participants and the session co
           <li class:away={!person.here}>
             <span>{person.name}{#if !person.here} <small>{formatMessage('audience', 'away')}</small>{/if}{#if person.part !== ''} <small class="m">{person.part}</small>{/if}</span>
             {#if person.asked > 0}<small>{person.right}/{person.asked}</small>{/if}
-            <button class="btn" aria-label="{formatMessage('audience', person.muted ? 'unmute' : 'mute')}: {person.name}" onclick={() => host.mute(app, person.id, !person.muted)}>{formatMessage('audience', person.muted ? 'unmute' : 'mute')}</button>
-            {#if !person.student}<button class="btn" aria-label="{formatMessage('audience', 'kick')}: {person.name}" onclick={() => host.kick(app, person.id)}>{formatMessage('audience', 'kick')}</button>{/if}
+            <button class="button small" aria-label="{formatMessage('audience', person.muted ? 'unmute' : 'mute')}: {person.name}" onclick={() => host.mute(app, person.id, !person.muted)}>{formatMessage('audience', person.muted ? 'unmute' : 'mute')}</button>
+            {#if !person.student}<button class="button small" aria-label="{formatMessage('audience', 'kick')}: {person.name}" onclick={() => host.kick(app, person.id)}>{formatMessage('audience', 'kick')}</button>{/if}
           </li>
         {/each}
       </ul>
@@ -79,9 +79,9 @@ The presenter console: joining instructions, the participants and the session co
       <details>
         <summary>{formatMessage('audience', 'guests')}</summary>
         {@render invitation(session.code)}
-        <div class="end"><button class="btn" onclick={end}>{formatMessage('audience', 'remove-guests')}</button></div>
+        <div class="end"><button class="button small" onclick={end}>{formatMessage('audience', 'remove-guests')}</button></div>
       </details>
-    {:else}<div class="end"><button class="btn" onclick={end}>{formatMessage('audience', 'end-room')}</button></div>{/if}
+    {:else}<div class="end"><button class="button small" onclick={end}>{formatMessage('audience', 'end-room')}</button></div>{/if}
   {/if}
 </Dialog>
 
@@ -106,6 +106,6 @@ The presenter console: joining instructions, the participants and the session co
   .asked { --w: 12px; margin-top: 16px; color: var(--ink-2); }
   h3 { font-size: var(--t-14); margin: 20px 0 8px; }
   .asks { display: flex; flex-wrap: wrap; gap: 8px; }
-  .asks .btn { border: 1px solid var(--line-strong); height: auto; min-height: var(--hit); padding: 4px 10px; text-align: left; }
+  .asks .button { flex: initial; white-space: normal; min-height: var(--hit); padding: 4px 10px; text-align: left; }
   summary { margin-top: 12px; padding-block: 8px; cursor: pointer; }
 </style>

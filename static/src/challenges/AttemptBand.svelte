@@ -37,12 +37,12 @@ A challenge's goal, remaining time and progress. With `children`, its actions, i
     <p class="score" class:won role="status">{isOver || app.playing || !app.driver ? (score?.sentence ?? '') : ui('challenge-begin')}</p>
     <div class="buttons">
       {#if won}
-        <a class="btn" {...downloadLink(app, savedLink(app.meta?.run ?? '', undefined))}>{ui('challenge-save')}</a>
-        {#if challenge.next !== ''}<button class="btn" disabled={busy || !app.canCreate} onclick={() => restart(challenge.next)}>{ui('challenge-next')}</button>{/if}
+        <a class="button" {...downloadLink(app, savedLink(app.meta?.run ?? '', undefined))}>{ui('challenge-save')}</a>
+        {#if challenge.next !== ''}<button class="button" disabled={busy || !app.canCreate} onclick={() => restart(challenge.next)}>{ui('challenge-next')}</button>{/if}
       {:else}
-        <button class="btn" aria-expanded={hintShownFor === challenge.id} onclick={() => (hintShownFor = hintShownFor === challenge.id ? '' : challenge.id)}>{ui('challenge-hint')}</button>
+        <button class="button" aria-expanded={hintShownFor === challenge.id} onclick={() => (hintShownFor = hintShownFor === challenge.id ? '' : challenge.id)}>{ui('challenge-hint')}</button>
       {/if}
-      <button class="btn" disabled={busy || !app.canCreate} onclick={() => restart(challenge.id)}>{ui('challenge-again')}</button>
+      <button class="button" disabled={busy || !app.canCreate} onclick={() => restart(challenge.id)}>{ui('challenge-again')}</button>
     </div>
     {#if !isOver}{@render children?.()}{/if}
   </section>
@@ -53,7 +53,6 @@ A challenge's goal, remaining time and progress. With `children`, its actions, i
   .bar, .buttons { display: flex; flex-wrap: wrap; gap: 0 var(--s-2); align-items: baseline; }
   h2 { font-size: var(--t-16); }
   .left { color: var(--ink-3); margin-right: auto; font-variant-numeric: tabular-nums; }
-  .btn { height: var(--hit); font-size: inherit; color: var(--ink); text-decoration: none; }
   .goal { font-size: var(--t-14); line-height: 1.45; }
   .hint { color: var(--ink-2); }
   .score { font-weight: 600; min-height: 18px; }

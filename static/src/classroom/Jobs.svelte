@@ -18,7 +18,9 @@ A student's jobs in progress, each with a button that stops it.
   {#each jobs as { job, kind, reached_ppm } (job)}
     <li>
       <span>{ui(`class-job-${kind}`)}{reached_ppm > 0 ? ` · ${Math.floor(reached_ppm / 10_000)}%` : ''}</span>
-      {#if onstop}<button class="btn" onclick={() => onstop(job)}>{ui('class-job-stop')}</button>{/if}
+      {#if onstop}<button class="button small" onclick={() => onstop(job)}>
+          {ui('class-job-stop')}
+        </button>{/if}
     </li>
   {/each}
 </ul>

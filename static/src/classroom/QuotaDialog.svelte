@@ -46,7 +46,7 @@ Tells a student which quota they have reached, and lists the runs that they can 
       <div class="run">
         <a href={runUrl(run)} target="_blank">{name || default_name}</a>
         <small>{run} · {spanText(now_us)}</small>
-        <button class="btn" onclick={() => remove(runPath(run))}>{ui('class-quota-replace')}</button>
+        <button class="button" onclick={() => remove(runPath(run))}>{ui('class-quota-replace')}</button>
       </div>
     {/each}
   {:else}

@@ -92,7 +92,7 @@ The most missed questions, and a table of the students: who is online, their les
             {/each}
             {#if app.operator}
               {@const projected = run !== '' && run === app.access?.projected}
-              <td class="action"><button class="btn" disabled={run === ''} onclick={() => putOnProjector(projected ? '' : run)}>{ui(projected ? 'owner-action-unproject' : 'owner-action-project')}</button></td>
+              <td class="action"><button class="button small" disabled={run === ''} onclick={() => putOnProjector(projected ? '' : run)}>{ui(projected ? 'owner-action-unproject' : 'owner-action-project')}</button></td>
             {/if}
           </tr>
         {/each}

@@ -73,7 +73,7 @@ The page behind the join link: a form for a new student, and then the lecturer's
 <main>
   <header>
     <b>Synod</b>
-    <button class="ib" lang={otherLanguage} onclick={() => switchLanguage(otherLanguage)}>{LANGUAGES[otherLanguage]}</button>
+    <button class="button quiet icon" lang={otherLanguage} onclick={() => switchLanguage(otherLanguage)}>{LANGUAGES[otherLanguage]}</button>
   </header>
   <h1>{status?.role === 'student' ? ui('class-welcome', { name: status.name }) : ui('class-join-title')}</h1>
   {#if problem !== null}
@@ -104,7 +104,7 @@ The page behind the join link: a form for a new student, and then the lecturer's
 <style>
   main { display: grid; gap: var(--s-3); width: min(480px, 100%); margin: 0 auto; padding: clamp(12px, 8vh, 80px) var(--s-4) var(--s-6); font-size: var(--t-16); }
   header { display: flex; align-items: center; justify-content: space-between; }
-  header .ib { padding: 0 var(--s-2); font-size: var(--t-14); }
+  header .button { padding: 0 var(--s-2); font-size: var(--t-14); }
   h1 { margin-bottom: var(--s-2); font-size: var(--t-28); line-height: 1.2; overflow-wrap: anywhere; }
   p, .card span { color: var(--ink-2); font-size: var(--t-14); }
   form, label { display: grid; gap: var(--s-2); }

@@ -23,7 +23,7 @@ The progress of importing a saved run or a cluster, with a cancel button.
     <p>{progress.runs === 1 ? title : ui('opening-runs', { run: Math.min(progress.runs, progress.opened + Object.keys(progress.left_out).length + 1), runs: progress.runs })}</p>
     <progress aria-label={title} max="1000000" value={progress.reached_ppm}></progress>
     <span>{Math.floor(progress.reached_ppm / 10_000)} %</span>
-    <button type="button" class="btn" onclick={stop}>{ui('cancel')}</button>
+    <button type="button" class="button small" onclick={stop}>{ui('cancel')}</button>
   </div>
 {/if}
 

@@ -135,7 +135,7 @@ An editor for manifests of any kind that the API server supports, with errors ma
         objects={previewObjects}
       />{/await}{/if}
   <div class="end">
-    <button type="button" class="btn" disabled={problems.length > 0 || !app.canAct} onclick={preview}>
+    <button type="button" class="button small" disabled={problems.length > 0 || !app.canAct} onclick={preview}>
       {ui('preview')}
     </button><button class="go" disabled={busy || !app.canAct}>
       {problems.length === 0

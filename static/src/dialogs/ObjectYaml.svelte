@@ -42,7 +42,7 @@ An object's YAML at the cursor, with later changes highlighted. Opened as "edit"
   {#await load() then yaml}
     <p>{ui('yaml-at', { at: instantText(atUs) })}{yaml.gone ? ui('yaml-gone') : yaml.changed ? ui('yaml-changed') : ''}</p>
     <DiffLines lines={yaml.lines} label={key} />
-    <div class="end"><button class="btn" disabled={!app.canAct} onclick={() => dialogs.open('submit', subject, yaml.editable)}>{ui('edit')}</button></div>
+    <div class="end"><button class="button small" disabled={!app.canAct} onclick={() => dialogs.open('submit', subject, yaml.editable)}>{ui('edit')}</button></div>
   {:catch problem}<p>{problem.message}</p>{/await}
 </Dialog>
 

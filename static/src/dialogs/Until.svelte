@@ -35,7 +35,7 @@ Plays the run until a time or an event, then pauses.
 <Dialog title={ui('until-title')} {onclose}>
   <form onsubmit={submit}>
     <p>{ui('until-about')}</p>
-    <div><input bind:value={text} required maxlength="100" aria-label={ui('until-title')} onfocus={(event) => event.currentTarget.select()} oninput={() => (submission.problem = '')} /><button class="btn" disabled={!app.canAct || submission.busy}>{ui('until-go')}</button></div>
+    <div><input bind:value={text} required maxlength="100" aria-label={ui('until-title')} onfocus={(event) => event.currentTarget.select()} oninput={() => (submission.problem = '')} /><button class="button small" disabled={!app.canAct || submission.busy}>{ui('until-go')}</button></div>
     <p class="offers">{#each suggestions as suggestion (suggestion)}<button type="button" class="link" onclick={() => (text = suggestion)}>{suggestion}</button>{/each}</p>
     {#if submission.problem !== ''}<p class="problem" role="alert">{submission.problem}</p>{/if}
   </form>

@@ -100,7 +100,9 @@ Next and Back.
           {text('step-through')}
         </button>
       {/if}
-      <button class="ib" aria-label={text('close')} onclick={close}><Icon name="cross" size={14} /></button>
+      <button class="button quiet icon" aria-label={text('close')} onclick={close}>
+        <Icon name="cross" size={14} />
+      </button>
     </div>
     {#if stepping}
       <p class="sentence" aria-live="polite" data-step={step?.code ?? ''} data-step-number={index + 1}>

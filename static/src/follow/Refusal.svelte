@@ -16,9 +16,9 @@ Why the server did not re-execute the run, with a button that leads to a run tha
 
 {error.message}
 {#if code === 'run-other-code' && !app.isTest}
-  <button class="btn" onclick={() => branchHere(app)}>{formatMessage('follow', 'branch')}</button>
+  <button class="button small" onclick={() => branchHere(app)}>{formatMessage('follow', 'branch')}</button>
 {:else if code === 'run-other-code' || code === 'run-not-followed'}
-  <button class="btn" onclick={() => openNewRun(app, { scenario: 'explore' })}>
+  <button class="button small" onclick={() => openNewRun(app, { scenario: 'explore' })}>
     {formatMessage('follow', 'fresh')}
   </button>
 {/if}

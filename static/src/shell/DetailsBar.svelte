@@ -25,7 +25,7 @@ The toolbar of Details: notices, the tabs, and buttons for charts and shortcuts.
     <Connection />
     {#if !app.isNeutral}
       <button
-        class="ib"
+        class="button quiet icon"
         aria-label={ui('charts-choose')}
         title="{ui('charts-choose')} (Y)"
         aria-pressed={curves.pickerOpen}
@@ -34,7 +34,12 @@ The toolbar of Details: notices, the tabs, and buttons for charts and shortcuts.
         <Icon name="curve" />
       </button>
     {/if}
-    <button class="ib" aria-label={ui('keys')} title="{ui('keys')} (?)" onclick={() => dialogs.open('keys')}>
+    <button
+      class="button quiet icon"
+      aria-label={ui('keys')}
+      title="{ui('keys')} (?)"
+      onclick={() => dialogs.open('keys')}
+    >
       ?
     </button>
   </div>
@@ -59,9 +64,6 @@ The toolbar of Details: notices, the tabs, and buttons for charts and shortcuts.
     flex: none;
     display: flex;
     align-items: center;
-  }
-  .ib[aria-pressed='true'] {
-    background: var(--surface-3);
   }
   @media (max-width: 1023px) {
     .bar {

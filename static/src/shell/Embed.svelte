@@ -166,7 +166,7 @@ the URL's fragment, or of the default cluster, with the usual actions. Either ca
       {#if curves.visible && !app.isNeutral}<LazyView of={CURVES} fixed={!params?.follows} />{/if}
       <Caption />
       {#if params?.follows && !app.isNeutral}
-        <button class="ib charts" aria-label={ui('charts-choose')} title={ui('charts-choose')} aria-pressed={curves.pickerOpen} onclick={() => (curves.pickerOpen = !curves.pickerOpen)}><Icon name="curve" /></button>
+        <button class="button quiet icon charts" aria-label={ui('charts-choose')} title={ui('charts-choose')} aria-pressed={curves.pickerOpen} onclick={() => (curves.pickerOpen = !curves.pickerOpen)}><Icon name="curve" /></button>
       {/if}
       {#if behind}<div class="loading"><Waiting /></div>{/if}
     {:else}
@@ -190,6 +190,7 @@ the URL's fragment, or of the default cluster, with the usual actions. Either ca
   .embed { height: 100dvh; display: flex; flex-direction: column; }
   .r-map { flex: 1; min-height: 0; position: relative; display: flex; flex-direction: column; background: var(--surface); }
   .r-map > :global(.demo) { padding-inline: 10px; }
+  .r-map > :global(.band) { height: 44px; border-top: 1px solid var(--line); }
   .charts { position: absolute; right: 4px; bottom: 4px; background: var(--surface); }
   .timeline { flex: none; border-top: 1px solid var(--line); background: var(--surface); font-size: var(--t-14); }
   /* Hidden rather than unmounted, so that the view keeps its layout between seeks. */

@@ -32,10 +32,10 @@ Above the stage of a run that starts from an entered state: its question, a chec
 <div class="bar">
   <p data-question>{question || say('entered')}</p>
   {#if app.canCreate}
-    <button class="btn" onclick={() => ([checking, index] = [true, 0])} data-off-slides>
+    <button class="button small" onclick={() => ([checking, index] = [true, 0])} data-off-slides>
       {formatMessage('learn', 'check')}
     </button>
-    <button class="btn" onclick={startAgain} data-off-slides>{ui('exercise-again')}</button>
+    <button class="button small" onclick={startAgain} data-off-slides>{ui('exercise-again')}</button>
   {/if}
 </div>
 {#if checking}

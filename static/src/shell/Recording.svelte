@@ -38,12 +38,11 @@ The banner for a recorded run, with the available actions.
 
 <div class="recording" role="status">
   <span>{ui(app.connection === 'none' ? 'recording-enclosed' : 'recording')}</span>
-  <button class="btn" onclick={() => playOrPause(app)}>{ui(playing ? 'recording-stop' : 'recording-play')}</button>
-  {#if app.connection !== 'none' && !app.isTest}<button class="btn" disabled={busy || !app.canCreate} onclick={resume}>{ui(busy ? 'recording-resuming' : 'recording-resume')}</button>{/if}
+  <button class="button small" onclick={() => playOrPause(app)}>{ui(playing ? 'recording-stop' : 'recording-play')}</button>
+  {#if app.connection !== 'none' && !app.isTest}<button class="button small" disabled={busy || !app.canCreate} onclick={resume}>{ui(busy ? 'recording-resuming' : 'recording-resume')}</button>{/if}
 </div>
 
 <style>
   .recording { position: absolute; left: 0; right: 0; top: calc(52px * var(--zoom) + 1px); height: 36px; z-index: 5; display: flex; align-items: center; justify-content: center; gap: 8px; font-size: var(--t-14); background: var(--raise); border-bottom: 1px solid var(--line); }
-  .btn { height: 26px; }
   @media (max-width: 1279px), (max-height: 779px) { .recording { top: 49px; } }
 </style>

@@ -36,7 +36,7 @@ Toasts for recent actions and errors, in the band below the stage, with Undo.
       {#if toast.retry}<button class="undo" onclick={() => retry(toast)}>{ui('retry')}</button>{/if}
       {#if toast.link}<a href={toast.link.href}>{toast.link.text}</a>{/if}
       {#if toast.tone === 'refused' || !toast.autoDismiss}
-        <button class="ib" aria-label={ui('dismiss')} onclick={() => app.toasts.dismiss(toast.id)}><Icon name="cross" size={14} /></button>
+        <button class="button quiet icon" aria-label={ui('dismiss')} onclick={() => app.toasts.dismiss(toast.id)}><Icon name="cross" size={14} /></button>
       {/if}
     </div>
   {/each}

@@ -41,7 +41,7 @@ visible.
   <div class="box">
     <header>
       <h2 id="{id}-title">{title}</h2>
-      <button class="ib" aria-label={ui('close')} onclick={onclose}><Icon name="cross" size={14} /></button>
+      <button class="button quiet icon" aria-label={ui('close')} onclick={onclose}><Icon name="cross" size={14} /></button>
     </header>
     {@render children()}
   </div>

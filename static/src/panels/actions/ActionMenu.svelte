@@ -52,11 +52,8 @@ A menu on the stage. An item that needs more input replaces the menu's contents 
   div {
     --t-12: 1em;
   }
-  div :global(:is(select, input:not([type='checkbox']), .btn, label:has(input))) {
+  div :global(:is(select, input:not([type='checkbox']), .button, label:has(input))) {
     min-height: var(--hit);
-  }
-  div :global(.btn) {
-    border: 1px solid var(--line-strong);
   }
   div :global(p) {
     line-height: inherit;

@@ -95,7 +95,7 @@ The text equivalent of the stage: tables of machines, cuts and messages, with th
           {/if}
           <td class="acts">
             {#each nodeActions(app.timeline.state, node.id) as action (action.code)}<button
-                class="btn"
+                class="button small"
                 disabled={!app.canAct || !action.enabled}
                 aria-label="{action.label} {node.id}"
                 onclick={singleClick(() => perform(app, action.code, [node.id]))}
@@ -103,7 +103,7 @@ The text equivalent of the stage: tables of machines, cuts and messages, with th
                 {action.label}
               </button>{/each}
             {#if node.role === 'intruder'}<button
-                class="btn"
+                class="button small"
                 disabled={!app.canAct || node.health !== 'up'}
                 onclick={() => forge(app)}
               >
@@ -135,9 +135,9 @@ The text equivalent of the stage: tables of machines, cuts and messages, with th
         </select>
       </label>
       <label><input type="checkbox" bind:checked={oneWay} /> {termName('one-way')}</label>
-      <button class="btn" disabled={!app.canAct || src === dst}>{ui('cut-the-link')}</button>
+      <button class="button small" disabled={!app.canAct || src === dst}>{ui('cut-the-link')}</button>
       <button
-        class="btn"
+        class="button small"
         type="button"
         disabled={!app.canAct}
         onclick={singleClick(() => app.send({ type: 'heal-network' }))}
@@ -150,7 +150,7 @@ The text equivalent of the stage: tables of machines, cuts and messages, with th
         <li>
           {fields.label || id}: {(fields.groups as string[][]).map((group) => group.join(' ')).join(' | ')}
           <button
-            class="btn"
+            class="button small"
             disabled={!app.canAct}
             onclick={singleClick(() => app.send({ type: 'heal-partition', partition: id }))}
           >
@@ -162,7 +162,7 @@ The text equivalent of the stage: tables of machines, cuts and messages, with th
         <li>
           {ui('message-between', cut)}
           <button
-            class="btn"
+            class="button small"
             disabled={!app.canAct}
             onclick={singleClick(() => app.send({ type: 'heal-link', ...cut, both: false }))}
           >
@@ -192,7 +192,7 @@ The text equivalent of the stage: tables of machines, cuts and messages, with th
           </td><td class="m">{!isHeld(message) ? duration(leftUs) : ui('held')}</td>
           <td class="acts">
             <button
-              class="btn"
+              class="button small"
               disabled={!app.canAct}
               aria-label="{ui(!isHeld(message) ? 'action-hold' : 'action-release')}: {messageLabel(
                 message.label,
@@ -201,7 +201,9 @@ The text equivalent of the stage: tables of machines, cuts and messages, with th
             >
               {ui(!isHeld(message) ? 'action-hold' : 'action-release')}
             </button>
-            <button class="btn" onclick={() => app.select('message', id)}>{ui('action-more')}</button>
+            <button class="button small" onclick={() => app.select('message', id)}>
+              {ui('action-more')}
+            </button>
           </td>
         </tr>
       {/each}

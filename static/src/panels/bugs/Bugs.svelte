@@ -73,7 +73,7 @@ offers what-if runs.
                 <p class="src">{bug.source}</p>
                 <p>{ui('bug-caught-by', { checks: bug.caught_by.map(checkName) })}</p>
                 {#if bug.trace}<button
-                    class="btn wide"
+                    class="button small wide"
                     disabled={busy}
                     onclick={() => bugs.openTrace(app, bug.id)}
                   >
@@ -105,7 +105,7 @@ offers what-if runs.
                     {ui('search-until-found')}
                   </label>
                   <button
-                    class="btn"
+                    class="button small"
                     disabled={busy || !app.operator}
                     title={app.isStudent ? ui('lecturer-only') : undefined}
                   >
@@ -122,7 +122,7 @@ offers what-if runs.
       <div class="correct">
         <p>{ui('search-correct-about')}</p>
         <button
-          class="btn"
+          class="button small"
           disabled={busy || !app.operator}
           title={app.isStudent ? ui('lecturer-only') : undefined}
           onclick={() => search(null)}
@@ -198,9 +198,6 @@ offers what-if runs.
   input[type='checkbox'] {
     accent-color: var(--ink-2);
   }
-  .btn {
-    height: 26px;
-  }
   .wide {
     align-self: flex-start;
   }
@@ -213,8 +210,5 @@ offers what-if runs.
     font-size: var(--t-12);
     color: var(--ink-3);
     line-height: 17px;
-  }
-  .correct .btn {
-    flex: none;
   }
 </style>

@@ -31,7 +31,7 @@ One search: its progress, its findings and a Stop button.
 >
   <div class="head">
     <b>{name}</b>{#if isRunning(search)}<button
-        class="btn"
+        class="button small"
         disabled={!app.operator || bugs.opening !== null}
         onclick={() => bugs.stop(app, search.search)}
       >
@@ -101,7 +101,6 @@ One search: its progress, its findings and a Stop button.
     font-size: var(--t-13);
     overflow-wrap: anywhere;
   }
-  .btn,
   .head span {
     flex: none;
   }

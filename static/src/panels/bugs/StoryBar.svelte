@@ -21,7 +21,7 @@ Steps forwards and backwards through a counterexample, with captions. The cursor
     <p aria-live="polite"><time>{instantText(current.atUs)}</time> {current.text}</p>
     <StepBar steps={story} {shortcuts} />
     <button
-      class="ib"
+      class="button quiet icon"
       aria-label={ui('counterexample-close')}
       title={ui('counterexample-close')}
       onclick={() => story.close()}

@@ -64,7 +64,7 @@ What-if runs: random continuations from the cursor and their outcomes. Each can 
       </select>
     </label>
     <button
-      class="btn"
+      class="button small"
       disabled={!app.operator ||
         app.meta === null ||
         bugs.opening !== null ||
@@ -74,7 +74,11 @@ What-if runs: random continuations from the cursor and their outcomes. Each can 
       {app.live ? ui('what-if-from-now') : ui('what-if-from', { at: instantText(app.nowUs) })}
     </button>
     {#if whatIf !== null && isRunning(whatIf)}
-      <button type="button" class="btn" onclick={() => bugs.stop(app, whatIf.futures, stopWhatIfRuns)}>
+      <button
+        type="button"
+        class="button small"
+        onclick={() => bugs.stop(app, whatIf.futures, stopWhatIfRuns)}
+      >
         {ui('search-stop')}
       </button>
     {/if}
@@ -119,7 +123,7 @@ What-if runs: random continuations from the cursor and their outcomes. Each can 
       <div class="one">
         <span>{outcomeText(outcome, kind)}</span>
         <button
-          class="btn"
+          class="button small"
           disabled={bugs.opening !== null}
           onclick={() => bugs.openWhatIfRun(app, whatIf, outcome.seed)}
         >
@@ -168,10 +172,6 @@ What-if runs: random continuations from the cursor and their outcomes. Each can 
     border: 1px solid var(--line-strong);
     border-radius: var(--r-1);
     height: 24px;
-  }
-  .btn {
-    height: 26px;
-    flex: none;
   }
   progress {
     display: block;

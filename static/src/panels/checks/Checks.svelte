@@ -104,10 +104,10 @@ each invariant from the literature is covered.
   <h3>{ui('linearizability-title')}</h3>
   <div class="block">
     {#if keys === null}<p>{ui('linearizability-about')}</p>{/if}
-    <button class="btn" disabled={checking || app.meta === null} onclick={() => checkKeys(true)}>{ui(keys === null ? 'linearizability-ask' : 'linearizability-again')}</button>
+    <button class="button small" disabled={checking || app.meta === null} onclick={() => checkKeys(true)}>{ui(keys === null ? 'linearizability-ask' : 'linearizability-again')}</button>
     {#if keysFailure !== null}<p class="none">{keysFailure}</p>{/if}
     {#if unchecked.length > 0}
-      <p role="status">{ui('linearizability-unchecked', { count: unchecked.length })} <button class="btn" disabled={checking} onclick={() => checkKeys(false)}>{ui('linearizability-more')}</button></p>
+      <p role="status">{ui('linearizability-unchecked', { count: unchecked.length })} <button class="button small" disabled={checking} onclick={() => checkKeys(false)}>{ui('linearizability-more')}</button></p>
     {/if}
     {#if keys !== null}
       <table>

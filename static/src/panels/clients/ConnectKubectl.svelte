@@ -27,7 +27,9 @@ The commands that connect kubectl to this run, with a button that copies them.
 {#await kubeconfig then config}
   {#if config !== null}
     <pre>{config.commands.join('\n')}</pre>
-    <button class="btn" onclick={() => copy(config.commands)}>{ui(copied ? 'copied' : 'copy-lines')}</button>
+    <button class="button small" onclick={() => copy(config.commands)}>
+      {ui(copied ? 'copied' : 'copy-lines')}
+    </button>
   {/if}
 {:catch problem}<p>{problem.message}</p>{/await}
 

@@ -237,7 +237,7 @@ the list.
       {asked}
     </p>{/if}
   {#if stageView.mode !== 'drawing'}
-    <button class="btn back" onclick={() => (stageView.mode = 'drawing')} data-off-slides>
+    <button class="button back" onclick={() => (stageView.mode = 'drawing')} data-off-slides>
       {formatMessage('stage', 'back')}
     </button>
   {/if}

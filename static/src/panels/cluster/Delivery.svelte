@@ -56,7 +56,7 @@ Under manual delivery: the timers that can be fired, and the messages that can b
         <span>{label}</span>
         {#each timers as { node, timer } (`${node} ${timer}`)}
           <button
-            class="btn"
+            class="button small"
             disabled={!app.canAct}
             aria-label="{label}: {node}"
             data-timer="{timer} {node}"
@@ -73,7 +73,7 @@ Under manual delivery: the timers that can be fired, and the messages that can b
       <b>{say('waiting', { count: waiting.length })}</b>
       {#if allows(app, 'deliver-message')}
         <button
-          class="btn"
+          class="button small"
           disabled={!app.canAct || waiting.length === 0}
           onclick={(event) => send(event, { type: 'deliver-message', message: {} })}
         >
@@ -87,7 +87,7 @@ Under manual delivery: the timers that can be fired, and the messages that can b
           <span title="{route} {label}"><b>{route}</b> {label}</span>
           {#if allows(app, 'deliver-message')}
             <button
-              class="btn"
+              class="button small"
               disabled={!app.canAct}
               aria-label="{say('deliver')}: {route} {label}"
               data-deliver
@@ -98,7 +98,7 @@ Under manual delivery: the timers that can be fired, and the messages that can b
           {/if}
           {#if allows(app, 'drop-message')}
             <button
-              class="btn"
+              class="button small"
               disabled={!app.canAct}
               aria-label="{say('drop-message')}: {route} {label}"
               onclick={(event) => send(event, { type: 'drop-message', message: id }, row)}
@@ -133,11 +133,8 @@ Under manual delivery: the timers that can be fired, and the messages that can b
     margin-right: auto;
     color: var(--ink-2);
   }
-  .btn {
-    flex: none;
-    justify-content: center;
+  .button {
     min-width: var(--hit);
-    height: auto;
     min-height: max(var(--hit), 1.9em);
     padding: 0 0.5em;
     font-size: 0.93em;
@@ -160,7 +157,7 @@ Under manual delivery: the timers that can be fired, and the messages that can b
     overflow: hidden auto;
     scrollbar-width: thin;
   }
-  .btn:focus-visible {
+  .button:focus-visible {
     outline-offset: -2px;
   }
   li span {

@@ -97,7 +97,7 @@ A fault's form, built from the fields that the server declares. Its values becom
     {/if}
   {/each}
   <div class="send">
-    <button class="btn" title={app.disabledReason || undefined} disabled={!app.canAct || problem !== null || sending}>{ui('fault-begin')}</button>
+    <button class="button small" title={app.disabledReason || undefined} disabled={!app.canAct || problem !== null || sending}>{ui('fault-begin')}</button>
     {#if problem !== null}<span>{problem}</span>{:else if app.disabledReason !== ''}<span>{app.disabledReason}</span>{/if}
   </div>
 </form>
@@ -116,5 +116,4 @@ A fault's form, built from the fields that the server declares. Its values becom
   legend { color: var(--ink-3); padding-bottom: 2px; }
   input[type=checkbox] { accent-color: var(--ink-2); }
   .send { display: flex; gap: 10px; align-items: center; color: var(--ink-3); min-height: 28px; }
-  .btn { height: 26px; flex: none; }
 </style>

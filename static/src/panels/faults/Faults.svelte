@@ -42,7 +42,7 @@ The fault palette: active faults with buttons to end them, available faults with
   <section aria-label={ui('faults-active')}>
     <div class="top">
       <h3>{ui('faults-active')}{#if active.length > 0} <small>{active.length}</small>{/if}</h3>
-      <button class="btn" title={app.disabledReason || (active.length === 0 ? ui('nothing-broken') : undefined)} disabled={!app.canAct || active.length === 0} onclick={() => app.send({ type: 'heal-everything' })}>{ui('heal-everything')}</button>
+      <button class="button small" title={app.disabledReason || (active.length === 0 ? ui('nothing-broken') : undefined)} disabled={!app.canAct || active.length === 0} onclick={() => app.send({ type: 'heal-everything' })}>{ui('heal-everything')}</button>
     </div>
     {#if app.disabledReason !== ''}<p class="none" role="note">{app.disabledReason}</p>{/if}
     <ul>
@@ -50,7 +50,7 @@ The fault palette: active faults with buttons to end them, available faults with
         <li class="acting" onpointerenter={() => highlight(one, true)} onpointerleave={() => highlight(one, false)}>
           <div>{#if one.about}{@const { kind, id } = one.about}<button class="about" onclick={() => (app.select(kind, id), showView(app, 'side', 'inspector'))}><b>{one.title}</b></button>{:else}<b>{one.title}</b>{/if}{#if one.outside && !app.isNeutral}{' '}<span class="tag out">{ui('fault-outside')}</span>{/if}
             <p>{[one.detail, one.sinceUs > 0 ? ui('since', { at: instantText(one.sinceUs) }) : ''].filter(Boolean).join(', ')}</p></div>
-          <button class="btn" disabled={!app.canAct} aria-label={ui('end-of', { title: one.title })} onclick={() => end(one)}>{ui('fault-end')}</button>
+          <button class="button small" disabled={!app.canAct} aria-label={ui('end-of', { title: one.title })} onclick={() => end(one)}>{ui('fault-end')}</button>
         </li>
       {:else}
         <li class="none">{ui('nothing-broken')}</li>
@@ -92,7 +92,6 @@ The fault palette: active faults with buttons to end them, available faults with
   .acting b { font-weight: 600; overflow-wrap: anywhere; }
   .acting p { font-size: var(--t-12); color: var(--ink-3); line-height: 16px; overflow-wrap: anywhere; font-variant-numeric: tabular-nums; }
   .about { text-align: left; text-decoration: underline; text-decoration-color: var(--line-strong); text-underline-offset: 2px; }
-  .btn { flex: none; }
   .row i { width: 8px; height: 8px; border-radius: 2px; flex: none; }
   .row span:nth-of-type(1) { flex: 1; }
   .acting .tag { margin-left: 8px; }

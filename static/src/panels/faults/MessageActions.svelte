@@ -35,9 +35,9 @@ Actions on the selected message: hold, release, drop, duplicate, delay and edit.
 
 {#if message !== undefined}
   <div class="acts" role="group" aria-label={ui('message-actions')}>
-    <button class="btn" aria-pressed={held} disabled={!app.canAct} onclick={() => hold(app, id, !held)}>{ui(held ? 'action-release' : 'action-hold')}</button>
+    <button class="button small" aria-pressed={held} disabled={!app.canAct} onclick={() => hold(app, id, !held)}>{ui(held ? 'action-release' : 'action-hold')}</button>
     {#each faults as fault (fault.name)}
-      <button class="btn" disabled={!app.canAct} aria-expanded={needsMoreInput(fault, target) ? open === fault.name : undefined} onclick={() => applyFault(fault)}>{faultTitle(fault.name)}</button>
+      <button class="button small" disabled={!app.canAct} aria-expanded={needsMoreInput(fault, target) ? open === fault.name : undefined} onclick={() => applyFault(fault)}>{faultTitle(fault.name)}</button>
     {/each}
   </div>
   {#each faults.filter((fault) => fault.name === open) as fault (fault.name)}
@@ -50,8 +50,7 @@ Actions on the selected message: hold, release, drop, duplicate, delay and edit.
 
 <style>
   .acts { display: flex; flex-wrap: wrap; gap: 6px; padding: 8px 0; }
-  .btn { min-height: 28px; height: auto; }
-  .btn[aria-pressed=true], .btn[aria-expanded=true] { background: var(--ink); color: var(--bg); }
+  .button[aria-pressed=true], .button[aria-expanded=true] { background: var(--ink); color: var(--bg); }
   .form { border-top: 1px solid var(--line); padding-top: 6px; display: flex; flex-direction: column; gap: 6px; font-size: var(--t-12); line-height: 17px; color: var(--ink-2); }
   .auth { color: var(--ink); font-weight: 600; }
 </style>

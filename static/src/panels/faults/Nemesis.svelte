@@ -36,7 +36,7 @@ The nemesis: injects a chosen mix of random faults, from a seed and at a chosen 
   <section aria-label={ui('nemesis')}>
     <div class="top">
       <div><h3>{ui('nemesis')}</h3><p>{running ? ui('nemesis-runs', { rate: Math.round((number(nemesis?.per_1000_s) * 60) / 1000), count: activeFaults.length }) : ui('nemesis-about')}</p></div>
-      <button class="btn" role="switch" aria-checked={running} aria-label={ui('nemesis')} disabled={!app.canAct} onclick={() => set(!running)}>{ui(running ? 'nemesis-stop' : 'nemesis-start')}</button>
+      <button class="button small" role="switch" aria-checked={running} aria-label={ui('nemesis')} disabled={!app.canAct} onclick={() => set(!running)}>{ui(running ? 'nemesis-stop' : 'nemesis-start')}</button>
     </div>
     {#if !running}
       <label class="rate"><span>{ui('nemesis-rate')}</span><input type="range" min="1" max="120" bind:value={perMinute} /><output>{perMinute}</output></label>
@@ -53,8 +53,7 @@ The nemesis: injects a chosen mix of random faults, from a seed and at a chosen 
   .top { display: flex; gap: 10px; align-items: center; justify-content: space-between; }
   h3 { font-size: var(--t-13); }
   p { line-height: 16px; color: var(--ink-3); }
-  .btn { flex: none; }
-  .btn[aria-checked=true] { background: var(--bad); color: var(--on-bad); }
+  .button[aria-checked=true] { background: var(--bad); color: var(--on-bad); }
   .rate { display: grid; grid-template-columns: max-content minmax(0, 1fr) 32px; gap: 10px; align-items: center; min-height: 28px; color: var(--ink-3); }
   input { accent-color: var(--ink-2); min-width: 0; }
   output { text-align: right; font-family: var(--font-data); color: var(--ink); }

@@ -91,7 +91,7 @@ Reads and writes keys through a client machine, and shows each response when it 
       {/if}
     {/each}
     <datalist id="known-keys">{#each keyNames as one (one)}<option value={one}></option>{/each}</datalist>
-    <button class="btn" disabled={!app.canAct || client === ''}>{ui(`do-${kind}`)}</button>
+    <button class="button small" disabled={!app.canAct || client === ''}>{ui(`do-${kind}`)}</button>
   </form>
   {#if stored !== undefined}<p class="held">{ui('key-holds', { key: inputs.key, value: text(stored.value) || formatValue(stored.value), version: stored.version, slot: stored.slot })}</p>{/if}
   {#if kind === 'compare-and-set'}<p class="held"><Term code="compare-and-set" /></p>{/if}
@@ -112,7 +112,6 @@ Reads and writes keys through a client machine, and shows each response when it 
   select, input { height: 26px; background: var(--surface-2); border: 1px solid var(--line-strong); border-radius: var(--r-1); padding: 0 4px; min-width: 0; max-width: 118px; }
   input { max-width: none; flex: 1 1 70px; width: 70px; font-family: var(--font-data); }
   .key { flex: 0 1 54px; }
-  .btn { height: 26px; }
   .held { color: var(--ink-3); line-height: 17px; }
   li { line-height: 17px; color: var(--ink-2); padding: 2px 0; overflow-wrap: anywhere; }
   li b { color: var(--ink); font-weight: 600; }

@@ -58,7 +58,7 @@ selection, it is a search for objects, the automation, quotas, stored objects an
   {#if drain}<p>{drainText(drain)}</p>{/if}
   <!-- A large cluster has no tile for each node. -->
   <button
-    class="btn"
+    class="button small"
     aria-haspopup="menu"
     onclick={({ currentTarget }) => (anchor = anchor ? undefined : currentTarget)}
   >
@@ -114,7 +114,7 @@ selection, it is a search for objects, the automation, quotas, stored objects an
     {/if}
   </details>
   {#if limits.length > 0}<Limits {limits} />{/if}
-  <button class="btn" disabled={!app.canAct} onclick={() => dialogs.open('add-node')}>
+  <button class="button small" disabled={!app.canAct} onclick={() => dialogs.open('add-node')}>
     {ui('add-node-custom')}
   </button>
   <Automation />
@@ -133,8 +133,7 @@ selection, it is a search for objects, the automation, quotas, stored objects an
   .object:hover {
     background: var(--surface-2);
   }
-  .btn {
-    flex: none;
+  .button {
     align-self: start;
     margin-block: var(--s-1);
   }

@@ -32,7 +32,7 @@ A form for each command that the selected machine's roles accept, built from the
     {#each one.numbers as name (name)}
       <label>{messageOr(`field-${name}`, name)}<input inputmode="numeric" pattern="[0-9]*" maxlength="6" autocomplete="off" disabled={!app.canAct} bind:value={texts[name]} /></label>
     {/each}
-    <button class="btn" disabled={!app.canAct}>{roleCommandTitle(one)}</button>
+    <button class="button small" disabled={!app.canAct}>{roleCommandTitle(one)}</button>
   </form>
 {/each}
 
@@ -40,5 +40,4 @@ A form for each command that the selected machine's roles accept, built from the
   form { display: flex; gap: 6px; align-items: end; flex-wrap: wrap; padding: 8px 0 4px; }
   label { flex: 1; min-width: 90px; display: flex; flex-direction: column; gap: 2px; font-size: var(--t-12); color: var(--ink-3); }
   input { height: var(--hit); min-width: 0; width: 100%; padding: 0 8px; background: var(--surface-2); border: 1px solid var(--line-strong); border-radius: var(--r-1); color: var(--ink); }
-  .btn { height: var(--hit); }
 </style>

@@ -43,7 +43,7 @@ One operation: its request, its response, why it is not linearizable (if so), an
       {#each others as seq (seq)}<button onclick={() => go(seq)}>{ui('op-against')} #{countText(seq)}</button>{/each}
     </p>
   </div>
-  <button class="ib" aria-label={ui('close')} onclick={onclose}><Icon name="cross" size={14} /></button>
+  <button class="button quiet icon" aria-label={ui('close')} onclick={onclose}><Icon name="cross" size={14} /></button>
 </section>
 
 <style>

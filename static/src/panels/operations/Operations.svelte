@@ -82,7 +82,7 @@ that cannot be linearized.
   <label>{ui('operations-key')}
     <select bind:value={key} aria-label={ui('operations-key')}><option value="">{ui('operations-all')}</option>{#each keyCounts as one (one.key)}<option value={one.key}>{one.key} ({countText(one.count)})</option>{/each}</select></label>
   <p class:bad={checked?.verdict === 'invalid'} role="status">{statusText}</p>
-  {#if stuck !== null}<button class="btn" onclick={() => ((selected = stuck), axis.reveal(stuck.invokedUs))}>{ui('operations-why')}</button>{/if}
+  {#if stuck !== null}<button class="button small" onclick={() => ((selected = stuck), axis.reveal(stuck.invokedUs))}>{ui('operations-why')}</button>{/if}
 </div>
 <div class="stage">
   {#if asList}<OperationTable {axis} operations={shown} {checked} onchoose={(operation) => (selected = operation)} />

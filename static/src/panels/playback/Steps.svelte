@@ -26,7 +26,7 @@ Buttons that step through the run, the choice of what one step is, and "Run unti
     {#each BUTTONS as { label, icon, by, unit } (label)}
       {@const locked = by > 0 ? paceLock(app) : undefined}
       <button
-        class="ib"
+        class="button quiet icon"
         aria-label={ui(label)}
         title={locked ?? ui(label)}
         disabled={locked !== undefined}

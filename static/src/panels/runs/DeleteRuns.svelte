@@ -45,8 +45,8 @@ Asks for confirmation, and then deletes runs.
   <p>{ui('runs-delete-warning')}</p>
   {#if talks.length > 0}<p><b>{ui('talk-delete-warning', { count: talks.length })}</b></p>{/if}
   <div>
-    <button class="btn delete" disabled={busy} onclick={deleteAll}>{ui('runs-delete')}</button>
-    <button class="btn" disabled={busy} onclick={onclose}>{ui('cancel')}</button>
+    <button class="button delete" disabled={busy} onclick={deleteAll}>{ui('runs-delete')}</button>
+    <button class="button" disabled={busy} onclick={onclose}>{ui('cancel')}</button>
   </div>
   {#if problem}<p role="alert">{problem}</p>{/if}
   <ul>
@@ -62,10 +62,6 @@ Asks for confirmation, and then deletes runs.
     display: flex;
     gap: 8px;
     margin: 12px 0;
-  }
-  .btn {
-    height: 32px;
-    padding: 0 16px;
   }
   .delete:enabled {
     background: var(--bad);

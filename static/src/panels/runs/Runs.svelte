@@ -214,13 +214,13 @@ The page at /runs, which lists the recorded runs with the viewer's own first. Ea
   <main class="in" aria-labelledby="runs-title" data-own-keys>
     <div class="head">
       <h2 id="runs-title">{ui('runs')}</h2>
-      {#if pair.length === 2}<button class="btn" onclick={() => navigate(sideBySideLink(pair[0]!.run, pair[1]!.run))}>{compareText('two-runs')}</button>{/if}
-      {#if selected.length > 0}<button class="btn" onclick={() => (deleting = selected)}>{ui('runs-delete-count', { count: selected.length })}</button>{/if}
+      {#if pair.length === 2}<button class="button small" onclick={() => navigate(sideBySideLink(pair[0]!.run, pair[1]!.run))}>{compareText('two-runs')}</button>{/if}
+      {#if selected.length > 0}<button class="button small" onclick={() => (deleting = selected)}>{ui('runs-delete-count', { count: selected.length })}</button>{/if}
       <label class="filter"><input type="checkbox" bind:checked={showTeaching} />{ui('runs-show-teaching', { count: teachingCount })}</label>
       <input type="search" maxlength="200" aria-label={ui('runs-search')} placeholder={ui('runs-search-example')} bind:this={searchField} bind:value={query} oninput={({ currentTarget }) => storeUrlOption('q', currentTarget.value, '')} />
     </div>
     <SearchFilters {search} onfilter={(chosen) => (filters = chosen)} onquery={replaceQuery} />
-    {#if problem + submission.problem !== ''}<p class="problem" role="alert">{submission.problem || problem} {#if submission.retry}<button class="btn" onclick={submission.retry} {@attach (button) => button.focus()}>{ui('retry')}</button>{/if}</p>{/if}
+    {#if problem + submission.problem !== ''}<p class="problem" role="alert">{submission.problem || problem} {#if submission.retry}<button class="button small" onclick={submission.retry} {@attach (button) => button.focus()}>{ui('retry')}</button>{/if}</p>{/if}
     {#if runs === null}
       {#if problem === ''}<p class="quiet">{ui('runs-loading')}</p>{/if}
     {:else if runs.length === 0}
@@ -250,9 +250,9 @@ The page at /runs, which lists the recorded runs with the viewer's own first. Ea
                   <div class="headline">{#if summary}<button class="link" title={ui('runs-summary')} aria-expanded={expanded} onclick={() => toggled.set(row.run, !expanded)}>{summary.headline}</button>{/if}</div></td>
                 <td class="what">{row.scenario}{#if row.origin !== ''}<small>{row.origin}{#if runs.some(({ run }) => run === meta.parent)}{' · '}<a href={sideBySideLink(meta.parent, row.run)}>{ui('side-by-side-title')}</a>{/if}</small>{/if}
                   {#if meta.replay_warnings}<small><button class="link" aria-expanded={warningsShownFor === row.run} onclick={() => (warningsShownFor = warningsShownFor === row.run ? '' : row.run)}>{ui('replay-warnings', { count: meta.replay_warnings })}</button></small>{/if}</td><td class="r" data-of={ui('run-seed')}>{row.seed}</td><td class="r" data-of={ui('lasted')}>{row.duration}</td><td class="r" data-of={ui('entries')}>{row.entries}</td><td>{row.state}</td><td>{row.createdAt}</td>
-                <td class="v"><button class="btn" disabled={(app.isStudent && !controls(meta)) || (result?.good === null && result !== undefined)} onclick={() => verify(row.run)}>{ui('verify')}</button>
-                  <button class="btn" aria-expanded={saving === row.run} onclick={() => save(row.run)}>{ui('save-as')}</button>
-                  {#if controls(meta)}<button class="btn" onclick={() => (deleting = [meta])}>{ui('runs-delete')}</button>{/if}
+                <td class="v"><button class="button small" disabled={(app.isStudent && !controls(meta)) || (result?.good === null && result !== undefined)} onclick={() => verify(row.run)}>{ui('verify')}</button>
+                  <button class="button small" aria-expanded={saving === row.run} onclick={() => save(row.run)}>{ui('save-as')}</button>
+                  {#if controls(meta)}<button class="button small" onclick={() => (deleting = [meta])}>{ui('runs-delete')}</button>{/if}
                   <span role="status" class:bad={result?.good === false}>{#if result?.good === true}<Icon name="check" size={13} /> {/if}{result?.text ?? ''}</span></td>
               </tr>
               {#if summary && expanded}<tr><td colspan="9" class="files"><SummaryLines run={row.run} {summary} onopen={open} /></td></tr>{/if}
@@ -270,7 +270,7 @@ The page at /runs, which lists the recorded runs with the viewer's own first. Ea
         </table>
       </div>
       {#if search.busy || search.problem}<p class="quiet" role="status">{search.problem || ui('searching-record')}</p>{/if}
-      {#if rows.length > shownRows}<p><button class="btn" onclick={() => (shownRows += PAGE_ROWS)}>{ui('runs-more', { count: rows.length - shownRows })}</button></p>{/if}
+      {#if rows.length > shownRows}<p><button class="button" onclick={() => (shownRows += PAGE_ROWS)}>{ui('runs-more', { count: rows.length - shownRows })}</button></p>{/if}
     {/if}
     {#if deleting.length > 0}<DeleteRuns runs={deleting} onclose={() => ((deleting = []), void load())} />{/if}
     <form onsubmit={createRun}>
@@ -280,7 +280,7 @@ The page at /runs, which lists the recorded runs with the viewer's own first. Ea
       <label>{ui('scenario-file')}<input type="file" accept=".synod,.yaml,.yml,.json,.txt,.gz,.zip,.sqlite,.db" bind:files /></label>
       <label>{ui('runs-link')}<input type="text" autocomplete="off" bind:value={link} /></label>
       <label>{ui('seed')}<input type="number" min="0" max="9007199254740991" required bind:value={seed} /></label>
-      <button class="btn" disabled={!app.canCreate || submission.busy}>{ui('begin')}</button>
+      <button class="button" disabled={!app.canCreate || submission.busy}>{ui('begin')}</button>
       <p class="quiet" role="status">{chosen?.about ?? ''}</p>
       <p class="quiet">{ui('cluster-from')}</p>
       <p class="quiet">{ui('new-run-trace')} <button type="button" class="link" disabled={!app.canCreate} onclick={() => dialogs.open('submit', 'trace')}>{ui('new-run-trace-do')}</button></p>
@@ -324,7 +324,6 @@ The page at /runs, which lists the recorded runs with the viewer's own first. Ea
   form { display: flex; flex-wrap: wrap; gap: 12px; align-items: end; }
   label { display: flex; flex-direction: column; gap: 4px; color: var(--ink-2); font-size: var(--t-12); }
   select, input:is([type='number'], [type='search'], [type='text']) { height: 32px; background: var(--surface); border: 1px solid var(--line-strong); border-radius: var(--r-1); padding: 0 8px; min-width: 140px; }
-  form .btn { height: 32px; padding: 0 16px; }
   .quiet { color: var(--ink-3); width: 100%; overflow-wrap: anywhere; }
   /* On phones, each run is a card with labelled values. */
   @media (max-width: 700px) {

@@ -22,17 +22,15 @@ The time axis controls: zoom in, zoom out, show the whole run, follow live, and 
 
 <div class="axis" role="group" aria-label={ui('diagram-axis')}>
   <output class="m" aria-label={ui('diagram-width')}>{width}</output>
-  <button class="ib" title="{ui('zoom-out')} (−)" aria-label={ui('zoom-out')} onclick={() => axis.zoom(1 / 1.6)}><svg class="i" width="16" height="16" viewBox="0 0 16 16" stroke="currentColor" stroke-width="1.8" stroke-linecap="round" aria-hidden="true"><path d="M3 8h10" /></svg></button>
-  <button class="ib" title="{ui('zoom-in')} (+)" aria-label={ui('zoom-in')} onclick={() => axis.zoom(1.6)}><Icon name="plus" /></button>
-  <button class="btn" title="{ui('zoom-all-long')} (0)" onclick={() => axis.showAll()}>{ui('zoom-all')}</button>
-  <button class="btn" aria-pressed={axis.follow && app.live} disabled={axis.follow && app.live}
+  <button class="button quiet icon" title="{ui('zoom-out')} (−)" aria-label={ui('zoom-out')} onclick={() => axis.zoom(1 / 1.6)}><svg class="i" width="16" height="16" viewBox="0 0 16 16" stroke="currentColor" stroke-width="1.8" stroke-linecap="round" aria-hidden="true"><path d="M3 8h10" /></svg></button>
+  <button class="button quiet icon" title="{ui('zoom-in')} (+)" aria-label={ui('zoom-in')} onclick={() => axis.zoom(1.6)}><Icon name="plus" /></button>
+  <button class="button small" title="{ui('zoom-all-long')} (0)" onclick={() => axis.showAll()}>{ui('zoom-all')}</button>
+  <button class="button small" aria-pressed={axis.follow && app.live} disabled={axis.follow && app.live}
     onclick={() => ((axis.follow = true), app.seek(() => app.timeline.goLive()))}>{ui('follow-live')}</button>
-  <button class="ib" aria-pressed={asList} title="{ui('as-list')} (M)" aria-label={ui('as-list')} onclick={() => (asList = !asList)}><Icon name="list" /></button>
+  <button class="button quiet icon" aria-pressed={asList} title="{ui('as-list')} (M)" aria-label={ui('as-list')} onclick={() => (asList = !asList)}><Icon name="list" /></button>
 </div>
 
 <style>
   .axis { margin-left: auto; display: flex; align-items: center; gap: 4px; min-width: 0; }
   output { color: var(--ink-3); font-size: var(--t-12); min-width: 62px; text-align: right; margin-right: 4px; white-space: nowrap; }
-  .ib[aria-pressed="true"] { background: var(--surface-3); color: var(--ink); }
-  .btn[aria-pressed="true"] { color: var(--ink-2); }
 </style>

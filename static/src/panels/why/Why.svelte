@@ -92,7 +92,7 @@ pending, what would have to change.
         {#if advice.state === 'loading'}<p class="quiet">{ui('why-analysing')}</p>
         {:else if advice.state === 'failed'}<p class="quiet">{advice.problem}</p>
         {:else if advice.suggestions.length === 0}<p class="quiet">{ui('why-no-advice')}</p>
-        {:else}<ol>{#each advice.suggestions as one (one.sentence)}{@const can = app.live && !app.stored && !isStopped && remedyCommands(app.timeline.state, one).length > 0}<li>{one.sentence}{#if can} <button class="btn" disabled={!app.canAct} aria-label={ui('why-follow-this', { sentence: one.sentence })} onclick={singleClick(() => applySuggestion(one))}>{ui('why-follow')}</button>{/if}</li>{/each}</ol>{/if}
+        {:else}<ol>{#each advice.suggestions as one (one.sentence)}{@const can = app.live && !app.stored && !isStopped && remedyCommands(app.timeline.state, one).length > 0}<li>{one.sentence}{#if can} <button class="button small" disabled={!app.canAct} aria-label={ui('why-follow-this', { sentence: one.sentence })} onclick={singleClick(() => applySuggestion(one))}>{ui('why-follow')}</button>{/if}</li>{/each}</ol>{/if}
       </section>
     {/if}
     <VerdictTable {attempt} />
@@ -114,7 +114,7 @@ pending, what would have to change.
   .advice { border-left: 3px solid var(--ink-2); background: var(--surface-2); padding: 2px 12px 8px; margin: 8px 0 10px; }
   .advice .quiet { margin: 0; }
   .advice small { color: var(--ink-3); font-weight: 400; margin-left: 8px; }
-  .advice li .btn { height: 20px; margin-left: 4px; }
+  .advice li .button { min-height: 20px; margin-left: 4px; }
   .proof { border-left: 3px solid var(--ink-2); padding: 2px 12px; background: var(--surface-2); color: var(--ink); margin: 4px 0 8px; }
   .said { margin-top: 14px; }
   .advice ol { padding-left: 18px; list-style: decimal; }

@@ -28,13 +28,13 @@ Deletes a workload. The first click describes the effects, and the second delete
 </script>
 
 {#if !confirming}
-  <button class="btn" disabled={!app.canAct} onclick={() => (confirming = true)}>{ui('workload-delete')}</button>
+  <button class="button small" disabled={!app.canAct} onclick={() => (confirming = true)}>{ui('workload-delete')}</button>
 {:else}
   <span class="ask" role="group" aria-label={ui('delete-confirm', { kind, name })}>
     <b>{ui('delete-confirm', { kind, name })}</b> {description}
-    <button class="btn bad" disabled={!app.canAct} onclick={() => confirmDelete('Background')}>{ui('workload-delete')}</button>
-    {#if hasDependents}<button class="btn" disabled={!app.canAct} onclick={() => confirmDelete('Orphan')}>{ui('delete-orphan')}</button>{/if}
-    <button class="btn" {@attach focus} onclick={() => (confirming = false)}>{ui('delete-keep')}</button>
+    <button class="button small bad" disabled={!app.canAct} onclick={() => confirmDelete('Background')}>{ui('workload-delete')}</button>
+    {#if hasDependents}<button class="button small" disabled={!app.canAct} onclick={() => confirmDelete('Orphan')}>{ui('delete-orphan')}</button>{/if}
+    <button class="button small" {@attach focus} onclick={() => (confirming = false)}>{ui('delete-keep')}</button>
   </span>
 {/if}
 

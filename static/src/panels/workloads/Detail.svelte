@@ -42,7 +42,7 @@ A workload in the inspector: its actions, load, conditions, autoscaler, pods, de
 <div class="detail">
   {#if app.disabledReason !== '' && app.connection === 'connected'}<p class="quiet">{app.disabledReason}</p>{/if}
   <div class="acts">
-    <button class="btn" disabled={app.connection === 'none'} onclick={() => dialogs.open('yaml', `${kind}/${namespace === '' ? name : `${namespace}/${name}`}`)}>YAML</button>
+    <button class="button small" disabled={app.connection === 'none'} onclick={() => dialogs.open('yaml', `${kind}/${namespace === '' ? name : `${namespace}/${name}`}`)}>YAML</button>
     <Delete {workload} description={deletionText(workload, pods)} hasDependents={OWNERS.has(kind) && (pods.length > 0 || workload.owned.length > 0)} />
   </div>
   {#if workload.loadMilli !== undefined}

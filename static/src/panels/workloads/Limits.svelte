@@ -34,7 +34,7 @@ ResourceQuotas with their usage, and LimitRanges for containers, pods and claims
   section { padding: 10px 8px 6px 28px; font-size: var(--t-12); line-height: 18px; color: var(--ink-2); }
   h3 { font-size: var(--t-12); color: var(--ink-3); font-weight: 500; }
   li { padding: 4px 0; }
-  li > :global(.btn) { margin-top: 4px; }
+  li > :global(.button) { margin-top: 4px; }
   h4 { font-size: var(--t-13); overflow-wrap: anywhere; color: var(--ink); }
   h4 span { color: var(--ink-3); font-weight: 400; font-size: var(--t-12); }
   p { overflow-wrap: anywhere; }
