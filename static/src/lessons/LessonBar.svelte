@@ -19,7 +19,7 @@ The line that leads back to an open lesson while Details is open.
 {#if course.view !== null}
   <div class="bar">
     <p><b>{localize(course.view.title)}</b> {ui('lesson-step', { step: course.view.step, steps: course.view.steps })}</p>
-    <button class="btn" onclick={show}>{ui('lesson-show')}</button>
+    <button class="button small" onclick={show}>{ui('lesson-show')}</button>
   </div>
 {/if}
 
