@@ -1,0 +1,27 @@
+"""Classify an episode by what would help. The repairs and the suggestions of What if both start from this."""
+
+from __future__ import annotations
+
+from app.world.report.model import Episode
+
+BUSY_PERCENT = 60
+"""The share of their CPU that requests may take from pods. The rest drains the queues."""
+_BY_REASON = {
+    "electing": "no-leader",
+    "returned": "disruptive-replica",
+    "overdue": "slow-replicas",
+    "overloaded": "leader-overload",
+    "no-room": "no-room",
+    "too-large": "too-large",
+    "not-listening": "early-requests",
+    **dict.fromkeys(("queue-full", "timeout"), "overload"),
+    **dict.fromkeys(("no-port", "wrong-port"), "wrong-port"),
+    **dict.fromkeys(("pod-stopped", "reset"), "late-requests"),
+    **dict.fromkeys(("node-down", "unreachable", "node-stopped"), "lost-node"),
+    **dict.fromkeys(("image", "config", "crashing", "exit-code"), "broken-pod"),
+}
+
+
+def diagnose(episode: Episode) -> str:
+    """Return the class of an episode's reason, or else its kind."""
+    return _BY_REASON.get(episode.reason, episode.kind)
