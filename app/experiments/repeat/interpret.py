@@ -99,6 +99,8 @@ def _with_other_nodes(step: Step, following: Iterable[Recorded], cluster: Cluste
 def _zone_role(nodes: Sequence[str], command: str, cluster: Cluster) -> Role | None:
     if len(nodes) < 2 or set(nodes) != set(cluster.zone_members(zone := cluster.zone_of(nodes[0]), command)):
         return None
+    if 2 * cluster.voters_in(zone) >= len(cluster.voters):
+        return Role("largest-zone", zone, ("leads",) * (cluster.leader in nodes))
     return Role("leader-zone" if cluster.leader in nodes else "zone", zone)
 
 
@@ -143,6 +145,8 @@ def _partition(step: Step, cluster: Cluster, earlier: list[Step]) -> Step:
     if step.others and len(sides) == 1:
         if zone := _zone_role(sides[0], step.type, cluster):
             return replace(step, group=zone)
+        if zone := _zone_role(largest, step.type, cluster):
+            return replace(step, group=zone, others=sides[0])
         count = len(voters & set(sides[0]))
         has_client = any(cluster.nodes.get(name, {}).get("role") not in SIZED_ROLES for name in sides[0])
         if count and count == (len(voters) - 1) // 2 and (count > 1 or has_client):

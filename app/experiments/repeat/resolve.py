@@ -15,7 +15,7 @@ from app.faults.partition import LABEL_MAX
 
 Binding = dict[str, list[str]]
 """The names that replace each recorded name. The key "" has the ID of the fault that the step began."""
-ZONES, MINORITIES = ("zone", "leader-zone"), ("minority", "leader-minority")
+ZONES, MINORITIES = ("zone", "leader-zone", "largest-zone"), ("minority", "leader-minority")
 
 
 class Resolution:
@@ -82,7 +82,13 @@ class Resolution:
             for one in dict.fromkeys(map(cluster.zone_of, cluster.nodes))
             if cluster.zone_members(one, command)
         ]
-        self._zone = max(zones, key=lambda one: (one != leading, one == role.about), default="")
+
+        def similarity(zone: str) -> tuple[int, bool, bool]:
+            voters, is_largest = cluster.voters_in(zone), role.kind == "largest-zone"
+            size = voters if is_largest else 2 * voters < len(cluster.voters)
+            return size, (zone == leading) == ("leads" in role.traits), zone == role.about
+
+        self._zone = max(zones, key=similarity, default="")
         if role.kind == "leader-zone":
             self._zone = leading
         members, names = cluster.zone_members(self._zone, command), list(self.binding)

@@ -102,6 +102,9 @@ class Cluster:
     def zone_of(self, node: str) -> str:
         return str(self.nodes.get(node, {}).get("zone", ""))
 
+    def voters_in(self, zone: str) -> int:
+        return sum(self.zone_of(node) == zone for node in self.voters)
+
     def zone_members(self, zone: str, command: str) -> list[str]:
         """Return the nodes of a zone to which a command applies."""
         excluded = {"kill-node": ("down",), "pause-node": ("down", "paused")}.get(command, ())

@@ -196,3 +196,4 @@ repeat-taken = { $has ->
     [yes] taken
    *[no] left out
   }
+repeat-role-largest-zone = the zone with the most replicas

@@ -174,3 +174,4 @@ repeat-taken = { $has ->
     [yes] 执行
    *[no] 略去
   }
+repeat-role-largest-zone = 副本最多的可用区
