@@ -12,11 +12,12 @@ from __future__ import annotations
 from typing import Any
 
 from msgspec import Struct
-from sqlalchemy import Connection, bindparam, delete, func, insert, select, update
+from sqlalchemy import Connection, bindparam, delete, exists, func, insert, select, update
 
 from app.checking.verdict import INVALID
 from app.history.models import (
     Chunk,
+    Command,
     CountedRow,
     Keyframe,
     Operation,
@@ -37,8 +38,12 @@ HAS_TALK = Run.run.in_(select(RunTalk.run).where(RunTalk.data != "").correlate(N
 )
 """The recording of a talk file does not count, because it can be made again."""
 _HAD_TALK = IS_TALK & Run.run.in_(select(RunTalk.run))
-EXPIRES = ((Run.origin.startswith('{"code":"detour"') & (Run.name == "")) | _HAD_TALK) & ~HAS_TALK
-"""An unnamed detour, or the recording of a deleted talk, which is kept so that the deletion can be undone."""
+_IS_CONTINUED = exists().where(Command.run == Run.run, ~Command.id.startswith("script-"))
+_IS_SCRATCH = Run.origin.startswith('{"code":"detour"') | (
+    Run.origin.endswith('"expires":1}}') & ~_IS_CONTINUED
+)
+EXPIRES = ((_IS_SCRATCH & (Run.name == "")) | _HAD_TALK) & ~HAS_TALK
+"""An unnamed detour or side of a comparison, or the recording of a deleted talk, whose deletion can still be undone."""
 MAX_SEQ = (1 << 63) - 1
 LOG_ROWS = (Operation, Placement)
 ROW_BYTES = {"sqlite": 45, "postgresql": 140}

@@ -57,6 +57,11 @@ def is_talk(serialized: str) -> bool:
     return code_of(serialized) == "talk"
 
 
+def is_scratch(serialized: str) -> bool:
+    """Return whether a run expires unless it is given a name."""
+    return code_of(serialized) == "detour" or bool(field_of(serialized, "expires"))
+
+
 def script_of(serialized: str) -> str:
     """Return the ID of the demo file that a run is the recording of, or ""."""
     return field_of(serialized, "script")

@@ -17,7 +17,7 @@ import msgspec
 from app.i18n import translate, without_full_stop
 from app.runs.calls import Inbox, PendingCall
 from app.runs.capacity import STUDENT_LIVE_MAX, Capacity, is_recording
-from app.runs.info import code_of, is_talk, parent_of, run_metadata
+from app.runs.info import code_of, is_scratch, is_talk, parent_of, run_metadata
 from app.runs.lane import BUSY_SLEEP_S, Lane, Offload
 from app.runs.live import HOUSEKEEPING_S, LiveRun
 from app.runs.ports import Archive, Engine, Shared, Sink, StoredRun
@@ -331,7 +331,7 @@ class RunRegistry:
     def rename(self, run: str, name: str) -> dict[str, Any]:
         """Set a run's name; "" removes it. Raises RunNotFoundError."""
         before = self.archive.get(run)
-        if name and before and before.owner and not before.name and code_of(before.origin) == "detour":
+        if name and before and before.owner and not before.name and is_scratch(before.origin):
             self.require_sandbox_quota(before.owner, 1)  # With a name, it no longer expires.
         self.archive.rename(run, name)
         stored = self.archive.get(run)
@@ -452,7 +452,12 @@ class RunRegistry:
 
     def _make_room_for_new(self, origin: str) -> None:
         if (owner := self.archive.new_owner()) and code_of(origin) not in ("detour", "talk"):
-            self.require_sandbox_quota(owner, 1)
+            if not is_scratch(origin):
+                self.require_sandbox_quota(owner, 1)
+            elif (
+                self.archive.count(owner) > self._sandboxes_max
+            ):  # Commands have made earlier sides permanent.
+                raise SandboxQuotaError(owner, self._sandboxes_max)
         self._ensure_capacity(origin, owner)
 
     def _ensure_capacity(self, origin: str, owner: str) -> None:

@@ -170,13 +170,13 @@ class Replays:
         )
 
     @writes
-    def expire_detours(self, in_use: str = "") -> None:
-        """Delete the caller's old unnamed detours, to make room for one more. A student cannot keep more by watching."""
+    def expire_detours(self, *in_use: str) -> None:
+        """Delete the caller's old runs that expire, to make room for one more. A student cannot keep more by watching."""
         runs, owner = self._runs, self._runs.archive.new_owner()
         for run in runs.archive.expired(
             owner, (STUDENT_DETOURS_MAX if owner else DETOURS_MAX) - 1, DETOUR_AGE
         ):
-            if run != in_use and (owner or not runs.hub.watched(run)):
+            if run not in in_use and (owner or not runs.hub.watched(run)):
                 runs.call_in_loop(partial(runs.registry.discard, run), run=run)
 
     def snapshot_at(self, run: str, at_seq: int) -> Task[tuple[int, bytes] | None]:
