@@ -37,7 +37,11 @@ from app.server.kubernetes.backend import Kubernetes
 from app.server.process.garbage import manage_garbage_collection
 from app.server.process.stalls import StallMonitor
 from app.server.repeat.comparisons import RunComparisons
+from app.server.repeat.links import Links
+from app.server.repeat.remedies import Remedies
 from app.server.repeat.repetitions import Repetitions
+from app.server.repeat.results import Results
+from app.server.repeat.side_runs import SideRuns
 from app.server.runs.background_cleanup import BackgroundCleanup
 from app.server.runs.replays import Replays
 from app.server.runs.summary_updates import update_summaries_forever
@@ -120,7 +124,9 @@ class Synod:
         self.what_if = WhatIfService(self.runs, jobs, processes, replays)
         self.comparisons = ComparisonService(Comparisons(database), version, jobs, processes, replays)
         self.measurements = MeasurementService(MeasurementStore(database, version), jobs, processes, replays)
-        self.repetitions = Repetitions(self.runs, processes, replays)
+        results, links = Results(Measurements(database), version, processes), Links(Measurements(database))
+        self.repetitions = Repetitions(self.runs, jobs, results, links, SideRuns(self.runs, replays))
+        self.remedies = Remedies(self.runs, jobs, processes, results)
         self.run_comparisons = RunComparisons(self.runs, jobs, processes, self.repetitions)
         self.curve = Scalability(Measurements(database), version, jobs, processes)
 

@@ -31,7 +31,16 @@ from app.web.guard import own_hosts
 from app.web.proxies import redirect_within, relative_root
 
 ENTRY, PHONE = "src/main.ts", "src/phone.ts"
-DASHBOARD_PATHS = ("/", "/runs", "/measure", "/learn", "/practice", "/r/<run>", "/beside/<run>/<other>")
+DASHBOARD_PATHS = (
+    "/",
+    "/runs",
+    "/measure",
+    "/learn",
+    "/practice",
+    "/r/<run>",
+    "/what-if/<run>",
+    "/beside/<run>/<other>",
+)
 POLICY = (
     "default-src 'self'; script-src 'self'{script}; style-src 'self' 'unsafe-inline'; img-src 'self' data: blob:; "
     "font-src 'self' data:; connect-src 'self' {socket}; frame-ancestors {framed}; base-uri 'none'; "

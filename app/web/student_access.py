@@ -43,16 +43,18 @@ _API_ROUTES = {
         GET /runs/<run>/summary, GET /runs/<run>/exercise, GET /runs/<run>/follow, GET /runs/<run>/messages/<message>,
         GET /runs/<run>/leaders, POST /runs/<run>/documents, GET /runs/<run>/design, POST /designs, POST /states,
         POST /states/text, GET /runs/<run>/practice, GET /runs/<run>/talk, GET /talks, GET /run-filters,
+        GET /runs/<run>/remedies/<remedies>,
         GET /runs/<run>/repeat, GET /runs/<run>/draft, GET /runs/<run>/comparison/<other>
     """,
-    Grant.SHARED: "POST /lessons/<lesson>/open",
+    Grant.SHARED: "POST /lessons/<lesson>/open, POST /experiments/<experiment>/open",
     Grant.CREATE: """
         POST /challenges/<challenge>/open, POST /clusters, POST /files, POST /openings/cluster,
         POST /findings/<finding>/open, POST /openings, GET /openings/<opening>, DELETE /openings/<opening>,
         POST /runs, POST /storms, POST /trace, POST /traces/<switch>/open,
         POST /measurements, DELETE /measurements/<measurement>, POST /measurements/<measurement>/open,
         POST /class/answers, POST /class/name, POST /class/progress, POST /class/sandbox, DELETE /class/jobs/<job>,
-        POST /experiments/<experiment>/open, POST /runs/<run>/comparison/<other>, DELETE /runs/<run>/comparison/<other>
+        POST /runs/<run>/remedies, DELETE /runs/<run>/remedies/<remedies>,
+        POST /runs/<run>/comparison/<other>, DELETE /runs/<run>/comparison/<other>
     """,
     Grant.COPY: """
         POST /runs/<run>/afresh, POST /runs/<run>/branch, POST /runs/<run>/repeat,
@@ -67,7 +69,16 @@ _API_ROUTES = {
 GRANTS = {
     **{
         ("GET", path): Grant.PAGE
-        for path in ("/", "/runs", "/measure", "/learn", "/practice", "/r/<run>", "/beside/<run>/<other>")
+        for path in (
+            "/",
+            "/runs",
+            "/measure",
+            "/learn",
+            "/practice",
+            "/r/<run>",
+            "/what-if/<run>",
+            "/beside/<run>/<other>",
+        )
     },
     ("GET", "/embed/<run>"): Grant.READ,
     **{
@@ -90,7 +101,18 @@ def authorize_student(
         return
     if grant is Grant.OWN:
         classroom.require_owner(student, parameters["run"])
-    roles = [classroom.role_on(student, parameters[name]) for name in RUN_PARAMETERS if name in parameters]
+    roles = [
+        _role(classroom, student, parameters[name], rule) for name in RUN_PARAMETERS if name in parameters
+    ]
     read_only.set(grant is Grant.READ)
     if grant is not Grant.SHARED:
         creator.set(Creator(student, copies_secrets="watch" not in roles))
+
+
+def _role(classroom: Classroom, student: str, run: str, rule: str) -> str:
+    try:
+        return classroom.role_on(student, run)
+    except RefusedError as error:
+        if error.code == "run-unknown" and "/comparison/" in rule:
+            return ""  # A link outlasts its runs, and then checks its own owner.
+        raise

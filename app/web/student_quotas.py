@@ -27,10 +27,11 @@ JOBS = {
     "POST /runs/<run>/afresh": (NEW_RUN, 1),
     "POST /runs/<run>/branch": (NEW_RUN, 0),  # A detour does not count.
     "POST /runs/<run>/talks": (NEW_RUN, 1),
-    "POST /runs/<run>/repeat": (NEW_RUN, 1),
+    "POST /runs/<run>/repeat": (NEW_RUN, 0),  # Nor do the sides of a comparison.
+    "POST /runs/<run>/remedies": (SEEDS, 0),
     "POST /runs/<run>/comparison/<other>": (SEEDS, 0),
-    "POST /runs/<run>/comparison/<other>/open": (NEW_RUN, 2),
-    "POST /experiments/<experiment>/open": (NEW_RUN, 2),
+    "POST /runs/<run>/comparison/<other>/open": (NEW_RUN, 0),
+    "POST /experiments/<experiment>/open": (NEW_RUN, 0),
     "POST /storms": (NEW_RUN, 2),
     "GET /runs/<run>/exports/<file>": (EXPORT, 0),
     "GET /runs/<run>/file": (EXPORT, 0),
@@ -45,6 +46,8 @@ QUERIES = {
     "GET /runs/<run>/comparison/<other>",
     "DELETE /runs/<run>/comparison/<other>",
     "GET /runs/<run>/repeat",
+    "GET /runs/<run>/remedies/<remedies>",
+    "DELETE /runs/<run>/remedies/<remedies>",
     "GET /runs/<run>/draft",
     "GET /runs/<run>/follow",
     "GET /runs/<run>/messages/<message>",

@@ -7,16 +7,17 @@ from statistics import fmean
 import msgspec
 import pytest
 
-from app.experiments.repeat.change import Change, both_sides, validated
-from app.experiments.repeat.inputs import differing_inputs, distinct_changes, side_names
+from app.experiments.repeat.change import Change
+from app.experiments.repeat.inputs import differing_inputs
+from app.experiments.repeat.judgement import Judgement
 from app.experiments.repeat.presets import load_preset, preset_names
-from app.experiments.repeat.suggestions import suggest
 from app.experiments.repeat.text import conclude
 from app.formats.talk import StepComparison, StepFigure
 from app.i18n.language import LANGUAGES, use_locale
 from app.teaching.recordings.demos import EXPERIMENTS, experiment_result
 from app.world.version import BEHAVIOUR
-from tests.support.repetition import changed, kill, outcomes, plan, scripted
+from tests.stories.table import STORIES, apply, host, requests
+from tests.support.repetition import Asked, changed, kill, names_of, outcomes, plan, scripted
 from tests.support.web_service import deployment, manifest, service
 
 pytestmark = pytest.mark.slow
@@ -32,12 +33,7 @@ def seconds(results, name="downtime_us"):
 
 
 def conclusion(plans, one, other):
-    return conclude(plans, ["A", "B"], list(zip(one, other, strict=True)), True)
-
-
-def compare(run, change, seeds=20):
-    plans = both_sides(plan(run), validated(plan(run), change))
-    return conclusion(plans, *(outcomes(one, seeds) for one in plans))
+    return conclude(Judgement(plans, None, list(zip(one, other, strict=True))), ["A", "B"], True)
 
 
 def test_only_five_replicas_survive_two_dead_leaders():
@@ -47,7 +43,7 @@ def test_only_five_replicas_survive_two_dead_leaders():
     assert all(one.figures["leaders_killed"] == 2 for one in five)
     assert conclusion([plan(run)] * 2, three, five).verdict == "better"
     no_gain = conclusion([plan(run)] * 2, three, four)
-    assert no_gain.figures[0].trend == "open"
+    assert next(row.trend for row in no_gain.figures if row.name == "downtime_us") == "open"
     assert no_gain.sentence.endswith("Both sides are still down at the end.")
 
 
@@ -84,56 +80,59 @@ def test_more_compute_nodes_finish_tasks_sooner():
     assert times == pytest.approx([78, 36, 23], rel=0.1)
 
 
+def website(annotations=None, **spec):
+    workload = deployment(2, annotations, lifecycle={"preStop": {"sleep": {"seconds": 5}}})
+    workload["spec"] |= spec
+    return apply(service(), workload)
+
+
+ROLLOUT = 22, "restart-rollout", {"kind": "Deployment", "name": "web"}
+
+
 @pytest.mark.parametrize(
-    ("rate", "action", "question", "trends"),
+    ("actions", "title"),
     [
-        (
-            10,
-            (15, "restart-rollout", {"kind": "Deployment", "name": "web"}),
-            "pods had a preStop sleep of 5 s",
-            {"better"},
-        ),
-        (
-            10,
-            kill(15, lambda run: run.picture["traffic"]["default/web"]["endpoints"][0]["node"]),
-            "failed requests had 2 retries",
-            {"better"},
-        ),
-        (
-            45,
-            (13, "set-requests", {"service": "web", "rate": 40}),
-            "failed requests had 2 retries",
-            {"worse", "unclear"},
-        ),
+        ([WEBSITE, requests(10), ROLLOUT], "add a preStop sleep of 5 s"),
+        ([WEBSITE, requests(10), kill(20, host("web"))], "retry failed requests twice"),
+        ([WEBSITE, requests(45)], "run at least 8 pods"),
+        ([website({"sim/listen-after": "3s"}), requests(10), ROLLOUT], "add a readiness probe"),
+        ([website(strategy={"type": "Recreate"}), ROLLOUT], "start new pods before stopping old ones"),
+        (STORIES["returning-follower"].actions, "turn on pre-vote"),
+        (STORIES["large-task"].actions, "reduce the resource requests to fit a node"),
+        (STORIES["blocked-drain"].actions, "run at least 2 pods"),
+        (STORIES["task-kill"].actions, "shorten the toleration of a lost node to 1 s"),
+        ([kill(10 + n, f"s{5 - n}") for n in range(4)], "use 9 replicas"),
     ],
-    ids=["rollout", "dead node", "overload"],
+    ids=lambda value: value if isinstance(value, str) else "",
 )
-def test_first_suggestion_for_failed_requests(rate, action, question, trends):
-    run = scripted([WEBSITE, (12, "set-requests", {"service": "web", "rate": rate}), action], 45)
-    first = suggest(plan(run), run.report().episodes)[0]
-    assert first.text == question
-    assert (
-        next(row.trend for row in compare(run, first.change, 10).figures if row.name == "failed_requests")
-        in trends
-    )
+def test_first_suggestion_is_the_usual_remedy_and_works(actions, title):
+    asked = Asked(scripted(actions, 40))
+    found = asked.answer(asked.suggestions[0].change, 10)
+    assert (asked.suggestions[0].title, found.verdict) == (title, "better"), found.sentence
+    assert found.fate in ("gone", "shorter")
+
+
+def test_retries_do_not_cure_an_overload():
+    found = Asked(scripted([WEBSITE, requests(45)], 45)).answer(Change(edit={2: {"retries": 2}}), 10)
+    assert found.verdict in ("worse", "unclear")
 
 
 def test_rollout_that_never_starts_is_not_simply_better():
     update = 13, "submit-manifest", {"manifest": manifest(deployment(image="nginx:1.28"))}
     run = scripted([WEBSITE, (11, "set-requests", {"service": "web", "work_ms": 10}), update], 36)
     too_large = manifest(deployment(resources={"requests": {"cpu": "500"}}))
-    found = compare(run, Change(edit={3: {"manifest": too_large}}), 10)
+    found = Asked(run).answer(Change(edit={3: {"manifest": too_large}}), 10)
     assert found.verdict == "mixed"
-    assert found.sentence.endswith("an unfinished rollout rose from 0 to 1.")
+    assert 'Only this side ends with "Stalled rollout"' in found.sentence
 
 
-def step_comparison(plans, pairs):
+def step_comparison(judgement):
     """Return what a talk shows of a comparison, in every language."""
     names, found = {}, {}
     for language in LANGUAGES:
         with use_locale(language):
-            names[language] = side_names(distinct_changes(differing_inputs(*plans, True)))
-            found[language] = conclude(plans, names[language], pairs, True)
+            names[language] = names_of(judgement)
+            found[language] = conclude(judgement, names[language], True)
 
     def text(translations):
         return dict(zip(LANGUAGES, translations, strict=True))
@@ -151,20 +150,19 @@ def step_comparison(plans, pairs):
     sides = tuple(map(text, zip(*names.values(), strict=True)))
     sentence = text(one.sentence for one in found.values())
     remarks = text(" ".join(one.notes) for one in found.values())
-    return StepComparison(sides, sentence, len(pairs), BEHAVIOUR, figures, remarks)
+    return StepComparison(sides, sentence, len(judgement.pairs), BEHAVIOUR, figures, remarks)
 
 
 @pytest.mark.parametrize("name", preset_names())
 def test_experiment_shows_what_it_claims(name, pytestconfig):
     preset = load_preset(name)
     actions = [(one["at_us"] / 1e6, one["command"].pop("type"), one["command"]) for one in preset.commands()]
-    original = plan(scripted(actions, preset.until_s, preset.settings, preset.scenario, preset.seed))
-    plans = both_sides(original, validated(original, preset.change))
-    sides = list(map(outcomes, plans))
-    found = conclusion(plans, *sides)
+    run = scripted(actions, preset.until_s, preset.settings, preset.scenario, preset.seed)
+    judgement = Asked(run, preset.subject, settles=False).judge(preset.change)
+    found = conclude(judgement, ["A", "B"], True)
     assert {row.name: row.trend for row in found.figures if row.name in preset.claims} == preset.claims
     assert "Not every action" not in found.sentence
-    shown = step_comparison(plans, list(zip(*sides, strict=True)))
+    shown = step_comparison(judgement)
     if pytestconfig.getoption("--rewrite"):
         (EXPERIMENTS / f"{name}.json").write_bytes(msgspec.json.encode(shown) + b"\n")
     assert experiment_result(name) == shown, "The tour shows another result. Run this test with --rewrite."

@@ -8,7 +8,7 @@ from msgspec.structs import replace
 
 import synod
 from app.experiments.repeat.inputs import meaning, recorded_text
-from app.experiments.repeat.trial import simulate, with_seed
+from app.experiments.repeat.trial import Trial, simulate, with_seed
 from tests.support.careless_run import careless_run
 from tests.support.repetition import changed, kill, plan, scripted
 from tests.support.seeds import wide
@@ -17,6 +17,10 @@ from tests.support.web_service import deployment, manifest, service
 NODES = ["s1", "s2", "s3", "s4", "s5", "c1", "c2", "c3", "c4", "c5", "c6", "w1", "w2", "api1", "x1"]
 WEBSITE = 4, "submit-manifest", {"manifest": manifest(service(), deployment(1))}
 ZONE_C = ["s4", "s5", "c5", "c6"]
+
+
+def outcome_of(one):
+    return simulate(Trial(one))
 
 
 def cut(at_s, *side):
@@ -130,7 +134,7 @@ def down(run):
 )
 def test_last_action_is_repeated_by_role(actions, change, text, status, names):
     other = changed(scripted(actions, 7), **change)
-    result = simulate(other).results[other.steps[-1].number]
+    result = outcome_of(other).results[other.steps[-1].number]
     assert (meaning(other.steps[-1]), result.status, sorted(result.names)) == (text, status, names.split())
 
 
@@ -166,7 +170,7 @@ def test_job_with_a_generated_name_is_found_again():
 def test_cancelled_task_is_the_same_after_an_earlier_one_is_removed():
     submit = [(at_s, "submit-tasks", {"count": 1, "name": "task-", "client": "w1"}) for at_s in (4, 5, 6)]
     other = changed(scripted([*submit, (10, "delete-job", {"name": "task-2"})], 11), remove=[1])
-    assert simulate(other).results[4].names == ["task-1"]
+    assert outcome_of(other).results[4].names == ["task-1"]
 
 
 def test_kill_waits_for_a_slower_election():
@@ -205,10 +209,10 @@ def test_roles_give_the_recorded_commands_and_apply_to_any_cluster(seed):
     original = plan(run)
     recorded = [{"at_us": step.at_us, "command": one} for step in original.steps for one in step.commands]
     assert (
-        msgspec.json.decode(msgspec.json.encode(simulate(replace(original, is_exact=False)).commands))
+        msgspec.json.decode(msgspec.json.encode(outcome_of(replace(original, is_exact=False)).commands))
         == recorded
     )
     assert all(meaning(step) and recorded_text(step) for step in original.steps)
     other = with_seed(changed(run, settings={"replicas": 3 + seed % 5, "compute_nodes": 2 + seed % 7}), 99)
-    rejections = {one.rejection[0] for one in simulate(other).results.values() if one.rejection}
+    rejections = {one.rejection[0] for one in outcome_of(other).results.values() if one.rejection}
     assert rejections.isdisjoint({"command-malformed", "node-in-two-groups"})

@@ -9,7 +9,8 @@ import pytest
 from app.experiments.repeat.verdict import MEASURES, compare_figures, overall
 
 S = 1_000_000
-BASE = dict.fromkeys(MEASURES, 0) | {"answered_operations": 2, "successful_requests": 100}
+TOTALS = [name for name in MEASURES if not name.startswith("episode_")]
+BASE = dict.fromkeys(TOTALS, 0) | {"answered_operations": 2, "successful_requests": 100}
 
 
 def figures(given):
@@ -20,7 +21,7 @@ def decide(*groups):
     """Compare groups of (seeds, first side, second side). Return the verdict and the trends."""
     pairs = [(figures(one), figures(other)) for count, one, other in groups for _ in range(count)]
     findings = compare_figures(pairs)
-    return overall(findings, pairs, False), {one.name: one.trend for one in findings}
+    return overall(findings, False), {one.name: one.trend for one in findings}
 
 
 def down(seconds, still=0, **more):
@@ -38,7 +39,15 @@ def down(seconds, still=0, **more):
         ([(6, down(9), down(4))], "unclear", "unclear"),
         ([(20, down(4), down(4))], "not-exercised", "same"),
         ([(20, down(40, 1), down(9))], "better", "better"),
-        ([(20, down(40, 1), down(30, 1))], "unclear", "open"),
+        ([(20, down(40, 1), down(30, 1))], "better", "better"),
+        ([(20, down(40, 1), down(39.9, 1))], "unclear", "open"),
+        ([(68, down(4), down(4)), (12, down(4), down(9))], "worse", "worse"),
+        (
+            [(19, down(9), down(4)), (1, down(9, **{"problem:pods": 0}), down(4, **{"problem:pods": 2}))],
+            "mixed",
+            "better",
+        ),
+        ([(20, down(4, operation_mean_us=S), down(9, operation_mean_us=1))], "worse", "worse"),
         ([(20, down(9), down(4, 1))], "unclear", "unclear"),
         ([(20, down(9), down(4, stale_reads=1))], "mixed", "better"),
         ([(19, down(9), down(4)), (1, down(9), down(4, violated_checks=1))], "mixed", "better"),
@@ -56,7 +65,7 @@ def test_side_that_fails_more_is_not_faster():
 
 
 def test_request_that_still_waits_is_no_gain():
-    sides = ({"failed_requests": count, "unserved_requests": 223} for count in (83, 76))
+    sides = ({"failed_requests": count, "unserved_requests": 223, "is_failing": 1} for count in (83, 76))
     assert decide((20, *sides))[0] == "unclear"
 
 
@@ -65,12 +74,32 @@ def test_sending_no_requests_is_not_better():
     assert (verdict, trends["failed_requests"]) == ("unclear", "not-exercised")
 
 
+def with_added_seeds(draw):
+    pairs = []
+    for seeds in (20, 40, 80):
+        pairs += [tuple(map(figures, draw())) for _ in range(seeds - len(pairs))]
+        findings = compare_figures(pairs)
+        if not next(one for one in findings if one.name == "downtime_us").is_promising:
+            break
+    return overall(findings, False)
+
+
 @pytest.mark.slow
-def test_noise_in_every_figure_gets_a_verdict_in_at_most_one_of_twenty():
+@pytest.mark.parametrize("names", [["downtime_us"], TOTALS], ids=["one figure", "every figure"])
+def test_list_of_five_irrelevant_changes_gets_a_better_in_at_most_one_of_twenty(names):
     rng = Random(1)
 
     def noise():
-        return {name: rng.randrange(S, 9 * S) for name in MEASURES} | {"unfinished_jobs": 0}
+        return [{name: rng.randrange(S, 9 * S) for name in names} | {"violated_checks": 0} for _ in range(2)]
 
-    verdicts = [decide(*[(1, noise(), noise()) for _ in range(20)])[0] for _ in range(400)]
-    assert verdicts.count("unclear") >= 380
+    assert sum("better" in [with_added_seeds(noise) for _ in range(5)] for _ in range(200)) <= 10
+
+
+@pytest.mark.slow
+def test_halving_a_noisy_outage_is_found_in_nineteen_of_twenty():
+    rng = Random(1)
+
+    def halved():
+        return [down(seconds * rng.lognormvariate(0, 0.5)) for seconds in (8, 4)]
+
+    assert [with_added_seeds(halved) for _ in range(200)].count("better") >= 190

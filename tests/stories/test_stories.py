@@ -6,11 +6,10 @@ from pathlib import Path
 
 import pytest
 
-from app.experiments.repeat.change import Change, both_sides
-from app.experiments.repeat.inputs import differing_inputs, distinct_changes, side_names
+from app.experiments.repeat.change import Change
+from app.experiments.repeat.subject import opening, worst_subject
 from app.experiments.repeat.suggestions import suggest
-from app.experiments.repeat.text import conclude, parting_us
-from app.experiments.repeat.trial import simulate
+from app.experiments.repeat.trial import Trial, simulate
 from app.history.difference import summarize_side
 from app.i18n.language import use_locale
 from app.world.report.comparison import changed_figures, changes_text
@@ -18,7 +17,7 @@ from app.world.report.detectors import KINDS
 from app.world.report.text import action_text
 from tests.stories.table import STORIES
 from tests.support.drafts import drafted
-from tests.support.repetition import outcomes, plan, scripted
+from tests.support.repetition import Asked, described, plan, scripted
 
 TEXTS = Path(__file__).with_name("texts")
 every_story = pytest.mark.parametrize("name", STORIES)
@@ -60,7 +59,10 @@ def test_summary_stage_diff_and_what_if_agree(name):
         run.entries, 10_000_000, [one for one in run.verdicts if one.status == "invalid"], (0, 0), now_us
     )
     assert figures.items() <= side.figures.items()
-    assert simulate(plan(run)).figures == figures | {"may_fail": max(0, figures["may_fail"])}
+    assert (
+        simulate(Trial(plan(run))).figures.items()
+        >= (figures | {"may_fail": max(0, figures["may_fail"])}).items()
+    )
 
 
 def describe_problem(key, problem):
@@ -95,14 +97,21 @@ def figures_of(run):
 
 
 def verdict_of(run, settings):
-    plans = both_sides(plan(run), Change(settings))
-    pairs = list(zip(*(outcomes(one, 9) for one in plans), strict=True))
-    found = conclude(plans, side_names(distinct_changes(differing_inputs(*plans, True))), pairs, True)
+    judgement = Asked(run, settles=False).judge(Change(settings), 9)
+    found = described(judgement)
+    at_us, _ = opening(judgement.subject, [one.episodes for one in judgement.pairs[0]], run.report().to_us)
     rows = [
         f"{row.label}: {' to '.join(row.texts)} ({row.trend}) {row.remark}".strip() for row in found.figures
     ]
-    parting = f"The sides part at {parting_us(pairs[0], plans[0].until_us) / 1e6} s"
-    return [f"{found.verdict}: {found.sentence}", *rows, *found.notes, found.rest, parting]
+    parting = f"The sides part at {at_us / 1e6} s"
+    return [
+        f"{found.verdict}: {found.sentence}",
+        f"Price: {found.price}",
+        *rows,
+        *found.notes,
+        found.rest,
+        parting,
+    ]
 
 
 def sections_of(name):
@@ -124,7 +133,11 @@ def sections_of(name):
     changed = changed_figures(*(figures_of(one) for one in (played("healthy"), run)))
     yield "Difference from the healthy story", [changes_text(changed, ("healthy", name))]
     yield "Problems", [describe_problem(*item) for item in problems_of(run)]
-    yield "Suggestions", [one.text for one in suggest(plan(run), run.report().episodes)]
+    episodes = run.report().episodes
+    yield (
+        "Suggestions",
+        [one.title for one in suggest(plan(run), worst_subject(plan(run), episodes), episodes)],
+    )
     yield (
         f"Draft: {talk.title}",
         [f"{step.at_us / 1e6:.1f} [{step.emphasis}] {step.caption}" for step in talk.steps],

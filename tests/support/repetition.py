@@ -2,9 +2,19 @@
 
 from __future__ import annotations
 
+from functools import lru_cache
+
+import msgspec
+
 import synod
 from app.experiments.repeat.change import Change, both_sides, validated
-from app.experiments.repeat.trial import simulate, with_seed
+from app.experiments.repeat.inputs import differing_inputs, distinct_changes, side_names
+from app.experiments.repeat.judgement import Judgement
+from app.experiments.repeat.question import Question
+from app.experiments.repeat.suggestions import suggest
+from app.experiments.repeat.text import conclude
+from app.experiments.repeat.trial import Outcome, repeat_job, seed_trial
+from app.experiments.workers.tasks import complete
 from app.scripting.repetition import plan_of
 
 
@@ -36,4 +46,47 @@ def changed(run, **change):
 
 
 def outcomes(one, seeds=20):
-    return [simulate(with_seed(one, seed)) for seed in range(1, seeds + 1)]
+    return [cached(seed_trial(one, seed)) for seed in range(1, seeds + 1)]
+
+
+_job = lru_cache(maxsize=500)(repeat_job)
+
+
+def cached(trial):
+    return msgspec.json.decode(_job(msgspec.json.encode(trial)), type=Outcome)
+
+
+def _simulate(trial):
+    yield from ()
+    return cached(trial)
+
+
+class Asked:
+    """A question about a run's episode of one kind, or else its worst."""
+
+    def __init__(self, run, kind="", settles=True):
+        episodes = run.report().episodes
+        number = next(one.number for one in episodes if one.kind == kind) if kind else None
+        self.question = Question(plan(run), episodes, number, settles)
+        self.baseline = complete(self.question.baseline(_simulate))
+
+    @property
+    def suggestions(self):
+        return suggest(self.baseline.plan, self.baseline.subject, self.baseline.episodes)
+
+    def judge(self, change, seeds=20, first=1):
+        change = validated(self.question.plan, change)
+        plans, _ = complete(self.question.sides(self.baseline, change, _simulate))
+        pairs = [[cached(seed_trial(one, seed)) for one in plans] for seed in range(first, first + seeds)]
+        return Judgement(plans, self.baseline.subject, pairs)
+
+    def answer(self, change, seeds=20):
+        return described(self.judge(change, seeds))
+
+
+def names_of(judgement):
+    return side_names(distinct_changes(differing_inputs(*judgement.plans, True)))
+
+
+def described(judgement):
+    return conclude(judgement, names_of(judgement), True)

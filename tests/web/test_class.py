@@ -95,7 +95,7 @@ LECTURER_ONLY = {
         )
     ),
 }
-WITHOUT_CONTROL = {"branch", "talks", "afresh", "documents", "repeat"}
+WITHOUT_CONTROL = {"branch", "talks", "afresh", "documents", "repeat", "remedies", "<remedies>"}
 """The only requests other than GET that a student may send for the lecturer's run."""
 
 

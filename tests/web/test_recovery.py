@@ -100,7 +100,7 @@ class Server:
     def _requests_to(
         self, rule: Rule, method: str, seqs: list[int]
     ) -> Iterator[tuple[str, str, str, Plain | None]]:
-        if "other" in rule.arguments and method != "GET":
+        if ("other" in rule.arguments and method != "GET") or "/remedies" in rule.rule:
             return  # These read the runs as GET does, and then start or stop background work.
         variants: list[Plain] = [{"seq": seq} for seq in seqs] if "seq" in rule.arguments else [{}]
         if "path" in rule.arguments and not rule.defaults:

@@ -2,8 +2,11 @@
 
 from __future__ import annotations
 
+import json
+
 import pytest
 
+from app.experiments.repeat.question import Question
 from app.runs.info import Origin
 from app.server.common.scenario_text import scenario_text
 from tests.patience import eventually
@@ -37,6 +40,21 @@ def finish(member, path):
     return member.get(path).json
 
 
+def restart(app):
+    """Forget everything that What if keeps in memory."""
+    app.extensions["synod"]._create_stored_services()
+
+
+def remedies(member, run, **body):
+    response = member.post(f"/runs/{run}/remedies", seeds=10, **body)
+    assert response.status_code == 202, response.text
+    return finish(member, f"/runs/{run}/remedies/{response.json['id']}")
+
+
+def history(member, run):
+    return [line["text"] for line in member.get(f"/runs/{run}/summary").json["lines"]]
+
+
 @pytest.fixture
 def user(client):
     return Member(client)
@@ -58,9 +76,7 @@ def test_options_interpret_the_record(user, two_kills):
     assert [(one["text"], one["meaning"]) for one in options["actions"]] == [
         ("kill s3 and s5", "kill a follower ×2")
     ]
-    assert len(options["suggestions"]) == 3
-    for suggestion in options["suggestions"]:
-        assert user.get(repeat(user, two_kills, **suggestion["change"])[2]).json["inputs"]
+    assert options["suggestions"] == []
 
 
 def test_no_change_gives_the_same_log(user, two_kills):
@@ -77,7 +93,7 @@ def test_verdict_comes_only_from_seeds_which_are_stored_only_when_watched(app, u
     assert single["figures"][0]["values"] == [[0], [user.get(f"/runs/{other}/summary").json["downtime_us"]]]
     assert 8 * S < single["parts_us"] < 16 * S
 
-    app.extensions["synod"].run_comparisons._recent.clear()  # As after a restart.
+    restart(app)
     user.post(path, seeds=8)
     result = finish(user, path)
     assert (result["done"], result["verdict"], result["change"]) == (8, "worse", THREE)
@@ -110,16 +126,89 @@ def test_any_two_runs_are_compared_by_their_inputs(app, user, website):
     assert (result["names"], result["until_us"]) == (["no preStop sleep", "a preStop sleep of 5 s"], 9 * S)
 
 
-def test_quiet_gaps_are_shortened_but_not_while_a_task_runs(app, user):
-    task = {"type": "submit-tasks", "count": 1, "duration_ms": 90_000}
-    run = record(app, 500, (150, task), (220, kill("s1")))
-    one, _, path = repeat(user, run, **THREE)
-    result = user.get(path).json
-    submitted_us, killed_us = (action["at_us"] for action in result["actions"][0])
-    assert (submitted_us, killed_us - submitted_us) == (27 * S, 70 * S)
-    assert result["until_us"] < 150 * S
-    assert result["notes"][0].startswith("Quiet gaps")
-    assert user.get(f"/runs/{one}/summary").json["tasks_finished"] == 1
+def test_list_is_tested_without_creating_runs_and_its_row_opens_with_the_same_verdict(app, user):
+    run = record(app, 11, (10, kill("s1")))
+    count, found = (
+        len(user.get("/runs").json["runs"]),
+        remedies(user, run, changes=[{"settings": {"compute_nodes": 7}}, {"edit": {"1": {"node": "s9"}}}]),
+    )
+    first, irrelevant, invalid = found["rows"]
+    assert found["subject"] == "No leader, from 10 s. Cause: The leader s1 was killed."
+    assert (first["title"], first["label"], found["summary"]) == ("Halve the election timeout", "Better", "")
+    assert (irrelevant["label"], irrelevant["price"], "s9" in invalid["error"]) == (
+        "No clear difference",
+        "1 more machine",
+        True,
+    )
+    assert len(user.get("/runs").json["runs"]) == count
+    assert user.get(f"/runs/{run}/repeat").json["suggestions"][0]["change"] == first["change"]
+    restart(app)
+    opened = user.get(repeat(user, run, **first["change"], settle=True)[2]).json
+    assert (opened["verdict"], opened["figures"][0]["texts"]) == ("better", first["texts"])
+
+
+def test_list_says_when_nothing_helps(app, user):
+    run = record(app, 12, (10, {"type": "isolate-node", "node": "w2"}))
+    assert remedies(user, run)["summary"].startswith("None of these")
+
+
+def test_list_stops_when_nobody_waits(app, user, monkeypatch):
+    monkeypatch.setattr("app.server.repeat.remedies.ABANDONED_S", -1)
+    assert remedies(user, record(app, 12, (9, kill("s1"))))["state"] == "stopped"
+
+
+@pytest.mark.parametrize("is_long", [False, True])
+def test_what_happened_is_the_original(app, user, monkeypatch, is_long):
+    monkeypatch.setattr(Question, "is_long", lambda *_: is_long)
+    lost = [(90, kill(node)) for node in ("s3", "s4", "s5")]
+    run = record(app, 301, *lost, (210, {"type": "heal-everything"}), (300, kill("s2")))
+    one, _, path = repeat(user, run, settings={"replicas": 7}, settle=True)
+    result, downtime_us = user.get(path).json, user.get(f"/runs/{run}/summary").json["downtime_us"]
+    assert (history(user, one), result["shows_original"]) == (history(user, run), True)
+    assert (result["figures"][0]["values"], downtime_us // S) == ([[downtime_us], [0]], 120)
+    assert [action["at_us"] // S for action in result["actions"][1]] == [90, 90, 90, 210, 300]
+    assert [bool(gaps) for gaps in result["gaps"]] == [False, is_long]
+
+
+def test_link_keeps_its_verdict_and_rebuilds_its_runs(app, user):
+    run = record(app, 30, (10, kill("s1")), (20, kill("s2")))
+    one, other, path = repeat(user, run, **THREE)
+    user.post(path, seeds=10)
+    before, histories = finish(user, path), [history(user, side) for side in (one, other)]
+    assert user.post(path, seeds=1).json == before
+    for side in (one, other):
+        assert user.client.delete(f"/api/v1/runs/{side}").status_code < 300
+    restart(app)
+    assert user.get(path).json == before | {"has_runs": False, "has_source": False}
+    assert (before["verdict"], user.get(f"/runs/{other}/comparison/{one}").json["verdict"]) == (
+        "worse",
+        "better",
+    )
+    assert [history(user, side) for side in user.post(f"{path}/open").json["runs"]] == histories
+
+
+def test_same_role_is_the_same_input(app, user):
+    runs = [record(app, 12, (10, kill(node))) for node in ("s4", "s5")]
+    assert user.get("/runs/{}/comparison/{}".format(*runs)).json["inputs"] == []
+
+
+def test_only_new_sides_that_are_neither_named_nor_continued_expire(app, user, monkeypatch):
+    run, replays = record(app, 9, (8, kill("s2"))), app.extensions["synod"].replays
+    request = {"source": run, "until_us": 9 * S, "commands": 1, "change": {"remove": [1]}, "seed": 1}
+    origin = Origin("repeat", {"source": run, "run": run, "request": json.dumps(request)})
+    released = replays.record("explore", scenario_text("explore"), 1, [], 9 * S, origin)["run"]
+    assert user.get(f"/runs/{run}/comparison/{released}").json["change"] == {"remove": [1]}
+    unused, named, continued = (repeat(user, run, settings={"replicas": count})[1] for count in (3, 4, 6))
+    user.client.put(f"/api/v1/runs/{named}/name", json={"name": "Mine"})
+    user.post(f"/runs/{continued}/commands", id="a", command=kill("s1"))
+    monkeypatch.setattr("app.server.runs.replays.DETOURS_MAX", 1)
+    replays.expire_detours()
+    assert [user.get(f"/runs/{one}").status_code for one in (unused, named, continued, released)] == [
+        404,
+        200,
+        200,
+        200,
+    ]
 
 
 def test_settling_continues_copies_and_leaves_the_original(user, two_kills):
@@ -159,15 +248,24 @@ def test_secret_in_an_edited_manifest_stays_out_of_the_comparison(user, website)
     assert "hunter2" not in user.get(path).text
 
 
-def test_student_owns_the_result_and_has_a_quota(tmp_path):
-    with Class(tmp_path, student_runs_max=3) as lecture:
+def test_students_share_experiments_and_looking_uses_no_quota(tmp_path):
+    with Class(tmp_path, student_runs_max=2) as lecture:
         ana, ben = lecture.join("Ana"), lecture.join("Ben")
         one, other = ana.post("/experiments/security/open").json["runs"]
-        paths = [
-            f"/runs/{one}/comparison/{other}",
-            repeat(ana, one, **THREE)[2],
-            f"/runs/{other}/comparison/{one}",
-        ]
-        assert (ben.get(paths[0]).status_code, ben.post(f"/runs/{one}/repeat").status_code) == (403, 403)
-        assert error(ana.post(f"/runs/{one}/repeat", seed=9))[1] == "student-runs-max"
+        assert ben.post("/experiments/security/open").json["runs"] == [one, other]
+        ana.post(shared := f"/runs/{one}/comparison/{other}", seeds=8)
+        assert finish(ana, shared)["verdict"] == ben.post(shared, seeds=8).json["verdict"] == "better"
+        assert [ana.post(f"{shared}/open", seed=seed).status_code for seed in range(7)] == [201] * 7
+        assert len(lecture.app.extensions["synod"].runs.archive.runs()) <= 3 + 10
+        ana.sandbox()
+        assert ana.post("/runs", scenario="explore").status_code == 201
+        _, side, path = repeat(ana, one, **THREE)
+        assert (
+            error(ana.client.put(f"/api/v1/runs/{side}/name", json={"name": "Mine"}))[1] == "student-runs-max"
+        )
+        assert ben.get(path).status_code == 403
+        ana.client.delete(f"/api/v1/runs/{side}")
+        assert [member.get(path).status_code for member in (ana, ben)] == [200, 403]
+        assert ben.get(f"/runs/{one}/remedies/{remedies(ana, one)['id']}").status_code == 404
+        paths = [shared, path, repeat(ana, one, settings={"replicas": 7})[2]]
         assert [ana.post(path, seeds=200).status_code for path in paths] == [202, 202, 409]

@@ -240,11 +240,11 @@ def test_offline_page_takes_the_language_of_its_captions(api: Server) -> None:
 
 
 @pytest.mark.slow
-def test_what_if_shortens_the_quiet_time_before_a_recording(api: Server) -> None:
+def test_what_if_keeps_the_times_of_a_late_recording(api: Server) -> None:
     run = api.talk(api.source(500, "s1", 510), 499, 509)
     assert api.runs.stored(run).first_seq > 0
     one, other = api(f"POST /runs/{run}/repeat", settings={"replicas": 3})["runs"]
-    assert api(f"GET /runs/{one}/comparison/{other}")["until_us"] < 60 * SECOND
+    assert api(f"GET /runs/{one}/comparison/{other}")["actions"][1][0]["at_us"] == 500 * SECOND
 
 
 @pytest.mark.parametrize(

@@ -37,6 +37,12 @@ _UNLISTED = (
     "machines",
     "show_election_timers",
 )
+_PARTS = (
+    re.compile(r"manifest\[(.*?)\]"),
+    re.compile(
+        r".*?\.(\w+Probe|tolerations|affinity|topologySpreadConstraints|nodeSelector|rollingUpdate)\b"
+    ),
+)
 _ORDER = ("protocol", "regions", "zones")
 
 
@@ -68,7 +74,8 @@ def side_names(changes: Sequence[tuple[str, ...]]) -> list[str]:
     """Name both sides after the first few of `distinct_changes`."""
     more = ["…"] * (len(changes) > NAMED_MAX)
     return [
-        translate("episode-comma").join([*side, *more]) for side in zip(*changes[:NAMED_MAX], strict=True)
+        translate("episode-comma").join([*dict.fromkeys(side), *more])
+        for side in zip(*changes[:NAMED_MAX], strict=True)
     ]
 
 
@@ -84,6 +91,11 @@ def meaning(step: Step) -> str:
     return _text(
         step, {name: _role_text(step.roles[name]) if name in step.roles else name for name in names_of(step)}
     )
+
+
+def action_text(step: Step) -> str:
+    """Name a step within a sentence, with its time."""
+    return translate("repeat-action", action=meaning(step), time_us=step.at_us)
 
 
 def _role_text(role: Role) -> str:
@@ -142,7 +154,13 @@ def _settings(one: Scenario, other: Scenario) -> Iterator[Input]:
         is_implied = is_moved and name.startswith(
             ("placement", "round_trip", "network.pairs", "network.regions", "consensus.acceptors")
         )
-        if not (is_implied and "." in name):
+        if name in ("consensus.pre_vote", "consensus.check_quorum"):
+            sides = [
+                getattr(side.consensus, name.partition(".")[2], None) is not False for side in (one, other)
+            ]
+            yield from [_input(name, show(sides[0]), show(sides[1]))] * (sides[0] != sides[1])
+        elif not (is_implied and "." in name):
+            is_implied |= name == "kube.lease_us" and "kube.grace_us" in names
             yield _input(name, old.get(name, ""), new.get(name, ""), is_implied=is_implied)
     if not is_moved and "placement" not in names:
         before, after = ({"machines": to_plain(side)["machines"]} for side in (one, other))
@@ -182,7 +200,7 @@ def _item_name(item: Plain) -> str:
 
 
 def _aligned(one: Plan, other: Plan, by_number: bool) -> Iterator[tuple[Step | None, Step | None]]:
-    old, new = ([step for step in plan.steps if step.is_listed] for plan in (one, other))
+    old, new = (plan.actions for plan in (one, other))
     keys = [
         [step.number if by_number else (step.type, meaning(step)) for step in side] for side in (old, new)
     ]
@@ -198,21 +216,34 @@ def _aligned(one: Plan, other: Plan, by_number: bool) -> Iterator[tuple[Step | N
 def _step_inputs(old: Step | None, new: Step | None) -> Sequence[Input]:
     if (step := old or new) is None:
         return []
-    action = translate("repeat-action", action=meaning(step), time_us=step.at_us)
+    action = action_text(step)
     if old is None or new is None:
         names = [translate("repeat-side-action", action=action, has=bool(side)) for side in (old, new)]
         return [Input(action, [translate("repeat-taken", has=bool(side)) for side in (old, new)], names)]
     defaults = msgspec.to_builtins(RequestSettings()) if step.type == "set-requests" else {}
-    sides = [defaults | side.commands[0] | {"time_us": side.at_us} for side in (old, new)]
-    if len(old.commands) + len(new.commands) > 2:
+    sides = [defaults | (side.portable or side.commands[0]) | {"time_us": side.at_us} for side in (old, new)]
+    if (old.roles or old.group) and meaning(old) == meaning(new):  # The same role is the same input.
+        sides[1] |= {field: sides[0].get(field) for field in (*targets(sides[0]), "groups", "label")}
+        sides[0] = dict.fromkeys(("groups", "label")) | sides[0]
+    elif len(old.commands) + len(new.commands) > 2:
         sides[0]["node"], sides[1]["node"] = names_of(old), names_of(new)
     return list(_field_inputs(sides[0], sides[1], action))
 
 
+def _parts(path: str) -> Iterator[re.Match[str]]:
+    """Match the object and the section that contain a field. Adding one of them is a single change."""
+    return filter(None, (pattern.match(path) for pattern in _PARTS))
+
+
 def _field_inputs(one: Plain, other: Plain, action: str) -> Iterator[Input]:
     old, new = _flat(one), _flat(other)
+    parts = [{match[0] for path in side for match in _parts(path)} for side in (old, new)]
     for path in old | new:
-        if old.get(path, "") != new.get(path, ""):
+        if added := next((one for one in _parts(path) if (one[0] in parts[0]) != (one[0] in parts[1])), None):
+            has = [added[0] in side for side in parts]
+            names = [translate("repeat-side-action", action=added[1], has=one) for one in has]
+            yield Input(added[1], [show(one) for one in has], names)
+        elif old.get(path, "") != new.get(path, ""):
             name = re.sub(r"^.*(\]|\bspec)\.", "", path)
             name = "pre_stop" if name == "lifecycle.preStop.sleep.seconds" else name
             name = "replicas_of_workload" if name == "replicas" else name

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from functools import lru_cache
 from typing import Any
 
 import msgspec
@@ -13,11 +14,14 @@ from app.vocabulary.ids import SECOND
 from app.world.scenario import Scenario, scenario_from
 
 Plain = dict[str, Any]
+Figures = dict[str, int | None]
+Period = tuple[int, int]
 
 COMMANDS_MAX = 2_000
 ENTRIES_MAX = 500_000
 """The limit for the estimated length of one side's log. A simulation stops at twice as many."""
 SUBMISSIONS = ("submit-tasks", "submit-computation")
+OPERATIONS = ("put-key", "get-key", "compare-and-set", "delete-key", "append-key", "read-range", "transact")
 SEEDS = 20
 SEEDS_MAX = 200
 
@@ -100,8 +104,17 @@ class Plan(Struct, frozen=True):
     until_us: int
     is_exact: bool = False
 
+    @property
+    def actions(self) -> list[Step]:
+        return [step for step in self.steps if step.is_listed]
+
     def scenario(self) -> Scenario:
-        return scenario_from(msgspec.json.decode(self.scenario_text))
+        return _parse_scenario(self.scenario_text)
+
+
+@lru_cache(maxsize=16)
+def _parse_scenario(text: str) -> Scenario:
+    return scenario_from(msgspec.json.decode(text))
 
 
 def election_us(scenario: Scenario) -> int:

@@ -7,7 +7,9 @@ from typing import Any, Literal
 
 import msgspec
 from msgspec import Struct
+from msgspec.structs import replace
 
+from app.consensus.client import OperationEnded, OperationInvoked
 from app.experiments.repeat.interpret import names_of
 from app.experiments.repeat.plan import Plain, Plan, Step, election_us
 from app.experiments.repeat.resolve import Binding, Resolution
@@ -20,14 +22,15 @@ from app.world.runner import Runner
 WAITED_TIMEOUTS, POLLS = 3, 30
 """A step waits this many election timeouts for its target, and looks for it this often."""
 _WORTH_WAITING = {"leader", "message", "pod", "job"}
-_RESPONSES = {EVENTS["client-answered"], EVENTS["submission-failed"]}
+_EFFECTS = {EVENTS["client-answered"], EVENTS["submission-failed"], OperationInvoked, OperationEnded}
 _NOTHING_TO_REPAIR = ("nothing-to-heal", "all-healthy", "not-down", "not-paused")
 
 
-class StepResult(Struct):
+class StepResult(Struct, omit_defaults=True):
     """status: "partial" if only some targets were found, or others had to do. "unneeded" is a repair without a fault.
 
     missing: the kind of role that nothing had. rejection: a rejection's code and fields. message: the API's error.
+    latency_us: of the client operation that it began. It is 0 until that ends, and None if it got no result.
     """
 
     status: Literal["repeated", "partial", "skipped", "unneeded"]
@@ -36,6 +39,7 @@ class StepResult(Struct):
     missing: str = ""
     rejection: tuple[str, dict[str, Any]] | None = None
     message: str = ""
+    latency_us: int | None = 0
 
 
 class Player:
@@ -48,13 +52,30 @@ class Player:
         self._bindings: dict[int, Binding] = {}
         self._submitted: dict[int, tuple[int, str]] = {}
         self._step_of_seq: dict[int, int] = {}
-        self._current = 0
+        self._step_of_session: dict[str, int] = {}
+        self._current = self._polled_us = 0
         runner.check_targets = not plan.is_exact
         for step in plan.steps:
             runner.schedule(step.at_us - runner.now_us, partial(self._attempt, step))
 
+    @property
+    def is_waiting(self) -> bool:
+        """Whether a step may still be looking for its target."""
+        return self._runner.now_us <= self._polled_us
+
+    def skip_to(self, at_us: int) -> None:
+        """Continue as if it were a later time of the plan. The recorded names may then have other roles."""
+        runner, self._plan = self._runner, replace(self._plan, is_exact=False)
+        runner.clear()
+        runner.check_targets = True
+        for step in self._plan.steps:
+            if (after_us := step.at_us - at_us) >= 0:
+                runner.schedule(
+                    after_us, partial(self._attempt, replace(step, at_us=runner.now_us + after_us))
+                )
+
     def read(self, entries: list[Entry]) -> None:
-        """Note the faults that a step begins, and the writes that the API rejects later."""
+        """Note the faults that a step begins, and what becomes of its writes and operations."""
         for entry in entries if self._current else ():
             if type(entry.event) is CommandTaken:
                 self._step_of_seq[entry.seq] = self._current
@@ -62,11 +83,17 @@ class Player:
                 if kind in ("fault", "partition") and fields:
                     self._bindings[self._current].setdefault("", [key])
         for entry in entries:
-            if type(entry.event) in _RESPONSES:
-                event: Any = entry.event
-                result = self.results.get(self._step_of_seq.get(event.command, 0))
-                if result and getattr(event, "status", "failed") == "failed":
-                    result.message = event.message or event.why
+            if type(entry.event) in _EFFECTS:
+                self._note(entry.event, entry.cause or 0)
+
+    def _note(self, event: Any, cause: int) -> None:
+        if type(event) is OperationInvoked:
+            self._step_of_session[event.session] = self._step_of_seq.get(cause, 0)
+        elif type(event) is OperationEnded:
+            if result := self.results.get(self._step_of_session.pop(event.session, 0)):
+                result.latency_us = None if event.status == "unknown" else event.latency_us
+        elif getattr(event, "status", "failed") == "failed" and event.command in self._step_of_seq:
+            self.results[self._step_of_seq[event.command]].message = event.message or event.why
 
     def _attempt(self, step: Step) -> None:
         runner = self._runner
@@ -83,7 +110,8 @@ class Player:
         found = Resolution(step, Cluster(runner.world.view(), self._submitted), self._bindings)
         result.missing = next(iter(found.missing), "")
         if _WORTH_WAITING.intersection(found.missing) and runner.now_us < step.at_us + self._wait_us:
-            runner.schedule(max(1, self._wait_us // POLLS), partial(self._attempt, step))
+            self._polled_us = runner.now_us + max(1, self._wait_us // POLLS)
+            runner.schedule(self._polled_us - runner.now_us, partial(self._attempt, step))
         else:
             self._apply(step, found.commands(), found.binding)
 

@@ -1,194 +1,119 @@
-"""Suggest changes that suit what happened. They are questions: only a simulation can answer them."""
+"""Choose the usual remedies for an episode. They are questions: only a simulation can answer them."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from contextlib import suppress
-from itertools import chain, islice
-from typing import Any
 
-import msgspec
-from msgspec import Struct
-
-from app.experiments.repeat.change import Change, changed_scenario
-from app.experiments.repeat.inputs import meaning
-from app.experiments.repeat.plan import SUBMISSIONS, Plain, Plan, Step
-from app.i18n import translate, translate_code
-from app.scenarios import SettingError
-from app.scenarios.design import short_values
+from app.experiments.repeat.ideas import Ideas, Suggestion
+from app.experiments.repeat.plan import Plan
+from app.experiments.repeat.subject import Subject, ranked
+from app.world.report.detectors.sustaining import is_about_kubernetes
+from app.world.report.diagnosis import diagnose
 from app.world.report.model import Episode
-from app.world.services.protocol import RequestSettings
 
-SUGGESTIONS_MAX = 3
-MARGIN_S = 4
-"""The time for a change of endpoints to reach the balancer, and for a pod to finish its queue."""
-_IDEAS = {
-    "no-quorum": ("zones", "more_replicas", "protocol"),
-    "no-leader": ("protocol", "fewer_replicas", "more_replicas"),
-    "leader-stalled": ("protocol",),
-    "two-leaders": ("check_quorum", "protocol"),
-    "write-overwritten": ("check_quorum",),
-    "stale-read": ("leader_reads",),
-    "forgery-accepted": ("authentication",),
-    "requests-failing": ("pre_stop", "retries", "policy"),
-    "workload-down": ("zones", "retries", "scheduler"),
-    "pods-not-ready": ("retries", "more_nodes"),
-    "workload-not-started": ("more_nodes",),
-    "task-unschedulable": ("more_nodes", "scheduler"),
+SUGGESTIONS_MAX = 5
+_REMEDIES = {
+    "no-leader": (Ideas.shorter_timeout,),
+    "slow-replicas": (Ideas.longer_timeout, Ideas.pre_vote, Ideas.faster_disk),
+    "disruptive-replica": (Ideas.pre_vote,),
+    "broken-links": (Ideas.pre_vote, Ideas.check_quorum, Ideas.shorter_timeout),
+    "no-quorum": (Ideas.zones, Ideas.more_replicas),
+    "leader-stalled": (Ideas.check_quorum, Ideas.faster_disk, Ideas.shorter_timeout),
+    "leader-overload": (Ideas.larger_batches, Ideas.read_index, Ideas.faster_disk),
+    "two-leaders": (Ideas.check_quorum,),
+    "write-overwritten": (Ideas.check_quorum,),
+    "clients-cut-off": (Ideas.check_quorum,),
+    "unanswered": (Ideas.any_replica,),
+    "stale-read": (Ideas.leader_reads,),
+    "forgery-accepted": (Ideas.authentication,),
+    "lost-workload": (
+        Ideas.more_pods,
+        Ideas.zones,
+        Ideas.spread,
+        Ideas.shorter_toleration,
+        Ideas.faster_detection,
+    ),
+    "lost-endpoint": (Ideas.retries, Ideas.faster_detection),
+    "lost-task": (Ideas.shorter_toleration, Ideas.faster_detection),
+    "task-rerun": (Ideas.longer_toleration,),
+    "workload-down": (Ideas.rolling_update, Ideas.more_pods, Ideas.spread),
+    "overload": (Ideas.enough_pods, Ideas.policy),
+    "late-requests": (Ideas.pre_stop, Ideas.retries),
+    "early-requests": (Ideas.readiness_probe, Ideas.retries),
+    "no-room": (Ideas.more_nodes, Ideas.smaller_requests, Ideas.pack),
+    "too-large": (Ideas.smaller_requests,),
+    "broken-pod": (Ideas.more_memory,),
+    "drain-blocked": (Ideas.more_pods, Ideas.looser_budget),
+    "requests": (Ideas.policy, Ideas.enough_pods),
 }
-"""By kind of episode, the methods of `_Ideas` to try."""
-_GENERAL = ("policy", "retries", "scheduler", "protocol", "fewer_replicas", "more_replicas")
-_SEVERITIES = ("warning", "error", "outage")
-_STOPS_PODS = ("set-image", "restart-rollout", "undo-rollout", "scale-object", "drain-node", "delete-pod")
+"""By diagnosis, the most usual first."""
+_NODE_FAULTS = (
+    "kill",
+    "pause-node",
+    "node-paused",
+    "isolate",
+    "partition",
+    "split",
+    "wipe",
+    "fail-disk",
+    "remove-replica",
+)
+_LINK_FAULTS = ("cut-link", "make-bridge", "make-ring")
+_SLOWNESS = ("set-network", "delay-link", "lose-on-link", "slow-disk", "limit-bandwidth", "set-rate", "clock")
+_MISTAKES = ("set-image", "api-request", "scale-object", "delete-object", "cordon-node", "taint-node")
 
 
-class Suggestion(Struct, frozen=True):
-    """text: completes "What if"."""
-
-    text: str
-    change: Change
-
-
-def suggest(plan: Plan, episodes: Sequence[Episode]) -> list[Suggestion]:
-    """Return changes for these episodes, the worst first."""
-    ideas = _Ideas(plan)
-    ranked = sorted((one for one in episodes if one.actions or len(episodes) == 1), key=_weight, reverse=True)
-    names = dict.fromkeys(chain(*(_IDEAS.get(one.kind, ()) for one in ranked), _GENERAL))
-    causes = (action.command for one in ranked for action in one.actions if action.command)
-    removal = list(islice(chain.from_iterable(map(ideas.without, causes)), 1))
-    designs = chain.from_iterable(getattr(ideas, name)() for name in names)
-    return [*islice(designs, SUGGESTIONS_MAX - len(removal)), *removal]
-
-
-def _weight(episode: Episode) -> tuple[bool, int, bool, int]:
-    is_forgery = episode.kind == "forgery-accepted"
-    return is_forgery, _SEVERITIES.index(episode.severity), episode.to_us is None, episode.from_us
+def suggest(plan: Plan, subject: Subject | None, episodes: Sequence[Episode]) -> list[Suggestion]:
+    """Return the changes for a subject and the other effects of its cause, or else for the user's work."""
+    related = [
+        one
+        for one in ranked(episodes, plan.until_us)
+        if subject is None or _shares_cause(subject.episode, one)
+    ]
+    found: dict[str, Suggestion] = {}
+    tried: set[str] = set()
+    for episode in [subject.episode, *related] if subject else [*related, None]:
+        for diagnosis in _diagnoses(plan, episode):
+            for remedy in () if diagnosis in tried else _REMEDIES.get(diagnosis, ()):
+                for suggestion in remedy(Ideas(plan, episode)):
+                    found.setdefault(suggestion.code, suggestion)
+            tried.add(diagnosis)
+    removals = Ideas(plan, subject.episode).without_cause() if subject else iter(())
+    is_mistake = subject and any(one.code in _MISTAKES for one in subject.episode.actions)
+    is_broken = is_mistake and tried.isdisjoint(("late-requests", "early-requests"))
+    return [*found.values(), *(removals if is_broken or not found else ())][:SUGGESTIONS_MAX]
 
 
-Ideas = Iterator[Suggestion]
+def _shares_cause(one: Episode, other: Episode) -> bool:
+    return bool(one.cause and other.cause and one.cause.at_us == other.cause.at_us)
 
 
-class _Ideas:
-    """Each public method yields a suggestion if it applies to the plan."""
-
-    def __init__(self, plan: Plan) -> None:
-        self._steps, self._scenario = plan.steps, plan.scenario()
-        self._values = short_values(self._scenario)
-        self._requests = msgspec.to_builtins(RequestSettings())
-        for step in self._of_type("set-requests"):
-            self._requests |= step.commands[0]
-
-    def without(self, command: int) -> Ideas:
-        for step in self._steps:
-            if step.number <= command < step.number + len(step.commands) and step.type != "set-requests":
-                action = translate("repeat-action", action=meaning(step), time_us=step.at_us)
-                yield _suggestion("without", Change(remove=[step.number]), action=action)
-
-    def protocol(self) -> Ideas:
-        """Keep the timeouts, which a scenario may set for each protocol."""
-        other = "multipaxos" if self._scenario.protocol == "raft" else "raft"
-        settings = {"protocol": other, "election_timeout": self._values.get("election_timeout", "")}
-        return self._set("protocol", settings, name=translate_code("ui", f"protocol-{other}"))
-
-    def more_replicas(self) -> Ideas:
-        count = (int(self._values["replicas"]) + 1) | 1
-        return self._set("replicas", {"replicas": count}, total=count)
-
-    def fewer_replicas(self) -> Ideas:
-        if (count := int(self._values["replicas"]) - 2) >= 3:
-            yield from self._set("replicas", {"replicas": count}, total=count)
-
-    def zones(self) -> Ideas:
-        if len(self._scenario.zones()) < 3 and any(
-            one.group and "zone" in one.group.kind for one in self._steps
-        ):
-            kind = "regions" if self._scenario.network.regions else "zones"
-            yield from self._set(kind, {kind: 3})
-
-    def more_nodes(self) -> Ideas:
-        if count := 2 * int(self._values["compute_nodes"]):
-            yield from self._set("nodes", {"compute_nodes": count}, total=count)
-
-    def scheduler(self) -> Ideas:
-        if self._of_type(*SUBMISSIONS, "submit-manifest", "replay-trace", "api-request"):
-            name = "default" if self._scenario.scheduler else "binpack"
-            yield from self._set(name, {"scheduler": name})
-
-    def check_quorum(self) -> Ideas:
-        if getattr(self._scenario.consensus, "check_quorum", None) is False:
-            yield from self._set("check-quorum", {"consensus.check_quorum": True})
-
-    def authentication(self) -> Ideas:
-        settings = {} if self._scenario.network.authentication else {"network.authentication": True}
-        numbers = [step.number for step in self._of_type("set-authentication")]
-        yield _suggestion("authentication", Change(settings, numbers))
-
-    def leader_reads(self) -> Ideas:
-        if edit := {one.number: {"replica": None} for one in self._steps if one.commands[0].get("replica")}:
-            yield _suggestion("leader-reads", Change(edit=edit))
-
-    def retries(self) -> Ideas:
-        return self._edit_requests("retries", 0 if self._requests["retries"] else 2)
-
-    def policy(self) -> Ideas:
-        return self._edit_requests(
-            "policy", "random" if self._requests["policy"] == "least-requests" else "least-requests"
+def _diagnoses(plan: Plan, episode: Episode | None) -> Iterator[str]:
+    """Refine the report's diagnosis by the faults behind it."""
+    if episode is None:
+        yield from ("requests" for step in plan.steps if step.type == "set-requests")
+        return
+    diagnosis = diagnose(episode)
+    codes = " ".join(one.code for one in (episode.cause, *episode.sustained_by) if one)
+    has_lost_node = diagnosis == "lost-node" or any(word in codes for word in _NODE_FAULTS)
+    has_cut_link = any(word in codes for word in _LINK_FAULTS)
+    if not is_about_kubernetes(episode):
+        yield from ["broken-links"] * has_cut_link + ["no-quorum"] * (episode.kind == "no-quorum")
+        is_slow = not codes or any(word in codes for word in _SLOWNESS)
+        yield from ["slow-replicas"] * (is_slow and diagnosis == "no-leader") + [diagnosis] * bool(
+            codes or diagnosis != "no-leader"
         )
-
-    def pre_stop(self) -> Ideas:
-        writes = [one for one in self._of_type("submit-manifest", "api-request") if one.is_listed]
-        requested_us = min((one.at_us for one in self._of_type("set-requests")), default=0)
-        if not self._of_type(*_STOPS_PODS) and all(one.at_us <= requested_us for one in writes):
-            return
-        seconds, edit = MARGIN_S - self._requests["delay_ms"] // -1_000, {}
-        for step in writes:
-            field = "manifest" if step.type == "submit-manifest" else "object"
-            with suppress(msgspec.DecodeError):
-                documents = msgspec.json.decode((step.portable or step.commands[0]).get(field, ""))
-                if _add_pre_stop(documents, seconds):
-                    edit[step.number] = {field: msgspec.json.encode(documents).decode()}
-        if edit:
-            yield _suggestion("pre-stop", Change(edit=edit), seconds=seconds)
-
-    def _of_type(self, *types: str) -> list[Step]:
-        return [step for step in self._steps if step.type in types]
-
-    def _set(self, code: str, settings: Plain, **fields: Any) -> Ideas:
-        with suppress(SettingError):
-            changed_scenario(self._scenario, settings)
-            yield _suggestion(code, Change(settings), **fields)
-
-    def _edit_requests(self, field: str, value: str | int) -> Ideas:
-        """Edit the first command for each Service, and the later ones that would undo that."""
-        edit, seen = {}, set()
-        for step in self._of_type("set-requests"):
-            service = step.commands[0].get("namespace", "default"), step.commands[0]["service"]
-            if service not in seen or field in step.commands[0]:
-                edit[step.number] = {field: value}
-            seen.add(service)
-        if edit:
-            yield _suggestion(field, Change(edit=edit), value=value)
-
-
-def _suggestion(code: str, change: Change, **fields: Any) -> Suggestion:
-    return Suggestion(translate_code("repeat", f"idea-{code}", fields), change)
-
-
-def _add_pre_stop(document: Any, seconds: int) -> int:
-    """Give a sleep to each container of a workload that has no `preStop` hook. Return how many there were."""
-    match document:
-        case [*items] | {"kind": "List", "items": [*items]}:
-            return sum(_add_pre_stop(item, seconds) for item in items)
-        case {
-            "kind": "Deployment" | "StatefulSet" | "DaemonSet" | "ReplicaSet",
-            "spec": {"template": {"spec": {"containers": [*containers]}}},
-        }:
-            hooks = [(one, one.get("lifecycle") or {}) for one in containers if isinstance(one, dict)]
-            lacking = [(one, own) for one, own in hooks if isinstance(own, dict) and not own.get("preStop")]
-            for container, own in lacking:
-                container["lifecycle"] = own | {"preStop": {"sleep": {"seconds": seconds}}}
-            pod = document["spec"]["template"]["spec"]
-            if lacking and pod.get("terminationGracePeriodSeconds", 30) in range(seconds + MARGIN_S):
-                pod["terminationGracePeriodSeconds"] = seconds + MARGIN_S
-            return len(lacking)
-    return 0
+        return
+    if diagnosis in ("no-room", "too-large", "task-rerun", "overload"):
+        yield diagnosis
+    if (has_lost_node or has_cut_link) and diagnosis != "no-room":
+        is_down = episode.kind != "requests-failing" or episode.severity == "outage"
+        yield (
+            "lost-task"
+            if episode.kind.startswith("task")
+            else "lost-workload"
+            if is_down
+            else "lost-endpoint"
+        )
+    yield diagnosis
+    yield "workload-down" if episode.reason == "no-ready" else episode.kind

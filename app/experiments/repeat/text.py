@@ -4,24 +4,24 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Sequence
-from itertools import groupby
+from statistics import mode
 
 from msgspec import Struct
 
-from app.experiments.repeat.inputs import meaning
+from app.experiments.repeat.fairness import ONGOING, PROBLEM, Pairs
+from app.experiments.repeat.inputs import action_text
+from app.experiments.repeat.judgement import SEEDS_MIN, SIMILAR, Fate, Judgement
 from app.experiments.repeat.plan import Plan, Step
 from app.experiments.repeat.player import StepResult
-from app.experiments.repeat.trial import Outcome, sample_us
-from app.experiments.repeat.verdict import MEASURES, Finding, Trend, Verdict, compare_figures, overall
+from app.experiments.repeat.price import added_costs
+from app.experiments.repeat.subject import Subject, group_of
+from app.experiments.repeat.trial import Outcome
+from app.experiments.repeat.verdict import Finding, Trend, Verdict, deciding
 from app.i18n import format_rejection, show, span_text, translate, translate_code, without_full_stop
 from app.vocabulary.ids import SECOND
 
 LISTED_MAX = 5
-SEEDS_MIN = 7
-"""With fewer, even a unanimous sign test is not significant."""
 _CLEAR = ("better", "worse", "open", "higher", "lower")
-
-Pairs = Sequence[Sequence[Outcome]]
 
 
 class Row(Struct):
@@ -36,57 +36,59 @@ class Row(Struct):
 
 
 class Conclusion(Struct):
-    """verdict: on the second side; None until the seeds are done. notes: what qualifies it. rest: the other properties."""
+    """verdict: on the second side; None until the seeds are done. label: the same in a few words.
+
+    figures: the first is the one that the verdict is about. notes: what qualifies it. rest: the other properties.
+    fate: what became of the subject. effects: the part of `sentence` that is not about the subject.
+    price: what the second design adds.
+    """
 
     verdict: Verdict | None
     sentence: str
     figures: list[Row]
     notes: list[str] = []
     rest: str = ""
+    label: str = ""
+    fate: Fate | None = None
+    effects: str = ""
+    price: str = ""
 
 
-def conclude(plans: Sequence[Plan], names: Sequence[str], pairs: Pairs, is_final: bool) -> Conclusion:
-    """Compare the outcomes of both sides, for one or more seeds."""
-    names = [re.sub("^[a-z]+ ", lambda word: word[0].capitalize(), name) for name in names]
-    figures = [(one.figures, other.figures) for one, other in pairs]
-    findings, has_verdict = compare_figures(figures), is_final and len(pairs) >= SEEDS_MIN
-    listed = sorted(_worth_listing(findings), key=lambda one: has_verdict and one.trend not in _CLEAR)
-    rows = [_row(one, len(pairs), has_verdict) for one in listed]
+def conclude(judgement: Judgement, names: Sequence[str], is_final: bool) -> Conclusion:
+    """Describe the outcomes of both sides, for one or more seeds."""
+    plans, pairs, names = judgement.plans, judgement.pairs, list(map(capitalized, names))
+    has_verdict = is_final and len(pairs) >= SEEDS_MIN
+    listed = sorted(_worth_listing(judgement), key=lambda one: has_verdict and one.trend not in _CLEAR)
+    listed.sort(key=lambda one: one is not _leading(judgement))
+    rows = [row_of(judgement, one, has_verdict) for one in listed]
     failures = list(_failures(plans, names, pairs))
     notes = [*failures[:LISTED_MAX], *_doubts(plans, names, pairs)]
     if len(failures) > LISTED_MAX:
         notes.append(translate("repeat-note-more", count=len(failures) - LISTED_MAX))
+    qualified = [translate("repeat-verdict-qualified")] * bool(failures)
+    price = translate("episode-semicolon").join(dict.fromkeys(_prices(judgement)))
     if not has_verdict:
-        sentence = translate("repeat-verdict-none", count=len(pairs), final=is_final)
-        return Conclusion(
-            None,
-            translate("repeat-verdict-qualified", sentence=sentence) if failures else sentence,
-            rows,
-            notes,
-        )
-    has_actions = any(step.is_listed for plan in plans for step in plan.steps)
-    verdict = overall(findings, figures, not has_actions and not plans[0].scenario().clients.per_1000_s)
-    sentence = _sentence(verdict, names[1], listed)
-    if all(side.get("is_failing") and not side["is_down"] for pair in figures for side in pair):
-        sentence = translate("repeat-verdict-both-failing", sentence=sentence)
-    if failures:
-        sentence = translate("repeat-verdict-qualified", sentence=sentence)
-    return Conclusion(verdict, sentence, rows, notes, _rest(listed, pairs, has_actions))
+        sentence = _joined([translate("repeat-verdict-none", count=len(pairs), final=is_final), *qualified])
+        return Conclusion(None, sentence, rows, notes, price=price)
+    if judgement.subject and 0 < (count := sum(map(bool, judgement.main.values[0]))) < len(pairs):
+        notes.append(translate("repeat-note-recurs", name=names[0], count=count, seeds=len(pairs)))
+    effects = _joined([*_effects(judgement), *qualified])
+    sentence = _joined([_opening(judgement, names[1]), effects])
+    rest, label = _rest(listed, pairs), _verdict_label(judgement)
+    return Conclusion(judgement.verdict, sentence, rows, notes, rest, label, judgement.fate, effects, price)
 
 
-def parting_us(outcomes: Sequence[Outcome], until_us: int) -> int:
-    """Return a moment in the first long period in which the two sides look different, or else the end."""
-    periods, index, step_us = [], 0, sample_us(until_us)
-    for differs, group in groupby(map(str.__ne__, outcomes[0].samples, outcomes[1].samples)):
-        length = len(list(group))
-        if differs:
-            periods.append((index * step_us, length * step_us))
-        index += length
-    longest_us = max((length_us for _, length_us in periods), default=0)
-    moments = (
-        from_us + min(span_us // 2, 2 * SECOND) for from_us, span_us in periods if 2 * span_us >= longest_us
-    )
-    return min(next(moments, until_us), until_us)
+def capitalized(text: str) -> str:
+    """Capitalise a first word, but not an identifier."""
+    return re.sub("^[a-z]+( |$)", lambda word: word[0].capitalize(), text)
+
+
+def figure_label(subject: Subject | None, name: str) -> str:
+    if subject and name.startswith("episode_"):
+        if not subject.cost:
+            return translate("repeat-figure-length", outage=subject.is_outage)
+        return translate("repeat-figure-cost", label=figure_label(None, subject.cost))
+    return translate_code("comparison", f"figure-{name.replace('_', '-')}")
 
 
 def problem_text(result: StepResult) -> str:
@@ -99,25 +101,34 @@ def problem_text(result: StepResult) -> str:
     return translate("repeat-unneeded") if result.status == "unneeded" else result.message
 
 
-def _worth_listing(findings: list[Finding]) -> Iterator[Finding]:
-    downtime = next(one for one in findings if one.name == "downtime_us")
-    for one in findings:
-        if one.name == "leaderless_us":
-            if downtime.trend == "open" and one.trend in _CLEAR:
+def _joined(sentences: Sequence[str]) -> str:
+    return " ".join(filter(None, sentences)).replace("。 ", "。")
+
+
+def _leading(judgement: Judgement) -> Finding:
+    """Return the figure of the first sentence. A failure that a change brings outweighs the user's work."""
+    clear = [one for one in deciding(judgement.findings) if one.measure.property]
+    downtime = judgement.by_name["downtime_us"]
+    clear = clear or [downtime] * any(downtime.signs)
+    return judgement.main if judgement.subject or not clear or judgement.main in clear else clear[0]
+
+
+def _worth_listing(judgement: Judgement) -> Iterator[Finding]:
+    for one in judgement.findings:
+        if one is judgement.main:
+            yield one
+        elif one.name == "leaderless_us":
+            if judgement.by_name["downtime_us"].trend == "open" and one.trend in _CLEAR:
                 yield one
-        elif (
+        elif one.measure.property and (
             (one.name in ("downtime_us", "failed_requests", "stuck_workloads") and any(one.means))
             or one.trend in _CLEAR
             or (
                 one.trend not in ("same", "not-exercised")
-                and (MEASURES[one.name].is_outcome or one.lower + one.higher == len(one.values[0]))
+                and (one.measure.role != "design" or all(one.signs) or one.trend == "incomparable")
             )
         ):
             yield one
-
-
-def _label(name: str) -> str:
-    return translate_code("comparison", f"figure-{name.replace('_', '-')}")
 
 
 def _value_text(finding: Finding, side: int) -> str:
@@ -134,49 +145,150 @@ def _value_text(finding: Finding, side: int) -> str:
     return text
 
 
-def _row(finding: Finding, seeds: int, has_verdict: bool) -> Row:
-    group = translate_code("repeat", f"property-{MEASURES[finding.name].property}")
-    label = f"{group}{translate('list-colon')}{_label(finding.name)}"
-    row = Row(finding.name, label, [_value_text(finding, side) for side in (0, 1)], finding.values)
+def row_of(judgement: Judgement, finding: Finding, has_verdict: bool) -> Row:
+    label, group = figure_label(judgement.subject, finding.name), finding.measure.property
+    group = group and translate_code("repeat", f"property-{group}") + translate("list-colon")
+    texts = [_value_text(finding, side) for side in (0, 1)]
+    row = Row(finding.name, capitalized(group + label), texts, finding.values)
     if has_verdict or finding.trend == "not-exercised":
-        counts = {"count": max(finding.lower, finding.higher), "seeds": seeds}
-        row.trend, row.remark = finding.trend, translate_code("repeat", f"trend-{finding.trend}", counts)
+        is_unfair = (
+            judgement.advantage and judgement.verdict == "unclear" and finding.trend in ("better", "worse")
+        )
+        row.trend = "incomparable" if is_unfair else finding.trend
+        counts = {"count": max(map(finding.signs.count, (-1, 1))), "seeds": len(finding.signs)}
+        row.remark = _outliers(finding) or translate_code("repeat", f"trend-{row.trend}", counts)
     return row
 
 
-def _sentence(verdict: Verdict, name: str, findings: list[Finding]) -> str:
-    def first(*trends: str, among: Sequence[str] = tuple(MEASURES)) -> str:
-        for one in findings:
-            if one.trend in trends and one.name in among:
-                old, new = (_value_text(one, side) for side in (0, 1))
-                falls = (one.means[1] or 0) < (one.means[0] or 0)
-                return translate("repeat-change", label=_label(one.name), old=old, new=new, falls=falls)
+def _outliers(finding: Finding, code: str = "trend-rare") -> str:
+    """Describe the large differences, if they are rare and one-sided. A gain needs to be significant."""
+    is_loss = sum(finding.large) > 0
+    if not (finding.is_rare or (is_loss and finding.has_outliers and finding.trend == "unclear")):
         return ""
+    others, count = sorted(map(finding.large.count, (-1, 1)))
+    fields = {"loss": is_loss, "count": count, "others": others, "seeds": len(finding.large)}
+    return translate_code("repeat", code, fields)
 
-    gain, price = first("better"), first("worse")
-    if verdict == "mixed":
-        price = price or first("unclear", among=["violated_checks"])
-    elif verdict != "worse":
-        price = first("lower", among=["may_fail"]) or first("higher", among=["messages", "nodes_used"])
-    is_down = any(one.name == "downtime_us" and one.trend == "open" for one in findings)
-    fields = {
-        "name": name,
-        "gain": gain,
-        "price": price,
-    }
-    sentence = translate_code("repeat", f"verdict-{verdict}", fields)
-    return translate("repeat-verdict-both-down", sentence=sentence) if is_down else sentence
+
+def _change(judgement: Judgement, finding: Finding) -> str:
+    old, new = (_value_text(finding, side) for side in (0, 1))
+    is_clear = finding.trend in ("better", "worse", "higher", "lower") or finding.name == "violated_checks"
+    way = "none" if not is_clear else "fell" if (finding.means[1] or 0) < (finding.means[0] or 0) else "rose"
+    label = figure_label(judgement.subject, finding.name)
+    return translate("repeat-change", label=label, old=old, new=new, way="equal" if old == new else way)
+
+
+def _opening(judgement: Judgement, name: str) -> str:
+    """Say what became of the subject."""
+    subject, leading = judgement.subject, _leading(judgement)
+    fields = {"name": name, "change": _change(judgement, leading)}
+    if judgement.advantage and judgement.verdict == "unclear":
+        return translate("repeat-verdict-incomparable", name=name)
+    if subject or judgement.fate == "too-early":
+        kind = translate_code("episode", f"name-{subject.episode.kind}") if subject else ""
+        what = translate(
+            "repeat-subject",
+            kind=kind,
+            form="work" if not subject else "outage" if subject.is_outage else "other",
+        )
+        cost = bool(subject and subject.cost)
+        sentence = translate_code(
+            "repeat", f"fate-{judgement.fate}", fields | {"subject": what, "cost": cost}
+        )
+    else:
+        fields["change"] *= leading in deciding(judgement.findings)
+        sentence = translate_code("repeat", f"verdict-{judgement.verdict}", fields)
+    return _joined([sentence, _outliers(leading, "verdict-rare")])
+
+
+def _effects(judgement: Judgement) -> Iterator[str]:
+    """Yield a sentence for each other thing that decides the verdict or limits it."""
+    if advantage := judgement.advantage:
+        fields = {"changed": bool(judgement.favoured), "action": action_text(advantage.step)}
+        yield translate_code("repeat", f"verdict-{advantage.reason}", fields)
+        if judgement.verdict == "unclear":
+            return
+    yield from _problems(judgement)
+    leading, violations = _leading(judgement), judgement.by_name["violated_checks"]
+    clear = [one for one in deciding(judgement.findings) if one.measure.property and one is not leading]
+    is_gone = judgement.fate == "gone"  # Then say what remains.
+    clear = [one for one in clear if one.trend != leading.trend or (is_gone and one.means[1])]
+    others = list({one.trend: one for one in reversed(clear)}.values())
+    if violations.trend == "unclear" and judgement.verdict == "mixed":
+        others.append(violations)
+    for one in others:
+        yield capitalized(_change(judgement, one)) + translate("list-stop")
+    sides = [side for pair in judgement.figures for side in pair]
+    if all(side["is_down"] for side in sides):
+        yield translate("repeat-verdict-both-down")
+    elif all(side["is_failing"] for side in sides):
+        yield translate("repeat-verdict-both-failing")
+
+
+def _problems(judgement: Judgement) -> Iterator[str]:
+    """Name the problems that only one side has, or that only one side ends with."""
+    found: dict[tuple[int, bool, int], list[str]] = {}
+    subject, seeds = judgement.subject, len(judgement.pairs)
+    for one in judgement.findings:
+        group, is_clear = one.name.removeprefix(PROBLEM), one.trend in ("better", "worse")
+        side = int(one.trend == "worse" if is_clear else one.burdens(1))
+        is_told = subject and group == group_of(subject.episode) and judgement.fate in ("gone", "new")
+        if (
+            group != one.name
+            and not is_told
+            and (is_clear or (one.burdens(side) and judgement.verdict == "mixed"))
+        ):
+            is_lasting = one.burdens(side)
+            level, levels = (
+                ONGOING if is_lasting else 1,
+                zip(one.values[side], one.values[1 - side], strict=True),
+            )
+            count = sum((own or 0) >= level > (other or 0) for own, other in levels)
+            episodes = (
+                item for pair in judgement.pairs for item in pair[side].episodes if group_of(item) == group
+            )
+            kind = mode(item.kind for item in episodes if item.to_us is None or not is_lasting)
+            name = translate("runname-quoted", name=translate_code("episode", f"name-{kind}"))
+            found.setdefault((side, is_lasting, count % seeds), []).append(name)
+    for (side, is_lasting, count), kinds in sorted(found.items(), reverse=True):
+        form = ("avoids", "ends", "adds", "keeps")[2 * side + is_lasting]
+        yield translate("repeat-verdict-problems", form=form, kinds=kinds, count=count, seeds=seeds)
+
+
+def _verdict_label(judgement: Judgement) -> str:
+    code: str = judgement.verdict
+    if judgement.advantage and code == "unclear":
+        code = "incomparable"
+    elif judgement.fate == "too-early":
+        code = "too-early"
+    elif code != "mixed" and (rare := _outliers(judgement.main)) and judgement.main.trend == code:
+        return rare
+    elif code in ("better", "worse") and judgement.main.trend != code:
+        code += "-elsewhere"
+    return translate_code("repeat", f"label-{code}")
+
+
+def _prices(judgement: Judgement) -> Iterator[str]:
+    yield from added_costs(judgement.plans[0], judgement.plans[1])
+    latency = judgement.by_name["healthy_operation_us"]
+    is_told = _leading(judgement).name == "operation_mean_us"
+    if (
+        latency.trend == "higher"
+        and not is_told
+        and (latency.means[1] or 0) > (1 + SIMILAR) * (latency.means[0] or 0)
+    ):
+        yield translate("repeat-price-latency", old=_value_text(latency, 0), new=_value_text(latency, 1))
 
 
 def _failures(plans: Sequence[Plan], names: Sequence[str], pairs: Pairs) -> Iterator[str]:
     """Yield a note for each action that was not repeated in full."""
     for side, plan in enumerate(plans):
-        for step in filter(lambda step: step.is_listed, plan.steps):
+        for step in plan.actions:
             if failed := [pair[side].results[step.number] for pair in pairs if _has_failed(step, pair, side)]:
                 yield translate(
                     "repeat-note-failed",
                     name=names[side],
-                    action=translate("repeat-action", action=meaning(step), time_us=step.at_us),
+                    action=action_text(step),
                     status=failed[0].status,
                     count=len(failed),
                     seeds=len(pairs),
@@ -193,6 +305,8 @@ def _doubts(plans: Sequence[Plan], names: Sequence[str], pairs: Pairs) -> Iterat
     for side, name in enumerate(names):
         if count := sum(bool(pair[side].figures["violated_checks"]) for pair in pairs):
             yield translate("repeat-note-violated", name=name, count=count, seeds=len(pairs))
+    if any(side.gaps for pair in pairs for side in pair):
+        yield translate("repeat-note-skipped")
     steps = [step for plan in plans for step in plan.steps]
     if any(step.group and step.group.kind == "unknown" for step in steps):
         yield translate("repeat-note-trimmed")
@@ -202,21 +316,21 @@ def _doubts(plans: Sequence[Plan], names: Sequence[str], pairs: Pairs) -> Iterat
         yield translate_code("request", f"doubt-{name}", {"names": ", ".join(about)})
 
 
-def _rest(listed: list[Finding], pairs: Pairs, has_actions: bool) -> str:
+def _rest(listed: list[Finding], pairs: Pairs) -> str:
     """Name the properties that have no row, by whether the run put them to any test."""
 
     def has(*names: str) -> bool:
         return any(side.figures.get(name) for pair in pairs for side in pair for name in names)
 
     is_exercised = {
-        "availability": has_actions,
+        "availability": any(side.episodes for pair in pairs for side in pair),
         "performance": has("answered_operations", "successful_requests", "job_us"),
         "consistency": has("answered_operations"),
         "security": has("accepted_forgeries", "rejected_messages"),
     }
     if not has("job_us", "successful_requests"):
         is_exercised["load-balance"] = False
-    shown = {MEASURES[one.name].property for one in listed}
+    shown = {one.measure.property for one in listed}
     groups: dict[bool, list[str]] = {True: [], False: []}
     for name, is_tested in is_exercised.items():
         if name not in shown:

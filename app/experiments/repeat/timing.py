@@ -1,81 +1,130 @@
-"""Decide how long to simulate: shorten the quiet gaps of a long run, and reject what is still too much work."""
+"""Decide how long to simulate: whether anything can still change by itself, and what is too much work."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Iterable
+from functools import cached_property
 from itertools import pairwise
 
-from msgspec.structs import replace
-
 from app.experiments.repeat.plan import ENTRIES_MAX, Plan, RepeatError, election_us
-from app.teaching.script import queries
+from app.experiments.repeat.subject import CONSENSUS, group_of
 from app.vocabulary.base import ClusterState
 from app.vocabulary.ids import SECOND
+from app.world.report.context import Context
+from app.world.report.diagnosis import BUSY_PERCENT, diagnose
+from app.world.report.inventory import Pod
+from app.world.scenario import Scenario
+from app.world.world import World
 
 SETTLE_US_MIN = 20 * SECOND
+PATIENCE_US = 600 * SECOND
+"""How long to wait for what has no known deadline. It outlasts the default delays of Kubernetes."""
 UNSHORTENED_US_MAX = 180 * SECOND
 ENTRIES_PER_REQUEST, ENTRIES_PER_OPERATION = 2, 30
+_AUTOSCALING = ("HorizontalPodAutoscaler", "NodePool", "DeschedulerPolicy")
 
-Gap = tuple[int, int]
 
-
-def settle_us(plans: Sequence[Plan]) -> int:
+def settle_us(scenario: Scenario) -> int:
     """Return how long the effects of an action are given to appear."""
-    return max(SETTLE_US_MIN, *(election_us(plan.scenario()) * 5 // 2 for plan in plans))
+    return max(SETTLE_US_MIN, election_us(scenario) * 5 // 2)
 
 
-def quiet_gaps(
-    plans: Sequence[Plan], events_us: Sequence[int], state_at: Callable[[int], ClusterState | None]
-) -> list[Gap]:
-    """Return the periods to leave out. Each begins after an action has had its effects, and ends at the next action.
+class Outlook:
+    """What can still change in a simulation without another action. idle_us: the time since the last one."""
 
-    events_us: when the original's report notes anything. state_at: its state at a time, or None if that is unknown.
-    """
-    until_us, margin_us, gaps = plans[0].until_us, settle_us(plans), []
-    if until_us <= UNSHORTENED_US_MAX:
-        return []
-    times = sorted({0, until_us, *(step.at_us for plan in plans for step in plan.steps if step.is_listed)})
-    scenario = plans[0].scenario()
-    events_us = [*events_us, scenario.objects_at_us, *(step.at_us for step in scenario.opening)]
-    for from_us, to_us in pairwise(times):
-        start_us = max([from_us, *(one for one in events_us if from_us < one < to_us)]) + margin_us
-        while start_us + margin_us < to_us and _is_busy(state_at(start_us)):
-            start_us += start_us - from_us
-        if start_us + margin_us < to_us:
-            gaps.append((start_us, to_us))
-    return gaps
+    def __init__(self, world: World, plan: Plan, idle_us: int) -> None:
+        self._world, self._plan, self._idle_us = world, plan, idle_us
+        self._context, self._margin_us = world.reporter.context, settle_us(world.scenario)
+
+    def consensus_may_change(self) -> bool:
+        is_electing = any(
+            group_of(one) == CONSENSUS and diagnose(one) not in ("no-quorum", "clients-cut-off")
+            for one in self._context.episodes.open.values()
+        )
+        return self._idle_us < (3 if is_electing else 1) * self._margin_us
+
+    def pods_may_change(self) -> bool:
+        context = self._context
+        if self.consensus_may_change():
+            return True
+        if not context.leader or context.stopped_api:
+            return False
+        if any(one.kind == "task-backoff" for one in context.episodes.open.values()):
+            return True
+        if any(self._idle_us < self._wait_us(pod) for pod in context.inventory.pods.values()):
+            return True
+        kube = self._world.scenario.kube
+        scaling_us = max(kube.autoscaler_downscale_us, kube.scale_down_us + kube.scale_down_delay_us)
+        return self._idle_us < scaling_us + 3 * self._margin_us and any(map(self._state.get, _AUTOSCALING))
+
+    def anything_may_change(self) -> bool:
+        """Also consider what can begin a problem, and what has a small chance of ending one."""
+        context, scenario = self._context, self._world.scenario
+        due_us = [scenario.objects_at_us, *(one.at_us for one in scenario.opening)]
+        due_us += [
+            step.at_us + row[1] for step in self._plan.steps for row in step.commands[0].get("rows", ())
+        ]
+        if self._world.now_us <= max(due_us) or self.pods_may_change():
+            return True
+        if self._state.get("CronJob") or any(one.kind == "nemesis" for one in context.faults.values()):
+            return True
+        is_lossy = context.cluster.get("network", {}).get("network", {}).get("loss_ppm")
+        is_electing = any(
+            one.kind == "no-leader" or one.reason == "electing" for one in context.episodes.open.values()
+        )
+        is_random = is_lossy or is_electing or self._state.get("fault") or _is_heavily_loaded(context)
+        return bool(is_random) and self._idle_us < PATIENCE_US
+
+    def _wait_us(self, pod: Pod) -> float:
+        """Return how long after an action a pod may still change."""
+        context = self._context
+        if pod.deleted or pod.phase in ("Succeeded", "Failed"):
+            return 0
+        if pod.node and context.separation(pod.node, context.leader):
+            return 0 if pod.terminating else self._eviction_us(pod)
+        if pod.is_task and pod.phase == "Running" and pod.owner:
+            return float("inf")
+        return PATIENCE_US if pod.terminating or not (pod.ready or pod.problem) else 0
+
+    def _eviction_us(self, pod: Pod) -> int:
+        spec = self._state.get("Pod", {}).get(pod.key, {}).get("spec", {})
+        seconds = max((one.get("tolerationSeconds") or 0 for one in spec.get("tolerations", ())), default=0)
+        kube = self._world.scenario.kube
+        return int(kube.grace_us + max(seconds * SECOND, kube.toleration_us) + 3 * self._margin_us)
+
+    @cached_property
+    def _state(self) -> ClusterState:
+        return self._world.view()
 
 
-def _is_busy(state: ClusterState | None) -> bool:
-    """Return whether something is in progress that the report does not mention until it ends."""
-    if state is None:
-        return False
-    tasks = (pod for pod in queries.pods(state) if queries.JOB_LABEL in pod["metadata"].get("labels", {}))
-    is_running = any(
-        pod.get("status", {}).get("phase") == "Running" and queries.leader(state) for pod in tasks
+def _is_heavily_loaded(context: Context) -> bool:
+    return any(
+        100 * rate * context.work_ms[service] > BUSY_PERCENT * (context.capacities[service].total or 0) > 0
+        for service, rate in context.rates.items()
+        if service in context.capacities
     )
-    return is_running or bool(state.get("CronJob") or state.get("nemesis"))
 
 
-def without_gaps(plan: Plan, gaps: Sequence[Gap]) -> Plan:
-    def shifted(at_us: int) -> int:
-        return at_us - sum(min(at_us, to_us) - from_us for from_us, to_us in gaps if from_us < at_us)
+def busy_us(until_us: int, events_us: Iterable[int]) -> int:
+    """Estimate how much of a run is simulated. events_us: when it has an action, or its report notes anything."""
+    if until_us <= UNSHORTENED_US_MAX:
+        return until_us
+    times = sorted({0, until_us, *(one for one in events_us if one < until_us)})
+    return sum(min(to_us - from_us, SETTLE_US_MIN) for from_us, to_us in pairwise(times))
 
-    kept = (one for one in plan.steps if not any(from_us < one.at_us < to_us for from_us, to_us in gaps))
-    steps = [replace(step, at_us=shifted(step.at_us)) for step in kept]
-    return replace(plan, steps=steps, until_us=shifted(plan.until_us), is_exact=plan.is_exact and not gaps)
 
-
-def estimate_entries(original: Plan, plan: Plan, entries_per_s: float) -> int:
-    """Estimate the length of a plan's log from the original's rate. Raises RepeatError past the limit."""
+def entry_rate(original: Plan, plan: Plan, entries_per_s: float) -> float:
+    """Estimate the entries per second of a plan from those of the original."""
     before, after = original.scenario(), plan.scenario()
     heartbeats_us = [getattr(one.consensus, "heartbeat_us", SECOND) for one in (before, after)]
     growth = max(1, len(after.machines) / len(before.machines), heartbeats_us[0] / heartbeats_us[1] / 2)
-    added_per_s = max(0, _load_per_s(plan) - _load_per_s(original))
-    entries = round((entries_per_s * growth + added_per_s) * plan.until_us / SECOND)
-    if entries > ENTRIES_MAX:
+    return float(entries_per_s * growth + max(0, _load_per_s(plan) - _load_per_s(original)))
+
+
+def require_within_limit(entries_per_s: float, length_us: int) -> None:
+    """Raise RepeatError if a simulation would log too many entries."""
+    if (entries := round(entries_per_s * length_us / SECOND)) > ENTRIES_MAX:
         raise RepeatError("too-long", count=entries, most=ENTRIES_MAX)
-    return entries
 
 
 def _load_per_s(plan: Plan) -> float:

@@ -1,4 +1,4 @@
-"""Simulate a plan with one seed, and read the outcome from its report. These are worker jobs."""
+"""Simulate a plan with one seed, and read the outcome from its report. This is a worker job."""
 
 from __future__ import annotations
 
@@ -9,105 +9,188 @@ from msgspec.structs import replace
 from app.checking.invariants import Checker
 from app.checking.linearizability.live import LiveHistory
 from app.experiments.execute import complete_report
-from app.experiments.repeat.plan import ENTRIES_MAX, Plain, Plan
+from app.experiments.repeat.plan import ENTRIES_MAX, Figures, Period, Plain, Plan
 from app.experiments.repeat.player import Player, StepResult
+from app.experiments.repeat.skipping import Skips
+from app.experiments.repeat.subject import Subject, group_of, worst_subject
+from app.experiments.repeat.timing import PATIENCE_US, UNSHORTENED_US_MAX, Outlook, settle_us
 from app.vocabulary.base import Entry
-from app.vocabulary.ids import MS
-from app.world.report.model import Report
+from app.world.report.detectors.sustaining import is_about_kubernetes
+from app.world.report.figures import figures_of
+from app.world.report.model import Episode, Report
 from app.world.runner import Runner
 from app.world.world import World
 
-SAMPLES_MAX, SAMPLE_US_MIN = 400, 250 * MS
-_COUNTED = ("stale_reads", "overwritten_writes", "accepted_forgeries", "unanswered_operations")
+EXTENSION_ENTRIES_MAX = 150_000
 
 
-class Outcome(Struct):
-    """figures: the report's. It is empty if the log grew past the limit.
+class Trial(Struct, frozen=True):
+    """skips: quiet periods are counted instead of simulated.
 
-    doubts: what the request model may get wrong, as in `Backends`.
-    commands: `{at_us, command}` as they were applied.
-    samples: what a viewer would see, at intervals of `sample_us`.
+    settles: it continues past the plan's end until the subject, by default the worst, has ended or cannot end.
+    slack_us: it then continues this much longer, because other seeds may be slower.
+    is_brief: the outcome has no commands, and no causes.
     """
 
-    figures: dict[str, int | None]
+    plan: Plan
+    skips: bool = False
+    settles: bool = False
+    subject: Subject | None = None
+    slack_us: int = 0
+    is_brief: bool = False
+
+
+class Outcome(Struct, omit_defaults=True):
+    """All times are those of the plan, except in `commands`.
+
+    figures: the report's, and `healthy_operation_us`. It is empty if the log grew past the limit.
+    unsettled: "consensus" and "pods", if these could still change at the end.
+    doubts: what the request model may get wrong, as in `Backends`.
+    commands: `{at_us, command}` as they were applied.
+    """
+
+    figures: Figures
     results: dict[int, StepResult]
+    until_us: int
+    episodes: list[Episode] = []
+    unsettled: list[str] = []
+    entries: int = 0
+    gaps: list[Period] = []
     doubts: dict[str, list[str]] = {}
     commands: list[Plain] = []
-    samples: list[str] = []
+
+    def is_pending(self, subject: Subject | None) -> bool:
+        """Return whether a subject, or else the user's work, has not ended but still can."""
+        if subject and any(one.to_us is None for one in subject.among(self.episodes)):
+            return ("pods" if is_about_kubernetes(subject.episode) else "consensus") in self.unsettled
+        is_work = subject is None or group_of(subject.episode).startswith("task")
+        return is_work and bool(self.figures.get("unfinished_jobs")) and "pods" in self.unsettled
+
+    def brief(self) -> Outcome:
+        episodes = [replace(one, cause=None, sustained_by=[], details={}) for one in self.episodes]
+        return replace(self, episodes=episodes, commands=[])
 
 
-def sample_us(until_us: int) -> int:
-    return max(SAMPLE_US_MIN, until_us // SAMPLES_MAX)
-
-
-def simulate(plan: Plan) -> Outcome:
+def simulate(trial: Trial) -> Outcome:
     """Raises SimulationFailedError."""
-    return _Trial(plan).run()
+    outcome = _Simulation(trial).run()
+    return outcome.brief() if trial.is_brief else outcome
 
 
 def with_seed(plan: Plan, seed: int) -> Plan:
     return replace(plan, seed=seed, is_exact=plan.is_exact and seed == plan.seed)
 
 
-def repeat_job(plans: bytes, seed: int | None = None) -> bytes:
-    """Return the outcomes of plans, both as JSON. With a seed, they have no commands or samples."""
-    decoded = msgspec.json.decode(plans, type=list[Plan])
-    if seed is None:
-        return msgspec.json.encode([simulate(plan) for plan in decoded])
-    return msgspec.json.encode(
-        [replace(simulate(with_seed(one, seed)), commands=[], samples=[]) for one in decoded]
-    )
+def seed_trial(plan: Plan, seed: int) -> Trial:
+    """Return one of the trials on which a verdict rests."""
+    return Trial(with_seed(plan, seed), plan.until_us > UNSHORTENED_US_MAX, is_brief=True)
 
 
-class _Trial:
-    def __init__(self, plan: Plan) -> None:
-        self._until_us = plan.until_us
-        self._world = World(replace(plan.scenario(), show_election_timers=False), plan.seed)
-        self._world.reporter.keeps_history = True
+def repeat_job(trial: bytes) -> bytes:
+    """Return the outcome of a trial, both as JSON."""
+    return msgspec.json.encode(simulate(msgspec.json.decode(trial, type=Trial)))
+
+
+def counted_figures(report: Report) -> Figures:
+    """Return the figures as counts. Without a quorum, no replica may fail, however many are missing."""
+    figures = report.figures.flat().items()
+    return {name: None if value is None else max(0, int(value)) for name, value in figures}
+
+
+class _Simulation:
+    def __init__(self, trial: Trial) -> None:
+        self._trial, self._plan = trial, trial.plan
+        self._world = world = World(
+            replace(trial.plan.scenario(), show_election_timers=False), trial.plan.seed
+        )
+        world.reporter.keeps_history = True
+        self._context, self._margin_us = world.reporter.context, settle_us(world.scenario)
         self._checker = Checker(LiveHistory())
-        self._runner = Runner(self._world, self._read)
-        self._player = Player(plan, self._runner)
+        self._runner = Runner(world, self._read)
+        self._player = Player(trial.plan, self._runner)
+        self._skips = Skips(self._context)
+        self._entries = self._acted_us = 0
+        self._healthy_us: int | None = None
 
     def run(self) -> Outcome:
-        runner = self._runner
+        runner, context, is_healthy = self._runner, self._context, True
         runner.start()
-        runner.run(self._until_us)
-        report = complete_report(self._world, self._until_us)
+        for at_us in [*sorted({step.at_us for step in self._plan.actions}), None]:
+            self._advance(self._plan.until_us if at_us is None else at_us)
+            if is_healthy := is_healthy and not context.faults and not context.downtime.count:
+                self._healthy_us = figures_of(context, runner.now_us).performance.operation_mean_us
+            runner.run(runner.now_us)
+            self._acted_us = self._acted_us if at_us is None else at_us
+        return self._settle() if self._trial.settles else self._outcome()
+
+    @property
+    def _now_us(self) -> int:
+        return self._skips.plan_us(self._runner.now_us)
+
+    def _outlook(self) -> Outlook:
+        return Outlook(self._world, self._plan, self._now_us - self._acted_us)
+
+    def _advance(self, until_us: int) -> None:
+        """Run up to a time of the plan, but not the actions that are due then."""
+        runner, step_us = self._runner, self._margin_us // 2
+        while self._trial.skips and not runner.stopped and until_us - self._now_us > 3 * step_us:
+            runner.run(runner.now_us + step_us)
+            quiet_us, left_us = self._skips.observe(runner.now_us), until_us - self._now_us
+            # The rate at which a problem's cost grows takes longer to measure, so only long ones are skipped.
+            is_known = not self._context.episodes.open or (
+                quiet_us >= 6 * step_us and left_us > UNSHORTENED_US_MAX
+            )
+            if (
+                quiet_us
+                and is_known
+                and not self._player.is_waiting
+                and not self._outlook().anything_may_change()
+            ):
+                self._skips.skip(left_us)
+                self._player.skip_to(until_us)
+        runner.run_before(runner.now_us + until_us - self._now_us)
+
+    def _settle(self) -> Outcome:
+        runner, trial, step_us = self._runner, self._trial, self._margin_us // 2
+        runner.run(runner.now_us + max(0, self._acted_us + self._margin_us - self._now_us))
+        limit_us, entries_max = self._now_us + PATIENCE_US, self._entries + EXTENSION_ENTRIES_MAX
+        due_us = None
+        while True:
+            outcome, now_us = self._outcome(), self._now_us
+            subject = trial.subject or worst_subject(replace(self._plan, until_us=now_us), outcome.episodes)
+            if outcome.is_pending(subject):
+                due_us = now_us + 2 * step_us
+            elif due_us is None:
+                ends_us = (one.to_us or 0 for one in (subject.among(outcome.episodes) if subject else ()))
+                due_us = max(ends_us, default=0) + trial.slack_us
+            if now_us >= min(due_us, limit_us) or self._entries > entries_max or runner.stopped:
+                return outcome
+            runner.run(runner.now_us + step_us)
+
+    def _outcome(self) -> Outcome:
+        runner, skips, outlook = self._runner, self._skips, self._outlook()
+        report = complete_report(self._world, runner.now_us)
+        figures = skips.figures(counted_figures(report), runner.now_us) | {
+            "healthy_operation_us": self._healthy_us
+        }
         return Outcome(
-            {} if runner.stopped else _figures(report),
-            self._player.results,
+            {} if runner.stopped else figures,
+            {
+                number: replace(one, at_us=skips.plan_us(one.at_us))
+                for number, one in self._player.results.items()
+            },
+            self._now_us,
+            [skips.episode(one) for one in report.episodes],
+            ["consensus"] * outlook.consensus_may_change() + ["pods"] * outlook.pods_may_change(),
+            self._entries,
+            skips.gaps,
             {name: about for doubts in report.doubts.values() for name, about in doubts.items()},
             [{"at_us": one.at_us, "command": msgspec.to_builtins(one.command)} for one in runner.steps],
-            _samples(report),
         )
 
     def _read(self, entries: list[Entry]) -> None:
         if entries:
             self._world.reporter.add_verdicts(self._checker.on_entries(entries), entries)
             self._player.read(entries)
-            self._runner.stopped = entries[-1].seq > 2 * ENTRIES_MAX
-
-
-def _figures(report: Report) -> dict[str, int | None]:
-    """Return the figures as counts. Without a quorum, no replica may fail, however many are missing."""
-    figures = report.figures.flat().items()
-    return {name: None if value is None else max(0, int(value)) for name, value in figures}
-
-
-def _samples(report: Report) -> list[str]:
-    step_us = sample_us(report.to_us)
-    shown: list[set[str]] = [set() for _ in range(0, report.to_us, step_us)]
-
-    def during(from_us: int, to_us: int | None) -> list[set[str]]:
-        return shown[-(-from_us // step_us) : None if to_us is None else -(-to_us // step_us)]
-
-    for episode in report.episodes:
-        for names in during(episode.from_us, episode.to_us):
-            names.add(episode.kind)
-        for cost in _COUNTED:
-            for names in during(episode.from_us, None) if getattr(episode.cost, cost) else ():
-                names.add(cost)
-    for line in report.lines:
-        for names in during(line.at_us, line.until_us) if line.kind == "outage" else ():
-            names.add("down")
-    return ["down" if "down" in names else " ".join(sorted(names)) for names in shown]
+            self._entries = entries[-1].seq
+            self._runner.stopped = self._entries > 2 * ENTRIES_MAX

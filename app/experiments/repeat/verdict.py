@@ -1,4 +1,4 @@
-"""Tell design from luck: compare the outcomes of two sides, seed by seed, with a sign test."""
+"""Tell design from luck: compare the figures of two sides, seed by seed, with sign tests."""
 
 from __future__ import annotations
 
@@ -9,15 +9,23 @@ from typing import Literal, NamedTuple
 
 from msgspec import Struct
 
+from app.experiments.repeat.fairness import ONGOING, PROBLEM
+from app.experiments.repeat.plan import SEEDS, Figures
 from app.vocabulary.ids import MS
 
-ALPHA = 0.025
-"""The chance that luck alone gives any figure a trend. It is shared among the figures that differ."""
+ALPHA, ADDED_ALPHA = 0.016, 0.002
+"""The chance that luck gives any figure a trend, with up to `SEEDS` seeds and at each of two later looks.
+
+Half of that is a "better", so a list of five changes gets one at most 1 time in 20.
+"""
+PROMISING = 0.12
+"""More seeds are worth their time if luck would give so uneven a split less often than this."""
 TOLERANCE, TOLERANCE_US_MAX = 0.05, 500 * MS
 """Times and costs that differ by less are equal."""
+LARGE = 1.5
+"""A difference is large from this ratio on."""
 FAILURE_SHARE = 0.01
 
-Figures = dict[str, int | None]
 Pair = tuple[Figures, Figures]
 Trend = Literal[
     "better", "worse", "higher", "lower", "unclear", "same", "open", "incomparable", "not-exercised"
@@ -29,95 +37,142 @@ class Measure(NamedTuple):
     """How a figure is compared.
 
     needs: it is exercised if one of these figures is above zero on both sides.
-    open_if: if this figure is above zero, the value is only a lower bound.
-    is_outcome: lower is better. Other figures describe the design and its cost, and decide no verdict.
+    open_if: if this figure is above zero, the value is still growing.
+    role: lower is better for a "failure" and a "latency". A figure of the "design" decides no verdict.
+    follows_recovery: it can be lower just because a side has not recovered.
     """
 
     property: str
     needs: tuple[str, ...] = ()
     open_if: str = ""
-    is_outcome: bool = True
+    role: Literal["failure", "latency", "design"] = "failure"
+    follows_recovery: bool = False
 
 
 _OPERATIONS = ("answered_operations", "unanswered_operations")
 _REQUESTS = ("successful_requests", "failed_requests")
 MEASURES = {
+    "episode_us": Measure("", open_if="is_ongoing"),
+    "episode_cost": Measure(""),
     "violated_checks": Measure("consistency"),
     "accepted_forgeries": Measure("security"),
     "downtime_us": Measure("availability", open_if="is_down"),
-    "leaderless_us": Measure("availability", is_outcome=False),
+    "leaderless_us": Measure("availability", role="design"),
     "failed_requests": Measure("availability", _REQUESTS),
     "unanswered_operations": Measure("availability", _OPERATIONS),
     "stuck_workloads": Measure("availability"),
     "stale_reads": Measure("consistency", _OPERATIONS),
-    "overwritten_writes": Measure("consistency", _OPERATIONS),
+    "overwritten_writes": Measure("consistency", _OPERATIONS, follows_recovery=True),
     "job_us": Measure("performance", ("job_us",), "unfinished_jobs"),
     "unfinished_jobs": Measure("performance", ("job_us",)),
-    "failed_tasks": Measure("fault-tolerance", ("job_us",)),
-    "rerun_tasks": Measure("fault-tolerance", ("job_us",)),
-    "request_mean_us": Measure("performance", _REQUESTS),
-    "request_p99_us": Measure("performance", _REQUESTS),
-    "operation_mean_us": Measure("performance", _OPERATIONS),
-    "messages": Measure("scalability", is_outcome=False),
-    "may_fail": Measure("fault-tolerance", is_outcome=False),
-    "rejected_messages": Measure("security", is_outcome=False),
-    "nodes_used": Measure("load-balance", is_outcome=False),
-    "most_pods": Measure("load-balance", is_outcome=False),
+    "failed_tasks": Measure("fault-tolerance", ("job_us",), follows_recovery=True),
+    "rerun_tasks": Measure("fault-tolerance", ("job_us",), follows_recovery=True),
+    "request_mean_us": Measure("performance", _REQUESTS, role="latency"),
+    "request_p99_us": Measure("performance", _REQUESTS, role="latency"),
+    "operation_mean_us": Measure("performance", _OPERATIONS, role="latency"),
+    "healthy_operation_us": Measure("", role="design"),
+    "messages": Measure("scalability", role="design", follows_recovery=True),
+    "may_fail": Measure("fault-tolerance", role="design"),
+    "rejected_messages": Measure("security", role="design"),
+    "nodes_used": Measure("load-balance", role="design"),
+    "most_pods": Measure("load-balance", role="design"),
 }
 """The most important first."""
+_PROBLEM = Measure("", follows_recovery=True)
 
 
 class Finding(Struct):
-    """One figure over all seeds. lower, higher: the seeds in which the second side's is. open: see `Measure`."""
+    """One figure over all seeds. open: by side, the seeds in which it is still growing.
+
+    signs: by seed, -1 if the second side's is lower, and 1 if it is higher. large: the same, for large differences only.
+    is_rare: the trend rests on the large differences.
+    """
 
     name: str
     values: list[list[int | None]]
     means: list[float | None]
     open: list[int]
-    lower: int
-    higher: int
+    signs: tuple[int, ...]
+    large: tuple[int, ...]
     trend: Trend = "unclear"
+    is_rare: bool = False
+
+    @property
+    def measure(self) -> Measure:
+        return MEASURES.get(self.name, _PROBLEM)
+
+    @property
+    def has_outliers(self) -> bool:
+        """Whether some seeds differ greatly, all in one direction."""
+        return 2 <= abs(sum(self.large)) == sum(map(abs, self.large))
+
+    @property
+    def is_promising(self) -> bool:
+        """Whether the evidence is one-sided, but not yet enough."""
+        is_uneven = self.has_outliers or min(sign_test(self.signs), sign_test(self.large)) < PROMISING
+        return self.trend in ("unclear", "open") and is_uneven
+
+    def burdens(self, side: int) -> bool:
+        """Return whether a side more often violates a check or ends with this problem, however rarely."""
+        level = 1 if self.name == "violated_checks" else ONGOING if self.name.startswith(PROBLEM) else 0
+        counts = [sum((value or 0) >= level for value in values) for values in self.values]
+        return counts[side] > counts[1 - side]
 
 
 def compare_figures(pairs: Sequence[Pair]) -> list[Finding]:
-    """Return a finding for each of `MEASURES`."""
-    findings = [_count(name, pairs) for name in MEASURES]
-    # A figure that differs in too few seeds cannot pass, so it needs no share of ALPHA (Tarone, 1990).
-    tests = sum(
-        MEASURES[one.name].is_outcome and sign_test(one.lower + one.higher, 0) <= ALPHA for one in findings
-    )
+    """Return a finding for each of `MEASURES` that the figures have, and for each problem."""
+    names = {name for pair in pairs for name in pair[0]}
+    problems = sorted(name for name in names if name.startswith(PROBLEM))
+    findings = [_count(name, pairs) for name in (*MEASURES, *problems) if name in names]
+    alpha = ALPHA if len(pairs) <= SEEDS else ADDED_ALPHA
+    # A test needs no share of alpha if it repeats another, or if too few seeds differ for it to pass (Tarone, 1990).
+    tests = {
+        max(signs, tuple(-sign for sign in signs))
+        for one in findings
+        for signs in (one.signs, one.large)
+        if one.measure.role != "design" and sign_test(list(map(abs, signs))) <= alpha
+    }
     for finding in findings:
-        finding.trend = _trend(finding, pairs, ALPHA / max(1, tests))
+        finding.trend = _trend(finding, pairs, alpha / max(1, len(tests)))
     return findings
 
 
-def overall(findings: Sequence[Finding], pairs: Sequence[Pair], is_idle: bool) -> Verdict:
+def deciding(findings: Sequence[Finding]) -> list[Finding]:
+    """Return the findings that decide the verdict. Latency does so only if no failure is at stake."""
+    clear = [one for one in findings if one.trend in ("better", "worse")]
+    failures = [one for one in clear if one.measure.role == "failure"]
+    return failures if failures or findings[0].name.startswith("episode_") else clear
+
+
+def overall(findings: Sequence[Finding], is_idle: bool) -> Verdict:
     """Return the verdict on the second side. is_idle: neither side has any action."""
-    trends = {one.trend for one in findings}
-    if "better" in trends:
-        has_new_violation = any(
-            (new["violated_checks"] or 0) > (old["violated_checks"] or 0) for old, new in pairs
-        )
-        return "mixed" if "worse" in trends or has_new_violation else "better"
-    if "worse" in trends:
-        return "worse"
-    is_identical = all(one.values[0] == one.values[1] for one in findings)
-    return "not-exercised" if is_identical or is_idle else "unclear"
+    trends = {one.trend for one in deciding(findings)}
+    if not trends:
+        is_identical = all(one.values[0] == one.values[1] for one in findings)
+        return "not-exercised" if is_identical or is_idle else "unclear"
+    if len(trends) > 1 or any(one.burdens("better" in trends) for one in findings):
+        return "mixed"
+    return "better" if "better" in trends else "worse"
 
 
-def sign_test(wins: int, losses: int) -> float:
+def sign_test(signs: Sequence[int]) -> float:
     """Return the probability that a fair coin gives a split at least this uneven."""
+    wins, losses = signs.count(-1), signs.count(1)
     count = wins + losses
     return min(1.0, 2 * sum(comb(count, fewer) for fewer in range(min(wins, losses) + 1)) / (1 << count))
 
 
 def _count(name: str, pairs: Sequence[Pair]) -> Finding:
-    values = [[pair[side].get(name) for pair in pairs] for side in (0, 1)]
+    measure = MEASURES.get(name, _PROBLEM)
+    values = [[pair[side].get(name, 0) for pair in pairs] for side in (0, 1)]
     known = [[value for value in side if value is not None] for side in values]
-    open_counts = [sum(bool(pair[side].get(MEASURES[name].open_if)) for pair in pairs) for side in (0, 1)]
-    signs = [_sign(name, pair) for pair in pairs]
-    means = [fmean(side) if side else None for side in known]
-    return Finding(name, values, means, open_counts, signs.count(-1), signs.count(1))
+    open_counts = [sum(bool(pair[side].get(measure.open_if)) for pair in pairs) for side in (0, 1)]
+    signs = tuple(_sign(name, pair) for pair in pairs)
+    sizes = (
+        [sorted((old or 0, new or 0)) for old, new in zip(*values, strict=True)] if measure.open_if else []
+    )
+    large = tuple(sign * (high >= LARGE * low) for sign, (low, high) in zip(signs, sizes, strict=False))
+    return Finding(name, values, [fmean(side) if side else None for side in known], open_counts, signs, large)
 
 
 def _sign(name: str, pair: Pair) -> int:
@@ -125,38 +180,57 @@ def _sign(name: str, pair: Pair) -> int:
     old, new = pair[0].get(name), pair[1].get(name)
     if old is None or new is None:
         return 0
-    open_if = MEASURES[name].open_if if name in MEASURES else ""
-    tolerance = (
-        TOLERANCE * max(old, new) if name.endswith("_us") or name in ("messages", "unserved_requests") else 0
-    )
-    if abs(new - old) <= min(tolerance, TOLERANCE_US_MAX) or pair[new < old].get(open_if):
+    is_continuous = name.endswith("_us") or name in ("messages", "unserved_requests")
+    if abs(new - old) <= min(TOLERANCE * max(old, new) * is_continuous, TOLERANCE_US_MAX):
+        return 0
+    measure, lower, higher = MEASURES.get(name, _PROBLEM), pair[new < old], pair[new > old]
+    if lower.get(measure.open_if) and not higher.get(measure.open_if):
+        return 0
+    is_ongoing = name.startswith(PROBLEM) and max(old, new) == ONGOING
+    if (
+        measure.follows_recovery
+        and name != "unserved_requests"
+        and lower.get("is_blocked")
+        and not is_ongoing
+    ):
         return 0
     sign = -1 if new < old else 1
     # A request that is still waiting at the end has not been saved from failing.
-    return 0 if name == "failed_requests" and _sign("unserved_requests", pair) != sign else sign
+    counts_requests = name in ("failed_requests", "episode_cost") and lower.get("is_failing")
+    if (
+        counts_requests
+        and lower[name] == lower["failed_requests"]
+        and _sign("unserved_requests", pair) != sign
+    ):
+        return 0
+    return sign
 
 
 def _trend(finding: Finding, pairs: Sequence[Pair], alpha: float) -> Trend:
-    measure, (old, new) = MEASURES[finding.name], finding.means
+    measure, (old, new) = finding.measure, finding.means
     if measure.needs and not all(
         any(pair[side].get(name) for pair in pairs for name in measure.needs) for side in (0, 1)
     ):
         return "not-exercised"
-    if min(finding.open) == len(pairs):
-        return "open"
+    is_open = min(finding.open) == len(pairs)
     if finding.values[0] == finding.values[1]:
-        return "same"
+        return "open" if is_open else "same"
     if old is None or new is None:
         return "incomparable"
-    if sign_test(finding.lower, finding.higher) > alpha or (finding.lower > finding.higher) != (new < old):
-        return "unclear"
-    if finding.name.endswith("_us") and len(measure.needs) == 2:
+    usual, rare = (
+        sign_test(signs) <= alpha and sum(signs) * (new - old) > 0 for signs in (finding.signs, finding.large)
+    )
+    if not (usual or rare):
+        is_blocked = measure.follows_recovery and all(pair[new < old].get("is_blocked") for pair in pairs)
+        return "open" if is_open else "incomparable" if is_blocked else "unclear"
+    finding.is_rare = rare and 2 * abs(sum(finding.large)) < len(pairs) > 2 * abs(sum(finding.signs))
+    if measure.role == "latency":
         shares = [_failure_share(pairs, side, measure.needs) for side in (0, 1)]
         if shares[new < old] > shares[new >= old] + FAILURE_SHARE:
             return "incomparable"  # Failures can look fast.
-    if measure.is_outcome:
-        return "better" if new < old else "worse"
-    return "lower" if new < old else "higher"
+    if measure.role == "design":
+        return "lower" if new < old else "higher"
+    return "better" if new < old else "worse"
 
 
 def _failure_share(pairs: Sequence[Pair], side: int, names: Sequence[str]) -> float:

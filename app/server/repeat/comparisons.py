@@ -1,23 +1,21 @@
-"""Compare any two runs: the inputs that differ, their outcomes, and a verdict from many seeds."""
+"""Compare any two runs: find their link, simulate its seeds, and record the sides that somebody wants to watch."""
 
 from __future__ import annotations
 
-from collections import deque
-from concurrent.futures import Future
-from dataclasses import dataclass, field
-
 import msgspec
+from msgspec import Struct
+from msgspec.structs import replace
 
-from app.experiments.repeat.inputs import differing_inputs, distinct_changes, meaning, side_names
-from app.experiments.repeat.plan import ENTRIES_MAX, SEEDS, Plain, Plan, RepeatError
-from app.experiments.repeat.text import conclude, parting_us, problem_text
-from app.experiments.repeat.timing import estimate_entries
-from app.experiments.repeat.trial import Outcome, with_seed
-from app.experiments.workers.interface import WorkerPool
-from app.experiments.workers.tasks import Task, result_of
+from app.experiments.repeat.change import Change, both_sides
+from app.experiments.repeat.plan import Period, Plain, Plan
+from app.experiments.repeat.subject import Subject, worst_subject
+from app.experiments.repeat.timing import require_within_limit
+from app.experiments.repeat.trial import Trial, seed_trial, with_seed
 from app.history.ownership import creator
-from app.i18n import translate, translate_code
-from app.runs.info import Origin, code_of
+from app.i18n import translate
+from app.i18n.language import current_locale
+from app.runs.info import Origin, field_of
+from app.server.common.errors import RefusedError
 from app.server.common.offload import call_in_thread
 from app.server.common.permissions import writes
 from app.server.common.run_names import distinct_names
@@ -25,199 +23,200 @@ from app.server.control import RunControl
 from app.server.jobs import job as jobs
 from app.server.jobs.processes import Processes
 from app.server.jobs.service import Jobs
+from app.server.repeat.caching import Recent, content_id
+from app.server.repeat.description import describe, timeline
+from app.server.repeat.links import Link, Side
 from app.server.repeat.record import Record
-from app.server.repeat.repetitions import CACHED_MAX, Repetitions, Request, content_id, decode_outcomes
+from app.server.repeat.repetitions import Repetitions
+from app.server.repeat.results import Seeds
 from app.world.version import BEHAVIOUR
 
-INPUTS_MAX = 200
 
+class _ReleasedRequest(Struct):
+    """What 1.5.0 stored in the origin of a changed side, instead of a link."""
 
-@dataclass
-class Comparison:
-    """request: set if the second run repeats the first. entries: the estimated length of the longer log.
-
-    pairs: the outcomes of seeds 1, 2 and so on. seeds: how many were asked for.
-    """
-
-    id: str
-    records: list[Record]
-    plans: list[Plan]
-    request: Request | None
-    entries: int
-    outcomes: list[Outcome]
-    pairs: list[list[Outcome]] = field(default_factory=list)
-    seeds: int = 0
+    source: str
+    until_us: int
+    commands: int
+    change: Change
+    seed: int
+    gaps: list[Period] = []
+    extra_us: int = 0
 
 
 class RunComparisons:
-    """Recent comparisons stay in memory. They are deterministic, so older ones are simply computed again."""
+    """All methods raise RefusedError or RepeatError for a request that cannot be served."""
 
     def __init__(
         self, runs: RunControl, all_jobs: Jobs, processes: Processes, repetitions: Repetitions
     ) -> None:
         self._runs, self._jobs, self._processes, self._repetitions = runs, all_jobs, processes, repetitions
-        self._recent: dict[str, Comparison] = {}
+        self._results, self._links = repetitions.results, repetitions.links
+        self._unlinked, self._described = Recent[str, Link](), Recent[object, Plain]()
 
     def status(self, one: str, other: str, until_us: int | None) -> Plain:
-        """Return the comparison so far. Raises RefusedError or RepeatError."""
-        comparison = self._get(one, other, until_us)
-        job = self._jobs.get(jobs.SEEDS, comparison.id) if comparison.seeds else None
-        pairs = comparison.pairs[: comparison.seeds]
-        state = "none" if not comparison.seeds else "done" if len(pairs) == comparison.seeds else "stopped"
-        if job and state != "done" and (job.active or job.state == "failed"):
-            state = job.state
-        names = distinct_names(self._runs.archive, [self._runs.stored(run) for run in (one, other)])
-        described = call_in_thread(
-            lambda: _describe(comparison, pairs, state not in ("none", "running"), names)
+        """Return the comparison so far."""
+        link = self._link(one, other, until_us)
+        seeds, stored = (
+            self._results.seeds_of(link.plans),
+            list(filter(None, map(self._runs.archive.get, (one, other)))),
         )
-        progress = {
-            "state": state,
-            "done": len(pairs),
-            "seeds": comparison.seeds,
-            "error": job.error if job else "",
-        }
-        return described | progress | {"simulation_version": BEHAVIOUR}
+        progress = self._progress(seeds)
+        pairs, is_final = seeds.pairs(progress["done"]), progress["state"] not in ("none", "running")
+        names = [] if link.change else distinct_names(self._runs.archive, stored)
+        key = one, other, seeds.id, len(pairs), is_final, current_locale(), *names
+        if (described := self._described.get(key)) is None:
+            described = self._described[key] = call_in_thread(lambda: describe(link, pairs, is_final, names))
+        until_us = link.plans[0].until_us
+        is_continued = not link.change or any(
+            run.head_us > until_us and run.run != described["source"] for run in stored
+        )
+        return (
+            described
+            | progress
+            | {
+                "notes": described["notes"]
+                + [translate("repeat-note-until", length_us=until_us)] * is_continued,
+                "simulation_version": BEHAVIOUR,
+                "has_source": self._runs.archive.get(described["source"]) is not None,
+                "has_runs": len(stored) == 2
+                and not any(
+                    link.change and not side.skips and run.first_seq
+                    for run, side in zip(stored, link.sides, strict=True)
+                ),
+            }
+        )
 
     @writes
-    def begin(self, one: str, other: str, until_us: int | None, seeds: int) -> None:
-        """Simulate the seeds that are still missing, in the background. Raises RefusedError or RepeatError."""
-        comparison = self._get(one, other, until_us)
-        if seeds * comparison.entries > SEEDS * ENTRIES_MAX:
-            raise RepeatError("seeds", most=SEEDS * ENTRIES_MAX // comparison.entries)
+    def begin(self, one: str, other: str, until_us: int | None, count: int, adds_seeds: bool = False) -> None:
+        """Simulate the seeds that are still missing, in the background."""
+        link, student = self._link(one, other, until_us), creator.get().student
+        seeds, entries = self._results.seeds_of(link.plans), max(side.outcome.entries for side in link.sides)
+        seeds.request(count, adds_seeds, entries)
+        if seeds.wanted <= seeds.stored.finished and not self._results.needs_more(seeds, link.subject):
+            return
         with self._jobs.lock:
-            job, student = self._jobs.get(jobs.SEEDS, comparison.id), creator.get().student
-            if job and job.active:
-                comparison.seeds = max(comparison.seeds, seeds)
-                return
-            comparison.seeds = seeds
-            if len(comparison.pairs) < seeds:
-                task = _simulate_seeds(comparison, self._processes.share())
-                self._jobs.start(jobs.SEEDS, comparison.id, comparison, task, student=student)
+            if (job := self._job(seeds, student)) and job.active:
+                job.work.request(count, adds_seeds, entries)
+            else:
+                task = self._results.simulate(seeds, link.subject, self._processes.share())
+                self._jobs.start(jobs.SEEDS, content_id(seeds.id, student), seeds, task, student=student)
 
     def cancel(self, one: str, other: str, until_us: int | None) -> None:
-        """Stop the seeds, and keep those that are done."""
-        self._jobs.cancel(jobs.SEEDS, self._get(one, other, until_us).id)
+        """Stop the caller's seeds, and keep those that are done."""
+        if job := self._job(
+            self._results.seeds_of(self._link(one, other, until_us).plans), creator.get().student
+        ):
+            self._jobs.cancel(jobs.SEEDS, job.id)
 
     @writes
-    def open_seed(self, one: str, other: str, until_us: int | None, seed: int) -> Plain:
-        """Store both sides with one seed as runs."""
-        comparison = self._get(one, other, until_us)
-        plans = [with_seed(plan, seed) for plan in comparison.plans]
-        outcomes = self._repetitions.outcomes(plans)
-        settings = [{}, comparison.request.change.settings if comparison.request else {}]
-        runs = list(map(self._repetitions.store, comparison.records, plans, outcomes, settings))
-        return {"runs": runs, **_timeline(plans, outcomes)}
+    def open_seed(self, one: str, other: str, until_us: int | None, seed: int | None) -> Plain:
+        """Store both sides with one seed as runs. Without a seed, rebuild those of the link that are gone."""
+        link, sides = self._link(one, other, until_us), list[Side]()
+        for side in link.sides:
+            stored = self._runs.archive.get(side.run)
+            if seed is None and stored and (side.skips or not stored.first_seq):
+                sides.append(side)
+                continue
+            trial = (
+                Trial(side.plan, side.skips)
+                if seed is None
+                else replace(seed_trial(side.plan, seed), is_brief=False)
+            )
+            built = replace(side, plan=trial.plan, outcome=self._repetitions.outcome(trial))
+            in_use = sides[0].run if sides else other
+            sides.append(
+                replace(built, run=self._repetitions.side_runs.store(built, built.outcome, in_use=in_use))
+            )
+        return {"runs": [side.run for side in sides], **timeline(replace(link, sides=sides))}
 
-    def _get(self, one: str, other: str, until_us: int | None) -> Comparison:
-        runs, request = self._runs, self._request(one, other)
-        if request is None:
-            for run in (one, other):
-                runs.flush_run(run)  # Wait for a rebuild, which may not have reached the end.
-            ends_us = [runs.meta(run)["now_us"] for run in (one, other)]
-            until_us = min(ends_us if until_us is None else [*ends_us, until_us])
-            counts = [
-                sum(item.at_us <= until_us for item in runs.archive.commands(run)) for run in (one, other)
-            ]
-        key = content_id(request or (one, other, until_us, counts))
-        if (job := self._jobs.get(jobs.SEEDS, key)) and key not in self._recent:
-            self._recent[key] = job.work
-        if key not in self._recent:
-            if request is None:
-                records = [Record(runs, run, until_us) for run in (one, other)]
-            else:
-                records = [Record(runs, request.source, request.until_us, request.commands)] * 2
-            created = self._create(key, records, request)
-            self._recent = dict(list(self._recent.items())[-CACHED_MAX:])
-            self._recent.setdefault(key, created)
-        return self._recent[key]
+    def _job(self, seeds: Seeds, student: str) -> jobs.Job | None:
+        return self._jobs.get(jobs.SEEDS, content_id(seeds.id, student))
 
-    def _create(self, key: str, records: list[Record], request: Request | None) -> Comparison:
-        originals = [record.plan for record in records]
-        plans = call_in_thread(lambda: request.plans(originals[0])) if request else originals
-        rates = [record.entries_per_s for record in records]
-        entries = call_in_thread(lambda: max(map(estimate_entries, originals, plans, rates)))
-        return Comparison(key, records, plans, request, entries, self._repetitions.outcomes(plans))
+    def _progress(self, seeds: Seeds) -> Plain:
+        """Another student's seeds count only once they are finished. Everybody follows the lecturer's."""
+        finished, job = seeds.stored.finished, self._job(seeds, creator.get().student)
+        job = job or (None if finished else self._job(seeds, ""))
+        if job is None or (job.work.wanted <= finished and not job.active):
+            return {"state": "done" if finished else "none", "done": finished, "seeds": finished, "error": ""}
+        state = job.state if job.active or job.state == "failed" else "stopped"
+        done = min(len(seeds.stored.pairs), job.work.wanted)
+        return {"state": state, "done": done, "seeds": job.work.wanted, "error": job.error}
 
-    def _request(self, one: str, other: str) -> Request | None:
-        """Return the request that created the second run beside the first, if its source still exists."""
-        if code_of(origin := self._runs.stored(other).origin) != "repeat":
+    def _link(self, one: str, other: str, until_us: int | None) -> Link:
+        link = self._links.get(one, other)
+        if link is None:
+            return self._released_link(one, other) or self._any_two(one, other, until_us)
+        if (
+            link.owner
+            and creator.get().student not in ("", link.owner)
+            and len(self._runs.archive.get_many([one, other])) < 2
+        ):
+            raise RefusedError("sandbox-private", 403)
+        if link.version != self._results.version:
+            plans = [replace(plan, is_exact=False) for plan in link.plans]
+            sides = [replace(side, plan=plan) for side, plan in zip(link.sides, plans, strict=True)]
+            self._links.put(
+                link := replace(link, sides=sides, version=self._results.version, is_current=False)
+            )
+        return link
+
+    def _released_link(self, one: str, other: str) -> Link | None:
+        """Convert a repetition of 1.5.0. If it was shortened or has lost its source, its runs are read as they are."""
+        runs = self._runs
+        stored = runs.stored(other)
+        origin = Origin.parse(stored.origin)
+        if origin.code != "repeat" or origin.fields.get("run") != one or "request" not in origin.fields:
             return None
-        fields = msgspec.json.decode(origin, type=Origin).fields
-        if fields.get("run") != one or self._runs.archive.get(str(fields["source"])) is None:
-            return None
-        return msgspec.json.decode(str(fields["request"]), type=Request)
+        request = msgspec.json.decode(field_of(stored.origin, "request"), type=_ReleasedRequest)
+        until_us = (
+            request.until_us + request.extra_us - sum(to_us - from_us for from_us, to_us in request.gaps)
+        )
+        records, source = (
+            [Record(runs, run, until_us) for run in (one, other)],
+            runs.archive.get(request.source),
+        )
+        if request.gaps or source is None or source.first_seq > source.start_seq:
+            plans = [record.plan for record in records]
+        else:
+            plan = with_seed(Record(runs, source.run, request.until_us, request.commands).plan, request.seed)
+            plans = list(call_in_thread(lambda: both_sides(replace(plan, until_us=until_us), request.change)))
+        link = self._link_of(records, plans)
+        sides = [replace(side, source=request.source) for side in link.sides]
+        self._links.put(
+            link := replace(
+                link, sides=sides, source_until_us=request.until_us, change=request.change, owner=stored.owner
+            )
+        )
+        return link
 
+    def _any_two(self, one: str, other: str, until_us: int | None) -> Link:
+        runs = self._runs
+        for run in (one, other):
+            runs.flush_run(run)  # Wait for a rebuild, which may not have reached the end.
+        ends_us = [runs.meta(run)["now_us"] for run in (one, other)]
+        end_us = min(ends_us if until_us is None else [*ends_us, until_us])
+        counts = [sum(item.at_us <= end_us for item in runs.archive.commands(run)) for run in (one, other)]
+        if (link := self._unlinked.get(key := content_id(one, other, end_us, counts))) is None:
+            records = [Record(runs, run, end_us) for run in (one, other)]
+            require_within_limit(max(record.entries_per_s for record in records), end_us)
+            link = self._unlinked[key] = self._link_of(records, [record.plan for record in records])
+        return link
 
-def _simulate_seeds(comparison: Comparison, pool: WorkerPool) -> Task[None]:
-    """Queue only a few seeds at a time, so that other users' jobs take turns with them."""
-    plans, pairs, queued = msgspec.json.encode(comparison.plans), comparison.pairs, deque[Future[bytes]]()
-    try:
-        while len(pairs) < comparison.seeds:
-            while len(queued) <= pool.size and (seed := len(pairs) + len(queued) + 1) <= comparison.seeds:
-                queued.append(pool.submit("repeat", plans=plans, seed=seed))
-            pairs.append(decode_outcomes((yield from result_of(queued.popleft()))))
-            jobs.report_to_job(jobs.ALL_PPM * len(pairs) // comparison.seeds)
-    finally:
-        for future in queued:
-            future.cancel()
-
-
-def _describe(comparison: Comparison, pairs: list[list[Outcome]], is_final: bool, names: list[str]) -> Plain:
-    plans, request = comparison.plans, comparison.request
-    inputs = differing_inputs(plans[0], plans[1], request is not None)
-    distinct = distinct_changes(inputs)
-    if distinct:
-        names = side_names(distinct)
-    elif request:
-        names = [translate("repeat-name-original"), translate("repeat-name-unchanged")]
-    conclusion = conclude(plans, names, pairs or [comparison.outcomes], is_final)
-    changes = len(distinct) - (plans[0].seed != plans[1].seed)
-    if not changes:
-        conclusion.sentence = translate("repeat-verdict-same-design")
-    if changes > 1:
-        conclusion.notes.append(translate("repeat-note-inputs"))
-    conclusion.notes += (
-        _timing_notes(request) if request else [translate("repeat-note-until", length_us=plans[0].until_us)]
-    )
-    if not all(record.is_current for record in comparison.records):
-        conclusion.notes.append(translate("repeat-note-version"))
-    described: Plain = msgspec.to_builtins(conclusion) | _timeline(plans, comparison.outcomes)
-    return described | {
-        "names": names,
-        "inputs": [{"label": one.label, "values": one.values} for one in inputs[:INPUTS_MAX]],
-        "omitted_inputs": max(0, len(inputs) - INPUTS_MAX),
-        "until_us": plans[0].until_us,
-        "has_pods": any(step.concerns_pods for plan in plans for step in plan.steps),
-        "source": request.source if request else comparison.records[0].stored.run,
-        "source_until_us": comparison.records[0].until_us,
-        "change": msgspec.to_builtins(request.change, str_keys=True) if request else None,
-    }
-
-
-def _timing_notes(request: Request) -> list[str]:
-    lengths_us = {
-        "shortened": sum(to_us - from_us for from_us, to_us in request.gaps),
-        "extended": request.extra_us,
-    }
-    return [
-        translate_code("repeat", f"note-{code}", {"length_us": us}) for code, us in lengths_us.items() if us
-    ]
-
-
-def _timeline(plans: list[Plan], outcomes: list[Outcome]) -> Plain:
-    actions = [
-        [
-            {
-                "number": step.number,
-                "at_us": step.at_us if result.status == "skipped" else result.at_us,
-                "meaning": meaning(step),
-                "names": result.names if step.roles or step.group else [],
-                "status": result.status,
-                "problem": problem_text(result),
-            }
-            for step in plan.steps
-            if step.is_listed and (result := outcome.results[step.number])
+    def _link_of(self, records: list[Record], plans: list[Plan]) -> Link:
+        """The subject is the worst problem of either run, whenever it occurs."""
+        sides = [
+            Side(
+                one.stored.run,
+                one.stored.scenario,
+                one.stored.run,
+                plan,
+                self._repetitions.outcome(Trial(plan)).brief(),
+            )
+            for one, plan in zip(records, plans, strict=True)
         ]
-        for plan, outcome in zip(plans, outcomes, strict=True)
-    ]
-    return {"actions": actions, "parts_us": parting_us(outcomes, plans[0].until_us)}
+        worst = worst_subject(plans[0], [episode for side in sides for episode in side.outcome.episodes])
+        is_current = all(record.is_current for record in records)
+        return Link(
+            sides, worst and Subject(worst.episode), plans[0].until_us, self._results.version, is_current
+        )

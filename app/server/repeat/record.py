@@ -4,16 +4,18 @@ from __future__ import annotations
 
 from functools import cached_property
 
+from msgspec.structs import replace
+
 from app.experiments.repeat.interpret import Recorded
 from app.experiments.repeat.plan import COMMANDS_MAX, Plan, RepeatError
+from app.experiments.repeat.question import Question
+from app.experiments.repeat.timing import busy_us, require_within_limit
 from app.runs.preconditions import adapt
 from app.server.common.scripts import stored_outcomes
 from app.server.control import RunControl
 from app.server.runs.action_roles import steps_of
-from app.vocabulary.base import ClusterState
-from app.vocabulary.cursor import StateCursor
 from app.vocabulary.ids import SECOND
-from app.world.report.model import Report
+from app.world.report.model import Episode, Report
 
 
 class Record:
@@ -32,8 +34,6 @@ class Record:
             raise RepeatError("commands", count=total, most=COMMANDS_MAX)
         self.entries_per_s: float = stored.head_seq * SECOND / max(now_us, 10 * SECOND)
         self.is_current = stored.core_version == runs.engine.core_version
-        self._budget = runs.reader.throttle.begin()
-        self._cursor: StateCursor | None = None
 
     @cached_property
     def plan(self) -> Plan:
@@ -49,21 +49,24 @@ class Record:
     def report(self) -> Report:
         return self._runs.report(self.stored.run)
 
-    def events_us(self) -> list[int]:
-        """Return when the report notes anything. If it lists only part, nothing after that counts as quiet."""
-        report = self.report
-        # The first lines of a talk that begins late only say so, and who was the leader.
-        lines = (one for one in report.lines if (one.kind, one.at_us) != ("leader", report.from_us))
-        times = [line.at_us for line in lines if line.kind != "unknown"]
-        times += [one.to_us or 0 for one in report.episodes]
-        if report.omitted_lines or report.omitted_episodes:
-            times += [self.until_us - 1, *(one.at_us - 1 for one in self.commands)]
-        return times
+    @property
+    def episodes(self) -> list[Episode]:
+        return [
+            one if (one.to_us or 0) <= self.until_us else replace(one, to_us=None)
+            for one in self.report.episodes
+            if one.from_us <= self.until_us
+        ]
 
-    def state_at(self, at_us: int) -> ClusterState | None:
-        """Return the cluster state just before a time, or None if the run does not have it."""
-        self._budget.checkpoint()
-        cursor = self._cursor = self._runs.reader.cursor(
-            self.stored.run, None, at_us - 1, self._budget, self._cursor
+    def question(self, episode: int | None, settles: bool) -> Question:
+        """Raises RepeatError for a run past the limit, before its actions are interpreted."""
+        report = self.report
+        times = [one.at_us for one in self.commands if one.command.get("verb") != "read"]
+        times += [line.at_us for line in report.lines] + [one.to_us or 0 for one in report.episodes]
+        # If the report lists only part, nothing counts as quiet.
+        length_us = (
+            self.until_us
+            if report.omitted_lines or report.omitted_episodes
+            else busy_us(self.until_us, times)
         )
-        return cursor.state if cursor.seq < 0 or cursor.at_us < at_us else None
+        require_within_limit(self.entries_per_s, length_us)
+        return Question(self.plan, self.episodes, episode, settles, self.entries_per_s, length_us)

@@ -1,29 +1,23 @@
-"""Create the two runs of a "what if?". The changed run's origin holds the request, so a link needs only their IDs."""
+"""Repeat a stored run with a change: create both sides as runs, and the link that compares them."""
 
 from __future__ import annotations
 
-from collections.abc import Sequence
-from contextlib import suppress
-from hashlib import blake2b
+import threading
 
 import msgspec
-from msgspec import Struct
 from msgspec.structs import replace
 
-from app.experiments.repeat.change import Change, both_sides, validated
+from app.experiments.repeat.change import Change, validated
 from app.experiments.repeat.inputs import meaning, recorded_text
-from app.experiments.repeat.plan import ENTRIES_MAX, Plain, Plan, RepeatError
+from app.experiments.repeat.plan import ENTRIES_MAX, Plain, Plan
 from app.experiments.repeat.presets import load_preset
+from app.experiments.repeat.question import WHOLE_ENTRIES_MAX, Question
+from app.experiments.repeat.subject import subject_of, worst_subject
 from app.experiments.repeat.suggestions import suggest
-from app.experiments.repeat.text import problem_text
-from app.experiments.repeat.timing import Gap, estimate_entries, quiet_gaps, settle_us, without_gaps
-from app.experiments.repeat.trial import Outcome, with_seed
-from app.experiments.workers.tasks import Task
+from app.experiments.repeat.trial import Outcome, Trial, counted_figures, with_seed
 from app.history.ownership import creator
-from app.orchestration.api.secrets import secret_names
+from app.i18n import translate
 from app.runs.info import Origin
-from app.runs.registry import ALPHABET
-from app.runs.report import ReplayPlan
 from app.scenarios import load_shipped
 from app.scenarios.design import run_label, short_values, split_label
 from app.scenarios.library import shipped_profiles
@@ -32,65 +26,32 @@ from app.server.common.permissions import writes
 from app.server.common.scenario_text import text_of
 from app.server.common.scripts import Script, to_stored_commands
 from app.server.control import RunControl
-from app.server.jobs.processes import Processes
+from app.server.jobs.service import Jobs
+from app.server.repeat.caching import content_id
+from app.server.repeat.links import Link, Links, Side
 from app.server.repeat.record import Record
-from app.server.runs.replays import Replays
-from app.vocabulary.errors import SynodError
+from app.server.repeat.results import Results
+from app.server.repeat.side_runs import SideRuns
 from app.vocabulary.ids import SECOND
 from app.world.report.model import Episode
-
-CACHED_MAX = 32
-
-
-class Request(Struct, frozen=True):
-    """What determines both sides, given the source run up to `until_us` and its first `commands` commands.
-
-    gaps: the periods to leave out. extra_us: how long to continue after the end.
-    """
-
-    source: str
-    until_us: int
-    commands: int
-    change: Change
-    seed: int
-    gaps: list[Gap] = []
-    extra_us: int = 0
-
-    def plans(self, original: Plan) -> list[Plan]:
-        sides = (
-            without_gaps(with_seed(one, self.seed), self.gaps) for one in both_sides(original, self.change)
-        )
-        return [replace(plan, until_us=plan.until_us + self.extra_us) for plan in sides]
-
-
-def content_id(*parts: object) -> str:
-    """Return an ID that is the same for the same parts, so that asking again creates nothing new."""
-    digest = blake2b(msgspec.json.encode(parts), digest_size=8).digest()
-    return "".join(ALPHABET[byte % len(ALPHABET)] for byte in digest)
 
 
 class Repetitions:
     """All methods raise RefusedError, RepeatError or SettingError for a request that cannot be served."""
 
-    def __init__(self, runs: RunControl, processes: Processes, replays: Replays) -> None:
-        self._runs, self._processes, self._replays = runs, processes, replays
-        self._outcomes: dict[str, Outcome] = {}
-        self._is_warm = False
+    def __init__(
+        self, runs: RunControl, jobs: Jobs, results: Results, links: Links, side_runs: SideRuns
+    ) -> None:
+        self._runs, self._jobs = runs, jobs
+        self.results, self.links, self.side_runs = results, links, side_runs
+        self._experiments: dict[str, dict[str, int]] = {}
+        self._experiment_lock = threading.Lock()
 
     def options(self, run: str, until_us: int | None, episode: int | None) -> Plain:
-        """Return a run's actions and settings, and the changes that suit one episode or all."""
-        if not self._is_warm and not creator.get().student:
-            self._is_warm = True
-            self._runs.host.spawn("repeat", self._start_worker())
+        """Return a run's actions and settings, and the changes that suit one episode or the worst."""
         record = Record(self._runs, run, until_us)
-        episodes = [one for one in record.report.episodes if one.from_us <= record.until_us]
-        plan, chosen = record.plan, [one for one in episodes if one.number == episode] or episodes
-        return call_in_thread(lambda: _options(plan, chosen))
-
-    def _start_worker(self) -> Task[None]:
-        """Start the worker while the user reads the suggestions."""
-        with suppress(SynodError):
-            yield from self._processes.private("repeat", plans=b"[]")
+        plan, episodes = record.plan, record.episodes
+        return call_in_thread(lambda: _options(plan, episodes, episode))
 
     @writes
     def repeat(
@@ -100,104 +61,102 @@ class Repetitions:
         seed: int | None = None,
         until_us: int | None = None,
         settle: bool = False,
+        episode: int | None = None,
     ) -> list[str]:
-        """Return the runs without and with a change. The first is the original, unless its timing or seed differs."""
+        """Return the runs without and with a change. The first is the original, unless its end or seed differs."""
         record = Record(self._runs, run, until_us)
-        request, original = _request(record, change, seed, settle), record.plan
-        plans = call_in_thread(lambda: request.plans(original))
-        call_in_thread(lambda: [estimate_entries(original, plan, record.entries_per_s) for plan in plans])
-        outcomes = self.outcomes(plans)
-        for number in change.edit:
-            before, after = (outcome.results.get(number) for outcome in outcomes)
-            if before and after and after.rejection and not before.rejection:
-                raise RepeatError("edit", number=number, problem=problem_text(after))
-        if not plans[0].is_exact or request.extra_us or record.stored.first_seq:
-            run = self.store(record, plans[0], outcomes[0])
-        fields: Plain = {"run": run, "request": msgspec.json.encode(request).decode()}
-        return [run, self.store(record, plans[1], outcomes[1], change.settings, fields)]
+        question = record.question(episode, settle)
+        change = call_in_thread(lambda: validated(question.plan, change))
+        call_in_thread(lambda: question.check(change))
+        question = question if seed is None else replace(question, plan=with_seed(question.plan, seed))
+        baseline = self._jobs.complete(question.baseline(self.results.outcome))
+        plans, _ = self._jobs.complete(question.sides(baseline, change, self.results.outcome))
+        first = self._unchanged(record, self._side(record, question, plans[0], {}))
+        # Without a change, the digest stays the same.
+        second = self._side(
+            record,
+            question,
+            plans[1],
+            change.settings,
+            ENTRIES_MAX if plans[1].is_exact else WHOLE_ENTRIES_MAX,
+        )
+        fields: Plain = {"run": first.run, "question": content_id(change, episode, record.until_us)}
+        second = replace(second, run=self.side_runs.store(second, second.outcome, fields, first.run))
+        sides = [replace(side, outcome=side.outcome.brief()) for side in (first, second)]
+        known = record.until_us, self.results.version, record.is_current, change, episode
+        self.links.put(Link(sides, baseline.subject, *known, creator.get().student))
+        return [first.run, second.run]
 
     @writes
     def open_experiment(self, name: str) -> list[str]:
-        """Record the run of a built-in experiment, and repeat it with the experiment's change."""
+        """Return the runs of a built-in experiment, which a whole class shares."""
+        with self._experiment_lock:
+            archive, known = self._runs.archive, self._experiments.get(name, {})
+            if not known or any(
+                not (one := archive.get(run)) or one.first_seq or one.head_seq != seq
+                for run, seq in known.items()
+            ):
+                known = self._experiments[name] = {
+                    run: self._runs.flush_run(run).head_seq for run in self._experiment(name)
+                }
+            return list(known)
+
+    def outcome(self, trial: Trial) -> Outcome:
+        return self._jobs.complete(self.results.outcome(trial))
+
+    def _experiment(self, name: str) -> list[str]:
         preset = load_preset(name)
         label = run_label(preset.scenario, preset.settings)
         text = call_in_thread(lambda: text_of(load_shipped(preset.scenario, preset.settings)))
         commands, until_us = to_stored_commands(preset.commands()), preset.until_s * SECOND
-        script = Script(label, text, preset.seed, commands, until_us, Origin("experiment", {"name": name}))
-        return self.repeat(self._create(script), preset.change, until_us=until_us)
+        run = self.side_runs.create(
+            Script(label, text, preset.seed, commands, until_us, Origin("experiment", {"name": name}))
+        )
+        numbers = (
+            one.number for one in Record(self._runs, run, until_us).episodes if one.kind == preset.subject
+        )
+        return self.repeat(run, preset.change, until_us=until_us, episode=next(numbers, None))
 
-    def outcomes(self, plans: Sequence[Plan]) -> list[Outcome]:
-        """Simulate plans with their own seeds."""
-        keys = [content_id(plan) for plan in plans]
-        found = {key: self._outcomes[key] for key in keys if key in self._outcomes}
-        if missing := {key: plan for key, plan in zip(keys, plans, strict=True) if key not in found}:
-            encoded = self._processes.call_private(
-                "repeat", plans=msgspec.json.encode(list(missing.values()))
-            )
-            found |= zip(missing, decode_outcomes(encoded), strict=True)
-            self._outcomes = dict(list((self._outcomes | found).items())[-CACHED_MAX:])
-        return [found[key] for key in keys]
-
-    def store(
+    def _side(
         self,
         record: Record,
+        question: Question,
         plan: Plan,
-        outcome: Outcome,
-        settings: Plain | None = None,
-        fields: Plain | None = None,
-    ) -> str:
-        """Record a simulated plan as an ordinary run. settings: for its label. fields: for its origin."""
+        settings: Plain,
+        entries_max: int = WHOLE_ENTRIES_MAX,
+    ) -> Side:
         name, inherited = split_label(record.stored.scenario)
-        values = {number: value for one in record.commands for number, value in one.secrets.items()}
-        commands = to_stored_commands(
-            one | {"secrets": values if values and secret_names(one["command"]) else {}}
-            for one in outcome.commands
-        )
         label = run_label(name, inherited | settings) if settings else record.stored.scenario
-        origin = Origin("repeat", {"source": record.stored.run, **(fields or {})})
-        return self._create(Script(label, plan.scenario_text, plan.seed, commands, plan.until_us, origin))
+        skips = question.is_long(plan, entries_max)
+        return Side("", label, record.stored.run, plan, self.outcome(Trial(plan, skips)), skips)
 
-    def _create(self, script: Script) -> str:
-        """Return the run of a script. An earlier one is reused, unless somebody has continued it with commands."""
-        archive, commands = self._runs.archive, [(one.at_us, one.command) for one in script.commands]
-        inputs = script.text, script.seed, commands, script.until_us, script.origin
-        run = content_id(inputs, self._runs.engine.core_version, creator.get().student)
-        while (stored := archive.get(run)) or archive.cleanup.holds(run):
-            if (
-                stored
-                and stored.state != "failed"
-                and not stored.first_seq
-                and len(archive.commands(run)) == len(commands)
-            ):
-                return self._runs.flush_run(run).run
-            run = content_id(run)
-        return str(self._replays.execute(replace(script, plan=ReplayPlan()), run)["run"])
-
-
-def decode_outcomes(encoded: bytes) -> list[Outcome]:
-    """Decode the result of the worker job. Raises RepeatError if it was stopped at the limit."""
-    outcomes = msgspec.json.decode(encoded, type=list[Outcome])
-    if not all(outcome.figures for outcome in outcomes):
-        raise RepeatError("overflow", most=2 * ENTRIES_MAX)
-    return outcomes
-
-
-def _request(record: Record, change: Change, seed: int | None, settle: bool) -> Request:
-    plan = record.plan
-    change = call_in_thread(lambda: validated(plan, change))
-    seed = plan.seed if seed is None else seed
-    request = Request(record.stored.run, plan.until_us, len(record.commands), change, seed)
-    plans = call_in_thread(lambda: request.plans(plan))
-    margin_us = call_in_thread(lambda: settle_us(plans))
-    if settle:
-        last_us = max((step.at_us for step in plan.steps if step.is_listed), default=0)
-        request = replace(request, extra_us=max(0, last_us + margin_us - plan.until_us))
-    if plans[1].is_exact and record.entries_per_s * plan.until_us / SECOND <= ENTRIES_MAX:
-        return request  # Without a change, the digest stays the same.
-    return replace(request, gaps=quiet_gaps(plans, record.events_us(), record.state_at))
+    def _unchanged(self, record: Record, side: Side) -> Side:
+        """Give the first side its run: the original, a continuation of it, or else a repetition."""
+        plan, outcome, run = side.plan, side.outcome, record.stored.run
+        is_extended = plan.until_us > record.until_us
+        if not plan.is_exact or (not outcome.gaps and (is_extended or record.stored.first_seq)):
+            return replace(side, run=self.side_runs.store(side, outcome))
+        if outcome.gaps:
+            run = self.side_runs.continuation(record, plan.until_us) if is_extended else run
+            shown = Record(self._runs, run, plan.until_us)
+            results = {
+                step.number: replace(
+                    outcome.results[step.number],
+                    at_us=step.at_us,
+                    status="repeated",
+                    names=sorted(step.roles),
+                    missing="",
+                    rejection=None,
+                )
+                for step in plan.actions
+            }
+            is_whole = shown.report.to_us == plan.until_us and not shown.report.partial
+            figures = outcome.figures | (counted_figures(shown.report) if is_whole else {})
+            outcome = replace(outcome, figures=figures, results=results, episodes=shown.episodes, gaps=[])
+        return replace(side, run=run, outcome=outcome)
 
 
-def _options(plan: Plan, episodes: list[Episode]) -> Plain:
+def _options(plan: Plan, episodes: list[Episode], number: int | None) -> Plain:
     actions = [
         {
             "number": step.number,
@@ -206,13 +165,17 @@ def _options(plan: Plan, episodes: list[Episode]) -> Plain:
             "meaning": meaning(step),
             "command": (step.portable or step.commands[0]) if len(step.commands) == 1 else None,
         }
-        for step in plan.steps
-        if step.is_listed
+        for step in plan.actions
+    ]
+    asked = (subject_of(plan, one, episodes) for one in episodes if one.number == number)
+    suggestions = [
+        {"text": translate("repeat-question", title=one.title), "change": one.change}
+        for one in suggest(plan, next(asked, None) or worst_subject(plan, episodes), episodes)
     ]
     return {
         "until_us": plan.until_us,
         "actions": actions,
-        "suggestions": msgspec.to_builtins(suggest(plan, episodes), str_keys=True),
+        "suggestions": msgspec.to_builtins(suggestions, str_keys=True),
         "values": short_values(plan.scenario()),
         "profiles": shipped_profiles(),
     }

@@ -49,6 +49,7 @@ APIS = (
     "measurements:measurement_results_api",
     "difference:difference_api",
     "repeat:repeat_api",
+    "repeat:remedies_api",
     "repeat:run_comparison_api",
     "storms:storms_api",
     "search:planted_api",

@@ -6,7 +6,6 @@ from typing import Any
 
 from flask import Response, jsonify, make_response
 
-from app.experiments.repeat.change import Change
 from app.server.service import Synod
 from app.web.access import driver_only, watchers
 from app.web.api import blueprint
@@ -14,9 +13,12 @@ from app.web.api.difference import RunsPath
 from app.web.api.models import RunPath
 from app.web.api.repeat_models import (
     ExperimentPath,
+    NewRemedies,
     NewRepetition,
     OneSeed,
     OpenedSeed,
+    RemediesPath,
+    RemedyList,
     RepeatOptions,
     RepeatQuery,
     RunComparison,
@@ -33,16 +35,16 @@ def repeat_api(synod: Synod) -> Any:
     @api.get("/runs/<run>/repeat", responses={200: RepeatOptions})
     @watchers
     def get_repeat_options(path: RunPath, query: RepeatQuery) -> Response:
-        """List a run's actions with their meaning, and up to three changes that suit what happened."""
+        """List a run's actions with their meaning, and up to five changes that suit what happened."""
         return jsonify(synod.repetitions.options(path.run, query.until_us, query.episode))
 
     @api.post("/runs/<run>/repeat", responses={201: RunPair})
     @driver_only
     def repeat_run(path: RunPath, body: NewRepetition) -> Response:
         """Repeat a run with a change. The same request returns the same runs."""
-        edit = {int(number): fields for number, fields in body.edit.items()}
-        change = Change(body.settings, body.remove, edit, body.pin)
-        runs = synod.repetitions.repeat(path.run, change, body.seed, body.until_us, body.settle)
+        runs = synod.repetitions.repeat(
+            path.run, body.to_change(), body.seed, body.until_us, body.settle, body.episode
+        )
         return make_response(jsonify(runs=runs), 201)
 
     @api.post("/experiments/<experiment>/open", responses={201: RunPair})
@@ -50,6 +52,34 @@ def repeat_api(synod: Synod) -> Any:
     def open_experiment(path: ExperimentPath) -> Response:
         """Create the two runs of a property's experiment."""
         return make_response(jsonify(runs=synod.repetitions.open_experiment(path.experiment)), 201)
+
+    return api
+
+
+def remedies_api(synod: Synod) -> Any:
+    """Create the blueprint that tests what would have helped."""
+    api = blueprint("remedies", "Changes that suit a problem, each with its result.")
+
+    @api.post("/runs/<run>/remedies", responses={202: RemedyList})
+    @driver_only
+    def begin_remedies(path: RunPath, body: NewRemedies) -> Response:
+        """Test the usual remedies for a run's problem, in worker processes."""
+        changes = [one.to_change() for one in body.changes]
+        return make_response(
+            jsonify(synod.remedies.begin(path.run, body.until_us, body.episode, body.seeds, changes)), 202
+        )
+
+    @api.get("/runs/<run>/remedies/<remedies>", responses={200: RemedyList})
+    @watchers
+    def get_remedies(path: RemediesPath) -> Response:
+        """Get the results so far. The work stops if nobody asks for 15 seconds."""
+        return jsonify(synod.remedies.status(path.run, path.remedies))
+
+    @api.delete("/runs/<run>/remedies/<remedies>", responses={200: RemedyList})
+    @driver_only
+    def cancel_remedies(path: RemediesPath) -> Response:
+        """Stop testing. The same request continues from there."""
+        return jsonify(synod.remedies.cancel(path.run, path.remedies))
 
     return api
 
@@ -68,7 +98,7 @@ def run_comparison_api(synod: Synod) -> Any:
     @driver_only
     def begin_seeds(path: RunsPath, query: UntilQuery, body: SeedCount) -> Response:
         """Simulate both sides with many seeds in worker processes. Poll the comparison for progress."""
-        synod.run_comparisons.begin(path.run, path.other, query.until_us, body.seeds)
+        synod.run_comparisons.begin(path.run, path.other, query.until_us, body.seeds, body.add_seeds)
         return make_response(jsonify(synod.run_comparisons.status(path.run, path.other, query.until_us)), 202)
 
     @api.delete("/runs/<run>/comparison/<other>", responses={200: RunComparison})

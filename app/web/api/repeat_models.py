@@ -6,12 +6,17 @@ from typing import Annotated, Any, Literal
 
 from pydantic import BaseModel, Field
 
+from app.experiments.repeat.change import Change
+from app.experiments.repeat.judgement import SEEDS_MIN, Fate
 from app.experiments.repeat.plan import COMMANDS_MAX, SEEDS, SEEDS_MAX
 from app.experiments.repeat.text import Conclusion, Row
-from app.web.api.models import Query, SeedField, SettingsField, Strict
+from app.experiments.repeat.verdict import Verdict
+from app.web.api.models import Query, RunPath, SeedField, SettingsField, Strict
 from app.web.api.structs import fields_of
 
 Time = Annotated[int, Field(ge=0, lt=1 << 53)]
+EpisodeNumber = Annotated[int, Field(ge=0, lt=1 << 53)]
+TRIED_MAX = 10
 Numbers = Annotated[list[Annotated[int, Field(ge=0, le=1_000_000)]], Field(max_length=COMMANDS_MAX)]
 
 
@@ -44,25 +49,32 @@ class RunChange(Strict):
     edit: dict[Annotated[str, Field(pattern=r"^[0-9]{1,6}$")], dict[str, Any]] = {}
     pin: Numbers = []
 
+    def to_change(self) -> Change:
+        return Change(
+            self.settings, self.remove, {int(number): one for number, one in self.edit.items()}, self.pin
+        )
+
 
 class NewRepetition(RunChange):
-    """settle: continue both sides until the last action has had time to take effect."""
+    """settle: continue both sides until the subject has ended or cannot end. episode: the subject, by default the worst."""
 
     seed: SeedField | None = None
     until_us: Time | None = None
     settle: bool = False
+    episode: EpisodeNumber | None = None
 
 
 class SeedCount(Strict):
-    """seeds: compare seeds 1 to this."""
+    """seeds: compare at least seeds 1 to this. add_seeds: use up to four times as many while the evidence is one-sided."""
 
     seeds: int = Field(SEEDS, ge=1, le=SEEDS_MAX)
+    add_seeds: bool = False
 
 
 class OneSeed(Strict):
-    """The seed to watch."""
+    """seed: the one to watch. Without it, the sides that have expired or were deleted are rebuilt."""
 
-    seed: SeedField
+    seed: SeedField | None = None
 
 
 class RecordedAction(BaseModel):
@@ -110,10 +122,18 @@ class RepeatedAction(BaseModel):
 
 
 class PairTimeline(BaseModel):
-    """actions: by side. parts_us: a moment at which the outcomes differ, or else the end."""
+    """actions: by side. parts_us: a moment at which the outcomes differ, or else the end.
+
+    has_pods: the subject concerns Kubernetes. shown: the main figure of each run. gaps: the periods that each run skips.
+    shows_original: the first run has the log of the one that was asked about.
+    """
 
     actions: list[list[RepeatedAction]]
     parts_us: int
+    has_pods: bool
+    shown: list[str]
+    gaps: list[list[list[int]]]
+    shows_original: bool
 
 
 class OpenedSeed(RunPair, PairTimeline):
@@ -135,7 +155,10 @@ class RunComparison(fields_of(Conclusion, "figures"), PairTimeline):  # type: ig
     """verdict: on the second run; null without enough seeds. notes: what qualifies it. rest: the other properties.
 
     figures: over the `done` seeds, or for the two runs themselves if there are none.
-    change: set if the second run repeats `source` up to `source_until_us`. has_pods: the actions concern Kubernetes.
+    change: set if the second run repeats `source` up to `source_until_us`. episode: the one that was asked about.
+    label: the verdict in a few words. fate: what became of the subject. effects: the rest of `sentence`.
+    price: what the design adds.
+    has_runs, has_source: these runs are still stored. is_pending: the subject could still end in one of them.
     """
 
     names: list[str]
@@ -143,7 +166,10 @@ class RunComparison(fields_of(Conclusion, "figures"), PairTimeline):  # type: ig
     omitted_inputs: int
     figures: list[ComparedFigure]
     until_us: int
-    has_pods: bool
+    has_runs: bool
+    has_source: bool
+    is_pending: bool
+    episode: int | None
     simulation_version: int
     source: str
     source_until_us: int
@@ -152,3 +178,64 @@ class RunComparison(fields_of(Conclusion, "figures"), PairTimeline):  # type: ig
     done: int
     seeds: int
     error: str
+
+
+class RemediesPath(RunPath):
+    """remedies: the ID of a list."""
+
+    remedies: str = Field(max_length=100)
+
+
+class NewRemedies(Strict):
+    """episode: the subject, by default the worst. changes: to test after the suggestions."""
+
+    until_us: Time | None = None
+    episode: EpisodeNumber | None = None
+    seeds: int = Field(SEEDS, ge=SEEDS_MIN, le=SEEDS_MAX)
+    changes: list[RunChange] = Field([], max_length=TRIED_MAX)
+
+
+class Remedy(BaseModel):
+    """means, texts: the list's figure up to `until_us`, without and with the change. See `RunComparison` for the rest."""
+
+    title: str
+    change: RunChange
+    means: list[float | None]
+    texts: list[str]
+    until_us: int
+    verdict: Verdict | None
+    fate: Fate | None
+    label: str
+    sentence: str
+    effects: str
+    price: str
+    done: int
+    seeds: int
+    error: str
+
+
+class EpisodeChoice(BaseModel):
+    """An episode that a list can be about."""
+
+    number: int
+    text: str
+
+
+class RemedyList(BaseModel):
+    """subject: "" until the rows are known. mean, text: the `figure` without a change. summary: set if no change helps.
+
+    tried: the request's changes, without Secret values.
+    """
+
+    id: str
+    state: Literal["running", "done", "stopped", "failed"]
+    error: str
+    until_us: int
+    subject: str
+    episodes: list[EpisodeChoice]
+    figure: str
+    mean: float | None
+    text: str
+    rows: list[Remedy]
+    summary: str
+    tried: list[RunChange]

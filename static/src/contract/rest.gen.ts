@@ -424,6 +424,12 @@ export interface EmbedLink {
   url: string;
 }
 
+/** An episode that a list can be about. */
+export interface EpisodeChoice {
+  number: number;
+  text: string;
+}
+
 /** code: machine-readable. sentence: a human-readable message. fields: the values used in the message. */
 export interface ErrorBody {
   code: string;
@@ -1024,9 +1030,18 @@ export interface NewProfile {
   yaml?: string | null;
 }
 
-/** settle: continue both sides until the last action has had time to take effect. */
+/** episode: the subject, by default the worst. changes: to test after the suggestions. */
+export interface NewRemedies {
+  changes?: readonly RunChange[];
+  episode?: number | null;
+  seeds?: number;
+  until_us?: number | null;
+}
+
+/** settle: continue both sides until the subject has ended or cannot end. episode: the subject, by default the worst. */
 export interface NewRepetition {
   edit?: Readonly<Record<string, unknown>>;
+  episode?: number | null;
   pin?: readonly number[];
   remove?: readonly number[];
   seed?: number | null;
@@ -1131,9 +1146,9 @@ export interface ObjectDocuments {
   then: Readonly<Record<string, unknown>>;
 }
 
-/** The seed to watch. */
+/** seed: the one to watch. Without it, the sides that have expired or were deleted are rebuilt. */
 export interface OneSeed {
-  seed: number;
+  seed?: number | null;
 }
 
 /** retry: play the lesson again if it failed. The body is optional. */
@@ -1182,8 +1197,12 @@ export interface OpenedRun {
 /** Both sides with one seed. */
 export interface OpenedSeed {
   actions: readonly (readonly RepeatedAction[])[];
+  gaps: readonly (readonly (readonly number[])[])[];
+  has_pods: boolean;
   parts_us: number;
   runs: readonly string[];
+  shown: readonly string[];
+  shows_original: boolean;
 }
 
 /** A run that is paused at `until_us`. The measured part begins at `from_us`, and is best watched at `speed`. */
@@ -1414,6 +1433,44 @@ export interface RefusedBody {
 /** The command was rejected and changed nothing. */
 export interface RefusedModel {
   refused: RefusedBody;
+}
+
+/** means, texts: the list's figure up to `until_us`, without and with the change. See `RunComparison` for the rest. */
+export interface Remedy {
+  change: RunChange;
+  done: number;
+  effects: string;
+  error: string;
+  fate: 'gone' | 'shorter' | 'same' | 'longer' | 'new' | 'unclear' | 'absent' | 'too-early' | null;
+  label: string;
+  means: readonly (number | null)[];
+  price: string;
+  seeds: number;
+  sentence: string;
+  texts: readonly string[];
+  title: string;
+  until_us: number;
+  verdict: 'better' | 'worse' | 'mixed' | 'unclear' | 'not-exercised' | null;
+}
+
+/**
+ * subject: "" until the rows are known. mean, text: the `figure` without a change. summary: set if no change helps.
+ *
+ * tried: the request's changes, without Secret values.
+ */
+export interface RemedyList {
+  episodes: readonly EpisodeChoice[];
+  error: string;
+  figure: string;
+  id: string;
+  mean: number | null;
+  rows: readonly Remedy[];
+  state: 'running' | 'done' | 'stopped' | 'failed';
+  subject: string;
+  summary: string;
+  text: string;
+  tried: readonly RunChange[];
+  until_us: number;
 }
 
 /** values: the run's short settings. profiles: the names that the setting `scheduler` accepts. */
@@ -1697,23 +1754,37 @@ export interface RunChange {
  * verdict: on the second run; null without enough seeds. notes: what qualifies it. rest: the other properties.
  *
  * figures: over the `done` seeds, or for the two runs themselves if there are none.
- * change: set if the second run repeats `source` up to `source_until_us`. has_pods: the actions concern Kubernetes.
+ * change: set if the second run repeats `source` up to `source_until_us`. episode: the one that was asked about.
+ * label: the verdict in a few words. fate: what became of the subject. effects: the rest of `sentence`.
+ * price: what the design adds.
+ * has_runs, has_source: these runs are still stored. is_pending: the subject could still end in one of them.
  */
 export interface RunComparison {
   actions: readonly (readonly RepeatedAction[])[];
   change: RunChange | null;
   done: number;
+  effects: string;
+  episode: number | null;
   error: string;
+  fate: 'gone' | 'shorter' | 'same' | 'longer' | 'new' | 'unclear' | 'absent' | 'too-early' | null;
   figures: readonly ComparedFigure[];
+  gaps: readonly (readonly (readonly number[])[])[];
   has_pods: boolean;
+  has_runs: boolean;
+  has_source: boolean;
   inputs: readonly DifferingInput[];
+  is_pending: boolean;
+  label: string;
   names: readonly string[];
   notes: readonly string[];
   omitted_inputs: number;
   parts_us: number;
+  price: string;
   rest: string;
   seeds: number;
   sentence: string;
+  shown: readonly string[];
+  shows_original: boolean;
   simulation_version: number;
   source: string;
   source_until_us: number;
@@ -1960,8 +2031,9 @@ export interface SearchModel {
   virtual_h: number;
 }
 
-/** seeds: compare seeds 1 to this. */
+/** seeds: compare at least seeds 1 to this. add_seeds: use up to four times as many while the evidence is one-sided. */
 export interface SeedCount {
+  add_seeds?: boolean;
   seeds?: number;
 }
 

@@ -19,7 +19,10 @@ FOLDER = Path(__file__).parent
 
 
 class Preset(Struct, frozen=True, forbid_unknown_fields=True):
-    """actions: commands, each with its time as `at_s`. claims: the trends that 20 seeds show, by figure."""
+    """actions: commands, each with its time as `at_s`. claims: the trends that 20 seeds show, by figure.
+
+    subject: the kind of episode that it is about, if that is not the worst.
+    """
 
     until_s: int
     actions: list[Plain]
@@ -28,6 +31,7 @@ class Preset(Struct, frozen=True, forbid_unknown_fields=True):
     scenario: str = "explore"
     settings: Plain = {}
     seed: int = 1
+    subject: str = ""
 
     def commands(self) -> list[Plain]:
         """Return the actions as `{at_us, command}`."""

@@ -5,5 +5,6 @@ actions:
   - {at_s: 15, type: put-key, client: w1, key: x, value: "2"}
   - {at_s: 20, type: get-key, client: w2, key: x, replica: s4}
   - {at_s: 35, type: heal-network}
+subject: stale-read
 change: {edit: {"3": {replica: null}}}
 claims: {stale_reads: better, unanswered_operations: worse}

@@ -6,4 +6,4 @@ actions:
   - {at_s: 25, type: kill-node, node: s2}
   - {at_s: 38, type: put-key, client: w1, key: x, value: "7"}
 change: {settings: {replicas: 5}}
-claims: {downtime_us: better, unanswered_operations: better, messages: higher}
+claims: {downtime_us: better, unanswered_operations: better}

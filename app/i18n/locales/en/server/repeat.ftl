@@ -6,6 +6,7 @@ repeat-error-action = This run has no action { $number }.{ OPTIONAL($numbers, be
 repeat-error-not-editable = Action { $number } cannot be edited in this way. Only the fields of a single command can change.
 repeat-error-edit = Action { $number }: { $problem }
 repeat-error-experiment = There is no experiment "{ $name }". The experiments are { $names }.
+repeat-error-suggest-seed = --suggest compares many seeds, so it cannot be combined with --seed.
 
 repeat-action = "{ $action }" at { $time_us }
 repeat-action-partition = cut off { $nodes }
@@ -36,6 +37,7 @@ repeat-role-zone = a zone without the leader
 repeat-role-leader-zone = the leader's zone
 repeat-role-minority = a minority without the leader
 repeat-role-leader-minority = a minority with the leader
+repeat-role-largest-zone = the zone with the most replicas
 repeat-missing = { $role ->
     [leader] there was no leader
     [holder] no running node had such a pod
@@ -48,23 +50,41 @@ repeat-missing = { $role ->
   }
 repeat-unneeded = not needed
 
-repeat-idea-without = { $action } had not happened
-repeat-idea-protocol = it used { $name }
-repeat-idea-replicas = there were { $total } replicas
-repeat-idea-nodes = there were { $total } compute nodes
-repeat-idea-zones = there were 3 zones
-repeat-idea-regions = there were 3 regions
-repeat-idea-binpack = the scheduler packed the pods
-repeat-idea-default = it used the default scheduler
-repeat-idea-check-quorum = a leader without a quorum stepped down
-repeat-idea-authentication = messages were authenticated
-repeat-idea-leader-reads = reads went through the leader
-repeat-idea-retries = { $value ->
-    [0] requests were not retried
-   *[other] failed requests had { $value } retries
+repeat-idea-without = leave out { $action }
+repeat-idea-replicas = use { $total } replicas
+repeat-idea-nodes = use { $total } compute nodes
+repeat-idea-zones = spread over 3 zones
+repeat-idea-regions = spread over 3 regions
+repeat-idea-binpack = pack the pods
+repeat-idea-default = spread the pods
+repeat-idea-check-quorum = make a leader without a quorum step down
+repeat-idea-authentication = authenticate messages
+repeat-idea-leader-reads = read through the leader
+repeat-idea-retries = retry failed requests twice
+repeat-idea-policy = send requests to the least busy pod
+repeat-idea-pre-stop = add a preStop sleep of { $seconds } s
+repeat-idea-even = spread the replicas evenly
+repeat-idea-unpin = let the pods run on any node
+repeat-idea-any-replica = let clients find the leader
+repeat-idea-shorter-timeout = halve the election timeout
+repeat-idea-longer-timeout = triple the election timeout
+repeat-idea-pre-vote = turn on pre-vote
+repeat-idea-disk = use faster disks
+repeat-idea-batches = batch up to { $total } writes
+repeat-idea-read-index = serve reads without the log
+repeat-idea-toleration = shorten the toleration of a lost node to { $seconds } s
+repeat-idea-longer-toleration = tolerate a lost node for { $seconds } s
+repeat-idea-detection = detect a lost node twice as fast
+repeat-idea-fitting-requests = reduce the resource requests to fit a node
+repeat-idea-half-requests = halve the resource requests
+repeat-idea-pods = run at least { $count } { $count ->
+    [one] pod
+   *[other] pods
   }
-repeat-idea-policy = the balancer used { $value }
-repeat-idea-pre-stop = pods had a preStop sleep of { $seconds } s
+repeat-idea-memory = quadruple the memory limit
+repeat-idea-rolling-update = start new pods before stopping old ones
+repeat-idea-readiness = add a readiness probe
+repeat-idea-budget = let the budget allow one eviction
 
 repeat-input-protocol = protocol
 repeat-input-replicas = replicas
@@ -82,6 +102,15 @@ repeat-input-policy = policy
 repeat-input-seed = seed
 repeat-input-time-us = time
 repeat-input-network-authentication = authentication
+repeat-input-consensus-pre-vote = pre-vote
+repeat-input-consensus-check-quorum = stepping down without a quorum
+repeat-input-kube-toleration-us = toleration
+repeat-input-kube-grace-us = node grace period
+repeat-input-kube-lease-us = node heartbeat
+repeat-input-cpu-milli = CPU request
+repeat-input-memory-mib = memory request
+repeat-input-resources-requests-cpu = CPU request
+repeat-input-resources-requests-memory = memory request
 repeat-side = { $label } { $value }
 repeat-side-protocol = { $value }
 repeat-side-replicas = { $count } { $count ->
@@ -121,6 +150,24 @@ repeat-side-action = { $has ->
     [yes] with
    *[no] without
   } { $action }
+repeat-side-replicas-of-workload = { $count ->
+    [one] 1 pod
+   *[other] { $count } pods
+  }
+repeat-side-consensus-pre-vote = { $value ->
+    [yes] with pre-vote
+   *[no] without pre-vote
+  }
+repeat-side-consensus-check-quorum = { $value ->
+    [yes] a cut-off leader steps down
+   *[no] a cut-off leader stays
+  }
+repeat-side-cpu-milli = CPU request { $value }m
+repeat-side-memory-mib = memory request { $value } MiB
+repeat-side-via = { $has ->
+    [yes] sending to one replica
+   *[no] sending to the leader
+  }
 repeat-name-original = the original
 repeat-name-unchanged = no change
 
@@ -131,19 +178,22 @@ repeat-verdict-none = { $final ->
    *[other] seeds
   } cannot tell design from luck.
   }
-repeat-verdict-better = { $name }: better, as { $gain }{ OPTIONAL($price, before: "; the price is that ") }.
-repeat-verdict-worse = { $name }: worse, as { $price }.
-repeat-verdict-mixed = { $name }: a trade-off, as { $gain }, but { $price }.
-repeat-verdict-unclear = { $name }: no clear difference{ OPTIONAL($price, before: " in the outcome, but ") }.
+repeat-verdict-better = { $name }: better{ OPTIONAL($change, before: ", as ") }.
+repeat-verdict-worse = { $name }: worse{ OPTIONAL($change, before: ", as ") }.
+repeat-verdict-mixed = { $name }: a trade-off{ OPTIONAL($change, before: ", in which ") }.
+repeat-verdict-unclear = { $name }: no clear difference.
 repeat-verdict-not-exercised = { $name }: not exercised. Nothing in this run puts the change to a test.
-repeat-verdict-both-down = { $sentence } Both sides are still down at the end.
-repeat-verdict-qualified = { $sentence } Not every action could be repeated.
-repeat-change = { $label } { $falls ->
-    [yes] fell
-   *[no] rose
-  } from { $old } to { $new }
+repeat-verdict-both-down = Both sides are still down at the end.
+repeat-verdict-qualified = Not every action could be repeated.
+repeat-change = { $way ->
+    [fell] { $label } fell from { $old } to { $new }
+    [rose] { $label } rose from { $old } to { $new }
+    [equal] { $label } { $old } on both sides
+   *[none] { $label } { $new } against { $old }
+  }
 repeat-open = over { $value } ({ $figure ->
     [job_us] unfinished
+    [episode_us] ongoing
    *[other] still down
   }{ $all ->
     [yes] {""}
@@ -156,8 +206,12 @@ repeat-trend-lower = Lower in { $count } of { $seeds }
 repeat-trend-unclear = No clear difference
 repeat-trend-same = The same
 repeat-trend-open = Neither has ended
-repeat-trend-incomparable = Not comparable: one side answers fewer
+repeat-trend-incomparable = Not comparable: one side does less
 repeat-trend-not-exercised = Not exercised on both sides
+repeat-trend-rare = Much { $loss ->
+    [yes] slower
+   *[no] faster
+  } in { $count } of { $seeds }
 repeat-property-availability = Availability
 repeat-property-performance = Performance
 repeat-property-consistency = Consistency
@@ -182,18 +236,116 @@ repeat-note-violated = { $name }: a check was violated in { $count } of { $seeds
 repeat-note-trimmed = The events around some actions are not stored with this run. These actions keep their names, which may have other roles now.
 repeat-note-nemesis = Random faults are drawn again on each side, so they can differ.
 repeat-note-inputs = More than one input differs, so the result is that of all together.
-repeat-note-shortened = Quiet gaps of { $length_us } in total were left out on both sides. All times refer to the shortened runs.
-repeat-note-extended = Both sides run { $length_us } longer than the original, so that the last action has its effect.
+repeat-note-shortened = { $name }: its stage stands still during { $length_us } of quiet time, which its own times and totals leave out.
+repeat-note-extended = Both sides continue { $length_us } past the original, to show how it ends.
 repeat-note-version = Another version of Synod recorded this run. Both sides were simulated again with this one.
 repeat-created = Repeated as run { $run }. Watch both at { $url }
 repeat-not-repeated = "{ $action }" at { $time_us } was not repeated in full: { $problem }.
 repeat-unset = not set
 repeat-action-remove-node = remove { $node }
 repeat-verdict-same-design = Both sides have the same cluster and actions, so any difference between them is luck.
-repeat-verdict-both-failing = { $sentence } Requests still fail on both sides at the end.
+repeat-verdict-both-failing = Requests still fail on both sides at the end.
+repeat-verdict-incomparable = { $name }: not comparable.
+repeat-verdict-skipped = { $changed ->
+    [yes] This
+   *[no] The other
+  } side did not face { $action }.
+repeat-verdict-less-work = { $changed ->
+    [yes] This
+   *[no] The other
+  } side has less to do: it drops or reduces { $action }.
+repeat-verdict-rare = { $loss ->
+    [yes] It is much slower in { $count } of { $seeds } seeds, and much faster
+   *[no] It is much faster in { $count } of { $seeds } seeds, and much slower
+  } in { $others ->
+    [0] none
+   *[other] { $others }
+  }.
+repeat-verdict-problems = { $form ->
+    [avoids] It avoids { $kinds }
+    [ends] It no longer ends with { $kinds }
+    [adds] It adds { $kinds }
+   *[keeps] Only this side ends with { $kinds }
+  }{ $count ->
+    [0] {""}
+   *[other] {" "}in { $count } of { $seeds } seeds
+  }.
 repeat-note-until = Only the first { $length_us } of both runs are compared.
+repeat-note-recurs = { $name }: the problem recurs in { $count } of { $seeds } seeds.
+repeat-note-skipped = Periods in which nothing could change were counted at their last rates, instead of being simulated.
+repeat-note-released-gaps = An earlier version shortened both runs, so their times and figures differ from the original's.
 repeat-taken = { $has ->
     [yes] taken
    *[no] left out
   }
-repeat-role-largest-zone = the zone with the most replicas
+repeat-question = we were to { $title }
+repeat-subject = { $form ->
+    [work] the work
+    [outage] the outage
+   *[other] the problem "{ $kind }"
+  }
+repeat-fate-gone = { $name }: { $subject } is gone, as { $change }.
+repeat-fate-shorter = { $name }: { $subject } is { $cost ->
+    [yes] smaller
+   *[no] shorter
+  }, as { $change }.
+repeat-fate-longer = { $name }: { $subject } is { $cost ->
+    [yes] larger
+   *[no] longer
+  }, as { $change }.
+repeat-fate-new = { $name }: only this side has { $subject }, as { $change }.
+repeat-fate-same = { $name }: { $subject } is about the same, with { $change }.
+repeat-fate-unclear = { $name }: no clear difference in { $subject }, with { $change }.
+repeat-fate-absent = { $name }: with other seeds, neither side has { $subject }.
+repeat-fate-too-early = { $name }: too early to tell, because { $subject } has not ended.
+repeat-figure-length = { $outage ->
+    [yes] outage length
+   *[no] duration
+  }
+repeat-figure-cost = { $label } in this episode
+repeat-label-better = Better
+repeat-label-worse = Worse
+repeat-label-better-elsewhere = Better in another way
+repeat-label-worse-elsewhere = Worse in another way
+repeat-label-mixed = A trade-off
+repeat-label-unclear = No clear difference
+repeat-label-not-exercised = Not exercised
+repeat-label-incomparable = Not comparable
+repeat-label-too-early = Too early to tell
+repeat-price-machines = { $count } more { $count ->
+    [one] machine
+   *[other] machines
+  }
+repeat-price-pods = { $count } more { $count ->
+    [one] pod
+   *[other] pods
+  }
+repeat-price-zones = { $count } more { $count ->
+    [one] zone
+   *[other] zones
+  }
+repeat-price-regions = { $count } more { $count ->
+    [one] region
+   *[other] regions
+  }
+repeat-price-tolerance = tolerates { $count } failed { $count ->
+    [one] replica
+   *[other] replicas
+  } fewer
+repeat-price-elections = a risk of needless elections on a slow network
+repeat-price-failover = a longer wait after a leader fails
+repeat-price-pre-vote = one more round trip before each election
+repeat-price-disks = faster disks
+repeat-price-eviction = a risk of needless evictions after a brief fault
+repeat-price-authentication = keys to manage, and CPU time (not simulated)
+repeat-price-retries = more load during failures, and a request may run twice
+repeat-price-requests = less CPU is reserved, so real work may be slower
+repeat-price-pre-stop = pods take longer to stop
+repeat-price-readiness = rollouts wait for each new pod
+repeat-price-budget = drains may have to wait
+repeat-price-latency = operations take { $new } instead of { $old } while healthy
+repeat-list-episode = { $title }, from { $time_us }.{ OPTIONAL($cause, before: " Cause: ", after: ".") }
+repeat-list-choice = { $kind } at { $time_us }
+repeat-list-work = This run had no outage or error, so each change is judged by how fast the work gets done.
+repeat-list-none-helps = None of these changes clearly helps with this.
+repeat-list-empty = No usual remedy applies to this run. Try a change of your own.

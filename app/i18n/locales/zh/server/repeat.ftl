@@ -6,6 +6,7 @@ repeat-error-action = 此运行没有操作 { $number }。{ OPTIONAL($numbers, b
 repeat-error-not-editable = 无法这样编辑操作 { $number }。只能修改单条命令的字段。
 repeat-error-edit = 操作 { $number }：{ $problem }
 repeat-error-experiment = 没有名为“{ $name }”的实验。现有实验：{ $names }。
+repeat-error-suggest-seed = --suggest 会比较多个种子，因此不能与 --seed 同时使用。
 
 repeat-action = { $time_us } 时的“{ $action }”
 repeat-action-partition = 隔离 { $nodes }
@@ -36,6 +37,7 @@ repeat-role-zone = 领导者之外的一个可用区
 repeat-role-leader-zone = 领导者所在的可用区
 repeat-role-minority = 不含领导者的少数派
 repeat-role-leader-minority = 含领导者的少数派
+repeat-role-largest-zone = 副本最多的可用区
 repeat-missing = { $role ->
     [leader] 当时没有领导者
     [holder] 没有节点在运行这样的 Pod
@@ -48,23 +50,38 @@ repeat-missing = { $role ->
   }
 repeat-unneeded = 无需执行
 
-repeat-idea-without = 没有 { $action }
-repeat-idea-protocol = 改用 { $name }
-repeat-idea-replicas = 有 { $total } 个副本
-repeat-idea-nodes = 有 { $total } 个计算节点
-repeat-idea-zones = 有 3 个可用区
-repeat-idea-regions = 有 3 个区域
-repeat-idea-binpack = 调度器集中放置 Pod
-repeat-idea-default = 使用默认调度器
-repeat-idea-check-quorum = 失去法定人数的领导者主动退位
-repeat-idea-authentication = 消息经过认证
+repeat-idea-without = 略去 { $action }
+repeat-idea-replicas = 使用 { $total } 个副本
+repeat-idea-nodes = 使用 { $total } 个计算节点
+repeat-idea-zones = 分布到 3 个可用区
+repeat-idea-regions = 分布到 3 个区域
+repeat-idea-binpack = 集中放置 Pod
+repeat-idea-default = 分散放置 Pod
+repeat-idea-check-quorum = 让失去法定人数的领导者主动退位
+repeat-idea-authentication = 开启消息认证
 repeat-idea-leader-reads = 通过领导者读取
-repeat-idea-retries = { $value ->
-    [0] 请求不重试
-   *[other] 失败的请求重试 { $value } 次
-  }
-repeat-idea-policy = 负载均衡器使用 { $value }
-repeat-idea-pre-stop = Pod 有 { $seconds } s 的 preStop 等待
+repeat-idea-retries = 将失败的请求重试两次
+repeat-idea-policy = 把请求发给最空闲的 Pod
+repeat-idea-pre-stop = 添加 { $seconds } s 的 preStop 等待
+repeat-idea-even = 均匀分布副本
+repeat-idea-unpin = 允许 Pod 在任意节点上运行
+repeat-idea-any-replica = 让客户端自行寻找领导者
+repeat-idea-shorter-timeout = 将选举超时减半
+repeat-idea-longer-timeout = 将选举超时延长到三倍
+repeat-idea-pre-vote = 开启预投票
+repeat-idea-disk = 使用更快的磁盘
+repeat-idea-batches = 每批最多处理 { $total } 个写入
+repeat-idea-read-index = 不经日志处理读取
+repeat-idea-toleration = 将对失联节点的容忍时间缩短到 { $seconds } s
+repeat-idea-longer-toleration = 容忍节点失联 { $seconds } s
+repeat-idea-detection = 将发现节点失联的时间减半
+repeat-idea-fitting-requests = 将资源请求减小到节点可容纳
+repeat-idea-half-requests = 将资源请求减半
+repeat-idea-pods = 至少运行 { $count } 个 Pod
+repeat-idea-memory = 将内存限制提高到四倍
+repeat-idea-rolling-update = 先启动新 Pod 再停止旧 Pod
+repeat-idea-readiness = 添加就绪探针
+repeat-idea-budget = 让干扰预算允许驱逐一个 Pod
 
 repeat-input-protocol = 协议
 repeat-input-replicas = 副本数
@@ -82,6 +99,15 @@ repeat-input-policy = 策略
 repeat-input-seed = 种子
 repeat-input-time-us = 时间
 repeat-input-network-authentication = 消息认证
+repeat-input-consensus-pre-vote = 预投票
+repeat-input-consensus-check-quorum = 失去法定人数时退位
+repeat-input-kube-toleration-us = 容忍时间
+repeat-input-kube-grace-us = 节点宽限期
+repeat-input-kube-lease-us = 节点心跳间隔
+repeat-input-cpu-milli = CPU 请求
+repeat-input-memory-mib = 内存请求
+repeat-input-resources-requests-cpu = CPU 请求
+repeat-input-resources-requests-memory = 内存请求
 repeat-side = { $label } { $value }
 repeat-side-protocol = { $value }
 repeat-side-replicas = { $count } 个副本
@@ -108,6 +134,21 @@ repeat-side-action = { $has ->
     [yes] 有
    *[no] 没有
   } { $action }
+repeat-side-replicas-of-workload = { $count } 个 Pod
+repeat-side-consensus-pre-vote = { $value ->
+    [yes] 有预投票
+   *[no] 无预投票
+  }
+repeat-side-consensus-check-quorum = { $value ->
+    [yes] 被隔离的领导者退位
+   *[no] 被隔离的领导者留任
+  }
+repeat-side-cpu-milli = CPU 请求 { $value }m
+repeat-side-memory-mib = 内存请求 { $value } MiB
+repeat-side-via = { $has ->
+    [yes] 发给指定副本
+   *[no] 发给领导者
+  }
 repeat-name-original = 原运行
 repeat-name-unchanged = 未作修改
 
@@ -115,22 +156,25 @@ repeat-verdict-none = { $final ->
     [no] 尚无结论。少数几次运行中的差异可能只是运气。
    *[yes] 没有结论：{ $count } 个种子不足以区分设计与运气。
   }
-repeat-verdict-better = { $name }：更好，{ $gain }{ OPTIONAL($price, before: "；代价是") }。
-repeat-verdict-worse = { $name }：更差，{ $price }。
-repeat-verdict-mixed = { $name }：有得有失，{ $gain }，但{ $price }。
-repeat-verdict-unclear = { $name }：没有明显差异{ OPTIONAL($price, before: "，只是") }。
+repeat-verdict-better = { $name }：更好{ OPTIONAL($change, before: "，") }。
+repeat-verdict-worse = { $name }：更差{ OPTIONAL($change, before: "，") }。
+repeat-verdict-mixed = { $name }：有得有失{ OPTIONAL($change, before: "，") }。
+repeat-verdict-unclear = { $name }：没有明显差异。
 repeat-verdict-not-exercised = { $name }：未经检验。此运行中没有任何情况能检验这项修改。
-repeat-verdict-both-down = { $sentence }结束时两侧都仍不可用。
-repeat-verdict-qualified = { $sentence }部分操作无法重复。
-repeat-change = { $label }从 { $old } { $falls ->
-    [yes] 降至
-   *[no] 升至
-  } { $new }
+repeat-verdict-both-down = 结束时两侧都仍不可用。
+repeat-verdict-qualified = 部分操作无法重复。
+repeat-change = { $way ->
+    [fell] { $label }从 { $old } 降至 { $new }
+    [rose] { $label }从 { $old } 升至 { $new }
+    [equal] 两侧的{ $label }都是 { $old }
+   *[none] { $label }为 { $new }，原为 { $old }
+  }
 repeat-open = 超过 { $value }（{ $all ->
     [yes] {""}
    *[no] { $count } 个种子
   }{ $figure ->
     [job_us] 未完成
+    [episode_us] 仍在持续
    *[other] 仍不可用
   }）
 repeat-trend-better = { $seeds } 个中 { $count } 个更好
@@ -140,8 +184,12 @@ repeat-trend-lower = { $seeds } 个中 { $count } 个更低
 repeat-trend-unclear = 没有明显差异
 repeat-trend-same = 相同
 repeat-trend-open = 两侧都未结束
-repeat-trend-incomparable = 不可比较：一侧应答更少
+repeat-trend-incomparable = 不可比较：一侧做得更少
 repeat-trend-not-exercised = 未在两侧都得到检验
+repeat-trend-rare = { $seeds } 个中 { $count } 个{ $loss ->
+    [yes] 慢得多
+   *[no] 快得多
+  }
 repeat-property-availability = 可用性
 repeat-property-performance = 性能
 repeat-property-consistency = 一致性
@@ -160,18 +208,98 @@ repeat-note-violated = { $name }：{ $seeds } 个种子中有 { $count } 个违�
 repeat-note-trimmed = 此运行没有保存部分操作前后的事件。这些操作沿用原来的名称，但对应的角色可能已不同。
 repeat-note-nemesis = 随机故障在两侧分别抽取，因此可能不同。
 repeat-note-inputs = 不止一项输入不同，结果是它们共同作用的结果。
-repeat-note-shortened = 两侧都略去了共 { $length_us } 的平静时段。所有时间均以缩短后的运行为准。
-repeat-note-extended = 两侧都比原运行多运行 { $length_us }，以便看到最后一个操作的效果。
+repeat-note-shortened = { $name }：画面在共 { $length_us } 的平静时段内静止，画面中的时间和总数不含这些时段。
+repeat-note-extended = 两侧都比原运行多运行 { $length_us }，以便看到结局。
 repeat-note-version = 此运行由另一版本的 Synod 记录。两侧都已用当前版本重新模拟。
 repeat-created = 已重复为运行 { $run }。可在 { $url } 同时观看两者
 repeat-not-repeated = { $time_us } 时的“{ $action }”未能完整重复：{ $problem }。
 repeat-unset = 未设置
 repeat-action-remove-node = 移除 { $node }
 repeat-verdict-same-design = 两侧的集群和操作相同，因此任何差异都只是运气。
-repeat-verdict-both-failing = { $sentence }结束时两侧的请求都仍在失败。
+repeat-verdict-both-failing = 结束时两侧的请求都仍在失败。
+repeat-verdict-incomparable = { $name }：不可比较。
+repeat-verdict-skipped = { $changed ->
+    [yes] 这一侧
+   *[no] 另一侧
+  }没有经历 { $action }。
+repeat-verdict-less-work = { $changed ->
+    [yes] 这一侧
+   *[no] 另一侧
+  }承担的工作更少，差别在于 { $action }。
+repeat-verdict-rare = { $loss ->
+    [yes] { $seeds } 个种子中有 { $count } 个慢得多，{ $others } 个快得多。
+   *[no] { $seeds } 个种子中有 { $count } 个快得多，{ $others } 个慢得多。
+  }
+repeat-verdict-problems = { $form ->
+    [avoids] 避免了{ $kinds }
+    [ends] 结束时不再有{ $kinds }
+    [adds] 新增了{ $kinds }
+   *[keeps] 只有这一侧在结束时仍有{ $kinds }
+  }{ $count ->
+    [0] {""}
+   *[other] （{ $seeds } 个种子中的 { $count } 个）
+  }。
 repeat-note-until = 只比较两次运行的前 { $length_us }。
+repeat-note-recurs = { $name }：{ $seeds } 个种子中有 { $count } 个重现了该问题。
+repeat-note-skipped = 不会再有变化的时段没有模拟，而是按此前的速率计入。
+repeat-note-released-gaps = 早期版本缩短了这两次运行，因此其时间和数据与原运行不同。
 repeat-taken = { $has ->
     [yes] 执行
    *[no] 略去
   }
-repeat-role-largest-zone = 副本最多的可用区
+repeat-question = { $title }
+repeat-subject = { $form ->
+    [work] 这些工作
+    [outage] 这次中断
+   *[other] “{ $kind }”问题
+  }
+repeat-fate-gone = { $name }：{ $subject }消失了，{ $change }。
+repeat-fate-shorter = { $name }：{ $subject }{ $cost ->
+    [yes] 减轻了
+   *[no] 缩短了
+  }，{ $change }。
+repeat-fate-longer = { $name }：{ $subject }{ $cost ->
+    [yes] 加重了
+   *[no] 延长了
+  }，{ $change }。
+repeat-fate-new = { $name }：只有这一侧出现{ $subject }，{ $change }。
+repeat-fate-same = { $name }：{ $subject }基本不变，{ $change }。
+repeat-fate-unclear = { $name }：{ $subject }没有明显差异，{ $change }。
+repeat-fate-absent = { $name }：换用其他种子后，两侧都没有出现{ $subject }。
+repeat-fate-too-early = { $name }：{ $subject }尚未结束，还无法判断。
+repeat-figure-length = { $outage ->
+    [yes] 本次中断时长
+   *[no] 持续时间
+  }
+repeat-figure-cost = 本次的{ $label }
+repeat-label-better = 更好
+repeat-label-worse = 更差
+repeat-label-better-elsewhere = 其他方面更好
+repeat-label-worse-elsewhere = 其他方面更差
+repeat-label-mixed = 有得有失
+repeat-label-unclear = 没有明显差异
+repeat-label-not-exercised = 未经检验
+repeat-label-incomparable = 不可比较
+repeat-label-too-early = 还无法判断
+repeat-price-machines = 多用 { $count } 台机器
+repeat-price-pods = 多用 { $count } 个 Pod
+repeat-price-zones = 多用 { $count } 个可用区
+repeat-price-regions = 多用 { $count } 个区域
+repeat-price-tolerance = 可容忍的副本故障少 { $count } 个
+repeat-price-elections = 网络变慢时可能发生不必要的选举
+repeat-price-failover = 领导者故障后等待更久
+repeat-price-pre-vote = 每次选举前多一次往返
+repeat-price-disks = 需要更快的磁盘
+repeat-price-eviction = 短暂故障后可能发生不必要的驱逐
+repeat-price-authentication = 需要管理密钥并占用 CPU（未模拟）
+repeat-price-retries = 故障期间负载更高，请求可能执行两次
+repeat-price-requests = 预留的 CPU 更少，实际工作可能变慢
+repeat-price-pre-stop = Pod 停止得更慢
+repeat-price-readiness = 上线时要等待每个新 Pod 就绪
+repeat-price-budget = 腾空节点时可能需要等待
+repeat-price-latency = 健康时操作耗时从 { $old } 升至 { $new }
+repeat-list-episode = 从 { $time_us } 起，{ $title }。{ OPTIONAL($cause, before: "原因：", after: "。") }
+repeat-list-choice = { $kind }（{ $time_us }）
+repeat-list-work = 此运行没有中断或错误，因此按完成工作的快慢来评价每项修改。
+repeat-list-none-helps = 这些修改对此都没有明显帮助。
+repeat-list-empty = 没有适用于此运行的常见对策。可以自己试一项修改。

@@ -1,0 +1,117 @@
+"""Compare like with like: the figures of the work that both sides attempted, and what only one side had to face."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Sequence
+from typing import NamedTuple
+
+from app.experiments.repeat.plan import OPERATIONS, SUBMISSIONS, Figures, Plan, Step
+from app.experiments.repeat.subject import CONSENSUS, COSTS, Subject, group_of
+from app.experiments.repeat.trial import Outcome
+from app.experiments.repeat.workloads import workload_names
+
+Pairs = Sequence[Sequence[Outcome]]
+PROBLEM = "problem:"
+"""The prefix of a figure for a group of episodes: 0 if there was none, 1 if all have ended, and else `ONGOING`."""
+ONGOING = 2
+_NEED_A_LEADER = ("two-leaders", "clients-cut-off")
+
+
+class Advantage(NamedTuple):
+    """Why one side had it easier. reason: it "skipped" the step, or did "less-work" than the other."""
+
+    reason: str
+    step: Step
+
+
+def subject_figure(subject: Subject) -> str:
+    return "episode_cost" if subject.cost else "episode_us"
+
+
+def paired_figures(
+    plans: Sequence[Plan], subject: Subject | None, pair: Sequence[Outcome]
+) -> tuple[Figures, Figures]:
+    """Return the figures of both sides for one seed."""
+    sides, problems = [dict(one.figures) for one in pair], _problems(pair)
+    for side, (figures, outcome) in enumerate(zip(sides, pair, strict=True)):
+        own, other = problems[side], problems[1 - side]
+        figures |= {PROBLEM + group: own[group] for group in own | other}
+        figures["is_blocked"] = any(own[group] == ONGOING > other[group] for group in own)
+        figures["is_pending"] = outcome.is_pending(subject)
+        if subject:
+            figures[subject_figure(subject)] = subject.size(outcome.episodes, outcome.until_us)
+            figures["is_ongoing"] = any(one.to_us is None for one in subject.among(outcome.episodes))
+        for step in _unmatched(plans[side], plans[1 - side]):
+            if step.type in OPERATIONS:
+                _discount(figures, outcome.results[step.number].latency_us)
+    return sides[0], sides[1]
+
+
+def advantage_of(side: int, plans: Sequence[Plan], pairs: Pairs) -> Advantage | None:
+    """Return what keeps a side from being simply better, whatever its figures are."""
+    own, other = plans[side], plans[1 - side]
+    for step in own.actions:
+        if sum(_was_skipped(pair[side], step) - _was_skipped(pair[1 - side], step) for pair in pairs) > 0:
+            return Advantage("skipped", step)
+    names = {name for step in own.actions for name in workload_names(step)}
+    for step in _unmatched(other, own):
+        if step.type in (*OPERATIONS, *SUBMISSIONS, "replay-trace") or not names.issuperset(
+            workload_names(step)
+        ):
+            return Advantage("less-work", step)
+        if own.scenario_text != other.scenario_text:  # Otherwise, leaving it out is the question.
+            return Advantage("skipped", step)
+    for field in ("rate", "per_1000_s", "count", "pieces"):
+        loads = [[step.commands[0].get(field, 0) for step in plan.actions] for plan in (own, other)]
+        if sum(loads[0]) < sum(loads[1]):
+            return Advantage("less-work", other.actions[loads[1].index(max(loads[1]))])
+    return None
+
+
+def _was_skipped(outcome: Outcome, step: Step) -> bool:
+    """A fault that hits a busy node instead of an idle one is no easier."""
+    result = outcome.results.get(step.number)
+    if result is None or (result.status, result.missing) == ("partial", "idle"):
+        return False
+    return result.status in ("partial", "skipped") or bool(result.message)
+
+
+def _unmatched(plan: Plan, other: Plan) -> list[Step]:
+    """Return the actions that the other plan lacks. One at another time is still there."""
+    excess = Counter(step.type for step in plan.actions) - Counter(step.type for step in other.actions)
+    kept = {(step.number, step.at_us) for step in other.actions}
+    times = {(step.type, step.at_us) for step in other.actions}
+    found = []
+    for step in sorted(
+        plan.actions, key=lambda one: ((one.type, one.at_us) in times, (one.number, one.at_us) in kept)
+    ):
+        if excess[step.type]:
+            excess[step.type] -= 1
+            found.append(step)
+    return found
+
+
+def _discount(figures: Figures, latency_us: int | None) -> None:
+    """Take one operation out of the figures. See `StepResult.latency_us`."""
+    answered, mean_us = figures["answered_operations"] or 0, figures["operation_mean_us"] or 0
+    if latency_us is None:
+        figures["unanswered_operations"] = max(0, (figures["unanswered_operations"] or 0) - 1)
+    elif latency_us and answered:
+        figures["answered_operations"] = answered - 1
+        figures["operation_mean_us"] = (
+            (answered * mean_us - latency_us) // (answered - 1) if answered > 1 else None
+        )
+
+
+def _problems(pair: Sequence[Outcome]) -> list[Counter[str]]:
+    found = [Counter[str](), Counter[str]()]
+    for levels, outcome in zip(found, pair, strict=True):
+        for one in outcome.episodes:
+            if one.kind not in COSTS or one.kind in ("requests-failing", "job-failed"):
+                levels[group_of(one)] = max(levels[group_of(one)], ONGOING if one.to_us is None else 1)
+    if any(levels[CONSENSUS] == ONGOING for levels in found):
+        for levels in found:  # Having no leader at all is no cure for these.
+            for group in _NEED_A_LEADER:
+                del levels[group]
+    return found

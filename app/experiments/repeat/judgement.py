@@ -1,0 +1,76 @@
+"""Judge a comparison: what became of its subject, and whether the second side is better as a whole."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import Literal
+
+from app.experiments.repeat.fairness import Advantage, Pairs, advantage_of, paired_figures
+from app.experiments.repeat.plan import Plan
+from app.experiments.repeat.subject import Subject
+from app.experiments.repeat.verdict import Finding, Verdict, compare_figures, deciding, overall
+
+SEEDS_MIN = 7
+"""With fewer, even a unanimous sign test is not significant."""
+ADDED_SEEDS_FACTOR = 4
+"""While the evidence is one-sided, the seeds are doubled, up to this many times the first number."""
+SIMILAR = 0.1
+_WORK = ("job_us", "request_mean_us", "operation_mean_us")
+
+Fate = Literal["gone", "shorter", "same", "longer", "new", "unclear", "absent", "too-early"]
+
+
+class Judgement:
+    """main: the subject's figure, or else that of the user's work. advantage: of the side that looks better."""
+
+    def __init__(self, plans: Sequence[Plan], subject: Subject | None, pairs: Pairs) -> None:
+        self.plans, self.subject, self.pairs = plans, subject, pairs
+        self.figures = [paired_figures(plans, subject, pair) for pair in pairs]
+        self.findings = compare_figures(self.figures)
+        self.by_name = {one.name: one for one in self.findings}
+        self.main = self._main()
+        is_idle = not (
+            subject or any(plan.actions for plan in plans) or plans[0].scenario().clients.per_1000_s
+        )
+        self.verdict: Verdict = overall(self.findings, is_idle)
+        self.fate = self._fate()
+        self.advantage: Advantage | None = None
+        self.favoured = int(self.verdict == "better")
+        if self.verdict in ("better", "worse"):
+            self.advantage = advantage_of(self.favoured, plans, pairs)
+        if self.advantage:
+            self.verdict = "unclear" if self.advantage.reason == "skipped" else "mixed"
+        elif self.fate == "too-early" or (
+            self.verdict == "not-exercised" and self.fate == "same" and subject
+        ):
+            self.verdict = "unclear"
+
+    @property
+    def needs_more_seeds(self) -> bool:
+        return self.main.is_promising or (
+            self.verdict == "unclear" and self.by_name["downtime_us"].is_promising
+        )
+
+    def _main(self) -> Finding:
+        if self.subject is None:
+            work = (self.by_name[name] for name in _WORK)
+            return next((one for one in work if one.means[0]), self.by_name["downtime_us"])
+        own, total = self.findings[0], self.by_name[self.subject.cost or "downtime_us"]
+        is_total = (self.subject.cost or self.subject.is_outage) and total.trend == own.trend
+        return total if is_total and total.values == own.values else own
+
+    def _fate(self) -> Fate:
+        main = self.main
+        old, new = (mean or 0 for mean in main.means)
+        if main.trend == "better":
+            return "shorter" if new else "gone"
+        if main.trend == "worse":
+            return "longer" if old else "new"
+        is_pending = 2 * sum(any(side["is_pending"] for side in pair) for pair in self.figures) > len(
+            self.pairs
+        )
+        if is_pending and not deciding(self.findings):
+            return "too-early"
+        if not (old or new):
+            return "absent"
+        return "same" if abs(new - old) <= SIMILAR * max(old, new) and not is_pending else "unclear"

@@ -1,0 +1,89 @@
+"""Turn a question about a run into two plans over one period, and their subject."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import NamedTuple
+
+from msgspec import Struct
+from msgspec.structs import replace
+
+from app.experiments.repeat.change import Change, both_sides
+from app.experiments.repeat.plan import Plan, RepeatError
+from app.experiments.repeat.subject import Subject, subject_of, worst_subject
+from app.experiments.repeat.text import problem_text
+from app.experiments.repeat.timing import UNSHORTENED_US_MAX, entry_rate, require_within_limit, settle_us
+from app.experiments.repeat.trial import Outcome, Trial
+from app.experiments.workers.tasks import Task
+from app.vocabulary.ids import SECOND
+from app.world.report.model import Episode
+
+WHOLE_ENTRIES_MAX = 100_000
+"""A side with a longer log skips its quiet periods even when it is watched."""
+
+Simulate = Callable[[Trial], Task[Outcome]]
+
+
+class Baseline(NamedTuple):
+    """The unchanged side, until its subject has ended or cannot end. episodes: those of the original."""
+
+    plan: Plan
+    subject: Subject | None
+    episodes: list[Episode]
+    outcome: Outcome
+
+
+class Question(Struct, frozen=True):
+    """episodes: those of the original's report. number: the one that is asked about.
+
+    settles: the sides may run longer than the original. busy_us: see `timing.busy_us`.
+    """
+
+    plan: Plan
+    episodes: list[Episode]
+    number: int | None = None
+    settles: bool = True
+    entries_per_s: float = 0
+    busy_us: int = 0
+
+    def is_long(self, plan: Plan, entries_max: int = WHOLE_ENTRIES_MAX) -> bool:
+        entries = entry_rate(self.plan, plan, self.entries_per_s) * self.plan.until_us / SECOND
+        return self.plan.until_us > UNSHORTENED_US_MAX and entries > entries_max
+
+    def check(self, change: Change) -> None:
+        """Raise RepeatError or SettingError for a validated change that cannot be simulated."""
+        plan = both_sides(self.plan, change)[1]
+        settled_us = max((step.at_us for step in plan.actions), default=0) + settle_us(plan.scenario())
+        extra_us = max(0, settled_us - plan.until_us) if self.settles else 0
+        require_within_limit(entry_rate(self.plan, plan, self.entries_per_s), self.busy_us + extra_us)
+
+    def baseline(self, simulate: Simulate) -> Task[Baseline]:
+        plan, is_long = self.plan, self.is_long(self.plan)
+        asked = (subject_of(plan, one, self.episodes) for one in self.episodes if one.number == self.number)
+        subject = next(asked, worst_subject(plan, self.episodes) if is_long else None)
+        outcome = yield from simulate(
+            Trial(plan, is_long, self.settles, subject, settle_us(plan.scenario()) // 2)
+        )
+        plan = replace(plan, until_us=outcome.until_us)
+        episodes = self.episodes if is_long and subject else outcome.episodes
+        if subject and not is_long:  # The original may have continued with other actions.
+            known = subject.episode.kind, subject.episode.from_us
+            subject = next(
+                (subject_of(plan, one, episodes) for one in episodes if (one.kind, one.from_us) == known),
+                subject,
+            )
+        return Baseline(plan, subject or worst_subject(plan, episodes), episodes, outcome)
+
+    def sides(
+        self, baseline: Baseline, change: Change, simulate: Simulate
+    ) -> Task[tuple[list[Plan], Outcome]]:
+        """Return both plans, and an outcome of the second. Raises RepeatError if an edited action is rejected."""
+        plans = both_sides(baseline.plan, change)
+        outcome = yield from simulate(
+            Trial(plans[1], plans[1].until_us > UNSHORTENED_US_MAX, self.settles, baseline.subject)
+        )
+        for number in change.edit:
+            before, after = baseline.outcome.results.get(number), outcome.results.get(number)
+            if before and after and after.rejection and not before.rejection:
+                raise RepeatError("edit", number=number, problem=problem_text(after))
+        return [replace(plan, until_us=outcome.until_us) for plan in plans], outcome

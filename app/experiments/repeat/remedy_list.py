@@ -1,0 +1,99 @@
+"""Describe a list of tested changes in the current language. Every row shows the same figure."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from statistics import mode
+
+from app.experiments.repeat.change import Change, both_sides
+from app.experiments.repeat.fairness import Pairs
+from app.experiments.repeat.ideas import Suggestion
+from app.experiments.repeat.inputs import differing_inputs, distinct_changes, side_names
+from app.experiments.repeat.judgement import Judgement
+from app.experiments.repeat.plan import Plain, Plan
+from app.experiments.repeat.question import Baseline, Question
+from app.experiments.repeat.subject import Subject, ranked
+from app.experiments.repeat.text import capitalized, conclude, figure_label, row_of
+from app.i18n import translate, translate_code, without_full_stop
+from app.world.report.text import action_text, episode_title
+
+CHOICES_MAX = 20
+
+
+def title_of(plan: Plan, change: Change, suggestion: Suggestion | None) -> str:
+    if suggestion:
+        return capitalized(suggestion.title)
+    changes = distinct_changes(differing_inputs(*both_sides(plan, change), True))
+    return capitalized(side_names(changes)[1] if changes else translate("repeat-name-unchanged"))
+
+
+def describe_row(
+    title: str, plans: Sequence[Plan], subject: Subject | None, pairs: Pairs, is_final: bool
+) -> Plain:
+    row: Plain = dict.fromkeys(("label", "sentence", "effects", "price"), "")
+    row |= {"title": title, "verdict": None, "fate": None, "means": [], "texts": [], "until_us": 0}
+    if not pairs:
+        return row
+    judgement = Judgement(plans, subject, pairs)
+    found = conclude(judgement, [translate("compare-as-it-was"), title], is_final)
+    row |= {name: getattr(found, name) for name in ("verdict", "fate", "label", "sentence", "effects")}
+    if found.verdict and found.figures[0].name != judgement.main.name:
+        row["effects"] = capitalized(found.sentence.removeprefix(title + translate("list-colon")))
+    texts = row_of(judgement, judgement.main, False).texts
+    return row | {
+        "price": capitalized(found.price),
+        "means": judgement.main.means,
+        "texts": texts,
+        "until_us": plans[0].until_us,
+    }
+
+
+def describe_list(question: Question, baseline: Baseline | None, rows: list[Plain]) -> Plain:
+    """baseline: None until it has been simulated."""
+    worst = ranked(question.episodes, question.plan.until_us)[:CHOICES_MAX]
+    asked = [one for one in question.episodes if one.number == question.number]
+    choices = {
+        translate(
+            "repeat-list-choice", kind=translate_code("episode", f"name-{one.kind}"), time_us=one.from_us
+        ): one.number
+        for one in sorted(worst + asked, key=lambda one: one.from_us)
+    }
+    described = {
+        "until_us": question.plan.until_us,
+        "episodes": [{"number": number, "text": text} for text, number in choices.items()],
+        "rows": rows,
+    }
+    if baseline is None:
+        return described | {"subject": "", "figure": "", "mean": None, "text": "", "summary": ""}
+    own = Judgement([baseline.plan] * 2, baseline.subject, [[baseline.outcome] * 2])
+    figures = [(row["means"][0], row["texts"][0]) for row in rows if row["done"]]
+    mean, text = mode(figures) if figures else (own.main.means[0], row_of(own, own.main, False).texts[0])
+    is_final = all(row["verdict"] or row["error"] for row in rows)
+    may_help = any(row["fate"] in ("gone", "shorter") and row["verdict"] != "unclear" for row in rows)
+    summary = (
+        ""
+        if may_help or not is_final
+        else translate("repeat-list-none-helps" if rows else "repeat-list-empty")
+    )
+    figure = capitalized(figure_label(baseline.subject, own.main.name))
+    return described | {
+        "subject": _subject_text(baseline),
+        "figure": figure,
+        "mean": mean,
+        "text": text,
+        "summary": summary,
+    }
+
+
+def _subject_text(baseline: Baseline) -> str:
+    if baseline.subject is None:
+        return translate("repeat-list-work")
+    episode, protocol = baseline.subject.episode, baseline.plan.scenario().protocol
+    cause = (
+        without_full_stop(action_text(episode.cause.message, episode.cause.arguments, protocol))
+        if episode.cause
+        else ""
+    )
+    return translate(
+        "repeat-list-episode", title=episode_title(episode), time_us=episode.from_us, cause=cause
+    )

@@ -1,0 +1,185 @@
+"""The subject of a comparison: one episode, and what corresponds to it in a run with another design or seed."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from itertools import pairwise
+
+from msgspec import Struct
+
+from app.experiments.repeat.plan import Period, Plan
+from app.vocabulary.ids import SECOND
+from app.world.report.detectors.sustaining import is_about_kubernetes
+from app.world.report.model import Episode
+
+CONSENSUS = "consensus"
+GROUPS = {
+    **dict.fromkeys(("no-leader", "no-quorum", "leader-stalled"), CONSENSUS),
+    **dict.fromkeys(("workload-not-started", "rollout-stalled", "pods-not-ready"), "pods"),
+    **dict.fromkeys(("task-unschedulable", "task-interrupted", "task-backoff"), "tasks"),
+}
+"""Kinds that are forms of one problem, so that turning one into another cures nothing."""
+COSTS = {
+    "requests-failing": "failed_requests",
+    "unanswered": "unanswered_operations",
+    "stale-read": "stale_reads",
+    "write-overwritten": "overwritten_writes",
+    "forgery-accepted": "accepted_forgeries",
+    "task-failed": "failed_tasks",
+    "job-failed": "failed_tasks",
+    "task-rerun": "rerun_tasks",
+}
+"""The kinds that are measured by a cost. The others are measured by their length."""
+_SEVERITIES = ("warning", "error", "outage")
+
+
+class Subject(Struct, frozen=True):
+    """from_us, to_us: similar episodes outside this period belong to other actions."""
+
+    episode: Episode
+    from_us: int = 0
+    to_us: int | None = None
+
+    @property
+    def cost(self) -> str:
+        return COSTS.get(self.episode.kind, "")
+
+    @property
+    def is_outage(self) -> bool:
+        return self.episode.severity == "outage" and not self.cost
+
+    def among(self, episodes: Iterable[Episode]) -> list[Episode]:
+        """Return the episodes that correspond to it."""
+        return [
+            one
+            for one in episodes
+            if _is_similar(self.episode, one)
+            and (self.to_us is None or one.from_us < self.to_us)
+            and (one.to_us is None or one.to_us > self.from_us)
+        ]
+
+    def size(self, episodes: Iterable[Episode], until_us: int) -> int:
+        """Return its cost or its length in a run."""
+        found = self.among(episodes)
+        if self.cost:
+            return sum(_cost(one, self.cost) for one in found)
+        return sum(to_us - from_us for from_us, to_us in _merged(_periods(found, until_us)))
+
+
+def group_of(episode: Episode) -> str:
+    if episode.kind == "clients-cut-off" and episode.severity == "outage":
+        return CONSENSUS
+    return GROUPS.get(episode.kind, episode.kind)
+
+
+def ranked(episodes: Iterable[Episode], until_us: int) -> list[Episode]:
+    """Sort episodes, the worst first. A cause comes before its effects, which last a little longer."""
+
+    def weight(one: Episode) -> tuple[int, ...]:
+        length_us = (until_us if one.to_us is None else one.to_us) - one.from_us
+        is_cause = one.kind not in COSTS if one.severity == "outage" else one.kind in COSTS
+        severity = _SEVERITIES.index(one.severity)
+        return (
+            one.kind == "forgery-accepted",
+            severity,
+            one.to_us is None,
+            is_cause,
+            length_us * (2 if one.kind == "no-quorum" else 1),
+        )
+
+    return sorted((one for one in episodes if one.from_us <= until_us), key=weight, reverse=True)
+
+
+def worst_subject(plan: Plan, episodes: Sequence[Episode]) -> Subject | None:
+    """Return the worst episode, or None for the user's work. A Job that only queues or retries is work."""
+    for one in ranked(episodes, plan.until_us):
+        is_delay = one.kind != "task-interrupted" and one.severity == "warning"
+        if not (is_delay and any(name.startswith("Job/") for name in one.affected)):
+            return subject_of(plan, one, episodes)
+    return None
+
+
+def subject_of(plan: Plan, episode: Episode, episodes: Sequence[Episode]) -> Subject:
+    def action_us(one: Episode) -> int:
+        if one.cause and one.cause.command:
+            return one.cause.at_us
+        return max((step.at_us for step in plan.actions if step.at_us <= one.from_us), default=0)
+
+    own_us = action_us(episode)
+    others_us = [
+        action_us(one) for one in episodes if _is_similar(episode, one) and one.from_us <= plan.until_us
+    ]
+    later_us = (one for one in others_us if episode.to_us is not None and one > episode.to_us)
+    return Subject(
+        episode, own_us if min(others_us, default=own_us) < own_us else 0, min(later_us, default=None)
+    )
+
+
+def opening(
+    subject: Subject | None, sides: Sequence[Sequence[Episode]], until_us: int
+) -> tuple[int, bool | None]:
+    """Return the moment that best shows how two runs differ, and whether it concerns Kubernetes, if that is known."""
+    others = {group_of(one): Subject(one) for one in reversed(ranked([*sides[0], *sides[1]], until_us))}
+    candidates = [subject] if subject else []
+    candidates += map(Subject, ranked((one.episode for one in others.values()), until_us))
+    for candidate in candidates:
+        periods = [_merged(_periods(candidate.among(side), until_us, SECOND)) for side in sides]
+        differing = _differing(periods)
+        longest_us = max((to_us - from_us for from_us, to_us in differing), default=0)
+        whole_us = max((to_us - from_us for side in periods for from_us, to_us in side), default=0)
+        for from_us, to_us in differing if longest_us > min(whole_us // 5, 2 * SECOND) else ():
+            if 2 * (to_us - from_us) >= longest_us:
+                return _early_in(from_us, to_us, until_us), is_about_kubernetes(candidate.episode)
+    if subject is None:
+        return until_us, None
+    episode = subject.episode
+    from_us, to_us = _periods(subject.among(sides[0]) or [episode], until_us, SECOND)[0]
+    return _early_in(max(from_us, (from_us + to_us) // 2 - 2 * SECOND), to_us, until_us), is_about_kubernetes(
+        episode
+    )
+
+
+def _early_in(from_us: int, to_us: int, until_us: int) -> int:
+    return min(from_us + min((to_us - from_us) // 2, 12 * SECOND), until_us)
+
+
+def _cost(episode: Episode, name: str) -> int:
+    api_requests = episode.cost.unanswered_api_requests if name == "unanswered_operations" else 0
+    return int(getattr(episode.cost, name)) + api_requests
+
+
+def _is_similar(episode: Episode, other: Episode) -> bool:
+    """The names of nodes and Jobs differ between runs, but those of workloads and Services do not."""
+    is_named = is_about_kubernetes(episode) and not episode.affected[0].startswith(("Job/", "Pod/", "Node/"))
+    if is_named and episode.kind != "drain-blocked" and episode.affected[0] not in other.affected:
+        return False
+    if episode.kind in COSTS:
+        return other.kind == episode.kind or _cost(other, COSTS[episode.kind]) > 0
+    is_worse_form = (group_of(episode), other.kind) in (
+        ("workload-down", "workload-not-started"),
+        ("pods", "workload-down"),
+        ("clients-cut-off", "no-quorum"),
+    )
+    return is_worse_form or group_of(other) == group_of(episode)
+
+
+def _periods(episodes: Iterable[Episode], until_us: int, instant_us: int = 0) -> list[Period]:
+    """instant_us: the length of an episode that is over at once."""
+    ends = ((one.from_us, until_us if one.to_us is None else one.to_us) for one in episodes)
+    return [(from_us, to_us if to_us > from_us else from_us + instant_us) for from_us, to_us in ends]
+
+
+def _merged(periods: Iterable[Period]) -> list[Period]:
+    merged: list[Period] = []
+    for from_us, to_us in sorted(periods):
+        if merged and from_us <= merged[-1][1]:
+            merged[-1] = merged[-1][0], max(merged[-1][1], to_us)
+        else:
+            merged.append((from_us, to_us))
+    return merged
+
+
+def _differing(sides: Sequence[Sequence[Period]]) -> list[Period]:
+    """Return the periods that exactly one side covers. Every boundary begins or ends one."""
+    times = sorted(time for side in sides for period in side for time in period)
+    return list(pairwise(times))[::2]

@@ -1,0 +1,168 @@
+"""Test a list of changes against one problem of a run, in the background. This creates no run."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Sequence
+from dataclasses import dataclass, field
+from functools import partial
+
+import msgspec
+
+from app.experiments.repeat.change import Change, validated
+from app.experiments.repeat.ideas import Suggestion
+from app.experiments.repeat.plan import Plain, RepeatError
+from app.experiments.repeat.question import Baseline, Question
+from app.experiments.repeat.remedy_list import describe_list, describe_row, title_of
+from app.experiments.repeat.suggestions import suggest
+from app.experiments.repeat.trial import Outcome
+from app.experiments.workers.interface import WorkerPool
+from app.experiments.workers.tasks import Task
+from app.history.ownership import creator
+from app.i18n.language import current_locale
+from app.server.common.errors import RefusedError
+from app.server.common.offload import call_in_thread
+from app.server.common.permissions import writes
+from app.server.control import RunControl
+from app.server.jobs.job import SEEDS, Job, JobStoppedError
+from app.server.jobs.processes import Processes
+from app.server.jobs.service import Jobs
+from app.server.repeat.caching import content_id
+from app.server.repeat.record import Record
+from app.server.repeat.results import Results, Seeds
+
+ABANDONED_S = 15
+"""The work stops when nobody has asked for its progress for this long."""
+
+
+@dataclass
+class _Row:
+    """suggestion: None for the user's own change. first: the outcome with the run's own seed."""
+
+    change: Change
+    suggestion: Suggestion | None = None
+    first: Outcome | None = None
+    seeds: Seeds | None = None
+    is_done: bool = False
+    error: str = ""
+    described: tuple[object, Plain] = (None, {})
+
+
+@dataclass
+class _Inquiry:
+    run: str
+    student: str
+    question: Question
+    seeds: int
+    tried: Sequence[Change]
+    baseline: Baseline | None = None
+    rows: list[_Row] = field(default_factory=list)
+    polled_s: float = field(default_factory=time.monotonic)
+
+    def require_interest(self) -> None:
+        if time.monotonic() - self.polled_s > ABANDONED_S:
+            raise JobStoppedError
+
+
+class Remedies:
+    """All methods raise RefusedError, RepeatError or SettingError for a request that cannot be served."""
+
+    def __init__(self, runs: RunControl, jobs: Jobs, processes: Processes, results: Results) -> None:
+        self._runs, self._jobs, self._processes, self._results = runs, jobs, processes, results
+
+    @writes
+    def begin(
+        self, run: str, until_us: int | None, episode: int | None, seeds: int, changes: Sequence[Change]
+    ) -> Plain:
+        """Start testing the suggestions, and then the user's own changes."""
+        question, student = Record(self._runs, run, until_us).question(episode, True), creator.get().student
+        tried = call_in_thread(lambda: [validated(question.plan, one) for one in changes])
+        call_in_thread(lambda: list(map(question.check, tried)))
+        id = content_id(run, question.plan, episode, seeds, tried, student)
+        with self._jobs.lock:
+            if not ((job := self._jobs.get(SEEDS, id)) and (job.active or job.state == "done")):
+                inquiry = _Inquiry(run, student, question, seeds, tried)
+                self._jobs.start(
+                    SEEDS, id, inquiry, self._test(inquiry, self._processes.share()), student=student
+                )
+        return self.status(run, id)
+
+    def status(self, run: str, id: str) -> Plain:
+        job = self._job(run, id)
+        inquiry: _Inquiry = job.work
+        inquiry.polled_s = time.monotonic()
+        state = "stopped" if job.state == "running" and not job.active else job.state
+        baseline, rows = inquiry.baseline, list(inquiry.rows)
+        described = call_in_thread(
+            lambda: describe_list(
+                inquiry.question, baseline, [_describe(inquiry, baseline, row) for row in rows if baseline]
+            )
+        )
+        tried = msgspec.to_builtins(inquiry.tried, str_keys=True)
+        return described | {"id": id, "state": state, "error": job.error, "tried": tried}
+
+    def cancel(self, run: str, id: str) -> Plain:
+        self._jobs.cancel(SEEDS, self._job(run, id).id)
+        return self.status(run, id)
+
+    def _job(self, run: str, id: str) -> Job:
+        job = self._jobs.get(SEEDS, id)
+        if not (
+            job
+            and isinstance(job.work, _Inquiry)
+            and job.work.run == run
+            and creator.get().student in ("", job.work.student)
+        ):
+            raise RefusedError("job-unknown", 404)
+        return job
+
+    def _test(self, inquiry: _Inquiry, pool: WorkerPool) -> Task[None]:
+        """Give every row a provisional figure, and then each its verdict."""
+        question, simulate = inquiry.question, partial(self._results.outcome, pool=pool)
+        baseline = yield from question.baseline(simulate)
+        rows = call_in_thread(lambda: _rows(question, baseline, inquiry.tried))
+        inquiry.baseline, inquiry.rows = baseline, rows
+        for row in [*rows, *rows]:
+            inquiry.require_interest()
+            try:
+                if row.seeds and not row.is_done:
+                    yield from self._results.simulate(
+                        row.seeds, baseline.subject, pool, inquiry.require_interest
+                    )
+                    row.is_done = True
+                elif not row.is_done:
+                    question.check(row.change)
+                    plans, row.first = yield from question.sides(baseline, row.change, simulate)
+                    row.seeds = self._results.seeds_of(plans)
+                    row.seeds.request(inquiry.seeds, True, row.first.entries)
+            except RepeatError as error:
+                row.seeds, row.error, row.is_done = None, error.sentence, True
+
+
+def _rows(question: Question, baseline: Baseline, tried: Sequence[Change]) -> list[_Row]:
+    rows = []
+    for one in suggest(baseline.plan, baseline.subject, baseline.episodes):
+        try:
+            rows.append(_Row(validated(question.plan, one.change), one))
+        except RepeatError as error:
+            rows.append(_Row(one.change, one, is_done=True, error=error.sentence))
+    for change in tried:
+        rows += [] if any(row.change == change for row in rows) else [_Row(change)]
+    return rows
+
+
+def _describe(inquiry: _Inquiry, baseline: Baseline, row: _Row) -> Plain:
+    is_done, seeds = row.is_done, row.seeds
+    pairs = seeds.pairs(max(seeds.wanted, seeds.stored.finished)) if seeds else []
+    key, described = row.described
+    if key != (key := (seeds and seeds.wanted, len(pairs), is_done, current_locale())):
+        title = title_of(baseline.plan, row.change, row.suggestion)
+        shown = pairs or ([[baseline.outcome, row.first]] if seeds and row.first else [])
+        described = describe_row(title, seeds.plans if seeds else [], baseline.subject, shown, is_done) | {
+            "change": msgspec.to_builtins(row.change, str_keys=True),
+            "done": len(pairs),
+            "seeds": max(len(pairs), seeds.wanted if seeds else inquiry.seeds),
+            "error": row.error,
+        }
+        row.described = key, described
+    return described

@@ -1,0 +1,151 @@
+"""Simulate each trial once, and store the seeds of each pair of plans. A result names no run and no student."""
+
+from __future__ import annotations
+
+from collections import deque
+from collections.abc import Callable, Sequence
+from concurrent.futures import Future
+from dataclasses import dataclass, field
+from weakref import WeakValueDictionary
+
+import msgspec
+from msgspec.structs import replace
+
+from app.experiments.repeat.judgement import ADDED_SEEDS_FACTOR, Judgement
+from app.experiments.repeat.plan import ENTRIES_MAX, SEEDS, SEEDS_MAX, Plan, RepeatError
+from app.experiments.repeat.subject import Subject
+from app.experiments.repeat.trial import Outcome, Trial, seed_trial
+from app.experiments.workers.interface import WorkerPool
+from app.experiments.workers.tasks import Task
+from app.history.measurements import Measurements
+from app.server.common.offload import call_in_thread
+from app.server.jobs.job import ALL_PPM, current_job, report_to_job
+from app.server.jobs.processes import Processes
+from app.server.repeat.caching import Recent, content_id
+from app.world.report.model import VERSION
+
+PREFIX, STORED_MAX, TRIALS_MAX = "seeds ", 2_000, 1_000
+
+
+@dataclass(eq=False)
+class _Stored:
+    """pairs: the outcomes of seeds 1, 2 and so on. finished: the most seeds that a request has completed."""
+
+    pairs: list[list[Outcome]] = field(default_factory=list)
+    finished: int = 0
+
+
+@dataclass
+class Seeds:
+    """One user's view of a result, which both orders of its plans share.
+
+    wanted: how many seeds the user waits for. most: how many there may be while the evidence is one-sided.
+    """
+
+    id: str
+    plans: Sequence[Plan]
+    stored: _Stored
+    order: int
+    wanted: int = 0
+    most: int = 0
+
+    def pairs(self, count: int | None = None) -> list[list[Outcome]]:
+        return [pair[:: self.order] for pair in self.stored.pairs[:count]]
+
+    def request(self, count: int, adds_seeds: bool, entries: int) -> None:
+        """entries: the length of one trial's log. Raises RepeatError."""
+        if count > (limit := max(SEEDS, SEEDS * ENTRIES_MAX // max(1, entries))):
+            raise RepeatError("seeds", most=limit)
+        self.wanted = max(self.wanted, count, self.stored.finished)
+        self.most = max(self.most, min(ADDED_SEEDS_FACTOR * count * adds_seeds, limit, SEEDS_MAX))
+
+
+class Results:
+    """The tasks raise RepeatError for a simulation that was stopped at the limit, or WorkerError."""
+
+    def __init__(self, store: Measurements, core_version: str, processes: Processes) -> None:
+        self.version = content_id(core_version, VERSION)
+        self._store, self._processes = store, processes
+        self._outcomes = Recent[str, Outcome]()
+        self._trials = Recent[object, Future[bytes]](TRIALS_MAX)
+        self._in_use = WeakValueDictionary[str, _Stored]()
+        self._recent = deque[_Stored](maxlen=32)
+
+    def outcome(self, trial: Trial, pool: WorkerPool | None = None) -> Task[Outcome]:
+        """Simulate a trial in a pool, or else for the current request."""
+        if (outcome := self._outcomes.get(key := content_id(trial))) is None:
+            if pool:
+                outcome = yield from _awaited(pool.submit("repeat", trial=msgspec.json.encode(trial)))
+            else:
+                outcome = _decoded(
+                    (yield from self._processes.private("repeat", trial=msgspec.json.encode(trial)))
+                )
+            self._outcomes[key] = outcome
+            if not outcome.gaps:
+                self._outcomes[content_id(Trial(replace(trial.plan, until_us=outcome.until_us)))] = outcome
+        return outcome
+
+    def seeds_of(self, plans: Sequence[Plan]) -> Seeds:
+        keys = [content_id(plan, length=24) for plan in plans]
+        key = content_id(sorted(keys), length=24)
+        if (stored := self._in_use.get(key)) is None:
+            found = msgspec.convert(self._store.get(PREFIX + key, self.version) or {}, _Stored, str_keys=True)
+            self._recent.append(stored := self._in_use.setdefault(key, found))
+        return Seeds(key, plans, stored, 1 if keys == sorted(keys) else -1)
+
+    def simulate(
+        self,
+        seeds: Seeds,
+        subject: Subject | None,
+        pool: WorkerPool,
+        check: Callable[[], None] = lambda: None,
+    ) -> Task[None]:
+        """Simulate the seeds that are missing, and store them. check: called before each; it may raise to stop."""
+        stored = seeds.stored
+        while True:
+            while (count := len(stored.pairs)) < seeds.wanted:
+                check()
+                # Queue only a few, so that other users' jobs take turns with these.
+                ahead = range(count + 1, min(seeds.wanted, count + 2 + pool.size // 2) + 1)
+                futures = [
+                    self._submit(plan, seed, pool) for seed in ahead for plan in seeds.plans[:: seeds.order]
+                ]
+                pair = [(yield from _awaited(futures[0])), (yield from _awaited(futures[1]))]
+                stored.pairs[count : count + 1] = [pair]
+                report_to_job(ALL_PPM * count // seeds.wanted)
+            if self.needs_more(seeds, subject):
+                seeds.wanted = min(2 * seeds.wanted, seeds.most)
+            elif len(stored.pairs) >= seeds.wanted:  # Another request may have raised it meanwhile.
+                break
+        if seeds.wanted > stored.finished:
+            stored.finished = seeds.wanted
+            self._store.put(PREFIX + seeds.id, self.version, msgspec.to_builtins(stored, str_keys=True))
+            self._store.trim(PREFIX, STORED_MAX)
+
+    def needs_more(self, seeds: Seeds, subject: Subject | None) -> bool:
+        pairs = seeds.pairs(seeds.wanted)
+        return seeds.wanted < seeds.most and call_in_thread(
+            lambda: Judgement(seeds.plans, subject, pairs).needs_more_seeds
+        )
+
+    def _submit(self, plan: Plan, seed: int, pool: WorkerPool) -> Future[bytes]:
+        """Students share their trials only with each other, so that the lecturer never waits in their queue."""
+        trial, job = seed_trial(plan, seed), current_job.get()
+        future = self._trials.get(key := (content_id(trial, length=24), bool(job and job.students)))
+        if future is None or future.cancelled() or (future.done() and future.exception()):
+            future = self._trials[key] = pool.submit("repeat", trial=msgspec.json.encode(trial))
+        return future
+
+
+def _awaited(future: Future[bytes]) -> Task[Outcome]:
+    """Unlike `result_of`, this leaves the future to the other tasks that wait for it."""
+    while not future.done():
+        yield (future,)
+    return _decoded(future.result())
+
+
+def _decoded(encoded: bytes) -> Outcome:
+    outcome = msgspec.json.decode(encoded, type=Outcome)
+    if not outcome.figures:
+        raise RepeatError("overflow", most=2 * ENTRIES_MAX)
+    return outcome
