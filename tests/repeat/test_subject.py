@@ -1,0 +1,222 @@
+"""A comparison answers the question that was asked, over the same period, faults and work."""
+
+from __future__ import annotations
+
+import pytest
+
+from app.experiments.repeat.change import Change
+from app.experiments.repeat.subject import opening
+from app.experiments.repeat.trial import Trial, seed_trial, simulate
+from tests.stories.table import (
+    ONE_CORE,
+    ONE_POD,
+    STORIES,
+    TASK,
+    apply,
+    budget,
+    heal,
+    host,
+    on,
+    requests,
+    split,
+    write,
+)
+from tests.support.repetition import Asked, described, kill, names_of, plan, scripted
+from tests.support.web_service import deployment, manifest, service
+
+S = 1_000_000
+slow = pytest.mark.slow
+PARTITION = split(10, "s1", "s2", "w2")
+FOLLOWERS = [kill(10, "s5"), kill(12, "s4"), kill(14, "s3")]
+TASKS = [(10, "submit-tasks", {"count": 24, "cpu_milli": 2_000, "duration_ms": 10_000})]
+BUDGETED = manifest(deployment(1), budget(minAvailable=1))
+
+
+def replicas(count):
+    return Change({"replicas": count})
+
+
+def case(name, *values, marks=slow):
+    return pytest.param(*values, id=name, marks=marks)
+
+
+@pytest.mark.parametrize(
+    ("actions", "until_s", "change", "verdict", "words"),
+    [
+        case(
+            "halved timeout",
+            [kill(10)],
+            11,
+            Change({"election_timeout": "1.5s-2.5s"}),
+            "better",
+            "the outage is shorter",
+            marks=(),
+        ),
+        case(
+            "never healed",
+            [PARTITION, write(16, "w2"), heal(22)],
+            30,
+            Change(remove=[3]),
+            "worse",
+            'Only this side ends with "Clients cut off" and "Two leaders"',
+        ),
+        case(
+            "stepping down",
+            [PARTITION],
+            30,
+            Change({"consensus.check_quorum": True}),
+            "better",
+            'no longer ends with "Two leaders"',
+        ),
+        case(
+            "blocked drain",
+            [apply(deployment(1)), on(16, "drain", host("web"))],
+            25,
+            Change(edit={1: {"manifest": BUDGETED}}),
+            "mixed",
+            "With PodDisruptionBudget web: the outage is gone",
+        ),
+        case(
+            "both end down",
+            [*FOLLOWERS[:2], kill(60, "s3")],
+            61,
+            replicas(3),
+            "worse",
+            "from over 20 s (still down) to over 68 s (still down)",
+        ),
+        case("long outage", FOLLOWERS[:2], 250, replicas(3), "worse", "from 0 to over 3 min 58 s"),
+        case(
+            "more nodes", TASKS, 15, Change({"compute_nodes": 12}), "better", "time for the slowest Job fell"
+        ),
+        case("one node", TASKS, 15, Change({"compute_nodes": 1}), "worse", "time for the slowest Job rose"),
+        case(
+            "fast write left out", [write(9), kill(12)], 30, Change(remove=[1]), "unclear", "about the same"
+        ),
+        case(
+            "lost write left out",
+            [*FOLLOWERS, write(16)],
+            30,
+            Change(remove=[4]),
+            "unclear",
+            "about the same",
+        ),
+        case(
+            "skipped kills",
+            FOLLOWERS,
+            30,
+            replicas(1),
+            "unclear",
+            'not comparable. This side did not face "kill a follower"',
+            marks=(),
+        ),
+        case(
+            "fast but down", [kill(10), kill(20), kill(30)], 35, replicas(1), "worse", "the outage is longer"
+        ),
+        case(
+            "less load",
+            STORIES["overload"].actions,
+            30,
+            Change(edit={2: {"rate": 2}}),
+            "mixed",
+            "has less to do",
+        ),
+    ],
+)
+def test_verdict(actions, until_s, change, verdict, words):
+    found = Asked(scripted(actions, until_s)).answer(change, 10)
+    assert (found.verdict, words in found.sentence) == (verdict, True), found.sentence
+
+
+@slow
+def test_faster_requests_do_not_make_up_for_a_stuck_rollout():
+    bad = 20, *STORIES["bad-rollout"].actions[1][1:]
+    asked = Asked(
+        scripted([apply(service(), deployment(resources=ONE_CORE)), requests(15), bad], 40), "rollout-stalled"
+    )
+    found = asked.answer(Change(edit={2: {"policy": "least-requests"}}), 10)
+    assert (found.verdict, found.fate) == ("unclear", "same")
+
+
+@slow
+def test_work_that_has_not_ended_is_too_early_to_tell():
+    found = Asked(scripted(TASKS, 15), settles=False).answer(Change({"compute_nodes": 1}), 10)
+    assert (found.verdict, found.fate) == ("unclear", "too-early")
+
+
+def test_each_outage_is_its_own_subject():
+    run = scripted([kill(10), kill(25)], 45)
+    first, second = run.report().episodes
+    subject = Asked(run, "no-leader").baseline.subject
+    assert subject.size([first, second], 45 * S) == first.cost.downtime_us
+
+
+def test_subject_selects_the_view_and_the_moment():
+    judgement = Asked(scripted([(9, *TASK[1:]), PARTITION], 25)).judge(Change(remove=[2]), 1)
+    at_us, has_pods = opening(judgement.subject, [one.episodes for one in judgement.pairs[0]], 30 * S)
+    assert (judgement.subject.episode.overlaps(at_us), has_pods) == (True, False)
+
+
+@slow
+def test_zone_with_the_majority_is_lost_in_every_seed():
+    def lose_zone(run):
+        return [
+            {"type": "kill-node", "node": name}
+            for name, one in run.picture["node"].items()
+            if one.get("zone") == "a"
+        ]
+
+    asked = Asked(
+        scripted([(5, "together", {"commands": lose_zone})], 8, {"replicas": 3, "zones": 2}, "etcd", 4)
+    )
+    found = asked.answer(asked.suggestions[0].change, 10)
+    assert (found.verdict, found.price, found.figures[0].values[0]) == (
+        "better",
+        "1 more zone",
+        [20 * S] * 10,
+    )
+
+
+@slow
+def test_rare_large_losses_get_more_seeds_and_are_named():
+    asked, raft = Asked(scripted([kill(10)], 11)), Change({"protocol": "raft", "election_timeout": "3s-5s"})
+    assert asked.judge(raft, 20).needs_more_seeds
+    found = asked.answer(raft, 80)
+    assert (found.verdict, found.label[:14]) == ("worse", "Much slower in")
+    assert found.sentence.endswith("and much faster in none.")
+
+
+@pytest.mark.parametrize(
+    ("change", "name", "price"),
+    [
+        (Change({"compute_nodes": 11}), "11 compute nodes", "5 more machines"),
+        (replicas(3), "3 replicas", "tolerates 1 failed replica fewer"),
+        (Change(edit={1: {"manifest": BUDGETED}}), "with PodDisruptionBudget web", "drains may have to wait"),
+        (Change(edit={1: {"manifest": manifest(deployment(3))}}), "3 pods", "2 more pods"),
+    ],
+)
+def test_price_is_what_the_design_adds(change, name, price):
+    judgement = Asked(scripted([apply(deployment(1))], 9), settles=False).judge(change, 1)
+    assert (names_of(judgement)[1], described(judgement).price) == (name, price)
+
+
+@pytest.mark.parametrize(
+    "actions",
+    [
+        case("lost quorum", [*FOLLOWERS, on(400, "restart", "s3")], marks=()),
+        case("waiting task", STORIES["large-task"].actions),
+        case("long task", [(10, "submit-tasks", {"count": 1, "duration_ms": 200_000})]),
+        case("no pods", [*ONE_POD, STORIES["scaled-to-zero"].actions[-1]]),
+    ],
+)
+def test_skipped_period_is_still_counted(actions):
+    original = plan(scripted(actions, 430))
+    whole, skipping = simulate(Trial(original)), simulate(seed_trial(original, 1))
+    assert skipping.entries < 0.6 * whole.entries
+    for name, share in (
+        ("downtime_us", 0.01),
+        ("job_us", 0.01),
+        ("failed_requests", 0.15),
+        ("messages", 0.15),
+    ):
+        assert (skipping.figures[name] or 0) == pytest.approx(whole.figures[name] or 0, rel=share)
+    assert [one.kind for one in skipping.episodes] == [one.kind for one in whole.episodes]
