@@ -5,9 +5,11 @@ from __future__ import annotations
 import json
 import re
 import time
+from collections.abc import Sequence
 from typing import Any
 
 import click
+from click.core import ParameterSource
 
 from app.cli.base import command
 from app.cli.client import Server, server_options
@@ -46,16 +48,44 @@ def _parse_edits(ctx: click.Context, param: click.Parameter, texts: tuple[str, .
 @click.option("--seed", type=SEED)
 @click.option("--seeds", type=click.IntRange(0, 200), default=20, show_default=True)
 @click.option("--until", type=DURATION)
+@click.option("--episode", type=ACTION, metavar="N")
+@click.option("--suggest", is_flag=True)
 @force_json_option
 @server_options
-def repeat(server: Server, of: str | None, seeds: int, until: int | None, **change: Any) -> None:
+def repeat(
+    server: Server, of: str | None, seeds: int, until: int | None, suggest: bool, **change: Any
+) -> None:
     """Repeat a run with a change."""
     server.run, server.timeout_s = of or server.run, None
-    one, other = server.request("POST", f"{server.run_path()}/repeat", json=change | {"until_us": until})[
-        "runs"
-    ]
-    path = f"/runs/{one}/comparison/{other}"
-    result = server.request("POST", path, json={"seeds": seeds}) if seeds else server.request("GET", path)
+    request = {"until_us": until, "episode": change.pop("episode")}
+    if suggest:
+        if change.pop("seed") is not None:
+            raise click.UsageError(translate("repeat-error-suggest-seed"))
+        path, request = (
+            f"{server.run_path()}/remedies",
+            request | {"seeds": seeds, "changes": [change] * any(change.values())},
+        )
+        result = server.request("POST", path, json=request)
+        print_result(_finished(server, f"{path}/{result['id']}", result), _format_list)
+        return
+    is_default = click.get_current_context().get_parameter_source("seeds") is ParameterSource.DEFAULT
+    for settle in (False, True):
+        one, other = server.request(
+            "POST", f"{server.run_path()}/repeat", json=change | request | {"settle": settle}
+        )["runs"]
+        result = server.request("GET", path := f"/runs/{one}/comparison/{other}")
+        if not (result["is_pending"] and result["inputs"] and seeds > 1 and until is None):
+            break
+    if seeds:
+        result = _finished(
+            server, path, server.request("POST", path, json={"seeds": seeds, "add_seeds": is_default})
+        )
+    print_result(
+        {"run": other, "runs": [one, other], "url": f"{server.url}/beside/{one}/{other}", **result}, _format
+    )
+
+
+def _finished(server: Server, path: str, result: dict[str, Any]) -> dict[str, Any]:
     try:
         while result["state"] == "running":
             time.sleep(POLL_S)
@@ -63,9 +93,28 @@ def repeat(server: Server, of: str | None, seeds: int, until: int | None, **chan
     except KeyboardInterrupt:
         server.request("DELETE", path)
         raise
-    print_result(
-        {"run": other, "runs": [one, other], "url": f"{server.url}/beside/{one}/{other}", **result}, _format
+    return result
+
+
+def _price(result: dict[str, Any]) -> str:
+    return translate("compare-price", price=result["price"]) if result["price"] else ""
+
+
+def _format_list(result: dict[str, Any]) -> str:
+    rows = result["rows"]
+    table = [
+        ["", result["figure"], ""],
+        [translate("compare-as-it-was"), result["text"], ""],
+        *([one["title"], "".join(one["texts"][1:]), one["label"] or one["error"]] for one in rows),
+    ]
+    details = [[one["sentence"], _price(one)] for one in rows]
+    return _paragraphs(
+        [[result["subject"], result["error"]], table_lines(table), *details, [result["summary"]]]
     )
+
+
+def _paragraphs(sections: Sequence[Sequence[str]]) -> str:
+    return "\n\n".join("\n".join(map(printable, filter(None, lines))) for lines in sections if any(lines))
 
 
 def _format(result: dict[str, Any]) -> str:
@@ -78,10 +127,10 @@ def _format(result: dict[str, Any]) -> str:
         *([one["label"], *one["texts"], one["remark"]] for one in result["figures"]),
     ]
     sections = [
-        [result["sentence"], result["error"], *result["notes"]],
+        [result["label"], result["sentence"], _price(result), result["error"], *result["notes"]],
         [*table_lines(figures if result["figures"] else []), result["rest"]],
         [f"{one['label']}{translate('list-colon')}{' → '.join(one['values'])}" for one in result["inputs"]],
         table_lines(actions),
         [translate("repeat-created", run=result["run"], url=result["url"])],
     ]
-    return "\n\n".join("\n".join(map(printable, filter(None, lines))) for lines in sections if any(lines))
+    return _paragraphs(sections)

@@ -68,6 +68,8 @@ def test_repeat_prints_the_inputs_and_no_verdict_from_one_seed(terminal: Any) ->
     assert output.startswith("No verdict: 1 seed cannot tell design from luck.")
     assert "replicas: 5 → 3" in output
     terminal("node kill c6")
+    listed = terminal("runs repeat --suggest --set compute_nodes=7 --seeds 7 --until 5s").stdout
+    assert ("As it was" in listed, "Price: 1 more machine." in listed) == (True, True)
     assert "taken → left out" in terminal("runs repeat --remove 1 --pin 1 --edit 1.node=c1 --seeds 0").stdout
 
 

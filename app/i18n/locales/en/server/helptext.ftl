@@ -382,10 +382,12 @@ helptext-class-results--number = Export an earlier class. The first class is 1.
 helptext-completion = Load the script from your shell's startup file.
 helptext-completion--shell = The shell to print the script for.
 helptext-db-upgrade = The server also does this when it starts.
-helptext-runs-repeat = Actions keep their meaning: a command that killed the leader kills the leader again. The result is a new run, and the original is not changed.
+helptext-runs-repeat = Actions keep their meaning: a command that killed the leader kills the leader again. The result is a new run, which expires unless you name or continue it. The original is not changed.
 helptext-runs-repeat--remove = Leave out the action with this number. Can be repeated.
 helptext-runs-repeat--edit = Change a field of an action, as in 2.retries=1. Can be repeated.
 helptext-runs-repeat--pin = Keep the recorded names of the action with this number. Can be repeated.
 helptext-runs-repeat--seed = Seed of the new run. Defaults to that of the original.
-helptext-runs-repeat--seeds = Number of seeds over which both sides are compared. With 0, there is no verdict.
+helptext-runs-repeat--seeds = Least number of seeds over which both sides are compared. By default, more are added while the evidence is one-sided. With 0, none are simulated.
 helptext-runs-repeat--until = Repeat only up to this virtual time.
+helptext-runs-repeat--episode = Number of the episode to ask about, from the JSON summary. Defaults to the worst.
+helptext-runs-repeat--suggest = Test the usual remedies for the run's problem, and list their results.

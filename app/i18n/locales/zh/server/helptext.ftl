@@ -382,10 +382,12 @@ helptext-class-results--number = 导出以前的班级。第一个班级的编�
 helptext-completion = 请在 shell 的启动文件中加载此脚本。
 helptext-completion--shell = 要为其输出脚本的 shell。
 helptext-db-upgrade = 服务器启动时也会执行此操作。
-helptext-runs-repeat = 操作的含义保持不变：原先终止领导者的命令仍会终止领导者。结果是一次新的运行，原运行不受影响。
+helptext-runs-repeat = 操作的含义保持不变：原先终止领导者的命令仍会终止领导者。结果是一次新的运行，未命名或未继续则会过期。原运行不受影响。
 helptext-runs-repeat--remove = 略去此编号的操作。可多次指定。
 helptext-runs-repeat--edit = 修改操作的一个字段，如 2.retries=1。可多次指定。
 helptext-runs-repeat--pin = 此编号的操作沿用记录中的名称。可多次指定。
 helptext-runs-repeat--seed = 新运行的种子。默认与原运行相同。
-helptext-runs-repeat--seeds = 用于比较两侧的种子数。为 0 时不给出结论。
+helptext-runs-repeat--seeds = 用于比较两侧的最少种子数。默认在证据偏向一侧时增加种子。为 0 时不模拟种子。
 helptext-runs-repeat--until = 只重复到此虚拟时间。
+helptext-runs-repeat--episode = 所问问题的编号，见 JSON 摘要。默认为最严重的问题。
+helptext-runs-repeat--suggest = 试验针对此运行问题的常见对策，并列出结果。
