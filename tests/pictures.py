@@ -127,7 +127,8 @@ def getting_started(stage: Stage, locale: str = "en") -> None:
     page.locator("[data-tab=events]").click()
     stage.advance(10)
     button("compare-button").click()
-    page.get_by_role("button", name=text("repeat-idea-protocol", name="Raft", locale=locale)).click()
+    page.locator("tbody .badge").wait_for()
+    button("compare-show").click()
     page.locator("[data-verdict]").wait_for()
     for side in page.frames[1:]:
         side.locator("[data-page-state=settled] .disc").first.wait_for()

@@ -24,7 +24,17 @@ def test_change_gets_a_verdict_and_a_seed_is_watched_and_continued(page, server,
     end_us = server.request("GET", f"/api/v1/runs/{run}")["now_us"]
     page.goto(f"{server.url}/r/{run}")
     page.get_by_role("button", name=text("compare-button")).click()
-    page.get_by_role("button", name=text("repeat-idea-replicas", total=5)).click()
+    row = page.get_by_role("row", name=text("repeat-idea-replicas", total=5))
+    watch = row.get_by_role("button", name=text("compare-show"))
+    place = watch.bounding_box()
+    expect(row).to_contain_text(text("repeat-label-better"))
+    page.get_by_role("button", name=text("compare-other")).click()
+    page.get_by_role("combobox", name=text("compare-pre-vote")).select_option("true")
+    page.get_by_role("button", name=text("compare-repeat")).click()
+    expect(page.get_by_role("row").last).to_contain_text(text("repeat-label-worse-elsewhere"))
+    assert watch.bounding_box() == place
+    shot(page, "remedies")
+    watch.click()
 
     expect(page.locator("[data-verdict=better]")).to_be_in_viewport(ratio=1)
     sides = [page.frame_locator("iframe").nth(side) for side in (0, 1)]

@@ -1,32 +1,28 @@
 <!--
 @component
-Chooses what to change in a repetition: a suggestion, an action or the cluster.
+Chooses what to change in a repetition: an action or the cluster.
 -->
 <script lang="ts">
   import type { RunChange } from '../contract/rest.gen';
   import { spanText } from '../i18n';
-  import { compareText, fetchRepeatOptions, repeatRun } from '../page/repeat';
+  import { compareText, fetchRepeatOptions, type Question } from '../page/repeat';
   import Dialog from '../widgets/Dialog.svelte';
   import { errorText } from '../wire/request_error';
   import ActionForm from './ActionForm.svelte';
   import ClusterChange from './ClusterChange.svelte';
 
   interface Props {
-    run: string;
+    question: Question;
+    /** Rejects with the reason if the change is invalid. */
+    onchoose: (change: RunChange) => Promise<void>;
     onclose: () => void;
-    episode?: number | undefined;
-    /** The end of the part to repeat. */
-    untilUs?: number | undefined;
-    /** An earlier end, which the user may choose. */
-    cursorUs?: number | undefined;
     /** The change that is being shown. Pinning a name repeats it. */
     current?: RunChange | undefined;
-    beforeAsking?: () => Promise<void>;
   }
 
-  let { run, onclose, episode, untilUs, cursorUs, current, beforeAsking }: Props = $props();
-  let endsAtCursor = $state(false);
-  const request = $derived(fetchRepeatOptions(run, endsAtCursor ? cursorUs : untilUs, episode));
+  let { question, onchoose, onclose, current }: Props = $props();
+  const { run, untilUs } = $derived(question);
+  const request = $derived(fetchRepeatOptions(run, untilUs));
   // svelte-ignore state_referenced_locally
   let pin = $state.raw(current?.pin ?? []);
   let editing = $state<number>();
@@ -36,8 +32,7 @@ Chooses what to change in a repetition: a suggestion, an action or the cluster.
   async function ask(change: RunChange): Promise<void> {
     [busy, problem] = [true, ''];
     try {
-      await beforeAsking?.();
-      await repeatRun(run, (await request).until_us, { ...change, pin });
+      await onchoose({ ...change, pin });
       onclose();
     } catch (error) {
       problem = errorText(error);
@@ -54,19 +49,10 @@ Chooses what to change in a repetition: a suggestion, an action or the cluster.
 <Dialog title={compareText('button')} focusField={false} {onclose}>
   <fieldset disabled={busy}>
     <p>{compareText('about')}</p>
-    {#if cursorUs !== undefined}<label>
-        <input type="checkbox" bind:checked={endsAtCursor} />
-        {compareText('until-cursor', { time: spanText(cursorUs) })}
-      </label>{/if}
     {#await request}
       <p>{compareText('reading')}</p>
     {:then options}
-      {#each options.suggestions as { text, change } (text)}
-        <button class="button suggestion" onclick={() => ask(change)}>
-          {compareText('question', { text })}
-        </button>
-      {/each}
-      <details>
+      <details open>
         <summary>{compareText('cluster')}</summary>
         <ClusterChange {run} {options} onsubmit={(settings) => ask({ settings })} />
       </details>
@@ -79,6 +65,7 @@ Chooses what to change in a repetition: a suggestion, an action or the cluster.
               <span>
                 {#if text === meaning}{text}{:else}
                   <select
+                    class="field"
                     aria-label={compareText('meaning', { number })}
                     bind:value={() => pin.includes(number), (isPinned) => setPinned(number, isPinned)}
                   >
@@ -89,14 +76,16 @@ Chooses what to change in a repetition: a suggestion, an action or the cluster.
               </span>
               {#if command && Object.keys(command).length > 1}
                 <button
-                  class="btn"
+                  class="button small"
                   aria-expanded={editing === number}
                   onclick={() => (editing = editing === number ? undefined : number)}
                 >
                   {compareText('edit')}
                 </button>
               {/if}
-              <button class="btn" onclick={() => ask({ remove: [number] })}>{compareText('remove')}</button>
+              <button class="button small" onclick={() => ask({ remove: [number] })}>
+                {compareText('remove')}
+              </button>
               {#if command && editing === number}<ActionForm
                   {run}
                   {command}
@@ -132,13 +121,6 @@ Chooses what to change in a repetition: a suggestion, an action or the cluster.
   small {
     color: var(--ink-2);
   }
-  .suggestion {
-    height: auto;
-    padding-block: var(--s-2);
-    text-align: left;
-    white-space: normal;
-    overflow-wrap: anywhere;
-  }
   summary {
     align-content: center;
     min-height: var(--hit);
@@ -168,15 +150,6 @@ Chooses what to change in a repetition: a suggestion, an action or the cluster.
   }
   select {
     width: 100%;
-    background: var(--surface);
-    color: inherit;
-    font: inherit;
-  }
-  select,
-  .btn {
-    min-height: var(--hit);
-    border: 1px solid var(--line-strong);
-    border-radius: var(--r-1);
   }
   .outcome {
     position: sticky;

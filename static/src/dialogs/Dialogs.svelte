@@ -5,7 +5,6 @@ Renders the open dialog and binds the shortcuts that open dialogs.
 <script lang="ts" module>
   import { Lazy } from '../page/lazy.svelte';
 
-  const changeDialog = new Lazy(() => import('./ChangeDialog.svelte'));
   const classDialog = new Lazy(() => import('./ClassDialog.svelte'));
   const addNodeForm = new Lazy(() => import('./AddNodeForm.svelte'));
   const autoscalerForm = new Lazy(() => import('./AutoscalerForm.svelte'));
@@ -25,7 +24,7 @@ Renders the open dialog and binds the shortcuts that open dialogs.
 </script>
 
 <script lang="ts">
-  import { onMount, untrack } from 'svelte';
+  import { onMount } from 'svelte';
   import { useApp } from '../page/app.svelte';
   import { keys } from '../page/keys.svelte';
   import { dialogs } from '../page/dialogs.svelte';
@@ -58,10 +57,6 @@ Renders the open dialog and binds the shortcuts that open dialogs.
   <LazyView of={invite} onclose={close} />
 {:else if dialogs.opened?.name === 'class'}
   <LazyView of={classDialog} onclose={close} />
-{:else if dialogs.opened?.name === 'what-if'}
-  {@const { subject, episode } = untrack(() => dialogs.opened!)}
-  {@const run = subject ?? app.meta?.run}
-  <LazyView of={changeDialog} {run} {episode} cursorUs={untrack(() => (subject || app.live ? undefined : Math.round(app.nowUs)))} onclose={close} />
 {:else if dialogs.opened?.name === 'until'}
   <LazyView of={until} onclose={close} />
 {:else if dialogs.opened?.name === 'keys'}

@@ -1,12 +1,10 @@
 import { fireEvent, render, screen } from '@testing-library/svelte';
 import { beforeEach, expect, it, vi } from 'vitest';
-import { repeatRun } from '../page/repeat';
 import ChangeDialog from './ChangeDialog.svelte';
 
 vi.mock('./ClusterChange.svelte', () => ({ default: () => {} }));
 vi.mock('../page/repeat', async (original) => ({
   ...(await original<object>()),
-  repeatRun: vi.fn(),
   fetchRepeatOptions: async () => ({
     until_us: 9,
     suggestions: [],
@@ -17,25 +15,24 @@ vi.mock('../page/repeat', async (original) => ({
   }),
 }));
 
+const onchoose = vi.fn();
 const click = async (text: string) => fireEvent.click((await screen.findAllByText(text))[0]!);
 
 beforeEach(() => {
-  vi.mocked(repeatRun).mockReset();
-  render(ChangeDialog, { run: 'a', onclose() {} });
+  onchoose.mockReset();
+  render(ChangeDialog, { question: { run: 'a' }, onchoose, onclose() {} });
 });
 
 it('submits only the edited field', async () => {
   await click('Edit');
   await fireEvent.input(screen.getByLabelText('Retries'), { target: { value: '2' } });
   await click('Repeat with this change');
-  await vi.waitFor(() =>
-    expect(repeatRun).toHaveBeenCalledWith('a', 9, { edit: { 1: { retries: 2 } }, pin: [] }),
-  );
+  await vi.waitFor(() => expect(onchoose).toHaveBeenCalledWith({ edit: { 1: { retries: 2 } }, pin: [] }));
 });
 
 it('shows why a change was rejected', async () => {
-  vi.mocked(repeatRun).mockRejectedValue(new Error('Too long.'));
+  onchoose.mockRejectedValue(new Error('Too long.'));
   await click('Leave out');
   await screen.findByText('Too long.');
-  expect(repeatRun).toHaveBeenCalledWith('a', 9, { remove: [1], pin: [] });
+  expect(onchoose).toHaveBeenCalledWith({ remove: [1], pin: [] });
 });

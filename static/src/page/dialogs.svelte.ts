@@ -12,7 +12,6 @@ export type DialogName =
   | 'edit'
   | 'share'
   | 'state'
-  | 'what-if'
   | 'until'
   | 'invite'
   | 'class';
@@ -33,8 +32,6 @@ export interface Opened {
   name: DialogName;
   /** A tab or the object to edit for "submit", a node for "taint", a pool for "node-pool", "Pod/default/web" for "yaml" and "edit". */
   subject?: string;
-  /** For "what-if", whose subject is a run: the number of the episode to ask about. */
-  episode?: number;
   /** A manifest to prefill. */
   text?: string;
   /** Why the server rejected that manifest. */

@@ -4,7 +4,7 @@ import { formatMessage, type FieldsOf } from '../i18n';
 import { can } from '../wire/backend';
 import { getJson, postJson, runPath } from '../wire/rest';
 import { retryWithBackoff } from '../wire/retry';
-import { navigate } from '../wire/root';
+import { navigate, pageUrl } from '../wire/root';
 import { sideBySideLink } from './address';
 import { rememberOwnRun } from './own_runs';
 
@@ -15,13 +15,26 @@ export const firstSeeds = (): number => (can('network') ? SEEDS : 10);
 export const compareText = (code: string, fields?: FieldsOf): string =>
   formatMessage('compare', code, fields);
 
-export function fetchRepeatOptions(run: string, untilUs?: number, episode?: number): Promise<RepeatOptions> {
-  const query = new URLSearchParams({
-    ...(untilUs !== undefined && { until_us: String(untilUs) }),
-    ...(episode !== undefined && { episode: String(episode) }),
-  });
-  return retryWithBackoff(() => getJson<RepeatOptions>(`${runPath(run)}/repeat?${query}`));
+/** `untilUs` defaults to the run's end, and `episode` to its worst. */
+export interface Question {
+  run: string;
+  untilUs?: number | undefined;
+  episode?: number | undefined;
 }
+
+function searchOf(options: Record<string, string | number | undefined>): string {
+  const given = Object.entries(options).flatMap(([name, value]) =>
+    value === undefined ? [] : [[name, String(value)]],
+  );
+  return given.length > 0 ? `?${new URLSearchParams(given)}` : '';
+}
+
+export const fetchRepeatOptions = (run: string, untilUs?: number): Promise<RepeatOptions> =>
+  retryWithBackoff(() => getJson<RepeatOptions>(`${runPath(run)}/repeat${searchOf({ until_us: untilUs })}`));
+
+/** Return the URL of a question's list of changes. `cursor` is an earlier end, which the user may choose there. */
+export const remediesUrl = ({ run, untilUs: until, episode }: Question, cursor?: number): string =>
+  pageUrl(`/what-if/${encodeURIComponent(run)}`, searchOf({ until, episode, cursor, back: returnRun() }));
 
 /** Return the run from which the user came. An experiment repeats another one. */
 export const returnRun = (): string | undefined =>
@@ -32,8 +45,11 @@ function show({ runs }: RunPair, source: string, back = returnRun() ?? source): 
   navigate(sideBySideLink(runs[0]!, runs[1]!, back === source ? '' : `?back=${encodeURIComponent(back)}`));
 }
 
-export const repeatRun = async (run: string, untilUs: number, change: RunChange): Promise<void> =>
-  show(await postJson(`${runPath(run)}/repeat`, { ...change, until_us: untilUs, settle: true }), run);
+export const repeatRun = async ({ run, untilUs, episode }: Question, change: RunChange): Promise<void> =>
+  show(
+    await postJson(`${runPath(run)}/repeat`, { ...change, until_us: untilUs, episode, settle: true }),
+    run,
+  );
 
 export const openExperiment = async (property: string, from?: string): Promise<void> =>
   show(await postJson(`/experiments/${property}/open`), '', from);

@@ -101,7 +101,7 @@ The dashboard. It opens the run in the URL, runs the animation loop and handles 
   /** Handle the browser's back and forward buttons by restoring the views and the run. */
   function onPopState(): void {
     const route = showViews();
-    if (showsRun(route.view) && !routePath().startsWith('/beside/')) open().catch(showError);
+    if (showsRun(route.view) && !/^\/(beside|what-if)\//.test(routePath())) open().catch(showError);
     else app.navigator.cancel();
   }
 

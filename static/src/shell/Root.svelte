@@ -19,6 +19,7 @@ Chooses the page for the URL and the backend. The site changes between them with
   const PAGES = {
     embed: () => import('./Embed.svelte'),
     beside: () => import('../what_if/SideBySide.svelte'),
+    'what-if': () => import('../what_if/Remedies.svelte'),
     class: () => import('../classroom/Start.svelte'),
     notes: () => import('../demos/NotesWindow.svelte'),
     slides: () => import('./Slides.svelte'),
@@ -31,12 +32,15 @@ Chooses the page for the URL and the backend. The site changes between them with
     if (windowChannel() !== null) return 'notes';
     if (!can('simulation')) return can('course') ? 'contents' : undefined;
     const segment = path.split('/')[1];
-    return segment === 'embed' || segment === 'beside' || (segment === 'class' && can('network'))
+    return segment === 'embed' ||
+      segment === 'beside' ||
+      segment === 'what-if' ||
+      (segment === 'class' && can('network'))
       ? segment
       : undefined;
   });
   /** Each comparison is a separate page. */
-  const identity = $derived(page === 'beside' ? path : page);
+  const identity = $derived(page === 'beside' || page === 'what-if' ? path : page);
 
   $effect(() => {
     const { lesson, at } = course;

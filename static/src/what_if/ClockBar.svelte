@@ -9,6 +9,7 @@ The timeline of a comparison, whose one clock drives two runs. It is laid out li
 
   interface Props {
     us: number;
+    fromUs: number;
     toUs: number;
     playing: boolean;
     onplay: () => void;
@@ -19,12 +20,12 @@ The timeline of a comparison, whose one clock drives two runs. It is laid out li
     more?: Snippet;
   }
 
-  let { us, toUs, playing, onplay, onseek, children, more }: Props = $props();
+  let { us, fromUs, toUs, playing, onplay, onseek, children, more }: Props = $props();
   let slider = $state<HTMLInputElement>();
 
   // The browser clamps the slider's value, so set it again when the range changes.
   $effect(() => {
-    void toUs;
+    void [fromUs, toUs];
     if (slider !== undefined) slider.value = String(us);
   });
 </script>
@@ -36,7 +37,7 @@ The timeline of a comparison, whose one clock drives two runs. It is laid out li
     {@render children?.()}
     <input
       type="range"
-      min="0"
+      min={fromUs}
       max={Math.max(1, toUs)}
       step="100000"
       bind:this={slider}

@@ -13,16 +13,18 @@ The actions of a comparison, above each side's leaders and outages.
   import { UNKNOWN_LEADER } from '../history/marks';
 
   interface Props {
+    fromUs: number;
     endUs: number;
     spans: readonly (readonly Period[])[];
     actions: readonly (readonly RepeatedAction[])[];
     onaction: (() => void) | undefined;
   }
 
-  let { endUs, spans, actions, onaction }: Props = $props();
+  let { fromUs, endUs, spans, actions, onaction }: Props = $props();
   const LABEL_PX_MIN = 70;
   let width = $state(0);
-  const share = (us: number): number => Math.min(us, endUs) / Math.max(1, endUs);
+  const share = (us: number): number =>
+    Math.max(0, Math.min(us, endUs) - fromUs) / Math.max(1, endUs - fromUs);
   const keyOf = ({ number, meaning }: RepeatedAction): string => `${number} ${meaning}`;
 
   /** Actions that are too close for a label each share one. */

@@ -12,7 +12,7 @@ Two runs on one clock: an iframe for each, a shared time bar, and the verdict on
   import { Lockstep, type FrameStatus } from '../page/lockstep';
   import Navigation from '../panels/header/Navigation.svelte';
   import { rememberOwnRun } from '../page/own_runs';
-  import { compareText, returnRun } from '../page/repeat';
+  import { compareText, remediesUrl, repeatRun, returnRun } from '../page/repeat';
   import { retryWithBackoff } from '../wire/retry';
   import { errorText } from '../wire/request_error';
   import { branchRun, playRun, postJson, runPath } from '../wire/rest';
@@ -20,6 +20,8 @@ Two runs on one clock: an iframe for each, a shared time bar, and the verdict on
   import ChangeDialog from '../dialogs/ChangeDialog.svelte';
   import ClockBar from './ClockBar.svelte';
   import { Comparison } from './comparison.svelte';
+  import { clockUs, runUs, type Gaps } from './gaps';
+  import { rememberTried } from './remedies.svelte';
   import Lanes, { type Period } from './Lanes.svelte';
   import Verdict from './Verdict.svelte';
   import { navigate, pageUrl, routePath, runUrl } from '../wire/root';
@@ -41,8 +43,13 @@ Two runs on one clock: an iframe for each, a shared time bar, and the verdict on
   /** Start this long before the divergence, so that the viewer sees it happen. */
   const LEAD_IN_US = 1_000_000;
   const comparison = new Comparison(routePath().split('/').slice(2, 4).map(decodeURIComponent));
-  const { result, difference, options, watched } = $derived(comparison);
-  const runs = $derived(watched?.runs ?? comparison.runs);
+  const { result, difference, rebuilt, watched } = $derived(comparison);
+  const runs = $derived((watched ?? rebuilt)?.runs ?? comparison.runs);
+  const shown = $derived(watched ?? rebuilt ?? result);
+  const hasRuns = $derived(shown !== result || result?.has_runs !== false);
+  const question = $derived(
+    result && { run: result.source, untilUs: result.source_until_us, episode: result.episode ?? undefined },
+  );
   const theme = preferences.theme();
   const curveQuery = curves.selected.map((curve) => `&curve=${encodeURIComponent(curve)}`).join('');
   const link = new URL(sideBySideLink(comparison.runs[0]!, comparison.runs[1]!), location.href).href;
@@ -65,14 +72,20 @@ Two runs on one clock: an iframe for each, a shared time bar, and the verdict on
   let isShown = $state(false);
   const seqs = [0, 0];
   const names = $derived(result?.names ?? difference?.names ?? runs);
-  const home = $derived(returnRun() ?? result?.source ?? runs[0]!);
+  const home = $derived(returnRun() ?? (result?.has_source ? result.source : runs[0]!));
   const suggestedTopic = $derived(result?.has_pods ? 'pods' : 'votes');
   let topic = $derived(suggestedTopic);
-  const openingUs = $derived(
-    (watched ?? result)?.parts_us ?? (difference && Math.max(0, difference.at_us - LEAD_IN_US)),
-  );
-  const isCurrent = (change: object): boolean =>
-    JSON.stringify(change) === JSON.stringify({ ...result?.change, pin: undefined });
+  const openingUs = $derived(shown?.parts_us ?? (difference && Math.max(0, difference.at_us - LEAD_IN_US)));
+  /** The bar leaves out the idle minutes before the first action. */
+  const fromUs = $derived.by(() => {
+    const firstUs = Math.min(
+      openingUs ?? 0,
+      ...(shown?.actions.map((side) => side[0]?.at_us ?? Infinity) ?? []),
+    );
+    const hasActions = result?.change && shown!.actions.flat().length > 0;
+    return hasActions && firstUs > 60_000_000 ? firstUs - 10 * LEAD_IN_US : 0;
+  });
+  const gapsOf = (side: number): Gaps => shown?.gaps[side] ?? [];
   const showError = (error: unknown): void => void (comparison.problem = errorText(error));
 
   $effect(() => {
@@ -84,11 +97,14 @@ Two runs on one clock: an iframe for each, a shared time bar, and the verdict on
   });
   $effect(() => {
     // Playing a repetition must not continue its original.
-    clock.limitUs = result?.change || watched ? result!.until_us : undefined;
+    clock.limitUs =
+      result?.change || shown !== result || result?.gaps.flat().length ? result!.until_us : undefined;
     if (runs && openingUs !== undefined) clock.propose(openingUs);
     wake();
   });
   $effect(() => frames.forEach((_, side) => sendTime(side)));
+
+  $effect(() => void (result?.change && rememberTried(question!, [result.change])));
 
   let linkedSeed = Number(new URLSearchParams(location.search).get('seed'));
   $effect(() => storeUrlOption('seed', String(watched?.seed ?? ''), ''));
@@ -101,8 +117,7 @@ Two runs on one clock: an iframe for each, a shared time bar, and the verdict on
   // The seeds would compete with the stages for the CPU.
   const wantsSeeds = $derived(isShown && canAct && Boolean(result?.inputs.length));
   $effect(() => {
-    if (wantsSeeds)
-      untrack(() => result!.state === 'done' || result!.state === 'running' || comparison.startSeeds());
+    if (wantsSeeds) untrack(() => result!.state === 'running' || comparison.startSeeds());
   });
 
   async function continueSide(side: number): Promise<void> {
@@ -163,20 +178,26 @@ Two runs on one clock: an iframe for each, a shared time bar, and the verdict on
   }
 
   const sendTime = (side: number): void =>
-    frames[side]?.contentWindow?.postMessage({ us: clock.us, topic }, location.origin);
+    frames[side]?.contentWindow?.postMessage({ us: runUs(gapsOf(side), clock.us), topic }, location.origin);
 
   function onMessage({ origin, source, data }: MessageEvent<Status>): void {
     const side = frames.findIndex((frame) => frame?.contentWindow === source);
     if (origin !== location.origin || side < 0) return;
     if (data.curves !== undefined) return syncCurves(data.curves);
-    const known = clock.statuses[side];
-    if (known?.us !== data.us || known.headUs !== data.headUs || known.live !== data.live) wake();
-    clock.statuses[side] = data;
+    const [known, gaps] = [clock.statuses[side], gapsOf(side)];
+    const status = { ...data, us: data.us === runUs(gaps, clock.us) ? clock.us : clockUs(gaps, data.us) };
+    if (known?.us !== status.us || known.headUs !== data.headUs || known.live !== data.live) wake();
+    clock.statuses[side] = status;
     // Comparing long logs is slow, so show the latest common time meanwhile.
     if (openingUs === undefined && clock.us === 0) clock.propose();
     [seqs[side], canAct] = [data.seq, data.canCreate];
     isShown ||= clock.settled;
-    spans = spans.map((current, at) => (at === side ? data.spans : current));
+    const own = data.spans.map((one) => ({
+      ...one,
+      fromUs: clockUs(gaps, one.fromUs),
+      toUs: clockUs(gaps, one.toUs),
+    }));
+    spans = spans.map((current, at) => (at === side ? own : current));
     // An iframe that has just loaded or reloaded has not been given a time yet.
     if (data.us < 0) sendTime(side);
   }
@@ -202,6 +223,7 @@ Two runs on one clock: an iframe for each, a shared time bar, and the verdict on
 
   function play(): void {
     clock.play(!clock.playing);
+    if (clock.us < fromUs) clock.seek(fromUs);
     if (!clock.playing) refreshComparison();
     sync();
   }
@@ -216,32 +238,21 @@ Two runs on one clock: an iframe for each, a shared time bar, and the verdict on
   }
 </script>
 
-<svelte:window onmessage={onMessage} />
+<svelte:window onmessage={onMessage} onpagehide={() => comparison.close()} />
 
 <div class="beside">
   <div class="screen">
-    <Navigation current="runs" {home}>
+    <Navigation current={result?.change ? 'explore' : 'runs'} {home}>
+      {#if canAct && question && result?.has_source}<a class="button" href={remediesUrl(question)}>
+          {compareText('all')}
+        </a>{/if}
       <select class="button" aria-label={compareText('emphasis')} bind:value={topic}>
         <option value="votes">{formatMessage('work', 'focus-consensus')}</option>
         <option value="pods">{formatMessage('work', 'focus-kubernetes')}</option>
       </select>
       <button class="button" onclick={() => (dialog = 'share')}>{ui('nav-share')}</button>
+      <a class="button quiet" href={runUrl(home)}>{ui('close')}</a>
     </Navigation>
-    <fieldset disabled={!canAct || !options || comparison.busy} aria-label={compareText('title')}>
-      <b>{compareText('title')}</b>
-      {#each options?.suggestions ?? [] as { text, change } (text)}
-        <button
-          class="button"
-          title={text}
-          aria-pressed={isCurrent(change)}
-          onclick={() => isCurrent(change) || comparison.ask(change)}
-        >
-          {text}
-        </button>
-      {/each}
-      <button class="button" onclick={() => (dialog = 'change')}>{compareText('other')}</button>
-      <a href={runUrl(home)}>{ui('close')}</a>
-    </fieldset>
     <main aria-label={ui('side-by-side-title')}>
       {#each runs as run, side (side)}
         <section aria-label={names[side]}>
@@ -252,31 +263,36 @@ Two runs on one clock: an iframe for each, a shared time bar, and the verdict on
                 {watched
                   ? compareText('seed', { seed: watched.seed })
                   : result?.change
-                    ? compareText(side ? 'changed' : 'original')
+                    ? compareText(side ? 'changed' : shown?.shows_original ? 'original' : 'repeated')
                     : difference?.names[side]}
+                {shown && `· ${shown.shown[side]}`}
               </small>
             </h2>
-            {#if canAct && result}<button class="btn" onclick={() => continueSide(side).catch(showError)}>
+            {#if canAct && result}<button
+                class="button small"
+                onclick={() => continueSide(side).catch(showError)}
+              >
                 {compareText('continue')}
               </button>{/if}
           </header>
-          {#key runs}<iframe
-              bind:this={frames[side]}
-              title={names[side]}
-              src={pageUrl(
-                `/embed/${encodeURIComponent(run)}`,
-                `?follows&theme=${untrack(() => app.theme)}${curveQuery}`,
-              )}
-            ></iframe>{/key}
+          {#key runs}{#if hasRuns}<iframe
+                bind:this={frames[side]}
+                title={names[side]}
+                src={pageUrl(
+                  `/embed/${encodeURIComponent(run)}`,
+                  `?follows&theme=${untrack(() => app.theme)}${curveQuery}`,
+                )}
+              ></iframe>{/if}{/key}
         </section>
       {/each}
     </main>
-    <ClockBar {us} toUs={endUs} {playing} onplay={play} onseek={seek}>
+    <ClockBar {us} {fromUs} toUs={endUs} {playing} onplay={play} onseek={seek}>
       <Lanes
+        {fromUs}
         {endUs}
         {spans}
-        actions={(watched ?? result)?.actions ?? []}
-        onaction={canAct ? () => (dialog = 'change') : undefined}
+        actions={shown?.actions ?? []}
+        onaction={canAct && result?.has_source ? () => (dialog = 'change') : undefined}
       />
       {#snippet more()}
         <select class="button" aria-label={ui('side-by-side-speed')} value={speed} onchange={onSpeedChange}>
@@ -297,13 +313,11 @@ Two runs on one clock: an iframe for each, a shared time bar, and the verdict on
     {show}
     onclose={() => (dialog = undefined)}
   />
-{:else if dialog === 'change' && result}
-  {@const { source, source_until_us: untilUs, change } = untrack(() => result)}
+{:else if dialog === 'change' && question}
   <ChangeDialog
-    run={source}
-    {untilUs}
-    current={change ?? undefined}
-    beforeAsking={() => comparison.release()}
+    {question}
+    current={result?.change ?? undefined}
+    onchoose={(change) => repeatRun(question, change)}
     onclose={() => (dialog = undefined)}
   />
 {/if}
@@ -320,31 +334,6 @@ Two runs on one clock: an iframe for each, a shared time bar, and the verdict on
     display: flex;
     flex-direction: column;
     height: max(490px, 100dvh - max(150px, 23dvh));
-  }
-  fieldset {
-    display: flex;
-    align-items: center;
-    gap: var(--s-2);
-    min-width: 0;
-    margin: 0;
-    padding: var(--s-1) var(--s-4);
-    border: 0;
-    border-bottom: 1px solid var(--line);
-    white-space: nowrap;
-  }
-  fieldset button {
-    max-width: 100%;
-    height: auto;
-    overflow: hidden;
-    text-overflow: ellipsis;
-  }
-  fieldset button[aria-pressed='true'],
-  fieldset button[aria-pressed='true']:hover {
-    background: var(--ink);
-    color: var(--surface);
-  }
-  fieldset a {
-    margin-left: auto;
   }
   main {
     flex: 1;
@@ -364,7 +353,7 @@ Two runs on one clock: an iframe for each, a shared time bar, and the verdict on
     display: flex;
     align-items: center;
     gap: var(--s-2);
-    min-height: 28px;
+    min-height: 42px;
     padding: 0 var(--s-4);
     white-space: nowrap;
   }
@@ -377,7 +366,8 @@ Two runs on one clock: an iframe for each, a shared time bar, and the verdict on
   h2 small {
     font: 400 var(--t-12) var(--font-ui);
     color: var(--ink-3);
-    margin-left: 6px;
+    display: block;
+    white-space: normal;
   }
   a {
     color: var(--ink);
@@ -404,9 +394,6 @@ Two runs on one clock: an iframe for each, a shared time bar, and the verdict on
     .screen {
       display: contents;
     }
-    fieldset {
-      flex-wrap: wrap;
-    }
     main {
       order: 1;
       grid-template-columns: minmax(0, 1fr);
@@ -414,9 +401,6 @@ Two runs on one clock: an iframe for each, a shared time bar, and the verdict on
     iframe {
       flex: none;
       height: 590px;
-    }
-    .btn {
-      min-height: var(--hit);
     }
     .screen > :global(.bar) {
       order: 2;

@@ -7,6 +7,7 @@ The result of a comparison: one sentence, the inputs and figures that differ, an
   import { ui } from '../i18n';
   import { compareText, SEEDS } from '../page/repeat';
   import type { Comparison } from './comparison.svelte';
+  import VerdictBadge from './VerdictBadge.svelte';
 
   let { comparison, names, canAct }: { comparison: Comparison; names: readonly string[]; canAct: boolean } =
     $props();
@@ -31,6 +32,10 @@ The result of a comparison: one sentence, the inputs and figures that differ, an
 
 <div class="verdict">
   <div class="top">
+    {#if result?.verdict && result.inputs.length > 0}<VerdictBadge
+        verdict={result.verdict}
+        label={result.label}
+      />{/if}
     <p role="status" data-verdict={result?.verdict}>
       {result?.sentence ?? difference?.sentence ?? (problem ? '' : ui('side-by-side-comparing'))}
     </p>
@@ -39,9 +44,11 @@ The result of a comparison: one sentence, the inputs and figures that differ, an
         <progress value={result.done} max={result.seeds}></progress>
         {compareText('progress', { done: result.done, total: result.seeds })}
       </label>
-      {#if canAct}<button class="btn" onclick={() => comparison.cancel()}>{compareText('stop')}</button>{/if}
+      {#if canAct}<button class="button small" onclick={() => comparison.cancel()}>
+          {compareText('stop')}
+        </button>{/if}
     {:else if result && result.done < SEEDS && canAct}
-      <button class="btn" disabled={busy} onclick={() => comparison.startSeeds(SEEDS)}>
+      <button class="button small" disabled={busy} onclick={() => comparison.startSeeds(SEEDS)}>
         {compareText('start', { total: SEEDS })}
       </button>
     {/if}
@@ -54,6 +61,7 @@ The result of a comparison: one sentence, the inputs and figures that differ, an
     </details>
   {/if}
   {#if result}<p class="note">
+      {#if result.price}<b>{compareText('price', { price: result.price })}</b>{/if}
       {#if inputs.length > 0 && inputs.length <= INPUTS_INLINE_MAX}{compareText('inputs', { inputs })}{/if}
       {result.notes.join(' ')}
     </p>{/if}
@@ -69,6 +77,7 @@ The result of a comparison: one sentence, the inputs and figures that differ, an
           <td colspan="2" class="seeds">
             {#if result?.done && canAct}
               <select
+                class="field"
                 aria-label={compareText('watch')}
                 disabled={busy}
                 bind:value={() => watched?.seed ?? 0, watch}
@@ -168,14 +177,6 @@ The result of a comparison: one sentence, the inputs and figures that differ, an
   .marks {
     width: 22%;
   }
-  select {
-    min-height: 24px;
-    border: 1px solid var(--line-strong);
-    border-radius: var(--r-1);
-    background: var(--surface);
-    color: inherit;
-    font: inherit;
-  }
   svg {
     display: block;
     width: 100%;
@@ -210,8 +211,7 @@ The result of a comparison: one sentence, the inputs and figures that differ, an
     .marks {
       width: auto;
     }
-    select,
-    .btn {
+    select {
       min-height: var(--hit);
     }
   }

@@ -1,9 +1,9 @@
 /** The comparison of two runs, with its seeds and the one that is being watched. */
-import type { Difference, OpenedSeed, RepeatOptions, RunChange, RunComparison } from '../contract/rest.gen';
+import type { Difference, OpenedSeed, RunComparison } from '../contract/rest.gen';
 import { rememberComparison } from '../demos/comparison';
-import { fetchRepeatOptions, firstSeeds, repeatRun } from '../page/repeat';
+import { compareText, firstSeeds } from '../page/repeat';
 import { errorText } from '../wire/request_error';
-import { deleteJson, getJson, postJson, runPath } from '../wire/rest';
+import { abandon, deleteJson, getJson, postJson, runPath } from '../wire/rest';
 import { poll, retryWithBackoff } from '../wire/retry';
 
 const POLL_MS = 400;
@@ -12,7 +12,8 @@ export class Comparison {
   result = $state.raw<RunComparison>();
   /** Where the logs diverge, unless the second run repeats the first. It also covers runs that cannot be repeated. */
   difference = $state.raw<Difference>();
-  options = $state.raw<RepeatOptions>();
+  /** The runs that replace those of the link, if these have expired. */
+  rebuilt = $state.raw<OpenedSeed>();
   watched = $state.raw<OpenedSeed & { seed: number }>();
   problem = $state('');
   busy = $state(false);
@@ -27,19 +28,22 @@ export class Comparison {
     });
     const { result } = this;
     try {
-      if (!result?.change)
+      if (result?.has_runs === false) this.rebuilt = await postJson<OpenedSeed>(this.#seedsPath('/open'));
+      else if (!result?.change)
         this.difference = await retryWithBackoff(() =>
           getJson<Difference>(`${this.#path('difference')}?default_names=true`),
         );
-      if (result) this.options = await fetchRepeatOptions(result.source, result.source_until_us);
     } catch (error) {
-      this.problem ||= errorText(error);
+      const problem = errorText(error);
+      this.problem ||= result?.has_runs === false ? compareText('expired', { problem }) : problem;
     }
   }
 
   startSeeds(seeds = firstSeeds()): Promise<void> {
     this.#hasStarted = true;
-    return this.#attempt(async () => void this.#follow(await postJson(this.#seedsPath(), { seeds })));
+    return this.#attempt(
+      async () => void this.#follow(await postJson(this.#seedsPath(), { seeds, add_seeds: true })),
+    );
   }
 
   cancel(): Promise<void> {
@@ -54,24 +58,10 @@ export class Comparison {
     });
   }
 
-  /** Open another change of the same run. */
-  ask(change: RunChange): Promise<void> {
-    const { source, source_until_us: untilUs, change: current } = this.result!;
-    return this.#attempt(async () => {
-      await this.release();
-      await repeatRun(source, untilUs, { ...change, pin: current?.pin ?? [] });
-    });
-  }
-
   /** Stop the seeds that this page has started, so that they do not delay the next question. */
-  async release(): Promise<void> {
-    if (this.#hasStarted && this.result?.state === 'running')
-      await deleteJson(this.#seedsPath()).catch(() => undefined);
-  }
-
   close(): void {
     this.#polling = undefined;
-    void this.release();
+    if (this.#hasStarted && this.result?.state === 'running') abandon(this.#seedsPath());
   }
 
   #path(route: string): string {

@@ -1,12 +1,12 @@
 <!--
 @component
-Opens the choice of a change for a run, or for one of its episodes.
+Opens the tested changes for a run, or for one of its episodes.
 -->
 <script lang="ts">
   import { useApp } from '../page/app.svelte';
-  import { dialogs } from '../page/dialogs.svelte';
   import { isEmbed } from '../page/preview';
-  import { compareText } from '../page/repeat';
+  import { compareText, remediesUrl } from '../page/repeat';
+  import { navigate } from '../wire/root';
   import Icon from './Icon.svelte';
 
   /** Without `run`, it is about the run on the stage. */
@@ -16,7 +16,8 @@ Opens the choice of a change for a run, or for one of its episodes.
 
   async function open(): Promise<void> {
     if (run === undefined && app.session.preview !== null && !(await app.session.preview.hold())) return;
-    dialogs.opened = { name: 'what-if', subject: run, episode };
+    const cursorUs = run || app.live ? undefined : Math.round(app.nowUs);
+    navigate(remediesUrl({ run: run ?? app.timeline.meta!.run, episode }, cursorUs));
   }
 </script>
 

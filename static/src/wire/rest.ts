@@ -99,6 +99,9 @@ export async function kindOf(text: string): Promise<TextKind['kind']> {
   return (await readBody<TextKind>(response.json())).kind;
 }
 
+/** Cancel background work, even while the page is closing. */
+export const abandon = (path: string): void => void requestOnce(path, { method: 'DELETE', keepalive: true }).catch(() => undefined);
+
 export async function postJson<T>(path: string, body: unknown = {}): Promise<T> {
   const headers = { 'Content-Type': 'application/json' };
   return readBody((await request(path, { method: 'POST', headers, body: JSON.stringify(body) })).json());

@@ -87,7 +87,9 @@ The header of every view: the destinations, the current run, and the switches fo
           {formatMessage('site', 'contents')}
         </button>{/if}
     {:else if home !== undefined}
-      <a class="button quiet" href={runUrl(home)}>{ui('nav-explore')}</a>
+      <a class="button quiet" href={runUrl(home)} aria-current={current === 'explore' && 'page'}>
+        {ui('nav-explore')}
+      </a>
       <a class="button quiet" href={pageUrl('/learn')}>{ui('nav-learn')}</a>
       <a class="button quiet" href={runUrl(home, '?view=demos')}>{ui('present')}</a>
       <a class="button quiet" href={pageUrl('/measure')}>{ui('nav-measure')}</a>

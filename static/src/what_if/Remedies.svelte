@@ -1,0 +1,164 @@
+<!--
+@component
+The page that What if opens: the changes that suit a problem, each tested on the run's own actions.
+-->
+<script lang="ts">
+  import { onMount } from 'svelte';
+  import type { RunChange } from '../contract/rest.gen';
+  import ChangeDialog from '../dialogs/ChangeDialog.svelte';
+  import { spanText } from '../i18n';
+  import { preferences, storeUrlOption } from '../page/address';
+  import { type AppState, provideApp } from '../page/app.svelte';
+  import { compareText, repeatRun, returnRun } from '../page/repeat';
+  import Navigation from '../panels/header/Navigation.svelte';
+  import { errorText } from '../wire/request_error';
+  import { routePath, runUrl } from '../wire/root';
+  import { Remedies } from './remedies.svelte';
+  import RemedyTable from './RemedyTable.svelte';
+
+  let { app }: { app: AppState } = $props();
+  // svelte-ignore state_referenced_locally
+  provideApp(app);
+  // svelte-ignore state_referenced_locally
+  app.theme = preferences.theme();
+  $effect(() => void (document.documentElement.dataset.theme = app.theme));
+
+  const query = new URLSearchParams(location.search);
+  const numberOf = (name: string): number | undefined => Number(query.get(name)) || undefined;
+  const [run, cursorUs] = [decodeURIComponent(routePath().split('/')[2]!), numberOf('cursor')];
+  const remedies = new Remedies({ run, untilUs: numberOf('until'), episode: numberOf('episode') });
+  const { list, question, problem } = $derived(remedies);
+  const home = returnRun() ?? run;
+  const seeds = $derived(Math.min(...(list?.rows.map((row) => row.seeds) ?? [])));
+  let isChoosing = $state(false);
+  let opening = $state.raw<RunChange>();
+
+  $effect(() => {
+    storeUrlOption('until', String(question.untilUs ?? ''), '');
+    storeUrlOption('episode', String(question.episode ?? ''), '');
+  });
+  onMount(() => (void remedies.ask(), () => remedies.close()));
+
+  async function watch(change: RunChange): Promise<void> {
+    opening = change;
+    await repeatRun(question, change).catch((error: unknown) => (remedies.problem = errorText(error)));
+    opening = undefined;
+  }
+</script>
+
+<svelte:window
+  onpagehide={() => remedies.close()}
+  onpageshow={({ persisted }) => persisted && remedies.ask()}
+/>
+
+<div class="remedies">
+  <Navigation {home}><span></span></Navigation>
+  <main>
+    <header>
+      <h2>{compareText('list-title')}</h2>
+      <button class="button" disabled={!list} onclick={() => (isChoosing = true)}>
+        {compareText('other')}
+      </button>
+      <a class="button quiet" href={runUrl(home)}>{compareText('back')}</a>
+      <p>{list?.subject}</p>
+      {#if list && list.episodes.length > 1}
+        <select
+          class="field"
+          aria-label={compareText('subject')}
+          bind:value={
+            () => question.episode ?? 0,
+            (episode) => remedies.ask({ ...question, episode: episode || undefined })
+          }
+        >
+          <option value={0}>{compareText('worst')}</option>
+          {#each list.episodes as { number, text } (number)}<option value={number}>{text}</option>{/each}
+        </select>
+      {/if}
+      {#if cursorUs}
+        <label>
+          <input
+            type="checkbox"
+            bind:checked={
+              () => question.untilUs === cursorUs,
+              (isOn) => remedies.ask({ run, untilUs: isOn ? cursorUs : undefined })
+            }
+          />
+          {compareText('until-cursor', { time: spanText(cursorUs) })}
+        </label>
+      {/if}
+    </header>
+    {#if list?.rows.length}
+      <RemedyTable {list} isOpening={opening !== undefined} onwatch={watch} />
+    {:else if list?.subject}
+      <div class="card empty">
+        <p>{list.summary}</p>
+        <button class="button primary" onclick={() => (isChoosing = true)}>{compareText('own')}</button>
+      </div>
+    {:else if !problem && (!list || list.state === 'running')}
+      <label class="card empty">{compareText('repeating')}<progress></progress></label>
+    {/if}
+    <p class="summary" role="status">
+      {opening ? compareText('opening') : list?.rows.length ? list.summary : ''}
+    </p>
+    {#if problem || list?.error}<p class="problem" role="alert">{problem || list?.error}</p>{/if}
+    {#if list && (problem || list.state === 'stopped' || list.state === 'failed')}
+      <button class="button" onclick={() => remedies.ask()}>{compareText('resume')}</button>
+    {/if}
+    {#if list?.rows.length}<p class="method">{compareText('method', { seeds })}</p>{/if}
+  </main>
+</div>
+{#if isChoosing}
+  <ChangeDialog {question} onchoose={(change) => remedies.add(change)} onclose={() => (isChoosing = false)} />
+{/if}
+
+<style>
+  .remedies {
+    height: 100dvh;
+    overflow-y: auto;
+    background: var(--bg);
+    font-size: var(--t-14);
+  }
+  main {
+    max-width: 76.5em;
+    margin: auto;
+    padding: var(--s-8) var(--s-4);
+    overflow-wrap: anywhere;
+  }
+  header {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--s-1) var(--s-2);
+    margin-bottom: var(--s-4);
+  }
+  h2 {
+    flex: 1 0 min(100%, 15em);
+    font-size: 1.714em;
+    font-weight: 650;
+  }
+  header p {
+    flex: 1 0 min(100%, 50em);
+    min-height: 1.5em;
+    color: var(--ink-3);
+  }
+  .empty {
+    display: grid;
+    justify-items: center;
+    gap: var(--s-3);
+    padding: var(--s-12) var(--s-4);
+  }
+  main > p:not(:empty),
+  main > button {
+    margin-top: var(--s-3);
+  }
+  .summary {
+    font-weight: 600;
+  }
+  .problem {
+    color: var(--bad);
+  }
+  .method {
+    color: var(--ink-3);
+    font-size: var(--t-12);
+  }
+</style>

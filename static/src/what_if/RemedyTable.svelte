@@ -1,0 +1,198 @@
+<!--
+@component
+One row for each tested change: its figure, verdict and price. Rows keep their order and height as results arrive.
+-->
+<script lang="ts">
+  import type { RemedyList, RunChange } from '../contract/rest.gen';
+  import { compareText } from '../page/repeat';
+  import VerdictBadge from './VerdictBadge.svelte';
+
+  let {
+    list,
+    isOpening,
+    onwatch,
+  }: { list: RemedyList; isOpening: boolean; onwatch: (change: RunChange) => void } = $props();
+  const highest = $derived(Math.max(list.mean ?? 0, ...list.rows.map(({ means }) => means[1] ?? 0)) || 1);
+  const best = $derived(
+    list.rows.find(({ verdict, fate }) => verdict === 'better' && (fate === 'gone' || fate === 'shorter')),
+  );
+</script>
+
+{#snippet figure(mean: number | null | undefined, text = '', tone: string | null = null)}
+  <div class="figure" data-tone={tone}>
+    {#if mean}<i style:width="{(55 * mean) / highest}%"></i>{/if}<b>{text}</b>
+  </div>
+{/snippet}
+
+<div class="card">
+  <table>
+    <thead>
+      <tr>
+        <th scope="col">{compareText('column-change')}</th>
+        <th scope="col" class="value">{list.figure}</th>
+        <th scope="col">{compareText('column-verdict')}</th>
+        <th scope="col">{compareText('column-price')}</th>
+        <td></td>
+      </tr>
+    </thead>
+    <tbody>
+      <tr class="original">
+        <th scope="row">{compareText('as-it-was')}</th>
+        <td class="value">{@render figure(list.mean, list.text)}</td>
+      </tr>
+      {#each list.rows as row, index (index)}
+        {@const { title, means, texts, verdict, fate, done, seeds } = row}
+        <tr class:best={row === best}>
+          <th scope="row"><span class="clamped" {title}>{title}</span></th>
+          <td class="value">
+            {@render figure(
+              means[1],
+              texts[1],
+              !verdict ? 'provisional' : verdict === 'unclear' ? null : fate,
+            )}
+            <!-- A row may have more seeds or a longer period than the first. -->
+            {#if verdict && texts[0] !== list.text}<small>
+                {compareText('against', { value: texts[0] })}
+              </small>{/if}
+          </td>
+          <td class="verdict">
+            {#if row.error}
+              <small class="clamped problem" title={row.error}>{row.error}</small>
+            {:else if verdict}
+              <VerdictBadge {verdict} label={row.label} />
+              <small class="clamped effects" title={row.effects}>{row.effects}</small>
+            {:else}
+              <label>
+                <progress value={done} max={seeds}></progress>
+                <small>{compareText('progress', { done, total: seeds })}</small>
+              </label>
+            {/if}
+          </td>
+          <td class="price"><span class="clamped" title={row.price}>{row.price}</span></td>
+          <td class="action">
+            <button
+              class="button"
+              class:primary={row === best}
+              disabled={isOpening || row.error !== ''}
+              onclick={() => onwatch(row.change)}
+            >
+              {compareText('show')}
+            </button>
+          </td>
+        </tr>
+      {/each}
+    </tbody>
+  </table>
+</div>
+
+<style>
+  table {
+    width: 100%;
+    border-collapse: collapse;
+    line-height: 1.35;
+  }
+  tr {
+    display: grid;
+    grid-template-columns: minmax(0, 10fr) minmax(0, 12fr) minmax(0, 14fr) minmax(0, 11fr) 5em;
+    align-items: center;
+    gap: 0 var(--s-4);
+    padding: 0 var(--s-4);
+  }
+  thead tr {
+    padding-block: var(--s-2);
+  }
+  tbody tr {
+    height: 5em;
+    border-top: 1px solid var(--line);
+  }
+  tbody .original {
+    height: 4em;
+  }
+  th {
+    font-weight: 400;
+    text-align: left;
+  }
+  .best th,
+  b {
+    font-weight: 650;
+  }
+  thead th,
+  small {
+    font-size: var(--t-12);
+  }
+  thead th,
+  small,
+  .original th,
+  .price,
+  [data-tone='provisional'] {
+    color: var(--ink-3);
+  }
+  .problem {
+    color: var(--bad);
+  }
+  .clamped {
+    display: -webkit-box;
+    -webkit-box-orient: vertical;
+    -webkit-line-clamp: var(--lines, 3);
+    line-clamp: var(--lines, 3);
+    overflow: hidden;
+  }
+  .effects:not(:empty) {
+    --lines: 2;
+    margin-top: 3px;
+  }
+  .figure,
+  label {
+    display: flex;
+    align-items: center;
+    gap: var(--s-2);
+    font-variant-numeric: tabular-nums;
+  }
+  progress {
+    width: 6em;
+    accent-color: var(--ink-3);
+  }
+  i {
+    flex: none;
+    min-width: 2px;
+    height: 0.86em;
+    border-radius: 3px;
+    background: var(--link);
+  }
+  [data-tone='provisional'] i {
+    background: none;
+    box-shadow: inset 0 0 0 1px var(--link);
+  }
+  [data-tone='shorter'] i {
+    background: var(--good);
+  }
+  :is([data-tone='longer'], [data-tone='new']) i {
+    background: var(--bad);
+  }
+  .action {
+    text-align: right;
+  }
+  @media (max-width: 799px) {
+    tr {
+      grid-template-columns: minmax(0, 1fr) auto;
+    }
+    thead tr > :not(.value) {
+      display: none;
+    }
+    tbody tr {
+      grid-template-rows: 4.2em 2.8em 4.2em 3.4em;
+      height: auto;
+    }
+    tbody .original {
+      grid-template-rows: 2.4em 2.8em;
+      height: auto;
+    }
+    td {
+      --lines: 2;
+      grid-column: 1 / -1;
+    }
+    .action {
+      grid-area: 1 / 2;
+    }
+  }
+</style>

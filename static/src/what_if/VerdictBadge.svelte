@@ -1,0 +1,9 @@
+<!--
+@component
+A verdict in a few words.
+-->
+<script lang="ts">
+  let { verdict, label }: { verdict: string; label: string } = $props();
+</script>
+
+<span class="badge" class:good={verdict === 'better'} class:bad={verdict === 'worse'}>{label}</span>

@@ -1,0 +1,55 @@
+import { beforeEach, expect, it, vi } from 'vitest';
+import { abandon, postJson } from '../wire/rest';
+import { Remedies } from './remedies.svelte';
+
+vi.mock('../wire/backend', () => ({ can: () => true }));
+vi.mock('../wire/rest', () => ({
+  runPath: (run: string) => `/runs/${run}`,
+  postJson: vi.fn(),
+  getJson: () => new Promise(() => {}),
+  abandon: vi.fn(),
+}));
+
+const ROW = { change: { remove: [1] }, verdict: 'better' };
+const respond = (list: object) =>
+  vi
+    .mocked(postJson)
+    .mockResolvedValueOnce({
+      id: 'first',
+      state: 'running',
+      until_us: 9,
+      subject: 'No leader',
+      rows: [ROW],
+      tried: [],
+      ...list,
+    });
+let remedies: Remedies;
+
+beforeEach(async () => {
+  vi.resetAllMocks();
+  sessionStorage.clear();
+  respond({});
+  remedies = new Remedies({ run: 'a' });
+  await remedies.ask();
+});
+
+it('cancels the work when the user leaves', () => {
+  remedies.close();
+  expect(abandon).toHaveBeenCalledWith('/runs/a/remedies/first');
+});
+
+it('keeps its rows and its period while a change is added, and lists that change on the next visit', async () => {
+  const changes = [{ remove: [2] }];
+  respond({ id: 'second', subject: '', rows: [], tried: changes });
+  await remedies.add(...changes);
+  expect(remedies.list?.rows).toEqual([ROW]);
+  respond({});
+  await new Remedies(remedies.question).ask();
+  expect(vi.mocked(postJson).mock.lastCall![1]).toMatchObject({ until_us: 9, changes });
+});
+
+it('continues after an invalid change', async () => {
+  vi.mocked(postJson).mockRejectedValueOnce(new Error('No action 7.'));
+  await expect(remedies.add({ remove: [7] })).rejects.toThrow('No action 7.');
+  expect(abandon).not.toHaveBeenCalled();
+});

@@ -1,0 +1,86 @@
+/** The tested changes for one problem of a run. */
+import type { RemedyList, RunChange } from '../contract/rest.gen';
+import { firstSeeds, type Question } from '../page/repeat';
+import { errorText } from '../wire/request_error';
+import { abandon, getJson, postJson, runPath } from '../wire/rest';
+import { poll, retryWithBackoff } from '../wire/retry';
+import { sessionStore } from '../wire/storage';
+
+const [POLL_MS, TRIED_MAX] = [300, 10];
+
+const keyOf = ({ run, untilUs }: Question): string => `synod-tried ${run} ${untilUs}`;
+const triedFor = (question: Question): RunChange[] => JSON.parse(sessionStore.get(keyOf(question)) ?? '[]');
+
+/** Add changes to a question's list. They must come from the server, which removes Secret values. */
+export function rememberTried(question: Question, changes: readonly RunChange[]): void {
+  const texts = new Set([...triedFor(question), ...changes].map((one) => JSON.stringify(one)));
+  sessionStore.set(keyOf(question), `[${[...texts].slice(-TRIED_MAX)}]`);
+}
+
+export class Remedies {
+  list = $state.raw<RemedyList>();
+  question: Question;
+  problem = $state('');
+  #request: object | undefined;
+  /** The path of the work that this page is waiting for. */
+  #running = '';
+
+  constructor(question: Question) {
+    this.question = $state.raw(question);
+  }
+
+  /** Start or continue the list, or replace it with that of another question. */
+  async ask(question = this.question): Promise<void> {
+    if (question !== this.question) {
+      this.close();
+      [this.question, this.list] = [question, undefined];
+    }
+    await this.add().catch((error: unknown) => (this.problem = errorText(error)));
+  }
+
+  /** Test further changes. Throws RequestError if one is invalid, and the list then continues as it was. */
+  async add(...added: RunChange[]): Promise<void> {
+    const { run, untilUs, episode } = this.question;
+    const changes = [...triedFor(this.question), ...added].slice(-TRIED_MAX);
+    const [path, request] = [`${runPath(run)}/remedies`, (this.#request = {})];
+    const body = { until_us: untilUs, episode, seeds: firstSeeds(), changes };
+    const first = await retryWithBackoff(
+      () => postJson<RemedyList>(path, body),
+      () => this.#request === request,
+    );
+    if (first === undefined || this.#running === `${path}/${first.id}`) return;
+    this.close();
+    [this.question, this.problem] = [{ run, untilUs: first.until_us, episode }, ''];
+    rememberTried(this.question, first.tried);
+    void this.#follow(`${path}/${first.id}`, first);
+  }
+
+  close(): void {
+    if (this.#running) abandon(this.#running);
+    [this.#running, this.#request] = ['', undefined];
+  }
+
+  async #follow(path: string, first: RemedyList): Promise<void> {
+    this.#running = path;
+    const isWanted = (): boolean => this.#running === path;
+    await poll(
+      () => getJson<RemedyList>(path),
+      (list) => this.#show(list),
+      POLL_MS,
+      { first, isWanted },
+    ).catch((error: unknown) => (this.problem = errorText(error)));
+    if (isWanted()) this.#running = '';
+  }
+
+  /** Keep the finished rows while the server catches up with them. Return whether it has stopped. */
+  #show(list: RemedyList): boolean {
+    const known = new Map(this.list?.rows.map((row) => [JSON.stringify(row.change), row]));
+    const rows = list.rows.map((row) => {
+      const before = known.get(JSON.stringify(row.change));
+      return before?.verdict && !row.verdict ? before : row;
+    });
+    const { state, error } = list;
+    this.list = list.subject || !this.list ? { ...list, rows } : { ...this.list, state, error };
+    return state !== 'running';
+  }
+}
