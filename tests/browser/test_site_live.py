@@ -237,7 +237,13 @@ def test_a_tile_opens_its_experiment_with_a_verdict(running: Page) -> None:
     button(running, "compare-experiment-security").click()
     expect(running.locator("[data-verdict=better]")).to_be_visible()
     expect(running.frame_locator("iframe").last.locator("button[data-node=s1]")).to_be_visible()
+    running.get_by_role("link", name=text("compare-all")).click()
+    row = running.get_by_role("row", name=text("repeat-idea-authentication"))
+    expect(row).to_contain_text(text("repeat-label-better"))
+    button(row, "compare-show").click()
     running.get_by_role("link", name=text("ui-close")).click()
+    button(running, "compare-button").click()
+    running.get_by_role("link", name=text("compare-back")).click()
     expect(button(running, "compare-button")).to_be_visible()
 
 
