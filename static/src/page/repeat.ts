@@ -36,6 +36,9 @@ export const fetchRepeatOptions = (run: string, untilUs?: number): Promise<Repea
 export const remediesUrl = ({ run, untilUs: until, episode }: Question, cursor?: number): string =>
   pageUrl(`/what-if/${encodeURIComponent(run)}`, searchOf({ until, episode, cursor, back: returnRun() }));
 
+export const openRemedies = (question: Question, cursor?: number): void =>
+  navigate(remediesUrl(question, cursor));
+
 /** Return the run from which the user came. An experiment repeats another one. */
 export const returnRun = (): string | undefined =>
   new URLSearchParams(location.search).get('back') ?? undefined;

@@ -5,8 +5,7 @@ Opens the tested changes for a run, or for one of its episodes.
 <script lang="ts">
   import { useApp } from '../page/app.svelte';
   import { isEmbed } from '../page/preview';
-  import { compareText, remediesUrl } from '../page/repeat';
-  import { navigate } from '../wire/root';
+  import { compareText, openRemedies } from '../page/repeat';
   import Icon from './Icon.svelte';
 
   /** Without `run`, it is about the run on the stage. */
@@ -17,7 +16,7 @@ Opens the tested changes for a run, or for one of its episodes.
   async function open(): Promise<void> {
     if (run === undefined && app.session.preview !== null && !(await app.session.preview.hold())) return;
     const cursorUs = run || app.live ? undefined : Math.round(app.nowUs);
-    navigate(remediesUrl({ run: run ?? app.timeline.meta!.run, episode }, cursorUs));
+    openRemedies({ run: run ?? app.timeline.meta!.run, episode }, cursorUs);
   }
 </script>
 
