@@ -207,7 +207,7 @@ A storage node on the stage or on a phone: its term or ballot, its election time
     fill: currentColor;
   }
   .apart .role {
-    background: none;
+    background: var(--bad-soft);
   }
   .leader .disc {
     border-color: var(--accent);

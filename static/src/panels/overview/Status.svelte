@@ -60,6 +60,7 @@ One sentence about an outage, or else about the effect of the latest action. Its
     overflow: hidden;
     color: var(--ink-2);
     line-height: 1.15;
+    text-wrap-style: pretty;
   }
   p b {
     color: var(--ink);
