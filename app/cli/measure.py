@@ -115,7 +115,11 @@ def _run(plan: Plan, workers: int | None, interrupts: Interrupts) -> tuple[Resul
 
     with worker_pool(workers) as pool, interrupts.graceful(lambda: None):
         progress = Progress(lambda: isinstance(pool, DaskPool) and pool.is_empty())
-        trials = Trials(plan, progress.show, lambda: bool(interrupts.number))
+        trials: Trials = Trials(
+            plan,
+            lambda done, total: progress.show(done, total, trials.share),
+            lambda: bool(interrupts.number),
+        )
         try:
             complete(trials.task(pool))
         except WorkerError as failure:
@@ -135,12 +139,18 @@ class Progress:
         self._started_s = self._shown_s = time.monotonic()
         self._terminal = sys.stderr.isatty()
 
-    def show(self, done: int, total: int) -> None:
+    def show(self, done: int, total: int, share: float = 0) -> None:
         now_s = time.monotonic()
         if now_s - self._shown_s >= (0.2 if self._terminal else 5):
             self._shown_s = now_s
             self.erase()
-            line = translate("measure-progress", done=done, total=total, seconds=int(now_s - self._started_s))
+            line = translate(
+                "measure-progress",
+                done=done,
+                total=total,
+                percent=int(100 * share),
+                seconds=int(now_s - self._started_s),
+            )
             if self._lacks_workers():
                 line = translate("measure-waiting", progress=line)
             click.echo(line, err=True, nl=not self._terminal)

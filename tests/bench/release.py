@@ -17,7 +17,7 @@ from typing import NamedTuple
 
 from app import ROOT
 
-RELEASE = "89fda3b9"
+RELEASE = "04801867"
 ROUNDS = 3
 RATIO_MAX = 1.2
 

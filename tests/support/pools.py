@@ -19,7 +19,9 @@ class ScriptedPool:
         self.jobs: list[str] = []
         self.closed = self.low_priority = False
 
-    def submit(self, job: str, low_priority: bool = False, **arguments: Any) -> Future[Any]:
+    def submit(
+        self, job: str, low_priority: bool = False, on_progress: Any = None, **arguments: Any
+    ) -> Future[Any]:
         future: Future[Any] = Future()
         self.jobs.append(job)
         self.low_priority |= low_priority

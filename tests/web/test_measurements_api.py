@@ -115,6 +115,7 @@ def test_invalid_request_names_the_setting(user, changes, named):
 def test_cancelling_keeps_the_finished_trials(user):
     path = begin(user, **LONG)
     eventually(lambda: user.get(path).json["done"] > 0, "a trial finishes")
+    assert user.get(path).json["provisional"]["rows"][0]["trials"] > 0
     cancel(user, path)
     status = finish(user, path)
     assert (status["state"], status["result"]["complete"]) == ("stopped", False)

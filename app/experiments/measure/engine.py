@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Generator, Iterator
 from concurrent.futures import Future
+from functools import partial
 from typing import Any
 
 import msgspec
@@ -13,12 +14,13 @@ from msgspec import Struct
 from app.experiments.measure import trial as trials
 from app.experiments.measure.plan import SEED_MAX, row_label, row_setup, unused_settings
 from app.experiments.measure.questions import QUESTIONS
-from app.experiments.measure.questions.base import delay_range_us
+from app.experiments.measure.questions.base import delay_range_us, rescaled
 from app.experiments.measure.results import METHODS, Plan, Result, Row, Summary
 from app.experiments.measure.tally import Tally
 from app.experiments.measure.trial import MeasureError, Outcome, Setup, Trial, TrialTooLongError
 from app.experiments.measure.units import plain
 from app.experiments.workers.interface import WorkerPool
+from app.experiments.workers.jobs import collect_result
 from app.experiments.workers.tasks import Task, complete
 from app.i18n import translate
 from app.scenarios.setting_values import parse_count
@@ -60,8 +62,14 @@ class Trials:
         self.plan, self.done, self.worker_s = plan, 0, 0.0
         self._on_progress, self._cancelled = on_progress, cancelled
         self._setups = [row_setup(plan, row) for row in range(len(plan.rows))]
+        self._running: dict[tuple[int, int], float] = {}
         self._unused = unused_settings(plan)
         self._tallies = [Tally(QUESTIONS[plan.question].unit == "ops/s") for _ in self._setups]
+
+    @property
+    def share(self) -> float:
+        """The share of the work that is done, including that of the unfinished trials."""
+        return (self.done + sum(list(self._running.values()))) / self.plan.trials
 
     def task(self, pool: WorkerPool) -> Task[None]:
         """Keep the workers busy until all trials are done or `cancelled()`. Raises MeasureError or WorkerError."""
@@ -73,12 +81,16 @@ class Trials:
             while self.done < total and not self._cancelled():
                 while len(pending) <= pool.size and (chunk := next(chunks, None)):
                     row, first, count = chunk
-                    future = pool.submit("measure", plan=document, row=row, first=first, count=count)
+                    report = partial(self._running.__setitem__, (row, first))
+                    future = pool.submit(
+                        "measure", plan=document, row=row, first=first, count=count, on_progress=report
+                    )
                     pending[future] = row, first
                 yield tuple(pending)
                 # Take the results before a failure ends the task.
                 for future in sorted(filter(Future.done, pending), key=lambda one: bool(one.exception())):
                     row, first = pending.pop(future)
+                    self._running.pop((row, first), None)
                     sizes[row] = self._add_chunk(row, first, future.result())
                 self._on_progress(self.done, total)
         finally:
@@ -92,7 +104,7 @@ class Trials:
             for row, setup in enumerate(self._setups):
                 if self._cancelled():
                     return
-                self._add(row, seed, _outcome(plan, setup, seed))
+                self._add(row, seed, collect_result(_outcome(plan, setup, seed), lambda share: None))
                 self._on_progress(self.done, len(self._setups) * plan.seeds)
 
     def result(self) -> Result:
@@ -141,9 +153,9 @@ def _too_long(plan: Plan, row: int) -> MeasureError:
     return MeasureError(names[0], translate("measure-error-too-long", **fields))
 
 
-def _outcome(plan: Plan, setup: Setup, seed: int) -> Outcome | None:
+def _outcome(plan: Plan, setup: Setup, seed: int) -> Generator[float, None, Outcome | None]:
     try:
-        return QUESTIONS[plan.question].run(Trial(setup.scenario, seed), setup.values)
+        return (yield from QUESTIONS[plan.question].run_in_steps(Trial(setup.scenario, seed), setup.values))
     except TrialTooLongError:
         return None
 
@@ -211,11 +223,15 @@ def replay(plan: Plan, row: int, seed: int) -> Replay:
     return Replay(trial.scenario, seed, trial.runner.steps, trial.now_us, trial.from_us, plain(outcome.value))
 
 
-def trials_job(plan: dict[str, Any], row: int, first: int, count: int) -> dict[str, Any]:
-    """Run consecutive seeds of one row, as a worker job."""
+def trials_job(
+    plan: dict[str, Any], row: int, first: int, count: int
+) -> Generator[float, None, dict[str, Any]]:
+    """Run consecutive seeds of one row, as a worker job. Its progress is a number of trials."""
     decoded = msgspec.convert(plan, Plan)
     setup, started_s = row_setup(decoded, row), time.perf_counter()
-    outcomes = [_outcome(decoded, setup, seed) for seed in range(first, first + count)]
+    outcomes = []
+    for index in range(count):
+        outcomes.append((yield from rescaled(_outcome(decoded, setup, first + index), index)))
     return {"outcomes": msgspec.msgpack.encode(outcomes), "wall_s": time.perf_counter() - started_s}
 
 

@@ -107,6 +107,7 @@ class DaskPool:
     def submit(self, job: str, **arguments: Any) -> Future[Any]:
         """Submit a job to the cluster. Like a local job, it fails with WorkerError whatever the cause."""
         promise: Future[Any] = Future()
+        arguments.pop("on_progress", None)  # A remote worker cannot call back.
         try:
             future = self._executor.submit(run_job, job, arguments)
         except Exception as error:

@@ -4,11 +4,12 @@ from __future__ import annotations
 
 from contextlib import closing
 from typing import Any
+from weakref import WeakKeyDictionary
 
 import msgspec
 
 from app.experiments import measure
-from app.experiments.measure import Plan, Trials
+from app.experiments.measure import Plan, Result, Trials
 from app.experiments.workers.tasks import Task
 from app.history.archive import utc_now
 from app.history.ownership import creator
@@ -34,6 +35,7 @@ class MeasurementService:
 
     def __init__(self, store: MeasurementStore, jobs: Jobs, processes: Processes, replays: Replays) -> None:
         self._store, self._jobs, self._processes, self._replays = store, jobs, processes, replays
+        self._summarised = WeakKeyDictionary[Trials, Result]()
 
     def begin(self, plan: Plan) -> str:
         """Start a measurement, unless it is running or complete, and return its ID. Raises RefusedError."""
@@ -59,9 +61,10 @@ class MeasurementService:
         return measurement
 
     def _run(self, trials: Trials, student: str) -> Task[None]:
-        with closing(trials.task(self._processes.share())) as steps:
+        # Somebody is waiting, and the workers give way to the server, so it needs no CPU of its own.
+        with closing(trials.task(self._processes.share(self._processes.workers_max))) as steps:
             for awaited in steps:
-                report_to_job(ALL_PPM * trials.done // trials.plan.trials)
+                report_to_job(int(ALL_PPM * trials.share))
                 if student and trials.worker_s > 60 * STUDENT_WORKER_MIN:
                     raise JobStoppedError("student-worker-time", minutes=STUDENT_WORKER_MIN)
                 yield awaited
@@ -90,10 +93,26 @@ class MeasurementService:
         """Return a measurement's request, its progress and any result. Raises RefusedError."""
         job = self._jobs.get(MEASUREMENT, measurement)
         if job is not None and (job.state == "running" or (job.state == "failed" and not job.work.done)):
-            return _job_summary(job) | {"result": None}
+            return _job_summary(job) | {
+                "result": None,
+                "provisional": self._provisional(job.work),
+                "share": job.work.share,
+            }
         stored = self.stored(measurement)
         ended = {"state": job.state, "error": job.error} if job is not None and job.error else {}
-        return _stored_summary(stored) | ended | {"result": measure.report(stored.result)}
+        share = stored.result.done / stored.result.plan.trials
+        return (
+            _stored_summary(stored)
+            | ended
+            | {"result": measure.report(stored.result), "provisional": None, "share": share}
+        )
+
+    def _provisional(self, trials: Trials) -> dict[str, Any] | None:
+        """Report the finished trials. They are summarised again only once they have grown by a tenth."""
+        known = self._summarised.get(trials)
+        if known is None or trials.done > 1.1 * known.done:
+            known = self._summarised[trials] = trials.result()
+        return measure.report(known) if known.done else None
 
     def recent(self) -> list[dict[str, Any]]:
         """List the running measurements, and then the latest results. Other students' are left out."""

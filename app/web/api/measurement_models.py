@@ -145,9 +145,14 @@ class MeasurementSummary(BaseModel):
 
 
 class MeasurementStatus(MeasurementSummary):
-    """result: null while it is running, or if it failed before any trial finished."""
+    """result: null while it is running, or if it failed before any trial finished.
+
+    provisional: the result so far, while it is running. share: of the work that is done, from 0 to 1.
+    """
 
     result: MeasurementResult | None
+    provisional: MeasurementResult | None
+    share: float
 
 
 class MeasurementList(BaseModel):

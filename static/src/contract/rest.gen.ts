@@ -957,14 +957,20 @@ export interface MeasurementResult {
   warnings: readonly string[];
 }
 
-/** result: null while it is running, or if it failed before any trial finished. */
+/**
+ * result: null while it is running, or if it failed before any trial finished.
+ *
+ * provisional: the result so far, while it is running. share: of the work that is done, from 0 to 1.
+ */
 export interface MeasurementStatus {
   done: number;
   error: string;
   measured_at: string | null;
   measurement: string;
+  provisional: MeasurementResult | null;
   request: MeasurementRequest;
   result: MeasurementResult | null;
+  share: number;
   state: 'running' | 'done' | 'stopped' | 'failed';
   trials: number;
 }

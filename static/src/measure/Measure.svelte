@@ -22,6 +22,7 @@ scalability curve of a protocol.
   import { EXAMPLES, fieldsOf, newDraft, requestOf, scalabilityRequest } from './draft';
   import { Measurement } from './measurement.svelte';
   import QuestionForm from './QuestionForm.svelte';
+  import Chart from './Chart.svelte';
   import Result from './Result.svelte';
 
   interface Props {
@@ -142,12 +143,15 @@ scalability curve of a protocol.
           <h2>{titleOf(status.request.question)}</h2>
           <p>{describe(status)}</p>
           <div class="progress">
-            <progress max={status.trials} value={status.done} aria-label={ui('measure-running')}></progress>
+            <progress value={status.share} aria-label={ui('measure-running')}></progress>
             <span>{ui('measure-progress', { done: status.done, total: status.trials })}</span>
             <button class="button" disabled={!mayMeasure} onclick={() => measurement.cancel()}>
               {ui('measure-cancel')}
             </button>
           </div>
+          {#if status.provisional}<div inert>
+              <Chart result={status.provisional} onwatch={() => {}} />
+            </div>{/if}
         {:else if opening}
           <p role="status">{ui('measure-loading')}</p>
         {:else}

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from abc import ABC, abstractmethod
 from collections import Counter
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Generator, Iterable, Mapping, Sequence
 from math import inf
-from typing import Any, ClassVar, NamedTuple
+from typing import Any, ClassVar, NamedTuple, TypeVar
 
 from msgspec.structs import replace
 
@@ -21,6 +21,7 @@ from app.scenarios.topology import placement
 from app.vocabulary.ids import SECOND
 from app.world.scenario import MachineSetting, Scenario
 
+T = TypeVar("T")
 AUTO = "auto"
 DAY = 86_400 * SECOND
 BACKGROUND_LOAD_MAX = 1_000
@@ -68,6 +69,11 @@ class Question(ABC):
     @abstractmethod
     def run(self, trial: Trial, values: Mapping[str, Any]) -> Outcome:
         """Run one trial."""
+
+    def run_in_steps(self, trial: Trial, values: Mapping[str, Any]) -> Generator[float, None, Outcome]:
+        """Like `run`. A question with long trials yields the share that is done."""
+        yield from ()
+        return self.run(trial, values)
 
     @abstractmethod
     def cells(self, summary: Summary) -> dict[str, str]:
@@ -148,6 +154,18 @@ class Question(ABC):
             return translate("measure-finding-uncertain" if is_rough else "measure-finding-overlap", **values)
         labels = {"lowest": ranked[0], "highest": ranked[-1]}
         return translate_code("measure", f"range-{self.name}", values | labels)
+
+
+def rescaled(steps: Generator[float, None, T], start: float, length: float = 1) -> Generator[float, None, T]:
+    """Report a part's progress as that of the whole, in steps of at least a twentieth of the part."""
+    reported = 0.0
+    try:
+        while True:
+            if (share := next(steps)) >= reported + 0.05:
+                yield start + length * (reported := share)
+    except StopIteration as end:
+        result: T = end.value
+        return result
 
 
 def sentences(*texts: str) -> str:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Mapping, Sequence
+from collections.abc import Generator, Mapping, Sequence
 from math import ceil
 from typing import Any, ClassVar, NamedTuple
 
@@ -11,12 +11,20 @@ from msgspec.structs import replace
 
 from app.consensus.client import RATE_MAX, OperationEnded
 from app.experiments.measure.estimates import NEVER, Histogram, percentile, rounded
-from app.experiments.measure.questions.base import AUTO, Question, client_regions, with_clients, write_us
+from app.experiments.measure.questions.base import (
+    AUTO,
+    Question,
+    client_regions,
+    rescaled,
+    with_clients,
+    write_us,
+)
 from app.experiments.measure.questions.load import SESSIONS_MAX, start_load
 from app.experiments.measure.results import Row, Summary
 from app.experiments.measure.tally import Tally
 from app.experiments.measure.trial import MeasureError, Outcome, Setup, Trial, election_us, patience_us
 from app.experiments.measure.units import MILLION, UNKNOWN, value_text
+from app.experiments.workers.jobs import collect_result
 from app.i18n import translate
 from app.protocols import PROTOCOLS
 from app.scenarios.setting_values import parse_count, parse_duration
@@ -29,7 +37,7 @@ Batches take a few rounds to settle to their steady size.
 """
 REQUESTS_MIN, ROUNDS_MAX = 2_000, 200
 PROBES_MAX = 10
-NEAR_CEILING = 0.85
+NEAR_CEILING, WINNING_PACE = 0.85, 0.85
 TOLERANCE = 0.03
 """The search stops when no other concurrency promises a rate that is higher by this share."""
 
@@ -37,7 +45,7 @@ TOLERANCE = 0.03
 class Probe(NamedTuple):
     """One simulation in which each client keeps `sessions` requests outstanding.
 
-    rate: requests per second, or 0 if the cluster stalled.
+    rate: requests per second, or 0 if the cluster stalled or the probe was abandoned.
     latency_us: the 99th percentile.
     busy_us, span_us: the CPU time of the busiest replica, and the time in which it was spent.
     """
@@ -73,16 +81,26 @@ class Completions:
             elif self.count == self.last:
                 self.last_us = at_us
 
-    def wait_for(self, trial: Trial, count: int, limit_us: int) -> bool:
-        """Run until `count` have completed. Return False after `limit_us`."""
-        until_us, step_us = trial.now_us + limit_us, write_us(trial.scenario)
-        while self.count < count and trial.now_us < until_us:
+    def wait_for(
+        self, trial: Trial, count: int, limit_us: int, best_rate: float
+    ) -> Generator[float, None, bool]:
+        """Run until `count` have completed. Return False after `limit_us`, or once it is too slow to win."""
+        started_us, step_us, before = trial.now_us, write_us(trial.scenario), self.count
+        # Replies come in bursts, so even a winner lags by up to a round and a few round trips.
+        lag = self.first // WARM_UP_ROUNDS + best_rate * 2 * step_us / SECOND
+        while self.count < count and (spent_us := trial.now_us - started_us) < limit_us:
+            if self.count - before + lag < WINNING_PACE * best_rate * spent_us / SECOND:
+                return False
             trial.runner.run(trial.now_us + step_us)
+            yield min(1, self.count / self.last)
         return self.count >= count
 
 
-def _probe(trial: Trial, round_max_us: int) -> Probe:
-    """Time a trial's requests. Give up if they take longer than `round_max_us` on average."""
+def _probe(trial: Trial, round_max_us: int, best_rate: float = 0) -> Generator[float, None, Probe]:
+    """Time a trial's requests, and yield the share that is done.
+
+    Give up if they take longer than `round_max_us` on average, or fall too far behind `best_rate`.
+    """
     scenario = trial.scenario
     sessions = scenario.clients.sessions
     concurrency = sessions * len(scenario.of_role("client"))
@@ -90,12 +108,12 @@ def _probe(trial: Trial, round_max_us: int) -> Probe:
         return Probe(sessions)
     requests, warm_up = timed_requests(concurrency), WARM_UP_ROUNDS * concurrency
     done = Completions(trial, warm_up, warm_up + requests)
-    if not done.wait_for(trial, done.first, WARM_UP_ROUNDS * round_max_us):
+    if not (yield from done.wait_for(trial, done.first, WARM_UP_ROUNDS * round_max_us, best_rate)):
         return Probe(sessions)
     trial.from_us = done.first_us
     world, started_us = trial.runner.world, trial.now_us
     before_us = {node: world.busy_us(node) for node in scenario.members()}
-    if not done.wait_for(trial, done.last, requests // concurrency * round_max_us):
+    if not (yield from done.wait_for(trial, done.last, requests // concurrency * round_max_us, best_rate)):
         return Probe(sessions)
     rate = requests * SECOND / max(1, done.last_us - done.first_us)
     # Requests that starve are in no percentile, but they raise the mean that Little's law gives.
@@ -127,6 +145,13 @@ def _first_concurrency(scenario: Scenario, limit_us: int) -> int:
     return int(min(0.8 * rate_ceiling(scenario) * wait_us / SECOND, held / max(0.1, _logged_share(scenario))))
 
 
+def _promised_gain(best: Probe, sessions: int, ceiling: float) -> float:
+    """Return by what share more sessions can raise the rate. A saturated leader gains only by fuller batches."""
+    growth = sessions / best.sessions - 1
+    is_saturated = best.busy_us > 0.99 * best.span_us
+    return growth * (1 - best.rate / ceiling) if is_saturated else growth
+
+
 def next_sessions(probes: Sequence[Probe], limit_us: int, ceiling: float, most: int) -> int | None:
     """Return the sessions to try next, or None if the best rate within the limit has been found.
 
@@ -146,6 +171,8 @@ def next_sessions(probes: Sequence[Probe], limit_us: int, ceiling: float, most: 
         return None
     elif above.rate < top and best == min(probes) and best.sessions > 1:
         return best.sessions // 2
+    elif top > NEAR_CEILING * ceiling and _promised_gain(best, above.sessions, ceiling) < TOLERANCE / 2:
+        return None
     else:
         above_max, wanted = (
             int((1 - TOLERANCE) * above.sessions),
@@ -187,10 +214,14 @@ class Throughput(Question):
         return ("latency",) if "concurrency" in setup.values else ()
 
     def run(self, trial: Trial, values: Mapping[str, Any]) -> Outcome:
+        outcome: Outcome = collect_result(self.run_in_steps(trial, values), lambda share: None)
+        return outcome
+
+    def run_in_steps(self, trial: Trial, values: Mapping[str, Any]) -> Generator[float, None, Outcome]:
         if "limit_us" in values:
-            best = self._search(trial, values["limit_us"])
+            best = yield from self._search(trial, values["limit_us"])
         else:
-            best = _probe(trial, patience_us(trial.scenario))
+            best = yield from _probe(trial, patience_us(trial.scenario))
         if not best.rate:
             cause = (trial.shown or trial).cause() or ("too-slow" if "limit_us" in values else "")
             return Outcome(0, True, cause=cause)
@@ -202,12 +233,15 @@ class Throughput(Question):
         totals["unanswered" if best.latency_us == NEVER else "latency_us"] = best.latency_us
         return Outcome(round(best.rate * MILLION), False, totals)
 
-    def _search(self, trial: Trial, limit_us: int) -> Probe:
+    def _search(self, trial: Trial, limit_us: int) -> Generator[float, None, Probe]:
         """Return the probe with the highest rate within the limit, which has a rate of 0 if there is none."""
         scenario, one, best = trial.scenario, trial, Probe(0)
         most, probes = SESSIONS_MAX // len(scenario.of_role("client")), []
         for _ in range(PROBES_MAX):
-            probes.append(probe := _probe(one, 2 * limit_us))
+            # The number of probes is unknown, so each takes half of the progress that is left.
+            left = 0.5 ** len(probes)
+            probe = yield from rescaled(_probe(one, 2 * limit_us, best.rate), 1 - left, left / 2)
+            probes.append(probe)
             if probe.latency_us <= limit_us and probe.rate > best.rate:
                 best, trial.shown = probe, one
             elif not best.rate:

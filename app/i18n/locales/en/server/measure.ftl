@@ -117,7 +117,7 @@ measure-note-not-saturated = With { $labels }, the leader's CPU is not the limit
 measure-note-no-interval = Some results have no confidence interval, because there are too few trials or outages. Use more seeds.
 measure-note-cancelled = Stopped after { $done } of { $total } trials.
 
-measure-progress = { $done } of { $total } trials in { $seconds } s
+measure-progress = { $done } of { $total } trials in { $seconds } s (about { $percent }%)
 measure-waiting = Waiting for a worker: the Dask scheduler has none. { $progress }
 measure-saved = Saved { $file }.
 measure-saved-run = Saved the slowest trial. To watch it, open { $file } in the dashboard or with synod runs open.

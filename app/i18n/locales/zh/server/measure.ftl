@@ -117,7 +117,7 @@ measure-note-not-saturated = 使用 { $labels } 时，瓶颈不是领导者的 C
 measure-note-no-interval = 试验或停机次数太少，部分结果没有置信区间。请使用更多种子。
 measure-note-cancelled = 已停止，{ $total } 次试验中完成了 { $done } 次。
 
-measure-progress = 已完成 { $done }/{ $total } 次试验，用时 { $seconds } 秒
+measure-progress = 已完成 { $done }/{ $total } 次试验，用时 { $seconds } 秒（约 { $percent }%）
 measure-waiting = 正在等待工作进程：Dask 调度器目前没有任何工作进程。{ $progress }
 measure-saved = 已保存 { $file }。
 measure-saved-run = 已保存最慢的一次试验。在仪表盘中或用 synod runs open 打开 { $file } 即可观看。

@@ -1,0 +1,42 @@
+"""A measurement shows its progress, and spends little on probes that cannot win."""
+
+import msgspec
+import pytest
+
+from app.experiments.measure.plan import make_plan, row_setup
+from app.experiments.measure.questions.throughput import Probe, _probe, next_sessions
+from app.experiments.measure.trial import Trial
+from app.experiments.workers.jobs import collect_result, run_job
+from app.scenarios import load_scenario
+
+S = 1_000_000
+
+
+@pytest.fixture
+def plan():
+    return make_plan("throughput", load_scenario("one-datacenter"), settings={"concurrency": 64}, seeds=1)
+
+
+def test_trial_reports_rising_progress(plan):
+    shares = []
+    run_job("measure", {"plan": msgspec.to_builtins(plan), "row": 0, "first": 1, "count": 1}, shares.append)
+    assert shares == sorted(shares)
+    assert 0 < shares[0] < 0.5 < shares[-1] <= 1
+
+
+@pytest.mark.slow
+def test_only_a_probe_that_cannot_win_is_abandoned(plan):
+    def probe(best_rate):
+        shares = []
+        return collect_result(
+            _probe(Trial(row_setup(plan, 0).scenario, 1), S, best_rate), shares.append
+        ).rate, shares[-1]
+
+    rate, _ = probe(0)
+    assert probe(rate) == (rate, 1)
+    assert probe(3 * rate) < (0, 0.5)
+
+
+def test_search_ends_when_a_saturated_leader_has_nothing_to_gain():
+    probes = [Probe(3_764, 22_486, 171_000, S, S), Probe(4_705), Probe(1_882, 21_518, 87_000, S, S)]
+    assert next_sessions(probes, S, 23_529, 16_000) is None
