@@ -13,6 +13,7 @@ import click
 from app.cli import click_messages, help
 from app.cli.failures import reporting_failures
 from app.cli.output import sentence, warn
+from app.cli.run_argument import in_declared_form
 from app.environment.compat import OPTION_ALIASES
 from app.environment.variables import CLIENT_VARIABLES, PREFIX
 from app.i18n import translate
@@ -77,7 +78,7 @@ class Command(click.Command):
 
     def parse_args(self, ctx: click.Context, args: list[str]) -> list[str]:
         with self.user_language(), reporting_failures(ctx), _usage_errors(ctx):
-            return super().parse_args(ctx, args)
+            return super().parse_args(ctx, in_declared_form(ctx, self.path, args))
 
     def invoke(self, ctx: click.Context) -> Any:
         with self.user_language(), reporting_failures(ctx), _usage_errors(ctx):

@@ -1,4 +1,4 @@
-"""`synod what-if`: predict what draining a node or losing a zone does to a real cluster, without a server."""
+"""`synod predict`: predict what draining a node or losing a zone does to a real cluster, without a server."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ if TYPE_CHECKING:
 EXIT_STATUS = {"safe": 0, "unsafe": 1, "unknown": 3}
 
 
-@command("what-if")
+@command("predict")
 @click.argument("paths", metavar="DUMP...", nargs=-1, required=True)
 @click.option("--drain", metavar="NODE", multiple=True, callback=only_once)
 @click.option("--lose-zone", metavar="ZONE", multiple=True, callback=only_once)

@@ -39,7 +39,7 @@ TREE: dict[str, dict[str, dict[str, str]]] = {
             "scenario": GROUP,
             "simulate": "simulate:simulate",
             "measure": "measure:measure",
-            "what-if": "disruption:predict_disruption",
+            "predict": "disruption:predict_disruption",
             "compare": "compare:compare",
             "compare-protocols": "compare_protocols:compare_protocols",
             "search": "search:search",
@@ -215,7 +215,7 @@ DEFAULT_COMMANDS = {"runs": "runs list", "scenario": "scenario list"}
 """The command that a group runs when it is given none."""
 
 EXAMPLES = {
-    "": ("--open", "node kill s1", "simulate classroom --seed 7 --until 60s"),
+    "": ("--open", "node kill s1", "runs repeat --suggest", "simulate classroom --seed 7 --until 60s"),
     "runs": ("runs", "runs new raft --seed 7", "runs playback --pause"),
     "runs new": ("runs new raft --seed 7", "runs new three-regions --set replicas=9"),
     "runs playback": ("runs playback --speed 10", "runs playback --until-event leader-elected"),
@@ -228,7 +228,11 @@ EXAMPLES = {
     "runs replay-trace": ("runs replay-trace nodes.csv pods.csv --limit 500",),
     "runs export": ("runs export 7zf3xrsw --synod lecture.synod --jepsen history.edn",),
     "runs verify": ("runs verify 7zf3xrsw",),
-    "runs repeat": ("runs repeat 7zf3xrsw --set replicas=3 --seeds 20", "runs repeat 7zf3xrsw --remove 2"),
+    "runs repeat": (
+        "runs repeat 7zf3xrsw --suggest",
+        "runs repeat 7zf3xrsw --set replicas=3 --seeds 20",
+        "runs repeat 7zf3xrsw --remove 2",
+    ),
     "runs diff": ("runs diff 7zf3xrsw k2m9qd4a",),
     "node": ("node kill s1", "node drain c2"),
     "node kill": ("node kill s1",),
@@ -267,7 +271,7 @@ EXAMPLES = {
         "measure latency three-regions --vary placement=5,3+2 --svg latency.svg",
         "measure availability three-regions --set failure=region",
     ),
-    "what-if": ("what-if cluster.yaml --drain node-1", "what-if cluster.yaml --each-node --json"),
+    "predict": ("predict cluster.yaml --drain node-1", "predict cluster.yaml --each-node --json"),
     "compare": ("compare --profile default --profile binpack",),
     "compare-protocols": ("compare-protocols classroom --seed 7",),
     "search": ("search --seeds 200", "search --bug never-steps-down --until-found --shrink"),
@@ -309,7 +313,7 @@ TOPICS = {
     Topic.NODE_PROGRAMS: ("test", "view"),
     Topic.NODE_TUTORIAL: ("init",),
     Topic.NODES: ("node", "autoscaler", "descheduler"),
-    Topic.REAL_CLUSTER: ("what-if", "runs import-cluster"),
+    Topic.REAL_CLUSTER: ("predict", "runs import-cluster"),
     Topic.RUNS: ("runs", "simulate"),
     Topic.SCENARIOS: ("scenario",),
     Topic.SCHEDULER: ("compare", "pod explain", "runs replay-trace"),

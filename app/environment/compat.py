@@ -135,6 +135,7 @@ COMMAND_ALIASES = {
     "untaint-node": "node untaint",
     "verify": "runs verify",
     "weather": "fault network-conditions",
+    "what-if": "predict",
     "why": "pod explain",
     "wipe-disk": "fault wipe-disk",
 }

@@ -72,8 +72,8 @@ def test_exit_status_follows_the_verdict(option: str, status: int, verdict: str)
 
 def test_unknown_verdict_names_the_option_that_accepts_it(directory: Path) -> None:
     (directory / "gated.json").write_text(GATED)
-    option = synod("what-if dump/gated.json --drain n1", 3).stdout.splitlines()[-1].partition(" with ")[2]
-    verdict = synod(f"what-if dump/gated.json --drain n1 {option}").stdout.splitlines()[0]
+    option = synod("predict dump/gated.json --drain n1", 3).stdout.splitlines()[-1].partition(" with ")[2]
+    verdict = synod(f"predict dump/gated.json --drain n1 {option}").stdout.splitlines()[0]
     assert "safe. 1 pod moves. Accepted: readiness-gate." in verdict
 
 
@@ -82,16 +82,16 @@ def test_outage_names_the_budget_that_selects_no_pod(directory: Path) -> None:
     workloads = [*deployment("web", "n1"), *deployment("api", "n1"), *deployment("db", "n2")]
     budgets = [budget("wbe", minAvailable=1), budget("db", minAvailable=1)]
     (directory / "all.json").write_text(as_text([node("n1"), node("n2"), *workloads, *budgets]))
-    (line,) = (one for one in synod("what-if dump --drain n1").stdout.splitlines() if "matches no pod" in one)
+    (line,) = (one for one in synod("predict dump --drain n1").stdout.splitlines() if "matches no pod" in one)
     assert "PodDisruptionBudget wbe " in line
 
 
 def test_help_shows_the_command_for_a_complete_dump() -> None:
-    assert "".join(DUMP_COMMAND.split()) in "".join(synod("what-if --help").stdout.split())
+    assert "".join(DUMP_COMMAND.split()) in "".join(synod("predict --help").stdout.split())
 
 
 def test_prediction_is_printed_as_text() -> None:
-    result = synod("what-if dump --drain n1")
+    result = synod("predict dump --drain n1")
     assert result.stdout.splitlines() == [
         (
             "Draining n1: safe. 1 pod moves. This assumes that the dump is complete, although it has none of:"
@@ -117,7 +117,7 @@ def test_prediction_is_printed_as_text() -> None:
     ],
 )
 def test_bad_question_is_rejected(options: str, message: str) -> None:
-    assert message in synod(f"what-if dump {options}", 2).stderr
+    assert message in synod(f"predict dump {options}", 2).stderr
 
 
 def test_unrelated_files_are_listed_and_skipped(directory: Path) -> None:
@@ -130,11 +130,11 @@ def test_unrelated_files_are_listed_and_skipped(directory: Path) -> None:
     }
     for name, data in files.items():
         (directory / name).write_bytes(data)
-    (left_out,) = json.loads(synod("what-if dump --drain n1 --json").stdout)["left_out"]
+    (left_out,) = json.loads(synod("predict dump --drain n1 --json").stdout)["left_out"]
     assert [name for name in files if name not in left_out] == ["logs.txt"]
 
 
-@pytest.mark.parametrize("command", ["import dump", "what-if dump --each-node"])
+@pytest.mark.parametrize("command", ["import dump", "predict dump --each-node"])
 def test_error_names_the_damaged_file(directory: Path, command: str) -> None:
     (directory / "pods.json").write_text(DUMP[:500])
     assert synod(command, 2).stderr.startswith(f"{Path('dump/pods.json')}: Line 1: ")
@@ -170,7 +170,7 @@ def test_route_gives_the_same_prediction_as_the_command(url: str) -> None:
         return urllib3.request("POST", f"{url}/api/v1/clusters{path}", json=body, timeout=PATIENCE_S)
 
     padded = DUMP + " " * 4_000_000
-    expected = json.loads(synod("what-if dump --each-node --json", 1).stdout)
+    expected = json.loads(synod("predict dump --each-node --json", 1).stdout)
     assert post("/what-if", objects=padded, each_node=True).json() == expected
     assert post("/targets", objects=DUMP).json() == {"nodes": ["n1", "n2", "n3"], "zones": ["a"]}
     assert post("", objects=padded).json()["assumed"] == expected["assumed"][:-1]
@@ -181,8 +181,8 @@ def test_route_gives_the_same_prediction_as_the_command(url: str) -> None:
 
 
 def test_each_node_starts_with_a_table_of_verdicts() -> None:
-    results = json.loads(synod("what-if dump --each-node --json", 1).stdout)["results"]
-    header, *rows = (line.split() for line in synod("what-if dump --each-node", 1).stdout.splitlines()[:4])
+    results = json.loads(synod("predict dump --each-node --json", 1).stdout)["results"]
+    header, *rows = (line.split() for line in synod("predict dump --each-node", 1).stdout.splitlines()[:4])
     assert header[:3] == ["NODE", "VERDICT", "MOVES"]
     assert [row[:3] for row in rows] == [
         [one["target"], one["verdict"], str(len(one["moved"]))] for one in results
@@ -192,10 +192,10 @@ def test_each_node_starts_with_a_table_of_verdicts() -> None:
 def test_redacted_custom_resources_are_listed_as_skipped_but_drivers_are_not(directory: Path) -> None:
     (directory / "redacted.yaml").write_text("- apiVersion: a.example/v1\n  kind: A\n  spec: ***HIDDEN***\n")
     (directory / "csi.json").write_text(as_text([item("CSIDriver", "a", apiVersion="storage.k8s.io/v1")]))
-    (line,) = json.loads(synod("what-if dump --drain n1 --json").stdout)["left_out"]
+    (line,) = json.loads(synod("predict dump --drain n1 --json").stdout)["left_out"]
     assert "redacted.yaml" in line
 
 
 def test_error_for_an_old_dump_names_its_format_and_file(directory: Path) -> None:
     (directory / "all.json").write_text('{"Items": [{"name": "n1", "Spec": {}}]}')
-    assert "all.json: These objects have no kind" in synod("what-if dump --drain n1", 2).output
+    assert "all.json: These objects have no kind" in synod("predict dump --drain n1", 2).output

@@ -348,5 +348,6 @@ cli-site-no-lessons = --lessons is not a directory: { $directory }
 cli-site-unwritable = Cannot write { $file }: { $reason }.
 cli-lesson-passed = { $lesson }: { $steps }, all true; { $seconds } s of virtual time
 cli-not-an-attempt = { $file }: this run is not an attempt at a challenge. 'synod challenge list' shows the challenges.
+cli-not-for-runs = This command does not take a run. To ask what if, use 'synod runs repeat { $run }' with --suggest or --set. To compare two runs, use 'synod runs diff'.
 cli-class-needs-synod = Start a class with 'synod class', or set SYNOD_CLASS_MODE=1 for another server.
 cli-class-not-found = The database has no such class. 'synod class' starts one.

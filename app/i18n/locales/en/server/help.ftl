@@ -32,7 +32,7 @@ help-alias = This is an alias of '{ $command }'.
 
 ## synod
 
-help-synod = Simulate consensus protocols and Kubernetes clusters, deterministically. Without a command, start the server and its dashboard.
+help-synod = Simulate consensus protocols and Kubernetes clusters, deterministically. Without a command, start the server and its dashboard, which also has the lessons and talks.
 help-option-host = Address to listen on.
 help-option-port = TCP port to listen on; 0 picks a free port.
 help-option-database = sqlite:///PATH or postgresql://USER:PASSWORD@HOST/NAME.
@@ -43,7 +43,7 @@ help-option-help = Show this help and exit.
 
 ## One-line summaries, by command path
 
-help-runs = List, start, control, export and compare runs.
+help-runs = List, control, export and repeat runs (What if).
 help-runs-list = List recorded runs, newest first.
 help-runs-export = Export a recorded run to files.
 help-runs-verify = Replay a recorded run and compare every log entry.
@@ -58,7 +58,7 @@ help-runs-branch = Start a run that shares its past with another run.
 help-runs-delete = Delete runs. Their branches stay whole.
 help-runs-open = Replay a saved .synod file as a new run.
 help-runs-import-cluster = Start a run from a dump of a real cluster.
-help-what-if = Predict a drain or zone failure in a real cluster.
+help-predict = Predict a drain or zone failure in a real cluster.
 help-runs-replay-trace = Start a run that replays a production trace.
 help-node = Kill, restart, add, drain, label and taint nodes.
 help-node-kill = Crash a node.

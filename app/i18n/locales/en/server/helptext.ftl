@@ -109,12 +109,12 @@ helptext-runs-replay-trace--nodes = CSV file with the nodes of the trace.
 helptext-runs-replay-trace--pods = CSV file with the pods of the trace.
 helptext-runs-import-cluster = Secret values are removed before anything is sent to the server. Afterwards, 'kubeconfig', 'node drain' and commands that name an imported node use the new run, until you run 'runs new'.
 helptext-runs-import-cluster--paths = Output of 'kubectl get ... -A -o yaml' or '-o json' or of 'kubectl cluster-info dump', or a directory of such files; - reads stdin.
-helptext-what-if = Shows which pods move, which stay Pending and why, which budget blocks, and which workloads lose all replicas. Exits with status 0 if that is safe, 1 if it is unsafe, and 3 if the dump does not allow an answer.
-helptext-what-if--paths = Files or directories with the output of 'kubectl get nodes,ns,pods,deploy,rs,rc,sts,ds,jobs,cronjobs,svc,pdb,pvc,pv,sc,csinodes,csidrivers,pc,quota,limits,sa,mutatingwebhookconfigurations,validatingwebhookconfigurations,validatingadmissionpolicies,validatingadmissionpolicybindings -A -o json'; - reads stdin. YAML works too.
-helptext-what-if--accept = Take the risk of the doubt with this name, which an unknown verdict prints. Repeat the option, or separate names with commas.
-helptext-what-if--drain = Drain this node.
-helptext-what-if--lose-zone = Lose all nodes of this zone at once.
-helptext-what-if--each-node = Drain each node separately, starting from the dump each time.
+helptext-predict = Shows which pods move, which stay Pending and why, which budget blocks, and which workloads lose all replicas. Exits with status 0 if that is safe, 1 if it is unsafe, and 3 if the dump does not allow an answer.
+helptext-predict--paths = Files or directories with the output of 'kubectl get nodes,ns,pods,deploy,rs,rc,sts,ds,jobs,cronjobs,svc,pdb,pvc,pv,sc,csinodes,csidrivers,pc,quota,limits,sa,mutatingwebhookconfigurations,validatingwebhookconfigurations,validatingadmissionpolicies,validatingadmissionpolicybindings -A -o json'; - reads stdin. YAML works too.
+helptext-predict--accept = Take the risk of the doubt with this name, which an unknown verdict prints. Repeat the option, or separate names with commas.
+helptext-predict--drain = Drain this node.
+helptext-predict--lose-zone = Lose all nodes of this zone at once.
+helptext-predict--each-node = Drain each node separately, starting from the dump each time.
 
 ## node
 

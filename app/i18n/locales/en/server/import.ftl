@@ -12,7 +12,7 @@ import-skipped-finished = it has ended
 import-skipped-old-revision = it belongs to an older revision
 import-skipped-terminating = it is being deleted
 import-skipped-volume = its claim is not in the dump
-import-skipped-driver = only synod what-if uses this kind
+import-skipped-driver = only synod predict uses this kind
 import-skipped-kind = this kind is not simulated
 import-skipped-field = only the field { $field }
 

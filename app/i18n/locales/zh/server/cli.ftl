@@ -307,5 +307,6 @@ cli-site-no-lessons = --lessons 不是目录：{ $directory }
 cli-site-unwritable = 无法写入 { $file }：{ $reason }。
 cli-lesson-passed = { $lesson }：{ $steps }，全部成立；虚拟时间 { $seconds } s
 cli-not-an-attempt = { $file }：这次运行不是挑战尝试。'synod challenge list' 可列出所有挑战。
+cli-not-for-runs = 此命令不接受运行。要问“假如”，请使用 'synod runs repeat { $run }' 并加上 --suggest 或 --set。要比较两次运行，请使用 'synod runs diff'。
 cli-class-needs-synod = 请用 'synod class' 创建班级；使用其他服务器时，请设置 SYNOD_CLASS_MODE=1。
 cli-class-not-found = 数据库中没有这个班级。可以用 'synod class' 创建班级。

@@ -32,7 +32,7 @@ help-alias = 这是 '{ $command }' 的别名。
 
 ## synod
 
-help-synod = 以确定性的方式模拟共识协议和 Kubernetes 集群。不带命令时，启动服务器和仪表板。
+help-synod = 以确定性的方式模拟共识协议和 Kubernetes 集群。不带命令时，启动服务器和仪表板，课程和演示也在其中。
 help-option-host = 监听地址。
 help-option-port = 监听的 TCP 端口；0 表示自动选择空闲端口。
 help-option-database = sqlite:///PATH 或 postgresql://USER:PASSWORD@HOST/NAME。
@@ -43,7 +43,7 @@ help-option-help = 显示帮助并退出。
 
 ## One-line summaries, by command path
 
-help-runs = 列出、启动、控制、导出和比较运行。
+help-runs = 列出、控制和导出运行，或重复一次运行来问“假如”。
 help-runs-list = 列出已记录的运行，最新的在前。
 help-runs-export = 将已记录的运行导出为文件。
 help-runs-verify = 重放已记录的运行并逐条比较日志。
@@ -58,7 +58,7 @@ help-runs-branch = 从另一次运行的某个时刻创建分支。
 help-runs-delete = 删除运行，其分支保持完整。
 help-runs-open = 将保存的 .synod 文件重放为新的运行。
 help-runs-import-cluster = 根据真实集群的导出文件启动一次运行。
-help-what-if = 预测排空节点或失去可用区对真实集群的影响。
+help-predict = 预测排空节点或失去可用区对真实集群的影响。
 help-runs-replay-trace = 启动一次重放生产轨迹的运行。
 help-node = 终止、重启、添加、腾空节点，设置标签和污点。
 help-node-kill = 使节点崩溃。

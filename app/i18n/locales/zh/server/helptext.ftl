@@ -109,12 +109,12 @@ helptext-runs-replay-trace--nodes = 包含轨迹中节点的 CSV 文件。
 helptext-runs-replay-trace--pods = 包含轨迹中 Pod 的 CSV 文件。
 helptext-runs-import-cluster = Secret 的值会在发送给服务器之前被移除。此后，'kubeconfig'、'node drain' 以及指定了已导入节点的命令都会使用新的运行，直到你执行 'runs new'。
 helptext-runs-import-cluster--paths = 'kubectl get ... -A -o yaml'、'-o json' 或 'kubectl cluster-info dump' 的输出，或包含此类文件的目录；- 表示标准输入。
-helptext-what-if = 显示哪些 Pod 会迁移、哪些保持 Pending 及其原因、哪个干扰预算会阻塞，以及哪些工作负载会失去全部副本。安全时退出状态为 0，不安全时为 1，无法根据导出文件确定时为 3。
-helptext-what-if--paths = 包含 'kubectl get nodes,ns,pods,deploy,rs,rc,sts,ds,jobs,cronjobs,svc,pdb,pvc,pv,sc,csinodes,csidrivers,pc,quota,limits,sa,mutatingwebhookconfigurations,validatingwebhookconfigurations,validatingadmissionpolicies,validatingadmissionpolicybindings -A -o json' 输出的文件或目录；- 表示标准输入。也支持 YAML。
-helptext-what-if--accept = 接受此名称的疑点带来的风险，名称见“无法确定”结论的输出。可重复此选项，或用逗号分隔多个名称。
-helptext-what-if--drain = 排空此节点。
-helptext-what-if--lose-zone = 同时失去此可用区的所有节点。
-helptext-what-if--each-node = 分别排空每个节点，每次都从导出文件的状态开始。
+helptext-predict = 显示哪些 Pod 会迁移、哪些保持 Pending 及其原因、哪个干扰预算会阻塞，以及哪些工作负载会失去全部副本。安全时退出状态为 0，不安全时为 1，无法根据导出文件确定时为 3。
+helptext-predict--paths = 包含 'kubectl get nodes,ns,pods,deploy,rs,rc,sts,ds,jobs,cronjobs,svc,pdb,pvc,pv,sc,csinodes,csidrivers,pc,quota,limits,sa,mutatingwebhookconfigurations,validatingwebhookconfigurations,validatingadmissionpolicies,validatingadmissionpolicybindings -A -o json' 输出的文件或目录；- 表示标准输入。也支持 YAML。
+helptext-predict--accept = 接受此名称的疑点带来的风险，名称见“无法确定”结论的输出。可重复此选项，或用逗号分隔多个名称。
+helptext-predict--drain = 排空此节点。
+helptext-predict--lose-zone = 同时失去此可用区的所有节点。
+helptext-predict--each-node = 分别排空每个节点，每次都从导出文件的状态开始。
 
 ## node
 

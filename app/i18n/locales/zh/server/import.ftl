@@ -12,7 +12,7 @@ import-skipped-finished = 已结束
 import-skipped-old-revision = 属于旧的修订版本
 import-skipped-terminating = 正在被删除
 import-skipped-volume = 其申领不在导出文件中
-import-skipped-driver = 只有 synod what-if 使用此类别
+import-skipped-driver = 只有 synod predict 使用此类别
 import-skipped-kind = 不模拟此类别
 import-skipped-field = 仅跳过字段 { $field }
 
