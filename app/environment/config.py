@@ -111,6 +111,9 @@ class Settings(BaseSettings):
     plugins: Names = Field(
         (), description="scheduler plugins and protocols: .py files or entry points, comma-separated"
     )
+    debug_log: bool = Field(
+        False, description="also log debug messages, such as each stall with its call chain"
+    )
     lessons: str = Field("", description="directory of custom lessons (.yaml)")
     demos: str = Field("", description="directory of custom talks (.yaml)")
     scalability: bool = Field(

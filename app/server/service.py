@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import logging
 import threading
 from typing import Any
 
@@ -132,6 +133,9 @@ class Synod:
 
     def watch_process(self) -> None:
         """Start logging stalls and limiting garbage collection pauses. Only for a gevent process that serves Synod."""
+        if self.settings.debug_log:
+            logging.basicConfig()
+            logging.getLogger(__name__.removesuffix(".server.service")).setLevel(logging.DEBUG)
         # The first formatted message loads Fluent and the locale, which would stall the loop.
         for language in LANGUAGES:
             with use_locale(language):

@@ -8,7 +8,7 @@ from flask import Flask
 
 from app.runs.calls import Inbox
 from app.server.process.garbage import URGENT_BLOCKS, is_collection_due
-from app.server.process.stalls import HANG_S, STALL_S, StallMonitor, cause_of
+from app.server.process.stalls import HANG_S, STALL_S, WARNING_S, StallMonitor, cause_of
 from app.vocabulary.commands import KillNode
 
 
@@ -23,7 +23,9 @@ def test_cause_names_the_route_of_a_call_in_the_loop():
 
 
 @pytest.mark.parametrize(("late_s", "stalls"), [(0, 0), (STALL_S - 0.01, 0), (1, 1), (HANG_S + 1, 1)])
-def test_late_heartbeat_is_logged_with_the_run_and_command(harness, caplog, capsys, late_s, stalls):
+@pytest.mark.parametrize("level", ["DEBUG", "WARNING"])
+def test_late_heartbeat_is_logged_with_the_run_and_command(harness, caplog, capsys, late_s, stalls, level):
+    caplog.set_level(level, "app.server.process.stalls")
     run = harness.new()
     monitor = StallMonitor(lambda: harness.now_s)
 
@@ -36,9 +38,13 @@ def test_late_heartbeat_is_logged_with_the_run_and_command(harness, caplog, caps
     run.submit("kill", KillNode("s1"))
     monitor.beat()
     monitor.beat()
-    assert monitor.count == len(caplog.messages) == stalls
+    assert (monitor.count, len(caplog.messages)) == (
+        stalls,
+        stalls * (level == "DEBUG" or late_s > WARNING_S),
+    )
     for message in caplog.messages:
         assert message.startswith(f"The server stalled for {1_000 * late_s:.0f} ms")
+        assert (".py:" in message) == (level == "DEBUG")
         assert f"run {run.run}" in message
         assert "command kill-node" in message
     assert ("command kill-node" in capsys.readouterr().err) == (late_s > HANG_S)

@@ -25,6 +25,8 @@ from app.runs.registry import RunRegistry
 from app.vocabulary.base import Command
 
 STALL_S = 0.25
+WARNING_S = 2.0
+"""Shorter stalls are common on a busy machine, so they are only counted, and logged for debugging."""
 HEARTBEAT_S = 0.05
 HANG_S = 10.0
 """A stall is logged when it ends. One that lasts this long is also printed at once, since it may never end."""
@@ -41,7 +43,8 @@ class Cause(NamedTuple):
     stack: str
 
     def __str__(self) -> str:
-        return f"{self.subject or 'no request or run'}; at {self.stack or 'no code of Synod'}"
+        chain = f"; at {self.stack or 'no code of Synod'}" if log.getEffectiveLevel() <= logging.DEBUG else ""
+        return f"{self.subject or 'no request or run'}{chain}"
 
 
 def cause_of(frame: FrameType | None) -> Cause:
@@ -99,10 +102,12 @@ class StallMonitor:
         samples, self._samples = self._samples, []
         if late_s > STALL_S:
             self.count += 1
-            log.warning(
+            cause = Counter(samples).most_common(1)[0][0] if samples else None
+            log.log(
+                logging.WARNING if late_s > WARNING_S else logging.DEBUG,
                 "The server stalled for %.0f ms (%.0f ms of CPU time, %.0f ms of garbage collection): %s",
                 *(1_000 * seconds for seconds in (late_s, cpu_s - self._cpu_s, self._collecting_s)),
-                Counter(samples).most_common(1)[0][0] if samples else "cause unknown",
+                cause or "cause unknown",
             )
         self._cpu_s, self._collecting_s, self._printed = cpu_s, 0.0, False
 
