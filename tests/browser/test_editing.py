@@ -41,7 +41,9 @@ def test_field_deleted_in_the_editor_is_removed_from_the_object(page, server, ne
     ui.inspector.get_by_role("button", name="YAML").click()
     expect(page.get_by_role("dialog")).to_contain_text("value: test")
     page.get_by_role("button", name=text("ui-edit"), exact=True).click()
-    page.locator(".cm-line", has_text="workingDir").click(click_count=3)
+    line = page.locator(".cm-line", has_text="workingDir")
+    line.click()  # The editor can scroll when it gets the focus.
+    line.click(click_count=3)
     page.keyboard.press("Backspace")
     page.get_by_role("button", name=text("ui-preview")).click()
     expect(page.get_by_role("dialog")).to_contain_text(text("ui-would-configured"))
