@@ -39,8 +39,16 @@ class Packed(msgspec.Struct, array_like=True, gc=False):
     changes: list[msgspec.Raw]
 
 
+class _Wire(msgspec.Struct, array_like=True, gc=False):
+    seq: int
+    at_us: int
+    cause: int | None
+    event: msgspec.Raw
+    changes: msgspec.Raw
+
+
 _ARRAY_32 = b"\xdd"
-_WIRES = msgspec.msgpack.Decoder(list[tuple[int, int, int | None, msgspec.Raw, msgspec.Raw]])
+_WIRES = msgspec.msgpack.Decoder(list[_Wire])
 _PACKED = msgspec.msgpack.Decoder(Packed)
 _ENCODER = msgspec.msgpack.Encoder()
 
@@ -48,10 +56,14 @@ _ENCODER = msgspec.msgpack.Encoder()
 def pack(wires: Sequence[bytes]) -> tuple[int, int, bytes]:
     """Encode one or more consecutive wire entries. Return (first time, last time, chunk)."""
     rows = _WIRES.decode(b"".join((_ARRAY_32, len(wires).to_bytes(4), *wires)))
-    seqs, times_us, causes, events, changes = map(list, zip(*rows, strict=True))
+    times_us, events, changes = (
+        [row.at_us for row in rows],
+        [row.event for row in rows],
+        [row.changes for row in rows],
+    )
     deltas_us = [0, *map(sub, times_us[1:], times_us)]
-    offsets = [0 if cause is None else seq - cause for seq, cause in zip(seqs, causes, strict=True)]
-    packed = Packed(seqs[0], times_us[0], deltas_us, offsets, events, changes)
+    offsets = [0 if row.cause is None else row.seq - row.cause for row in rows]
+    packed = Packed(rows[0].seq, times_us[0], deltas_us, offsets, events, changes)
     return times_us[0], times_us[-1], zstd.compress(_ENCODER.encode(packed), LEVEL)
 
 
@@ -104,7 +116,11 @@ class EventDecoder:
             packed = _PACKED.decode(plain)
             packed.events = [self._decode(event, unknown) for event in packed.events]
         seqs = range(packed.first_seq, packed.first_seq + len(packed.events))
-        causes = [seq - offset if offset else None for seq, offset in zip(seqs, packed.causes, strict=True)]
+        causes: Iterable[int | None] = map(sub, seqs, packed.causes)
+        if not all(packed.causes):  # Only commands and the first entry have no cause.
+            causes = [
+                seq - offset if offset else None for seq, offset in zip(seqs, packed.causes, strict=True)
+            ]
         return seqs, accumulate(packed.deltas_us[1:], initial=packed.first_us), causes, packed.events
 
     def _decode(self, event: msgspec.Raw, unknown: Callable[[str], Any]) -> Any:

@@ -25,7 +25,7 @@ from app.world.report.text import LINES_MAX, limited_report, summary_report
 
 log = logging.getLogger(__name__)
 
-BATCH_ROWS = 250
+BATCH_ROWS = 600
 """Progress is stored whenever this many rows have changed."""
 RANGES_MAX = 32
 """The number of incomplete ranges that are kept for the next request."""

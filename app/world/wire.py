@@ -46,7 +46,10 @@ MARK_INTERVAL = 1_024
 
 def encode_entry(entry: Entry) -> bytes:
     """Encode an entry. Its event becomes `[tag, field, ...]`."""
-    return _encode((entry.seq, entry.at_us, entry.cause, entry.event, entry.changes()))
+    changes = (
+        entry.event.changes() if type(entry) is Entry else entry.changes()
+    )  # This saves a call per entry.
+    return _encode((entry.seq, entry.at_us, entry.cause, entry.event, changes))
 
 
 @cache

@@ -51,5 +51,5 @@ def test_real_entries_compress_well() -> None:
 
 
 def test_empty_chunk_cannot_be_packed() -> None:
-    with pytest.raises(ValueError, match="not enough values"):
+    with pytest.raises(IndexError):
         pack([])
