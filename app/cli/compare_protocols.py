@@ -60,6 +60,7 @@ def compare_protocols(
             print_row(
                 indent + translate(label), [_format(name, side[name]) for side in sides.values()], COLUMNS
             )
+        click.echo(translate("cli-one-seed"), err=True)
     if any(side["violations"] for side in sides.values()):
         sys.exit(1)
 

@@ -351,3 +351,4 @@ cli-not-an-attempt = { $file }: this run is not an attempt at a challenge. 'syno
 cli-not-for-runs = This command does not take a run. To ask what if, use 'synod runs repeat { $run }' with --suggest or --set. To compare two runs, use 'synod runs diff'.
 cli-class-needs-synod = Start a class with 'synod class', or set SYNOD_CLASS_MODE=1 for another server.
 cli-class-not-found = The database has no such class. 'synod class' starts one.
+cli-one-seed = This is one seed, so a difference can be luck. 'synod runs repeat --set protocol=raft' compares many.

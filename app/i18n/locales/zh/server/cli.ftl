@@ -310,3 +310,4 @@ cli-not-an-attempt = { $file }：这次运行不是挑战尝试。'synod challen
 cli-not-for-runs = 此命令不接受运行。要问“假如”，请使用 'synod runs repeat { $run }' 并加上 --suggest 或 --set。要比较两次运行，请使用 'synod runs diff'。
 cli-class-needs-synod = 请用 'synod class' 创建班级；使用其他服务器时，请设置 SYNOD_CLASS_MODE=1。
 cli-class-not-found = 数据库中没有这个班级。可以用 'synod class' 创建班级。
+cli-one-seed = 这只是一个种子，差异可能只是运气。'synod runs repeat --set protocol=raft' 会比较多个种子。
