@@ -262,7 +262,8 @@ def test_comparison_of_protocols_prints_every_metric(monkeypatch, violations):
     monkeypatch.setattr("app.experiments.fault_schedule.generate_schedule", lambda *_: [None] * 6)
     monkeypatch.setattr("app.experiments.fault_schedule.run_schedule", Mock(side_effect=[first, second]))
     result = CliRunner().invoke(compare_protocols, ["--seconds", "60"])
-    assert [" ".join(line.split()) for line in result.output.splitlines()] == [
+    assert "can be luck" in result.stderr
+    assert [" ".join(line.split()) for line in result.stdout.splitlines()] == [
         "3 faults in 1 min multipaxos raft",
         "commands decided 1,000 1,000",
         "messages between replicas 4,260 4,260",
