@@ -128,7 +128,10 @@ class RunComparisons:
             sides.append(
                 replace(built, run=self._repetitions.side_runs.store(built, built.outcome, in_use=in_use))
             )
-        return {"runs": [side.run for side in sides], **timeline(replace(link, sides=sides))}
+        return {
+            "runs": [side.run for side in sides],
+            **call_in_thread(lambda: timeline(replace(link, sides=sides))),
+        }
 
     def _job(self, seeds: Seeds, student: str) -> jobs.Job | None:
         return self._jobs.get(jobs.SEEDS, content_id(seeds.id, student))

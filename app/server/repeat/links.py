@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import threading
+
 import msgspec
 from msgspec import Struct
 from msgspec.structs import replace
@@ -59,6 +61,7 @@ class Link(Struct, frozen=True):
 class Links:
     def __init__(self, store: Measurements) -> None:
         self._store, self._recent = store, Recent[str, Link]()
+        self._lock = threading.Lock()
 
     def get(self, one: str, other: str) -> Link | None:
         """Return the link of two runs, in this order."""
@@ -74,7 +77,8 @@ class Links:
 
     def put(self, link: Link) -> None:
         name, prefix = _name(*(side.run for side in link.sides)), _PREFIXES[bool(link.owner)]
-        self._store.put(prefix + name, "", msgspec.to_builtins(link, str_keys=True))
+        with self._lock:  # In PostgreSQL, two transactions could insert the same name.
+            self._store.put(prefix + name, "", msgspec.to_builtins(link, str_keys=True))
         self._store.trim(prefix, LINKS_MAX)
         self._recent[name] = link
 
