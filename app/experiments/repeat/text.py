@@ -71,7 +71,7 @@ def conclude(judgement: Judgement, names: Sequence[str], is_final: bool) -> Conc
         sentence = _joined([translate("repeat-verdict-none", count=len(pairs), final=is_final), *qualified])
         return Conclusion(None, sentence, rows, notes, price=price)
     if judgement.subject and 0 < (count := sum(map(bool, judgement.main.values[0]))) < len(pairs):
-        notes.append(translate("repeat-note-recurs", name=names[0], count=count, seeds=len(pairs)))
+        notes.append(translate("repeat-note-recurs", name=names[0], count=count, total=len(pairs)))
     effects = _joined([*_effects(judgement), *qualified])
     sentence = _joined([_opening(judgement, names[1]), effects])
     rest, label = _rest(listed, pairs), _verdict_label(judgement)
@@ -166,7 +166,7 @@ def _outliers(finding: Finding, code: str = "trend-rare") -> str:
     if not (finding.is_rare or (is_loss and finding.has_outliers and finding.trend == "unclear")):
         return ""
     others, count = sorted(map(finding.large.count, (-1, 1)))
-    fields = {"loss": is_loss, "count": count, "others": others, "seeds": len(finding.large)}
+    fields = {"loss": is_loss, "count": count, "others": others, "total": len(finding.large)}
     return translate_code("repeat", code, fields)
 
 

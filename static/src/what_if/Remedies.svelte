@@ -104,7 +104,7 @@ The page that What if opens: the changes that suit a problem, each tested on the
     {#if list && (problem || list.state === 'stopped' || list.state === 'failed')}
       <button class="button" onclick={() => remedies.ask()}>{compareText('resume')}</button>
     {/if}
-    {#if list?.rows.length}<p class="method">{compareText('method', { seeds })}</p>{/if}
+    {#if list?.rows.length}<p class="method">{compareText('method', { total: seeds })}</p>{/if}
   </main>
 </div>
 {#if isChoosing}

@@ -211,7 +211,7 @@ repeat-trend-not-exercised = Not exercised on both sides
 repeat-trend-rare = Much { $loss ->
     [yes] slower
    *[no] faster
-  } in { $count } of { $seeds }
+  } in { $count } of { $total }
 repeat-property-availability = Availability
 repeat-property-performance = Performance
 repeat-property-consistency = Consistency
@@ -255,8 +255,8 @@ repeat-verdict-less-work = { $changed ->
    *[no] The other
   } side has less to do: it drops or reduces { $action }.
 repeat-verdict-rare = { $loss ->
-    [yes] It is much slower in { $count } of { $seeds } seeds, and much faster
-   *[no] It is much faster in { $count } of { $seeds } seeds, and much slower
+    [yes] It is much slower in { $count } of { $total } seeds, and much faster
+   *[no] It is much faster in { $count } of { $total } seeds, and much slower
   } in { $others ->
     [0] none
    *[other] { $others }
@@ -271,7 +271,7 @@ repeat-verdict-problems = { $form ->
    *[other] {" "}in { $count } of { $seeds } seeds
   }.
 repeat-note-until = Only the first { $length_us } of both runs are compared.
-repeat-note-recurs = { $name }: the problem recurs in { $count } of { $seeds } seeds.
+repeat-note-recurs = { $name }: the problem recurs in { $count } of { $total } seeds.
 repeat-note-skipped = Periods in which nothing could change were counted at their last rates, instead of being simulated.
 repeat-note-released-gaps = An earlier version shortened both runs, so their times and figures differ from the original's.
 repeat-taken = { $has ->

@@ -186,7 +186,7 @@ repeat-trend-same = 相同
 repeat-trend-open = 两侧都未结束
 repeat-trend-incomparable = 不可比较：一侧做得更少
 repeat-trend-not-exercised = 未在两侧都得到检验
-repeat-trend-rare = { $seeds } 个中 { $count } 个{ $loss ->
+repeat-trend-rare = { $total } 个中 { $count } 个{ $loss ->
     [yes] 慢得多
    *[no] 快得多
   }
@@ -227,8 +227,8 @@ repeat-verdict-less-work = { $changed ->
    *[no] 另一侧
   }承担的工作更少，差别在于 { $action }。
 repeat-verdict-rare = { $loss ->
-    [yes] { $seeds } 个种子中有 { $count } 个慢得多，{ $others } 个快得多。
-   *[no] { $seeds } 个种子中有 { $count } 个快得多，{ $others } 个慢得多。
+    [yes] { $total } 个种子中有 { $count } 个慢得多，{ $others } 个快得多。
+   *[no] { $total } 个种子中有 { $count } 个快得多，{ $others } 个慢得多。
   }
 repeat-verdict-problems = { $form ->
     [avoids] 避免了{ $kinds }
@@ -240,7 +240,7 @@ repeat-verdict-problems = { $form ->
    *[other] （{ $seeds } 个种子中的 { $count } 个）
   }。
 repeat-note-until = 只比较两次运行的前 { $length_us }。
-repeat-note-recurs = { $name }：{ $seeds } 个种子中有 { $count } 个重现了该问题。
+repeat-note-recurs = { $name }：{ $total } 个种子中有 { $count } 个重现了该问题。
 repeat-note-skipped = 不会再有变化的时段没有模拟，而是按此前的速率计入。
 repeat-note-released-gaps = 早期版本缩短了这两次运行，因此其时间和数据与原运行不同。
 repeat-taken = { $has ->
