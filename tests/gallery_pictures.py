@@ -28,7 +28,7 @@ from tests.support.server import ROOT
 
 FOLDER = ROOT / "static" / "src" / "demos" / "pictures"
 THEMES = ("light", "dark")
-STEPS_BEFORE_THE_END = {"raft-figure-8-bug": 0, "raft-figure-8-rule": 0, "tour": 20, "kill-the-leader": 2}
+STEPS_BEFORE_THE_END = {"raft-figure-8-bug": 0, "raft-figure-8-rule": 0, "tour": 23, "kill-the-leader": 2}
 LESSON_STEPS = {
     "log-with-holes": 1,
     "possible-logs": 3,
@@ -43,6 +43,7 @@ LESSON_STEPS = {
 SIZE = (560, 280)
 STAGE_STYLE = """
     [data-stage] { position: fixed !important; inset: 0; z-index: 99; background: var(--surface); }
+    [data-stage] :is(.words, .chapters) { display: none !important; }
     [data-stage] :is(h2, .key, .heading, .work, .control, .delivery, .log:has(+ .compute)) { display: none !important; }
     [data-stage] .wraps > .compute { grid-column: auto !important; height: 28em !important; }
 """

@@ -13,13 +13,15 @@ from app.i18n import translate
 from app.i18n.validation import validation_message
 
 STEPS_MAX, HIGHLIGHTS_MAX = 200, 50
-FIGURES_MAX, SEEDS_MAX = 30, 200
+FIGURES_MAX, SEEDS_MAX, PERIODS_MAX, SIDES_BYTES_MAX = 30, 200, 200, 200_000
 TITLE_MAX, CAPTION_MAX, NOTES_MAX = 600, 2_000, 4_000
 """In characters. The editor's limits are lower, but a demo file's caption also holds its variables and its quote."""
 
 Text = str | dict[str, str]
 """Plain text: one for all languages, or one for each language code."""
 Emphasis = Literal["consensus", "both", "kubernetes"]
+Part = Literal["replicas", "log", "compute", "workloads"]
+Name = Annotated[str, Meta(max_length=320)]
 Microseconds = Annotated[int, Meta(ge=0, le=2**53)]
 SeedValues = Annotated[list[Annotated[int, Meta(ge=0, le=2**53)] | None], Meta(max_length=SEEDS_MAX)]
 
@@ -34,10 +36,33 @@ class StepFigure(Struct, frozen=True, forbid_unknown_fields=True):
     remark: Text = ""
 
 
+class SideState(Struct, frozen=True, forbid_unknown_fields=True):
+    """What the stage needs to draw one side of a comparison.
+
+    view: entities by kind and ID. operations: the clients' latest log entries.
+    leaders: the start, leader and round of each period of the run. An outage has no leader.
+    """
+
+    view: dict[str, dict[str, dict[str, Any]]]
+    operations: list[list[Any]] = []
+    leaders: Annotated[list[tuple[Microseconds, Name, int]], Meta(max_length=PERIODS_MAX)] = []
+
+
+class StepSides(Struct, frozen=True, forbid_unknown_fields=True):
+    """One run of each side at `at_us`, and the part of the stage that shows them. Both end at `until_us`."""
+
+    part: Part
+    at_us: Microseconds
+    until_us: Microseconds
+    states: tuple[SideState, SideState]
+
+
 class StepComparison(Struct, frozen=True, forbid_unknown_fields=True):
     """The result of a What if comparison. It is copied into the step, so showing it needs neither run.
 
     sentence: the verdict. remarks: what qualifies it. simulation_version: the one that measured it.
+    figures: the main one is first. verdict: the overall trend, unless an action could not be repeated.
+    1.5.0 stored no price, verdict or sides.
     """
 
     names: tuple[Text, Text]
@@ -46,10 +71,26 @@ class StepComparison(Struct, frozen=True, forbid_unknown_fields=True):
     simulation_version: Annotated[int, Meta(ge=1, le=2**31)]
     figures: Annotated[list[StepFigure], Meta(max_length=FIGURES_MAX)] = []
     remarks: Text = ""
+    price: Text | UnsetType = UNSET
+    verdict: Annotated[str, Meta(max_length=20)] | UnsetType = UNSET
+    sides: StepSides | UnsetType = UNSET
 
     def texts(self) -> list[Text]:
         rows = [text for one in self.figures for text in (one.label, *one.texts, one.remark)]
-        return [*self.names, self.sentence, self.remarks, *rows]
+        return [*self.names, self.sentence, self.remarks, self.price or "", *rows]
+
+
+class StepSubject(Struct, frozen=True, forbid_unknown_fields=True, omit_defaults=True):
+    """What a step is about, besides its highlighted nodes.
+
+    parts: those of the stage to show, if not those of the emphasis. messages: message types.
+    """
+
+    parts: Annotated[list[Part], Meta(max_length=4)] = []
+    messages: Annotated[list[Name], Meta(max_length=20)] = []
+    slot: Annotated[int, Meta(ge=0, le=2**53)] = 0
+    pod: Name = ""
+    service: Name = ""
 
 
 class TalkStep(Struct, frozen=True, forbid_unknown_fields=True):
@@ -58,6 +99,7 @@ class TalkStep(Struct, frozen=True, forbid_unknown_fields=True):
     play_us: how much of the run before `at_us` is played. None plays everything since the previous step.
     highlight: node IDs. comparison: shown in place of the stage.
     changed: the parts of the stage that differ from when the caption was written; see `app.history.fingerprints`.
+    chapter: the one that begins here. phase: its name in a sequence, which consecutive steps with a phase form.
     """
 
     at_us: Microseconds
@@ -68,6 +110,10 @@ class TalkStep(Struct, frozen=True, forbid_unknown_fields=True):
     notes: Text = ""
     comparison: StepComparison | UnsetType = UNSET
     changed: Annotated[list[Annotated[str, Meta(max_length=20)]], Meta(max_length=20)] | UnsetType = UNSET
+    heading: Text | UnsetType = UNSET
+    chapter: Text | UnsetType = UNSET
+    phase: Text | UnsetType = UNSET
+    subject: StepSubject | UnsetType = UNSET
 
 
 class Talk(Struct, frozen=True, forbid_unknown_fields=True):
@@ -115,11 +161,15 @@ def parse_talk(plain: Any, until_us: int) -> Talk:
         _check_length(f"steps[{index}].caption", step.caption, CAPTION_MAX)
         _check_length(f"steps[{index}].notes", step.notes, NOTES_MAX)
         _check_length(f"steps[{index}].highlight", step.highlight, HIGHLIGHTS_MAX)
+        for name in ("heading", "chapter", "phase"):
+            _check_length(f"steps[{index}].{name}", getattr(step, name) or "", TITLE_MAX)
+        if step.comparison and (sides := step.comparison.sides):
+            _check_length(f"steps[{index}].comparison.sides", msgspec.json.encode(sides), SIDES_BYTES_MAX)
         for text in step.comparison.texts() if step.comparison else ():
             _check_length(f"steps[{index}].comparison", text, NOTES_MAX)
     return talk
 
 
-def _check_length(field: str, value: Text | list[str], most: int) -> None:
+def _check_length(field: str, value: Text | list[str] | bytes, most: int) -> None:
     if any(len(one) > most for one in (value.values() if isinstance(value, dict) else [value])):
         raise ValueError(translate("error-talk-long", field=field, most=most))

@@ -49,6 +49,7 @@ QUERIES = {
     "GET /runs/<run>/remedies/<remedies>",
     "DELETE /runs/<run>/remedies/<remedies>",
     "GET /runs/<run>/draft",
+    "GET /runs/<run>/sides/<other>",
     "GET /runs/<run>/follow",
     "GET /runs/<run>/messages/<message>",
     "GET /runs/<run>/operations",

@@ -38,7 +38,7 @@ const NEIGHBOURS: Readonly<Record<string, readonly string[]>> = {
   inspector: ['faults', 'log', 'nodes', 'program', 'why', 'workloads'],
   operations: ['spacetime'],
   overview: ['caption', 'clients', 'cluster', 'events', 'faults', 'log', 'tasks'],
-  presenter: ['actions', 'bugs', 'caption', 'cluster', 'header', 'overview', 'playback', 'properties'],
+  presenter: ['actions', 'bugs', 'caption', 'checks', 'cluster', 'header', 'overview', 'playback', 'properties'],
   program: ['checks', 'events', 'properties'],
   properties: ['curves'],
   runs: ['header'],

@@ -22,9 +22,9 @@ def click(page: Page, message: str, **fields: object) -> None:
 
 
 def press(page: Page, key: str) -> tuple[str, str]:
-    """Press a key, and return the caption and the time that are then shown."""
+    """Press a key, and return the caption and the whole slide that are then shown."""
     settled(page).keyboard.press(key)
-    return settled(page).locator(".demo .caption").inner_text(), page.locator(".clock").inner_text()
+    return settled(page).locator(".demo .caption").inner_text(), page.locator("[data-slide]").inner_text()
 
 
 @pytest.mark.look(width=1920, height=1080, reduced_motion="reduce")
@@ -48,13 +48,12 @@ def test_clicker_plays_the_queued_demos_in_presenter_mode(dashboard: Page, shot:
     third = press(page, "PageDown")
     assert third[0] != second[0]
     assert press(page, "PageUp") == second
-    page.keyboard.press(",")
-    assert press(page, "PageDown") == second
+    assert press(page, ",") == second
     page.reload()
     assert press(page, "PageDown") == third
     for _ in [step for step in known_demos()["partial-connectivity-paxos"].demo.steps if step.say][2:]:
         press(page, "PageDown")
-    expect(page.locator(".demo")).to_contain_text(text("ui-demo-up-next", title=rollout))
+    expect(page.locator("[data-talk-controls]")).to_contain_text(text("ui-demo-up-next", title=rollout))
     assert too_small(page) == []
     press(page, "PageDown")
     assert "Release 1" in press(page, "PageDown")[0]
@@ -139,11 +138,12 @@ def test_shared_demo_keeps_its_captions(
     offline.goto((tmp_path / "talk.html").as_uri())
     for one in (page, offline):
         expect(one.locator(".present .caption")).to_have_text("One </script>")
-        assert press(one, "PageDown") == ("第二", "7.0")
+        assert press(one, "PageDown")[0] == "第二"
+        expect(one.locator("[data-compute=c1] .highlighted")).to_be_visible()
     expect(offline.get_by_role("button", name=text("ui-demo-notes"))).to_have_count(0)
     assert len(re.findall(rb"/Type /Page\b", offline.pdf(prefer_css_page_size=True))) == 2
     offline.evaluate("dispatchEvent(new Event('beforeprint'))")
-    expect(offline.locator(".slide .caption")).to_have_text(["One </script>", "第二"])
+    expect(offline.locator(".printout .caption")).to_have_text(["One </script>", "第二"])
     expect(offline.locator(".slide").last.locator(".highlighted")).to_have_count(1)
 
 

@@ -84,17 +84,17 @@ def test_answers_survive_a_reload_and_a_solution_completes_the_lesson(reader: Pa
 def test_demo_advances_rewinds_and_changes_language(reader: Page, site: str) -> None:
     reader.goto(f"{site}?demo=kill-the-leader&step=2")
     click(reader, "Next")
-    expect_step(reader, 3)
-    expect(reader.locator(".lesson")).to_contain_text("crashes")
-    reader.keyboard.press(",")
-    click(reader, "Back to step 3")
+    expect(reader.locator("[data-slide='3'] .caption:visible")).to_contain_text("crashes")
+    click(reader, "Back")
+    expect(reader.locator("[data-slide='2'] [data-state=leader] .disc")).to_be_visible()
+    reader.get_by_role("button", name=re.compile(r"^3\. ")).click()
     reader.get_by_role("button", name=re.compile("^s1 ")).click()
     expect(reader.locator("button:disabled:visible")).to_have_count(0)
     reader.get_by_role("menuitem", name="Details").click()
     expect(reader.get_by_role("dialog")).to_contain_text("s1")
     reader.keyboard.press("Escape")
     click(reader, "中文")
-    expect(reader.locator(".lesson")).to_contain_text("宕机了")
+    expect(reader.locator(".caption")).to_contain_text("宕机了")
 
 
 def test_unknown_lesson_and_damaged_download_are_explained(reader: Page, site: str) -> None:

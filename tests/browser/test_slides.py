@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import io
+import re
 
 import pytest
 from PIL import Image, ImageChops, ImageFilter
@@ -11,6 +12,7 @@ from playwright.sync_api import Page, expect
 from tests.browser.conftest import NewPage
 from tests.browser.messages import text
 from tests.browser.settling import settled
+from tests.support.accessibility import axe_violations
 from tests.support.server import ROOT, ServerProcess
 
 REVEAL = ROOT / "static" / "node_modules" / "reveal.js" / "dist"
@@ -53,7 +55,6 @@ def save(page: Page, message: str) -> Image.Image:
 
 
 def test_slide_keys_stay_in_the_talk(talk: Page) -> None:
-    talk.get_by_role("slider", name=text("ui-time")).focus()
     for key, at_s, blank in (
         ("ArrowRight", 10, 0),
         ("b", 10, 1),
@@ -63,16 +64,14 @@ def test_slide_keys_stay_in_the_talk(talk: Page) -> None:
         (".", 10, 1),
         ("Escape", 10, 0),
         ("Home", 5, 0),
+        *((key, 5, 0) for key in "12g,"),
     ):
         talk.keyboard.press(key)
-        expect(settled(talk).locator(".present .caption"), key).to_have_text(f"At {at_s}")
+        expect(settled(talk).locator("[data-slide] .caption"), key).to_have_text(f"At {at_s}")
         expect(talk.locator("[data-blank]"), key).to_have_count(blank)
     talk.keyboard.press("?")
     expect(talk.get_by_role("dialog")).to_contain_text(text("ui-key-lesson-blank"))
     expect(talk.get_by_role("dialog")).not_to_contain_text(text("ui-key-branch"))
-    talk.keyboard.press("Escape")
-    talk.keyboard.press(",")
-    expect(talk.locator(".demo [data-status]")).to_have_css("overflow-wrap", "break-word")
 
 
 @pytest.mark.patient
@@ -92,7 +91,7 @@ def test_exports_match_a_screenshot_and_fill_the_slide(talk: Page) -> None:
 
     frame = save(talk, "ui-share-gif-save")
     ink = ImageChops.difference(frame, Image.new("RGB", frame.size, frame.getpixel((0, 0))))
-    assert ink.point(lambda level: level > 32).getbbox() == pytest.approx((0, 0, 1280, 720), abs=40)
+    assert ink.point(lambda level: level > 32).getbbox() == pytest.approx((51, 36, 1229, 706), abs=20)
     talk.keyboard.press("Escape")
     expect(talk.get_by_role("dialog")).to_be_hidden()
 
@@ -122,3 +121,40 @@ def test_reveal_deck_that_loads_on_the_talk_shares_the_clicker(talk: Page, serve
     talk.keyboard.press("PageUp")
     press_at("At 5", "PageUp")
     expect(talk.locator("section.present")).to_have_text("Before")
+
+
+def test_controls_suit_the_moment(talk: Page) -> None:
+    controls = talk.locator("[data-talk-controls]")
+    expect(controls).to_have_css("opacity", "0")
+    talk.mouse.move(300, 300)
+    talk.get_by_label(text("slide-go-to")).focus()
+    expect(controls).to_have_css("opacity", "1")
+    talk.get_by_label(text("slide-go-to")).select_option("1")
+    expect(talk.locator(".caption")).to_have_text("At 10")
+    kill = talk.get_by_role("button", name=text("ui-overview-kill-leader"))
+    expect(kill).to_have_count(0)
+    talk.get_by_role("button", name="3. At 20").click()
+    settled(talk)
+    kill.click()
+    expect(talk.locator(".demo [data-status]")).to_have_css("overflow-wrap", "break-word")
+    for message in ("ui-cluster-add-task", "compare-button"):
+        expect(talk.get_by_role("button", name=text(message), exact=True)).to_be_enabled()
+    talk.get_by_role("button", name=text("ui-overview-reset"), exact=True).click()
+    expect(talk.locator("[data-slide] .caption")).to_have_text("At 20")
+
+
+@pytest.mark.patient
+def test_tour_shows_the_subject_of_each_kind_of_step(new_page: NewPage, server: ServerProcess) -> None:
+    page = new_page(1920, 1080, reduced_motion="reduce")
+    page.goto(f"{server.url}/?demo=tour&view=present")
+    for heading, counts in {
+        "Paxos: accept$": {".message-label:has-text('accept x=7')": 4, ".entry.slot": 1, "[data-compute]": 0},
+        "Kubernetes: submit": {".task.highlighted.pending": 1, "[data-note=chosen]": 0, "[data-replica]": 0},
+        "Kubernetes: schedule": {"[data-compute=c1] .filtered": 1, "[data-compute=c3] .chosen": 1},
+        "Fault tolerance": {".bad [data-replica]": 3, ".good [data-state=leader]": 1, "[data-state=down]": 4},
+        "Overload": {"[data-endpoint]:has(i:nth-of-type(5))": 3},
+    }.items():
+        page.get_by_role("button", name=re.compile(heading)).click()
+        expect(page.get_by_role("heading", name=re.compile(heading))).to_be_visible()
+        assert {selector: settled(page).locator(selector).count() for selector in counts} == counts
+        assert axe_violations(page) == []

@@ -23,8 +23,8 @@ def test_comparison_step_is_shown_offline_and_printed(new_page, server, tmp_path
     for button in ("ui-present", "ui-demo-make-this", "compare-add-step"):
         click(page, button)
     page.get_by_role("menuitem").first.click()
-    verdict = page.locator("[data-comparison] h2").inner_text()
-    expect(page.locator("[data-comparison] .track").first.locator("i")).to_have_count(20)
+    verdict = page.locator("[data-comparison] .verdict").text_content()
+    expect(page.locator("[data-comparison] .card:has([data-state=down])")).to_have_count(2)
     assert axe_violations(settled(page)) == []
     click(page, "ui-nav-share")
     with page.expect_download() as saved:
@@ -33,6 +33,7 @@ def test_comparison_step_is_shown_offline_and_printed(new_page, server, tmp_path
     page.keyboard.press("Escape")
     click(page, "ui-present")
     expect(page.locator(".present .demo")).to_be_visible()
+    click(settled(page), "ui-demo-leave")
     click(settled(page), "ui-nav-explore")
     expect(page.get_by_role("button", name=text("ui-overview-reset"), exact=True)).to_be_enabled()
     assert shown_run(settled(page)) == run
@@ -40,6 +41,7 @@ def test_comparison_step_is_shown_offline_and_printed(new_page, server, tmp_path
     offline.goto((tmp_path / "talk.html").as_uri())
     expect(offline.locator(".present .caption")).to_contain_text("s1 is the leader")
     settled(offline).evaluate("dispatchEvent(new Event('beforeprint'))")
-    slides = offline.locator(".slide")
+    slides = offline.locator(".printout .slide")
     expect(slides.nth(1)).to_contain_text("The leader s1 was killed")
-    expect(slides.last.locator("[data-comparison] h2")).to_have_text(verdict)
+    expect(slides.last.locator("[data-comparison] .verdict")).to_have_text(verdict)
+    expect(slides.last.locator(".card:has([data-state=down])")).to_have_count(2)

@@ -11,6 +11,14 @@ def step(**fields):
     return {"at_us": 5, "caption": "c", **fields}
 
 
+def compared(size):
+    states = [{"view": {"key": {"x": {"value": "v" * size}}}}] * 2
+    sides = {"part": "replicas", "at_us": 0, "until_us": 1, "states": states}
+    return step(
+        comparison={"names": ["a", "b"], "sentence": "", "seeds": 1, "simulation_version": 1, "sides": sides}
+    )
+
+
 def parse(**fields):
     return parse_talk({"title": "t", "steps": [step()], **fields}, until_us=10)
 
@@ -40,6 +48,9 @@ def test_text_may_reach_its_limit_in_each_language(field, most, is_translated):
         ([step(at_us=0)], [step(at_us=-1)], "at_us"),
         ([step(), step()], [step(), step(at_us=4)], "time order"),
         ([step(highlight=["s1"] * 50)], [step(highlight=["s1"] * 51)], "highlight is too long"),
+        ([step(heading="x" * 600)], [step(heading="x" * 601)], "heading is too long"),
+        ([step(subject={"parts": ["log"]})], [step(subject={"parts": ["map"]})], "parts"),
+        ([compared(90_000)], [compared(100_000)], "sides is too long"),
         ([step(caption="é")], [step(caption="\ud800")], "not valid Unicode"),
     ],
 )

@@ -18,6 +18,7 @@ from app.teaching.recordings.demos import EXPERIMENTS, experiment_result
 from app.world.version import BEHAVIOUR
 from tests.stories.table import STORIES, apply, host, requests
 from tests.support.repetition import Asked, changed, kill, names_of, outcomes, plan, scripted
+from tests.support.sides import sides_of
 from tests.support.web_service import deployment, manifest, service
 
 pytestmark = pytest.mark.slow
@@ -150,7 +151,9 @@ def step_comparison(judgement):
     sides = tuple(map(text, zip(*names.values(), strict=True)))
     sentence = text(one.sentence for one in found.values())
     remarks = text(" ".join(one.notes) for one in found.values())
-    return StepComparison(sides, sentence, len(judgement.pairs), BEHAVIOUR, figures, remarks)
+    price, verdict = text(one.price for one in found.values()), found["en"].verdict
+    states, seeds = sides_of(judgement, found["en"].figures[0].name), len(judgement.pairs)
+    return StepComparison(sides, sentence, seeds, BEHAVIOUR, figures[:1], remarks, price, verdict, states)
 
 
 @pytest.mark.parametrize("name", preset_names())

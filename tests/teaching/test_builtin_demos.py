@@ -162,3 +162,16 @@ def test_tour_takes_ten_minutes_and_shows_every_experiment():
 def test_claims_hold_on_a_new_run_with_any_seed(file, seed):
     playback = SimulatedRun(world=World(file.demo.build_scenario(), seed)).play(file)
     assert (playback.state, playback.error) == ("done", None)
+
+
+def test_step_plays_from_its_first_visible_change():
+    steps = record_demo(known_demos()["kill-the-leader"]).talk.steps
+    crash, election = steps[2:4]
+    assert 0 < election.play_us < election.at_us - crash.at_us - SECOND
+    assert steps[-1].play_us == 0
+
+
+def test_caption_at_the_start_of_a_run_precedes_the_next_commands():
+    script = record_demo(known_demos()["raft-figure-8-rule"])
+    assert script.talk.steps[2].caption["en"].startswith("(a)")
+    assert script.talk.steps[2].at_us < script.recording.commands[0]["at_us"]

@@ -231,6 +231,16 @@ def test_draft_of_a_late_action_can_be_stored_unedited(api: Server) -> None:
 
 
 @pytest.mark.slow
+def test_sides_are_recorded_while_only_one_of_them_is_down(api: Server) -> None:
+    sides = api(f"GET /runs/{api.source(10, 's1', 30)}/sides/{api.source(10, 's5', 30)}")["sides"]
+    crashed, spared = sides["states"]
+    _, (down_us, nobody, _), (up_us, *_) = crashed["leaders"]
+    assert (nobody, len(spared["leaders"])) == ("", 1)
+    assert down_us < sides["at_us"] < up_us
+    assert [one["view"]["node"]["s1"]["state"] for one in (crashed, spared)] == ["down", "up"]
+
+
+@pytest.mark.slow
 def test_offline_page_takes_the_language_of_its_captions(api: Server) -> None:
     source = api.source(2)
     for caption, language in (("领导者宕机", "zh"), ("A crash", ""), ({"en": "A crash", "zh": "宕机"}, "")):

@@ -129,7 +129,7 @@ def test_demos_survive_a_restart_and_only_speakers_get_their_notes(folder: Path)
         ("", "", 0, "2 steps, all true"),
         ("claim: {leader:", "claim: {down:", 1, "12"),
         ("cluster.yaml", "missing.yaml", 1, "missing.yaml"),
-        ("panel: map", "slot: 1", 2, "supports only"),
+        ("panel: map", "plain: true", 2, "supports only"),
     ],
 )
 def test_lesson_check_plays_a_demo_file(folder: Path, old: str, new: str, code: int, message: str) -> None:

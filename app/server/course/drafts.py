@@ -2,30 +2,47 @@
 
 from __future__ import annotations
 
+from functools import partial
+
 import msgspec
 
+from app.formats.talk import StepSides
 from app.history.report_progress import StoredScenario
 from app.server.control import RunControl
-from app.teaching.drafts.story import Draft, draft_talk, story_start_us
-from app.vocabulary.cursor import StateCursor
+from app.teaching.drafts.sides import Opening, record_sides
+from app.teaching.drafts.story import Draft, Log, draft_talk, story_start_us
 
 
 def draft_from(runs: RunControl, run: str, until_us: int | None) -> Draft:
     """Raises RefusedError, which is a RunNotReadyError until the run's report is complete."""
-    stored, report = runs.flush_run(run), runs.report(run)
-    reader, budget = runs.reader, runs.reader.throttle.begin()
-    oldest_us = reader.starting_keyframe(run, 0).at_us if stored.first_seq else 0
+    stored, report, oldest_us = runs.flush_run(run), runs.report(run), _oldest_us(runs, run)
     end_us = max(oldest_us, report.to_us if until_us is None else min(until_us, report.to_us))
     actions_us = [one.at_us for one in runs.archive.commands(run) if one.command.get("verb") != "read"]
     others_us = [line.at_us for line in report.lines if line.kind != "leader"]
     from_us = max(oldest_us, story_start_us(actions_us or others_us, end_us))
     if report.omitted_lines or report.omitted_episodes:
         report = runs.report(run, from_us)
-
-    def log(at_us: int) -> StateCursor:
-        return reader.cursor(run, at_us=at_us, budget=budget)
-
     protocol = msgspec.json.decode(stored.scenario_text, type=StoredScenario).protocol
-    draft = draft_talk(report, protocol, log, from_us, end_us)
+    draft = draft_talk(report, protocol, _logs(runs, run)[0], from_us, end_us)
     draft.shortened |= any(at_us < from_us for at_us in actions_us)
     return draft
+
+
+def sides_from(
+    runs: RunControl, pair: tuple[str, str], figure: str, until_us: int | None, opening: Opening | None
+) -> StepSides | None:
+    """Record two stored runs for a comparison step. Raises RefusedError, as `draft_from` does."""
+    from_us = max(_oldest_us(runs, run) for run in pair)
+    end_us = min(runs.report(run).to_us for run in pair)
+    end_us = end_us if until_us is None else min(until_us, end_us)
+    return record_sides(_logs(runs, *pair), figure, from_us, max(from_us, end_us), opening)
+
+
+def _oldest_us(runs: RunControl, run: str) -> int:
+    return runs.reader.starting_keyframe(run, 0).at_us if runs.flush_run(run).first_seq else 0
+
+
+def _logs(runs: RunControl, *names: str) -> list[Log]:
+    # Separate budgets would count each other's pauses as work, and pause for ever longer.
+    budget = runs.reader.throttle.begin()
+    return [partial(runs.reader.cursor, run, None, budget=budget) for run in names]

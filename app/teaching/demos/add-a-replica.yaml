@@ -45,6 +45,7 @@ steps:
   - say:
       en: "s3, s4 and s5 still commit a client's write, a=1. In the old configuration, s3 alone would have had no majority."
       zh: "s3、s4 和 s5 仍能提交客户端的写入 a=1。若还是旧配置，只剩 s3 一个，无法构成多数派。"
+    look: {slot: $slot_of(a)}
     do: {type: put-key, client: w1, key: a, value: "1"}
     until: {key: a, value: "1", served: 1}
     rest_s: 1

@@ -15,17 +15,21 @@ steps:
     say:
       en: "{old} is the leader and runs in zone {zone}. That zone is about to be cut off from the others."
       zh: "{old} 是领导者，位于可用区 {zone}。该可用区即将与其他可用区断开。"
+    look: {machine: $inside}
+    parts: [replicas]
     rest_s: 2
     claim: {leader: $old}
   - say:
       en: "Zone {zone} is now partitioned. {old} cannot reach a majority, so it cannot commit any request."
       zh: "可用区 {zone} 已被隔离。{old} 联系不到多数派，无法提交任何请求。"
+    parts: [replicas]
     do: {type: partition, groups: [$inside, $outside], label: $leader_zone}
     rest_s: 2
     claim: {whole_network: false, unless: {leader: $old}}
   - say:
       en: "The other side misses the heartbeats of {old}. It has a majority, so it elects its own leader."
       zh: "另一侧收不到 {old} 的心跳。这一侧占多数，于是选出了自己的领导者。"
+    parts: [replicas]
     until: {leader_other_than: $old}
     within_s: 20
     claim: {leader: $outside}
@@ -33,6 +37,7 @@ steps:
     say:
       en: "{new} now leads the majority side, and commits a client's write, c=3. Zone {zone} does not receive it."
       zh: "{new} 成为多数派一侧的领导者，并提交了客户端的写入 c=3。可用区 {zone} 收不到这次写入。"
+    look: {slot: $slot_of(c)}
     do: {type: put-key, client: w1, key: c, value: "3"}
     until: {key: c, value: "3", served: 1}
     within_s: 15

@@ -179,9 +179,8 @@ def parse_demo(text: str, name: str) -> DemoFile:
         for index, step in enumerate(demo.steps):
             if step.experiment and not step.say:
                 raise ScriptError("script-experiment-caption").at("steps", index, "experiment")
-            if step.look != Look(
-                step.look.machine, panel=step.look.panel if step.look.panel in EMPHASES else ""
-            ):
+            rest = replace(step.look, machine="", messages=[], slot="", pod="")
+            if rest != Look(panel=rest.panel if rest.panel in EMPHASES else ""):
                 raise ScriptError("script-demo-look").at("steps", index, "look")
     if demo.has_scenario_file:
         demo = replace(demo, scenario=str(Path(name).absolute().parent / demo.scenario))

@@ -53,8 +53,9 @@ steps:
     claim: {on_each_node: 1, of: Node/c2, fields: {spec.unschedulable: "True"}}
   - let: {old: $leader}
     say:
-      en: "Now {old} crashes. It is the leader of the log that stores all of these objects."
-      zh: "现在 {old} 宕机了。所有这些对象都存放在由它领导的日志中。"
+      en: "Now {old} crashes. It led the log that stores all of these objects, so the others elect a new leader."
+      zh: "现在 {old} 宕机了。存放这些对象的日志原本由它领导，于是其他副本选出新的领导者。"
+    parts: [replicas, compute]
     do: {type: kill-node, node: $old}
     until: {leader_other_than: $old}
     within_s: 20
@@ -63,6 +64,7 @@ steps:
   - say:
       en: "A new leader has taken over. The drain and the budget are still in effect, because both were committed to the log."
       zh: "新的领导者已接任。腾空操作和干扰预算都已提交到日志，因此依然有效。"
+    parts: [replicas, compute]
     rest_s: 4
     claim: {leader_other_than: $old, on_each_node: 1, of: Node/c2, fields: {spec.unschedulable: "True"}}
   - say:

@@ -24,12 +24,14 @@ steps:
   - say:
       en: "{doomed} crash at the same time. The remaining replicas are not a majority, so nothing can be committed."
       zh: "{doomed} 同时宕机。剩余的副本不足多数派，无法提交任何内容。"
+    parts: [replicas, compute]
     do: {type: kill-node, each: $doomed, node: $each}
     rest_s: 4
     claim: {down: $doomed, leader: false}
   - say:
       en: "Running tasks continue and finish. But recording that, or scheduling a pending task, would require a commit."
       zh: "运行中的任务继续执行直至结束。但记录结果和调度等待中的任务都需要提交，现在无法进行。"
+    parts: [replicas, compute]
     until: {running_at_most: 2, job: $job}
     within_s: 12
     rest_s: 2
@@ -37,14 +39,16 @@ steps:
   - say:
       en: "The replicas restart from their disks. With a majority, the cluster can elect a leader and commit again."
       zh: "这些副本从磁盘恢复。有了多数派，集群又能选出领导者并继续提交。"
+    parts: [replicas, compute]
     do: {type: restart-node, each: $doomed, node: $each}
     until: {leader: true}
     within_s: 20
     claim: {all_up: true}
   - let: {new: $leader}
     say:
-      en: "{new} is the leader. The finished tasks are recorded, and the pending ones are scheduled."
-      zh: "{new} 成为领导者。已结束的任务得到记录，等待中的任务陆续被调度。"
+      en: "Under the new leader, {new}, the finished tasks were recorded, and the pending ones have run."
+      zh: "在新领导者 {new} 的带领下，已结束的任务得到记录，等待中的任务也已运行完毕。"
+    parts: [replicas, compute]
     until: {job_done: $job}
     within_s: 30
     claim: {pending_at_most: 0, job: $job}

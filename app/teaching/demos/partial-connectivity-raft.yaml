@@ -62,8 +62,8 @@ steps:
   - until: {flying: prevote-reply, proposer: s2}
     claim: {nobody_leads: true}
   - say:
-      en: "More than ten seconds have passed without a leader or a commit. Synod's Raft has pre-vote, which does not help here. Only repairing the network does."
-      zh: "十多秒过去，没有选出领导者，也没有任何提交。Synod 的 Raft 带有预投票，但在这里无济于事，只能修复网络。"
+      en: "The network is repaired, which ends more than ten seconds without a leader. Synod's Raft has pre-vote, but that did not help."
+      zh: "网络修复后，十多秒没有领导者的局面才结束。Synod 的 Raft 带有预投票，但在这里无济于事。"
     do: {type: heal-network}
     until: {leader: true, key: x, value: "4", stalled_at_least: 1}
     within_s: 30

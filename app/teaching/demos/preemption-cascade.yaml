@@ -50,15 +50,15 @@ steps:
     rest_s: 1
     claim: {on_each_node: 1, pods: 6, of: PriorityClass/medium, fields: {value: 100}}
   - say:
-      en: "One new pod arrives. It fits on no node, but it outranks the ingesters, so the scheduler preempts one."
-      zh: "一个新 Pod 到来。没有节点放得下它，但它的优先级高于 ingester，于是调度器抢占了其中一个。"
+      en: "One new pod arrives. It fits on no node, but it outranks the ingesters, and that sets off a chain of preemptions."
+      zh: "一个新 Pod 到来。没有节点放得下它，但它的优先级高于 ingester，由此引发一连串抢占。"
     do: &newcomer
       type: submit-manifest
       manifest: {apiVersion: v1, kind: Pod, metadata: {name: newcomer, annotations: {sim/stop: 500ms}}, spec: {containers: *containers}}
     until: {event: Preempted}
     claim: {of: Pod/default/newcomer, fields: {spec.priority: 100}}
   - say:
-      en: "Its replacement is new too, so it gets priority 100 and preempts the next ingester. This repeats until none is ready, despite a disruption budget."
+      en: "Each replacement is new too, so it gets priority 100 and preempts the next ingester. This repeats until none is ready, despite a disruption budget."
       zh: "替代的 Pod 同样是新建的，优先级也是 100，于是抢占下一个 ingester。如此反复，直到没有一个就绪，干扰预算也无法阻止。"
     until: &none {of: Deployment/default/ingester, status: availableReplicas = 0}
     rest_s: 1

@@ -34,8 +34,8 @@ steps:
     within_s: 25
     claim: {tainted: $victim}
   - say:
-      en: "The Job controller creates replacement pods, and the scheduler places them on other nodes."
-      zh: "Job 控制器创建替代的 Pod，调度器把它们安排到其他节点上。"
+      en: "The Job controller created replacement pods, which have now finished on other nodes."
+      zh: "Job 控制器创建了替代的 Pod，它们已在其他节点上运行完毕。"
     until: {job_done: $job}
     within_s: 25
   - say:

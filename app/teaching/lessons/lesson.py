@@ -13,7 +13,7 @@ from app.scenarios.kinds import wrong_kind_message
 from app.teaching.script.cluster import LESSON_PREFIX, DedicatedCluster
 from app.teaching.script.conditions import SCOPE_FIELDS
 from app.teaching.script.errors import ScriptError
-from app.teaching.script.schema import EXERCISE_FIELDS, Name, Step, Text
+from app.teaching.script.schema import EXERCISE_FIELDS, TALK_FIELDS, Name, Step, Text
 from app.teaching.script.source import Source, check_script, unreadable
 from app.world.registry import MESSAGES
 
@@ -72,7 +72,7 @@ def parse_lesson(text: str, name: str) -> LessonFile:
     source = Source(name, text, lines)
     lesson = source.convert(document, Lesson, manual_url(Topic.SCRIPTS))
     with source.locating_errors():
-        check_script(lesson.title, lesson.about, lesson.steps, unsupported=("quote", "notes", "experiment"))
+        check_script(lesson.title, lesson.about, lesson.steps, unsupported=TALK_FIELDS)
         for index, step in enumerate(lesson.steps):
             _check_step(step, ("steps", index), is_last=index + 1 == len(lesson.steps))
             _check_exercise(step, ("steps", index))

@@ -6,10 +6,12 @@ from pathlib import Path
 from typing import Any
 
 import msgspec
+from msgspec import UNSET
+from msgspec.structs import replace
 
 from app.checking.invariants import Checker
 from app.checking.linearizability.live import LiveHistory
-from app.formats.talk import StepComparison, Talk, TalkStep
+from app.formats.talk import StepComparison, StepSubject, Talk, TalkStep
 from app.i18n import translate
 from app.i18n.language import LANGUAGES, use_locale
 from app.scenarios import Scenario
@@ -21,13 +23,16 @@ from app.teaching.recordings.log import record_log
 from app.teaching.script.errors import ScriptError, located
 from app.teaching.script.player import Caption, Player, Submit, Wait
 from app.teaching.script.scene import Scene
-from app.teaching.script.schema import Look, Text, Translations, localize, translations
+from app.teaching.script.schema import Look, Step, Text, Translations, localize, translations
 from app.vocabulary.base import Command, Entry
-from app.vocabulary.ids import SECOND
+from app.vocabulary.ids import MS, SECOND
 from app.world.runner import Runner
 from app.world.world import World
 
 DEFAULT_SEED = 42
+PRELUDE_US = 150 * MS
+"""A step plays from this long before its first visible change."""
+_VISIBLE_KINDS = frozenset({"node", "vote", "commit", "Pod", "request", "promise"})
 EXPERIMENTS = Path(__file__).with_name("experiments")
 """The results of the built-in experiments, which take too long to simulate on demand. Their test generates them."""
 
@@ -40,7 +45,7 @@ def seed_of(demo: Demo) -> int:
 def record_demo(file: DemoFile) -> RecordedScript:
     """Play a demo on a new run. Raises ScriptError.
 
-    The first step introduces the demo. Each caption is then shown while its events play, up to the next caption.
+    The first step introduces the demo. Each further step plays the events from its caption to the next one.
     """
     demo, scenario = file.demo, file.scenario()
     recorder = _Recorder(demo, scenario)
@@ -74,6 +79,8 @@ class _Recorder:
         self._runner = Runner(World(scenario, seed_of(demo)), self._apply, check_targets=True)
         self._commands: list[dict[str, Any]] = []
         self._entries = 0
+        self._index: int | None = None
+        self._active_us: int | None = None
 
     def play(self) -> Recording:
         runner, steps, text = self._runner, [], _introduction(self._demo)
@@ -88,6 +95,8 @@ class _Recorder:
             else:
                 if not self.talk_steps and self._player.index:
                     self._begin_step(self._player.index - 1, self._demo.about)
+                if self.talk_steps and not runner.now_us:
+                    runner.run(1)  # Otherwise the step's moment would include the next step's commands.
                 steps.append(self._step(text))
                 text = _with_quote(effect)
                 self._begin_step(self._player.index, text)
@@ -98,30 +107,67 @@ class _Recorder:
         if (refused := self._runner.take(command)) is not None:
             raise self._player.rejection(refused)
         self._commands.append(item)
+        # Messages are too fast to follow if the step also plays what preceded their command.
+        if self._active_us is None or self._look.messages:
+            self._active_us = self._runner.now_us
 
     def _apply(self, entries: list[Entry]) -> None:
         for entry in entries:
             self._scene.apply(entry)
+            if self._active_us is None and self._is_visible(entry):
+                self._active_us = entry.at_us
         self._scene.add_verdicts(self._checker.on_entries(entries))
         self._scene.now_us = self._runner.now_us
         self._entries += len(entries)
+
+    def _is_visible(self, entry: Entry) -> bool:
+        return type(entry.event).LANDMARK or any(
+            kind in _VISIBLE_KINDS
+            or (kind == "message" and fields and fields.get("kind") in self._look.messages)
+            for kind, _, fields in entry.changes()
+        )
 
     def _begin_step(self, index: int, text: Text) -> None:
         """Resolve the highlight and the notes in the state that the caption announces."""
         player = self._player
         step = self._demo.steps[index]
         with located("steps", index, "look"):
-            nodes = self._scene.nodes(player.resolve(step.look.machine) or [])
-        self._look = Look(nodes, panel=step.look.panel or self._default_look.panel)
-        notes = player.format(step.notes) if step.notes else ""
-        self._shown = TalkStep(0, text, None, nodes, EMPHASES[self._look.panel], notes)
-        if step.experiment:
-            self._shown = msgspec.structs.replace(self._shown, comparison=experiment_result(step.experiment))
+            nodes = player.resolve(step.look.machine) or []
+        self._look = Look(
+            nodes, panel=step.look.panel or self._default_look.panel, messages=step.look.messages
+        )
+        self._index, self._active_us = index, None
+        self._shown = TalkStep(
+            0,
+            text,
+            emphasis=EMPHASES[self._look.panel],
+            notes=player.format(step.notes) if step.notes else "",
+            comparison=experiment_result(step.experiment) if step.experiment else UNSET,
+            heading=player.format(step.title) if step.title else UNSET,
+            chapter=step.chapter or UNSET,
+            phase=step.phase or UNSET,
+        )
+
+    def _subject(self, step: Step) -> StepSubject:
+        """Resolve the subject at the end of its step, which may have created the slot or the pod."""
+        fields = {"parts": step.parts, "service": step.service, "messages": step.look.messages}
+        fields |= self._player.resolve({"slot": step.look.slot or 0, "pod": step.look.pod})
+        try:
+            return msgspec.convert(fields, StepSubject, strict=False)
+        except msgspec.ValidationError as error:
+            raise ScriptError("script-unreadable", error=error) from None
 
     def _step(self, text: Translations) -> RecordedStep:
         look, empty = self._look, translations("")
         at_us, seq = max(0, self._runner.now_us - 1), self._entries - 1
-        self.talk_steps.append(msgspec.structs.replace(self._shown, at_us=at_us))
+        play_us = 0 if self._active_us is None else at_us - self._active_us + PRELUDE_US
+        shown = replace(self._shown, at_us=at_us, play_us=play_us)
+        if self._index is not None:
+            with located("steps", self._index, "look"):
+                nodes, subject = self._scene.nodes(look.machine), self._subject(self._demo.steps[self._index])
+            shown = replace(shown, highlight=nodes, subject=subject if subject != StepSubject() else UNSET)
+            look = replace(look, machine=nodes)
+        self.talk_steps.append(shown if self.talk_steps else replace(shown, heading=self._demo.title))
         return RecordedStep(at_us, seq, text, look, question=None, title=empty, watch=text, exercise=empty)
 
 

@@ -6,6 +6,7 @@ from typing import Annotated, Any, Literal
 
 from msgspec import Meta, Struct, field
 
+from app.formats.talk import Part
 from app.i18n.language import ENGLISH, LANGUAGES
 
 PlainText = Annotated[str, Meta(min_length=1, max_length=600)]
@@ -24,8 +25,10 @@ Property = Literal[
 ]  # fmt: skip
 EXERCISE_FIELDS = ("hint", "explanation", "actions", "mistakes", "allows")
 """The step fields that require `goals`."""
-LESSON_FIELDS = ("ask", "answers", "title", "watch", "exercise", "goals", *EXERCISE_FIELDS)
+LESSON_FIELDS = ("ask", "answers", "watch", "exercise", "goals", *EXERCISE_FIELDS)
 """The step fields that demos do not support."""
+TALK_FIELDS = ("quote", "notes", "experiment", "chapter", "phase", "parts", "service")
+"""The step fields that lessons do not support."""
 
 
 class Answer(Struct, frozen=True, forbid_unknown_fields=True):
@@ -123,9 +126,11 @@ class Step(Struct, frozen=True, forbid_unknown_fields=True):
     quote: a Kubernetes message to show under the caption. Demos only.
     notes: for the speaker. Demos only.
     experiment: show the result of this built-in experiment in place of the stage. Talks only.
-    look: what to highlight. Demos support `machine` and `panel`.
+    look: what to highlight. Demos support `machine`, `panel`, `messages`, `slot` and `pod`.
+    chapter, phase, parts, service: see `TalkStep` and `StepSubject`. Talks only.
+    title: a heading.
     ask, answers: a question about the next step. Lessons only.
-    title, watch, exercise: a heading, what to watch while the step plays, and a task for the student. Lessons only.
+    watch, exercise: what to watch while the step plays, and a task for the student. Lessons only.
     goals: the checklist of the exercise. The lesson continues from the end of their solutions.
     hint, explanation: shown on request, and once the exercise is solved.
     actions: the commands that the exercise offers as buttons.
@@ -157,6 +162,10 @@ class Step(Struct, frozen=True, forbid_unknown_fields=True):
     actions: CommandTemplate | list[CommandTemplate] = []
     mistakes: list[Mistake] = []
     allows: Literal["", "ordering", "reversible"] = ""
+    chapter: Text = ""
+    phase: Text = ""
+    parts: Annotated[list[Part], Meta(max_length=4)] = []
+    service: str = ""
 
     @property
     def commands(self) -> list[CommandTemplate]:

@@ -81,7 +81,18 @@ def check_script(title: Text, about: Text, steps: Sequence[Step], unsupported: S
 def _check_step(step: Step, where: Where) -> None:
     if step.wait and step.until:
         raise ScriptError("script-wait-and-until").at(*where, "wait")
-    for field in ("say", "notes", "ask", "title", "watch", "exercise", "hint", "explanation"):
+    for field in (
+        "say",
+        "notes",
+        "ask",
+        "title",
+        "watch",
+        "exercise",
+        "hint",
+        "explanation",
+        "chapter",
+        "phase",
+    ):
         _check_languages(getattr(step, field), (*where, field))
     for field in ("until", "wait", "claim"):
         with located(*where, field):

@@ -1,4 +1,4 @@
-"""The REST route that drafts a talk."""
+"""The REST routes that draft a talk and its steps."""
 
 from __future__ import annotations
 
@@ -8,12 +8,14 @@ import msgspec
 from flask import Response, jsonify
 from pydantic import BaseModel, Field
 
-from app.server.course.drafts import draft_from
+from app.server.course.drafts import draft_from, sides_from
 from app.server.service import Synod
+from app.teaching.drafts.sides import Opening
 from app.web.access import watchers
 from app.web.api import blueprint
+from app.web.api.difference import RunsPath
 from app.web.api.models import RunPath
-from app.web.api.talks import Talk
+from app.web.api.talks import StepSides, Talk
 
 
 class DraftQuery(BaseModel):
@@ -29,6 +31,25 @@ class TalkDraft(BaseModel):
     shortened: bool
 
 
+class SidesQuery(BaseModel):
+    """figure: the name of the comparison's main figure. until_us: the end of the compared part.
+
+    at_us, other_us, has_pods: the moment in each run, and the view. By default, where the figure's subject differs most.
+    """
+
+    figure: str = Field("downtime_us", max_length=60)
+    at_us: int | None = Field(None, ge=0, le=2**53)
+    other_us: int | None = Field(None, ge=0, le=2**53)
+    has_pods: bool = False
+    until_us: int | None = Field(None, ge=0)
+
+
+class DraftSides(BaseModel):
+    """sides: null if the clusters are too large to be stored in a talk."""
+
+    sides: StepSides | None
+
+
 def talk_drafts_api(synod: Synod) -> Any:
     """Create the blueprint."""
     api = blueprint("drafts", "A run's story, as captioned steps.")
@@ -38,5 +59,14 @@ def talk_drafts_api(synod: Synod) -> Any:
     def get_draft(path: RunPath, query: DraftQuery) -> Response:
         """Draft a talk about a run's latest actions, without storing it. Ask again after `run-not-ready`."""
         return jsonify(msgspec.to_builtins(draft_from(synod.runs, path.run, query.until_us)))
+
+    @api.get("/runs/<run>/sides/<other>", responses={200: DraftSides})
+    @watchers
+    def get_sides(path: RunsPath, query: SidesQuery) -> Response:
+        """Return a state of each of two runs, for a talk's comparison step."""
+        at_us = query.at_us
+        opening = None if at_us is None else Opening((at_us, query.other_us or at_us), query.has_pods)
+        sides = sides_from(synod.runs, (path.run, path.other), query.figure, query.until_us, opening)
+        return jsonify(sides=msgspec.to_builtins(sides))
 
     return api

@@ -8,7 +8,7 @@ import msgspec
 from flask import Response, jsonify, make_response
 from pydantic import BaseModel, Field
 
-from app.formats.talk import Emphasis, Text
+from app.formats.talk import Emphasis, Part, Text
 from app.history.talks import StoredTalk
 from app.runs.info import field_of, is_talk
 from app.server.common.errors import RefusedError
@@ -28,6 +28,23 @@ class StepFigure(BaseModel):
     remark: Text
 
 
+class SideState(BaseModel):
+    """view: entities by kind and ID. operations: the clients' latest entries. leaders: (from_us, node, round)."""
+
+    view: dict[str, dict[str, dict[str, Any]]]
+    operations: list[list[Any]]
+    leaders: list[tuple[int, str, int]]
+
+
+class StepSides(BaseModel):
+    """One run of each side at at_us, and the part of the stage that shows them. Both end at until_us."""
+
+    part: Part
+    at_us: int
+    until_us: int
+    states: list[SideState]
+
+
 class StepComparison(BaseModel):
     """A copy of the result of a What if comparison. sentence: the verdict. remarks: what qualifies it."""
 
@@ -37,6 +54,19 @@ class StepComparison(BaseModel):
     simulation_version: int
     figures: list[StepFigure]
     remarks: Text
+    price: Text = ""
+    verdict: str = ""
+    sides: StepSides | None = None
+
+
+class StepSubject(BaseModel):
+    """parts: those of the stage to show, if not those of the emphasis. messages: message types."""
+
+    parts: list[Part] = []
+    messages: list[str] = []
+    slot: int = 0
+    pod: str = ""
+    service: str = ""
 
 
 class TalkStep(BaseModel):
@@ -45,6 +75,7 @@ class TalkStep(BaseModel):
     play_us: how much of the run before at_us is played; null for everything since the previous step.
     comparison: shown in place of the stage. Other steps omit the field.
     changed: what differs since a replay, if anything: leaders, nodes, keys, pods or episodes.
+    chapter: the one that begins here. phase: its name in a sequence, which consecutive steps with a phase form.
     """
 
     at_us: int
@@ -55,6 +86,10 @@ class TalkStep(BaseModel):
     notes: Text
     comparison: StepComparison | None = None
     changed: list[str] = []
+    heading: Text = ""
+    chapter: Text = ""
+    phase: Text = ""
+    subject: StepSubject | None = None
 
 
 class Talk(BaseModel):

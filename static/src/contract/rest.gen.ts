@@ -418,6 +418,11 @@ export interface DifferingInput {
   values: readonly string[];
 }
 
+/** sides: null if the clusters are too large to be stored in a talk. */
+export interface DraftSides {
+  sides: StepSides | null;
+}
+
 /** url: the `src` of an iframe. token: can only read this run; null if the server requires no tokens. */
 export interface EmbedLink {
   token: string | null;
@@ -2108,6 +2113,13 @@ export interface SideRow {
   refused: Readonly<Record<string, unknown>> | null;
 }
 
+/** view: entities by kind and ID. operations: the clients' latest entries. leaders: (from_us, node, round). */
+export interface SideState {
+  leaders: readonly (readonly [number, string, number])[];
+  operations: readonly (readonly unknown[])[];
+  view: Readonly<Record<string, Readonly<Record<string, Readonly<Record<string, unknown>>>>>>;
+}
+
 export interface SideWish {
   side?: number;
 }
@@ -2201,10 +2213,13 @@ export interface StateText {
 export interface StepComparison {
   figures: readonly StepFigure[];
   names: readonly (string | Readonly<Record<string, string>>)[];
+  price?: string | Readonly<Record<string, string>>;
   remarks: string | Readonly<Record<string, string>>;
   seeds: number;
   sentence: string | Readonly<Record<string, string>>;
+  sides?: StepSides | null;
   simulation_version: number;
+  verdict?: string;
 }
 
 /** texts: the mean of each side. values: by side and seed. trend: of the second side. */
@@ -2220,6 +2235,23 @@ export interface StepModel {
   at_us: number;
   command: Readonly<Record<string, unknown>>;
   sentence: string;
+}
+
+/** One run of each side at at_us, and the part of the stage that shows them. Both end at until_us. */
+export interface StepSides {
+  at_us: number;
+  part: 'replicas' | 'log' | 'compute' | 'workloads';
+  states: readonly SideState[];
+  until_us: number;
+}
+
+/** parts: those of the stage to show, if not those of the emphasis. messages: message types. */
+export interface StepSubject {
+  messages?: readonly string[];
+  parts?: readonly ('replicas' | 'log' | 'compute' | 'workloads')[];
+  pod?: string;
+  service?: string;
+  slot?: number;
 }
 
 /** runs: one for each protocol, in a fixed order. faults: the number of faults injected into each. */
@@ -2345,16 +2377,21 @@ export interface TalkList {
  * play_us: how much of the run before at_us is played; null for everything since the previous step.
  * comparison: shown in place of the stage. Other steps omit the field.
  * changed: what differs since a replay, if anything: leaders, nodes, keys, pods or episodes.
+ * chapter: the one that begins here. phase: its name in a sequence, which consecutive steps with a phase form.
  */
 export interface TalkStep {
   at_us: number;
   caption: string | Readonly<Record<string, string>>;
   changed?: readonly string[];
+  chapter?: string | Readonly<Record<string, string>>;
   comparison?: StepComparison | null;
   emphasis: 'consensus' | 'both' | 'kubernetes';
+  heading?: string | Readonly<Record<string, string>>;
   highlight: readonly string[];
   notes: string | Readonly<Record<string, string>>;
+  phase?: string | Readonly<Record<string, string>>;
   play_us: number | null;
+  subject?: StepSubject | null;
 }
 
 /** What a file is meant to be. Its content has not been validated. */

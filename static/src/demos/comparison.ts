@@ -1,5 +1,6 @@
 /** Copies the result of a What if comparison into a talk's step. */
-import type { RunChange, RunComparison, RunPair, StepComparison } from '../contract/rest.gen';
+import type { DraftSides, RunChange, RunComparison, RunPair, StepComparison } from '../contract/rest.gen';
+import { runUs } from '../geometry/gaps';
 import { firstSeeds } from '../page/repeat';
 import { deleteJson, getJson, postJson, runPath } from '../wire/rest';
 import { poll, retryWithBackoff } from '../wire/retry';
@@ -11,6 +12,8 @@ const [RECENT_MAX, POLL_MS] = [5, 400];
 const copyOf = (result: RunComparison): StepComparison => ({
   names: result.names,
   sentence: result.sentence,
+  price: result.price,
+  verdict: result.actions.flat().some(({ problem }) => problem) ? '' : (result.verdict ?? ''),
   seeds: result.done,
   simulation_version: result.simulation_version,
   remarks: result.notes.join(' '),
@@ -23,12 +26,36 @@ const copyOf = (result: RunComparison): StepComparison => ({
   })),
 });
 
-/** Return the comparisons that this tab has seen, the latest first. */
-export const recentComparisons = (): StepComparison[] => JSON.parse(sessionStore.get(RECENT_KEY) ?? '[]');
+/** A result, and the route of its recorded states, which are fetched only for a step. */
+type Seen = StepComparison & { sidesPath?: string };
 
-export function rememberComparison(result: RunComparison): void {
+function seenOf(result: RunComparison, runs: readonly string[]): Seen {
+  const figure = result.figures[0]?.name ?? '';
+  const [atUs, otherUs] = [0, 1].map((side) => runUs(result.gaps[side] ?? [], result.parts_us));
+  // The opening moment suits an episode. For any other figure, the server looks for one.
+  const opening = figure.startsWith('episode_')
+    ? `&at_us=${atUs}&other_us=${otherUs}&has_pods=${result.has_pods}`
+    : '';
+  const query = `until_us=${result.until_us}&figure=${figure}${opening}`;
+  return {
+    ...copyOf(result),
+    sidesPath: `${runPath(runs[0]!)}/sides/${encodeURIComponent(runs[1]!)}?${query}`,
+  };
+}
+
+/** Add the state of each side. If a run has been deleted, the step shows its figure alone. */
+export async function withSides({ sidesPath, ...comparison }: Seen): Promise<StepComparison> {
+  if (sidesPath === undefined) return comparison;
+  const found = await retryWithBackoff(() => getJson<DraftSides>(sidesPath)).catch(() => undefined);
+  return found?.sides ? { ...comparison, sides: found.sides } : comparison;
+}
+
+/** Return the comparisons that this tab has seen, the latest first. */
+export const recentComparisons = (): Seen[] => JSON.parse(sessionStore.get(RECENT_KEY) ?? '[]');
+
+export function rememberComparison(result: RunComparison, runs: readonly string[]): void {
   const others = recentComparisons().filter(({ sentence }) => sentence !== result.sentence);
-  sessionStore.set(RECENT_KEY, JSON.stringify([copyOf(result), ...others].slice(0, RECENT_MAX)));
+  sessionStore.set(RECENT_KEY, JSON.stringify([seenOf(result, runs), ...others].slice(0, RECENT_MAX)));
 }
 
 /** Repeat a run with a change, and wait for the verdict. Return undefined once it is no longer wanted. */
@@ -40,10 +67,12 @@ export async function compareChange(
 ): Promise<StepComparison | undefined> {
   const { runs } = await postJson<RunPair>(`${runPath(run)}/repeat`, { ...change, settle: true });
   const path = `${runPath(runs[0]!)}/comparison/${encodeURIComponent(runs[1]!)}`;
-  const first = await retryWithBackoff(() => postJson<RunComparison>(path, { seeds: firstSeeds() }));
+  const first = await retryWithBackoff(() =>
+    postJson<RunComparison>(path, { seeds: firstSeeds(), add_seeds: true }),
+  );
   const isDone = (result: RunComparison): boolean => (onProgress(result), result.state !== 'running');
   const result = await poll(() => getJson<RunComparison>(path), isDone, POLL_MS, { first, isWanted });
   if (result === undefined) await deleteJson(path);
   else if (result.error) throw new Error(result.error);
-  return result && copyOf(result);
+  return result && withSides(seenOf(result, runs));
 }

@@ -6,7 +6,14 @@ import { getJson, runPath } from '../wire/rest';
 import { retryWithBackoff } from '../wire/retry';
 
 /** The editor's limits. A caption of this length still fits below the stage. */
-export const LIMITS = { title: 100, caption: 300, notes: 4_000, steps: 200, highlights: 50 } as const;
+export const LIMITS = {
+  title: 100,
+  heading: 60,
+  caption: 300,
+  notes: 4_000,
+  steps: 200,
+  highlights: 50,
+} as const;
 const PLAY_US = 2_000_000;
 
 export const newStep = (at_us: number, caption = ''): TalkStep => ({

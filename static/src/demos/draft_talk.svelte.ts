@@ -9,6 +9,8 @@ export class DraftTalk {
   talk: Talk;
   /** The zero-based selected step. */
   at = $state(0);
+  /** Further steps that are selected for removal. */
+  marked = $state.raw<readonly number[]>([]);
   state = $state<'saved' | 'saving' | 'failed' | 'conflict'>('saved');
   problem = $state('');
   /** The talk's recording. */
@@ -54,14 +56,37 @@ export class DraftTalk {
     this.#setSteps([...this.talk.steps, step], step);
   }
 
-  removeStep(): void {
-    const steps = this.talk.steps.toSpliced(this.at, 1);
-    if (steps.length > 0) this.#setSteps(steps, steps[this.at] ?? steps.at(-1)!);
+  /** Add a step to the selection or take it out. With `range`, select all from the current step to it. */
+  mark(index: number, range: boolean): void {
+    const [from, to] = [Math.min(index, this.at), Math.max(index, this.at)];
+    if (range) this.marked = [...this.talk.steps.keys()].slice(from, to + 1);
+    else if (this.marked.includes(index)) this.marked = this.marked.filter((other) => other !== index);
+    else this.marked = [...this.marked, index];
+  }
+
+  get selected(): TalkStep[] {
+    return this.talk.steps.filter((_, index) => index === this.at || this.marked.includes(index));
+  }
+
+  removeSelected(): void {
+    const { selected } = this;
+    const steps = this.talk.steps.filter((step) => !selected.includes(step));
+    if (steps.length > 0)
+      this.#setSteps(steps, steps[this.talk.steps.indexOf(selected[0]!)] ?? steps.at(-1)!);
+  }
+
+  /** Put removed steps back where they were in `before`, which matters for those with the same time. */
+  restore(removed: readonly TalkStep[], before: readonly TalkStep[]): void {
+    const steps = removed.reduce(
+      (all, step) => all.toSpliced(before.indexOf(step), 0, step),
+      this.talk.steps,
+    );
+    this.#setSteps(steps, removed[0]!);
   }
 
   #setSteps(unsorted: readonly TalkStep[], selected: TalkStep): void {
     const steps = unsorted.toSorted((a, b) => a.at_us - b.at_us);
-    this.at = steps.indexOf(selected);
+    [this.at, this.marked] = [steps.indexOf(selected), []];
     this.change({ steps });
   }
 

@@ -70,8 +70,13 @@ describe('the caption', () => {
   });
 
   it.each([
-    ['step', true, true, 'Step 2 of 2 [Autoplay] [Speaker notes] [Edit] [Exit] [Back] [Next] Two'],
-    ['step', false, true, 'Step 2 of 2 [Autoplay] [Exit] [Back] [Next] Two'],
+    [
+      'step',
+      true,
+      true,
+      'Step 2 of 2 1. One 2. Two [Autoplay] [Speaker notes] [Edit] [Exit] [Back] [Next] Two',
+    ],
+    ['step', false, true, 'Step 2 of 2 1. One 2. Two [Autoplay] [Exit] [Back] [Next] Two'],
     ['step', true, false, 'Step 2 of 2 Two'],
     ['elsewhere', true, false, `Step 2 of 2 ${ui('lesson-other-moment')}`],
     [

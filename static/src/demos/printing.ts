@@ -17,7 +17,7 @@ const PRINT_STYLE = `
     body > :not(.printout) { display: none }
     .printout { color: var(--ink); print-color-adjust: exact }
     .printout * { animation: none !important; transition: none !important }
-    .printout > .slide { width: ${WIDTH}px; height: ${HEIGHT}px; contain: strict; break-inside: avoid }
+    .printout > .sheet { width: ${WIDTH}px; height: ${HEIGHT}px; contain: strict; break-inside: avoid }
   }`;
 
 let prepared: Promise<void> | undefined;

@@ -3,13 +3,11 @@
 The buttons below a lesson's text: Back, "Try it yourself" and Next, those of an exercise, or the way back to the step.
 -->
 <script lang="ts">
-  import { formatMessage, ui } from '../i18n';
+  import { ui } from '../i18n';
   import { useApp } from '../page/app.svelte';
   import { continueInBranch } from '../page/branch';
   import { playOrPause } from '../page/steps';
   import StepBar from '../widgets/StepBar.svelte';
-  import { can } from '../wire/backend';
-  import { isDemo } from '../wire/catalog';
   import { course, localize } from './course.svelte';
 
   interface Button {
@@ -21,7 +19,6 @@ The buttons below a lesson's text: Back, "Try it yourself" and Next, those of an
 
   const app = useApp();
   const phase = $derived(course.phase(app));
-  const inDemo = $derived(isDemo(course.lesson?.id));
   const check = $derived(phase === 'playing' ? null : course.step?.check);
   const isLast = $derived(course.at + 1 === course.view?.steps);
   const playing = $derived(
@@ -44,7 +41,7 @@ The buttons below a lesson's text: Back, "Try it yourself" and Next, those of an
     if (phase === 'branch' && course.attempt?.state === 'failed') return [play];
     if (phase === 'branch')
       return check ? [toStep(ui('exercise-again')), play] : course.endsByChoice ? [play, wayBack] : [play];
-    if (check || inDemo || !app.canCreate) return [];
+    if (check || !app.canCreate) return [];
     const disabled = phase === 'playing' || !app.canAct;
     return [{ text: ui('lesson-try'), run: tryIt, disabled, suggested: hasExercise }];
   });
@@ -55,8 +52,6 @@ The buttons below a lesson's text: Back, "Try it yourself" and Next, those of an
     if (course.solutionIsNext(app)) return ui('exercise-show');
     if (skips && phase !== 'solution') return ui('exercise-skip');
     const ends = isLast && phase !== 'playing';
-    if (ends && inDemo && (course.nextLesson || !can('simulation')))
-      return formatMessage('site', course.nextLesson ? 'next-demo' : 'contents');
     return ui(!ends ? 'lesson-next' : course.nextLesson ? 'lesson-next-lesson' : 'lessons');
   });
 
@@ -97,9 +92,9 @@ The buttons below a lesson's text: Back, "Try it yourself" and Next, those of an
         {ui('exercise-unfinished', { step: unfinished + 1 })}
       </button>
     {:else}
-      {inDemo ? formatMessage('site', 'demo-complete') : ui('lesson-complete')}
+      {ui('lesson-complete')}
       {#if nextLesson}<b>
-          {ui(inDemo ? 'demo-up-next' : 'lesson-following', { title: localize(nextLesson.title) })}
+          {ui('lesson-following', { title: localize(nextLesson.title) })}
         </b>{/if}
     {/if}
   </p>

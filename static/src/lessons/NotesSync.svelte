@@ -38,16 +38,18 @@ Keeps the speaker's notes window current, and takes its clicks. Notes are loaded
     );
   });
 
-  const isAway = $derived(['branch', 'elsewhere'].includes(course.phase(app)));
+  const headed = ({ heading = '', caption }: Talk['steps'][number]): string =>
+    [textOf(heading), textOf(caption)].filter(Boolean).join(' · ');
+  const isAway = $derived(course.isAway(app));
   const view = $derived.by((): NotesView | null => {
     const { talk, at, lesson } = course;
     if (talk === undefined) return null;
-    const next = talk.steps[at + 1]?.caption ?? playlist.after(lesson?.id)?.title;
+    const next = at + 1 < talk.steps.length ? headed(talk.steps[at + 1]!) : playlist.after(lesson?.id)?.title;
     return {
       title: textOf(talk.title),
       step: at + 1,
       steps: talk.steps.length,
-      caption: textOf(talk.steps[at]!.caption),
+      caption: headed(talk.steps[at]!),
       notes: textOf((withNotes ?? talk).steps[at]?.notes ?? ''),
       next: textOf(next ?? formatMessage('site', 'demo-complete')),
       notice: speaker.isBlank ? ui('talk-blank') : problem || (isAway ? ui('demo-notes-away') : ''),

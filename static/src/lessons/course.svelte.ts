@@ -24,7 +24,7 @@ import { poll, retryWithBackoff } from '../wire/retry';
 import { getJson, postJson, RequestError } from '../wire/rest';
 import { requestPersistence } from '../wire/progress_store';
 import { plainSearch, redirected, type LessonPosition } from './address';
-import { speedFor, type Pace } from './pace';
+import { leadInSpeed, speedFor, type Pace } from './pace';
 import { addCompleted, addProgress, loadCompleted, loadProgress } from './progress';
 import { withoutMarkup } from './terms';
 
@@ -82,8 +82,8 @@ function destinationOf(
   return { run: model.run, at: { us: us ?? model.steps[step]!.at_us }, lesson: { model, step, mode } };
 }
 
-/** A site without a simulator has only the lesson view. Elsewhere a demo has the ordinary stage. */
-const hasOnlyLessonView = (): boolean => can('course') && !can('simulation');
+/** A site without a simulator has no queue of talks, and plays them in order. */
+const isPlainSite = (): boolean => can('course') && !can('simulation');
 
 /** The player of lessons and demos: a recorded run and the instants that the steps describe. */
 class Course implements Steps {
@@ -190,6 +190,16 @@ class Course implements Steps {
     const mode = this.#place?.mode ?? 'branch';
     if (mode === 'branch' || mode === 'playing' || !app.loaded || this.isAtStep(app)) return mode;
     return mode === 'solution' && (app.targetUs ?? Infinity) > this.step!.at_us ? mode : 'elsewhere';
+  }
+
+  /** Return whether the viewer has left the talk's step, for a detour or another moment. */
+  isAway(app: AppState): boolean {
+    return ['branch', 'elsewhere'].includes(this.phase(app));
+  }
+
+  /** Return whether the page shows the talk as a slide. It does so throughout the export of a video. */
+  showsSlide(app: AppState): boolean {
+    return this.talk !== undefined && (app.draftStep !== undefined || !this.isAway(app));
   }
 
   /** Return whether the lesson's text is on screen. Details hides it. */
@@ -316,7 +326,7 @@ class Course implements Steps {
       return app.timeline.replay(false);
     }
     const { model, step, mode } = place;
-    if (model.talk && !hasOnlyLessonView()) return void (app.look = null);
+    if (model.talk) return void (app.look = null);
     this.rechecking &&= mode === 'branch';
     if (mode === 'branch' || mode === 'solution') return this.#showExperiment(app, model);
     this.#show(app, { ...model.steps[step]!.look, ...(mode === 'playing' && NO_HIGHLIGHTS) });
@@ -351,13 +361,13 @@ class Course implements Steps {
     const startUs = this.talk ? startOf(this.talk, at + 1) : fromUs;
     if (prefersReducedMotion() || toUs === startUs || !this.#isAt(app, fromUs))
       return void this.goToStep(app, at + 1);
-    const replaySpeed = speedFor(startUs, toUs, lesson.speed);
+    const replaySpeed = this.talk ? leadInSpeed(this.talk, at + 1) : speedFor(startUs, toUs, lesson.speed);
     void this.#go(app, { ...destinationOf(lesson, at + 1, 'playing', startUs), replaySpeed });
   }
 
   canMove(app: AppState, by: 1 | -1): boolean {
     const endsDemo = by > 0 && this.at + 1 === this.talk?.steps.length && this.phase(app) === 'step';
-    if (endsDemo && !hasOnlyLessonView()) return playlist.after(this.lesson?.id) !== undefined;
+    if (endsDemo && !isPlainSite()) return playlist.after(this.lesson?.id) !== undefined;
     return by > 0 || this.at > 0;
   }
 
@@ -481,7 +491,7 @@ class Course implements Steps {
   }
 
   #openNextLesson(app: AppState): void {
-    if (this.talk && !hasOnlyLessonView()) return this.#openNextDemo(app);
+    if (this.talk && !isPlainSite()) return this.#openNextDemo(app);
     if (this.nextLesson === undefined)
       return can('simulation') ? showPage(app, 'learn') : void this.exit(app);
     if (this.opening === null) void this.start(app, this.nextLesson.id);

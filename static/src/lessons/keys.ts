@@ -8,6 +8,12 @@ import { speaker } from './speaker.svelte';
 
 const ANSWERS_MAX = 6;
 
+/** Besides the slide keys, a speaker needs these to leave, get help, change the theme and ask the audience. */
+const SPEAKER_KEYS = ['Escape', 'f', '?', 't', 'q'];
+
+/** Return whether a shortcut exists while a slide is shown. */
+export const worksOnSlide = ({ key, label }: KeyBinding): boolean => label.startsWith('key-lesson-') || SPEAKER_KEYS.includes(key);
+
 /** Return whether a key acts as it does in slides. Otherwise it keeps its use in playback. */
 function isSlideKey(app: AppState, key: string, action: SlideAction): boolean {
   const presents = app.view === 'present' || (course.isShown(app) && !!course.talk);

@@ -1,4 +1,6 @@
 /** The replay speed between lesson steps, and the reading time for auto-advance. */
+import type { Talk } from '../contract/rest.gen';
+import { startOf } from '../demos/talk';
 
 /** The longest replay between two steps, in real seconds. */
 const REPLAY_MAX_S = 9;
@@ -6,6 +8,17 @@ const REPLAY_MAX_S = 9;
 /** Return the lesson's `speed`, increased if the range would take too long. */
 export function speedFor(fromUs: number, toUs: number, speed: number): number {
   return Math.max(speed, (toUs - fromUs) / 1_000_000 / REPLAY_MAX_S);
+}
+
+/** A talk's caption waits for its lead-in, so that is short. Messages that are the subject need this long to be seen. */
+const LEAD_IN_S = { most: 4, messages: 2.5 };
+
+/** Return the speed at which a talk plays towards a step. */
+export function leadInSpeed(talk: Talk, index: number): number {
+  const { at_us, subject } = talk.steps[index]!;
+  const lengthS = (at_us - startOf(talk, index)) / 1_000_000;
+  const speed = Math.max(talk.speed, lengthS / LEAD_IN_S.most);
+  return subject?.messages?.length && lengthS > 0 ? Math.min(speed, lengthS / LEAD_IN_S.messages) : speed;
 }
 
 /** Characters a second: about 120, 180 and 260 words a minute. */

@@ -72,6 +72,8 @@ export class AppState {
   lesson = $derived(this.navigator.state.lesson);
   /** All readers of a lesson share its recording, so a command starts a branch. */
   onLessonRecording = $derived(this.lesson !== undefined && this.lesson.mode !== 'branch');
+  /** The viewer has left a talk's recording for a run of their own. */
+  onDetour = $derived(!!this.lesson?.model.talk && !this.onLessonRecording);
 
   tick = $state(0);
   beat = $state(0);

@@ -32,11 +32,19 @@ class Keys {
   inTest = $state(false);
   inNeutral = $state(false);
   on = $state(localStore.get(ENABLED_KEY) !== 'off');
+  #allows = $state.raw<(binding: KeyBinding) => boolean>();
   #loading = true;
   #buffered: KeyboardEvent[] = [];
 
   get bindings(): readonly KeyBinding[] {
-    return this.inNeutral ? this.#all.filter((binding) => !binding.notInNeutral && !(this.inTest && binding.notInTests)) : this.#all;
+    const all = this.#allows ? this.#all.filter(this.#allows) : this.#all;
+    return this.inNeutral ? all.filter((binding) => !binding.notInNeutral && !(this.inTest && binding.notInTests)) : all;
+  }
+
+  /** Disable the other shortcuts until the returned function is called. */
+  restrict(allows: (binding: KeyBinding) => boolean): () => void {
+    this.#allows = allows;
+    return () => (this.#allows = undefined);
   }
 
   add(bindings: readonly KeyBinding[]): () => void {

@@ -34,6 +34,8 @@ the URL's fragment, or of the default cluster, with the usual actions. Either ca
   import { publicUrl, routePath } from '../wire/root';
   import { decodeRunLink } from '../wire/run_link';
   import { stageKeys } from './stage_keys';
+  import { following } from '../follow/following.svelte';
+  import Player from '../panels/presenter/Player.svelte';
   import { deck } from '../demos/deck.svelte';
   import { course } from '../lessons/course.svelte';
   import LessonGuide from '../lessons/LessonGuide.svelte';
@@ -92,6 +94,7 @@ the URL's fragment, or of the default cluster, with the usual actions. Either ca
     if (plays && (await app.session.rebuilt()) && app.canAct) await app.pace({ playing: true });
   }
 
+  const isSlide = $derived(loaded && app.failure === null && course.showsSlide(app) && !following.stepping);
   const inDemo = $derived(course.talk !== undefined);
   $effect(() => {
     if (inDemo && deck.isShown) focus();
@@ -158,6 +161,9 @@ the URL's fragment, or of the default cluster, with the usual actions. Either ca
 <svelte:window onmessage={onMessage} onclick={blurClickedButton} onkeydown={(event) => (isOwn || inDemo) && keys.handle(event)} />
 
 <main class="embed" class:own={isOwn}>
+  {#if isSlide}
+    <Player>{#if isOwn}<QuickActions />{/if}</Player><Toasts inline />
+  {:else}
   <section class="r-map" class:behind={behind && app.loaded && app.failure === null} aria-label={view?.label ?? ui('keys-cluster')} data-stage>
     {#if loaded && isOwn}
       <Cluster topic={isCramped.current ? 'votes' : undefined} />
@@ -182,6 +188,7 @@ the URL's fragment, or of the default cluster, with the usual actions. Either ca
     </div>
   {/if}
   {#if loaded && !params?.follows && (isOwn || !inDemo)}<div class="timeline"><Playback excerpt={isOwn ? undefined : { fromUs, toUs, onplay: play }} /></div>{/if}
+  {/if}
 </main>
 {#if inDemo || course.failed !== null}<LessonGuide />{/if}
 {#if isOwn}<DetailsDialog /><Dialogs />{/if}

@@ -25,7 +25,6 @@ The lesson view: the drawing, or the view that the step names, beside the step's
   import LazyView from '../widgets/LazyView.svelte';
   import Navigation from '../panels/header/Navigation.svelte';
   import { can } from '../wire/backend';
-  import { isDemo } from '../wire/catalog';
   import GuidedLayout from './GuidedLayout.svelte';
   import Toasts from './Toasts.svelte';
   import Waiting from './Waiting.svelte';
@@ -35,7 +34,6 @@ The lesson view: the drawing, or the view that the step names, beside the step's
   // An exercise may be about the properties, so a branch keeps the step's additional panel.
   const panel = $derived(course.step?.look.panel);
   const view = $derived(app.look?.view ? viewOnStage(app) : undefined);
-  const isPodDemo = $derived(isDemo(course.lesson?.id) && panel === 'tasks');
   let buttons = $state<LessonButtons>();
   const check = $derived(course.step?.check);
   const offersUsualActions = $derived(
@@ -66,7 +64,7 @@ The lesson view: the drawing, or the view that the step names, beside the step's
   {#snippet stage()}
     {#if !app.loaded}{#if course.failed === null}<Waiting />{/if}
     {:else if view}<LazyView of={view.component} />
-    {:else}<Cluster topic={isPodDemo ? 'pods' : app.look?.view ? topicOnStage(app) : undefined} />{/if}
+    {:else}<Cluster topic={app.look?.view ? topicOnStage(app) : undefined} />{/if}
   {/snippet}
   {#snippet below()}
     {#if panel === 'properties'}<section class="properties" aria-label={ui('properties-title')}>

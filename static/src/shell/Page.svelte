@@ -7,7 +7,7 @@ The dashboard. It opens the run in the URL, runs the animation loop and handles 
   import { OVERLAYS } from '../panels';
   import { decodeRunLink, isStateLink } from '../wire/run_link';
   import { can } from '../wire/backend';
-  import { siteCatalog } from '../wire/catalog';
+  import { isDemo, siteCatalog } from '../wire/catalog';
   import { pageUrl, routePath, setUrl } from '../wire/root';
   import { type AppState, provideApp } from '../page/app.svelte';
   import { afterPaint } from '../model/after_paint';
@@ -75,6 +75,7 @@ The dashboard. It opens the run in the URL, runs the animation loop and handles 
   /** Open the lesson, the shared run or the run that the URL names. */
   async function open(): Promise<void> {
     const lesson = can('simulation') ? parseLessonPosition(location) : undefined;
+    if (isDemo(lesson?.id) && !new URLSearchParams(location.search).has('view')) app.view = 'present';
     if (lesson !== undefined) return course.restore(app, lesson);
     if (can('simulation') && location.hash !== '') {
       const file = await decodeRunLink(location.hash);

@@ -12,6 +12,8 @@ The site without a simulator: its contents, or a recorded lesson or demo in the 
   import { startAnimationLoop } from '../page/animation_loop.svelte';
   import { type AppState, provideApp } from '../page/app.svelte';
   import { blurClickedButton, keys } from '../page/keys.svelte';
+  import ViewMenu from '../panels/header/ViewMenu.svelte';
+  import Player from '../panels/presenter/Player.svelte';
   import Navigation from '../panels/header/Navigation.svelte';
   import Contents from '../site/Contents.svelte';
   import DetailsDialog from '../site/DetailsDialog.svelte';
@@ -62,7 +64,16 @@ The site without a simulator: its contents, or a recorded lesson or demo in the 
       <button onclick={() => location.reload()}>{ui('retry')}</button>
     </p>
   {/if}
-  {#if course.lesson !== null}
+  {#if course.talk}
+    <main>
+      {#if app.loaded}<Player>
+          {#snippet tools()}<button class="button quiet" onclick={() => course.exit(app)}>
+              {formatMessage('site', 'contents')}
+            </button><ViewMenu hasEmphasis={false} />{/snippet}
+        </Player>{/if}
+    </main>
+    <DetailsDialog />
+  {:else if course.lesson !== null}
     <Lesson />
     <DetailsDialog />
   {:else if !restoring}
@@ -88,10 +99,14 @@ The site without a simulator: its contents, or a recorded lesson or demo in the 
       grid-template: auto minmax(0, 1fr) / minmax(0, 1fr);
       height: 100dvh;
     }
-    .failure ~ :global(:is(.lesson-view, .contents)) {
+    .failure ~ :global(:is(.lesson-view, .contents, main)) {
       height: 100%;
       min-height: 0;
     }
+  }
+  main {
+    display: flex;
+    height: 100dvh;
   }
   .contents {
     position: relative;

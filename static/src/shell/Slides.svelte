@@ -5,13 +5,11 @@ Draws each step of an offline page's demo as a slide for printing. It runs in a 
 <script lang="ts">
   import { onMount } from 'svelte';
   import type { Talk } from '../contract/rest.gen';
-  import CaptionBand from '../demos/CaptionBand.svelte';
   import { deliverSlides } from '../demos/printing';
-  import { changeText, fetchTalk, textOf } from '../demos/talk';
-  import { ui } from '../i18n';
+  import { fetchTalk } from '../demos/talk';
   import { startAnimationLoop } from '../page/animation_loop.svelte';
   import { type AppState, provideApp } from '../page/app.svelte';
-  import Cluster from '../panels/cluster/Cluster.svelte';
+  import Slide from '../panels/presenter/Slide.svelte';
   import { nextFrame } from '../widgets/export/image';
   import { copyOf } from '../widgets/export/snapshot';
 
@@ -19,7 +17,6 @@ Draws each step of an offline page's demo as a slide for printing. It runs in a 
   // svelte-ignore state_referenced_locally
   provideApp(app);
   let talk = $state.raw<Talk>();
-  let number = $state(0);
   let slide: HTMLElement;
 
   onMount(() => {
@@ -33,7 +30,7 @@ Draws each step of an offline page's demo as a slide for printing. It runs in a 
     talk = (await fetchTalk(app.meta!.run)).talk!;
     const slides = [];
     for (const step of talk.steps) {
-      [app.draftStep, number] = [step, number + 1];
+      app.draftStep = step;
       await app.seek(() => app.timeline.seekUs(step.at_us));
       do await nextFrame();
       while (document.documentElement.dataset.pageState !== 'settled');
@@ -43,38 +40,13 @@ Draws each step of an offline page's demo as a slide for printing. It runs in a 
   }
 </script>
 
-<div class="slide" bind:this={slide}>
-  {#if talk && app.draftStep}
-    <section data-stage><Cluster /></section>
-    <CaptionBand
-      title={textOf(talk.title)}
-      position="{ui('lesson-step', { step: number, steps: talk.steps.length })} · {(
-        app.draftStep.at_us / 1e6
-      ).toFixed(1)} s"
-      caption={textOf(app.draftStep.caption)}
-      source={textOf(talk.source)}
-      big
-    >
-      {changeText(app.draftStep) || (talk.outdated ? ui('demo-outdated') : '')}
-    </CaptionBand>
-  {/if}
+<div class="sheet" bind:this={slide}>
+  {#if talk && app.draftStep}<Slide {talk} />{/if}
 </div>
 
 <style>
-  .slide,
-  section {
-    position: relative;
+  .sheet {
     display: flex;
-    flex-direction: column;
-  }
-  .slide {
     height: 100vh;
-    padding: var(--s-4);
-    background: var(--surface);
-    font-size: var(--t-14);
-  }
-  section {
-    flex: 1;
-    min-height: 0;
   }
 </style>

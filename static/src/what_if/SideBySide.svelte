@@ -20,7 +20,7 @@ Two runs on one clock: an iframe for each, a shared time bar, and the verdict on
   import ChangeDialog from '../dialogs/ChangeDialog.svelte';
   import ClockBar from './ClockBar.svelte';
   import { Comparison } from './comparison.svelte';
-  import { clockUs, runUs, type Gaps } from './gaps';
+  import { clockUs, runUs, type Gaps } from '../geometry/gaps';
   import { rememberTried } from './remedies.svelte';
   import Lanes, { type Period } from './Lanes.svelte';
   import Verdict from './Verdict.svelte';

@@ -81,7 +81,7 @@ export class Comparison {
       POLL_MS,
       { first, isWanted: () => this.#polling === token },
     ).catch((error: unknown) => (this.problem = errorText(error)));
-    if (this.result?.verdict) rememberComparison(this.result);
+    if (this.result?.verdict) rememberComparison(this.result, this.rebuilt?.runs ?? this.runs);
   }
 
   async #attempt(work: () => Promise<void>): Promise<void> {

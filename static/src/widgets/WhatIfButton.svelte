@@ -11,7 +11,9 @@ Opens the tested changes for a run, or for one of its episodes.
   /** Without `run`, it is about the run on the stage. */
   let { run, episode, small = false }: { run?: string; episode?: number; small?: boolean } = $props();
   const app = useApp();
-  const suitsStage = $derived(!app.isTest && !app.lesson && !app.allowedCommands && !isEmbed());
+  const suitsStage = $derived(
+    !app.isTest && (!app.lesson || app.onDetour) && !app.allowedCommands && !isEmbed(),
+  );
 
   async function open(): Promise<void> {
     if (run === undefined && app.session.preview !== null && !(await app.session.preview.hold())) return;

@@ -55,7 +55,6 @@ compare-add-step = Add a What if step
 compare-add-about = For another change, use What if on a run first. Its result then appears here.
 compare-sides = { $one }, compared with { $other }
 compare-recent = Recent { $number }: { $caption }
-compare-slide-method = Bars show the mean. Each mark is one rerun with another random seed, of { $seeds } in all. Measured with simulation version { $version }.
 compare-list-title = What would have helped?
 compare-back = Back to the cluster
 compare-all = All changes

@@ -1,7 +1,6 @@
 site-contents = Contents
 site-title = Distributed systems, step by step
 site-demo-complete = This is the end of the talk.
-site-next-demo = Next talk
 site-unknown = This site has no lesson or talk named "{ $id }".
 site-recording-not-loaded = The recording could not be loaded. Check your connection, or reload the page in case the site has been updated.
 site-not-loaded = The course could not be loaded. Check your connection and reload the page. To view it from your own disk, run "python3 -m http.server" in its folder.

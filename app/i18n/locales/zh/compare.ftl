@@ -54,7 +54,6 @@ compare-add-step = 添加“假如”步骤
 compare-add-about = 如需其他改动，请先对某次运行使用“假如”，其结果随后会出现在这里。
 compare-sides = { $one } 与 { $other } 的对比
 compare-recent = 最近的对比 { $number }：{ $caption }
-compare-slide-method = 条形表示 { $seeds } 个种子的平均值，每条刻线是一个种子。由模拟版本 { $version } 测得。
 compare-list-title = 怎样做会更好？
 compare-back = 返回集群
 compare-all = 全部修改

@@ -1,7 +1,6 @@
 site-contents = 目录
 site-title = 一步步学习分布式系统
 site-demo-complete = 演示到此结束。
-site-next-demo = 下一个演示
 site-unknown = 本站没有名为“{ $id }”的课程或演示。
 site-recording-not-loaded = 无法加载录制内容。请检查网络连接；如果网站已更新，请刷新页面。
 site-not-loaded = 无法加载课程。请检查网络连接并刷新页面。若要在本机查看，请在网站目录中运行“python3 -m http.server”。

@@ -5,7 +5,7 @@ with it. During a lesson, `app.look` selects its layers and highlights. The canv
 the list.
 -->
 <script lang="ts">
-  import ComparisonSlide from '../../demos/ComparisonSlide.svelte';
+  import ComparisonSlide from './slide/ComparisonSlide.svelte';
   import { following } from '../../follow/following.svelte';
   import RuleCard from '../../follow/RuleCard.svelte';
   import { formatMessage } from '../../i18n';
@@ -328,6 +328,9 @@ the list.
     font-size: 1.15em;
     font-weight: 600;
     overflow-wrap: anywhere;
+  }
+  .cluster > :global([data-comparison]) {
+    padding-inline: var(--s-4);
   }
   .beside {
     align-self: center;

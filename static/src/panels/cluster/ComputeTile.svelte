@@ -60,7 +60,7 @@ The row of a compute node or zone: its name and real state, what the control pla
 >
   <span class="name" style:width="{left}px">
     <b>{tile.title}</b>
-    {#if showsZone}<small>{zone}</small>{/if}
+    {#if zone && showsZone}<small>{zone}</small>{/if}
   </span>
   <span
     class="bar"

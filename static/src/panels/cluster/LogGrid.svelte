@@ -26,6 +26,7 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
   import LogTable, { NAME } from './LogTable.svelte';
   import Pips from './Pips.svelte';
   import { leaderNameOf } from './replicas';
+  import { useSlide } from './subject';
   import type { Violations } from './violations.svelte';
 
   interface Props {
@@ -42,7 +43,7 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
   const id = $props.id();
   /** Widths and heights at a scale of 1. */
   const [CELL, CELL_MIN, LETTER, NOTE, HEADER, ROW_MIN, TWO_LINES] = [57, 32, 12, 78, 22, 15, 37];
-  const COLUMNS_MAX = 16;
+  const [COLUMNS_MAX, SLIDE_COLUMNS_MAX] = [16, 5];
   /** Explore shows at least this many of the entries that all replicas share. */
   const SHARED_SHOWN = 3;
   /** A lesson or a talk gives no column to the shared prefix if it has fewer than this. */
@@ -51,6 +52,7 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
   const [UNIT_MAX, GROWTH] = [18 / 14, 0.8];
 
   const app = useApp();
+  const slide = useSlide();
   const throttle = new Throttle(app, 200);
   const run = $derived(app.meta?.run);
   let width = $state(0);
@@ -64,15 +66,15 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
 
   const showsRule = $derived(following.stepping && !small);
   const inLesson = $derived(app.look !== null);
-  const explores = $derived(app.view === 'dash' && !inLesson);
+  const explores = $derived(app.view === 'dash' && !inLesson && !slide);
   /** A small stage hides the header, and with it the buttons that page through the log. */
   const hasHeader = $derived(headerHeight > 0 && !small);
   const scale = $derived(
-    inLesson ? unit : Math.min(unit, Math.max(app.view === 'dash' ? 1 : UNIT_MAX, GROWTH * unit)),
+    inLesson || slide ? unit : Math.min(unit, Math.max(app.view === 'dash' ? 1 : UNIT_MAX, GROWTH * unit)),
   );
   /** A lesson has a column for notes. Elsewhere a note takes the place of the entries that its replica lacks. */
   const noteWidth = $derived(inLesson ? NOTE : 0);
-  const rowMax = $derived((inLesson ? 56 : 96) * unit);
+  const rowMax = $derived((inLesson ? 56 : slide ? 40 : 96) * unit);
   const manual = $derived((app.kind('delivery'), isManual(app.timeline.state)));
   /** The lesson has introduced neither slots nor ballots. */
   const plain = $derived(app.look?.plain === true);
@@ -80,8 +82,10 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
     Math.max(
       2,
       Math.min(
-        COLUMNS_MAX,
-        Math.floor((width / scale - NAME - noteWidth) / (cell * (wideCells ? 1.45 : inLesson ? 1.12 : 1))),
+        slide && !manual ? SLIDE_COLUMNS_MAX : COLUMNS_MAX,
+        Math.floor(
+          (width / scale - NAME - noteWidth) / (cell * (wideCells ? 1.45 : inLesson || slide ? 1.12 : 1)),
+        ),
       ),
     );
   /** A textbook situation is about whole logs, so its cells shrink, as far as their labels allow, before any is left out. */
@@ -93,7 +97,7 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
   /** Return whether a cell shows only its term, as in the papers. A lesson's text refers to entries by name. */
   const showsTerm = (slot: number, copy: Copy): boolean =>
     !inLesson && (isUnnamed(slot, copy) || (isNoOp(copy) && count > roomFor(CELL)));
-  const slot = $derived(Number(app.look?.slot) || 0);
+  const slot = $derived(Number((slide?.() ?? app.look)?.slot) || 0);
   const followedSlot = $derived(following.stepping ? (following.step?.slots.at(-1) ?? 0) : 0);
   const pod = $derived(followedPod(app));
   const asking = $derived(isAsking(app));
@@ -110,7 +114,7 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
           ? undefined
           : explores
             ? Math.max(SHARED_SHOWN, Math.floor(count / 2))
-            : count >= FOLD_COLUMNS_MIN
+            : count >= FOLD_COLUMNS_MIN || slide
               ? count
               : undefined,
       slot: slot || menu?.slot || followedSlot,
@@ -298,7 +302,7 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
           !small &&
           !plain &&
           (tall || inLesson || manual || scene.ballots.length > 1) &&
-          ((startsBallot && (index > 0 || tall || !explores)) ||
+          ((startsBallot && !slide && (index > 0 || tall || !explores)) ||
             manual ||
             isMarked(column.slot) ||
             violations.slots.includes(column.slot))
@@ -312,7 +316,8 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
             : ''}
         <button
           class="entry {state}"
-          class:dimmed={following.dims('slot', column.slot)}
+          class:dimmed={following.dims('slot', column.slot) ||
+            (slide && slot > 0 && column.slot !== slot && state !== 'lost')}
           class:own={column.slot === ownSlot}
           class:slot={isMarked(column.slot)}
           class:violated={violations.slots.includes(column.slot)}

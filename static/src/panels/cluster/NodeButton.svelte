@@ -5,13 +5,13 @@ a fault that its drawing does not show, such as a slow disk.
 -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { following } from '../../follow/following.svelte';
   import { faultTitle } from '../../i18n/faults';
   import { list, record, text } from '../../model/state';
   import { useApp } from '../../page/app.svelte';
   import type { CloseReason } from '../../widgets/ContextMenu.svelte';
   import Icon from '../../widgets/Icon.svelte';
   import NodeMenu from '../actions/NodeMenu.svelte';
+  import { dimsNode } from './subject';
 
   interface Props {
     node: string;
@@ -49,7 +49,7 @@ a fault that its drawing does not show, such as a slow disk.
   <button
     class="node"
     class:hovered={app.hover === node || app.pointed.includes(node)}
-    class:dimmed={following.dims('node', node)}
+    class:dimmed={dimsNode(app, node)}
     bind:this={button}
     aria-describedby={id}
     aria-pressed={app.group.has(node)}

@@ -28,6 +28,7 @@ The consensus layer: the storage nodes with their roles, terms and election time
   import { DETAILED_MAX, markText, radiusOf, replicasOf, timerLeft } from './replicas';
   import { pairsOf, ringOf, scaleToFit, type Segment } from './ring';
   import { routeBetween } from './traffic';
+  import { useSlide } from './subject';
   import Traffic from './Traffic.svelte';
   import Wires from './Wires.svelte';
 
@@ -52,6 +53,7 @@ The consensus layer: the storage nodes with their roles, terms and election time
   const RESPONSE_US = 15_000_000;
 
   const app = useApp();
+  const slide = useSlide();
   const throttle = new Throttle(app, 200);
   const reducedMotion = new MediaQuery('prefers-reduced-motion: reduce');
   let width = $state(0);
@@ -64,12 +66,20 @@ The consensus layer: the storage nodes with their roles, terms and election time
   const asking = $derived(isAsking(app));
   const machines = stable(() => {
     app.kind('node');
-    return ['storage', 'client', 'api'].map((role) => nodesOf(app.timeline.state, role));
+    // A slide has the API server only if it may be about Kubernetes.
+    const isDrawn = (role: string, node: string): boolean =>
+      !slide ||
+      role !== 'api' ||
+      app.highlighted.has(node) ||
+      (app.talkStep?.emphasis ?? 'consensus') !== 'consensus';
+    return ['storage', 'client', 'api'].map((role) =>
+      nodesOf(app.timeline.state, role).filter((node) => isDrawn(role, node)),
+    );
   });
   const nodes = $derived(machines.current[0]!);
   const clientNodes = $derived(machines.current[1]!);
   const apiServer = $derived(machines.current[2]![0]);
-  const explores = $derived(app.view === 'dash' && app.look === null);
+  const explores = $derived(app.view === 'dash' && app.look === null && !slide);
   const hasApiServer = $derived(apiServer !== undefined);
   const large = $derived((app.kind('node'), nodesOf(app.timeline.state, 'compute').length > MANY_NODES));
   /** Details and banners take room from Explore's stage. The other views reserve enough. */
@@ -142,7 +152,7 @@ The consensus layer: the storage nodes with their roles, terms and election time
     // The top replica's role fits between two clients.
     const top =
       1.35 * radius + margin + (boxes.length <= 2 ? Math.max(roleRow, clientRow) : roleRow + clientRow);
-    const hasFooter = app.look === null && !(small && nodes.length <= 5);
+    const hasFooter = slide ? hasApiServer : app.look === null && !(small && nodes.length <= 5);
     const bottom =
       1.35 * radius +
       (detailed ? roleHeight : margin) +
@@ -153,7 +163,7 @@ The consensus layer: the storage nodes with their roles, terms and election time
     const rx = Math.max(
       0,
       Math.min(
-        (small ? (nodes.length <= 5 ? 1.6 : 3) : app.look === null ? 1.5 : 2) * available,
+        (small ? (nodes.length <= 5 ? 1.6 : 3) : app.look === null && !slide ? 1.5 : 2) * available,
         width / 2 - (detailed ? 56 : 28) * unit - margin,
       ),
     );
@@ -226,7 +236,7 @@ The consensus layer: the storage nodes with their roles, terms and election time
     app.kind('node');
     const zones = zonesOf(app.timeline.state, topology.current.main);
     return replicas.map(({ node, state, label, tally }) => {
-      const text = label === termName('follower') && (explores || nodes.length > 5) ? '' : label;
+      const text = label === termName('follower') && (explores || slide || nodes.length > 5) ? '' : label;
       const zone = zones.has(node) ? formatMessage('stage', 'zone', { zone: zones.get(node) }) : '';
       const isCut = state === 'impaired' && marksOf(app.timeline.state)(node) === 'cut';
       return { node, text, zone, isCut, leads: state === 'leader', hasTally: tally !== undefined };
@@ -268,7 +278,8 @@ The consensus layer: the storage nodes with their roles, terms and election time
   const feedsAround = (avoided: readonly Segment[]): Segment[][] =>
     topology.current.feeds.flatMap(({ node, leader }) => {
       const to = ring.places.get(leader);
-      if (to === undefined) return [];
+      const isQuiet = slide && clients.some((one) => one.node === node && one.state !== 'waiting');
+      if (to === undefined || isQuiet) return [];
       const others = [...ring.places.values()].filter((at) => distance(at, to) > 0);
       return [
         routeBetween(
@@ -502,7 +513,9 @@ The consensus layer: the storage nodes with their roles, terms and election time
             above={isAbove(at)}
             labelBox={detailed ? undefined : roleRects.get(node)}
             count={nodes.length}
-            timer={plain ? undefined : timers.get(node)}
+            timer={plain || (slide && replicas.some(({ state }) => state === 'leader'))
+              ? undefined
+              : timers.get(node)}
             apart={apart.includes(node)}
             highlighted={app.highlighted.has(node)}
             violated={violated.includes(node)}
@@ -572,6 +585,9 @@ The consensus layer: the storage nodes with their roles, terms and election time
   }
   .answered span {
     color: var(--good);
+  }
+  .client.highlighted {
+    box-shadow: 0 0 0 0.2em var(--highlight);
   }
   .client.waiting {
     border-color: var(--ink-3);

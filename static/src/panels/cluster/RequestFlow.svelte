@@ -18,17 +18,19 @@ The balancer, a route to each pod that it believes ready, the requests in flight
     /** The node of each of the layout's tiles. */
     nodes: readonly string[];
     gutter: number;
+    /** The part of the gutter that lengthens the queues. */
+    queueRoom?: number;
     unit: number;
   }
 
-  let { services, layout, nodes, gutter, unit }: Props = $props();
-  /** A longer queue is shown as a number. */
-  const PIPS_MAX = 7;
+  let { services, layout, nodes, gutter, queueRoom = 0, unit }: Props = $props();
+  /** A longer queue is drawn full, with its number. */
+  const pipsMax = $derived(queueRoom > 0 ? 20 : 7);
   const app = useApp();
   const reducedMotion = new MediaQuery('prefers-reduced-motion: reduce');
   const left = $derived(layout.queue.w + 4 * unit);
   const namesNodes = $derived(hasColumns(layout.tiles));
-  const queueWidth = $derived((namesNodes ? 1.5 : 1) * QUEUE_WIDTH * unit);
+  const queueWidth = $derived((namesNodes ? 1.5 : 1) * QUEUE_WIDTH * unit + queueRoom);
   const believed = $derived(new Set(services.flatMap(({ endpoints }) => endpoints.map(({ pod }) => pod))));
   const routes = $derived.by(() => {
     const pods = new Map(
@@ -82,16 +84,22 @@ The balancer, a route to each pod that it believes ready, the requests in flight
   {@const isRoomy = height >= 14 * unit}
   <div
     class="queue"
+    class:wide={queueRoom > 0}
+    class:full={queue > pipsMax && !isDead}
     class:dead={isDead || hasFailed}
     role="img"
     aria-label={label}
     title={label}
     data-endpoint={pod}
-    style="left: {left}px; top: {to.y}px; width: {queueWidth}px; height: {Math.min(height - 1, 20 * unit)}px"
+    style="left: {left}px; top: {to.y}px; width: {queueWidth}px; height: {Math.min(
+      height - 1,
+      (queueRoom > 0 ? 28 : 20) * unit,
+    )}px"
   >
     {#if isRoomy}<b>{name}</b>{namesNodes ? node : ''}{/if}
-    {#if isRoomy && (isDead || queue > PIPS_MAX)}<span>{isDead ? '×' : queue}</span>
-    {:else}{#each { length: Math.min(queue, PIPS_MAX) }, at (at)}<i></i>{/each}{/if}
+    {#if isRoomy && (isDead || (queue > pipsMax && queueRoom === 0))}<span>{isDead ? '×' : queue}</span>
+    {:else}{#each { length: Math.min(queue, pipsMax) }, at (at)}<i
+        ></i>{/each}{#if isRoomy && queueRoom > 0 && queue > 1}<span>{queue}</span>{/if}{/if}
   </div>
 {/each}
 
@@ -151,6 +159,17 @@ The balancer, a route to each pod that it believes ready, the requests in flight
     color: var(--good);
     line-height: 1;
     translate: 0 -50%;
+  }
+  .full:not(.wide) {
+    background: var(--good);
+    color: var(--surface);
+  }
+  .wide {
+    gap: 0.12em;
+    padding-inline: 0.4em;
+  }
+  .wide i {
+    flex-basis: 0.75em;
   }
   .queue.dead {
     background: var(--bad-soft);

@@ -7,6 +7,7 @@ The Kubernetes layer: the task queue and the compute nodes. A task moves to its 
   import type { Rect } from '../../geometry/plane';
   import { ui } from '../../i18n';
   import { currentNodeFailures } from '../../model/shared.svelte';
+  import { at } from '../../model/state';
   import { Throttle } from '../../model/throttle.svelte';
   import { podId, taskName } from '../../model/task_names';
   import { useApp } from '../../page/app.svelte';
@@ -21,6 +22,7 @@ The Kubernetes layer: the task queue and the compute nodes. A task moves to its 
   import Outlines from './Outlines.svelte';
   import { clockTime, decisionOf, justBound } from './pod_progress';
   import PodProblem from './PodProblem.svelte';
+  import { useSlide } from './subject';
   import { taskLayout } from './task_layout';
   import { queueOf } from './task_queue';
   import TaskMark from './TaskMark.svelte';
@@ -48,13 +50,14 @@ The Kubernetes layer: the task queue and the compute nodes. A task moves to its 
 
   let { unit, withWork, submits = true }: Props = $props();
   const app = useApp();
+  const slide = useSlide();
   const throttle = new Throttle(app, 200);
   let width = $state(0);
   let height = $state(0);
   let reasonWidth = $state(0);
   let scoringButton = $state<HTMLElement>();
 
-  const followed = $derived(podId(followedPod(app)));
+  const followed = $derived(podId(followedPod(app) || (slide?.().pod ?? '')));
   const hidden = $derived(hidesScores(app));
   const asking = $derived(isAsking(app));
   const { queue, tiles } = $derived.by(() => {
@@ -63,14 +66,24 @@ The Kubernetes layer: the task queue and the compute nodes. A task moves to its 
     const past = landmarks.slice(0, landmarks.findLastIndex(({ seq }) => seq <= cursorSeq) + 1);
     const queue = queueOf(state, past, followed, hidden, clockTime(past, nowUs));
     const stepped = following.stepping ? following.step?.pod : '';
-    const scored =
-      followed || stepped || (app.look === null ? (queue.unschedulable?.id ?? justBound(past, nowUs)) : '');
+    // A slide gives the scheduler's reasons only between its subject's binding and its start, or for a pod that fits nowhere.
+    const pod = state.get('Pod', followed);
+    const isPlaced = at(pod, 'spec', 'nodeName') && at(pod, 'status', 'phase') === 'Pending';
+    const scored = slide
+      ? isPlaced
+        ? followed
+        : (queue.unschedulable?.id ?? '')
+      : followed || stepped || (app.look === null ? (queue.unschedulable?.id ?? justBound(past, nowUs)) : '');
     const options = {
       decision: decisionOf(app.timeline, scored, hidden),
       hideCountdowns: asking,
       clockUs: clockTime(past, nowUs),
     };
-    return { queue, tiles: tilesOf(state, currentNodeFailures(app), scored, options) };
+    const tiles = tilesOf(state, currentNodeFailures(app), scored, options);
+    // A slide that names its subject leaves out the zones, unless a node has failed.
+    const hasZones =
+      !slide || Object.keys(slide()).length === 0 || tiles.some(({ state }) => state === 'down');
+    return { queue, tiles: hasZones ? tiles : tiles.map((tile) => ({ ...tile, zone: '' })) };
   });
   const addsTasks = $derived(submits && offers(app, 'submit-tasks'));
   const scoring = $derived((app.kind('Namespace'), scoringOf(app.timeline.state)));
@@ -80,7 +93,9 @@ The Kubernetes layer: the task queue and the compute nodes. A task moves to its 
       : '',
   );
   const services = $derived((void throttle.stamp, servicesOf(app.timeline.state, app.timeline.nowUs)));
-  const gutter = $derived(services.length > 0 ? gutterWidth(width, unit) : 0);
+  /** A slide about a Service has more room for the pods' queues. */
+  const queueRoom = $derived(slide?.().service ? 0.25 * width : 0);
+  const gutter = $derived(services.length > 0 ? gutterWidth(width, unit) + queueRoom : 0);
   const layout = $derived(
     taskLayout(queue, tiles, { width: width - gutter, height, unit, followed, addsTasks }),
   );
@@ -209,6 +224,7 @@ The Kubernetes layer: the task queue and the compute nodes. A task moves to its 
       {/each}
       {#if gutter > 0}<RequestFlow
           {gutter}
+          {queueRoom}
           {services}
           {layout}
           {unit}

@@ -13,11 +13,13 @@ The tasks, above the queue and the tiles. They share one tab stop: arrow keys ch
   import { smallWidth } from './tile_text';
   import { ownerItems } from '../tasks/menus';
   import { nameWidth, type PlacedTask, type TaskLayout } from './task_layout';
+  import { useSlide } from './subject';
   import TaskMark from './TaskMark.svelte';
 
   let { layout, followed, unit }: { layout: TaskLayout; followed: string; unit: number } = $props();
   const STEPS: Readonly<Record<string, number>> = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 };
   const app = useApp();
+  const slide = useSlide();
   const uid = $props.id();
   const current = $derived(layout.tasks.findIndex(({ task }) => task.id === followed));
   // A stable order keeps each element in place in the DOM, so that its transition plays.
@@ -39,7 +41,8 @@ The tasks, above the queue and the tiles. They share one tab stop: arrow keys ch
     ];
     // The longest percentage decides, so that the text does not change as it grows.
     const fits = (text: string): boolean =>
-      smallWidth(`${name}${text.replace(/\d+%/, '100%')}`, unit) <= w - (guarded ? 28 : 12) * unit;
+      smallWidth(`${name}${text.replace(/\d+%/, '100%')}`, slide ? 1.15 * unit : unit) <=
+      w - (guarded ? 28 : 12) * unit;
     return (
       choices.map((parts) => parts.filter(Boolean).join(' ')).find((text) => text !== '' && fits(text)) ?? ''
     );
@@ -109,7 +112,8 @@ The tasks, above the queue and the tiles. They share one tab stop: arrow keys ch
       class="task {task.state}"
       class:labelled={text !== ''}
       class:highlighted={task.id === followed}
-      class:dimmed={following.dims('pod', task.id)}
+      class:dimmed={following.dims('pod', task.id) ||
+        ((slide?.() ?? app.look)?.pod && task.id !== followed && task.state === 'running')}
       role="option"
       aria-selected={task.id === followed}
       aria-label="{task.name} {text}{task.description.slice(task.name.length)}"

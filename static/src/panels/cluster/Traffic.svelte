@@ -9,10 +9,11 @@ Its `Surface` makes them respond to the pointer.
   import { inRect } from '../../geometry/plane';
   import { following } from '../../follow/following.svelte';
   import { shortMessageLabel } from '../../i18n/message_labels';
+  import { entryLabel } from '../../model/entry_label';
   import { GLYPH_STROKE, glyphPath } from '../../model/message_shapes';
   import { stepOf } from '../../model/message_styles';
   import { stageStyle } from '../../model/routine_messages';
-  import { canReach, isManual } from '../../model/state';
+  import { canReach, isManual, list } from '../../model/state';
   import type { Throttle } from '../../model/throttle.svelte';
   import { useApp } from '../../page/app.svelte';
   import { isMoving } from '../actions/catch_message';
@@ -22,6 +23,7 @@ Its `Surface` makes them respond to the pointer.
   import { messageLabels, type Space } from './labels';
   import { arrowPath, linePath, routePath } from './network';
   import { firstCrossing, pointAlong, type Ring } from './ring';
+  import { useSlide } from './subject';
   import { blockedShare, dropsOf, packetsOf, spread, type Packet, type Ports } from './traffic';
 
   interface Props {
@@ -65,14 +67,32 @@ Its `Surface` makes them respond to the pointer.
   const ARROW = 8;
 
   const app = useApp();
+  const slide = useSlide();
   const reducedMotion = new MediaQuery('prefers-reduced-motion: reduce');
 
   const isMuted = ({ id }: Packet): boolean => following.dims('message', id);
+
+  /** A slide about some messages draws no others, and labels each of them. */
+  const subject = $derived(slide?.().messages ?? []);
+  const isDrawn = ({ message, style }: Packet): boolean =>
+    subject.length > 0
+      ? subject.includes(message.kind)
+      : !slide || (style.family !== 'kube' && (moving || !style.faint));
+
+  /** Name the entry that the slide is about, instead of its slot. */
+  function subjectLabel(message: MessageEntity): string {
+    const [{ state }, { slot }] = [app.timeline, slide!()];
+    const vote = message.label[1] === slot && state.get('vote', `${slot}/${message.src}`);
+    return vote
+      ? `${shortMessageLabel([message.label[0]])} ${entryLabel(state, list(vote.value))}`
+      : describe(message);
+  }
 
   /** A lesson step labels only the message types that it names. */
   function textOf(packet: Packet): string {
     const { message, style } = packet;
     if (isMuted(packet)) return '';
+    if (subject.length > 0) return subjectLabel(message);
     const labelled =
       app.look === null
         ? animated && !style.faint && style.family !== 'kube'
@@ -90,7 +110,7 @@ Its `Surface` makes them respond to the pointer.
       hidden: stageView.hidden,
       // A lesson's text refers to routine messages, too.
       ...(app.look === null ? { styleOf: (message) => stageStyle(state, message, moving) } : {}),
-    });
+    }).filter(isDrawn);
     const packets = moving && !isManual(state) ? exact : spread(exact, GLYPH_GAP * unit);
     // A log has many entries in flight, so only the oldest message of each type gets a label.
     const oldest = new Map(
@@ -106,7 +126,12 @@ Its `Surface` makes them respond to the pointer.
     return {
       packets,
       drawn: animated ? packets : packets.filter(({ message }) => typeof message.held_us === 'number'),
-      labels: messageLabels(packets, (packet) => (isLabelled(packet) ? textOf(packet) : ''), space),
+      labels: messageLabels(
+        packets,
+        (packet) => (isLabelled(packet) ? textOf(packet) : ''),
+        space,
+        subject.length > 0,
+      ),
       drops: dropsOf(state, ring, app.timeline.recentDrops(nowUs, DROP_US), inset),
     };
   });
@@ -184,7 +209,7 @@ Its `Surface` makes them respond to the pointer.
       />
     {/each}
   </g>
-  {#each frame.labels as { text, x, y, w, h, packet } (text)}
+  {#each frame.labels as { text, x, y, w, h, packet } (subject.length > 0 ? packet.id : text)}
     <g
       class="message-label"
       class:packet={animated}

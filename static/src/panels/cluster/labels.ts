@@ -33,15 +33,15 @@ export function freeLabel(text: string, centres: readonly Point[], space: Space,
   return undefined;
 }
 
-/** Label one message for each distinct text, on its link if there is room, and otherwise beside it. `textOf` returns "" for a message that needs no label. */
-export function messageLabels(packets: readonly Packet[], textOf: (packet: Packet) => string, space: Space): (Label & { packet: Packet })[] {
+/** Label one message for each distinct text (all, with `repeats`), on its link if there is room, and otherwise beside it. `textOf` returns "" for a message that needs no label. */
+export function messageLabels(packets: readonly Packet[], textOf: (packet: Packet) => string, space: Space, repeats = false): (Label & { packet: Packet })[] {
   const labels: (Label & { packet: Packet })[] = [];
   const half = 0.6 * space.fontPx;
   const glyphs = packets.map(({ x, y }) => ({ x: x - half, y: y - half, w: 2 * half, h: 2 * half }));
   // Longer texts say more and are harder to place, so they come first.
   const wanted = packets.map((packet) => ({ packet, text: textOf(packet) })).filter(({ text }) => text !== '').sort((a, b) => b.text.length - a.text.length);
   for (const { packet, text } of wanted) {
-    if (labels.some((label) => label.text === text)) continue;
+    if (!repeats && labels.some((label) => label.text === text)) continue;
     const shares = [packet.share, ...SHARES.toSorted((a, b) => Math.abs(a - packet.share) - Math.abs(b - packet.share))];
     const onLink = shares.map((share) => pointAlong(packet.link, share));
     const beside = (): Point[] => onLink.flatMap(({ x, y }) => [-1.5, 1.5].map((lines) => ({ x, y: y + lines * space.fontPx })));

@@ -6,6 +6,7 @@ The main actions: kill the leader, partition or heal the network, and submit a t
   import { attempt } from '../../challenges/attempt.svelte';
   import { HEALTH_KINDS } from '../../model/health';
   import { ui } from '../../i18n';
+  import { course } from '../../lessons/course.svelte';
   import { isManual } from '../../model/state';
   import { useApp } from '../../page/app.svelte';
   import { restart } from '../../page/new_run';
@@ -54,10 +55,10 @@ The main actions: kill the leader, partition or heal the network, and submit a t
       <Icon name={iconOf(action.command?.type === 'together' || action.id === 'kill' ? 'kill-node' : action.command?.type)} />{action.label}
     </button>
   {/each}
-  {#if submits && hasCompute && offers(app, 'submit-tasks')}<TaskButtons primary onsubmit={() => reveal('.compute')} />{/if}
+  {#if submits && hasCompute && offers(app, 'submit-tasks', true)}<TaskButtons primary onsubmit={() => reveal('.compute')} />{/if}
   <WhatIfButton />
-  {#if app.driver && !app.embedded && !app.lesson && attempt.challenge === null}
-    <button class="button quiet" data-reset onclick={singleClick(() => restart(app))}>
+  {#if app.driver && !app.embedded && (!app.lesson || app.onDetour) && attempt.challenge === null}
+    <button class="button quiet" data-reset onclick={singleClick(() => (app.onDetour ? course.goToStep(app, course.at) : restart(app)))}>
       <Icon name="undo" />{ui('overview-reset')}
     </button>
   {/if}

@@ -5,9 +5,10 @@ Adds a step that shows a What if comparison: a suggested change of the talk's ru
 <script lang="ts">
   import { onMount } from 'svelte';
   import type { RepeatOptions, RunChange, StepComparison } from '../../contract/rest.gen';
-  import { compareChange, recentComparisons } from '../../demos/comparison';
+  import { compareChange, recentComparisons, withSides } from '../../demos/comparison';
   import { LIMITS, newStep } from '../../demos/draft';
   import type { DraftTalk } from '../../demos/draft_talk.svelte';
+  import { slideText } from '../../demos/slide';
   import { textOf } from '../../demos/talk';
   import { useApp } from '../../page/app.svelte';
   import { compareText, fetchRepeatOptions } from '../../page/repeat';
@@ -26,6 +27,9 @@ Adds a step that shows a What if comparison: a suggested change of the talk's ru
   async function open(anchor: HTMLElement): Promise<void> {
     const options = await fetchRepeatOptions(draft.run).catch(showError);
     menu = { anchor, suggestions: options?.suggestions ?? [] };
+    if (items.length > 0) return;
+    menu = undefined;
+    if (options) app.toasts.info(slideText('no-comparison'));
   }
 
   /** The comparison covers the whole story, so it comes last. */
@@ -54,13 +58,16 @@ Adds a step that shows a What if comparison: a suggested change of the talk's ru
     }),
     ...recentComparisons().map((one, index) => {
       const caption = compareText('sides', { one: textOf(one.names[0]!), other: textOf(one.names[1]!) });
-      return { label: compareText('recent', { caption, number: index + 1 }), run: () => add(one, caption) };
+      return {
+        label: compareText('recent', { caption, number: index + 1 }),
+        run: async () => add(await withSides(one), caption),
+      };
     }),
   ]);
 </script>
 
 <button
-  class="btn"
+  class="button"
   aria-haspopup="menu"
   disabled={progress !== '' || draft.talk.steps.length >= LIMITS.steps}
   onclick={({ currentTarget }) => open(currentTarget)}

@@ -1,12 +1,13 @@
 <!--
 @component
-The demo editor: the stage as the selected step shows it, that step's fields, and all steps on the timeline.
+The demo editor: the selected step's slide, that step's fields, and all steps on the timeline.
 -->
 <script lang="ts">
   import { onMount, type Snippet } from 'svelte';
   import { LIMITS, newStep } from '../../demos/draft';
   import { AHEAD_US, editor, lastMomentUs } from '../../demos/editor.svelte';
   import { previousRun } from '../../demos/previous_run';
+  import { slideText } from '../../demos/slide';
   import { changeText, demoIdOf, textOf, withText } from '../../demos/talk';
   import { seconds } from '../../geometry/time_text';
   import { listText, ui } from '../../i18n';
@@ -14,7 +15,7 @@ The demo editor: the stage as the selected step shows it, that step's fields, an
   import { useApp } from '../../page/app.svelte';
   import { keys } from '../../page/keys.svelte';
   import { slideKeys, type SlideAction } from '../../page/slide_keys';
-  import Cluster from '../cluster/Cluster.svelte';
+  import Slide from './Slide.svelte';
   import StepForm from './StepForm.svelte';
   import StepPins from './StepPins.svelte';
   import { dialogs } from '../../page/dialogs.svelte';
@@ -48,6 +49,7 @@ The demo editor: the stage as the selected step shows it, that step's fields, an
 
   function select(index = draft.at): void {
     draft.at = Math.max(0, Math.min(index, count - 1));
+    draft.marked = [];
     void app.moveTo({ us: draft.step.at_us });
   }
 
@@ -65,14 +67,17 @@ The demo editor: the stage as the selected step shows it, that step's fields, an
   }
 
   function remove(): void {
-    const { step, at } = draft;
-    draft.removeStep();
+    const { selected, at, talk } = draft;
+    draft.removeSelected();
     select();
     app.toasts.add({
-      text: ui('demo-step-removed', { step: at + 1 }),
+      text:
+        selected.length > 1
+          ? slideText('steps-removed', { count: selected.length })
+          : ui('demo-step-removed', { step: at + 1 }),
       tone: 'done',
       action: true,
-      undo: async () => (draft.add(step), select()),
+      undo: async () => (draft.restore(selected, talk.steps), select()),
     });
   }
 
@@ -132,8 +137,8 @@ The demo editor: the stage as the selected step shows it, that step's fields, an
   </header>
   <main>
     <!-- An action here would branch the run, so a click only highlights. -->
-    <section class="stage" aria-label={ui('keys-cluster')} data-stage onpointerup={highlightAt}>
-      <div inert><Cluster /></div>
+    <section class="stage" aria-label={ui('keys-cluster')} onpointerup={highlightAt}>
+      <div inert><Slide talk={draft.talk} /></div>
       {@render children?.()}
     </section>
     <div class="fields">
@@ -182,8 +187,15 @@ The demo editor: the stage as the selected step shows it, that step's fields, an
           >
             {ui('demo-move-step', { step: draft.at + 1 })}
           </button>
-          <button class="button" disabled={count === 1} onclick={remove}>
-            {ui('demo-remove-step', { step: draft.at + 1 })}
+          <button
+            class="button"
+            title={slideText('select-hint')}
+            disabled={count === draft.selected.length}
+            onclick={remove}
+          >
+            {draft.selected.length > 1
+              ? slideText('remove-steps', { count: draft.selected.length })
+              : ui('demo-remove-step', { step: draft.at + 1 })}
           </button>
           <button
             class="button"

@@ -8,6 +8,7 @@ The page that Present opens: every demo with a picture and one sentence, by subj
   import { pictureOf } from '../../demos/pictures';
   import { canMakeDemo, editor } from '../../demos/editor.svelte';
   import { playlist } from '../../demos/playlist.svelte';
+  import { slideText } from '../../demos/slide';
   import { runOfDemo } from '../../demos/talk';
   import { speaker } from '../../lessons/speaker.svelte';
   import { ui } from '../../i18n';
@@ -77,6 +78,9 @@ The page that Present opens: every demo with a picture and one sentence, by subj
             <span id="{id}-{demo.id}">{demo.about}</span>
             {#if mayPlay}
               <div class="actions">
+                <button aria-label="{slideText('play')}: {demo.title}" onclick={() => play(demo.id)}>
+                  {slideText('play')}
+                </button>
                 <button
                   class="queue"
                   aria-label={ui('picker-queue-demo', { title: demo.title })}

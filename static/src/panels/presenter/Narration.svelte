@@ -15,6 +15,8 @@ The text below the presenter's stage: a lesson's step, a demo's caption, a count
   import StoryReason from '../caption/StoryReason.svelte';
   import Status from '../overview/Status.svelte';
 
+  /** A slide has its own caption. */
+  let { isSlide = false }: { isSlide?: boolean } = $props();
   const app = useApp();
   const guide = $derived(guideOf(app));
   const captioned = $derived(guide === 'demo' || guide === 'caption');
@@ -26,11 +28,11 @@ The text below the presenter's stage: a lesson's step, a demo's caption, a count
   );
 </script>
 
-<div class="narration">
+<div class:narration={!isSlide}>
   {#if guide === 'lesson'}<LessonText big />
-  {:else if guide === 'demo'}<DemoBand big controls={!follower.active}>
-      {#snippet status()}<Status />{/snippet}
-    </DemoBand>
+  {:else if guide === 'demo'}{#if !isSlide}<DemoBand big controls={!follower.active}>
+        {#snippet status()}<Status />{/snippet}
+      </DemoBand>{/if}
   {:else if guide === 'caption'}<LiveCaption big />
   {:else if guide === 'counterexample'}<StoryBar /><StoryReason />
   {:else}<Status />{/if}

@@ -1,6 +1,6 @@
 <!--
 @component
-Presenter mode: the header, stage and timeline of Explore, scaled for a projector, with one caption. An open poll appears beside
+Presenter mode: a talk's slide, or else the header, stage and timeline of Explore, scaled for a projector, with one caption. An open poll appears beside
 the stage. No text is under 18 px at 1920 x 1080.
 -->
 <script lang="ts">
@@ -22,21 +22,24 @@ the stage. No text is under 18 px at 1920 x 1080.
   import { showPage } from '../../page/pages';
   import { viewOnStage } from '../../page/views.svelte';
   import LazyView from '../../widgets/LazyView.svelte';
+  import { guideOf } from '../caption/guide';
   import Cluster from '../cluster/Cluster.svelte';
   import Navigation from '../header/Navigation.svelte';
   import { machineKeys } from '../actions/keys';
   import Playback from '../playback/Playback.svelte';
   import Properties from '../properties/Properties.svelte';
+  import QuickActions from '../overview/QuickActions.svelte';
+  import Player from './Player.svelte';
+  import { Pointer } from './pointer.svelte';
+  import ViewMenu from '../header/ViewMenu.svelte';
   import Narration from './Narration.svelte';
   import { FOCUSES, stageFocus } from '../../page/focus.svelte';
 
-  const IDLE_MS = 2000;
   /** The window size up to which text has its normal size. 12 px become 18 px at a width of 1920. */
   const UNSCALED = { width: 1280, height: 600 };
 
   const app = useApp();
-  let idle = $state(false);
-  let idleTimer: ReturnType<typeof setTimeout> | undefined;
+  const pointer = new Pointer();
   const zoom = $derived(
     Math.max(
       1,
@@ -45,70 +48,79 @@ the stage. No text is under 18 px at 1920 x 1080.
   );
 
   const view = $derived(viewOnStage(app));
+  const isSlide = $derived(course.showsSlide(app) && !following.stepping);
+  /** In a class, the header says who is following. */
+  const hasHeader = $derived(!isSlide || app.access?.in_class === true);
+  const mayAct = $derived(app.canCreate && !follower.active && !following.stepping);
+  const hasActions = $derived(mayAct && !isSlide && guideOf(app) !== 'lesson' && guideOf(app) !== 'caption');
   const polling = $derived(Boolean(host.session?.asked));
 
   function nextTopic(): void {
     stageFocus.choose(FOCUSES[(FOCUSES.indexOf(stageFocus.current) + 1) % FOCUSES.length]!);
   }
 
-  function wake(): void {
-    idle = false;
-    clearTimeout(idleTimer);
-    idleTimer = setTimeout(() => (idle = true), IDLE_MS);
-  }
-
-  onMount(() => {
-    wake();
-    const removeKeys = keys.add([
+  onMount(() =>
+    keys.add([
       ...machineKeys(app).filter(({ key }) => key !== 'Escape'),
       { key: 'v', label: 'key-topic', group: 'view', run: nextTopic },
-    ]);
-    return () => {
-      removeKeys();
-      clearTimeout(idleTimer);
-    };
-  });
+    ]),
+  );
 </script>
 
-<svelte:window onpointermove={wake} />
+{#snippet invite()}
+  {#if app.canInvite && !(app.access?.in_class && app.onLessonRecording)}<button
+      class="button"
+      title="Q"
+      onclick={() => dialogs.open('invite')}
+    >
+      {formatMessage('audience', app.access?.in_class ? 'ask-class' : 'invite')}
+    </button>{/if}
+{/snippet}
 
-<div class="present" class:idle class:following={follower.active} style:--zoom={zoom}>
+<div class="present" class:idle={pointer.isIdle} class:following={follower.active} style:--zoom={zoom}>
   <div class="top">
-    <Navigation current="present">
-      <div class="actions">
-        {#if !polling}{#if app.access?.in_class}<AudienceBoard />{/if}<LessonPoll />{/if}
-        {#if (follower.active && course.lesson === null) || app.access?.whose === 'student' || app.access?.projected}<Ownership
-          />{/if}
-        {#if app.driver && !app.embedded}<button class="button" onclick={() => showPage(app, 'demos')}>
-            {ui('demos')}
-          </button>{/if}
-        {#if app.canInvite && !(app.access?.in_class && app.onLessonRecording)}<button
-            class="button"
-            title="Q"
-            onclick={() => dialogs.open('invite')}
-          >
-            {formatMessage('audience', app.access?.in_class ? 'ask-class' : 'invite')}
-          </button>{/if}
-      </div>
-    </Navigation>
+    {#if hasHeader}
+      <Navigation current="present">
+        <div class="actions">
+          {#if !polling}{#if app.access?.in_class}<AudienceBoard />{/if}<LessonPoll />{/if}
+          {#if (follower.active && course.lesson === null) || app.access?.whose === 'student' || app.access?.projected}<Ownership
+            />{/if}
+          {#if app.driver && !app.embedded}<button class="button" onclick={() => showPage(app, 'demos')}>
+              {ui('demos')}
+            </button>{/if}
+          {@render invite()}
+        </div>
+      </Navigation>{/if}
   </div>
   <main class:columns={follower.active && course.lesson !== null && !course.talk}>
     <div class="figure">
-      <section class="stage" aria-label={view?.label ?? ui('keys-cluster')} data-stage>
-        {#if view}<div class="enlarged" style:zoom><LazyView of={view.component} /></div>
-        {:else}<Cluster topic={attempt.topic} minFontPx={12 * zoom} />{/if}
-      </section>
+      {#if isSlide}
+        <Player controls={!follower.active}>
+          {#snippet tools()}{#if !hasHeader}{@render invite()}<ViewMenu hasEmphasis={false} />{/if}{/snippet}
+          {#if mayAct && course.step === course.lesson?.steps.at(-1)}<QuickActions submits />{/if}
+        </Player>
+      {:else}
+        <section class="stage" aria-label={view?.label ?? ui('keys-cluster')} data-stage>
+          {#if view}<div class="enlarged" style:zoom><LazyView of={view.component} /></div>
+          {:else}<Cluster topic={attempt.topic} minFontPx={12 * zoom} submits={!hasActions} />{/if}
+        </section>{/if}
       {#if polling}<aside><AudienceBoard /><LessonPoll /></aside>{/if}
     </div>
     <FollowStrip padded />
     {#if course.step?.look.panel === 'properties'}<Properties />{/if}
-    <div class="text" class:stepping={following.stepping} class:asked={host.poll?.state === 'open'}>
-      <Narration />
+    <div
+      class="text"
+      class:bare={isSlide}
+      class:stepping={following.stepping}
+      class:asked={host.poll?.state === 'open'}
+    >
+      <Narration {isSlide} />
+      {#if hasActions}<QuickActions submits />{/if}
       {#if !polling && !app.access?.in_class}<AudienceBoard />{/if}
     </div>
   </main>
   <!-- A lesson's timeline would let a student seek ahead of the lecturer. -->
-  {#if !follower.active || course.lesson === null}<footer><Playback /></footer>{/if}
+  {#if !isSlide && (!follower.active || course.lesson === null)}<footer><Playback /></footer>{/if}
 </div>
 
 <style>
@@ -166,6 +178,12 @@ the stage. No text is under 18 px at 1920 x 1080.
   .text {
     padding: var(--s-1) calc(20px * var(--zoom));
   }
+  .bare {
+    padding-block: 0;
+  }
+  .text:has(> :global(.actions)) > :global(.narration) {
+    min-height: calc(60px * var(--zoom));
+  }
   .following .top :global(nav > *) {
     display: none;
   }
@@ -206,12 +224,10 @@ the stage. No text is under 18 px at 1920 x 1080.
     .idle {
       cursor: none;
     }
-    .top :global(header :is(nav, .button, .ib)) {
+    .top :global(header :is(nav, .button)) {
       transition: opacity var(--d-calm);
     }
-    .idle
-      .top:not(:hover, :has(:global(:focus-visible)))
-      :global(header :is(nav, .button, .ib):not(.poll *)) {
+    .idle .top:not(:hover, :has(:global(:focus-visible))) :global(header :is(nav, .button):not(.poll *)) {
       opacity: 0;
     }
   }

@@ -5,6 +5,7 @@ The fields of the demo editor's selected step.
 <script lang="ts">
   import { LIMITS } from '../../demos/draft';
   import type { DraftTalk } from '../../demos/draft_talk.svelte';
+  import { slideText, subjectsOf, subjectText } from '../../demos/slide';
   import { textOf, withText } from '../../demos/talk';
   import { formatMessage, listText, ui } from '../../i18n';
   import { nodesOf } from '../../model/state';
@@ -20,6 +21,12 @@ The fields of the demo editor's selected step.
   const nodes = $derived(
     (app.kind('node'),
     (['storage', 'compute', 'client'] as const).flatMap((role) => nodesOf(app.timeline.state, role))),
+  );
+  const subjects = $derived(
+    (void app.tick,
+    new Map(
+      [{}, step.subject ?? {}, ...subjectsOf(app.timeline.state)].map((one) => [subjectText(one), one]),
+    )),
   );
   let caption = $state<HTMLTextAreaElement>();
 
@@ -39,6 +46,32 @@ The fields of the demo editor's selected step.
 </script>
 
 <div class="form">
+  <div class="options">
+    {#each ['heading', 'chapter'] as const as field (field)}
+      <label>
+        <span>{slideText(field)}</span>
+        <input
+          class="field"
+          dir="auto"
+          maxlength={LIMITS.heading}
+          bind:value={
+            () => textOf(step[field] ?? ''),
+            (text) => draft.changeStep({ [field]: withText(step[field] ?? '', text) })
+          }
+        />
+      </label>
+    {/each}
+    <label>
+      <span>{slideText('subject')}</span>
+      <select
+        bind:value={
+          () => subjectText(step.subject ?? {}), (text) => draft.changeStep({ subject: subjects.get(text)! })
+        }
+      >
+        {#each subjects.keys() as text (text)}<option value={text}>{text}</option>{/each}
+      </select>
+    </label>
+  </div>
   <label class="text">
     <span>
       {ui('demo-caption', { step: draft.at + 1 })}
@@ -74,7 +107,12 @@ The fields of the demo editor's selected step.
     </label>
     <label>
       <span>{ui('demo-emphasis')}</span>
-      <select bind:value={() => step.emphasis, (emphasis) => draft.changeStep({ emphasis })}>
+      <select
+        bind:value={
+          () => step.emphasis,
+          (emphasis) => draft.changeStep({ emphasis, ...(step.subject && { subject: {} }) })
+        }
+      >
         {#each FOCUSES as one (one)}<option value={one}>
             {formatMessage('work', `focus-${one}`)}
           </option>{/each}
@@ -100,6 +138,10 @@ The fields of the demo editor's selected step.
     display: flex;
     flex-wrap: wrap;
     gap: var(--s-2) var(--s-3);
+  }
+  .form > :global(.button) {
+    max-width: 8em;
+    white-space: normal;
   }
   .text {
     flex: 4 1 18em;

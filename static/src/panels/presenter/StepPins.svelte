@@ -34,8 +34,15 @@ The timeline of the demo editor: a numbered pin for each step, which can be sele
   );
   const pins = $derived(draggedUs === undefined ? resting : resting.with(draft.at, xOf(draggedUs)));
 
+  const isMarking = ({ shiftKey, ctrlKey, metaKey }: MouseEvent): boolean => shiftKey || ctrlKey || metaKey;
+
+  function click(event: MouseEvent, index: number): void {
+    if (isMarking(event)) draft.mark(index, event.shiftKey);
+    else if (event.detail === 0) onselect(index);
+  }
+
   function press(event: PointerEvent & { currentTarget: HTMLElement }, index: number): void {
-    if (event.button !== 0) return;
+    if (event.button !== 0 || isMarking(event)) return;
     event.currentTarget.setPointerCapture(event.pointerId);
     pressedX = event.clientX;
     onselect(index);
@@ -75,10 +82,11 @@ The timeline of the demo editor: a numbered pin for each step, which can be sele
         title={changeText(step) || textOf(step.caption)}
         aria-label={ui('lesson-step', { step: index + 1, steps: steps.length })}
         aria-current={index === draft.at ? 'step' : undefined}
+        aria-pressed={index === draft.at || draft.marked.includes(index)}
         onpointerdown={(event) => press(event, index)}
         onpointermove={drag}
         onlostpointercapture={drop}
-        onclick={({ detail }) => detail === 0 && onselect(index)}
+        onclick={(event) => click(event, index)}
       >
         {index + 1}
       </button>
@@ -123,7 +131,7 @@ The timeline of the demo editor: a numbered pin for each step, which can be sele
     cursor: grab;
     touch-action: none;
   }
-  button[aria-current] {
+  button[aria-pressed='true'] {
     border-color: var(--accent-ink);
     background: var(--accent);
     color: var(--on-accent);

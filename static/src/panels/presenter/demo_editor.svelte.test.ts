@@ -230,3 +230,14 @@ describe('the editor', () => {
     expect(attributes('[aria-current=step]', 'title')).toEqual(['One']);
   });
 });
+
+it('removes several steps at once, and restores their order', async () => {
+  const { app, show, captions } = await edit({ steps: [...'abcde'].map((name) => newStep(1e6, name)) });
+  await show(DemoEditor);
+  await fireEvent.click(screen.getByLabelText('Step 2 of 5'), { shiftKey: true });
+  await fireEvent.click(screen.getByLabelText('Step 4 of 5'), { ctrlKey: true });
+  await click('Remove 3 steps');
+  expect(captions()).toEqual([...'ce']);
+  await app.toasts.undo();
+  expect(captions()).toEqual([...'abcde']);
+});

@@ -30,7 +30,7 @@ it.each([
   [
     2,
     {},
-    `1. other [${START}] [${LIVE}] [Make a talk from this run] [home] About [${QUEUE}] [Edit] [other] About [${QUEUE}] [Edit]`,
+    `1. other [${START}] [${LIVE}] [Make a talk from this run] [home] About [Play] [${QUEUE}] [Edit] [other] About [Play] [${QUEUE}] [Edit]`,
   ],
   [
     2,

@@ -26,12 +26,14 @@ import { serviceText, type Service } from '../../model/services';
 
 export const work = (code: string, fields?: FieldsOf): string => formatMessage('work', code, fields);
 
-/** Return whether to offer a button. A lesson's reader acts only after leaving its recording, and a challenge may forbid it. */
-export const offers = (app: AppState, type: string): boolean =>
+/** Return whether to offer a button. A lesson's reader acts only after leaving its recording, and a challenge may forbid it. A talk's
+ * step has only the buttons that are `always` offered. */
+export const offers = (app: AppState, type: string, always = false): boolean =>
   app.canCreate &&
   !app.embedded &&
   app.draftStep === undefined &&
   (!app.heldByLesson || app.talkStep !== undefined) &&
+  (always || !app.onLessonRecording || !app.talkStep) &&
   allows(app, type) &&
   (app.kind('node'), nodesOf(app.timeline.state, 'api').length > 0);
 

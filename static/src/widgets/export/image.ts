@@ -88,9 +88,12 @@ export function layOut(panel: HTMLElement, text?: string, reservedLines?: number
   const width = panel.getBoundingClientRect().width - panel.clientLeft;
   const blocks: { element: Element; top: number; height: number }[] = [];
   let top = 0;
+  // A slide has its own caption and margins.
+  const isSlide = panel.matches('[data-slide]');
+  if (isSlide) blocks.push({ element: panel, top, height: (top = panel.offsetHeight) });
   // Unwrap drawn views, because omitting the controls around them would leave a gap.
   const elements = [...panel.children].flatMap((child) => (child.querySelector(':scope > [data-drawn]') === null ? child : [...child.children]));
-  for (const element of elements) {
+  for (const element of isSlide ? [] : elements) {
     if (element.matches(OMITTED) || element.querySelector('.caption') !== null) continue;
     const height = heightOf(element);
     if (height > 0) blocks.push({ element, top, height });
@@ -100,7 +103,7 @@ export function layOut(panel: HTMLElement, text?: string, reservedLines?: number
   const fontPx = Math.max(CAPTION.minPx, Math.round(width / CAPTION.emsPerLine));
   const lineHeight = Math.round(fontPx * CAPTION.lineHeight);
   const captionFont = (ruler.font = `600 ${fontPx}px ${colours['font-ui']}`);
-  const source = text ?? captionOf(panel)?.innerText;
+  const source = isSlide ? undefined : (text ?? captionOf(panel)?.innerText);
   const caption = wrapText(source?.replace(/\s+/g, ' ').trim() ?? '', width - 2 * MARGIN, (line) => ruler.measureText(line).width).slice(0, reservedLines);
   const lines = source === undefined ? 0 : (reservedLines ?? caption.length);
   return { width, height: Math.max(1, top) + (lines === 0 ? 0 : lines * lineHeight + 2 * MARGIN), blocks, caption, captionTop: top, captionFont, lineHeight, colours };

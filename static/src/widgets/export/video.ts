@@ -15,7 +15,7 @@ const SETTLE_MAX_MS = 5000;
 
 export type Format = keyof typeof FORMATS;
 
-/** A time range that plays at `speed`, and whose end stays for `restMs`. `caption` replaces the page's. */
+/** A time range that plays at `speed`, and whose end stays for `restMs`. `caption` replaces the page's, and appears at the end. */
 export interface Clip {
   fromUs: number;
   untilUs: number;
@@ -61,7 +61,7 @@ export async function recordPanel(
     );
     return rasterise(
       panel,
-      { ...layOut(panel, caption, lines), height, captionTop },
+      { ...layOut(panel, us < untilUs ? caption && '' : caption, lines), height, captionTop },
       FORMATS[format].width / width,
     );
   };

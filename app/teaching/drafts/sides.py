@@ -1,0 +1,116 @@
+"""Record both sides of a comparison at the moment that shows its main figure best."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from itertools import takewhile
+from typing import Any, NamedTuple
+
+import msgspec
+
+from app.formats.talk import PERIODS_MAX, SIDES_BYTES_MAX, Part, SideState, StepSides
+from app.teaching.drafts.story import Log
+from app.teaching.script import queries
+from app.vocabulary.base import ClusterState
+from app.vocabulary.ids import SECOND
+from app.vocabulary.state import fold
+
+SAMPLES, RESPONSE_US, OPERATIONS_MAX = 240, 15 * SECOND, 40
+_UNDRAWN = {"Event", "placement", "message", "Namespace", "PriorityClass", "StorageClass", "EndpointSlice"}
+_OMITTED: dict[Part, set[str]] = {
+    "replicas": {"vote", "commit", "Pod", "Node", "Lease", "ReplicaSet", "Job"},
+    "compute": {"vote", "commit"},
+}
+"""The large kinds of entities that a part does not draw."""
+_OUTAGE_FIGURES = ("downtime_us", "leaderless_us", "episode_us")
+_POD_WORDS = {"request", "requests", "job", "jobs", "tasks", "pods", "workloads", "nodes", "jain", "failing"}
+
+
+class Opening(NamedTuple):
+    """The moment, in each run's own time, and the view that a comparison has chosen for the episode that it is about."""
+
+    moments_us: tuple[int, int]
+    has_pods: bool
+
+
+def record_sides(
+    logs: Sequence[Log], figure: str, from_us: int, until_us: int, opening: Opening | None = None
+) -> StepSides | None:
+    """Return the states of two runs, or None if they are too large for a talk.
+
+    figure: the name of the main figure. Without an opening, the states are those in which its subject differs most.
+    """
+    if opening is None:
+        has_pods = not _POD_WORDS.isdisjoint(figure.split("_"))
+        moment_us = _moment(logs, _pod_trouble if has_pods else _log_trouble, from_us, until_us)
+        opening = Opening((moment_us, moment_us), has_pods)
+    part: Part = "compute" if opening.has_pods else "replicas"
+    has_strip = figure in _OUTAGE_FIGURES and not opening.has_pods and len(set(opening.moments_us)) == 1
+    one, other = (
+        SideState(
+            _drawn(log(at_us).state, part),
+            [] if opening.has_pods else _operations(log, max(from_us, at_us - RESPONSE_US), at_us),
+            _leaders(log, from_us, until_us) if has_strip else [],
+        )
+        for log, at_us in zip(logs, opening.moments_us, strict=True)
+    )
+    sides = StepSides(part, opening.moments_us[0], until_us, (one, other))
+    return sides if len(msgspec.json.encode(sides)) <= SIDES_BYTES_MAX else None
+
+
+def _moment(
+    logs: Sequence[Log], trouble: Callable[[ClusterState], list[int]], from_us: int, until_us: int
+) -> int:
+    """Return the middle one of the moments with the largest difference."""
+    cursors, gaps = [log(from_us) for log in logs], {}
+    for sample in range(1, SAMPLES + 1):
+        at_us = from_us + (until_us - from_us) * sample // SAMPLES
+        states = [cursor.advance(at_us=at_us).state for cursor in cursors]
+        # Clusters also differ while they start, which no action has caused.
+        has_acted = any(state.get("run", {}).get("run", {}).get("commands") for state in states)
+        gaps[at_us] = [
+            has_acted,
+            *(abs(one - other) for one, other in zip(*map(trouble, states), strict=True)),
+        ]
+    largest = max(gaps.values())
+    moments = [at_us for at_us, gap in gaps.items() if gap == largest]
+    return moments[len(moments) // 2]
+
+
+def _is_down(state: ClusterState) -> bool:
+    return any(one.get("to_us") is None for one in state.get("outage", {}).values())
+
+
+def _log_trouble(state: ClusterState) -> list[int]:
+    """Measure what is wrong with consensus, the most important first."""
+    waiting = sum(bool(one.get("busy")) for one in state.get("memory", {}).values())
+    return [_is_down(state), waiting]
+
+
+def _pod_trouble(state: ClusterState) -> list[int]:
+    """Measure what is wrong with the workloads, the most important first."""
+    queues = [size for one in state.get("traffic", {}).values() for size in one.get("queues", {}).values()]
+    phases = [queries.phase(pod) for pod in queries.pods(state)]
+    return [len(state.get("not-serving", {})), max(queues, default=0), phases.count("Pending")]
+
+
+def _drawn(state: ClusterState, part: Part) -> ClusterState:
+    return {kind: found for kind, found in state.items() if found and kind not in _UNDRAWN | _OMITTED[part]}
+
+
+def _operations(log: Log, from_us: int, to_us: int) -> list[list[Any]]:
+    entries = takewhile(lambda entry: entry.at_us <= to_us, log(from_us).remaining())
+    found = [[*one[:4], []] for one in entries if one.event[0] in ("operation-invoked", "operation-ended")]
+    return found[-OPERATIONS_MAX:]
+
+
+def _leaders(log: Log, from_us: int, to_us: int) -> list[tuple[int, str, int]]:
+    cursor, periods = log(from_us), list[tuple[int, str, int]]()
+    state = cursor.state
+    for entry in takewhile(lambda one: one.at_us <= to_us, cursor.remaining()):
+        fold(state, entry.changes)
+        leader = "" if _is_down(state) else state.get("tally", {}).get("leadership", {}).get("leader") or ""
+        if leader != (periods[-1][1] if periods else ""):
+            ballot = state.get("memory", {}).get(leader, {}).get("ballot") or [0]
+            periods.append((entry.at_us, leader, ballot[0]))
+    return periods if len(periods) <= PERIODS_MAX else []

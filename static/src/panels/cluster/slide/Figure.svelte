@@ -1,0 +1,148 @@
+<!--
+@component
+The picture of a slide: some parts of the stage, without their controls, scaled to fill their container.
+-->
+<script lang="ts">
+  import type { StepSubject } from '../../../contract/rest.gen';
+  import type { Part } from '../../../demos/slide';
+  import { hasLeaders, nodesOf } from '../../../model/state';
+  import { useApp } from '../../../page/app.svelte';
+  import Decree from '../Decree.svelte';
+  import LogGrid from '../LogGrid.svelte';
+  import Replicas from '../Replicas.svelte';
+  import Scheduling from '../Scheduling.svelte';
+  import { provideSlide } from '../subject';
+  import { Violations } from '../violations.svelte';
+  import Work from '../../tasks/Work.svelte';
+  import ServiceFigures from './ServiceFigures.svelte';
+
+  interface Props {
+    parts: readonly Part[];
+    subject?: StepSubject | null | undefined;
+  }
+
+  let { parts, subject }: Props = $props();
+  /** The room that each part needs for text of 14 px. */
+  const WIDTHS = { replicas: 460, log: 340, compute: 460, workloads: 240 };
+  const HEIGHTS = { ring: 350, crowdedRing: 420, row: 36, least: 280 };
+  const DECREE = { width: 840, height: 430 };
+  const STACKED_WIDTH = 640;
+
+  const app = useApp();
+  const violations = new Violations(app);
+  provideSlide(() => subject ?? {});
+  let width = $state(0);
+  let height = $state(0);
+  const count = (role: string): number => (app.kind('node'), nodesOf(app.timeline.state, role).length);
+  const isDecree = $derived((app.kind('run'), !hasLeaders(app.timeline.state)));
+  const isStacked = $derived(width < STACKED_WIDTH && parts.length > 1 && !isDecree);
+  const unit = $derived.by(() => {
+    const heights = {
+      replicas: count('storage') > 5 ? HEIGHTS.crowdedRing : HEIGHTS.ring,
+      log: HEIGHTS.row * (count('storage') + 2),
+      compute: HEIGHTS.row * (Math.min(8, count('compute')) + 1),
+      workloads: HEIGHTS.ring,
+    };
+    const needed = isDecree
+      ? DECREE
+      : {
+          width: parts.reduce((sum, part) => sum + WIDTHS[part], 0),
+          height: Math.max(HEIGHTS.least, ...parts.map((part) => heights[part])),
+        };
+    return Math.max(6 / 7, Math.min(width / needed.width, height / needed.height));
+  });
+</script>
+
+<div
+  class="parts"
+  class:stacked={isStacked}
+  class:titled={parts.includes('replicas') && parts.includes('compute')}
+  style:--rows={count('compute')}
+  class:about-pod={subject?.pod}
+  style:font-size="{14 * unit}px"
+  style:--t-12="min({14 * unit}px, var(--least, 12px))"
+  style:--columns={isDecree ? '1fr' : parts.map((part) => `minmax(0, ${WIDTHS[part]}fr)`).join(' ')}
+  bind:offsetWidth={width}
+  bind:offsetHeight={height}
+>
+  {#if isDecree}<Decree {unit} />
+  {:else}
+    {#each parts as part (part)}
+      {#if part === 'replicas'}<Replicas {unit} violated={violations.nodes} />
+      {:else if part === 'log'}<LogGrid {unit} {violations} />
+      {:else if part === 'compute'}<Scheduling {unit} withWork={false} submits={false} />
+      {:else if subject?.service}<ServiceFigures name={subject.service} />
+      {:else}<Work />{/if}
+    {/each}
+  {/if}
+</div>
+
+<style>
+  .parts {
+    flex: 1;
+    display: grid;
+    grid-template: minmax(0, 1fr) / var(--columns);
+    gap: 0.6em 1.6em;
+    min-width: 0;
+    min-height: 0;
+    contain: size;
+  }
+  .stacked {
+    grid-template: none / minmax(0, 1fr);
+    grid-auto-rows: minmax(15em, 1fr);
+    overflow: hidden auto;
+  }
+  .stacked:has(> :global(.replicas:first-child)) {
+    grid-template-rows: minmax(23em, 1fr);
+  }
+  .parts > :global(.layer) {
+    display: flex;
+    flex-direction: column;
+    justify-content: center;
+    min-width: 0;
+    min-height: 0;
+  }
+  .parts :global(.drawing) {
+    flex: 1;
+    position: relative;
+    min-height: 0;
+  }
+  .parts :global(.compute > .drawing) {
+    max-height: calc(2.5em + 6.4em * max(2, var(--rows)));
+  }
+  .parts :global(.replica.down .disc) {
+    background: var(--bad-soft);
+  }
+  .parts :global(:where(.highlighted)) {
+    box-shadow:
+      0 0 0 0.15em var(--surface),
+      0 0 0 0.4em var(--highlight);
+  }
+  .parts:not(.titled) :global(.layer:not(.log) .card-header),
+  .parts:has(:global([data-balancer])) :global(.queue[data-waiting='0']:not(.blocked)),
+  .parts
+    :global(
+      :is(
+        .layer > h2,
+        .popover,
+        .work .note,
+        .work .row > .button.small,
+        .work .belief + *,
+        [data-off-slides]:not(.menu)
+      )
+    ) {
+    display: none;
+  }
+  .parts > :global(.work > .list) {
+    flex: 0 1 auto;
+  }
+  .about-pod :global(:is([data-facts], .results svg)) {
+    display: none;
+  }
+  .about-pod :global(.results) {
+    padding: 0.6em;
+    border-radius: var(--r-3);
+    background: var(--highlight-soft);
+    font-size: 1.5em;
+  }
+</style>

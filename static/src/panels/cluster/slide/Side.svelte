@@ -1,0 +1,83 @@
+<!--
+@component
+Draws one side of a comparison from its recorded state, which it gives to the stage's components in place of the page's run.
+-->
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import type { SideState, StepSides } from '../../../contract/rest.gen';
+  import { Timeline } from '../../../history/timeline';
+  import type { WireEntry } from '../../../history/types';
+  import { reportOf } from '../../../model/report';
+  import { episodeTitle } from '../../../model/report/text';
+  import { termColour } from '../../../model/terms';
+  import { AppState, provideApp } from '../../../page/app.svelte';
+  import Figure from './Figure.svelte';
+
+  let { sides, side }: { sides: StepSides; side: SideState } = $props();
+  const app = untrack(() => provideApp(stillApp()));
+  const [service = ''] = app.timeline.state.kind('traffic').keys();
+  /** A wrong result, such as an accepted forgery, leaves no mark on the stage. */
+  const error = reportOf(app.timeline.state).episodes.findLast(({ severity }) => severity === 'error');
+  app.spotlight = error?.affected ?? null;
+  const percent = (us: number): string => `${(100 * us) / sides.until_us}%`;
+
+  function stillApp(): AppState {
+    const [app, timeline] = [new AppState(), new Timeline()];
+    timeline.reset(
+      { seq: Number.MAX_SAFE_INTEGER, at_us: sides.at_us, view: side.view, digest: '' },
+      null,
+      0,
+    );
+    timeline.between = () => side.operations as readonly WireEntry[];
+    app.session.timeline = timeline;
+    [app.embedded, app.view] = [true, 'present'];
+    return app;
+  }
+</script>
+
+<Figure parts={[sides.part]} subject={{ service }} />
+{#if error}<p>{episodeTitle(error)}</p>{/if}
+{#if side.leaders.length > 0}
+  <div class="leaders" aria-hidden="true">
+    {#each side.leaders as [fromUs, leader, round], index (index)}
+      <span
+        class:outage={leader === ''}
+        style:left={percent(fromUs)}
+        style:width={percent((side.leaders[index + 1]?.[0] ?? sides.until_us) - fromUs)}
+        style:--term="var(--{termColour([round, leader])})"
+      ></span>
+    {/each}
+    <i style:left={percent(sides.at_us)}></i>
+  </div>
+{/if}
+
+<style>
+  p {
+    color: var(--bad);
+    line-height: 1.1;
+    font-weight: 600;
+    text-align: center;
+  }
+  .leaders {
+    position: relative;
+    height: 0.8em;
+    margin-top: 0.3em;
+    border-radius: 0.2em;
+    background: var(--surface-2);
+  }
+  span {
+    position: absolute;
+    inset-block: 0;
+    border-radius: 0.2em;
+    background: var(--term);
+  }
+  .outage {
+    background: repeating-linear-gradient(135deg, var(--bad) 0 0.12em, var(--bad-soft) 0.12em 0.33em);
+  }
+  i {
+    position: absolute;
+    inset-block: -0.25em;
+    width: 0.15em;
+    background: var(--ink);
+  }
+</style>

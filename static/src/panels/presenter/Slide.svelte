@@ -1,0 +1,159 @@
+<!--
+@component
+A talk's step, as the presenter, the editor, an embed, a video and a printout show it. It scales with its container.
+-->
+<script lang="ts">
+  import type { Talk } from '../../contract/rest.gen';
+  import { partsOf, sequenceOf } from '../../demos/slide';
+  import { changeText, textOf } from '../../demos/talk';
+  import { ui } from '../../i18n';
+  import { stable } from '../../model/stable.svelte';
+  import { useApp } from '../../page/app.svelte';
+  import Violation from '../checks/Violation.svelte';
+  import Cluster from '../cluster/Cluster.svelte';
+  import Chapters from './Chapters.svelte';
+  import ComparisonSlide from '../cluster/slide/ComparisonSlide.svelte';
+  import Figure from '../cluster/slide/Figure.svelte';
+
+  interface Props {
+    talk: Talk;
+    /** Called when the viewer chooses a step in the footer. */
+    onselect?: ((index: number) => void) | undefined;
+  }
+
+  let { talk, onselect }: Props = $props();
+  /** The slide's size in em. Its smallest text has 24 px at 1920 x 1080. */
+  const [WIDTH, HEIGHT, FONT_MIN_PX] = [68, 45, 12];
+  const LONG_CAPTION = 110;
+
+  const app = useApp();
+  let width = $state(0);
+  let height = $state(0);
+  const fontPx = $derived(Math.max(FONT_MIN_PX, Math.min(width / WIDTH, height / HEIGHT)));
+  const at = $derived(
+    Math.max(0, app.draftStep ? talk.steps.indexOf(app.draftStep) : (app.lesson?.step ?? 0)),
+  );
+  const step = $derived(talk.steps[at]!);
+  const heading = $derived(textOf(step.heading ?? ''));
+  const caption = $derived(textOf(step.caption));
+  const sequence = $derived(sequenceOf(talk, at));
+  /** A caption describes its step's moment, so it is not true yet while the lead-in plays. */
+  const isEarly = $derived(!step.comparison && !app.live && app.nowUs < step.at_us);
+  const parts = stable(() => (void app.tick, partsOf(step, app.timeline.state)));
+  const warning = $derived(changeText(step) || (talk.outdated ? ui('demo-outdated') : ''));
+</script>
+
+<section
+  class="slide demo"
+  aria-label={ui('demo-plays', { title: textOf(talk.title) })}
+  style:font-size="{fontPx}px"
+  style:--least="{Math.max(FONT_MIN_PX, Math.min(fontPx, width / 80))}px"
+  bind:offsetWidth={width}
+  bind:offsetHeight={height}
+  data-stage
+  data-slide={at + 1}
+>
+  <div class="words" class:headed={heading}>
+    {#if heading}<h2 dir="auto">{heading}</h2>{/if}
+    {#if sequence.length > 1}
+      <ol>
+        {#each sequence as index, number (index)}
+          <li aria-current={index === at && 'step'}>{number + 1} {textOf(talk.steps[index]!.phase!)}</li>
+        {/each}
+      </ol>
+    {/if}
+    <p
+      class="caption"
+      class:early={isEarly}
+      class:long={caption.length > LONG_CAPTION}
+      aria-live="polite"
+      dir="auto"
+    >
+      {caption}
+    </p>
+    {#if warning}<p class="warning" role="note">{warning}</p>{/if}
+  </div>
+  {#if step.comparison}<ComparisonSlide comparison={step.comparison} />
+  {:else if app.isNeutral}<Cluster />
+  {:else}<Figure parts={parts.current} subject={step.subject} /><Violation />{/if}
+  <Chapters {talk} {at} {onselect} />
+</section>
+
+<style>
+  .slide {
+    flex: 1;
+    position: relative;
+    display: flex;
+    flex-direction: column;
+    gap: 0.6em;
+    min-width: 0;
+    min-height: 0;
+    padding: max(1.8em, var(--controls, 0px)) 4% 0.9em;
+    background: var(--surface);
+  }
+  .words {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    justify-content: space-between;
+    gap: 0.6em 1em;
+    min-height: 4.4em;
+    overflow-wrap: anywhere;
+  }
+  h2 {
+    font-size: 2.35em;
+    font-weight: 650;
+    letter-spacing: -0.025em;
+    line-height: 1.2;
+  }
+  ol {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0.45em;
+  }
+  li {
+    padding: 0.25em 0.85em;
+    border-radius: 1em;
+    background: var(--surface-2);
+    color: var(--ink-3);
+    font-weight: 600;
+  }
+  li[aria-current='step'] {
+    background: var(--ink);
+    color: var(--surface);
+  }
+  p {
+    flex-basis: 100%;
+  }
+  .caption {
+    font-size: 1.75em;
+    font-weight: 600;
+    letter-spacing: -0.01em;
+    line-height: 1.25;
+  }
+  .long,
+  .headed .caption {
+    font-size: 1.4em;
+  }
+  .headed .caption {
+    color: var(--ink-2);
+    font-weight: 400;
+  }
+  .early {
+    visibility: hidden;
+  }
+  .warning {
+    color: var(--bad);
+  }
+  @media (max-width: 700px) {
+    .slide {
+      padding-top: 0.6em;
+    }
+    h2 {
+      font-size: 1.7em;
+    }
+    .words .caption {
+      font-size: 1.25em;
+    }
+  }
+</style>
