@@ -5,8 +5,8 @@ import json
 import pytest
 
 from app.i18n.language import use_locale
-from app.teaching.drafts import story
-from tests.support.careless_run import BAD_ROLLOUT, WEB, careless_run, failing_job
+from app.teaching.drafts import selection, story
+from tests.support.careless_run import BAD_ROLLOUT, WEB, careless_run, failing_job, take_repairs
 from tests.support.drafts import drafted
 from tests.support.repetition import kill, leader, scripted
 from tests.support.web_service import deployment, manifest, service
@@ -127,7 +127,9 @@ STORIES = {
 
 
 @pytest.mark.parametrize("name", STORIES)
-def test_story_is_narrated_in_order(name):
+def test_story_is_narrated_in_order(name, monkeypatch):
+    if name == "website":  # Three stories in one, which would be shortened.
+        monkeypatch.setattr(selection, "STEPS_MAX", 20)
     actions, until_s, phrases = STORIES[name]
     run = scripted(actions, until_s)
     draft = drafted(run)
@@ -157,19 +159,52 @@ def test_only_the_latest_actions_are_drafted(monkeypatch):
     assert steps[-1].caption.endswith("In total: no outage.")
 
 
-@pytest.mark.parametrize(("limit", "value"), [("STEPS_MAX", 2), ("ENTRIES_MAX", 300)])
-def test_shortened_story_says_so_and_has_no_totals(monkeypatch, limit, value):
-    monkeypatch.setattr(story, limit, value)
-    draft = drafted(scripted(SPLIT, 50))
+def test_story_that_ends_before_its_run_says_so_and_has_no_totals(monkeypatch):
+    monkeypatch.setattr(story, "QUIET_US", 1_000_000)
+    draft = drafted(scripted([kill(10)], 30))
     assert draft.shortened
     assert draft.talk.steps[-1].caption.endswith("The run continues after this step.")
 
 
+def test_story_with_too_many_entries_still_reaches_its_recovery(monkeypatch):
+    monkeypatch.setattr(story, "ENTRIES_MAX", 300)
+    steps = drafted(scripted(SPLIT, 50)).talk.steps
+    assert any("was healed" in step.caption for step in steps)
+    assert "4.8 s of downtime" in steps[-1].caption
+
+
+def test_overwritten_write_is_said_to_be_retried():
+    actions = [SPLIT[0], (27, "put-key", {"client": "w2", "key": "x", "value": "9"}), SPLIT[-1]]
+    captions = " ".join(step.caption for step in drafted(scripted(actions, 50)).talk.steps)
+    assert "w2 retried its write x=9, which was then committed" in captions
+
+
+def test_long_story_follows_its_worst_episode_from_cause_to_recovery():
+    noise = [(20 + 2 * index, "submit-tasks", {"count": 1, "name": f"t{index}"}) for index in range(32)]
+    faults = [kill(10, "s2"), kill(12, "s3"), kill(14, "s4")]
+    draft = drafted(scripted([*faults, *noise, (90, "restart-node", {"node": "s3"})], 110))
+    story_text = " ".join(step.caption for step in draft.talk.steps)
+    phrases = [
+        "s1 is the leader",
+        "s4 was killed",
+        "Too few working",
+        "s3 was restarted",
+        "stopped writes for",
+    ]
+    assert sorted(phrases, key=story_text.index) == phrases
+    assert draft.shortened
+    assert len(draft.talk.steps) <= 12
+
+
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(3))
-def test_every_action_of_a_random_run_has_a_step(seed):
-    run = careless_run(seed, actions=10)
+def test_random_run_has_a_dozen_steps_from_its_start_to_its_end(seed):
+    run = careless_run(seed, actions=20, only_inside=True)
+    take_repairs(run)
     steps = drafted(run).talk.steps
-    for line in run.summary["lines"]:
-        assert line["kind"] != "action" or any(0 <= step.at_us - line["at_us"] < 2.2e6 for step in steps), (
-            line
-        )
+    assert 7 <= len(steps) <= 12
+    assert steps[0].at_us < 10_000_000
+    assert steps[-1].caption.startswith("This is the final state")
+    worst = max(run.report().episodes, key=lambda one: one.cost.downtime_us)
+    for at_us in (worst.cause.at_us, worst.to_us) if worst.cost.downtime_us else ():
+        assert any(0 <= step.at_us - at_us < 2.2e6 for step in steps)

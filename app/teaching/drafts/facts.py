@@ -18,6 +18,8 @@ class Fact(Struct):
 
     emphasis: None for that of the whole story. role: a long story omits its details.
     until_us: when it stops being true, if that is known.
+    line, seq: the kind (or "repair") and the entry of the report's line that it tells.
+    episode: the number of the one that it tells.
     """
 
     at_us: int
@@ -27,6 +29,10 @@ class Fact(Struct):
     role: Literal["action", "effect", "detail"] = "effect"
     until_us: int | None = None
     notes: str = ""
+    heading: str = ""
+    line: str = ""
+    seq: int | None = None
+    episode: int | None = None
 
 
 def sentence(code: str, /, **fields: object) -> str:

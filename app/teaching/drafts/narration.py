@@ -25,6 +25,7 @@ from app.world.report.text import (
 BRIEF_US, NAMED_MAX = 2 * SECOND, 8
 """A shorter warning without a cost is left out. A larger group of nodes is not listed in full."""
 _LEADERLESS = ("no-leader", "no-quorum")
+_REPAIR_WORDS = frozenset("heal healed restart restarted resume resumed undo uncordon".split())
 _KUBERNETES_WORDS = frozenset(
     """api computation drain-blocked image job manifest object objects pod pods requests rollout task tasks trace workload
     add-node remove-node""".split()
@@ -45,7 +46,8 @@ def line_facts(lines: list[Line], outcomes: Outcomes) -> Iterator[Fact]:
             continue
         named = [command.get(field) for field in ("client", "via", "replica", "src", "dst")]
         nodes = [node for node in (line.node, *named) if node in outcomes.state.get("node", {})]
-        fact = Fact(at_us, line_text(line, outcomes.protocol), _emphasis(line.code), nodes)
+        fact = Fact(at_us, line_text(line, outcomes.protocol), _emphasis(line.code), nodes, seq=line.seq)
+        fact.line = line.kind if _REPAIR_WORDS.isdisjoint(line.code.split("-")) else "repair"
         if line.kind == "action":
             fact.role = "action"
         if _has_compute(nodes, outcomes):
@@ -120,8 +122,9 @@ def episode_facts(
         text = sentence("cause-partition" if is_partition else "cause", text=text, action=action)
     nodes = [] if kind in _LEADERLESS else [one for one in first.affected if "/" not in one]
     end_us = to_us if to_us is not None and to_us > at_us and has_message(f"draft-after-{kind}") else None
+    heading = translate_code("episode", f"name-{kind}")
     notes = episode_text(episode, report.to_us, outcomes.protocol)
-    yield Fact(at_us, text, _emphasis(kind), nodes, until_us=end_us, notes=notes)
+    yield Fact(at_us, text, _emphasis(kind), nodes, until_us=end_us, notes=notes, heading=heading)
     arguments = episode_arguments(episode) | {"costs": costs}
     if kind in _LEADERLESS and not any(one.kind == "leader" and one.at_us == to_us for one in report.lines):
         return  # The wait for a leader has not ended, but only changed its kind.

@@ -164,6 +164,8 @@ class Outcomes:
                 if isinstance(event["result"], dict):  # A read from a replica's own state.
                     event["result"] = event["result"].get("value")
                 code = "absent" if event["result"] is None else "read"
+            elif code == "ok" and fields.get("was_overwritten"):
+                code = "retried"
             text = sentence(f"operation-{code}", **(event | fields))
             self.facts.append(Fact(self._now_us, text, "consensus", [event["client"]]))
 
@@ -207,6 +209,9 @@ class Outcomes:
             if count := _ready(self.state.get(kind, {}).get(key, {})):
                 self._add(sentence("still-ready", kind=kind, name=key, count=count), is_detail=True)
                 self._add(sentence("new-images", images=_images(self.state[kind][key])), is_detail=True)
+        for operation, _ in self._operations.values() if fields["kind"] == "write-overwritten" else ():
+            if fields["details"].get("write") == f"{operation.get('key')}={operation.get('value')}":
+                operation["was_overwritten"] = True
         if is_current(self.state):
             self.episodes[number] = self._now_us, msgspec.convert(fields, Episode)
 

@@ -5,14 +5,16 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Sequence
 
+from msgspec import UNSET
+
 from app.formats.talk import HIGHLIGHTS_MAX, NOTES_MAX, TalkStep
 from app.i18n import without_full_stop
 from app.teaching.drafts.facts import Fact, common_emphasis, sentence
 from app.vocabulary.ids import MS, SECOND
 
 CAPTION_CHARS = 300
-"""The editor's limit, which fits below the stage."""
-TOGETHER_US, SETTLE_US, LEAD_IN_US = 1_500 * MS, 600 * MS, 5 * SECOND
+"""The editor's limit, which fits on a slide."""
+TOGETHER_US, SETTLE_US, LEAD_IN_US = 1_500 * MS, 600 * MS, 2 * SECOND
 _SPACE_IN_CHINESE = re.compile("(?<=[\u4e00-\u9fff]) (?=[\u4e00-\u9fff])")
 
 
@@ -36,6 +38,9 @@ def _belongs(fact: Fact, group: list[Fact]) -> bool:
         fact.at_us - group[0].at_us <= TOGETHER_US
         and (fact.role != "action" or all(one.role == "action" for one in group))
         and all(one.until_us is None or fact.at_us < one.until_us for one in group)
+        and (
+            fact.at_us == group[-1].at_us or {fact.emphasis, group[0].emphasis} != {"consensus", "kubernetes"}
+        )
         and len(caption_of(one.text for one in [*group, fact])) <= CAPTION_CHARS
     )
 
@@ -52,4 +57,5 @@ def step_of(group: Sequence[Fact], latest_us: int) -> TalkStep:
         list(dict.fromkeys(node for fact in group for node in fact.nodes))[:HIGHLIGHTS_MAX],
         common_emphasis(group),
         caption_of(fact.notes for fact in group if fact.notes)[:NOTES_MAX],
+        heading=next((fact.heading for fact in group if fact.heading), UNSET),
     )

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from bisect import bisect_right
 from collections import Counter
 from collections.abc import Callable, Sequence
 from itertools import takewhile
@@ -15,7 +16,8 @@ from app.i18n import has_message, translate_code
 from app.teaching.drafts.facts import Fact, Plain, common_emphasis, sentence
 from app.teaching.drafts.narration import describe_state, episode_facts, is_notable, line_facts
 from app.teaching.drafts.outcomes import Outcomes, configuration_of, is_single_decree, nodes_of
-from app.teaching.drafts.steps import group_facts, step_of
+from app.teaching.drafts.selection import select_facts
+from app.teaching.drafts.steps import CAPTION_CHARS, caption_of, group_facts, step_of
 from app.vocabulary.base import ClusterState
 from app.vocabulary.cursor import StateCursor
 from app.vocabulary.ids import SECOND
@@ -23,9 +25,9 @@ from app.world.report.model import Episode, Report
 from app.world.report.publisher import is_current
 from app.world.report.text import cost_texts
 
-QUIET_US, ACTIONS_MAX = 600 * SECOND, 30
+QUIET_US = 600 * SECOND
 """A draft tells the latest actions, back to a pause of this length."""
-STEPS_MAX, ENTRIES_MAX, LISTED_MAX = 40, 300_000, 4
+ENTRIES_MAX, LISTED_MAX = 300_000, 4
 CALM_US = 12 * SECOND
 """After this long, the stage's rates no longer include the last failure."""
 _TITLES = (
@@ -51,7 +53,7 @@ class Draft(Struct):
 
 def story_start_us(actions_us: Sequence[int], until_us: int) -> int:
     """Return the moment before the latest series of actions."""
-    times = sorted({at_us for at_us in actions_us if at_us <= until_us})[-ACTIONS_MAX:]
+    times = sorted({at_us for at_us in actions_us if at_us <= until_us})
     start_us = times[-1] if times else until_us
     for at_us in reversed(times):
         if start_us - at_us <= QUIET_US:
@@ -62,55 +64,71 @@ def story_start_us(actions_us: Sequence[int], until_us: int) -> int:
 def draft_talk(report: Report, protocol: str, log: Log, from_us: int, until_us: int) -> Draft:
     """Draft a talk about a time range, in the current language. The report must cover that range."""
     actions_us = [line.at_us for line in report.lines if line.kind == "action"]
-    outcomes, end_us = _read(log, protocol, from_us, min(until_us, max([from_us, *actions_us]) + QUIET_US))
-    facts = _facts(report, outcomes, from_us, end_us)
-    groups = group_facts(facts)
-    if len(groups) > STEPS_MAX:
-        groups = group_facts(fact for fact in facts if fact.role != "detail")
-    if len(groups) > STEPS_MAX:
-        groups, end_us = (
-            groups[:STEPS_MAX],
-            max(groups[STEPS_MAX - 1][-1].at_us, groups[STEPS_MAX][0].at_us - 1),
-        )
+    end_us = min(until_us, max([from_us, *actions_us]) + QUIET_US)
+    outcomes = _read(log, protocol, from_us, end_us)
     episodes = [one for one in report.episodes if one.to_us is None or one.to_us > from_us]
+    facts = _facts(report, outcomes, from_us, end_us)
+    told = select_facts(facts, episodes, end_us)
+    groups = group_facts(told)
     if groups and not _ongoing(episodes, end_us):
-        end_us = min(end_us, groups[-1][-1].at_us + CALM_US)
+        end_us = min(end_us, max(fact.at_us for fact in facts) + CALM_US)
     is_cut = any(at_us > end_us for at_us in [*actions_us, *(one.to_us or one.from_us for one in episodes)])
 
-    def framing(at_us: int, texts: list[str]) -> list[list[Fact]]:
-        return group_facts(Fact(at_us, text, common_emphasis(facts)) for text in texts)
-
     before, after = log(from_us).state, log(end_us).state
-    opening = [*_introduction(before, facts), *_condition(before, outcomes, episodes, from_us)]
-    closing = [*_leader(after, facts), *_condition(after, outcomes, episodes, end_us)]
-    if is_cut:
-        closing.append(sentence("continues"))
-    else:
-        closing.insert(0, sentence("end"))
+    opening = _frame(
+        from_us, facts, _introduction(before, facts), _condition(before, outcomes, episodes, from_us)
+    )
+    first, last = ([], [sentence("continues")]) if is_cut else ([sentence("end")], [])
     if not is_cut and _are_totals_known(report, episodes, from_us, end_us):
-        closing.append(_totals(report, episodes, from_us))
-    groups = [*framing(from_us, opening), *groups, *(framing(end_us, closing) if groups else [])]
-    limits_us = [*(group[0].at_us - 1 for group in groups[1:]), end_us]
+        last.append(_totals(report, episodes, from_us))
+    closing = _frame(
+        end_us, facts, first + _leader(after, facts), _condition(after, outcomes, episodes, end_us), last
+    )
+    groups = [opening, *groups, *([closing] if groups else [])]
+    # A step stops before the next event, even one that is not told.
+    times_us = sorted({fact.at_us for fact in facts} | {end_us + 1})
+    limits_us = [times_us[bisect_right(times_us, group[-1].at_us)] - 1 for group in groups]
+    limits_us = list(map(min, limits_us, [*(group[0].at_us - 1 for group in groups[1:]), end_us]))
     talk = Talk(_title(episodes), list(map(step_of, groups, limits_us)))
-    return Draft(talk, is_cut)
+    return Draft(talk, is_cut or len(told) < sum(fact.role != "detail" for fact in facts))
 
 
-def _read(log: Log, protocol: str, from_us: int, to_us: int) -> tuple[Outcomes, int]:
-    """Return the outcomes, and the time up to which they are complete."""
+def _frame(
+    at_us: int,
+    facts: list[Fact],
+    first: list[str],
+    condition: tuple[list[str], list[str]],
+    last: Sequence[str] = (),
+) -> list[Fact]:
+    """Describe a state in one step. The problems that do not fit are counted."""
+    values, wrong = condition
+    for count in range(min(len(wrong), LISTED_MAX), -1, -1):
+        rest = [sentence("more-problems", count=len(wrong) - count)] if count < len(wrong) else []
+        texts = [*first, *values, *wrong[:count], *rest, *last]
+        if len(caption_of(texts)) <= CAPTION_CHARS:
+            break
+    return [Fact(at_us, text, common_emphasis(facts)) for text in texts]
+
+
+def _read(log: Log, protocol: str, from_us: int, to_us: int) -> Outcomes:
+    """Read the first entries of a story. The report alone tells the rest."""
     cursor = log(from_us or -1)
     outcomes = Outcomes(cursor.state, protocol)
     for count, entry in enumerate(takewhile(lambda one: one.at_us <= to_us, cursor.remaining())):
         if count == ENTRIES_MAX:
-            return outcomes, max(from_us, entry.at_us - 1)
+            outcomes.facts = [fact for fact in outcomes.facts if fact.at_us < entry.at_us]
+            break
         outcomes.read(entry)
-    return outcomes, to_us
+    return outcomes
 
 
 def _facts(report: Report, outcomes: Outcomes, from_us: int, to_us: int) -> list[Fact]:
     facts = list(line_facts(report.lines, outcomes))
     actions = [fact for fact in facts if fact.role == "action"]
     for episode in filter(is_notable, report.episodes):
-        facts += episode_facts(episode, actions, report, outcomes)
+        facts += (
+            replace(one, episode=episode.number) for one in episode_facts(episode, actions, report, outcomes)
+        )
     facts += outcomes.facts
     facts = [
         fact
@@ -145,7 +163,9 @@ def _leader(state: ClusterState, facts: list[Fact]) -> list[str]:
     return [sentence("leader", node=leader)] if leader and common_emphasis(facts) != "kubernetes" else []
 
 
-def _condition(state: ClusterState, outcomes: Outcomes, episodes: list[Episode], at_us: int) -> list[str]:
+def _condition(
+    state: ClusterState, outcomes: Outcomes, episodes: list[Episode], at_us: int
+) -> tuple[list[str], list[str]]:
     """Describe the keys of the story, and what is wrong."""
     texts, keys = [], state.get("key", {})
     if values := [f"{key}={keys[key]['value']}" for key in outcomes.keys if key in keys][:LISTED_MAX]:
@@ -154,9 +174,7 @@ def _condition(state: ClusterState, outcomes: Outcomes, episodes: list[Episode],
     then = state.get("episode", {}) if is_current(state) else {}
     wrong = [describe_state(msgspec.convert(then.get(str(one.number), one), Episode)) for one in ongoing]
     wrong += [_fault_text(one) for key, one in state.get("problem", {}).items() if not key.isdecimal()]
-    if len(wrong) > LISTED_MAX:
-        wrong[LISTED_MAX - 1 :] = [sentence("more-problems", count=len(wrong) - LISTED_MAX + 1)]
-    return texts + wrong
+    return texts, wrong
 
 
 def _fault_text(problem: Plain) -> str:

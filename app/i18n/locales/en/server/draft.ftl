@@ -12,7 +12,7 @@ draft-compute = Kubernetes places pods on { $count } compute { $count ->
 draft-leader = { $node } is the leader
 draft-values = Committed: { $values }
 draft-end = This is the final state
-draft-more-problems = There are { $count } more problems
+draft-more-problems = Problems not named here: { $count }
 draft-continues = The run continues after this step
 draft-totals = In total: { $costs }
 draft-downtime = { $length_us } of downtime
@@ -43,6 +43,7 @@ draft-operation-ok = { $client }'s { $operation } { $type ->
     [put-key] was committed and confirmed
    *[other] succeeded
   }
+draft-operation-retried = { $client } retried its { $operation }, which was then committed
 draft-operation-failed = { $client }'s { $operation } failed
 draft-operation-unknown = { $client }'s { $operation } ended without a confirmation
 draft-operation-read = { $client } read { $key }={ $result }

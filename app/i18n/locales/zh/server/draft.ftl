@@ -34,6 +34,7 @@ draft-operation-ok = { $client } 的{ $operation }{ $type ->
     [put-key] 已提交并得到确认
    *[other] 成功
   }
+draft-operation-retried = { $client } 重试了{ $operation }，这次提交成功
 draft-operation-failed = { $client } 的{ $operation }失败
 draft-operation-unknown = { $client } 的{ $operation }最终未得到确认
 draft-operation-read = { $client } 读到 { $key }={ $result }
