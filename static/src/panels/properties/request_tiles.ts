@@ -15,7 +15,8 @@ export function withRequests(
   const shares = seconds.flatMap(({ ok, failed }) => (ok + failed > 0 ? ok / (ok + failed) : []));
   const queues = services.flatMap(({ endpoints }) => endpoints.map(({ queue }) => queue));
   const replaced: Record<string, Partial<Tile> | false> = {
-    availability: {
+    // A warning beside "100 %" would not say what it is about.
+    availability: (recent.failed > 0 || tiles[0]!.sign !== 'warn') && {
       sign: recent.failed > 0 ? 'bad' : tiles[0]!.sign === 'ok' || tiles[0]!.sign === 'idle' ? 'ok' : 'warn',
       value: `${100 - failedPercent(recent)} %`,
       unit: serviceText('unit-requests'),

@@ -34,7 +34,7 @@ one line, which opens the rest.
     pods.length > 0 ? serviceText('sends-to', { pods: firstNames(pods) }) : serviceText('no-endpoints'),
   );
   const assumptions = $derived((app.kind('traffic'), assumptionsOf(app.timeline.state)));
-  const failed = $derived(failedCount(app.report.atCursor, service));
+  const failed = $derived((app.kind('episode'), failedCount(app.report.atCursor, service)));
   const latency = $derived(recent.ok > 0 ? spanText(recent.meanUs) : '');
 
   function follow(): void {

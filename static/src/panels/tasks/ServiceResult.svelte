@@ -17,6 +17,7 @@ What a Service's last rollout or fault cost, the doubts about that, and buttons 
   const buttons = $derived(
     service.rate > 0 && offers(app, 'set-requests') ? rolloutButtons(app, service) : [],
   );
+  const costs = $derived((app.kind('episode'), costTexts(app.report.atCursor, service.key, backends)));
 </script>
 
 <div>
@@ -24,7 +25,7 @@ What a Service's last rollout or fault cost, the doubts about that, and buttons 
     <button class="button small" title={hint} {disabled} onclick={run}>{label}</button>
   {/each}
 </div>
-{#each costTexts(app.report.atCursor, service.key, backends) as text (text)}<p data-cost>{text}</p>{/each}
+{#each costs as text (text)}<p data-cost>{text}</p>{/each}
 {#if advice}<p>{advice}</p>{/if}
 {#each backends.doubts ? doubtTexts(backends) : Object.values(stored) as text (text)}
   <p data-doubt><b>{serviceText('doubt')}</b> {text}</p>
