@@ -129,7 +129,18 @@ class Resolution:
             others if group == step.others else [node for name in group for node in self.binding[name]]
             for group in command["groups"]
         ]
+        if len(groups) > 2 and step.others:
+            self._keep_without_majority(groups, others, listed)
         return command | {"groups": [group for group in groups if group], "label": self._label()}
+
+    def _keep_without_majority(self, groups: list[list[str]], others: list[str], listed: list[str]) -> None:
+        """If no recorded group had a majority, the added replicas must not all join one."""
+        voters = set(self._cluster.voters)
+        had_majority = 2 * len(voters.intersection(self._step.others)) > len(voters.intersection(listed))
+        for _ in () if had_majority else voters.difference(listed):
+            if 2 * len(own := [name for name in others if name in voters]) > len(voters):
+                others.remove(own[-1])
+                min(groups, key=lambda group: len(voters.intersection(group))).append(own[-1])
 
     def _label(self) -> str:
         label, group = self._step.commands[0].get("label", ""), self._step.group
