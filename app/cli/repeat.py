@@ -107,9 +107,14 @@ def _format_list(result: dict[str, Any]) -> str:
         [translate("compare-as-it-was"), result["text"], ""],
         *([one["title"], "".join(one["texts"][1:]), one["label"] or one["error"]] for one in rows),
     ]
+    others = [
+        f"--episode {one['number']}: {one['text']}"
+        for one in result["episodes"]
+        if len(result["episodes"]) > 1
+    ]
     details = [[one["sentence"], _price(one)] for one in rows]
     return _paragraphs(
-        [[result["subject"], result["error"]], table_lines(table), *details, [result["summary"]]]
+        [[result["subject"], result["error"]], table_lines(table), *details, [result["summary"]], others]
     )
 
 

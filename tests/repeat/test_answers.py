@@ -103,6 +103,11 @@ ROLLOUT = 22, "restart-rollout", {"kind": "Deployment", "name": "web"}
         (STORIES["blocked-drain"].actions, "run at least 2 pods"),
         (STORIES["task-kill"].actions, "shorten the toleration of a lost node to 1 s"),
         ([kill(10 + n, f"s{5 - n}") for n in range(4)], "use 9 replicas"),
+        (
+            [apply(deployment(1, {"sim/usage": "200m,300Mi"}, resources={"limits": {"memory": "128Mi"}}))],
+            "raise the memory limit above the usage",
+        ),
+        (STORIES["bad-rollout"].actions, "stay on the previous version"),
     ],
     ids=lambda value: value if isinstance(value, str) else "",
 )

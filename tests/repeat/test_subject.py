@@ -150,6 +150,18 @@ def test_each_outage_is_its_own_subject():
     assert subject.size([first, second], 45 * S) == first.cost.downtime_us
 
 
+def test_writes_do_not_split_the_outages_of_one_fault():
+    run = scripted([(10, "set-network", {"loss_ppm": 500_000}), *map(write, (20, 35, 50, 65))], 80)
+    subject = Asked(run, settles=False).baseline.subject
+    assert (subject.is_outage, subject.from_us, subject.to_us) == (True, 0, None)
+
+
+def test_added_replicas_give_no_majority_to_a_partition_that_had_none():
+    asked = Asked(scripted([(10, "partition", {"groups": [["s1", "s2"], ["s3"], ["s4", "s5"]]})], 12))
+    downtimes = {one.code: asked.judge(one.change, 1).main.means[1] for one in asked.suggestions}
+    assert downtimes == {"replicas": 20 * S, "network": 0}
+
+
 def test_subject_selects_the_view_and_the_moment():
     judgement = Asked(scripted([(9, *TASK[1:]), PARTITION], 25)).judge(Change(remove=[2]), 1)
     at_us, has_pods = opening(judgement.subject, [one.episodes for one in judgement.pairs[0]], 30 * S)

@@ -70,9 +70,13 @@ def advantage_of(side: int, plans: Sequence[Plan], pairs: Pairs) -> Advantage | 
 
 
 def _was_skipped(outcome: Outcome, step: Step) -> bool:
-    """A fault that hits a busy node instead of an idle one is no easier."""
+    """A fault that hits a busy node instead of an idle one is no easier, nor is having nothing to roll back."""
     result = outcome.results.get(step.number)
-    if result is None or (result.status, result.missing) == ("partial", "idle"):
+    if (
+        result is None
+        or step.type == "undo-rollout"
+        or (result.status, result.missing) == ("partial", "idle")
+    ):
         return False
     return result.status in ("partial", "skipped") or bool(result.message)
 

@@ -59,7 +59,19 @@ class Ideas:
         for action in self._episode.actions[:1] if self._episode else ():
             for step in self._steps:
                 if step.number <= (action.command or 0) < step.number + len(step.commands):
-                    yield Suggestion("without", Change(remove=[step.number]), step=step)
+                    is_rollout = (
+                        self._episode and self._episode.kind == "rollout-stalled" and step.concerns_pods
+                    )
+                    yield Suggestion(
+                        "keep-version" if is_rollout else "without", Change(remove=[step.number]), step=step
+                    )
+
+    def sound_network(self) -> Found:
+        """No design makes up for a network that is too slow or lossy, or that leaves no majority."""
+        steps = self._of_type("set-network", "delay-link", "lose-on-link", "limit-bandwidth")
+        steps += [one for one in self._of_type("partition") if len(one.commands[0]["groups"]) > 2]
+        if steps:
+            yield Suggestion("network", Change(remove=sorted(one.number for one in steps)))
 
     # Consensus
 
@@ -192,7 +204,8 @@ class Ideas:
 
     def more_pods(self) -> Found:
         fewest = min(self._pod_counts(), default=0)
-        return self._scale(max(fewest + 1, fewest * 3 // 2))
+        if not (self._episode and any(one.code == "delete-object" for one in self._episode.actions)):
+            yield from self._scale(max(fewest + 1, fewest * 3 // 2))
 
     def enough_pods(self) -> Found:
         written = (

@@ -126,6 +126,8 @@ def _spaced_text(step: Step, names: dict[str, str]) -> str:
     if len(step.commands) > 1:
         return translate_code("command", step.type, {"node": counted})
     fields = {field: names[str(command[field])] for field in targets(command)}
+    if step.type == "isolate-node" and command.get("way") == "both":
+        return translate("repeat-action-partition", nodes=counted)
     if step.roles and has_message(own := f"repeat-action-{step.type}"):
         return translate(own, **fields)
     return translate_code("command", step.type, command | fields)
@@ -141,6 +143,7 @@ def _input(name: str, old: str, new: str, label: str = "", is_implied: bool = Fa
         for one in values
     ]
     names = [translate_code("repeat", side, one | {"label": own}) for one in fields]
+    values = [translate("repeat-switch", value=one) if one in ("yes", "no") else one for one in values]
     return Input(label or own, values, names, is_implied)
 
 
@@ -240,9 +243,10 @@ def _field_inputs(one: Plain, other: Plain, action: str) -> Iterator[Input]:
     parts = [{match[0] for path in side for match in _parts(path)} for side in (old, new)]
     for path in old | new:
         if added := next((one for one in _parts(path) if (one[0] in parts[0]) != (one[0] in parts[1])), None):
+            is_implied = added[1] == "rollingUpdate" and "Recreate" in (*old.values(), *new.values())
             has = [added[0] in side for side in parts]
             names = [translate("repeat-side-action", action=added[1], has=one) for one in has]
-            yield Input(added[1], [show(one) for one in has], names)
+            yield Input(added[1], [translate("repeat-switch", value=one) for one in has], names, is_implied)
         elif old.get(path, "") != new.get(path, ""):
             name = re.sub(r"^.*(\]|\bspec)\.", "", path)
             name = "pre_stop" if name == "lifecycle.preStop.sleep.seconds" else name

@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable
 
 from app.experiments.repeat.plan import Plain
+from app.experiments.repeat.workloads import at
 from app.orchestration.objects.quantity import exact_quantity
 
 MARGIN_S = 4
@@ -42,11 +44,13 @@ def resize(spec: Plain, smaller: Callable[[str, int], int]) -> None:
 
 
 def raise_memory_limit(spec: Plain) -> None:
-    """Only a pod with a simulated usage can run out of memory."""
-    if "memory" in spec["template"]["metadata"]["annotations"]["sim/usage"]:
-        for container in _pod(spec)["containers"]:
-            limits = container["resources"]["limits"]
-            limits["memory"] = f"{round(4 * exact_quantity(str(limits['memory'])) / _MIB)}Mi"
+    """Only a container with a known usage can run out of memory."""
+    usage = str(at(spec, "template", "metadata", "annotations", "sim/usage")).partition(",")[2].strip()
+    for container in _pod(spec)["containers"]:
+        resources, stress = container["resources"], re.search(r"--vm-bytes\W+(\d+[MG])", str(container))
+        used, limit = exact_quantity(f"{stress[1]}i" if stress else usage), str(resources["limits"]["memory"])
+        if used >= exact_quantity(limit):
+            resources["limits"]["memory"] = f"{round(1.5 * used / _MIB)}Mi"
 
 
 def unpin(spec: Plain) -> None:

@@ -53,8 +53,7 @@ class Question(Struct, frozen=True):
     def check(self, change: Change) -> None:
         """Raise RepeatError or SettingError for a validated change that cannot be simulated."""
         plan = both_sides(self.plan, change)[1]
-        settled_us = max((step.at_us for step in plan.actions), default=0) + settle_us(plan.scenario())
-        extra_us = max(0, settled_us - plan.until_us) if self.settles else 0
+        extra_us = self._settled_us(plan) - plan.until_us
         require_within_limit(entry_rate(self.plan, plan, self.entries_per_s), self.busy_us + extra_us)
 
     def baseline(self, simulate: Simulate) -> Task[Baseline]:
@@ -72,7 +71,13 @@ class Question(Struct, frozen=True):
                 (subject_of(plan, one, episodes) for one in episodes if (one.kind, one.from_us) == known),
                 subject,
             )
-        return Baseline(plan, subject or worst_subject(plan, episodes), episodes, outcome)
+        asked_plan = replace(plan, until_us=min(plan.until_us, self._settled_us(self.plan)))
+        return Baseline(
+            plan,
+            subject or worst_subject(asked_plan, episodes) or worst_subject(plan, episodes),
+            episodes,
+            outcome,
+        )
 
     def sides(
         self, baseline: Baseline, change: Change, simulate: Simulate
@@ -87,3 +92,8 @@ class Question(Struct, frozen=True):
             if before and after and after.rejection and not before.rejection:
                 raise RepeatError("edit", number=number, problem=problem_text(after))
         return [replace(plan, until_us=outcome.until_us) for plan in plans], outcome
+
+    def _settled_us(self, plan: Plan) -> int:
+        """Return the earliest end of the comparison."""
+        last_us = max((step.at_us for step in plan.actions), default=0)
+        return max(plan.until_us, last_us + settle_us(plan.scenario())) if self.settles else plan.until_us

@@ -8,7 +8,7 @@ from statistics import mode
 from app.experiments.repeat.change import Change, both_sides
 from app.experiments.repeat.fairness import Pairs
 from app.experiments.repeat.ideas import Suggestion
-from app.experiments.repeat.inputs import differing_inputs, distinct_changes, side_names
+from app.experiments.repeat.inputs import differing_inputs, distinct_changes, recorded_text, side_names
 from app.experiments.repeat.judgement import Judgement
 from app.experiments.repeat.plan import Plain, Plan
 from app.experiments.repeat.question import Baseline, Question
@@ -30,7 +30,7 @@ def title_of(plan: Plan, change: Change, suggestion: Suggestion | None) -> str:
 def describe_row(
     title: str, plans: Sequence[Plan], subject: Subject | None, pairs: Pairs, is_final: bool
 ) -> Plain:
-    row: Plain = dict.fromkeys(("label", "sentence", "effects", "price"), "")
+    row: Plain = dict.fromkeys(("label", "sentence", "effects", "price", "figure"), "")
     row |= {"title": title, "verdict": None, "fate": None, "means": [], "texts": [], "until_us": 0}
     if not pairs:
         return row
@@ -42,6 +42,7 @@ def describe_row(
     texts = row_of(judgement, judgement.main, False).texts
     return row | {
         "price": capitalized(found.price),
+        "figure": capitalized(figure_label(subject, judgement.main.name)),
         "means": judgement.main.means,
         "texts": texts,
         "until_us": plans[0].until_us,
@@ -75,7 +76,10 @@ def describe_list(question: Question, baseline: Baseline | None, rows: list[Plai
         if may_help or not is_final
         else translate("repeat-list-none-helps" if rows else "repeat-list-empty")
     )
+    # The subject is the whole of a figure, such as the downtime, only if it is so in every row.
     figure = capitalized(figure_label(baseline.subject, own.main.name))
+    if baseline.subject and any(row["figure"] not in ("", figure) for row in rows):
+        figure = capitalized(figure_label(baseline.subject, own.findings[0].name))
     return described | {
         "subject": _subject_text(baseline),
         "figure": figure,
@@ -88,12 +92,13 @@ def describe_list(question: Question, baseline: Baseline | None, rows: list[Plai
 def _subject_text(baseline: Baseline) -> str:
     if baseline.subject is None:
         return translate("repeat-list-work")
-    episode, protocol = baseline.subject.episode, baseline.plan.scenario().protocol
-    cause = (
-        without_full_stop(action_text(episode.cause.message, episode.cause.arguments, protocol))
-        if episode.cause
-        else ""
-    )
-    return translate(
-        "repeat-list-episode", title=episode_title(episode), time_us=episode.from_us, cause=cause
+    episode, plan = baseline.subject.episode, baseline.plan
+    actions = [episode.cause] if episode.cause else episode.sustained_by[:1]
+    cause = "".join(action_text(one.message, one.arguments, plan.scenario().protocol) for one in actions)
+    for step in plan.actions:
+        if len(step.commands) > 1 and episode.cause and step.at_us == episode.cause.at_us:
+            cause = capitalized(recorded_text(step))
+    fields = {"title": episode_title(episode), "time_us": episode.from_us, "cause": "", "fault": ""}
+    return translate_code(
+        "repeat", "list-episode", fields | {"cause" if episode.cause else "fault": without_full_stop(cause)}
     )

@@ -7,7 +7,7 @@ from itertools import pairwise
 
 from msgspec import Struct
 
-from app.experiments.repeat.plan import Period, Plan
+from app.experiments.repeat.plan import OPERATIONS, Period, Plan
 from app.vocabulary.ids import SECOND
 from app.world.report.detectors.sustaining import is_about_kubernetes
 from app.world.report.model import Episode
@@ -65,6 +65,10 @@ class Subject(Struct, frozen=True):
             return sum(_cost(one, self.cost) for one in found)
         return sum(to_us - from_us for from_us, to_us in _merged(_periods(found, until_us)))
 
+    def periods(self, episodes: Iterable[Episode], until_us: int) -> list[Period]:
+        """Return when it can be seen in a run."""
+        return _merged(_periods(self.among(episodes), until_us, SECOND))
+
 
 def group_of(episode: Episode) -> str:
     if episode.kind == "clients-cut-off" and episode.severity == "outage":
@@ -100,10 +104,13 @@ def worst_subject(plan: Plan, episodes: Sequence[Episode]) -> Subject | None:
 
 
 def subject_of(plan: Plan, episode: Episode, episodes: Sequence[Episode]) -> Subject:
+    """An episode without a cause belongs to the last action before it, other than a client's operation."""
+    times_us = [step.at_us for step in plan.actions if step.type not in OPERATIONS]
+
     def action_us(one: Episode) -> int:
         if one.cause and one.cause.command:
             return one.cause.at_us
-        return max((step.at_us for step in plan.actions if step.at_us <= one.from_us), default=0)
+        return max((at_us for at_us in times_us if at_us <= one.from_us), default=0)
 
     own_us = action_us(episode)
     others_us = [
@@ -123,24 +130,25 @@ def opening(
     candidates = [subject] if subject else []
     candidates += map(Subject, ranked((one.episode for one in others.values()), until_us))
     for candidate in candidates:
-        periods = [_merged(_periods(candidate.among(side), until_us, SECOND)) for side in sides]
+        periods = [candidate.periods(side, until_us) for side in sides]
         differing = _differing(periods)
         longest_us = max((to_us - from_us for from_us, to_us in differing), default=0)
         whole_us = max((to_us - from_us for side in periods for from_us, to_us in side), default=0)
         for from_us, to_us in differing if longest_us > min(whole_us // 5, 2 * SECOND) else ():
             if 2 * (to_us - from_us) >= longest_us:
-                return _early_in(from_us, to_us, until_us), is_about_kubernetes(candidate.episode)
+                return _moment(candidate.episode, from_us, to_us, until_us)
     if subject is None:
         return until_us, None
     episode = subject.episode
     from_us, to_us = _periods(subject.among(sides[0]) or [episode], until_us, SECOND)[0]
-    return _early_in(max(from_us, (from_us + to_us) // 2 - 2 * SECOND), to_us, until_us), is_about_kubernetes(
-        episode
-    )
+    return _moment(episode, from_us, to_us, until_us)
 
 
-def _early_in(from_us: int, to_us: int, until_us: int) -> int:
-    return min(from_us + min((to_us - from_us) // 2, 12 * SECOND), until_us)
+def _moment(episode: Episode, from_us: int, to_us: int, until_us: int) -> tuple[int, bool]:
+    """Stuck pods and drains are reported only after ten seconds."""
+    length_us, is_late = to_us - from_us, group_of(episode) in ("pods", "drain-blocked")
+    delay_us = min(length_us * 9 // 10, 12 * SECOND) if is_late else min(length_us // 2, 4 * SECOND)
+    return min(from_us + delay_us, until_us), is_about_kubernetes(episode)
 
 
 def _cost(episode: Episode, name: str) -> int:

@@ -14,16 +14,16 @@ from app.world.report.model import Episode
 SUGGESTIONS_MAX = 5
 _REMEDIES = {
     "no-leader": (Ideas.shorter_timeout,),
-    "slow-replicas": (Ideas.longer_timeout, Ideas.pre_vote, Ideas.faster_disk),
+    "slow-replicas": (Ideas.longer_timeout, Ideas.pre_vote, Ideas.faster_disk, Ideas.sound_network),
     "disruptive-replica": (Ideas.pre_vote,),
     "broken-links": (Ideas.pre_vote, Ideas.check_quorum, Ideas.shorter_timeout),
-    "no-quorum": (Ideas.zones, Ideas.more_replicas),
-    "leader-stalled": (Ideas.check_quorum, Ideas.faster_disk, Ideas.shorter_timeout),
+    "no-quorum": (Ideas.zones, Ideas.more_replicas, Ideas.sound_network),
+    "leader-stalled": (Ideas.check_quorum, Ideas.faster_disk, Ideas.sound_network),
     "leader-overload": (Ideas.larger_batches, Ideas.read_index, Ideas.faster_disk),
     "two-leaders": (Ideas.check_quorum,),
     "write-overwritten": (Ideas.check_quorum,),
     "clients-cut-off": (Ideas.check_quorum,),
-    "unanswered": (Ideas.any_replica,),
+    "unanswered": (Ideas.any_replica, Ideas.sound_network),
     "stale-read": (Ideas.leader_reads,),
     "forgery-accepted": (Ideas.authentication,),
     "lost-workload": (
@@ -36,13 +36,14 @@ _REMEDIES = {
     "lost-endpoint": (Ideas.retries, Ideas.faster_detection),
     "lost-task": (Ideas.shorter_toleration, Ideas.faster_detection),
     "task-rerun": (Ideas.longer_toleration,),
-    "workload-down": (Ideas.rolling_update, Ideas.more_pods, Ideas.spread),
+    "workload-down": (Ideas.more_memory, Ideas.rolling_update, Ideas.more_pods, Ideas.spread),
     "overload": (Ideas.enough_pods, Ideas.policy),
     "late-requests": (Ideas.pre_stop, Ideas.retries),
     "early-requests": (Ideas.readiness_probe, Ideas.retries),
     "no-room": (Ideas.more_nodes, Ideas.smaller_requests, Ideas.pack),
     "too-large": (Ideas.smaller_requests,),
     "broken-pod": (Ideas.more_memory,),
+    "job-failed": (Ideas.more_memory,),
     "drain-blocked": (Ideas.more_pods, Ideas.looser_budget),
     "requests": (Ideas.policy, Ideas.enough_pods),
 }
@@ -60,7 +61,15 @@ _NODE_FAULTS = (
 )
 _LINK_FAULTS = ("cut-link", "make-bridge", "make-ring")
 _SLOWNESS = ("set-network", "delay-link", "lose-on-link", "slow-disk", "limit-bandwidth", "set-rate", "clock")
-_MISTAKES = ("set-image", "api-request", "scale-object", "delete-object", "cordon-node", "taint-node")
+_MISTAKES = (
+    "set-image",
+    "api-request",
+    "scale-object",
+    "delete-object",
+    "cordon-node",
+    "taint-node",
+    "slow-disk",
+)
 
 
 def suggest(plan: Plan, subject: Subject | None, episodes: Sequence[Episode]) -> list[Suggestion]:
@@ -100,9 +109,10 @@ def _diagnoses(plan: Plan, episode: Episode | None) -> Iterator[str]:
     if not is_about_kubernetes(episode):
         yield from ["broken-links"] * has_cut_link + ["no-quorum"] * (episode.kind == "no-quorum")
         is_slow = not codes or any(word in codes for word in _SLOWNESS)
-        yield from ["slow-replicas"] * (is_slow and diagnosis == "no-leader") + [diagnosis] * bool(
-            codes or diagnosis != "no-leader"
-        )
+        if is_slow and diagnosis in ("no-leader", "leader-stalled"):
+            yield "slow-replicas"
+        if has_lost_node or not is_slow or diagnosis != "no-leader":
+            yield diagnosis
         return
     if diagnosis in ("no-room", "too-large", "task-rerun", "overload"):
         yield diagnosis

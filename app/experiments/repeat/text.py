@@ -86,7 +86,10 @@ def capitalized(text: str) -> str:
 def figure_label(subject: Subject | None, name: str) -> str:
     if subject and name.startswith("episode_"):
         if not subject.cost:
-            return translate("repeat-figure-length", outage=subject.is_outage)
+            return translate(
+                "repeat-figure-length",
+                outage="pods" if subject.episode.kind == "workload-down" else subject.is_outage,
+            )
         return translate("repeat-figure-cost", label=figure_label(None, subject.cost))
     return translate_code("comparison", f"figure-{name.replace('_', '-')}")
 
@@ -121,7 +124,10 @@ def _worth_listing(judgement: Judgement) -> Iterator[Finding]:
             if judgement.by_name["downtime_us"].trend == "open" and one.trend in _CLEAR:
                 yield one
         elif one.measure.property and (
-            (one.name in ("downtime_us", "failed_requests", "stuck_workloads") and any(one.means))
+            (
+                one.name in ("downtime_us", "failed_requests", "unanswered_operations", "stuck_workloads")
+                and any(one.means)
+            )
             or one.trend in _CLEAR
             or (
                 one.trend not in ("same", "not-exercised")
@@ -216,6 +222,9 @@ def _effects(judgement: Judgement) -> Iterator[str]:
     others = list({one.trend: one for one in reversed(clear)}.values())
     if violations.trend == "unclear" and judgement.verdict == "mixed":
         others.append(violations)
+    unanswered = judgement.by_name["unanswered_operations"]
+    if judgement.verdict == "better" and unanswered.trend == "same" and unanswered.means[1]:
+        others.append(unanswered)
     for one in others:
         yield capitalized(_change(judgement, one)) + translate("list-stop")
     sides = [side for pair in judgement.figures for side in pair]

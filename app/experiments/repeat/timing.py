@@ -49,7 +49,10 @@ class Outlook:
             return True
         if not context.leader or context.stopped_api:
             return False
-        if any(one.kind == "task-backoff" for one in context.episodes.open.values()):
+        if any(
+            one.kind == "task-backoff" and one.reason not in ("image", "config")
+            for one in context.episodes.open.values()
+        ):
             return True
         if any(self._idle_us < self._wait_us(pod) for pod in context.inventory.pods.values()):
             return True

@@ -154,10 +154,10 @@ class _Simulation:
         runner, trial, step_us = self._runner, self._trial, self._margin_us // 2
         runner.run(runner.now_us + max(0, self._acted_us + self._margin_us - self._now_us))
         limit_us, entries_max = self._now_us + PATIENCE_US, self._entries + EXTENSION_ENTRIES_MAX
-        due_us = None
+        asked, due_us = replace(self._plan, until_us=self._now_us), None
         while True:
             outcome, now_us = self._outcome(), self._now_us
-            subject = trial.subject or worst_subject(replace(self._plan, until_us=now_us), outcome.episodes)
+            subject = trial.subject or worst_subject(asked, outcome.episodes)
             if outcome.is_pending(subject):
                 due_us = now_us + 2 * step_us
             elif due_us is None:

@@ -22,6 +22,8 @@ PROMISING = 0.12
 """More seeds are worth their time if luck would give so uneven a split less often than this."""
 TOLERANCE, TOLERANCE_US_MAX = 0.05, 500 * MS
 """Times and costs that differ by less are equal."""
+OPEN_TOLERANCE, OPEN_TOLERANCE_US_MAX = 0.1, 10_000 * MS
+"""The same if neither side has recovered, so that one has merely failed a little later."""
 LARGE = 1.5
 """A difference is large from this ratio on."""
 FAILURE_SHARE = 0.01
@@ -185,6 +187,10 @@ def _sign(name: str, pair: Pair) -> int:
         return 0
     measure, lower, higher = MEASURES.get(name, _PROBLEM), pair[new < old], pair[new > old]
     if lower.get(measure.open_if) and not higher.get(measure.open_if):
+        return 0
+    if lower.get(measure.open_if) and abs(new - old) <= min(
+        OPEN_TOLERANCE * max(old, new), OPEN_TOLERANCE_US_MAX
+    ):
         return 0
     is_ongoing = name.startswith(PROBLEM) and max(old, new) == ONGOING
     if (

@@ -76,9 +76,13 @@ def timeline(link: Link, figure: str = "") -> Plain:
         "actions": actions,
         "parts_us": parts_us,
         "has_pods": _changes_pods(link) if has_pods is None else has_pods,
+        "periods": [
+            link.subject.periods(one.episodes, one.until_us) if link.subject else [] for one in outcomes
+        ],
         "gaps": [one.gaps for one in outcomes],
         "shown": [
-            figure_label(link.subject, row.name) + translate("list-colon") + text for text in row.texts
+            translate("repeat-shown", label=figure_label(link.subject, row.name), value=text)
+            for text in row.texts
         ],
         "shows_original": is_whole and link.change is not None and not link.is_swapped,
     }

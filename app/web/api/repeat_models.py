@@ -125,13 +125,14 @@ class PairTimeline(BaseModel):
     """actions: by side. parts_us: a moment at which the outcomes differ, or else the end.
 
     has_pods: the subject concerns Kubernetes. shown: the main figure of each run. gaps: the periods that each run skips.
-    shows_original: the first run has the log of the one that was asked about.
+    shows_original: the first run has the log of the one that was asked about. periods: those of the subject in each run.
     """
 
     actions: list[list[RepeatedAction]]
     parts_us: int
     has_pods: bool
     shown: list[str]
+    periods: list[list[list[int]]]
     gaps: list[list[list[int]]]
     shows_original: bool
 
@@ -199,6 +200,7 @@ class Remedy(BaseModel):
     """means, texts: the list's figure up to `until_us`, without and with the change. See `RunComparison` for the rest."""
 
     title: str
+    figure: str
     change: RunChange
     means: list[float | None]
     texts: list[str]

@@ -1211,6 +1211,7 @@ export interface OpenedSeed {
   gaps: readonly (readonly (readonly number[])[])[];
   has_pods: boolean;
   parts_us: number;
+  periods: readonly (readonly (readonly number[])[])[];
   runs: readonly string[];
   shown: readonly string[];
   shows_original: boolean;
@@ -1453,6 +1454,7 @@ export interface Remedy {
   effects: string;
   error: string;
   fate: 'gone' | 'shorter' | 'same' | 'longer' | 'new' | 'unclear' | 'absent' | 'too-early' | null;
+  figure: string;
   label: string;
   means: readonly (number | null)[];
   price: string;
@@ -1790,6 +1792,7 @@ export interface RunComparison {
   notes: readonly string[];
   omitted_inputs: number;
   parts_us: number;
+  periods: readonly (readonly (readonly number[])[])[];
   price: string;
   rest: string;
   seeds: number;

@@ -81,10 +81,12 @@ repeat-idea-pods = run at least { $count } { $count ->
     [one] pod
    *[other] pods
   }
-repeat-idea-memory = quadruple the memory limit
+repeat-idea-memory = raise the memory limit above the usage
 repeat-idea-rolling-update = start new pods before stopping old ones
 repeat-idea-readiness = add a readiness probe
 repeat-idea-budget = let the budget allow one eviction
+repeat-idea-keep-version = stay on the previous version
+repeat-idea-network = repair the network
 
 repeat-input-protocol = protocol
 repeat-input-replicas = replicas
@@ -111,6 +113,8 @@ repeat-input-cpu-milli = CPU request
 repeat-input-memory-mib = memory request
 repeat-input-resources-requests-cpu = CPU request
 repeat-input-resources-requests-memory = memory request
+repeat-input-strategy-type = strategy
+repeat-input-resources-limits-memory = memory limit
 repeat-side = { $label } { $value }
 repeat-side-protocol = { $value }
 repeat-side-replicas = { $count } { $count ->
@@ -197,7 +201,7 @@ repeat-open = over { $value } ({ $figure ->
    *[other] still down
   }{ $all ->
     [yes] {""}
-   *[no] {" "}in { $count }
+   *[no] {" "}in { $count } of the seeds
   })
 repeat-trend-better = Better in { $count } of { $seeds }
 repeat-trend-worse = Worse in { $count } of { $seeds }
@@ -300,6 +304,7 @@ repeat-fate-absent = { $name }: with other seeds, neither side has { $subject }.
 repeat-fate-too-early = { $name }: too early to tell, because { $subject } has not ended.
 repeat-figure-length = { $outage ->
     [yes] outage length
+    [pods] time without a serving pod
    *[no] duration
   }
 repeat-figure-cost = { $label } in this episode
@@ -344,8 +349,13 @@ repeat-price-pre-stop = pods take longer to stop
 repeat-price-readiness = rollouts wait for each new pod
 repeat-price-budget = drains may have to wait
 repeat-price-latency = operations take { $new } instead of { $old } while healthy
-repeat-list-episode = { $title }, from { $time_us }.{ OPTIONAL($cause, before: " Cause: ", after: ".") }
+repeat-list-episode = { $title }, from { $time_us }.{ OPTIONAL($cause, before: " Cause: ", after: ".") }{ OPTIONAL($fault, before: " Active fault: ", after: ".") }
 repeat-list-choice = { $kind } at { $time_us }
 repeat-list-work = This run had no outage or error, so each change is judged by how fast the work gets done.
 repeat-list-none-helps = None of these changes clearly helps with this.
 repeat-list-empty = No usual remedy applies to this run. Try a change of your own.
+repeat-switch = { $value ->
+    [yes] on
+   *[no] off
+  }
+repeat-shown = { $label } by the end: { $value }

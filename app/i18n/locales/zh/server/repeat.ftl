@@ -78,10 +78,12 @@ repeat-idea-detection = 将发现节点失联的时间减半
 repeat-idea-fitting-requests = 将资源请求减小到节点可容纳
 repeat-idea-half-requests = 将资源请求减半
 repeat-idea-pods = 至少运行 { $count } 个 Pod
-repeat-idea-memory = 将内存限制提高到四倍
+repeat-idea-memory = 将内存限制提高到用量以上
 repeat-idea-rolling-update = 先启动新 Pod 再停止旧 Pod
 repeat-idea-readiness = 添加就绪探针
 repeat-idea-budget = 让干扰预算允许驱逐一个 Pod
+repeat-idea-keep-version = 保留上一个版本
+repeat-idea-network = 修复网络
 
 repeat-input-protocol = 协议
 repeat-input-replicas = 副本数
@@ -108,6 +110,8 @@ repeat-input-cpu-milli = CPU 请求
 repeat-input-memory-mib = 内存请求
 repeat-input-resources-requests-cpu = CPU 请求
 repeat-input-resources-requests-memory = 内存请求
+repeat-input-strategy-type = 策略
+repeat-input-resources-limits-memory = 内存限制
 repeat-side = { $label } { $value }
 repeat-side-protocol = { $value }
 repeat-side-replicas = { $count } 个副本
@@ -269,6 +273,7 @@ repeat-fate-absent = { $name }：换用其他种子后，两侧都没有出现{ 
 repeat-fate-too-early = { $name }：{ $subject }尚未结束，还无法判断。
 repeat-figure-length = { $outage ->
     [yes] 本次中断时长
+    [pods] 没有可用 Pod 的时长
    *[no] 持续时间
   }
 repeat-figure-cost = 本次的{ $label }
@@ -298,8 +303,13 @@ repeat-price-pre-stop = Pod 停止得更慢
 repeat-price-readiness = 上线时要等待每个新 Pod 就绪
 repeat-price-budget = 腾空节点时可能需要等待
 repeat-price-latency = 健康时操作耗时从 { $old } 升至 { $new }
-repeat-list-episode = 从 { $time_us } 起，{ $title }。{ OPTIONAL($cause, before: "原因：", after: "。") }
+repeat-list-episode = 从 { $time_us } 起，{ $title }。{ OPTIONAL($cause, before: "原因：", after: "。") }{ OPTIONAL($fault, before: "当时的故障：", after: "。") }
 repeat-list-choice = { $kind }（{ $time_us }）
 repeat-list-work = 此运行没有中断或错误，因此按完成工作的快慢来评价每项修改。
 repeat-list-none-helps = 这些修改对此都没有明显帮助。
 repeat-list-empty = 没有适用于此运行的常见对策。可以自己试一项修改。
+repeat-switch = { $value ->
+    [yes] 开
+   *[no] 关
+  }
+repeat-shown = 全程{ $label }：{ $value }
