@@ -59,7 +59,11 @@ Edits the fields of a recorded command. It submits only those that were changed.
   };
 </script>
 
-<form class="fields" onsubmit={(event) => (event.preventDefault(), onsubmit($state.snapshot(changed)))}>
+<form
+  class="fields"
+  {@attach (form) => form.parentElement?.scrollIntoView({ block: 'center' })}
+  onsubmit={(event) => (event.preventDefault(), onsubmit($state.snapshot(changed)))}
+>
   {#if document}<div class="editor" {@attach attachEditor}></div>{/if}
   {#each document ? [] : fields as [name, value] (name)}
     <label>

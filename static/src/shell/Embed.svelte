@@ -198,6 +198,7 @@ the URL's fragment, or of the default cluster, with the usual actions. Either ca
   .r-map { flex: 1; min-height: 0; position: relative; display: flex; flex-direction: column; background: var(--surface); }
   .r-map > :global(.demo) { padding-inline: 10px; }
   .r-map > :global(.band) { height: 44px; border-top: 1px solid var(--line); }
+  .r-map:has(.charts) > :global(.band) { padding-right: 40px; }
   .charts { position: absolute; right: 4px; bottom: 4px; background: var(--surface); }
   .timeline { flex: none; border-top: 1px solid var(--line); background: var(--surface); font-size: var(--t-14); }
   /* Hidden rather than unmounted, so that the view keeps its layout between seeks. */

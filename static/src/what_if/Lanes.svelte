@@ -15,12 +15,14 @@ The actions of a comparison, above each side's leaders and outages.
   interface Props {
     fromUs: number;
     endUs: number;
+    /** When each side has the problem that was asked about. */
+    problems: readonly (readonly (readonly number[])[])[];
     spans: readonly (readonly Period[])[];
     actions: readonly (readonly RepeatedAction[])[];
     onaction: (() => void) | undefined;
   }
 
-  let { fromUs, endUs, spans, actions, onaction }: Props = $props();
+  let { fromUs, endUs, spans, problems, actions, onaction }: Props = $props();
   const LABEL_PX_MIN = 70;
   let width = $state(0);
   const share = (us: number): number =>
@@ -73,6 +75,9 @@ The actions of a comparison, above each side's leaders and outages.
           style:right="{100 - 100 * share(span.toUs)}%"
         ></i>
       {/each}
+      {#each problems[side] ?? [] as [from, to] (from)}
+        <i class="subject" style:left="{100 * share(from!)}%" style:right="{100 - 100 * share(to!)}%"></i>
+      {/each}
     </div>
   {/each}
 </div>
@@ -121,6 +126,13 @@ The actions of a comparison, above each side's leaders and outages.
     top: 0;
     bottom: 0;
     background: var(--colour);
+  }
+  .subject {
+    top: 55%;
+    bottom: 0;
+    height: auto;
+    border-top: 1px solid var(--surface);
+    background: var(--bad);
   }
   .outage {
     background: repeating-linear-gradient(135deg, var(--bad) 0 2px, var(--surface) 2px 5px);

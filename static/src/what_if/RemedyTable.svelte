@@ -16,11 +16,19 @@ One row for each tested change: its figure, verdict and price. Rows keep their o
   const best = $derived(
     list.rows.find(({ verdict, fate }) => verdict === 'better' && (fate === 'gone' || fate === 'shorter')),
   );
+
+  /** Return the first sentences that fit in two lines. The comparison has them all. */
+  function brief(text: string): string {
+    const [first = '', second = ''] = text.split(/(?<=\. |。)/);
+    return (first + second).length <= (text.includes('。') ? 44 : 85) ? first + second : first;
+  }
 </script>
 
 {#snippet figure(mean: number | null | undefined, text = '', tone: string | null = null)}
   <div class="figure" data-tone={tone}>
-    {#if mean}<i style:width="{(55 * mean) / highest}%"></i>{/if}<b>{text}</b>
+    {#if mean}<i style:width="{(50 * mean) / highest}%"></i>{/if}<b title={text}>
+      {text.length > 26 ? text.replace(/ ?[(（].*/, '') : text}
+    </b>
   </div>
 {/snippet}
 
@@ -52,7 +60,7 @@ One row for each tested change: its figure, verdict and price. Rows keep their o
             )}
             <!-- A row may have more seeds or a longer period than the first. -->
             {#if verdict && texts[0] !== list.text}<small>
-                {compareText('against', { value: texts[0] })}
+                {compareText('against', { value: texts[0]!.replace(/ ?[(（].*/, '') })}
               </small>{/if}
           </td>
           <td class="verdict">
@@ -60,7 +68,7 @@ One row for each tested change: its figure, verdict and price. Rows keep their o
               <small class="clamped problem" title={row.error}>{row.error}</small>
             {:else if verdict}
               <VerdictBadge {verdict} label={row.label} />
-              <small class="clamped effects" title={row.effects}>{row.effects}</small>
+              <small class="clamped effects" title={row.effects}>{brief(row.effects)}</small>
             {:else}
               <label>
                 <progress value={done} max={seeds}></progress>

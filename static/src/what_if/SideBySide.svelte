@@ -291,6 +291,7 @@ Two runs on one clock: an iframe for each, a shared time bar, and the verdict on
         {fromUs}
         {endUs}
         {spans}
+        problems={shown?.periods ?? []}
         actions={shown?.actions ?? []}
         onaction={canAct && result?.has_source ? () => (dialog = 'change') : undefined}
       />
