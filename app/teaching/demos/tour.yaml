@@ -405,23 +405,25 @@ steps:
       zh: "有 Pod 在等待，第二个自动扩缩器就会行动。它启动一台新机器，新机器加入集群，接下这两个 Pod。排队消失了。在真实的云上，这要花几分钟，所以平时要留一些余量。"
   - title: {en: "Scaling down", zh: "缩容"}
     say:
-      en: "After the rush, the cluster shrinks back to three pods and three nodes, without failing a request."
-      zh: "高峰过后，集群缩回三个 Pod、三个节点，期间没有一个请求失败。"
+      en: "The rush is over, so the spare pods stop, without failing a request."
+      zh: "高峰过去了，多余的 Pod 陆续退出，期间没有一个请求失败。"
     do: {type: set-requests, service: web, rate: 4}
-    until: {of: NodePool/extra, status: size = 0, pods: 3}
+    until: {of: Deployment/default/web, status: availableReplicas = 3}
     within_s: 90
-    rest_s: 3
-    claim: {requests_succeed: true, machines: 11, pods: 3}
+    rest_s: 1
+    claim: {requests_succeed: true}
     service: web
     notes:
-      en: "When traffic falls, both autoscalers wait a while, in case it returns. Then the extra pods stop, and the extra machine is removed, so we no longer pay for it. Nobody had to step in, and the visitors saw no errors."
+      en: "When traffic falls, both autoscalers wait a while, in case it returns. Then the extra pods stop, and the extra machine will be removed, so we no longer pay for it. Nobody had to step in, and the visitors saw no errors."
       zh: "流量回落后，两个自动扩缩器会先等一会儿，以防流量反弹。随后多余的 Pod 退出，多余的机器被回收，不再产生费用。整个过程无需人工干预，访客也没有遇到错误。"
   - title: {en: "What would you break next?", zh: "接下来，你想试试什么故障？"}
     say:
       en: "Paxos keeps one log, Kubernetes turns it into running programs, and every design has a price."
       zh: "Paxos 维护一份一致的日志，Kubernetes 据此运行程序，而每种设计都有代价。"
-    rest_s: 1
-    claim: {leader: true, broken: 0, requests_succeed: true}
+    until: {of: NodePool/extra, status: size = 0, pods: 3}
+    within_s: 90
+    rest_s: 4
+    claim: {machines: 11, leader: true, broken: 0, requests_succeed: true}
     look: {panel: map}
     parts: [replicas, compute]
     notes:

@@ -72,12 +72,12 @@ Its `Surface` makes them respond to the pointer.
 
   const isMuted = ({ id }: Packet): boolean => following.dims('message', id);
 
-  /** A slide about some messages draws no others, and labels each of them. */
+  /** A slide about some messages labels each of them, and draws others only on the way to its moment. */
   const subject = $derived(slide?.().messages ?? []);
   const isDrawn = ({ message, style }: Packet): boolean =>
-    subject.length > 0
-      ? subject.includes(message.kind)
-      : !slide || (style.family !== 'kube' && (moving || !style.faint));
+    !slide ||
+    subject.includes(message.kind) ||
+    (style.family !== 'kube' && (subject.length > 0 ? moving && !style.faint : moving || !style.faint));
 
   /** Name the entry that the slide is about, instead of its slot. */
   function subjectLabel(message: MessageEntity): string {

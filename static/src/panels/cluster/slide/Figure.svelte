@@ -26,7 +26,7 @@ The picture of a slide: some parts of the stage, without their controls, scaled 
   const WIDTHS = { replicas: 460, log: 340, compute: 460, workloads: 240 };
   const HEIGHTS = { ring: 350, crowdedRing: 420, row: 36, least: 280 };
   const DECREE = { width: 840, height: 430 };
-  const STACKED_WIDTH = 640;
+  const [STACKED_WIDTH, UNIT_MIN, SQUEEZE] = [640, 6 / 7, 0.8];
 
   const app = useApp();
   const violations = new Violations(app);
@@ -49,7 +49,10 @@ The picture of a slide: some parts of the stage, without their controls, scaled 
           width: parts.reduce((sum, part) => sum + WIDTHS[part], 0),
           height: Math.max(HEIGHTS.least, ...parts.map((part) => heights[part])),
         };
-    return Math.max(6 / 7, Math.min(width / needed.width, height / needed.height));
+    // Text stays at 12 px on a narrow slide. On a very low one, such as the editor's preview, nodes would then overlap.
+    const least =
+      isStacked || height === 0 ? UNIT_MIN : Math.min(UNIT_MIN, height / (SQUEEZE * needed.height));
+    return Math.max(least, Math.min(width / needed.width, height / needed.height));
   });
 </script>
 
