@@ -68,9 +68,17 @@ class Resolution:
             if role.kind in ("holder", "idle"):
                 pool = [one for one in cluster.running("compute") if one not in taken]
 
-        def similarity(key: str) -> tuple[int, bool]:
+        # Actions on different compute nodes, such as cordons, stay on different ones.
+        bound = (item for binding in self._earlier.values() for item in binding.items())
+        used = (
+            {node for old, nodes in bound if old != name for node in nodes}
+            if role.kind in ("holder", "idle")
+            else ()
+        )
+
+        def similarity(key: str) -> tuple[bool, int, bool]:
             shared = set(role.traits) & set(cluster.traits(role.kind, key) if role.traits else ())
-            return len(shared), key.rpartition("/")[2] == name
+            return key not in used, len(shared), key.rpartition("/")[2] == name
 
         return [max(pool, key=similarity).rpartition("/")[2]] if pool else []
 
