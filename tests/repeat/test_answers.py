@@ -118,6 +118,15 @@ def test_first_suggestion_is_the_usual_remedy_and_works(actions, title):
     assert found.fate in ("gone", "shorter")
 
 
+def test_version_that_crashes_after_it_is_ready_is_rolled_back():
+    update = 20, *apply(deployment(3, {"sim/exit-code": "1", "sim/duration": "3s"}))[1:]
+    asked = Asked(scripted([WEBSITE, requests(10), update], 50), settles=False)
+    assert (
+        asked.answer(next(one.change for one in asked.suggestions if one.code == "keep-version"), 10).fate
+        == "gone"
+    )
+
+
 def test_retries_do_not_cure_an_overload():
     found = Asked(scripted([WEBSITE, requests(45)], 45)).answer(Change(edit={2: {"retries": 2}}), 10)
     assert found.verdict in ("worse", "unclear")

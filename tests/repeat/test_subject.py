@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 import pytest
+from msgspec.structs import replace
 
 from app.experiments.repeat.change import Change
+from app.experiments.repeat.judgement import Judgement
 from app.experiments.repeat.subject import opening
 from app.experiments.repeat.trial import Trial, seed_trial, simulate
 from tests.stories.table import (
@@ -160,6 +162,21 @@ def test_added_replicas_give_no_majority_to_a_partition_that_had_none():
     asked = Asked(scripted([(10, "partition", {"groups": [["s1", "s2"], ["s3"], ["s4", "s5"]]})], 12))
     downtimes = {one.code: asked.judge(one.change, 1).main.means[1] for one in asked.suggestions}
     assert downtimes == {"replicas": 20 * S, "network": 0}
+
+
+def test_outage_that_another_replaces_is_not_gone():
+    found = Asked(scripted([kill(10)], 11)).judge(Change(), 1)
+    old = found.pairs[0][0]
+    new = replace(old, episodes=[replace(one, kind="workload-down") for one in old.episodes])
+    assert Judgement(found.plans, found.subject, [[old, new]] * 10).fate == "same"
+
+
+def test_cordons_stay_on_different_nodes_and_are_the_subject():
+    found = Asked(scripted(STORIES["cordoned-cluster"].actions, 20)).judge(Change({"compute_nodes": 7}), 3)
+    assert found.subject.episode.kind == "task-unschedulable"
+    assert {
+        len({name for result in new.results.values() for name in result.names}) for _, new in found.pairs
+    } == {6}
 
 
 def test_subject_selects_the_view_and_the_moment():

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator
 from contextlib import suppress
-from math import ceil
+from math import ceil, inf
 from typing import Any
 
 import msgspec
@@ -14,7 +14,7 @@ from app.experiments.repeat import pod_edits
 from app.experiments.repeat.change import Change, changed_scenario
 from app.experiments.repeat.inputs import action_text
 from app.experiments.repeat.plan import OPERATIONS, SUBMISSIONS, Plain, Plan, Step
-from app.experiments.repeat.workloads import SCALABLE, behind, edited, objects_of, pod_counts
+from app.experiments.repeat.workloads import SCALABLE, at, behind, edited, objects_of, pod_counts
 from app.i18n import translate_code
 from app.scenarios import SettingError
 from app.scenarios.design import short_values
@@ -59,12 +59,22 @@ class Ideas:
         for action in self._episode.actions[:1] if self._episode else ():
             for step in self._steps:
                 if step.number <= (action.command or 0) < step.number + len(step.commands):
-                    is_rollout = (
-                        self._episode and self._episode.kind == "rollout-stalled" and step.concerns_pods
-                    )
-                    yield Suggestion(
-                        "keep-version" if is_rollout else "without", Change(remove=[step.number]), step=step
-                    )
+                    yield Suggestion("without", Change(remove=[step.number]), step=step)
+
+    def previous_version(self) -> Found:
+        """Leave out the last rollout before a problem, if pods keep failing after it."""
+        episode, rollouts, known = self._episode, [], set[str]()
+        for step in self._steps:
+            written = {name for name, one in objects_of(step).items() if at(one, "spec", "template")}
+            if episode and step.at_us <= episode.from_us and (step.type == "set-image" or written & known):
+                rollouts.append(step.number)
+            known |= written.intersection(self._workloads)
+        if (
+            episode
+            and rollouts
+            and (episode.kind != "requests-failing" or (episode.to_us or inf) > episode.from_us + 20 * SECOND)
+        ):
+            yield Suggestion("keep-version", Change(remove=rollouts[-1:]))
 
     def sound_network(self) -> Found:
         """No design makes up for a network that is too slow or lossy, or that leaves no majority."""

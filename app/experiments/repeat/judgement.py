@@ -56,6 +56,11 @@ class Judgement:
             work = (self.by_name[name] for name in _WORK)
             return next((one for one in work if one.means[0]), self.by_name["downtime_us"])
         own, total = self.findings[0], self.by_name[self.subject.cost or "downtime_us"]
+        if self.subject.is_outage and own.trend in ("better", "worse") and total.trend != own.trend:
+            longer = own.trend == "worse"
+            if (own.means[longer] or 0) >= (1 - SIMILAR) * (total.means[longer] or 0):
+                own.trend = total.trend  # Another outage has taken its place.
+                return total
         is_total = (self.subject.cost or self.subject.is_outage) and total.trend == own.trend
         return total if is_total and total.values == own.values else own
 

@@ -17,7 +17,7 @@ from app.experiments.repeat.text import capitalized, conclude, figure_label, row
 from app.i18n import translate, translate_code, without_full_stop
 from app.world.report.text import action_text, episode_title
 
-CHOICES_MAX = 20
+CHOICES_MAX, NAMED_MAX = 20, 3
 
 
 def title_of(plan: Plan, change: Change, suggestion: Suggestion | None) -> str:
@@ -95,9 +95,14 @@ def _subject_text(baseline: Baseline) -> str:
     episode, plan = baseline.subject.episode, baseline.plan
     actions = [episode.cause] if episode.cause else episode.sustained_by[:1]
     cause = "".join(action_text(one.message, one.arguments, plan.scenario().protocol) for one in actions)
-    for step in plan.actions:
-        if len(step.commands) > 1 and episode.cause and step.at_us == episode.cause.at_us:
-            cause = capitalized(recorded_text(step))
+    together = [
+        step
+        for step in plan.actions
+        if episode.cause and step.at_us == episode.cause.at_us and step.type == episode.cause.code
+    ]
+    if sum(len(step.commands) for step in together) > 1:
+        texts = [*map(recorded_text, together[:NAMED_MAX]), *["…"] * (len(together) > NAMED_MAX)]
+        cause = capitalized(translate("episode-comma").join(texts))
     fields = {"title": episode_title(episode), "time_us": episode.from_us, "cause": "", "fault": ""}
     return translate_code(
         "repeat", "list-episode", fields | {"cause" if episode.cause else "fault": without_full_stop(cause)}

@@ -97,7 +97,10 @@ def ranked(episodes: Iterable[Episode], until_us: int) -> list[Episode]:
 def worst_subject(plan: Plan, episodes: Sequence[Episode]) -> Subject | None:
     """Return the worst episode, or None for the user's work. A Job that only queues or retries is work."""
     for one in ranked(episodes, plan.until_us):
-        is_delay = one.kind != "task-interrupted" and one.severity == "warning"
+        is_shut_out = one.kind == "task-unschedulable" and any(
+            action.code.endswith("-node") for action in one.actions
+        )
+        is_delay = one.kind != "task-interrupted" and one.severity == "warning" and not is_shut_out
         if not (is_delay and any(name.startswith("Job/") for name in one.affected)):
             return subject_of(plan, one, episodes)
     return None

@@ -36,13 +36,20 @@ _REMEDIES = {
     "lost-endpoint": (Ideas.retries, Ideas.faster_detection),
     "lost-task": (Ideas.shorter_toleration, Ideas.faster_detection),
     "task-rerun": (Ideas.longer_toleration,),
-    "workload-down": (Ideas.more_memory, Ideas.rolling_update, Ideas.more_pods, Ideas.spread),
+    "workload-down": (
+        Ideas.more_memory,
+        Ideas.rolling_update,
+        Ideas.more_pods,
+        Ideas.spread,
+        Ideas.previous_version,
+    ),
     "overload": (Ideas.enough_pods, Ideas.policy),
-    "late-requests": (Ideas.pre_stop, Ideas.retries),
+    "late-requests": (Ideas.pre_stop, Ideas.retries, Ideas.previous_version),
     "early-requests": (Ideas.readiness_probe, Ideas.retries),
     "no-room": (Ideas.more_nodes, Ideas.smaller_requests, Ideas.pack),
     "too-large": (Ideas.smaller_requests,),
-    "broken-pod": (Ideas.more_memory,),
+    "rollout-stalled": (Ideas.previous_version,),
+    "broken-pod": (Ideas.more_memory, Ideas.previous_version),
     "job-failed": (Ideas.more_memory,),
     "drain-blocked": (Ideas.more_pods, Ideas.looser_budget),
     "requests": (Ideas.policy, Ideas.enough_pods),
@@ -89,7 +96,9 @@ def suggest(plan: Plan, subject: Subject | None, episodes: Sequence[Episode]) ->
             tried.add(diagnosis)
     removals = Ideas(plan, subject.episode).without_cause() if subject else iter(())
     is_mistake = subject and any(one.code in _MISTAKES for one in subject.episode.actions)
-    is_broken = is_mistake and tried.isdisjoint(("late-requests", "early-requests"))
+    is_broken = (
+        is_mistake and "keep-version" not in found and tried.isdisjoint(("late-requests", "early-requests"))
+    )
     return [*found.values(), *(removals if is_broken or not found else ())][:SUGGESTIONS_MAX]
 
 

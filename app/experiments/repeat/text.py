@@ -105,7 +105,10 @@ def problem_text(result: StepResult) -> str:
 
 
 def _joined(sentences: Sequence[str]) -> str:
-    return " ".join(filter(None, sentences)).replace("。 ", "。")
+    """Chinese messages put spaces around a number, which its own words and punctuation do not need."""
+    return re.sub(
+        "(?<=[。）]) |(?<=[\u4e00-\u9fff]) (?=[\u4e00-\u9fff])", "", " ".join(filter(None, sentences))
+    )
 
 
 def _leading(judgement: Judgement) -> Finding:

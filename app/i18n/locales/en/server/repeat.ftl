@@ -305,7 +305,7 @@ repeat-fate-too-early = { $name }: too early to tell, because { $subject } has n
 repeat-figure-length = { $outage ->
     [yes] outage length
     [pods] time without a serving pod
-   *[no] duration
+   *[no] time with the problem
   }
 repeat-figure-cost = { $label } in this episode
 repeat-label-better = Better
