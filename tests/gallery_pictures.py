@@ -49,7 +49,7 @@ STAGE_STYLE = """
 """
 """Give the stage the whole window, without its keys."""
 COMPUTE_ONLY = "[data-stage] .compute { position: absolute; inset: 8px; height: auto !important; }"
-BOTH_LAYERS = ("lesson-both-layers", "lesson-measure-it")
+BOTH_LAYERS = ("lesson-both-layers", "lesson-measure-it", "lose-the-majority", "drain-from-your-terminal")
 """Any other picture with compute nodes shows only those."""
 
 

@@ -139,6 +139,9 @@ A talk's step, as the presenter, the editor, an embed, a video and a printout sh
     color: var(--ink-2);
     font-weight: 400;
   }
+  .slide :global(.violation button) {
+    display: none;
+  }
   .early {
     visibility: hidden;
   }
