@@ -229,7 +229,7 @@ def test_every_request_during_recovery(tmp_path: Path, servers: list[Server], ca
         else:
             synod.runs.call_in_loop(lambda: synod.runs.registry.close(run, "unloaded"))
             assert without(server.meta(), (*VOLATILE, "state")) == without(
-                before["GET /runs"], ("state", "default_name", "is_talk")
+                before["GET /runs"], ("state", "default_name", "is_talk", "source", "protocol", "replicas")
             )
             synod.runs.call_in_loop(lambda: synod.runs.registry.load(run))
         during = observe_rebuild(server)

@@ -269,3 +269,13 @@ def test_students_share_experiments_and_looking_uses_no_quota(tmp_path):
         assert ben.get(f"/runs/{one}/remedies/{remedies(ana, one)['id']}").status_code == 404
         paths = [shared, path, repeat(ana, one, settings={"replicas": 7})[2]]
         assert [ana.post(path, seeds=200).status_code for path in paths] == [202, 202, 409]
+
+
+def test_comparison_is_listed_with_its_source_and_change(user, two_kills):
+    _, changed, _ = repeat(user, two_kills, settings={"replicas": 7})
+    listed = {
+        one["run"]: [one.get(field) for field in ("source", "change", "protocol", "replicas")]
+        for one in user.get("/runs").json["runs"]
+    }
+    assert listed[two_kills] == ["", None, "multipaxos", 5]
+    assert listed[changed] == [two_kills, "7 replicas", "multipaxos", 7]

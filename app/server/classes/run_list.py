@@ -6,11 +6,14 @@ from collections.abc import Sequence
 from functools import partial
 from typing import Any
 
+import msgspec
+
 from app.history.archive import LISTED_MAX, StoredRun
+from app.history.report_progress import StoredScenario
 from app.history.run_filters import RunFilters
 from app.history.run_search import search_runs
 from app.history.talks import Talks
-from app.runs.info import is_talk
+from app.runs.info import field_of, is_talk
 from app.server.classes.classroom import Classroom
 from app.server.common.errors import RefusedError
 from app.server.common.run_names import default_names, search_labels
@@ -86,5 +89,18 @@ def _described(runs: RunControl, stored: Sequence[Any]) -> list[dict[str, Any]]:
         rows = zip(
             batch, runs.call_in_loop(partial(metas, batch)), default_names(runs.archive, batch), strict=True
         )
-        described += [meta | {"default_name": name, "is_talk": run.run in talks} for run, meta, name in rows]
+        described += [
+            meta
+            | _cluster(run)
+            | {"default_name": name, "is_talk": run.run in talks, "source": field_of(run.origin, "source")}
+            for run, meta, name in rows
+        ]
     return described
+
+
+def _cluster(run: StoredRun) -> dict[str, str | int]:
+    try:
+        scenario = msgspec.json.decode(run.scenario_text, type=StoredScenario)
+    except msgspec.DecodeError:
+        return {}  # A damaged run is still listed, so that it can be deleted.
+    return {"protocol": scenario.protocol, "replicas": scenario.count("storage")}

@@ -156,10 +156,16 @@ class ListedRun(RunMeta):
     """A run in the list. default_name: derived from its scenario and first command, to be shown if `name` is "".
 
     is_talk: it is the recording of a talk, whose title is its `default_name`.
+    source: the run that a talk or a side of a comparison was made from, or "". replicas: the voters at the start.
+    change: on the changed side of a comparison, what differs from `parent`.
     """
 
     default_name: str
     is_talk: bool = False
+    change: str = ""
+    source: str = ""
+    protocol: str = ""
+    replicas: int = 0
 
 
 class LeaderPeriod(BaseModel):

@@ -16,6 +16,7 @@ from app.server.common.offload import INLINE_CHARS_MAX, parse_in_thread
 from app.server.common.scenario_text import text_of
 from app.server.course.demos import demo_origin, find_demo
 from app.server.queries.verification import verify
+from app.server.repeat.listing import with_changes
 from app.server.runs.replays import report_fields
 from app.server.runs.restart import reset_run, restart_run
 from app.server.service import Synod
@@ -84,10 +85,10 @@ def _add_list_routes(api: APIBlueprint, synod: Synod) -> None:
         """List the recorded runs, newest first. In a class, a student's own come first, and others' are left out."""
         filters = RunFilters(**query.model_dump(exclude={"owner", "search"}))
         if query.search.strip() or filters != NO_FILTERS:
-            return jsonify(
-                matching_runs(synod.runs, synod.classroom, student(), query.owner, query.search, filters)
-            )
-        return jsonify(visible_runs(synod.runs, synod.classroom, student(), query.owner))
+            found = matching_runs(synod.runs, synod.classroom, student(), query.owner, query.search, filters)
+        else:
+            found = visible_runs(synod.runs, synod.classroom, student(), query.owner)
+        return jsonify(with_changes(found, synod.repetitions.links))
 
     @api.get("/run-filters", responses={200: FilterMenus})
     @watchers

@@ -860,8 +860,11 @@ export interface LessonStepReached {
  * A run in the list. default_name: derived from its scenario and first command, to be shown if `name` is "".
  *
  * is_talk: it is the recording of a talk, whose title is its `default_name`.
+ * source: the run that a talk or a side of a comparison was made from, or "". replicas: the voters at the start.
+ * change: on the changed side of a comparison, what differs from `parent`.
  */
 export interface ListedRun {
+  change?: string;
   core_version: string;
   created_at: string;
   current_version: string;
@@ -878,12 +881,15 @@ export interface ListedRun {
   pace_changes: number;
   parent: string;
   playing: boolean;
+  protocol?: string;
   reached_us: number;
   rebuilding: Rebuilding | null;
   replay_warnings: number;
+  replicas?: number;
   run: string;
   scenario: string;
   seed: number;
+  source?: string;
   speed: number;
   state: 'live' | 'stored' | 'failed';
   true_speed: number;
