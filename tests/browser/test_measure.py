@@ -23,7 +23,7 @@ def test_invalid_value_is_named_and_a_long_measurement_can_be_cancelled(page, se
     page.goto(f"{server.url}/measure")
     values = page.get_by_role("textbox", name=text("ui-measure-values", setting="").strip())
     values.fill("1s, soon")
-    expect(page.locator("form button.primary")).to_be_enabled()
+    expect(page.locator("main button.primary")).to_be_enabled()
     values.press("Enter")
     expect(page.get_by_role("alert")).to_contain_text("election_timeout")
 
@@ -43,6 +43,7 @@ def test_page_starts_from_the_open_design_and_a_click_on_a_distribution_opens_th
     expect(page.get_by_role("main").get_by_label(text("ui-design-replicas"), exact=True)).to_have_value("7")
     page.get_by_label(text("ui-measure-seeds")).fill("5")
     button(page.get_by_role("main"), "ui-measure-start").click()
+    expect(page.locator(".finding")).to_be_visible()  # The provisional chart has other points.
     curve = page.locator(".plot .target").last
     start = curve.evaluate("(path) => { const { x, y } = path.getPointAtLength(0); return { x, y }; }")
     assert axe_violations(page) == []

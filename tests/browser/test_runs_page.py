@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 
 import pytest
-from playwright.sync_api import Page, expect
+from playwright.sync_api import Locator, Page, expect
 
 from tests.browser.conftest import NewRun, Shot
 from tests.browser.dashboard import Dashboard
@@ -15,6 +15,15 @@ from tests.support.accessibility import axe_violations
 from tests.support.server import ServerProcess
 
 pytestmark = [pytest.mark.details, pytest.mark.run(scenario="classroom")]
+
+
+def row_of(page: Page, run: str) -> Locator:
+    return page.locator(f'tr[data-run="{run}"]')
+
+
+def choose(page: Page, run: str, message: str) -> None:
+    row_of(page, run).locator("[aria-haspopup]").click()
+    page.get_by_role("menuitem", name=text(message)).click()
 
 
 def test_own_run_comes_first_with_its_leaders_and_outage(
@@ -33,10 +42,12 @@ def test_own_run_comes_first_with_its_leaders_and_outage(
     page.evaluate("run => localStorage.setItem('synod-own-runs', run)", own)
 
     page.goto(f"{server.url}/runs")
-    expect(page.get_by_role("rowheader").first).to_contain_text(own)
-    strip = page.get_by_role("row").filter(has_text=own).get_by_role("img")
+    expect(page.locator("tbody tr").first).to_have_attribute("data-run", own)
+    expect(row_of(page, own).get_by_role("link")).to_have_text("Leader killed")
+    expect(row_of(page, own)).to_contain_text("Down for")
+    strip = row_of(page, own).get_by_role("img")
     expect(strip).to_have_accessible_name(re.compile(rf"^Led by {first} and {second}\. 1 outage of"))
-    expect(page.get_by_role("row").filter(has_text=newer).get_by_role("img")).to_have_count(0)
+    expect(row_of(page, newer).get_by_role("img")).to_have_count(0)
     assert axe_violations(page) == []
     shot(page, "runs")
 
@@ -55,17 +66,17 @@ def test_selected_runs_are_deleted_after_confirmation(
     runs = [new_run("single-decree") for _ in range(3)]
     page.goto(f"{server.url}/runs")
     for run in runs[:2]:
-        page.get_by_role("row").filter(has_text=run).get_by_role("checkbox").check()
+        row_of(page, run).get_by_role("checkbox").check()
     page.get_by_role("button", name="Delete 2 runs").click()
     page.get_by_role("dialog").get_by_role("button", name=text("ui-runs-delete")).click()
     expect(page.get_by_role("dialog")).to_have_count(0)
-    expect(page.get_by_role("row").filter(has_text=runs[1])).to_have_count(0)
+    expect(row_of(page, runs[1])).to_have_count(0)
     assert {one["run"] for one in server.request("GET", "/api/v1/runs")["runs"]} & set(runs) == {runs[2]}
 
 
 def test_run_is_exported_and_its_file_is_uploaded(page: Page, server: ServerProcess, run: str) -> None:
     page.goto(f"{server.url}/runs?q={run}")
-    page.get_by_role("row").filter(has_text=run).get_by_role("button", name=text("ui-save-as")).click()
+    choose(page, run, "ui-save-as")
     with page.expect_download() as saved:
         page.get_by_role("link", name="operations.csv").click()
     assert saved.value.suggested_filename == f"{run}-operations.csv"
@@ -73,6 +84,8 @@ def test_run_is_exported_and_its_file_is_uploaded(page: Page, server: ServerProc
     with page.expect_download() as saved:
         page.get_by_role("link", name=f"{run}.synod").click()
 
+    page.keyboard.press("Escape")
+    page.get_by_role("button", name=text("ui-runs-open")).click()
     page.get_by_label(text("ui-scenario-file")).set_input_files(saved.value.path())
     page.get_by_role("button", name=text("ui-begin"), exact=True).click()
     expect(Dashboard(page).toast(pattern("ui-file-opened", sentence=re.compile("identical")))).to_be_visible()
@@ -82,15 +95,15 @@ def test_run_is_exported_and_its_file_is_uploaded(page: Page, server: ServerProc
 def test_demo_recording_is_behind_the_filter_until_it_is_renamed(page: Page, server: ServerProcess) -> None:
     demo = server.create_run(scenario="single-decree", demo="duelling-proposers")
     page.goto(f"{server.url}/runs")
-    row = page.get_by_role("row").filter(has_text=demo)
+    row = row_of(page, demo)
     recordings = page.get_by_label(pattern("ui-runs-show-teaching", count=re.compile(r"\d+")))
     expect(page.get_by_role("rowheader").first).to_be_visible()
     expect(row).to_have_count(0)
     recordings.check()
-    row.get_by_text("Rename", exact=True).click()
+    choose(page, demo, "ui-run-rename")
     page.keyboard.type("Lecture 3")
     page.keyboard.press("Enter")
-    recordings.uncheck()
+    recordings.click()
     expect(row.get_by_role("link")).to_have_text("Lecture 3")
 
 
@@ -110,5 +123,5 @@ def test_runs_is_a_page_with_the_shared_header(dashboard: Page, run: str) -> Non
         expect(page).to_have_url(re.compile(f"/r/{run}"))
         page.keyboard.press("g")
         expect(current).to_have_text(text("ui-runs"))
-    page.get_by_role("row").filter(has_text=run).get_by_role("link").first.click()
+    row_of(page, run).get_by_role("link").first.click()
     expect(current).to_have_text(text("ui-nav-explore"))

@@ -48,6 +48,7 @@ def test_overview_is_shared_in_every_format(page: Page, server: ServerProcess, r
     expect(page.get_by_role("rowheader").get_by_role("link")).to_have_text(["Intro"])
     search.fill("no such run")
     expect(page.get_by_text(text("ui-runs-no-match"))).to_be_visible()
+    page.get_by_role("button", name=text("ui-runs-open")).click()
 
     for pasted in ("not a link", link.replace(server.url, "https://other.example")):
         page.get_by_label(text("ui-runs-link")).fill(pasted)

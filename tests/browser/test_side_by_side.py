@@ -37,9 +37,11 @@ HAS_SHOWN = "(map, words) => [...window.shown].some((caption) => caption.include
 def test_two_branches_run_on_one_clock(page: Page, server: ServerProcess, run: str, shot: Shot) -> None:
     branch, leader = branch_without_leader(server, run)
     page.goto(f"{server.url}/runs")
-    expect(page.locator(f'a[href="/beside/{run}/{branch}"]')).to_be_visible()
+    page.locator(f'[data-run="{branch}"] [aria-haspopup]').click()
+    expect(page.get_by_role("menuitem", name=text("ui-runs-beside-parent"))).to_be_visible()
+    page.keyboard.press("Escape")
     for one in (branch, run):
-        page.get_by_role("rowheader", name=one).get_by_role("checkbox").check()
+        page.locator(f'[data-run="{one}"]').get_by_role("checkbox").check()
     page.get_by_role("button", name=text("compare-two-runs")).click()
     explanation = pattern(
         "ui-side-by-side-diverged",

@@ -50,7 +50,7 @@ def test_first_lesson_loads_only_its_own_files(reader: Page, site: str) -> None:
     responses: list[Response] = []
     reader.on("response", lambda response: responses.append(response))
     reader.goto(f"{site}?lang=zh")
-    reader.get_by_role("link").first.click()
+    reader.locator("a.primary").click()
     expect(reader.locator(".lesson")).to_contain_text(localize(FIRST.title, "zh"))
     reader.evaluate("document.fonts.ready")
     assert sum(len(response.body()) for response in responses) < 1_200_000, "1 MB, and the fonts in use"

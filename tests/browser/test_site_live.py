@@ -101,6 +101,7 @@ def last_digest(file: dict[str, Any]) -> tuple[int, str]:
 
 def open_link(page: Page, link: str) -> str:
     """Paste a link on the Runs page, and return the new run's ID."""
+    button(page, "ui-runs-open").click()
     page.get_by_label(text("ui-runs-link")).fill(link)
     button(page, "ui-begin").click()
     expect(page.locator("[data-replica] .disc").first).to_be_visible()

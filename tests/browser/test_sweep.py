@@ -295,7 +295,7 @@ def test_a_branch_and_the_list_of_runs(screen: Screen, server: ServerProcess, ne
     screen.open(f"/r/{branch}?view=overview", PHONE)
     screen.check_run(branch, "branch")
     screen.open("/runs?", PHONE)
-    expect(screen.page.get_by_role("rowheader").filter(has_text=branch)).to_be_visible()
+    expect(screen.page.locator(f'[data-run="{branch}"]')).to_be_visible()
     screen.check("runs")
     screen.assert_clean()
 

@@ -102,7 +102,7 @@ The presenter console: joining instructions, the participants and the session co
   .away span { color: var(--ink-3); }
   .end { display: flex; justify-content: flex-end; margin-top: 16px; }
   label:not(.choice) { display: grid; gap: 4px; color: var(--ink-3); font-size: var(--t-12); }
-  input { height: 32px; padding: 0 8px; font: 500 var(--t-12) var(--font-data); background: var(--surface); border: 1px solid var(--line-strong); border-radius: var(--r-1); color: var(--ink); min-width: 0; }
+  input { height: 32px; font: 500 var(--t-12) var(--font-data); }
   .asked { --w: 12px; margin-top: 16px; color: var(--ink-2); }
   h3 { font-size: var(--t-14); margin: 20px 0 8px; }
   .asks { display: flex; flex-wrap: wrap; gap: 8px; }

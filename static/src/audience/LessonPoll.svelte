@@ -69,11 +69,8 @@ The presenter's controls for a lesson's question: ask it, reveal the answer and 
     color: var(--ink-2);
   }
   button {
-    height: auto;
     padding-block: 0.4em;
     white-space: normal;
-    border-color: var(--ink);
-    color: var(--ink);
   }
   .tally {
     --w: 0.7em;

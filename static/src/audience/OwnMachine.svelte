@@ -28,10 +28,14 @@ The participant's machine and its available actions.
         <small>{termName(state)}</small>{/if}
     </h2>
     <div>
-      {#each actionsOf(cluster, machine) as act (act)}<button {disabled} onclick={() => onact(act)}>
+      {#each actionsOf(cluster, machine) as act (act)}<button
+          class="button"
+          {disabled}
+          onclick={() => onact(act)}
+        >
           {formatMessage('audience', `action-${act}`)}
         </button>{/each}
-      <button class="free" onclick={onrelease}>{formatMessage('audience', 'release')}</button>
+      <button class="button quiet" onclick={onrelease}>{formatMessage('audience', 'release')}</button>
     </div>
   {/if}
 </section>
@@ -64,17 +68,11 @@ The participant's machine and its available actions.
   button {
     flex: 1 1 90px;
     min-height: 48px;
-    border-radius: var(--r-2);
-    background: var(--surface-3);
+    white-space: normal;
     font-size: var(--t-14);
     font-weight: 700;
   }
   button:disabled {
     color: var(--ink-3);
-  }
-  .free {
-    background: none;
-    text-decoration: underline;
-    font-weight: 400;
   }
 </style>

@@ -42,7 +42,13 @@ The presenter's question and the result of the participant's vote.
   {:else}
     <div class="options" class:long={question.lesson !== null}>
       {#each question.options as choice (choice)}
-        <button aria-pressed={choice === vote} {disabled} onclick={() => onvote(choice)}>
+        <button
+          class="button"
+          class:primary={choice === vote}
+          aria-pressed={choice === vote}
+          {disabled}
+          onclick={() => onvote(choice)}
+        >
           {optionText(question, choice)}
         </button>
       {/each}
@@ -92,17 +98,10 @@ The presenter's question and the result of the participant's vote.
   button {
     min-height: 52px;
     padding: 4px 8px;
-    border-radius: var(--r-2);
-    border: 2px solid var(--line-strong);
-    background: var(--raise);
+    white-space: normal;
     font-size: var(--t-16);
     font-weight: 700;
     overflow-wrap: anywhere;
-  }
-  button[aria-pressed='true'] {
-    background: var(--ink);
-    color: var(--bg);
-    border-color: var(--ink);
   }
   button:disabled:not([aria-pressed='true']) {
     color: var(--ink-3);

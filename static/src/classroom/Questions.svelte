@@ -18,15 +18,17 @@ The questions that the class has answered, starting with the one that most stude
 <section aria-labelledby="missed-questions">
   <div class="head">
     <h3 id="missed-questions">{formatMessage('audience', 'missed')}</h3>
-    {#if questions.length > FIRST && !showsAll}<button onclick={() => (showsAll = true)}>
+    {#if questions.length > FIRST && !showsAll}<button class="button small" onclick={() => (showsAll = true)}>
         {formatMessage('audience', 'all-questions', { count: questions.length })}
       </button>{/if}
-    <a href="{ROOT}/api/v1/class/questions.csv" download>{formatMessage('audience', 'export-questions')}</a>
+    <a class="button small" href="{ROOT}/api/v1/class/questions.csv" download>
+      {formatMessage('audience', 'export-questions')}
+    </a>
   </div>
   <ol>
     {#each showsAll ? questions : questions.slice(0, FIRST) as { question, lesson, step, say, answers, right, counts, wrong } (question)}
       {@const answered = counts.reduce((sum, count) => sum + count, 0)}
-      <li>
+      <li class="card">
         <small>
           <b class:most={2 * wrong > answered}>
             {formatMessage('audience', 'wrong-count', { wrong, answered })}
@@ -55,10 +57,6 @@ The questions that the class has answered, starting with the one that most stude
     align-items: center;
     gap: 0 var(--s-4);
   }
-  .head > :is(a, button) {
-    padding-block: var(--s-1);
-    text-decoration: underline;
-  }
   h3 {
     margin-right: auto;
     font-size: var(--t-14);
@@ -74,9 +72,6 @@ The questions that the class has answered, starting with the one that most stude
     align-content: start;
     gap: var(--s-1);
     padding: var(--s-2) var(--s-3);
-    border: 1px solid var(--line);
-    border-radius: var(--r-2);
-    background: var(--surface);
     overflow-wrap: anywhere;
   }
   small,

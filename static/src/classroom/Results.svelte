@@ -104,7 +104,7 @@ The most missed questions, and a table of the students: who is online, their les
 <style>
   .tools { display: flex; justify-content: space-between; gap: var(--s-2); margin-bottom: var(--s-2); }
   .tools a { display: flex; align-items: center; text-decoration: none; }
-  input { flex: 0 1 260px; min-width: 0; padding: 0 8px; border: 1px solid var(--line-strong); border-radius: var(--r-1); background: var(--surface); }
+  input { flex: 0 1 260px; }
   .table { position: relative; overflow: auto; }
   table { width: 100%; border-collapse: collapse; }
   th, td { padding: 6px 12px 6px 0; border-bottom: 1px solid var(--line); text-align: left; }

@@ -108,12 +108,10 @@ The page behind the join link: a form for a new student, and then the lecturer's
   h1 { margin-bottom: var(--s-2); font-size: var(--t-28); line-height: 1.2; overflow-wrap: anywhere; }
   p, .card span { color: var(--ink-2); font-size: var(--t-14); }
   form, label { display: grid; gap: var(--s-2); }
-  input { height: 44px; min-width: 0; padding: 0 var(--s-3); border: 1px solid var(--line-strong); border-radius: var(--r-2); background: var(--surface); }
-  form .primary:enabled, form .primary:enabled:hover { border-color: var(--ink); background: var(--ink); color: var(--bg); }
+  input { height: 44px; padding: 0 var(--s-3); }
   .primary { margin-top: var(--s-2); }
-  .card { display: grid; gap: 2px; padding: var(--s-4); border: 1px solid var(--line-strong); border-radius: var(--r-3); background: var(--surface); text-align: left; text-decoration: none; }
-  .card:hover { background: var(--surface-2); }
+  .card { display: grid; gap: 2px; padding: var(--s-4); text-align: left; text-decoration: none; }
   .problem { display: grid; justify-items: start; gap: var(--s-2); color: var(--bad); }
   .problem button { color: var(--ink); }
-  .link { min-height: 24px; color: var(--ink); text-decoration: underline; }
+  .link { min-height: 24px; color: var(--ink); }
 </style>

@@ -47,7 +47,7 @@ The form in the header's menu. It starts with the open run's design, and runs th
     <ClusterForm bind:design bind:valid bind:report />
     {#if approximate?.scenario === design.scenario}<p>{ui('design-approximate')}</p>{/if}
     <div class="start fields">
-      <button class="button" disabled={busy || !valid}>{ui('design-run')}</button>
+      <button class="button primary" disabled={busy || !valid}>{ui('design-run')}</button>
       <label>
         {ui('seed')}<input type="number" min="0" max={Number.MAX_SAFE_INTEGER} required bind:value={seed} />
       </label>
@@ -73,12 +73,6 @@ The form in the header's menu. It starts with the open run's design, and runs th
     display: grid;
     grid-template-columns: repeat(2, minmax(0, 1fr));
     gap: var(--s-3);
-  }
-  .button:enabled,
-  .button:enabled:hover {
-    border-color: var(--accent);
-    background: var(--accent);
-    color: var(--on-accent);
   }
   label {
     flex-direction: row;

@@ -44,6 +44,6 @@ Adds a compute node to the running cluster; its kubelet registers it.
     <label>{ui('add-node-memory')}<input type="number" bind:value={gib} min="0.1" max="4096" step="any" required /></label>
     <label>{ui('add-node-gpu')}<input type="number" bind:value={gpu} min="0" max="64" step="1" required /></label>
     {#if submission.problem !== ''}<p class="problem" role="alert">{submission.problem}</p>{/if}
-    <div class="end"><button class="go" disabled={!app.canAct || submission.busy}>{ui('add-node')}</button></div>
+    <div class="end"><button class="button primary" disabled={!app.canAct || submission.busy}>{ui('add-node')}</button></div>
   </form>
 </Dialog>

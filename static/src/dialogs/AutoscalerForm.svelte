@@ -45,6 +45,6 @@ The cluster autoscaler's flags: how it chooses a pool, and when it removes a nod
     <fieldset><label class="choice"><input type="checkbox" bind:checked={scaleDown} /> {ui('autoscaler-down')}</label></fieldset>
     <p class="note">{ui(`expander-${expander}`)}</p>
     {#if submission.problem !== ''}<p class="problem" role="alert">{submission.problem}</p>{/if}
-    <div class="end"><button class="go" disabled={!app.canAct || submission.busy}>{ui('autoscaler-save')}</button></div>
+    <div class="end"><button class="button primary" disabled={!app.canAct || submission.busy}>{ui('autoscaler-save')}</button></div>
   </form>
 </Dialog>

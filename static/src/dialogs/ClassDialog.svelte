@@ -48,8 +48,8 @@ The lecturer's Class view. The join link and the results are separate tabs, so t
     {@const mayInvite = roster.join_path !== ''}
     <div class="bar">
       {#if mayInvite}
-        <button class="button" aria-pressed={!showsResults} onclick={() => (showsResults = false)}>{ui('class-join-link')}</button>
-        <button class="button" aria-pressed={showsResults} onclick={() => (showsResults = true)}>{ui('class-results')}</button>
+        <button class="button quiet" aria-pressed={!showsResults} onclick={() => (showsResults = false)}>{ui('class-join-link')}</button>
+        <button class="button quiet" aria-pressed={showsResults} onclick={() => (showsResults = true)}>{ui('class-results')}</button>
         <button class="button" onclick={() => dialogs.open('invite')}>{formatMessage('audience', 'ask-class')}</button>
       {/if}
       <p role="status">{ui('class-attendance', { joined: roster.students.length, online: roster.students.filter(({ online }) => online).length })}</p>

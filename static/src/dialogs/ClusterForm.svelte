@@ -63,8 +63,8 @@ Takes a dump of a real cluster, and predicts a drain or the loss of a zone, or s
       <label class="whole">{ui('cluster-zone')}<select bind:value={zone}>{#each dump.zones as name (name)}<option>{name}</option>{/each}</select></label>
     {/if}
     <div class="end">
-      <button type="button" class="other" disabled={submission.busy} onclick={start}>{ui('cluster-start')}</button>
-      <button class="go" disabled={submission.busy}>{ui('cluster-predict')}</button>
+      <button type="button" class="button" disabled={submission.busy} onclick={start}>{ui('cluster-start')}</button>
+      <button class="button primary" disabled={submission.busy}>{ui('cluster-predict')}</button>
     </div>
   {/if}
   {#if submission.problem !== ''}<p class="problem" role="alert">{submission.problem}</p>{/if}
@@ -90,8 +90,6 @@ Takes a dump of a real cluster, and predicts a drain or the loss of a zone, or s
   .about { color: var(--ink-2); }
   .problem { color: var(--bad); }
   code { font-family: var(--font-data); font-size: var(--t-12); overflow-wrap: anywhere; user-select: all; }
-  select { height: 32px; background: var(--surface); border: 1px solid var(--line-strong); border-radius: var(--r-1); color: var(--ink); }
-  .other { height: 32px; padding: 0 16px; margin-right: 8px; border: 1px solid var(--line-strong); border-radius: var(--r-2); }
   details { border-left: 3px solid var(--client); padding: 4px 0 4px 10px; margin-bottom: 6px; overflow-wrap: anywhere; }
   details.unsafe { border-color: var(--bad); }
   details.unknown { border-color: var(--accent); }

@@ -59,7 +59,7 @@ Edits the descheduler's strategies, thresholds and interval, or runs it once.
     <label>{ui('descheduler-interval')}<input type="number" bind:value={interval} min="0.1" max="3600" step="any" required /></label>
     <label>{ui('descheduler-most')}<input type="number" bind:value={evictionsMax} min="1" max="1000" step="1" required /></label>
     {#if submission.problem !== ''}<p class="problem" role="alert">{submission.problem}</p>{/if}
-    <div class="end"><button class="button" value="once" disabled={!app.canAct || submission.busy || selected.length === 0}>{ui('descheduler-once')}</button><button class="go" disabled={!app.canAct || submission.busy || selected.length === 0}>{ui('descheduler-on')}</button></div>
+    <div class="end"><button class="button" value="once" disabled={!app.canAct || submission.busy || selected.length === 0}>{ui('descheduler-once')}</button><button class="button primary" disabled={!app.canAct || submission.busy || selected.length === 0}>{ui('descheduler-on')}</button></div>
   </form>
 </Dialog>
 

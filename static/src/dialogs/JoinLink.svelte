@@ -34,6 +34,5 @@ The join link and its QR code, large enough for a projector.
   .join > div { flex: 1 1 260px; display: grid; gap: var(--s-3); min-width: 0; color: var(--ink-2); font-size: var(--t-14); }
   b { color: var(--ink); font-size: clamp(16px, 2vw, 40px); overflow-wrap: anywhere; }
   .join :global(.row) { display: flex; gap: var(--s-2); min-width: 0; }
-  .join :global(input) { min-width: 0; padding: 0 8px; border: 1px solid var(--line-strong); border-radius: var(--r-1); background: var(--surface); }
   .warn { color: var(--bad); }
 </style>

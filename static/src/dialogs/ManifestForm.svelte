@@ -137,7 +137,7 @@ An editor for manifests of any kind that the API server supports, with errors ma
   <div class="end">
     <button type="button" class="button small" disabled={problems.length > 0 || !app.canAct} onclick={preview}>
       {ui('preview')}
-    </button><button class="go" disabled={busy || !app.canAct}>
+    </button><button class="button primary" disabled={busy || !app.canAct}>
       {problems.length === 0
         ? ui(isEditing ? 'manifest-apply' : 'submit-work')
         : plural(problems.length, 'problem')}

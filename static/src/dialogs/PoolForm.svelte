@@ -69,6 +69,6 @@ Creates or edits a node pool of the cluster autoscaler.
     <label>{ui('pool-priority')}<input type="number" bind:value={priority} step="1" required /></label>
     {#if current !== undefined}<p class="note">{ui('pool-change-note')}</p>{/if}
     {#if submission.problem !== ''}<p class="problem" role="alert">{submission.problem}</p>{/if}
-    <div class="end"><button class="go" disabled={!app.canAct || submission.busy}>{ui(current === undefined ? 'pool-add' : 'pool-save', { pool: '' })}</button></div>
+    <div class="end"><button class="button primary" disabled={!app.canAct || submission.busy}>{ui(current === undefined ? 'pool-add' : 'pool-save', { pool: '' })}</button></div>
   </form>
 </Dialog>

@@ -28,6 +28,5 @@ One labelled way to share. The heading is beside the content, or above it in nar
   .content :global([role='alert']) { color: var(--bad); }
   .content :global(.row) { display: flex; flex-wrap: wrap; align-items: center; gap: 6px 8px; }
   .content :global(.button) { display: inline-flex; align-items: center; height: 30px; color: var(--ink); text-decoration: none; }
-  .content :global(:is(select, input:not([type='checkbox']))) { min-width: 0; height: 30px; padding: 0 8px; background: var(--surface); border: 1px solid var(--line-strong); border-radius: var(--r-1); color: var(--ink); }
   @media (max-width: 700px) { .section { grid-template-columns: minmax(0, 1fr); padding: 6px 0; } }
 </style>

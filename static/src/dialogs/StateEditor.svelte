@@ -157,7 +157,10 @@ The dialog in which a state is typed into the log grid, checked, played and shar
       {/if}
     </div>
     <div class="buttons">
-      <button class="button play" disabled={busy || !app.canCreate || (problems.length > 0 && !live.pending)}>
+      <button
+        class="button primary"
+        disabled={busy || !app.canCreate || (problems.length > 0 && !live.pending)}
+      >
         {say('play')}
       </button>
       <button class="button" type="button" onclick={() => (setup = { ...setup, initial: {}, question: '' })}>
@@ -206,12 +209,6 @@ The dialog in which a state is typed into the log grid, checked, played and shar
     display: flex;
     gap: var(--s-3);
   }
-  .play:enabled,
-  .play:enabled:hover {
-    border-color: var(--accent);
-    background: var(--accent);
-    color: var(--on-accent);
-  }
   .link {
     flex: none;
     margin-top: var(--s-2);
@@ -221,13 +218,6 @@ The dialog in which a state is typed into the log grid, checked, played and shar
     display: flex;
     gap: var(--s-2);
     color: var(--ink);
-  }
-  .link :global(input) {
-    min-width: 0;
-    padding: 0 var(--s-2);
-    border: 1px solid var(--line-strong);
-    border-radius: var(--r-1);
-    background: var(--surface);
   }
   @media (max-width: 700px) {
     .choices {

@@ -40,7 +40,7 @@ Given an object such as "Pod/default/web" in place of a tab, it shows only the e
   {#if !isEditing}
     <div class="tabs" role="tablist" aria-label={ui('submit-kinds')}>
       {#each NAMES as name (name)}
-        <button role="tab" id="submit-{name}" aria-selected={tab === name} aria-controls="submit-panel" tabindex={tab === name ? 0 : -1} onclick={() => (tab = name)} onkeydown={onTabKey}>{ui(`submit-${name}`)}</button>
+        <button class="button quiet" role="tab" id="submit-{name}" aria-selected={tab === name} aria-controls="submit-panel" tabindex={tab === name ? 0 : -1} onclick={() => (tab = name)} onkeydown={onTabKey}>{ui(`submit-${name}`)}</button>
       {/each}
     </div>
   {/if}
@@ -51,24 +51,18 @@ Given an object such as "Pod/default/web" in place of a tab, it shows only the e
 </Dialog>
 
 <style>
-  .tabs { display: flex; flex-wrap: wrap; gap: 4px; border-bottom: 1px solid var(--line); margin-bottom: 16px; }
-  .tabs button { padding: 6px 10px; font-weight: 600; color: var(--ink-3); border-bottom: 2px solid transparent; margin-bottom: -1px; }
-  .tabs button[aria-selected='true'] { color: var(--ink); border-color: var(--ink); }
-  .tabs button:hover { color: var(--ink); }
+  .tabs { display: flex; flex-wrap: wrap; gap: 4px; margin-bottom: 16px; }
   .off { color: var(--ink-3); margin-top: 8px; }
   #submit-panel :global(.form) { display: grid; grid-template-columns: repeat(3, minmax(0, 1fr)); gap: 12px; }
   #submit-panel :global(.form.manifest) { grid-template-columns: minmax(0, 1fr); }
   #submit-panel :global(.form label:not(.choice)) { display: flex; flex-direction: column; gap: 4px; color: var(--ink-2); font-size: var(--t-12); }
-  #submit-panel :global(.form :is(input:not([type='radio'], [type='file']), textarea)) { height: 32px; background: var(--surface); border: 1px solid var(--line-strong); border-radius: var(--r-1); padding: 0 8px; color: var(--ink); font-family: var(--font-data); min-width: 0; width: 100%; }
+  #submit-panel :global(.form :is(input:not([type='radio'], [type='file']), textarea)) { font-family: var(--font-data); width: 100%; }
   #submit-panel :global(.form textarea) { height: auto; padding: 6px 8px; resize: vertical; }
   #submit-panel :global(.form input:user-invalid) { border-color: var(--bad); }
   #submit-panel :global(.form :is(.whole, fieldset, .note, .end)) { grid-column: 1 / -1; }
   #submit-panel :global(.form fieldset) { border: 0; display: flex; gap: 16px; flex-wrap: wrap; }
   #submit-panel :global(.form legend) { color: var(--ink-2); font-size: var(--t-12); padding-bottom: 6px; }
   #submit-panel :global(.form .choice) { display: flex; gap: 6px; align-items: center; cursor: pointer; }
-  #submit-panel :global(.form :is(input[type='radio'])) { accent-color: var(--ink-2); }
   #submit-panel :global(.form .note) { color: var(--ink-3); font-size: var(--t-12); line-height: 18px; }
-  #submit-panel :global(.form .end) { display: flex; justify-content: flex-end; }
-  #submit-panel :global(.form .go) { height: 32px; padding: 0 16px; border-radius: var(--r-2); background: var(--ink); color: var(--bg); font-weight: 600; }
-  #submit-panel :global(.form .go:disabled) { background: var(--surface-3); color: var(--ink-3); }
+  #submit-panel :global(.form .end) { display: flex; justify-content: flex-end; gap: 8px; }
 </style>

@@ -34,6 +34,6 @@ Taints a node, so that pods without a toleration avoid it or are evicted.
     <fieldset><legend>{ui('taint-effect')}</legend>{#each EFFECTS as option (option)}<label class="choice"><input type="radio" bind:group={effect} value={option} /> {option}</label>{/each}</fieldset>
     <p class="note">{ui(`taint-${effect}`)}</p>
     {#if submission.problem !== ''}<p class="problem" role="alert">{submission.problem}</p>{/if}
-    <div class="end"><button class="go" disabled={!app.canAct || submission.busy}>{ui('taint-go')}</button></div>
+    <div class="end"><button class="button primary" disabled={!app.canAct || submission.busy}>{ui('taint-go')}</button></div>
   </form>
 </Dialog>

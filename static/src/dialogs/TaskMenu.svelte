@@ -116,7 +116,7 @@ The menu of **Submit a task**: what the tasks compute, their number, size and du
       </label>
     {/if}
     {#if submission.problem}<p class="whole" role="alert">{submission.problem}</p>{/if}
-    <button class="button whole" disabled={!app.canAct}>{ui('submit-work')}</button>
+    <button class="button primary whole" disabled={!app.canAct}>{ui('submit-work')}</button>
   </form>
 </ContextMenu>
 
@@ -141,11 +141,6 @@ The menu of **Submit a task**: what the tasks compute, their number, size and du
   textarea {
     width: 100%;
     min-height: var(--hit);
-    padding: 0 0.4em;
-    border: 1px solid var(--line-strong);
-    border-radius: var(--r-2);
-    background: var(--surface);
-    color: var(--ink);
     font: var(--t-14) var(--font-ui);
   }
   p {

@@ -103,7 +103,7 @@ reports each scaling factor applied to the trace. The clock is never scaled.
   <label>{ui('trace-compress')}<input type="number" bind:value={compress} min="1" max="1000000" required /></label>
   <p class="note">{ui('trace-note', { gap, compress })}{#if (nodes?.length ?? 0) > 0}{' '}{ui('trace-whole', { speed: PLAYBACK_SPEED })}{/if}</p>
   {#if submission.problem !== ''}<p class="problem" role="alert">{submission.problem}</p>{/if}
-  <div class="end"><button class="go" disabled={submission.busy || !app.canAct}>{submission.busy ? ui('trace-reading') : ui('trace-replay')}</button></div>
+  <div class="end"><button class="button primary" disabled={submission.busy || !app.canAct}>{submission.busy ? ui('trace-reading') : ui('trace-replay')}</button></div>
 </form>
 
 <style>

@@ -35,7 +35,7 @@ Plays the run until a time or an event, then pauses.
 <Dialog title={ui('until-title')} {onclose}>
   <form onsubmit={submit}>
     <p>{ui('until-about')}</p>
-    <div><input bind:value={text} required maxlength="100" aria-label={ui('until-title')} onfocus={(event) => event.currentTarget.select()} oninput={() => (submission.problem = '')} /><button class="button small" disabled={!app.canAct || submission.busy}>{ui('until-go')}</button></div>
+    <div><input bind:value={text} required maxlength="100" aria-label={ui('until-title')} onfocus={(event) => event.currentTarget.select()} oninput={() => (submission.problem = '')} /><button class="button primary" disabled={!app.canAct || submission.busy}>{ui('until-go')}</button></div>
     <p class="offers">{#each suggestions as suggestion (suggestion)}<button type="button" class="link" onclick={() => (text = suggestion)}>{suggestion}</button>{/each}</p>
     {#if submission.problem !== ''}<p class="problem" role="alert">{submission.problem}</p>{/if}
   </form>
@@ -44,8 +44,8 @@ Plays the run until a time or an event, then pauses.
 <style>
   p { color: var(--ink-2); line-height: 20px; margin: 8px 0; }
   div { display: flex; gap: 8px; }
-  input { flex: 1; min-width: 0; height: 32px; padding: 0 8px; font: 500 var(--t-13) var(--font-data); background: var(--surface); border: 1px solid var(--line-strong); border-radius: var(--r-1); color: var(--ink); }
+  input { flex: 1; font: 500 var(--t-13) var(--font-data); }
   .offers { display: flex; flex-wrap: wrap; gap: 12px; }
-  .link { text-decoration: underline; text-decoration-color: var(--line-strong); text-underline-offset: 2px; font: 500 var(--t-12) var(--font-data); }
+  .link { font: 500 var(--t-12) var(--font-data); }
   .problem { color: var(--bad); }
 </style>

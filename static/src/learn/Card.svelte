@@ -28,16 +28,16 @@ A lesson, demo, challenge or kind of question in a list. With `href` it is a lin
     <span>{about}</span>
     <small>
       {note}
-      {#if done}<span class="done"><Icon name="check" size={12} /> {ui('lesson-done')}</span>{/if}
+      {#if done}<span class="badge good"><Icon name="check" size={12} /> {ui('lesson-done')}</span>{/if}
     </small>
   </span>
 {/snippet}
 
 <li>
   {#if href === undefined}
-    <button {disabled} onclick={onopen}>{@render content()}</button>
+    <button class="card" {disabled} onclick={onopen}>{@render content()}</button>
   {:else}
-    <a {href} onclick={onPlainClick(onopen)}>{@render content()}</a>
+    <a class="card" {href} onclick={onPlainClick(onopen)}>{@render content()}</a>
   {/if}
 </li>
 
@@ -48,16 +48,10 @@ A lesson, demo, challenge or kind of question in a list. With `href` it is a lin
     gap: 0.7em;
     width: 100%;
     height: 100%;
-    padding: 0.6em 0.7em;
-    border: 1px solid var(--line);
-    border-radius: var(--r-3);
-    color: var(--ink);
+    padding: var(--s-3);
     line-height: 1.3;
     text-align: left;
     text-decoration: none;
-  }
-  li > :hover:not(:disabled) {
-    border-color: var(--ink);
   }
   button:disabled {
     color: var(--ink-3);
@@ -75,11 +69,6 @@ A lesson, demo, challenge or kind of question in a list. With `href` it is a lin
   .text > span,
   small {
     color: var(--ink-2);
-    font-size: var(--t-13);
-  }
-  .done {
-    margin-left: 0.5em;
-    color: var(--client);
-    font-weight: 600;
+    font-size: 0.93em;
   }
 </style>

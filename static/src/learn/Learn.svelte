@@ -9,10 +9,10 @@ The page at /learn: the lessons by track, practice questions and challenges.
   import { useApp } from '../page/app.svelte';
   import { dialogs } from '../page/dialogs.svelte';
   import { showPage } from '../page/pages';
+  import Frame from '../panels/header/Frame.svelte';
   import { pageUrl } from '../wire/root';
   import Card from './Card.svelte';
   import Challenges from './Challenges.svelte';
-  import Frame from './Frame.svelte';
   import Lessons from './Lessons.svelte';
   import Licenses from './Licenses.svelte';
   import { KINDS, queryOf, scoreOf } from './practice';
@@ -31,7 +31,7 @@ The page at /learn: the lessons by track, practice questions and challenges.
   const scrollToSection = (id: string): void => document.getElementById(id)?.scrollIntoView();
 </script>
 
-<Frame notices={children}>
+<Frame current="learn" label={formatMessage('site', 'title')} notices={children}>
   <Lessons>
     <button class="button" onclick={() => scrollToSection('practice')}>
       {formatMessage('learn', 'practice')}

@@ -15,7 +15,7 @@ Where to continue, and the lessons by track with the reader's progress.
   import Section from './Section.svelte';
   import { tracksOf } from './tracks';
 
-  /** `children` follow the link to continue. */
+  /** `children` precede the link to continue. */
   let { children }: { children?: Snippet } = $props();
   const app = useApp();
   const manual = manualUrl();
@@ -24,20 +24,14 @@ Where to continue, and the lessons by track with the reader's progress.
   const resume = $derived(resumePosition(lessons, completed));
 </script>
 
-<h2>{formatMessage('site', 'title')}</h2>
-<p>
-  {ui('lessons-about')}
-  {#if lessons.length > 0}
-    {formatMessage('learn', app.isStudent ? 'progress-in-class' : 'progress', {
-      done,
-      total: lessons.length,
-    })}
-  {/if}
-</p>
-<div class="resume">
+<div class="page-head">
+  <h2>{formatMessage('site', 'title')}</h2>
+  {#if manual}<a class="button quiet" href={manual} target="_blank">{ui('manual')}</a>{/if}
+  {@render children?.()}
   {#if resume !== undefined}
     {@const { lesson, stepIndex } = resume}
     <a
+      class="button primary"
       href={hrefOf(lesson.id, stepIndex)}
       onclick={onPlainClick(() => openLesson(app, lesson.id, stepIndex))}
     >
@@ -46,8 +40,15 @@ Where to continue, and the lessons by track with the reader's progress.
       })}
     </a>
   {/if}
-  {@render children?.()}
-  {#if manual}<a class="manual" href={manual} target="_blank">{ui('manual')}</a>{/if}
+  <p>
+    {ui('lessons-about')}
+    {#if lessons.length > 0}
+      {formatMessage('learn', app.isStudent ? 'progress-in-class' : 'progress', {
+        done,
+        total: lessons.length,
+      })}
+    {/if}
+  </p>
 </div>
 {#each tracksOf(lessons, completed) as track (track.name)}
   <Section
@@ -71,39 +72,3 @@ Where to continue, and the lessons by track with the reader's progress.
     {/each}
   </Section>
 {/each}
-
-<style>
-  h2 {
-    margin-bottom: 0.2em;
-    font-size: 1.6em;
-    line-height: 1.2;
-  }
-  p {
-    max-width: 60em;
-    color: var(--ink-2);
-    font-size: var(--t-14);
-  }
-  .resume {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: 0.5em;
-    margin-top: 0.8em;
-    font-size: var(--t-14);
-  }
-  .manual {
-    padding: var(--s-2);
-    color: var(--ink-2);
-  }
-  a:not(.manual) {
-    display: flex;
-    align-items: center;
-    min-height: max(2.5em, var(--hit));
-    padding: 0.3em 1em;
-    border-radius: var(--r-2);
-    background: var(--ink);
-    color: var(--bg);
-    font-weight: 600;
-    text-decoration: none;
-  }
-</style>

@@ -7,10 +7,10 @@ The page at /practice: one generated question after another. The address names t
   import type { PracticeQuestion } from '../contract/rest.gen';
   import CopyField from '../dialogs/CopyField.svelte';
   import { formatMessage, ui } from '../i18n';
+  import Frame from '../panels/header/Frame.svelte';
   import { getJson, RequestError } from '../wire/rest';
   import { pageUrl, publicUrl, routePath, setUrl } from '../wire/root';
   import { engine } from '../wire/worker.svelte';
-  import Frame from './Frame.svelte';
   import { KINDS, newSeed, queryOf } from './practice';
   import Question from './Question.svelte';
 
@@ -45,10 +45,11 @@ The page at /practice: one generated question after another. The address names t
 
 <svelte:window onpopstate={followAddress} />
 
-<Frame notices={children}>
+<Frame current="learn" label={formatMessage('learn', 'practice')} notices={children}>
+  <div class="page-head"><h2>{formatMessage('learn', 'practice')}</h2></div>
   <div class="kinds" role="group" aria-label={formatMessage('learn', 'practice')}>
     {#each KINDS as kind (kind)}
-      <button class="button" aria-pressed={kind === place?.kind} onclick={() => show(kind, newSeed())}>
+      <button class="button quiet" aria-pressed={kind === place?.kind} onclick={() => show(kind, newSeed())}>
         {formatMessage('learn', `kind-${kind}`)}
       </button>
     {/each}
@@ -58,7 +59,9 @@ The page at /practice: one generated question after another. The address names t
     {#await loading}
       <p role="status">{engine.starting ? formatMessage('site', 'engine-starting') : ui('loading')}</p>
     {:then question}
-      {#key question}<Question {question} {kind} onnext={() => show(kind, newSeed())} />{/key}
+      <div class="card">
+        {#key question}<Question {question} {kind} onnext={() => show(kind, newSeed())} />{/key}
+      </div>
       <div class="link">
         <CopyField description={formatMessage('learn', 'link')} value={publicUrl('/practice', query)} />
       </div>
@@ -79,9 +82,9 @@ The page at /practice: one generated question after another. The address names t
     margin-bottom: 1em;
     font-size: var(--t-14);
   }
-  [aria-pressed='true'] {
-    border-color: var(--ink);
-    box-shadow: inset 0 0 0 1px var(--ink);
+  .card {
+    padding: var(--s-4);
+    font-size: var(--t-16);
   }
   .link {
     max-width: 36em;
@@ -94,11 +97,11 @@ The page at /practice: one generated question after another. The address names t
     gap: var(--s-2);
     margin-top: var(--s-1);
   }
-  .link :global(input) {
-    min-width: 0;
-    padding-inline: var(--s-2);
-    border: 1px solid var(--line-strong);
-    border-radius: var(--r-2);
-    background: var(--surface);
+  @media (max-width: 600px) {
+    .card {
+      margin-inline: calc(-1 * var(--s-4));
+      border-inline: 0;
+      border-radius: 0;
+    }
   }
 </style>

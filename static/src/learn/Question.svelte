@@ -131,11 +131,6 @@ A practice question: its state, the choices, and after the answer the explanatio
   .choice.wrong {
     color: var(--bad);
   }
-  .primary:enabled,
-  .primary:hover:enabled {
-    background: var(--ink);
-    color: var(--surface);
-  }
   .outcome {
     display: grid;
     gap: 0.4em;

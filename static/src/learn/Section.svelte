@@ -21,7 +21,7 @@ A titled list of cards.
     <h3>{title}</h3>
     <p>{note}</p>
   </div>
-  <ul>{@render children()}</ul>
+  <ul class="cards" style:--card-width="26em">{@render children()}</ul>
 </section>
 
 <style>
@@ -38,10 +38,5 @@ A titled list of cards.
   p {
     color: var(--ink-2);
     font-size: var(--t-14);
-  }
-  ul {
-    display: grid;
-    grid-template-columns: repeat(auto-fill, minmax(min(100%, 24em), 1fr));
-    gap: 0.6em;
   }
 </style>

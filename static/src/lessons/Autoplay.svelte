@@ -11,5 +11,5 @@ Selects the reading speed at which a lesson advances automatically.
 <select aria-label={ui('lesson-pace')} bind:value={course.pace}>{#each PACES as pace (pace)}<option value={pace}>{ui(`lesson-pace-${pace}`)}</option>{/each}</select>
 
 <style>
-  select { min-height: var(--hit); padding: 0 4px; border: 1px solid var(--line); border-radius: var(--r-2); background: var(--surface); color: var(--ink-2); }
+  select { min-height: var(--hit); color: var(--ink-2); }
 </style>

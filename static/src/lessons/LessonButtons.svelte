@@ -100,7 +100,7 @@ The buttons below a lesson's text: Back, "Try it yourself" and Next, those of an
   </p>
 {/if}
 {#if hiddenAnswers}
-  <button class="button below" onclick={() => hiddenAnswers?.scrollIntoView({ block: 'center' })}>
+  <button class="button primary below" onclick={() => hiddenAnswers?.scrollIntoView({ block: 'center' })}>
     {ui(check ? 'exercise-below' : 'lesson-question-below')}
   </button>
 {/if}
@@ -108,11 +108,11 @@ The buttons below a lesson's text: Back, "Try it yourself" and Next, those of an
   steps={course}
   hasBack={phase === 'step' || phase === 'playing'}
   {nextText}
-  primary={!skips}
+  primary={!skips && !others.some(({ suggested, disabled }) => suggested && !disabled)}
   bind:this={bar}
 >
   {#each others as { text, run, disabled, suggested }, index (index)}
-    <button class="button" class:suggested {disabled} onclick={run}>{text}</button>
+    <button class="button" class:primary={suggested} {disabled} onclick={run}>{text}</button>
   {/each}
 </StepBar>
 
@@ -133,11 +133,5 @@ The buttons below a lesson's text: Back, "Try it yourself" and Next, those of an
   .below {
     width: 100%;
     margin-bottom: var(--s-2);
-  }
-  .below.below:enabled,
-  .button.suggested:enabled {
-    border-color: var(--accent-ink);
-    background: var(--accent);
-    color: var(--on-accent);
   }
 </style>

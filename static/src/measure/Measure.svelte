@@ -17,7 +17,7 @@ scalability curve of a protocol.
   import { ui } from '../i18n';
   import { useApp } from '../page/app.svelte';
   import { openNewRun } from '../page/new_run';
-  import Navigation from '../panels/header/Navigation.svelte';
+  import Frame from '../panels/header/Frame.svelte';
   import { getJson } from '../wire/rest';
   import { EXAMPLES, fieldsOf, newDraft, requestOf, scalabilityRequest } from './draft';
   import { Measurement } from './measurement.svelte';
@@ -104,32 +104,29 @@ scalability curve of a protocol.
   }
 </script>
 
-<div class="page">
-  <Navigation current="measure">
-    <!-- No run is shown, so there are no controls for one. --><span></span>
-  </Navigation>
-  <main class:empty={status === undefined} data-own-keys>
-    <form onsubmit={submit}>
+<Frame current="measure" label={ui('nav-measure')} notices={children}>
+  <div class="page-head">
+    <h2>{ui('nav-measure')}</h2>
+    <button
+      class="button"
+      disabled={!valid || !mayMeasure}
+      onclick={() => openNewRun(app, { ...design, speed: report?.speed })}
+    >
+      {ui('measure-run')}
+    </button>
+    <button class="button primary" form="measurement" disabled={!valid || busy || !mayMeasure}>
+      {ui('measure-start')}
+    </button>
+    {#if app.access && !mayMeasure}<p>{ui('measure-read-only')}</p>{/if}
+  </div>
+  <div class="columns" class:empty={status === undefined}>
+    <form id="measurement" class="card" onsubmit={submit}>
       <h2>{ui('measure-cluster')}</h2>
       <ClusterForm bind:design bind:valid bind:report />
       <h2>{ui('measure-question')}</h2>
       <QuestionForm {questions} bind:draft />
-      <div class="actions">
-        <button class="button primary" disabled={!valid || busy || !mayMeasure}>
-          {ui('measure-start')}
-        </button>
-        <button
-          class="button"
-          type="button"
-          disabled={!valid || !mayMeasure}
-          onclick={() => openNewRun(app, { ...design, speed: report?.speed })}
-        >
-          {ui('measure-run')}
-        </button>
-        {#if app.access && !mayMeasure}<p>{ui('measure-read-only')}</p>{/if}
-      </div>
     </form>
-    <section aria-label={ui('measure-result')}>
+    <section class="card" aria-label={ui('measure-result')}>
       <div class="output" bind:this={output}>
         {#if problem || status?.error}<p class="problem" role="alert">{problem || status?.error}</p>{/if}
         {#if status?.result}
@@ -156,9 +153,13 @@ scalability curve of a protocol.
           <p role="status">{ui('measure-loading')}</p>
         {:else}
           <h2>{ui('measure-title')}</h2>
-          <div class="examples">
+          <div class="cards examples">
             {#each Object.entries(EXAMPLES) as [name, request] (name)}
-              <button disabled={busy || !mayMeasure} onclick={() => show(measurement.begin(request))}>
+              <button
+                class="card"
+                disabled={busy || !mayMeasure}
+                onclick={() => show(measurement.begin(request))}
+              >
                 <b>{ui(`measure-example-${name}`)}</b>
                 {ui(`measure-example-${name}-about`)}
               </button>
@@ -172,7 +173,7 @@ scalability curve of a protocol.
         <ul>
           {#each others as one (one.measurement)}
             <li>
-              <button onclick={() => show(measurement.show(one.measurement))}>
+              <button class="link" onclick={() => show(measurement.show(one.measurement))}>
                 <b>{titleOf(one.request.question)}</b>
                 {describe(one)}
               </button>
@@ -184,102 +185,55 @@ scalability curve of a protocol.
         </ul>
       {/if}
     </section>
-  </main>
-  {@render children?.()}
-</div>
+  </div>
+</Frame>
 
 <style>
-  .page {
-    display: flex;
-    flex-direction: column;
-    height: 100dvh;
-    background: var(--surface);
-    font-size: var(--t-14);
+  .page-head {
+    position: sticky;
+    top: 0;
+    z-index: 1;
+    background: var(--bg);
   }
-  main {
-    flex: 1;
+  .columns {
     display: grid;
-    grid-template-columns: calc(320px * var(--zoom)) minmax(0, 1fr);
-    min-height: 0;
+    grid-template-columns: 22em minmax(0, 1fr);
+    align-items: start;
+    gap: var(--s-3);
+    overflow-wrap: normal;
+  }
+  .card {
+    padding: var(--s-4);
   }
   form,
-  section {
-    padding: var(--s-3) calc(20px * var(--zoom));
-    overflow-y: auto;
-  }
-  form {
-    display: grid;
-    align-content: start;
-    gap: var(--s-2);
-    padding-bottom: 0;
-    border-right: 1px solid var(--line);
-  }
-  form h2,
-  h3 {
-    font-size: var(--t-16);
-  }
-  .actions {
-    position: sticky;
-    bottom: 0;
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--s-2);
-    padding-block: var(--s-1) var(--s-3);
-    background: var(--surface);
-  }
-  .button.primary:enabled {
-    border-color: var(--ink);
-    background: var(--ink);
-    color: var(--surface);
-  }
-  .output {
+  .output,
+  .examples button {
     display: grid;
     grid-template-columns: minmax(0, 1fr);
+    align-content: start;
     gap: var(--s-2);
-    max-width: calc(1400px * var(--zoom));
+    text-align: left;
+    scroll-margin-top: 12em;
+  }
+  form h2,
+  h3,
+  .examples b {
+    font-size: var(--t-16);
   }
   .output h2 {
     font-size: var(--t-20);
   }
-  .output p {
-    max-width: 60em;
-    overflow-wrap: anywhere;
-  }
   .examples {
-    display: grid;
-    grid-template-columns: repeat(auto-fit, minmax(min(100%, 17em), 1fr));
-    gap: var(--s-3);
+    --card-width: 100%;
   }
-  .examples button {
-    display: flex;
-    flex-direction: column;
-    align-items: start;
-    gap: var(--s-2);
-    padding: var(--s-4);
-    border: 1px solid var(--line-strong);
-    border-radius: var(--r-3);
-    color: var(--ink-2);
-    text-align: left;
-  }
-  .examples button:hover:enabled {
-    background: var(--surface-2);
-  }
-  .examples :enabled b {
-    color: var(--ink);
-  }
-  .examples b {
-    font-size: var(--t-16);
-  }
-  .problem {
-    color: var(--bad);
-    font-weight: 600;
+  .examples :disabled {
+    color: var(--ink-3);
   }
   .progress {
     display: flex;
     flex-wrap: wrap;
     align-items: center;
     gap: var(--s-3);
-    font-variant-numeric: tabular-nums;
   }
   progress {
     flex: 0 1 24em;
@@ -288,39 +242,20 @@ scalability curve of a protocol.
   h3 {
     margin-top: var(--s-4);
   }
+  p,
   li {
-    color: var(--ink-2);
-  }
-  li button {
-    min-height: var(--hit);
-    text-align: left;
     overflow-wrap: anywhere;
   }
-  li button b {
-    color: var(--ink);
-    font-weight: 400;
-    text-decoration: underline;
+  .link {
+    min-height: var(--hit);
+    text-align: left;
   }
   @media (max-width: 860px) {
-    .page {
-      height: auto;
-      min-height: 100dvh;
+    .columns {
+      grid-template-columns: minmax(0, 1fr);
     }
-    main {
-      display: block;
-    }
-    .empty {
-      display: flex;
-      flex-direction: column-reverse;
-    }
-    form,
-    section {
-      padding-inline: var(--s-3);
-      border-right: none;
-      overflow-y: visible;
-    }
-    .actions {
-      position: static;
+    .empty form {
+      order: 1;
     }
   }
 </style>

@@ -48,6 +48,7 @@ A measurement's result: the finding, the chart, the table, the assumptions and t
           <td class="watch">
             {#if isFirst && row !== null && result.rows[row]!.slowest}
               <button
+                class="button small"
                 {disabled}
                 title={ui('measure-watch-row', { row: result.rows[row]!.label })}
                 onclick={() => onwatch(row)}
@@ -65,7 +66,7 @@ A measurement's result: the finding, the chart, the table, the assumptions and t
   {#each result.assumptions as sentence, index (index)}<p>{sentence}</p>{/each}
   <p>
     {#each ['csv', 'svg'] as format (format)}
-      <a {...downloadLink(app, apiLink(`${measurementPath(id)}/exports/${format}`))}>
+      <a class="button small" {...downloadLink(app, apiLink(`${measurementPath(id)}/exports/${format}`))}>
         {ui('measure-save', { format: format.toUpperCase() })}
       </a>
     {/each}
@@ -111,13 +112,6 @@ A measurement's result: the finding, the chart, the table, the assumptions and t
     padding-right: 0;
     text-align: right;
   }
-  button {
-    min-height: var(--hit);
-    text-decoration: underline;
-  }
-  button:disabled {
-    color: var(--ink-3);
-  }
   footer {
     display: grid;
     gap: var(--s-1);
@@ -125,11 +119,7 @@ A measurement's result: the finding, the chart, the table, the assumptions and t
     font-size: var(--t-13);
   }
   a {
-    display: inline-block;
-    min-height: var(--hit);
-    margin-right: var(--s-3);
-    color: var(--ink);
-    line-height: var(--hit);
+    margin: var(--s-1) var(--s-2) var(--s-1) 0;
   }
   code {
     font-family: var(--font-data);

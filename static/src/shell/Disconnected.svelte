@@ -30,12 +30,11 @@ The disconnection banner: when the display froze or what a proxy does wrong, the
   {:else}
     <span class="cause">{problem === 'host' ? ui('lost-proxy-host', { url: serverAddress() }) : ui('lost-proxy-websockets')}</span>
   {/if}
-  <button onclick={() => app.link.socket?.reconnectNow()}>{ui('lost-try')}</button>
+  <button class="button small" onclick={() => app.link.socket?.reconnectNow()}>{ui('lost-try')}</button>
 </div>
 
 <style>
   .lost { position: absolute; left: 0; right: 0; top: calc(52px * var(--zoom) + 1px); height: 36px; z-index: 5; background: var(--bad); color: var(--on-bad); display: flex; align-items: center; justify-content: center; gap: 8px; font-size: var(--t-14); }
-  button { border: 1.5px solid currentColor; border-radius: var(--r-1); padding: 2px 10px; font-weight: 600; margin-left: 8px; }
   button:focus-visible { outline-color: currentColor; }
   @media (max-width: 1279px), (max-height: 779px) { .lost { top: 49px; } }
   .lost.explained { flex-wrap: wrap; height: auto; padding: 6px 12px; }

@@ -38,6 +38,7 @@ The open panel of a region, with a switch if it has several views. It renders no
       <div class="views" role="group" aria-label={ui('views-panel')} bind:offsetWidth={switchWidth}>
         {#each views as one (one.id)}
           <button
+            class="button quiet small"
             aria-pressed={one === view}
             title={viewShortcut(one) && `${one.label} (${viewShortcut(one)})`}
             onclick={() => showView(app, region, one.id)}
@@ -67,20 +68,7 @@ The open panel of a region, with a switch if it has several views. It renders no
     flex: none;
     align-self: start;
     display: flex;
-    margin: 4px var(--s-4);
-    border-radius: var(--r-2);
-    background: var(--surface-2);
-  }
-  .views button {
-    min-height: var(--hit);
-    padding: 0 10px;
-    border-radius: inherit;
-    color: var(--ink-2);
-    font-weight: 600;
-  }
-  .views [aria-pressed='true'] {
-    background: var(--ink);
-    color: var(--surface);
+    margin: 6px var(--s-4);
   }
   /* The switch names the view, so the heading is only for screen readers. */
   .views ~ :global(.ph h2) {

@@ -30,10 +30,10 @@ Toasts for recent actions and errors, in the band below the stage, with Undo.
       <span class="ti"><Icon name={toast.tone === 'refused' ? 'warning' : iconOf(toast.icon)} size={14} /></span>
       <span class="text">{toast.text}</span>
       {#if toast.undo}
-        <button class="undo" onclick={() => (app.toasts.dismiss(toast.id), toast.undo?.())}>
+        <button class="button small" onclick={() => (app.toasts.dismiss(toast.id), toast.undo?.())}>
           <Icon name="undo" size={14} />{toast.undoText ?? ui('undo')}{#if toast.id === undoable}<kbd>Z</kbd>{/if}</button>
       {/if}
-      {#if toast.retry}<button class="undo" onclick={() => retry(toast)}>{ui('retry')}</button>{/if}
+      {#if toast.retry}<button class="button small" onclick={() => retry(toast)}>{ui('retry')}</button>{/if}
       {#if toast.link}<a href={toast.link.href}>{toast.link.text}</a>{/if}
       {#if toast.tone === 'refused' || !toast.autoDismiss}
         <button class="button quiet icon" aria-label={ui('dismiss')} onclick={() => app.toasts.dismiss(toast.id)}><Icon name="cross" size={14} /></button>
@@ -50,9 +50,7 @@ Toasts for recent actions and errors, in the band below the stage, with Undo.
   .refused .ti { color: var(--bad); }
   .refused { font-weight: 500; }
   .text { padding: 7px 0; line-height: 18px; overflow-wrap: anywhere; }
-  .undo { flex: none; height: 28px; padding: 0 10px; border-radius: var(--r-1); font-weight: 600; display: flex; gap: 6px; align-items: center; color: var(--accent-ink); }
   a { font-weight: 600; color: var(--accent-ink); }
-  .undo:hover { background: var(--surface-3); }
   .inline { position: static; min-width: 0; max-width: 100%; }
   .inline .toast { min-height: 32px; background: var(--surface-2); box-shadow: none; }
   .inline .toast:not(:last-child) { display: none; }

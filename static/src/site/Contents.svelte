@@ -18,7 +18,7 @@ The first page of a site without a simulator: the tour, the lessons by track, an
   const tour = $derived(demos.find(({ subject }) => subject === 'tour'));
 </script>
 
-<main>
+<main class="page">
   {#if tour}<ul class="tour"><Card {...cardOf(app, tour)} /></ul>{/if}
   <Lessons />
   <h2>{ui('demos')}</h2>
@@ -31,15 +31,7 @@ The first page of a site without a simulator: the tour, the lessons by track, an
 </main>
 
 <style>
-  main {
-    max-width: 84em;
-    margin: 0 auto;
-    padding: 1em 1em 3em;
-    font-size: var(--t-16);
-    overflow-wrap: anywhere;
-  }
   .tour {
-    --t-13: var(--t-16);
     max-width: 40em;
     margin-bottom: 1em;
     font-size: 1.3em;

@@ -24,5 +24,5 @@ The consensus protocol selector for a new run, shown if the scenario supports mo
 
 <style>
   label { display: flex; flex-direction: column; gap: var(--field-gap, 4px); color: var(--ink-2); font-size: var(--t-12); min-width: 0; }
-  select { height: var(--field, 32px); background: var(--surface); border: 1px solid var(--line-strong); border-radius: var(--r-1); padding: 0 8px; min-width: 120px; }
+  select { height: var(--field, 32px); min-width: 120px; }
 </style>

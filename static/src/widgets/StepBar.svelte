@@ -66,9 +66,4 @@ Back and Next for a sequence of steps: a lesson, a followed write or a counterex
     min-width: 5.5em;
     margin-left: auto;
   }
-  .step-bar .primary:enabled {
-    border-color: var(--ink);
-    background: var(--ink);
-    color: var(--bg);
-  }
 </style>

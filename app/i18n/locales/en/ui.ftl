@@ -424,7 +424,6 @@ ui-until-go = Run
 ui-branched-from-above = branched from the run above:
 ui-run-name = name
 ui-run-rename = Rename
-ui-run-rename-of = Rename { $run }
 ui-examples = Examples:
 ui-preview = Preview changes
 ui-would-created = would be created
@@ -1116,9 +1115,8 @@ ui-moved-there = Open
 ui-demos = Talks
 ui-demos-try = Try:
 ui-run = run
-ui-lasted = duration
 ui-entries = entries
-ui-began = started (UTC)
+ui-began = Started
 ui-verifying = verifying ...
 ui-runs-loading = Loading runs ...
 ui-recording = This run is a recording.
@@ -1146,7 +1144,7 @@ ui-runs-summary-omitted = Not listed: { $count } more.
 ui-runs-summary-empty = Nothing has happened yet.
 ui-runs-summary = What happened
 ui-runs-search-hint = Try “leader killed”, “partition”, “lost quorum” or “outage over 5 s”.
-ui-runs-search-example = Search: a name, or “two leaders killed”
+ui-runs-search-example = A name, or “leader killed”
 ui-searching-record = Searching the whole record ...
 ui-runs-no-match = No runs match your search.
 ui-runs-filters = Filters
@@ -1154,8 +1152,7 @@ ui-runs-filter-all = All
 ui-runs-filter-remove = Remove the filter: { $text }
 ui-runs-understood = Understood as:
 ui-runs-show-teaching = Show lesson and talk recordings ({ $count })
-ui-runs-leaders-head = leaders
-ui-runs-outage-key = outage
+ui-runs-leaders-head = Leaders and outages
 ui-runs-leaders = Led by { $leaders }.
 ui-runs-leaders-unknown = The first { $span } are unknown.
 ui-runs-outages = { $count ->
@@ -1163,9 +1160,59 @@ ui-runs-outages = { $count ->
     [one] 1 outage of { $span }.
    *[other] { $count } outages, { $span } in total.
   }
-ui-runs-link = or a self-contained link
+ui-runs-link = Or a self-contained link
 ui-runs-link-invalid = This link does not contain a run. Copy the self-contained link from the Share dialog.
-ui-scenario-file = or a file: a saved run, a scenario or a cluster export
+ui-runs-run = Run
+ui-runs-live = Live
+ui-runs-open = Open a file
+ui-runs-menu = More about { $run }
+ui-runs-beside-parent = Compare with the original
+ui-runs-identity = ID { $run } · seed { $seed } · entries: { $entries }
+ui-runs-outcome = Outcome
+ui-runs-outcome-down = Down for { $span }
+ui-runs-outcome-down-now = Down now
+ui-runs-outcome-not-recovered = Did not recover
+ui-runs-outcome-partial = Partly unknown
+ui-runs-outcome-up = No outage
+ui-runs-title-object = { $object }: { $title }
+ui-runs-fold-comparisons = { $count } { $count ->
+    [one] comparison
+   *[other] comparisons
+  }
+ui-runs-fold-talks = { $count } { $count ->
+    [one] talk
+   *[other] talks
+  }
+ui-runs-replicas = { $count } { $count ->
+    [one] replica
+   *[other] replicas
+  }
+ui-runs-title-tasks = { $count } { $count ->
+    [one] task finished
+   *[other] tasks finished
+  }
+ui-runs-outcome-violated = { $count } { $count ->
+    [one] check violated
+   *[other] checks violated
+  }
+ui-runs-title-episode = { $cause ->
+    [partition] { $episode } after a partition
+    [split-majority] { $episode } after a partition
+    [isolate-node] { $episode } after a partition
+    [cut-link] { $episode } after a cut link
+    [kill-node] { $episode } after a crash
+    [node-killed] { $episode } after a crash
+    [pause-node] { $episode } after a pause
+   *[other] { $episode }
+  }
+ui-runs-title-killed = { $count ->
+    [one] Leader killed
+    [2] Leader killed twice
+   *[other] Leader killed { $count } times
+  }
+ui-runs-title-change = What if: { $change }
+ui-runs-unchanged = Repeated without a change
+ui-scenario-file = A saved run, a scenario or a cluster export
 ui-cluster-from = To import your own cluster, use the output of kubectl get nodes,pods,deployments,replicasets,statefulsets,daemonsets -A -o yaml.
 ui-drop-here = Drop a saved run, a run database, a manifest, a scenario, a trace or the output of kubectl get
 ui-drop-unknown = Cannot open { $name }: it is not a saved run, manifest, scenario, trace or cluster export
@@ -1253,8 +1300,6 @@ ui-trace-part = Only the first { $first } of the trace's { $of } pods are replay
 ui-trace-reading = Reading ...
 ui-trace-replay = Replay
 ui-messages-died = { $count } lost.
-ui-run-scenario = scenario
-ui-run-seed = seed
 ui-not-measured = not measured here
 ui-live = Live
 ui-recorded = Recorded

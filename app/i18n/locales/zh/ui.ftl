@@ -412,7 +412,6 @@ ui-until-go = 运行
 ui-branched-from-above = 上一运行的分支：
 ui-run-name = 名称
 ui-run-rename = 重命名
-ui-run-rename-of = 重命名 { $run }
 ui-examples = 示例：
 ui-preview = 预览变更
 ui-would-created = 将创建
@@ -1014,9 +1013,8 @@ ui-moved-there = 打开
 ui-demos = 演示列表
 ui-demos-try = 试试：
 ui-run = 运行
-ui-lasted = 时长
 ui-entries = 条目
-ui-began = 开始时间（UTC）
+ui-began = 开始时间
 ui-verifying = 正在验证……
 ui-runs-loading = 正在加载运行列表……
 ui-recording = 这是录制的运行。
@@ -1049,8 +1047,7 @@ ui-runs-filter-all = 全部
 ui-runs-filter-remove = 移除筛选条件：{ $text }
 ui-runs-understood = 理解为：
 ui-runs-show-teaching = 显示课程和演示的录制（{ $count }）
-ui-runs-leaders-head = 领导者
-ui-runs-outage-key = 不可用
+ui-runs-leaders-head = 领导者与中断
 ui-runs-leaders = 历任领导者：{ $leaders }。
 ui-runs-leaders-unknown = 前 { $span }的情况未知。
 ui-runs-outages = { $count ->
@@ -1059,7 +1056,38 @@ ui-runs-outages = { $count ->
   }
 ui-runs-link = 或自包含链接
 ui-runs-link-invalid = 此链接不包含运行。请从分享对话框复制自包含链接。
-ui-scenario-file = 或选择文件：保存的运行、场景或集群导出文件
+ui-runs-run = 运行
+ui-runs-live = 运行中
+ui-runs-open = 打开文件
+ui-runs-menu = 更多：{ $run }
+ui-runs-beside-parent = 与原运行对比
+ui-runs-identity = ID { $run } · 种子 { $seed } · { $entries } 条记录
+ui-runs-outcome = 结果
+ui-runs-outcome-down = 中断 { $span }
+ui-runs-outcome-down-now = 正在中断
+ui-runs-outcome-not-recovered = 未恢复
+ui-runs-outcome-partial = 部分未知
+ui-runs-outcome-up = 无中断
+ui-runs-title-object = { $object }：{ $title }
+ui-runs-fold-comparisons = { $count } 个对比
+ui-runs-fold-talks = { $count } 个演示
+ui-runs-replicas = { $count } 个副本
+ui-runs-title-tasks = 完成 { $count } 个任务
+ui-runs-outcome-violated = 违反 { $count } 项检查
+ui-runs-title-killed = 领导者宕机 { $count } 次
+ui-runs-title-episode = { $cause ->
+    [partition] 网络分区后{ $episode }
+    [split-majority] 网络分区后{ $episode }
+    [isolate-node] 网络分区后{ $episode }
+    [cut-link] 链路中断后{ $episode }
+    [kill-node] 节点宕机后{ $episode }
+    [node-killed] 节点宕机后{ $episode }
+    [pause-node] 节点暂停后{ $episode }
+   *[other] { $episode }
+  }
+ui-runs-title-change = 假如：{ $change }
+ui-runs-unchanged = 原样重复
+ui-scenario-file = 已保存的运行、场景或集群导出文件
 ui-cluster-from = 要导入自己的集群，请使用 kubectl get nodes,pods,deployments,replicasets,statefulsets,daemonsets -A -o yaml 的输出。
 ui-drop-here = 拖放保存的运行、运行数据库、清单、场景、轨迹，或 kubectl get 输出的集群
 ui-drop-unknown = 无法打开 { $name }：它不是保存的运行、清单、场景、集群轨迹或集群导出文件
@@ -1147,8 +1175,6 @@ ui-trace-part = 轨迹共有 { $of } 个 Pod，只重放前 { $first } 个。
 ui-trace-reading = 正在读取……
 ui-trace-replay = 重放
 ui-messages-died = 已丢失 { $count }。
-ui-run-scenario = 场景
-ui-run-seed = 种子
 ui-not-measured = 此处不测量
 ui-live = 实时
 ui-recorded = 已录制

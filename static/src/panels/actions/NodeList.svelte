@@ -276,16 +276,9 @@ The text equivalent of the stage: tables of machines, cuts and messages, with th
     color: var(--ink-3);
   }
   input[type='search'] {
-    background: var(--surface-2);
-    border: 1px solid var(--line-strong);
-    border-radius: var(--r-1);
     height: 24px;
-    padding: 0 6px;
   }
   select {
-    background: var(--surface-2);
-    border: 1px solid var(--line-strong);
-    border-radius: var(--r-1);
     height: 24px;
   }
   li {

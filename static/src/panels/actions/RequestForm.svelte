@@ -93,13 +93,7 @@ A client's next request. Enter writes "x=7" and reads "x".
   input,
   select {
     flex: 1;
-    min-width: 0;
     min-height: var(--hit);
-    padding: 0 0.5em;
-    border: 1px solid var(--line-strong);
-    border-radius: var(--r-2);
-    background: var(--surface);
-    color: var(--ink);
     font: inherit;
   }
   button:disabled {

@@ -153,12 +153,7 @@ offers what-if runs.
   }
   input[type='search'] {
     width: 110px;
-    min-width: 0;
     height: 24px;
-    background: none;
-    border: 1px solid var(--line-strong);
-    border-radius: var(--r-1);
-    padding: 0 6px;
     font-size: var(--t-12);
   }
   .about {
@@ -190,9 +185,6 @@ offers what-if runs.
     color: var(--ink-3);
   }
   select {
-    background: var(--surface);
-    border: 1px solid var(--line-strong);
-    border-radius: var(--r-1);
     height: 24px;
   }
   input[type='checkbox'] {

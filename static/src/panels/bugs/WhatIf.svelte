@@ -168,9 +168,6 @@ What-if runs: random continuations from the cursor and their outcomes. Each can 
     color: var(--ink-3);
   }
   select {
-    background: var(--surface-2);
-    border: 1px solid var(--line-strong);
-    border-radius: var(--r-1);
     height: 24px;
   }
   progress {

@@ -43,8 +43,8 @@ The banner for the first violation at or before the cursor, which names the rule
     <Icon name="warning" size={16} />
     <p><b>{rule}</b> {sentence}
       {#if isPaused}<span>{ui('violation-paused')}</span>{/if}</p>
-    {#if hasButtons}<button onclick={showEvidence}>{ui('violation-evidence')}</button>{/if}
-    {#if isPaused}<button onclick={resume}>{ui('violation-resume')}</button>{/if}
+    {#if hasButtons}<button class="button small" onclick={showEvidence}>{ui('violation-evidence')}</button>{/if}
+    {#if isPaused}<button class="button small" onclick={resume}>{ui('violation-resume')}</button>{/if}
   </div>
 {/if}
 
@@ -52,6 +52,5 @@ The banner for the first violation at or before the cursor, which names the rule
   .violation { flex: none; flex-wrap: wrap; margin: .2em 1.4em 0; padding: .25em .7em; border-radius: var(--r-2); display: flex; gap: 2px 10px; align-items: center; background: var(--bad); color: var(--on-bad); line-height: 1.25; }
   .outside { background: var(--bad-soft); color: var(--ink); border-top: 2px solid var(--bad); }
   p { flex: 1 1 16em; min-width: 0; overflow-wrap: anywhere; }
-  button { flex: none; min-height: 28px; padding: 0 10px; border: 1.5px solid currentColor; border-radius: var(--r-1); font-weight: 600; }
   button:focus-visible { outline-color: currentColor; }
 </style>

@@ -284,10 +284,6 @@ them in.
   input,
   select {
     height: 40px;
-    border: 1px solid var(--line-strong);
-    border-radius: var(--r-1);
-    background: var(--surface);
-    color: var(--ink);
   }
   input::placeholder,
   .omitted {

@@ -134,6 +134,6 @@ The key events and the users' reads and writes, newest first, each with its caus
   p :global(b) { color: var(--ink); font-weight: 600; }
   .cur, .lit, li:not(.none):hover { background: var(--surface-2); }
   .none { display: block; color: var(--ink-3); padding-top: 12px; }
-  .link { text-decoration: underline; text-decoration-color: var(--line-strong); text-underline-offset: 2px; color: var(--ink-2); }
+  .link { color: var(--ink-2); }
   .more { margin: 6px var(--s-4); font-size: var(--t-12); }
 </style>

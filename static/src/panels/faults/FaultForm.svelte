@@ -107,7 +107,7 @@ A fault's form, built from the fields that the server declares. Its values becom
   p { grid-column: 1 / -1; line-height: 17px; color: var(--ink-2); overflow-wrap: anywhere; }
   label { color: var(--ink-3); }
   em { font-style: normal; color: var(--ink-3); }
-  select, input[type=text], input[type=number] { min-width: 0; width: 100%; height: 26px; background: var(--surface-2); border: 1px solid var(--line-strong); border-radius: var(--r-1); padding: 0 6px; font-family: var(--font-data); font-size: var(--t-12); }
+  select, input[type=text], input[type=number] { width: 100%; height: 26px; font-family: var(--font-data); font-size: var(--t-12); }
   .num { display: flex; gap: 6px; align-items: center; color: var(--ink-3); }
   .num input { width: 110px; }
   .check, fieldset, .send { grid-column: 1 / -1; }

@@ -57,7 +57,7 @@ The nemesis: injects a chosen mix of random faults, from a seed and at a chosen 
   .rate { display: grid; grid-template-columns: max-content minmax(0, 1fr) 32px; gap: 10px; align-items: center; min-height: 28px; color: var(--ink-3); }
   input { accent-color: var(--ink-2); min-width: 0; }
   output { text-align: right; font-family: var(--font-data); color: var(--ink); }
-  .link { text-decoration: underline; text-decoration-color: var(--line-strong); text-underline-offset: 2px; min-height: 24px; }
+  .link { min-height: 24px; }
   ul { columns: 2; column-gap: 12px; padding-top: 4px; }
   li label { display: flex; gap: 6px; align-items: center; min-height: 24px; break-inside: avoid; }
 </style>

@@ -174,6 +174,6 @@ Shows the selected entity's state at the cursor. Changed fields are highlighted,
   .peers .bad :global(.gl) { margin-right: 4px; }
   .peers .bad { color: var(--bad); font-weight: 600; }
   .more { display: flex; flex-wrap: wrap; gap: 4px 14px; margin-top: 6px; font-size: var(--t-12); }
-  .link { text-decoration: underline; text-decoration-color: var(--line-strong); text-underline-offset: 2px; color: var(--ink-2); }
+  .link { color: var(--ink-2); }
   .insp { padding-block: var(--s-2); }
 </style>

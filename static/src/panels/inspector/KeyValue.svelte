@@ -109,7 +109,7 @@ Reads and writes keys through a client machine, and shows each response when it 
   summary { color: var(--ink-3); cursor: pointer; line-height: 20px; font-weight: 500; }
   summary:hover { color: var(--ink); }
   form { display: flex; flex-wrap: wrap; gap: 4px; padding: 4px 0; }
-  select, input { height: 26px; background: var(--surface-2); border: 1px solid var(--line-strong); border-radius: var(--r-1); padding: 0 4px; min-width: 0; max-width: 118px; }
+  select, input { height: 26px; max-width: 118px; }
   input { max-width: none; flex: 1 1 70px; width: 70px; font-family: var(--font-data); }
   .key { flex: 0 1 54px; }
   .held { color: var(--ink-3); line-height: 17px; }

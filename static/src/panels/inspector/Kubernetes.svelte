@@ -140,11 +140,6 @@ selection, it is a search for objects, the automation, quotas, stored objects an
   input {
     width: 100%;
     min-height: var(--hit);
-    padding: 0 var(--s-2);
-    border: 1px solid var(--line-strong);
-    border-radius: var(--r-1);
-    background: var(--surface-2);
-    color: var(--ink);
   }
   p {
     color: var(--ink-2);

@@ -24,15 +24,13 @@ Sets a client's request rate, with immediate effect.
 
 <div class="rate" role="group" aria-label={ui('rate-of', { client })}>
   <span>{ui('rate-label')}</span>
-  <div>{#each STEPS as step (step)}<button aria-pressed={rate === step} disabled={!app.canAct} onclick={() => set(step, client)}>{step}</button>{/each}</div>
-  <button class="all" disabled={!app.canAct} onclick={() => set(rate, '')}>{ui('rate-all')}</button>
+  <div>{#each STEPS as step (step)}<button class="button small" aria-pressed={rate === step} disabled={!app.canAct} onclick={() => set(step, client)}>{step}</button>{/each}</div>
+  <button class="link" disabled={!app.canAct} onclick={() => set(rate, '')}>{ui('rate-all')}</button>
 </div>
 
 <style>
   .rate { margin-top: 8px; font-size: var(--t-12); color: var(--ink-3); }
   div div { display: flex; flex-wrap: wrap; gap: 3px; margin: 3px 0; }
-  div div button { min-width: 24px; height: 24px; padding: 0 5px; border: 1px solid var(--line-strong); border-radius: var(--r-1); color: var(--ink); font-family: var(--font-data); }
   [aria-pressed='true'] { background: var(--ink); color: var(--bg) !important; border-color: var(--ink); }
   button:disabled { color: var(--ink-3) !important; }
-  .all { text-decoration: underline; text-decoration-color: var(--line-strong); text-underline-offset: 2px; }
 </style>

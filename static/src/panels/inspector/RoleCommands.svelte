@@ -39,5 +39,5 @@ A form for each command that the selected machine's roles accept, built from the
 <style>
   form { display: flex; gap: 6px; align-items: end; flex-wrap: wrap; padding: 8px 0 4px; }
   label { flex: 1; min-width: 90px; display: flex; flex-direction: column; gap: 2px; font-size: var(--t-12); color: var(--ink-3); }
-  input { height: var(--hit); min-width: 0; width: 100%; padding: 0 8px; background: var(--surface-2); border: 1px solid var(--line-strong); border-radius: var(--r-1); color: var(--ink); }
+  input { height: var(--hit); width: 100%; }
 </style>

@@ -95,7 +95,7 @@ The cluster's automation: node pools and their autoscaler, the descheduler, and 
   b { color: var(--ink); }
   p { overflow-wrap: anywhere; }
   .quiet { color: var(--ink-3); }
-  .link { color: var(--ink-2); text-decoration: underline; text-decoration-color: var(--line-strong); text-underline-offset: 2px; }
+  .link { color: var(--ink-2); }
   .link:hover { color: var(--ink); }
   .link:disabled { color: var(--ink-3); text-decoration: none; }
   .head { display: flex; flex-wrap: wrap; gap: 0 10px; align-items: baseline; }

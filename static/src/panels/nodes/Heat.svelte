@@ -74,7 +74,7 @@ a node, and a click selects it.
 
 <style>
   .heat { position: relative; flex: none; margin-bottom: var(--s-2); }
-  select { min-height: 24px; background: var(--surface-2); border: 1px solid var(--line-strong); border-radius: var(--r-1); color: var(--ink); }
+  select { min-height: 24px; }
   .paper { position: relative; }
   .paper:focus-visible { outline-offset: 2px; }
   canvas { display: block; width: 100%; cursor: crosshair; }

@@ -93,7 +93,7 @@ that cannot be linearized.
 <style>
   .bar { flex: none; min-height: 32px; padding: 2px 16px; display: flex; gap: 12px; align-items: center; color: var(--ink-2); font-size: var(--t-12); }
   label { display: flex; gap: 6px; align-items: center; color: var(--ink-3); white-space: nowrap; }
-  select { height: 26px; background: var(--surface-2); color: var(--ink); border: 1px solid var(--line-strong); border-radius: var(--r-1); padding: 0 6px; max-width: 150px; }
+  select { height: 26px; max-width: 150px; }
   p { min-width: 0; line-height: 16px; }
   .bad { color: var(--bad); font-weight: 600; }
   .stage { flex: 1; min-height: 0; display: flex; flex-direction: column; position: relative; }

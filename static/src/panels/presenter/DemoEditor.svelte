@@ -126,7 +126,7 @@ The demo editor: the selected step's slide, that step's fields, and all steps on
     <span class="state">
       {ui(draft.state === 'saved' ? 'demo-saved' : draft.state === 'saving' ? 'demo-saving' : 'demo-unsaved')}
     </span>
-    <button class="button" onclick={deleteDemo}>{ui('demo-delete')}</button>
+    <button class="button quiet" onclick={deleteDemo}>{ui('demo-delete')}</button>
     <button class="button" onclick={async () => (await draft.save()) && close()}>
       {ui('demo-done')}
     </button>
@@ -242,22 +242,12 @@ The demo editor: the selected step's slide, that step's fields, and all steps on
   }
   input {
     flex: 2 1 14em;
-    min-width: 0;
     height: 2.5em;
-    padding: 0 var(--s-2);
-    border: 1px solid var(--line-strong);
-    border-radius: var(--r-2);
-    background: var(--surface);
     font-weight: 600;
   }
   .state {
     flex: 1 0 4.5em;
     color: var(--ink-2);
-  }
-  header .primary.primary:enabled {
-    border-color: var(--ink);
-    background: var(--ink);
-    color: var(--bg);
   }
   .stage {
     position: relative;
@@ -279,9 +269,6 @@ The demo editor: the selected step's slide, that step's fields, and all steps on
     grid-template-columns: 1fr 1fr;
     gap: var(--s-1);
     min-width: 13em;
-  }
-  .fields .button {
-    height: 2.2em;
   }
   @media (max-width: 860px) {
     .editor {

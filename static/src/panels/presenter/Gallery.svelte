@@ -16,7 +16,7 @@ The page that Present opens: every demo with a picture and one sentence, by subj
   import { leavePage } from '../../page/pages';
   import { setPresenterMode } from '../../page/present';
   import { DEMO_PREFIX, siteCatalog } from '../../wire/catalog';
-  import Navigation from '../header/Navigation.svelte';
+  import Frame from '../header/Frame.svelte';
 
   /** `children` are the page's notices. */
   let { children }: { children?: Snippet } = $props();
@@ -39,128 +39,101 @@ The page that Present opens: every demo with a picture and one sentence, by subj
 
 <svelte:window {onkeydown} />
 
-<div class="gallery">
-  <Navigation current="present">
-    <!-- No run is shown, so there are no controls for one. --><span></span>
-  </Navigation>
-  <main aria-labelledby={id} data-own-keys>
-    <div class="head">
-      <h2 {id}>{ui('demos')}</h2>
-      <p aria-live="polite">
-        {queued.join('  ') || ui('picker-hint')}
-      </p>
-      {#if first !== undefined}<button class="button" disabled={!mayPlay} onclick={() => play(first)}>
-          {ui('picker-start')}
-        </button>{/if}
-      <button class="button" onclick={() => setPresenterMode(app, true)}>{ui('picker-live')}</button>
-      {#if canMakeDemo(app)}<button class="button" disabled={editor.busy} onclick={() => editor.open(app)}>
-          {ui('demo-make-this')}
-        </button>{/if}
-    </div>
-    {#each playlist.problems as problem (problem)}<p class="problem">{problem}</p>{/each}
-    {#each groupBySubject(playlist.demos) as { subject, demos } (subject)}
-      <h3>{ui(`picker-subject-${subject}`)}</h3>
-      <ul data-subject={subject}>
-        {#each demos as demo (demo.id)}
-          {@const position = playlist.queue.indexOf(demo) + 1}
-          {@const picture = pictureOf(demo.id.slice(DEMO_PREFIX.length), app.theme) ?? sitePictureOf(demo.id)}
-          <li>
-            <button
-              class="play"
-              disabled={!mayPlay}
-              aria-label={ui('picker-play-demo', { title: demo.title })}
-              aria-describedby="{id}-{demo.id}"
-              onclick={() => play(demo.id)}
-            >
-              {#if picture}<img src={picture} alt="" loading="lazy" />{/if}
-              <b>{demo.title}</b>
-            </button>
-            <span id="{id}-{demo.id}">{demo.about}</span>
-            {#if mayPlay}
-              <div class="actions">
-                <button aria-label="{slideText('play')}: {demo.title}" onclick={() => play(demo.id)}>
-                  {slideText('play')}
-                </button>
+<Frame current="present" label={ui('demos')} notices={children}>
+  <div class="page-head">
+    <h2>{ui('demos')}</h2>
+    <button class="button" onclick={() => setPresenterMode(app, true)}>{ui('picker-live')}</button>
+    {#if canMakeDemo(app)}
+      <button class="button" disabled={editor.busy} onclick={() => editor.open(app)}>
+        {ui('demo-make-this')}
+      </button>
+    {/if}
+    {#if first !== undefined}
+      <button class="button primary" disabled={!mayPlay} onclick={() => play(first)}>
+        {ui('picker-start')}
+      </button>
+    {/if}
+    <p aria-live="polite">{queued.join('  ') || ui('picker-hint')}</p>
+  </div>
+  {#each playlist.problems as problem (problem)}<p class="problem">{problem}</p>{/each}
+  {#each groupBySubject(playlist.demos) as { subject, demos } (subject)}
+    <h3>{ui(`picker-subject-${subject}`)}</h3>
+    <ul class="cards" data-subject={subject}>
+      {#each demos as demo (demo.id)}
+        {@const position = playlist.queue.indexOf(demo) + 1}
+        {@const picture = pictureOf(demo.id.slice(DEMO_PREFIX.length), app.theme) ?? sitePictureOf(demo.id)}
+        <li class="card">
+          <button
+            class="play"
+            disabled={!mayPlay}
+            aria-label={ui('picker-play-demo', { title: demo.title })}
+            aria-describedby="{id}-{demo.id}"
+            onclick={() => play(demo.id)}
+          >
+            {#if picture}<img src={picture} alt="" loading="lazy" />{/if}
+            <b>{demo.title}</b>
+          </button>
+          <span id="{id}-{demo.id}">{demo.about}</span>
+          {#if mayPlay}
+            <div class="actions">
+              <button
+                class="button"
+                class:primary={subject === 'tour' && first === undefined}
+                aria-label="{slideText('play')}: {demo.title}"
+                onclick={() => play(demo.id)}
+              >
+                {slideText('play')}
+              </button>
+              <button
+                class="button quiet queue"
+                aria-label={ui('picker-queue-demo', { title: demo.title })}
+                aria-pressed={position > 0}
+                data-position={position || undefined}
+                onclick={() => playlist.setQueued(demo.id, position === 0)}
+              >
+                {ui('picker-queue')}
+              </button>
+              {#if app.canCreate}
+                {@const label = ui(runOfDemo(demo.id) ? 'demo-edit' : 'talk-copy')}
                 <button
-                  class="queue"
-                  aria-label={ui('picker-queue-demo', { title: demo.title })}
-                  aria-pressed={position > 0}
-                  data-position={position || undefined}
-                  onclick={() => playlist.setQueued(demo.id, position === 0)}
+                  class="button quiet"
+                  aria-label="{label}: {demo.title}"
+                  disabled={editor.busy}
+                  onclick={() => editor.edit(app, demo.id)}
                 >
-                  {ui('picker-queue')}
+                  {label}
                 </button>
-                {#if app.canCreate}
-                  {@const label = ui(runOfDemo(demo.id) ? 'demo-edit' : 'talk-copy')}
-                  <button
-                    aria-label="{label}: {demo.title}"
-                    disabled={editor.busy}
-                    onclick={() => editor.edit(app, demo.id)}
-                  >
-                    {label}
-                  </button>
-                {/if}
-              </div>
-            {/if}
-          </li>
-        {/each}
-      </ul>
-    {/each}
-  </main>
-  {@render children?.()}
-</div>
+              {/if}
+            </div>
+          {/if}
+        </li>
+      {/each}
+    </ul>
+  {/each}
+</Frame>
 
 <style>
-  .gallery {
-    min-height: 100dvh;
-    background: var(--surface);
-    font-size: max(14px, 0.94vw);
-  }
-  main {
-    padding: 0 1.4em 2em;
-    overflow-wrap: anywhere;
-  }
-  .head {
+  .page-head:has(.primary) {
     position: sticky;
     top: 0;
     z-index: 1;
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: 0.5em 1em;
-    padding-block: 0.7em;
-    background: var(--surface);
+    background: var(--bg);
   }
-  h2 {
-    font-size: 1.45em;
-  }
-  .head p {
-    flex: 1 1 14em;
-    color: var(--ink-2);
+  .page-head p {
     white-space: pre-wrap;
-  }
-  .button {
-    font-size: inherit;
-  }
-  .problem {
-    color: var(--bad);
   }
   h3 {
     padding-block: 0.4em;
     font-size: 1.15em;
   }
   ul {
-    display: grid;
-    grid-template-columns: repeat(auto-fill, minmax(min(100%, 20em), 1fr));
-    gap: 1em;
+    --card-width: 20em;
     margin-bottom: 1em;
   }
   li {
     position: relative;
     display: flex;
     flex-direction: column;
-    border: 1px solid var(--line-strong);
-    border-radius: var(--r-3);
   }
   /* The whole card starts the demo. */
   .play::after {
@@ -180,8 +153,7 @@ The page that Present opens: every demo with a picture and one sentence, by subj
     text-align: left;
   }
   li:has(.play:hover:enabled) {
-    border-color: var(--ink);
-    box-shadow: 0 0 0 1px var(--ink);
+    border-color: var(--line-strong);
   }
   img {
     width: 100%;
@@ -201,21 +173,6 @@ The page that Present opens: every demo with a picture and one sentence, by subj
     display: flex;
     gap: 0.5em;
     margin: 0 0.7em 0.7em;
-  }
-  .actions button {
-    position: relative;
-    min-height: var(--hit);
-    padding: 0 0.7em;
-    border-radius: var(--r-2);
-    background: var(--surface-2);
-  }
-  .actions button:disabled {
-    color: var(--ink-3);
-    cursor: progress;
-  }
-  .actions .queue[aria-pressed='true'] {
-    background: var(--ink);
-    color: var(--surface);
   }
   ul[data-subject='tour'] {
     grid-template-columns: 1fr;

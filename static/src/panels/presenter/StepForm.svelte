@@ -159,12 +159,7 @@ The fields of the demo editor's selected step.
   }
   textarea,
   select {
-    min-width: 0;
     padding: 2px var(--s-2);
-    border: 1px solid var(--line-strong);
-    border-radius: var(--r-2);
-    background: var(--surface);
-    color: var(--ink);
   }
   textarea {
     flex: 1;

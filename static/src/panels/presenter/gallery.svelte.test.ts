@@ -25,21 +25,21 @@ async function showGallery(listed: typeof demos, viewer = {}) {
 const [START, LIVE, QUEUE] = ['start', 'live', 'queue'].map((name) => ui(`picker-${name}`));
 
 it.each([
-  [0, {}, `${ui('picker-hint')} [${LIVE}] [Make a talk from this run]`],
-  [0, { driver: false }, `${ui('picker-hint')} [${LIVE}]`],
+  [0, {}, `[${LIVE}] [Make a talk from this run] ${ui('picker-hint')}`],
+  [0, { driver: false }, `[${LIVE}] ${ui('picker-hint')}`],
   [
     2,
     {},
-    `1. other [${START}] [${LIVE}] [Make a talk from this run] [home] About [Play] [${QUEUE}] [Edit] [other] About [Play] [${QUEUE}] [Edit]`,
+    `[${LIVE}] [Make a talk from this run] [${START}] 1. other [home] About [Play] [${QUEUE}] [Edit] [other] About [Play] [${QUEUE}] [Edit]`,
   ],
   [
     2,
     { loaded: false },
-    `1. other [${START}: disabled] [${LIVE}] [home: disabled] About [other: disabled] About`,
+    `[${LIVE}] [${START}: disabled] 1. other [home: disabled] About [other: disabled] About`,
   ],
 ])('lists %i demos for a viewer with %j', async (count, viewer, text) => {
   await showGallery(demos.slice(0, count), viewer);
-  expect(shown('.head > :not(h2), main ul')).toBe(text);
+  expect(shown('.page-head > :not(h2), main ul')).toBe(text);
 });
 
 it('plays a demo or the queue, and toggles what is queued', async () => {

@@ -80,7 +80,7 @@ The messages that a test's programs received up to the cursor, each with the std
 <style>
   label { display: flex; align-items: center; gap: 4px; margin-left: auto; color: var(--ink-3); font-size: var(--t-12); white-space: nowrap; cursor: pointer; }
   input { accent-color: var(--ink-2); }
-  select { height: 24px; min-width: 0; border: 1px solid var(--line-strong); border-radius: var(--r-1); background: var(--surface-2); font-size: var(--t-12); }
+  select { height: 24px; font-size: var(--t-12); }
   .scroll { display: flex; flex-direction: column-reverse; border-top: 1px solid var(--line); }
   ol { flex: none; margin-bottom: auto; }
   .row { position: relative; display: grid; grid-template-columns: 7ch 13ch minmax(0, 1fr); gap: 8px; align-items: start; padding: 3px var(--s-4); font: 400 var(--t-12)/1.5 var(--font-data); }

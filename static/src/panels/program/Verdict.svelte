@@ -53,7 +53,7 @@ The banner with a test's verdict. It stays while the user rewinds.
     <Icon name={verdict.status === 'valid' ? 'check' : 'warning'} size={16} />
     <b>{programText(`status-${verdict.status}`)}</b>
     <p>{verdict.summary}</p>
-    {#if verdict.seq !== null}<button data-off-slides onclick={() => showProblem(verdict)}>{programText(`show-${verdict.status}`)}</button>{/if}
+    {#if verdict.seq !== null}<button class="button small" data-off-slides onclick={() => showProblem(verdict)}>{programText(`show-${verdict.status}`)}</button>{/if}
   </div>
 {/if}
 
@@ -63,7 +63,6 @@ The banner with a test's verdict. It stays while the user rewinds.
   .invalid, .error { background: var(--bad); color: var(--on-bad); }
   b { flex: none; font-size: var(--t-16); }
   p { flex: 1; min-width: 0; overflow: hidden; overflow-wrap: anywhere; display: -webkit-box; -webkit-box-orient: vertical; -webkit-line-clamp: 3; line-clamp: 3; }
-  button { flex: none; min-height: 28px; padding: 0 10px; border: 1.5px solid currentColor; border-radius: var(--r-1); font-weight: 600; }
   button:focus-visible { outline-color: currentColor; }
   @media (max-width: 700px) {
     .verdict { flex-wrap: wrap; gap: 2px 8px; }

@@ -5,7 +5,6 @@ Asks for confirmation, and then deletes runs.
 <script lang="ts">
   import type { ListedRun } from '../../contract/rest.gen';
   import { ui } from '../../i18n';
-  import { displayName } from '../../model/run_name';
   import { useApp } from '../../page/app.svelte';
   import Dialog from '../../widgets/Dialog.svelte';
   import { deleteJson, RequestError, runPath } from '../../wire/rest';
@@ -13,10 +12,11 @@ Asks for confirmation, and then deletes runs.
 
   interface Props {
     runs: readonly ListedRun[];
+    nameOf: (run: ListedRun) => string;
     onclose: () => void;
   }
 
-  let { runs, onclose }: Props = $props();
+  let { runs, nameOf, onclose }: Props = $props();
   const app = useApp();
   const talks = $derived(runs.filter((run) => run.is_talk));
   let busy = $state(false);
@@ -51,7 +51,7 @@ Asks for confirmation, and then deletes runs.
   {#if problem}<p role="alert">{problem}</p>{/if}
   <ul>
     {#each new Set([...talks, ...runs]) as run (run.run)}<li>
-        {#if run.is_talk}<b>{ui('talk-label')} · {run.default_name}</b>{:else}{displayName(run)}{/if}
+        {#if run.is_talk}<b>{ui('talk-label')} · {run.default_name}</b>{:else}{nameOf(run)}{/if}
         <small>{run.run}</small>
       </li>{/each}
   </ul>

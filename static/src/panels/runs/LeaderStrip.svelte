@@ -1,6 +1,6 @@
 <!--
 @component
-A small timeline of a run's leaders and outages. It loads when it scrolls into view, and stays empty where nothing is known.
+A small timeline of a run's leaders and outages. It loads shortly before it scrolls into view, and stays empty where nothing is known.
 -->
 <script lang="ts">
   import type { LeaderTimeline } from '../../contract/rest.gen';
@@ -14,21 +14,22 @@ A small timeline of a run's leaders and outages. It loads when it scrolls into v
   }
 
   let { run, onvisible }: Props = $props();
-  /** The fraction of the width that a node's name needs. */
-  const LABEL_MIN = 0.12;
   let timeline = $state.raw<LeaderTimeline>();
 
   function loadWhenVisible(element: HTMLElement): () => void {
-    const observer = new IntersectionObserver((entries) => {
-      if (!entries.some(({ isIntersecting }) => isIntersecting)) return;
-      observer.disconnect();
-      onvisible()
-        .then(() => getJson<LeaderTimeline>(`${runPath(run)}/leaders`))
-        .then(
-          (found) => (timeline = found),
-          () => undefined,
-        );
-    });
+    const observer = new IntersectionObserver(
+      (entries) => {
+        if (!entries.some(({ isIntersecting }) => isIntersecting)) return;
+        observer.disconnect();
+        onvisible()
+          .then(() => getJson<LeaderTimeline>(`${runPath(run)}/leaders`))
+          .then(
+            (found) => (timeline = found),
+            () => undefined,
+          );
+      },
+      { rootMargin: '100%' },
+    );
     observer.observe(element);
     return () => observer.disconnect();
   }
@@ -44,9 +45,7 @@ A small timeline of a run's leaders and outages. It loads when it scrolls into v
           style:left="{100 * left}%"
           style:width="{100 * width}%"
           style:--term={colour && `var(--${colour})`}
-        >
-          {width >= LABEL_MIN ? leader : ''}
-        </span>
+        ></span>
       {/each}
     </div>
   {/if}
@@ -54,8 +53,7 @@ A small timeline of a run's leaders and outages. It loads when it scrolls into v
 
 <style>
   .slot {
-    min-width: calc(200px * var(--zoom));
-    height: calc(18px * var(--zoom));
+    height: calc(8px * var(--zoom));
   }
   .strip {
     position: relative;
@@ -64,18 +62,14 @@ A small timeline of a run's leaders and outages. It loads when it scrolls into v
   span {
     position: absolute;
     inset-block: 0;
-    display: grid;
-    place-items: center;
     min-width: 2px;
-    overflow: hidden;
+    border-radius: 3px;
+    outline: 1px solid var(--surface);
     background: var(--term, var(--ink-3));
-    color: var(--surface);
-    font-size: var(--t-12);
-    font-weight: 600;
   }
   .outage {
     z-index: 1;
-    min-width: 3px;
+    min-width: 6px;
     background: repeating-linear-gradient(135deg, var(--bad) 0 2px, var(--bad-soft) 2px 5px);
   }
 </style>

@@ -50,7 +50,6 @@ The download of a run's `.synod` file. It names the Secrets whose values are omi
 
 <style>
   .save { display: flex; flex-wrap: wrap; align-items: center; gap: 6px 16px; }
-  a { display: inline-flex; align-items: center; color: var(--ink); text-decoration: none; }
   label { display: inline-flex; align-items: center; gap: 6px; min-height: 24px; }
   p { flex: 1 0 100%; color: var(--ink-2); line-height: 20px; overflow-wrap: anywhere; }
   [role='alert'] { color: var(--bad); }

@@ -1,12 +1,13 @@
 <!--
 @component
-The filters of the list of runs, and how the server understood the typed search.
+The search field and the filters of the list of runs, and how the server understood the typed search.
 -->
 <script lang="ts">
   import { onMount } from 'svelte';
   import type { FilterMenu, FilterMenus } from '../../contract/rest.gen';
   import { ui } from '../../i18n';
-  import { storeUrlOptions, urlOptions } from '../../page/address';
+  import { storeUrlOption, storeUrlOptions, urlOptions } from '../../page/address';
+  import ContextMenu from '../../widgets/ContextMenu.svelte';
   import { errorText } from '../../wire/request_error';
   import { getJson } from '../../wire/rest';
   import type { RunSearch } from './run_search.svelte';
@@ -15,12 +16,14 @@ The filters of the list of runs, and how the server understood the typed search.
     search: RunSearch;
     /** Receives the chosen query parameters, such as `protocol=raft`. */
     onfilter: (parameters: string[]) => void;
-    onquery: (query: string) => void;
+    query: string;
   }
 
-  let { search, onfilter, onquery }: Props = $props();
+  let { search, onfilter, query = $bindable() }: Props = $props();
   let menus = $state.raw<readonly FilterMenu[]>([]);
   let chosen = $state<string[]>([]);
+  let opened = $state.raw<{ index: number; anchor: Element }>();
+  let field: HTMLInputElement;
   let problem = $state('');
 
   onMount(async () => {
@@ -36,6 +39,11 @@ The filters of the list of runs, and how the server understood the typed search.
     if (stored.length > 0) onfilter(chosen.filter(Boolean));
   });
 
+  function setQuery(text: string): void {
+    query = text;
+    storeUrlOption('q', text, '');
+  }
+
   function choose(index: number, parameter: string): void {
     chosen[index] = parameter;
     storeUrlOptions('filter', chosen.filter(Boolean));
@@ -45,18 +53,40 @@ The filters of the list of runs, and how the server understood the typed search.
 
 <div role="group" aria-label={ui('runs-filters')}>
   <div class="menus">
+    <input
+      type="search"
+      maxlength="200"
+      aria-label={ui('runs-search')}
+      placeholder={ui('runs-search-example')}
+      bind:this={field}
+      bind:value={() => query, setQuery}
+    />
     {#each menus as { label, options }, index (label)}
-      <label>
+      {@const choice = options.find(({ parameter }) => parameter === chosen[index])}
+      <button
+        class="button opens"
+        aria-haspopup="menu"
+        aria-expanded={opened?.index === index}
+        onclick={({ currentTarget: anchor }) =>
+          (opened = opened?.index === index ? undefined : { index, anchor })}
+      >
         {label}
-        <select
-          class:set={chosen[index]}
-          value={chosen[index]}
-          onchange={(event) => choose(index, event.currentTarget.value)}
-        >
-          <option value="">{ui('runs-filter-all')}</option>
-          {#each options as one (one.parameter)}<option value={one.parameter}>{one.label}</option>{/each}
-        </select>
-      </label>
+        {#if choice}<span class="badge">{choice.label}</span>{/if}
+      </button>
+      {#if opened?.index === index}
+        <ContextMenu
+          title={label}
+          anchor={opened.anchor}
+          items={[{ label: ui('runs-filter-all'), parameter: '' }, ...options].map(
+            ({ label, parameter }) => ({
+              label,
+              chosen: parameter === chosen[index],
+              run: () => choose(index, parameter),
+            }),
+          )}
+          onclose={() => (opened = undefined)}
+        />
+      {/if}
     {/each}
   </div>
   <div aria-live="polite">
@@ -64,7 +94,11 @@ The filters of the list of runs, and how the server understood the typed search.
       <p class="conditions">
         {ui('runs-understood')}
         {#each search.conditions as { text, without }, index (index)}
-          <button aria-label={ui('runs-filter-remove', { text })} onclick={() => onquery(without)}>
+          <button
+            class="button small"
+            aria-label={ui('runs-filter-remove', { text })}
+            onclick={() => (setQuery(without), field.focus())}
+          >
             {text} <span aria-hidden="true">×</span>
           </button>
         {/each}
@@ -82,49 +116,18 @@ The filters of the list of runs, and how the server understood the typed search.
     display: flex;
     flex-wrap: wrap;
     align-items: center;
-    gap: 8px 16px;
-    min-height: 32px;
+    gap: var(--s-2);
   }
-  .conditions {
-    gap: 6px;
+  input {
+    flex: 1 1 20em;
   }
-  label,
   p {
+    margin-top: var(--s-2);
     color: var(--ink-2);
     font-size: var(--t-12);
   }
-  label {
-    display: flex;
-    align-items: center;
-    gap: 6px;
-  }
-  p {
-    margin-top: 8px;
-    overflow-wrap: anywhere;
-  }
-  select {
-    max-width: 200px;
-    height: 32px;
-    padding: 0 8px;
-    background: var(--surface);
-    border: 1px solid var(--line-strong);
-    border-radius: var(--r-1);
-    text-overflow: ellipsis;
-  }
-  button {
-    min-height: var(--hit);
-    padding: 2px 10px;
-    background: var(--surface);
-    border-radius: var(--r-3);
-    text-align: left;
-  }
-  button,
-  .set {
-    border: 1px solid var(--accent);
-    color: var(--ink);
-  }
-  .note {
-    padding-left: 8px;
-    border-left: 2px solid var(--line-strong);
+  .small {
+    max-width: 100%;
+    white-space: normal;
   }
 </style>

@@ -37,20 +37,13 @@ The lines of a run's summary. Each is a link to its moment.
 
 <style>
   ol {
-    position: sticky;
-    left: 12px;
-    max-width: min(900px, 100vw - 52px);
     max-height: 320px;
     overflow-y: auto;
-    white-space: normal;
   }
   li {
     display: flex;
     align-items: center;
     gap: 10px;
-  }
-  li > :global(button) {
-    flex: none;
   }
   a {
     display: flex;

@@ -58,13 +58,31 @@ describe('the list', () => {
   });
 
   it.each([
-    [true, ' [Rename]', ' [Delete] [Start]'],
-    [false, '', ' [Start: disabled]'],
-  ])('offers changes only to a driver: %s', async (driver, rename, rest) => {
-    await list({ 'GET /runs': { runs: [runs[0]] } }, driver);
-    expect(shown('tbody, form > button')).toBe(
-      `Run a${rename} a classroom 7 ${spanText(5e6)} 10 paused [Verify this run] [${ui('save-as')}]${rest}`,
-    );
+    [true, '[New run] [Rename] [Save as] [Verify this run] [Delete]'],
+    [false, '[New run: disabled] [Save as] [Verify this run]'],
+  ])('offers changes only to a driver: %s', async (driver, actions) => {
+    await list({ 'GET /runs': { runs: [runOf('a', { protocol: 'raft', replicas: 3 })] } }, driver);
+    expect(shown('tbody th')).toBe(`Run a Raft · 3 replicas · ${spanText(5e6)}`);
+    await click('More about Run a');
+    expect(shown('.primary, [role=menuitem]')).toBe(actions);
+  });
+
+  it('folds comparisons and talks, unless they are named or their source is gone', async () => {
+    const side = { origin_code: 'repeat', source: 'a' };
+    const derived = [
+      runOf('changed', { ...side, parent: 'same', change: 'Raft' }),
+      runOf('same', side),
+      runOf('named', { ...side, parent: 'a', name: 'Kept' }),
+      runOf('talk', { source: 'a', is_talk: true }),
+      runOf('orphan', { source: 'gone', is_talk: true }),
+    ];
+    await list({ 'GET /runs': { runs: [...derived, runs[0]] } });
+    await click('Select all');
+    expect(shown('th a, th button')).toBe('Run orphan Run a [1 comparison] [1 talk] Kept');
+    await click('1 comparison');
+    expect(shown('th a')).toBe('Run orphan Run a What if: Raft Run same Kept');
+    expect(attributes('[data-run=changed] a', 'href')).toEqual(['/beside/same/changed']);
+    expect(shown('.page-head')).toContain('Delete 3 runs');
   });
 
   it('combines a filter with typed conditions, which can be removed', async () => {
@@ -73,7 +91,7 @@ describe('the list', () => {
       'GET /runs?search=&action=disk': { runs: [runs[1]] },
       'GET /runs?search=outage&action=disk': { runs: [], conditions, notes: ['A note.'] },
     });
-    await fireEvent.change(screen.getByLabelText('Action'), { target: { value: 'action=disk' } });
+    for (const name of ['Action', 'Disk']) await click(name);
     await fill(ui('runs-search'), 'outage');
     await vi.waitFor(() => expect(shown('.note, th a')).toBe('A note.'));
     await click('Remove the filter: Outage');
@@ -94,24 +112,29 @@ describe('the list', () => {
     ['Escape', 'Run a Mine', []],
   ])('ends a rename with %s', async (key, names, bodies) => {
     const { writes } = await list({ 'PUT /runs/a/name': { name: 'New' } });
-    await click('Rename Run a');
+    for (const name of ['More about Run a', 'Rename']) await click(name);
     await fireEvent.keyDown(screen.getByLabelText('name'), { key, target: { value: 'New' } });
     await settle();
     expect([shown('th a'), writes.map(([, body]) => body)]).toEqual([names, bodies]);
   });
 
   it.each([
-    [{ identical: true, entries: 10 }, ':not(.bad)', 'Replay verified: identical, 10 entries'],
-    [{ identical: false, first_difference: { seq: 4 } }, '.bad', 'The replay differs from entry 4 onwards'],
-    [refusal(), '.bad', 'Refused.'],
+    [{ identical: true, entries: 10 }, ':not(.problem)', 'Replay verified: identical, 10 entries'],
+    [
+      { identical: false, first_difference: { seq: 4 } },
+      '.problem',
+      'The replay differs from entry 4 onwards',
+    ],
+    [refusal(), '.problem', 'Refused.'],
   ])('reports the verification %j', async (response, style, text) => {
     await list({ 'POST /runs/b/verify': response });
-    await click('Verify this run');
-    expect(shown(`.v > span${style}`)).toBe(text);
+    for (const name of ['More about Mine', 'Verify this run']) await click(name);
+    expect(shown(`[data-run=b] [role=status]${style}`)).toBe(text);
   });
 
   it('starts the scenario with the entered seed', async () => {
     const { app, server, writes } = await list({ 'POST /runs': { run: 'new' } });
+    await click('New run');
     await fill('Seed', '9');
     await fireEvent.submit(document.querySelector('form')!);
     await server.frame();
@@ -163,9 +186,9 @@ it('links each line of a summary to its moment', async () => {
 });
 
 it.each([
-  [false, '', []],
-  [true, 's1', ['left: 60%; width: 30%;']],
-])('loads leaders once visible (%s), and names those that fit', async (isIntersecting, text, outages) => {
+  [false, []],
+  [true, ['left: 60%; width: 30%;']],
+])('loads leaders once visible (%s)', async (isIntersecting, outages) => {
   vi.stubGlobal('IntersectionObserver', function (notify: (entries: object[]) => void) {
     return { observe: () => notify([{ isIntersecting }]), disconnect() {} };
   });
@@ -176,7 +199,7 @@ it.each([
   ].map(([from_us, leader]) => ({ from_us, leader, ballot: null }));
   const { show } = await openPage({ 'GET /runs/a/leaders': { periods, to_us: 100, unknown: '' } });
   await show(LeaderStrip, { run: 'a', onvisible: async () => {} });
-  expect([shown(), attributes('.outage', 'style')]).toEqual([text, outages]);
+  expect(attributes('.outage', 'style')).toEqual(outages);
 });
 
 describe('the run file', () => {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { RunMeta } from '../../history/types';
 import { displayName } from '../../model/run_name';
-import { asTree, timestampText, byPurpose, runRow, verifiedText, withTitleMatches } from './scene';
+import { asTree, byPurpose, detailsOf, startedText, verifiedText, withTitleMatches } from './scene';
 
 const META: RunMeta = {
   run: 'gvr43ezc', scenario: 'classroom', seed: 42, head_seq: 4811, now_us: 95_000_000, playing: false, speed: 1, true_speed: 1,
@@ -17,23 +17,18 @@ describe('run names', () => {
   it('prefer the name that the user gave', () => expect(runs.map(displayName)).toEqual(['Classroom, s1 killed at 10.8 s', 'Lecture 3']));
 
   it.each([
-    ['', [0, 1]], [' S1 killed at ', [0]], ['my-cluster', [1]], ['(.*', []],
-  ])('are searched for "%s"', (query, found) => expect(withTitleMatches([], runs, query).map((run) => runs.indexOf(run))).toEqual(found));
+    ['', [0, 1]], [' S1 killed at ', [0]], ['my-cluster', [1]], ['lecture', [1]], ['(.*', []],
+  ])('are searched for "%s"', (query, found) => expect(withTitleMatches([], runs, query, displayName).map((run) => runs.indexOf(run))).toEqual(found));
 });
 
 describe('a run in the list', () => {
-  it('has readable values', () => {
-    expect(runRow(META)).toMatchObject({ seed: '42', duration: '1 min 35 s', entries: '4,812', createdAt: '2026-11-22 23:45' });
-  });
+  it('has its identity and origin in its menu', () =>
+    expect(detailsOf({ ...META, origin: 'Trace replay' })).toEqual(['classroom · stored', 'ID gvr43ezc · seed 42 · entries: 4,812', 'Trace replay']));
 
-  it('shows its origin beside its scenario', () => {
-    expect(runRow({ ...META, origin: 'What-if run 56 of 100, from gvr43ezc at 19.2 s' }).origin).toBe('What-if run 56 of 100, from gvr43ezc at 19.2 s');
-    expect(runRow(META).origin).toBe('');
-  });
-
-  it('a run without entries has none', () => expect(runRow({ ...META, head_seq: -1 }).entries).toBe('0'));
-
-  it('a run without a date has none', () => expect(timestampText(undefined)).toBe(''));
+  it.each([
+    [undefined, ''], ['2026-11-22T12:01', 'now'], ['2026-11-22T11:58', '2 minutes ago'], ['2026-11-22T10:14', 'today 10:14'],
+    ['2026-11-21T23:45', 'yesterday 23:45'], ['2026-11-20T23:45', 'Nov 20, 2026'],
+  ])('started at %s: %s', (stamp, text) => expect(startedText(stamp, new Date('2026-11-22T12:00'))).toBe(text));
 });
 
 it('groups export files by purpose', () => {

@@ -1,34 +1,21 @@
 /** Formats the recorded runs as table rows. */
 import type { RunMeta } from '../../history/types';
 import type { ListedRun } from '../../contract/rest.gen';
-import { countText, scenarioName, spanText, ui } from '../../i18n';
+import { countText, has, spanText, ui } from '../../i18n';
 import { stateText } from '../../model/run_name';
 
-export interface RunRow {
-  run: string;
-  name: string;
-  scenario: string;
-  /** How the run was derived, such as a what-if run or one side of a comparison, or "". */
-  origin: string;
-  seed: string;
-  duration: string;
-  entries: string;
-  state: string;
-  createdAt: string;
-}
-
-/** Return the server's search results, and the runs whose default name contains the query. The server stores no such names. */
-export function withTitleMatches<Run extends Pick<ListedRun, 'run' | 'default_name'>>(found: readonly Run[], runs: readonly Run[], query: string): Run[] {
+/** Return the server's search results, and the runs whose title or default name contains the query. The server stores no such names. */
+export function withTitleMatches<Run extends Pick<ListedRun, 'run' | 'default_name'>>(found: readonly Run[], runs: readonly Run[], query: string, titleOf: (run: Run) => string): Run[] {
   const [phrase, known] = [query.trim().toLowerCase(), new Set(found.map(({ run }) => run))];
-  return [...found, ...runs.filter(({ run, default_name }) => !known.has(run) && default_name.toLowerCase().includes(phrase))];
+  return [...found, ...runs.filter((one) => !known.has(one.run) && (phrase === '' || `${titleOf(one)}\n${one.default_name}`.toLowerCase().includes(phrase)))];
 }
 
-/** Order the runs as a tree, each under its parent, with the newest sibling first. `depth` starts at 0. */
-export function asTree<Run extends RunMeta>(runs: readonly Run[]): { meta: Run; depth: number }[] {
+/** Order the runs as a tree, each under its source or parent, with the newest sibling first. `depth` starts at 0. */
+export function asTree<Run extends RunMeta & Pick<ListedRun, 'source'>>(runs: readonly Run[]): { meta: Run; depth: number }[] {
   const known = new Set(runs.map((one) => one.run));
   const children = new Map<string, Run[]>();
   for (const one of runs) {
-    const parent = one.parent !== undefined && known.has(one.parent) ? one.parent : '';
+    const parent = [one.source, one.parent].find((run) => known.has(run ?? '')) ?? '';
     children.set(parent, [...(children.get(parent) ?? []), one]);
   }
   const found: { meta: Run; depth: number }[] = [];
@@ -53,25 +40,34 @@ export function withAncestorsFirst<Run extends RunMeta>(runs: readonly Run[], fi
   return [...runs.filter((one) => moved.has(one)), ...runs.filter((one) => !moved.has(one))];
 }
 
-export function runRow(meta: RunMeta): RunRow {
-  return {
-    run: meta.run,
-    name: meta.name ?? '',
-    // The origin already names a dedicated cluster's demo or lesson.
-    scenario: meta.origin && /^(demo|lesson)-/.test(meta.scenario) ? '' : meta.scenario,
-    origin: meta.origin ?? '',
-    seed: String(meta.seed),
-    duration: spanText(meta.now_us),
-    entries: countText(Math.max(0, meta.head_seq + 1)),
-    state: stateText(meta),
-    createdAt: timestampText(meta.created_at),
-  };
+/** Return the facts below a run's name. */
+export function factsOf(meta: ListedRun): string[] {
+  return [
+    meta.is_talk ? ui('talk-label') : '',
+    meta.origin_code === 'repeat' && !meta.parent ? ui('runs-unchanged') : '',
+    meta.state === 'failed' ? stateText(meta) : '',
+    has('ui', `protocol-${meta.protocol}`) ? ui(`protocol-${meta.protocol}`) : '',
+    meta.replicas ? ui('runs-replicas', { count: meta.replicas }) : '',
+    spanText(meta.now_us),
+  ].filter(Boolean);
 }
 
-/** Format the server's UTC timestamp as `2026-11-22 23:45`, or return "" if there is none. */
-export function timestampText(stamp: string | undefined): string {
-  const match = /^(\d{4}-\d\d-\d\d)T(\d\d:\d\d)/.exec(stamp ?? '');
-  return match === null ? '' : `${match[1]} ${match[2]}`;
+/** Return the lines of a run's menu that identify it. */
+export function detailsOf(meta: RunMeta): string[] {
+  const identity = ui('runs-identity', { run: meta.run, seed: String(meta.seed), entries: countText(Math.max(0, meta.head_seq + 1)) });
+  return [`${meta.scenario} · ${stateText(meta)}`, identity, meta.origin ?? ''].filter(Boolean);
+}
+
+/** Say when a run started, in local time: minutes ago, today's or yesterday's time, or else the date. */
+export function startedText(stamp: string | undefined, now: Date, locale = 'en'): string {
+  if (!stamp) return '';
+  const at = new Date(stamp);
+  const relative = new Intl.RelativeTimeFormat(locale, { numeric: 'auto' });
+  const minutes = Math.max(0, Math.floor((now.getTime() - at.getTime()) / 60_000));
+  if (minutes < 60) return relative.format(-minutes, minutes === 0 ? 'second' : 'minute');
+  const days = Math.round((Date.parse(now.toDateString()) - Date.parse(at.toDateString())) / 86_400_000);
+  if (days > 1) return at.toLocaleDateString(locale, { dateStyle: 'medium' });
+  return `${relative.format(-days, 'day')} ${at.toLocaleTimeString(locale, { timeStyle: 'short', hourCycle: 'h23' })}`;
 }
 
 /** Group the export files by purpose. */

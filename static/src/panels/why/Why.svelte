@@ -71,7 +71,7 @@ pending, what would have to change.
     {#if attempts.length > 1}
       <div class="tries" role="group" aria-label={ui('why-attempts')}>
         {#each attempts as one (one.attempt)}
-          <button aria-pressed={one.attempt === attempt.attempt} title={one.message} onclick={() => (selectedAttempt = one.attempt === attempts.at(-1)?.attempt ? 0 : one.attempt)}>
+          <button class="button small" aria-pressed={one.attempt === attempt.attempt} title={one.message} onclick={() => (selectedAttempt = one.attempt === attempts.at(-1)?.attempt ? 0 : one.attempt)}>
             <Icon name={one.node === '' ? 'cross' : 'check'} size={11} /> {ui('why-attempt', { attempt: one.attempt })} <small>{instantText(one.atUs)}</small></button>
         {/each}
       </div>
@@ -107,9 +107,6 @@ pending, what would have to change.
   .says { color: var(--ink); }
   .quiet { color: var(--ink-3); font-size: var(--t-12); margin-bottom: 6px; }
   .tries { display: flex; flex-wrap: wrap; gap: 4px; margin-bottom: 6px; }
-  .tries button { display: inline-flex; gap: 5px; align-items: center; height: 24px; padding: 0 8px; border: 1px solid var(--line-strong); border-radius: var(--r-1); font-size: var(--t-12); color: var(--ink-2); font-weight: 600; white-space: nowrap; }
-  .tries button:hover { background: var(--surface-2); }
-  .tries button[aria-pressed='true'] { background: var(--surface-3); color: var(--ink); border-color: var(--ink-3); }
   .tries small { font-weight: 400; color: var(--ink-2); font-family: var(--font-data); font-size: 11px; }
   .advice { border-left: 3px solid var(--ink-2); background: var(--surface-2); padding: 2px 12px 8px; margin: 8px 0 10px; }
   .advice .quiet { margin: 0; }
@@ -120,6 +117,5 @@ pending, what would have to change.
   .advice ol { padding-left: 18px; list-style: decimal; }
   .victims { font-size: var(--t-12); color: var(--ink-2); margin-bottom: 8px; }
   .link { font-weight: 600; color: var(--ink); }
-  .link:hover { text-decoration: underline; }
   p :global(svg) { display: inline-block; vertical-align: -1px; }
 </style>

@@ -1,0 +1,101 @@
+<!--
+@component
+The dialog that starts a run from a built-in scenario, or from a file or a self-contained link.
+-->
+<script lang="ts">
+  import { ui } from '../../i18n';
+  import { useApp } from '../../page/app.svelte';
+  import { dialogs } from '../../page/dialogs.svelte';
+  import { importer } from '../../page/imports.svelte';
+  import { paramsOf, scenarioWithProtocol, startRun, type NewRunRequest } from '../../page/new_run';
+  import { leaveIfNavigated } from '../../page/pages';
+  import { FormSubmission } from '../../page/submission.svelte';
+  import Dialog from '../../widgets/Dialog.svelte';
+  import Protocol from '../../widgets/Protocol.svelte';
+  import { isDatabase, readFileText } from '../../wire/files';
+  import { kindOf, type ScenarioRow } from '../../wire/rest';
+  import { decodeRunLink } from '../../wire/run_link';
+
+  interface Props {
+    from: 'scenario' | 'file';
+    scenarios: readonly ScenarioRow[];
+    onclose: () => void;
+  }
+
+  let { from, scenarios, onclose }: Props = $props();
+  const app = useApp();
+  const submission = new FormSubmission(app, () => leaveIfNavigated(app));
+  let scenario = $state('classroom');
+  let protocol = $state('');
+  let seed = $state(42);
+  let files = $state.raw<FileList>();
+  let link = $state('');
+  const chosen = $derived(scenarios.find((one) => one.name === scenario));
+  const isComplete = $derived(from === 'scenario' || Boolean(files?.length || link.trim()));
+
+  async function request(): Promise<NewRunRequest> {
+    if (link.trim() !== '') {
+      const file = await decodeRunLink(link.trim().replace(/^[^#]*/, ''));
+      if (file === undefined) throw new Error(ui('runs-link-invalid'));
+      return { file };
+    }
+    const file = files?.[0];
+    if (file === undefined) return { scenario: scenarioWithProtocol(chosen, scenario, protocol), seed };
+    if (await isDatabase(file)) return { file };
+    const text = await readFileText(file);
+    return { ...(paramsOf(await kindOf(text), text) ?? { scenario_yaml: text }), seed };
+  }
+
+  function submit(event: SubmitEvent): void {
+    event.preventDefault();
+    void submission.run(async () => void (await startRun(app, await request())));
+  }
+
+  function replayTrace(): void {
+    onclose();
+    dialogs.open('submit', 'trace');
+  }
+</script>
+
+<!-- A modal dialog would block the button that cancels an import. -->
+{#if importer.current === null}
+  <Dialog title={ui(from === 'file' ? 'runs-open' : 'new-run')} {onclose}>
+    <form class="plain" onsubmit={submit}>
+      {#if from === 'file'}
+        <label class="whole">
+          {ui('scenario-file')}<input
+            type="file"
+            accept=".synod,.yaml,.yml,.json,.txt,.gz,.zip,.sqlite,.db"
+            bind:files
+          />
+        </label>
+        <label class="whole">{ui('runs-link')}<input autocomplete="off" bind:value={link} /></label>
+        <p class="note">{ui('cluster-from')}</p>
+        <p class="note">
+          {ui('new-run-trace')}
+          <button type="button" class="link" onclick={replayTrace}>{ui('new-run-trace-do')}</button>
+        </p>
+      {:else}
+        <label class="whole">
+          {ui('scenario')}
+          <select bind:value={scenario}>
+            {#each scenarios as { name } (name)}<option value={name}>{name}</option>{/each}
+          </select>
+        </label>
+        <p class="note" role="status">{chosen?.about ?? ''}</p>
+        <Protocol protocols={chosen?.protocols ?? []} bind:selected={protocol} />
+      {/if}
+      {#if from === 'scenario' || /\.(ya?ml|json|txt|gz)$/.test(files?.[0]?.name ?? '')}
+        <label>
+          {ui('seed')}<input type="number" min="0" max={Number.MAX_SAFE_INTEGER} required bind:value={seed} />
+        </label>
+      {/if}
+      {#if submission.problem}<p class="problem" role="alert">{submission.problem}</p>{/if}
+      <div class="end">
+        <button class="button primary" disabled={!isComplete || submission.busy}>
+          {ui(submission.retry ? 'retry' : 'begin')}
+        </button>
+      </div>
+    </form>
+  </Dialog>
+{/if}

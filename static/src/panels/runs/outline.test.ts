@@ -1,0 +1,59 @@
+import { expect, it } from 'vitest';
+import type { ListedRun, RunSummary } from '../../contract/rest.gen';
+import { outcomeOf, titleOf } from './outline';
+
+const RUN = { name: '', default_name: 'Explore', scenario: 'explore', origin_code: '' } as ListedRun;
+const episode = (kind: string, severity: string, fields = {}) => ({
+  kind,
+  severity,
+  affected: [],
+  cost: {},
+  cause: null,
+  sustained_by: [],
+  ...fields,
+});
+const summaryOf = (fields: object, availability = {}, consistency = {}) =>
+  ({
+    episodes: [],
+    leaders: ['s1'],
+    leaders_killed: 2,
+    figures: { availability, consistency },
+    ...fields,
+  }) as unknown as RunSummary;
+const cause = { code: 'node-killed', arguments: { role: 'leader' } };
+const killed = episode('no-leader', 'outage', { cause, cost: { downtime_us: 4 } });
+const split = episode('no-quorum', 'outage', {
+  cause,
+  sustained_by: [{ code: 'partition' }],
+  cost: { downtime_us: 9 },
+});
+const stalled = episode('rollout-stalled', 'warning', {
+  affected: ['Deployment/default/web'],
+  ongoing: true,
+});
+
+it.each([
+  ['Explore', {}, {}],
+  ['24 tasks finished', {}, { tasks_finished: 24 }],
+  ['Leader killed twice', {}, { episodes: [stalled, killed], tasks_finished: 1 }],
+  ['No quorum after a partition', {}, { episodes: [killed, split] }],
+  ['web: Stalled rollout', {}, { episodes: [stalled] }],
+  ['Mine', { name: 'Mine', change: 'Raft' }, { episodes: [killed] }],
+  ['What if: Raft', { change: 'Raft' }, { episodes: [killed] }],
+  ['Explore', { origin_code: 'talk' }, { episodes: [killed] }],
+])('names a run "%s"', (title, run, summary) =>
+  expect(titleOf({ ...RUN, ...run }, summaryOf(summary))).toBe(title),
+);
+
+it.each([
+  ['No outage', 'good', summaryOf({})],
+  ['Partly unknown', undefined, summaryOf({ partial: true })],
+  ['What happened', undefined, summaryOf({ leaders: [] })],
+  ['Stalled rollout', 'bad', summaryOf({ episodes: [stalled] })],
+  ['31 failed requests', 'bad', summaryOf({}, { failed_requests: 31 })],
+  ['Down for 3.9 s', 'bad', summaryOf({}, { downtime_us: 3.9e6 })],
+  ['Did not recover', 'bad', summaryOf({}, { downtime_us: 3.9e6, is_down: true })],
+  ['1 check violated', 'bad', summaryOf({}, { is_down: true }, { violated_checks: 1 })],
+])('states the outcome "%s"', (text, tone, summary) =>
+  expect(outcomeOf(summary, false)).toEqual({ text, tone }),
+);

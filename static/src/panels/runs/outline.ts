@@ -1,0 +1,66 @@
+/** Names a run after what happened in it, and states its outcome in a few words. */
+import type { ListedRun, RunSummary } from '../../contract/rest.gen';
+import { formatMessage, spanText, ui } from '../../i18n';
+import { displayName } from '../../model/run_name';
+import { isComparison } from './folding';
+
+type Episode = RunSummary['episodes'][number];
+
+export interface Outcome {
+  text: string;
+  tone?: 'good' | 'bad';
+}
+
+const SEVERITIES = ['warning', 'error', 'outage'];
+/** Runs of these origins are named after their talk, lesson or challenge. */
+const TITLED = ['talk', 'demo', 'lesson', 'challenge'];
+
+const nameOf = ({ kind }: Episode): string => formatMessage('episode', `name-${kind}`);
+const costOf = ({ cost }: Episode): number =>
+  Object.values<number>({ ...cost }).reduce((sum, one) => sum + one, 0);
+
+/** Return the most severe episode, and among those the one with the most downtime or failures. */
+const worstOf = (episodes: readonly Episode[]): Episode | undefined =>
+  episodes.toSorted(
+    (a, b) => SEVERITIES.indexOf(b.severity) - SEVERITIES.indexOf(a.severity) || costOf(b) - costOf(a),
+  )[0];
+
+/** Return the name that the user gave a run, or else one after its worst episode or its tasks. */
+export function titleOf(run: ListedRun, summary: RunSummary | undefined): string {
+  if (run.change && !run.name) return ui('runs-title-change', { change: run.change });
+  const isTitled =
+    run.name || isComparison(run) || TITLED.includes(run.origin_code) || run.scenario.startsWith('lesson-');
+  if (isTitled || run.protocol === 'external' || !summary) return displayName(run);
+  const worst = worstOf(summary.episodes);
+  if (!worst)
+    return summary.tasks_finished
+      ? ui('runs-title-tasks', { count: summary.tasks_finished })
+      : displayName(run);
+  const { code = '', arguments: fields } = worst.sustained_by[0] ?? worst.cause ?? {};
+  if (worst.kind === 'no-leader' && ['kill-node', 'node-killed'].includes(code) && fields?.role === 'leader')
+    return ui('runs-title-killed', { count: summary.leaders_killed });
+  const title = ui('runs-title-episode', { episode: nameOf(worst), cause: code });
+  const object = worst.affected[0]?.split('/')[2];
+  return object && worst.affected.length === 1 ? ui('runs-title-object', { object, title }) : title;
+}
+
+/** Return the worst fact about a run. It is good only if the whole run is known and nothing went wrong. */
+export function outcomeOf(summary: RunSummary, isPlaying: boolean): Outcome {
+  const { availability, consistency } = summary.figures;
+  const worst = worstOf(
+    summary.episodes.filter((one) => one.ongoing || one.severity !== 'warning' || costOf(one) > 0),
+  );
+  const bad = [
+    consistency.violated_checks && ui('runs-outcome-violated', { count: consistency.violated_checks }),
+    availability.is_down && ui(isPlaying ? 'runs-outcome-down-now' : 'runs-outcome-not-recovered'),
+    availability.downtime_us && ui('runs-outcome-down', { span: spanText(availability.downtime_us) }),
+    availability.failed_requests &&
+      formatMessage('episode', 'cost-failed-requests', { count: availability.failed_requests }),
+    worst && nameOf(worst),
+  ].find(Boolean);
+  if (bad) return { text: bad, tone: 'bad' };
+  if (summary.partial) return { text: ui('runs-outcome-partial') };
+  return summary.leaders.length > 0
+    ? { text: ui('runs-outcome-up'), tone: 'good' }
+    : { text: ui('runs-summary') };
+}
