@@ -31,7 +31,7 @@ def test_change_gets_a_verdict_and_a_seed_is_watched_and_continued(page, server,
     page.get_by_role("button", name=text("compare-other")).click()
     page.get_by_role("combobox", name=text("compare-pre-vote")).select_option("true")
     page.get_by_role("button", name=text("compare-repeat")).click()
-    expect(page.get_by_role("row").last).to_contain_text(text("repeat-label-worse-elsewhere"))
+    expect(page.get_by_role("row").last).to_contain_text(text("repeat-label-unclear"))
     assert watch.bounding_box() == place
     shot(page, "remedies")
     watch.click()
