@@ -12,17 +12,15 @@ vi.mock('../wire/rest', () => ({
 
 const ROW = { change: { remove: [1] }, verdict: 'better' };
 const respond = (list: object) =>
-  vi
-    .mocked(postJson)
-    .mockResolvedValueOnce({
-      id: 'first',
-      state: 'running',
-      until_us: 9,
-      subject: 'No leader',
-      rows: [ROW],
-      tried: [],
-      ...list,
-    });
+  vi.mocked(postJson).mockResolvedValueOnce({
+    id: 'first',
+    state: 'running',
+    until_us: 9,
+    subject: 'No leader',
+    rows: [ROW],
+    tried: [],
+    ...list,
+  });
 let remedies: Remedies;
 
 beforeEach(async () => {

@@ -236,7 +236,7 @@ class Throughput(Question):
     def _search(self, trial: Trial, limit_us: int) -> Generator[float, None, Probe]:
         """Return the probe with the highest rate within the limit, which has a rate of 0 if there is none."""
         scenario, one, best = trial.scenario, trial, Probe(0)
-        most, probes = SESSIONS_MAX // len(scenario.of_role("client")), []
+        most, probes = SESSIONS_MAX // len(scenario.of_role("client")), list[Probe]()
         for _ in range(PROBES_MAX):
             # The number of probes is unknown, so each takes half of the progress that is left.
             left = 0.5 ** len(probes)
