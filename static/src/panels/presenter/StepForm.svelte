@@ -144,7 +144,7 @@ The fields of the demo editor's selected step.
     white-space: normal;
   }
   .text {
-    flex: 4 1 18em;
+    flex: 4 1 15em;
     display: flex;
     flex-direction: column;
     gap: 2px;
@@ -174,7 +174,7 @@ The fields of the demo editor's selected step.
     font-weight: 600;
   }
   .options {
-    flex: 1 1 18em;
+    flex: 1 1 21em;
     display: grid;
     grid-template-columns: auto minmax(0, 1fr);
     align-items: center;
