@@ -136,7 +136,7 @@ def getting_started(stage: Stage, locale: str = "en") -> None:
     page.goto(explore)
     for message in ("ui-present", "ui-demo-make-this"):
         button(message).click()
-    page.get_by_label(text("ui-demo-title", locale=locale)).wait_for()
+    page.get_by_label(text("ui-demo-title", locale=locale), exact=True).wait_for()
     button("ui-present").click()
     page.locator(".present .demo").wait_for()
     press(stage, "ArrowRight")
