@@ -9,7 +9,7 @@ The consensus layer: the storage nodes with their roles, terms and election time
   import { marksOf } from '../../model/health';
   import { reachedLeader } from '../../model/replica_facts';
   import { stable } from '../../model/stable.svelte';
-  import { canReach, nodesOf, number, protocolOf } from '../../model/state';
+  import { canReach, isUp, nodesOf, number, protocolOf } from '../../model/state';
   import { Throttle } from '../../model/throttle.svelte';
   import { useApp } from '../../page/app.svelte';
   import { stageFocus } from '../../page/focus.svelte';
@@ -330,7 +330,10 @@ The consensus layer: the storage nodes with their roles, terms and election time
     const majority =
       hasMajority && captioned.length > 0 && !plain && !asking
         ? captionOf(
-            count('side-majority', main),
+            count(
+              'side-majority',
+              main.filter((node) => isUp(app.timeline.state, node)),
+            ),
             main,
             shapes,
             space,

@@ -199,10 +199,13 @@ function problemsOf(state: Entities, report: Report, nowUs: number, compute: Nod
     const [note, alarming] = isElecting
       ? [electionProgress(state, nowUs), !isManual(state)]
       : [line.cause, line.outage];
+    // An outage's title has its length, so the facts are only its cost.
+    const outage = alarming ? rows[index]?.episode : undefined;
     rows.unshift({
       key: 'replicas',
       repairs: [],
       ...rows.splice(index, index < 0 ? 0 : 1)[0],
+      ...(outage && { facts: episodeFacts({ ...outage, to_us: outage.from_us }, nowUs) }),
       title,
       note,
       alarming,
