@@ -3,7 +3,8 @@ import type { TalkStep } from '../contract/rest.gen';
 import { ClusterState } from '../history/state';
 import { leadInSpeed } from '../lessons/pace';
 import { newStep } from './draft';
-import { chaptersOf, partsOf, sequenceOf } from './slide';
+import type { Episode } from '../model/report';
+import { chaptersOf, partsOf, sequenceOf, errorOn } from './slide';
 
 const node = { s1: { role: 'storage', state: 'up' }, c1: { role: 'compute', state: 'up' } };
 const talkOf = (...steps: Partial<TalkStep>[]) => ({
@@ -45,4 +46,14 @@ it.each([
 ])('a lead-in of %f s about the messages %j takes %f s', (lengthS, messages, realS) => {
   const talk = talkOf({}, { at_us: lengthS * 1e6, play_us: null, subject: { messages } });
   expect(lengthS / leadInSpeed(talk, 1)).toBeCloseTo(realS);
+});
+
+it.each([
+  ['replicas', 's2', 5, true],
+  ['replicas', 'Service/default/web', null, false],
+  ['compute', 'Service/default/web', null, true],
+  ['compute', 'Service/default/web', 5, false],
+] as const)('below %s, an error of %s that ended at %s is stated: %s', (part, name, to_us, isStated) => {
+  const episode = { severity: 'error', affected: [name], to_us } as unknown as Episode;
+  expect(errorOn(part, [episode]) === episode).toBe(isStated);
 });

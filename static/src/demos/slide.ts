@@ -1,6 +1,7 @@
 /** What a talk's step shows: its parts of the stage, its place in a sequence, and its chapter. Pure. */
 import type { StepSides, StepSubject, Talk, TalkStep } from '../contract/rest.gen';
 import { formatMessage, type FieldsOf } from '../i18n';
+import { isOngoing, type Episode } from '../model/report';
 import { nodesOf, type Entities } from '../model/state';
 import { textOf } from './talk';
 
@@ -29,6 +30,15 @@ export function partsOf({ subject, emphasis, highlight }: TalkStep, state: Entit
   }
   if (highlights([...nodesOf(state, 'storage'), ...nodesOf(state, 'api')])) return ['replicas', 'compute'];
   return hasWorkloads ? ['compute', 'workloads'] : ['compute'];
+}
+
+/** Return the latest error to state below a part. That of a workload must be ongoing, and the part must show pods. */
+export function errorOn(part: Part, episodes: readonly Episode[]): Episode | undefined {
+  const showsPods = part === 'compute' || part === 'workloads';
+  return episodes.findLast(
+    (one) =>
+      one.severity === 'error' && (one.affected[0]?.includes('/') ? showsPods && isOngoing(one) : !showsPods),
+  );
 }
 
 /** Return the indexes of the consecutive steps with a phase that include `at`. A new chapter ends them. */

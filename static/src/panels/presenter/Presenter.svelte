@@ -97,7 +97,9 @@ the stage. No text is under 18 px at 1920 x 1080.
       {#if isSlide}
         <Player controls={!follower.active}>
           {#snippet tools()}{#if !hasHeader}{@render invite()}<ViewMenu hasEmphasis={false} />{/if}{/snippet}
-          {#if mayAct && course.step === course.lesson?.steps.at(-1)}<QuickActions submits />{/if}
+          {#if mayAct && course.step === course.lesson?.steps.at(-1) && !app.talkStep?.comparison}<QuickActions
+              submits
+            />{/if}
         </Player>
       {:else}
         <section class="stage" aria-label={view?.label ?? ui('keys-cluster')} data-stage>

@@ -129,7 +129,8 @@ The picture of a slide: some parts of the stage, without their controls, scaled 
         .layer > h2,
         .popover,
         .work .note,
-        .work .row > .button.small,
+        .work .row > .button.add,
+        [data-cost],
         .work .belief + *,
         [data-off-slides]:not(.menu)
       )

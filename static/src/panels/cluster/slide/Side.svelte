@@ -5,6 +5,7 @@ Draws one side of a comparison from its recorded state, which it gives to the st
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { SideState, StepSides } from '../../../contract/rest.gen';
+  import { errorOn } from '../../../demos/slide';
   import { Timeline } from '../../../history/timeline';
   import type { WireEntry } from '../../../history/types';
   import { reportOf } from '../../../model/report';
@@ -17,7 +18,7 @@ Draws one side of a comparison from its recorded state, which it gives to the st
   const app = untrack(() => provideApp(stillApp()));
   const [service = ''] = app.timeline.state.kind('traffic').keys();
   /** A wrong result, such as an accepted forgery, leaves no mark on the stage. */
-  const error = reportOf(app.timeline.state).episodes.findLast(({ severity }) => severity === 'error');
+  const error = untrack(() => errorOn(sides.part, reportOf(app.timeline.state).episodes));
   app.spotlight = error?.affected ?? null;
   const percent = (us: number): string => `${(100 * us) / sides.until_us}%`;
 
