@@ -232,6 +232,7 @@ def test_price_is_what_the_design_adds(change, name, price):
     "actions",
     [
         case("lost quorum", [*FOLLOWERS, on(400, "restart", "s3")], marks=()),
+        case("isolated leader", [on(10, "isolate", "s1")]),
         case("waiting task", STORIES["large-task"].actions),
         case("long task", [(10, "submit-tasks", {"count": 1, "duration_ms": 200_000})]),
         case("no pods", [*ONE_POD, STORIES["scaled-to-zero"].actions[-1]]),

@@ -21,6 +21,7 @@ PATIENCE_US = 600 * SECOND
 """How long to wait for what has no known deadline. It outlasts the default delays of Kubernetes."""
 UNSHORTENED_US_MAX = 180 * SECOND
 ENTRIES_PER_REQUEST, ENTRIES_PER_OPERATION = 2, 30
+_PARTITIONS = ("isolate", "majority")
 _AUTOSCALING = ("HorizontalPodAutoscaler", "NodePool", "DeschedulerPolicy")
 
 
@@ -75,7 +76,8 @@ class Outlook:
         is_electing = any(
             one.kind == "no-leader" or one.reason == "electing" for one in context.episodes.open.values()
         )
-        is_random = is_lossy or is_electing or self._state.get("fault") or _is_heavily_loaded(context)
+        is_faulty = any(one["fault"] not in _PARTITIONS for one in self._state.get("fault", {}).values())
+        is_random = is_lossy or is_electing or is_faulty or _is_heavily_loaded(context)
         return bool(is_random) and self._idle_us < PATIENCE_US
 
     def _wait_us(self, pod: Pod) -> float:
