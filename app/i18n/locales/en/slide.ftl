@@ -24,8 +24,14 @@ slide-subject-parts = Part: { $name ->
     [compute] the compute nodes
    *[workloads] the workloads
   }
-slide-remove-steps = Remove { $count } steps
-slide-steps-removed = { $count } steps were removed.
+slide-remove-steps = Remove { $count } { $count ->
+    [one] step
+   *[other] steps
+  }
+slide-steps-removed = { $count } { $count ->
+    [one] step was
+   *[other] steps were
+  } removed.
 slide-select-hint = Shift-click or Ctrl-click the numbers to select several steps
 slide-rate = requests per second
 slide-latency = per response
