@@ -31,11 +31,15 @@ def settle_us(scenario: Scenario) -> int:
 
 
 class Outlook:
-    """What can still change in a simulation without another action. idle_us: the time since the last one."""
+    """What can still change in a simulation without another action. idle_us: the time since the last one.
 
-    def __init__(self, world: World, plan: Plan, idle_us: int) -> None:
+    finished_us: when a task last finished. The scheduler takes a moment to give its room to the next.
+    """
+
+    def __init__(self, world: World, plan: Plan, idle_us: int, finished_us: int | None) -> None:
         self._world, self._plan, self._idle_us = world, plan, idle_us
         self._context, self._margin_us = world.reporter.context, settle_us(world.scenario)
+        self._has_free_room = finished_us is not None and world.now_us - finished_us < self._margin_us
 
     def consensus_may_change(self) -> bool:
         is_electing = any(
@@ -46,7 +50,7 @@ class Outlook:
 
     def pods_may_change(self) -> bool:
         context = self._context
-        if self.consensus_may_change():
+        if self.consensus_may_change() or self._has_free_room:
             return True
         if not context.leader or context.stopped_api:
             return False
@@ -87,7 +91,7 @@ class Outlook:
             return 0
         if pod.node and context.separation(pod.node, context.leader):
             return 0 if pod.terminating else self._eviction_us(pod)
-        if pod.is_task and pod.phase == "Running" and pod.owner:
+        if pod.is_task and pod.owner and (pod.phase == "Running" or (pod.node and pod.problem == "no-room")):
             return float("inf")
         return PATIENCE_US if pod.terminating or not (pod.ready or pod.problem) else 0
 

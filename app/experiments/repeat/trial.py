@@ -15,6 +15,7 @@ from app.experiments.repeat.skipping import Skips
 from app.experiments.repeat.subject import Subject, group_of, worst_subject
 from app.experiments.repeat.timing import PATIENCE_US, UNSHORTENED_US_MAX, Outlook, settle_us
 from app.vocabulary.base import Entry
+from app.world.registry import EVENTS
 from app.world.report.detectors.sustaining import is_about_kubernetes
 from app.world.report.figures import figures_of
 from app.world.report.model import Episode, Report
@@ -110,6 +111,7 @@ class _Simulation:
         self._player = Player(trial.plan, self._runner)
         self._skips = Skips(self._context)
         self._entries = self._acted_us = 0
+        self._finished: tuple[int, int | None] = 0, None
         self._healthy_us: int | None = None
 
     def run(self) -> Outcome:
@@ -128,7 +130,7 @@ class _Simulation:
         return self._skips.plan_us(self._runner.now_us)
 
     def _outlook(self) -> Outlook:
-        return Outlook(self._world, self._plan, self._now_us - self._acted_us)
+        return Outlook(self._world, self._plan, self._now_us - self._acted_us, self._finished[1])
 
     def _advance(self, until_us: int) -> None:
         """Run up to a time of the plan, but not the actions that are due then."""
@@ -192,5 +194,10 @@ class _Simulation:
         if entries:
             self._world.reporter.add_verdicts(self._checker.on_entries(entries), entries)
             self._player.read(entries)
+            if (count := self._context.lines.total("tasks-finished")) > self._finished[0]:
+                ends_us = (
+                    one.at_us for one in reversed(entries) if type(one.event) is EVENTS["container-finished"]
+                )
+                self._finished = count, next(ends_us, entries[0].at_us)
             self._entries = entries[-1].seq
             self._runner.stopped = self._entries > 2 * ENTRIES_MAX
