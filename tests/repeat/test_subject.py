@@ -145,6 +145,19 @@ def test_work_that_has_not_ended_is_too_early_to_tell():
     assert (found.verdict, found.fate) == ("unclear", "too-early")
 
 
+@slow
+@pytest.mark.parametrize("until_s", range(31, 42))
+def test_queue_is_followed_to_its_end_even_between_two_tasks(until_s):
+    run = scripted([(10, "submit-tasks", {"count": 8, "cpu_milli": 2_000})], until_s, {"compute_nodes": 2})
+    assert Asked(run).baseline.outcome.figures["unfinished_jobs"] == 0
+
+
+@slow
+def test_slow_disks_without_a_failure_get_a_remedy():
+    asked = Asked(scripted([write(10)], 20, {"disk_sync": "400ms"}))
+    assert asked.answer(asked.suggestions[0].change, 10).verdict == "better"
+
+
 def test_each_outage_is_its_own_subject():
     run = scripted([kill(10), kill(25)], 45)
     first, second = run.report().episodes
@@ -186,7 +199,8 @@ def test_subject_selects_the_view_and_the_moment():
 
 
 @slow
-def test_zone_with_the_majority_is_lost_in_every_seed():
+@pytest.mark.parametrize(("count", "price"), [(3, "1 more zone"), (4, "1 more machine; 1 more zone")])
+def test_zone_with_the_majority_is_lost_in_every_seed(count, price):
     def lose_zone(run):
         return [
             {"type": "kill-node", "node": name}
@@ -195,12 +209,12 @@ def test_zone_with_the_majority_is_lost_in_every_seed():
         ]
 
     asked = Asked(
-        scripted([(5, "together", {"commands": lose_zone})], 8, {"replicas": 3, "zones": 2}, "etcd", 4)
+        scripted([(5, "together", {"commands": lose_zone})], 8, {"replicas": count, "zones": 2}, "etcd", 4)
     )
     found = asked.answer(asked.suggestions[0].change, 10)
     assert (found.verdict, found.price, found.figures[0].values[0]) == (
         "better",
-        "1 more zone",
+        price,
         [20 * S] * 10,
     )
 

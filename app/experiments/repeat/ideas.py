@@ -117,7 +117,11 @@ class Ideas:
     def zones(self) -> Found:
         if any(one.group and "zone" in one.group.kind for one in self._steps):
             kind = "regions" if self._scenario.network.regions else "zones"
-            if len(self._scenario.zones()) < 3:
+            if count := {"1": 3, "2": 3, "4": 5}.get(
+                self._values["replicas"]
+            ):  # One of three zones would have half.
+                yield from self._set("odd-spread", {kind: 3, "replicas": count}, total=count, kind=kind)
+            elif len(self._scenario.zones()) < 3:
                 yield from self._set(kind, {kind: 3})
             elif any(one.group and one.group.kind == "largest-zone" for one in self._steps):
                 yield from self._set("even", {"replicas": int(self._values["replicas"])})
@@ -180,7 +184,9 @@ class Ideas:
         yield from self._set("toleration", {"kube.toleration_us": f"{seconds}s"}, seconds=seconds)
 
     def longer_toleration(self) -> Found:
-        if self._of_type("resume-node", "heal-network", "heal-partition", "heal-link", "heal-everything"):
+        if self._of_type(
+            "resume-node", "heal-network", "heal-partition", "heal-link", "heal-everything", "set-network"
+        ):
             seconds = max(60, 4 * self._scenario.kube.toleration_us // SECOND)
             yield from self._set("longer-toleration", {"kube.toleration_us": f"{seconds}s"}, seconds=seconds)
 

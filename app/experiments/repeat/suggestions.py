@@ -35,6 +35,7 @@ _REMEDIES = {
     ),
     "lost-endpoint": (Ideas.retries, Ideas.faster_detection),
     "lost-task": (Ideas.shorter_toleration, Ideas.faster_detection),
+    "late-heartbeats": (Ideas.longer_toleration,),
     "task-rerun": (Ideas.longer_toleration,),
     "workload-down": (
         Ideas.more_memory,
@@ -52,6 +53,7 @@ _REMEDIES = {
     "broken-pod": (Ideas.more_memory, Ideas.previous_version),
     "job-failed": (Ideas.more_memory,),
     "drain-blocked": (Ideas.more_pods, Ideas.looser_budget),
+    "slowness": (Ideas.faster_disk, Ideas.sound_network),
     "requests": (Ideas.policy, Ideas.enough_pods),
 }
 """By diagnosis, the most usual first."""
@@ -110,6 +112,7 @@ def _diagnoses(plan: Plan, episode: Episode | None) -> Iterator[str]:
     """Refine the report's diagnosis by the faults behind it."""
     if episode is None:
         yield from ("requests" for step in plan.steps if step.type == "set-requests")
+        yield "slowness"
         return
     diagnosis = diagnose(episode)
     codes = " ".join(one.code for one in (episode.cause, *episode.sustained_by) if one)
@@ -136,3 +139,5 @@ def _diagnoses(plan: Plan, episode: Episode | None) -> Iterator[str]:
         )
     yield diagnosis
     yield "workload-down" if episode.reason == "no-ready" else episode.kind
+    if not codes or any(word in codes for word in _SLOWNESS):
+        yield from ("slowness", "late-heartbeats")

@@ -87,6 +87,10 @@ repeat-idea-readiness = add a readiness probe
 repeat-idea-budget = let the budget allow one eviction
 repeat-idea-keep-version = stay on the previous version
 repeat-idea-network = repair the network
+repeat-idea-odd-spread = spread { $total } replicas over 3 { $kind ->
+    [regions] regions
+   *[zones] zones
+  }
 
 repeat-input-protocol = protocol
 repeat-input-replicas = replicas

@@ -84,6 +84,10 @@ repeat-idea-readiness = 添加就绪探针
 repeat-idea-budget = 让干扰预算允许驱逐一个 Pod
 repeat-idea-keep-version = 保留上一个版本
 repeat-idea-network = 修复网络
+repeat-idea-odd-spread = 将 { $total } 个副本分布到 3 个{ $kind ->
+    [regions] 区域
+   *[zones] 可用区
+  }
 
 repeat-input-protocol = 协议
 repeat-input-replicas = 副本数
