@@ -74,7 +74,7 @@ work-back-off = back-off after a failure{ OPTIONAL($seconds, before: ", retry in
 work-replacing = waiting for a new pod
 work-lingers = { $task } still runs
 work-first-of = The first { $count } of { $total }
-work-service = Service { $name }: { $count } ready { $count ->
+work-service = Service { $name }: { $count } working { $count ->
     [one] endpoint
    *[other] endpoints
   }

@@ -70,4 +70,4 @@ work-back-off = 失败后退避{ OPTIONAL($seconds, before: "，", after: " 秒�
 work-replacing = 等待新的 Pod
 work-lingers = { $task } 仍在运行
 work-first-of = 共 { $total } 个，显示前 { $count } 个
-work-service = Service { $name }：{ $count } 个就绪端点
+work-service = Service { $name }：{ $count } 个可用端点

@@ -67,7 +67,7 @@ it.each([
     'CPU utilisation 84 %, target 50 %',
   ],
   [stateOf(workload('PodDisruptionBudget', { minAvailable: 6 }, {})), /^Disruption budget shop\. .*6/],
-  [stateOf(workload('Service', { selector: { app: 'x' } }, {})), 'Service shop: 0 ready endpoints'],
+  [stateOf(workload('Service', { selector: { app: 'x' } }, {})), 'Service shop: 0 working endpoints'],
 ])('facts %#', (state, expected) => {
   const { listed, notes } = workloadFacts(state, 3);
   expect([...listed.flatMap(({ lines }) => lines), ...notes].at(-1)).toMatch(expected);
