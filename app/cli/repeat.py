@@ -112,9 +112,16 @@ def _format_list(result: dict[str, Any]) -> str:
         for one in result["episodes"]
         if len(result["episodes"]) > 1
     ]
+    method = translate("compare-method", total=min(one["seeds"] for one in rows)) if rows else ""
     details = [[one["sentence"], _price(one)] for one in rows]
     return _paragraphs(
-        [[result["subject"], result["error"]], table_lines(table), *details, [result["summary"]], others]
+        [
+            [result["subject"], result["error"]],
+            [*table_lines(table), method],
+            *details,
+            [result["summary"]],
+            others,
+        ]
     )
 
 

@@ -23,7 +23,7 @@ _REMEDIES = {
     "two-leaders": (Ideas.check_quorum,),
     "write-overwritten": (Ideas.check_quorum,),
     "clients-cut-off": (Ideas.check_quorum,),
-    "unanswered": (Ideas.any_replica, Ideas.sound_network),
+    "unanswered": (Ideas.any_replica, Ideas.faster_disk, Ideas.sound_network),
     "stale-read": (Ideas.leader_reads,),
     "forgery-accepted": (Ideas.authentication,),
     "lost-workload": (

@@ -357,7 +357,7 @@ repeat-list-episode = { $title }, from { $time_us }.{ OPTIONAL($cause, before: "
 repeat-list-choice = { $kind } at { $time_us }
 repeat-list-work = This run had no outage or error, so each change is judged by how fast the work gets done.
 repeat-list-none-helps = None of these changes clearly helps with this.
-repeat-list-empty = No usual remedy applies to this run. Try a change of your own.
+repeat-list-empty = Synod has no change to suggest for this run. Try one of your own.
 repeat-switch = { $value ->
     [yes] on
    *[no] off

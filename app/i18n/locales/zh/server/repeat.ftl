@@ -311,7 +311,7 @@ repeat-list-episode = 从 { $time_us } 起，{ $title }。{ OPTIONAL($cause, bef
 repeat-list-choice = { $kind }（{ $time_us }）
 repeat-list-work = 此运行没有中断或错误，因此按完成工作的快慢来评价每项修改。
 repeat-list-none-helps = 这些修改对此都没有明显帮助。
-repeat-list-empty = 没有适用于此运行的常见对策。可以自己试一项修改。
+repeat-list-empty = Synod 对此运行没有可建议的修改。可以自己试一项。
 repeat-switch = { $value ->
     [yes] 开
    *[no] 关
