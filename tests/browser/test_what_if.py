@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 from playwright.sync_api import expect
 
+from tests.browser.boxes import box_of
 from tests.browser.messages import text
 
 
@@ -26,13 +27,13 @@ def test_change_gets_a_verdict_and_a_seed_is_watched_and_continued(page, server,
     page.get_by_role("button", name=text("compare-button")).click()
     row = page.get_by_role("row", name=text("repeat-idea-replicas", total=5))
     watch = row.get_by_role("button", name=text("compare-show"))
-    place = watch.bounding_box()
+    place = box_of(watch)
     expect(row).to_contain_text(text("repeat-label-better"))
     page.get_by_role("button", name=text("compare-other")).click()
     page.get_by_role("combobox", name=text("compare-pre-vote")).select_option("true")
     page.get_by_role("button", name=text("compare-repeat")).click()
     expect(page.get_by_role("row").last).to_contain_text(text("repeat-label-unclear"))
-    assert watch.bounding_box() == place
+    assert box_of(watch) == place
     shot(page, "remedies")
     watch.click()
 
