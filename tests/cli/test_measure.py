@@ -83,7 +83,7 @@ def test_result_is_printed_stored_and_saved(cli, app, tmp_path):
 @pytest.mark.slow
 def test_ctrl_c_prints_the_trials_so_far(cli, monkeypatch):
     monkeypatch.setattr(
-        command.Progress, "show", lambda _, done, total: done and os.kill(os.getpid(), signal.SIGINT)
+        command.Progress, "show", lambda _, done, total, share: done and os.kill(os.getpid(), signal.SIGINT)
     )
     result = cli(*FAILOVER, "--seeds", "5000")
     assert result.exit_code == 130
