@@ -287,13 +287,14 @@ def test_file_that_ends_at_its_last_step_opens_as_what_was_saved(
 def late(api: Server, monkeypatch) -> tuple[str, str]:
     """Return a run, and a talk of it that begins after the leader and then a whole zone were killed."""
     monkeypatch.setattr(talks, "CONTEXT_US", 0)
-    monkeypatch.setattr("app.history.recorder.KEYFRAME_ENTRIES", 1)
+    monkeypatch.setattr("app.history.recorder.RunRecorder._keyframe_due", lambda *_: True)
     source = api.source(1, scenario="three-zones")
     state = api.runs.reader.cursor(api.runs.flush_run(source).run).state
     leader = state["tally"]["leadership"]["leader"]
     zone = next(one["zone"] for one in state["node"].values() if one["zone"] != state["node"][leader]["zone"])
     members = [node for node, one in state["node"].items() if one["zone"] == zone]
-    for second, kind, nodes in ((2, "kill", [leader]), (12, "kill", members), (16, "restart", members[-1:])):
+    script = (2, "kill", [leader]), (11, "kill", members), (12, "", []), (16, "restart", members[-1:])
+    for second, kind, nodes in script:
         for node in nodes:
             api(
                 f"POST /runs/{source}/commands",
@@ -301,8 +302,9 @@ def late(api: Server, monkeypatch) -> tuple[str, str]:
                 command={"type": f"{kind}-node", "node": node},
             )
         api(f"POST /runs/{source}/pace", until=f"{second}s", speed=100, wait=True)
+        api.runs.flush_run(source)  # Otherwise the wall clock decides where the keyframes are.
     talk = api.talk(source, 11, 16)
-    assert 2 * SECOND < api.synod.talks.start_us(talk) < 12 * SECOND
+    assert api.synod.talks.start_us(talk) == api.log(source, 11)[-1][1]
     return source, talk
 
 
@@ -338,9 +340,8 @@ def test_late_talk_does_not_blame_retention(api: Server, late: tuple[str, str]) 
 def test_report_of_a_late_talk_is_whole_from_its_start(api: Server, late: tuple[str, str]) -> None:
     source, talk = late
     start_us = api.synod.talks.start_us(talk)
-    expected = api(f"GET /runs/{source}/summary?from_us={start_us}&to_us={16 * SECOND}")["figures"][
-        "availability"
-    ]
+    after_start = f"from_us={start_us + 1}&to_us={16 * SECOND}"  # The keyframe includes its own microsecond.
+    expected = api(f"GET /runs/{source}/summary?{after_start}")["figures"]["availability"]
     for version in (None, 2):
         if version:
             with api.runs.database.writing() as connection:
@@ -349,6 +350,6 @@ def test_report_of_a_late_talk_is_whole_from_its_start(api: Server, late: tuple[
         availability, first = summary["figures"]["availability"], summary["lines"][0]
         assert (summary["partial"], summary["from_us"], first["code"]) == (False, start_us, "late-start")
         assert "unknown" not in summary["headline"]
-        assert availability == pytest.approx(expected, rel=1e-6)  # The talk is a microsecond longer.
+        assert availability == pytest.approx(expected, rel=1e-6)  # The talk is 2 µs longer.
     for path in (f"{talk}/summary?to_us={15 * SECOND}", f"{api.detour(talk, 16)}/summary"):
         assert api(f"GET /runs/{path}")["partial"] is False
