@@ -175,3 +175,10 @@ def test_caption_at_the_start_of_a_run_precedes_the_next_commands():
     script = record_demo(known_demos()["raft-figure-8-rule"])
     assert script.talk.steps[2].caption["en"].startswith("(a)")
     assert script.talk.steps[2].at_us < script.recording.commands[0]["at_us"]
+
+
+def test_incident_without_pre_vote_holds_none() -> None:
+    file = DEDICATED["cloudflare-without-pre-vote"]
+    world = SimulatedRun.dedicated_to(file).world
+    events = {type(entry.event).__name__ for entry in world.advance(10 * SECOND)}
+    assert events & {"ElectionTimedOut", "PrevoteStarted"} == {"ElectionTimedOut"}

@@ -11,7 +11,7 @@ source:
 cluster:
   protocol: raft
   replicas: 3
-  seed: 10
+  seed: 69
   workload: {per_1000_s: 1000, sessions: 1, key_names: [x, y, z], value_max: 9, get_pct: 0, cas_pct: 0}
 steps:
   # With this seed, s3 wins the first election.

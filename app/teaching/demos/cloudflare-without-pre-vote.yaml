@@ -12,8 +12,8 @@ then: cloudflare-with-pre-vote
 cluster:
   protocol: raft
   replicas: 3
-  switches: [raft-without-pre-vote]
-  seed: 10
+  settings: {consensus.pre_vote: false}
+  seed: 69
   workload: {per_1000_s: 1000, sessions: 1, key_names: [x, y, z], value_max: 9, get_pct: 0, cas_pct: 0}
 steps:
   # With this seed, s3 wins the first election.

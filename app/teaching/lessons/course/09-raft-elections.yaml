@@ -10,7 +10,7 @@ cluster:
   protocol: raft
   replicas: 5
   # Without pre-vote, elections work as in section 5.2 of the Raft paper.
-  switches: [raft-without-pre-vote]
+  settings: {consensus.pre_vote: false}
   workload: {per_1000_s: 0}
 seed: 12
 speed: 0.4
