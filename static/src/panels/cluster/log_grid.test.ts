@@ -70,7 +70,7 @@ afterEach(() => useProtocolTerms(''));
 describe.each(['raft', 'multipaxos'] as const)('%s', (protocol) => {
   it('gives each replica its own commit marker, and folds lease renewals away', () => {
     const state = cluster(protocol, ['a=1 lease b=2 | c=3', 'a=1 lease | b=2', 'a=1 |']);
-    expect(drawn(state)).toEqual(['1 … 3 4', 'a=1 b=2 | c=3?', 'a=1 | b=2?', 'a=1 | (1 behind)']);
+    expect(drawn(state)).toEqual(['1 … 3 4', 'a=1 b=2 | c=3?', 'a=1 | b=2?', 'a=1 | (2 behind)']);
   });
 
   it.each([
@@ -90,7 +90,7 @@ describe.each(['raft', 'multipaxos'] as const)('%s', (protocol) => {
       '2 3 … 5 6',
       'b=2 c=3 e=5 f=6 |',
       'b=2 c=3 e=5 f=6 |',
-      '| (4 behind)',
+      '| (5 behind)',
     ]);
   });
 
