@@ -253,7 +253,7 @@ def _rewrite_operation(operation: Any, rewrite: Rewrite) -> Any:
         return operation
     path = _pointer(operation.get("path"))
     if "from" in operation and not _same_encoding(_pointer(operation["from"]), path):
-        allowed = "a copy or move within data, or within labels and annotations"
+        allowed = expected("copy-within-data", is_logged=False)
         raise ManifestError("manifest-value", "from", value="a different part of the Secret", allowed=allowed)
     return (
         {**operation, "value": _rewrite(operation["value"], path, rewrite)}

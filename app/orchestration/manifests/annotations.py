@@ -62,7 +62,7 @@ def duration(value: Any, where: str) -> str:
 
 
 def _usage(value: str, where: str) -> str:
-    allowed = 'an amount of cpu, or of cpu and memory, such as "200m" or "200m,64Mi"'
+    allowed = expected("cpu-and-memory", is_logged=False)
     cpu, comma, memory = value.partition(",")
     if not _is_amount(cpu, CPU) or (comma and not _is_amount(memory, MEMORY)):
         raise bad_value(where, value, allowed)

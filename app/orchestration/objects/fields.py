@@ -39,6 +39,7 @@ class Expected(msgspec.Struct, frozen=True):
 
     code: str
     arguments: dict[str, str]
+    is_logged: bool = True
 
     def __str__(self) -> str:
         # The text is stored with the response, for viewers of any language.
@@ -46,9 +47,9 @@ class Expected(msgspec.Struct, frozen=True):
             return translate_code("expected", self.code, self.arguments)
 
 
-def expected(code: str, /, **arguments: object) -> Expected:
-    """Describe what a field must be."""
-    return Expected(code, {name: str(value) for name, value in arguments.items()})
+def expected(code: str, /, *, is_logged: bool = True, **arguments: object) -> Expected:
+    """Describe what a field must be. Changing `is_logged` changes the log, and needs a new simulation version."""
+    return Expected(code, {name: str(value) for name, value in arguments.items()}, is_logged)
 
 
 class ManifestError(Exception):
@@ -66,7 +67,7 @@ class ManifestError(Exception):
             if isinstance(value, Expected):
                 plain["expected"] = value.code
                 plain |= {f"expected_{key}": text for key, text in value.arguments.items()}
-                logged |= {"expected": value.code, **value.arguments}
+                logged |= {"expected": value.code, **value.arguments} if value.is_logged else {}
             elif isinstance(value, int):
                 logged[name] = value
         self.codes = [logged]

@@ -7,6 +7,7 @@ from typing import Annotated, Any, ClassVar
 from app.orchestration.objects.fields import (
     INT32_MAX,
     bad_value,
+    expected,
     integer,
     label,
     list_of,
@@ -30,7 +31,7 @@ PODS_MAX = 1_000
 
 def read_indexes(value: Any, where: str) -> str:
     """Validate a set of indexes such as "1,3-5"."""
-    allowed = 'ascending indexes such as "1,3-5"'
+    allowed = expected("ascending-indexes", is_logged=False)
     written = text(value, where)
     try:
         # Bound the numbers before a range is expanded.

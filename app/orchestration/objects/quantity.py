@@ -187,7 +187,7 @@ def quantities(value: Any, where: str, names: tuple[str, ...] = ()) -> dict[str,
         try:
             parse_quantity(str(amount), resource)
         except QuantityError:
-            allowed = 'a quantity of 0 or more, such as "500m", "2" or "1Gi"'
+            allowed = expected("quantity-not-negative", is_logged=False)
             raise bad_value(path, amount, allowed) from None
         read[resource] = canonical_quantity(str(amount))
     return read

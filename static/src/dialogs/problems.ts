@@ -72,9 +72,10 @@ function lineOf(document: Document.Parsed, path: string[], lines: LineCounter): 
 
 /** Parse the server's rejection, which has one line per problem, each with its manifest line number. */
 export function parseServerProblems(rejection: string): Problem[] {
-  return rejection.split(/\.?\n/).map((item) => {
-    const [, line, text] = /^Line (\d+): (.*)$/.exec(item) ?? [];
-    return { line: Number(line ?? 1), message: text ?? item };
+  return rejection.split(/[.。]?\n/).map((item) => {
+    const [, line, text] = /^\D*(\d+)[^:：]*(?:: |：)(.*)$/.exec(item) ?? [];
+    const hasLine = line !== undefined && [`Line ${line}`, ui('line', { line })].some((start) => item.startsWith(start));
+    return hasLine ? { line: Number(line), message: text! } : { line: 1, message: item };
   });
 }
 

@@ -4,6 +4,7 @@ import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 vi.mock('./en', async (original) => ({ ...(await original<object>()) }));
 const { languageOf, listText, plural, loadLanguage, useProtocolTerms, termName, ui, formatMessage } = await import('./index');
 const { withTerms } = await import('./terms');
+const { parseServerProblems } = await import('../dialogs/problems');
 
 describe('the language of a page', () => {
   it.each<[tags: (string | null)[], language: string]>([
@@ -22,6 +23,8 @@ describe('in Chinese', () => {
   });
 
   it('sets the document language for screen readers', () => expect(document.documentElement.lang).toBe('zh'));
+
+  it("finds the line of a manifest's error", () => expect(parseServerProblems('第 37 行：cpu 为 1q，应为：数量')).toEqual([{ line: 37, message: 'cpu 为 1q，应为：数量' }]));
 
   it.each<[render: () => string, text: string]>([
     [() => formatMessage('event', 'node-killed', { node: 's1' }), 's1 宕机'],

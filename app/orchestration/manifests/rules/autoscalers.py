@@ -81,7 +81,7 @@ def _metric(read: MetricSpec, where: str, written: Document) -> MetricSpec:
 
 def _spec(read: AutoscalerSpec, where: str, written: Document) -> AutoscalerSpec:
     if read.max_replicas < read.min_replicas:
-        allowed = f"at least minReplicas, {read.min_replicas}"
+        allowed = expected("min-replicas", is_logged=False, given=read.min_replicas)
         raise bad_value(f"{where}.maxReplicas", read.max_replicas, allowed)
     if read.metrics:
         return read

@@ -75,7 +75,7 @@ def _pod_spec(read: PodSpec, where: str, written: Document) -> PodSpec:
     for at, spread in enumerate(read.topology_spread_constraints):
         pair = (spread.topology_key, spread.when_unsatisfiable)
         if pair in seen:
-            allowed = "each pair of topologyKey and whenUnsatisfiable once"
+            allowed = expected("distinct-constraints", is_logged=False)
             raise bad_value(f"{where}.topologySpreadConstraints[{at}]", ", ".join(pair), allowed)
         seen.append(pair)
     read = with_pod_requests(read, where, written)
@@ -106,7 +106,7 @@ def _check_resize_policy(container: Container, restart_policy: str, where: str) 
     """Reject a resize policy that needs a restart on a container that is never restarted."""
     for at, policy in enumerate(container.resize_policy):
         if restart_policy == "Never" and not is_sidecar(container) and policy.restart_policy != "NotRequired":
-            allowed = "NotRequired, as the pod's restartPolicy is Never"
+            allowed = expected("restart-not-required", is_logged=False)
             raise bad_value(f"{where}[{at}].restartPolicy", policy.restart_policy, allowed)
 
 

@@ -45,7 +45,7 @@ def _term(read: PodAffinityTerm, where: str, written: Document) -> PodAffinityTe
 
 def _spread(read: TopologySpreadConstraint, where: str, written: Document) -> TopologySpreadConstraint:
     if read.min_domains is not None and read.when_unsatisfiable != DO_NOT_SCHEDULE:
-        allowed = "nothing, as whenUnsatisfiable is not DoNotSchedule"
+        allowed = expected("no-min-domains", is_logged=False)
         raise bad_value(f"{where}.minDomains", read.min_domains, allowed)
     if read.match_label_keys and read.label_selector is None:
         raise bad_value(
@@ -62,7 +62,7 @@ def _requirement(read: Requirement, where: str, written: Document) -> Requiremen
             f"{where}.values", list(read.values), expected("nothing-operator", operator=read.operator)
         )
     if read.operator in (GREATER, LESS) and (len(read.values) != 1 or parse_int64(read.values[0]) is None):
-        allowed = f"one whole number in quotes, as the operator is {read.operator}"
+        allowed = expected("one-quoted-number", is_logged=False, given=read.operator)
         raise bad_value(f"{where}.values", list(read.values), allowed)
     return read
 

@@ -85,7 +85,7 @@ def _zero(value: int | str) -> bool:
 
 def _deployment_spec(read: DeploymentSpec, where: str, written: Document) -> DeploymentSpec:
     if read.progress_deadline_seconds <= read.min_ready_seconds:
-        allowed = f"more than minReadySeconds, {read.min_ready_seconds}"
+        allowed = expected("above-min-ready", is_logged=False, given=read.min_ready_seconds)
         raise bad_value(f"{where}.progressDeadlineSeconds", read.progress_deadline_seconds, allowed)
     return read
 
@@ -95,7 +95,7 @@ def _rolling_daemon_set(
 ) -> RollingUpdateDaemonSet:
     unavailable, surge = read.max_unavailable not in (0, "0%"), read.max_surge not in (0, "0%")
     if unavailable and surge:
-        allowed = "0 while maxUnavailable is more than 0; leave one of them 0"
+        allowed = expected("surge-or-unavailable", is_logged=False)
         raise bad_value(f"{where}.maxSurge", read.max_surge, allowed)
     if not unavailable and not surge:
         raise bad_value(f"{where}.maxUnavailable", read.max_unavailable, expected("more-than-0-maxsurge"))

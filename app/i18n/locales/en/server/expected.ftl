@@ -91,3 +91,14 @@ expected-key-value-effect-effect = key=value:effect with an effect of { $effects
 expected-alone-others = { $mode } alone, or the others
 expected-map-at-most-16 = a map of at most 16 resources to quantities
 expected-quantity-500m-2-1gi = a quantity such as "500m", "2" or "1Gi"
+expected-quantity-not-negative = a quantity of 0 or more, such as "500m", "2" or "1Gi"
+expected-ascending-indexes = ascending indexes such as "1,3-5"
+expected-surge-or-unavailable = 0 while maxUnavailable is more than 0; leave one of them 0
+expected-above-min-ready = more than minReadySeconds, { $given }
+expected-one-quoted-number = one whole number in quotes, as the operator is { $given }
+expected-no-min-domains = nothing, as whenUnsatisfiable is not DoNotSchedule
+expected-restart-not-required = NotRequired, as the pod's restartPolicy is Never
+expected-distinct-constraints = each pair of topologyKey and whenUnsatisfiable once
+expected-min-replicas = at least minReplicas, { $given }
+expected-cpu-and-memory = an amount of cpu, or of cpu and memory, such as "200m" or "200m,64Mi"
+expected-copy-within-data = a copy or move within data, or within labels and annotations

@@ -88,3 +88,14 @@ expected-key-value-effect-effect = key=value:effect，其中 effect 为 { $effec
 expected-alone-others = 单独使用 { $mode }，或只使用其他模式
 expected-map-at-most-16 = 最多 16 种资源到数量的映射
 expected-quantity-500m-2-1gi = 数量，例如 "500m"、"2" 或 "1Gi"
+expected-quantity-not-negative = 不小于 0 的数量，例如 "500m"、"2" 或 "1Gi"
+expected-ascending-indexes = 递增的索引，例如 "1,3-5"
+expected-surge-or-unavailable = 0，因为 maxUnavailable 大于 0；两者之一必须为 0
+expected-above-min-ready = 大于 minReadySeconds（{ $given }）
+expected-one-quoted-number = 一个带引号的整数，因为运算符是 { $given }
+expected-no-min-domains = 留空，因为 whenUnsatisfiable 不是 DoNotSchedule
+expected-restart-not-required = NotRequired，因为 Pod 的 restartPolicy 是 Never
+expected-distinct-constraints = topologyKey 与 whenUnsatisfiable 的每种组合只出现一次
+expected-min-replicas = 不小于 minReplicas（{ $given }）
+expected-cpu-and-memory = CPU 用量，或 CPU 和内存用量，例如 "200m" 或 "200m,64Mi"
+expected-copy-within-data = data 内部，或 labels 和 annotations 内部的复制或移动
