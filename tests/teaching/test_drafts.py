@@ -151,6 +151,23 @@ def test_step_stops_while_the_stage_shows_its_caption(scenario):
     assert {step.emphasis for step in steps} == {"consensus"}
 
 
+def test_burst_is_said_to_have_ended_once_the_stage_shows_no_failure():
+    run = scripted([*WEBSITE, kill(25, node_of("web"))], 60)
+    [burst] = [one for one in run.report().episodes if one.kind == "requests-failing"]
+    [step] = [step for step in drafted(run).talk.steps if "The burst" in step.caption]
+    assert step.at_us >= burst.to_us + 6e6
+
+
+def test_short_draft_tells_simultaneous_repairs_and_shows_what_it_introduces(monkeypatch):
+    monkeypatch.setattr(selection, "STEPS_MAX", 1)
+    monkeypatch.setattr(selection, "SHORTENED_STEPS", 5)
+    nodes = ("s2", "s3", "s4", "c1")
+    actions = [*(kill(10, one) for one in nodes), *((30, "restart-node", {"node": one}) for one in nodes)]
+    steps = drafted(scripted(actions, 50)).talk.steps
+    assert any(all(f"{one} was restarted" in step.caption for one in nodes) for step in steps)
+    assert steps[0].subject.parts == ["replicas", "compute"]
+
+
 def test_only_the_latest_actions_are_drafted(monkeypatch):
     monkeypatch.setattr(story, "QUIET_US", 20_000_000)
     steps = drafted(scripted([kill(10), kill(40, "c6")], 45)).talk.steps

@@ -24,6 +24,8 @@ from app.world.report.text import (
 
 BRIEF_US, NAMED_MAX = 2 * SECOND, 8
 """A shorter warning without a cost is left out. A larger group of nodes is not listed in full."""
+RECENT_US = 6 * SECOND
+"""For this long, the stage's share of successful requests includes a failure."""
 _LEADERLESS = ("no-leader", "no-quorum")
 _REPAIR_WORDS = frozenset("heal healed restart restarted resume resumed undo uncordon".split())
 _KUBERNETES_WORDS = frozenset(
@@ -105,7 +107,7 @@ def is_notable(episode: Episode) -> bool:
 
 
 def episode_facts(
-    episode: Episode, actions: list[Fact], report: Report, outcomes: Outcomes
+    episode: Episode, actions: list[Fact], report: Report, outcomes: Outcomes, until_us: int
 ) -> Iterator[Fact]:
     """Describe an episode when it becomes visible, and with its cost when it ends."""
     from_us, to_us, kind = episode.from_us, episode.to_us, episode.kind
@@ -130,8 +132,11 @@ def episode_facts(
         return  # The wait for a leader has not ended, but only changed its kind.
     if kind == "requests-failing":
         arguments["how"] = translate_code("request", f"reason-{episode.reason}")
-    if end_us is not None:
+        if to_us is not None and to_us < until_us:
+            next_us = [*(one.at_us for one in actions), *(one.from_us for one in report.episodes)]
+            to_us = min(to_us + RECENT_US, until_us, *(one - 1 for one in next_us if one > to_us))
+    if end_us is not None and to_us is not None:
         text = sentence(f"after-{kind}", **arguments, length_us=end_us - from_us)
-        yield Fact(end_us, sentence("cost", text=text, costs=costs) if costs else text, _emphasis(kind))
+        yield Fact(to_us, sentence("cost", text=text, costs=costs) if costs else text, _emphasis(kind))
     elif to_us is not None and costs and (kind == "requests-failing" or max(counts.values()) > 1):
         yield Fact(to_us, sentence("total", **arguments), _emphasis(kind), nodes)

@@ -45,7 +45,7 @@ def _worst_first(episodes: list[Episode], end_us: int) -> list[Episode]:
 
 
 def _arc(episode: Episode, facts: list[Fact]) -> Iterator[int]:
-    """Yield the indexes of an episode's own facts, its causes, their last repair, and what ended it."""
+    """Yield the indexes of an episode's own facts, its causes, their last repairs, and what ended it."""
     own = [index for index, fact in enumerate(facts) if fact.episode == episode.number]
     if not own:
         return
@@ -60,6 +60,8 @@ def _arc(episode: Episode, facts: list[Fact]) -> Iterator[int]:
         if episode.from_us < fact.at_us <= (episode.to_us or 0)
         and any(_undoes(fact, facts[one]) for one in causes)
     ]
+    repaired_us = facts[repairs[-1]].at_us if repairs else None
+    ends += [index for index, fact in enumerate(facts) if (fact.line, fact.at_us) == ("repair", repaired_us)]
     yield from own + causes + repairs[-1:] + ends
 
 

@@ -11,7 +11,7 @@ import msgspec
 from msgspec import Struct
 from msgspec.structs import asdict, replace
 
-from app.formats.talk import Talk
+from app.formats.talk import StepSubject, Talk
 from app.i18n import has_message, translate_code
 from app.teaching.drafts.facts import Fact, Plain, common_emphasis, sentence
 from app.teaching.drafts.narration import describe_state, episode_facts, is_notable, line_facts
@@ -89,7 +89,10 @@ def draft_talk(report: Report, protocol: str, log: Log, from_us: int, until_us: 
     times_us = sorted({fact.at_us for fact in facts} | {end_us + 1})
     limits_us = [times_us[bisect_right(times_us, group[-1].at_us)] - 1 for group in groups]
     limits_us = list(map(min, limits_us, [*(group[0].at_us - 1 for group in groups[1:]), end_us]))
-    talk = Talk(_title(episodes), list(map(step_of, groups, limits_us)))
+    steps = list(map(step_of, groups, limits_us))
+    if steps[0].emphasis == "both" and nodes_of(before, "compute"):  # A slide would omit idle nodes.
+        steps[0] = replace(steps[0], subject=StepSubject(parts=["replicas", "compute"]))
+    talk = Talk(_title(episodes), steps)
     return Draft(talk, is_cut or len(told) < sum(fact.role != "detail" for fact in facts))
 
 
@@ -127,7 +130,8 @@ def _facts(report: Report, outcomes: Outcomes, from_us: int, to_us: int) -> list
     actions = [fact for fact in facts if fact.role == "action"]
     for episode in filter(is_notable, report.episodes):
         facts += (
-            replace(one, episode=episode.number) for one in episode_facts(episode, actions, report, outcomes)
+            replace(one, episode=episode.number)
+            for one in episode_facts(episode, actions, report, outcomes, to_us)
         )
     facts += outcomes.facts
     facts = [
