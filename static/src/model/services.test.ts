@@ -37,6 +37,12 @@ it('reports only the recent seconds, weighted by their requests', () => {
   expect(servicesOf(state, 20e6).map(outcomeText)).toEqual(['No response yet']);
 });
 
+it('counts a failure before its second has ended, and only once', () => {
+  const failures = [{ at_us: 9.9e6 }, { at_us: 10.2e6 }];
+  const failing = stateOf({ traffic: { 'default/web': { rate: 6, series: [[10e6, 5, 1, 200]], failures } } });
+  expect(servicesOf(failing, 10.5e6)[0]!.recent).toMatchObject({ ok: 5, failed: 2 });
+});
+
 it.each([
   [999, 1, 1],
   [1, 999, 99],

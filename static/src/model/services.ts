@@ -131,7 +131,11 @@ export function servicesOf(state: Entities, nowUs: number): Service[] {
     const [seconds, last] = [secondsOf(fields.series, nowUs), failures.at(-1)];
     const failure = last && { request: number(last.request), reason: text(last.reason) };
     const workMs = number(fields.work_ms);
-    const figures = { workMs, failed, seconds, recent: sumOf(seconds.slice(-RECENT_S)), failure };
+    const recent = sumOf(seconds.slice(-RECENT_S));
+    // The series gets a failure only at the end of its second.
+    const countedUs = Math.max(nowUs - 1e6, number(list(list(fields.series).at(-1))[0]));
+    recent.failed += failures.filter(({ at_us }) => number(at_us) > countedUs).length;
+    const figures = { workMs, failed, seconds, recent, failure };
     return { key, name, namespace, rate, policy, retries, sample, stale, endpoints, draining, ...figures };
   });
   return services

@@ -29,6 +29,8 @@ it.each([
   [0, 'Stalled rollout'],
   [10, '50 %'],
 ])('with %i failed requests, a warning about availability says "%s"', (failed, value) => {
-  const tile = { code: 'availability', sign: 'warn', value: 'Stalled rollout', unit: '', line: '' } as Tile;
-  expect(withRequests([tile], [service(10, failed)])[0]!.value).toBe(value);
+  for (const sign of ['warn', 'bad']) {
+    const tile = { code: 'availability', sign, value: 'Stalled rollout', unit: '', line: '' } as Tile;
+    expect(withRequests([tile], [service(10, failed)])[0]!.value).toBe(value);
+  }
 });

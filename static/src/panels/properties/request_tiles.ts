@@ -16,8 +16,8 @@ export function withRequests(
   const queues = services.flatMap(({ endpoints }) => endpoints.map(({ queue }) => queue));
   const replaced: Record<string, Partial<Tile> | false> = {
     // A warning beside "100 %" would not say what it is about.
-    availability: (recent.failed > 0 || tiles[0]!.sign !== 'warn') && {
-      sign: recent.failed > 0 ? 'bad' : tiles[0]!.sign === 'ok' || tiles[0]!.sign === 'idle' ? 'ok' : 'warn',
+    availability: (recent.failed > 0 || ['ok', 'idle'].includes(tiles[0]!.sign)) && {
+      sign: recent.failed > 0 ? 'bad' : 'ok',
       value: `${100 - failedPercent(recent)} %`,
       unit: serviceText('unit-requests'),
       chart: { kind: 'line', values: shares, low: 0, high: 1 },
