@@ -1,5 +1,5 @@
 /** A failed compute node's progress towards eviction, in words. */
-import { ui } from '../i18n';
+import { firstNames, ui } from '../i18n';
 import type { NodeFailure } from './evictions';
 
 /** Round up, so that a countdown reaches zero at its deadline. */
@@ -17,6 +17,16 @@ export function failureLines(failure: NodeFailure, nowUs: number): [belief: stri
   ];
 }
 
-export function failureSentence(failure: NodeFailure, nowUs: number): string {
-  return ui(`eviction-${failure.stage}`, { node: failure.node, ...countdown(failure, nowUs) });
+/** The sentences of these stages are about tasks, and can name several nodes. */
+const SHARED = ['evicted', 'tolerated', 'no-leader'];
+
+/** Describe a failure, together with those of `others` for which the same is true. */
+export function failureSentence(
+  failure: NodeFailure,
+  nowUs: number,
+  others: readonly NodeFailure[] = [],
+): string {
+  const alike = others.filter(({ stage }) => stage === failure.stage && SHARED.includes(stage));
+  const node = firstNames([...new Set([failure, ...alike].map((one) => one.node))]);
+  return ui(`eviction-${failure.stage}`, { node, ...countdown(failure, nowUs) });
 }

@@ -131,3 +131,10 @@ it.each([
 ])('describes the deadline %j as "%s"', (deadline, expected) => {
   expect(failureLines({ node: 'c1', marked: false, stage: 'unnoticed', deadline }, 0)[1]).toBe(expected);
 });
+
+it('names every node whose tasks share a fate', () => {
+  const failures = ['evicted', 'empty', 'evicted'].map(
+    (stage, at) => ({ node: `c${at + 1}`, stage }) as NodeFailure,
+  );
+  expect(failureSentence(failures[0]!, 0, failures)).toContain('The tasks on c1 and c3 were evicted');
+});

@@ -26,6 +26,10 @@ stream-put-key = { $client } sent the write { $key }={ $value }
 stream-get-key = { $client } asked for the value of { $key }
 stream-pod-bound = The scheduler picked { $node } for pod { $pod }
 stream-pod-evicted = Pod { $pod } was evicted from { $node }
+stream-container-lost = { $restarting ->
+    [yes] Pod { $pod } starts again on { $node }
+   *[no] Pod { $pod } was lost when { $node } restarted
+  }
 stream-job-finished = Job { $job } { $condition ->
     [Complete] completed
    *[other] failed

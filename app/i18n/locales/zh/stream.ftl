@@ -15,6 +15,10 @@ stream-put-key = { $client } 发出写入 { $key }={ $value }
 stream-get-key = { $client } 请求读取 { $key }
 stream-pod-bound = 调度器为 Pod { $pod } 选择了 { $node }
 stream-pod-evicted = Pod { $pod } 被从 { $node } 驱逐
+stream-container-lost = { $restarting ->
+    [yes] Pod { $pod } 在 { $node } 上重新启动
+   *[no] { $node } 重启后 Pod { $pod } 丢失
+  }
 stream-job-finished = Job { $job } { $condition ->
     [Complete] 已完成
    *[other] 已失败

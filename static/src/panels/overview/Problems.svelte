@@ -11,6 +11,7 @@ What is wrong at the cursor: one row for each cause, with its effects and the re
   import { iconOf } from '../../widgets/icons';
   import WhatIfButton from '../../widgets/WhatIfButton.svelte';
   import type { Command } from '../../wire/socket';
+  import { notesOf } from './causes';
   import type { CurrentStatus } from './current.svelte';
   import { sentences, type Problem, type Repair } from './status';
 
@@ -46,7 +47,6 @@ What is wrong at the cursor: one row for each cause, with its effects and the re
     {#each current.causes.slice(0, ROWS_MAX) as { key, title, atUs, problems, blame, repairs, alarming } (key)}
       {@const [lead, ...effects] = problems}
       {@const episode = problems.find((one) => one.episode)?.episode}
-      {@const notes = new Set(problems.flatMap(({ note, caveat }) => [note, caveat]))}
       {@const icon = iconOf(lead!.nodes && lead!.cause?.code)}
       <li
         data-problem={key}
@@ -68,7 +68,7 @@ What is wrong at the cursor: one row for each cause, with its effects and the re
             ...effects.slice(0, EFFECTS_MAX).map(effectOf),
             effects.length > EFFECTS_MAX &&
               formatMessage('stream', 'more-effects', { count: effects.length - EFFECTS_MAX }),
-            ...notes,
+            ...notesOf(problems),
           )}
           <small>{blame}</small>
         </p>

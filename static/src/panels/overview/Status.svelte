@@ -84,6 +84,9 @@ One sentence about an outage, or else about the effect of the latest action. Its
     text-underline-offset: 3px;
     white-space: nowrap;
   }
+  p:has(+ .why:hover) {
+    text-decoration: underline;
+  }
   /* The whole sentence is the button's target. */
   button.why,
   .link::after {

@@ -3,7 +3,7 @@ import { episode, reportWith, stateOf, storage } from '../../model/fixture';
 import type { Episode } from '../../model/report';
 import type { Fields } from '../../model/state';
 import { FIGURES } from '../../history/testing';
-import { causesOf } from './causes';
+import { causesOf, notesOf } from './causes';
 import { statusOf } from './status';
 
 const action = (seq: number, code: string, at_us = seq * 1e6) => ({
@@ -78,4 +78,9 @@ it('repairs all the links that one drag has cut', () => {
     );
   const [row, ...others] = causesOf(statusWith({ a: cut(7, 's2'), b: cut(8, 's3') }, []).problems);
   expect([row!.repairs.map(({ commands }) => commands.length), others]).toEqual([[2], []]);
+});
+
+it('leaves out a note that repeats a title or another note', () => {
+  const problem = (title: string, note: string) => ({ key: title, title, note, repairs: [] });
+  expect(notesOf([problem('A', 'B.'), problem('B', 'C'), problem('D', 'C.')])).toEqual(['C.']);
 });

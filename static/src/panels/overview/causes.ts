@@ -1,6 +1,6 @@
 /** Groups the problems into one row for each cause. Pure. */
 import { causeText } from '../../model/report/text';
-import type { Problem, Repair } from './status';
+import { sentences, type Problem, type Repair } from './status';
 
 export interface Cause {
   key: string;
@@ -37,6 +37,12 @@ function repairsOf(problems: readonly Problem[]): Repair[] {
     ...problems.filter((one) => !isFault(one)).flatMap(({ repairs }) => repairs),
   ];
   return [...new Map(all.map((one) => [commandsOf(one).sort().join(), one])).values()];
+}
+
+/** Return what follows from a row's problems, without repeating a sentence or a title. */
+export function notesOf(problems: readonly Problem[]): string[] {
+  const notes = new Set(problems.flatMap(({ note, caveat }) => [sentences(note), sentences(caveat)]));
+  return [...notes].filter((note) => note && problems.every(({ title }) => sentences(title) !== note));
 }
 
 /** Return the rows in the order of their worst problems. */

@@ -109,7 +109,7 @@ function faultRows(state: Entities, { failures, nowUs }: NodeFailures, published
         : { note: ui('overview-api-down'), caveat: simplified(false) };
     const own = failures.filter(({ node }) => nodes.includes(node));
     return {
-      note: own[0] ? failureSentence(own.find(({ deadline }) => deadline) ?? own[0], nowUs) : '',
+      note: own[0] ? failureSentence(own.find(({ deadline }) => deadline) ?? own[0], nowUs, own) : '',
       caveat: isNetwork && isApiCutOff ? simplified(true) : '',
     };
   };

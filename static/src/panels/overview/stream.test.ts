@@ -50,6 +50,16 @@ it.each<[Event, string, string[]]>([
     ['s1', 'c4'],
   ],
   [['network-partitioned', { groups: [['s2'], ['c4']] }], 'The network was partitioned', []],
+  [
+    ['container-lost', { node: 'c4', pod: 'default/web', restarting: true }],
+    'Pod web starts again on c4',
+    ['c4'],
+  ],
+  [
+    ['container-lost', { node: 'c4', pod: 'default/web', restarting: false }],
+    'Pod web was lost when c4 restarted',
+    ['c4'],
+  ],
   [taken('set-requests', { service: 'web', rate: 40 }), 'Requests to web were set to 40 per second', []],
   [taken('set-requests', { service: 'web', rate: 0 }), 'Requests to web were stopped', []],
   [
