@@ -6,6 +6,7 @@ A result's chart: a distribution for each row, or curves with confidence interva
   import type { MeasurementResult } from '../contract/rest.gen';
   import { ui } from '../i18n';
   import { plotOf } from './plot';
+  import { withSettingNames } from './setting_names';
 
   interface Props {
     result: MeasurementResult;
@@ -32,14 +33,16 @@ A result's chart: a distribution for each row, or curves with confidence interva
     {#if width > 0}
       <svg {width} {height} role="img" aria-label="{result.title}. {result.finding}">
         <text x="0" y="14">{chart.y.label}</text>
-        <text x={(plot.left + plot.right) / 2} y={height - 4} text-anchor="middle">{chart.x.label}</text>
+        <text x={(plot.left + plot.right) / 2} y={height - 4} text-anchor="middle">
+          {withSettingNames(chart.x.label, result)}
+        </text>
         {#each plot.yTicks as { at, text }, index (index)}
           <line class="grid" x1={plot.left} x2={plot.right} y1={at} y2={at} />
           <text x={plot.left - 8} y={at + 4} text-anchor="end">{text}</text>
         {/each}
-        {#each plot.xTicks as { at, text }, index (index)}
+        {#each plot.xTicks as { at, text, drop }, index (index)}
           <line class="grid" x1={at} x2={at} y1={plot.bottom} y2={plot.bottom + 5} />
-          <text x={at} y={plot.bottom + 20} text-anchor="middle">{text}</text>
+          <text x={at} y={plot.bottom + 20 + drop} text-anchor="middle">{text}</text>
         {/each}
         <!-- The table has a button for each row, so these targets are for the pointer alone. -->
         {#each plot.series as { path, marks, seedAt }, index (index)}
@@ -85,7 +88,7 @@ A result's chart: a distribution for each row, or curves with confidence interva
               <circle cx="20" cy="5" r="4.5" />
               {#if isRing(index)}<rect class="hole" x="17.5" y="2.5" width="5" height="5" rx="2.5" />{/if}
             {/if}
-          </svg>{name}
+          </svg>{withSettingNames(name, result)}
         </span>
       {/each}
     </figcaption>

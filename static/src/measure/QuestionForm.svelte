@@ -4,8 +4,9 @@ The fields of a question: what to measure, its own settings, what to vary, and t
 -->
 <script lang="ts">
   import type { MeasureQuestion } from '../contract/rest.gen';
-  import { has, ui } from '../i18n';
+  import { ui } from '../i18n';
   import { newDraft, SUGGESTED, varied, type Draft } from './draft';
+  import { nameOf } from './setting_names';
   import '../design/fields.css';
 
   interface Props {
@@ -30,14 +31,6 @@ The fields of a question: what to measure, its own settings, what to vary, and t
   const showsMore = $derived(
     expanded || draft.vary[1].setting !== '' || Object.keys(draft.parameters).length > 0,
   );
-
-  /** Name a setting as the cluster form does. One from the command line may have no other name. */
-  function nameOf(setting: string): string {
-    const id = ['design', 'measure-setting']
-      .map((prefix) => `${prefix}-${setting.replace('_', '-')}`)
-      .findLast((one) => has('ui', one));
-    return id === undefined ? setting : ui(id);
-  }
 </script>
 
 {#snippet vary(index: 0 | 1)}

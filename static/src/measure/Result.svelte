@@ -10,6 +10,7 @@ A measurement's result: the finding, the chart, the table, the assumptions and t
   import { apiLink } from '../wire/rest';
   import Chart from './Chart.svelte';
   import { measurementPath } from './measurement.svelte';
+  import { withSettingNames } from './setting_names';
 
   interface Props {
     id: string;
@@ -28,8 +29,10 @@ A measurement's result: the finding, the chart, the table, the assumptions and t
 </script>
 
 <h2>{result.title}</h2>
-<p class="finding">{result.finding}</p>
-{#each result.warnings as warning, index (index)}<p class="warning">{warning}</p>{/each}
+<p class="finding">{withSettingNames(result.finding, result)}</p>
+{#each result.warnings as warning, index (index)}<p class="warning">
+    {withSettingNames(warning, result)}
+  </p>{/each}
 {#if !result.complete}<p class="warning">{ui('measure-partial')}</p>{/if}
 {#if hasTrials}<Chart {result} onwatch={(row, seed) => disabled || onwatch(row, seed)} />{/if}
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
@@ -37,7 +40,9 @@ A measurement's result: the finding, the chart, the table, the assumptions and t
   <table>
     <thead>
       <tr>
-        {#each result.table.columns as column, index (index)}<th scope="col">{column}</th>{/each}<td></td>
+        {#each result.table.columns as column, index (index)}<th scope="col">
+            {withSettingNames(column, result)}
+          </th>{/each}<td></td>
       </tr>
     </thead>
     <tbody>

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { MeasurementRequest, ResultChart, ResultPoint } from '../contract/rest.gen';
 import { fieldsOf, newDraft, requestOf, splitValues, varied } from './draft';
 import { plotOf } from './plot';
+import { withSettingNames } from './setting_names';
 
 describe('the form', () => {
   it.each([
@@ -51,6 +52,18 @@ describe('the chart', () => {
   const plot = (kind: ResultChart['kind'], points: ResultPoint[], changes: Partial<ResultChart> = {}) =>
     plotOf({ kind, joined: true, x: axis, y: axis, series: [{ name: '', points }], ...changes }, 149, 172);
 
+  it('names every category, on further lines if necessary', () => {
+    const x = {
+      label: '',
+      ticks: [
+        [0, 'us-east-1'],
+        [1, 'us-west-1'],
+        [2, 'europe-1'],
+      ],
+    } as const;
+    expect(plot('curve', [], { joined: false, x }).xTicks.map(({ drop }) => drop)).toEqual([0, 16, 0]);
+  });
+
   it('draws no line between places without an order, and can scale logarithmically', () => {
     const y = {
       label: '',
@@ -80,3 +93,10 @@ describe('the chart', () => {
     );
   });
 });
+
+it.each([
+  ['election_timeout / Leader', 'Election timeout / Leader'],
+  ['3 s with election_timeout=1s, x=2', '3 s with election timeout = 1s, x=2'],
+])('names the settings in "%s" as the form does', (text, expected) =>
+  expect(withSettingNames(text, { vary: { election_timeout: [] } })).toBe(expected),
+);

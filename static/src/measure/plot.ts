@@ -14,7 +14,8 @@ export interface Plot {
   right: number;
   top: number;
   bottom: number;
-  xTicks: readonly { at: number; text: string }[];
+  /** drop: how far the text is moved down, in pixels. */
+  xTicks: readonly { at: number; text: string; drop: number }[];
   yTicks: readonly { at: number; text: string }[];
   series: readonly {
     name: string;
@@ -27,6 +28,7 @@ export interface Plot {
 
 /** The widest character of a tick's text, in pixels. */
 const CHARACTER = 7.5;
+const [LINE_HEIGHT, LINES_MAX] = [16, 4];
 const MARGIN = { top: 28, bottom: 44, right: 24, gap: 10 };
 
 /** A Chinese character is as wide as two others. */
@@ -38,21 +40,29 @@ function scaleOf({ ticks, log }: ResultAxis, from: number, to: number): (value: 
   return (value) => Math.round(10 * (from + ((to - from) * (scaled(value) - low)) / (high - low || 1))) / 10;
 }
 
-/** Keep the ticks whose texts have room, from the left. */
-function spaced(ticks: Plot['xTicks']): Plot['xTicks'] {
-  let end = -Infinity;
-  return ticks.filter(({ at, text }) => {
+/** Put each tick's text on the first of `lines` lines that has room, or leave it out. */
+function spaced(ticks: Plot['yTicks'], lines: number): Plot['xTicks'] {
+  const ends = Array<number>(lines).fill(-Infinity);
+  return ticks.flatMap(({ at, text }) => {
     const half = widthOf(text) / 2;
-    if (text === '' || at - half < end) return false;
-    end = at + half + MARGIN.gap;
-    return true;
+    const line = ends.findIndex((end) => at - half >= end);
+    if (text === '' || line < 0) return [];
+    ends[line] = at + half + MARGIN.gap;
+    return { at, text, drop: line * LINE_HEIGHT };
   });
 }
 
 export function plotOf(chart: ResultChart, width: number, height: number): Plot {
   const left = MARGIN.gap + Math.max(...chart.y.ticks.map(([, text]) => widthOf(text)));
-  const [right, top, bottom] = [width - MARGIN.right, MARGIN.top, height - MARGIN.bottom];
-  const [toX, toY] = [scaleOf(chart.x, left, right), scaleOf(chart.y, bottom, top)];
+  const [right, top] = [width - MARGIN.right, MARGIN.top];
+  const toX = scaleOf(chart.x, left, right);
+  // A category's name cannot be inferred from its neighbours, as a number can.
+  const xTicks = spaced(
+    chart.x.ticks.map(([value, text]) => ({ at: toX(value), text })),
+    chart.joined ? 1 : LINES_MAX,
+  );
+  const bottom = height - MARGIN.bottom - Math.max(0, ...xTicks.map(({ drop }) => drop));
+  const toY = scaleOf(chart.y, bottom, top);
   /** A distribution rises in steps. A point without a value interrupts a curve. */
   const step = ({ x, y }: ResultPoint, index: number, points: readonly ResultPoint[]): string => {
     if (y === null || !chart.joined) return '';
@@ -79,7 +89,7 @@ export function plotOf(chart: ResultChart, width: number, height: number): Plot 
     right,
     top,
     bottom,
-    xTicks: spaced(chart.x.ticks.map(([value, text]) => ({ at: toX(value), text }))),
+    xTicks,
     yTicks: chart.y.ticks.map(([value, text]) => ({ at: toY(value), text })),
     series: chart.series.map(({ name, points }) => ({
       name,
