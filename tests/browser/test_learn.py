@@ -53,3 +53,15 @@ def test_question_is_answered_and_played(page: Page, server: ServerProcess, shot
     expect(page).to_have_url(re.compile("/r/"))
     expect(page.get_by_text(question.text)).to_be_visible()
     pause(page, server)
+
+
+def test_presented_lesson_has_a_next_button_and_does_not_hide_the_talks(
+    page: Page, server: ServerProcess
+) -> None:
+    page.goto(f"{server.url}/learn?view=present")
+    page.locator("#raft").get_by_role("link").first.click()
+    page.locator(".present").get_by_role("button", name=text("ui-lesson-next"), exact=True).click()
+    expect(page).to_have_url(re.compile("step=2"))
+    for destination in ("ui-nav-learn", "ui-present"):
+        page.get_by_role("button", name=text(destination), exact=True).click()
+    expect(page).to_have_url(re.compile("view=demos"))

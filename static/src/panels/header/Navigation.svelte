@@ -64,12 +64,9 @@ The header of every view: the destinations, the current run, and the switches fo
 
   /** Open the demos, unless a lesson, a challenge or an exported run is what the user wants to show. */
   function present(): void {
-    if (
-      offline ||
-      (course.lesson !== null && !(course.talk && app.view === 'present')) ||
-      attempt.challenge !== null
-    )
-      setPresenterMode(app, true);
+    const isGuided =
+      (course.lesson !== null && !(course.talk && app.view === 'present')) || attempt.challenge !== null;
+    if (offline || (isGuided && showsRun(app.view))) setPresenterMode(app, true);
     else showPage(app, 'demos');
   }
 </script>

@@ -22,6 +22,7 @@ the stage. No text is under 18 px at 1920 x 1080.
   import { showPage } from '../../page/pages';
   import { viewOnStage } from '../../page/views.svelte';
   import LazyView from '../../widgets/LazyView.svelte';
+  import StepBar from '../../widgets/StepBar.svelte';
   import { guideOf } from '../caption/guide';
   import Cluster from '../cluster/Cluster.svelte';
   import Navigation from '../header/Navigation.svelte';
@@ -89,6 +90,9 @@ the stage. No text is under 18 px at 1920 x 1080.
               {ui('demos')}
             </button>{/if}
           {@render invite()}
+          {#if guideOf(app) === 'lesson' && !follower.active && !following.stepping}<StepBar
+              steps={course}
+            />{/if}
         </div>
       </Navigation>{/if}
   </div>
