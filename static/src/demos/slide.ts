@@ -1,6 +1,6 @@
 /** What a talk's step shows: its parts of the stage, its place in a sequence, and its chapter. Pure. */
 import type { StepSides, StepSubject, Talk, TalkStep } from '../contract/rest.gen';
-import { formatMessage, type FieldsOf } from '../i18n';
+import { formatMessage, termName, type FieldsOf } from '../i18n';
 import { isOngoing, type Episode } from '../model/report';
 import { nodesOf, type Entities } from '../model/state';
 import { textOf } from './talk';
@@ -84,7 +84,13 @@ export function subjectsOf(state: Entities): StepSubject[] {
 
 export const subjectText = (subject: StepSubject): string =>
   Object.entries(subject)
-    .flatMap(([field, names]) => [names].flat().map((name) => slideText(`subject-${field}`, { name })))
+    .flatMap(([field, names]) =>
+      [names]
+        .flat()
+        .map((name) =>
+          slideText(`subject-${field}`, { name: field === 'messages' ? termName(String(name)) : name }),
+        ),
+    )
     .join(' · ') || slideText('subject-none');
 
 /** Name a step in a list. */

@@ -58,6 +58,10 @@ compare-recent = Recent { $number }: { $caption }
 compare-list-title = What would have helped?
 compare-back = Back to the cluster
 compare-all = All changes
+compare-action-count = { $count ->
+    [one] 1 action
+   *[other] { $count } actions
+  }
 compare-subject = Problem to ask about
 compare-worst = The worst problem
 compare-as-it-was = As it was
@@ -68,7 +72,7 @@ compare-against = against { $value } unchanged
 compare-show = Watch
 compare-opening = Recording both sides…
 compare-resume = Continue testing
-compare-method = Synod repeats your actions with each change. Figures are means of at least { $total } seeds (reruns with other luck), so they can differ from your run's.
+compare-method = Synod repeats your actions with each change, and plays on if the problem has not ended. Final figures are means of at least { $total } seeds (reruns with other luck), so they can differ from your run's.
 compare-price = Price: { $price }.
 compare-repeated = repeated
 compare-expired = The runs of this comparison are no longer stored, and could not be rebuilt: { $problem }

@@ -13,7 +13,7 @@ ui-nav-details = Details
 ui-nav-share = Share
 ui-cluster-storage = Storage nodes
 ui-cluster-consensus = agree by { $protocol }
-ui-cluster-agreed = agree up to slot { $slot }
+ui-cluster-agreed = chosen up to slot { $slot }
 ui-cluster-compute = Compute nodes
 ui-cluster-compute-cores = Kubernetes, { $cores } CPU each
 ui-cluster-crashed = crashed
@@ -1174,6 +1174,7 @@ ui-runs-outcome-down-now = Down now
 ui-runs-outcome-not-recovered = Did not recover
 ui-runs-outcome-partial = Partly unknown
 ui-runs-outcome-up = No outage
+ui-runs-outcome-ended = { $problem }, ended
 ui-runs-title-object = { $object }: { $title }
 ui-runs-fold-comparisons = { $count } { $count ->
     [one] comparison

@@ -144,7 +144,10 @@ function idleText(state: Entities, landmarks: readonly Landmark[], followed: str
     const pod = podOf(followed, object);
     const hasEnded = pod.phase === 'Succeeded' || pod.phase === 'Failed';
     return hasEnded
-      ? formatMessage('work', 'about-task', { task: taskName(state, followed), text: pod.status })
+      ? formatMessage('work', 'about-task', {
+          task: taskName(state, followed),
+          text: pod.phase === 'Succeeded' ? formatMessage('work', 'done') : pod.status,
+        })
       : taskOf(state, pod).description;
   }
   const result = landmarks.findLast(({ tag }) => tag === 'result-returned' || tag === 'job-finished');

@@ -50,6 +50,7 @@ it.each([
   ['Partly unknown', undefined, summaryOf({ partial: true })],
   ['What happened', undefined, summaryOf({ leaders: [] })],
   ['Stalled rollout', 'bad', summaryOf({ episodes: [stalled] })],
+  ['Stalled rollout, ended', undefined, summaryOf({ episodes: [episode('rollout-stalled', 'error')] })],
   ['31 failed requests', 'bad', summaryOf({}, { failed_requests: 31 })],
   ['Down for 3.9 s', 'bad', summaryOf({}, { downtime_us: 3.9e6 })],
   ['Did not recover', 'bad', summaryOf({}, { downtime_us: 3.9e6, is_down: true })],

@@ -50,16 +50,19 @@ export function outcomeOf(summary: RunSummary, isPlaying: boolean): Outcome {
   const worst = worstOf(
     summary.episodes.filter((one) => one.ongoing || one.severity !== 'warning' || costOf(one) > 0),
   );
+  const ongoing = worstOf(summary.episodes.filter((one) => one.ongoing));
   const bad = [
     consistency.violated_checks && ui('runs-outcome-violated', { count: consistency.violated_checks }),
     availability.is_down && ui(isPlaying ? 'runs-outcome-down-now' : 'runs-outcome-not-recovered'),
     availability.downtime_us && ui('runs-outcome-down', { span: spanText(availability.downtime_us) }),
     availability.failed_requests &&
       formatMessage('episode', 'cost-failed-requests', { count: availability.failed_requests }),
-    worst && nameOf(worst),
+    ongoing && nameOf(ongoing),
+    worst && costOf(worst) > 0 && nameOf(worst),
   ].find(Boolean);
   if (bad) return { text: bad, tone: 'bad' };
   if (summary.partial) return { text: ui('runs-outcome-partial') };
+  if (worst) return { text: ui('runs-outcome-ended', { problem: nameOf(worst) }) };
   return summary.leaders.length > 0
     ? { text: ui('runs-outcome-up'), tone: 'good' }
     : { text: ui('runs-summary') };

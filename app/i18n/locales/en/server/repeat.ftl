@@ -105,6 +105,7 @@ repeat-input-heartbeat = heartbeat
 repeat-input-disk-sync = disk sync
 repeat-input-scheduler = scheduler
 repeat-input-policy = policy
+repeat-side-policy = policy { $value }
 repeat-input-seed = seed
 repeat-input-time-us = time
 repeat-input-network-authentication = authentication

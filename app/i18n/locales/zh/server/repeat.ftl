@@ -102,6 +102,13 @@ repeat-input-heartbeat = 心跳间隔
 repeat-input-disk-sync = 磁盘同步
 repeat-input-scheduler = 调度器
 repeat-input-policy = 策略
+repeat-side-policy = { $value ->
+    [random] 随机
+    [round-robin] 轮询
+    [least-requests] 最少请求
+    [two-choices] 二选一
+   *[other] { $value }
+  }策略
 repeat-input-seed = 种子
 repeat-input-time-us = 时间
 repeat-input-network-authentication = 消息认证
@@ -185,16 +192,16 @@ repeat-open = 超过 { $value }（{ $all ->
     [episode_us] 仍在持续
    *[other] 仍不可用
   }）
-repeat-trend-better = { $seeds } 个中 { $count } 个更好
-repeat-trend-worse = { $seeds } 个中 { $count } 个更差
-repeat-trend-higher = { $seeds } 个中 { $count } 个更高
-repeat-trend-lower = { $seeds } 个中 { $count } 个更低
+repeat-trend-better = { $seeds } 次中有 { $count } 次更好
+repeat-trend-worse = { $seeds } 次中有 { $count } 次更差
+repeat-trend-higher = { $seeds } 次中有 { $count } 次更高
+repeat-trend-lower = { $seeds } 次中有 { $count } 次更低
 repeat-trend-unclear = 没有明显差异
 repeat-trend-same = 相同
 repeat-trend-open = 两侧都未结束
 repeat-trend-incomparable = 不可比较：一侧做得更少
 repeat-trend-not-exercised = 未在两侧都得到检验
-repeat-trend-rare = { $total } 个中 { $count } 个{ $loss ->
+repeat-trend-rare = { $total } 次中有 { $count } 次{ $loss ->
     [yes] 慢得多
    *[no] 快得多
   }
@@ -307,8 +314,8 @@ repeat-price-pre-stop = Pod 停止得更慢
 repeat-price-readiness = 上线时要等待每个新 Pod 就绪
 repeat-price-budget = 腾空节点时可能需要等待
 repeat-price-latency = 健康时操作耗时从 { $old } 升至 { $new }
-repeat-list-episode = 从 { $time_us } 起，{ $title }。{ OPTIONAL($cause, before: "原因：", after: "。") }{ OPTIONAL($fault, before: "当时的故障：", after: "。") }
-repeat-list-choice = { $kind }（{ $time_us }）
+repeat-list-episode = { $title }（发生于 { $time_us }）。{ OPTIONAL($cause, before: "原因：", after: "。") }{ OPTIONAL($fault, before: "当时的故障：", after: "。") }
+repeat-list-choice = { $kind }（始于 { $time_us }）
 repeat-list-work = 此运行没有中断或错误，因此按完成工作的快慢来评价每项修改。
 repeat-list-none-helps = 这些修改对此都没有明显帮助。
 repeat-list-empty = Synod 对此运行没有可建议的修改。可以自己试一项。
@@ -316,4 +323,4 @@ repeat-switch = { $value ->
     [yes] 开
    *[no] 关
   }
-repeat-shown = 全程{ $label }：{ $value }
+repeat-shown = { $label }（截至结束）：{ $value }
