@@ -10,7 +10,9 @@ The actions of a comparison, above each side's leaders and outages.
 
 <script lang="ts">
   import type { RepeatedAction } from '../contract/rest.gen';
+  import { labelWidth } from '../geometry/label_width';
   import { UNKNOWN_LEADER } from '../history/marks';
+  import { compareText } from '../page/repeat';
 
   interface Props {
     fromUs: number;
@@ -23,7 +25,7 @@ The actions of a comparison, above each side's leaders and outages.
   }
 
   let { fromUs, endUs, spans, problems, actions, onaction }: Props = $props();
-  const LABEL_PX_MIN = 70;
+  const [LABEL_PX_MIN, FONT_PX] = [76, 12];
   let width = $state(0);
   const share = (us: number): number =>
     Math.max(0, Math.min(us, endUs) - fromUs) / Math.max(1, endUs - fromUs);
@@ -48,20 +50,32 @@ The actions of a comparison, above each side's leaders and outages.
     }
     return found;
   });
+
+  /** Name as many whole actions as fit, and count the rest. */
+  function fitted(texts: readonly string[], room: number): string {
+    const choices = texts.map(
+      (_, rest) => texts.slice(0, texts.length - rest).join('; ') + (rest ? ` +${rest}` : ''),
+    );
+    return (
+      choices.find((text) => labelWidth(text, FONT_PX) <= room) ??
+      compareText('action-count', { count: texts.length })
+    );
+  }
 </script>
 
 <div class="lanes" bind:clientWidth={width}>
   <div class="actions">
     {#each labels as { left, texts, hasProblem }, index (index)}
+      {@const room = (labels[index + 1]?.left ?? width) - left - 2}
       <button
         class:problem={hasProblem}
         style:left="{left}px"
-        style:max-width="{(labels[index + 1]?.left ?? width) - left - 2}px"
+        style:max-width="{room}px"
         title={texts.join('\n')}
         disabled={!onaction}
         onclick={onaction}
       >
-        {texts.join('; ')}
+        {fitted(texts, room)}
       </button>
     {/each}
   </div>

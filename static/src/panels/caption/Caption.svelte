@@ -70,4 +70,8 @@ The status line: any outage and its cause, then the latest key event. A demo, le
   .said { overflow: hidden; display: -webkit-box; -webkit-box-orient: vertical; -webkit-line-clamp: 2; line-clamp: 2; line-height: 17px; }
   .said :global(b) { color: var(--ink); font-weight: 600; }
   .why { color: var(--ink-3); }
+  @media (max-width: 799px) {
+    .health { max-width: none; }
+    .health + .caption { display: none; }
+  }
 </style>

@@ -6,6 +6,7 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
 <script lang="ts">
   import { following } from '../../follow/following.svelte';
   import RuleCard from '../../follow/RuleCard.svelte';
+  import { labelWidth } from '../../geometry/label_width';
   import { ballotText, formatMessage, ui } from '../../i18n';
   import { isAbout } from '../../model/entry_label';
   import { replicaMarksOf } from '../../model/health';
@@ -18,7 +19,6 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
   import ContextMenu from '../../widgets/ContextMenu.svelte';
   import Popover from '../../widgets/Popover.svelte';
   import InputDetails from '../program/InputDetails.svelte';
-  import { labelWidth } from './labels';
   import Legend from './Legend.svelte';
   import { followedPod, isAsking } from './lesson.svelte';
   import { extentOf, isNoOp, isUnnamed, logGrid, nextCell, receivedSnapshots } from './log_grid';

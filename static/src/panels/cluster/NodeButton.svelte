@@ -94,7 +94,7 @@ a fault that its drawing does not show, such as a slow disk.
     outline-offset: 2px;
   }
   .node:hover:enabled {
-    filter: brightness(1.12);
+    filter: contrast(0.92);
   }
   .fault {
     position: absolute;

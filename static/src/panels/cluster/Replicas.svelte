@@ -4,6 +4,7 @@ The consensus layer: the storage nodes with their roles, terms and election time
 -->
 <script lang="ts">
   import { MediaQuery } from 'svelte/reactivity';
+  import { labelWidth } from '../../geometry/label_width';
   import { distance, inPolygon, rectCorners, type Point, type Rect } from '../../geometry/plane';
   import { formatMessage, termName, ui } from '../../i18n';
   import { marksOf } from '../../model/health';
@@ -17,7 +18,6 @@ The consensus layer: the storage nodes with their roles, terms and election time
   import { allows, isPicture } from '../actions/commands';
   import NodeMenu from '../actions/NodeMenu.svelte';
   import { clientOf } from './client';
-  import { labelWidth } from './labels';
   import { isAsking, loadRecentEntries } from './lesson.svelte';
   import { areaOf, barriersOf, captionOf, edgesOf, exitOf, sidesOf, wiresOf, type Area } from './network';
   import NodeButton from './NodeButton.svelte';
@@ -50,6 +50,8 @@ The consensus layer: the storage nodes with their roles, terms and election time
   const ROLE_WIDTH = 9;
   /** From this height, the roles of the upper replicas are above them, where no link runs. */
   const ROOMY_HEIGHT = 340;
+  /** From this height, a small ring leaves a row for the API server. */
+  const FOOTER_HEIGHT = 200;
   const RESPONSE_US = 15_000_000;
 
   const app = useApp();
@@ -152,19 +154,27 @@ The consensus layer: the storage nodes with their roles, terms and election time
     // The top replica's role fits between two clients.
     const top =
       1.35 * radius + margin + (boxes.length <= 2 ? Math.max(roleRow, clientRow) : roleRow + clientRow);
-    const hasFooter = slide ? hasApiServer : app.look === null && !(small && nodes.length <= 5);
+    const hasFooter = slide
+      ? hasApiServer
+      : app.look === null && !(small && nodes.length <= 5 && height < FOOTER_HEIGHT * unit);
     const bottom =
       1.35 * radius +
       (detailed ? roleHeight : margin) +
-      (hasFooter ? (nodes.length <= 4 ? 28 : 16) * unit : 0);
+      (hasFooter ? (nodes.length <= (small ? 5 : 4) ? 28 : 16) * unit : 0);
     // With an odd number of nodes, none is at the bottom of the ring.
     const depth = 1 + (nodes.length % 2 === 1 && nodes.length > 1 ? Math.cos(Math.PI / nodes.length) : 1);
     const available = Math.max(0, (height - top - bottom) / depth);
+    // Without a footer, the API server is beside the lowest replicas.
+    const besideApi =
+      small && hasApiServer && !hasFooter
+        ? Math.max(3 * radius, (apiBox.x - width / 2 - 1.2 * radius) / Math.sin(Math.PI / nodes.length))
+        : Infinity;
     const rx = Math.max(
       0,
       Math.min(
         (small ? (nodes.length <= 5 ? 1.6 : 3) : app.look === null && !slide ? 1.5 : 2) * available,
         width / 2 - (detailed ? 56 : 28) * unit - margin,
+        besideApi,
       ),
     );
     const ry = Math.min(available, 1.35 * rx);

@@ -73,13 +73,10 @@ The network at rest: distant regions, the areas that are cut off, and the links 
 {/snippet}
 
 <svg>
-  {#each regions as { name, outline, label } (name)}
-    <g data-region={name}>
-      {#each outline as polygon, index (index)}
-        <polygon points={polygon.map(({ x, y }) => `${x},${y}`).join(' ')} />
-      {/each}
-      {#if label}{@render caption(label, 'region')}{/if}
-    </g>
+  {#each regions as { name, outline } (name)}
+    {#each outline as polygon, index (index)}
+      <polygon points={polygon.map(({ x, y }) => `${x},${y}`).join(' ')} />
+    {/each}
   {/each}
   {#if beneath.length > 0}<path class="wire-open" d={beneath.map(routePath).join('')} />{/if}
   {#each areas.filter(({ polygons }) => polygons.length > 0) as { polygons }, index (index)}
@@ -90,6 +87,11 @@ The network at rest: distant regions, the areas that are cut off, and the links 
   {/each}
   {#each Object.entries(paths) as [kind, parts] (kind)}
     {#if parts.length > 0}<path class="wire-{kind}" d={parts.join('')} />{/if}
+  {/each}
+  {#each regions as { name, label } (name)}
+    <g data-region={name}>
+      {#if label}{@render caption(label, 'region')}{/if}
+    </g>
   {/each}
   {#each areas as area, index (index)}
     {#if area.caption}{@render caption(area.caption, 'cut-off')}{/if}
@@ -150,6 +152,10 @@ The network at rest: distant regions, the areas that are cut off, and the links 
   }
   .region {
     fill: var(--ink-2);
+    stroke: var(--surface-2);
+    stroke-width: 0.5em;
+    stroke-linejoin: round;
+    paint-order: stroke;
   }
   .majority {
     fill: var(--good);

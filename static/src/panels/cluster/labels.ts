@@ -1,4 +1,5 @@
 /** Finds free places for the labels of messages and groups. Pure geometry. */
+import { labelWidth } from '../../geometry/label_width';
 import { overlaps, type Point, type Rect } from '../../geometry/plane';
 import { pointAlong } from './ring';
 import type { Packet } from './traffic';
@@ -15,12 +16,8 @@ export interface Space {
   obstacles: readonly Rect[];
 }
 
-const WIDE = /[\p{Script=Han}\u3000-\u303f\uff00-\uffef]/gu;
 /** The shares of a link at which a label is tried if it does not fit next to its message. */
 const SHARES = Array.from({ length: 19 }, (_, index) => (index + 1) / 20);
-
-/** Return a generous estimate of a label's width. */
-export const labelWidth = (text: string, fontPx: number): number => (0.54 * text.length + 0.48 * (text.match(WIDE)?.length ?? 0) + 1.3) * fontPx;
 
 /** Place a label at the first of `centres` where it covers no obstacle and none of `placed`. It is moved sideways into the drawing. */
 export function freeLabel(text: string, centres: readonly Point[], space: Space, placed: readonly Rect[]): Label | undefined {

@@ -1,10 +1,10 @@
 /** Lays out each client's operations as bars from request to response, up to the cursor. Pure. */
+import { labelWidth } from '../../geometry/label_width';
 import type { TimeScale } from '../../geometry/time_scale';
 import { duration } from '../../geometry/time_text';
 import { ui } from '../../i18n';
 import { outcomeOf, type Operation, type Outcome } from '../operations/history';
 import { isRead, operationText, responseOf, valueRead } from './client';
-import { labelWidth } from './labels';
 
 export interface RequestBar {
   seq: number;

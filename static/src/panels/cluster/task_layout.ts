@@ -1,5 +1,7 @@
 /** Positions the queue, the nodes and every task in one coordinate space, so that a task can move between them. Pure. */
+import { labelWidth } from '../../geometry/label_width';
 import type { Rect } from '../../geometry/plane';
+import { ui } from '../../i18n';
 import type { Queue } from './task_queue';
 import type { Task, Tile } from './tasks';
 
@@ -180,6 +182,7 @@ export function taskLayout(queue: Queue, tiles: readonly Tile[], canvas: Canvas)
   const gap = (form === 'roomy' ? 5 : 1) * unit;
   const longest = Math.max(...tiles.map(({ title }) => title.length));
   const name = Math.min(0.4 * stepX, Math.max(ROW.name, 8 * longest + 16) * unit);
+  const zoneWidth = Math.max(ROW.zone, labelWidth(ui('cluster-zone-name', { zone: 'a' }), 14) - 14);
   const hasZones = tiles.some(({ zone }) => zone !== '') && stepX >= ROW.withZoneMin * unit;
   tiles.forEach(({ tasks }, index) => {
     const box = {
@@ -189,7 +192,7 @@ export function taskLayout(queue: Queue, tiles: readonly Tile[], canvas: Canvas)
       h: stepY - gap,
     };
     const left = {
-      roomy: name + (hasZones ? ROW.zone * unit : 0),
+      roomy: name + (hasZones ? zoneWidth * unit : 0),
       beside: Math.min(0.65 * box.w, ROW.textWidth * unit),
       dense: ROW.name * unit,
     }[form];

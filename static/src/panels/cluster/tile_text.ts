@@ -1,6 +1,6 @@
 /** Chooses the text of a compute node's row, and where it goes. Text is never truncated: a shorter one replaces it. Pure. */
+import { labelWidth } from '../../geometry/label_width';
 import { formatMessage } from '../../i18n';
-import { labelWidth } from './labels';
 import type { Tile } from './tasks';
 
 /** Estimate the width of secondary text, which is 12 units high. */

@@ -80,4 +80,13 @@ A slide's footer: the talk's chapters, with a segment for each step, and its sou
   .source {
     flex-basis: 100%;
   }
+  /* A phone has room for the current chapter's name alone. */
+  @media (max-width: 700px) {
+    .chapter.current {
+      min-width: min(12em, 50%);
+    }
+    .chapter:not(.current) p {
+      visibility: hidden;
+    }
+  }
 </style>

@@ -150,6 +150,8 @@ A talk's step, as the presenter, the editor, an embed, a video and a printout sh
   }
   @media (max-width: 700px) {
     .slide {
+      /* A fractional width would cut the border of a box at the edge. */
+      padding-inline: 16px;
       padding-top: 0.6em;
     }
     h2 {

@@ -93,6 +93,9 @@ Changes a Service's request rate, work per request, policy and retries.
   span {
     margin-right: auto;
     color: var(--ink-2);
+    line-height: 1.1;
+    white-space: normal;
+    word-break: keep-all;
   }
   b {
     min-width: 2.6em;
