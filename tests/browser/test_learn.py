@@ -26,6 +26,7 @@ def test_lesson_opens_from_its_track_and_is_resumed(page: Page, server: ServerPr
     shot(page, "learn")
     lesson.click()
     expect(page).to_have_url(re.compile("lesson=raft-elections&step=1"))
+    expect(page.locator(".lesson[data-phase=step]")).to_be_visible()
     page.get_by_role("button", name=text("ui-nav-learn"), exact=True).click()
     page.get_by_role("link", name=pattern("learn-continue", title="Raft: leader election")).click()
     expect(page.locator(".lesson[data-phase=step]")).to_be_visible()
