@@ -14,7 +14,8 @@ let stop: () => void;
 class Page {
   tick = $state(0);
   jumps = $state(0);
-  timeline = {};
+  leader = 's1';
+  timeline = { state: { get: () => ({ leader: this.leader }) } };
 }
 
 /** Create panels with the given refresh intervals. */
@@ -114,4 +115,10 @@ describe('panel refreshes', () => {
     expect(paintFrame(all, 100)).toEqual([0]);
     expect(paintFrame(all, 500)).toEqual([]);
   });
+});
+
+it('refreshes every panel in the frame in which the leader changes', () => {
+  const all = panels(200, 200, 500);
+  (app as unknown as Page).leader = '';
+  expect(paintFrame(all)).toEqual([0, 1, 2]);
 });

@@ -61,7 +61,8 @@ class PaintQueue {
 
 /**
  * Throttles a panel: `stamp` changes when the state does, but at most every `intervalMs`. Only one panel refreshes per animation frame, which
- * spreads the work, and panels refresh less often on a slow machine. A manual seek refreshes them all at once.
+ * spreads the work, and panels refresh less often on a slow machine. A manual seek refreshes them all at once. So does a change
+ * of leader, about which they must not disagree.
  *
  * Create it during component initialisation. In a `$derived`, read `stamp` and then the non-reactive `app.timeline`.
  */
@@ -76,13 +77,14 @@ export class Throttle {
     private intervalMs = 100,
   ) {
     const queue = PaintQueue.of(app);
-    let seen = app.jumps;
+    const currentLeader = (): unknown => app.timeline.state.get('tally', 'leadership')?.leader;
+    let [seen, seenLeader] = [app.jumps, currentLeader()];
     $effect(() => {
       const { tick, jumps } = app;
-      void app.timeline;
+      const leader = currentLeader();
       clearTimeout(this.#timer);
-      if (jumps !== seen) {
-        seen = jumps;
+      if (jumps !== seen || leader !== seenLeader) {
+        [seen, seenLeader] = [jumps, leader];
         return queue.refreshNow(this);
       }
       this.#endRefresh ??= begin('refresh');
