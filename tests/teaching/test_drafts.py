@@ -158,13 +158,14 @@ def test_burst_is_said_to_have_ended_once_the_stage_shows_no_failure():
     assert step.at_us >= burst.to_us + 6e6
 
 
-def test_short_draft_tells_simultaneous_repairs_and_shows_what_it_introduces(monkeypatch):
+def test_short_draft_tells_simultaneous_actions_and_shows_what_it_introduces(monkeypatch):
     monkeypatch.setattr(selection, "STEPS_MAX", 1)
     monkeypatch.setattr(selection, "SHORTENED_STEPS", 5)
     nodes = ("s2", "s3", "s4", "c1")
     actions = [*(kill(10, one) for one in nodes), *((30, "restart-node", {"node": one}) for one in nodes)]
     steps = drafted(scripted(actions, 50)).talk.steps
-    assert any(all(f"{one} was restarted" in step.caption for one in nodes) for step in steps)
+    for verb in ("killed", "restarted"):
+        assert any(all(f"{one} was {verb}" in step.caption for one in nodes) for step in steps)
     assert steps[0].subject.parts == ["replicas", "compute"]
 
 

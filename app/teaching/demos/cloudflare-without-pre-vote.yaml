@@ -26,13 +26,13 @@ steps:
       en: "s3 is the leader. The link between s1 and s3 fails, but both can still reach s2."
       zh: "s3 是领导者。s1 与 s3 之间的链路中断，但两者仍能联系到 s2。"
     do: {type: cut-link, src: s1, dst: s3, both: true}
-    until: {happened: campaign-started}
-    claim: {leader: s3, slots_decided: 1, log_shorter_than: [s2, s3], of: s1}
+    until: {slots_decided: 1, log_shorter_than: [s2, s3], of: s1}
+    claim: {leader: s3, unless: {happened: campaign-started}}
   - say:
       en: "s1 misses the heartbeats and starts an election in a higher term. s2 adopts that term, which forces the healthy leader to step down."
       zh: "s1 收不到心跳，以更高的任期发起选举。s2 随之进入该任期，迫使原本正常的领导者退位。"
-    until: {nobody_leads: true}
-    within_s: 3
+    until: {nobody_leads: true, term: 2, of: s3}
+    within_s: 10
   - say:
       en: "s1 cannot win, because its log is behind. Every node is running, but there is no leader and no write commits."
       zh: "s1 的日志落后，无法当选。所有节点都在运行，却没有领导者，任何写入都无法提交。"
@@ -43,7 +43,7 @@ steps:
       zh: "s3 再次当选。但 s1 仍然收不到它的消息，又一次迫使它退位。"
     until: {leader: true}
     claim: {leader: s3}
-  - until: {nobody_leads: true, happened: campaign-started}
+  - until: {nobody_leads: true, happened: campaign-started, term: $term(s1), of: s3}
   - say:
       en: "Cloudflare's etcd stayed read-only until the switch recovered after six minutes. Synod differs: its elections end once s2, which reaches both nodes, wins."
       zh: "Cloudflare 的 etcd 一直处于只读状态，直到六分钟后交换机恢复。Synod 与此不同：能联系到双方的 s2 一旦当选，选举就会结束。"

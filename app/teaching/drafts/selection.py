@@ -52,7 +52,8 @@ def _arc(episode: Episode, facts: list[Fact]) -> Iterator[int]:
     causes = []
     for cause in filter(None, (episode.cause, *episode.sustained_by[:3])):
         found = [index for index, fact in enumerate(facts) if fact.line and fact.at_us == cause.at_us]
-        causes += [index for index in found if facts[index].seq == cause.seq] or found
+        fits_one_step = len(group_facts(facts[index] for index in found)) == 1
+        causes += [index for index in found if fits_one_step or facts[index].seq == cause.seq] or found
     ends = [index for index, fact in enumerate(facts) if fact.line and fact.at_us == episode.to_us]
     repairs = [
         index

@@ -26,8 +26,8 @@ steps:
     rest_s: 0.1
     let: {first: $candidate}
     say:
-      en: "Every replica is an acceptor and a learner, and any of them can propose. {first} goes first. Its prepare request covers all undecided slots at once, including future ones. The dots below it count its promises."
-      zh: "每个副本既是接受者也是学习者，并且都可以发起提案。{first} 率先行动。它的准备请求一次性覆盖所有尚未决定的槽位，包括将来的槽位。它下方的圆点表示已收到的承诺数。"
+      en: "Every replica is an acceptor and a learner, and any of them can propose. {first} goes first. Its prepare request covers all undecided slots at once, including future ones. The dots next to it count its promises."
+      zh: "每个副本既是接受者也是学习者，并且都可以发起提案。{first} 率先行动。它的准备请求一次性覆盖所有尚未决定的槽位，包括将来的槽位。它旁边的圆点表示已收到的承诺数。"
     claim: {flying: prepare, proposer: $first}
     look: {panel: log, machine: $first, messages: [prepare]}
   - title: {en: "A leader", zh: "领导者"}

@@ -33,8 +33,8 @@ steps:
     rest_s: 0.08
     let: {first: $candidate}
     say:
-      en: "{first} timed out and became a **candidate**. It moved to term 1, voted for itself, and sent a **RequestVote** message to every other replica. The dots below it count its votes, and the line marks a quorum."
-      zh: "{first} 超时后成为**候选人**。它进入任期 1，先投自己一票，再向其他所有副本发送 **RequestVote**（请求投票）消息。它下方的圆点表示得票数，竖线标出了多数派。"
+      en: "{first} timed out and became a **candidate**. It moved to term 1, voted for itself, and sent a **RequestVote** message to every other replica. The dots next to it count its votes, and the line marks a quorum."
+      zh: "{first} 超时后成为**候选人**。它进入任期 1，先投自己一票，再向其他所有副本发送 **RequestVote**（请求投票）消息。它旁边的圆点表示得票数，竖线标出了多数派。"
     claim: {term: 1, of: $first, flying: request-vote, promised_at_least: 1, proposer: $first}
     look: {panel: log, machine: $first, messages: [request-vote]}
   - title: {en: "One vote per term", zh: "每个任期只投一票"}
