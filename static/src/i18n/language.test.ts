@@ -4,6 +4,8 @@ import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 vi.mock('./en', async (original) => ({ ...(await original<object>()) }));
 const { languageOf, listText, plural, loadLanguage, useProtocolTerms, termName, ui, formatMessage } = await import('./index');
 const { withTerms } = await import('./terms');
+const { FAULTS } = await import('../contract/faults.gen');
+const { fieldName } = await import('../panels/faults/catalogue');
 const { parseServerProblems } = await import('../dialogs/problems');
 
 describe('the language of a page', () => {
@@ -25,6 +27,11 @@ describe('in Chinese', () => {
   it('sets the document language for screen readers', () => expect(document.documentElement.lang).toBe('zh'));
 
   it("finds the line of a manifest's error", () => expect(parseServerProblems('第 37 行：cpu 为 1q，应为：数量')).toEqual([{ line: 37, message: 'cpu 为 1q，应为：数量' }]));
+
+  it('names every field and choice of a fault', () => {
+    const names = FAULTS.flatMap(({ form }) => form.flatMap((field) => [fieldName(field), ...field.choices.map(termName)]));
+    expect(names.filter((name) => !/\p{Script=Han}/u.test(name))).toEqual([]);
+  });
 
   it.each<[render: () => string, text: string]>([
     [() => formatMessage('event', 'node-killed', { node: 's1' }), 's1 宕机'],

@@ -14,7 +14,7 @@ scalability curve of a protocol.
   } from '../contract/rest.gen';
   import ClusterForm from '../design/ClusterForm.svelte';
   import { DEFAULT_DESIGN, describeDesign, fetchRunDesign, PRESETS, type Design } from '../design/design';
-  import { ui } from '../i18n';
+  import { scenarioName, ui } from '../i18n';
   import { useApp } from '../page/app.svelte';
   import { openNewRun } from '../page/new_run';
   import Frame from '../panels/header/Frame.svelte';
@@ -100,7 +100,7 @@ scalability curve of a protocol.
     const assignments = [...Object.entries(settings), ...Object.entries(vary)].map(
       ([name, value]) => `${name}=${value}`,
     );
-    return [scenario, ...assignments].join(' · ');
+    return [scenarioName(scenario), ...assignments].join(' · ');
   }
 </script>
 

@@ -89,7 +89,11 @@ A measurement's result: the finding, the chart, the table, the assumptions and t
   .warning {
     color: var(--bad);
   }
+  /* The shadow shows while there are more columns to scroll to. */
   .table {
+    background:
+      linear-gradient(to left, var(--surface) 50%, transparent) right / 40px 100% no-repeat local,
+      linear-gradient(to left, var(--line-strong), transparent) right / 14px 100% no-repeat;
     overflow-x: auto;
   }
   table {

@@ -5,7 +5,7 @@ import { isPlugin } from '../../model/neutral';
 import { isTest } from '../../model/test_run';
 import { FAULTS, type FaultInfo as Known, type FormField } from '../../contract/faults.gen';
 import type { Command } from '../../wire/socket';
-import { ui } from '../../i18n';
+import { termName, ui } from '../../i18n';
 import { messageLabel } from '../../i18n/message_labels';
 
 export type { FormField };
@@ -97,7 +97,7 @@ export function optionsOf(
   if (field.kind === 'choice')
     return field.choices.map((choice) => ({
       value: choice,
-      label: choice === '' ? ui('none') : choice.replaceAll('-', ' '),
+      label: choice === '' ? ui('none') : termName(choice),
     }));
   if (field.kind === 'message') return messagesOf(state);
   if (field.kind === 'field') {
@@ -267,10 +267,5 @@ export function unitOf(field: FormField): { unit: string; scale: number } {
 const ENDS: Readonly<Record<string, string>> = { src: 'from', dst: 'to' };
 
 export function fieldName(field: FormField): string {
-  return (
-    ENDS[field.name] ??
-    text(field.name)
-      .replace(/_(us|ppm|ms|s)$/, '')
-      .replaceAll('_', ' ')
-  );
+  return termName(ENDS[field.name] ?? field.name.replace(/_(us|ppm|ms)$/, '').replaceAll('_', '-'));
 }

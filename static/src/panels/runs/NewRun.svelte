@@ -3,7 +3,7 @@
 The dialog that starts a run from a built-in scenario, or from a file or a self-contained link.
 -->
 <script lang="ts">
-  import { ui } from '../../i18n';
+  import { scenarioName, ui } from '../../i18n';
   import { useApp } from '../../page/app.svelte';
   import { dialogs } from '../../page/dialogs.svelte';
   import { importer } from '../../page/imports.svelte';
@@ -79,7 +79,7 @@ The dialog that starts a run from a built-in scenario, or from a file or a self-
         <label class="whole">
           {ui('scenario')}
           <select bind:value={scenario}>
-            {#each scenarios as { name } (name)}<option value={name}>{name}</option>{/each}
+            {#each scenarios as { name } (name)}<option value={name}>{scenarioName(name)}</option>{/each}
           </select>
         </label>
         <p class="note" role="status">{chosen?.about ?? ''}</p>
