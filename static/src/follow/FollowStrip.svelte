@@ -71,6 +71,7 @@ Next and Back.
     {#if story === null}
       <p class="title" role="status">
         {#if following.problem}<Refusal error={following.problem} />
+        {:else if following.replayed >= 1}{text('looking-ahead')}
         {:else}{text('loading', { done_ppm: Math.floor(following.replayed * 100) * 10_000 })}{/if}
       </p>
     {:else}

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { AppliedRuleModel, FollowedModel, FollowedStep } from '../contract/rest.gen';
 import { ClusterState } from '../history/state';
-import { actorOf, codeOf, fieldText, reasonOf, sentenceOf, phasesOf } from './scene';
+import { actorOf, codeOf, fieldText, reasonOf, sentenceOf, phasesOf, titleOf } from './scene';
 
 const state = ClusterState.of({});
 const free = { term: 3, currentTerm: 2, votedFor: 's1' };
@@ -97,4 +97,14 @@ it('does not show an evicted pod as running', () => {
   const progress = [{}, {}, { done: true, code: 'running' }, { code: 'evicted' }];
   const phases = phasesOf({ algorithm: 'kubernetes', subject: {} } as never, { progress } as never);
   expect(phases.slice(2)).toMatchObject([{ done: false, note: 'not stopped yet' }, { note: 'evicted' }]);
+});
+
+it('says in the title that the client gave up, from that step on', () => {
+  const steps = [{ code: 'sent' }, { code: 'gave-up' }, { code: 'learned' }];
+  const story = { subject: { name: 'x=1' }, steps } as unknown as Parameters<typeof titleOf>[1];
+  expect(story.steps.map((step) => titleOf(state, story, step))).toEqual([
+    'x=1',
+    'x=1 (no result)',
+    'x=1 (no result)',
+  ]);
 });

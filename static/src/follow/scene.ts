@@ -33,6 +33,7 @@ const PHASES = { paxos: 5, raft: 5, kubernetes: 4, request: 3 } as Readonly<Reco
 const NODES_MAX = 6;
 /** The most characters of a key or a value that a sentence shows. */
 const TEXT_MAX = 20;
+const UNANSWERED = ['gave-up', 'unknown-redirect', 'unknown-expired'];
 const FAILURES = ['failed', 'lost', 'unschedulable', 'stopped', 'evicted', 'deleted', 'stalled'];
 
 const short = (value: unknown): string => shorten(String(value), TEXT_MAX);
@@ -40,7 +41,9 @@ const short = (value: unknown): string => shorten(String(value), TEXT_MAX);
 const listed = (names: readonly unknown[]): string =>
   names.slice(0, NODES_MAX).join(', ') + (names.length > NODES_MAX ? ' …' : '');
 
-const follow = (code: string, fields: FieldsOf = {}): string => formatMessage('follow', code, fields);
+/** Chinese messages put spaces around a value, which a Chinese phrase does not need. */
+const follow = (code: string, fields: FieldsOf = {}): string =>
+  formatMessage('follow', code, fields).replace(/(\p{Script=Han}) (?=\p{Script=Han})/gu, '$1');
 const rule = (code: string, fields: FieldsOf = {}): string => formatMessage('rule', code, fields);
 
 /** Format a message in the algorithm's own terms, if it has any. */
@@ -99,7 +102,13 @@ export const actorOf = ({ name, node }: AppliedRuleModel): string =>
 /** Name what is followed. */
 export function titleOf(state: Entities, story: FollowedModel, step?: FollowedStep): string {
   const isElection = story.subject.kind === 'election' && story.subject.value === undefined;
-  return isElection ? follow('election-of', { node: story.subject.node }) : subjectName(state, story, step);
+  if (isElection) return follow('election-of', { node: story.subject.node });
+  const subject = subjectName(state, story, step);
+  // Every phase can still finish after the client has given up.
+  const past = story.steps.slice(0, step ? story.steps.indexOf(step) + 1 : 0);
+  return past.some(({ code }) => UNANSWERED.includes(code))
+    ? follow('unanswered-subject', { subject })
+    : subject;
 }
 
 /** Return the algorithm's phases as of a step. */

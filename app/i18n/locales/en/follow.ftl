@@ -1,6 +1,7 @@
 follow-label = Steps
 follow-title = Following { $subject }
 follow-loading = Replaying the run ({ $done_ppm })…
+follow-looking-ahead = Working out the steps…
 follow-latest = Follow the latest action
 follow-step-through = Step through
 follow-play = Just play
@@ -16,6 +17,7 @@ follow-end-cut = Later steps are not shown, because there are too many events.
 follow-end-waiting = The next step has not happened yet.
 follow-attempt = { $value } (attempt { $attempt })
 follow-read-of = the read of { $key }
+follow-unanswered-subject = { $subject } (no result)
 follow-task = task { $name }
 follow-new-task = the new task
 follow-election-of = { $node }'s election

@@ -1,6 +1,7 @@
 follow-label = 步骤
 follow-title = 跟踪 { $subject }
 follow-loading = 正在重放运行（{ $done_ppm }）…
+follow-looking-ahead = 正在推算各个步骤…
 follow-latest = 跟踪最新操作
 follow-step-through = 逐步查看
 follow-play = 直接播放
@@ -16,6 +17,7 @@ follow-end-cut = 事件太多，之后的步骤不再显示。
 follow-end-waiting = 下一步还没有发生。
 follow-attempt = { $value }（第 { $attempt } 次尝试）
 follow-read-of = 对 { $key } 的读取
+follow-unanswered-subject = { $subject }（客户端未得到结果）
 follow-task = 任务 { $name }
 follow-new-task = 新任务
 follow-election-of = { $node } 的选举
