@@ -110,6 +110,12 @@ def test_moving_message_is_held_while_its_menu_is_open(page: Page, open_stage: O
     expect(page.locator("[data-held]")).to_have_count(0)
 
 
+def test_sides_of_a_partition_count_only_voters(page: Page, open_stage: OpenStage) -> None:
+    stage = open_stage("spares")
+    stage.drag(*stage.line_under_s1())
+    expect(page.locator("[data-caption=cut-off]")).to_have_text(text("stage-side-cut-off", count=1, all=3))
+
+
 def test_pointer_partitions_cuts_heals_and_isolates(page: Page, open_stage: OpenStage, shot: Shot) -> None:
     stage = open_stage()
     stage.drag(*stage.line_under_s1())

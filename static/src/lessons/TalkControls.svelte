@@ -10,6 +10,7 @@ The open talk's controls: the list of its steps, its tools, and Back and Next.
   import { runOfDemo } from '../demos/talk';
   import { ui } from '../i18n';
   import { sideBySideLink } from '../page/address';
+  import { shorten } from '../model/program_log';
   import { useApp } from '../page/app.svelte';
   import { dialogs } from '../page/dialogs.svelte';
   import StepBar from '../widgets/StepBar.svelte';
@@ -60,7 +61,7 @@ The open talk's controls: the list of its steps, its tools, and Back and Next.
         onchange={({ currentTarget }) => jump(currentTarget)}
       >
         {#each talk.steps.keys() as index (index)}<option value={index}>
-            {stepName(talk, index).slice(0, NAME_MAX)}
+            {shorten(stepName(talk, index), NAME_MAX)}
           </option>{/each}
       </select>
     </span>

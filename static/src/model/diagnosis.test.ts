@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { has } from '../i18n';
-import { diagnose, isFailing } from './diagnosis';
+import { diagnose, isFailing, troubleOf } from './diagnosis';
 import { podOf } from './objects';
 import type { Entities, Fields } from './state';
 
@@ -53,3 +53,11 @@ test.each<[string[], boolean, Fields, Row[]]>([
   expect(isFailing(state, pod)).toBe(failing);
   expect(causes.filter((cause) => !has('ui', `diagnosis-${cause}`))).toEqual([]);
 });
+
+test.each<[string, Fields, Row[]]>([
+  ['not-ready', RUNNING, [[21, 'Unhealthy', 'Readiness probe failed: 404']]],
+  ['failing', { ...LOOP, ...after(1) }, []],
+  ['restarted', { ...RUNNING, ...after(1) }, []],
+])('calls a pod %s', (expected, container, events) =>
+  expect(troubleOf(...cluster(container, events))).toBe(expected),
+);

@@ -108,6 +108,13 @@ export function diagnose(state: Entities, pod: Pod): Diagnosis[] {
 export const isFailing = (state: Entities, pod: Pod): boolean =>
   diagnose(state, pod).some(({ restarted }) => !restarted);
 
+/** Classify a pod's problems. A healthy pod also fails its probes while it starts. */
+export function troubleOf(state: Entities, pod: Pod): 'failing' | 'not-ready' | 'restarted' {
+  const causes = diagnose(state, pod).flatMap(({ cause, restarted }) => (restarted ? [] : cause));
+  if (causes.length === 0) return 'restarted';
+  return causes.every((cause) => cause === 'readiness' || cause === 'starting') ? 'not-ready' : 'failing';
+}
+
 /** Return the unfinished pods that have a problem or were restarted after one. */
 export const troubledPods = memoizeByKinds(['Pod', 'Event'], (state) =>
   podsOf(state).filter((pod) => pod.phase !== 'Failed' && diagnose(state, pod).length > 0),

@@ -159,7 +159,7 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
     const widthOf = (text: string): number => labelWidth(text, fontPx) - 1.3 * fontPx;
     return (
       texts.find(
-        (text) => (tall ? 0.85 * widthOf(text) + 4 : 0.8 * widthOf(text) + widthOf(label) + 10) <= cell,
+        (text) => (tall ? 0.85 * widthOf(text) + 4 : 0.8 * widthOf(text) + widthOf(label) + 18) <= cell,
       ) ?? ''
     );
   }

@@ -98,7 +98,8 @@ a fault that its drawing does not show, such as a slow disk.
   }
   .fault {
     position: absolute;
-    inset: -0.3em -0.3em auto auto;
+    /* On a small disc, it moves outwards to leave the name free. */
+    inset: min(-0.3em, 30% - 1.4em) min(-0.3em, 30% - 1.4em) auto auto;
     z-index: 2;
     display: flex;
     padding: 2px;

@@ -4,7 +4,7 @@ Names a pod that has a problem, preferably the followed one, and explains it on 
 -->
 <script lang="ts">
   import { ui } from '../../i18n';
-  import { isFailing, troubledPods } from '../../model/diagnosis';
+  import { isFailing, troubledPods, troubleOf } from '../../model/diagnosis';
   import { taskName } from '../../model/task_names';
   import { Throttle } from '../../model/throttle.svelte';
   import { useApp } from '../../page/app.svelte';
@@ -26,16 +26,16 @@ Names a pod that has a problem, preferably the followed one, and explains it on 
     const preferred = pods.find(({ id }) => id === (open ? named : followed));
     const pod = preferred ?? pods.find((one) => isFailing(state, one)) ?? pods[0];
     named = pod?.id ?? '';
-    return pod && { pod, task: taskName(state, pod.id), failing: isFailing(state, pod) };
+    return pod && { pod, task: taskName(state, pod.id), trouble: troubleOf(state, pod) };
   });
 </script>
 
 {#if problem}
-  {@const { pod, task, failing } = problem}
+  {@const { pod, task, trouble } = problem}
   <div class="problem">
     <Popover bind:open label={ui('diagnosis-title', { pod: task })} placement="bottom">
       {#snippet trigger()}
-        <span class:failing>{ui(failing ? 'diagnosis-failing' : 'diagnosis-restarted', { task })}</span>
+        <span class:failing={trouble === 'failing'}>{ui(`diagnosis-${trouble}`, { task })}</span>
         <u>{ui('why-short')}</u>
       {/snippet}
       <div class="text">

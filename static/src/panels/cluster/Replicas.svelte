@@ -7,7 +7,7 @@ The consensus layer: the storage nodes with their roles, terms and election time
   import { labelWidth } from '../../geometry/label_width';
   import { distance, inPolygon, rectCorners, type Point, type Rect } from '../../geometry/plane';
   import { formatMessage, termName, ui } from '../../i18n';
-  import { marksOf } from '../../model/health';
+  import { healthOf, marksOf } from '../../model/health';
   import { reachedLeader } from '../../model/replica_facts';
   import { stable } from '../../model/stable.svelte';
   import { canReach, isUp, nodesOf, number, protocolOf } from '../../model/state';
@@ -229,15 +229,18 @@ The consensus layer: the storage nodes with their roles, terms and election time
       replicas.flatMap((one) => (states.includes(one.state) ? one.node : []));
     const others = [...shownClients, ...(apiServer === undefined ? [] : [apiServer])];
     const sides = sidesOf(nodes, others, reaches);
+    const { members } = healthOf(state);
+    const voters = sides.main.filter((node) => members.includes(node));
     return {
       ...sides,
+      members,
       wires: wiresOf(pairs, reaches, sides, inState('leader', 'stale'), inState('down')),
       // A request goes to the leader that its sender reaches.
       feeds: others.flatMap((node) => {
         const leader = state.get('node', node)?.state === 'up' ? reachedLeader(state, node) : '';
         return leader === '' ? [] : { node, leader };
       }),
-      hasMajority: 2 * sides.main.length > nodes.length && sides.main.includes(inState('leader')[0] ?? ''),
+      hasMajority: 2 * voters.length > members.length && sides.main.includes(inState('leader')[0] ?? ''),
     };
   });
   const apart = $derived(topology.current.cutOff.flatMap((side) => [...side.replicas, ...side.others]));
@@ -302,7 +305,7 @@ The consensus layer: the storage nodes with their roles, terms and election time
       ];
     });
   const { areas, majority, captioned, roleRects } = $derived.by(() => {
-    const { main, cutOff, wires, hasMajority } = topology.current;
+    const { main, cutOff, wires, hasMajority, members } = topology.current;
     const boxesByNode = new Map(shownClients.map((node, index) => [node, boxes[index]!]));
     if (apiServer !== undefined) boxesByNode.set(apiServer, apiBox);
     const lines = wires
@@ -314,8 +317,12 @@ The consensus layer: the storage nodes with their roles, terms and election time
       const shapes = { places: ring.places, radius, boxes: boxesByNode, roles: roleBoxes(unlabelled) };
       return [shapes, { width, height, fontPx, obstacles: [...taken, ...shapes.roles.values()] }] as const;
     };
-    const count = (code: string, side: readonly string[]): string =>
-      formatMessage('stage', code, { count: side.length, all: nodes.length });
+    const count = (code: string, side: readonly string[]): string => {
+      const voters = side.filter((node) => members.includes(node));
+      // Spares count only on a side that has nothing else.
+      const [own, all] = voters.length > 0 ? [voters, members] : [side, nodes];
+      return formatMessage('stage', code, { count: own.length, all: all.length });
+    };
     const captioned: string[] = [];
     const areas = cutOff.map((side): Area => {
       // A caption replaces the label that each member would have.

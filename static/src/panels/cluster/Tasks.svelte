@@ -42,7 +42,7 @@ The tasks, above the queue and the tiles. They share one tab stop: arrow keys ch
     // The longest percentage decides, so that the text does not change as it grows.
     const fits = (text: string): boolean =>
       smallWidth(`${name}${text.replace(/\d+%/, '100%')}`, slide ? 1.15 * unit : unit) <=
-      w - (guarded ? 28 : 12) * unit;
+      w - (guarded ? 32 : 16) * unit;
     return (
       choices.map((parts) => parts.filter(Boolean).join(' ')).find((text) => text !== '' && fits(text)) ?? ''
     );

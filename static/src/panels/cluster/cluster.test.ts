@@ -91,6 +91,11 @@ describe('replicas', () => {
     expect(replicasOf(cluster({}, ['s2', 's3', 's4']))[0]).toMatchObject({ state: 'stale', label: 'leader without a quorum' });
   });
 
+  it('shows a leader whose disk is full as the leader', () => {
+    const fault = { 1: { fault: 'full-disk', nodes: ['s1'], detail: { node: 's1' } } };
+    expect(replicasOf(cluster({ fault }))[0]).toMatchObject({ state: 'leader' });
+  });
+
   it('shows an old leader that is cut off and still believes that it leads', () => {
     const state = cluster({ tally: { leadership: { leader: 's2' } }, memory: { s2: { role: 'leader', ballot: [2, 's2'], leading: true } }, partition: { 1: { groups: [['s1'], NODES.slice(1)] } } });
     expect(replicasOf(state).slice(0, 2).map(({ label }) => label)).toEqual(['old leader, still claims to lead', 'leader']);

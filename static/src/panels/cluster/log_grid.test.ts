@@ -81,6 +81,11 @@ describe.each(['raft', 'multipaxos'] as const)('%s', (protocol) => {
     expect(logGrid(state, { columns: 3, until }).columns.map(({ slot }) => slot)).toEqual(slots);
   });
 
+  it('counts a lag up to the last column', () => {
+    const full = 'a=1 lease b=2 lease |';
+    expect(drawn(cluster(protocol, [full, full, 'a=1 |'])).at(-1)).toBe('a=1 | (2 behind)');
+  });
+
   it('shows only the latest slots if leases are not logged', () => {
     const run = {
       run: { constants: { heartbeat_us: 1, terms: protocol === 'raft', unlogged_leases: true } },

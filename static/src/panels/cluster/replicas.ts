@@ -69,6 +69,8 @@ function roleOf(state: Entities, node: string, forecasts: boolean): Pick<Replica
   const mark = replicaMarksOf(state)(node);
   const memory = state.get('memory', node);
   const role = text(memory?.role);
+  // A leader can commit on its followers' disks alone.
+  if (mark === 'disk' && leaderNameOf(state) === node) return { state: 'leader', label: termName('leader') };
   if (mark !== '' && (mark !== 'cut' || role === 'follower')) return { state: mark === 'down' ? 'down' : 'impaired', label: mark === 'cut' ? isolationText(state, node) : markText(mark) };
   if (isTest(state) && memory === undefined) return { state: 'follower', label: '' };
   if (leaderNameOf(state) === node) return { state: 'leader', label: termName('leader') };

@@ -119,3 +119,17 @@ it('reads a bounded number of events', () => {
   const flood = Array.from({ length: 10 * SCANNED_MAX }, () => chosen(1));
   expect(shown(flood)).toEqual([`y=1 was chosen, with 2 votes +${SCANNED_MAX - 1}`]);
 });
+
+it.each([
+  ['elected ready stepped-down', 'stepped-down ready'],
+  ['elected stepped-down', 'stepped-down elected'],
+])('introduces a leader once in "%s"', (tags, expected) => {
+  const marks = marksOf(
+    tags.split(' ').map((tag) => [`leader-${tag}`, { node: 's2', promisers: ['s2'], voters: ['s2'] }]),
+  );
+  expect(
+    streamRows(STATE, [marks], Infinity, 5)
+      .map(({ mark }) => mark.tag.replace('leader-', ''))
+      .join(' '),
+  ).toBe(expected);
+});

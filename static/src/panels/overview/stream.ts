@@ -30,7 +30,7 @@ const FREQUENT = new Set([
   'job-finished',
   'message-refused',
 ]);
-const UNFOLDED_MAX = 2;
+const [UNFOLDED_MAX, NAMED_MAX] = [2, 8];
 
 const isOmitted = ({ tag, fields }: Landmark): boolean =>
   OMITTED.has(tag) || (tag === 'configuration-in-force' && fields.number === 0);
@@ -91,7 +91,7 @@ function sentenceOf(state: Entities, mark: Landmark): readonly Part[] {
     ...fields,
     pod: state.get('task-number', pod) ? taskName(state, pod) : pod.replace('default/', ''),
     job: text(fields.job).replace('default/', ''),
-    nodes: shortened(group),
+    nodes: group.length <= NAMED_MAX ? group : shortened(group),
     count: code === 'value-chosen' ? list(fields.voters).length : group.length,
     writes: writes.map((one) => (one[0] === 'put' ? `${one[1]}=${one[2]}` : entryText([one]))),
   });
@@ -113,8 +113,12 @@ const isRepeat = (last: Landmark | undefined, mark: Landmark): boolean =>
 /** Group the events that one row stands for, newest first. */
 function groupsOf(marks: Iterable<Landmark>, limit: number): Landmark[][] {
   const [groups, frequent] = [[] as Landmark[][], new Map<string, Landmark[]>()];
+  const deposed = new Set<unknown>();
   for (const mark of marks) {
-    if (isOmitted(mark)) continue;
+    if (mark.tag === 'leader-stepped-down') deposed.add(mark.fields.node);
+    if (mark.tag === 'leader-ready') deposed.delete(mark.fields.node);
+    // A winner that stepped down before it could commit has no other event to introduce it.
+    if (isOmitted(mark) && !(mark.tag === 'leader-elected' && deposed.delete(mark.fields.node))) continue;
     const previous = isRepeat(groups.at(-1)?.at(-1), mark) ? groups.at(-1) : undefined;
     const group = FREQUENT.has(mark.tag) ? frequent.get(mark.tag) : previous;
     if (group) group.push(mark);

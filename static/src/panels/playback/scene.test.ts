@@ -165,3 +165,13 @@ it('labels simultaneous kills as a group', () => {
   const kills = ['s5', 'c5', 'c6'].map((node, seq) => mark(seq, 9, 'node-killed', { node }));
   expect(barScene(input({ landmarks: kills })).labels[0]!.text).toBe('s5, c5, c6 node-killed');
 });
+
+it.each([
+  ['ba', 'b→a'],
+  ['ab ba', 'a–b'],
+  ['ab ba ac ca', '2 links'],
+])('names the simultaneous cuts %s as %s', (cuts, expected) => {
+  const marks = cuts.split(' ').map(([src, dst], seq) => mark(seq, 5, 'link-cut', { src, dst }));
+  const { labels } = barScene(input({ landmarks: marks, name: ({ fields }) => String(fields.link) }));
+  expect(labels.map(({ text }) => text)).toContain(expected);
+});

@@ -198,12 +198,23 @@ function marksOf(input: BarInput, taken: Label[]): { marks: Mark[]; labels: Labe
   return { marks, labels };
 }
 
-/** Name all the nodes that were stopped or started together, such as those of a zone. */
+/** Name all the nodes or links that failed or recovered together, such as those of a zone. */
 function withGroup(mark: Landmark, inView: readonly Landmark[]): Landmark {
-  if (!mark.tag.startsWith('node-')) return mark;
-  const nodes = inView
+  if (!/^(node|link)-/.test(mark.tag)) return mark;
+  const group = inView
     .slice(firstAtOrAfter(inView, mark.atUs), firstAtOrAfter(inView, mark.atUs + 1))
-    .flatMap(({ tag, fields }) => (tag === mark.tag ? String(fields.node) : []));
+    .flatMap(({ tag, fields }) => (tag === mark.tag ? fields : []));
+  if (mark.tag.startsWith('link-')) {
+    const pairs = [...new Set(group.map(({ src, dst }) => [src, dst].sort().join('–')))];
+    const link =
+      pairs.length > 1
+        ? ui('mark-links', { count: pairs.length })
+        : group.length > 1
+          ? pairs[0]
+          : `${mark.fields.src}→${mark.fields.dst}`;
+    return { ...mark, fields: { ...mark.fields, link } };
+  }
+  const nodes = group.map(({ node }) => String(node));
   return { ...mark, fields: { ...mark.fields, node: firstNames([...new Set(nodes)]) } };
 }
 
