@@ -9,6 +9,7 @@ stage-paxos-round = ballot { $round }
 stage-raft-round = term { $round }
 stage-reaches = group of { $count }/{ $all }
 stage-one-way = one-way links
+stage-only-way = only { $src }→{ $dst }
 stage-side-cut-off = Cut off: { $count } of { $all }
 stage-side-majority = Majority: { $count } of { $all }
 stage-zone = zone { $zone }

@@ -9,6 +9,7 @@ stage-paxos-round = 编号 { $round }
 stage-raft-round = 任期 { $round }
 stage-reaches = 连通 { $count }/{ $all }
 stage-one-way = 仅单向连通
+stage-only-way = 仅 { $src }→{ $dst } 可达
 stage-side-cut-off = 被隔离：{ $count }/{ $all }
 stage-side-majority = 多数派：{ $count }/{ $all }
 stage-zone = 可用区 { $zone }

@@ -322,7 +322,9 @@ machines. The Network button's menu does the same without gestures.
   </svg>
   {#each cuts as { src, dst, both, x, y } (`${src} ${dst}`)}
     <span class="cut" style:left="{x}px" style:top="{y}px" data-cut="{src} {dst}">
-      <Icon name="scissors" size={16 * unit} />{both ? '' : `${src}→${dst}`}
+      <Icon name="scissors" size={16 * unit} />{both
+        ? ''
+        : formatMessage('stage', 'only-way', { src: dst, dst: src })}
     </span>
   {/each}
   {#each still as { id, x, y, message } (id)}
