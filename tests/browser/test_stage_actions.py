@@ -110,6 +110,14 @@ def test_moving_message_is_held_while_its_menu_is_open(page: Page, open_stage: O
     expect(page.locator("[data-held]")).to_have_count(0)
 
 
+def test_followed_write_leaves_room_for_events_on_a_phone(phone: Stage) -> None:
+    phone.button("stage-invitation").tap()
+    phone.page.keyboard.type("k=5\n")
+    card = phone.page.locator("[data-events-card]")
+    expect(card.locator("[data-follow] ol")).to_be_visible()
+    assert card.get_by_role("tabpanel").evaluate("(panel) => panel.offsetHeight") > 80
+
+
 def test_sides_of_a_partition_count_only_voters(page: Page, open_stage: OpenStage) -> None:
     stage = open_stage("spares")
     stage.drag(*stage.line_under_s1())
@@ -141,7 +149,7 @@ def test_pointer_partitions_cuts_heals_and_isolates(page: Page, open_stage: Open
     expect(cut).to_have_count(0)
     page.mouse.click(x, y)
     stage.item("ui-action-cut-one", src="s4", dst="s3").click()
-    expect(cut).to_have_text("s4→s3")
+    expect(cut).to_have_text("only s3→s4")
     shot(page, "actions-cut")
 
     for node in ("s2", "s3", "w2"):

@@ -73,7 +73,8 @@ The stage's card of events and problems.
     overflow-y: auto;
     scrollbar-width: thin;
   }
-  section > :global(.follow) {
+  section > :global(section.follow) {
+    flex: none;
     padding: 0.3em 0.43em 0.3em 0.86em;
     border-top: 1px solid var(--line);
   }

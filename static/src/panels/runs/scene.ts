@@ -47,7 +47,8 @@ export function factsOf(meta: ListedRun): string[] {
     meta.origin_code === 'repeat' && !meta.parent ? ui('runs-unchanged') : '',
     meta.state === 'failed' ? stateText(meta) : '',
     has('ui', `protocol-${meta.protocol}`) ? ui(`protocol-${meta.protocol}`) : '',
-    meta.replicas ? ui('runs-replicas', { count: meta.replicas }) : '',
+    // The count of a single-decree run includes its proposers and learners.
+    meta.replicas && meta.protocol !== 'singledecree' ? ui('runs-replicas', { count: meta.replicas }) : '',
     spanText(meta.now_us),
   ].filter(Boolean);
 }
