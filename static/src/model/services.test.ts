@@ -38,8 +38,16 @@ it('reports only the recent seconds, weighted by their requests', () => {
 });
 
 it('counts a failure before its second has ended, and only once', () => {
-  const failures = [{ at_us: 9.9e6 }, { at_us: 10.2e6 }];
-  const failing = stateOf({ traffic: { 'default/web': { rate: 6, series: [[10e6, 5, 1, 200]], failures } } });
+  const burst = (from_us: number) => ({
+    kind: 'requests-failing',
+    affected: ['Service/default/web'],
+    from_us,
+    cost: { failed_requests: 1 },
+  });
+  const failing = stateOf({
+    traffic: { 'default/web': { rate: 6, series: [[10e6, 5, 1, 200]] } },
+    episode: { 1: burst(9.9e6), 2: burst(10.2e6) },
+  });
   expect(servicesOf(failing, 10.5e6)[0]!.recent).toMatchObject({ ok: 5, failed: 2 });
 });
 

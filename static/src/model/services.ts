@@ -132,9 +132,15 @@ export function servicesOf(state: Entities, nowUs: number): Service[] {
     const failure = last && { request: number(last.request), reason: text(last.reason) };
     const workMs = number(fields.work_ms);
     const recent = sumOf(seconds.slice(-RECENT_S));
-    // The series gets a failure only at the end of its second.
+    // The series gets a failure only at the end of its second, but an episode begins at once.
     const countedUs = Math.max(nowUs - 1e6, number(list(list(fields.series).at(-1))[0]));
-    recent.failed += failures.filter(({ at_us }) => number(at_us) > countedUs).length;
+    for (const { kind, affected, from_us, cost } of state.kind('episode').values())
+      if (
+        kind === 'requests-failing' &&
+        list(affected)[0] === `Service/${key}` &&
+        number(from_us) > countedUs
+      )
+        recent.failed += number(record(cost).failed_requests);
     const figures = { workMs, failed, seconds, recent, failure };
     return { key, name, namespace, rate, policy, retries, sample, stale, endpoints, draining, ...figures };
   });
