@@ -59,7 +59,7 @@ One row for each tested change: its figure, verdict and price. Rows keep their o
               !verdict ? 'provisional' : verdict === 'unclear' ? null : fate,
             )}
             <!-- A row may have more seeds or a longer period than the first. -->
-            {#if verdict && texts[0] !== list.text}<small>
+            {#if texts[0] && texts[0] !== list.text}<small>
                 {compareText('against', { value: texts[0]!.replace(/ ?[(（].*/, '') })}
               </small>{/if}
           </td>

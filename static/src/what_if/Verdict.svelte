@@ -7,6 +7,7 @@ The result of a comparison: one sentence, the inputs and figures that differ, an
   import { ui } from '../i18n';
   import { compareText, SEEDS } from '../page/repeat';
   import type { Comparison } from './comparison.svelte';
+  import { retargetedActions } from './retargeted';
   import VerdictBadge from './VerdictBadge.svelte';
 
   let { comparison, names, canAct }: { comparison: Comparison; names: readonly string[]; canAct: boolean } =
@@ -28,6 +29,10 @@ The result of a comparison: one sentence, the inputs and figures that differ, an
     if (seed === 0) comparison.watched = undefined;
     else if (canAct && !busy) void comparison.watch(seed);
   }
+  const RETARGETED_MAX = 4;
+  const retargeted = $derived(
+    retargetedActions((comparison.watched ?? comparison.rebuilt ?? result)?.actions ?? []),
+  );
 </script>
 
 <div class="verdict">
@@ -65,6 +70,9 @@ The result of a comparison: one sentence, the inputs and figures that differ, an
       {#if result.price}<b>{compareText('price', { price: result.price })}</b>{/if}
       {#if inputs.length > 0 && inputs.length <= INPUTS_INLINE_MAX}{compareText('inputs', { inputs })}{/if}
       {result.notes.join(' ')}
+      {#if retargeted.length > 0}{compareText('retargeted', {
+          actions: retargeted.slice(0, RETARGETED_MAX),
+        })}{/if}
     </p>{/if}
   {#if figures.length > 0}
     <table>

@@ -70,6 +70,7 @@ compare-column-verdict = Verdict
 compare-column-price = Price
 compare-against = against { $value } in these seeds
 compare-means = These are means of { $seeds } seeds; the stages show a single run.
+compare-retargeted = Actions follow roles, so some hit other nodes, such as: { $actions }.
 compare-show = Watch
 compare-opening = Recording both sides…
 compare-resume = Continue testing

@@ -66,6 +66,7 @@ compare-column-verdict = 结论
 compare-column-price = 代价
 compare-against = 同组种子不修改时为 { $value }
 compare-means = 这是 { $seeds } 个种子的均值，画面显示的是单次运行。
+compare-retargeted = 操作按角色重复，因此有些作用于不同的节点，例如：{ $actions }。
 compare-show = 观看
 compare-opening = 正在录制两侧…
 compare-resume = 继续试验

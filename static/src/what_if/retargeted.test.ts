@@ -1,0 +1,11 @@
+import { expect, it } from 'vitest';
+import { retargetedActions } from './retargeted';
+
+it.each([
+  [['s2'], ['kill the leader (○ s1 ● s2)']],
+  [['s1'], []],
+  [[], []],
+])('compares s1 with the targets %j', (others, expected) => {
+  const sides = [['s1'], others].map((names) => [{ number: 1, meaning: 'kill the leader', names }]);
+  expect(retargetedActions(sides)).toEqual(expected);
+});
