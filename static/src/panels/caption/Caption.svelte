@@ -13,12 +13,15 @@ The status line: any outage and its cause, then the latest key event. A demo, le
   import { useApp } from '../../page/app.svelte';
   import { punctuation } from '../../i18n/language';
   import Sentence from '../../i18n/Sentence.svelte';
+  import { labelWidth } from '../../geometry/label_width';
   import { seconds } from '../../geometry/time_text';
   import { guideOf } from './guide';
   import { captionOf, latestLandmark } from './latest';
   import { reasonOfMark } from './reason';
   import StoryReason from './StoryReason.svelte';
 
+  /** A longer status does not fit beside the event on half a screen. */
+  const LONG_PX = 600;
   const app = useApp();
   const guide = $derived(guideOf(app));
   const separator = punctuation('between-sentences');
@@ -51,7 +54,7 @@ The status line: any outage and its cause, then the latest key event. A demo, le
 
 {#snippet line()}
 <div class="band">
-  {#if status}<p class="health" class:outage={status.outage} title="{status.state} {status.cause}"><b>{status.state}</b> {status.cause}</p>{/if}
+  {#if status}<p class="health" class:long={labelWidth(status.state + status.cause, 14) > LONG_PX} class:outage={status.outage} title="{status.state} {status.cause}"><b>{status.state}</b> {status.cause}</p>{/if}
   <p class="caption" hidden={status?.outage} title={mark ? `${seconds(mark.atUs)} s: ${captionParts.map(({ text }) => text).join('')}${reason && separator + reason}` : undefined}>
     {#if mark}<time>{seconds(mark.atUs, 2)}</time><span class="said"><Sentence of={captionParts} />{#if reason !== ''}<span class="why">{separator}{reason}</span>{/if}</span>{/if}
   </p>
@@ -71,7 +74,7 @@ The status line: any outage and its cause, then the latest key event. A demo, le
   .said :global(b) { color: var(--ink); font-weight: 600; }
   .why { color: var(--ink-3); }
   @media (max-width: 799px) {
-    .health { max-width: none; }
-    .health + .caption { display: none; }
+    .long { max-width: none; }
+    .long + .caption { display: none; }
   }
 </style>

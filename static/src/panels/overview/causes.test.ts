@@ -84,3 +84,9 @@ it('leaves out a note that repeats a title or another note', () => {
   const problem = (title: string, note: string) => ({ key: title, title, note, repairs: [] });
   expect(notesOf([problem('A', 'B.'), problem('B', 'C'), problem('D', 'C.')])).toEqual(['C.']);
 });
+
+it('lists an episode under its cause, not under an older fault that also sustains it', () => {
+  const [older, cause] = [action(1, 'node-killed'), action(2, 'node-killed')];
+  const [row] = causesOf([{ key: '1', title: 'A', repairs: [], cause, sustained_by: [older, cause] }]);
+  expect(row!.key).toBe('2000000 node-killed');
+});

@@ -20,9 +20,10 @@ const REPAIRED_MAX = 100;
 const isFault = ({ nodes }: Problem): boolean => nodes !== undefined;
 const commandsOf = ({ commands }: Repair): string[] => commands.map((one) => JSON.stringify(one));
 
-/** One action can begin several faults, as a drag across links does. An episode belongs to the first action that still sustains it. */
+/** One action can begin several faults, as a drag across links does. An episode belongs to its cause while that sustains it, and then to the first action that does. */
 function keyOf({ key, cause, sustained_by }: Problem): string {
-  const action = cause && (sustained_by?.[0] ?? cause);
+  const action =
+    cause && (sustained_by?.find(({ at_us }) => at_us === cause.at_us) ?? sustained_by?.[0] ?? cause);
   return action ? `${action.at_us} ${action.code}` : key;
 }
 

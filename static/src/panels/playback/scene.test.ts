@@ -175,3 +175,13 @@ it.each([
   const { labels } = barScene(input({ landmarks: marks, name: ({ fields }) => String(fields.link) }));
   expect(labels.map(({ text }) => text)).toContain(expected);
 });
+
+it('labels the longer of two adjacent outages', () => {
+  const changes = [1, 10, 14, 14.1, 14.4].map((atS, at) => ({
+    ...leaderChanges[0]!,
+    atUs: atS * S,
+    leader: at % 2 ? '' : 's1',
+  }));
+  const texts = barScene(input({ leaderChanges: changes })).labels.map(({ text }) => text);
+  expect(texts.filter((text) => text.startsWith('unavailable'))).toEqual(['unavailable for 4.0 s']);
+});

@@ -265,7 +265,10 @@ function thinned(marks: readonly Mark[]): Mark[] {
 
 function leaderlessLabels(input: BarInput, spans: readonly Span[], taken: Label[]): Label[] {
   const labels: Label[] = [];
-  for (const span of spans.toReversed()) {
+  // Longest first, because a short outage's label would also cover its neighbours.
+  for (const span of spans.toSorted(
+    (a, b) => Number(isStartup(a)) - Number(isStartup(b)) || b.toUs - b.fromUs - (a.toUs - a.fromUs),
+  )) {
     if (span.leader !== '') continue;
     const toUs = Math.min(span.toUs, input.live ? span.toUs : Math.max(input.nowUs, span.toUs));
     const x0 = Math.max(0, input.scale.toX(span.fromUs));

@@ -33,7 +33,7 @@ summary-headline-outages = { $count ->
   }
 summary-headline-no-leader = 未选出领导者
 summary-headline-violated = 违反 { $count } 项检查
-summary-resumed = 领导者 { $node } 恢复提交
+summary-resumed = 领导者 { $node } 又具备了提交的条件
 summary-cause-requests = 发往 { $services } 的请求全部失败
 summary-headline-two-leaders = 同时有两个领导者
 summary-headline-rollout-stalled = 滚动更新停滞
