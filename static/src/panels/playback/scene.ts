@@ -203,7 +203,7 @@ function withGroup(mark: Landmark, inView: readonly Landmark[]): Landmark {
   if (!/^(node|link)-/.test(mark.tag)) return mark;
   const group = inView
     .slice(firstAtOrAfter(inView, mark.atUs), firstAtOrAfter(inView, mark.atUs + 1))
-    .flatMap(({ tag, fields }) => (tag === mark.tag ? fields : []));
+    .flatMap(({ tag, fields }) => (tag === mark.tag ? [fields] : []));
   if (mark.tag.startsWith('link-')) {
     const pairs = [...new Set(group.map(({ src, dst }) => [src, dst].sort().join('–')))];
     const link =
