@@ -1,5 +1,5 @@
 /** A failed compute node's progress towards eviction, in words. */
-import { firstNames, ui } from '../i18n';
+import { firstNames, listText, ui } from '../i18n';
 import type { NodeFailure } from './evictions';
 
 /** Round up, so that a countdown reaches zero at its deadline. */
@@ -19,6 +19,7 @@ export function failureLines(failure: NodeFailure, nowUs: number): [belief: stri
 
 /** The sentences of these stages are about tasks, and can name several nodes. */
 const SHARED = ['evicted', 'tolerated', 'no-leader'];
+const LISTED_MAX = 4;
 
 /** Describe a failure, together with those of `others` for which the same is true. */
 export function failureSentence(
@@ -27,6 +28,7 @@ export function failureSentence(
   others: readonly NodeFailure[] = [],
 ): string {
   const alike = others.filter(({ stage }) => stage === failure.stage && SHARED.includes(stage));
-  const node = firstNames([...new Set([failure, ...alike].map((one) => one.node))]);
+  const names = [...new Set([failure, ...alike].map((one) => one.node))];
+  const node = names.length <= LISTED_MAX ? listText(names) : firstNames(names);
   return ui(`eviction-${failure.stage}`, { node, ...countdown(failure, nowUs) });
 }

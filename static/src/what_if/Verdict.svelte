@@ -66,7 +66,7 @@ The result of a comparison: one sentence, the inputs and figures that differ, an
     </details>
   {/if}
   {#if result}<p class="note">
-      {#if result.done > 1}{compareText('means', { seeds: result.done })}{/if}
+      {#if result.done > 1}{compareText('means')}{/if}
       {#if result.price}<b>{compareText('price', { price: result.price })}</b>{/if}
       {#if inputs.length > 0 && inputs.length <= INPUTS_INLINE_MAX}{compareText('inputs', { inputs })}{/if}
       {result.notes.join(' ')}

@@ -862,7 +862,10 @@ ui-mark-partition = partition
 ui-mark-partition-healed = { $label } healed
 ui-mark-link-cut = { $link } cut
 ui-mark-link-healed = { $link } healed
-ui-mark-links = { $count } links
+ui-mark-links = { $count ->
+    [one] 1 link
+   *[other] { $count } links
+  }
 ui-mark-campaign-started = { $node } prepares
 ui-mark-leader-ready = { $node } elected
 ui-mark-leader-stepped-down = { $node } steps down
