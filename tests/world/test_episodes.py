@@ -133,6 +133,29 @@ def test_forgery(is_on, accepted, rejected):
     assert story(run) == ["forgery-accepted < forge-prepare", "no-leader < forge-prepare"] * accepted
 
 
+@pytest.mark.parametrize(
+    ("scenario", "isolated_s", "outages_s", "resumes"),
+    [
+        ("explore", 2, [2], True),
+        ("explore", 3, [3, 0.92], True),  # Only the pre-votes have begun.
+        ("explore", 4, [4.74], False),
+        ("explore", 4.5, [4.76], False),  # It is replaced before it steps down.
+        ("explore:raft", 5, [6.04], False),
+    ],
+)
+def test_healing_during_an_election_does_not_end_the_outage(scenario, isolated_s, outages_s, resumes):
+    run = synod.Run(scenario, 1)
+    run.advance(12)
+    act(run, isolated_s, "isolate-node", node="s1")
+    act(run, 10, "heal-network")
+    outages = [one for one in run.report().episodes if one.kind == "no-leader"]
+    assert [one.cost.downtime_us / 1e6 for one in outages] == pytest.approx(outages_s, abs=0.01)
+    assert {one.cause.code for one in outages} == {"isolate-node"}
+    figures = run.report().figures.flat()
+    assert (figures["outages"], figures["leaderless_us"]) == (len(outages_s), figures["downtime_us"])
+    assert any(line["code"] == "resumed" for line in run.summary["lines"]) == resumes
+
+
 def test_stalled_leader_is_down_from_the_last_commit():
     run = synod.Run("etcd", 2, {"replicas": 3, "disk.fsync_us": ["4ms"] * 255 + ["4s"]})
     act(run, 60, "set-rate", per_1000_s=10_000)

@@ -4,8 +4,11 @@ from __future__ import annotations
 
 from typing import Any
 
+from msgspec import Struct
+
 from app.checking.health import TRACKED_TAGS, assess
 from app.checking.health.model import CLIENT_ROLES
+from app.consensus.events import ValueChosen
 from app.consensus.log_events import LeaderReady, LeaderSteppedDown
 from app.vocabulary.base import ClusterState, Event
 from app.vocabulary.ids import SECOND
@@ -24,6 +27,20 @@ _STEP_DOWN_COMMANDS = {
 }
 
 
+class Resumption(Struct):
+    """The last leader reached a quorum again at `at_us`, which ended an episode of this kind and cause.
+
+    line: the number of the line that says so.
+    is_too_late: an election was already under way, and nothing has been committed since.
+    """
+
+    at_us: int
+    kind: str
+    cause: Action | None
+    line: int
+    is_too_late: bool
+
+
 class Leadership(Detector):
     """last: the latest leader and its ballot. candidate: the latest candidate since that election.
 
@@ -40,6 +57,15 @@ class Leadership(Detector):
     awaited_us: int = 0
     outbidding: dict[str, tuple[tuple[int, str], Action]] = {}
     pauses: dict[str, Action | None] = {}
+    resumption: Resumption | None = None
+
+    def listens_to(self, context: Context, event: type) -> bool:
+        return event is not ValueChosen or bool(self.resumption and self.resumption.is_too_late)
+
+    @on("value-chosen")
+    def on_chosen(self, context: Context, event: ValueChosen) -> None:
+        if self.resumption and event.node == context.leader:
+            self.resumption.is_too_late, context.resubscribe = False, True
 
     @on("run-started", "delivery-set")
     def on_timers(self, context: Context, event: Event | None) -> None:
@@ -118,9 +144,28 @@ class Leadership(Detector):
         self.last = None if tally["changes"] == 1 else self.last
         self._on_leader(context, tally["since_us"])
 
+    def _end_resumption(self, context: Context) -> Action | None:
+        """Handle the loss of a leader that has only just resumed, and return the cause of its earlier outage.
+
+        If it came back too late to commit anything, that outage has never ended.
+        """
+        resumed, self.resumption = self.resumption, None
+        if resumed is None or context.now_us - resumed.at_us > context.constants.get("election_us_min", 0):
+            return None
+        if resumed.is_too_late:
+            context.resume(resumed.kind, "", context.now_us - resumed.at_us)
+            if episode := context.ongoing(resumed.kind):
+                context.begin_outage(episode, episode.kind, resumed.at_us)
+                context.led_before_us += context.now_us - max(resumed.at_us, context.from_us)
+                context.lines.changed[resumed.line] = None
+        return resumed.cause
+
     def _on_leader(self, context: Context, at_us: int) -> None:
+        self._end_resumption(context)
+        ended = None
         for kind in self.KINDS:
             if episode := context.ongoing(kind):
+                ended = episode
                 if episode.reason == "electing":
                     context.episodes.update(episode, reason="")
                 context.end(kind)
@@ -129,12 +174,22 @@ class Leadership(Detector):
         before, self.last = self.last, (context.leader, self.ballots.get(context.leader))
         context.count("leader_changes", before not in (None, self.last))
         fields = {"node": context.leader, "ballot": self.last[1], "first": before is None}
-        context.lines.add(
+        line = context.lines.add(
             context.seq, at_us, "leader", "resumed" if before == self.last else "leader", fields
         )
+        if ended and before == self.last:
+            running = context.responses.running("storage")
+            is_too_late = any(
+                node in running and not context.separation(node, context.leader) for node in self.outbidding
+            )
+            self.resumption = Resumption(at_us, ended.kind, ended.cause, line.number, is_too_late)
+            context.resubscribe = True
 
-    def _begin_election(self, context: Context, cause: Action | None) -> Episode:
-        """Without another cause, look for a replica whose higher ballot has reached the leader or its followers."""
+    def _begin_election(self, context: Context, cause: Action | None, earlier: Action | None) -> Episode:
+        """Without another cause, look for a replica whose higher ballot has reached the leader or its followers.
+
+        earlier: the cause of an outage that has just ended, during which the election timers ran.
+        """
         if cause is None:
             others = context.responses.running("storage")
             for node, (_, fault) in sorted(
@@ -144,7 +199,7 @@ class Leadership(Detector):
                     episode = context.begin("no-leader", "", "error", fault)
                     context.episodes.update(episode, reason="returned", replica=node)
                     return episode
-            cause = self._cut_from_leader(context)
+            cause = self._cut_from_leader(context) or earlier
         return context.begin("no-leader", "", "error", cause)
 
     def _cut_from_leader(self, context: Context) -> Action | None:
@@ -156,6 +211,7 @@ class Leadership(Detector):
 
     def _on_no_leader(self, context: Context) -> None:
         health, cause = assess(context.cluster), context.causes.of_entry(context.seq)
+        earlier = self._end_resumption(context)
         if health.status == "down":
             context.end("no-leader")
             episode = context.begin("no-quorum", "", "error", cause)
@@ -167,7 +223,7 @@ class Leadership(Detector):
             context.episodes.update(recovering, reason="electing")
             return
         else:
-            episode = context.ongoing("no-leader") or self._begin_election(context, cause)
+            episode = context.ongoing("no-leader") or self._begin_election(context, cause, earlier)
         context.episodes.update(episode, context.responses.running(*CLIENT_ROLES))
         if self.last or "heartbeat_us" in context.constants:
             if context.measured_from_us is None:
