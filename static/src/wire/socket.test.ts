@@ -178,11 +178,21 @@ describe('the connection to a run', () => {
     live.open('r1');
     socket.fire('connect');
     await vi.advanceTimersByTimeAsync(0);
-    expect(calls.at(-1)).toEqual(['connection', 'lost', 1, 500]);
+    expect(calls.at(-1)).toEqual(['connection', 'connecting', 1, 500]);
     await vi.advanceTimersByTimeAsync(500);
     socket.fire('connect');
     await vi.advanceTimersByTimeAsync(0);
     expect(calls.at(-1)).toEqual(['joined', META, true, undefined]);
+  });
+
+  it('reports a lost connection only when a second join gets no response', async () => {
+    const { live, calls } = connect();
+    live.open('r1');
+    for (const state of ['connecting', 'lost']) {
+      socket.fire('connect');
+      await vi.advanceTimersByTimeAsync(500);
+      expect(calls.at(-1)![1]).toBe(state);
+    }
   });
 
   it('does not retry a rejected connection', async () => {

@@ -103,6 +103,8 @@ export class LiveSocket {
   #run: string | null = null;
   #frames = 0;
   #attempt = 0;
+  /** The page itself is disconnecting, to repeat a join. */
+  #isRejoining = false;
   #latest: Pace | undefined;
   #retry: ReturnType<typeof setTimeout> | undefined;
 
@@ -217,7 +219,9 @@ export class LiveSocket {
       this.handlers.connection('refused', 0, 0);
       this.handlers.refused(refused);
     } catch {
+      this.#isRejoining = true;
       if (run === this.#run) this.#socket.disconnect();
+      this.#isRejoining = false;
     }
   }
 
@@ -226,7 +230,8 @@ export class LiveSocket {
     clearTimeout(this.#retry);
     this.#attempt++;
     const waitMs = Math.min(RETRY_MAX_MS, 500 * 2 ** (this.#attempt - 1));
-    this.handlers.connection('lost', this.#attempt, waitMs);
+    // One slow join, as while a lesson is prepared, is not a lost connection.
+    this.handlers.connection(this.#isRejoining && this.#attempt === 1 ? 'connecting' : 'lost', this.#attempt, waitMs);
     this.#retry = setTimeout(() => this.#socket.connect(), waitMs);
   }
 
