@@ -58,6 +58,11 @@ it.each<[string, Episode[], string]>([
   expect(statusWith(killed, episodes).headline).toBe(headline);
 });
 
+it('names every crashed machine, the latest first', () => {
+  const earlier = { ...fault('down', action(3, 'kill-node'), 'restart', RESTART), affected: ['s2'] };
+  expect(statusWith({ 'down/3': earlier, ...killed }, []).headline).toBe('c1 and s2 are down');
+});
+
 it('gives a fault and its effects one row, with each repair once', () => {
   const own = { kind: 'episode', repairs: [{ name: 'restart', commands: [RESTART] }] };
   const { problems } = statusWith({ ...killed, 2: own }, [waiting, { ...down, cause: kill }]);

@@ -60,6 +60,7 @@ export interface Status {
 
 const NETWORK_FAULTS = ['partition', 'cut', 'fault'];
 const MANUAL = 'delivery/delivery';
+const NAMED_MAX = 6;
 
 const clause = (text: string): string => text.replace(/[.。]$/, '');
 export const sentences = (...parts: (string | false | undefined)[]): string =>
@@ -254,6 +255,15 @@ const headlineOf = (problems: readonly Problem[]): Problem | undefined =>
     undefined,
   );
 
+/** Name the machines of earlier crashes too, after those of the latest. Otherwise they would seem to be running. */
+function fullTitle(worst: Problem, problems: readonly Problem[]): string {
+  const crashes = problems.filter(({ key }) => key.startsWith('down/'));
+  if (crashes.length < 2 || !crashes.includes(worst)) return worst.title;
+  const all = crashes.sort((a, b) => latestSeq(b) - latestSeq(a)).flatMap(({ nodes = [] }) => nodes);
+  const affected = all.length > NAMED_MAX ? [...all.slice(0, NAMED_MAX), '…'] : all;
+  return formatMessage('episode', 'fault-down', { affected, count: all.length });
+}
+
 /** Describe the state in one sentence. hidesFaults: finding them is the task of a challenge. */
 export function statusOf(
   state: Entities,
@@ -296,13 +306,13 @@ export function statusOf(
       isUnknown,
       problems,
     };
-  const { title, note, episode, alarming = false } = worst;
+  const { note, episode, alarming = false } = worst;
   const rest = (alarming && survives) || note || (!episode && !alarming && usual);
   const continued = rest
     ? ui('health-separator') + clause(rest).replace(/^(?!Kubernetes)[A-Z]/, (first) => first.toLowerCase())
     : '';
   return {
-    headline: clause(title),
+    headline: clause(fullTitle(worst, problems)),
     detail: continued + punctuation('stop'),
     explanation,
     alarming,
