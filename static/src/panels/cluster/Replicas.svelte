@@ -589,6 +589,15 @@ The consensus layer: the storage nodes with their roles, terms and election time
     text-overflow: ellipsis;
     white-space: nowrap;
   }
+  /* Without a problem below it, a long request has two lines. */
+  .client:not(.small) > span:last-child {
+    display: -webkit-box;
+    -webkit-box-orient: vertical;
+    -webkit-line-clamp: 2;
+    line-clamp: 2;
+    overflow-wrap: anywhere;
+    white-space: normal;
+  }
   .client.small > :nth-child(3) {
     display: none;
   }

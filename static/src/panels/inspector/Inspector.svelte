@@ -114,7 +114,7 @@ Shows the selected entity's state at the cursor. Changed fields are highlighted,
     {#if app.isTest}<InputDetails />{/if}
     <dl>
       {#each subject.rows as row, at (at)}
-        <div class:chg={changed.has(row.name)}><dt>{row.name}</dt><dd>{#if changed.has(row.name)}<s>{changed.get(row.name)}</s> {/if}{row.value}</dd></div>
+        <div class:chg={changed.has(row.name)}><dt>{row.name}</dt><dd>{#if changed.has(row.name)}<s>{changed.get(row.name)}</s> {/if}{#each row.value.split(/(?<=[/:])/) as part, index (index)}{part}<wbr />{/each}</dd></div>
       {/each}
     </dl>
     {#if hasKubernetes && (objectRef !== '' || WATCHED.includes(selection.kind))}<LazyView of={kubernetes} />{/if}
