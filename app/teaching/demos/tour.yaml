@@ -157,8 +157,8 @@ steps:
     claim: {in_flight: {kind: accepted, dst: s3}, unless: {decides: s2}}
     look: {panel: log, messages: [accepted], slot: $slot_of(x)}
     notes:
-      en: "Step four is accepted. Look at the last column: four nodes have saved the value, so whoever leads next will find it. Their votes are on the way back, and the leader only has to count to three."
-      zh: "第四步是已接受。请看最后一列：四个节点已经保存了这个值，以后无论谁当领导者，都会看到它。投票正在返回，领导者只需数到三票。"
+      en: "Step four is accepted, which decides the value. Look at the last column: four nodes have saved the value, so whoever leads next will find it. Their votes are on the way back, and the leader only has to count to three."
+      zh: "第四步是已接受，决议由此形成。请看最后一列：四个节点已经保存了这个值，以后无论谁当领导者，都会看到它。投票正在返回，领导者只需数到三票。"
   - title: {en: "Paxos: learn", zh: "Paxos：学习"}
     phase: {en: "Learn", zh: "学习"}
     say:

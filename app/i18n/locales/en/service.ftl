@@ -33,6 +33,7 @@ service-pod-dead = { $pod } cannot answer, but the balancer does not know yet
 service-pod-queue = Requests at { $pod }: { $count }
 service-send = Send requests
 service-work = CPU per request
+service-work-hint = The time on one core. A pod uses the idle cores of its node up to its CPU limit, so the latency can be lower.
 service-doubt = Doubt:
 service-restart = Restart rollout{ OPTIONAL($name, before: ": ") }
 service-rollout-dropped = { $ongoing ->

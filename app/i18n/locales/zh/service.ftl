@@ -33,6 +33,7 @@ service-pod-dead = { $pod } 已无法响应，但负载均衡器尚不知情
 service-pod-queue = { $pod } 上的请求：{ $count } 个
 service-send = 发送请求
 service-work = 每个请求的 CPU 时间
+service-work-hint = 指单个核心上的耗时。Pod 可在其 CPU 限制内使用节点的空闲核心，因此延迟可能更低。
 service-doubt = 疑点：
 service-restart = 滚动重启{ OPTIONAL($name, before: "：") }
 service-rollout-dropped = 本次滚动更新{ $ongoing ->

@@ -56,7 +56,7 @@ Changes a Service's request rate, work per request, policy and retries.
         onchange={({ currentTarget }) => change({ retries: currentTarget.checked ? RETRIES : 0 })}
       />
     </label>
-    <label>
+    <label title={serviceText('work-hint')}>
       <span>{serviceText('work')}</span>
       <select
         class="button small"
