@@ -156,6 +156,18 @@ def test_healing_during_an_election_does_not_end_the_outage(scenario, isolated_s
     assert any(line["code"] == "resumed" for line in run.summary["lines"]) == resumes
 
 
+@pytest.mark.parametrize(
+    ("scenario", "isolated_s", "leader"),
+    [("explore", 2, "s1"), ("explore", 4, ""), ("explore:raft", 4.5, "s1"), ("explore:raft", 5.5, "")],
+)
+def test_returning_leader_is_healthy_only_until_a_majority_has_moved_on(scenario, isolated_s, leader):
+    run = synod.Run(scenario, 1)
+    run.advance(12)
+    act(run, isolated_s, "isolate-node", node="s1")
+    act(run, 0.01, "heal-network")
+    assert (run.picture["tally"]["leadership"]["leader"], run.health.leader) == ("s1", leader)
+
+
 def test_stalled_leader_is_down_from_the_last_commit():
     run = synod.Run("etcd", 2, {"replicas": 3, "disk.fsync_us": ["4ms"] * 255 + ["4s"]})
     act(run, 60, "set-rate", per_1000_s=10_000)

@@ -77,7 +77,18 @@ def can_commit(state: ClusterState, leader: NodeId) -> bool:
 def leader_of(state: ClusterState, replicas: Replicas) -> NodeId:
     """Return the leader that can commit, or "". Runs recorded by earlier releases may name one that cannot."""
     leader: NodeId = state.get("tally", {}).get("leadership", {}).get("leader", "")
-    return leader if replicas.can_commit(leader) else ""
+    return leader if replicas.can_commit(leader) and not _is_outbid(state, replicas, leader) else ""
+
+
+def _is_outbid(state: ClusterState, replicas: Replicas, leader: NodeId) -> bool:
+    """Return whether too many voters have promised a higher ballot. With a planted bug, they may still vote."""
+    ballot = state.get("memory", {}).get(leader, {}).get("ballot")
+    if not ballot or "switches" in replicas.constants:
+        return False
+    compared = 1 if replicas.constants.get("terms") else 2  # Raft compares only the terms.
+    nodes = state.get("node", {})
+    promises = [nodes.get(node, {}).get("promised") or () for node in replicas.reached_by(leader)]
+    return sum(tuple(one[:compared]) <= tuple(ballot[:compared]) for one in promises) < replicas.q2
 
 
 def _clients_of(state: ClusterState) -> list[NodeId]:

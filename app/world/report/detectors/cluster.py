@@ -13,7 +13,7 @@ from app.world.report.causes import NETWORK_KINDS
 from app.world.report.context import Context
 from app.world.report.detector import Detector, on
 
-_TRACKED_KINDS = ("run", "node", "memory", "configuration", *NETWORK_KINDS)
+_TRACKED_KINDS = ("run", "node", "configuration", *NETWORK_KINDS)
 
 
 class Cluster(Detector):
@@ -56,6 +56,8 @@ class Cluster(Detector):
     def restore(self, context: Context, state: ClusterState) -> None:
         context.cluster.update({kind: state[kind] for kind in _TRACKED_KINDS if kind in state})
         memories = state.get("memory", {})
+        # Only a blank replica's memory is kept up to date, so a ballot would go stale.
+        context.cluster["memory"] = {node: {"role": one.get("role")} for node, one in memories.items()}
         context.running = {node: len(one["running"]) for node, one in memories.items() if one.get("running")}
         self.last_slot = max((memory.get("applied", 0) for memory in memories.values()), default=0)
         if tally := state.get("tally", {}).get("leadership"):

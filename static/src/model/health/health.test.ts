@@ -30,6 +30,24 @@ describe('fault tolerance', () => {
   });
 });
 
+it.each([
+  [false, [3, 's2'], ['s2'], 's1'],
+  [false, [3, 's2'], ['s2', 's3'], ''],
+  [false, [2, 's2'], ['s2', 's3'], ''],
+  [true, [2, 's2'], ['s2', 's3'], 's1'],
+  [true, [3, 's2'], ['s2', 's3'], ''],
+])('with terms %s and a promise of %j on %j, the leader of 2.s1 is %j', (terms, promised, nodes, leader) => {
+  const node = replicas(3);
+  for (const name of nodes) node[name] = { ...node[name], promised };
+  const state = stateOf({
+    node,
+    run: { run: { constants: { terms, heartbeat_us: S } } },
+    memory: { s1: { ballot: [2, 's1'] } },
+    tally: { leadership: { leader: 's1' } },
+  });
+  expect(healthOf(state).leader).toBe(leader);
+});
+
 describe('marks', () => {
   it('shows the smaller part of the cluster as cut off when both sides have equally many voters', () => {
     const node = { ...replicas(5, ['s4']), c1: machine('a'), c2: machine('b'), c3: machine('c') };

@@ -4,7 +4,8 @@
  * It is app/checking/health/model.py, which documents the fields, in TypeScript: the dashboard needs it at any point of
  * a recording, also without a server. `parity.test.ts` checks that the two agree under every fault.
  */
-import { hasLeaders, isFullyConnected, memoizeByKinds, nodesOf, text, type Entities } from '../state';
+import { compareBallots, isBallot } from '../../i18n';
+import { hasLeaders, isFullyConnected, memoizeByKinds, nodesOf, record, text, type Entities } from '../state';
 import { configurationsOf } from '../quorums';
 import { isNeutral } from '../neutral';
 import { linksOf } from './links';
@@ -35,6 +36,15 @@ function clientsOf(cluster: Entities): string[] {
   const clients: string[] = [];
   for (const [node, { role, state }] of cluster.kind('node')) if ((role === 'client' || role === 'api') && state === 'up') clients.push(node);
   return clients;
+}
+
+function isOutbid(state: Entities, replicas: Replicas, leader: string): boolean {
+  const ballot = state.get('memory', leader)?.ballot;
+  const { terms, switches } = record(state.get('run', 'run')?.constants);
+  if (!isBallot(ballot) || switches !== undefined) return false;
+  const isHigher = (promised: unknown): boolean =>
+    isBallot(promised) && (terms ? promised[0] > ballot[0] : compareBallots(promised, ballot) > 0);
+  return replicas.reachedBy(leader).filter((node) => !isHigher(state.get('node', node)?.promised)).length < replicas.q2;
 }
 
 function largestSide(state: Entities, replicas: Replicas, leader: string): string[] {
@@ -80,7 +90,7 @@ export const healthOf: (state: Entities) => Health = memoizeByKinds(HEALTH_KINDS
   const replicas = new Replicas(state);
   const { members, q1, q2, links } = replicas;
   const reportedLeader = text(state.get('tally', 'leadership')?.leader);
-  const leader = replicas.canCommit(reportedLeader) ? reportedLeader : '';
+  const leader = replicas.canCommit(reportedLeader) && !isOutbid(state, replicas, reportedLeader) ? reportedLeader : '';
   const voters = largestSide(state, replicas, leader);
   const needed = leader !== '' && voters.length < Math.max(q1, q2) ? q2 : Math.max(q1, q2);
   const { fatal, unsafe } = fatalSets(replicas.topology(leader));

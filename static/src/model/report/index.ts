@@ -73,7 +73,10 @@ export function unservedSinceUs({ episodes }: Report): number | undefined {
   return episodes
     .filter(({ kind }) => kind === 'no-leader' || kind === 'no-quorum')
     .sort((a, b) => b.from_us - a.from_us)
-    .reduce((us, { from_us, to_us }) => (to_us === us || to_us === null ? Math.min(from_us, us) : us), sinceUs);
+    .reduce(
+      (us, { from_us, to_us }) => (to_us === us || to_us === null ? Math.min(from_us, us) : us),
+      sinceUs,
+    );
 }
 
 /** Return the share of the time since the first leader that had no outage. */
