@@ -161,6 +161,11 @@ describe('the window', () => {
   ])('at %dx it spans %i us', (speed, span) => expect(spanUs(speed, 1)).toBe(span));
 });
 
+it('labels the kill that began an outage before a later one', () => {
+  const kills = [landmarks[1]!, mark(95, 12.5, 'node-killed', { node: 'c2' })];
+  expect(barScene(input({ landmarks: kills })).labels[0]!.text).toBe('s2 node-killed');
+});
+
 it('labels simultaneous kills as a group', () => {
   const kills = ['s5', 'c5', 'c6'].map((node, seq) => mark(seq, 9, 'node-killed', { node }));
   expect(barScene(input({ landmarks: kills })).labels[0]!.text).toBe('s5, c5, c6 node-killed');

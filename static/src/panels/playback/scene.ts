@@ -185,7 +185,7 @@ function marksOf(input: BarInput, taken: Label[]): { marks: Mark[]; labels: Labe
     inView.map((mark) => ({ x: scale.toX(mark.atUs), tone: toneOf(mark), seq: mark.seq })),
   );
   const labels: Label[] = [];
-  for (const mark of ranked(inView)) {
+  for (const mark of ranked(inView, input.leaderChanges)) {
     const text = input.name(withGroup(mark, inView));
     if (text === '') continue;
     const width = input.measure(text);
@@ -218,12 +218,14 @@ function withGroup(mark: Landmark, inView: readonly Landmark[]): Landmark {
   return { ...mark, fields: { ...mark.fields, node: firstNames([...new Set(nodes)]) } };
 }
 
-/** Rank label candidates by weight, then by recency. Most have zero weight and need no sorting. */
-function ranked(inView: readonly Landmark[]): Landmark[] {
+/** Rank label candidates by weight, those that began an outage first, then by recency. Most have zero weight and need no sorting. */
+function ranked(inView: readonly Landmark[], changes: BarInput['leaderChanges']): Landmark[] {
+  const lostUs = new Set(changes.filter(({ leader }) => leader === '').map(({ atUs }) => atUs));
+  const isCause = (mark: Landmark) => Number(lostUs.has(mark.atUs));
   const weightOf = (mark: Landmark) => WEIGHT[mark.tag] ?? 0;
   const found = inView
     .filter((mark) => weightOf(mark) > 0)
-    .sort((a, b) => weightOf(b) - weightOf(a) || b.seq - a.seq);
+    .sort((a, b) => weightOf(b) - weightOf(a) || isCause(b) - isCause(a) || b.seq - a.seq);
   for (let at = inView.length - 1; at >= 0 && found.length < LABELS_MAX; at--)
     if (weightOf(inView[at]!) === 0) found.push(inView[at]!);
   return found.slice(0, LABELS_MAX);
