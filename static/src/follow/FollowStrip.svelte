@@ -210,6 +210,9 @@ Next and Back.
   .follow:not(.stepping) li:not(.current) {
     background: var(--surface-2);
   }
+  .follow:not(.stepping, .padded) h2.title {
+    max-width: none;
+  }
   .follow:not(.stepping, .padded) p.title {
     grid-column: 1;
   }

@@ -2,6 +2,7 @@ import { firstNames, has, plural, ui, formatMessage } from '../i18n';
 import { faultDescription, faultTitle } from '../i18n/faults';
 import { FAULTS } from '../contract/faults.gen';
 import { commandLabel } from '../model/command_buttons';
+import { shorten } from '../model/program_log';
 import { errorText } from '../wire/request_error';
 import { RequestError } from '../wire/rest';
 import type { CommandResponse, Command, Refusal } from '../wire/socket';
@@ -236,8 +237,11 @@ function undoneText(command: Command): string | undefined {
   return fault === undefined ? undefined : ui('toast-end-fault', { title: faultTitle(fault.name) });
 }
 
+/** A long key or value is shortened, so that its notice does not move the page. */
+const [TYPED_FIELDS, TYPED_MAX] = [['key', 'value', 'expected'], 24] as const;
+
 /** Describe a command's result: "s2 is off." rather than "kill s2". */
-function resultText(command: Command): string {
+export function resultText(command: Command): string {
   const parts = unbatch(command);
   if (parts[0] !== command) {
     const isAlike = parts.every(({ type, node }) => node && type === parts[0]!.type);
@@ -254,6 +258,11 @@ function resultText(command: Command): string {
   const fields = {
     ...Object.fromEntries(fault?.form.map((field) => [field.name, field.default]) ?? []),
     ...command,
+    ...Object.fromEntries(
+      TYPED_FIELDS.flatMap((name) =>
+        typeof command[name] === 'string' ? [[name, shorten(command[name], TYPED_MAX)]] : [],
+      ),
+    ),
   };
   const description = fault === undefined ? '' : faultDescription(fault.name, fields);
   return description === '' ? formatMessage('command', command.type, fields) : `${description}.`;

@@ -1,5 +1,10 @@
 import { expect, it } from 'vitest';
-import { Toasts } from './toasts.svelte';
+import { resultText, Toasts } from './toasts.svelte';
+
+it('shortens a long value in the notice of a write', () => {
+  const text = resultText({ type: 'put-key', client: 'w1', key: 'x', value: 'a'.repeat(200) });
+  expect(text).toBe(`put x = ${'a'.repeat(17)} … aaaaaaa as w1`);
+});
 
 it('keeps the notice of a lost action while later toasts replace each other', () => {
   const toasts = new Toasts();

@@ -53,6 +53,7 @@ Toasts for recent actions and errors, in the band below the stage, with Undo.
   a { font-weight: 600; color: var(--accent-ink); }
   .inline { position: static; min-width: 0; max-width: 100%; }
   .inline .toast { min-height: 32px; background: var(--surface-2); box-shadow: none; }
+  .inline .text { padding: 2px 0; }
   .inline .toast:not(:last-child) { display: none; }
   /* A small window fits only one toast. An earlier, undismissed one reappears afterwards. */
   @media (max-width: 1279px), (max-height: 779px) { .toast:not(:last-child) { display: none; } }

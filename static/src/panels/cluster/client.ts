@@ -18,6 +18,8 @@ export interface Client {
 
 /** A response stays in view for this long although other requests are waiting. */
 const RESPONSE_US = 700_000;
+/** A longer key would leave no room for the value that was read. */
+const KEY_MAX = 9;
 
 export const isRead = ([code]: readonly unknown[]): boolean => code === 'get' || code === 'get-as-is';
 
@@ -45,11 +47,11 @@ export function responseOf(
       text: ui(status === 'unknown' ? 'cluster-response-unknown' : 'cluster-response-failed', fields),
     };
   if (!isRead(operation)) return { state: 'answered', text: ui('cluster-response-ok', fields) };
-  const value = valueRead(operation, result);
+  const [key, value] = [[...String(operation[1])], valueRead(operation, result)];
   return {
     state: 'answered',
     text: ui('cluster-response-read', {
-      key: operation[1],
+      key: key.length > KEY_MAX ? `${key.slice(0, KEY_MAX - 1).join('')}…` : operation[1],
       value: value === null ? ui('absent') : formatValue(value),
     }),
   };
