@@ -6,6 +6,8 @@ it.each([
   [['s1'], []],
   [[], []],
 ])('compares s1 with the targets %j', (others, expected) => {
-  const sides = [['s1'], others].map((names) => [{ number: 1, meaning: 'kill the leader', names }]);
+  const sides = [['s1'], others].map((names) =>
+    [1, 2].map((number) => ({ number, meaning: 'kill the leader', names })),
+  );
   expect(retargetedActions(sides)).toEqual(expected);
 });

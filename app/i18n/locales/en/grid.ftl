@@ -7,7 +7,10 @@ grid-browse = Show earlier and routine entries
 grid-shared = same on { $count ->
         [2] both
         [3] all three
+        [4] all four
         [5] all five
+        [6] all six
+        [7] all seven
        *[other] all { $count }
     }
 grid-key-own = your latest action, or the entry being explained
