@@ -19,6 +19,8 @@ interface Event {
   latency_us: number;
 }
 
+const sortable = ({ ballot }: Event): string => `${String(ballot[0]).padStart(6)} ${ballot[1]}`;
+
 export class LogReading {
   readonly replicas: string[] = [];
   readonly stopped = new Set<string>();
@@ -32,11 +34,12 @@ export class LogReading {
   readonly results = new Map<string, string>();
   /** The requests that have ended without a response since the last one that got one. */
   unanswered = 0;
-  /** The time with a leader that can commit, and the time since the first one. */
+  /** The time with a leader that reaches a majority, and the time since the first one. */
   ledUs = 0;
   elapsedUs = 0;
   #nowUs = 0;
   #newest = '';
+  readonly #promises = new Map<string, string>();
   readonly #partitions = new Map<string, string[][]>();
   readonly #cuts = new Set<string>();
 
@@ -63,8 +66,9 @@ export class LogReading {
       this.open.delete(event.session);
       this.unanswered = event.status === 'unknown' ? this.unanswered + 1 : 0;
     }
+    if (tag === 'ballot-promised' || tag === 'term-followed') this.#promises.set(event.node, sortable(event));
     if (tag === 'leader-ready') {
-      const ballot = `${String(event.ballot[0]).padStart(6)} ${event.ballot[1]}`;
+      const ballot = sortable(event);
       this.claims.set(event.node, ballot);
       if (ballot > this.#newest) this.#newest = ballot;
     }
@@ -72,7 +76,7 @@ export class LogReading {
 
   advance(toUs: number): void {
     if (this.#newest !== '') this.elapsedUs += toUs - this.#nowUs;
-    if (this.leader !== undefined) this.ledUs += toUs - this.#nowUs;
+    if (this.#claimant !== undefined) this.ledUs += toUs - this.#nowUs;
     this.#nowUs = toUs;
   }
 
@@ -87,8 +91,8 @@ export class LogReading {
   }
 
   /** Return how many more running replicas than a majority a replica reaches. */
-  spare(node: string): number {
-    const reached = this.replicas.filter(
+  spare(node: string, among = this.replicas): number {
+    const reached = among.filter(
       (peer) => !this.stopped.has(node) && !this.stopped.has(peer) && this.connected(node, peer),
     );
     return reached.length - Math.floor(this.replicas.length / 2) - 1;
@@ -103,6 +107,11 @@ export class LogReading {
   }
 
   get leader(): string | undefined {
+    const willing = this.replicas.filter((node) => (this.#promises.get(node) ?? '') <= this.#newest);
+    return this.#claimant && this.spare(this.#claimant, willing) >= 0 ? this.#claimant : undefined;
+  }
+
+  get #claimant(): string | undefined {
     return [...this.claims].find(([node, ballot]) => ballot === this.#newest && this.spare(node) >= 0)?.[0];
   }
 }
