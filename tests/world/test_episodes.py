@@ -150,7 +150,7 @@ def test_healing_during_an_election_does_not_end_the_outage(scenario, isolated_s
     act(run, 10, "heal-network")
     outages = [one for one in run.report().episodes if one.kind == "no-leader"]
     assert [one.cost.downtime_us / 1e6 for one in outages] == pytest.approx(outages_s, abs=0.01)
-    assert {one.cause.code for one in outages} == {"isolate-node"}
+    assert {one.cause.code for one in run.report().episodes} == {"isolate-node"}
     figures = run.report().figures.flat()
     assert (figures["outages"], figures["leaderless_us"]) == (len(outages_s), figures["downtime_us"])
     assert any(line["code"] == "resumed" for line in run.summary["lines"]) == resumes
@@ -175,6 +175,16 @@ def test_stalled_leader_is_down_from_the_last_commit():
     gaps_us = sum(end - start for start, end in pairwise(commits) if end - start > 1e6)
     assert run.summary["downtime_us"] == pytest.approx(gaps_us, rel=0.1)
     assert "leader-stalled < None" in story(run)
+
+
+def test_outage_names_first_what_began_it():
+    run = website()
+    for node in nodes_of(run, "web"):
+        act(run, 1.5, "kill-node", node=node)
+    run.advance(5)
+    (outage,) = (line for line in run.summary["lines"] if line["kind"] == "outage")
+    down_us = min(one.from_us for one in run.report().episodes if one.kind == "workload-down")
+    assert (outage["at_us"] < down_us, outage["code"]) == (True, "requests")
 
 
 def test_three_bursts_are_three_episodes():

@@ -186,6 +186,8 @@ class Context(Struct):
 
     def begin_outage(self, episode: Episode, code: str, from_us: int | None = None) -> None:
         """Count an episode as downtime, by default from its start. code: selects the message `summary-cause-CODE`."""
+        known_us = self.downtime.current.at_us if self.downtime.current else 0
+        is_first = False
         if episode.down_since_us is None:
             episode.severity, episode.down_since_us = (
                 "outage",
@@ -193,10 +195,11 @@ class Context(Struct):
             )
             self.episodes.changed[episode.number] = episode
             line = self.downtime.begin(self.lines, str(episode.number), self.seq, episode.down_since_us)
+            is_first = line.at_us < known_us
             if self.causes.latest and self.causes.latest[1] == line.at_us:
                 line.fields.setdefault("trigger_seq", self.causes.latest[0])
         self.outage_codes[episode.kind] = code
-        self.downtime.explain(self.lines, code, episode.affected)
+        self.downtime.explain(self.lines, code, episode.affected, is_first)
 
     def end_outage(self, episode: Episode, at_us: int) -> None:
         if episode.down_since_us is not None:

@@ -64,11 +64,14 @@ class Downtime(Struct):
                 self.explain(lines, cause, other.fields.get(_NAMED_IN.get(cause, ""), ()))
         return line
 
-    def explain(self, lines: Lines, cause: str, affected: Sequence[str] = ()) -> None:
-        """Add a cause to the current outage. A more specific cause replaces a general one."""
+    def explain(self, lines: Lines, cause: str, affected: Sequence[str] = (), is_first: bool = False) -> None:
+        """Add a cause to the current outage. A more specific cause replaces a general one.
+
+        is_first: it was detected late, and began before the others.
+        """
         if (line := self.current) is None:
             return
-        causes = [*line.fields["causes"], cause]
+        causes = [cause, *line.fields["causes"]] if is_first else [*line.fields["causes"], cause]
         for general, specific in (("no-leader", "no-quorum"), ("stalled", "overloaded")):
             if specific in causes:
                 causes = [specific if known == general else known for known in causes]
