@@ -15,7 +15,7 @@ stream-network-partitioned = { $nodes } { $count ->
     [one] was
    *[other] were
   } cut off
-stream-campaign-started = { $node } heard no heartbeat and began an election
+stream-campaign-started = { $node } timed out and began an election
 stream-leader-ready = { $node } became the leader, with ballot { $ballot }
 stream-value-chosen = { $writes } was chosen, with { $count } { $count ->
     [one] vote

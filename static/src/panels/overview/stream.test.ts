@@ -70,7 +70,7 @@ it.each<[Event, string, string[]]>([
   [taken('set-rate', { per_1000_s: 500 }), 'Client traffic was set to 0.5 per second', []],
   [
     ['campaign-started', { node: 's2', because: 'leader-silent' }],
-    's2 heard no heartbeat and began an election',
+    's2 timed out and began an election',
     ['s2'],
   ],
   [
