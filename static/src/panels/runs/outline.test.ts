@@ -37,6 +37,7 @@ it.each([
   ['24 tasks finished', {}, { tasks_finished: 24 }],
   ['Leader killed twice', {}, { episodes: [stalled, killed], tasks_finished: 1 }],
   ['No quorum after a partition', {}, { episodes: [killed, split] }],
+  ['Leader killed twice', {}, { episodes: [split, { ...killed, ongoing: true }] }],
   ['web: Stalled rollout', {}, { episodes: [stalled] }],
   ['Mine', { name: 'Mine', change: 'Raft' }, { episodes: [killed] }],
   ['What if: Raft', { change: 'Raft' }, { episodes: [killed] }],

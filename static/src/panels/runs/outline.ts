@@ -31,7 +31,9 @@ export function titleOf(run: ListedRun, summary: RunSummary | undefined): string
   const isTitled =
     run.name || isComparison(run) || TITLED.includes(run.origin_code) || run.scenario.startsWith('lesson-');
   if (isTitled || run.protocol === 'external' || !summary) return displayName(run);
-  const worst = worstOf(summary.episodes);
+  // The outcome of a run that is down is about its current outage, so the title is too.
+  const current = summary.episodes.filter((one) => one.ongoing && one.severity === 'outage');
+  const worst = worstOf(current) ?? worstOf(summary.episodes);
   if (!worst)
     return summary.tasks_finished
       ? ui('runs-title-tasks', { count: summary.tasks_finished })
