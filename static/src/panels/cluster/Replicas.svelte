@@ -595,8 +595,10 @@ The consensus layer: the storage nodes with their roles, terms and election time
     -webkit-box-orient: vertical;
     -webkit-line-clamp: 2;
     line-clamp: 2;
-    overflow-wrap: anywhere;
+    justify-self: center;
+    text-align: start;
     white-space: normal;
+    word-break: break-all;
   }
   .client.small > :nth-child(3) {
     display: none;

@@ -36,7 +36,7 @@ function cluster(busy: number, kinds: Record<string, Record<string, Fields>> = {
 it.each([
   [['put', 'x', '3'], 'ok', null, 'x=3 ✓'],
   [['get', 'x'], 'ok', '3', 'read x: 3'],
-  [['get', 'shipping_address'], 'ok', '3', 'read shipping…: 3'],
+  [['get', 'shipping_address'], 'ok', '3', 'read shippi…: 3'],
   [['get-as-is', 'x', 's2'], 'ok', { value: '1' }, 'read x: 1'],
   [['put', 'x', '3'], 'unknown', null, 'x=3 unknown'],
 ])('describes the response to %j (%s)', (operation, status, result, expected) => {

@@ -51,7 +51,7 @@ export function responseOf(
   return {
     state: 'answered',
     text: ui('cluster-response-read', {
-      key: key.length > KEY_MAX ? `${key.slice(0, KEY_MAX - 1).join('')}…` : operation[1],
+      key: key.length > KEY_MAX ? `${key.slice(0, KEY_MAX - 3).join('')}…` : operation[1],
       value: value === null ? ui('absent') : formatValue(value),
     }),
   };
