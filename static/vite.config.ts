@@ -3,6 +3,7 @@ import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { svelteTesting } from '@testing-library/svelte/vite';
 import { defineConfig } from 'vitest/config';
 import { chunkOf } from './chunks.ts';
+import { withoutFluentComments } from './fluent_comments.ts';
 import { scaleOnLargeScreens } from './large_screens.ts';
 
 const TESTS = readdirSync('src', { recursive: true, encoding: 'utf8' })
@@ -19,7 +20,7 @@ const SLOW = [...testsWith(/child_process|@testing-library/), 'src/**/*.svelte.t
 export default defineConfig({
   // Relative, because a proxy may add a path prefix.
   base: './',
-  plugins: [svelte(), svelteTesting()],
+  plugins: [svelte(), svelteTesting(), withoutFluentComments],
   publicDir: false,
   // The message catalogues are outside this folder.
   server: { fs: { allow: ['..'] } },

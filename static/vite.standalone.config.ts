@@ -1,5 +1,6 @@
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { build, defineConfig, type Plugin } from 'vite';
+import { withoutFluentComments } from './fluent_comments.ts';
 import { scaleOnLargeScreens } from './large_screens.ts';
 
 /** An exported run has no gallery, so the demos' pictures would only enlarge it. */
@@ -48,7 +49,7 @@ const withWorkers: Plugin = {
 // Builds the dashboard as one script and one style sheet with inlined fonts, which `synod export --html` embeds
 // (app/history/exports/replay.py). It must run after the main build, which empties dist.
 export default defineConfig({
-  plugins: [svelte(), withoutPictures, withoutGifWorker, withoutVideoEncoder, withWorkers],
+  plugins: [svelte(), withoutFluentComments, withoutPictures, withoutGifWorker, withoutVideoEncoder, withWorkers],
   publicDir: false,
   css: { postcss: { plugins: [scaleOnLargeScreens] } },
   build: {
