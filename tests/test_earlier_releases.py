@@ -28,10 +28,19 @@ def run_check(folder: Path, *command):
     assert done.returncode == 0, done.stdout + done.stderr
 
 
-def releases(shared_dir: Path):
-    found = sorted(folder for folder in (shared_dir / "compat").iterdir() if folder.is_dir())
-    assert found
-    return found
+def releases_with(file: str) -> list[str]:
+    """Return the names of the releases that have a file.
+
+    If there is none, return a placeholder, because pytest would skip a test without cases even in CI.
+    """
+    found = (ROOT.parent / "shared/compat").glob(f"*/{file}")
+    return sorted((path.parent.name for path in found), key=int) or ["missing"]
+
+
+@pytest.fixture
+def release(shared_dir: Path, request: pytest.FixtureRequest) -> Path:
+    """Return the folder of the release that the test's parameter names."""
+    return shared_dir / "compat" / request.param
 
 
 def all_rebuilt(server):
@@ -43,8 +52,8 @@ def all_rebuilt(server):
 def test_released_interfaces_still_exist(shared_dir, tmp_path):
     names = {
         name
-        for release in releases(shared_dir)
-        for name in json.loads((release / "surface.json").read_bytes())
+        for release in releases_with("surface.json")
+        for name in json.loads((shared_dir / "compat" / release / "surface.json").read_bytes())
     }
     (tmp_path / "surface.json").write_text(json.dumps(sorted(names)))
     run_check(tmp_path, shared_dir / "compat/surface.py", tmp_path / "surface.json")
@@ -67,22 +76,20 @@ def serving(release: Path, folder: Path, class_mode: bool = False):
 
 
 @pytest.mark.slow
-def test_released_databases_and_files_still_work(shared_dir, tmp_path):
-    for release in releases(shared_dir):
-        with serving(release, tmp_path / release.name) as url:
-            run_check(tmp_path, shared_dir / "compat/check.py", url, release / "expected.json")
-            if (release / "measurements.py").exists():
-                run_check(tmp_path, release / "measurements.py", url)
-            if (release / "files.json").exists():
-                run_check(tmp_path, shared_dir / "compat/files.py", url, release)
-            if (release / "hands_on.py").exists():
-                run_check(tmp_path, release / "hands_on.py", url)
+@pytest.mark.parametrize("release", releases_with("synod.sqlite.gz"), indirect=True)
+def test_released_database_and_files_still_work(release: Path, tmp_path: Path) -> None:
+    with serving(release, tmp_path / "server") as url:
+        run_check(tmp_path, release.parent / "check.py", url, release / "expected.json")
+        if (release / "measurements.py").exists():
+            run_check(tmp_path, release / "measurements.py", url)
+        if (release / "files.json").exists():
+            run_check(tmp_path, release.parent / "files.py", url, release)
+        if (release / "hands_on.py").exists():
+            run_check(tmp_path, release / "hands_on.py", url)
 
 
 @pytest.mark.slow
-def test_class_of_a_release_still_works(shared_dir, tmp_path):
-    with_class = [release for release in releases(shared_dir) if (release / "class.json").exists()]
-    assert with_class
-    for release in with_class:
-        with serving(release, tmp_path / release.name, class_mode=True) as url:
-            run_check(tmp_path, shared_dir / "compat/classes.py", url, release)
+@pytest.mark.parametrize("release", releases_with("class.json"), indirect=True)
+def test_class_of_a_release_still_works(release: Path, tmp_path: Path) -> None:
+    with serving(release, tmp_path / "server", class_mode=True) as url:
+        run_check(tmp_path, release.parent / "classes.py", url, release)
