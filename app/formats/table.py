@@ -76,6 +76,12 @@ def rows(text: str, required: Sequence[str], optional: Sequence[str] = ()) -> It
         ) from None
 
 
+def columns_found(text: str, required: Sequence[str]) -> set[str]:
+    """Return the required columns that `rows` would find in the header."""
+    _, _, header = _find_header(normalize_text(text).split("\n"), required)
+    return {*required} & {*header}
+
+
 def _find_header(lines: list[str], required: Sequence[str]) -> tuple[int, str, list[str]]:
     """Find the line that has most of the required columns. Return its number, separator and column names."""
     declared = _SEPARATOR_LINE.fullmatch(lines[0])
