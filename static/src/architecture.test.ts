@@ -51,7 +51,7 @@ const NEIGHBOURS: Readonly<Record<string, readonly string[]>> = {
 const ALLOWED_IMPORTS: Readonly<Record<string, readonly string[]>> = {
   activity: [],
   geometry: [],
-  i18n: [],
+  i18n: ['geometry'],
   contract: [],
   history: ['contract'],
   engine: [],

@@ -5,7 +5,6 @@ Exports a panel as a PNG or SVG image for slides.
 <script lang="ts">
   import type { Talk } from '../contract/rest.gen';
   import { textOf } from '../demos/talk';
-  import { seconds } from '../geometry/time_text';
   import { course } from '../lessons/course.svelte';
   import { useApp } from '../page/app.svelte';
   import { saveAs } from '../page/download';
@@ -21,7 +20,7 @@ Exports a panel as a PNG or SVG image for slides.
   let selectedIndex = $state(0);
   let busy = $state(false);
   const panel = $derived(panels[selectedIndex]);
-  const fileName = $derived(`${app.meta?.run ?? 'synod'}-${seconds(app.nowUs).replaceAll(',', '')}s`);
+  const fileName = $derived(`${app.meta?.run ?? 'synod'}-${(app.nowUs / 1e6).toFixed(3)}s`);
 
   async function save(renderImage: typeof renderPng, extension: string): Promise<void> {
     busy = true;

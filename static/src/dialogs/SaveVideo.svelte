@@ -6,7 +6,6 @@ Exports a whole demo, or a few seconds of a panel, as a video or GIF. The replay
   import { onDestroy } from 'svelte';
   import type { Talk } from '../contract/rest.gen';
   import { clipsOf } from '../lessons/clips';
-  import { seconds } from '../geometry/time_text';
   import { useApp } from '../page/app.svelte';
   import { recordPanel, type Clip, type Seek } from '../widgets/export/video';
   import { saveAs } from '../page/download';
@@ -48,7 +47,7 @@ Exports a whole demo, or a few seconds of a panel, as a video or GIF. The replay
     [clips, index] = [talk ? clipsOf(talk) : [clipAtCursor()], 0];
     try {
       const video = await recordPanel(panel, clips, seek, signal, format);
-      if (video !== null) saveAs(video, `${app.meta?.run ?? 'synod'}-${seconds(clips[0]!.fromUs).replaceAll(',', '')}s.${video.type.split('/')[1]}`);
+      if (video !== null) saveAs(video, `${app.meta?.run ?? 'synod'}-${(clips[0]!.fromUs / 1e6).toFixed(3)}s.${video.type.split('/')[1]}`);
     } catch (error) {
       app.toasts.failed(error);
     }

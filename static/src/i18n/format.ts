@@ -1,5 +1,6 @@
 // Formats plain values from the log: ballots, lists of names, times and counts.
 
+import { HOUR_US, hoursText, seconds as secondsText } from '../geometry/time_text';
 import { catalog, punctuation } from './language';
 import { resolveId } from './protocol.svelte';
 
@@ -52,14 +53,8 @@ export function plural(count: number, noun: string): string {
   return catalog.text(`count-${noun.replaceAll(' ', '-')}`, fields) ?? catalog.text('count-other', fields)!;
 }
 
-/** Format a virtual time as on the time bar: `12.540`, or `1:02:03.4` from one hour. */
-export function instantText(us: number): string {
-  const seconds = us / 1_000_000;
-  if (seconds < 3_600) return seconds.toFixed(3);
-  const hours = Math.floor(seconds / 3_600);
-  const minutes = Math.floor((seconds % 3_600) / 60);
-  return `${hours}:${String(minutes).padStart(2, '0')}:${(seconds % 60).toFixed(1).padStart(4, '0')}`;
-}
+/** Format a virtual time as on the time bar: `12.540`, or `1 h 2 min 03.4` from one hour. */
+export const instantText = (us: number): string => secondsText(us, us < HOUR_US ? 3 : 1);
 
 /** Format a duration in a suitable unit: `80 ms`, `1.9 s`, `3 min 5 s`. */
 export function spanText(us: number): string {
@@ -71,7 +66,7 @@ export function spanText(us: number): string {
   if (seconds < 60) return `${seconds} s`;
   const minutes = Math.floor(seconds / 60);
   if (minutes < 60) return seconds % 60 === 0 ? `${minutes} min` : `${minutes} min ${seconds % 60} s`;
-  return `${Math.floor(minutes / 60)} h ${minutes % 60} min`;
+  return hoursText(minutes);
 }
 
 /** Format a number by the unit in its field name: `30 %` for 300,000 ppm, `1.0 s` for a million µs. */

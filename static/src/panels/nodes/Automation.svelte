@@ -108,7 +108,7 @@ The cluster's automation: node pools and their autoscaler, the descheduler, and 
   .last { padding-left: 10px; }
   .m { font: 500 11px/16px var(--font-data); color: var(--ink-3); white-space: nowrap; }
   .before { color: var(--ink); }
-  .action-row { display: grid; grid-template-columns: 52px 82px minmax(0, 1fr); gap: 8px; width: 100%; text-align: left; padding: 1px 4px; margin: 0 -4px; border-radius: var(--r-1); }
+  .action-row { display: grid; grid-template-columns: minmax(52px, auto) 82px minmax(0, 1fr); gap: 8px; width: 100%; text-align: left; padding: 1px 4px; margin: 0 -4px; border-radius: var(--r-1); }
   .action-row:hover { background: var(--surface-2); }
   .action-row:focus-visible { outline-offset: -2px; }
   .sort { font-weight: 600; color: var(--ink-2); }

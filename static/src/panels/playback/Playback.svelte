@@ -5,7 +5,7 @@ The timeline: play or pause, a menu with speeds and steps, the time bar and a bu
 <script lang="ts">
   import { onMount } from 'svelte';
   import { canMakeDemo, editor } from '../../demos/editor.svelte';
-  import { duration, seconds, speedText } from '../../geometry/time_text';
+  import { duration, HOUR_US, seconds, speedText } from '../../geometry/time_text';
   import { termName, ui } from '../../i18n';
   import { useApp } from '../../page/app.svelte';
   import { branchHere } from '../../page/branch';
@@ -34,6 +34,7 @@ The timeline: play or pause, a menu with speeds and steps, the time bar and a bu
   const playing = $derived(
     (void app.tick, app.timeline.live ? app.timeline.playing : app.timeline.replaying),
   );
+  const hours = $derived((void app.tick, app.timeline.headUs >= HOUR_US));
   const position = $derived.by(() => {
     if (app.live)
       return ui(
@@ -90,7 +91,7 @@ The timeline: play or pause, a menu with speeds and steps, the time bar and a bu
     />{/if}
   {#if detailed}<div class="extra"><Steps /></div>{/if}
   <TimeBar faults={detailed} range={excerpt} {whole} zoomable={excerpt === undefined} />
-  <div class="now">
+  <div class="now" class:hours>
     <b><span class="clock">{seconds(app.nowUs, detailed ? 3 : 1)}</span> s</b>
     {#if detailed && actualSpeed > 0}<small title={ui('speed-behind')}>
         {termName('really')}
@@ -141,9 +142,15 @@ The timeline: play or pause, a menu with speeds and steps, the time bar and a bu
     text-decoration: underline;
     text-underline-offset: 3px;
   }
+  .hours {
+    width: 10.5em;
+  }
   @media (min-width: 1024px) {
     .detailed .now {
       width: 7.4em;
+    }
+    .detailed .hours {
+      width: 12em;
     }
   }
   @media (max-width: 1023px) {
@@ -163,6 +170,11 @@ The timeline: play or pause, a menu with speeds and steps, the time bar and a bu
     .play span {
       position: absolute;
       opacity: 0;
+    }
+    .hours {
+      width: 6.4em;
+      text-align: right;
+      white-space: normal;
     }
   }
 </style>

@@ -83,7 +83,7 @@ The messages that a test's programs received up to the cursor, each with the std
   select { height: 24px; font-size: var(--t-12); }
   .scroll { display: flex; flex-direction: column-reverse; border-top: 1px solid var(--line); }
   ol { flex: none; margin-bottom: auto; }
-  .row { position: relative; display: grid; grid-template-columns: 7ch 13ch minmax(0, 1fr); gap: 8px; align-items: start; padding: 3px var(--s-4); font: 400 var(--t-12)/1.5 var(--font-data); }
+  .row { position: relative; display: grid; grid-template-columns: minmax(7ch, auto) 13ch minmax(0, 1fr); gap: 8px; align-items: start; padding: 3px var(--s-4); font: 400 var(--t-12)/1.5 var(--font-data); }
   .row:hover, .current { background: var(--surface-2); }
   .current { box-shadow: inset 3px 0 0 var(--accent); }
   .row button { color: var(--ink-3); text-align: right; }
@@ -98,7 +98,7 @@ The messages that a test's programs received up to the cursor, each with the std
   .note { padding: 6px var(--s-4); color: var(--ink-3); font-size: var(--t-12); text-align: center; }
   .note button { color: var(--ink-2); text-decoration: underline; text-underline-offset: 2px; }
   @media (max-width: 700px) {
-    .row { grid-template-columns: 7ch minmax(0, 1fr); gap: 0 8px; padding-inline: 8px; }
+    .row { grid-template-columns: minmax(7ch, auto) minmax(0, 1fr); gap: 0 8px; padding-inline: 8px; }
     .row div { grid-column: 1 / -1; }
   }
 </style>

@@ -59,7 +59,8 @@ The lines of a run's summary. Each is a link to its moment.
     text-decoration: underline;
   }
   time {
-    flex: 0 0 10ch;
+    flex: none;
+    min-width: 10ch;
     color: var(--ink-3);
     text-align: right;
     white-space: nowrap;

@@ -7,6 +7,7 @@ the cursor, and hovering highlights an entry's causes and effects.
   import { untrack } from 'svelte';
   import { wake } from '../../activity';
   import { TimeScale } from '../../geometry/time_scale';
+  import { seconds } from '../../geometry/time_text';
   import { useApp } from '../../page/app.svelte';
   import { ui } from '../../i18n';
   import type { Family } from '../../model/message_styles';
@@ -196,8 +197,7 @@ the cursor, and hovering highlights an entry's causes and effects.
   $effect(() => {
     void app.beat;
     const { span } = axis;
-    const seconds = (us: number) => (Math.max(0, us) / 1e6).toFixed(3);
-    description = ui('diagram-summary', { from: seconds(span.fromUs), to: seconds(span.toUs), messages: messageLayer.count, lanes: lanes.lanes.length });
+    description = ui('diagram-summary', { from: seconds(Math.max(0, span.fromUs)), to: seconds(Math.max(0, span.toUs)), messages: messageLayer.count, lanes: lanes.lanes.length });
   });
 </script>
 

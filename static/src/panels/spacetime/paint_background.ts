@@ -1,5 +1,6 @@
 /** Paints the diagram's background: lanes, faults, leadership periods and the axis. */
 import { roundStep, tickText, type TimeScale } from '../../geometry/time_scale';
+import { HOUR_US } from '../../geometry/time_text';
 import type { Colours } from '../../widgets/colours';
 import { titlesOf, type Band, type Row } from './bands';
 import type { Lanes } from '../../model/lanes';
@@ -192,7 +193,7 @@ function paintAxis(g: CanvasRenderingContext2D, colours: Colours, { scale, top, 
   g.font = `400 12px ${colours['font-data']}`;
   g.textBaseline = 'middle';
   g.textAlign = 'center';
-  const step = roundStep(scale.toUs - scale.fromUs, Math.max(2, scale.width / 96));
+  const step = roundStep(scale.toUs - scale.fromUs, Math.max(2, scale.width / (scale.toUs < HOUR_US ? 96 : 176)));
   for (let us = Math.max(0, Math.ceil(scale.fromUs / step) * step); us <= scale.toUs; us += step) {
     const x = Math.round(scale.toX(us));
     g.fillStyle = colours.line;
