@@ -17,7 +17,7 @@ from typing import NamedTuple
 
 from app import ROOT
 
-RELEASE = "04801867"
+RELEASE = "14bd0ae9"
 ROUNDS = 3
 RATIO_MAX = 1.2
 
