@@ -56,11 +56,16 @@ $(CHECKS):
 
 # Several of these targets, as in `make check test`, run as one queue.
 # RESUME=1 continues their last run. MAXFAIL=0 does not stop after five failed tests.
+CHANGED :=
 .PHONY: stages
 stages:
 	@since=$$(date +%s); $(MAKE) --silent --jobs=2 dev; \
 	exec $(PY) .ci/stages.py --since $$since $(if $(filter-out 0,$(RESUME)),--resume) $(addprefix --maxfail=,$(MAXFAIL)) \
-		$(addprefix --target=,$(filter $(CHECKS),$(MAKECMDGOALS))) $(STAGES)
+		$(addprefix --target=,$(filter $(CHECKS),$(MAKECMDGOALS))) $(CHANGED) $(STAGES)
+
+.PHONY: test-changed
+test-changed:  ## Run test-slow without the tests that your changes cannot affect (BASE=COMMIT; default: the upstream branch)
+	@$(MAKE) test-slow CHANGED='--changed="$(BASE)"'
 
 .PHONY: test-tools
 test-tools:  ## Install Chromium and PostgreSQL for test-slow, with apt

@@ -4,11 +4,13 @@ A failed stage does not stop the others. Its output is printed; the output of ev
 The processes that a stage starts are terminated when it ends, or when this program is interrupted.
 Arguments select stages, along with their prerequisites. The Makefile creates .venv first.
 `--resume` continues the last run of these stages: first the tests that failed, then whatever has not passed yet.
+`--changed` skips the test modules that the changed paths cannot affect.
 """
 
 from __future__ import annotations
 
 import argparse
+import json
 import os
 import re
 import runpy
@@ -26,7 +28,7 @@ CPUS = len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else os.
 WORKERS = min(CPUS + 1, 8)
 """One more than the CPUs, because many tests wait for a server. The limit bounds memory: each has its own browser."""
 LOGS = Path(".build/stages")
-DURATIONS = "durations.jsonl"
+DURATIONS, STAGE_TIMES = "durations.jsonl", "stages.jsonl"
 BIN = ".venv/bin/"
 MARK = "STAGE_MARK"
 """Environment variable that identifies a stage's processes, even those that have moved to another session."""
@@ -182,7 +184,7 @@ def all_stages(targets: set[str]) -> list[Stage]:
     ]
 
 
-def main() -> int:
+def argument_parser() -> argparse.ArgumentParser:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument(
         "--since", type=float, default=time.time(), help="start of the set-up, as a Unix time"
@@ -192,7 +194,13 @@ def main() -> int:
     parser.add_argument(
         "--maxfail", type=int, default=5, help="failures that end a pytest stage; 0: no limit"
     )
+    parser.add_argument("--changed", metavar="BASE", help='compare with this commit; "": the upstream branch')
     parser.add_argument("names", nargs="*", metavar="STAGE")
+    return parser
+
+
+def main() -> int:
+    parser = argument_parser()
     arguments = parser.parse_args()
     setup = Stage("set-up", [], outcome="passed", seconds=time.time() - arguments.since)
     targets = set(arguments.target or [QUICK])
@@ -201,10 +209,13 @@ def main() -> int:
     for stage in stages:
         if RESUME_PLUGIN in stage.command:
             stage.options = (f"--maxfail={arguments.maxfail}", f"--outcomes={stage.outcomes}")
+    if arguments.changed is not None:
+        skip_modules(stages, runpy.run_path(".ci/changed.py")["skipped_modules"](arguments.changed))
     if arguments.resume:
         stages = resumed(stages)
     else:
         forget(stages)
+    record_time(setup)
     signal.signal(signal.SIGTERM, signal.default_int_handler)
     signal.signal(signal.SIGHUP, signal.default_int_handler)
     try:
@@ -232,9 +243,24 @@ def select_stages(names: list[str], targets: set[str], parser: argparse.Argument
     return [stage for stage in stages if stage.name in selected]
 
 
+def skip_modules(stages: list[Stage], modules: list[str]) -> None:
+    """Leave modules out of the stage "tests". The inventories still run in full."""
+    for stage in stages:
+        if stage.name == "tests":
+            stage.command += [f"--ignore={module}" for module in modules]
+            stage.options += ("--only=new",)  # With this option, the stage passes if no test remains.
+
+
+def record_time(stage: Stage) -> None:
+    """Append a stage's wall time to the records that tests/durations.py reads."""
+    with (LOGS / STAGE_TIMES).open("a", encoding="utf-8") as file:
+        file.write(json.dumps({"stage": stage.name, "wall_s": round(stage.seconds, 1)}) + "\n")
+
+
 def forget(stages: list[Stage]) -> None:
     """Remove the records of the last run of these stages."""
     (LOGS / DURATIONS).unlink(missing_ok=True)
+    (LOGS / STAGE_TIMES).unlink(missing_ok=True)
     for stage in stages:
         stage.receipt.unlink(missing_ok=True)
         stage.outcomes.unlink(missing_ok=True)
@@ -323,6 +349,7 @@ class Runner:
         with self.change:
             stage.outcome = "passed" if passed else "FAILED"
             self.free += 1
+            record_time(stage)
             print(
                 f"{stage.outcome}  {stage.name:<13} {stage.seconds:6.1f} s  {summary_line(stage.output)}",
                 flush=True,

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import gc
-import json
 import os
 import socket
 from collections import Counter
@@ -23,7 +22,7 @@ from app.orchestration.scheduler.plugins import PLUGINS
 from app.scenarios.plugin_files import VARIABLE as PLUGINS_VARIABLE
 from app.world.plugin_protocols import unregister_all
 from tests.api_schema import VIOLATION, ResponseChecker
-from tests.durations import SAVED, module_of
+from tests.durations import long_modules, module_of
 
 pytest.register_assert_rewrite("tests.support")
 
@@ -86,7 +85,7 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
 
     Browser tests come after all others, because Playwright's event loop occupies its thread until the session ends.
     """
-    seconds = json.loads(SAVED.read_text("utf-8"))
+    seconds = long_modules()
     items.sort(
         key=lambda item: (item.nodeid.startswith("tests/browser/"), -seconds.get(module_of(item.nodeid), 0))
     )

@@ -1,23 +1,29 @@
 """A pytest plugin that records each test's wall and CPU time: `pytest -p tests.durations --record-durations FILE`.
 
 The CPU time includes the servers, workers and browsers that the test process started.
-`python -m tests.durations FILE` saves the CPU times of the longest modules, by which later runs are ordered.
+After `.ci/run`, `python -m tests.durations` saves the time of every stage and module. Later runs are ordered by it.
 """
 
 import json
 import sys
 import time
 from collections import Counter
-from collections.abc import Callable, Generator
+from collections.abc import Callable, Generator, Iterable
 from contextlib import suppress
+from itertools import chain
 from pathlib import Path
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 import psutil
 import pytest
 
 SAVED = Path(__file__).with_suffix(".json")
-SAVED_MIN_S = 10
+RECORD_FOLDERS = {"stages": "", "plain-clone": "plain clone: "}
+"""The folders of .build in which `.ci/run` leaves records, with the prefix of their stages' names."""
+WHOLE_RUN = "all of CI"
+"""The record that `.ci/run` adds when it ends."""
+LONG_MIN_S = 10
+"""Shorter modules stay in their shuffled order."""
 SCAN_MIN_S = 0.05
 """Listing processes costs more than most tests do, so it is skipped after shorter tests."""
 DESCENDANTS_CPU_S = pytest.StashKey[float]()
@@ -40,11 +46,15 @@ def folder_of(test: str) -> str:
     return "/".join(module_of(test).split("/")[:-1][:2])
 
 
-def totals(path: Path, group: Callable[[str], str], field: str) -> Counter[str]:
-    """Sum a field of the recorded durations by group."""
+def read_records(path: Path) -> list[dict[str, Any]]:
+    return list(map(json.loads, path.read_text("utf-8").splitlines())) if path.exists() else []
+
+
+def totals(records: Iterable[dict[str, Any]], group: Callable[[str], str], field: str) -> Counter[str]:
+    """Sum a field of the recorded durations by group. A repeated test counts once, with its last record."""
     sums: Counter[str] = Counter()
-    for record in map(json.loads, path.read_text("utf-8").splitlines()):
-        sums[group(record["test"])] += record[field]
+    for test, record in {one["test"]: one for one in records}.items():
+        sums[group(test)] += record[field]
     return sums
 
 
@@ -84,19 +94,41 @@ def pytest_runtest_protocol(item: pytest.Item) -> Generator[None, object, object
 
 def print_totals(path: Path) -> None:
     """Print the times of every folder and of the ten most expensive modules."""
+    records = read_records(path)
     for title, group, count in (("folder", folder_of, None), ("module", module_of, 10)):
-        cpu_s, wall_s = totals(path, group, "cpu_s"), totals(path, group, "wall_s")
+        cpu_s, wall_s = totals(records, group, "cpu_s"), totals(records, group, "wall_s")
         print(f"\n{title:<52}{'CPU s':>8}{'wall s':>8}")
         for name, seconds in cpu_s.most_common(count):
             print(f"{name:<52}{seconds:8.0f}{wall_s[name]:8.0f}")
     print(f"{'all tests':<52}{cpu_s.total():8.0f}{wall_s.total():8.0f}")
 
 
-def save(path: Path) -> None:
-    modules = totals(path, module_of, "cpu_s").most_common()
-    longest = {name: round(seconds) for name, seconds in modules if seconds >= SAVED_MIN_S}
-    SAVED.write_text(json.dumps(longest, indent=2) + "\n", "utf-8")
+def summarise(build: Path) -> dict[str, object]:
+    """Return the content of the saved file, from the records that `.ci/run` left in `build`."""
+    from tests.bench.release import (
+        RELEASE,
+    )  # .ci/stages.py loads this module without the checkout on its path.
+
+    stages_s: Counter[str] = Counter()
+    for folder, prefix in RECORD_FOLDERS.items():
+        for record in read_records(build / folder / "stages.jsonl"):
+            stages_s[prefix + record["stage"]] += record["wall_s"]
+    tests = [read_records(build / folder / "durations.jsonl") for folder in RECORD_FOLDERS]
+    if WHOLE_RUN not in stages_s or not all(tests):
+        sys.exit(f"{build} does not have the records of a whole CI run. Run .ci/run first.")
+    modules_s = totals(chain(*tests), module_of, "cpu_s")
+    return {
+        "release": RELEASE,
+        "stages_wall_s": {name: round(seconds, 1) for name, seconds in stages_s.most_common()},
+        "modules_cpu_s": {name: round(seconds, 1) for name, seconds in modules_s.most_common()},
+    }
+
+
+def long_modules() -> dict[str, float]:
+    """Return the saved CPU seconds of the modules that should start first."""
+    modules_s = json.loads(SAVED.read_text("utf-8"))["modules_cpu_s"]
+    return {name: seconds for name, seconds in modules_s.items() if seconds >= LONG_MIN_S}
 
 
 if __name__ == "__main__":
-    save(Path(sys.argv[1]))
+    SAVED.write_text(json.dumps(summarise(SAVED.parents[1] / ".build"), indent=2) + "\n", "utf-8")

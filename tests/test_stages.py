@@ -1,6 +1,7 @@
 """A `make test` stage leaves no process behind when it finishes, hangs or is interrupted."""
 
 import importlib.util
+import json
 import os
 import re
 import signal
@@ -65,6 +66,23 @@ def test_failure_stops_only_the_stages_that_need_it(stages):
     dependent = stages.Stage("dependent", ["true"], after=("tolerant",))
     stages.Runner([failing, tolerant, dependent]).run()
     assert [stage.outcome for stage in (failing, tolerant, dependent)] == ["FAILED", "FAILED", "not run"]
+
+
+def test_time_of_every_stage_that_ran_is_recorded_until_the_next_run(stages):
+    selected = [stages.Stage("build", ["true"]), stages.Stage("lint", ["false"], after=("build",))]
+    stages.Runner(selected).run()
+    records = stages.LOGS / stages.STAGE_TIMES
+    assert list(map(json.loads, records.read_text().splitlines())) == [
+        {"stage": stage.name, "wall_s": round(stage.seconds, 1)} for stage in selected
+    ]
+    stages.forget(selected)
+    assert not records.exists()
+
+
+def test_skipped_modules_still_run_their_inventories(stages):
+    selected = stages.select_stages([], {"test-slow"}, None)
+    stages.skip_modules(selected, ["tests/test_tidy.py"])
+    assert [stage.name for stage in selected if "--ignore=tests/test_tidy.py" in stage.command] == ["tests"]
 
 
 def test_make_test_builds_nothing_and_ci_runs_no_stage_twice(stages):

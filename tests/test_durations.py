@@ -1,0 +1,42 @@
+"""The times that `.ci/run` records, and `tests/durations.json`, which is made from them."""
+
+from __future__ import annotations
+
+import json
+from pathlib import Path
+
+import pytest
+
+from tests import durations
+from tests.bench.release import RELEASE
+
+
+def write_records(path: Path, fields: tuple[str, str], *rows: tuple[str, float]) -> None:
+    path.parent.mkdir(exist_ok=True)
+    path.write_text("".join(json.dumps(dict(zip(fields, row, strict=True))) + "\n" for row in rows))
+
+
+@pytest.fixture
+def build(tmp_path: Path) -> Path:
+    """Return a folder with the records of a run in which a build and a test were repeated."""
+    stage, test = ("stage", "wall_s"), ("test", "cpu_s")
+    write_records(tmp_path / "stages/stages.jsonl", stage, ("manual", 9), ("manual", 1), ("all of CI", 70))
+    write_records(tmp_path / "plain-clone/stages.jsonl", stage, ("vitest", 20))
+    write_records(tmp_path / "stages/durations.jsonl", test, ("a.py::slow", 5), ("a.py::slow", 30))
+    write_records(tmp_path / "plain-clone/durations.jsonl", test, ("a.py::quick", 1), ("b.py::quick", 0.21))
+    return tmp_path
+
+
+def test_every_stage_and_module_is_saved(build: Path) -> None:
+    assert durations.summarise(build) == {
+        "release": RELEASE,
+        "stages_wall_s": {"all of CI": 70, "plain clone: vitest": 20, "manual": 10},
+        "modules_cpu_s": {"a.py": 31, "b.py": 0.2},
+    }
+
+
+def test_records_of_a_partial_run_are_rejected(build: Path) -> None:
+    write_records(build / "stages/stages.jsonl", ("stage", "wall_s"), ("tests", 9))
+    for folder in (build, build / "empty"):
+        with pytest.raises(SystemExit, match=r"Run \.ci/run first"):
+            durations.summarise(folder)
