@@ -4,7 +4,6 @@ Ways to share the side-by-side view: its link, an image or animation of both sid
 -->
 <script lang="ts">
   import { onDestroy } from 'svelte';
-  import { seconds } from '../geometry/time_text';
   import { formatMessage, ui } from '../i18n';
   import { useApp } from '../page/app.svelte';
   import { downloadLink, saveAs } from '../page/download';
@@ -43,7 +42,7 @@ Ways to share the side-by-side view: its link, an image or animation of both sid
   onDestroy(() => closed.abort());
 
   async function save(extension: string, render: () => Promise<Blob | null>): Promise<void> {
-    const name = `${runs.join('-')}-${seconds(us).replaceAll(',', '')}s.${extension}`;
+    const name = `${runs.join('-')}-${(us / 1e6).toFixed(3)}s.${extension}`;
     [busy, problem, progress] = [true, '', 0];
     try {
       const file = await render();
