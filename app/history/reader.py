@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from itertools import takewhile
 from typing import Any
 
 import msgspec
@@ -19,6 +20,8 @@ _WIRE = msgspec.msgpack.Decoder(list[Any])
 CHUNKS_PER_QUERY = 4
 ROWS_PER_QUERY = 500
 """The number of chunks, and of other rows, fetched per query."""
+SCANNED_ENTRIES_MAX = 4 * KEYFRAME_ENTRIES
+"""A search for leader changes reads so many entries instead of the keyframes between them."""
 VERDICT_COLUMNS = ("check", "seq", "verdict", "budget", "code", "fields", "proof", "assumption")
 
 
@@ -32,6 +35,12 @@ class StoredKeyframe(msgspec.Struct, frozen=True):
 
 
 EMPTY = StoredKeyframe(-1, 0, "", msgspec.msgpack.encode({}))
+
+
+class _Tallies(msgspec.Struct):
+    """The part of a keyframe's view that counts what has happened so far."""
+
+    tally: dict[str, Any] = {}
 
 
 class EntryFilter(msgspec.Struct, frozen=True):
@@ -139,7 +148,8 @@ class Reader:
         """
         found: list[list[Any]] = []
         first_seq = self._start_seq(run, entry_filter)
-        for chunk in self.chunks(run, first_seq):
+        chunks = self._leadership_chunks if entry_filter.tags == ("leadership-tallied",) else self.chunks
+        for chunk in chunks(run, first_seq):
             for wire in filter_entries(chunk.data, entry_filter.tags, entry_filter.node, entry_filter.text):
                 entry = _WIRE.decode(wire)
                 if entry[0] < first_seq:
@@ -324,6 +334,30 @@ class Reader:
                 return
             else:
                 from_seq = segment.last_seq + 1
+
+    def _leadership_chunks(self, run: str, from_seq: int) -> Iterator[StoredChunk]:
+        """Like `chunks`, but skip long periods without a leader change, which every page looks for when it opens.
+
+        Each change advances the leadership tally, so none lies between two keyframes with the same one.
+        """
+
+        def tally_at(seq: int | None) -> tuple[int, object]:
+            keyframe = self.keyframe(run, seq)
+            return keyframe.seq, msgspec.msgpack.decode(keyframe.view, type=_Tallies).tally.get("leadership")
+
+        seq, tally, ends = from_seq - 1, object(), [tally_at(None)]
+        while ends and ends[-1][0] > seq:
+            end_seq, end_tally = ends[-1]
+            if end_tally != tally:
+                if (
+                    end_seq - seq > SCANNED_ENTRIES_MAX
+                    and (middle := tally_at((seq + end_seq) // 2))[0] > seq
+                ):
+                    ends.append(middle)
+                    continue
+                yield from takewhile(lambda chunk: chunk.first_seq <= ends[-1][0], self.chunks(run, seq + 1))
+            seq, tally = ends.pop()
+        yield from self.chunks(run, seq + 1)
 
     def _start_seq(self, run: str, entry_filter: EntryFilter) -> int:
         """Return the seq at which to start reading."""
