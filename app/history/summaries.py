@@ -1,4 +1,7 @@
-"""Keep each run's report in the database. An update reads only the entries that were recorded since the last one."""
+"""Keep each run's report in the database. An update reads only the entries that were recorded since the last one.
+
+A branch's first update starts from a checkpoint of a run whose log it shares; see `report_checkpoints.py`.
+"""
 
 from __future__ import annotations
 
@@ -16,6 +19,17 @@ from app.history.lineage import GONE, delete_rows, insert_rows, segments
 from app.history.log_rows import OperationRows, PlacementRows
 from app.history.models import Run, Summary, SummaryLine
 from app.history.reader import Reader
+from app.history.report_checkpoints import (
+    SPACING_ENTRIES,
+    TABLES,
+    Checkpoint,
+    add_checkpoint,
+    copy_rows,
+    decode_checkpoints,
+    encode_checkpoints,
+    find_source,
+    keep_old_rows,
+)
 from app.history.report_progress import Progress, RangeProgress
 from app.history.summary_rows import episode_from, episode_row, line_from, line_row
 from app.world.report.lines import Line
@@ -38,12 +52,9 @@ class _Update(Progress):
     restarts = False
 
     @property
-    def changed_rows(self) -> int:
-        return (
-            len(self.reporter.lines)
-            + len(self.reporter.episodes)
-            + sum(len(table.changed) for table in self.tables)
-        )
+    def changed(self) -> list[dict[int, Any]]:
+        """The changed rows by key, for each of `TABLES`."""
+        return [self.reporter.lines, self.reporter.episodes, *(table.changed for table in self.tables)]
 
 
 class Reading(NamedTuple):
@@ -95,13 +106,17 @@ class Summaries:
     def update(self, run: StoredRun, budget: QueryBudget) -> Progress:
         """Read a run's new entries, for as long as the budget lasts."""
         progress = self._load(run, budget)
+        if run.parent and (progress.stored is None or progress.restarts) and self._inherit(progress):
+            progress = self._load(run, budget)
         while (from_seq := progress.last_seq) < run.head_seq or (
             progress.stored and progress.stored[0] != VERSION
         ):
+            # Storing halfway to the end leaves checkpoints where branches are most likely to begin.
+            to_seq = min(run.head_seq, from_seq + max(SPACING_ENTRIES, (run.head_seq - from_seq) // 2))
             for _ in progress.read(budget):
                 if (
-                    progress.last_seq >= run.head_seq
-                    or progress.changed_rows >= BATCH_ROWS
+                    progress.last_seq >= to_seq
+                    or sum(map(len, progress.changed)) >= BATCH_ROWS
                     or not budget.checkpoint()
                 ):
                     break
@@ -197,19 +212,32 @@ class Summaries:
             progress.skip_to(self._reader.starting_keyframe(run.run, 0))
         return progress
 
+    def _inherit(self, progress: _Update) -> bool:
+        """Store a related run's checkpoint as the summary. Return whether the stored summary has changed."""
+        with query_timeout(), self._database.relaxed.begin() as connection:
+            if not _lock(connection, progress):
+                return True
+            if (source := find_source(connection, progress.run)) is None:
+                return False
+            written, start = copy_rows(connection, progress.run, source), source.checkpoint
+            progress.reporter = Reporter.from_json(start.state)
+            progress.last_seq, progress.last_us = start.seq, start.at_us
+            _replace_summary(connection, progress, start.state, [])
+        self._archive.retention.account(written)
+        return True
+
     def _store(self, progress: _Update, budget: QueryBudget) -> bool:
         """Store the progress, unless the run was deleted or another update came first."""
         run, reporter, lines = progress.run, progress.reporter, []
         for line in filter(None, reporter.lines.values()):
             lines.append(line_row(run, line, progress.scenario.protocol))
             budget.checkpoint()
-        summary = _summary_row(progress)
+        state = reporter.to_json()
         budget.checkpoint()
         with query_timeout(), self._database.relaxed.begin() as connection:
             if not _lock(connection, progress):
                 return False
-            connection.execute(delete(Summary).where(Summary.run == run))
-            connection.execute(insert(Summary), summary)
+            _replace_summary(connection, progress, state, _continued_checkpoints(connection, progress))
             written = _replace_rows(connection, progress, lines)
             written += sum(table.store(connection) for table in progress.tables)
         self._archive.retention.account(written)
@@ -247,17 +275,37 @@ def _replace_rows(connection: Connection, progress: _Update, lines: list[dict[st
     )
 
 
-def _summary_row(progress: Progress) -> dict[str, Any]:
-    return {
+def _continued_checkpoints(connection: Connection, progress: _Update) -> list[Checkpoint]:
+    """Return the stored checkpoints, with the old values of the rows that this update replaces."""
+    if progress.restarts or progress.stored is None or progress.stored[0] != VERSION:
+        return []
+    totals = connection.execute(select(Summary.totals).where(Summary.run == progress.run)).scalar_one()
+    if checkpoints := decode_checkpoints(totals):
+        keep_old_rows(connection, progress.run, checkpoints[-1], progress.changed)
+    return checkpoints
+
+
+def _replace_summary(
+    connection: Connection, progress: Progress, state: str, checkpoints: list[Checkpoint]
+) -> None:
+    """Write the summary's own row. state: that of the reporter, which may also become a checkpoint."""
+    context, seq = progress.reporter.context, progress.last_seq
+    if seq >= progress.kept_seq:
+        last_keys = [context.lines.count, context.episodes.count, *(seq for _ in progress.tables)]
+        new = Checkpoint(seq, progress.last_us, state, context.partial, last_keys, [{} for _ in TABLES])
+        add_checkpoint(checkpoints, new)
+    row = {
         "run": progress.run,
         "version": VERSION,
-        "last_seq": progress.last_seq,
+        "last_seq": seq,
         "last_us": progress.last_us,
         "kept_seq": progress.kept_seq,
-        "state": progress.reporter.to_json(),
-        "totals": encode_totals(progress.reporter.context),
-        "partial": progress.reporter.context.partial,
+        "state": state,
+        "totals": encode_totals(context, encode_checkpoints(checkpoints)),
+        "partial": context.partial,
         "protocol": progress.scenario.protocol,
         "replicas": progress.scenario.count("storage"),
         "compute_nodes": progress.scenario.count("compute"),
     }
+    connection.execute(delete(Summary).where(Summary.run == progress.run))
+    connection.execute(insert(Summary), row)

@@ -1,0 +1,216 @@
+"""A branch starts its report from a related run's, and leader changes are found without reading quiet history."""
+
+from __future__ import annotations
+
+from itertools import pairwise
+from typing import Any
+from unittest.mock import patch
+
+import pytest
+from sqlalchemy import update
+
+from app.formats.chunks import KEYFRAME_ENTRIES, filter_entries
+from app.history.archive import Archive
+from app.history.kept_summary import encode_totals
+from app.history.models import Run, Summary
+from app.history.reader import EntryFilter, Reader
+from app.history.report_checkpoints import (
+    Checkpoint,
+    add_checkpoint,
+    decode_checkpoints,
+    encode_checkpoints,
+    find_source,
+)
+from app.history.report_progress import Progress
+from app.teaching.script import queries
+from app.vocabulary.ids import SECOND
+from app.world.registry import decode_command
+from app.world.report.model import VERSION
+from app.world.report.reporter import Reporter
+from tests.history.conftest import Recording
+from tests.support.lineage import RecordingWithVerdicts, total_bytes
+from tests.support.summaries import report, sql
+
+SPACING = 500
+sqlite_only = pytest.mark.parametrize("url", ["sqlite"], indirect=True)
+SCRIPT: dict[int, dict[str, Any]] = {
+    5: {"type": "submit-tasks", "name": "words", "count": 40},
+    8: {"type": "kill-node", "node": "leader"},
+    17: {"type": "kill-node", "node": "c1"},
+    20: {"type": "isolate-node", "node": "leader"},
+    27: {"type": "delete-job", "name": "words"},
+}
+"""By second. Episodes, totals, operations and pods are open at every fork, and change after it."""
+
+
+@pytest.fixture(autouse=True)
+def dense_checkpoints(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Let a few thousand entries stand for a long run."""
+    monkeypatch.setattr("app.history.report_checkpoints.SPACING_ENTRIES", SPACING)
+    monkeypatch.setattr("app.history.summaries.SPACING_ENTRIES", SPACING)
+    monkeypatch.setattr("app.history.reader.SCANNED_ENTRIES_MAX", SPACING)
+
+
+def play(recording: Recording, until_s: int, script: dict[int, dict[str, Any]]) -> Recording:
+    for at_s, command in script.items():
+        if recording.world.now_us <= at_s * SECOND < until_s * SECOND:
+            recording.advance(at_s * SECOND)
+            leader = (
+                {"node": queries.leader(recording.world.view())} if command.get("node") == "leader" else {}
+            )
+            entries = recording.world.take(decode_command(command | leader))
+            assert isinstance(entries, list)
+            recording.add(entries)
+    recording.advance(until_s * SECOND)
+    return recording
+
+
+def branch(
+    source: Recording,
+    run: str,
+    fork_s: int,
+    script: dict[int, dict[str, Any]] = SCRIPT,
+    preset: str = "classroom",
+) -> Recording:
+    """Record a branch that omits the source's commands from `fork_s` on, and plays for another 5 s."""
+    archive = source.archive
+    archive.create(run, preset, source.text, source.seed, "core")
+    shared_seq = Reader(archive.database).seq_at(source.run, fork_s * SECOND - 1)
+    archive.store_commands(run, [], fork_s * SECOND, (source.run, shared_seq))
+    recording = play(type(source)(archive, run, known=True, preset=preset), fork_s, script)
+    return play(recording, fork_s + 5, {})
+
+
+def execute(archive: Archive, statement: Any) -> None:
+    with archive.database.writing() as connection:
+        connection.execute(statement)
+
+
+def everything(archive: Archive, run: str) -> tuple[dict[str, Any], int]:
+    """Return a run's report with its SQL rows and size, and the first entry that was read for them."""
+    with patch.object(Progress, "_add", autospec=True, side_effect=Progress._add) as add:
+        found = report(archive, run)
+    for view in ("runs", "events", "outages", "episodes", "operations", "placements"):
+        found[view] = sorted(map(repr, sql(archive, f"SELECT * FROM synod_{view} WHERE run = '{run}'")))
+    return found | {"bytes": total_bytes(archive.database)}, add.call_args_list[0].args[1][0].seq
+
+
+def assert_equals_whole_log(archive: Archive, run: str) -> int:
+    """Compare a run's first report with one that is computed from the whole log. Return its first entry read."""
+    inherited, first_seq = everything(archive, run)
+    execute(archive, update(Summary).where(Summary.run == run).values(version=VERSION + 1))
+    with patch("app.history.summaries.find_source", return_value=None):
+        assert everything(archive, run) == (inherited, 0)
+    return first_seq
+
+
+@pytest.mark.parametrize("fork_s", [12, 21])
+@pytest.mark.sweep
+def test_inherited_report_equals_that_of_the_whole_log(archive: Archive, fork_s: int) -> None:
+    source = Recording(archive)
+    for until_s in (10, 19, 22, 30):
+        report(archive, play(source, until_s, SCRIPT).run)
+    branch(source, "b1", fork_s)
+    assert assert_equals_whole_log(archive, "b1") > 0
+
+
+@pytest.mark.slow
+def test_outage_and_episode_that_only_the_source_has_ended_stay_ongoing(archive: Archive) -> None:
+    script = {
+        at_s + index: {"type": command, "node": f"s{index}"}
+        for at_s, command in ((8, "kill-node"), (50, "restart-node"))
+        for index in (1, 2, 3)
+    }
+    script = {4: SCRIPT[5] | {"count": 1, "cpu_milli": 60_000}} | script | {58: SCRIPT[27]}
+    report(archive, (source := play(Recording(archive), 65, script)).run)
+    branch(source, "b1", 50, script)
+    assert assert_equals_whole_log(archive, "b1") > sql(archive, "SELECT MAX(seq) FROM synod_outages")[0][0]
+
+
+@pytest.mark.slow
+def test_report_is_inherited_from_another_branch_once_the_source_is_deleted(archive: Archive) -> None:
+    source = play(RecordingWithVerdicts(archive), 22, SCRIPT)
+    for run in ("b1", "b2"):
+        branch(source, run, 19)
+    archive.delete("r1")
+    assert assert_equals_whole_log(archive, "b1") == 0
+    assert assert_equals_whole_log(archive, "b2") > 0
+    assert report(archive, "b2")["violations"] == ["landmarks"]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "statement",
+    [
+        update(Summary).values(version=VERSION + 1),
+        update(Summary).values(totals="{}"),
+        update(Run).where(Run.run == "r1").values(first_seq=1),
+        update(Run).where(Run.run == "r1").values(start_seq=1),
+    ],
+    ids=["another version", "no checkpoints", "trimmed further", "talk"],
+)
+@sqlite_only
+def test_unsuitable_report_is_not_inherited(archive: Archive, statement: Any) -> None:
+    report(archive, (source := play(Recording(archive), 8, SCRIPT)).run)
+    branch(source, "b1", 8)
+    with archive.database.reading() as connection:
+        assert find_source(connection, "b1")
+    execute(archive, statement)
+    assert everything(archive, "b1")[1] == 0
+
+
+@pytest.mark.slow
+@sqlite_only
+def test_branch_of_a_trimmed_run_inherits_the_report_of_the_removed_entries(archive: Archive) -> None:
+    source = play(Recording(archive), 32, SCRIPT)
+    branch(source, "b1", 32)
+    report(archive, "r1")
+    whole = report(archive, "b1")
+    archive.delete("b1")
+    execute(
+        archive, update(Run).values(first_seq=Reader(archive.database).keyframe("r1", at_us=20 * SECOND).seq)
+    )
+    archive.cleanup.resume()
+    branch(source, "b2", 32)
+    assert archive.get("b2").first_seq > 0
+    assert report(archive, "b2") == whole
+    assert total_bytes(archive.database)
+
+
+@pytest.mark.slow
+@sqlite_only
+def test_reads_do_not_grow_with_quiet_history(archive: Archive, reader: Reader) -> None:
+    for run, length_s in (("short", 120), ("long", 960)):
+        script = {length_s - 5: SCRIPT[8]}
+        source = play(Recording(archive, run, preset="explore"), length_s + 10, script)
+        report(archive, run)
+        branch(source, name := f"{run}-b", length_s, script, "explore")
+        assert archive.get(name).head_seq - everything(archive, name)[1] < KEYFRAME_ENTRIES
+        with patch("app.history.reader.filter_entries", side_effect=filter_entries) as scan:
+            reader.entries(name, EntryFilter(tags=("leadership-tallied",)), 100)
+        assert scan.call_count <= 15  # The long run has over 40 chunks.
+
+
+@pytest.mark.slow
+@sqlite_only
+def test_leader_changes_equal_those_of_a_full_scan(archive: Archive, reader: Reader) -> None:
+    play(Recording(archive, preset="explore"), 500, dict.fromkeys((170, 190, 420), SCRIPT[8]))
+    everyone, _ = reader.entries("r1", EntryFilter(tags=("leadership-tallied", "none")), 100)
+    assert len(everyone) == 6
+    for index, entry in enumerate(everyone):
+        only = EntryFilter(everyone[index - 1][0] + 1 if index else 0, tags=("leadership-tallied",))
+        assert reader.entries("r1", only, 100) == (everyone[index:], None)
+        assert reader.entries("r1", only, 0) == ([], entry[0])
+
+
+def test_checkpoints_are_few_and_dense_near_the_end(monkeypatch: pytest.MonkeyPatch) -> None:
+    checkpoints: list[Checkpoint] = []
+    for seq in range(SPACING, (end_seq := 2_000 * SPACING) + 1, SPACING):
+        add_checkpoint(checkpoints, Checkpoint(seq, 0, "state", False, [], []))
+    seqs = [one.seq for one in checkpoints]
+    assert len(seqs) <= 22
+    assert all(after - before <= max(SPACING, end_seq - after) for before, after in pairwise(seqs))
+    monkeypatch.setattr("app.history.report_checkpoints.BYTES_MAX", 200)
+    kept = decode_checkpoints(encode_totals(Reporter(0).context, encode_checkpoints(checkpoints)))
+    assert 0 < len(kept) < len(checkpoints)
+    assert kept == checkpoints[-len(kept) :]
