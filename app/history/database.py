@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
+import logging
 import math
 import os
 import shutil
 import sqlite3
 import time
 from collections.abc import Callable, Iterator
-from contextlib import contextmanager, nullcontext
+from contextlib import contextmanager, nullcontext, suppress
 from contextvars import ContextVar
 from functools import wraps
 from pathlib import Path
@@ -23,7 +24,7 @@ from app.environment.extras import install_command
 from app.environment.greenlets import is_module_patched
 from app.history.checkpoints import WAL_BYTES_KEPT, Checkpointer, Wait
 from app.history.files import FileWatcher, create_private, file_of, restrict_to_owner
-from app.history.upgrade import IncompatibleDatabaseError, upgrade
+from app.history.upgrade import IncompatibleDatabaseError, lock_holders, upgrade
 from app.i18n import translate, translate_code, without_full_stop
 from app.vocabulary.errors import SynodError
 
@@ -50,6 +51,8 @@ BATCH_BYTES = 1_000_000
 """How much is deleted or released at a time, which takes a few milliseconds."""
 QUERY_TIMEOUT_S = 5.0
 TRANSIENT_ERRORS = ("is locked", "is busy", "starting up", "shutting down", "lock timeout")
+LOCK_NOT_AVAILABLE = "55P03"
+"""PostgreSQL's code for a lock timeout. Its message depends on the server's language."""
 REQUEST_RETRY_S = 15.0
 """How long a user's request is retried."""
 BACKGROUND_RETRY_S = 3_600.0
@@ -152,10 +155,25 @@ class Database:
             raise DatabaseUnavailableError(problem)
 
     def upgrade(self) -> None:
-        """Apply pending migrations. Raises DatabaseError."""
+        """Apply pending migrations. If a lock blocks them, log that and retry for a while. Raises DatabaseError."""
+        has_warned = False
+
+        def attempt() -> None:
+            nonlocal has_warned
+            try:
+                self._upgrade()
+            except DatabaseUnavailableError as error:
+                if _is_lock_timeout(error.__cause__) and not has_warned:
+                    has_warned = True
+                    retry = translate("error-database-retrying", seconds=format(REQUEST_RETRY_S, "g"))
+                    logging.getLogger(__name__).warning("%s %s", self._blocked_message(), retry)
+                raise
+
         try:
-            call_with_retry(self._upgrade, only_transient=True)
+            call_with_retry(attempt, only_transient=True)
         except (IncompatibleDatabaseError, SQLAlchemyError, OSError) as error:
+            if _is_lock_timeout(error.__cause__):
+                raise DatabaseError(self._blocked_message()) from error
             raise self.startup_error(error) from error
 
     def _upgrade(self) -> None:
@@ -163,6 +181,15 @@ class Database:
             upgrade(connection)
         if self._files is not None:
             self._files.watch(self.relaxed)
+
+    def _blocked_message(self) -> str:
+        """Say what holds the lock that a migration needs, and what to do."""
+        shown, sessions = make_url(self.url).render_as_string(hide_password=True), []
+        if self.durable.dialect.name == "sqlite":
+            return translate("error-database-file-locked", database=shown)
+        with suppress(DatabaseUnavailableError, SQLAlchemyError), self.reading() as connection:
+            sessions = lock_holders(connection)
+        return translate("error-database-blocked", database=shown, sessions="; ".join(sessions))
 
     @contextmanager
     def reading(self) -> Iterator[Connection]:
@@ -413,8 +440,15 @@ def _unavailable(error: Exception) -> DatabaseUnavailableError:
     unavailable = DatabaseUnavailableError(
         translate("error-database-unavailable", problem=error_summary(error))
     )
-    unavailable.transient = any(text in str(error) for text in TRANSIENT_ERRORS)
+    cause = getattr(error, "orig", error)
+    unavailable.transient = _is_lock_timeout(cause) or any(text in str(error) for text in TRANSIENT_ERRORS)
     return unavailable
+
+
+def _is_lock_timeout(cause: BaseException | None) -> bool:
+    """Return whether a driver's error says that another connection holds a lock."""
+    is_locked = isinstance(cause, sqlite3.OperationalError) and "is locked" in str(cause)
+    return is_locked or getattr(cause, "sqlstate", "") == LOCK_NOT_AVAILABLE
 
 
 def error_summary(error: BaseException) -> str:

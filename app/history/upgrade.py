@@ -10,6 +10,16 @@ from app.history.models import Base
 from app.i18n import translate
 
 MIGRATIONS = Path(__file__).parent.parent.parent / "migrations"
+POSTGRES_LOCK_TIMEOUT_S = 2
+"""Other sessions queue behind a migration that waits for a lock. Autovacuum gives way after one second."""
+_LOCK_HOLDERS = """
+    SELECT DISTINCT pid, usename, application_name, state
+    FROM pg_locks JOIN pg_stat_activity USING (pid) JOIN pg_class ON pg_class.oid = relation
+    WHERE granted AND pid <> pg_backend_pid() AND pg_table_is_visible(relation)
+        AND database = (SELECT oid FROM pg_database WHERE datname = current_database())
+        AND (relname = ANY(:tables) OR starts_with(relname, 'synod_'))
+    ORDER BY pid
+"""
 
 
 class IncompatibleDatabaseError(Exception):
@@ -20,6 +30,7 @@ def upgrade(connection: Connection) -> None:
     """Migrate atomically, even if the process is killed. Raises IncompatibleDatabaseError or a database error."""
     on_sqlite = connection.dialect.name == "sqlite"
     if not on_sqlite:
+        connection.exec_driver_sql(f"SET LOCAL lock_timeout = '{POSTGRES_LOCK_TIMEOUT_S}s'")
         encoding = connection.scalar(text("SHOW server_encoding"))
         if encoding != "UTF8":
             raise IncompatibleDatabaseError(translate("error-database-encoding", encoding=encoding))
@@ -52,6 +63,20 @@ def upgrade(connection: Connection) -> None:
     config.attributes["connection"] = connection
     command.upgrade(config, "head")
     connection.commit()
+
+
+def lock_holders(connection: Connection) -> list[str]:
+    """Describe the other PostgreSQL sessions that hold a lock on Synod's tables or views.
+
+    Their queries are left out, because these may contain secrets. Only privileged users see another user's state.
+    """
+    rows = connection.execute(text(_LOCK_HOLDERS), {"tables": [*Base.metadata.tables, "alembic_version"]})
+    return [
+        translate(
+            "error-database-session", pid=str(pid), user=user or "", application=name or "", state=state or ""
+        )
+        for pid, user, name, state in rows
+    ]
 
 
 def _is_current(connection: Connection) -> bool:

@@ -4,13 +4,20 @@ from __future__ import annotations
 
 import sqlite3
 from collections.abc import Callable
+from contextlib import closing
 from pathlib import Path
+from unittest.mock import patch
 
+import psycopg
 import pytest
+from alembic import command
+from alembic.config import Config
 from sqlalchemy import inspect
 
-from app.history.database import Database, DatabaseError
+from app.environment.config import Settings
+from app.history.database import Database, DatabaseError, limited_retries
 from app.history.models import Base
+from app.history.upgrade import MIGRATIONS
 
 
 def made_by_another_program(database: sqlite3.Connection) -> None:
@@ -93,3 +100,61 @@ def test_interrupted_creation_is_rolled_back(tmp_path: Path, monkeypatch: pytest
     with pytest.raises(KeyboardInterrupt):
         Database(url).upgrade()
     assert inspect(Database(url).durable).get_table_names() == []
+
+
+def earlier_database(url: str) -> Database:
+    database, config = Database(url), Config()
+    config.set_main_option("script_location", str(MIGRATIONS))
+    with database.durable.begin() as connection:
+        config.attributes["connection"] = connection
+        command.upgrade(config, "0018")
+    return database
+
+
+@pytest.mark.postgres
+def test_blocked_upgrade_names_the_session_and_continues_once_it_ends(
+    postgres_url: str, monkeypatch: pytest.MonkeyPatch, caplog: pytest.LogCaptureFixture
+) -> None:
+    monkeypatch.setattr("app.history.upgrade.POSTGRES_LOCK_TIMEOUT_S", 0.05)
+    database = earlier_database(Settings(database_url=postgres_url).database)
+    with (
+        psycopg.connect(postgres_url, application_name="notebook") as notebook,
+        psycopg.connect(postgres_url) as other,
+    ):
+        other.execute("CREATE TABLE unrelated (id integer)")
+        notebook.execute("SELECT 'private' FROM synod_runs")
+        session = (
+            f"(PID {notebook.info.backend_pid}, user postgres, application notebook, idle in transaction)"
+        )
+        with (
+            patch("app.history.database.REQUEST_RETRY_S", 0),
+            limited_retries(),
+            pytest.raises(DatabaseError) as raised,
+        ):
+            database.upgrade()
+        assert session in str(raised.value)
+        assert "private" not in str(raised.value)
+        assert other.execute(
+            "SELECT version_num FROM alembic_version, (SELECT count(*) FROM run) AS runs"
+        ).fetchall() == [("0018",)]
+        other.rollback()
+        caplog.clear()
+        with patch("app.history.database.time.sleep", side_effect=lambda _seconds: notebook.rollback()):
+            database.upgrade()
+    assert caplog.messages == [f"{raised.value} Retrying for 15 s."]
+    database.dispose()
+
+
+def test_upgrade_of_a_locked_file_names_the_cause(tmp_path: Path, caplog: pytest.LogCaptureFixture) -> None:
+    database = Database(f"sqlite:///{tmp_path / 'locked.sqlite'}?timeout=0")
+    with closing(sqlite3.connect(tmp_path / "locked.sqlite")) as other:
+        other.execute("BEGIN IMMEDIATE")
+        with (
+            patch("app.history.database.REQUEST_RETRY_S", 0),
+            limited_retries(),
+            pytest.raises(DatabaseError, match="another program has locked it"),
+        ):
+            database.upgrade()
+    assert "another program has locked it" in caplog.text
+    database.upgrade()
+    database.dispose()

@@ -206,6 +206,10 @@ error-file-expands = is larger than the limit of { $limit } bytes when decompres
 error-trailing-text = unexpected text after a value
 
 error-database-unusable = The database { $database } cannot be used ({ $problem }). Check SYNOD_DATABASE_URL.
+error-database-blocked = The upgrade of the database { $database } is blocked by another session's lock{ OPTIONAL($sessions, before: " (", after: ")") }. Commit or roll back its transaction, or end it with SELECT pg_terminate_backend(PID).
+error-database-session = PID { $pid }{ OPTIONAL($user, before: ", user ") }{ OPTIONAL($application, before: ", application ") }{ OPTIONAL($state, before: ", ") }
+error-database-file-locked = The database { $database } cannot be opened or upgraded, because another program has locked it. End that program's transaction, or close it.
+error-database-retrying = Retrying for { $seconds } s.
 error-database-timeout = The database did not respond within { $seconds } s.
 error-postgres-missing = SYNOD_DATABASE_URL is a PostgreSQL URL, but the driver is not installed. Add the extra `postgres` with: { $command }
 error-database-folder = Cannot create the directory for the database { $path } ({ $problem }). Set SYNOD_DATABASE_URL to a writable path.

@@ -218,6 +218,10 @@ error-file-expands = 解压后超过了 { $limit } 字节的上限
 error-trailing-text = 值的后面有多余的内容
 
 error-database-unusable = 无法使用数据库 { $database }（{ $problem }）。请检查 SYNOD_DATABASE_URL。
+error-database-blocked = 数据库 { $database } 的升级被其他会话持有的锁阻塞{ OPTIONAL($sessions, before: "（", after: "）") }。请提交或回滚该会话的事务，或用 SELECT pg_terminate_backend(PID) 终止该会话。
+error-database-session = PID { $pid }{ OPTIONAL($user, before: "，用户 ") }{ OPTIONAL($application, before: "，应用 ") }{ OPTIONAL($state, before: "，状态 ") }
+error-database-file-locked = 数据库 { $database } 已被另一个程序锁定，无法打开或升级。请结束该程序的事务，或关闭该程序。
+error-database-retrying = 将在 { $seconds } 秒内持续重试。
 error-database-timeout = 数据库在 { $seconds } 秒内没有响应。
 error-postgres-missing = SYNOD_DATABASE_URL 指向 PostgreSQL，但没有安装驱动。请用以下命令添加附加依赖 `postgres`：{ $command }
 error-database-folder = 无法为数据库 { $path } 创建目录（{ $problem }）。请把 SYNOD_DATABASE_URL 设为可写的路径。
