@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from sqlalchemy import delete, insert, select, update
 
-from app.history.archive import utc_now
 from app.history.database import Database, query_timeout
 from app.history.models import AudienceSession
+from app.history.timestamps import utc_now
 
 
 class Audiences:

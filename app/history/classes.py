@@ -9,7 +9,6 @@ import msgspec
 from msgspec import Struct
 from sqlalchemy import Connection, Select, delete, insert, select, update
 
-from app.history.archive import utc_now
 from app.history.database import Database
 from app.history.lineage import GONE
 from app.history.models import (
@@ -23,6 +22,7 @@ from app.history.models import (
     Student,
     StudentAnswer,
 )
+from app.history.timestamps import utc_now
 
 Row = TypeVar("Row", bound=Struct)
 

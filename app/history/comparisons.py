@@ -7,10 +7,10 @@ from typing import Any
 import msgspec
 from sqlalchemy import delete, insert, select, update
 
-from app.history.archive import utc_now
 from app.history.database import BACKGROUND_RETRY_S, REQUEST_RETRY_S, Database, with_retry
 from app.history.models import Comparison
 from app.history.searches import new_id
+from app.history.timestamps import utc_now
 
 COMPARISONS_KEPT = 50
 Plain = dict[str, Any]

@@ -7,9 +7,9 @@ from typing import Any, NamedTuple
 import msgspec
 from sqlalchemy import delete, insert, select
 
-from app.history.archive import utc_now
 from app.history.database import BACKGROUND_RETRY_S, Database, with_retry
 from app.history.models import Measurement
+from app.history.timestamps import utc_now
 
 
 class StoredMeasurement(NamedTuple):

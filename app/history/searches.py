@@ -10,9 +10,9 @@ import msgspec
 from sqlalchemy import delete, insert, select, update
 from sqlalchemy.exc import IntegrityError
 
-from app.history.archive import utc_now
 from app.history.database import BACKGROUND_RETRY_S, REQUEST_RETRY_S, Database, with_retry
 from app.history.models import Finding, Search
+from app.history.timestamps import utc_now
 
 ALPHABET = "23456789abcdefghjkmnpqrstuvwxyz"
 SEARCHES_KEPT = 200

@@ -8,8 +8,8 @@ from collections import deque
 
 import msgspec
 
-from app.history.archive import utc_now
 from app.history.classes import StoredQuestion
+from app.history.timestamps import utc_now
 from app.i18n import translate_or
 from app.i18n.language import ENGLISH, LANGUAGES, use_locale
 from app.server.classes.classroom import Classroom

@@ -18,9 +18,9 @@ from limits import RateLimitItemPerMinute
 from limits.storage import MemoryStorage
 from limits.strategies import FixedWindowRateLimiter
 
-from app.history.archive import utc_now
 from app.history.audiences import Audiences
 from app.history.database import DatabaseUnavailableError
+from app.history.timestamps import utc_now
 from app.runs.registry import ALPHABET, TooManyRunsError
 from app.server.classes.answers import PollRecorder
 from app.server.classes.audience_views import participant_state, presenter_state, shared_state

@@ -12,7 +12,7 @@ from typing import Protocol
 
 from msgspec.structs import replace
 
-from app.history.archive import StoredRun, utc_now
+from app.history.archive import StoredRun
 from app.history.classes import (
     Classes,
     StoredClass,
@@ -21,6 +21,7 @@ from app.history.classes import (
     StoredQuestion,
     StoredStudent,
 )
+from app.history.timestamps import utc_now
 from app.i18n import translate
 from app.runs.capacity import is_recording
 from app.runs.registry import new_run_id

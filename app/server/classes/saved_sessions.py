@@ -8,8 +8,8 @@ from datetime import UTC, datetime, timedelta
 import msgspec
 from msgspec import Struct
 
-from app.history.archive import utc_now
 from app.history.audiences import Audiences
+from app.history.timestamps import utc_now
 from app.server.classes.hosted_session import HostedSession
 from app.server.streaming.audience import Screen
 from app.teaching.audience.people import Person

@@ -11,8 +11,8 @@ import msgspec
 from app.experiments import measure
 from app.experiments.measure import Plan, Result, Trials
 from app.experiments.workers.tasks import Task
-from app.history.archive import utc_now
 from app.history.ownership import creator
+from app.history.timestamps import utc_now
 from app.runs.info import Origin
 from app.scenarios import scenario_from
 from app.scenarios.design import run_label, watch_speed

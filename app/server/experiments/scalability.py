@@ -6,8 +6,8 @@ from typing import Any
 
 from app.experiments.measure.scalability import SEED, SIZES
 from app.experiments.workers.tasks import Task
-from app.history.archive import utc_now
 from app.history.measurements import Measurements
+from app.history.timestamps import utc_now
 from app.server.common.scenario_text import scenario_text
 from app.server.jobs.job import SCALABILITY
 from app.server.jobs.processes import Processes
