@@ -34,6 +34,7 @@ class Run(Base):
     start_seq: the first entry of a talk's recording, which its branches inherit. Retention has trimmed a run only if
     `first_seq` is greater.
     early_roles: JSON, the roles in the commands up to `start_seq`; see `app.server.runs.action_roles`.
+    change: for the changed side of a comparison, JSON with the name of its change in each language; else "".
     """
 
     __tablename__ = "run"
@@ -66,6 +67,7 @@ class Run(Base):
     owner: Mapped[str] = mapped_column(STUDENT_ID, default="", server_default="")
     start_seq: Mapped[int] = mapped_column(BigInteger, default=0, server_default="0")
     early_roles: Mapped[str] = mapped_column(Text, default="", server_default="")
+    change: Mapped[str] = mapped_column(Text, default="", server_default="")
 
 
 class DefaultRun(Base):
@@ -351,6 +353,55 @@ class Measurement(Base):
     core_version: Mapped[str] = mapped_column(String(32), primary_key=True)
     measured_at: Mapped[str] = mapped_column(String(32))
     data: Mapped[str] = mapped_column(Text)
+
+
+class Link(Base):
+    """What the link to a comparison of two runs stands for. It outlasts both; see `links.py`.
+
+    link: the IDs of the runs, separated by a space. owner: a student, or "". change: as in `Run`, if it is known.
+    result: the key of its `SeedResult`, which need not exist. data: its root; see `app.formats.parts`.
+    is_limited: it may be removed to make room. Those of 1.6.0 may not.
+    """
+
+    __tablename__ = "link"
+
+    link: Mapped[str] = mapped_column(String(64), primary_key=True)
+    owner: Mapped[str] = mapped_column(STUDENT_ID)
+    stored_at: Mapped[str] = mapped_column(String(32))
+    change: Mapped[str] = mapped_column(Text)
+    is_limited: Mapped[bool] = mapped_column()
+    result: Mapped[str] = mapped_column(String(64))
+    data: Mapped[bytes] = mapped_column(LargeBinary)
+
+
+class Part(Base):
+    """A large value, such as a manifest or a plan's actions, stored once for all links that have it."""
+
+    __tablename__ = "part"
+
+    part: Mapped[str] = mapped_column(String(64), primary_key=True)
+    data: Mapped[bytes] = mapped_column(LargeBinary)
+
+
+class LinkPart(Base):
+    """A link has a part, directly or within another part."""
+
+    __tablename__ = "link_part"
+    __table_args__ = (Index("link_part_by_part", "part"),)
+
+    link: Mapped[str] = mapped_column(ForeignKey("link.link", ondelete="CASCADE"), primary_key=True)
+    part: Mapped[str] = mapped_column(ForeignKey("part.part"), primary_key=True)
+
+
+class SeedResult(Base):
+    """The outcomes of a pair of plans over many seeds, as compressed JSON. version: of the simulation and report."""
+
+    __tablename__ = "seed_result"
+
+    result: Mapped[str] = mapped_column(String(64), primary_key=True)
+    version: Mapped[str] = mapped_column(String(32))
+    stored_at: Mapped[str] = mapped_column(String(32))
+    data: Mapped[bytes] = mapped_column(LargeBinary)
 
 
 class ClockAnchor(Base):
