@@ -70,7 +70,7 @@ class Settings(BaseSettings):
     retain_bytes: int = Field(
         2_000_000_000,
         ge=10_000_000,
-        description="bytes of events and snapshots to keep; named runs are never deleted",
+        description="bytes of events, snapshots and links to keep; named runs are never deleted",
     )
     token_drive: str = Field("", max_length=200, description="token with full access")
     token_watch: str = Field("", max_length=200, description="token with read-only access")

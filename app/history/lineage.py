@@ -3,12 +3,12 @@
 Only whole chunks are shared, so a branch's own entries begin at most one chunk before its fork. A deleted run is
 hidden but keeps the entries that its branches use, until the last of those branches is deleted.
 
-Each run uses the entries from its own `first_seq` on. A row is deleted only when no run uses it, so trimming one
-run never shortens another.
+Each run uses the entries from its own `first_seq` on. A row is deleted only when no run uses it; see `trimming.py`.
 """
 
 from __future__ import annotations
 
+from collections.abc import Iterator, Mapping
 from typing import Any
 
 from msgspec import Struct
@@ -38,11 +38,12 @@ HAS_TALK = Run.run.in_(select(RunTalk.run).where(RunTalk.data != "").correlate(N
 )
 """The recording of a talk file does not count, because it can be made again."""
 _HAD_TALK = IS_TALK & Run.run.in_(select(RunTalk.run))
-_IS_CONTINUED = exists().where(Command.run == Run.run, ~Command.id.startswith("script-"))
-_IS_SCRATCH = Run.origin.startswith('{"code":"detour"') | (
-    Run.origin.endswith('"expires":1}}') & ~_IS_CONTINUED
-)
-EXPIRES = ((_IS_SCRATCH & (Run.name == "")) | _HAD_TALK) & ~HAS_TALK
+IS_CONTINUED = exists().where(Command.run == Run.run, ~Command.id.startswith("script-"))
+"""Somebody has sent the run a command, in addition to those that it was created with."""
+IS_REBUILDABLE = Run.origin.endswith('"expires":1}}') & ~IS_CONTINUED & (Run.name == "")
+"""A side of a comparison that nobody has named or continued. Opening the comparison rebuilds it."""
+_IS_UNNAMED_DETOUR = Run.origin.startswith('{"code":"detour"') & (Run.name == "")
+EXPIRES = (_IS_UNNAMED_DETOUR | IS_REBUILDABLE | _HAD_TALK) & ~HAS_TALK
 """An unnamed detour or side of a comparison, or the recording of a deleted talk, whose deletion can still be undone."""
 MAX_SEQ = (1 << 63) - 1
 LOG_ROWS = (Operation, Placement)
@@ -121,7 +122,8 @@ def _share_prefix(connection: Connection, run: str, source: str, first_seq: int,
 def mark_deleted(connection: Connection, run: str) -> None:
     """Mark a run as deleted. `Cleanup` removes its rows, except for the entries that its branches use."""
     # Clearing `opened_at` makes any remaining recorder see that it no longer owns the run.
-    connection.execute(update(Run).where(Run.run == run).values(state=GONE, name="", origin="", opened_at=""))
+    cleared = dict.fromkeys(("name", "origin", "change", "early_roles", "opened_at"), "")
+    connection.execute(update(Run).where(Run.run == run).values(state=GONE, **cleared))
     for table in (Replay, Summary, RunTalk):
         connection.execute(delete(table).where(table.run == run))
 
@@ -152,20 +154,56 @@ class UnusedRange(Struct, frozen=True):
         return self.condition(Keyframe) & (Keyframe.seq < self.end - 1)
 
 
-def unused_ranges(connection: Connection, owner: str, ignoring: str = "") -> list[UnusedRange]:
+class Relative(Struct, frozen=True):
+    """A run whose log equals another's up to `shared_seq`. depth: the number of its ancestors."""
+
+    run: str
+    first_seq: int
+    shared_seq: int
+    depth: int
+
+
+def relatives(connection: Connection, run: str) -> list[Relative]:
+    """Return a run, with a `shared_seq` of `MAX_SEQ`, and all runs that have a common ancestor with it."""
+    own = segments(connection, run)
+    last_seqs = {part.run: part.last_seq for part in own}
+    found: dict[str, Relative] = {}
+    kept = []
+    for row, _, depth in _descendants(connection, own[0].run):
+        if row.run in last_seqs:
+            shared_seq = last_seqs[row.run]
+        else:
+            shared_seq = min(found[row.parent].shared_seq, row.forked_at_seq)
+        found[row.run] = Relative(row.run, row.first_seq, shared_seq, depth)
+        if row.state != GONE:
+            kept.append(found[row.run])
+    return kept
+
+
+def _descendants(connection: Connection, owner: str) -> Iterator[tuple[Any, int, int]]:
+    """Yield `(row, end, depth)` for a run and its branches, parents first. Each shares the entries before `end`."""
+    columns = select(Run.run, Run.parent, Run.forked_at_seq, Run.first_seq, Run.state)
+    level = [(row, MAX_SEQ, 0) for row in connection.execute(columns.where(Run.run == owner))]
+    while level:
+        yield from level
+        ends, depth = {row.run: end for row, end, _ in level}, level[0][2] + 1
+        branches = connection.execute(columns.where(Run.parent.in_(list(ends))))
+        level = [(row, min(ends[row.parent], row.forked_at_seq + 1), depth) for row in branches]
+
+
+def unused_ranges(
+    connection: Connection, owner: str, first_seqs: Mapping[str, int] = {}
+) -> list[UnusedRange]:
     """Return the ranges stored under `owner` that neither it nor a branch uses.
 
     Args:
-        ignoring: A run that does not count.
+        first_seqs: Assume that these runs begin at these entries.
     """
-    columns = select(Run.run, Run.parent, Run.forked_at_seq, Run.first_seq, Run.state)
-    level = [(row, MAX_SEQ) for row in connection.execute(columns.where(Run.run == owner))]
-    used: list[tuple[int, int]] = []
-    while level:
-        used += [(row.first_seq, end) for row, end in level if row.state != GONE and row.run != ignoring]
-        ends = {row.run: end for row, end in level}
-        branches = connection.execute(columns.where(Run.parent.in_(list(ends))))
-        level = [(row, min(ends[row.parent], row.forked_at_seq + 1)) for row in branches]
+    used = [
+        (first_seqs.get(row.run, row.first_seq), end)
+        for row, end, _ in _descendants(connection, owner)
+        if row.state != GONE
+    ]
     ranges, position = [], 0
     for start, end in sorted(span for span in used if span[0] < span[1]):
         if position < start:

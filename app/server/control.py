@@ -96,6 +96,7 @@ class RunControl:
         self.reader = Reader(database)
         self.engine = self._engine or real_engine()
         self.archive = Archive(database, settings.retain_bytes, signer, self.engine.core_version)
+        self.archive.retention.is_watched = self.hub.watched
         self.summaries = Summaries(self.archive, self.reader)
         limits = settings.runs_max, settings.unload_after_s, settings.student_runs_max
         self.registry = RunRegistry(

@@ -10,7 +10,9 @@ from sqlalchemy import func, select, update
 
 from app.checking.linearizability import MODELS, Semantics, check
 from app.checking.linearizability.jsonl import read_events
+from app.formats.chunks import KEYFRAME_ENTRIES
 from app.formats.edn import edn_values
+from app.formats.parts import split
 from app.formats.talk import Talk, TalkStep
 from app.history.archive import Archive
 from app.history.classes import Classes, StoredClass, StoredStudent
@@ -19,6 +21,7 @@ from app.history.models import Chunk, Command, Run, Snapshot
 from app.history.ownership import Creator, creator
 from app.history.reader import EntryFilter, Reader
 from app.history.talks import Talks
+from app.runs.info import Origin
 from app.server.files.exporting import export_chunks
 from app.vocabulary.state import fold
 from tests.history.conftest import Recording
@@ -158,22 +161,87 @@ def test_branch_from_the_end_of_a_trimmed_run_shares_its_entries(
 
 
 @pytest.mark.slow
-def test_trimming_a_run_does_not_shorten_its_branches(database: Database, archive: Archive) -> None:
-    parent = record(archive, "parent", state="live")
-    branch = record_branch(archive, "branch", parent, 20 * SECOND, 22 * SECOND, shared="parent")
+@pytest.mark.parametrize("name", ["", "lecture"])
+def test_runs_that_share_events_lose_only_the_excess_together(
+    database: Database, archive: Archive, name
+) -> None:
+    other, parent = record(archive, "other"), record(archive, "parent", state="live")
+    branch = record_branch(archive, "branch", parent, 60 * SECOND, 61 * SECOND, shared="parent")
     branch.recorder.end("stored")
+    archive.rename("branch", name)
+    before = total_bytes(database)
+    retain(database, before - 1)
+    assert before * 3 // 4 < total_bytes(database) < before
+    assert 0 < archive.get("parent").first_seq == archive.get("branch").first_seq < 2 * KEYFRAME_ENTRIES
+    assert archive.get("other").first_seq == 0
+    for recording in (parent, branch, other):
+        assert_readable(archive, recording)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("name", "version", "is_whole"), [("lecture", "core", True), ("", "earlier", True), ("", "core", False)]
+)
+def test_valuable_branch_keeps_a_small_shared_part(
+    database: Database, archive: Archive, monkeypatch, name, version, is_whole
+) -> None:
+    monkeypatch.setattr("app.history.retention.SKIP_PERCENT", 60)
+    parent = record(archive, "parent", state="live")
+    branch = record_branch(archive, "branch", parent, 32 * SECOND, 34 * SECOND, shared="parent")
+    branch.recorder.end("stored")
+    archive.rename("branch", name)
+    archive.set_version("branch", version, "")
     before = total_bytes(database)
     retain(database, before - 1)
     assert total_bytes(database) < before
-    assert archive.get("parent").first_seq > archive.get("branch").forked_at_seq
-    assert archive.get("branch").first_seq == 0
+    assert (archive.get("branch").first_seq == 0) == is_whole
     assert_readable(archive, parent)
     assert_readable(archive, branch)
     archive.delete("branch")
     with database.reading() as connection:
-        assert (
-            connection.execute(select(func.min(Chunk.last_seq))).scalar() >= archive.get("parent").first_seq
-        )
+        assert connection.scalar(select(func.min(Chunk.last_seq))) >= archive.get("parent").first_seq
+
+
+@pytest.mark.slow
+def test_events_that_only_a_branch_still_has_go_first(database: Database, archive: Archive) -> None:
+    """1.6.0 moved a run's start without freeing anything."""
+    parent = record(archive, "parent", state="live")
+    record_branch(archive, "branch", parent, 60 * SECOND, 61 * SECOND, shared="parent").recorder.end("stored")
+    first_seq = Reader(database).keyframe("parent", at_us=55 * SECOND).seq
+    with database.writing() as connection:
+        connection.execute(update(Run).where(Run.run == "parent").values(first_seq=first_seq))
+    retain(database, total_bytes(database) - 1)
+    assert 0 < archive.get("branch").first_seq < archive.get("parent").first_seq == first_seq
+
+
+@pytest.mark.slow
+def test_shared_events_wait_for_the_summary_of_each_run(database: Database, archive: Archive) -> None:
+    parent = record(archive, "parent", state="live")
+    record_branch(archive, "branch", parent, 60 * SECOND, 61 * SECOND, shared="parent").recorder.end("stored")
+    strict = Archive(database, total_bytes(database) - 1, core_version="core")
+    strict.retention.will_be_read = lambda run: run == "branch"
+    strict.enforce_retention()
+    assert (strict.retention.is_waiting, [run.first_seq for run in archive.runs()]) == (True, [0, 0])
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("is_watched", [False, True])
+def test_what_can_be_rebuilt_goes_first(database: Database, archive: Archive, is_watched) -> None:
+    record(archive, "playing", state="live")
+    side = Recording(archive, "side")
+    side.advance(5 * SECOND)
+    side.recorder.end("unloaded")
+    with database.writing() as connection:
+        origin = Origin("repeat", {"expires": 1}).serialize()
+        connection.execute(update(Run).where(Run.run == "side").values(origin=origin))
+    archive.links.put(["playing", "side"], "", "", "linked", split({}))
+    for key in ("linked", "unlinked"):
+        archive.links.put_result(key, "", b"result")
+    strict = Archive(database, total_bytes(database) - 1, core_version="core")
+    strict.retention.is_watched = lambda run: is_watched
+    strict.enforce_retention()
+    assert [bool(archive.links.result(key, "")) for key in ("linked", "unlinked")] == [True, False]
+    assert (bool(archive.get("side")), bool(archive.get("playing").first_seq)) == (is_watched, is_watched)
 
 
 @pytest.mark.slow

@@ -213,7 +213,7 @@ def test_rows_are_shared_with_branches_and_follow_deletion_and_retention(
     assert sql(archive, "SELECT run FROM synod_operations UNION SELECT run FROM synod_episodes") == [
         ("branch",)
     ]
-    monkeypatch.setattr("app.history.retention.LINES_MAX", 0)
+    monkeypatch.setattr("app.history.trimming.LINES_MAX", 0)
     trim(archive)
     assert (
         sql(
