@@ -12,13 +12,25 @@ from sqlalchemy import bindparam, delete, func, insert, literal, select, update
 
 from app.history.database import Database, DatabaseUnavailableError
 from app.history.finished_log import store_log
-from app.history.lineage import EXPIRES, GONE, IS_TALK, delete_rows, mark_deleted, segments, share_prefix
+from app.history.lineage import (
+    EXPIRES,
+    GONE,
+    IS_CONTINUED,
+    IS_REBUILDABLE,
+    IS_TALK,
+    delete_rows,
+    mark_deleted,
+    segments,
+    share_prefix,
+)
+from app.history.links import LinkStore
 from app.history.models import Chunk, Command, DefaultRun, Keyframe, Replay, Run, RunReset, RunTalk, Snapshot
 from app.history.ownership import creator
 from app.history.reader import Reader
 from app.history.recorder import RunRecorder
 from app.history.retention import Retention
 from app.history.signing import KEY_BYTES, SnapshotSigner
+from app.history.timestamps import timestamp, utc_now
 from app.orchestration.api.secrets import Sealed, seal_all
 from app.teaching.recordings.log import RunLog
 from app.vocabulary.base import ClusterState
@@ -52,6 +64,7 @@ class StoredRun(msgspec.Struct, frozen=True):
     upgraded_from: str = ""
     owner: str = ""
     start_seq: int = 0
+    change: str = ""
 
     @property
     def missing_reason(self) -> str:
@@ -100,19 +113,10 @@ def command_batches(run: str, commands: Sequence[StoredCommand]) -> list[list[di
     return batches
 
 
-def utc_now() -> str:
-    """Return the UTC time in ISO 8601 with microseconds, so that text order equals time order."""
-    return _timestamp(datetime.now(UTC))
-
-
-def _timestamp(time: datetime) -> str:
-    return time.isoformat(timespec="microseconds").replace("+00:00", "Z")
-
-
 class Archive:
     """All recorded runs.
 
-    retain_bytes: the limit for chunks, keyframes and snapshots; see `retention.py`.
+    retain_bytes: the limit for runs, links and results; see `retention.py`.
     core_version: the simulation version that this server can re-execute.
     signer: signs snapshots. Without one, a random key is used, so no other archive can read them.
     """
@@ -128,6 +132,7 @@ class Archive:
         self._signer = signer or SnapshotSigner(token_bytes(KEY_BYTES), "")
         self.retention = Retention(database, retain_bytes, core_version)
         self.cleanup = self.retention.cleanup
+        self.links = LinkStore(database, retain_bytes, self.retention.account)
 
     def create(
         self,
@@ -209,6 +214,19 @@ class Archive:
         with self.database.writing() as connection:
             connection.execute(update(Run).where(Run.run == run, Run.state != GONE).values(name=name))
 
+    def set_change(self, run: str, change: str) -> None:
+        """Store the name of a side's change; see `models.Run`."""
+        with self.database.writing() as connection:
+            connection.execute(update(Run).where(Run.run == run, Run.state != GONE).values(change=change))
+
+    def unnamed_changes(self) -> Sequence[Any]:
+        """Return `(run, origin)` of the changed sides for which `set_change` has not been called."""
+        is_changed_side = Run.origin.startswith('{"code":"repeat"') & Run.origin.contains('"run":')
+        with self.database.reading() as connection:
+            return connection.execute(
+                select(Run.run, Run.origin).where(is_changed_side, Run.change == "")
+            ).all()
+
     def set_version(self, run: str, core_version: str, upgraded_from: str) -> None:
         """Assign a run to another simulation version, which reproduces its log."""
         with self.database.writing() as connection:
@@ -271,8 +289,14 @@ class Archive:
         query = select(Run.run, Run.opened_at).where(Run.owner == owner, Run.state != GONE, EXPIRES)
         with self.database.reading() as connection:
             rows = connection.execute(query.order_by(Run.opened_at.desc())).all()
-        oldest = _timestamp(datetime.now(UTC) - age)
+        oldest = timestamp(datetime.now(UTC) - age)
         return [run for index, (run, opened_at) in enumerate(rows) if index >= kept or opened_at < oldest]
+
+    def rebuildable(self, runs: Sequence[str], owner: str) -> list[str]:
+        """Return those of the runs that are an owner's sides of a comparison, neither named nor continued."""
+        query = select(Run.run).where(Run.run.in_(runs), Run.owner == owner, IS_REBUILDABLE, EXPIRES)
+        with self.database.reading() as connection:
+            return list(connection.scalars(query))
 
     def default_run(self) -> StoredRun | None:
         """Return the shared cluster, or None if there is none yet or it was deleted."""
@@ -292,15 +316,20 @@ class Archive:
             connection.execute(delete(RunReset).where(RunReset.run == run))
             connection.execute(insert(RunReset).from_select(["run", "head_seq", "successor"], row))
 
-    def successor(self, run: str) -> str:
-        """Return the run that has replaced a run, after any further resets, or "".
+    def successor(self, run: str) -> StoredRun | None:
+        """Return the run that has replaced a run, after any further resets, unless somebody has sent it a command.
 
         A run that has been continued since its reset is in use again, and has no successor.
         """
-        query = select(RunReset.successor).join(Run).where(Run.run == run, Run.head_seq <= RunReset.head_seq)
+        query = (
+            select(RunReset.successor).join(Run).where(Run.head_seq <= RunReset.head_seq, Run.state != GONE)
+        )
         with self.database.reading() as connection:
-            found = connection.scalar(query)
-        return "" if found is None else self.successor(found) or (found if self.get(found) else "")
+            last = run
+            while (following := connection.scalar(query.where(Run.run == last))) is not None:
+                last = following
+            row = connection.execute(_BY_ID.where(~IS_CONTINUED), {"id": last}).one_or_none()
+        return None if row is None or last == run else _from_row(row)
 
     def runs(self, limit: int = LISTED_MAX, owner: str | None = None) -> list[StoredRun]:
         """Return the runs, newest first. owner: only this student's, or for "" only those of no student."""
@@ -437,7 +466,7 @@ class Archive:
         with self.database.writing() as connection:
             if resumed:
                 before = connection.execute(select(Run.opened_at).where(Run.run == run)).scalar_one()
-                opened_at = _timestamp(datetime.fromisoformat(before) + timedelta(microseconds=1))
+                opened_at = timestamp(datetime.fromisoformat(before) + timedelta(microseconds=1))
             connection.execute(update(Run).where(Run.run == run).values(state="live", opened_at=opened_at))
             head_seq = connection.execute(select(Run.head_seq).where(Run.run == run)).scalar_one()
             keyframes = [

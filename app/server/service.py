@@ -100,6 +100,7 @@ class Synod:
                 self._create_stored_services()
                 were_live = call_with_retry(runs.archive.recover)
                 call_with_retry(self.classroom.load)
+                call_with_retry(self.repetitions.links.name_earlier_sides)
                 self.searches.store.mark_stopped()
                 self.comparisons.store.mark_stopped()
                 # Only the first run uses this scenario, but report an invalid name at every start.
@@ -125,7 +126,7 @@ class Synod:
         self.what_if = WhatIfService(self.runs, jobs, processes, replays)
         self.comparisons = ComparisonService(Comparisons(database), version, jobs, processes, replays)
         self.measurements = MeasurementService(MeasurementStore(database, version), jobs, processes, replays)
-        results, links = Results(Measurements(database), version, processes), Links(Measurements(database))
+        results, links = Results(self.runs, processes), Links(self.runs)
         self.repetitions = Repetitions(self.runs, jobs, results, links, SideRuns(self.runs, replays))
         self.remedies = Remedies(self.runs, jobs, processes, results)
         self.run_comparisons = RunComparisons(self.runs, jobs, processes, self.repetitions)

@@ -54,7 +54,8 @@ _API_ROUTES = {
         POST /measurements, DELETE /measurements/<measurement>, POST /measurements/<measurement>/open,
         POST /class/answers, POST /class/name, POST /class/progress, POST /class/sandbox, DELETE /class/jobs/<job>,
         POST /runs/<run>/remedies, DELETE /runs/<run>/remedies/<remedies>,
-        POST /runs/<run>/comparison/<other>, DELETE /runs/<run>/comparison/<other>
+        POST /runs/<run>/comparison/<other>, DELETE /runs/<run>/comparison/<other>,
+        GET /links, DELETE /links/<first>/<second>
     """,
     Grant.COPY: """
         POST /runs/<run>/afresh, POST /runs/<run>/branch, POST /runs/<run>/repeat,

@@ -13,10 +13,10 @@ from app.history.report_progress import StoredScenario
 from app.history.run_filters import RunFilters
 from app.history.run_search import search_runs
 from app.history.talks import Talks
-from app.runs.info import field_of, is_talk
+from app.runs.info import code_of, field_of, is_talk, parent_of
 from app.server.classes.classroom import Classroom
 from app.server.common.errors import RefusedError
-from app.server.common.run_names import default_names, search_labels
+from app.server.common.run_names import change_name, default_names, search_labels
 from app.server.control import RunControl
 
 SHARED_RUNS_MAX = 100
@@ -92,10 +92,16 @@ def _described(runs: RunControl, stored: Sequence[Any]) -> list[dict[str, Any]]:
         described += [
             meta
             | _cluster(run)
+            | _change(run)
             | {"default_name": name, "is_talk": run.run in talks, "source": field_of(run.origin, "source")}
             for run, meta, name in rows
         ]
     return described
+
+
+def _change(run: StoredRun) -> dict[str, str]:
+    is_changed_side = code_of(run.origin) == "repeat" and parent_of(run.origin)
+    return {"change": change_name(run.change)} if is_changed_side else {}
 
 
 def _cluster(run: StoredRun) -> dict[str, str | int]:

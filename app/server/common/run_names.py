@@ -10,6 +10,8 @@ from collections.abc import Mapping, Sequence
 from functools import cache
 from typing import Any
 
+import msgspec
+
 from app.history.archive import Archive, StoredRun
 from app.history.talks import Talks
 from app.i18n import has_message, translate, translate_code, translate_or
@@ -84,6 +86,11 @@ def search_labels(archive: Archive, owners: list[str] | None = None) -> dict[str
         run: f"{name} {scenario} {scenario_title(scenario)} {title(origin)} {talks.get(run, '')}"
         for run, name, scenario, origin in archive.labels(owners)
     }
+
+
+def change_name(stored: str) -> str:
+    """Return the name of a side's change in the current language, given `Run.change`."""
+    return msgspec.json.decode(stored or "{}", type=dict[str, str]).get(current_locale(), "")
 
 
 def distinct_names(archive: Archive, runs: Sequence[StoredRun]) -> list[str]:

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from contextlib import suppress
+
 import msgspec
 from msgspec import Struct
 from msgspec.structs import replace
@@ -11,6 +13,7 @@ from app.experiments.repeat.plan import Period, Plain, Plan
 from app.experiments.repeat.subject import Subject, worst_subject
 from app.experiments.repeat.timing import require_within_limit
 from app.experiments.repeat.trial import Trial, seed_trial, with_seed
+from app.history.database import DatabaseUnavailableError
 from app.history.ownership import creator
 from app.i18n import translate
 from app.i18n.language import current_locale
@@ -159,9 +162,15 @@ class RunComparisons:
         if link.version != self._results.version:
             plans = [replace(plan, is_exact=False) for plan in link.plans]
             sides = [replace(side, plan=plan) for side, plan in zip(link.sides, plans, strict=True)]
-            self._links.put(
-                link := replace(link, sides=sides, version=self._results.version, is_current=False)
+            link = self._converted(
+                replace(link, sides=sides, version=self._results.version, is_current=False)
             )
+        return link
+
+    def _converted(self, link: Link) -> Link:
+        """Store a link of an earlier release in its current form. If that fails, the next request converts it again."""
+        with suppress(DatabaseUnavailableError):
+            self._links.put(link)
         return link
 
     def _released_link(self, one: str, other: str) -> Link | None:
@@ -186,12 +195,11 @@ class RunComparisons:
             plans = list(call_in_thread(lambda: both_sides(replace(plan, until_us=until_us), request.change)))
         link = self._link_of(records, plans)
         sides = [replace(side, source=request.source) for side in link.sides]
-        self._links.put(
-            link := replace(
+        return self._converted(
+            replace(
                 link, sides=sides, source_until_us=request.until_us, change=request.change, owner=stored.owner
             )
         )
-        return link
 
     def _any_two(self, one: str, other: str, until_us: int | None) -> Link:
         runs = self._runs

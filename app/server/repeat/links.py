@@ -2,22 +2,30 @@
 
 from __future__ import annotations
 
-import threading
+from functools import partial
 
 import msgspec
 from msgspec import Struct
 from msgspec.structs import replace
 
 from app.experiments.repeat.change import Change
-from app.experiments.repeat.plan import Plan
+from app.experiments.repeat.inputs import differing_inputs, distinct_changes, side_names
+from app.experiments.repeat.plan import Plain, Plan
 from app.experiments.repeat.subject import Subject
 from app.experiments.repeat.trial import Outcome
-from app.history.measurements import Measurements
+from app.formats.parts import join, split
+from app.history.database import call_with_retry
+from app.history.ownership import creator
+from app.i18n.language import LANGUAGES, use_locale
+from app.runs.info import parent_of
+from app.scenarios import ScenarioError
+from app.server.common.errors import RefusedError
+from app.server.common.offload import call_in_thread
+from app.server.common.permissions import writes
+from app.server.common.run_names import change_name
+from app.server.control import RunControl
 from app.server.repeat.caching import Recent
-
-LINKS_MAX = 1_000
-_PREFIXES = ("link ", "student-link ")
-"""Students' links have their own limit, so that they cannot displace the lecturer's."""
+from app.server.repeat.results import result_key
 
 
 class Side(Struct, frozen=True):
@@ -59,29 +67,78 @@ class Link(Struct, frozen=True):
 
 
 class Links:
-    def __init__(self, store: Measurements) -> None:
-        self._store, self._recent = store, Recent[str, Link]()
-        self._lock = threading.Lock()
+    """Its methods raise DatabaseUnavailableError."""
+
+    def __init__(self, runs: RunControl) -> None:
+        self._runs, self._archive, self._store = runs, runs.archive, runs.archive.links
+        self._decoded = Recent[bytes, Link]()
 
     def get(self, one: str, other: str) -> Link | None:
         """Return the link of two runs, in this order."""
-        if (link := self._recent.get(name := _name(one, other))) is None:
-            if (
-                found := next(
-                    filter(None, (self._store.get(prefix + name, "") for prefix in _PREFIXES)), None
-                )
-            ) is None:
+        if (root := self._store.root((one, other))) is None:
+            return None
+        if (link := self._decoded.get(root)) is None:
+            if (stored := self._store.get((one, other))) is None:
                 return None
-            link = self._recent[name] = msgspec.convert(found, Link, str_keys=True)
+            link = call_in_thread(lambda: msgspec.convert(join(stored), Link, str_keys=True))
+            self._decoded[stored.root] = link
         return link if link.sides[0].run == one else link.swapped()
 
     def put(self, link: Link) -> None:
-        name, prefix = _name(*(side.run for side in link.sides)), _PREFIXES[bool(link.owner)]
-        with self._lock:  # In PostgreSQL, two transactions could insert the same name.
-            self._store.put(prefix + name, "", msgspec.to_builtins(link, str_keys=True))
-        self._store.trim(prefix, LINKS_MAX)
-        self._recent[name] = link
+        """Store a link, and the name of its change with the changed side."""
+        link = link.swapped() if link.is_swapped else link
+        runs = [side.run for side in link.sides]
+        content = call_in_thread(lambda: split(msgspec.to_builtins(link, str_keys=True)))
+        key, names = call_in_thread(lambda: (result_key(link.plans), _change_names(link)))
+
+        def store() -> None:
+            self._store.put(runs, link.owner, names, key, content)
+            self._archive.set_change(runs[1], names)
+
+        call_with_retry(store, only_transient=True)
+
+    def listed(self, owner: str) -> list[Plain]:
+        """Return the links of a student, or for "" those of no student, newest first."""
+        return [
+            {
+                "runs": link.runs,
+                "change": change_name(link.change),
+                "stored_at": link.stored_at,
+                "bytes": link.size,
+            }
+            for link in self._store.newest(owner)
+        ]
+
+    @writes
+    def delete(self, one: str, other: str) -> None:
+        """Delete a link, and the sides that only it could rebuild. A student may delete only their own.
+
+        Raises RefusedError.
+        """
+        owner = self._store.owner((one, other))
+        if owner is None or creator.get().student not in ("", owner):
+            raise RefusedError("link-unknown", 404)
+        call_with_retry(lambda: self._store.delete((one, other)), only_transient=True)
+        for run in self._archive.rebuildable((one, other), owner):
+            if not self._store.has_run(run):
+                self._runs.call_in_loop(partial(self._runs.registry.discard, run), run=run)
+        self._archive.cleanup.start()
+
+    def name_earlier_sides(self) -> None:
+        """Store the names of the changes that 1.6.0 kept only in its links."""
+        for run, origin in self._archive.unnamed_changes():
+            link = self.get(parent_of(origin), run)
+            self._archive.set_change(run, _change_names(link) if link else "{}")
 
 
-def _name(*runs: str) -> str:
-    return " ".join(sorted(runs))
+def _change_names(link: Link) -> str:
+    """Return `Run.change` for the second side."""
+    names = {}
+    for language in LANGUAGES:
+        with use_locale(language):
+            try:
+                changes = distinct_changes(differing_inputs(link.plans[0], link.plans[1], True))
+            except ScenarioError:
+                break
+            names[language] = side_names(changes)[1] if changes else ""
+    return msgspec.json.encode(names).decode()

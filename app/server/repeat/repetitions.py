@@ -84,7 +84,8 @@ class Repetitions:
         second = replace(second, run=self.side_runs.store(second, second.outcome, fields, first.run))
         sides = [replace(side, outcome=side.outcome.brief()) for side in (first, second)]
         known = record.until_us, self.results.version, record.is_current, change, episode
-        self.links.put(Link(sides, baseline.subject, *known, creator.get().student))
+        self.links.put(link := Link(sides, baseline.subject, *known, creator.get().student))
+        self.results.keep(link.plans)
         return [first.run, second.run]
 
     @writes
@@ -92,7 +93,7 @@ class Repetitions:
         """Return the runs of a built-in experiment, which a whole class shares."""
         with self._experiment_lock:
             archive, known = self._runs.archive, self._experiments.get(name, {})
-            if not known or any(
+            if archive.links.owner(list(known)) is None or any(
                 not (one := archive.get(run)) or one.first_seq or one.head_seq != seq
                 for run, seq in known.items()
             ):

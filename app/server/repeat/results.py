@@ -2,9 +2,12 @@
 
 from __future__ import annotations
 
+import threading
+import time
 from collections import deque
 from collections.abc import Callable, Sequence
 from concurrent.futures import Future
+from contextvars import Context
 from dataclasses import dataclass, field
 from weakref import WeakValueDictionary
 
@@ -17,14 +20,18 @@ from app.experiments.repeat.subject import Subject
 from app.experiments.repeat.trial import Outcome, Trial, seed_trial
 from app.experiments.workers.interface import WorkerPool
 from app.experiments.workers.tasks import Task
-from app.history.measurements import Measurements
+from app.formats import zstd
+from app.history.database import DatabaseUnavailableError
 from app.server.common.offload import call_in_thread
+from app.server.control import RunControl
 from app.server.jobs.job import ALL_PPM, current_job, report_to_job
 from app.server.jobs.processes import Processes
 from app.server.repeat.caching import Recent, content_id
 from app.world.report.model import VERSION
 
-PREFIX, STORED_MAX, TRIALS_MAX = "seeds ", 2_000, 1_000
+TRIALS_MAX = 1_000
+RETRY_S = 1.0
+"""How often the results that could not be stored are tried again."""
 
 
 @dataclass(eq=False)
@@ -63,9 +70,10 @@ class Seeds:
 class Results:
     """The tasks raise RepeatError for a simulation that was stopped at the limit, or WorkerError."""
 
-    def __init__(self, store: Measurements, core_version: str, processes: Processes) -> None:
-        self.version = content_id(core_version, VERSION)
-        self._store, self._processes = store, processes
+    def __init__(self, runs: RunControl, processes: Processes) -> None:
+        self.version = content_id(runs.engine.core_version, VERSION)
+        self._runs, self._store, self._processes = runs, runs.archive.links, processes
+        self._unsaved, self._retrying = Recent[str, _Stored](), threading.Lock()
         self._outcomes = Recent[str, Outcome]()
         self._trials = Recent[object, Future[bytes]](TRIALS_MAX)
         self._in_use = WeakValueDictionary[str, _Stored]()
@@ -87,9 +95,9 @@ class Results:
 
     def seeds_of(self, plans: Sequence[Plan]) -> Seeds:
         keys = [content_id(plan, length=24) for plan in plans]
-        key = content_id(sorted(keys), length=24)
-        if (stored := self._in_use.get(key)) is None:
-            found = msgspec.convert(self._store.get(PREFIX + key, self.version) or {}, _Stored, str_keys=True)
+        if (stored := self._in_use.get(key := _pair_key(keys))) is None:
+            data = self._store.result(key, self.version)
+            found = msgspec.json.decode(zstd.decompress(data), type=_Stored) if data else _Stored()
             self._recent.append(stored := self._in_use.setdefault(key, found))
         return Seeds(key, plans, stored, 1 if keys == sorted(keys) else -1)
 
@@ -119,8 +127,42 @@ class Results:
                 break
         if seeds.wanted > stored.finished:
             stored.finished = seeds.wanted
-            self._store.put(PREFIX + seeds.id, self.version, msgspec.to_builtins(stored, str_keys=True))
-            self._store.trim(PREFIX, STORED_MAX)
+            self._save(seeds.id, stored)
+
+    def keep(self, plans: Sequence[Plan]) -> None:
+        """Store the result of a new link again, if retention removed it while no link used it."""
+        seeds = self.seeds_of(plans)
+        if seeds.stored.finished and self._store.result(seeds.id, self.version) is None:
+            self._save(seeds.id, seeds.stored)
+
+    def _save(self, key: str, stored: _Stored) -> None:
+        """Store a result. While the database is unavailable, it stays in memory and is stored in the background."""
+        if not self._try_save(key, stored):
+            self._unsaved[key] = stored
+            self._start_retries()
+
+    def _try_save(self, key: str, stored: _Stored) -> bool:
+        data = call_in_thread(lambda: zstd.compress(msgspec.json.encode(stored)))
+        try:
+            self._store.put_result(key, self.version, data)
+        except DatabaseUnavailableError:
+            return False
+        return True
+
+    def _start_retries(self) -> None:
+        if self._unsaved and self._runs.ready and self._retrying.acquire(blocking=False):
+            Context().run(self._runs.host.spawn, "results", self._retry_unsaved())
+
+    def _retry_unsaved(self) -> Task[None]:
+        due_s = time.monotonic() + RETRY_S
+        while self._unsaved and self._runs.ready:
+            if time.monotonic() >= due_s:
+                key, stored = self._unsaved.popitem()
+                if not self._try_save(key, stored):
+                    self._unsaved[key], due_s = stored, time.monotonic() + RETRY_S
+            yield ()
+        self._retrying.release()
+        self._start_retries()
 
     def needs_more(self, seeds: Seeds, subject: Subject | None) -> bool:
         pairs = seeds.pairs(seeds.wanted)
@@ -135,6 +177,15 @@ class Results:
         if future is None or future.cancelled() or (future.done() and future.exception()):
             future = self._trials[key] = pool.submit("repeat", trial=msgspec.json.encode(trial))
         return future
+
+
+def result_key(plans: Sequence[Plan]) -> str:
+    """Return the key under which the seeds of two plans are stored, in either order."""
+    return _pair_key([content_id(plan, length=24) for plan in plans])
+
+
+def _pair_key(plan_keys: list[str]) -> str:
+    return content_id(sorted(plan_keys), length=24)
 
 
 def _awaited(future: Future[bytes]) -> Task[Outcome]:

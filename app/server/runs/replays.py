@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import time
 from collections.abc import Callable, Iterable
 from datetime import timedelta
 from functools import partial
@@ -13,7 +14,7 @@ import msgspec
 from app.experiments.workers.tasks import Task
 from app.history.archive import StoredRun
 from app.history.clock_anchors import ClockAnchors
-from app.history.database import call_with_retry
+from app.history.database import DatabaseUnavailableError, call_with_retry
 from app.history.talks import Talks
 from app.i18n import translate, translate_code
 from app.runs.info import Origin
@@ -43,6 +44,8 @@ OnProgress = Callable[[int], None]
 """Receives the share of a replay that is done, in parts per million."""
 DETOURS_MAX, STUDENT_DETOURS_MAX = 50, 10
 DETOUR_AGE = timedelta(days=1)
+OUTAGE_WAIT_S = 5.0
+"""How long a request waits for the database in the middle of a replay. The replay itself continues afterwards."""
 
 
 class Replays:
@@ -244,8 +247,14 @@ class Replays:
         yield from _retry(lambda: runs.call_in_loop(lambda: runs.registry.discard(run), run=run))
 
     def _wait(self, run: str, on_progress: OnProgress) -> Task[Plain]:
+        """Raises DatabaseUnavailableError if a request waits for a run that cannot be stored. A job keeps waiting."""
+        job, stored_s = current_job.get(), time.monotonic()
         while True:
             meta = yield from _retry(lambda: self._meta(run))
+            if not meta["waiting"]:
+                stored_s = time.monotonic()
+            elif (job is None or job.work is None) and time.monotonic() > stored_s + OUTAGE_WAIT_S:
+                raise DatabaseUnavailableError(meta["waiting"])
             progress = meta["rebuilding"]
             on_progress(
                 0 if progress is None else ALL_PPM * progress["at_us"] // max(1, progress["reached_us"])

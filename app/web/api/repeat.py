@@ -7,12 +7,14 @@ from typing import Any
 from flask import Response, jsonify, make_response
 
 from app.server.service import Synod
-from app.web.access import driver_only, watchers
+from app.web.access import driver_only, student, watchers
 from app.web.api import blueprint
 from app.web.api.difference import RunsPath
 from app.web.api.models import RunPath
 from app.web.api.repeat_models import (
     ExperimentPath,
+    LinkList,
+    LinkPath,
     NewRemedies,
     NewRepetition,
     OneSeed,
@@ -52,6 +54,19 @@ def repeat_api(synod: Synod) -> Any:
     def open_experiment(path: ExperimentPath) -> Response:
         """Create the two runs of a property's experiment."""
         return make_response(jsonify(runs=synod.repetitions.open_experiment(path.experiment)), 201)
+
+    @api.get("/links", responses={200: LinkList})
+    @driver_only
+    def list_links() -> Response:
+        """List the stored links to comparisons, which outlast their runs. A student gets their own."""
+        return jsonify(links=synod.repetitions.links.listed(student()))
+
+    @api.delete("/links/<first>/<second>", responses={204: None})
+    @driver_only
+    def delete_link(path: LinkPath) -> Response:
+        """Delete a link with its actions and verdict, and its sides unless they were named or continued."""
+        synod.repetitions.links.delete(path.first, path.second)
+        return Response(status=204)
 
     return api
 

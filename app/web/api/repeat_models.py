@@ -11,7 +11,7 @@ from app.experiments.repeat.judgement import SEEDS_MIN, Fate
 from app.experiments.repeat.plan import COMMANDS_MAX, SEEDS, SEEDS_MAX
 from app.experiments.repeat.text import Conclusion, Row
 from app.experiments.repeat.verdict import Verdict
-from app.web.api.models import Query, RunPath, SeedField, SettingsField, Strict
+from app.web.api.models import RUN_ID, Query, RunPath, SeedField, SettingsField, Strict
 from app.web.api.structs import fields_of
 
 Time = Annotated[int, Field(ge=0, lt=1 << 53)]
@@ -108,6 +108,27 @@ class RunPair(BaseModel):
     """runs: the IDs of the run without the change, and of the run with it."""
 
     runs: list[str]
+
+
+class LinkPath(BaseModel):
+    """first, second: the runs of a comparison, which need not exist any more."""
+
+    first: str = Field(pattern=RUN_ID)
+    second: str = Field(pattern=RUN_ID)
+
+
+class StoredLink(RunPair):
+    """change: its name, or "" if it is unknown. bytes: its stored size, of which other links may share a part."""
+
+    change: str
+    stored_at: str
+    bytes: int
+
+
+class LinkList(BaseModel):
+    """The caller's links to comparisons, newest first."""
+
+    links: list[StoredLink]
 
 
 class RepeatedAction(BaseModel):

@@ -16,7 +16,6 @@ from app.server.common.offload import INLINE_CHARS_MAX, parse_in_thread
 from app.server.common.scenario_text import text_of
 from app.server.course.demos import demo_origin, find_demo
 from app.server.queries.verification import verify
-from app.server.repeat.listing import with_changes
 from app.server.runs.replays import report_fields
 from app.server.runs.restart import reset_run, restart_run
 from app.server.service import Synod
@@ -88,7 +87,7 @@ def _add_list_routes(api: APIBlueprint, synod: Synod) -> None:
             found = matching_runs(synod.runs, synod.classroom, student(), query.owner, query.search, filters)
         else:
             found = visible_runs(synod.runs, synod.classroom, student(), query.owner)
-        return jsonify(with_changes(found, synod.repetitions.links))
+        return jsonify(found)
 
     @api.get("/run-filters", responses={200: FilterMenus})
     @watchers

@@ -856,6 +856,11 @@ export interface LessonStepReached {
   step: number;
 }
 
+/** The caller's links to comparisons, newest first. */
+export interface LinkList {
+  links: readonly StoredLink[];
+}
+
 /**
  * A run in the list. default_name: derived from its scenario and first command, to be shown if `name` is "".
  *
@@ -2261,6 +2266,14 @@ export interface StepSubject {
   pod?: string;
   service?: string;
   slot?: number;
+}
+
+/** change: its name, or "" if it is unknown. bytes: its stored size, of which other links may share a part. */
+export interface StoredLink {
+  bytes: number;
+  change: string;
+  runs: readonly string[];
+  stored_at: string;
 }
 
 /** runs: one for each protocol, in a fixed order. faults: the number of faults injected into each. */

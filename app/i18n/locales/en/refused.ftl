@@ -108,6 +108,7 @@ refused-not-your-run = You can only watch this run. Make a copy to change it
 refused-student-runs-max = There is no room for more runs: each student can keep { $most }. Delete one that you no longer need
 refused-student-playing-max = You are already playing and watching { $most } runs, the limit for a student. Pause or close one of them and try again
 refused-student-jobs-max = You already have { $most } imports or other jobs in progress, the limit for a student. Wait for one to finish, or stop it
+refused-link-unknown = You have no stored link to this comparison
 refused-job-unknown = There is no such job in progress
 refused-job-stopped = The job was stopped before it finished
 refused-job-timeout = The job was stopped at its time limit of { $minutes } min

@@ -111,6 +111,7 @@ refused-not-your-run = 你只能观看这个运行。如需操作，请先创建
 refused-student-runs-max = 无法再创建运行：每名学生最多保留 { $most } 个。请删除一个不再需要的运行
 refused-student-playing-max = 你已有 { $most } 个运行正在播放和观看，达到了学生的上限。请暂停或关闭其中一个后重试
 refused-student-jobs-max = 你已有 { $most } 个导入或其他任务正在进行，达到了学生的上限。请等待其中一个完成，或将其停止
+refused-link-unknown = 你没有保存这个对比的链接
 refused-job-unknown = 没有这个正在进行的任务
 refused-job-stopped = 任务在完成前被停止
 refused-job-timeout = 任务达到 { $minutes } 分钟的时间上限，已被停止
