@@ -62,7 +62,7 @@ def test_successor_follows_resets_until_the_run_is_deleted(archive: Archive) -> 
         archive.set_default_run(run)
     archive.record_reset("a", "b")
     archive.record_reset("b", "c")
-    assert [archive.successor(run) for run in "abc"] == ["c", "c", ""]
+    assert [archive.successor(run) for run in "abc"] == [archive.get("c"), archive.get("c"), None]
     assert archive.default_run().run == "c"
     archive.delete("c")
-    assert (archive.successor("b"), archive.default_run()) == ("", None)
+    assert (archive.successor("b"), archive.default_run()) == (None, None)

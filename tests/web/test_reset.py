@@ -10,6 +10,8 @@ from app.runs.rebuild import Rebuild
 from tests.web.conftest import browser, settings
 
 RUNS = "/api/v1/runs"
+SLOW = 0.05
+"""A new run inherits this speed, at which it stays new for longer than a test takes."""
 
 
 @contextmanager
@@ -68,6 +70,7 @@ def test_other_runs_never_become_the_default(tmp_path):
 def test_second_reset_returns_the_result_of_the_first(tmp_path):
     with serve(tmp_path) as (client, runs), ThreadPoolExecutor() as pool:
         old = runs.registry.default
+        client.post(f"{RUNS}/{old}/pace", json={"speed": SLOW})
         (new,) = set(pool.map(reset, [browser(client.application) for _ in range(3)], [old] * 3))
         assert (runs.registry.default, len(runs.archive.runs())) == (new, 2)
     with serve(tmp_path) as (client, runs):
@@ -76,3 +79,28 @@ def test_second_reset_returns_the_result_of_the_first(tmp_path):
         command = {"id": "a", "command": {"type": "kill-node", "node": "s1"}}
         assert client.post(f"{RUNS}/{old}/commands", json=command).status_code == 201
         assert reset(client, old) != new == runs.registry.default
+
+
+@pytest.mark.sweep
+@pytest.mark.parametrize(
+    "requests",
+    [
+        [("POST", "commands", {"id": "a", "command": {"type": "kill-node", "node": "s1"}})],
+        [("POST", "pace", {"playing": False})],
+        [("POST", "pace", {"speed": 20})],
+        [
+            ("POST", "pace", {"until": "11s", "speed": 100, "wait": True}),
+            ("POST", "pace", {"playing": True, "speed": 1}),
+        ],
+        [("PUT", "name", {"name": "Mine"})],
+    ],
+    ids=["command", "paused", "hurried", "old", "named"],
+)
+def test_reset_never_returns_a_run_that_has_been_used(tmp_path, requests):
+    with serve(tmp_path) as (client, runs):
+        old = runs.registry.default
+        client.post(f"{RUNS}/{old}/pace", json={"speed": SLOW})
+        used = reset(client, old)
+        for method, route, body in requests:
+            assert client.open(f"{RUNS}/{used}/{route}", method=method, json=body).status_code < 300
+        assert reset(client, old) == reset(client, old) != used

@@ -16,9 +16,12 @@ from app.server.common.scenario_text import scenario_text
 from app.server.common.scripts import to_plain_commands
 from app.server.control import POLL_S, RunControl
 from app.server.runs.replays import Replays
+from app.vocabulary.ids import SECOND
 
 WORKLOAD_ORIGINS = ("cluster", "trace")
 """Origins of runs whose first commands load their workload."""
+CLEAN_US = 10 * SECOND
+"""Until a new run is this old, another reset of the run that it replaced is taken for a duplicate."""
 _resetting: dict[str, object] = {}
 """The runs that are being reset. A lock for each would block a browser's only thread."""
 
@@ -43,10 +46,15 @@ def restart_run(runs: RunControl, replays: Replays, run: str, replaces: bool = F
             stored.scenario, text, stored.seed, Origin("reset", mark) if mark else None, speed
         )
     origin = Origin(origin.code, origin.fields | mark)
-    last_us = int(origin.fields.get("loaded_us", commands[0].at_us))
+    last_us = _loaded_us(origin, commands[0].at_us)
     first = to_plain_commands(command for command in commands if command.at_us <= last_us)
     meta = replays.record(stored.scenario, text, stored.seed, first, last_us + 1, origin)
     return runs.set_pace(meta["run"], True, None, None)
+
+
+def _loaded_us(origin: Origin, first_command_us: int) -> int:
+    """Return the time of the last command that loads a run's initial workload."""
+    return int(origin.fields.get("loaded_us", first_command_us))
 
 
 def with_api_server_rule(text: str) -> str:
@@ -62,7 +70,7 @@ def with_api_server_rule(text: str) -> str:
 def reset_run(runs: RunControl, replays: Replays, run: str) -> dict[str, Any]:
     """Restart a run, and let the new one take its viewers and its place as the default. The old one is paused.
 
-    A repeated request gets the same new run. A recording and a run of another owner are only restarted. Nothing here
+    A duplicate request gets the same new run. A recording and a run of another owner are only restarted. Nothing here
     waits for a rebuild.
     """
     stored, turn = runs.stored(run), object()
@@ -77,9 +85,16 @@ def reset_run(runs: RunControl, replays: Replays, run: str) -> dict[str, Any]:
 
 
 def _earlier_result(runs: RunControl, run: str) -> dict[str, Any] | None:
+    """Return the run that an earlier reset has made, if it has only just begun and nobody has touched it."""
     runs.meta(run)  # This stores any entries since the earlier reset.
     successor = runs.archive.successor(run)
-    return runs.meta(successor) if successor else None
+    if successor is None or successor.name:
+        return None
+    first_command = runs.archive.first_command(successor.run, -1)
+    begun_us = _loaded_us(Origin.parse(successor.origin), first_command[0]) if first_command else 0
+    meta = runs.call_in_loop(lambda: runs.registry.meta_of(successor), run=successor.run)
+    is_clean = meta["playing"] and meta["speed"] <= 1 and meta["now_us"] <= begun_us + CLEAN_US
+    return meta if is_clean else None
 
 
 def _replace(runs: RunControl, replays: Replays, run: str, owner: str) -> dict[str, Any]:
