@@ -6,6 +6,7 @@ Asks for confirmation, and then deletes runs.
   import type { ListedRun } from '../../contract/rest.gen';
   import { ui } from '../../i18n';
   import { useApp } from '../../page/app.svelte';
+  import { compareText } from '../../page/repeat';
   import Dialog from '../../widgets/Dialog.svelte';
   import { deleteJson, RequestError, runPath } from '../../wire/rest';
   import { forgetRun } from '../../wire/saved_runs';
@@ -43,6 +44,7 @@ Asks for confirmation, and then deletes runs.
 
 <Dialog title={ui('runs-delete-count', { count: runs.length })} {onclose}>
   <p>{ui('runs-delete-warning')}</p>
+  <p>{compareText('links-outlast')}</p>
   {#if talks.length > 0}<p><b>{ui('talk-delete-warning', { count: talks.length })}</b></p>{/if}
   <div>
     <button class="button delete" disabled={busy} onclick={deleteAll}>{ui('runs-delete')}</button>

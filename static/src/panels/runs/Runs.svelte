@@ -26,6 +26,7 @@ The page at /runs, which lists and searches the recorded runs, with the viewer's
   import RunRow from './RunRow.svelte';
   import { asTree, withAncestorsFirst, withTitleMatches } from './scene';
   import SearchFilters from './SearchFilters.svelte';
+  import StoredLinks from './StoredLinks.svelte';
 
   /** `children` are the page's notices. */
   let { children }: { children?: Snippet } = $props();
@@ -39,6 +40,7 @@ The page at /runs, which lists and searches the recorded runs, with the viewer's
   let query = $state(urlOptions('q', 1)[0] ?? '');
   let filters = $state.raw<readonly string[]>([]);
   let showTeaching = $state(false);
+  let showLinks = $state(false);
   let shownRows = $state(PAGE_ROWS);
   let problem = $state('');
   let creating = $state<'scenario' | 'file'>();
@@ -210,6 +212,10 @@ The page at /runs, which lists and searches the recorded runs, with the viewer's
       })}
     </label>
   {/if}
+  {#if app.canCreate}
+    <p><button class="link" onclick={() => (showLinks = true)}>{compareText('links')}</button></p>
+  {/if}
+  {#if showLinks}<StoredLinks onclose={() => ((showLinks = false), void load())} />{/if}
   {#if creating}<NewRun from={creating} {scenarios} onclose={() => (creating = undefined)} />{/if}
   {#if deleting.length > 0}<DeleteRuns
       runs={deleting}

@@ -85,6 +85,23 @@ describe('the list', () => {
     expect(shown('.page-head')).toContain('Delete 3 runs');
   });
 
+  it('deletes the link to a comparison after a confirmation', async () => {
+    const links = [
+      { runs: ['a', 'b'], change: 'Raft', stored_at: '', bytes: 4_200 },
+      { runs: ['c', 'd'], change: '', stored_at: '', bytes: 1_500_000 },
+    ];
+    const { routes, writes } = await list({ 'GET /links': { links }, 'DELETE /links/a/b': {} });
+    await click('Comparison links');
+    expect(shown('dialog li div')).toBe('What if: Raft · 5 kB c versus d · 1,500 kB');
+    expect(attributes('dialog a', 'href')).toEqual(['/beside/a/b', '/beside/c/d']);
+    routes['GET /links'] = { links: [] };
+    await fireEvent.click(screen.getAllByRole('button', { name: 'Delete' })[0]!);
+    expect(writes).toEqual([]);
+    await click('Delete for good');
+    expect(writes).toHaveLength(1);
+    expect(shown('dialog p')).toContain('You have no links.');
+  });
+
   it('combines a filter with typed conditions, which can be removed', async () => {
     const conditions = [{ text: 'Outage', without: '' }];
     await list({
