@@ -249,7 +249,7 @@ def _candidates(connection: Connection) -> list[_Candidate]:
         .where(Run.state != GONE, ~_IS_SPARED)
         .order_by(kept, Run.opened_at)
     )
-    return [_Candidate(*row) for row in connection.execute(query)]
+    return list(map(_Candidate._make, connection.execute(query)))
 
 
 def _drop_results(connection: Connection, excess: int, linked: bool) -> _Removal:

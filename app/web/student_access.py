@@ -43,7 +43,7 @@ _API_ROUTES = {
         GET /runs/<run>/summary, GET /runs/<run>/exercise, GET /runs/<run>/follow, GET /runs/<run>/messages/<message>,
         GET /runs/<run>/leaders, POST /runs/<run>/documents, GET /runs/<run>/design, POST /designs, POST /states,
         POST /states/text, GET /runs/<run>/practice, GET /runs/<run>/talk, GET /talks, GET /run-filters,
-        GET /runs/<run>/remedies/<remedies>, GET /runs/<run>/sides/<other>,
+        GET /runs/<run>/remedies/<remedies>, GET /runs/<run>/sides/<other>, GET /links,
         GET /runs/<run>/repeat, GET /runs/<run>/draft, GET /runs/<run>/comparison/<other>
     """,
     Grant.SHARED: "POST /lessons/<lesson>/open, POST /experiments/<experiment>/open",
@@ -55,7 +55,7 @@ _API_ROUTES = {
         POST /class/answers, POST /class/name, POST /class/progress, POST /class/sandbox, DELETE /class/jobs/<job>,
         POST /runs/<run>/remedies, DELETE /runs/<run>/remedies/<remedies>,
         POST /runs/<run>/comparison/<other>, DELETE /runs/<run>/comparison/<other>,
-        GET /links, DELETE /links/<first>/<second>
+        DELETE /links/<first>/<second>
     """,
     Grant.COPY: """
         POST /runs/<run>/afresh, POST /runs/<run>/branch, POST /runs/<run>/repeat,

@@ -15,7 +15,7 @@ from app.server.repeat import links
 from tests.patience import eventually
 from tests.support.class_members import Class, Member, error
 from tests.support.web_service import manifest
-from tests.web.test_repeat_api import THREE, finish, kill, record, remedies, repeat, restart
+from tests.support.what_if_api import THREE, finish, kill, record, remedies, repeat, restart
 
 pytestmark = pytest.mark.slow
 
@@ -77,7 +77,6 @@ def test_only_its_owner_and_the_lecturer_delete_a_link(tmp_path):
         run = record(lecture.app, 8, (7, kill("s2")))
         own, other, lecturers = (repeat(member, run, **THREE)[:2] for member in (ana, ben, lecture.lecturer))
         assert [list(listed(member)) for member in (ana, lecture.lecturer)] == [[own], [lecturers]]
-        assert viewer.get("/links").status_code == 403
         attempts = [(viewer, own), (ana, other), (ana, lecturers), (ana, own), (lecture.lecturer, other)]
         statuses = [delete(member, "/links/{}/{}".format(*runs)).status_code for member, runs in attempts]
         assert statuses == [403, 404, 404, 204, 204]

@@ -56,7 +56,7 @@ def repeat_api(synod: Synod) -> Any:
         return make_response(jsonify(runs=synod.repetitions.open_experiment(path.experiment)), 201)
 
     @api.get("/links", responses={200: LinkList})
-    @driver_only
+    @watchers
     def list_links() -> Response:
         """List the stored links to comparisons, which outlast their runs. A student gets their own."""
         return jsonify(links=synod.repetitions.links.listed(student()))
