@@ -17,7 +17,7 @@ from app.history.links import LinkStore, counted_bytes
 from app.history.measurements import Measurements
 from app.history.models import Link, LinkPart, Part, SeedResult
 from app.server.repeat.results import result_key
-from tests.history.test_stored_facts_migration import migrate
+from tests.support.migrations import migrate
 
 RETAIN_BYTES = 1_000_000
 TEXTS = st.sampled_from(["", "键", "a" * PART_BYTES_MIN, "b" * (PART_BYTES_MIN // 2)])

@@ -5,12 +5,11 @@ from __future__ import annotations
 import json
 
 from alembic import command
-from alembic.config import Config
 from sqlalchemy import column, insert, table
 
 from app.history.archive import Archive
 from app.history.database import Database
-from app.history.upgrade import MIGRATIONS
+from tests.support.migrations import migrate
 
 TEXTS = ("scenario", "scenario_text", "core_version", "created_at", "error", "digest")
 NUMBERS = ("seed", "speed", "reached_us", "first_seq", "head_seq", "head_us", "bytes", "violations")
@@ -27,13 +26,6 @@ RUNS = [
     ("trimmed", "detour", {}, {"first_seq": 90, "parent": "talk"}),
 ]
 """In the order in which they were opened."""
-
-
-def migrate(database: Database, step, revision: str) -> None:
-    with database.durable.begin() as connection:
-        config = Config(attributes={"connection": connection})
-        config.set_main_option("script_location", str(MIGRATIONS))
-        step(config, revision)
 
 
 def test_older_database_gets_its_default_run_and_its_talks_starts(
