@@ -213,7 +213,7 @@ The page at /runs, which lists and searches the recorded runs, with the viewer's
     </label>
   {/if}
   {#if app.canCreate}
-    <p><button class="link" onclick={() => (showLinks = true)}>{compareText('links')}</button></p>
+    <footer><button class="link" onclick={() => (showLinks = true)}>{compareText('links')}</button></footer>
   {/if}
   {#if showLinks}<StoredLinks onclose={() => ((showLinks = false), void load())} />{/if}
   {#if creating}<NewRun from={creating} {scenarios} onclose={() => (creating = undefined)} />{/if}
@@ -226,6 +226,7 @@ The page at /runs, which lists and searches the recorded runs, with the viewer's
 
 <style>
   p,
+  footer,
   .card {
     margin-top: var(--s-4);
   }

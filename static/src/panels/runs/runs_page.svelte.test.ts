@@ -11,6 +11,7 @@ import {
   settle,
   shown,
 } from '../../page/component.testing';
+import { compareText } from '../../page/repeat';
 import LeaderStrip from './LeaderStrip.svelte';
 import Runs from './Runs.svelte';
 import SaveRun from './SaveRun.svelte';
@@ -166,7 +167,7 @@ describe('the list', () => {
       'Delete',
       refusal(),
       1,
-      `Delete 2 runs [Close] ${ui('runs-delete-warning')} [Delete] [Cancel] Refused. Run a a Mine b`,
+      `Delete 2 runs [Close] ${ui('runs-delete-warning')} ${compareText('links-outlast')} [Delete] [Cancel] Refused. Run a a Mine b`,
     ],
   ])(
     'handles "%s" for the selected runs if the first responds with %j',
