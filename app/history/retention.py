@@ -32,6 +32,8 @@ SKIP_PERCENT = 1
 """A run gives up at most this share of the limit without freeing it, to leave those events to a run that is kept."""
 UNREAD_BYTES_MAX = 64_000_000
 """The limit may be exceeded by this much while summaries read the entries that are to be removed."""
+_LIVE_STATES = ("live", "halted")
+"""A stopping server halts its runs one by one, and their last snapshots may exceed the limit."""
 _IS_SPARED = IS_TALK | HAS_TALK
 """A talk of 1.4.0 is stored with its source until it has been migrated."""
 
@@ -58,7 +60,7 @@ class _Candidate(NamedTuple):
 
     @property
     def is_playing(self) -> bool:
-        return self.state == "live" and self.playing
+        return self.state in _LIVE_STATES and self.playing
 
     @property
     def label(self) -> str:
@@ -166,7 +168,7 @@ class Retention:
         """Yield the possible removals with their reasons, the least harmful first."""
         with self._database.reading() as connection:
             runs = _candidates(connection)
-        stored = [run for run in runs if run.state != "live"]
+        stored = [run for run in runs if run.state not in _LIVE_STATES]
         playing = [run for run in runs if run.is_playing]
         playing.sort(key=lambda run: (run.kept, -run.idle_entries))
         current = [run for run in runs if not run.is_playing and run.core_version == self._core_version]
@@ -266,7 +268,7 @@ def _delete(
     run: _Candidate, is_unwanted: ColumnElement[bool], connection: Connection, _excess: int
 ) -> _Removal:
     """Delete a run that frees space, unless it was named, continued or opened since the candidates were listed."""
-    is_stored = Run.state.not_in(("live", GONE)) & (Run.bytes > 0) & ~_IS_SPARED
+    is_stored = Run.state.not_in((*_LIVE_STATES, GONE)) & (Run.bytes > 0) & ~_IS_SPARED
     query = select(Run.run).where(Run.run == run.run, is_stored, is_unwanted)
     if connection.execute(query.with_for_update()).first() is None:
         return _Removal()

@@ -98,8 +98,9 @@ def test_run_without_recent_commands_is_trimmed_first(database: Database, archiv
 
 
 @pytest.mark.slow
-def test_playing_run_keeps_its_reserve(database: Database, archive: Archive, caplog) -> None:
-    record(archive, "playing", state="live")
+@pytest.mark.parametrize("state", ["live", "halted"])
+def test_playing_run_keeps_its_reserve(database: Database, archive: Archive, caplog, state) -> None:
+    record(archive, "playing", state=state)
     limit = total_bytes(database) * 20
     record(archive, "stored")
     with database.writing() as connection:
