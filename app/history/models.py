@@ -202,7 +202,7 @@ class Summary(Base):
     """How far a run's summary has read its log. See `summaries.py`.
 
     version: that of the report, or 0 for 1.4.0. state: that version's `Reporter` as JSON.
-    totals: JSON that every version reads; see `kept_summary.py`.
+    totals: JSON that every version reads; see `kept_summary.py`. It also holds the checkpoints for branches.
     kept_seq: the lines up to this entry are kept from 1.4.0, so the reporter does not read that part again.
     protocol, replicas, compute_nodes: those of the scenario.
     """

@@ -12,7 +12,7 @@ from tests.docs.parts import app
 ROWS = {
     "Requests of fixed size": """
         static swagger oauth2-redirect doc_url openapi page embed join class_start favicon healthz readyz metrics
-        manual_start manual_file get_talk list_talks list_run_filters
+        manual_start manual_file get_talk list_talks list_run_filters list_links delete_link
         list_runs rename_run list_exports get_replay_report get_opening stop_opening list_checks list_scenarios
         get_scalability list_demos list_lessons get_lesson list_challenges get_class list_students export_results project
         renew_class join_class rename_student record_progress get_kubeconfig get_embed_link list_comparisons
