@@ -302,7 +302,9 @@ class RunControl:
         """Return the run, the time just after an entry, and the commands before that time. Raises RefusedError."""
         stored = self.flush_run(run)
         if not stored.first_seq <= at_seq <= stored.head_seq:
-            raise RefusedError("seq-unknown", 404, run=run, seq=at_seq, last=stored.head_seq)
+            raise RefusedError(
+                "seq-unknown", 404, run=run, seq=at_seq, first=stored.first_seq, last=stored.head_seq
+            )
         entry = msgspec.msgpack.decode(next(self.reader.wire_entries(run, at_seq)))
         # The simulation stops only between steps, so everything with that entry's timestamp is in the past.
         at_us = int(entry[1]) + 1

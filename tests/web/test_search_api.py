@@ -214,4 +214,4 @@ def test_what_if_faults_are_described_in_the_language_of_the_request(client: Fla
 def test_what_if_from_a_missing_entry_is_404(client: FlaskClient, run: str) -> None:
     response = client.post(f"{API}/runs/{run}/futures", json={"at_seq": 10**9})
     assert response.status_code == 404
-    assert "its last entry is" in response.get_json()["error"]["sentence"]
+    assert "its stored entries are 0 to" in response.get_json()["error"]["sentence"]

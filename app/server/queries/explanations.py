@@ -112,7 +112,7 @@ def _state_at(runs: RunControl, run: str, at_seq: int | None) -> tuple[StoredRun
     stored = runs.flush_run(run)
     seq = stored.head_seq if at_seq is None else at_seq
     if not stored.first_seq <= seq <= stored.head_seq:
-        raise RefusedError("seq-unknown", 404, run=run, seq=seq, last=stored.head_seq)
+        raise RefusedError("seq-unknown", 404, run=run, seq=seq, first=stored.first_seq, last=stored.head_seq)
     keyframe = runs.reader.keyframe(run, seq)
     if keyframe.seq < stored.first_seq - 1:
         raise RefusedError("picture-trimmed", 409, run=run, seq=seq)
