@@ -12,15 +12,25 @@ from collections.abc import Callable, Iterator
 from functools import partial
 from typing import NamedTuple
 
-from sqlalchemy import ColumnElement, Connection, func, select
+from sqlalchemy import ColumnElement, Connection, func, select, update
 
 from app.formats.chunks import KEYFRAME_ENTRIES
 from app.history.cleanup import Cleanup
 from app.history.database import Database
-from app.history.lineage import GONE, HAS_TALK, IS_REBUILDABLE, IS_TALK, delete_rows, mark_deleted
+from app.history.lineage import (
+    GONE,
+    HAS_TALK,
+    IS_REBUILDABLE,
+    IS_TALK,
+    MAX_SEQ,
+    delete_rows,
+    first_seq_of,
+    mark_deleted,
+)
 from app.history.links import counted_bytes, remove_results
-from app.history.models import Classroom, Command, Run, Snapshot, Student
-from app.history.trimming import Trim, trim
+from app.history.models import Classroom, Command, Run, Snapshot, Student, Summary
+from app.history.thinning import snapshots_to_delete
+from app.history.trimming import Trim, shared_entries, trim
 
 log = logging.getLogger(__name__)
 
@@ -30,8 +40,10 @@ RESERVE_PERCENT = 5
 """A playing run keeps this share of the limit for its newest events, so that its recent past can always be viewed."""
 SKIP_PERCENT = 1
 """A run gives up at most this share of the limit without freeing it, to leave those events to a run that is kept."""
+SNAPSHOT_PERCENT = 10
+"""Snapshots only save time. Beyond this share of the limit, they are thinned out before any events are removed."""
 UNREAD_BYTES_MAX = 64_000_000
-"""The limit may be exceeded by this much while summaries read the entries that are to be removed."""
+"""The limit may be exceeded by this much while summaries and What if read the entries that are to be removed."""
 _LIVE_STATES = ("live", "halted")
 """A stopping server halts its runs one by one, and their last snapshots may exceed the limit."""
 _IS_SPARED = IS_TALK | HAS_TALK
@@ -88,6 +100,7 @@ class Retention:
 
     core_version: the simulation version that this server can re-execute.
     will_be_read: whether a run's summary is updated in the background. is_waiting: for such an update.
+    roles_seq: the entry up to which What if has stored the roles in such a run's commands. It then stores the rest.
     is_watched: whether a run has viewers.
     """
 
@@ -100,6 +113,7 @@ class Retention:
         self._warned = False
         self._enforcing = threading.Lock()
         self.will_be_read: Callable[[str], bool] = lambda _run: False
+        self.roles_seq: Callable[[str], int] = lambda _run: MAX_SEQ
         self.is_watched: Callable[[str], object] = lambda _run: False
         self.is_waiting = False
 
@@ -167,7 +181,7 @@ class Retention:
     def _steps(self) -> Iterator[tuple[_Step, str]]:
         """Yield the possible removals with their reasons, the least harmful first."""
         with self._database.reading() as connection:
-            runs = _candidates(connection)
+            runs, has_surplus = _candidates(connection), self._snapshot_surplus(connection) > 0
         stored = [run for run in runs if run.state not in _LIVE_STATES]
         playing = [run for run in runs if run.is_playing]
         playing.sort(key=lambda run: (run.kept, -run.idle_entries))
@@ -178,9 +192,12 @@ class Retention:
         for run in stored:
             if run.is_rebuildable and run.core_version == self._core_version and not self.is_watched(run.run):
                 yield partial(_delete, run, IS_REBUILDABLE), "Its comparison can rebuild it."
+        for run in runs if has_surplus else ():
+            yield partial(self._thin_snapshots, run), f"Snapshots take over {SNAPSHOT_PERCENT}% of the limit."
         for step in self._trims(playing, runs):
             yield step, "Playing runs lose their oldest events first."
-        for step in self._trims(current, runs):
+        # A side in use stays whole, or its comparison would show two different moments. It is deleted afterwards.
+        for step in self._trims([run for run in current if not run.is_rebuildable], runs):
             yield step, "Trimming playing runs did not free enough."
         for run in stored:
             yield partial(_drop_snapshots, run), "No reproducible events are left to remove."
@@ -197,26 +214,31 @@ class Retention:
     def _trims(self, chosen: list[_Candidate], runs: list[_Candidate]) -> Iterator[_Step]:
         """Yield the ways to trim the chosen runs, together with the other runs that share their events.
 
-        At first, more valuable runs lose nothing. Then they lose what they share. Last, a run also passes over events
-        that must stay, such as a talk's, to free its later ones.
+        More valuable runs lose what they share only if a run cannot skip it. An unnamed, idle run whose events are
+        mostly theirs waits for their turn.
         """
         labels = {run.run: run.label for run in runs}
         reserve_bytes = self._limit_bytes * RESERVE_PERCENT // 100
         everyone = {run.run: reserve_bytes if run.is_playing else 0 for run in runs}
-        ordinary = {
-            run.run: everyone[run.run]
-            for run in runs
-            if not run.kept and run.core_version == self._core_version
-        }
-        # A run with fewer entries has no later keyframe to be trimmed to.
-        long = [run for run in chosen if run.entries > KEYFRAME_ENTRIES]
+        valuable = {run.run for run in runs if run.kept or run.core_version != self._core_version}
+        ordinary = {run: reserve for run, reserve in everyone.items() if run not in valuable}
         skip_bytes = self._limit_bytes * SKIP_PERCENT // 100
-        for run in long:
+        postponed = []
+        for run in chosen:
+            if run.entries <= KEYFRAME_ENTRIES:  # It has no later keyframe to be trimmed to.
+                continue
             yield partial(self._trim, run.run, labels, ordinary | {run.run: everyone[run.run]}, skip_bytes)
-        for skipped_bytes_max in (skip_bytes, math.inf):
-            for run in long:
-                if run.shares:
-                    yield partial(self._trim, run.run, labels, everyone, skipped_bytes_max)
+            if run.shares:
+                together = partial(self._trim, run.run, labels, everyone, math.inf)
+                if run.is_playing or run.run in valuable or not self._is_mostly_shared(run, valuable):
+                    yield together
+                else:
+                    postponed.append(together)
+        yield from postponed
+
+    def _is_mostly_shared(self, run: _Candidate, others: set[str]) -> bool:
+        with self._database.reading() as connection:
+            return 2 * shared_entries(connection, run.run, others) > run.entries
 
     def _trim(
         self,
@@ -227,13 +249,37 @@ class Retention:
         connection: Connection,
         excess: int,
     ) -> _Removal:
-        def will_be_read(one: str) -> bool:
-            return excess <= UNREAD_BYTES_MAX and self.will_be_read(one)
+        def read_seq(one: str) -> int:
+            if excess > UNREAD_BYTES_MAX or not self.will_be_read(one):
+                return MAX_SEQ
+            summarised_seq = connection.scalar(select(Summary.last_seq).where(Summary.run == one)) or 0
+            later = (Command.run == one) & (
+                Command.seq > max(first_seq_of(connection, one), self.roles_seq(one))
+            )
+            command_seq = connection.scalar(select(func.min(Command.seq)).where(later)) or MAX_SEQ
+            return min(summarised_seq, command_seq - 1)
 
-        trimmed = trim(connection, run, excess, Trim(reserves, skipped_bytes_max, will_be_read))
+        trimmed = trim(connection, run, excess, Trim(reserves, skipped_bytes_max, read_seq))
         parts = [f"before entry {seq:,} of run {labels[one]}" for one, seq in trimmed.first_seqs.items()]
         what = f"the events {', '.join(parts)}" if parts else ""
         return _Removal(what, trimmed.freed_bytes, tuple(trimmed.first_seqs), trimmed.must_wait)
+
+    def _thin_snapshots(self, run: _Candidate, connection: Connection, excess: int) -> _Removal:
+        """Remove some of a run's snapshots, but not its last, if all snapshots together exceed their share."""
+        surplus = self._snapshot_surplus(connection)
+        query = select(Snapshot.seq, func.length(Snapshot.data)).where(Snapshot.run == run.run)
+        connection.execute(
+            update(Run).where(Run.run == run.run).values(bytes=Run.bytes)
+        )  # This locks the run.
+        sizes = [(seq, size) for seq, size in connection.execute(query.order_by(Snapshot.seq))]
+        kept_bytes = sum(size for _, size in sizes[:-1]) - min(excess, surplus)
+        seqs = snapshots_to_delete(sizes, max(0, kept_bytes))
+        freed = delete_rows(connection, run.run, Snapshot, (Snapshot.run == run.run) & Snapshot.seq.in_(seqs))
+        return _Removal(f"snapshots of run {run.label}" if freed else "", freed)
+
+    def _snapshot_surplus(self, connection: Connection) -> int:
+        query = select(func.sum(func.length(Snapshot.data))).join(Run).where(~_IS_SPARED)
+        return int(connection.scalar(query) or 0) - self._limit_bytes * SNAPSHOT_PERCENT // 100
 
 
 def _candidates(connection: Connection) -> list[_Candidate]:

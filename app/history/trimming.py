@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from bisect import bisect_left, bisect_right
 from collections import deque
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Container, Iterator, Mapping
 from itertools import accumulate, pairwise
 from typing import NamedTuple
 
@@ -20,11 +20,12 @@ from app.history.lineage import (
     Relative,
     UnusedRange,
     delete_rows,
+    first_seq_of,
     relatives,
     segments,
     unused_ranges,
 )
-from app.history.models import Chunk, Episode, Keyframe, Run, Snapshot, Summary
+from app.history.models import Chunk, Episode, Keyframe, Run, Snapshot
 from app.world.report.text import LINES_MAX
 
 
@@ -33,12 +34,12 @@ class Trim(NamedTuple):
 
     reserves: the runs that may lose events, with the bytes of their newest events that each keeps.
     skipped_bytes_max: how much the runs may give up that stays stored, because another run keeps it.
-    will_be_read: whether to keep a run's events until its summary has read them.
+    read_seq: the entry up to which a run has been read by whatever must do so before its events are removed.
     """
 
     reserves: Mapping[str, int]
     skipped_bytes_max: float
-    will_be_read: Callable[[str], bool]
+    read_seq: Callable[[str], int]
 
 
 class Trimmed(NamedTuple):
@@ -97,14 +98,8 @@ def trim(connection: Connection, run: str, excess: int, allowed: Trim) -> Trimme
     last_cuts = {
         member.run: _last_cut(connection, log, member, allowed.reserves[member.run]) for member in group
     }
-    read_seq = min(
-        (
-            _read_seq(connection, one, last_cut)
-            for one, last_cut in last_cuts.items()
-            if allowed.will_be_read(one)
-        ),
-        default=MAX_SEQ,
-    )
+    read_seqs = {one: allowed.read_seq(one) for one in last_cuts}
+    read_seq = min((seq for one, seq in read_seqs.items() if seq < last_cuts[one]), default=MAX_SEQ)
     cut, must_wait = 0, False
     for seq, freed, skipped in _measure_cuts(connection, log, last_cuts):
         if excess <= 0 or skipped > allowed.skipped_bytes_max:
@@ -120,6 +115,15 @@ def trim(connection: Connection, run: str, excess: int, allowed: Trim) -> Trimme
     }
     freed = sum(_begin_at(connection, one, first_seq) for one, first_seq in first_seqs.items())
     return Trimmed(first_seqs, freed, must_wait)
+
+
+def shared_entries(connection: Connection, run: str, others: Container[str]) -> int:
+    """Return how many of a run's entries precede its last fork from any of the other runs that still has some."""
+    first_seq = first_seq_of(connection, run)
+    sharing = (
+        one for one in relatives(connection, run) if one.run in others and one.shared_seq >= one.first_seq
+    )
+    return max(0, max((one.shared_seq for one in sharing), default=0) - first_seq)
 
 
 def _lock_group(connection: Connection, run: str, allowed: Trim) -> list[Relative]:
@@ -144,12 +148,6 @@ def _last_cut(connection: Connection, log: _Log, member: Relative, reserve_bytes
     if reserve_bytes:
         cut = min(cut, _Log(connection, member.run, member.first_seq).last_cut(reserve_bytes=reserve_bytes))
     return max(member.first_seq, cut)
-
-
-def _read_seq(connection: Connection, run: str, last_cut: int) -> int:
-    """Return the last entry that a run's summary has read, or `MAX_SEQ` if it has read all that the run may lose."""
-    read_seq = connection.scalar(select(Summary.last_seq).where(Summary.run == run)) or 0
-    return read_seq if read_seq < last_cut else MAX_SEQ
 
 
 def _measure_cuts(

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from contextvars import copy_context
+from random import Random
 
 import msgspec
 import pytest
@@ -204,6 +205,32 @@ def test_valuable_branch_keeps_a_small_shared_part(
 
 
 @pytest.mark.slow
+@pytest.mark.parametrize(("fork_s", "trimmed"), [(25, {"source", "branch"}), (90, {"older"})])
+def test_named_branch_shields_only_a_source_that_it_mostly_shares(
+    database: Database, archive: Archive, fork_s, trimmed
+) -> None:
+    record(archive, "older", "lecture")
+    source = Recording(archive, "source")
+    source.advance(100 * SECOND)
+    source.recorder.end("stored")
+    record_branch(archive, "branch", source, (fork_s + 7) * SECOND, (fork_s + 8) * SECOND, "source")
+    archive.rename("branch", "mine")
+    archive.recover()
+    retain(database, total_bytes(database) - 1)
+    assert {run.run for run in archive.runs() if run.first_seq} == trimmed
+
+
+@pytest.mark.slow
+def test_large_snapshots_are_thinned_before_events_are_removed(database: Database, archive: Archive) -> None:
+    playing = record(archive, "playing", state="live")
+    for seq in range(1_000, 5_000, 1_000):
+        playing.recorder.snapshot(Random(seq).randbytes(30_000), seq)
+    retain(database, total_bytes(database) - 40_000)
+    seqs = archive.snapshot_seqs("playing")
+    assert (archive.get("playing").first_seq, len(seqs), seqs[-1]) == (0, 2, 4_000)
+
+
+@pytest.mark.slow
 def test_events_that_only_a_branch_still_has_go_first(database: Database, archive: Archive) -> None:
     """1.6.0 moved a run's start without freeing anything."""
     parent = record(archive, "parent", state="live")
@@ -230,7 +257,7 @@ def test_shared_events_wait_for_the_summary_of_each_run(database: Database, arch
 def test_what_can_be_rebuilt_goes_first(database: Database, archive: Archive, is_watched) -> None:
     record(archive, "playing", state="live")
     side = Recording(archive, "side")
-    side.advance(5 * SECOND)
+    side.advance(60 * SECOND)
     side.recorder.end("unloaded")
     with database.writing() as connection:
         origin = Origin("repeat", {"expires": 1}).serialize()
@@ -262,7 +289,10 @@ def test_named_branch_outlives_its_deleted_ancestors(database: Database, archive
 
 
 @pytest.mark.sweep
-def test_trimmed_run_keeps_a_snapshot_before_its_first_entry(database: Database, archive: Archive) -> None:
+def test_trimmed_run_keeps_a_snapshot_before_its_first_entry(
+    database: Database, archive: Archive, monkeypatch
+) -> None:
+    monkeypatch.setattr("app.history.retention.SNAPSHOT_PERCENT", 10_000)
     named = record(archive, "named", "lecture", state="live")
     for seq in (10, 20, len(named.wire_entries) - 1):
         named.recorder.snapshot(b"state", seq)

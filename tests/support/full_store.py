@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from concurrent.futures import ThreadPoolExecutor
 from datetime import timedelta
 from typing import NamedTuple
@@ -16,7 +17,7 @@ from app.browser.pools import InlinePool
 from app.environment.config import Settings
 from app.experiments.repeat.question import Question
 from app.history.lineage import segments
-from app.history.models import Chunk, Run
+from app.history.models import Chunk, Keyframe, Run
 from app.history.retention import Retention
 from app.server.process.threads import ThreadHost
 from tests.patience import eventually
@@ -25,8 +26,6 @@ from tests.web.conftest import browser
 
 S = 1_000_000
 LIMIT_BYTES = 150_000
-STEP_BYTES = 15_000
-"""More than the chunks between two keyframes. Retention cannot remove or keep less at a time."""
 RESERVE_BYTES = LIMIT_BYTES // 20
 SLOW = 0.05
 """At this speed, a playing run hardly changes during a test."""
@@ -57,6 +56,8 @@ class Stored(NamedTuple):
     shown: dict[str, set]
     chunks: dict[tuple[str, int], int]
     total_bytes: int
+    step_bytes: int
+    """The least that retention can remove or keep at a time: the chunks between two keyframes, and those at its ends."""
 
     def size(self, chunks) -> int:
         return sum(self.chunks[chunk] for chunk in chunks)
@@ -245,6 +246,7 @@ class FullStore(RuleBasedStateMachine):
                     for row in connection.execute(select(size.label("size"), *table.primary_key)):
                         owned[getattr(row, "run", None)] += row.size
             runs = {row.run: row for row in rows if row.state != "gone"}
+            keyframes = connection.execute(select(Keyframe.run, Keyframe.seq)).all()
             shown = {
                 row.run: {
                     (holder, first_seq)
@@ -256,7 +258,12 @@ class FullStore(RuleBasedStateMachine):
             }
         assert {row.run: row.bytes for row in rows} == {row.run: owned[row.run] for row in rows}
         total_bytes = sum(owned.values()) - sum(row.bytes for row in rows if is_talk(row))
-        return Stored(runs, shown, {(holder, seq): size for holder, seq, _, size in chunks}, total_bytes)
+        sizes = {(holder, seq): size for holder, seq, _, size in chunks}
+        intervals = Counter()
+        for (holder, first_seq), size in sizes.items():
+            intervals[holder, sum(run == holder and seq < first_seq for run, seq in keyframes)] += size
+        step_bytes = max(intervals.values(), default=0) + 3 * max(sizes.values(), default=0)
+        return Stored(runs, shown, sizes, total_bytes, step_bytes)
 
     def check_history(self, stored: Stored) -> None:
         """Each run has every entry from its first on, as it or its source had it, and a state to begin from."""
@@ -279,11 +286,13 @@ class FullStore(RuleBasedStateMachine):
             assert freed or not chunks, "a run lost events, which freed nothing"
             for other, row in after.runs.items():
                 kept_bytes = before.size(chunks & after.shown[other] - in_talks)
-                assert kept_bytes <= STEP_BYTES + RESERVE_BYTES * row.playing, (
+                assert kept_bytes <= before.step_bytes + RESERVE_BYTES * row.playing, (
                     "a run lost events that stay stored"
                 )
             assert not (chunks and is_talk(after.runs[run]))
-        assert before.size(freed) <= max(0, excess) + STEP_BYTES, "much more than the excess was removed"
+        assert before.size(freed) <= max(0, excess) + before.step_bytes, (
+            "much more than the excess was removed"
+        )
 
         deleted = [row for run, row in before.runs.items() if run not in after.runs]
         assert not any(row.name or is_talk(row) or row.state == "live" for row in deleted)
@@ -291,13 +300,20 @@ class FullStore(RuleBasedStateMachine):
         if freed:
             assert not any(map(self.is_rebuildable, after.runs.values())), "a side outlasted history"
         if after.total_bytes > LIMIT_BYTES or not all(map(self.is_rebuildable, deleted)):
-            longest = max(after.size(chunks - in_talks) for chunks in after.shown.values())
-            assert longest <= STEP_BYTES + RESERVE_BYTES, "events were left that could have been removed"
+            longest = max(
+                (
+                    after.size(chunks - in_talks)
+                    for run, chunks in after.shown.items()
+                    if not self.is_side(after.runs[run])
+                ),
+                default=0,
+            )
+            assert longest <= before.step_bytes + RESERVE_BYTES, (
+                "events were left that could have been removed"
+            )
+
+    def is_side(self, row) -> bool:
+        return '"expires"' in row.origin and not row.name and row.run not in self.continued
 
     def is_rebuildable(self, row) -> bool:
-        return (
-            '"expires"' in row.origin
-            and row.state != "live"
-            and not row.name
-            and row.run not in self.continued
-        )
+        return self.is_side(row) and row.state != "live"
