@@ -33,7 +33,7 @@ class Run(Base):
     owner: the student whose sandbox it is, or "" for the lecturer's and shared runs.
     start_seq: the first entry of a talk's recording, which its branches inherit. Retention has trimmed a run only if
     `first_seq` is greater.
-    early_roles: JSON, the roles in the commands up to `start_seq`; see `app.server.runs.action_roles`.
+    early_roles: JSON, the roles in the commands up to `first_seq`, or beyond; see `app.server.runs.action_roles`.
     change: for the changed side of a comparison, JSON with the name of its change in each language; else "".
     """
 
@@ -358,7 +358,7 @@ class Measurement(Base):
 class Link(Base):
     """What the link to a comparison of two runs stands for. It outlasts both; see `links.py`.
 
-    link: the IDs of the runs, separated by a space. owner: a student, or "". change: as in `Run`, if it is known.
+    link: the IDs of the runs, separated by a space. owner: a student, or "". change: as in `Run`, with the last action.
     result: the key of its `SeedResult`, which need not exist. data: its root; see `app.formats.parts`.
     is_limited: it may be removed to make room. Those of 1.6.0 may not.
     """

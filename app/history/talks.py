@@ -91,6 +91,12 @@ class Talks:
         with self._database.writing() as connection:
             connection.execute(update(Run).where(Run.run == run).values(reached_us=end_us, playing=False))
 
+    def set_early_roles(self, run: str, early_roles: str) -> None:
+        with self._database.writing() as connection:
+            connection.execute(
+                update(Run).where(Run.run == run, Run.state != GONE).values(early_roles=early_roles)
+            )
+
     def early_roles(self, run: str) -> str:
         with self._database.reading() as connection:
             return connection.scalar(select(Run.early_roles).where(Run.run == run)) or ""

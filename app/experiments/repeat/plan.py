@@ -108,6 +108,11 @@ class Plan(Struct, frozen=True):
     def actions(self) -> list[Step]:
         return [step for step in self.steps if step.is_listed]
 
+    @property
+    def lacks_roles(self) -> bool:
+        """Whether some actions could not be interpreted, because the events before them are gone."""
+        return any(step.group and step.group.kind == "unknown" for step in self.steps)
+
     def scenario(self) -> Scenario:
         return _parse_scenario(self.scenario_text)
 

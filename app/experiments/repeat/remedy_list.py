@@ -80,8 +80,11 @@ def describe_list(question: Question, baseline: Baseline | None, rows: list[Plai
     figure = capitalized(figure_label(baseline.subject, own.main.name))
     if baseline.subject and any(row["figure"] not in ("", figure) for row in rows):
         figure = capitalized(figure_label(baseline.subject, own.findings[0].name))
+    subject = _subject_text(baseline)
+    if baseline.plan.lacks_roles:
+        subject = translate("repeat-list-trimmed", subject=subject, note=translate("repeat-note-trimmed"))
     return described | {
-        "subject": _subject_text(baseline),
+        "subject": subject,
         "figure": figure,
         "mean": mean,
         "text": text,

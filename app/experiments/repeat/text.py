@@ -320,7 +320,7 @@ def _doubts(plans: Sequence[Plan], names: Sequence[str], pairs: Pairs) -> Iterat
     if any(side.gaps for pair in pairs for side in pair):
         yield translate("repeat-note-skipped")
     steps = [step for plan in plans for step in plan.steps]
-    if any(step.group and step.group.kind == "unknown" for step in steps):
+    if any(plan.lacks_roles for plan in plans):
         yield translate("repeat-note-trimmed")
     if any(step.type == "set-nemesis" for step in steps):
         yield translate("repeat-note-nemesis")

@@ -6,6 +6,7 @@ import logging
 import time
 
 from app.server.control import RunControl
+from app.server.runs.action_roles import RoleKeeper
 from app.vocabulary.errors import SynodError
 
 INTERVAL_S = 15.0
@@ -17,6 +18,8 @@ def update_summaries_forever(runs: RunControl) -> None:
     """Return once the server stops."""
     retention, wait_s = runs.archive.retention, INTERVAL_S
     retention.will_be_read = lambda run: run not in runs.summaries.unreadable
+    roles = RoleKeeper(runs)
+    retention.roles_seq = roles.stored_seq
     while True:
         time.sleep(POLL_S)
         if not runs.ready:
@@ -29,6 +32,7 @@ def update_summaries_forever(runs: RunControl) -> None:
             if runs.summaries.update_all(runs.reader.throttle.begin()):
                 wait_s = 0
             if retention.is_waiting or retention.is_due:
+                roles.update()
                 retention.enforce()
         except SynodError:
             continue  # The database is unavailable.

@@ -242,6 +242,7 @@ repeat-note-violated = { $name }: a check was violated in { $count } of { $seeds
     [one] seed
    *[other] seeds
   }.
+repeat-list-trimmed = { $subject } { $note }
 repeat-note-trimmed = The events around some actions are not stored with this run. These actions keep their names, which may have other roles now.
 repeat-note-nemesis = Random faults are drawn again on each side, so they can differ.
 repeat-note-inputs = More than one input differs, so the result is that of all together.
