@@ -292,9 +292,10 @@ class Archive:
         oldest = timestamp(datetime.now(UTC) - age)
         return [run for index, (run, opened_at) in enumerate(rows) if index >= kept or opened_at < oldest]
 
-    def rebuildable(self, runs: Sequence[str], owner: str) -> list[str]:
-        """Return those of the runs that are an owner's sides of a comparison, neither named nor continued."""
-        query = select(Run.run).where(Run.run.in_(runs), Run.owner == owner, IS_REBUILDABLE, EXPIRES)
+    def rebuildable(self, source: str, owner: str) -> list[str]:
+        """Return an owner's sides of comparisons with a run, except those that were named or continued."""
+        repeats = Run.origin.startswith(f'{{"code":"repeat","fields":{{"source":"{source}"', autoescape=True)
+        query = select(Run.run).where(repeats, Run.owner == owner, IS_REBUILDABLE, EXPIRES)
         with self.database.reading() as connection:
             return list(connection.scalars(query))
 

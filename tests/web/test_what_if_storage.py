@@ -10,12 +10,15 @@ from random import Random
 import pytest
 from sqlalchemy import event, update
 
+from app.experiments.repeat.question import Question
 from app.history.models import Run
+from app.history.retention import Retention
 from app.server.repeat import links
+from app.server.runs.action_roles import RoleKeeper
 from tests.patience import eventually
 from tests.support.class_members import Class, Member, error
 from tests.support.web_service import manifest
-from tests.support.what_if_api import THREE, finish, kill, record, remedies, repeat, restart
+from tests.support.what_if_api import THREE, S, finish, kill, record, remedies, repeat, restart
 
 pytestmark = pytest.mark.slow
 
@@ -64,8 +67,11 @@ def test_deleting_the_links_of_a_deleted_run_leaves_nothing_of_it(app, user):
     user.client.put(f"/api/v1/runs/{named}/name", json={"name": "Mine"})
     assert [listed(user)[run, one]["bytes"] // 10_000 for one in (named, side)] == [5, 5]
     assert delete(user, f"/runs/{run}").status_code == 204
+    rebuilt = user.post(f"{path}/open").json["runs"][0]
+    assert listed(user)[run, named]["change"] == '3 replicas · "kill a follower" at 7.0 s'
     assert delete(user, f"/links/{side}/{run}").status_code == 204
-    assert [user.get(one).status_code for one in (path, f"/runs/{side}", kept_path)] == [404, 404, 200]
+    paths = path, f"/runs/{side}", f"/runs/{rebuilt}", kept_path
+    assert [user.get(one).status_code for one in paths] == [404, 404, 404, 200]
     assert error(delete(user, f"/links/{side}/{run}")) == (404, "link-unknown")
     delete(user, f"/links/{run}/{named}")
     assert {one["run"]: one.get("change") for one in user.get("/runs").json["runs"]}[named] == "3 replicas"
@@ -93,6 +99,29 @@ def test_list_of_runs_names_each_change_without_reading_its_link(app, user, monk
     for language, name in (("en", "3 replicas"), ("zh", "3 个副本")):
         runs = user.client.get("/api/v1/runs", headers={"Accept-Language": language}).json["runs"]
         assert next(one["change"] for one in runs if one["run"] == side) == name
+
+
+@pytest.mark.parametrize("keeps_roles", [True, False])
+def test_trimmed_run_keeps_the_meaning_of_its_actions_or_says_so(tmp_path, monkeypatch, keeps_roles):
+    monkeypatch.setattr(Question, "is_long", lambda *_: True)
+    with Class(tmp_path, scenario="explore") as lecture:
+        user, runs = lecture.lecturer, lecture.synod.runs
+        run = record(lecture.app, 200, (10, kill("s1")), (20, kill("s2")))
+        before, path = user.get(f"/runs/{run}/repeat").json, repeat(user, run, **THREE)[2]
+        roles, retention = RoleKeeper(runs), Retention(runs.database, 1, runs.engine.core_version)
+        retention.will_be_read, retention.roles_seq = lambda _run: keeps_roles, roles.stored_seq
+        runs.summaries.update_all(runs.reader.throttle.begin())
+        retention.enforce()
+        assert retention.is_waiting == keeps_roles
+        roles.update()
+        retention.enforce()
+        assert runs.reader.starting_keyframe(run, 0).at_us > 20 * S
+        branch = user.branch(run)
+        for one in (run, branch):
+            assert (user.get(f"/runs/{one}/repeat").json["actions"] == before["actions"]) == keeps_roles
+        assert ("keep their names" not in remedies(user, run)["subject"]) == keeps_roles
+        assert not user.get(path).json["has_runs"]
+        assert [runs.stored(side).first_seq for side in user.post(f"{path}/open").json["runs"]] == [0, 0]
 
 
 def test_watch_gives_the_reason_whenever_the_disk_fills_up(app, user, monkeypatch):

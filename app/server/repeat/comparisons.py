@@ -82,11 +82,7 @@ class RunComparisons:
                 + [translate("repeat-note-until", length_us=until_us)] * is_continued,
                 "simulation_version": BEHAVIOUR,
                 "has_source": self._runs.archive.get(described["source"]) is not None,
-                "has_runs": len(stored) == 2
-                and not any(
-                    link.change and not side.skips and run.first_seq
-                    for run, side in zip(stored, link.sides, strict=True)
-                ),
+                "has_runs": len(stored) == 2 and (not link.change or all(map(self._can_show, link.sides))),
             }
         )
 
@@ -117,8 +113,7 @@ class RunComparisons:
         """Store both sides with one seed as runs. Without a seed, rebuild those of the link that are gone."""
         link, sides = self._link(one, other, until_us), list[Side]()
         for side in link.sides:
-            stored = self._runs.archive.get(side.run)
-            if seed is None and stored and (side.skips or not stored.first_seq):
+            if seed is None and self._can_show(side):
                 sides.append(side)
                 continue
             trial = (
@@ -135,6 +130,16 @@ class RunComparisons:
             "runs": [side.run for side in sides],
             **call_in_thread(lambda: timeline(replace(link, sides=sides))),
         }
+
+    def _can_show(self, side: Side) -> bool:
+        """Return whether a side's run is stored. A long one may have lost events, but only before its first action."""
+        stored = self._runs.archive.get(side.run)
+        if stored is None or not stored.first_seq:
+            return stored is not None
+        if stored.missing_reason == "talk" or not side.skips:
+            return side.skips
+        first_us = min((step.at_us for step in side.plan.actions), default=side.plan.until_us)
+        return not side.outcome.gaps and self._runs.reader.starting_keyframe(side.run, 0).at_us < first_us
 
     def _job(self, seeds: Seeds, student: str) -> jobs.Job | None:
         return self._jobs.get(jobs.SEEDS, content_id(seeds.id, student))

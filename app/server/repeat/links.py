@@ -9,7 +9,7 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from app.experiments.repeat.change import Change
-from app.experiments.repeat.inputs import differing_inputs, distinct_changes, side_names
+from app.experiments.repeat.inputs import action_text, differing_inputs, distinct_changes, side_names
 from app.experiments.repeat.plan import Plain, Plan
 from app.experiments.repeat.subject import Subject
 from app.experiments.repeat.trial import Outcome
@@ -90,9 +90,10 @@ class Links:
         runs = [side.run for side in link.sides]
         content = call_in_thread(lambda: split(msgspec.to_builtins(link, str_keys=True)))
         key, names = call_in_thread(lambda: (result_key(link.plans), _change_names(link)))
+        titles = call_in_thread(lambda: _change_names(link, with_action=True))
 
         def store() -> None:
-            self._store.put(runs, link.owner, names, key, content)
+            self._store.put(runs, link.owner, titles, key, content)
             self._archive.set_change(runs[1], names)
 
         call_with_retry(store, only_transient=True)
@@ -111,16 +112,17 @@ class Links:
 
     @writes
     def delete(self, one: str, other: str) -> None:
-        """Delete a link, and the sides that only it could rebuild. A student may delete only their own.
+        """Delete a link, and the unused sides that any link has made of its source. A student may delete only their own.
 
         Raises RefusedError.
         """
-        owner = self._store.owner((one, other))
-        if owner is None or creator.get().student not in ("", owner):
+        link = self.get(one, other)
+        if link is None or creator.get().student not in ("", link.owner):
             raise RefusedError("link-unknown", 404)
         call_with_retry(lambda: self._store.delete((one, other)), only_transient=True)
-        for run in self._archive.rebuildable((one, other), owner):
-            if not self._store.has_run(run):
+        for run in self._archive.rebuildable(link.sides[0].source, link.owner):
+            is_needed = self._store.has_run(run) or (run not in (one, other) and self._runs.hub.watched(run))
+            if not is_needed:
                 self._runs.call_in_loop(partial(self._runs.registry.discard, run), run=run)
         self._archive.cleanup.start()
 
@@ -131,8 +133,8 @@ class Links:
             self._archive.set_change(run, _change_names(link) if link else "{}")
 
 
-def _change_names(link: Link) -> str:
-    """Return `Run.change` for the second side."""
+def _change_names(link: Link, with_action: bool = False) -> str:
+    """Return `Run.change` for the second side. with_action: add the last action, to tell links apart."""
     names = {}
     for language in LANGUAGES:
         with use_locale(language):
@@ -141,4 +143,6 @@ def _change_names(link: Link) -> str:
             except ScenarioError:
                 break
             names[language] = side_names(changes)[1] if changes else ""
+            if with_action and changes and (actions := link.plans[0].actions):
+                names[language] += f" · {action_text(actions[-1])}"
     return msgspec.json.encode(names).decode()

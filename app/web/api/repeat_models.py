@@ -118,7 +118,10 @@ class LinkPath(BaseModel):
 
 
 class StoredLink(RunPair):
-    """change: its name, or "" if it is unknown. bytes: its stored size, of which other links may share a part."""
+    """change: its name and the last action, or "" if it is unknown.
+
+    bytes: its stored size, of which other links may share a part.
+    """
 
     change: str
     stored_at: str

@@ -2268,7 +2268,11 @@ export interface StepSubject {
   slot?: number;
 }
 
-/** change: its name, or "" if it is unknown. bytes: its stored size, of which other links may share a part. */
+/**
+ * change: its name and the last action, or "" if it is unknown.
+ *
+ * bytes: its stored size, of which other links may share a part.
+ */
 export interface StoredLink {
   bytes: number;
   change: string;
