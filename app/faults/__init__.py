@@ -49,6 +49,7 @@ from app.faults.base import Action, Fault
 from app.faults.events import EVENTS as EVENTS
 from app.faults.heal import Healer
 from app.faults.set_nemesis import act as nemesis_action
+from app.vocabulary.fault_effects import FaultEffect
 
 FAULTS: tuple[Fault, ...] = (
     kill.FAULT,
@@ -110,3 +111,8 @@ ACTIONS: tuple[Action, ...] = tuple(
     }.values()
 )
 """All commands of this package, without duplicates."""
+
+
+def commands_with(*effects: FaultEffect) -> tuple[str, ...]:
+    """Return the types of the commands that start a fault with one of these effects."""
+    return tuple(fault.begin_tag for fault in FAULTS if fault.effect in effects)

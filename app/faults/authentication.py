@@ -66,6 +66,7 @@ def draw(context: FaultContext, rng: Stream) -> Command | None:
 FAULT = Fault(
     name=ID,
     group="intruder",
+    effect="none",
     begin=Action(SetAuthentication, check, set_authentication),
     end=None,
     sentence="fault-began",

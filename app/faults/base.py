@@ -20,6 +20,7 @@ from app.simulation.network import Network
 from app.simulation.randomness import Stream
 from app.vocabulary.balancer import BALANCER
 from app.vocabulary.base import Command, Event, Fields, Message, Refused
+from app.vocabulary.fault_effects import FaultEffect
 from app.vocabulary.ids import NodeId
 
 INSIDE = "inside"
@@ -191,6 +192,7 @@ class Fault:
 
     group: its group in the dashboard: "machines", "network", "links", "messages", "clocks", "disks", "images" or
     "intruder".
+    effect: what it does. Its causes, remedies and the quorum model follow from this.
     begin, end: the actions that start and end it. `end` is None for instantaneous faults and for those that
     `EndFault` ends by ID.
     sentence: the tag of the event that reports it, which is a key in the catalogue's `event` section.
@@ -205,6 +207,7 @@ class Fault:
 
     name: str
     group: str
+    effect: FaultEffect
     begin: Action
     end: Action | None
     sentence: str
@@ -215,6 +218,11 @@ class Fault:
     endings: Callable[[FaultContext], list[Command]] | None = None
     network: bool = False
     undo: Callable[[FaultContext, ActiveFault, int], None] | None = None
+
+    @property
+    def begin_tag(self) -> str:
+        """The type of the command that starts it."""
+        return str(self.begin.command.__struct_config__.tag)
 
     @property
     def end_tag(self) -> str | None:

@@ -92,6 +92,7 @@ def undo(context: FaultContext, active: ActiveFault, cause: int) -> None:
 FAULT = Fault(
     name=NAME,
     group="disks",
+    effect="none",
     begin=Action(RotDisk, check, rot),
     end=None,
     sentence="fault-began",

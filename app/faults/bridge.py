@@ -42,4 +42,5 @@ FAULT = make_partition_fault(
     form=(FormField("node", "storage"),),
     mark=lambda command: str(command.node),
     nodes=lambda command: (command.node,),
+    effect="cuts-links",
 )

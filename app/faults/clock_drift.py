@@ -63,6 +63,7 @@ def draw(context: FaultContext, rng: Stream) -> Command | None:
 FAULT = Fault(
     name=NAME,
     group="clocks",
+    effect="shifts-clock",
     begin=Action(DriftClock, check, drift),
     end=None,
     sentence="fault-began",

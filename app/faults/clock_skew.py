@@ -55,6 +55,7 @@ def draw(context: FaultContext, rng: Stream) -> Command | None:
 FAULT = Fault(
     name=NAME,
     group="clocks",
+    effect="shifts-clock",
     begin=Action(SkewClock, check, skew),
     end=None,
     sentence="fault-began",

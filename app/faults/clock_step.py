@@ -49,6 +49,7 @@ _STEP = Action(StepClock, check, step)
 FAULT = Fault(
     name="clock-step",
     group="clocks",
+    effect="shifts-clock",
     begin=_STEP,
     end=_STEP,
     sentence="clock-changed",

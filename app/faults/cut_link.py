@@ -71,6 +71,7 @@ def endings(context: FaultContext) -> list[Command]:
 FAULT = Fault(
     name="cut-link",
     group="links",
+    effect="cuts-links",
     begin=Action(CutLink, check_cut, cut),
     end=Action(HealLink, check_heal, heal),
     sentence="link-cut",

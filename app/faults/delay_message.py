@@ -46,6 +46,7 @@ def draw(context: FaultContext, rng: Stream) -> Command | None:
 FAULT = Fault(
     name="delay-message",
     group="messages",
+    effect="none",
     begin=Action(DelayMessage, check, delay),
     end=None,
     sentence="message-moved",

@@ -24,6 +24,7 @@ from app.simulation.disk import Disk
 from app.simulation.machine import Machine
 from app.simulation.randomness import Stream
 from app.vocabulary.base import Command, Refused
+from app.vocabulary.fault_effects import FaultEffect
 from app.vocabulary.ids import NodeId
 
 
@@ -56,6 +57,7 @@ def make_disk_fault(
     begin: Callable[[Disk, Any], None],
     end: Callable[[Disk], None],
     *,
+    effect: FaultEffect,
     model: Model = INSIDE,
     form: tuple[FormField, ...] = (),
     check: Callable[[FaultContext, Any], Refused | None] = lambda _context, _params: None,
@@ -81,6 +83,7 @@ def make_disk_fault(
     FAULT = Fault(
         name=name,
         group="disks",
+        effect=effect,
         begin=Action(command, refusal, perform),
         end=None,
         sentence="fault-began",

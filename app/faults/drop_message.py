@@ -31,6 +31,7 @@ def drop(context: FaultContext, message: int, cause: int) -> None:
 FAULT = Fault(
     name="drop-message",
     group="messages",
+    effect="none",
     begin=on_selected(DropMessage, check, drop),
     end=None,
     sentence="message-dropped",

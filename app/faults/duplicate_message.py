@@ -45,6 +45,7 @@ def duplicate(context: FaultContext, id_: int, cause: int) -> None:
 FAULT = Fault(
     name="duplicate-message",
     group="messages",
+    effect="none",
     begin=on_selected(DuplicateMessage, check, duplicate),
     end=None,
     sentence="message-sent",

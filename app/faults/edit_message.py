@@ -70,6 +70,7 @@ def draw(context: FaultContext, rng: Stream) -> Command | None:
 FAULT = Fault(
     name="edit-message",
     group="messages",
+    effect="none",
     begin=Action(EditMessage, check, edit),
     end=None,
     sentence="message-edited",

@@ -22,4 +22,4 @@ def end(disk: Disk) -> None:
     disk.failing = False
 
 
-FAULT = make_disk_fault("failing-disk", FailDisk, begin, end)
+FAULT = make_disk_fault("failing-disk", FailDisk, begin, end, effect="crashes-on-write")

@@ -87,6 +87,7 @@ def draw(context: FaultContext, rng: Stream) -> Command | None:
 FAULT = Fault(
     name="forge",
     group="intruder",
+    effect="none",
     begin=Action(ForgePrepare, check_forge, forge),
     end=None,
     sentence="message-refused",

@@ -89,6 +89,7 @@ def draw(context: FaultContext, rng: Stream) -> Command | None:
 FAULT = Fault(
     name="forge-message",
     group="intruder",
+    effect="none",
     begin=Action(ForgeMessage, check, forge),
     end=None,
     sentence="message-refused",

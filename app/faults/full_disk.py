@@ -28,4 +28,4 @@ def healed(context: FaultContext, machine: Machine, cause: int) -> None:
     context.wake_disk(machine)
 
 
-FAULT = make_disk_fault("full-disk", FillDisk, begin, end, healed=healed)
+FAULT = make_disk_fault("full-disk", FillDisk, begin, end, healed=healed, effect="blocks-writes")

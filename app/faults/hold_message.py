@@ -82,6 +82,7 @@ def endings(context: FaultContext) -> list[Command]:
 FAULT = Fault(
     name="hold-message",
     group="messages",
+    effect="none",
     begin=on_selected(HoldMessage, check_hold, hold),
     end=on_selected(ReleaseMessage, check_release, release),
     sentence="message-stopped",

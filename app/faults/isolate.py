@@ -54,4 +54,5 @@ FAULT = make_partition_fault(
     form=(FormField("node", "node"), FormField("way", "choice", "both", choices=DIRECTIONS)),
     mark=lambda command: f"{command.node}.{command.way}",
     nodes=lambda command: (command.node,),
+    effect="partitions",
 )

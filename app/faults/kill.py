@@ -49,6 +49,7 @@ def endings(context: FaultContext) -> list[Command]:
 FAULT = Fault(
     name="kill",
     group="machines",
+    effect="stops-node",
     begin=Action(KillNode, check_kill, kill),
     end=Action(RestartNode, check_restart, restart),
     sentence="node-killed",

@@ -27,4 +27,5 @@ FAULT = make_link_fault(
     LimitBandwidth,
     lambda params: Impairment(bytes_per_s=params.bytes_per_s),
     FormField("bytes_per_s", "int", 1_000, 10, 1_000_000_000),
+    effect="slows-links",
 )

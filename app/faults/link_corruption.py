@@ -30,4 +30,5 @@ FAULT = make_link_fault(
     FormField("corrupt_ppm", "ppm", 300_000, 1, 1_000_000),
     model=is_authenticated,
     band="bad",
+    effect="drops-messages",
 )

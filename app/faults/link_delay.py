@@ -27,4 +27,5 @@ FAULT = make_link_fault(
     DelayLink,
     lambda params: Impairment(delay_us=params.delay_us),
     FormField("delay_us", "us", 1_000_000, 1, 10_000_000),
+    effect="slows-links",
 )

@@ -27,4 +27,5 @@ FAULT = make_link_fault(
     DuplicateOnLink,
     lambda params: Impairment(duplicate_ppm=params.duplicate_ppm),
     FormField("duplicate_ppm", "ppm", 300_000, 1, 1_000_000),
+    effect="none",
 )

@@ -25,6 +25,7 @@ from app.faults.base import (
 from app.simulation.links import Impairment, LinkFault
 from app.simulation.randomness import Stream
 from app.vocabulary.base import Command, Refused
+from app.vocabulary.fault_effects import FaultEffect
 
 ENDS = (
     FormField("src", "any-node"),
@@ -68,6 +69,7 @@ def make_link_fault(
     impairment: Callable[[Any], Impairment],
     field: FormField,
     *,
+    effect: FaultEffect,
     model: Model = INSIDE,
     needs: Callable[[FaultContext], Refused | None] | None = None,
     band: str = "beat",
@@ -92,6 +94,7 @@ def make_link_fault(
     FAULT = Fault(
         name=name,
         group=group,
+        effect=effect,
         begin=Action(command, check, begin),
         end=None,
         sentence="fault-began",

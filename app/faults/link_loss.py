@@ -27,4 +27,5 @@ FAULT = make_link_fault(
     LoseOnLink,
     lambda params: Impairment(loss_ppm=params.loss_ppm),
     FormField("loss_ppm", "ppm", 300_000, 1, 1_000_000),
+    effect="drops-messages",
 )

@@ -27,4 +27,5 @@ FAULT = make_link_fault(
     ReorderLink,
     lambda params: Impairment(reorder_ppm=params.reorder_ppm),
     FormField("reorder_ppm", "ppm", 300_000, 1, 1_000_000),
+    effect="none",
 )

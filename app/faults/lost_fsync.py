@@ -25,4 +25,4 @@ def end(disk: Disk) -> None:
     disk.cached = {}
 
 
-FAULT = make_disk_fault("lost-fsync", LoseFsync, begin, end, model=OUTSIDE)
+FAULT = make_disk_fault("lost-fsync", LoseFsync, begin, end, model=OUTSIDE, effect="loses-writes")

@@ -43,4 +43,5 @@ FAULT = make_partition_fault(
     check,
     draw,
     form=(FormField("leader", "choice", "minority", choices=SIDES),),
+    effect="partitions",
 )

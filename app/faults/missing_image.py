@@ -46,6 +46,7 @@ def undo(context: FaultContext, active: ActiveFault, cause: int) -> None:
 FAULT = Fault(
     name=NAME,
     group="images",
+    effect="blocks-images",
     begin=Action(RemoveImage, check, begin),
     end=None,
     sentence="fault-began",

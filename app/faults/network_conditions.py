@@ -45,6 +45,7 @@ _SET = Action(SetNetwork, check_rates, set_rates)
 FAULT = Fault(
     name="weather",
     group="network",
+    effect="drops-messages",
     begin=_SET,
     end=_SET,
     sentence="network-changed",

@@ -66,6 +66,7 @@ def endings(context: FaultContext) -> list[Command]:
 FAULT = Fault(
     name="partition",
     group="network",
+    effect="partitions",
     begin=Action(Partition, check_partition, partition),
     end=Action(HealPartition, check_heal, heal),
     sentence="network-partitioned",

@@ -21,6 +21,7 @@ from app.faults.base import (
 )
 from app.simulation.links import LinkBlock
 from app.vocabulary.base import Command, Refused
+from app.vocabulary.fault_effects import FaultEffect
 from app.vocabulary.ids import NodeId
 
 DRAWN_MAX = 256
@@ -49,6 +50,7 @@ def make_partition_fault(
     check: Callable[[FaultContext, Any], Refused | None],
     draw: Draw,
     *,
+    effect: FaultEffect,
     form: tuple[FormField, ...] = (),
     mark: Callable[[Any], str] = lambda _: "",
     nodes: Callable[[Any], tuple[NodeId, ...]] = lambda _: (),
@@ -71,6 +73,7 @@ def make_partition_fault(
     return Fault(
         name=name,
         group="network",
+        effect=effect,
         begin=Action(command, check_begin, begin),
         end=None,
         sentence="fault-began",

@@ -43,6 +43,7 @@ def endings(context: FaultContext) -> list[Command]:
 FAULT = Fault(
     name="pause",
     group="machines",
+    effect="stops-node",
     begin=Action(PauseNode, check_pause, pause),
     end=Action(ResumeNode, check_resume, resume),
     sentence="node-paused",

@@ -28,6 +28,7 @@ def undo(context: FaultContext, active: ActiveFault, cause: int) -> None:
 FAULT = Fault(
     name=NAME,
     group="images",
+    effect="blocks-images",
     begin=Action(StopRegistry, check, begin),
     end=None,
     sentence="fault-began",

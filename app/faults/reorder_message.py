@@ -45,6 +45,7 @@ def reorder(context: FaultContext, command: ReorderMessage, cause: int) -> None:
 FAULT = Fault(
     name="reorder-message",
     group="messages",
+    effect="none",
     begin=Action(ReorderMessage, check, reorder),
     end=None,
     sentence="message-moved",

@@ -39,6 +39,7 @@ def replay(context: FaultContext, command: ReplayMessage, cause: int) -> None:
 FAULT = Fault(
     name="replay-message",
     group="intruder",
+    effect="none",
     begin=Action(ReplayMessage, check, replay),
     end=None,
     sentence="fault-began",

@@ -32,4 +32,4 @@ def draw(context: FaultContext, rng: Stream) -> Command | None:
     return MakeRing()
 
 
-FAULT = make_partition_fault("ring", MakeRing, links, check, draw)
+FAULT = make_partition_fault("ring", MakeRing, links, check, draw, effect="cuts-links")

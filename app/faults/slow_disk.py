@@ -46,4 +46,5 @@ FAULT = make_disk_fault(
     form=(FormField("times", "int", 10, 2, TIMES_MAX),),
     check=check,
     draw=draw,
+    effect="slows-disk",
 )

@@ -32,4 +32,5 @@ FAULT = make_link_fault(
     needs=intruder_up,
     band="bad",
     group="intruder",
+    effect="drops-messages",
 )

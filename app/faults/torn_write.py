@@ -34,4 +34,4 @@ def is_detected(context: FaultContext, command: Any) -> bool:
     return context.rules.checksums
 
 
-FAULT = make_disk_fault("torn-write", TearWrite, begin, end, model=is_detected)
+FAULT = make_disk_fault("torn-write", TearWrite, begin, end, model=is_detected, effect="crashes-on-write")

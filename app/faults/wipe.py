@@ -62,6 +62,7 @@ def wipe(context: FaultContext, command: WipeDisk, cause: int) -> None:
 FAULT = Fault(
     name="wipe",
     group="disks",
+    effect="stops-node",
     begin=Action(WipeDisk, check, wipe),
     end=None,
     sentence="disk-changed",

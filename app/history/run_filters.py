@@ -7,39 +7,36 @@ from typing import Any
 from msgspec import Struct
 from sqlalchemy import case, exists, func, select
 
+from app.faults import FAULTS
 from app.history.database import Database
 from app.history.models import Episode, Run, Summary, SummaryLine
 from app.history.search_terms import EVENT_TOPICS
 from app.i18n import has_message, translate, translate_code
 from app.protocols import PROTOCOLS
 from app.vocabulary.base import Refused
+from app.vocabulary.fault_effects import DISCONNECTING
 from app.vocabulary.ids import SECOND
 from app.world.report.detectors import KINDS
+
+
+def _fault_commands(*groups: str) -> tuple[str, ...]:
+    """Return the commands that start the faults of these groups. Partitions have a filter of their own."""
+    return tuple(
+        fault.begin_tag
+        for fault in FAULTS
+        if fault.group in groups and fault.effect not in DISCONNECTING and fault.name != "authentication"
+    )
+
 
 ACTIONS = {
     **{
         topic: EVENT_TOPICS[topic]
         for topic in ("kill", "pause", "restart", "partition", "heal", "write", "rollout")
     },
-    "network": (
-        "set-network",
-        "delay-link",
-        "lose-on-link",
-        "duplicate-on-link",
-        "reorder-link",
-        "limit-bandwidth",
-        "corrupt-link",
-    ),
-    "disk": ("slow-disk", "fill-disk", "fail-disk", "lose-fsync", "tear-write", "rot-disk", "wipe-disk"),
-    "clock": ("step-clock", "skew-clock", "drift-clock"),
-    "forgery": (
-        "forge-prepare",
-        "forge-message",
-        "tamper-on-link",
-        "replay-message",
-        "replay-on-link",
-        "edit-message",
-    ),
+    "network": _fault_commands("network", "links"),
+    "disk": _fault_commands("disks"),
+    "clock": _fault_commands("clocks"),
+    "forgery": (*_fault_commands("intruder"), "edit-message"),
     "membership": ("add-replica", "remove-replica", "add-learner"),
 }
 """The codes of each action's lines. The nemesis's actions count too."""

@@ -12,15 +12,17 @@ from functools import cache
 
 from msgspec import Struct
 
+from app.faults import commands_with
 from app.i18n import translate_code
 from app.i18n.language import LANGUAGES, use_locale
+from app.vocabulary.fault_effects import DISCONNECTING
 from app.world.report.lines import Line
 
 EVENT_TOPICS = {
     "kill": ("node-killed",),
     "pause": ("node-paused",),
     "restart": ("node-restarted", "restart-rollout"),
-    "partition": ("partition", "split-majority", "isolate-node", "make-ring", "make-bridge", "cut-link"),
+    "partition": commands_with(*DISCONNECTING),
     "heal": ("heal-network", "heal-partition", "heal-link", "heal-everything", "end-fault"),
     "election": ("leader",),
     "failover": ("failover",),

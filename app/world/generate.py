@@ -3,6 +3,7 @@
 static/src/contract/events.gen.ts: events, key event tags and commands, from their structs.
 static/src/contract/entities.gen.ts: the cluster state entities, from app/world/entities.py.
 static/src/contract/faults.gen.ts: the faults and their forms, from app/faults.
+app/checking/health/effects_gen.py: the effect of each fault, for the quorum model in Python.
 """
 
 from __future__ import annotations
@@ -12,14 +13,14 @@ import sys
 import types
 import typing
 from pathlib import Path
-from typing import Any
+from typing import Any, get_args
 
 import msgspec
 from msgspec import Struct
 
-from app.checking.health.effects import effect_of
 from app.faults import FAULTS
 from app.faults.nemesis import DEFAULT as NEMESIS_FAULTS
+from app.vocabulary.fault_effects import FaultEffect
 from app.world.entities import ENTITIES
 from app.world.registry import COMMANDS, EVENTS, LANDMARKS
 from app.world.report.model import VERSION as REPORT_VERSION
@@ -28,6 +29,7 @@ ROOT = Path(__file__).parents[2]
 EVENTS_TS = ROOT / "static" / "src" / "contract" / "events.gen.ts"
 ENTITIES_TS = ROOT / "static" / "src" / "contract" / "entities.gen.ts"
 FAULTS_TS = ROOT / "static" / "src" / "contract" / "faults.gen.ts"
+EFFECTS_PY = ROOT / "app" / "checking" / "health" / "effects_gen.py"
 
 _PRIMITIVES = {
     int: "number",
@@ -162,7 +164,7 @@ export interface FormField {
  * begin, end: command types. `end` is null for a fault that ends on its own, and 'end-fault' takes the ID of the "fault"
  * entity. If `end` equals `begin`, the fault is undone by the same command with its signed fields negated.
  * model: whether it is 'inside' or 'outside' the protocol's fault model, or 'depends' on settings and other faults.
- * effect: how a "fault" entity affects the ability to commit (app/checking/health/effects.py).
+ * effect: what it does (app/vocabulary/fault_effects.py).
  * band: a colour token. sentence: the tag of the event that reports it. form: the fields of `begin`, in order.
  */
 export interface FaultInfo {
@@ -171,12 +173,19 @@ export interface FaultInfo {
   begin: string;
   end: string | null;
   model: 'inside' | 'outside' | 'depends';
-  effect: 'none' | 'degrades' | 'cuts-links' | 'drops-messages' | 'blocks-writes' | 'crashes-on-write';
+  effect: EFFECTS;
   band: string;
   sentence: string;
   form: readonly FormField[];
 }
 """
+_EFFECTS_HEAD = '''"""The effect of each fault, for the quorum model, which may not import the faults.
+
+Generated from app/faults by `python -m app.generate`. Do not edit.
+"""
+
+from app.vocabulary.fault_effects import FaultEffect
+'''
 
 
 def entities_ts() -> str:
@@ -193,17 +202,17 @@ def faults_ts() -> str:
     """Return the text of faults.gen.ts."""
     lines = [
         _HEADER.format(source="app/faults"),
-        _FAULTS_HEAD,
+        _FAULTS_HEAD.replace("EFFECTS", " | ".join(map(repr, get_args(FaultEffect)))),
         "export const FAULTS: readonly FaultInfo[] = [",
     ]
     for fault in FAULTS:
         fields = {
             "name": fault.name,
             "group": fault.group,
-            "begin": str(fault.begin.command.__struct_config__.tag),
+            "begin": fault.begin_tag,
             "end": fault.end_tag,
             "model": fault.model_shown,
-            "effect": effect_of(fault.name),
+            "effect": fault.effect,
             "band": fault.band,
             "sentence": fault.sentence,
             "form": [msgspec.to_builtins(field) for field in fault.form],
@@ -213,9 +222,20 @@ def faults_ts() -> str:
     return "\n".join([*lines, "];", "", "/** The faults that a nemesis injects by default. */", default, ""])
 
 
+def effects_py() -> str:
+    """Return the text of the quorum model's table of effects."""
+    rows = "".join(f'    "{fault.name}": "{fault.effect}",\n' for fault in FAULTS)
+    return f"{_EFFECTS_HEAD}\nEFFECTS: dict[str, FaultEffect] = {{\n{rows}}}\n"
+
+
 def outputs() -> dict[Path, str]:
     """Return the path and text of every generated file."""
-    return {EVENTS_TS: events_ts(), ENTITIES_TS: entities_ts(), FAULTS_TS: faults_ts()}
+    return {
+        EVENTS_TS: events_ts(),
+        ENTITIES_TS: entities_ts(),
+        FAULTS_TS: faults_ts(),
+        EFFECTS_PY: effects_py(),
+    }
 
 
 def main() -> None:

@@ -8,9 +8,10 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from app.checking.health.effects import effect_of
+from app.checking.health.effects_gen import EFFECTS
 from app.vocabulary.balancer import BALANCER, balancer_side
 from app.vocabulary.base import ClusterState, Fields
+from app.vocabulary.fault_effects import DEGRADING_LINKS, DISCONNECTING
 from app.vocabulary.ids import NodeId
 
 PPM = 1_000_000
@@ -32,9 +33,7 @@ class Links:
         ]
         self._loss_ppm: int = state.get("network", {}).get("network", {}).get("loss_ppm", 0)
         self._blocking = [fault for fault in faults if self._blocks(fault)]
-        self._degrading = [
-            fault for fault in faults if effect_of(fault["fault"]) in ("degrades", "drops-messages")
-        ]
+        self._degrading = [fault for fault in faults if EFFECTS.get(fault["fault"]) in DEGRADING_LINKS]
 
     def with_balancer(self, clients: Sequence[NodeId]) -> Links:
         """Put the Services' balancer on its side of each partition."""
@@ -66,8 +65,8 @@ class Links:
         return [*names, "weather"] if self._loss_ppm else names
 
     def _blocks(self, fault: Fields) -> bool:
-        effect = effect_of(fault["fault"])
-        return effect == "cuts-links" or (
+        effect = EFFECTS.get(fault["fault"])
+        return effect in DISCONNECTING or (
             effect == "drops-messages" and fault["detail"].get("loss_ppm", 0) >= PPM
         )
 

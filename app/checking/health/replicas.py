@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable
 
-from app.checking.health.effects import effect_of
+from app.checking.health.effects_gen import EFFECTS
 from app.checking.health.links import Links
 from app.checking.health.tolerance import Topology
 from app.vocabulary.base import ClusterState
@@ -54,8 +54,8 @@ class Replicas:
             for fault in state.get("fault", {}).values()
             if node in fault["nodes"] and "src" not in fault["detail"]
         ]
-        blocking = [name for name in faults if effect_of(name) == "blocks-writes"]
-        crashing = [name for name in faults if effect_of(name) == "crashes-on-write"]
+        blocking = [name for name in faults if EFFECTS.get(name) == "blocks-writes"]
+        crashing = [name for name in faults if EFFECTS.get(name) == "crashes-on-write"]
         # A log whose beginning was removed may not have described the node yet.
         node_state = state.get("node", {}).get(node, {}).get("state", "up")
         if node_state != "up":
@@ -69,7 +69,9 @@ class Replicas:
         elif crashing:
             self.problems[node] = crashing[0]
         else:
-            self.degraded_by[node] = [name for name in faults if effect_of(name) == "degrades"]
+            self.degraded_by[node] = [
+                name for name in faults if EFFECTS.get(name) in ("slows-disk", "loses-writes")
+            ]
 
     def reached_by(self, node: NodeId) -> list[NodeId]:
         """Return the voters that a machine is connected to."""

@@ -15,9 +15,11 @@ from app.experiments.repeat.change import Change, changed_scenario
 from app.experiments.repeat.inputs import action_text
 from app.experiments.repeat.plan import OPERATIONS, SUBMISSIONS, Plain, Plan, Step
 from app.experiments.repeat.workloads import SCALABLE, at, behind, edited, objects_of, pod_counts
+from app.faults import commands_with
 from app.i18n import translate_code
 from app.scenarios import SettingError
 from app.scenarios.design import short_values
+from app.vocabulary.fault_effects import DEGRADING_LINKS, DISABLING_NODES
 from app.vocabulary.ids import MS, SECOND
 from app.world.report.diagnosis import BUSY_PERCENT
 from app.world.report.model import Episode
@@ -78,7 +80,7 @@ class Ideas:
 
     def sound_network(self) -> Found:
         """No design makes up for a network that is too slow or lossy, or that leaves no majority."""
-        steps = self._of_type("set-network", "delay-link", "lose-on-link", "limit-bandwidth")
+        steps = self._of_type(*commands_with(*DEGRADING_LINKS))
         steps += [one for one in self._of_type("partition") if len(one.commands[0]["groups"]) > 2]
         if steps:
             yield Suggestion("network", Change(remove=sorted(one.number for one in steps)))
@@ -107,7 +109,8 @@ class Ideas:
         replicas = int(self._values["replicas"])
         lost = {
             name
-            for step in self._of_type("kill-node", "pause-node", "isolate-node", "wipe-disk", "fail-disk")
+            for step in self._of_type(*commands_with(*DISABLING_NODES))
+            if "node" in step.commands[0]
             for name in step.roles.keys() & set(self._scenario.of_role("storage"))
             if self._episode and step.at_us <= (self._episode.to_us or step.at_us)
         }
@@ -131,7 +134,7 @@ class Ideas:
         is_overloaded = self._episode and self._episode.reason == "overloaded"
         if (
             is_overloaded
-            or self._of_type("slow-disk")
+            or self._of_type(*commands_with("slows-disk"))
             or 4 * sync_us > self._consensus.get("heartbeat_us", SECOND)
         ):
             yield from self._set("disk", {"disk_sync": f"{max(1, min(sync_us // 10, 10 * MS))}us"})

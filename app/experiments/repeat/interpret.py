@@ -11,10 +11,13 @@ from msgspec.structs import replace
 
 from app.experiments.repeat.plan import Plain, Role, Step
 from app.experiments.repeat.roles import SIZED_ROLES, Cluster, targets
+from app.faults import commands_with
 from app.vocabulary.base import ClusterState
 
 REPAIRS = {
-    "restart-node": ("kill-node", "wipe-disk", "fail-disk", "tear-write"),
+    "restart-node": tuple(
+        command for command in commands_with("stops-node", "crashes-on-write") if command != "pause-node"
+    ),
     "resume-node": ("pause-node",),
     "uncordon-node": ("cordon-node", "drain-node"),
     "untaint-node": ("taint-node",),

@@ -7,8 +7,9 @@ from collections.abc import Iterator, Sequence
 from app.experiments.repeat.ideas import Ideas, Suggestion
 from app.experiments.repeat.plan import Plan
 from app.experiments.repeat.subject import Subject, ranked
+from app.vocabulary.fault_effects import DISABLING_NODES, SLOWING, FaultEffect
 from app.world.report.detectors.sustaining import is_about_kubernetes
-from app.world.report.diagnosis import diagnose
+from app.world.report.diagnosis import diagnose, effect_of
 from app.world.report.model import Episode
 
 SUGGESTIONS_MAX = 5
@@ -57,28 +58,9 @@ _REMEDIES = {
     "requests": (Ideas.policy, Ideas.enough_pods),
 }
 """By diagnosis, the most usual first."""
-_NODE_FAULTS = (
-    "kill",
-    "pause-node",
-    "node-paused",
-    "isolate",
-    "partition",
-    "split",
-    "wipe",
-    "fail-disk",
-    "remove-replica",
-)
-_LINK_FAULTS = ("cut-link", "make-bridge", "make-ring")
-_SLOWNESS = ("set-network", "delay-link", "lose-on-link", "slow-disk", "limit-bandwidth", "set-rate", "clock")
-_MISTAKES = (
-    "set-image",
-    "api-request",
-    "scale-object",
-    "delete-object",
-    "cordon-node",
-    "taint-node",
-    "slow-disk",
-)
+_MISTAKES = ("set-image", "api-request", "scale-object", "delete-object", "cordon-node", "taint-node")
+_LIKE_FAULTS: dict[str, FaultEffect] = {"remove-replica": "stops-node", "set-rate": "slows-links"}
+"""The commands that are not faults, but have the same remedies."""
 
 
 def suggest(plan: Plan, subject: Subject | None, episodes: Sequence[Episode]) -> list[Suggestion]:
@@ -97,7 +79,9 @@ def suggest(plan: Plan, subject: Subject | None, episodes: Sequence[Episode]) ->
                     found.setdefault(suggestion.code, suggestion)
             tried.add(diagnosis)
     removals = Ideas(plan, subject.episode).without_cause() if subject else iter(())
-    is_mistake = subject and any(one.code in _MISTAKES for one in subject.episode.actions)
+    is_mistake = subject and any(
+        action.code in _MISTAKES or effect_of(action) == "slows-disk" for action in subject.episode.actions
+    )
     is_broken = (
         is_mistake and "keep-version" not in found and tried.isdisjoint(("late-requests", "early-requests"))
     )
@@ -115,12 +99,16 @@ def _diagnoses(plan: Plan, episode: Episode | None) -> Iterator[str]:
         yield "slowness"
         return
     diagnosis = diagnose(episode)
-    codes = " ".join(one.code for one in (episode.cause, *episode.sustained_by) if one)
-    has_lost_node = diagnosis == "lost-node" or any(word in codes for word in _NODE_FAULTS)
-    has_cut_link = any(word in codes for word in _LINK_FAULTS)
+    actions = filter(None, (episode.cause, *episode.sustained_by))
+    effects = {_LIKE_FAULTS.get(action.code) or effect_of(action) for action in actions}
+    has_lost_node = diagnosis == "lost-node" or not effects.isdisjoint(DISABLING_NODES)
+    has_cut_link = "cuts-links" in effects
+    is_slow = not effects or not effects.isdisjoint((*SLOWING, "shifts-clock"))
     if not is_about_kubernetes(episode):
-        yield from ["broken-links"] * has_cut_link + ["no-quorum"] * (episode.kind == "no-quorum")
-        is_slow = not codes or any(word in codes for word in _SLOWNESS)
+        if has_cut_link:
+            yield "broken-links"
+        if episode.kind == "no-quorum":
+            yield "no-quorum"
         if is_slow and diagnosis in ("no-leader", "leader-stalled"):
             yield "slow-replicas"
         if has_lost_node or not is_slow or diagnosis != "no-leader":
@@ -139,5 +127,5 @@ def _diagnoses(plan: Plan, episode: Episode | None) -> Iterator[str]:
         )
     yield diagnosis
     yield "workload-down" if episode.reason == "no-ready" else episode.kind
-    if not codes or any(word in codes for word in _SLOWNESS):
+    if is_slow:
         yield from ("slowness", "late-heartbeats")

@@ -6,6 +6,7 @@ from collections.abc import Iterable
 from functools import cached_property
 from itertools import pairwise
 
+from app.checking.health.effects_gen import EFFECTS
 from app.experiments.repeat.plan import ENTRIES_MAX, Plan, RepeatError, election_us
 from app.experiments.repeat.subject import CONSENSUS, group_of
 from app.vocabulary.base import ClusterState
@@ -21,7 +22,6 @@ PATIENCE_US = 600 * SECOND
 """How long to wait for what has no known deadline. It outlasts the default delays of Kubernetes."""
 UNSHORTENED_US_MAX = 180 * SECOND
 ENTRIES_PER_REQUEST, ENTRIES_PER_OPERATION = 2, 30
-_PARTITIONS = ("isolate", "majority")
 _AUTOSCALING = ("HorizontalPodAutoscaler", "NodePool", "DeschedulerPolicy")
 
 
@@ -80,7 +80,9 @@ class Outlook:
         is_electing = any(
             one.kind == "no-leader" or one.reason == "electing" for one in context.episodes.open.values()
         )
-        is_faulty = any(one["fault"] not in _PARTITIONS for one in self._state.get("fault", {}).values())
+        is_faulty = any(
+            EFFECTS.get(one["fault"]) != "partitions" for one in self._state.get("fault", {}).values()
+        )
         is_random = is_lossy or is_electing or is_faulty or _is_heavily_loaded(context)
         return bool(is_random) and self._idle_us < PATIENCE_US
 

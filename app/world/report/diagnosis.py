@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
-from app.world.report.model import Episode
+from app.faults import FAULTS
+from app.vocabulary.fault_effects import FaultEffect
+from app.world.report.model import Action, Episode
 
 BUSY_PERCENT = 60
 """The share of their CPU that requests may take from pods. The rest drains the queues."""
@@ -25,3 +27,14 @@ _BY_REASON = {
 def diagnose(episode: Episode) -> str:
     """Return the class of an episode's reason, or else its kind."""
     return _BY_REASON.get(episode.reason, episode.kind)
+
+
+def effect_of(action: Action) -> FaultEffect:
+    """Return the effect of the fault that an action began. Without a command, the action is the fault's event."""
+    for fault in FAULTS:
+        if action.code == "fault-began":
+            if action.arguments.get("fault") == fault.name:
+                return fault.effect
+        elif action.code in (fault.begin_tag, fault.sentence):
+            return fault.effect
+    return "none"

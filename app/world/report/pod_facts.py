@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from itertools import islice
 
+from app.checking.health.effects_gen import EFFECTS
 from app.orchestration.objects.hashing import public_uid
 from app.orchestration.objects.quantity import parse_quantity
 from app.vocabulary.base import Fields
@@ -52,7 +53,7 @@ def problem_of(pod: Pod, status: Fields) -> str:
 def start_cause(context: Context, pod: Pod) -> Action | None:
     """Return the action that keeps a pod from becoming ready."""
     for key, fault in context.cluster.get("fault", {}).items() if pod.problem == "image" else ():
-        if fault["fault"] in ("registry-down", "missing-image"):
+        if EFFECTS.get(fault["fault"]) == "blocks-images":
             return context.causes.active.get(f"fault/{key}")
     if pod.node and not pod.problem and (cause := context.separation(pod.node, context.leader)):
         return cause

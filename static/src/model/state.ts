@@ -147,7 +147,7 @@ export const isTopologyFault = (fault: string): boolean => TOPOLOGY_FAULTS.has(f
 
 const EFFECTS: ReadonlyMap<unknown, FaultInfo['effect']> = new Map(FAULTS.map(({ name, effect }) => [name, effect]));
 
-export const effectOf = (fault: Fields): FaultInfo['effect'] => EFFECTS.get(fault.fault) ?? 'degrades';
+export const effectOf = (fault: Fields): FaultInfo['effect'] => EFFECTS.get(fault.fault) ?? 'none';
 
 /** Return whether an active fault acts on messages from src to dst. */
 export function actsOn(fault: Fields, src: string, dst: string): boolean {

@@ -5,12 +5,13 @@ from __future__ import annotations
 from typing import Any
 
 from app.checking.health import assess
-from app.checking.health.effects import effect_of
+from app.checking.health.effects_gen import EFFECTS
 from app.checking.health.links import Links
 from app.teaching.script import queries
 from app.teaching.script.conditions.base import Condition, Result, Scope, flag, nodes, number, text, texts
 from app.teaching.script.errors import ScriptError
 from app.teaching.script.scene import Scene
+from app.vocabulary.fault_effects import DISCONNECTING
 from app.world.registry import COMMANDS
 
 
@@ -99,7 +100,7 @@ def may_fail_at_least(scene: Scene, count: int, scope: Scope) -> Result:
 def whole_network(scene: Scene, expected: bool, scope: Scope) -> Result:
     """There is no partition and no cut link."""
     cutting = any(
-        effect_of(fault["fault"]) == "cuts-links" for fault in scene.state.get("fault", {}).values()
+        EFFECTS.get(fault["fault"]) in DISCONNECTING for fault in scene.state.get("fault", {}).values()
     )
     observed = not (cutting or scene.state.get("partition") or scene.state.get("cut"))
     return observed == expected, observed

@@ -11,6 +11,7 @@ from typing import Any
 from msgspec import Struct, field
 
 from app.checking.health import TRACKED_TAGS
+from app.checking.health.effects_gen import EFFECTS
 from app.checking.health.links import Links
 from app.checking.health.model import CLIENT_ROLES
 from app.consensus.client import OperationEnded, OperationInvoked
@@ -22,6 +23,7 @@ from app.vocabulary.events import (
     MessageRefused,
     MessageSent,
 )
+from app.vocabulary.fault_effects import SLOWING
 from app.vocabulary.ids import MS, SECOND
 from app.world.report.causes import latest
 from app.world.report.context import NEVER, Context
@@ -33,7 +35,6 @@ STALL_FACTOR = 5
 """A stall lasts at least `STALL_US`, and this many times the usual latency. Before an election, the factor suffices."""
 SAMPLES_MAX = 15
 _MESSAGES = (MessageSent, MessageDelivered, MessageDropped, MessageRefused)
-_SLOWING_FAULTS = ("slow-disk", "link-delay", "link-loss", "link-bandwidth", "link-corruption", "tamper")
 
 
 class UsualLatency(Struct):
@@ -200,7 +201,7 @@ class Stalls(Detector):
         if episode.reason == "cut-off":
             return context.separation(episode.affected[0], context.leader)
         faults = context.cluster.get("fault", {}).items()
-        keys = [f"fault/{key}" for key, fault in faults if fault["fault"] in _SLOWING_FAULTS]
+        keys = [f"fault/{key}" for key, fault in faults if EFFECTS.get(fault["fault"]) in SLOWING]
         if context.cluster.get("network", {}).get("network", {}).get("loss_ppm"):
             keys.append("network/network")
         found = [context.causes.active.get(key) for key in keys]

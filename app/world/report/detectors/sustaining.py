@@ -5,7 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from itertools import combinations, islice, product
 
-from app.checking.health.effects import effect_of
+from app.checking.health.effects_gen import EFFECTS
+from app.vocabulary.fault_effects import FAILING_WRITES, SLOWING
 from app.vocabulary.ids import SECOND
 from app.world.report.causes import separating
 from app.world.report.context import Context, EpisodeBegan, FaultsChanged
@@ -77,7 +78,7 @@ def quorum_faults(context: Context) -> list[Problem]:
     keys.update(
         key
         for key, fault in context.faults.items()
-        if _effect(fault) in ("blocks-writes", "crashes-on-write") and set(fault.affected) & set(members)
+        if _effect(fault) in FAILING_WRITES and set(fault.affected) & set(members)
     )
     return _active(context, keys)
 
@@ -129,7 +130,7 @@ def _overlong_us(context: Context, from_us: int) -> int:
 
 
 def _slowing_faults(context: Context, episode: Episode) -> list[Problem]:
-    slowing = (one for one in context.faults.values() if _effect(one) in ("degrades", "drops-messages"))
+    slowing = (one for one in context.faults.values() if _effect(one) in SLOWING)
     return [one for one in slowing if _can_matter(context, one, episode)]
 
 
@@ -143,7 +144,7 @@ def _workload_faults(context: Context, episode: Episode) -> list[Problem]:
     faults = [
         fault
         for fault in (context.faults.values() if "image" in problems else ())
-        if fault.kind == "fault" and fault.details["fault"] in ("registry-down", "missing-image")
+        if _effect(fault) == "blocks-images"
     ]
     for fault, node in islice(_failed_nodes(context), NODES_MAX):
         pods = () if fault.kind == "cordoned" else context.inventory.pods_on(node)
@@ -209,7 +210,7 @@ def _members(context: Context) -> Sequence[str]:
 
 
 def _effect(fault: Problem) -> str:
-    return effect_of(fault.details["fault"]) if fault.kind == "fault" else "none"
+    return EFFECTS.get(fault.details["fault"], "none") if fault.kind == "fault" else "none"
 
 
 def _between(context: Context, pairs: Iterable[tuple[str, str]]) -> list[Problem]:

@@ -23,9 +23,9 @@ const linkFaults = memoizeByKinds(['fault'], (state) => {
   const lossy = faults.filter((fault) => effectOf(fault) === 'drops-messages');
   return {
     outside,
-    cutsLinks: faults.some((fault) => effectOf(fault) === 'cuts-links'),
+    cutsLinks: faults.some((fault) => ['partitions', 'cuts-links'].includes(effectOf(fault))),
     blocking: lossy.filter((fault) => number(record(fault.detail).loss_ppm) >= PPM),
-    degrading: [...lossy, ...faults.filter((fault) => effectOf(fault) === 'degrades')],
+    degrading: [...lossy, ...faults.filter((fault) => effectOf(fault) === 'slows-links')],
   };
 });
 

@@ -30,7 +30,7 @@ export class Replicas {
 
   #examine(node: string): void {
     const faults = [...this.state.kind('fault').values()].filter((fault) => list(fault.nodes).includes(node) && !('src' in record(fault.detail)));
-    const faultsWithEffect = (effect: string): string[] => faults.filter((fault) => effectOf(fault) === effect).map((fault) => text(fault.fault));
+    const faultsWithEffect = (...effects: string[]): string[] => faults.filter((fault) => effects.includes(effectOf(fault))).map((fault) => text(fault.fault));
     const [blocking, crashing] = [faultsWithEffect('blocks-writes'), faultsWithEffect('crashes-on-write')];
     const power = text(this.state.get('node', node)?.state);
     if (power !== 'up') this.problems.set(node, crashing.includes('failing-disk') ? 'failing-disk' : power);
@@ -39,7 +39,7 @@ export class Replicas {
       this.problems.set(node, blocking[0]!);
       if (this.members.includes(node)) this.stuck.push(node);
     } else if (crashing.length > 0) this.problems.set(node, crashing[0]!);
-    else this.degradedBy.set(node, faultsWithEffect('degrades'));
+    else this.degradedBy.set(node, faultsWithEffect('slows-disk', 'loses-writes'));
   }
 
   reachedBy(node: string): string[] {
