@@ -266,7 +266,7 @@ STORIES = {
     "bad-rollout": Story(
         [apply(deployment(2)), (16, "api-request", BAD_ROLLOUT)],
         35,
-        ["rollout-stalled/crashing < 2..."],
+        ["rollout-stalled/exiting < 2..."],
         repairs=("undo",),
     ),
     "scaled-to-zero": Story(
@@ -288,7 +288,19 @@ STORIES = {
         repairs=("scale",),
     ),
     "crashing-from-the-start": Story(
-        [apply(deployment(1, CRASHES))], 35, ["workload-not-started/crashing < 1..."], repairs=("delete",)
+        [apply(deployment(1, CRASHES))], 35, ["workload-not-started/exiting < 1..."], repairs=("delete",)
+    ),
+    "out-of-memory": Story(
+        [
+            apply(
+                service(),
+                deployment(2, {"sim/usage": "200m,400Mi"}, resources={"limits": {"memory": "256Mi"}}),
+            )
+        ],
+        40,
+        ["crash-loop/out-of-memory < 1..."],
+        (15, 27),
+        ("delete",),
     ),
     "deleted-service": Story(
         [*ONE_POD, (20, "delete-object", {"kind": "Service", "name": "web"})],

@@ -47,7 +47,7 @@ STORIES = {
         [*WEBSITE, (25, "api-request", BAD_ROLLOUT), (50, "undo-rollout", WEB)],
         80,
         [
-            "has stalled: a container keeps exiting. Deployment web still has 3 ready pods",
+            "has stalled: container web exited with code 1. Deployment web still has 3 ready pods",
             "roll back",
             "All 3 pods",
             "no outage and no failed request",

@@ -216,15 +216,15 @@ def test_service_that_answers_nobody_is_one_outage(spec, reason, rate):
 def test_bad_rollout_stalls_until_it_is_undone():
     run = website(rate=0)
     act(run, 9, "api-request", **BAD_ROLLOUT)
-    assert story(run) == ["rollout-stalled/crashing < api-request..."]
+    assert story(run) == ["rollout-stalled/exiting < api-request..."]
     act(run, 15, "undo-rollout", **WEB)
-    assert story(run) == ["rollout-stalled/crashing < api-request"]
+    assert story(run) == ["rollout-stalled/exiting < api-request"]
 
 
 @pytest.mark.parametrize(
     ("document", "reason"),
     [
-        (deployment(1, CRASHES), "crashing"),
+        (deployment(1, CRASHES), "exiting"),
         (deployment(1, {"sim/ready-after": "1h"}), "not-ready"),
         (deployment(1, resources={"requests": {"memory": "1Ti"}}), "too-large"),
     ],

@@ -15,7 +15,7 @@ from app.world.report.model import Episode
 CONSENSUS = "consensus"
 GROUPS = {
     **dict.fromkeys(("no-leader", "no-quorum", "leader-stalled"), CONSENSUS),
-    **dict.fromkeys(("workload-not-started", "rollout-stalled", "pods-not-ready"), "pods"),
+    **dict.fromkeys(("workload-not-started", "rollout-stalled", "pods-not-ready", "crash-loop"), "pods"),
     **dict.fromkeys(("task-unschedulable", "task-interrupted", "task-backoff"), "tasks"),
 }
 """Kinds that are forms of one problem, so that turning one into another cures nothing."""
@@ -46,7 +46,8 @@ class Subject(Struct, frozen=True):
 
     @property
     def is_outage(self) -> bool:
-        return self.episode.severity == "outage" and not self.cost
+        """Whether its size is downtime. The pods of a crash loop also serve now and then."""
+        return self.episode.severity == "outage" and not self.cost and self.episode.kind != "crash-loop"
 
     def among(self, episodes: Iterable[Episode]) -> list[Episode]:
         """Return the episodes that correspond to it."""
@@ -168,6 +169,7 @@ def _is_similar(episode: Episode, other: Episode) -> bool:
         return other.kind == episode.kind or _cost(other, COSTS[episode.kind]) > 0
     is_worse_form = (group_of(episode), other.kind) in (
         ("workload-down", "workload-not-started"),
+        ("workload-down", "crash-loop"),
         ("pods", "workload-down"),
         ("clients-cut-off", "no-quorum"),
     )

@@ -33,6 +33,7 @@ CALM_US = 12 * SECOND
 _TITLES = (
     "two-leaders",
     "no-quorum",
+    "crash-loop",
     "rollout-stalled",
     "workload-down",
     "job-failed",

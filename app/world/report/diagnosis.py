@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from app.faults import FAULTS
 from app.vocabulary.fault_effects import FaultEffect
+from app.world.report.crashes import CRASH_REASONS
 from app.world.report.model import Action, Episode
 
 BUSY_PERCENT = 60
@@ -20,7 +21,7 @@ _BY_REASON = {
     **dict.fromkeys(("no-port", "wrong-port"), "wrong-port"),
     **dict.fromkeys(("pod-stopped", "reset"), "late-requests"),
     **dict.fromkeys(("node-down", "unreachable", "node-stopped"), "lost-node"),
-    **dict.fromkeys(("image", "config", "crashing", "exit-code"), "broken-pod"),
+    **dict.fromkeys(("image", "config", "crashing", "exit-code", *CRASH_REASONS), "broken-pod"),
 }
 
 

@@ -9,6 +9,20 @@ from app.world.report.model import Action
 WORKLOADS = ("Deployment", "StatefulSet", "DaemonSet", "ReplicaSet", "ReplicationController")
 
 
+class Crash(Struct, frozen=True):
+    """A container that has ended unexpectedly, as it became known at `at_us`. code: None until it has exited."""
+
+    reason: str
+    container: str
+    code: int | None
+    at_us: int
+
+    @property
+    def details(self) -> dict[str, object]:
+        """The details of an episode with this reason."""
+        return {"container": self.container} | ({} if self.code is None else {"code": self.code})
+
+
 class Pod(Struct):
     """A stored pod.
 
@@ -20,6 +34,7 @@ class Pod(Struct):
     obstacle: why it does not serve although it is `ready`: "node-down", "node-paused", "stopped" or "no-route".
     serves: the subjects that count it as serving.
     stopped_by: the action that stopped or deleted it.
+    crash: its latest. exits_us: when each container last ended. expects_exit: the kubelet restarts one on purpose.
     """
 
     key: str
@@ -40,6 +55,10 @@ class Pod(Struct):
     serves: list[str] = []
     created_by: Action | None = None
     stopped_by: Action | None = None
+    has_been_ready: bool = False
+    crash: Crash | None = None
+    exits_us: dict[str, int | None] = {}
+    expects_exit: bool = False
 
     @property
     def is_task(self) -> bool:

@@ -107,4 +107,4 @@ def stop_cause(context: Context, pod: Pod) -> Action | None:
         )
     if pod.container == "stopped" or pod.problem:
         return start_cause(context, pod)  # Its own program has ended.
-    return context.separation(pod.node, context.leader)
+    return context.separation(pod.node, context.leader) or (start_cause(context, pod) if pod.crash else None)

@@ -3,6 +3,7 @@
 from app.world.report.detector import Detector
 from app.world.report.detectors.actions import Actions
 from app.world.report.detectors.cluster import Cluster
+from app.world.report.detectors.crash_loops import CrashLoops
 from app.world.report.detectors.drains import Drains
 from app.world.report.detectors.faults import Faults
 from app.world.report.detectors.forgeries import Forgeries
@@ -32,6 +33,7 @@ DETECTORS: tuple[type[Detector], ...] = (
     Forgeries,
     Objects,
     Serving,
+    CrashLoops,
     Workloads,
     Requests,
     Services,

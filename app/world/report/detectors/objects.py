@@ -8,10 +8,11 @@ from zlib import crc32
 
 import msgspec
 
-from app.orchestration.protocol.events import ObjectDeleted, ObjectStored
+from app.orchestration.protocol.events import EventsRecorded, ObjectDeleted, ObjectStored
 from app.vocabulary.base import ClusterState, Fields
 from app.world.report.causes import remember
 from app.world.report.context import Context
+from app.world.report.crashes import read_exits, read_killing
 from app.world.report.detector import Detector, on
 from app.world.report.inventory import WORKLOADS, Pod, PodChanged, Subject, SubjectChanged
 from app.world.report.model import Action
@@ -71,9 +72,14 @@ class Objects(Detector):
     def on_stored(self, context: Context, event: ObjectStored) -> None:
         if event.kind == "Pod":
             _note_preemption(context, event)
+            _note_killings(context, event)
             self._store_pod(context, f"{event.namespace}/{event.name}", event.object)
         elif event.kind in _SUBJECT_KINDS:
             _store_subject(context, f"{event.kind}/{event.namespace}/{event.name}", event.object)
+
+    @on("events-recorded")
+    def on_recorded(self, context: Context, event: EventsRecorded) -> None:
+        context.signals += map(PodChanged, _note_killings(context, event))
 
     @on("object-deleted")
     def on_deleted(self, context: Context, event: ObjectDeleted) -> None:
@@ -139,6 +145,8 @@ class Objects(Detector):
         if metadata.get("deletionTimestamp"):
             _terminate(context, pod)
         pod.ready = not pod.has_ended and condition(status, "Ready").get("status") == "True"
+        pod.has_been_ready |= pod.ready
+        read_exits(pod, status, context.now_us)
         if pod.container == "restarted":
             pod.container = "running"
         if pod.ready and pod.container == "running":
@@ -230,6 +238,18 @@ def _note_preemption(context: Context, event: ObjectStored) -> None:
             and (pod := context.inventory.pods.get(f"{event.namespace}/{event.name}"))
         ):
             pod.stopped_by = preemption_cause(context, note.get("message", ""))
+
+
+def _note_killings(context: Context, event: ObjectStored | EventsRecorded) -> list[Pod]:
+    """Read the Events about containers that a kubelet stops, and return their pods."""
+    pods = []
+    for _, note in event.notes:
+        if note and note.get("reason") == "Killing":
+            target = note["involvedObject"]
+            if pod := context.inventory.pods.get(f"{target.get('namespace')}/{target['name']}"):
+                read_killing(pod, note["message"], context.now_us)
+                pods.append(pod)
+    return pods
 
 
 def _terminate(context: Context, pod: Pod) -> None:

@@ -10,6 +10,7 @@ from app.vocabulary.fault_effects import FAILING_WRITES, SLOWING
 from app.vocabulary.ids import SECOND
 from app.world.report.causes import separating
 from app.world.report.context import Context, EpisodeBegan, FaultsChanged
+from app.world.report.crashes import CRASH_REASONS
 from app.world.report.detector import Detector, on
 from app.world.report.episodes import AFFECTED_MAX
 from app.world.report.inventory import Pod, PodChanged, Subject
@@ -17,7 +18,17 @@ from app.world.report.model import Episode, Problem
 
 NODES_MAX = 50
 """The pods of at most this many failed nodes are examined for one episode."""
-_OWN_REASONS = ("too-large", "image", "config", "crashing", "no-service", "no-match", "no-port", "wrong-port")
+_OWN_REASONS = (
+    "too-large",
+    "image",
+    "config",
+    "crashing",
+    "no-service",
+    "no-match",
+    "no-port",
+    "wrong-port",
+    *CRASH_REASONS,
+)
 """A workload with one of these would fail in a healthy cluster too."""
 _WITH_PODS = ("workload-", "rollout-", "pods-", "task-unschedulable", "task-interrupted", "task-backoff")
 

@@ -9,6 +9,7 @@ from msgspec import Struct
 from app.vocabulary.base import ClusterState, Event, Fields
 from app.vocabulary.ids import SECOND
 from app.world.report.context import Context
+from app.world.report.crashes import explain
 from app.world.report.detector import Detector, on
 from app.world.report.inventory import Pod, PodChanged, SubjectChanged
 from app.world.report.model import Action, Severity
@@ -126,7 +127,11 @@ class Tasks(Detector):
             severity: Severity = (
                 "error" if reason in ("too-large", "image", "config", "crashing") else "warning"
             )
-            context.episodes.update(context.begin(*wait, severity, cause), [_name(pod)], reason)
+            details: Fields = {}
+            if reason == "crashing":
+                context.resume(*wait, GAP_US)
+                reason, details = explain(pod)
+            context.episodes.update(context.begin(*wait, severity, cause), [_name(pod)], reason, **details)
 
     def _lose(self, context: Context, pod: Pod) -> None:
         job = context.inventory.subjects.get(pod.owner)

@@ -4,7 +4,9 @@ from __future__ import annotations
 
 from app.vocabulary.ids import SECOND
 from app.world.report.context import NEVER, Context
+from app.world.report.crashes import explain
 from app.world.report.detector import Detector, on
+from app.world.report.detectors.crash_loops import is_down_in_loop
 from app.world.report.inventory import Pod, PodChanged, Subject, SubjectChanged
 from app.world.report.pod_facts import start_cause
 
@@ -18,12 +20,14 @@ _WAITING_KINDS = ("workload-not-started", "rollout-stalled", "pods-not-ready")
 class Workloads(Detector):
     """Also publishes the `unavailable` entities.
 
+    down: since when each workload or Service has had no serving pod.
     unready: by workload, since when each of its pods has not been ready.
     checks: by workload, when to examine those pods next. Doing so at each change would take quadratic time.
     """
 
     KINDS = ("workload-down", *_WAITING_KINDS)
 
+    down: dict[str, int] = {}
     unready: dict[str, dict[str, int]] = {}
     checks: dict[str, int] = {}
 
@@ -54,11 +58,11 @@ class Workloads(Detector):
         if subject:
             subject.has_served = subject.wants_pods and (subject.has_served or subject.serving > 0)
         if subject and subject.has_served and not subject.serving:
-            episode = context.begin("workload-down", name, "outage", subject.reduced_by)
-            context.episodes.update(episode, [name])
-            context.begin_outage(episode, "workload")
-            context.shown.append(("unavailable", name, {"since_us": episode.from_us}))
-        elif context.ongoing("workload-down", name):
+            _report_down(context, name, subject)
+            context.shown.append(
+                ("unavailable", name, {"since_us": self.down.setdefault(name, context.now_us)})
+            )
+        elif self.down.pop(name, None) is not None:
             context.end("workload-down", name)
             context.shown.append(("unavailable", name, None))
         if not name.startswith("Service/"):
@@ -84,6 +88,8 @@ class Workloads(Detector):
     def _check(self, context: Context, name: str, subject: Subject) -> str:
         """Report what a workload is waiting for, and return that kind of episode, or ""."""
         pod, since_us = self._longest_wait(context, name, subject)
+        if context.ongoing("crash-loop", name) and (pod is None or pod.crash):
+            return ""
         due_us = since_us + (PROBLEM_US if pod and pod.problem else START_US)
         is_rollout = subject.is_rolling_out and (
             pod.created_us >= subject.revised_us if pod else subject.timed_out
@@ -108,9 +114,8 @@ class Workloads(Detector):
         episode = context.begin(
             kind, name, "warning" if kind == "pods-not-ready" else "error", cause, since_us
         )
-        context.episodes.update(
-            episode, [name], (pod.problem or episode.reason or "not-ready") if pod else "no-pods"
-        )
+        reason, details = explain(pod) if pod else ("no-pods", {})
+        context.episodes.update(episode, [name], reason or episode.reason or "not-ready", **details)
         return kind
 
     def _longest_wait(self, context: Context, name: str, subject: Subject) -> tuple[Pod | None, int]:
@@ -123,3 +128,12 @@ class Workloads(Detector):
         ]
         default = None, max(subject.wanted_us, subject.revised_us)
         return min(waits, key=lambda wait: (not wait[0].problem, wait[1])) if waits else default
+
+
+def _report_down(context: Context, name: str, subject: Subject) -> None:
+    if not context.ongoing("workload-down", name) and is_down_in_loop(context, name):
+        context.downtime.explain(context.lines, "workload", [name])
+        return
+    episode = context.begin("workload-down", name, "outage", subject.reduced_by)
+    context.episodes.update(episode, [name])
+    context.begin_outage(episode, "workload")

@@ -78,6 +78,7 @@ draft-after-leader-stalled = The leader's stall ended after { $length_us }
 draft-after-clients-cut-off = While { $leader } led, { $affected } could not reach it for { $length_us }
 draft-after-two-leaders = There had been more than one leader for { $length_us }
 draft-after-workload-down = The outage of { $affected } ended after { $length_us }
+draft-after-crash-loop = The crash loop of { $affected } ended after { $length_us }
 draft-after-workload-not-started = The wait for { $affected } to start ended after { $length_us }
 draft-after-rollout-stalled = The stall of { $affected } ended after { $length_us }
 draft-after-pods-not-ready = { $affected } had lacked pods for { $length_us }

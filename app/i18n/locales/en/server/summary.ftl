@@ -69,6 +69,10 @@ summary-headline-two-leaders = two leaders at once
 summary-headline-rollout-stalled = a rollout stalled
 summary-headline-workload-not-started = a workload had trouble starting
 summary-headline-task-unschedulable = tasks waited for a node
+summary-headline-crash-loop = { $count ->
+    [one] a crash loop
+   *[other] { $count } crash loops
+  }
 summary-headline-drain-blocked = a drain was blocked
 summary-headline-job-failed = { $count ->
     [one] a Job

@@ -63,6 +63,7 @@ draft-after-leader-stalled = 领导者的停滞在 { $length_us } 后结束
 draft-after-clients-cut-off = { $leader } 任领导者期间，{ $affected } 有 { $length_us } 无法连接它
 draft-after-two-leaders = 多个领导者并存了 { $length_us }
 draft-after-workload-down = { $affected } 的服务中断在 { $length_us } 后结束
+draft-after-crash-loop = { $affected } 的崩溃循环在 { $length_us } 后结束
 draft-after-workload-not-started = { $affected } 等待启动的状态在 { $length_us } 后结束
 draft-after-rollout-stalled = { $affected } 的停滞在 { $length_us } 后结束
 draft-after-pods-not-ready = { $affected } 此前缺少 Pod 共 { $length_us }
