@@ -79,6 +79,7 @@ LOST_TASK = [
     "task-backoff < 2",
 ]
 LOST_POD = ["workload-down < 3", "workload-down < 3"]
+STOPPED = "kubernetes-stopped < 3..."
 
 STORIES = {
     "healthy": Story([write(10), TASK], 25, []),
@@ -206,16 +207,21 @@ STORIES = {
     ),
     "no-first-leader": Story([], 30, ["no-leader/overdue < ..."], (30, 30), settings={"disk_sync": "10s"}),
     # Kubernetes needs its API server.
-    "api-server": Story([*ONE_POD, kill(20, "api1"), on(40, "restart", "api1")], 55, []),
+    "api-server": Story(
+        [*ONE_POD, kill(20, "api1"), on(40, "restart", "api1")], 55, ["kubernetes-stopped < 3"]
+    ),
     "api-server-and-node": Story(
         [*ONE_POD, kill(18, "api1"), kill(20, host("web"))],
         45,
-        ["workload-down < 4 3...", "workload-down < 4 3...", "requests-failing/node-down < 4 3..."],
+        ["workload-down < 4 3...", "workload-down < 4 3...", "requests-failing/node-down < 4 3...", STOPPED],
         (25, 25),
-        ("restart",) * 5,
+        ("restart",) * 6,
     ),
     "api-server-and-cordon": Story(
-        [on(10, "cordon", "c1"), kill(14, "api1")], 16, [], repairs=("api-first", "restart")
+        [on(10, "cordon", "c1"), kill(14, "api1")],
+        16,
+        ["kubernetes-stopped < 2..."],
+        repairs=("api-first", "restart", "restart"),
     ),
     # The first fault is repaired, and a second one keeps the outage going.
     "quorum-then-loss": Story(
@@ -251,9 +257,18 @@ STORIES = {
     "node-then-api-server": Story(
         [pinned_website(), requests(4), kill(18, "api1"), kill(20, "c6"), on(26, "restart", "c6")],
         40,
-        ["workload-down < 3...", "workload-down < 3...", "requests-failing/pod-stopped < 3..."],
+        ["workload-down < 3...", "workload-down < 3...", "requests-failing/pod-stopped < 3...", STOPPED],
         (20, 20),
-        ("restart",) * 4,
+        ("restart",) * 5,
+    ),
+    "api-server-and-task": Story(
+        [
+            kill(12, "api1"),
+            (14, "submit-tasks", {"client": "w1", "count": 2, "duration_ms": 3_000}),
+            on(35, "restart", "api1"),
+        ],
+        50,
+        ["kubernetes-stopped < 1"],
     ),
     # Failures without a fault.
     "overload": Story(

@@ -76,6 +76,8 @@ def describe_list(question: Question, baseline: Baseline | None, rows: list[Plai
         if may_help or not is_final
         else translate("repeat-list-none-helps" if rows else "repeat-list-empty")
     )
+    if baseline.subject and baseline.subject.episode.kind == "kubernetes-stopped":
+        summary = translate("repeat-list-api-server")
     # The subject is the whole of a figure, such as the downtime, only if it is so in every row.
     figure = capitalized(figure_label(baseline.subject, own.main.name))
     if baseline.subject and any(row["figure"] not in ("", figure) for row in rows):

@@ -83,9 +83,8 @@ class Skips:
         if not self.gaps:
             return figures
         jobs_us = (
-            self.plan_us(job.completed_us or now_us) - self.plan_us(job.created_us)
-            for name, job in self._context.inventory.subjects.items()
-            if name.startswith("Job/") and not job.deleted
+            self.plan_us(completed_us or now_us) - self.plan_us(submitted_us)
+            for submitted_us, completed_us in self._context.inventory.job_periods()
         )
         grown: Figures = {name: (figures[name] or 0) + self._added[0, name] for name in _GROWING}
         return figures | grown | {"job_us": max(jobs_us, default=None)}

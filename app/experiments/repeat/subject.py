@@ -152,7 +152,8 @@ def _moment(episode: Episode, from_us: int, to_us: int, until_us: int) -> tuple[
     """Stuck pods and drains are reported only after ten seconds."""
     length_us, is_late = to_us - from_us, group_of(episode) in ("pods", "drain-blocked")
     delay_us = min(length_us * 9 // 10, 12 * SECOND) if is_late else min(length_us // 2, 4 * SECOND)
-    return min(from_us + delay_us, until_us), is_about_kubernetes(episode)
+    shows_kubernetes = is_about_kubernetes(episode) or episode.kind == "kubernetes-stopped"
+    return min(from_us + delay_us, until_us), shows_kubernetes
 
 
 def _cost(episode: Episode, name: str) -> int:

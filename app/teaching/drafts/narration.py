@@ -30,7 +30,7 @@ _LEADERLESS = ("no-leader", "no-quorum")
 _REPAIR_WORDS = frozenset("heal healed restart restarted resume resumed undo uncordon".split())
 _KUBERNETES_WORDS = frozenset(
     """api computation drain-blocked image job manifest object objects pod pods requests rollout task tasks trace workload
-    add-node remove-node crash-loop""".split()
+    add-node remove-node crash-loop kubernetes""".split()
 )
 
 

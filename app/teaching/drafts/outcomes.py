@@ -228,7 +228,8 @@ class Outcomes:
         elif replicas[0] != replicas[1]:
             self._add(sentence("scaled", **fields, old=replicas[0], new=replicas[1]), is_detail=True)
         elif is_rolled_out(kind, new) and not is_rolled_out(kind, old) and _ready(new):
-            self._add(sentence("ready", **fields, count=_ready(new)))
+            if not _is_crashing(self.state, f"{kind}/{key}"):
+                self._add(sentence("ready", **fields, count=_ready(new)))
 
     def _on_backends(self, key: str, rollout: Plain | None) -> None:
         before = self.state.get("backends", {}).get(key, {}).get("rollout")
@@ -236,6 +237,14 @@ class Outcomes:
             return
         if rollout["ok"] and not rollout["failed"]:
             self._add(sentence("lossless", count=rollout["ok"]))
+
+
+def _is_crashing(state: ClusterState, workload: str) -> bool:
+    """Return whether a workload is in a crash loop, in which its pods are ready only for a moment."""
+    return any(
+        episode["kind"] == "crash-loop" and episode["to_us"] is None and workload in episode["affected"]
+        for episode in state.get("episode", {}).values()
+    )
 
 
 def _workloads_on(state: ClusterState, node: str) -> list[str]:

@@ -36,6 +36,7 @@ _TITLES = (
     "crash-loop",
     "rollout-stalled",
     "workload-down",
+    "kubernetes-stopped",
     "job-failed",
     "task-interrupted",
     "task-rerun",
@@ -204,6 +205,9 @@ def _totals(report: Report, episodes: list[Episode], from_us: int) -> str:
     downtime_us = sum(line.length_us(report.to_us) for line in outages)
     code = "no-complete-outage" if costs["failed_requests"] else "no-outage"
     parts = [sentence("downtime", length_us=downtime_us) if downtime_us else sentence(code)]
+    stops = [episode for episode in episodes if episode.kind == "kubernetes-stopped"]
+    if stopped_us := sum((stop.to_us or report.to_us) - stop.from_us for stop in stops):
+        parts.append(sentence("without-kubernetes", length_us=stopped_us))
     parts += cost_texts({**costs, "downtime_us": 0})
     if report.figures.availability.successful_requests and not costs["failed_requests"]:
         parts.append(sentence("no-failed-request"))

@@ -18,8 +18,7 @@ def figures_of(context: Context, now_us: int) -> model.Figures:
     requests = Latencies.merge(one for name, one in context.latencies.items() if name in context.services)
     roles = Counter(node.get("role") for node in context.cluster.get("node", {}).values())
     health = assess(context.cluster) if context.has_quorums else None
-    subjects = context.inventory.subjects.items()
-    jobs = [one for name, one in subjects if name.startswith("Job/") and not one.deleted]
+    jobs = context.inventory.job_periods()
     return model.Figures(
         _availability(context, now_us, counts),
         model.Performance(
@@ -28,8 +27,10 @@ def figures_of(context: Context, now_us: int) -> model.Figures:
             requests.mean_us,
             requests.percentile_us(99),
             context.lines.total("tasks-finished"),
-            max(((job.completed_us or now_us) - job.created_us for job in jobs), default=None),
-            sum(job.completed_us is None for job in jobs),
+            max(
+                ((completed_us or now_us) - submitted_us for submitted_us, completed_us in jobs), default=None
+            ),
+            sum(completed_us is None for _, completed_us in jobs),
         ),
         model.Consistency(len(context.violated), counts["stale_reads"], counts["overwritten_writes"]),
         model.FaultTolerance(

@@ -81,7 +81,7 @@ class Subject(Struct):
     has_served: it has had a serving pod since it has wanted one. For a Job, any pod.
     pod_labels: those of its template, unless it is a Job.
     pod_problem: the latest `Pod.problem` since one of its pods became ready.
-    created_us, completed_us: those of a Job. One that has failed is not completed.
+    submitted_us, completed_us: those of a Job. One that has failed is not completed.
     revisions: by ReplicaSet of a Deployment, its revision and whether its pods worked.
     """
 
@@ -104,18 +104,34 @@ class Subject(Struct):
     has_served: bool = False
     pod_labels: dict[str, str] = {}
     pod_problem: str = ""
-    created_us: int = 0
+    submitted_us: int = 0
     completed_us: int | None = None
     revisions: dict[str, tuple[int, bool]] = {}
 
 
 class Inventory(Struct):
-    """on_node: the pods of each node. removed: the actions behind the latest removals, by pod key or subject."""
+    """on_node: the pods of each node. removed: the actions behind the latest removals, by pod key or subject.
+
+    requested: by UID, the client and the time of each request for a Job that has not been created yet.
+    """
 
     pods: dict[str, Pod] = {}
     subjects: dict[str, Subject] = {}
     on_node: dict[str, dict[str, None]] = {}
     removed: dict[str, Action | None] = {}
+    requested: dict[str, tuple[str, int]] = {}
+
+    def job_periods(self) -> list[tuple[int, int | None]]:
+        """Return when each existing or requested Job was submitted, and when it completed."""
+        periods = [(job.submitted_us, job.completed_us) for job in self._jobs()]
+        return periods + [(at_us, None) for _, at_us in self.requested.values()]
+
+    def count_open_jobs(self) -> int:
+        """Count the Jobs that have yet to be created or to end."""
+        return len(self.requested) + sum(job.wants_pods for job in self._jobs())
+
+    def _jobs(self) -> list[Subject]:
+        return [job for name, job in self.subjects.items() if name.startswith("Job/") and not job.deleted]
 
     def pods_on(self, node: str) -> list[Pod]:
         return [self.pods[key] for key in self.on_node.get(node, ())]

@@ -40,6 +40,7 @@ _HEADLINE_COSTS = (
 )
 _HEADLINE_KINDS = (
     "two-leaders",
+    "kubernetes-stopped",
     "crash-loop",
     "rollout-stalled",
     "workload-not-started",

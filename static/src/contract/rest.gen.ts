@@ -1660,7 +1660,8 @@ export interface ReportLoadBalance {
 /**
  * Latencies cover answered operations and successful requests. Percentiles are within 1%.
  *
- * job_us: the time of the slowest Job that exists at the end. An unfinished Job counts until then.
+ * job_us: the time of the slowest Job that exists or is requested at the end, from its submission. An unfinished Job
+ *     counts until the end.
  */
 export interface ReportPerformance {
   finished_tasks: number;

@@ -37,6 +37,12 @@ episode-stale-read = { $affected } read the stale value { $key }={ $value } from
 episode-name-stale-read = Stale read
 episode-forgery-accepted = With authentication off, { $affected } accepted a forged, altered or replayed message
 episode-name-forgery-accepted = Accepted forgery
+episode-kubernetes-stopped = Kubernetes has stopped without its API server{ $jobs ->
+    [0] { "" }
+    [one] , and a Job waits
+   *[other] , and { $jobs } Jobs wait
+  }
+episode-name-kubernetes-stopped = Kubernetes stopped
 episode-workload-down = { $affected } has no serving pod
 episode-name-workload-down = Workload down
 episode-crash-loop = { $affected } is crashing

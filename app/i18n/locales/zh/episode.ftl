@@ -35,6 +35,11 @@ episode-stale-read = { $affected } 从 { $replica } 读到过期的值 { $key }=
 episode-name-stale-read = 读到过期的值
 episode-forgery-accepted = 认证已关闭，{ $affected } 接受了伪造、篡改或重放的消息
 episode-name-forgery-accepted = 伪造消息被接受
+episode-kubernetes-stopped = 没有 API 服务器，Kubernetes 已停止{ $jobs ->
+    [0] { "" }
+   *[other] ，{ $jobs } 个 Job 在等待
+  }
+episode-name-kubernetes-stopped = Kubernetes 停止
 episode-workload-down = { $affected } 没有可提供服务的 Pod
 episode-name-workload-down = 工作负载不可用
 episode-crash-loop = { $affected } 反复崩溃

@@ -2,6 +2,7 @@
 
 from app.world.report.detector import Detector
 from app.world.report.detectors.actions import Actions
+from app.world.report.detectors.api_server import ApiServer
 from app.world.report.detectors.cluster import Cluster
 from app.world.report.detectors.crash_loops import CrashLoops
 from app.world.report.detectors.drains import Drains
@@ -39,6 +40,7 @@ DETECTORS: tuple[type[Detector], ...] = (
     Services,
     Tasks,
     Faults,
+    ApiServer,
     Drains,
     Sustaining,
 )

@@ -58,6 +58,21 @@ class Objects(Detector):
             target = f"Job/{name or getattr(event, 'uid', context.now_us)}"
             context.causes.expect_write(target, action, context.responses.led_us(context.now_us))
 
+    @on("task-requested")
+    def on_job_requested(self, context: Context, event: Any) -> None:
+        remember(context.inventory.requested, event.uid, (event.client, context.now_us))
+
+    @on("task-answered")
+    def on_job_answered(self, context: Context, event: Any) -> None:
+        context.inventory.requested.pop(event.uid, None)
+
+    @on("node-killed")
+    def on_client_killed(self, context: Context, event: Any) -> None:
+        """Forget a client's requests, which it no longer repeats."""
+        requested = context.inventory.requested
+        for uid in [uid for uid, (client, _) in requested.items() if client == event.node]:
+            del requested[uid]
+
     @on("object-applied")
     def on_applied(self, context: Context, event: Any) -> None:
         if event.did in ("unchanged", "refused"):
@@ -277,7 +292,6 @@ def _store_subject(context: Context, name: str, stored: Fields) -> None:
     if kind == "Service":
         subject.selector = spec.get("selector") or {}
     elif kind == "Job":
-        subject.created_us = metadata.get("creationTimestamp") or 0
         subject.completed_us = status.get("completionTime")
     elif kind in WORKLOADS:
         subject.pod_labels = (spec.get("template") or {}).get("metadata", {}).get("labels") or {}
@@ -310,6 +324,8 @@ def _on_spec_changed(context: Context, name: str, subject: Subject, stored: Fiel
 
     aliases = [f"Job/{stored['metadata'].get(field)}" for field in ("uid", "creationTimestamp")]
     subject.changed_by = _writer(context, name, fits, *(aliases if name.startswith("Job/") else ()))
+    if not subject.spec and name.startswith("Job/"):
+        subject.submitted_us = _submitted_us(context, stored["metadata"], subject.changed_by)
     if not subject.spec and (
         cron_job := context.inventory.subjects.get(
             _owner(context, name.partition("/")[2], stored["metadata"])
@@ -323,6 +339,16 @@ def _on_spec_changed(context: Context, name: str, subject: Subject, stored: Fiel
             context.now_us,
             subject.changed_by,
         )
+
+
+def _submitted_us(context: Context, metadata: Fields, writer: Action | None) -> int:
+    """Return when a new Job was first asked for. Without an API server or a quorum, that is long before its creation."""
+    times_us: list[int] = [metadata.get("creationTimestamp") or 0]
+    if request := context.inventory.requested.pop(metadata.get("uid", ""), None):
+        times_us.append(request[1])
+    elif writer:
+        times_us.append(writer.at_us)
+    return min(times_us)
 
 
 def is_rolled_out(kind: str, stored: Fields) -> bool:

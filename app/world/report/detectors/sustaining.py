@@ -53,7 +53,14 @@ class Sustaining(Detector):
     @on(FaultsChanged)
     def on_faults(self, context: Context, signal: FaultsChanged) -> None:
         self.changed_us = context.now_us
-        for kind in ("no-quorum", "no-leader", "leader-stalled", "clients-cut-off", "two-leaders"):
+        for kind in (
+            "no-quorum",
+            "no-leader",
+            "leader-stalled",
+            "clients-cut-off",
+            "two-leaders",
+            "kubernetes-stopped",
+        ):
             if episode := context.ongoing(kind):
                 _update(context, episode)
         self.wake_at(context, context.now_us + 1)
@@ -126,6 +133,8 @@ def _faults_of(context: Context, episode: Episode) -> list[Problem]:
             return quorum_faults(context)
         case "clients-cut-off":
             return _between(context, product(episode.details["clients"], [episode.details["leader"]]))
+        case "kubernetes-stopped":
+            return _active(context, {f"node/{episode.affected[0]}"})
         case "two-leaders":
             return _between(context, combinations(episode.details["leaders"], 2))
         case "no-leader" if context.now_us >= _overlong_us(context, episode.from_us):

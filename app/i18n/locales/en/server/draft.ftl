@@ -16,6 +16,7 @@ draft-more-problems = Problems not named here: { $count }
 draft-continues = The run continues after this step
 draft-totals = In total: { $costs }
 draft-downtime = { $length_us } of downtime
+draft-without-kubernetes = { $length_us } without Kubernetes
 draft-no-outage = no outage
 draft-no-failed-request = no failed request
 
@@ -78,6 +79,7 @@ draft-after-leader-stalled = The leader's stall ended after { $length_us }
 draft-after-clients-cut-off = While { $leader } led, { $affected } could not reach it for { $length_us }
 draft-after-two-leaders = There had been more than one leader for { $length_us }
 draft-after-workload-down = The outage of { $affected } ended after { $length_us }
+draft-after-kubernetes-stopped = Kubernetes resumed after { $length_us }
 draft-after-crash-loop = The crash loop of { $affected } ended after { $length_us }
 draft-after-workload-not-started = The wait for { $affected } to start ended after { $length_us }
 draft-after-rollout-stalled = The stall of { $affected } ended after { $length_us }

@@ -359,6 +359,7 @@ repeat-list-episode = { $title }, from { $time_us }.{ OPTIONAL($cause, before: "
 repeat-list-choice = { $kind } at { $time_us }
 repeat-list-work = This run had no outage or error, so each change is judged by how fast the work gets done.
 repeat-list-none-helps = None of these changes clearly helps with this.
+repeat-list-api-server = The usual remedy is a second API server, which Synod cannot simulate.
 repeat-list-empty = Synod has no change to suggest for this run. Try one of your own.
 repeat-switch = { $value ->
     [yes] on

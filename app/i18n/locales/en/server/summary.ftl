@@ -69,6 +69,7 @@ summary-headline-two-leaders = two leaders at once
 summary-headline-rollout-stalled = a rollout stalled
 summary-headline-workload-not-started = a workload had trouble starting
 summary-headline-task-unschedulable = tasks waited for a node
+summary-headline-kubernetes-stopped = Kubernetes stopped
 summary-headline-crash-loop = { $count ->
     [one] a crash loop
    *[other] { $count } crash loops

@@ -10,6 +10,7 @@ draft-more-problems = 另有 { $count } 个问题
 draft-continues = 这一步之后，运行仍在继续
 draft-totals = 总计：{ $costs }
 draft-downtime = { $length_us } 的不可用时间
+draft-without-kubernetes = Kubernetes 停止了 { $length_us }
 draft-no-outage = 没有服务中断
 draft-no-failed-request = 没有失败的请求
 
@@ -63,6 +64,7 @@ draft-after-leader-stalled = 领导者的停滞在 { $length_us } 后结束
 draft-after-clients-cut-off = { $leader } 任领导者期间，{ $affected } 有 { $length_us } 无法连接它
 draft-after-two-leaders = 多个领导者并存了 { $length_us }
 draft-after-workload-down = { $affected } 的服务中断在 { $length_us } 后结束
+draft-after-kubernetes-stopped = Kubernetes 在 { $length_us } 后恢复
 draft-after-crash-loop = { $affected } 的崩溃循环在 { $length_us } 后结束
 draft-after-workload-not-started = { $affected } 等待启动的状态在 { $length_us } 后结束
 draft-after-rollout-stalled = { $affected } 的停滞在 { $length_us } 后结束

@@ -319,6 +319,7 @@ repeat-list-episode = { $title }（发生于 { $time_us }）。{ OPTIONAL($cause
 repeat-list-choice = { $kind }（始于 { $time_us }）
 repeat-list-work = 此运行没有中断或错误，因此按完成工作的快慢来评价每项修改。
 repeat-list-none-helps = 这些修改对此都没有明显帮助。
+repeat-list-api-server = 通常的对策是增加一个 API 服务器，但 Synod 无法模拟。
 repeat-list-empty = Synod 对此运行没有可建议的修改。可以自己试一项。
 repeat-switch = { $value ->
     [yes] 开

@@ -39,6 +39,7 @@ summary-headline-two-leaders = 同时有两个领导者
 summary-headline-rollout-stalled = 滚动更新停滞
 summary-headline-workload-not-started = 工作负载启动受阻
 summary-headline-task-unschedulable = 任务等待节点
+summary-headline-kubernetes-stopped = Kubernetes 曾停止
 summary-headline-crash-loop = { $count } 次崩溃循环
 summary-headline-drain-blocked = 节点腾空受阻
 summary-headline-job-failed = { $count } 个 Job 失败
