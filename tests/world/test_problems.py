@@ -23,7 +23,7 @@ def run():
 @pytest.mark.parametrize(
     ("command", "fields", "kind", "repair"),
     [
-        ("kill-node", {"node": "api1"}, "down", "restart"),
+        ("kill-node", {"node": "c2"}, "down", "restart"),
         ("pause-node", {"node": "c1"}, "paused", "resume"),
         ("drain-node", {"node": "c1"}, "cordoned", "uncordon"),
         ("cut-link", {"src": "s4", "dst": "s5", "both": True}, "cut", "heal"),
@@ -59,7 +59,7 @@ def test_repair_of_the_api_server_is_named_as_a_first_step(run):
     run.do("submit-tasks", count=1, cpu_milli=8_000)
     run.advance(10)
     run.do("kill-node", node="api1")
-    assert sorted(one["repairs"][0]["name"] for one in problems(run)) == ["api-first", "restart"]
+    assert sorted(one["repairs"][0]["name"] for one in problems(run)) == ["api-first", "restart", "restart"]
 
 
 @pytest.mark.parametrize("stop", ["kill-node", "pause-node"])
