@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
-import { causeText } from './text';
+import { episode } from '../fixture';
+import { causeText, episodeTitle } from './text';
 
 const kill = (seq: number) => ({
   seq,
@@ -20,4 +21,15 @@ it.each<[number | null, number[], string]>([
   const text = causeText({ cause: cause === null ? null : kill(cause), sustained_by: faults.map(kill) });
   expect(text.replaceAll('\u00a0', ' ').slice(-ending.length)).toBe(ending);
   expect(text.includes('c1')).toBe(ending.includes('c1'));
+});
+
+it.each([
+  ['crash-loop', 'out-of-memory', { container: 'app' }, 'web is crashing: container app ran out of memory'],
+  ['crash-loop', 'exiting', { container: 'app', code: 0 }, 'container app exited with code 0'],
+  ['kubernetes-stopped', '', { jobs: 0 }, 'Kubernetes has stopped without its API server'],
+  ['kubernetes-stopped', '', { jobs: 1 }, 'its API server, and a Job waits'],
+  ['kubernetes-stopped', '', { jobs: 2 }, 'its API server, and 2 Jobs wait'],
+])('names the reason of %s %s with %j', (kind, reason, details, ending) => {
+  const title = episodeTitle(episode(kind, 0, { reason, details, affected: ['Deployment/default/web'] }));
+  expect(title.slice(-ending.length)).toBe(ending);
 });
