@@ -66,9 +66,6 @@ def make_disk_fault(
 ) -> Fault:
     """Build a lasting disk fault. `begin` and `end` change the disk, and `healed` runs after `end`."""
 
-    def refusal(context: FaultContext, params: Any) -> Refused | None:
-        return _validate(context, name, params, check)
-
     def perform(context: FaultContext, params: Any, cause: int) -> None:
         inside = FAULT.inside(context, params)
         begin(disk := context.machines[params.node].disk, params)
@@ -84,7 +81,7 @@ def make_disk_fault(
         name=name,
         group="disks",
         effect=effect,
-        begin=Action(command, refusal, perform),
+        begin=Action(command, lambda context, params: _validate(context, name, params, check), perform),
         end=None,
         sentence="fault-began",
         band="kube",

@@ -59,6 +59,13 @@ def _make_draw(command: Any, field: FormField) -> Draw:
     return draw
 
 
+def _check_ends(context: FaultContext, params: Any) -> Refused | None:
+    refused = unknown_address(context, *(node for node in (params.src, params.dst) if node))
+    if refused is None and params.src and params.src == params.dst:
+        return Refused("link-to-itself", {"node": params.src})
+    return refused
+
+
 def _undo(context: FaultContext, active: ActiveFault, cause: int) -> None:
     context.network.remove_link_fault(active.id)
 
@@ -78,9 +85,7 @@ def make_link_fault(
     """Build a fault that impairs links. `field` is its strength and first field, and `needs` an extra check."""
 
     def check(context: FaultContext, params: Any) -> Refused | None:
-        refused = unknown_address(context, *(node for node in (params.src, params.dst) if node))
-        if refused is None and params.src and params.src == params.dst:
-            return Refused("link-to-itself", {"node": params.src})
+        refused = _check_ends(context, params)
         refused = refused or out_of_range(field.name, getattr(params, field.name), field.low, field.high)
         refused = refused or (needs(context) if needs is not None else None)
         return refused or already_active(context, name, location_of(params).mark)
