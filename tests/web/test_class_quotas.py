@@ -25,6 +25,7 @@ WITHOUT_BACKGROUND_WORK = {
     "POST /class/progress", "POST /class/sandbox", "POST /lessons/<lesson>/open", "POST /runs/<run>/commands",
     "POST /runs/<run>/demo", "POST /runs/<run>/demo/control", "POST /runs/<run>/documents", "POST /runs/<run>/open",
     "POST /runs/<run>/pace", "PUT /runs/<run>/name",
+    "DELETE /links/<first>/<second>",
 }  # fmt: skip
 """These only drive a run in memory, or record a lesson once for everyone."""
 
