@@ -358,7 +358,8 @@ class Measurement(Base):
 class Link(Base):
     """What the link to a comparison of two runs stands for. It outlasts both; see `links.py`.
 
-    link: the IDs of the runs, separated by a space. owner: a student, or "". change: as in `Run`, with the last action.
+    link: the IDs of the runs, separated by a space. owner: a student, or "".
+    change: as in `Run`, with an action and the name of the source run.
     result: the key of its `SeedResult`, which need not exist. data: its root; see `app.formats.parts`.
     is_limited: it may be removed to make room. Those of 1.6.0 may not.
     """

@@ -62,13 +62,14 @@ def listed(member):
 def test_deleting_the_links_of_a_deleted_run_leaves_nothing_of_it(app, user):
     data = {"noise": Random(1).randbytes(50_000).hex()}
     config_map = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "large"}, "data": data}
-    run = record(app, 8, (6, {"type": "submit-manifest", "manifest": manifest(config_map)}), (7, kill("s2")))
+    run = record(app, 8, (6, {"type": "submit-manifest", "manifest": manifest(config_map)}), (7, kill("s1")))
+    user.client.put(f"/api/v1/runs/{run}/name", json={"name": "Week 1"})
     (_, named, kept_path), (_, side, path) = repeat(user, run, **THREE), repeat(user, run, remove=[2])
     user.client.put(f"/api/v1/runs/{named}/name", json={"name": "Mine"})
     assert [listed(user)[run, one]["bytes"] // 10_000 for one in (named, side)] == [5, 5]
     assert delete(user, f"/runs/{run}").status_code == 204
     rebuilt = user.post(f"{path}/open").json["runs"][0]
-    assert listed(user)[run, named]["change"] == '3 replicas · "kill a follower" at 7.0 s'
+    assert listed(user)[run, named]["change"] == '3 replicas · "kill the leader" at 7.0 s · Week 1'
     assert delete(user, f"/links/{side}/{run}").status_code == 204
     paths = path, f"/runs/{side}", f"/runs/{rebuilt}", kept_path
     assert [user.get(one).status_code for one in paths] == [404, 404, 404, 200]

@@ -90,11 +90,12 @@ class Links:
         runs = [side.run for side in link.sides]
         content = call_in_thread(lambda: split(msgspec.to_builtins(link, str_keys=True)))
         key, names = call_in_thread(lambda: (result_key(link.plans), _change_names(link)))
-        titles = call_in_thread(lambda: _change_names(link, with_action=True))
+        source = self._archive.get(link.sides[0].source)
+        titles = call_in_thread(lambda: _titles(link, names, source.name if source else ""))
 
         def store() -> None:
-            self._store.put(runs, link.owner, titles, key, content)
-            self._archive.set_change(runs[1], names)
+            self._store.put(runs, link.owner, _encoded(titles), key, content)
+            self._archive.set_change(runs[1], _encoded(names))
 
         call_with_retry(store, only_transient=True)
 
@@ -130,11 +131,11 @@ class Links:
         """Store the names of the changes that 1.6.0 kept only in its links."""
         for run, origin in self._archive.unnamed_changes():
             link = self.get(parent_of(origin), run)
-            self._archive.set_change(run, _change_names(link) if link else "{}")
+            self._archive.set_change(run, _encoded(_change_names(link) if link else {}))
 
 
-def _change_names(link: Link, with_action: bool = False) -> str:
-    """Return `Run.change` for the second side. with_action: add the last action, to tell links apart."""
+def _change_names(link: Link) -> dict[str, str]:
+    """Name the second side's change in each language."""
     names = {}
     for language in LANGUAGES:
         with use_locale(language):
@@ -143,6 +144,21 @@ def _change_names(link: Link, with_action: bool = False) -> str:
             except ScenarioError:
                 break
             names[language] = side_names(changes)[1] if changes else ""
-            if with_action and changes and (actions := link.plans[0].actions):
-                names[language] += f" · {action_text(actions[-1])}"
+    return names
+
+
+def _titles(link: Link, names: dict[str, str], source_name: str) -> dict[str, str]:
+    """Add what tells links apart: the action that caused the subject, or else the first, and the source's name."""
+    cause = link.subject.episode.cause if link.subject else None
+    actions = link.plans[0].actions
+    causes = [step for step in actions if cause and step.at_us == cause.at_us]
+    titles = {}
+    for language, name in names.items():
+        with use_locale(language):
+            parts = [name, *map(action_text, (causes or actions)[:1]), source_name]
+        titles[language] = " · ".join(filter(None, parts)) if name else ""
+    return titles
+
+
+def _encoded(names: dict[str, str]) -> str:
     return msgspec.json.encode(names).decode()

@@ -118,7 +118,7 @@ class LinkPath(BaseModel):
 
 
 class StoredLink(RunPair):
-    """change: its name and the last action, or "" if it is unknown.
+    """change: its name with the main action and the run's name, or "" if it is unknown.
 
     bytes: its stored size, of which other links may share a part.
     """
