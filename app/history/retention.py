@@ -181,7 +181,11 @@ class Retention:
     def _steps(self) -> Iterator[tuple[_Step, str]]:
         """Yield the possible removals with their reasons, the least harmful first."""
         with self._database.reading() as connection:
-            runs, has_surplus = _candidates(connection), self._snapshot_surplus(connection) > 0
+            runs = _candidates(connection)
+            with_several = select(Snapshot.run).group_by(Snapshot.run).having(func.count() > 1)
+            to_thin = (
+                set(connection.scalars(with_several)) if self._snapshot_surplus(connection) > 0 else set()
+            )
         stored = [run for run in runs if run.state not in _LIVE_STATES]
         playing = [run for run in runs if run.is_playing]
         playing.sort(key=lambda run: (run.kept, -run.idle_entries))
@@ -192,7 +196,7 @@ class Retention:
         for run in stored:
             if run.is_rebuildable and run.core_version == self._core_version and not self.is_watched(run.run):
                 yield partial(_delete, run, IS_REBUILDABLE), "Its comparison can rebuild it."
-        for run in runs if has_surplus else ():
+        for run in (run for run in runs if run.run in to_thin):
             yield partial(self._thin_snapshots, run), f"Snapshots take over {SNAPSHOT_PERCENT}% of the limit."
         for step in self._trims(playing, runs):
             yield step, "Playing runs lose their oldest events first."
