@@ -200,12 +200,14 @@ class Retention:
             yield partial(self._thin_snapshots, run), f"Snapshots take over {SNAPSHOT_PERCENT}% of the limit."
         for step in self._trims(playing, runs):
             yield step, "Playing runs lose their oldest events first."
-        # A side in use stays whole, or its comparison would show two different moments. It is deleted afterwards.
         for step in self._trims([run for run in current if not run.is_rebuildable], runs):
             yield step, "Trimming playing runs did not free enough."
         for run in stored:
-            yield partial(_drop_snapshots, run), "No reproducible events are left to remove."
-        yield partial(_drop_results, linked=True), "No reproducible events are left to remove."
+            yield partial(_drop_snapshots, run), "Trimming paused and stored runs did not free enough."
+        yield partial(_drop_results, linked=True), "Trimming paused and stored runs did not free enough."
+        # These come late, because a comparison with a trimmed side shows two different moments.
+        for step in self._trims([run for run in current if run.is_rebuildable], runs):
+            yield step, "It is in use, but everything else that is left cannot be rebuilt."
         for step in self._trims(earlier, runs):
             yield step, "Only the events of other simulation versions are left to remove."
         for run in stored:

@@ -118,18 +118,23 @@ def test_order_of_removals(database: Database, archive: Archive, caplog) -> None
     named.recorder.snapshot(b"state", len(named.wire_entries) - 1)
     record(archive, "unnamed")
     record(archive, "playing", state="live")
+    side = Recording(archive, "side")
+    side.advance(60 * SECOND)
     with database.writing() as connection:
         connection.execute(update(Run).where(Run.run == "older").values(core_version="earlier"))
+        origin = Origin("repeat", {"expires": 1}).serialize()
+        connection.execute(update(Run).where(Run.run == "side").values(origin=origin, playing=False))
     retain(database, 100)
     assert removals(caplog) == [
         ("events", "playing"),
         ("events", "unnamed"),
         ("events", "named"),
         ("snapshots", "named"),
+        ("events", "side"),
         ("events", "older"),
         ("all", "unnamed"),
     ]
-    assert {stored.run for stored in archive.runs()} == {"older", "named", "playing"}
+    assert {stored.run for stored in archive.runs()} == {"older", "named", "playing", "side"}
 
 
 @pytest.mark.slow

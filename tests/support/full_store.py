@@ -300,20 +300,11 @@ class FullStore(RuleBasedStateMachine):
         if freed:
             assert not any(map(self.is_rebuildable, after.runs.values())), "a side outlasted history"
         if after.total_bytes > LIMIT_BYTES or not all(map(self.is_rebuildable, deleted)):
-            longest = max(
-                (
-                    after.size(chunks - in_talks)
-                    for run, chunks in after.shown.items()
-                    if not self.is_side(after.runs[run])
-                ),
-                default=0,
-            )
+            longest = max(after.size(chunks - in_talks) for chunks in after.shown.values())
             assert longest <= before.step_bytes + RESERVE_BYTES, (
                 "events were left that could have been removed"
             )
 
-    def is_side(self, row) -> bool:
-        return '"expires"' in row.origin and not row.name and row.run not in self.continued
-
     def is_rebuildable(self, row) -> bool:
-        return self.is_side(row) and row.state != "live"
+        is_side = '"expires"' in row.origin and not row.name and row.run not in self.continued
+        return is_side and row.state != "live"
