@@ -82,16 +82,20 @@ def describe_list(question: Question, baseline: Baseline | None, rows: list[Plai
     figure = capitalized(figure_label(baseline.subject, own.main.name))
     if baseline.subject and any(row["figure"] not in ("", figure) for row in rows):
         figure = capitalized(figure_label(baseline.subject, own.findings[0].name))
-    subject = _subject_text(baseline)
-    if baseline.plan.lacks_roles:
-        subject = translate("repeat-list-trimmed", subject=subject, note=translate("repeat-note-trimmed"))
     return described | {
-        "subject": subject,
+        "subject": _heading(baseline),
         "figure": figure,
         "mean": mean,
         "text": text,
         "summary": summary,
     }
+
+
+def _heading(baseline: Baseline) -> str:
+    subject = _subject_text(baseline)
+    if baseline.plan.lacks_roles:
+        return translate("repeat-list-trimmed", subject=subject, note=translate("repeat-note-trimmed"))
+    return subject
 
 
 def _subject_text(baseline: Baseline) -> str:
