@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import type { Plugin } from 'vite';
 
-/** The catalogues are bundled as text, and their comments are only for translators. */
+/** The catalogues are bundled as text, and their comments and the spaces around `=` are only for translators. */
 export const withoutFluentComments: Plugin = {
   name: 'without-fluent-comments',
   apply: 'build',
@@ -10,6 +10,9 @@ export const withoutFluentComments: Plugin = {
     if (!id.endsWith('.ftl?raw')) return null;
     const path = id.replace(/\?raw$/, '');
     this.addWatchFile(path);
-    return `export default ${JSON.stringify(readFileSync(path, 'utf8').replace(/^#.*/gm, ''))}`;
+    const text = readFileSync(path, 'utf8')
+      .replace(/^#.*/gm, '')
+      .replace(/^([\w-]+) = /gm, '$1=');
+    return `export default ${JSON.stringify(text)}`;
   },
 };
