@@ -40,3 +40,9 @@ def test_records_of_a_partial_run_are_rejected(build: Path) -> None:
     for folder in (build, build / "empty"):
         with pytest.raises(SystemExit, match=r"Run \.ci/run first"):
             durations.summarise(folder)
+
+
+@pytest.mark.inventory
+def test_saved_durations_were_recorded_after_the_last_release() -> None:
+    saved = json.loads(durations.SAVED.read_text("utf-8"))
+    assert saved["release"] == RELEASE, "Run .ci/run, and then `.venv/bin/python -m tests.durations`."
