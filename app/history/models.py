@@ -356,7 +356,7 @@ class Measurement(Base):
 
 
 class Link(Base):
-    """What the link to a comparison of two runs stands for. It outlasts both; see `links.py`.
+    """The stored inputs of a comparison of two runs. It outlasts both; see `links.py`.
 
     link: the IDs of the runs, separated by a space. owner: a student, or "".
     change: as in `Run`, with an action and the name of the source run.

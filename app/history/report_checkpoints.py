@@ -33,7 +33,7 @@ class Checkpoint(Struct):
     """A summary after the entry `seq`. state, partial: as in `models.Summary`.
 
     last_keys: rows with a greater key were added later.
-    old_rows: by key, the rows that changed before the next checkpoint. None stands for a row that did not exist.
+    old_rows: by key, the rows that changed before the next checkpoint. None means that the row did not exist.
     """
 
     seq: int

@@ -20,7 +20,7 @@ from app.world.report.detectors import KINDS
 
 
 def _fault_commands(*groups: str) -> tuple[str, ...]:
-    """Return the commands that start the faults of these groups. Partitions have a filter of their own."""
+    """Return the commands that start the faults of these groups. Partitions have a separate filter."""
     return tuple(
         fault.begin_tag
         for fault in FAULTS

@@ -91,9 +91,9 @@ def _earlier_result(runs: RunControl, run: str) -> dict[str, Any] | None:
     if successor is None or successor.name:
         return None
     first_command = runs.archive.first_command(successor.run, -1)
-    begun_us = _loaded_us(Origin.parse(successor.origin), first_command[0]) if first_command else 0
+    start_us = _loaded_us(Origin.parse(successor.origin), first_command[0]) if first_command else 0
     meta = runs.call_in_loop(lambda: runs.registry.meta_of(successor), run=successor.run)
-    is_clean = meta["playing"] and meta["speed"] <= 1 and meta["now_us"] <= begun_us + CLEAN_US
+    is_clean = meta["playing"] and meta["speed"] <= 1 and meta["now_us"] <= start_us + CLEAN_US
     return meta if is_clean else None
 
 

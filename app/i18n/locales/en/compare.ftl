@@ -85,5 +85,5 @@ compare-off = Off
 compare-links = Comparison links
 compare-links-about = A link keeps the actions and the verdict of a “What if”, even after its runs are deleted. Deleting a link cannot be undone.
 compare-links-none = You have no links. Watching a “What if” stores one.
-compare-links-confirm = Delete for good
+compare-links-confirm = Delete permanently
 compare-links-outlast = A “What if” that was watched keeps the run's actions until you delete it under Comparison links.

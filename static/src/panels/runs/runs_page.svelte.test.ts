@@ -98,7 +98,7 @@ describe('the list', () => {
     routes['GET /links'] = { links: [] };
     await fireEvent.click(screen.getAllByRole('button', { name: 'Delete' })[0]!);
     expect(writes).toEqual([]);
-    await click('Delete for good');
+    await click('Delete permanently');
     expect(writes).toHaveLength(1);
     expect(shown('dialog p')).toContain('You have no links.');
   });
