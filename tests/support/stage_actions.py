@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import multiprocessing
 import sys
+from importlib import import_module
 from typing import Any
 from unittest.mock import patch
 
@@ -59,6 +60,11 @@ def dry_run(run: Run, command: dict[str, Any]) -> list[str]:
     return problems
 
 
+def call(run: Run, name: str, keywords: dict[str, Any]) -> object:
+    module, _, function = name.rpartition(".")
+    return getattr(import_module(f"tests.support.{module}"), function)(run, **keywords)
+
+
 def main() -> None:
     for line in sys.stdin:
         request, rejected = msgspec.json.decode(line), []
@@ -78,6 +84,7 @@ def main() -> None:
             "stories": stories_of(run, start, opening) if request.get("follow") else [],
             "entries": [(it.seq, it.at_us, it.cause, it.event, it.changes()) for it in run.entries[sent:]],
             "summary": dict(run.summary) if request.get("summary") else None,
+            "result": call(run, request["call"], request["keywords"]) if "call" in request else None,
             "head_us": round(run.now_s * 1e6),
             "rejected": rejected,
             "violations": [verdict.code for verdict in run.verdicts if verdict.status == "invalid"],

@@ -2,7 +2,7 @@
 import { spawn } from 'node:child_process';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { beforeAll, expect, vi } from 'vitest';
+import { beforeAll, expect } from 'vitest';
 import type { FollowedModel } from '../contract/rest.gen';
 import { ToyRun } from '../history/testing';
 import { Timeline } from '../history/timeline';
@@ -19,6 +19,7 @@ interface Response {
   head_us: number;
   rejected: string[];
   violations: string[];
+  result: unknown;
   stories: FollowedModel[];
   summary: Omit<Summary, 'episodes'> & { episodes: (Episode & { text: string })[] };
 }
@@ -49,14 +50,16 @@ export class SimulatedRun {
   readonly app = new AppState();
   /** The commands that have been sent but not applied. */
   readonly commands: Command[] = [];
+  allowsViolations = false;
   readonly #toy = new ToyRun();
   #realMs = 0;
 
   async open(scenario: string, seed = 42, settings = {}): Promise<this> {
     this.timeline.reset({ seq: -1, at_us: 0, digest: '', view: {} }, this.#toy.meta(), 0);
     showTimeline(this.app, this.timeline);
-    vi.spyOn(this.app, 'canAct', 'get').mockReturnValue(true);
-    vi.spyOn(this.app, 'send').mockImplementation((command) => (this.send(command), new Promise(() => {})));
+    // Spies would keep every run of a file in memory.
+    Object.defineProperty(this.app, 'canAct', { value: true });
+    this.app.send = (command) => (this.send(command), new Promise(() => {}));
     await this.wait(12, { scenario, seed, settings });
     return this;
   }
@@ -72,7 +75,7 @@ export class SimulatedRun {
       commands: this.commands.splice(0),
       seconds,
     });
-    expect(violations).toEqual([]);
+    if (!this.allowsViolations) expect(violations).toEqual([]);
     this.timeline.receive({ ...this.#toy.frame(0, { playing: false }), ...frame }, this.#realMs);
     this.timeline.advance((this.#realMs += 100_000));
     return rejected;
@@ -81,6 +84,11 @@ export class SimulatedRun {
   /** Apply each command to its own copy of the run, with strict validation. Return the rejections and failures. */
   async dryRun(commands: readonly Command[]): Promise<string[]> {
     return (await request({ dry_run: commands })).rejected;
+  }
+
+  /** Call a function in tests/support, named "module.function", with the run and these keyword arguments. */
+  async call<T>(name: string, keywords: object = {}): Promise<T> {
+    return (await request({ call: name, keywords })).result as T;
   }
 
   async summary(): Promise<Response['summary']> {

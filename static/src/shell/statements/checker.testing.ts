@@ -1,0 +1,94 @@
+/** Moves through a run, and checks all that is said at each key event and between them. */
+import type { Timeline } from '../../history/timeline';
+import type { SimulatedRun } from '../simulator.testing';
+import type { Checks, Screen, Shown } from './checks/check.testing';
+import { LogReading } from './checks/log.testing';
+import { withStatements } from './recorder.testing';
+import type { Topic } from './topic.testing';
+import { events } from './topics/events.testing';
+import { kubernetes } from './topics/kubernetes.testing';
+import { narratives } from './topics/narratives.testing';
+import { nodes } from './topics/nodes.testing';
+import { status } from './topics/status.testing';
+import { tiles } from './topics/tiles.testing';
+
+export const TOPICS: Record<string, Topic> = { status, nodes, tiles, kubernetes, events, narratives };
+export const CHECKS: Checks = Object.assign({}, ...Object.values(TOPICS).map((topic) => topic.checks));
+export const LABELS = new Set(Object.values(TOPICS).flatMap((topic) => topic.labels));
+export const SELECTED = (process.env.STORY_TOPICS?.split(',') ?? Object.keys(TOPICS)).map(
+  (name) => TOPICS[name]!,
+);
+
+const INTERVAL_US = 1_700_000;
+/** Every story begins alike, so its first seconds are only sampled. */
+const OPENING_US = 12_000_000;
+
+export interface Failure {
+  /** The code of a statement, or the name of a relation. */
+  rule: string;
+  atUs: number;
+  text: string;
+}
+
+/** Return the last key event of each instant, the instants at which an episode begins or ends, and regular times. */
+function momentsOf(timeline: Timeline, timesUs: number[]): { atUs: number; seq?: number }[] {
+  const keyEvents = new Map(timeline.landmarks.map(({ atUs, seq }) => [atUs, { atUs, seq }]));
+  const times = new Set([...timesUs, 500_000, 6_500_000, timeline.headUs]);
+  for (let atUs = OPENING_US + 250_000; atUs < timeline.headUs; atUs += INTERVAL_US) times.add(atUs);
+  for (const [, atUs, , , changes] of timeline.between(OPENING_US, timeline.headUs))
+    if (
+      !keyEvents.has(atUs) &&
+      changes.some(([kind, , fields]) => kind === 'episode' && fields?.to_us !== undefined)
+    )
+      times.add(atUs);
+  return [
+    ...[...keyEvents.values()].filter(({ atUs }) => atUs >= OPENING_US),
+    ...[...times].map((atUs) => ({ atUs })),
+  ].sort((a, b) => a.atUs - b.atUs);
+}
+
+/** Yield the screens of a finished run in order. They share one log, which grows. */
+export async function* screensOf(run: SimulatedRun): AsyncGenerator<Screen> {
+  const { timeline } = run;
+  const retold: (Shown & { atUs: number })[] = [];
+  for (const { readAtEnd } of SELECTED)
+    if (readAtEnd) retold.push(...(await withStatements(() => readAtEnd(run))));
+  const log = new LogReading();
+  for (const { atUs, seq } of momentsOf(
+    timeline,
+    retold.map((item) => item.atUs),
+  )) {
+    await (seq === undefined ? timeline.seekUs(atUs) : timeline.seekSeq(seq));
+    while (log.all.length <= timeline.cursorSeq) log.read(timeline.entry(log.all.length)!);
+    log.nowUs = timeline.nowUs;
+    const items: Shown[] = seq === undefined ? retold.filter((item) => item.atUs === atUs) : [];
+    for (const { read } of SELECTED) if (read) items.push(...(await withStatements(() => read(run))));
+    yield { log, items };
+  }
+}
+
+/** Return the first failure of each rule, and add the codes that were shown to `reached`. */
+export async function failuresOf(run: SimulatedRun, reached = new Set<string>()): Promise<Failure[]> {
+  const failures = new Map<string, Failure>();
+  for await (const screen of screensOf(run)) {
+    const verify = (rule: string, text: string, holds: () => boolean): void => {
+      try {
+        if (failures.has(rule) || holds()) return;
+      } catch (error) {
+        text += ` (${error})`;
+      }
+      failures.set(rule, { rule, atUs: screen.log.nowUs, text });
+    };
+    for (const shown of screen.items)
+      for (const { code, fields } of shown.statements) {
+        reached.add(code);
+        const text = `${shown.place} ${shown.subject ?? ''}: ${shown.text}`;
+        if (CHECKS[code]) verify(code, text, () => CHECKS[code]!(fields, screen.log, shown, screen));
+        else verify(`${code} has no check`, text, () => LABELS.has(code));
+      }
+    const headline = screen.items.find(({ place }) => place === 'status')?.text ?? '';
+    for (const { relations = {} } of SELECTED)
+      for (const [name, holds] of Object.entries(relations)) verify(name, headline, () => holds(screen));
+  }
+  return [...failures.values()];
+}

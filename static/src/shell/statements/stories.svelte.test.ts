@@ -1,0 +1,33 @@
+/** Checks the statements of the scripted stories and of a sample of seeded ones. README.md lists the options. */
+import { expect, it } from 'vitest';
+import { FAULTS } from '../../contract/faults.gen';
+import { useSimulator } from '../simulator.testing';
+import { SELECTED } from './checker.testing';
+import { playSeeded } from './seeded_story.testing';
+import { play } from './story.testing';
+import { expectTrueStatements } from './verify.testing';
+
+const isSample = process.env.STORY_SEEDS === undefined;
+const seeds = (process.env.STORY_SEEDS ?? `0-${FAULTS.length - 1}`).split(',').flatMap((range) => {
+  const [first = 0, last = first] = range.split('-').map(Number);
+  return Array.from({ length: last - first + 1 }, (_, index) => first + index);
+});
+const scripted = isSample ? SELECTED.flatMap(({ stories = {} }) => Object.entries(stories)) : [];
+const reached = new Set<string>();
+
+useSimulator();
+
+it.each(scripted)('says only what is true in the story "%s"', async (_, story) => {
+  await expectTrueStatements(story, await play(story), reached);
+});
+
+it.each(seeds)('says only what is true with seed %d', async (seed) => {
+  const { story, run } = await playSeeded(seed);
+  await expectTrueStatements(story, run, reached);
+});
+
+it.runIf(isSample)('reaches every statement that has a check', () => {
+  const codes = SELECTED.flatMap(({ checks }) => Object.keys(checks));
+  const missed = codes.filter((code) => !reached.has(code));
+  expect(missed, missed.join(' ')).toEqual([]);
+});

@@ -1,0 +1,3 @@
+import type { Topic } from '../topic.testing';
+
+export const events: Topic = { checks: {}, labels: [] };

@@ -1,0 +1,3 @@
+import type { Topic } from '../topic.testing';
+
+export const narratives: Topic = { checks: {}, labels: [] };
