@@ -23,6 +23,8 @@ episode-no-quorum = No quorum
 episode-name-no-quorum = No quorum
 episode-no-leader = No leader
 episode-name-no-leader = No leader
+episode-election-loop = A broken link keeps causing elections, { $count } in a row
+episode-name-election-loop = Repeated elections
 episode-leader-stalled = The leader { $leader } answers no client
 episode-name-leader-stalled = Stalled leader
 episode-clients-cut-off = { $affected } cannot reach the leader { $leader }
@@ -186,7 +188,7 @@ episode-fault-cordoned = { $affected } { $count ->
    *[other] are cordoned, and get
   } no new pods
 episode-fault-blank = { $affected } has lost its data, and waits for a quorum to readmit it
-episode-fault-partition = A partition cuts off { $affected }
+episode-fault-partition = A partition separates { $affected } from the rest
 episode-fault-cut = The link { $count ->
     [one] from { $src } to { $dst }
    *[other] between { $src } and { $dst }

@@ -21,6 +21,8 @@ episode-no-quorum = 没有法定人数
 episode-name-no-quorum = 没有法定人数
 episode-no-leader = 没有领导者
 episode-name-no-leader = 没有领导者
+episode-election-loop = 中断的链路反复引发选举，已连续 { $count } 次
+episode-name-election-loop = 反复选举
 episode-leader-stalled = 领导者 { $leader } 不应答任何客户端
 episode-name-leader-stalled = 领导者停滞
 episode-clients-cut-off = { $affected } 无法连接领导者 { $leader }
@@ -140,7 +142,7 @@ episode-fault-down = { $affected } 已宕机
 episode-fault-paused = { $affected } 已暂停
 episode-fault-cordoned = { $affected } 已停止调度，不再接收新的 Pod
 episode-fault-blank = { $affected } 丢失了数据，正等待法定人数同意其重新加入
-episode-fault-partition = 网络分区隔离了 { $affected }
+episode-fault-partition = 网络分区将 { $affected } 与其余节点隔开
 episode-fault-cut = { $count ->
     [1] 从 { $src } 到 { $dst } 的
    *[other] { $src } 与 { $dst } 之间的
