@@ -10,7 +10,7 @@ from collections.abc import Callable
 from typing import Any
 
 from app.checking.health import TRACKED_TAGS, Health, assess
-from app.checking.health.model import leader_of
+from app.checking.health.leaders import leader_of
 from app.checking.health.replicas import Replicas
 from app.checking.health.responses import RESPONSE_TAGS, Responses
 from app.checking.verdict import STALLED, Verdict

@@ -169,7 +169,7 @@ class RequestEntity(Struct, frozen=True, forbid_unknown_fields=True):
 
 
 class ReportEntity(Struct, frozen=True, forbid_unknown_fields=True):
-    """The report's figures so far. downtime_us: of the outages that have ended."""
+    """The report's figures so far. downtime_us, manual_us: of the outages and the manual delivery that have ended."""
 
     version: int
     measured_from_us: int | None
@@ -180,6 +180,7 @@ class ReportEntity(Struct, frozen=True, forbid_unknown_fields=True):
     overwritten_writes: int
     accepted_forgeries: int
     rejected_messages: int
+    manual_us: int = 0
 
 
 class OutageEntity(Struct, frozen=True, forbid_unknown_fields=True):

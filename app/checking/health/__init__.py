@@ -4,7 +4,8 @@
 (`static/src/model/health`); `static/src/model/health/parity.test.ts` checks that the two agree under every fault.
 """
 
+from app.checking.health.leaders import leader_of
 from app.checking.health.model import Health, assess, can_commit
 from app.checking.health.tracker import TRACKED_TAGS, StateTracker
 
-__all__ = ["TRACKED_TAGS", "Health", "StateTracker", "assess", "can_commit"]
+__all__ = ["TRACKED_TAGS", "Health", "StateTracker", "assess", "can_commit", "leader_of"]

@@ -10,6 +10,8 @@ from typing import Literal
 
 from msgspec import Struct
 
+from app.checking.health.leaders import claimants_of, leader_of
+from app.checking.health.links import Links
 from app.checking.health.replicas import Replicas
 from app.checking.health.tolerance import smallest_fatal_set
 from app.vocabulary.base import ClusterState
@@ -48,6 +50,7 @@ class Health(Struct, frozen=True):
     degraded_by: the faults behind "degraded", or "partial-connectivity" or "reconfiguration".
     cut_off_clients: the running clients and API servers that cannot reach the leader.
     unavailable_workloads: the workloads and Services that have lost all their ready pods. `status` ignores them.
+    claimants: the running replicas that act as leaders, the highest ballot last.
     """
 
     status: Status
@@ -62,6 +65,7 @@ class Health(Struct, frozen=True):
     degraded_by: tuple[str, ...]
     cut_off_clients: tuple[NodeId, ...]
     unavailable_workloads: tuple[str, ...] = ()
+    claimants: tuple[NodeId, ...] = ()
 
     @property
     def may_fail(self) -> int:
@@ -74,31 +78,22 @@ def can_commit(state: ClusterState, leader: NodeId) -> bool:
     return Replicas(state).can_commit(leader)
 
 
-def leader_of(state: ClusterState, replicas: Replicas) -> NodeId:
-    """Return the leader that can commit, or "". Runs recorded by earlier releases may name one that cannot."""
-    leader: NodeId = state.get("tally", {}).get("leadership", {}).get("leader", "")
-    return leader if replicas.can_commit(leader) and not _is_outbid(state, replicas, leader) else ""
+def running(state: ClusterState, *roles: str) -> list[NodeId]:
+    """Return the running machines with one of these roles."""
+    nodes = state.get("node", {}).items()
+    return [node for node, fields in nodes if fields.get("role") in roles and fields["state"] == "up"]
 
 
-def _is_outbid(state: ClusterState, replicas: Replicas, leader: NodeId) -> bool:
-    """Return whether too many voters have promised a higher ballot. With a planted bug, they may still vote."""
-    ballot = state.get("memory", {}).get(leader, {}).get("ballot")
-    if not ballot or "switches" in replicas.constants:
-        return False
-    compared = 1 if replicas.constants.get("terms") else 2  # Raft compares only the terms.
-    nodes = state.get("node", {})
-    promises = [nodes.get(node, {}).get("promised") or () for node in replicas.reached_by(leader)]
-    return sum(tuple(one[:compared]) <= tuple(ballot[:compared]) for one in promises) < replicas.q2
+def cut_off_clients(state: ClusterState, leader: NodeId) -> list[NodeId]:
+    """Return the running clients and API servers that cannot reach a leader."""
+    links = Links(state)
+    return [node for node in running(state, *CLIENT_ROLES) if leader and not links.connected(node, leader)]
 
 
-def _clients_of(state: ClusterState) -> list[NodeId]:
-    """Return the running clients and API servers."""
-    nodes = state.get("node", {})
-    return [
-        node
-        for node, fields in nodes.items()
-        if fields.get("role") in CLIENT_ROLES and fields["state"] == "up"
-    ]
+def is_unreachable(state: ClusterState, cut_off: list[NodeId]) -> bool:
+    """Return whether nobody is served. The API servers count only if no key-value client runs."""
+    users = running(state, "client") or running(state, "api")
+    return bool(users) and all(node in cut_off for node in users)
 
 
 def assess(state: ClusterState) -> Health:
@@ -110,8 +105,8 @@ def assess(state: ClusterState) -> Health:
     if leader and len(voters) < needed:
         needed = replicas.q2
     tolerates, at_most, fatal = _tolerance(state, replicas, leader)
-    clients = _clients_of(state)
-    cut_off = [client for client in clients if leader and not replicas.links.connected(client, leader)]
+    clients = running(state, *CLIENT_ROLES)
+    cut_off = cut_off_clients(state, leader)
     degraded_by = _degrading_faults(replicas, leader, clients)
     if tolerates < at_most and not degraded_by:
         degraded_by = ["reconfiguration" if _reconfiguring(state, replicas) else "partial-connectivity"]
@@ -122,7 +117,7 @@ def assess(state: ClusterState) -> Health:
         status = "no-proposer"
     elif not leader and "heartbeat_us" in replicas.constants:
         status = "no-leader"
-    elif cut_off and cut_off == clients:
+    elif is_unreachable(state, cut_off):
         status = "unreachable"
     elif (cause := state.get("tally", {}).get("service", {}).get("cause")) in ("overloaded", "stalled"):
         status = cause
@@ -134,6 +129,7 @@ def assess(state: ClusterState) -> Health:
     return Health(
         status, leader, tuple(replicas.members), tuple(voters), needed, _problems(replicas, voters),
         tolerates, at_most, fatal, tuple(degraded_by), tuple(cut_off), tuple(sorted(state.get("unavailable", ()))),
+        tuple(claimants_of(state)),
     )  # fmt: skip
 
 

@@ -6,6 +6,7 @@ The cluster state maps entity kind -> ID -> fields. `q1` votes elect a leader, a
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable
+from itertools import combinations, starmap
 
 from app.checking.health.effects_gen import EFFECTS
 from app.checking.health.links import Links
@@ -109,8 +110,12 @@ class Replicas:
             q2=self.q2,
             leader=self.mask([leader] if leader else []),
             needs_clique=bool(self.constants.get("terms")),
-            leader_lingers=self.constants.get("check_quorum") is False and links.is_irregular,
+            leader_lingers=self.constants.get("check_quorum") is False and self._is_partly_connected(),
         )
+
+    def _is_partly_connected(self) -> bool:
+        running = [*self.voters, *self.stuck]
+        return self.links.is_irregular and not all(starmap(self.links.connected, combinations(running, 2)))
 
     def _adjacency(self, linked: Callable[[NodeId, NodeId], bool]) -> tuple[int, ...]:
         return tuple(self.mask(peer for peer in self._nodes if linked(node, peer)) for node in self._nodes)

@@ -7,7 +7,9 @@ from typing import Any
 from msgspec import Struct, field
 from msgspec.structs import asdict
 
+from app.checking.health.leaders import claimants_of, is_outbid, leader_of
 from app.checking.health.links import Links
+from app.checking.health.model import running
 from app.checking.health.tracker import TRACKED_TAGS, StateTracker
 from app.vocabulary.ids import NodeId
 
@@ -39,6 +41,7 @@ class Responses(Struct):
     since_us: int | None = None
     answered_us: int = -1
     is_manual: bool = False
+    _tallied: NodeId | None = None
     _led_us: int = 0
     _led_since_us: int = 0
     _evidence_from_us: int = 0  # Requests that began earlier prove nothing.
@@ -63,8 +66,7 @@ class Responses(Struct):
 
     def running(self, *roles: str) -> list[NodeId]:
         """Return the running machines with one of these roles."""
-        nodes = self.tracker.state.get("node", {}).items()
-        return [node for node, fields in nodes if fields.get("role") in roles and fields["state"] == "up"]
+        return running(self.tracker.state, *roles)
 
     def are_cut_off(self, nodes: list[NodeId]) -> bool:
         """Return whether there is a leader that none of these machines reaches. False if there are none."""
@@ -98,9 +100,22 @@ class Responses(Struct):
         else:
             self.tracker.apply(event)
             if tag == "leadership-tallied":
-                self.leader, self._led_us, self._led_since_us = event.leader, event.led_us, now_us
+                if self._tallied is None:  # The beginning of the log may have been removed.
+                    self._led_us = event.led_us
+                self._tallied = event.leader
             else:
                 self._evidence_from_us = now_us
+            self.update_leader(now_us, is_tally=tag == "leadership-tallied")
+
+    def update_leader(self, now_us: int, is_tally: bool = False) -> None:
+        """Follow the tally, except while the ballots in `tracker` show that its leader is outbid."""
+        leader, state = self._tallied or "", self.tracker.state
+        if is_outbid(state, leader):
+            leader = leader_of(state)
+        elif leader != self.leader and not is_tally:  # It was outbid, and may have stopped or lost its links since.
+            leader = leader if leader in claimants_of(state) and leader_of(state) else self.leader
+        if leader != self.leader:
+            self.leader, self._led_us, self._led_since_us = leader, self.led_us(now_us), now_us
 
     def _on_ended(self, event: Any, now_us: int) -> None:
         self._busy[event.client] = event.busy

@@ -14,7 +14,7 @@ from app.world.report.model import Episode
 
 CONSENSUS = "consensus"
 GROUPS = {
-    **dict.fromkeys(("no-leader", "no-quorum", "leader-stalled"), CONSENSUS),
+    **dict.fromkeys(("no-leader", "no-quorum", "election-loop", "leader-stalled"), CONSENSUS),
     **dict.fromkeys(("workload-not-started", "rollout-stalled", "pods-not-ready", "crash-loop"), "pods"),
     **dict.fromkeys(("task-unschedulable", "task-interrupted", "task-backoff"), "tasks"),
 }

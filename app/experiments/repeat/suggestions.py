@@ -18,6 +18,7 @@ _REMEDIES = {
     "slow-replicas": (Ideas.longer_timeout, Ideas.pre_vote, Ideas.faster_disk, Ideas.sound_network),
     "disruptive-replica": (Ideas.pre_vote,),
     "broken-links": (Ideas.pre_vote, Ideas.check_quorum, Ideas.shorter_timeout),
+    "election-loop": (Ideas.pre_vote, Ideas.check_quorum),
     "no-quorum": (Ideas.zones, Ideas.more_replicas, Ideas.sound_network),
     "leader-stalled": (Ideas.check_quorum, Ideas.faster_disk, Ideas.sound_network),
     "leader-overload": (Ideas.larger_batches, Ideas.read_index, Ideas.faster_disk),

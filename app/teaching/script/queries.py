@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
+from app.checking.health import leader_of
 from app.vocabulary.base import ClusterState, Fields
 
 JOB_LABEL = "batch.kubernetes.io/job-name"
@@ -21,8 +22,8 @@ def node_state(state: ClusterState, node: str) -> str:
 
 
 def leader(state: ClusterState) -> str:
-    """Return the leader that is ready and reaches a quorum, or ""."""
-    return str(state.get("tally", {}).get("leadership", {}).get("leader", ""))
+    """Return the leader that can commit, or ""."""
+    return leader_of(state)
 
 
 def voters(state: ClusterState) -> list[str]:

@@ -25,6 +25,10 @@ class FaultsChanged(Struct, frozen=True):
     """A signal that `Context.faults` or the set of machines has changed."""
 
 
+class LeaderChanged(Struct, frozen=True):
+    """A signal that `Context.leader` has changed."""
+
+
 class EpisodeBegan(Struct, frozen=True):
     """A signal, which is delivered after the episode's detector has described it."""
 
@@ -43,6 +47,9 @@ class Context(Struct):
     faults: the active ones, by `kind/ID` of their entity.
     running: the number of running pods on each compute node that has any.
     outage_codes: by kind of episode, the last code passed to `begin_outage`.
+    manual_since_us, manual_us: since when delivery has been manual, and for how much of the measured time it was before.
+    automatic_since_us: when it last stopped being manual.
+    suspended: by episode, the codes of the outages that do not count because delivery is manual.
     shown: changes of the cluster state to attach to the current entry.
     signals: notifications from one detector to the others, which receive them like events.
     due_us: when the first detector is to be woken.
@@ -79,6 +86,10 @@ class Context(Struct):
     faults: dict[str, Problem] = {}
     running: dict[str, int] = {}
     outage_codes: dict[str, str] = {}
+    manual_since_us: int | None = None
+    manual_us: int = 0
+    automatic_since_us: int = 0
+    suspended: dict[int, str] = {}
     violated: list[str] = []
     shown: Changes = []
     signals: list[Any] = []
@@ -186,12 +197,15 @@ class Context(Struct):
 
     def begin_outage(self, episode: Episode, code: str, from_us: int | None = None) -> None:
         """Count an episode as downtime, by default from its start. code: selects the message `summary-cause-CODE`."""
+        if self.manual_since_us is not None:
+            self.suspended[episode.number] = code
+            return
         known_us = self.downtime.current.at_us if self.downtime.current else 0
         is_first = False
         if episode.down_since_us is None:
             episode.severity, episode.down_since_us = (
                 "outage",
-                episode.from_us if from_us is None else from_us,
+                max(self.automatic_since_us, episode.from_us if from_us is None else from_us),
             )
             self.episodes.changed[episode.number] = episode
             line = self.downtime.begin(self.lines, str(episode.number), self.seq, episode.down_since_us)
@@ -202,11 +216,32 @@ class Context(Struct):
         self.downtime.explain(self.lines, code, episode.affected, is_first)
 
     def end_outage(self, episode: Episode, at_us: int) -> None:
+        self.suspended.pop(episode.number, None)
         if episode.down_since_us is not None:
             episode.cost.downtime_us += max(0, at_us - max(episode.down_since_us, self.from_us))
             episode.down_since_us = None
             self.episodes.changed[episode.number] = episode
             self.downtime.end(self.lines, str(episode.number), at_us)
+
+    def set_manual(self, is_manual: bool) -> None:
+        """Suspend or resume the outages. Under manual delivery, time measures the user and not the cluster."""
+        if is_manual == (self.manual_since_us is not None):
+            return
+        self.manual_us = self.total_manual_us(self.now_us)
+        self.manual_since_us = self.now_us if is_manual else None
+        if not is_manual:
+            self.automatic_since_us = self.now_us
+        for episode in self.episodes.open.values():
+            if episode.down_since_us is not None:
+                self.end_outage(episode, self.now_us)
+                self.suspended[episode.number] = self.outage_codes[episode.kind]
+            elif code := self.suspended.pop(episode.number, None):
+                self.begin_outage(episode, code)
+
+    def total_manual_us(self, now_us: int) -> int:
+        if self.manual_since_us is None or self.measured_from_us is None:
+            return self.manual_us
+        return self.manual_us + max(0, now_us - max(self.manual_since_us, self.measured_from_us, self.from_us))
 
     def separation(self, one: str, other: str) -> Action | None:
         """Return the action that keeps two machines from communicating."""

@@ -37,11 +37,12 @@ class Episodes(Struct):
         if len(self.recent) > RECENT_MAX:
             del self.recent[next(iter(self.recent))]
 
-    def absorb(self, episode: Episode, key: str) -> None:
+    def absorb(self, episode: Episode, key: str, keeps_downtime: bool = False) -> None:
         """Withdraw the ended episodes of a key that lie within `episode`, which was detected late and takes their cost."""
         for other_key, other in self.ended_since(episode.from_us):
             if other_key == key and other.from_us >= episode.from_us:
-                other.cost.downtime_us = 0
+                if not keeps_downtime:
+                    other.cost.downtime_us = 0
                 episode.cost = Cost(*map(sum, zip(astuple(episode.cost), astuple(other.cost), strict=True)))
                 del self.recent[other.number]
                 self.changed |= {other.number: None, episode.number: episode}

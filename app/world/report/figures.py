@@ -64,8 +64,9 @@ def _load_balance(context: Context, counts: Counter[str]) -> model.LoadBalance:
 def _availability(context: Context, now_us: int, counts: Counter[str]) -> model.Availability:
     first_us, downtime_us = context.measured_from_us, context.downtime.total_us(now_us)
     span_us = 0 if first_us is None else max(0, now_us - max(first_us, context.from_us))
+    timed_us = span_us - context.total_manual_us(now_us)
     return model.Availability(
-        max(0, span_us - downtime_us) * 1_000_000 // span_us if span_us and not context.partial else None,
+        max(0, timed_us - downtime_us) * 1_000_000 // timed_us if timed_us and not context.partial else None,
         downtime_us,
         context.downtime.count,
         max(0, span_us - context.responses.led_us(now_us) + context.led_before_us),

@@ -58,6 +58,7 @@ class Episode(Struct):
     cause: the action that began it, or None if the entries do not establish one.
     sustained_by: the actions that keep it going, or that did so last. It is empty if `cause` alone explains it, and
         lacks `cause` once that fault is repaired. Without a cause, these are the faults that were active.
+    is_recovering: no fault keeps it going any longer, so `sustained_by` describes the past.
     down_since_us: set while it is an outage.
     """
 
@@ -75,6 +76,7 @@ class Episode(Struct):
     end_seq: int | None = None
     down_since_us: int | None = None
     sustained_by: list[Action] = []
+    is_recovering: bool = False
 
     @property
     def actions(self) -> list[Action]:

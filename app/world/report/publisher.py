@@ -15,7 +15,7 @@ from app.world.report.problems import Problems
 
 INTERVAL_US = 500 * MS
 """An episode's start and end are published at once. Its growing cost is published at most this often."""
-_FIGURES = ("version", "measured_from_us", "downtime_us", "down_since_us", "authentication")
+_FIGURES = ("version", "measured_from_us", "downtime_us", "down_since_us", "manual_us", "authentication")
 _KINDS = ("figures", "episode", "problem", "outage", "not-serving", "backends", "unavailable")
 _COUNTS = ("stale_reads", "overwritten_writes", "accepted_forgeries", "rejected_messages")
 
@@ -92,7 +92,7 @@ class Publisher:
             and shown
             and (shown["to_us"] is None) == (episode.to_us is None)
             and (shown["down_since_us"], shown["reason"]) == (episode.down_since_us, episode.reason)
-            and shown["details"] == episode.details
+            and (shown["details"], shown["is_recovering"]) == (episode.details, episode.is_recovering)
             and [one["seq"] for one in shown["sustained_by"]] == [one.seq for one in episode.sustained_by]
         ):
             if self.due_us != NEVER:
@@ -121,7 +121,8 @@ class Publisher:
     def _set_figures(self, context: Context) -> None:
         current = context.downtime.current
         times = context.measured_from_us, context.downtime.ended_us, current.at_us if current else None
-        figures = VERSION, *times, context.is_authenticated, *map(context.counts.get, _COUNTS, repeat(0))
+        counts = map(context.counts.get, _COUNTS, repeat(0))
+        figures = VERSION, *times, context.manual_us, context.is_authenticated, *counts
         if figures != self._figures:
             self._figures = figures
             self._set("figures", "run", dict(zip(_FIGURES + _COUNTS, figures, strict=True)))

@@ -127,7 +127,7 @@ class Reporter:
         context, episodes = self.context, self.context.episodes
         context.from_us, context.led_before_us = from_us, context.responses.led_us(from_us)
         context.counts, context.latencies, context.violated, context.lines.totals = {}, {}, [], {}
-        context.partial = bool(context.error)
+        context.partial, context.manual_us = bool(context.error), 0
         context.count("nodes_used", len(context.running))
         for totals in context.services.values():
             totals.update(sent=0, ok=0, failed=0, retried=0, reasons={})

@@ -106,7 +106,7 @@ export interface RequestEntity {
   arrives_us: number;
 }
 
-/** The report's figures so far. downtime_us: of the outages that have ended. */
+/** The report's figures so far. downtime_us, manual_us: of the outages and the manual delivery that have ended. */
 export interface ReportEntity {
   version: number;
   measured_from_us: number | null;
@@ -117,6 +117,7 @@ export interface ReportEntity {
   overwritten_writes: number;
   accepted_forgeries: number;
   rejected_messages: number;
+  manual_us?: number;
 }
 
 /** A period in which something went wrong or was waiting. */
@@ -135,6 +136,7 @@ export interface Episode {
   end_seq?: number | null;
   down_since_us?: number | null;
   sustained_by?: readonly ({ seq: number; at_us: number; code: string; command: number | null; message: string; arguments: Readonly<Record<string, unknown>> })[];
+  is_recovering?: boolean;
 }
 
 /** An active fault, or what can be done about an ongoing episode. */

@@ -1604,6 +1604,7 @@ export interface ReportCost {
  * cause: the action that began it, or None if the entries do not establish one.
  * sustained_by: the actions that keep it going, or that did so last. It is empty if `cause` alone explains it, and
  *     lacks `cause` once that fault is repaired. Without a cause, these are the faults that were active.
+ * is_recovering: no fault keeps it going any longer, so `sustained_by` describes the past.
  * down_since_us: set while it is an outage.
  */
 export interface ReportEpisode {
@@ -1614,6 +1615,7 @@ export interface ReportEpisode {
   down_since_us: number | null;
   end_seq: number | null;
   from_us: number;
+  is_recovering: boolean;
   kind: string;
   number: number;
   ongoing: boolean;

@@ -6,6 +6,7 @@ from app.world.report.detectors.api_server import ApiServer
 from app.world.report.detectors.cluster import Cluster
 from app.world.report.detectors.crash_loops import CrashLoops
 from app.world.report.detectors.drains import Drains
+from app.world.report.detectors.election_loops import ElectionLoops
 from app.world.report.detectors.faults import Faults
 from app.world.report.detectors.forgeries import Forgeries
 from app.world.report.detectors.leadership import Leadership
@@ -27,6 +28,7 @@ STORAGE_DOWNTIME: tuple[type[Detector], ...] = (Cluster, Actions, Stalls, Leader
 
 DETECTORS: tuple[type[Detector], ...] = (
     *STORAGE_DOWNTIME,
+    ElectionLoops,
     Unanswered,
     TwoLeaders,
     Overwrites,

@@ -8,11 +8,15 @@ from app.checking.health.responses import RESPONSE_TAGS
 from app.consensus.client import OperationEnded
 from app.consensus.events import ValueChosen
 from app.vocabulary.base import ClusterState, Event
+from app.consensus.log_events import LeaderReady
+from app.vocabulary.state import fold
 from app.world.events import LeadershipTallied
 from app.world.report.causes import NETWORK_KINDS
-from app.world.report.context import Context
+from app.world.report.context import Context, LeaderChanged
 from app.world.report.detector import Detector, on
 
+BALLOT_TAGS = ("ballot-promised", "term-followed", "state-given", "disk-changed", "leader-ready")
+"""The events after which the tally may name a leader that is outbid."""
 _TRACKED_KINDS = ("run", "node", "configuration", *NETWORK_KINDS)
 
 
@@ -20,10 +24,33 @@ class Cluster(Detector):
     """last_slot: the highest committed one. A new leader can commit a slot again."""
 
     last_slot: int = 0
+    leader: str = ""
 
     @on(*RESPONSE_TAGS)
     def on_event(self, context: Context, event: Any) -> None:
         context.responses.apply(event.__struct_config__.tag, event, context.now_us)
+        if context.responses.leader != self.leader:
+            self._announce_leader(context)
+
+    @on("leader-ready", "leader-stepped-down")
+    def on_claim(self, context: Context, event: Any) -> None:
+        claim = {"ballot": [event.ballot.round, event.ballot.node], "leading": type(event) is LeaderReady}
+        fold(context.cluster, [("memory", event.node, claim)])
+
+    @on(*BALLOT_TAGS)
+    def on_ballot(self, context: Context, event: Event) -> None:
+        fold(context.cluster, [change for change in event.changes() if change[0] == "node"])
+        context.responses.update_leader(context.now_us)
+        if context.leader != self.leader:
+            self._announce_leader(context)
+
+    def _announce_leader(self, context: Context) -> None:
+        self.leader = context.leader
+        context.signals.append(LeaderChanged())
+
+    @on("delivery-set")
+    def on_delivery(self, context: Context, event: Any) -> None:
+        context.set_manual(event.manual)
 
     @on("run-started")
     def on_started(self, context: Context, event: Event) -> None:
@@ -56,8 +83,11 @@ class Cluster(Detector):
     def restore(self, context: Context, state: ClusterState) -> None:
         context.cluster.update({kind: state[kind] for kind in _TRACKED_KINDS if kind in state})
         memories = state.get("memory", {})
-        # Only a blank replica's memory is kept up to date, so a ballot would go stale.
-        context.cluster["memory"] = {node: {"role": one.get("role")} for node, one in memories.items()}
+        context.cluster["memory"] = {
+            node: {name: memory.get(name) for name in ("role", "ballot", "leading")}
+            for node, memory in memories.items()
+        }
+        context.set_manual(False)
         context.running = {node: len(one["running"]) for node, one in memories.items() if one.get("running")}
         self.last_slot = max((memory.get("applied", 0) for memory in memories.values()), default=0)
         if tally := state.get("tally", {}).get("leadership"):

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from typing import Any
 
+from msgspec.structs import replace
+
 from app.checking.health import TRACKED_TAGS
 from app.vocabulary.base import ClusterState, Event, Fields
 from app.vocabulary.events import MessageDelivered, MessageDropped, MessageRefused
@@ -91,6 +93,10 @@ def _set(context: Context, key: str, fault: Problem | None) -> None:
     if fault:
         causes = context.causes
         fault.cause = fault.cause or causes.of_entry(context.seq) or causes.of_entry(context.cause)
+        if fault.kind == "down" and fault.cause and fault.cause.at_us < context.now_us:
+            # A disk fault has crashed the node, which stays down after that fault's repair.
+            crash = replace(fault.cause, seq=context.seq, at_us=context.now_us, message="episode-fault-down")
+            fault.cause = replace(crash, arguments=crash.arguments | {"affected": fault.affected, "count": 1})
         context.faults[key] = fault
 
 

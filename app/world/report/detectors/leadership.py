@@ -12,10 +12,10 @@ from app.consensus.events import ValueChosen
 from app.consensus.log_events import LeaderReady, LeaderSteppedDown
 from app.vocabulary.base import ClusterState, Event
 from app.vocabulary.ids import SECOND
-from app.world.events import LeadershipTallied
-from app.world.report.causes import remember
+from app.world.report.causes import latest, remember
 from app.world.report.context import NEVER, Context
 from app.world.report.detector import Detector, on
+from app.world.report.detectors.cluster import BALLOT_TAGS
 from app.world.report.model import Action, Episode
 
 FIRST_TIMEOUTS, FIRST_US_MAX = 3, 20 * SECOND
@@ -41,17 +41,22 @@ class Resumption(Struct):
     is_too_late: bool
 
 
+def _isolation(context: Context, node: str) -> Action | None:
+    """Return the latest fault that keeps a replica from a running one."""
+    return latest(*(context.separation(node, peer) for peer in context.responses.running("storage")))
+
+
 class Leadership(Detector):
     """last: the latest leader and its ballot. candidate: the latest candidate since that election.
 
     awaited_us: since when the timers have run without a first leader.
-    outbidding: by replica, the ballot of its campaign while a fault kept it from the last leader, and that fault.
+    outbidding: by replica, the ballot of its campaign while a fault kept it from the last leader or others, and that fault.
     pauses: by machine, the action that last paused it. Its timers fire when it resumes.
     """
 
     KINDS = ("no-quorum", "no-leader")
 
-    ballots: dict[str, tuple[int, str]] = {}
+    leader: str = ""
     last: tuple[str, tuple[int, str] | None] | None = None
     candidate: str = ""
     awaited_us: int = 0
@@ -86,7 +91,7 @@ class Leadership(Detector):
     @on("leader-ready")
     def on_ready(self, context: Context, event: LeaderReady) -> None:
         self.candidate = ""
-        self.ballots[event.node] = ballot = event.ballot.round, event.ballot.node
+        ballot = event.ballot.round, event.ballot.node
         self.outbidding = {node: one for node, one in self.outbidding.items() if one[0] > ballot}
 
     @on("node-paused")
@@ -98,29 +103,39 @@ class Leadership(Detector):
         self.candidate = event.node
         has_resumed = context.node(event.node).get("since_us") == context.now_us
         pause = self.pauses.get(event.node) if has_resumed else None
-        if self.last and (fault := context.separation(event.node, self.last[0]) or pause):
+        if self.last and (fault := context.separation(event.node, self.last[0]) or pause or _isolation(context, event.node)):
             self.outbidding[event.node] = (event.ballot.round, event.ballot.node), fault
 
     @on("leader-stepped-down")
     def on_stepped_down(self, context: Context, event: LeaderSteppedDown) -> None:
-        """Find the command that asked for this."""
-        node = {"removed": event.node, "outbid": self.candidate}.get(event.reason)
+        self._find_request(context, event.node, event.reason)
+
+    @on(*BALLOT_TAGS)
+    def on_ballot(self, context: Context, event: Event) -> None:
+        if context.leader != self.leader:
+            self._find_request(context, self.leader, "outbid")
+            self.on_structure(context, event)
+
+    def _find_request(self, context: Context, leader: str, reason: str) -> None:
+        """Find the command that asked for the end of a leadership, and make it the cause of this entry."""
+        node = {"removed": leader, "outbid": self.candidate}.get(reason)
         from_us = context.now_us - 2 * context.constants.get("election_us_max", 0)
         if node == "":  # Nobody has campaigned, so the higher ballot is not genuine.
             for _, episode in context.episodes.ended_since(from_us):
                 if episode.kind == "forgery-accepted" and episode.cause:
                     remember(context.causes.by_seq, context.seq, episode.cause)
         for action in reversed(context.causes.by_seq.values()):
-            is_request = action.code == _STEP_DOWN_COMMANDS.get(event.reason) and action.at_us >= from_us
+            is_request = action.code == _STEP_DOWN_COMMANDS.get(reason) and action.at_us >= from_us
             if is_request and node in (None, action.arguments.get("node")):
                 remember(context.causes.by_seq, context.seq, action)
                 return
 
     @on(*TRACKED_TAGS)
     def on_structure(self, context: Context, event: Event) -> None:
-        if context.leader and type(event) is LeadershipTallied:
+        before, self.leader = self.leader, context.leader
+        if context.leader not in ("", before):
             self._on_leader(context, context.now_us)
-        elif not context.leader and context.seq > 1 and (context.has_quorums or self.last):
+        elif not context.leader and context.seq > 0 and (context.has_quorums or self.last):
             self._on_no_leader(context)
 
     def restore(self, context: Context, state: ClusterState) -> None:
@@ -139,8 +154,7 @@ class Leadership(Detector):
         if not context.leader:
             self._on_no_leader(context)
             return
-        if ballot := state.get("memory", {}).get(context.leader, {}).get("ballot"):
-            self.ballots[context.leader] = ballot[0], ballot[1]
+        self.leader = context.leader
         self.last = None if tally["changes"] == 1 else self.last
         self._on_leader(context, tally["since_us"])
 
@@ -171,7 +185,8 @@ class Leadership(Detector):
                 context.end(kind)
         if context.first_leader_us is None:
             context.first_leader_us = at_us
-        before, self.last = self.last, (context.leader, self.ballots.get(context.leader))
+        ballot = context.cluster.get("memory", {}).get(context.leader, {}).get("ballot")
+        before, self.last = self.last, (context.leader, (ballot[0], ballot[1]) if ballot else None)
         context.count("leader_changes", before not in (None, self.last))
         fields = {"node": context.leader, "ballot": self.last[1], "first": before is None}
         line = context.lines.add(

@@ -9,7 +9,7 @@ from msgspec import Struct
 from app.consensus.events import ValueApplied, ValueChosen, VoteCast
 from app.vocabulary.ids import SECOND
 from app.world.report.causes import remember
-from app.world.report.context import Context
+from app.world.report.context import Context, LeaderChanged
 from app.world.report.detector import Detector, on
 from app.world.report.model import Action
 
@@ -31,6 +31,7 @@ class Overwrites(Detector):
     """open: by slot, the uncommitted proposals. beaten: those that their proposer still holds in a committed slot.
 
     chosen: the checksums of the latest committed slots. round: that of the latest commit.
+    deposed: by replica, the action that ended its last leadership.
     """
 
     KINDS = ("write-overwritten",)
@@ -39,9 +40,17 @@ class Overwrites(Detector):
     beaten: list[Proposal] = []
     chosen: dict[int, int] = {}
     round: int = 0
+    leader: str = ""
+    deposed: dict[str, Action | None] = {}
 
     def listens_to(self, context: Context, event: type) -> bool:
         return event is not ValueApplied or bool(self.beaten)
+
+    @on(LeaderChanged)
+    def on_leader(self, context: Context, signal: LeaderChanged) -> None:
+        outage = context.ongoing("no-leader") or context.ongoing("no-quorum")
+        self.deposed[self.leader] = outage.cause if outage else None
+        self.leader = context.leader
 
     @on("vote-cast")
     def on_vote(self, context: Context, event: VoteCast) -> None:
@@ -84,7 +93,8 @@ class Overwrites(Detector):
         for proposal in replaced:
             self.beaten.remove(proposal)
             context.resubscribe |= not self.beaten
-            episode = context.occur("write-overwritten", node, "warning", replaced[0].cause, GAP_US)
+            cause = replaced[0].cause or self.deposed.get(node)
+            episode = context.occur("write-overwritten", node, "warning", cause, GAP_US)
             if not episode.affected:
                 name, *arguments = map(str, proposal.writes[0])
                 write = "=".join(arguments) if name == "put" else " ".join([name, *arguments])

@@ -13,7 +13,7 @@ from msgspec import Struct, field
 from app.checking.health import TRACKED_TAGS
 from app.checking.health.effects_gen import EFFECTS
 from app.checking.health.links import Links
-from app.checking.health.model import CLIENT_ROLES
+from app.checking.health.model import cut_off_clients, is_unreachable
 from app.consensus.client import OperationEnded, OperationInvoked
 from app.consensus.events import ValueChosen
 from app.vocabulary.base import ClusterState, Event
@@ -28,6 +28,7 @@ from app.vocabulary.ids import MS, SECOND
 from app.world.report.causes import latest
 from app.world.report.context import NEVER, Context
 from app.world.report.detector import Detector, on
+from app.world.report.detectors.cluster import BALLOT_TAGS
 from app.world.report.model import Action, Episode
 
 STALL_US = 500 * MS
@@ -133,6 +134,11 @@ class Stalls(Detector):
         if self.waiting:
             self.wake_at(context, context.now_us + STALL_US)
 
+    @on(*BALLOT_TAGS)
+    def on_ballot(self, context: Context, event: Event) -> None:
+        if context.leader != self.leader:
+            self.on_structure(context, event)
+
     def restore(self, context: Context, state: ClusterState) -> None:
         self.on_structure(context, None)
 
@@ -223,9 +229,8 @@ class Stalls(Detector):
         return max(requests, messages), is_slow or requests > constants.get("batch_max", requests)
 
     def _update_cut_off(self, context: Context) -> None:
-        leader, links = context.leader, Links(context.cluster)
-        clients = context.responses.running(*CLIENT_ROLES) if leader else []
-        cut_off = [client for client in clients if not links.connected(client, leader)]
+        leader = context.leader
+        cut_off = cut_off_clients(context.cluster, leader)
         episode = context.ongoing("clients-cut-off")
         if episode and (episode.details["leader"], episode.details["clients"]) != (leader, cut_off):
             if episode.down_since_us is not None:
@@ -236,10 +241,10 @@ class Stalls(Detector):
             cause = latest(*(context.separation(client, leader) for client in cut_off))
             episode = context.begin("clients-cut-off", "", "warning", cause)
             context.episodes.update(episode, cut_off, leader=leader, clients=cut_off)
-            if cut_off == clients:
+            if is_unreachable(context.cluster, cut_off):
                 context.begin_outage(episode, "unreachable", context.now_us)
                 _show(context, "unreachable", episode.down_since_us)
-            elif episode.down_since_us is not None:
+            elif episode.down_since_us is not None or episode.number in context.suspended:
                 context.end_outage(episode, context.now_us)
                 _show(context, "", None)
 

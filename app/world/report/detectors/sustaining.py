@@ -30,6 +30,7 @@ _OWN_REASONS = (
     *CRASH_REASONS,
 )
 """A workload with one of these would fail in a healthy cluster too."""
+_OVERLOADS = ("queue-full", "autoscaler-limit")
 _WITH_PODS = ("workload-", "rollout-", "pods-", "task-unschedulable", "task-interrupted", "task-backoff")
 
 
@@ -56,6 +57,7 @@ class Sustaining(Detector):
         for kind in (
             "no-quorum",
             "no-leader",
+            "election-loop",
             "leader-stalled",
             "clients-cut-off",
             "two-leaders",
@@ -105,6 +107,15 @@ def _update(context: Context, episode: Episode) -> None:
     """While an episode recovers, it keeps the faults that sustained it last."""
     if episode.reason != "electing":
         _attribute(context, episode, _faults_of(context, episode))
+    else:
+        slowing = [fault.cause for fault in _slowing_faults(context, episode)]
+        _set_recovering(context, episode, any(action not in slowing for action in episode.actions))
+
+
+def _set_recovering(context: Context, episode: Episode, is_recovering: bool) -> None:
+    if episode.to_us is None and episode.is_recovering != is_recovering:
+        episode.is_recovering = is_recovering
+        context.episodes.changed[episode.number] = episode
 
 
 def _attribute(context: Context, episode: Episode, faults: list[Problem]) -> None:
@@ -113,6 +124,7 @@ def _attribute(context: Context, episode: Episode, faults: list[Problem]) -> Non
         faults = [one for one in context.faults.values() if _can_matter(context, one, episode)]
     actions = {fault.cause.seq: fault.cause for fault in faults if fault.cause}
     is_repaired = cause is None or (cause.seq in context.causes.repaired and cause.seq not in actions)
+    _set_recovering(context, episode, is_repaired and not actions and bool(episode.actions))
     if is_repaired and not actions:
         return
     others = [actions[seq] for seq in sorted(actions) if cause is None or seq != cause.seq][
@@ -155,7 +167,7 @@ def _slowing_faults(context: Context, episode: Episode) -> list[Problem]:
 
 
 def _workload_faults(context: Context, episode: Episode) -> list[Problem]:
-    if episode.kind == "requests-failing" and episode.reason not in ("queue-full", "no-ready"):
+    if episode.kind == "requests-failing" and episode.reason not in (*_OVERLOADS, "no-ready"):
         is_node_fault = episode.cause and any(one.cause == episode.cause for one in context.faults.values())
         return _control_plane_faults(context) if is_node_fault or episode.sustained_by else []
     if not episode.kind.startswith((*_WITH_PODS, "requests-")):
@@ -170,7 +182,7 @@ def _workload_faults(context: Context, episode: Episode) -> list[Problem]:
         pods = () if fault.kind == "cordoned" else context.inventory.pods_on(node)
         if "no-room" in problems or any(_belongs(context, pod, episode) for pod in pods):
             faults.append(fault)
-    return faults + (_control_plane_faults(context) if faults or episode.reason != "queue-full" else [])
+    return faults + (_control_plane_faults(context) if faults or episode.reason not in _OVERLOADS else [])
 
 
 def _workloads(context: Context, name: str) -> list[Subject]:

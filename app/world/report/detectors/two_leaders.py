@@ -2,9 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Any
-
-from app.consensus.log_events import LeaderReady
+from app.checking.health.leaders import claimants_of
 from app.vocabulary.base import ClusterState, Event
 from app.world.report.context import Context
 from app.world.report.detector import Detector, on
@@ -19,22 +17,11 @@ def _election_cause(context: Context) -> Action | None:
 
 
 class TwoLeaders(Detector):
-    """leaders: those that are ready and have not stepped down, the oldest first."""
-
     KINDS = ("two-leaders",)
 
-    leaders: list[str] = []
-
-    @on("leader-ready", "leader-stepped-down", "node-killed", "machine-removed")
-    def on_role(self, context: Context, event: Any) -> None:
-        self.leaders = [node for node in self.leaders if node != event.node]
-        if type(event) is LeaderReady:
-            self.leaders.append(event.node)
-        self.on_change(context, event)
-
-    @on("node-paused", "node-resumed")
+    @on("leader-ready", "leader-stepped-down", "node-killed", "machine-removed", "node-paused", "node-resumed")
     def on_change(self, context: Context, event: Event | None) -> None:
-        running = [node for node in self.leaders if context.node(node).get("state") == "up"]
+        running = claimants_of(context.cluster)
         if len(running) < 2:
             context.end("two-leaders")
             return
@@ -43,9 +30,4 @@ class TwoLeaders(Detector):
         context.episodes.update(episode, running, leaders=running, newest=running[-1])
 
     def restore(self, context: Context, state: ClusterState) -> None:
-        memories = state.get("memory", {}).items()
-        self.leaders = [
-            node
-            for _, node in sorted((one.get("ballot"), node) for node, one in memories if one.get("leading"))
-        ]
         self.on_change(context, None)

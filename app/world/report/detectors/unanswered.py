@@ -10,7 +10,7 @@ from app.world.report.context import Context
 from app.world.report.detector import Detector, on
 from app.world.report.model import Action, Episode
 
-_EXPLAINING = ("no-quorum", "no-leader", "leader-stalled", "clients-cut-off")
+_EXPLAINING = ("no-quorum", "no-leader", "election-loop", "leader-stalled", "clients-cut-off")
 
 
 class Unanswered(Detector):
