@@ -43,7 +43,7 @@ const NEIGHBOURS: Readonly<Record<string, readonly string[]>> = {
   properties: ['curves'],
   runs: ['header'],
   spacetime: ['actions', 'events', 'playback'],
-  playback: ['bugs'],
+  playback: ['bugs', 'events'],
   tasks: ['actions'],
 };
 
@@ -124,6 +124,23 @@ describe('folders', () => {
   it('error messages come from the message catalogue', () => {
     const english = shipped.filter((file) => /new \w*(Error|Failed)\((\w+, )*(\d+, '[^']*', )?['`][A-Z][a-z]* [a-z]/.test(readFileSync(file, 'utf8')));
     expect(english.map((file) => relative(SRC, file))).toEqual([]);
+  });
+
+  it('only the health model reads who leads or claims to', () => {
+    const readsClaims = /'tally', 'leadership'|\.leading\b|(?<!fields\?\.)\brole [!=]== 'leader'/;
+    const readers = shipped.filter((file) => readsClaims.test(readFileSync(file, 'utf8')));
+    expect(readers.map((file) => relative(SRC, file))).toEqual(['model/health/leaders.ts']);
+  });
+
+  it('only the health model reads which machines are served, and only the report since when they are not', () => {
+    const derives = /function (sidesOf|cutOff\w*|usersOf)\b|figures\??\.down_since_us|'tally', 'service'/;
+    const readers = shipped.filter((file) => derives.test(readFileSync(file, 'utf8'))).map((file) => relative(SRC, file));
+    expect(readers.filter((file) => !/^model\/(health|report)\//.test(file))).toEqual([]);
+  });
+
+  it('the checks of statements import nothing that makes them', () => {
+    const imported = files.filter((file) => file.includes('statements/checks/')).flatMap(importsOf);
+    expect(imported.filter((path) => !/^\.\/|^node:|\/contract\/|\/history\/entry$/.test(path))).toEqual([]);
   });
 
   it('production code does not import test helpers', () => {

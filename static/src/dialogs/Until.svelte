@@ -5,7 +5,8 @@ Plays the run until a time or an event, then pauses.
 <script lang="ts">
   import type { RunMeta } from '../contract/rest.gen';
   import { useApp } from '../page/app.svelte';
-  import { leaderOf, nodesOf } from '../model/state';
+  import { leaderOf } from '../model/health/leaders';
+  import { nodesOf } from '../model/state';
   import Dialog from '../widgets/Dialog.svelte';
   import { FormSubmission } from '../page/submission.svelte';
   import { postJson, runPath } from '../wire/rest';
@@ -18,7 +19,7 @@ Plays the run until a time or an event, then pauses.
   let { onclose }: Props = $props();
   const app = useApp();
   const { state: cluster } = app.timeline;
-  const follower = nodesOf(cluster, 'storage').find((node) => node !== leaderOf(cluster)?.node) ?? 's1';
+  const follower = nodesOf(cluster, 'storage').find((node) => node !== leaderOf(cluster)) ?? 's1';
   const suggestions = [`${Math.ceil(app.nowUs / 1_000_000) + 10}s`, 'leader-elected', `leader=${follower}`, 'waited=2s', 'broken', 'pod-bound'];
   let text = $state(suggestions[0]!);
   const submission = new FormSubmission(app, () => onclose());

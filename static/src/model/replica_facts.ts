@@ -1,8 +1,8 @@
 /** A replica's state in plain words. Pure. */
-import { ballotText, compareBallots, formatMessage, isBallot, type FieldsOf } from '../i18n';
+import { ballotText, formatMessage, isBallot, type FieldsOf } from '../i18n';
 import { healthOf } from './health';
 import { isNeutral } from './neutral';
-import { at, canReach, hasLeaders, nodesOf, number, type Entities } from './state';
+import { at, hasLeaders, number, type Entities } from './state';
 import { reportedFields, reportsRaft, usesTerms } from './test_run';
 
 const stage = (code: string, fields?: FieldsOf): string => formatMessage('stage', code, fields);
@@ -44,16 +44,6 @@ export const replicaFacts = (state: Entities, node: string): [name: string, valu
   ...logFacts(state, node),
   ...reportedFields(state, node),
 ];
-
-/** Return the newest replica that claims to lead and that a client reaches, even if it has lost its majority, or "". */
-export function reachedLeader(state: Entities, client: string): string {
-  const claims = nodesOf(state, 'storage').flatMap((node) => {
-    const { role, ballot } = state.get('memory', node) ?? {};
-    const isReached = state.get('node', node)?.state === 'up' && canReach(state, client, node);
-    return role === 'leader' && isBallot(ballot) && isReached ? { node, ballot } : [];
-  });
-  return claims.sort((a, b) => compareBallots(b.ballot, a.ballot))[0]?.node ?? '';
-}
 
 /** Say why a timeout of this replica is unlikely to start an election, or return "". */
 export function electionObstacle(state: Entities, node: string): string {

@@ -48,7 +48,7 @@ export const currentNodeFailures: (app: AppState) => NodeFailures = perPage((app
 /** Return the report at the cursor, the status line and the duration of the current outage. */
 export const currentStatus: (app: AppState) => { report: Report; line: StatusLine | undefined; outage: string } = perPage((app) => () => {
   const [{ state, nowUs }, report] = [app.timeline, app.report.atCursor];
-  return { report, line: statusLine(state, report, nowUs), outage: outageText(state, report, nowUs) };
+  return { report, line: statusLine(state, report, nowUs), outage: outageText(report, nowUs) };
 }, true);
 
 /** Return the commit rate and latency. */

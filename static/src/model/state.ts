@@ -1,11 +1,10 @@
 /**
- * Queries on the cluster state: which machines are up, which one leads, and which can reach each other.
+ * Queries on the cluster state: which machines are up, and which can reach each other.
  *
  * They need only the `Entities` interface, so tests can pass plain maps.
  */
 import type { Fields } from '../history/types';
 import { FAULTS, type FaultInfo } from '../contract/faults.gen';
-import { compareBallots, isBallot, type Ballot } from '../i18n';
 
 export type { Fields };
 
@@ -156,22 +155,4 @@ export function actsOn(fault: Fields, src: string, dst: string): boolean {
   if ('src' in detail) return matches(src, dst) || (detail.both === true && matches(dst, src));
   if (fault.fault === 'isolate') return (detail.node === src && detail.way !== 'deaf') || (detail.node === dst && detail.way !== 'mute');
   return list(fault.links).some((link) => list(link)[0] === src && list(link)[1] === dst);
-}
-
-export interface Leader {
-  node: string;
-  ballot: Ballot;
-  /** The leader can commit: every value that it adopted is chosen and applied. */
-  ready: boolean;
-}
-
-/** Return the leader to display: the self-declared leader with the highest ballot. */
-export function leaderOf(state: Entities): Leader | undefined {
-  let best: Leader | undefined;
-  for (const [node, memory] of state.kind('memory')) {
-    if (memory.role !== 'leader' || !isBallot(memory.ballot)) continue;
-    if (best !== undefined && compareBallots(memory.ballot, best.ballot) < 0) continue;
-    best = { node, ballot: memory.ballot, ready: memory.leading === true };
-  }
-  return best;
 }

@@ -1,5 +1,6 @@
 import { begin } from '../activity';
 import type { AppState } from '../page/app.svelte';
+import { leaderOf } from './health/leaders';
 import { afterPaint } from './after_paint';
 
 /** Panel refreshes, including layout and paint, use at most 1/TOGETHER of the time. */
@@ -77,7 +78,7 @@ export class Throttle {
     private intervalMs = 100,
   ) {
     const queue = PaintQueue.of(app);
-    const currentLeader = (): unknown => app.timeline.state.get('tally', 'leadership')?.leader;
+    const currentLeader = (): unknown => leaderOf(app.timeline.state);
     let [seen, seenLeader] = [app.jumps, currentLeader()];
     $effect(() => {
       const { tick, jumps } = app;

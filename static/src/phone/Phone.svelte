@@ -4,8 +4,9 @@ The phone's page: the join form, then the presenter's caption, the machines and 
 -->
 <script lang="ts">
   import { captionOf, latestLandmark } from '../panels/caption/latest';
+  import { leaderOf } from '../model/health/leaders';
   import { inLanguage } from '../model/questions';
-  import { leaderOf, protocolOf } from '../model/state';
+  import { protocolOf } from '../model/state';
   import { ui, formatMessage, useProtocolTerms } from '../i18n';
   import JoinForm from './JoinForm.svelte';
   import Machines from './Machines.svelte';
@@ -25,7 +26,7 @@ The phone's page: the join form, then the presenter's caption, the machines and 
     if (mark !== undefined) return captionOf(mark).map(({ text }) => text).join('');
     // Without a recent key event, show the current leader.
     const leader = leaderOf(phone.state);
-    return leader === undefined ? '' : ui('leads', { node: leader.node });
+    return leader === '' ? '' : ui('leads', { node: leader });
   });
 </script>
 

@@ -4,12 +4,12 @@
  * It is app/checking/health/model.py, which documents the fields, in TypeScript: the dashboard needs it at any point of
  * a recording, also without a server. `parity.test.ts` checks that the two agree under every fault.
  */
-import { compareBallots, isBallot } from '../../i18n';
-import { hasLeaders, isFullyConnected, memoizeByKinds, nodesOf, record, text, type Entities } from '../state';
+import { hasLeaders, isFullyConnected, isUp, memoizeByKinds, nodesOf, type Entities } from '../state';
 import { configurationsOf } from '../quorums';
 import { isNeutral } from '../neutral';
+import { claimantsOf, leaderOf, membersOf, QUORUM_KINDS } from './leaders';
 import { linksOf } from './links';
-import { Replicas } from './replicas';
+import type { Replicas } from './replicas';
 import { bitCount, fatalSets } from './tolerance';
 
 export type Status = 'down' | 'no-proposer' | 'no-leader' | 'unreachable' | 'overloaded' | 'stalled' | 'degraded' | 'reduced' | 'healthy';
@@ -27,10 +27,11 @@ export interface Health {
   degradedBy: readonly string[];
   cutOffClients: readonly string[];
   unavailableWorkloads: readonly string[];
+  claimants: readonly string[];
 }
 
 /** The entity kinds that health depends on. */
-export const HEALTH_KINDS = ['run', 'node', 'memory', 'configuration', 'partition', 'cut', 'fault', 'network', 'tally', 'unavailable'];
+export const HEALTH_KINDS = [...QUORUM_KINDS, 'tally', 'unavailable'];
 
 function clientsOf(cluster: Entities): string[] {
   const clients: string[] = [];
@@ -38,13 +39,10 @@ function clientsOf(cluster: Entities): string[] {
   return clients;
 }
 
-function isOutbid(state: Entities, replicas: Replicas, leader: string): boolean {
-  const ballot = state.get('memory', leader)?.ballot;
-  const { terms, switches } = record(state.get('run', 'run')?.constants);
-  if (!isBallot(ballot) || switches !== undefined) return false;
-  const isHigher = (promised: unknown): boolean =>
-    isBallot(promised) && (terms ? promised[0] > ballot[0] : compareBallots(promised, ballot) > 0);
-  return replicas.reachedBy(leader).filter((node) => !isHigher(state.get('node', node)?.promised)).length < replicas.q2;
+/** Return whose requests decide whether the cluster serves: the running clients or, without any, the running API servers. */
+export function usersOf(state: Entities): string[] {
+  const clients = nodesOf(state, 'client').filter((node) => isUp(state, node));
+  return clients.length > 0 ? clients : clientsOf(state);
 }
 
 function largestSide(state: Entities, replicas: Replicas, leader: string): string[] {
@@ -71,11 +69,11 @@ function problemsOf({ members, problems, links }: Replicas, voters: readonly str
 
 const isReconfiguring = (state: Entities): boolean => new Set(configurationsOf(state).map(({ members, q1, q2 }) => `${members.join()} ${q1} ${q2}`)).size > 1;
 
-function statusOf(state: Entities, health: Omit<Health, 'status'>, clients: number, { members, q1, q2, proposers }: Replicas): Status {
+function statusOf(state: Entities, health: Omit<Health, 'status'>, { members, q1, q2, proposers }: Replicas): Status {
   if (health.toleratesAtMost < 0) return 'down';
   if (proposers?.length === 0) return 'no-proposer';
   if (health.leader === '' && hasLeaders(state)) return 'no-leader';
-  if (clients > 0 && health.cutOffClients.length === clients) return 'unreachable';
+  if (health.cutOffClients.length > 0 && usersOf(state).every((node) => health.cutOffClients.includes(node))) return 'unreachable';
   const cause = state.get('tally', 'service')?.cause;
   if (cause === 'overloaded' || cause === 'stalled') return cause;
   if (health.degradedBy.length > 0) return 'degraded';
@@ -83,14 +81,13 @@ function statusOf(state: Entities, health: Omit<Health, 'status'>, clients: numb
 }
 
 /** A neutral run has no members, because its protocol and its quorums are unknown. */
-const NO_MEMBERS: Health = { status: 'healthy', leader: '', members: [], voters: [], needed: 0, problems: {}, tolerates: 0, toleratesAtMost: 0, fatal: [], degradedBy: [], cutOffClients: [], unavailableWorkloads: [] };
+const NO_MEMBERS: Health = { status: 'healthy', leader: '', members: [], voters: [], needed: 0, problems: {}, tolerates: 0, toleratesAtMost: 0, fatal: [], degradedBy: [], cutOffClients: [], unavailableWorkloads: [], claimants: [] };
 
 export const healthOf: (state: Entities) => Health = memoizeByKinds(HEALTH_KINDS, (state) => {
   if (isNeutral(state)) return NO_MEMBERS;
-  const replicas = new Replicas(state);
+  const replicas = membersOf(state);
   const { members, q1, q2, links } = replicas;
-  const reportedLeader = text(state.get('tally', 'leadership')?.leader);
-  const leader = replicas.canCommit(reportedLeader) && !isOutbid(state, replicas, reportedLeader) ? reportedLeader : '';
+  const leader = leaderOf(state);
   const voters = largestSide(state, replicas, leader);
   const needed = leader !== '' && voters.length < Math.max(q1, q2) ? q2 : Math.max(q1, q2);
   const { fatal, unsafe } = fatalSets(replicas.topology(leader));
@@ -103,11 +100,12 @@ export const healthOf: (state: Entities) => Health = memoizeByKinds(HEALTH_KINDS
   const health = {
     leader, members, voters, needed, tolerates, toleratesAtMost, degradedBy,
     unavailableWorkloads: [...state.kind('unavailable').keys()].sort(),
+    claimants: claimantsOf(state),
     problems: problemsOf(replicas, voters),
     fatal: members.filter((node) => (replicas.mask([node]) & fatal) !== 0),
     cutOffClients: clients.filter((client) => leader !== '' && !links.connected(client, leader)),
   };
-  return { status: statusOf(state, health, clients.length, replicas), ...health };
+  return { status: statusOf(state, health, replicas), ...health };
 });
 
 /** Return the failures that are safe, or minus the number of missing voters. */

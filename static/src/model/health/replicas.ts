@@ -57,6 +57,7 @@ export class Replicas {
   topology(leader: string): Topology {
     const [links, nodes] = [this.links, this.#nodes];
     const adjacency = (linked: (one: string, other: string) => boolean) => nodes.map((node) => this.mask(nodes.filter((peer) => linked(node, peer))));
+    const running = [...this.voters, ...this.stuck];
     return {
       candidates: this.mask(this.candidates),
       voters: this.mask(this.voters),
@@ -68,7 +69,7 @@ export class Replicas {
       q2: this.q2,
       leader: this.mask(leader === '' ? [] : [leader]),
       needsClique: record(this.state.get('run', 'run')?.constants).terms === true,
-      leaderLingers: record(this.state.get('run', 'run')?.constants).check_quorum === false && links.isIrregular,
+      leaderLingers: record(this.state.get('run', 'run')?.constants).check_quorum === false && links.isIrregular && running.some((node) => running.some((peer) => !links.connected(node, peer))),
     };
   }
 }

@@ -1,14 +1,14 @@
 /** Health in words: the current state first, then its cause. */
 import { listText, spanText, ui } from '../../i18n';
 import { punctuation } from '../../i18n/language';
-import { unservedSinceUs, type Report } from '../report';
-import { isUp, nodesOf, number, type Entities } from '../state';
+import { replicaOutageOf, type Report } from '../report';
+import { number, type Entities } from '../state';
 import { healthOf, type Health } from '.';
+import { hasHadLeader } from './leaders';
 
-/** Return for how long the status has held, or "" while that is not known. "Down" covers the whole outage, as the timeline does. */
-export function outageText(state: Entities, report: Report, nowUs: number): string {
-  const downSinceUs = healthOf(state).status === 'down' ? report.figures?.down_since_us : undefined;
-  const spanUs = nowUs - (downSinceUs ?? unservedSinceUs(report) ?? nowUs);
+/** Return for how long the replicas' status has held, or "" while that is not known. */
+export function outageText(report: Report, nowUs: number): string {
+  const spanUs = nowUs - (replicaOutageOf(report)?.sinceUs ?? nowUs);
   return spanUs > 0 ? spanText(spanUs) : '';
 }
 
@@ -23,10 +23,6 @@ export const degradationText = ({ degradedBy }: Health): string => listText(degr
 
 export const quorumText = ({ voters, members, needed }: Health): string => ui('health-quorum', { voters: voters.length, members: members.length, needed });
 
-/** Return the running replicas that still act as leaders, although they cannot commit. */
-export const staleLeaders = (state: Entities): string[] =>
-  nodesOf(state, 'storage').filter((node) => state.get('memory', node)?.leading === true && isUp(state, node) && node !== healthOf(state).leader);
-
 export interface StatusLine {
   state: string;
   cause: string;
@@ -37,8 +33,8 @@ export interface StatusLine {
 /** Return what to say before anything else, or undefined while the cluster serves every client reliably. */
 export function statusLine(cluster: Entities, report: Report, nowUs: number): StatusLine | undefined {
   const health = healthOf(cluster);
-  const { status, members, leader, cutOffClients } = health;
-  const span = outageText(cluster, report, nowUs);
+  const { status, members, leader, claimants, cutOffClients } = health;
+  const span = outageText(report, nowUs);
   const asSentence = (text: string): string => (text === '' ? '' : text + punctuation('stop'));
   const degraded = health.degradedBy.length === 0 ? '' : asSentence(ui('health-degraded', { faults: degradationText(health) }));
   if (members.length === 0) return undefined;
@@ -51,14 +47,13 @@ export function statusLine(cluster: Entities, report: Report, nowUs: number): St
     const own = asSentence(ui(`health-${status}`, { leader, backlog: number(cluster.get('tally', 'service')?.backlog) }));
     return { state: asSentence(ui('health-unanswered', { span })), cause: degraded || (status === 'stalled' && cutOff) || own, outage: true };
   }
-  const stale = staleLeaders(cluster);
-  if (leader !== '' && stale.length > 0 && status !== 'unreachable') {
-    return { state: asSentence(ui('health-leaders', { nodes: listText([...stale, leader]), leader })), cause: cutOff || degraded, outage: false };
+  if (leader !== '' && claimants.length > 1 && status !== 'unreachable') {
+    return { state: asSentence(ui('health-leaders', { nodes: listText(claimants), leader })), cause: cutOff || degraded, outage: false };
   }
   if (cutOff !== '') {
     return { state: cutOff, cause: status === 'unreachable' ? asSentence(ui('health-no-forwarding')) : '', outage: status === 'unreachable' };
   }
   // The first election is an outage only if it is overdue.
-  if (status === 'no-leader' && (span !== '' || cluster.get('tally', 'leadership') !== undefined)) return { state: asSentence(ui(stale.length > 0 ? 'health-stale-leader' : 'health-no-leader', { span })), cause: degraded, outage: false };
+  if (status === 'no-leader' && (span !== '' || hasHadLeader(cluster))) return { state: asSentence(ui(claimants.length > 0 ? 'health-stale-leader' : 'health-no-leader', { span })), cause: degraded, outage: false };
   return degraded === '' ? undefined : { state: degraded, cause: '', outage: false };
 }

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { episode, reportWith } from '../fixture';
-import { unservedSinceUs } from '.';
+import { replicaOutageOf } from '.';
 
 it('counts a reopened outage from its start', () => {
-  expect(unservedSinceUs(reportWith([episode('no-leader', 12e6, { down_since_us: 16e6 })]))).toBe(12e6);
+  expect(replicaOutageOf(reportWith([episode('no-leader', 12e6, { down_since_us: 16e6 })]))?.sinceUs).toBe(12e6);
 });

@@ -2,9 +2,11 @@
 import type { Episode as EpisodeEntity, OutageEntity, ReportEntity } from '../../contract/entities.gen';
 import { memoizeByKinds, type Entities } from '../state';
 
-export type Episode = Omit<Required<EpisodeEntity>, 'cost' | 'sustained_by'> & {
+export type Episode = Omit<Required<EpisodeEntity>, 'cost' | 'sustained_by' | 'is_recovering'> & {
   /** Report version 2 lacks this. */
   sustained_by?: EpisodeEntity['sustained_by'];
+  /** Report version 3 lacks this. */
+  is_recovering?: boolean;
   cost: Partial<Required<EpisodeEntity>['cost']>;
 };
 export type Outage = Pick<OutageEntity, 'from_us' | 'to_us'>;
@@ -66,22 +68,39 @@ export const currentEpisodes = ({ episodes }: Report, nowUs: number): Episode[] 
         b.from_us - a.from_us,
     );
 
-/** Return since when the replicas have served no client. Lost quorums and elections continue each other. */
-export function unservedSinceUs({ episodes }: Report): number | undefined {
-  const sinceUs = episodes.find((one) => one.down_since_us !== null && isAboutQuorum(one))?.down_since_us;
-  if (typeof sinceUs !== 'number') return undefined;
-  return episodes
-    .filter(({ kind }) => kind === 'no-leader' || kind === 'no-quorum')
-    .sort((a, b) => b.from_us - a.from_us)
-    .reduce(
-      (us, { from_us, to_us }) => (to_us === us || to_us === null ? Math.min(from_us, us) : us),
-      sinceUs,
-    );
+const isLeaderless = ({ kind }: Episode): boolean => kind === 'no-leader' || kind === 'no-quorum';
+
+/** Return the episode with which a time without a leader began. Lost quorums and elections continue each other. */
+function firstOf(episodes: readonly Episode[], last: Episode): Episode {
+  const before = episodes.find(
+    (other) => isLeaderless(other) && other.to_us === last.from_us && other.from_us < last.from_us,
+  );
+  return before && isLeaderless(last) ? firstOf(episodes, before) : last;
 }
 
-/** Return the share of the time since the first leader that had no outage. */
+/** Return since when the replicas have served nobody, and the episode with which that began. */
+export function replicaOutageOf({ episodes, figures }: Report): { sinceUs: number; first: Episode } | undefined {
+  const down = episodes.filter((episode) => episode.down_since_us !== null && isAboutQuorum(episode));
+  const last = down.find(isLeaderless) ?? down[0];
+  if (last === undefined) return undefined;
+  const first = firstOf(episodes, last);
+  const sinceUs = isLeaderless(last) ? Math.max(first.from_us, figures?.down_since_us ?? 0) : last.down_since_us!;
+  return { sinceUs, first };
+}
+
+/** Return how long the last time without a leader lasted, if it is over, was timed and was not part of a loop. */
+export function lastRecoveryUs({ episodes }: Report): number | undefined {
+  const endOf = ({ to_us }: Episode): number => to_us ?? Number.MAX_SAFE_INTEGER;
+  const last = episodes
+    .filter((episode) => isLeaderless(episode) || episode.kind === 'election-loop')
+    .sort((a, b) => endOf(b) - endOf(a))[0];
+  if (!last || !isLeaderless(last) || last.cost.downtime_us !== endOf(last) - last.from_us) return undefined;
+  return endOf(last) - firstOf(episodes, last).from_us;
+}
+
+/** Return the share of the time since the first leader that had no outage. Manual delivery does not count. */
 export function uptimeShare({ figures }: Report, nowUs: number): number | undefined {
-  const spanUs = nowUs - (figures?.measured_from_us ?? nowUs);
+  const spanUs = nowUs - (figures?.measured_from_us ?? nowUs) - (figures?.manual_us ?? 0);
   if (figures === undefined || spanUs <= 0) return undefined;
   return Math.max(0, 1 - (figures.downtime_us + nowUs - (figures.down_since_us ?? nowUs)) / spanUs);
 }

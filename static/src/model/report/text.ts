@@ -5,7 +5,10 @@ import { taskName } from '../task_names';
 import { isOngoing, type Episode } from '.';
 
 type Action = NonNullable<Episode['cause']>;
-export type Blame = Pick<Episode, 'cause' | 'sustained_by'>;
+export type Blame = Pick<Episode, 'sustained_by' | 'is_recovering'> & {
+  /** Null if it is unknown. Undefined if only the sustaining faults are to be named. */
+  cause?: Episode['cause'] | undefined;
+};
 
 const NAMED_MAX = 3;
 
@@ -37,10 +40,10 @@ function actionText(code: string, { message: id, arguments: fields, at_us }: Act
 }
 
 /** Name the cause, unless it has been repaired and other faults still sustain the episode. */
-export function causeText({ cause, sustained_by = [], to_us }: Blame & { to_us?: number | null }): string {
+export function causeText({ cause, sustained_by = [], is_recovering, to_us }: Blame & { to_us?: number | null }): string {
   const others = sustained_by.filter(({ seq }) => seq !== cause?.seq);
   const began = cause ? actionText('cause', cause) : message('cause-unknown');
-  if (others.length === 0) return began;
+  if (others.length === 0 || (cause && is_recovering && !to_us)) return began;
   const named = others.slice(-NAMED_MAX).map((action) => actionText('action-at', action));
   if (others.length > NAMED_MAX) named.push(message('more-faults', { count: others.length - NAMED_MAX }));
   const role =

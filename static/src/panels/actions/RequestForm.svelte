@@ -9,10 +9,10 @@ A client's next request. Enter writes "x=7" and reads "x".
 <script lang="ts">
   import { untrack } from 'svelte';
   import { formatMessage } from '../../i18n';
+  import { reachedLeader } from '../../model/health/leaders';
   import { canReach, nodesOf } from '../../model/state';
   import { useApp } from '../../page/app.svelte';
   import { allows, parseRequest } from './commands';
-  import { reachedLeader } from '../../model/replica_facts';
 
   interface Props {
     client: string;

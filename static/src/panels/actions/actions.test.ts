@@ -6,7 +6,8 @@ import { pairsOf, ringOf } from '../cluster/ring';
 import { packetsOf, spread } from '../cluster/traffic';
 import { isolation, parseRequest } from './commands';
 import { linkAt, strokeOf } from './gestures';
-import { electionObstacle, reachedLeader, replicaFacts } from '../../model/replica_facts';
+import { reachedLeader } from '../../model/health/leaders';
+import { electionObstacle, replicaFacts } from '../../model/replica_facts';
 
 const names = (count: number): string[] => Array.from({ length: count }, (_, index) => `s${index + 1}`);
 const ringFor = (count: number) => ringOf(names(count), { x: 200, y: 200, rx: 100, ry: 100 });

@@ -1,7 +1,8 @@
 /** Commands on machines and messages, shared by the menus, the shortcuts, the list and the inspector. */
 import { ui } from '../../i18n';
 import { course } from '../../lessons/course.svelte';
-import { leaderOf, nodesOf, text, type Entities } from '../../model/state';
+import { leaderOf } from '../../model/health/leaders';
+import { nodesOf, text, type Entities } from '../../model/state';
 import { isTest, otherSide } from '../../model/test_run';
 import type { AppState } from '../../page/app.svelte';
 import type { Command } from '../../wire/socket';
@@ -87,7 +88,7 @@ export function isolation(state: Entities, nodes: readonly string[]): Command {
 export async function forge(app: AppState): Promise<void> {
   const { state } = app.timeline;
   const storage = nodesOf(state, 'storage');
-  const target = leaderOf(state)?.node ?? storage[0];
+  const target = leaderOf(state) || storage[0];
   const claims = storage.find((node) => node !== target);
   if (target !== undefined && claims !== undefined) await app.send({ type: 'forge-prepare', target, claims });
 }

@@ -3,6 +3,7 @@ import { tick } from 'svelte';
 import { following } from '../../follow/following.svelte';
 import { formatMessage, formatValue, ui, type FieldsOf } from '../../i18n';
 import { faultTitle } from '../../i18n/faults';
+import { standingOf } from '../../model/health/leaders';
 import { canPropose, PROPOSED_VALUES, valueName } from '../../model/roles';
 import { linksOf } from '../../model/health/links';
 import { at, byName, canReach, hasLeaders, isManual, list, nodesOf, number, text } from '../../model/state';
@@ -138,7 +139,7 @@ export function nodeMenu(app: AppState, node: string, openForm: OpenForm): MenuI
   const fields = state.get('node', node) ?? {};
   const [role, zone, isUp] = [text(fields.role), text(fields.zone), fields.state === 'up'];
   const elects = role === 'storage' && hasLeaders(state) && !app.isNeutral;
-  const leads = state.get('memory', node)?.role === 'leader';
+  const leads = standingOf(state, node) !== '';
   const mates = zoneMates(state, node);
   const hasDetails = app.view === 'dash';
   const follow = {

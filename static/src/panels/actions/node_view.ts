@@ -1,5 +1,6 @@
 import type { Fields } from '../../history/types';
 import type { NodeEntity, StorageMemory } from '../../contract/entities.gen';
+import { standingOf } from '../../model/health/leaders';
 import { roleLines, rolesOf } from '../../model/roles';
 import { hasLeaders, list, number, type Entities } from '../../model/state';
 import { healthOf, marksOf, type Mark } from '../../model/health';
@@ -108,6 +109,7 @@ function nodeView(
   const chosen = Math.max(number(memory.chosen), number(memory.applied));
   const load = loads.get(id);
   const neutral = isNeutral(state);
+  const standing = neutral ? '' : standingOf(state, id);
   return {
     id,
     role: node.role,
@@ -117,12 +119,7 @@ function nodeView(
     neutral,
     cutOff: mark === 'cut',
     leader: id === leader,
-    claim:
-      neutral || id === leader || memory.role !== 'leader'
-        ? ''
-        : memory.leading === true
-          ? 'stale-leader'
-          : 'elected',
+    claim: standing === 'leader' ? '' : standing === 'old-leader' ? 'stale-leader' : standing,
     spare: leaderBased && !neutral && node.role === 'storage' && !voters.has(id),
     learner: state.get('learner', id) !== undefined,
     // Any machine in phase 1 is drawn as a candidate, whatever its protocol calls it.

@@ -8,6 +8,7 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
   import RuleCard from '../../follow/RuleCard.svelte';
   import { labelWidth } from '../../geometry/label_width';
   import { ballotText, formatMessage, ui } from '../../i18n';
+  import { leaderOf } from '../../model/health/leaders';
   import { isAbout } from '../../model/entry_label';
   import { replicaMarksOf } from '../../model/health';
   import { commitOf, type Copy } from '../../model/replicated_log';
@@ -25,7 +26,6 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
   import { factsOf, lossOf, progressOf } from './log_summary';
   import LogTable, { NAME } from './LogTable.svelte';
   import Pips from './Pips.svelte';
-  import { leaderNameOf } from './replicas';
   import { useSlide } from './subject';
   import type { Violations } from './violations.svelte';
 
@@ -128,7 +128,7 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
       ...grid,
       progress,
       loss: lossOf(state, grid, violations.claims),
-      leader: leaderNameOf(state),
+      leader: leaderOf(state),
       cutOff: grid.log.nodes.filter((node) => replicaMarksOf(state)(node) === 'cut'),
     };
   });

@@ -7,8 +7,9 @@ The consensus layer: the storage nodes with their roles, terms and election time
   import { labelWidth } from '../../geometry/label_width';
   import { distance, inPolygon, rectCorners, type Point, type Rect } from '../../geometry/plane';
   import { formatMessage, termName, ui } from '../../i18n';
+  import { reachedLeader } from '../../model/health/leaders';
+  import { sidesOf } from '../../model/health/sides';
   import { healthOf, marksOf } from '../../model/health';
-  import { reachedLeader } from '../../model/replica_facts';
   import { stable } from '../../model/stable.svelte';
   import { canReach, isUp, nodesOf, number, protocolOf } from '../../model/state';
   import { Throttle } from '../../model/throttle.svelte';
@@ -19,7 +20,7 @@ The consensus layer: the storage nodes with their roles, terms and election time
   import NodeMenu from '../actions/NodeMenu.svelte';
   import { clientOf } from './client';
   import { isAsking, loadRecentEntries } from './lesson.svelte';
-  import { areaOf, barriersOf, captionOf, edgesOf, exitOf, sidesOf, wiresOf, type Area } from './network';
+  import { areaOf, barriersOf, captionOf, edgesOf, exitOf, wiresOf, type Area } from './network';
   import NodeButton from './NodeButton.svelte';
   import { outlineOf } from './outlines';
   import Outlines from './Outlines.svelte';
@@ -228,7 +229,7 @@ The consensus layer: the storage nodes with their roles, terms and election time
     const inState = (...states: string[]) =>
       replicas.flatMap((one) => (states.includes(one.state) ? one.node : []));
     const others = [...shownClients, ...(apiServer === undefined ? [] : [apiServer])];
-    const sides = sidesOf(nodes, others, reaches);
+    const sides = sidesOf(nodes, others, reaches, healthOf(state).voters);
     const { members } = healthOf(state);
     const voters = sides.main.filter((node) => members.includes(node));
     return {

@@ -1,10 +1,10 @@
 /** What each key-value client is doing: waiting for a response and why, or the last response that it received. Pure. */
 import type { WireEntry } from '../../history/types';
 import { formatLabel, formatMessage, formatValue, ui } from '../../i18n';
+import { reachedLeader } from '../../model/health/leaders';
 import { healthOf } from '../../model/health';
 import { list, number, record, text, type Entities } from '../../model/state';
 import { isTest } from '../../model/test_run';
-import { reachedLeader } from '../../model/replica_facts';
 import { reportOf } from '../../model/report';
 import { jobName } from '../../model/submissions';
 

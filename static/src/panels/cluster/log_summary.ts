@@ -1,7 +1,8 @@
 /** The log grid's text: how far an entry is from its quorum, which entry is lost and why, and the facts of a cell. Pure. */
 import { ballotText, firstNames, formatMessage, instantText, listText, ui } from '../../i18n';
+import { winnersOf } from '../../model/health/leaders';
 import { healthOf } from '../../model/health';
-import { leaderOf, type Entities } from '../../model/state';
+import type { Entities } from '../../model/state';
 import { entryLabel, entryText, isRoutine } from '../../model/entry_label';
 import { commitOf, isSameValue, type ReplicatedLog } from '../../model/replicated_log';
 import { stateText, type Cell, type LogGrid } from './log_grid';
@@ -38,7 +39,7 @@ export function progressOf(state: Entities, { log, columns }: LogGrid, slot = 0)
   const health = healthOf(state);
   const slots = columns.map((column) => column.slot);
   if (!slots.includes(slot)) slot = slots.find((one) => one > log.commitIndex) ?? slots.at(-1) ?? 0;
-  const leader = leaderOf(state);
+  const leader = winnersOf(state).at(-1);
   const copy = log.decided(slot) ?? (leader && log.copyOf(leader.node, slot)) ?? log.newest(slot);
   const isCommitted = slot <= log.commitIndex || log.decided(slot) !== undefined;
   // The votes for an earlier entry would look like progress.

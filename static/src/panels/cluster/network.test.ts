@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { inPolygon, rectCorners, type Rect } from '../../geometry/plane';
 import { stateOf } from '../../model/fixture';
-import { areaOf, exitOf, sidesOf, wiresOf, type Reaches } from './network';
+import { sidesOf, type Reaches } from '../../model/health/sides';
+import { areaOf, exitOf, wiresOf } from './network';
 import { zonesOf } from './regions';
 import { radiusOf } from './replicas';
 import { pairsOf, ringOf } from './ring';

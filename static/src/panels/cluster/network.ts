@@ -10,49 +10,9 @@ import {
   type Point,
   type Rect,
 } from '../../geometry/plane';
+import { sidesOf, type Reaches, type Side, type Sides } from '../../model/health/sides';
 import { freeLabel, type Label, type Space } from './labels';
 import { pairsOf, pointAlong, type Segment } from './ring';
-
-export type Reaches = (src: string, dst: string) => boolean;
-
-/** Machines that can exchange no message with any other replica. */
-export interface Side {
-  replicas: string[];
-  /** Clients and the API server. */
-  others: string[];
-}
-
-export interface Sides {
-  /** The replicas of the largest side, or none if several sides are equally large. */
-  main: string[];
-  cutOff: Side[];
-}
-
-/** Split the machines into sides. A bridge or a one-way link joins two groups into one side. */
-export function sidesOf(replicas: readonly string[], others: readonly string[], reaches: Reaches): Sides {
-  const touches: Reaches = (a, b) => reaches(a, b) || reaches(b, a);
-  const groups: string[][] = [];
-  for (const first of replicas) {
-    if (groups.some((group) => group.includes(first))) continue;
-    const group = new Set([first]);
-    for (const member of group) for (const node of replicas) if (touches(member, node)) group.add(node);
-    groups.push(replicas.filter((node) => group.has(node)));
-  }
-  groups.sort((a, b) => b.length - a.length);
-  const main = groups[0]?.length === groups[1]?.length ? [] : groups[0]!;
-  const reached = (node: string) => groups.filter((group) => group.some((one) => touches(node, one)));
-  const within = (group: string[] | undefined) =>
-    others.filter((node) => reached(node).length <= 1 && reached(node)[0] === group);
-  return {
-    main,
-    cutOff: [
-      ...groups
-        .filter((group) => group !== main)
-        .map((group) => ({ replicas: group, others: within(group) })),
-      ...within(undefined).map((node) => ({ replicas: [], others: [node] })),
-    ],
-  };
-}
 
 /** quiet: it works but carries little. severed: it leads out of a side. one-way: it works only from `from` to `to`. */
 export type WireKind = 'open' | 'quiet' | 'severed' | 'cut' | 'one-way';
@@ -239,10 +199,11 @@ export function plainNetwork(
   shapes: Omit<Shapes, 'roles'>,
   size: Pick<Space, 'width' | 'height'>,
   reaches: Reaches,
+  voters: readonly string[] = [],
   leaders: readonly string[] = [],
 ): { wires: Wire[]; areas: Area[]; apart: string[] } {
   const nodes = [...shapes.places.keys()];
-  const { cutOff } = sidesOf(nodes, [...shapes.boxes.keys()], reaches);
+  const { cutOff } = sidesOf(nodes, [...shapes.boxes.keys()], reaches, voters);
   const space = { ...size, fontPx: 0, obstacles: [] };
   return {
     wires: wiresOf(pairsOf(nodes), reaches, { cutOff }, leaders),

@@ -1,9 +1,10 @@
 /** What the consensus drawing shows of each replica: its role, its term or ballot, and a candidate's votes. Pure. */
-import { ballotText, compareBallots, formatMessage, isBallot, termName, ui, type Ballot } from '../../i18n';
+import { ballotText, formatMessage, isBallot, termName, ui, type Ballot } from '../../i18n';
+import { membersOf, standingOf } from '../../model/health/leaders';
 import { healthOf, replicaMarksOf, type ReplicaMark } from '../../model/health';
 import { linksOf } from '../../model/health/links';
 import { configurationsOf } from '../../model/quorums';
-import { at, canReach, leaderOf, nodesOf, number, text, type Entities } from '../../model/state';
+import { at, canReach, nodesOf, number, text, type Entities } from '../../model/state';
 import { isTest, usesTerms } from '../../model/test_run';
 import { promisesOf } from '../log/election';
 
@@ -48,7 +49,7 @@ function isOutdated(state: Entities, node: string): boolean {
   // A planted bug may have removed the rule.
   if (own === undefined || at(run, 'constants', 'terms') !== true || at(run, 'constants', 'switches') !== undefined) return false;
   const { members, q1 } = configurationsOf(state).at(-1)!;
-  const voters = members.filter((peer) => peer === node || (state.get('node', peer)?.state === 'up' && canReach(state, node, peer) && canReach(state, peer, node)));
+  const voters = membersOf(state).reachedBy(node);
   const newer = voters.map((peer) => logEndOf(state, peer)).filter((end) => end !== undefined && (end[0] - own[0] || end[1] - own[1]) > 0);
   return members.includes(node) && voters.length >= q1 && voters.length - newer.length < q1;
 }
@@ -62,24 +63,19 @@ function isolationText(state: Entities, node: string): string {
   return peers.some((peer) => canReach(state, node, peer) !== canReach(state, peer, node)) ? formatMessage('stage', 'one-way') : markText('cut');
 }
 
-/** Return the leader that can commit, or "". */
-export const leaderNameOf = (state: Entities): string => (isTest(state) ? text(state.get('tally', 'leadership')?.leader) : healthOf(state).leader);
-
 function roleOf(state: Entities, node: string, forecasts: boolean): Pick<Replica, 'state' | 'label'> {
   const mark = replicaMarksOf(state)(node);
   const memory = state.get('memory', node);
-  const role = text(memory?.role);
+  const role = text(memory?.role) || 'follower';
+  const standing = standingOf(state, node);
   // A leader can commit on its followers' disks alone.
-  if (mark === 'disk' && leaderNameOf(state) === node) return { state: 'leader', label: termName('leader') };
+  if (mark === 'disk' && standing === 'leader') return { state: 'leader', label: termName('leader') };
   if (mark !== '' && (mark !== 'cut' || role === 'follower')) return { state: mark === 'down' ? 'down' : 'impaired', label: mark === 'cut' ? isolationText(state, node) : markText(mark) };
   if (isTest(state) && memory === undefined) return { state: 'follower', label: '' };
-  if (leaderNameOf(state) === node) return { state: 'leader', label: termName('leader') };
-  if (forecasts && role !== 'leader' && healthOf(state).leader === '' && isOutdated(state, node)) return { state: 'outdated', label: ui('cluster-log-too-old') };
+  if (standing === 'leader') return { state: 'leader', label: termName('leader') };
+  if (forecasts && standing === '' && healthOf(state).leader === '' && isOutdated(state, node)) return { state: 'outdated', label: ui('cluster-log-too-old') };
   if (role === 'candidate') return { state: role, label: termName(role) };
-  if (role === 'leader' && isBallot(memory?.ballot)) {
-    if (compareBallots(memory.ballot, leaderOf(state)!.ballot) < 0) return { state: 'stale', label: ui('cluster-old-leader') };
-    return memory.leading === true ? { state: 'stale', label: ui('cluster-stale-leader') } : { state: 'candidate', label: ui('cluster-elected') };
-  }
+  if (standing !== '') return { state: standing === 'elected' ? 'candidate' : 'stale', label: ui(`cluster-${standing}`) };
   if (configurationsOf(state).some(({ members }) => members.includes(node))) return { state: 'follower', label: termName('follower') };
   return { state: 'follower', label: ui(state.get('learner', node) === undefined ? 'mark-spare' : 'mark-learner') };
 }

@@ -11,6 +11,7 @@ Shows the selected entity's state at the cursor. Changed fields are highlighted,
 
 <script lang="ts">
   import { onMount } from 'svelte';
+  import { leaderOf } from '../../model/health/leaders';
   import { WATCHED } from '../../model/workloads';
   import { storeUrlOption, urlOptions } from '../../page/address';
   import LazyView from '../../widgets/LazyView.svelte';
@@ -23,7 +24,7 @@ Shows the selected entity's state at the cursor. Changed fields are highlighted,
   import InputDetails from '../program/InputDetails.svelte';
   import Cross from '../../widgets/Cross.svelte';
   import { Throttle } from '../../model/throttle.svelte';
-  import { at, hasLeaders, leaderOf, list, nodesOf, text } from '../../model/state';
+  import { at, hasLeaders, list, nodesOf, text } from '../../model/state';
   import { podsOf } from '../../model/objects';
   import { ChangeMarks } from './changes';
   import RoleCommands from './RoleCommands.svelte';
@@ -43,7 +44,7 @@ Shows the selected entity's state at the cursor. Changed fields are highlighted,
   const subject = $derived((void throttle.stamp, selection === null ? undefined : subjectOf(app.timeline.state, selection, app.timeline.nowUs)));
   const machine = $derived(selection?.kind === 'node' ? app.entity('node', selection.id) : undefined);
   const role = $derived(text(machine?.role));
-  const leading = $derived((void throttle.stamp, leaderOf(app.timeline.state)?.node === selection?.id));
+  const leading = $derived((void throttle.stamp, leaderOf(app.timeline.state) === selection?.id));
 
   const changed = $derived.by(() => {
     if (subject === undefined || selection === null) return new Map<string, string>();

@@ -1,5 +1,6 @@
 /** Membership actions for a storage machine. */
-import { hasLeaders, leaderOf, list, text, type Entities } from '../../model/state';
+import { leaderOf } from '../../model/health/leaders';
+import { hasLeaders, list, text, type Entities } from '../../model/state';
 import { configurationsOf } from '../../model/quorums';
 import type { Command } from '../../wire/socket';
 import { ui } from '../../i18n';
@@ -17,6 +18,6 @@ export function membershipActions(state: Entities, node: string): MembershipActi
   const isLearner = state.get('learner', node) !== undefined;
   const changes = isVoter ? ['remove-replica'] : isLearner ? ['add-replica', 'remove-replica'] : ['add-replica', 'add-learner'];
   const actions = changes.map((type) => ({ label: ui(isLearner && type === 'remove-replica' ? 'action-end-learner' : `action-${type}`), command: { type, node } as Command }));
-  if (isVoter && state.get('node', node)?.state !== 'down' && leaderOf(state)?.node !== node) actions.unshift({ label: ui('action-transfer-leadership'), command: { type: 'transfer-leadership', node } });
+  if (isVoter && state.get('node', node)?.state !== 'down' && leaderOf(state) !== node) actions.unshift({ label: ui('action-transfer-leadership'), command: { type: 'transfer-leadership', node } });
   return actions;
 }

@@ -3,8 +3,9 @@ import { ballotText, instantText, isBallot, formatLabel, plural, formatValue, sp
 import { fieldsOf } from '../../history/entry';
 import type { WireEntry } from '../../history/types';
 import type { Selection } from '../../page/app.svelte';
+import { standingOf } from '../../model/health/leaders';
 import { attemptsOf, rolesOf, progressText, valueText } from '../../model/roles';
-import { at, hasLeaders, leaderOf, list, nodesOf, number, canReach, record, text, type Entities, type Fields } from '../../model/state';
+import { at, hasLeaders, list, nodesOf, number, canReach, record, text, type Entities, type Fields } from '../../model/state';
 import { marksOf } from '../../model/health';
 import { podOf } from '../../model/objects';
 import { boundPods } from '../../model/load';
@@ -32,9 +33,9 @@ const GPU = 'nvidia.com/gpu';
 
 const row = (name: string, value: unknown): FieldRow => ({ name: ui(`field-${name}`), value: formatValue(value) });
 
-function roleOf(state: Entities, node: string, memory: Fields | undefined): string {
+function roleOf(memory: Fields | undefined): string {
   if (memory === undefined) return ui('role-unknown');
-  return termName(leaderOf(state)?.node === node ? 'leader' : text(memory.role));
+  return termName(text(memory.role));
 }
 
 function storageRows(state: Entities, node: string, machine: Fields): FieldRow[] {
@@ -46,7 +47,7 @@ function storageRows(state: Entities, node: string, machine: Fields): FieldRow[]
   const last = number(memory.last);
   if (!hasLeaders(state)) return roleRows(state, node, machine, memory);
   return [
-    row('role', roleOf(state, node, memory)),
+    row('role', roleOf(memory)),
     row('ballot', ballotText(memory.ballot) === 'none' ? ui('none') : ballotText(memory.ballot)),
     promised,
     row('believes', text(memory.leader) || ui('nobody')),
@@ -107,8 +108,9 @@ function nodeSummary(state: Entities, node: string, machine: Fields): string {
   if (machine.state === 'down') return ui('node-status-down', { since });
   if (machine.state === 'paused') return ui('node-status-paused', { since });
   if (marksOf(state)(node) === 'cut') return ui('node-status-cut');
-  const leader = leaderOf(state);
-  if (leader?.node === node) return ui(leader.ready ? 'node-status-leads' : 'node-status-begins', { ballot: ballotText(leader.ballot) });
+  const standing = standingOf(state, node);
+  if (standing === 'leader' || standing === 'elected') return ui(standing === 'leader' ? 'node-status-leads' : 'node-status-begins', { ballot: ballotText(state.get('memory', node)?.ballot) });
+  if (standing !== '') return ui(`cluster-${standing}`).replace(/^./, (first) => first.toUpperCase());
   return ui('node-status-up', { since });
 }
 

@@ -1,5 +1,6 @@
 /** The progress of an election: its candidate, and the promises received and needed. */
 import { compareBallots, isBallot, ui, type Ballot } from '../../i18n';
+import { claimsOf, viableCampaign } from '../../model/health/leaders';
 import { stepOf } from '../../model/message_styles';
 import { preparingAttempts } from '../../model/roles';
 import { byName, hasLeaders, list, text, type Entities } from '../../model/state';
@@ -37,17 +38,12 @@ export function electionsOf(state: Entities): Election[] {
   return [electionOf(state) ?? []].flat();
 }
 
-/** Return the highest-ballot campaign whose candidate is not yet a ready leader, if any. */
+/** Return the campaign that can succeed or else the highest one, if its candidate is not yet a ready leader. */
 export function electionOf(state: Entities): Election | undefined {
-  let best: { node: string; ballot: Ballot; won: boolean } | undefined;
-  for (const [node, memory] of state.kind('memory')) {
-    const { ballot } = memory;
-    const isCampaigning = memory.role === 'candidate' || (memory.role === 'leader' && memory.leading !== true);
-    if (!isCampaigning || !isBallot(ballot) || ballot[1] !== node) continue;
-    if (best === undefined || compareBallots(ballot, best.ballot) > 0) best = { node, ballot, won: memory.role === 'leader' };
-  }
-  if (best === undefined) return undefined;
-  return { ...best, ...promisesOf(state, best.node, best.ballot) };
+  const campaign = viableCampaign(state) ?? claimsOf(state).findLast(({ stage }) => stage !== 'leading');
+  if (campaign === undefined) return undefined;
+  const { node, ballot, stage } = campaign;
+  return { node, ballot, won: stage === 'elected', ...promisesOf(state, node, ballot) };
 }
 
 /** Collect a ballot's promises. With `countOnReceipt`, a promise counts once the candidate receives it, not once it is on disk. */

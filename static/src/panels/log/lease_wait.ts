@@ -1,7 +1,8 @@
 /** Explains a delayed election: acceptors that have granted a lease make no promises until it expires. */
 import type { Landmark } from '../../history/types';
 import { listText, spanText, ui } from '../../i18n';
-import { byName, leaderOf, number, text, type Entities } from '../../model/state';
+import { claimantsOf } from '../../model/health/leaders';
+import { byName, number, text, type Entities } from '../../model/state';
 
 /** How many key events to search back for unexpired leases. */
 const LOOKBACK = 200;
@@ -13,7 +14,7 @@ export interface LeaseWait {
 
 /** Return the acceptors whose leases are delaying an election, or null if there are none or a leader is ready. */
 export function leaseWaitOf(state: Entities, landmarks: readonly Landmark[], nowUs: number): LeaseWait | null {
-  if (leaderOf(state)?.ready === true) return null;
+  if (claimantsOf(state).length > 0) return null;
   const nodes = new Set<string>();
   let untilUs = 0;
   for (let at = landmarks.length - 1; at >= Math.max(0, landmarks.length - LOOKBACK); at--) {

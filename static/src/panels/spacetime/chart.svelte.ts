@@ -2,6 +2,7 @@ import { TimeScale } from '../../geometry/time_scale';
 import { duration } from '../../geometry/time_text';
 import type { AppState } from '../../page/app.svelte';
 import { countText, ui } from '../../i18n';
+import { leaderOf } from '../../model/health/leaders';
 import { hasLeaders } from '../../model/state';
 import { reportsRaft } from '../../model/test_run';
 import { spansOf } from '../playback/scene';
@@ -56,7 +57,7 @@ export class ChartModel {
   rows(span: Span): Row<Band>[] {
     const { timeline } = this.app;
     // A leaderless protocol has no leadership gaps to show.
-    const spans = hasLeaders(timeline.state) || reportsRaft(timeline.state, timeline.landmarks) ? spansOf(timeline.leaderChanges, timeline.headUs) : [];
+    const spans = hasLeaders(timeline.state) || reportsRaft(timeline.state, timeline.landmarks) ? spansOf(timeline.leaderChanges, timeline.headUs, this.app.report.whole.outages) : [];
     const leaderless = spans
       .filter((one) => one.leader === '')
       .map((one): Band => ({
@@ -76,8 +77,7 @@ export class ChartModel {
   }
 
   isLeader(node: string): boolean {
-    const { timeline } = this.app;
-    return timeline.leaderChanges.findLast((change) => change.atUs <= timeline.nowUs)?.leader === node;
+    return leaderOf(this.app.timeline.state) === node;
   }
 
   leaderPeriods(lanes: Lanes): LeaderPeriod[] {

@@ -1,7 +1,8 @@
 /** Places every machine: the nodes on a ring with the others beside it, and the compute nodes as small squares by zone. Pure geometry. */
 import type { Point, Rect } from '../../../geometry/plane';
 import { byName } from '../../../model/state';
-import { barriersOf, plainNetwork, type Area, type Reaches, type Wire } from '../network';
+import type { Reaches } from '../../../model/health/sides';
+import { barriersOf, plainNetwork, type Area, type Wire } from '../network';
 import { ringOf, type Ring } from '../ring';
 
 export interface Machine {
@@ -85,9 +86,10 @@ function networkOn(
   pills: readonly NodePlace[],
   size: Pick<Layout, 'width' | 'height'>,
   reaches: Reaches,
+  voters: readonly string[],
 ): Pick<Layout, 'ring' | 'radius' | 'wires' | 'areas'> {
   const boxes = new Map(pills.map(({ id, x, y, w, h }) => [id, { x: x - w / 2, y: y - h / 2, w, h }]));
-  const { wires, areas } = plainNetwork({ places, radius, boxes }, size, reaches);
+  const { wires, areas } = plainNetwork({ places, radius, boxes }, size, reaches, voters);
   const blocked = wires.filter(({ kind }) => kind !== 'open' && kind !== 'quiet');
   return { ring: { places, barriers: barriersOf(areas) }, radius, wires: blocked, areas };
 }
@@ -97,6 +99,7 @@ export function layoutOf(
   width: number,
   height: number,
   reaches: Reaches = () => true,
+  voters: readonly string[] = [],
 ): Layout {
   const unit = Math.max(1, Math.min(width / 900, height / 440));
   const machines = unsorted.toSorted((a, b) => byName(a.id, b.id));
@@ -149,7 +152,7 @@ export function layoutOf(
     width,
     height,
     unit,
-    ...networkOn(ring, size / 2, pills, { width: area.x + area.w, height: area.y + area.h }, reaches),
+    ...networkOn(ring, size / 2, pills, { width: area.x + area.w, height: area.y + area.h }, reaches, voters),
     zones,
     places: new Map(places.map((place) => [place.id, place])),
   };
