@@ -190,7 +190,7 @@ ui-eviction-evicted = The tasks on { $node } were evicted, so their controllers 
 ui-eviction-empty = { $node } is marked unreachable, and gets no new tasks.
 ui-eviction-tolerated = The tasks on { $node } tolerate an unreachable node, so they are not evicted.
 ui-eviction-returning = { $node } stays marked unreachable until its next heartbeat commits.
-ui-eviction-no-leader = The tasks on { $node } cannot be evicted until a leader can commit.
+ui-eviction-no-leader = No task can be evicted from { $node } until a leader can commit.
 ui-eviction-no-api-server = Kubernetes cannot check { $node } or evict its tasks until the API server runs again.
 ui-eviction-all-silent = Every node is silent, so Kubernetes suspects its own network and evicts nothing.
 ui-eviction-zone-silent = Most nodes in the zone of { $node } are silent, so Kubernetes evicts nothing there.
@@ -230,6 +230,7 @@ ui-overview-leader = { $node } is the leader.
 ui-overview-healthy = Writes commit once { $q2 } of { $members } replicas store them.
 ui-overview-timers-running = The followers' election timers are running down.
 ui-overview-candidate = { $node } timed out and started an election.
+ui-overview-successor = { $node } is campaigning to take over.
 ui-overview-elected = { $node } won the election and is taking over.
 ui-overview-paused = Paused
 ui-overview-api-down = The API server is not running, so no task can be submitted.
@@ -509,7 +510,7 @@ ui-ops-answered = { $share } % of requests answered
 ui-no-ops-yet = no requests completed yet
 ui-no-commits = no recent commits
 ui-commit-times = p50 / p99: { $p50 } / { $p99 } { $unit }
-ui-nothing-applied = nothing applied recently
+ui-nothing-compared = no replicas compared recently
 ui-replicas-equal = { $replicas } equal at slot { $slot }
 ui-replicas-differ = replicas differ at slot { $slot }
 ui-recovered-in = recovered in { $span }
@@ -699,7 +700,7 @@ ui-toast-heal-link = Healed the link from { $src } to { $dst }.
 ui-toast-heal-network = Healed the network.
 ui-toast-set-network = Changed the network conditions.
 ui-toast-forge-prepare = Sent { $target } a forged prepare claiming to be from { $claims }.
-ui-toast-submit-tasks = Submitted { $count } { $count ->
+ui-toast-submit-tasks = Requested { $count } { $count ->
     [one] task
    *[other] tasks
   }.
@@ -731,7 +732,7 @@ ui-toast-delete-object = Deleted { $kind } { $name }.
 ui-toast-delete-job = Deleted Job { $name } and its pods.
 ui-toast-delete-pod = Deleted { $name }.
 ui-toast-evict-pod = Requested the eviction of { $name }.
-ui-toast-submit-computation = Submitted the computation in { $pieces } { $pieces ->
+ui-toast-submit-computation = Requested the computation in { $pieces } { $pieces ->
     [one] piece
    *[other] pieces
   }.
@@ -855,7 +856,7 @@ ui-mark-node-killed = { $node } killed
 ui-mark-node-restarted = { $node } restarted
 ui-mark-node-paused = { $node } paused
 ui-mark-node-resumed = { $node } resumed
-ui-mark-network-partitioned = { $label } cut
+ui-mark-network-partitioned = { $label } separated
 ui-mark-partition = partition
 ui-mark-partition-healed = { $label } healed
 ui-mark-link-cut = { $link } cut

@@ -23,7 +23,7 @@ const commandsOf = ({ commands }: Repair): string[] => commands.map((one) => JSO
 /** One action can begin several faults, as a drag across links does. An episode belongs to its cause while that sustains it, and then to the first action that does. */
 function keyOf({ key, cause, sustained_by }: Problem): string {
   const action =
-    cause && (sustained_by?.find(({ at_us }) => at_us === cause.at_us) ?? sustained_by?.[0] ?? cause);
+    cause !== null && (sustained_by?.find(({ at_us }) => at_us === cause?.at_us) ?? sustained_by?.[0] ?? cause);
   return action ? `${action.at_us} ${action.code}` : key;
 }
 
@@ -59,7 +59,7 @@ export function causesOf(problems: readonly Problem[]): Cause[] {
       title: lead.title,
       atUs: isFault(lead) ? lead.cause?.at_us : undefined,
       problems: [lead, ...group.filter((one) => one !== lead)],
-      blame: blamed?.cause === undefined ? '' : causeText({ ...blamed, cause: blamed.cause }),
+      blame: blamed && (blamed.cause !== undefined || blamed.sustained_by?.length) ? causeText(blamed) : '',
       repairs: repairsOf(group),
       alarming: group.some(({ alarming }) => alarming),
     };

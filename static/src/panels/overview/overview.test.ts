@@ -42,9 +42,9 @@ describe('the status sentence', () => {
     expect(listed(true)).toEqual([]);
   });
 
-  it('counts the whole outage, also if it began for another reason', () => {
+  it('does not count a workload\'s earlier outage as time without a quorum', () => {
     const report = reportWith([episode('no-quorum', 19e6, { down_since_us: 19e6 })], { down_since_us: 10e6 });
-    expect(statusOf(cluster('', ['s1', 's2', 's3']), report, 30e6).headline).toMatch(/^Down for 20 s/);
+    expect(statusOf(cluster('', ['s1', 's2', 's3']), report, 30e6).headline).toMatch(/^Down for 11 s/);
   });
 
   it('counts the time without a leader across a lost quorum', () => {
@@ -59,7 +59,7 @@ describe('the status sentence', () => {
   });
 
   it.each<[string, Record<string, Record<string, Fields>>, string]>([
-    ['down', { tally: { leadership: { leader: 's1' }, kubernetes: { stopped_by: 'api1' } } }, 'Running pods keep serving, but nothing is submitted, scheduled or replaced'],
+    ['down', { tally: { leadership: { leader: 's1' }, kubernetes: { stopped_by: 'api1' } } }, 'Nothing is submitted, scheduled or replaced'],
     ['down', {}, 'Unlike in real Kubernetes, pods are still scheduled and replaced without the API server in this run'],
     ['up', { partition: { p1: { groups: [['api1'], NODES], label: '' } } }, 'Unlike in real Kubernetes, pods are still scheduled and replaced while the API server is only cut off'],
   ])('says what Kubernetes does without its API server, case %#', (api, kinds, expected) => {

@@ -5,13 +5,14 @@ import { punctuation } from '../../i18n/language';
 import { failureSentence } from '../../model/eviction_text';
 import { NO_FAILURES, type NodeFailures } from '../../model/evictions';
 import { healthOf } from '../../model/health';
-import { staleLeaders, statusLine } from '../../model/health/text';
+import { rejects, viableCampaign, viableCandidates } from '../../model/health/leaders';
+import { statusLine } from '../../model/health/text';
 import { loadOf } from '../../model/load';
 import { configurationsOf } from '../../model/quorums';
-import { currentEpisodes, hasReport, isAboutQuorum, type Episode, type Report } from '../../model/report';
+import { currentEpisodes, hasReport, replicaOutageOf, type Episode, type Report } from '../../model/report';
 import { episodeFacts, episodeTitle, type Blame } from '../../model/report/text';
 import { decisionOf } from '../../model/roles';
-import { serviceText, type Service } from '../../model/services';
+import { isSucceeding, serviceText, type Service } from '../../model/services';
 import { hasNoComputeNode } from '../../model/serving';
 import {
   canReach,
@@ -21,17 +22,18 @@ import {
   isUp,
   number,
   record,
+  text,
   type Entities,
 } from '../../model/state';
 import { waitText } from '../cluster/task_retries';
 import { activeFaults } from '../faults/scene';
-import { electionOf } from '../log/election';
 import { addNode } from '../tasks/commands';
+import { latestSeq, ranked } from './ranking';
 
 export type Repair = Required<ProblemEntity>['repairs'][number];
 
 /** A row of the list: an episode or an active fault. */
-export interface Problem extends Partial<Blame> {
+export interface Problem extends Blame {
   key: string;
   title: string;
   /** What follows from it, or what happens next. The headline includes this. */
@@ -44,6 +46,8 @@ export interface Problem extends Partial<Blame> {
   nodes?: readonly string[];
   repairs: readonly Repair[];
   alarming?: boolean;
+  /** The replicas serve nobody. */
+  isReplicaOutage?: boolean;
 }
 
 export interface Status {
@@ -61,6 +65,15 @@ export interface Status {
 const NETWORK_FAULTS = ['partition', 'cut', 'fault'];
 const MANUAL = 'delivery/delivery';
 const NAMED_MAX = 6;
+/** The statuses in which the replicas serve nobody, with the kinds of episode that report them. */
+const OUTAGE_KINDS: Record<string, string[]> = {
+  down: ['no-quorum'],
+  'no-proposer': [],
+  'no-leader': ['no-leader', 'no-quorum'],
+  unreachable: ['clients-cut-off'],
+  overloaded: ['leader-stalled'],
+  stalled: ['leader-stalled'],
+};
 
 const clause = (text: string): string => text.replace(/[.。]$/, '');
 export const sentences = (...parts: (string | false | undefined)[]): string =>
@@ -68,24 +81,26 @@ export const sentences = (...parts: (string | false | undefined)[]): string =>
     .flatMap((part) => (part ? clause(part) + punctuation('stop') : []))
     .join(punctuation('between-sentences').slice(1));
 
-function electionProgress(state: Entities, nowUs: number): string {
-  const election = electionOf(state);
-  if (election !== undefined)
-    return ui(election.won ? 'overview-elected' : 'overview-candidate', { node: election.node });
+/** Describe the election that can give the cluster a leader. cause: of the time without one. */
+function electionProgress(state: Entities, nowUs: number, cause?: Problem['cause']): string {
+  const [campaign, candidates] = [viableCampaign(state), viableCandidates(state)];
+  if (campaign !== undefined) {
+    const { node, stage } = campaign;
+    if (stage === 'elected') return ui('overview-elected', { node });
+    const isSuccessor = cause?.code === 'transfer-leadership' || cause?.code === 'remove-replica';
+    return ui(isSuccessor ? 'overview-successor' : 'overview-candidate', { node });
+  }
   // A pre-vote changes no state, so it shows only in its messages.
-  const prevote = [...state.kind('message').values()].find(
-    ({ kind }) => kind === 'prevote' || kind === 'prevote-reply',
-  );
-  if (prevote === undefined && isManual(state)) return formatMessage('stage', 'timers-wait');
-  const heard = staleLeaders(state).find((node) =>
-    healthOf(state).voters.every(
-      (voter) => canReach(state, node, voter) && state.get('memory', voter)?.leader === node,
-    ),
+  const polling = [...state.kind('message').values()]
+    .map(({ kind, src, dst }) => (kind === 'prevote' ? src : kind === 'prevote-reply' && dst))
+    .find((node) => candidates.includes(text(node)) && !state.get('memory', text(node))?.leader);
+  if (polling === undefined && isManual(state)) return formatMessage('stage', 'timers-wait');
+  const heard = healthOf(state).claimants.find((node) =>
+    candidates.every((voter) => canReach(state, node, voter) && !rejects(state, voter, node)),
   );
   if (heard !== undefined) return ui('overview-heartbeats-block', { node: heard });
-  if (prevote)
-    return ui('overview-candidate', { node: prevote.kind === 'prevote' ? prevote.src : prevote.dst });
-  const timers = healthOf(state).voters.map((node) => number(state.get('memory', node)?.timer_due_us));
+  if (polling) return ui('overview-candidate', { node: polling });
+  const timers = candidates.map((node) => number(state.get('memory', node)?.timer_due_us));
   const seconds = Math.ceil((Math.min(...timers.filter((us) => us > nowUs)) - nowUs) / 1e6);
   return seconds < Infinity
     ? formatMessage('episode', 'election-due', { seconds })
@@ -98,7 +113,7 @@ type Published = ReadonlyMap<string, Partial<ProblemEntity>>;
 const publishedWith = (state: Entities, { figures, isFromSummary }: Report): Published | undefined =>
   hasReport(state) && figures && !isFromSummary ? state.kind('problem') : undefined;
 
-/** Return the active faults: those with a consequence first, and then the latest. Only published ones have causes. */
+/** Return the active faults. Only published ones have causes. */
 function faultRows(state: Entities, { failures, nowUs }: NodeFailures, published?: Published): Problem[] {
   const isApi = (node: string): boolean => state.get('node', node)?.role === 'api';
   const isApiCutOff = healthOf(state).cutOffClients.some(isApi);
@@ -140,8 +155,7 @@ function faultRows(state: Entities, { failures, nowUs }: NodeFailures, published
         cause,
         repairs,
       };
-    })
-    .sort((a, b) => Number(!a.note) - Number(!b.note) || number(b.cause?.seq) - number(a.cause?.seq));
+    });
 }
 
 /** Count down a Job's back-off, as the queue does. */
@@ -150,71 +164,73 @@ function retryText(state: Entities, { kind, reason, affected }: Episode, nowUs: 
   return job ? waitText(state, job, nowUs).replace(/^./, (first) => first.toUpperCase()) : '';
 }
 
-function problemsOf(state: Entities, report: Report, nowUs: number, compute: NodeFailures): Problem[] {
+const costOf = (episode: Episode): string => episodeFacts({ ...episode, to_us: episode.from_us }, 0);
+
+/** Return an episode's causes. The published problems name simultaneous kills together, and are never out of date. */
+function blameOf(episode: Episode, published?: Published): Blame {
+  const together = published?.get(String(episode.number))?.cause;
+  const cause = together ?? episode.cause;
+  const activeUs = new Set([...(published?.values() ?? [])].map((problem) => problem.cause?.at_us));
+  const sustains = ({ seq, at_us }: NonNullable<Blame['cause']>): boolean =>
+    seq === cause?.seq || (at_us !== together?.at_us && (!published || activeUs.has(at_us)));
+  return { cause, sustained_by: episode.is_recovering ? [] : (episode.sustained_by ?? []).filter(sustains) };
+}
+
+function episodeRows(state: Entities, report: Report, nowUs: number, faults: readonly Problem[]): Problem[] {
   const published = publishedWith(state, report);
-  const [{ status }, line, faults] = [
-    healthOf(state),
-    statusLine(state, report, nowUs),
-    faultRows(state, compute, published),
-  ];
-  const rows = currentEpisodes(report, nowUs).map((episode): Problem => {
-    const key = String(episode.number);
-    const own = published?.get(key);
-    const cause = own?.cause ?? episode.cause;
-    const fault = faults.find((one) => cause && one.cause?.seq === cause.seq);
-    const note = retryText(state, episode, nowUs) || (fault?.note ?? '');
-    const [title, facts] = [episodeTitle(episode, state), episodeFacts(episode, nowUs)];
+  return currentEpisodes(report, nowUs).map((episode) => {
+    const [key, blame] = [String(episode.number), blameOf(episode, published)];
+    const fault = faults.find(({ cause }) => cause && cause.seq === blame.cause?.seq);
     return {
       key,
       episode,
-      title,
-      note,
-      facts,
-      cause,
-      // Simultaneous kills are named together, as the cause.
-      sustained_by: episode.sustained_by?.filter(
-        ({ seq, at_us }) => at_us !== own?.cause?.at_us || seq === own.cause.seq,
-      ),
-      repairs: own?.repairs ?? [],
+      ...blame,
+      title: episodeTitle(episode, state),
+      note: retryText(state, episode, nowUs) || (fault?.note ?? ''),
+      facts: isManual(state) || episode.from_us === nowUs ? costOf(episode) : episodeFacts(episode, nowUs),
+      repairs: published?.get(key)?.repairs ?? [],
       alarming: episode.severity !== 'warning',
     };
   });
-  if (hasNoComputeNode(state)) {
-    const repairs = [{ name: 'add-node', commands: [addNode(state)] }];
-    rows.unshift({
+}
+
+/** The title of an outage has its whole length. So its cause is that of its first episode, and its facts are only the cost. */
+function wholeOutage(report: Report, { episode, cause, sustained_by = [] }: Problem): Partial<Problem> {
+  const [first, facts] = [replicaOutageOf(report)?.first, costOf(episode!)];
+  if (first === undefined || first === episode) return { facts };
+  const isCauseActive = cause && sustained_by.length === 0 && !episode!.is_recovering;
+  return { facts, cause: first.cause ?? (cause ? undefined : null), sustained_by: isCauseActive ? [cause] : sustained_by };
+}
+
+/** Replace the row of the replicas' episode with the health model's more detailed description. */
+function withHealth(state: Entities, report: Report, nowUs: number, rows: Problem[]): Problem[] {
+  const line = statusLine(state, report, nowUs);
+  if (line === undefined) return rows;
+  const { status } = healthOf(state);
+  const kinds = OUTAGE_KINDS[status];
+  const own = rows.find(({ episode }) => episode && (kinds ?? ['two-leaders']).includes(episode.kind));
+  if (!kinds && !own && rows.length > 0) return rows;
+  const row: Problem = { key: 'replicas', repairs: [], ...own, title: line.state, note: line.cause };
+  if (kinds) Object.assign(row, { alarming: true, isReplicaOutage: true }, own && wholeOutage(report, own));
+  if (status === 'no-leader') {
+    row.note = electionProgress(state, nowUs, own?.cause);
+    if (isManual(state)) Object.assign(row, { title: formatMessage('stage', 'no-leader'), alarming: false });
+  }
+  return [row, ...rows.filter((other) => other !== own)];
+}
+
+function problemsOf(state: Entities, report: Report, nowUs: number, compute: NodeFailures): Problem[] {
+  const faults = faultRows(state, compute, publishedWith(state, report));
+  const rows = [...episodeRows(state, report, nowUs, faults), ...faults];
+  if (hasNoComputeNode(state))
+    rows.push({
       key: 'no-nodes',
       title: formatMessage('work', 'no-nodes'),
-      note: faults[0]?.note ?? '',
-      repairs,
+      note: faults.findLast(({ note }) => note)?.note ?? '',
+      repairs: [{ name: 'add-node', commands: [addNode(state)] }],
       alarming: true,
     });
-  }
-  // The quorum model describes the replicas' episode in more detail.
-  const isElecting = status === 'no-leader';
-  const index = rows.findIndex(
-    ({ episode }) =>
-      episode && (isElecting || line?.outage ? isAboutQuorum(episode) : episode.kind === 'two-leaders'),
-  );
-  if (line && (isElecting || line.outage || index >= 0 || rows.length + faults.length === 0)) {
-    const title = isElecting && isManual(state) ? formatMessage('stage', 'no-leader') : line.state;
-    const [note, alarming] = isElecting
-      ? [electionProgress(state, nowUs), !isManual(state)]
-      : [line.cause, line.outage];
-    // An outage's title has its length, so the facts are only its cost.
-    const outage = alarming ? rows[index]?.episode : undefined;
-    rows.unshift({
-      key: 'replicas',
-      repairs: [],
-      ...rows.splice(index, index < 0 ? 0 : 1)[0],
-      ...(outage && { facts: episodeFacts({ ...outage, to_us: outage.from_us }, nowUs) }),
-      title,
-      note,
-      alarming,
-    });
-  }
-  // A single event, such as a stale read, is listed only briefly, so it precedes the other warnings.
-  const rank = ({ alarming, episode }: Problem): number => (alarming ? 0 : episode?.to_us ? 1 : 2);
-  return [...rows, ...faults].sort((a, b) => rank(a) - rank(b));
+  return ranked(withHealth(state, report, nowUs, rows));
 }
 
 function explanationCode(state: Entities): string {
@@ -223,7 +239,7 @@ function explanationCode(state: Entities): string {
   if (status === 'down') return 'overview-why-down';
   if (status === 'overloaded' || status === 'stalled') return 'overview-why-unanswered';
   if (!hasLeaders(state)) return 'overview-why-leaderless';
-  return staleLeaders(state).length > 0 ? 'overview-why-leaders' : 'overview-why-leader';
+  return healthOf(state).claimants.length > 1 ? 'overview-why-leaders' : 'overview-why-leader';
 }
 
 /** Say who leads or what has been chosen, and how. */
@@ -237,23 +253,6 @@ function routine(state: Entities, nowUs: number, quorum: Record<string, number>)
     electionProgress(state, nowUs),
   ];
 }
-
-const isOutage = ({ key, alarming, episode }: Problem): boolean =>
-  Boolean(alarming) &&
-  (key === 'replicas' || key === 'no-nodes' || typeof episode?.down_since_us === 'number');
-
-/** Return the position of the latest action behind a problem. Without one, its own start counts. */
-const latestSeq = ({ cause, sustained_by = [], episode }: Problem): number =>
-  Math.max(cause?.seq ?? episode?.seq ?? -1, ...sustained_by.map(({ seq }) => seq));
-
-/** Choose an outage, or else the worst effect of the latest action, so that an old problem does not hide what the user has just done. */
-const headlineOf = (problems: readonly Problem[]): Problem | undefined =>
-  problems.find(isOutage) ??
-  problems.find(({ episode }) => episode?.to_us && episode.seq > Math.max(...problems.map(latestSeq))) ??
-  problems.reduce<Problem | undefined>(
-    (best, one) => (best === undefined || latestSeq(one) > latestSeq(best) ? one : best),
-    undefined,
-  );
 
 /** Name the machines of earlier crashes too, after those of the latest. Otherwise they would seem to be running. */
 function fullTitle(worst: Problem, problems: readonly Problem[]): string {
@@ -274,15 +273,15 @@ export function statusOf(
   hidesFaults = false,
 ): Status {
   const { needed, leader } = healthOf(state);
-  const { q1, q2, members } = configurationsOf(state).at(-1)!;
+  const { q1, q2, members } = configurationsOf(state)[0]!;
   const quorum = { needed, q1, q2, members: members.length };
   const problems = problemsOf(state, report, nowUs, compute).filter(
     (one) => !hidesFaults || one.episode || one.alarming,
   );
-  const worst = headlineOf(problems.filter(({ key }) => key !== MANUAL));
+  const worst = problems.find(({ key }) => key !== MANUAL);
   const unknown = report.figures === undefined && state.get('run', 'run') && ui('report-unknown');
   const survives =
-    services.some(({ stale, recent }) => stale && recent.ok > 0) &&
+    services.some((service) => service.stale && isSucceeding(service)) &&
     services.every(({ recent }) => recent.failed === 0) &&
     serviceText('survives');
   const explanation = sentences(

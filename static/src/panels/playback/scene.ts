@@ -267,12 +267,15 @@ function thinned(marks: readonly Mark[]): Mark[] {
 
 function leaderlessLabels(input: BarInput, spans: readonly Span[], taken: Label[]): Label[] {
   const labels: Label[] = [];
+  // Under manual delivery, a time without a leader is no outage.
+  const { report, headUs } = input;
+  const gaps = report?.figures
+    ? report.outages.map(({ from_us, to_us }) => ({ fromUs: from_us, toUs: Math.min(to_us ?? headUs, headUs), leader: '' }))
+    : spans.filter(({ leader }) => leader === '');
   // Longest first, because a short outage's label would also cover its neighbours.
-  for (const span of spans.toSorted(
-    (a, b) => Number(isStartup(a)) - Number(isStartup(b)) || b.toUs - b.fromUs - (a.toUs - a.fromUs),
-  )) {
-    if (span.leader !== '') continue;
-    const toUs = Math.min(span.toUs, input.live ? span.toUs : Math.max(input.nowUs, span.toUs));
+  const outages = gaps.filter((span) => !isStartup(span)).sort((a, b) => b.toUs - b.fromUs - (a.toUs - a.fromUs));
+  for (const span of [...outages, ...spans.filter(isStartup)]) {
+    const { toUs } = span;
     const x0 = Math.max(0, input.scale.toX(span.fromUs));
     const x1 = Math.min(input.scale.width, input.scale.toX(toUs));
     const starting = isStartup(span);

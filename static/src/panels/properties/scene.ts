@@ -1,15 +1,16 @@
 /** The seven properties, each with a value, a status and a one-line description. Pure. */
 import type { RunVerdict } from '../../contract/rest.gen';
 import { countText, formatMessage, listText, spanText, ui } from '../../i18n';
-import { byName, hasLeaders, isKubernetesStopped, isUp, nodesOf, number, type Entities } from '../../model/state';
-import { healthOf, type Health, type Status } from '../../model/health';
+import { byName, hasLeaders, isKubernetesStopped, isManual, nodesOf, number, type Entities } from '../../model/state';
+import { healthOf, usersOf, type Health, type Status } from '../../model/health';
+import { hasHadLeader } from '../../model/health/leaders';
 import { degradationText, outageText, problemsText } from '../../model/health/text';
 import type { Rates } from '../../model/rates';
 import { formatMetric } from '../../model/balance';
 import { loadOf, type Load } from '../../model/load';
 import { hasEnoughData } from '../../model/last_valid_stats';
 import type { Costs, Samples, WindowStats } from '../../model/window';
-import { currentEpisodes, isAboutQuorum, isOngoing, uptimeShare, uptimeShares, type Report } from '../../model/report';
+import { currentEpisodes, isAboutQuorum, isOngoing, lastRecoveryUs, uptimeShare, uptimeShares, type Episode, type Report } from '../../model/report';
 import { costText, episodeName, episodeTitle } from '../../model/report/text';
 import { hasNoComputeNode, nodeTolerance } from '../../model/serving';
 import type { Trends } from './trends';
@@ -29,6 +30,8 @@ export interface Tile {
   chart: Chart;
   /** Replaces the usual definition. */
   definition?: string;
+  /** The episode that it names. */
+  episode?: Episode;
 }
 
 /** A row of `GET /api/v1/runs/{run}/verdicts`. */
@@ -104,15 +107,15 @@ const SIGNS: Readonly<Record<Status, Sign>> = {
   healthy: 'ok',
 };
 
-/** The current state first, then the averages over the run. */
-function availability({ state, nowUs, stats, report, outage: span = outageText(state, report, nowUs) }: TileInput): Tile {
+/** The current state first, then the averages over the run. It is red only during downtime. */
+function availability({ state, nowUs, stats, report, outage: span = outageText(report, nowUs) }: TileInput): Tile {
   const { status, members, cutOffClients } = healthOf(state);
-  const uptime = uptimeShare(report, nowUs);
+  const uptime = isManual(state) ? undefined : uptimeShare(report, nowUs);
   const values = uptimeShares(report, stats.fromUs, nowUs, stats.bins.served.length);
   const chart: Chart = uptime === undefined ? NONE : { kind: 'line', values, low: 0, high: 1 };
   if (members.length === 0)
     return { code: 'availability', sign: 'idle', value: UNKNOWN, unit: '', line: ui('loading'), chart: NONE };
-  if (status === 'no-leader' && state.get('tally', 'leadership') === undefined && span === '') {
+  if (status === 'no-leader' && !hasHadLeader(state) && span === '') {
     return {
       code: 'availability',
       sign: 'idle',
@@ -127,18 +130,18 @@ function availability({ state, nowUs, stats, report, outage: span = outageText(s
   const tile = { code: 'availability', sign: SIGNS[status], value: ui(`status-${status}`), chart };
   if (tile.sign === 'bad' && hasLeaders(state) || status === 'down')
     return { ...tile, unit: span && ui('outage-for', { span }), line: average };
-  if (isKubernetesStopped(state)) return { ...tile, sign: 'bad', value: 'Kubernetes', unit: ui('unit-stopped'), line: clauses(ui('cluster-queue-api-down'), average) };
   const worst = currentEpisodes(report, nowUs).find((one) => isOngoing(one) && !isAboutQuorum(one));
   if (worst && worst.down_since_us !== null)
-    return { ...tile, sign: 'bad', value: episodeName(worst), unit: spanText(nowUs - worst.down_since_us), line: average };
-  if (hasNoComputeNode(state)) return { ...tile, sign: 'bad', value: formatMessage('work', 'tile-no-nodes'), unit: '', line: average };
+    return { ...tile, episode: worst, sign: 'bad', value: episodeName(worst), unit: spanText(nowUs - worst.down_since_us), line: average };
+  if (isKubernetesStopped(state)) return { ...tile, sign: 'warn', value: 'Kubernetes', unit: ui('unit-stopped'), line: clauses(ui('cluster-queue-api-down'), average) };
+  if (hasNoComputeNode(state)) return { ...tile, sign: 'warn', value: formatMessage('work', 'tile-no-nodes'), unit: '', line: average };
   if (report.figures === undefined) return unreported('availability');
-  const clients = nodesOf(state, 'client').filter((node) => isUp(state, node));
+  const clients = usersOf(state);
   const reached = clients.filter((node) => !cutOffClients.includes(node)).length;
   if (reached < clients.length)
     return { ...tile, sign: 'warn', value: ui('tile-part', { count: reached, total: clients.length }), unit: ui('unit-clients-served', { count: clients.length }), line: average };
   if (worst && worst.severity !== 'warning')
-    return { ...tile, sign: 'warn', value: episodeName(worst), unit: '', line: clauses(episodeTitle(worst, state), average) };
+    return { ...tile, episode: worst, sign: 'warn', value: episodeName(worst), unit: '', line: clauses(episodeTitle(worst, state), average) };
   const line =
     answered === undefined ? ui('no-ops-yet') : ui('ops-answered', { share: percentText(answered) });
   const recent = (counts: readonly number[]): number => counts.slice(-RECENT_BINS).reduce((sum, count) => sum + count, 0);
@@ -165,7 +168,7 @@ function performance({ state, stats, rates, costs, earlierCosts, samples }: Tile
   const waitUs = stalled ? undefined : (writeUs ?? costs.readUs);
   const commits =
     rates.p50 === UNKNOWN
-      ? ui(rates.perSecond === UNKNOWN ? 'metric-loading' : 'no-commits')
+      ? ui(rates.perSecond === UNKNOWN ? 'metric-loading' : healthOf(state).status === 'down' ? 'scalability-no-commits' : 'no-commits')
       : ui('commit-times', { ...rates });
   return {
     code: 'performance',
@@ -198,7 +201,7 @@ function consistency({ stats, verdicts, report }: TileInput): Tile {
     worst !== undefined
       ? worst.sentence
       : equal === undefined
-        ? ui(hasEnoughData(stats) ? 'nothing-applied' : 'metric-loading')
+        ? ui(hasEnoughData(stats) ? 'nothing-compared' : 'metric-loading')
         : ui(equal.equal ? 'replicas-equal' : 'replicas-differ', {
             slot: equal.slot,
             replicas: equal.replicas.toSorted(byName),
@@ -218,13 +221,13 @@ function consistency({ stats, verdicts, report }: TileInput): Tile {
   };
 }
 
-function toleranceLine(state: Entities, health: Health): string {
+function toleranceLine(report: Report, health: Health): string {
   const { status, degradedBy, fatal, voters, needed } = health;
   if (degradedBy.length > 0) return ui('tolerance-degraded', { faults: degradationText(health) });
   if (status !== 'down' && fatal.length <= voters.length - needed)
     return ui('without-these', { nodes: listText(fatal) });
   if (Object.keys(health.problems).length > 0) return problemsText(health);
-  const recovered = number(state.get('tally', 'leadership')?.recovered_us);
+  const recovered = lastRecoveryUs(report) ?? 0;
   return recovered > 0 ? ui('recovered-in', { span: spanText(recovered) }) : ui('all-replicas-voting');
 }
 
@@ -238,7 +241,7 @@ function toleranceText({ tolerates, toleratesAtMost }: Health): string {
       : `${tolerates}–${toleratesAtMost}`;
 }
 
-function faultTolerance({ state, trends }: TileInput): Tile {
+function faultTolerance({ state, report, trends }: TileInput): Tile {
   const health = healthOf(state);
   const { status, members, needed, tolerates, degradedBy } = health;
   if (members.length === 0)
@@ -251,7 +254,7 @@ function faultTolerance({ state, trends }: TileInput): Tile {
       chart: NONE,
     };
   const chart = lineOf(trends?.replicas);
-  const tile = { code: 'fault-tolerance', line: toleranceLine(state, health), chart };
+  const tile = { code: 'fault-tolerance', line: toleranceLine(report, health), chart };
   if (status === 'down') return { ...tile, sign: 'bad', value: ui('no-quorum'), unit: '' };
   const intact = degradedBy.length === 0 && tolerates >= members.length - needed;
   const nodes = nodeTolerance(state);
