@@ -160,6 +160,7 @@ def all_stages(targets: set[str]) -> list[Stage]:
     built, tools = BUILDS[:1], BUILDS[1:]
     projects = [*["--project=quick"] * (QUICK in targets), *["--project=slow*"] * (SLOW in targets)]
     vitest = [".ci/npm.sh", "run", "test", "--"]
+    seeds = os.environ.get("STORY_SEEDS", "50000-50999")
     # The quick tests need no build, and rarely wait.
     needs, workers = (built, WORKERS) if SLOW in targets else ((), min(CPUS, WORKERS))
     return [
@@ -180,6 +181,7 @@ def all_stages(targets: set[str]) -> list[Stage]:
             "browser", pytest("not wide", "tests/browser"), after=("manual", "lessons", *built), targets=()
         ),
         Stage("stage seeds", ["env", "STAGE_SEEDS=12", *vitest, "stage_actions"], targets=(WIDE,)),
+        Stage("statements", ["env", f"STORY_SEEDS={seeds}", *vitest, "statements/stories"], targets=(WIDE,)),
         Stage("seeds", pytest("wide"), after=built, waits_for=tools, targets=(WIDE,)),
     ]
 

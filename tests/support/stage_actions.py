@@ -7,13 +7,20 @@ from __future__ import annotations
 
 import multiprocessing
 import sys
+from collections.abc import Callable
+from contextlib import suppress
+from functools import partial
 from importlib import import_module
+from pathlib import Path
 from typing import Any
 from unittest.mock import patch
 
 import msgspec
 
+from app.history.run_file import FORMAT, RunFile, TimedCommand, encode
+from app.runs.engine import core_version
 from app.scripting import Error, Run
+from app.world.scenario import to_plain
 from tests.support.followed_run import FollowedRun
 
 COMMIT_MAX_S = 10
@@ -47,17 +54,60 @@ def problems_of(run: Run, command: dict[str, Any]) -> list[str]:
     return [repr(result) for result in run.results[before:] if result.status not in ("ok", "submitted")]
 
 
-def dry_run(run: Run, command: dict[str, Any]) -> list[str]:
-    """Return a command's problems without changing the run. Forking is much faster than replaying it."""
+def in_copy(action: Callable[[], Any]) -> Any:
+    """Return the result of an action without changing the run. Forking is much faster than replaying it."""
     context = multiprocessing.get_context("fork")
     receiver, sender = context.Pipe(duplex=False)
-    child = context.Process(target=lambda: sender.send(problems_of(run, command)))
+    child = context.Process(target=lambda: sender.send(action()))
     with sender:
         child.start()
     with receiver:
-        problems = receiver.recv()
+        result = receiver.recv()
     child.join()
-    return problems
+    return result
+
+
+def try_writes(run: Run, clients: list[str]) -> list[str]:
+    """Write through each client in a copy of the run. Return those that one of two attempts succeeds for."""
+
+    def write() -> list[str]:
+        first_seq, waiting = len(run.entries), set(clients)
+        for second in range(2 * COMMIT_MAX_S):
+            for client in sorted(waiting) if second % COMMIT_MAX_S == 0 else ():
+                with suppress(Error):
+                    run.do("put-key", client=client, key="probe", value="1")
+            run.advance(1)
+            for entry in run.entries_of("operation-ended"):
+                is_new = entry.seq > first_seq and entry.event.latency_us <= entry.at_us - start_us
+                if is_new and entry.event.status == "ok":
+                    waiting.discard(entry.event.client)
+            if not waiting:
+                break
+        return sorted(set(clients) - waiting)
+
+    start_us = round(run.now_s * 1e6)
+    return in_copy(write)
+
+
+def save(run: Run, cursor_us: int) -> str:
+    """Write the run to a `.synod` file that opens at `cursor_us`, and return its path."""
+    scenario, seed = run._world.scenario, run.entries[0].event.seed
+    commands = [
+        TimedCommand(entry.at_us, msgspec.to_builtins(entry.event.command))
+        for entry in run.entries_of("command-taken")
+    ]
+    digests, until_us = {len(run.entries) - 1: run.digest}, round(run.now_s * 1e6)
+    fields = scenario.name, seed, until_us, core_version(), digests, commands, to_plain(scenario)
+    path = Path(f".build/story-{seed}.synod")
+    path.write_text(encode(RunFile(FORMAT, "", *fields, cursor_us=cursor_us)), "utf-8")
+    return str(path)
+
+
+def verdict_rows(run: Run) -> list[dict[str, object]]:
+    return [
+        {"check": found.check, "seq": found.seq, "verdict": found.status, "sentence": found.code, "proof": []}
+        for found in run.verdicts
+    ]
 
 
 def call(run: Run, name: str, keywords: dict[str, Any]) -> object:
@@ -76,7 +126,7 @@ def main() -> None:
             except Error as error:
                 rejected.append(str(error))
         for command in request.get("dry_run", ()):
-            rejected += dry_run(run, command)
+            rejected += in_copy(partial(problems_of, run, command))
         run.advance(request["seconds"])
         if "scenario" in request:
             start, opening = request, len(run.entries)
@@ -87,7 +137,7 @@ def main() -> None:
             "result": call(run, request["call"], request["keywords"]) if "call" in request else None,
             "head_us": round(run.now_s * 1e6),
             "rejected": rejected,
-            "violations": [verdict.code for verdict in run.verdicts if verdict.status == "invalid"],
+            "verdicts": verdict_rows(run),
         }
         sent = len(run.entries)
         print(msgspec.json.encode(response).decode(), flush=True)

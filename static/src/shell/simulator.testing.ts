@@ -10,15 +10,17 @@ import type { WireEntry } from '../history/types';
 import { useProtocolTerms } from '../i18n';
 import type { Episode } from '../model/report';
 import type { Summary } from '../model/report/summary';
+import { protocolOf } from '../model/state';
 import { AppState } from '../page/app.svelte';
 import { showTimeline } from '../page/testing';
+import type { VerdictRow } from '../panels/properties/scene';
 import type { Command } from '../wire/socket';
 
 interface Response {
   entries: WireEntry[];
   head_us: number;
   rejected: string[];
-  violations: string[];
+  verdicts: VerdictRow[];
   result: unknown;
   stories: FollowedModel[];
   summary: Omit<Summary, 'episodes'> & { episodes: (Episode & { text: string })[] };
@@ -50,6 +52,7 @@ export class SimulatedRun {
   readonly app = new AppState();
   /** The commands that have been sent but not applied. */
   readonly commands: Command[] = [];
+  verdicts: VerdictRow[] = [];
   allowsViolations = false;
   readonly #toy = new ToyRun();
   #realMs = 0;
@@ -61,6 +64,7 @@ export class SimulatedRun {
     Object.defineProperty(this.app, 'canAct', { value: true });
     this.app.send = (command) => (this.send(command), new Promise(() => {}));
     await this.wait(12, { scenario, seed, settings });
+    useProtocolTerms(protocolOf(this.timeline.state));
     return this;
   }
 
@@ -70,12 +74,13 @@ export class SimulatedRun {
 
   /** Apply the commands and let virtual time pass. Return the rejections. */
   async wait(seconds: number, start = {}): Promise<string[]> {
-    const { rejected, violations, ...frame } = await request({
+    const { rejected, verdicts, ...frame } = await request({
       ...start,
       commands: this.commands.splice(0),
       seconds,
     });
-    if (!this.allowsViolations) expect(violations).toEqual([]);
+    this.verdicts = verdicts;
+    if (!this.allowsViolations) expect(verdicts.filter(({ verdict }) => verdict === 'invalid')).toEqual([]);
     this.timeline.receive({ ...this.#toy.frame(0, { playing: false }), ...frame }, this.#realMs);
     this.timeline.advance((this.#realMs += 100_000));
     return rejected;

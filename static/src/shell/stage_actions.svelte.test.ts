@@ -1,42 +1,35 @@
-/** Plays seeded actions from the stage's own menus on the simulator, and compares what Explore says with a simple reading of the log. */
+/** Plays actions from the stage's own menus on the simulator. `statements` checks all that the stage says about them. */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { expectSteps } from '../follow/steps.testing';
 import { landmarkOf } from '../history/entry';
+import { reachedLeader } from '../model/health/leaders';
 import { reportOf } from '../model/report';
 import { reportFromSummary } from '../model/report/summary';
-import { episodeText } from '../model/report/text';
-import { ratesOf } from '../model/rates';
-import { reachedLeader } from '../model/replica_facts';
 import { servicesOf } from '../model/services';
 import { nodesOf } from '../model/state';
 import { submitterOf } from '../model/submissions';
-import { SlidingWindow, windowStats } from '../model/window';
 import { linkMenu, nodeMenu } from '../panels/actions/menus';
 import { clientOf } from '../panels/cluster/client';
 import { logGrid } from '../panels/cluster/log_grid';
-import { lossOf, progressOf } from '../panels/cluster/log_summary';
+import { lossOf } from '../panels/cluster/log_summary';
 import { replicasOf } from '../panels/cluster/replicas';
 import { queueOf } from '../panels/cluster/task_queue';
 import { quickActions } from '../panels/overview/actions';
 import { statusOf } from '../panels/overview/status';
 import { spansOf } from '../panels/playback/scene';
-import { tiles } from '../panels/properties/scene';
 import type { Command } from '../wire/socket';
-import { LogReading } from './log_reading.testing';
+import { tilesAt } from './statements/topics/tiles.testing';
 import { SimulatedRun, useSimulator } from './simulator.testing';
 import { ONE_TASK, rollOut, startDeployment, startService } from '../panels/tasks/commands';
 import { workloadFacts } from '../panels/tasks/workload_facts';
 
 const SEEDS = Number(process.env.STAGE_SEEDS ?? 3);
 const PROTOCOLS = ['multipaxos', 'raft'];
-const TIMEOUT_US = 10_000_000;
 
 useSimulator();
 
 class Stage extends SimulatedRun {
-  readonly #window = new SlidingWindow(60_000_000, 30_000);
-
   buttons() {
     return quickActions(this.timeline.state).flatMap(({ label, command }) =>
       command ? { label, run: () => this.send(command) } : [],
@@ -72,21 +65,6 @@ class Stage extends SimulatedRun {
   get says() {
     const { timeline } = this;
     const { state, nowUs, cursorSeq, landmarks } = timeline;
-    const stats = windowStats(
-      this.#window.read(timeline).entries,
-      Math.max(0, nowUs - 60_000_000),
-      nowUs,
-      30,
-    );
-    const shown = tiles({
-      state,
-      nowUs,
-      stats,
-      costs: this.#window.costs(),
-      verdicts: [],
-      report: reportOf(state),
-      rates: ratesOf(stats, false),
-    });
     const { headline, detail, problems } = statusOf(state, reportOf(state), nowUs);
     const recent = timeline.between(nowUs - 15_000_000, nowUs).filter(([seq]) => seq <= cursorSeq);
     const grid = logGrid(state, { columns: 8 });
@@ -94,11 +72,10 @@ class Stage extends SimulatedRun {
       status: headline + detail,
       problems: problems.map(({ title, note, cause }) => `${title} ${note} ${cause?.code}`).join('\n'),
       tile: Object.fromEntries(
-        shown.map(({ code, value, unit, line }) => [code, `${value} ${unit}; ${line}`]),
+        tilesAt(this).map(({ code, value, unit, line }) => [code, `${value} ${unit}; ${line}`]),
       ),
       client: (node: string) => clientOf(state, node, recent, nowUs, (seq) => timeline.entry(seq)),
       leaders: replicasOf(state).flatMap((replica) => (replica.state === 'leader' ? replica.node : [])),
-      caption: progressOf(state, grid)?.text ?? '',
       loss: lossOf(state, grid),
       queue: queueOf(
         state,
@@ -136,77 +113,8 @@ async function playSeededActions(stage: Stage, seed: number): Promise<void> {
   }
 }
 
-function expectStatus({ status, problems, tile, leaders }: Stage['says'], log: LogReading): void {
-  const { leader, hasQuorum } = log;
-  expect(leaders).toEqual(leader === undefined ? [] : [leader]);
-  expect([
-    status.startsWith('Down'),
-    tile.availability!.startsWith('Down'),
-    tile['fault-tolerance']!.startsWith('No quorum'),
-  ]).toEqual(Array(3).fill(!hasQuorum));
-  expect([status.startsWith('No leader'), tile.availability!.startsWith('No leader')]).toEqual(
-    Array(2).fill(hasQuorum && leader === undefined),
-  );
-  const uptime = Number(/([\d.]+) % uptime/.exec(tile.availability!)?.[1] ?? 0);
-  expect(uptime).toBeLessThanOrEqual((100 * log.ledUs) / log.elapsedUs + 0.1);
-  expect(tile.consistency).toMatch(/^0 violations/);
-  if (leader === undefined) return;
-  if (!log.hasCuts)
-    expect(tile['fault-tolerance']).toMatch(new RegExp(`(^|; )${log.spare(leader)} more replica`));
-  if (status.startsWith('No request answered')) return expect(log.unanswered).toBeGreaterThan(0);
-  const isReached = ['w1', 'w2', 'api1'].some(
-    (node) => !log.stopped.has(node) && log.connected(node, leader),
-  );
-  const clients = ['w1', 'w2'].filter((node) => !log.stopped.has(node));
-  const served = clients.filter((node) => log.connected(node, leader)).length;
-  const whenReached = log.stopped.has('api1')
-    ? '^Kubernetes has stopped'
-    : served < clients.length
-      ? `^${served} of ${clients.length} client`
-      : '^(Up|Degraded)';
-  expect(tile.availability).toMatch(new RegExp(isReached ? whenReached : '^Unreachable'));
-  if (!isReached) return;
-  expect(problems.includes('nothing is submitted')).toBe(log.stopped.has('api1'));
-  const claims = [...log.claims.keys()].filter((node) => !log.stopped.has(node));
-  expect(status).not.toMatch(problems ? /\. / : /; /);
-  expect(claims.length > 1 ? problems : status).toMatch(
-    claims.length > 1
-      ? `only ${leader} can commit`
-      : new RegExp(
-          `${leader} is the leader|; .*(c\\d|running pods|Kubernetes)|reach the leader ${leader}|^Degraded|^(A task|Job|Deployment|The uncommitted)|got no result`,
-        ),
-  );
-}
-
-function expectClient(
-  { node, state, text, problem }: ReturnType<Stage['says']['client']>,
-  log: LogReading,
-): void {
-  const last = log.ended.get(node);
-  const isWaiting = [...log.open.values()].some(({ client }) => client === node);
-  if (state === 'waiting' || state === 'idle') expect(isWaiting).toBe(state === 'waiting');
-  else if (log.results.has(node)) {
-    expect([state, log.results.get(node)]).toEqual(['answered', 'Complete']);
-    expect(text).toMatch(/^task-\d+ ✓$/);
-  } else {
-    expect(last!.status).toBe(state === 'answered' ? 'ok' : 'unknown');
-    expect(text).toContain(last!.op[0] === 'put' ? last!.op.slice(1).join('=') : `read ${last!.op[1]}`);
-  }
-  if (state === 'failed') expect(problem).toBe(last!.latency_us < TIMEOUT_US ? 'redirected' : 'timed out');
-  else if (log.leader === undefined) expect(problem).toBe(log.hasQuorum ? 'no leader' : 'no quorum');
-  else if (log.connected(node, log.leader)) expect(problem).toBe('');
-}
-
-function expectCaption(caption: string, log: LogReading): void {
-  const slot = Number(/^(?:Slot|Entry) (\d+)/.exec(caption)?.[1]);
-  if (Number.isNaN(slot)) expect(log.hasQuorum).toBe(false);
-  // A majority of votes decides a value before any replica has counted them.
-  else if (!caption.includes('knows it yet'))
-    expect(/is (chosen|committed)/.test(caption)).toBe(log.chosen.has(slot));
-}
-
 it.each(Array.from({ length: SEEDS }, (_, seed) => seed))(
-  'agrees with the log at every key event and every two seconds, with seed %d',
+  'follows each action, and rebuilds the report from the summary, with seed %d',
   async (seed) => {
     const settings = { replicas: seed % 5 === 4 ? 3 : 5, 'consensus.check_quorum': seed % 3 === 2 };
     const stage = await new Stage().open(`explore:${PROTOCOLS[seed % 2]}`, seed, settings);
@@ -217,32 +125,11 @@ it.each(Array.from({ length: SEEDS }, (_, seed) => seed))(
     expect(stories).not.toEqual([]);
     for (const story of stories) expectSteps(timeline.state, story, events);
     const summary = await stage.summary();
-    // The page rounds lengths and times in its own way.
-    const words = (text: string): string => text.replace(/[\d.]+ (s|ms|µs|min)\b( \d+ s)?/g, 'T');
-    for (const one of summary.episodes)
-      expect(words(episodeText(one, timeline.headUs))).toBe(words(one.text));
-    const [log, keyEvents] = [new LogReading(), new Set(timeline.landmarks.map(({ seq }) => seq))];
-    for (let [seq, dueUs] = [0, 0]; seq <= timeline.headSeq; seq++) {
-      const entry = timeline.entry(seq)!;
-      log.read(entry);
-      const isDue = entry[1] >= dueUs && timeline.entry(seq + 1)?.[1] !== entry[1];
-      if (log.elapsedUs === 0 || !(isDue || keyEvents.has(seq))) continue;
-      dueUs = entry[1] + 2_000_000;
-      await timeline.seekSeq(seq);
-      const { says } = stage;
-      try {
-        expectStatus(says, log);
-        for (const node of ['w1', 'w2']) expectClient(says.client(node), log);
-        expectCaption(says.caption, log);
-        const { state, nowUs } = timeline;
-        if (isDue)
-          expect(reportFromSummary(summary, state, seq, nowUs).figures).toMatchObject({
-            measured_from_us: reportOf(state).figures!.measured_from_us,
-            downtime_us: reportOf(state).figures!.downtime_us,
-          });
-      } catch (cause) {
-        throw new Error(`At ${JSON.stringify(entry.slice(0, 4))}: ${says.status} ${says.caption}`, { cause });
-      }
+    for (let atUs = 2_000_000; atUs < timeline.headUs; atUs += 2_000_000) {
+      await timeline.seekUs(atUs);
+      const { state, cursorSeq } = timeline;
+      const { measured_from_us, downtime_us } = reportOf(state).figures!;
+      expect(reportFromSummary(summary, state, cursorSeq, atUs).figures).toMatchObject({ measured_from_us, downtime_us });
     }
   },
 );

@@ -1,27 +1,48 @@
 /** Moves through a run, and checks all that is said at each key event and between them. */
 import type { Timeline } from '../../history/timeline';
+import { hasLeaders } from '../../model/state';
 import type { SimulatedRun } from '../simulator.testing';
-import type { Checks, Screen, Shown } from './checks/check.testing';
+import type { Check, Checks, Screen, Shown } from './checks/check.testing';
 import { LogReading } from './checks/log.testing';
 import { withStatements } from './recorder.testing';
 import type { Topic } from './topic.testing';
 import { events } from './topics/events.testing';
 import { kubernetes } from './topics/kubernetes.testing';
+import { measurements } from './topics/measurements.testing';
 import { narratives } from './topics/narratives.testing';
 import { nodes } from './topics/nodes.testing';
 import { status } from './topics/status.testing';
 import { tiles } from './topics/tiles.testing';
 
-export const TOPICS: Record<string, Topic> = { status, nodes, tiles, kubernetes, events, narratives };
-export const CHECKS: Checks = Object.assign({}, ...Object.values(TOPICS).map((topic) => topic.checks));
+export const TOPICS: Record<string, Topic> = {
+  status,
+  nodes,
+  tiles,
+  measurements,
+  kubernetes,
+  events,
+  narratives,
+};
+const CHECKS: Checks = Object.assign({}, ...Object.values(TOPICS).map((topic) => topic.checks));
 export const LABELS = new Set(Object.values(TOPICS).flatMap((topic) => topic.labels));
 export const SELECTED = (process.env.STORY_TOPICS?.split(',') ?? Object.keys(TOPICS)).map(
   (name) => TOPICS[name]!,
 );
 
+const FAMILIES = Object.values(TOPICS).flatMap(({ families = [] }) => families);
+
+export function checkOf(code: string): Check | undefined {
+  if (LABELS.has(code)) return undefined;
+  return CHECKS[code] ?? FAMILIES.find(([pattern]) => pattern.test(code))?.[1](code);
+}
+
 const INTERVAL_US = 1_700_000;
 /** Every story begins alike, so its first seconds are only sampled. */
 const OPENING_US = 12_000_000;
+
+/** The other topics assume a protocol with leaders. */
+const topicsOf = ({ timeline }: SimulatedRun): Topic[] =>
+  SELECTED.filter((topic) => topic === events || hasLeaders(timeline.state));
 
 export interface Failure {
   /** The code of a statement, or the name of a relation. */
@@ -51,7 +72,7 @@ function momentsOf(timeline: Timeline, timesUs: number[]): { atUs: number; seq?:
 export async function* screensOf(run: SimulatedRun): AsyncGenerator<Screen> {
   const { timeline } = run;
   const retold: (Shown & { atUs: number })[] = [];
-  for (const { readAtEnd } of SELECTED)
+  for (const { readAtEnd } of topicsOf(run))
     if (readAtEnd) retold.push(...(await withStatements(() => readAtEnd(run))));
   const log = new LogReading();
   for (const { atUs, seq } of momentsOf(
@@ -62,7 +83,7 @@ export async function* screensOf(run: SimulatedRun): AsyncGenerator<Screen> {
     while (log.all.length <= timeline.cursorSeq) log.read(timeline.entry(log.all.length)!);
     log.nowUs = timeline.nowUs;
     const items: Shown[] = seq === undefined ? retold.filter((item) => item.atUs === atUs) : [];
-    for (const { read } of SELECTED) if (read) items.push(...(await withStatements(() => read(run))));
+    for (const { read } of topicsOf(run)) if (read) items.push(...(await withStatements(() => read(run))));
     yield { log, items };
   }
 }
@@ -83,11 +104,12 @@ export async function failuresOf(run: SimulatedRun, reached = new Set<string>())
       for (const { code, fields } of shown.statements) {
         reached.add(code);
         const text = `${shown.place} ${shown.subject ?? ''}: ${shown.text}`;
-        if (CHECKS[code]) verify(code, text, () => CHECKS[code]!(fields, screen.log, shown, screen));
+        const check = checkOf(code);
+        if (check) verify(code, text, () => check(fields, screen.log, shown, screen));
         else verify(`${code} has no check`, text, () => LABELS.has(code));
       }
     const headline = screen.items.find(({ place }) => place === 'status')?.text ?? '';
-    for (const { relations = {} } of SELECTED)
+    for (const { relations = {} } of topicsOf(run))
       for (const [name, holds] of Object.entries(relations)) verify(name, headline, () => holds(screen));
   }
   return [...failures.values()];

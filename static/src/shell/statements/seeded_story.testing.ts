@@ -118,7 +118,7 @@ class Actor {
   /** Fire a timer, and click "Deliver all" a few times. */
   async deliverByHand(): Promise<void> {
     const timers = timersOf(this.state).slice(0, 2);
-    if (timers.length > 0) this.send({ type: 'fire-timer', ...this.pick(this.pick(timers).timers) });
+    if (timers.length > 0) this.send({ type: 'time-out-node', ...this.pick(this.pick(timers).timers) });
     for (let rounds = this.pick([1, 3, 5]); rounds > 0; rounds--) {
       await this.wait(1);
       this.send(...waitingMessages(this.state).map((message) => ({ type: 'deliver-message', message })));

@@ -30,4 +30,6 @@ it.runIf(isSample)('reaches every statement that has a check', () => {
   const codes = SELECTED.flatMap(({ checks }) => Object.keys(checks));
   const missed = codes.filter((code) => !reached.has(code));
   expect(missed, missed.join(' ')).toEqual([]);
+  for (const [pattern] of SELECTED.flatMap(({ families = [] }) => families))
+    expect([...reached]).toContainEqual(expect.stringMatching(pattern));
 });

@@ -1,6 +1,6 @@
 /** A topic joins a part of the page to the checks of what it says. */
 import type { SimulatedRun } from '../simulator.testing';
-import type { Checks, Relations, Shown } from './checks/check.testing';
+import type { Check, Checks, Relations, Shown } from './checks/check.testing';
 import type { Story } from './story.testing';
 
 /** Without `statements`, they are the messages that were formatted for its text. */
@@ -14,6 +14,8 @@ export interface Topic {
   /** Each message whose ID matches needs a check or is a label, even if no story shows it. */
   covers?: RegExp;
   checks: Checks;
+  /** Checks for the messages that only quote an event or a command, by a pattern of their IDs. */
+  families?: [RegExp, (code: string) => Check][];
   /** The messages that claim nothing, such as headings and punctuation. */
   labels: readonly string[];
   relations?: Relations;

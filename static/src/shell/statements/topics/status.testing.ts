@@ -1,16 +1,50 @@
 /** The status line, the list of problems and the timeline's periods. */
+import { TimeScale } from '../../../geometry/time_scale';
+import type { Timeline } from '../../../history/timeline';
 import { nodeFailures } from '../../../model/evictions';
 import { reportOf } from '../../../model/report';
 import { servicesOf } from '../../../model/services';
 import { causesOf, notesOf } from '../../../panels/overview/causes';
 import { statusOf } from '../../../panels/overview/status';
+import { barScene, spansOf } from '../../../panels/playback/scene';
+import { TIMELINE_CHECKS, TIMELINE_RELATIONS } from '../checks/downtime.testing';
+import { PROBLEM_CHECKS, PROBLEM_RELATIONS } from '../checks/problems.testing';
+import { QUORUM_CHECKS, QUORUM_RELATIONS } from '../checks/quorum.testing';
 import type { Reading, Topic } from '../topic.testing';
+import { CONSENSUS_STORIES } from './consensus_stories.testing';
+
+const CLIENTS = ['w1', 'w2'];
+
+/** Read the timeline as it looked while the cursor's moment was live, with room for every label. */
+function readTimeline({ state, nowUs, leaderChanges: all }: Timeline): Reading[] {
+  const [report, scale] = [reportOf(state), new TimeScale(0, nowUs, 10_000)];
+  const leaderChanges = all.filter(({ atUs }) => atUs <= nowUs);
+  const times = { scale, nowUs, headUs: nowUs, live: true };
+  const { labels } = barScene({
+    ...times,
+    leaderChanges,
+    report,
+    landmarks: [],
+    name: () => '',
+    measure: () => 0,
+  });
+  return [
+    {
+      place: 'timeline',
+      text: '',
+      data: { ...report, spans: spansOf(leaderChanges, nowUs, report.outages) },
+    },
+    ...labels
+      .filter(({ tone }) => tone !== 'faint')
+      .map(({ text, x }) => ({ place: 'period', text, data: { atUs: scale.usAt(x) } })),
+  ];
+}
 
 export const status: Topic = {
   read({ timeline }) {
     const { state, nowUs } = timeline;
     const shown = statusOf(state, reportOf(state), nowUs, nodeFailures(timeline), servicesOf(state, nowUs));
-    const lead = shown.problems.find(({ title }) => title.startsWith(shown.headline));
+    const lead = shown.problems.find(({ key }) => !key.startsWith('delivery/'));
     const items: Reading[] = [
       { place: 'status', text: shown.headline + shown.detail, data: { ...lead, alarming: shown.alarming } },
       { place: 'explanation', text: shown.explanation },
@@ -22,8 +56,21 @@ export const status: Topic = {
       }
       items.push({ place: 'blame', subject: row.key, text: row.blame, data: row });
     }
-    return items;
+    return [...items, ...readTimeline(timeline)];
   },
-  checks: {},
-  labels: [],
+  async readAtEnd(run) {
+    const answered = await run.call<string[]>('stage_actions.try_writes', { clients: CLIENTS });
+    const atUs = run.timeline.headUs;
+    return CLIENTS.map((subject) => ({
+      place: 'write',
+      subject,
+      text: '',
+      atUs,
+      data: { isAnswered: answered.includes(subject) },
+    }));
+  },
+  checks: { ...QUORUM_CHECKS, ...PROBLEM_CHECKS, ...TIMELINE_CHECKS },
+  labels: ['ui-health-separator', 'episode-comma', 'episode-semicolon', 'episode-title'],
+  stories: CONSENSUS_STORIES,
+  relations: { ...QUORUM_RELATIONS, ...PROBLEM_RELATIONS, ...TIMELINE_RELATIONS },
 };

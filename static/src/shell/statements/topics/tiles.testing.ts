@@ -1,3 +1,54 @@
+/** The seven tiles. This topic checks those of availability and fault tolerance. */
+import { healthOf } from '../../../model/health';
+import { ratesOf } from '../../../model/rates';
+import { reportOf } from '../../../model/report';
+import { servicesOf } from '../../../model/services';
+import { SlidingWindow, windowStats } from '../../../model/window';
+import { withRequests } from '../../../panels/properties/request_tiles';
+import { tiles as tilesOf, type Tile } from '../../../panels/properties/scene';
+import type { SimulatedRun } from '../../simulator.testing';
+import { isDegradedBy, TILE_CHECKS, TILE_RELATIONS } from '../checks/downtime.testing';
 import type { Topic } from '../topic.testing';
 
-export const tiles: Topic = { checks: {}, labels: [] };
+const [WINDOW_US, RATES_WINDOW_US, BIN_US] = [60_000_000, 12_000_000, 2_000_000];
+const windows = new WeakMap<SimulatedRun, [SlidingWindow, SlidingWindow]>();
+
+export function tilesAt(run: SimulatedRun): Tile[] {
+  const { timeline } = run;
+  const { state, nowUs, cursorSeq } = timeline;
+  if (!windows.has(run))
+    windows.set(run, [new SlidingWindow(WINDOW_US, 30_000), new SlidingWindow(RATES_WINDOW_US, 20_000)]);
+  const [minute, recent] = windows.get(run)!;
+  const fromUs = Math.max(0, nowUs - WINDOW_US);
+  const bins = Math.max(2, Math.floor((nowUs - fromUs) / BIN_US));
+  const recentStats = windowStats(
+    recent.read(timeline).entries,
+    Math.max(0, nowUs - RATES_WINDOW_US),
+    nowUs,
+    12,
+  );
+  const shown = tilesOf({
+    state,
+    nowUs,
+    stats: windowStats(minute.read(timeline).entries, fromUs, nowUs, bins),
+    costs: minute.costs(),
+    verdicts: run.verdicts.filter(({ seq }) => seq <= cursorSeq),
+    report: reportOf(state),
+    rates: ratesOf(recentStats, healthOf(state).status === 'down'),
+  });
+  return withRequests(shown, servicesOf(state, nowUs));
+}
+
+export const tiles: Topic = {
+  read: (run) =>
+    tilesAt(run).map((tile) => ({
+      place: 'tile',
+      subject: tile.code,
+      text: `${tile.value} ${tile.unit} | ${tile.line}`,
+      data: tile,
+    })),
+  checks: TILE_CHECKS,
+  families: [[/^ui-degraded-/, (code) => (_, log) => isDegradedBy(log, code.replace('ui-degraded-', ''))]],
+  labels: ['ui-tolerance-degraded', 'ui-health-degraded', 'ui-unit-clients-served'],
+  relations: TILE_RELATIONS,
+};

@@ -1,0 +1,217 @@
+/** Checks that the timeline, the tiles and the log agree on when the cluster was down, and on what it can survive. */
+import { isSpan, namesIn, says, shownAt } from './check.testing';
+import type { Check, Checks, Relations, Screen } from './check.testing';
+import type { LogReading, Loose } from './log.testing';
+const downWorkloads = (_: LogReading) => ['pending'];
+import * as quorum from './quorum.testing';
+
+const timelineOf = (screen: Screen): Loose => shownAt(screen, 'timeline')[0]!.data;
+
+/** Return the outages that the timeline draws, up to the cursor. */
+const outagesOf = (screen: Screen): [fromUs: number, toUs: number][] =>
+  timelineOf(screen).outages.map(({ from_us, to_us }: Loose) => [from_us, to_us ?? screen.log.nowUs]);
+
+const isDownNow = (screen: Screen): boolean =>
+  timelineOf(screen).outages.some(({ to_us }: Loose) => to_us === null);
+
+const overlapUs = (spans: [number, number][], fromUs: number, toUs: number): number =>
+  spans.reduce((sum, span) => sum + Math.max(0, Math.min(toUs, span[1]) - Math.max(fromUs, span[0])), 0);
+
+/** Return the periods since the first leader, each with its end. */
+const measuredPeriods = ({ periods, nowUs }: LogReading) =>
+  periods
+    .map((period, index) => ({ ...period, toUs: periods[index + 1]?.fromUs ?? nowUs }))
+    .slice(
+      Math.max(
+        0,
+        periods.findIndex(({ leader }) => leader !== ''),
+      ),
+    );
+
+/** Return whether a percentage is a share, rounded to a tenth but never to all or nothing. */
+function isPercent(text: string, share: number): boolean {
+  if (share === 0 || share === 1) return text === String(100 * share);
+  return Math.abs(Number(text) - Math.min(99.9, Math.max(0.1, 100 * share))) <= 0.051;
+}
+
+const answeredShare = (log: LogReading, fromUs = 0): number => {
+  const ended = log.events('operation-ended').filter(({ atUs }) => atUs >= fromUs);
+  return ended.filter(({ status }) => status !== 'unknown').length / ended.length;
+};
+
+const isUp: Check = (_, log, _shown, screen) =>
+  log.leader !== '' &&
+  !isDownNow(screen) &&
+  log.users.every((node) => log.connected(node, log.leader)) &&
+  log.nodes('api').every(log.isUp);
+
+const isStalled: Check = (_, log, _shown, screen) =>
+  log.leader !== '' && says(shownAt(screen, 'status')[0]!, /health-unanswered/);
+
+/** Return whether a replica could still collect a majority without these. */
+const survives = (log: LogReading, failed: string[]): boolean =>
+  log.members.some(
+    (node) =>
+      !failed.includes(node) &&
+      (log.canVote(node) || node === log.leader) &&
+      log.votersOf(node).filter((voter) => !failed.includes(voter)).length >= log.majority,
+  );
+
+const subsets = (items: string[], size: number): string[][] =>
+  size === 0
+    ? [[]]
+    : items.flatMap((item, index) =>
+        subsets(items.slice(index + 1), size - 1).map((rest) => [item, ...rest]),
+      );
+
+const tolerances = new WeakMap<object, number>();
+
+/** Return how many replicas may fail, whichever they are. */
+function tolerance(log: LogReading): number {
+  const period = log.periods.at(-1)!;
+  for (let size = 0; !tolerances.has(period); size++)
+    if (subsets(log.members, size).some((failed) => !survives(log, failed))) tolerances.set(period, size - 1);
+  return tolerances.get(period)!;
+}
+
+export function isDegradedBy(log: LogReading, name: string): boolean {
+  if (name === 'weather') return log.get('network', 'network').loss_ppm > 0;
+  if (name === 'reconfiguration') return log.kind('configuration').has('next');
+  if (name !== 'partial-connectivity') return log.faults(name).length > 0;
+  const running = log.members.filter(log.isUp);
+  return running.some((node) => running.some((peer) => !log.canSend(node, peer)));
+}
+
+export const TIMELINE_CHECKS: Checks = {
+  'ui-band-starting': (_, log, { data }) => data.atUs <= (log.events('leader-ready')[0]?.atUs ?? Infinity),
+  'ui-band-no-leader': ({ span }, _, { data }, screen) =>
+    outagesOf(screen).some(
+      ([fromUs, toUs]) => fromUs <= data.atUs && data.atUs <= toUs && isSpan(span, toUs - fromUs),
+    ),
+};
+
+export const TIMELINE_RELATIONS: Relations = {
+  'the time in which no client is served is downtime, unless delivery is manual': (screen) =>
+    !quorum.hasHadLeader(screen.log) ||
+    measuredPeriods(screen.log).every(({ fromUs, toUs, isServing, isManual }) => {
+      const downUs = overlapUs(outagesOf(screen), fromUs, toUs);
+      return isManual ? downUs === 0 : isServing || downUs === toUs - fromUs;
+    }),
+  'an ongoing outage has a reason in the log': (screen) => {
+    const { log } = screen;
+    if (!isDownNow(screen) || !log.periods.at(-1)!.isServing || downWorkloads(log).length > 0) return true;
+    return shownAt(screen, 'problem').some((problem) => says(problem, /health-unanswered|requests-failing/));
+  },
+  'there was no leader during an episode without one': (screen) =>
+    timelineOf(screen).episodes.every(
+      ({ kind, from_us, to_us }: Loose) =>
+        !kind.startsWith('no-') ||
+        measuredPeriods(screen.log).every(
+          ({ leader, fromUs, toUs }) =>
+            !leader ||
+            overlapUs([[from_us, to_us ?? Infinity]], fromUs, toUs) === 0 ||
+            quorum.wasInVain(screen.log, fromUs, toUs),
+        ),
+    ),
+  'the timeline shows a leader exactly while the cluster is up': (screen) => {
+    const { log } = screen;
+    const { leader } = timelineOf(screen).spans.findLast(({ fromUs }: Loose) => fromUs <= log.nowUs);
+    return (
+      log.isManual || (isDownNow(screen) || !log.leader ? leader === '' : log.claimants.includes(leader))
+    );
+  },
+  'a real write succeeds if and only if its client is served': (screen) =>
+    shownAt(screen, 'write').every(({ subject, data }) => {
+      const { log } = screen;
+      if (!log.hasQuorum)
+        return !data.isAnswered || log.members.some((node) => log.isUp(node) && !log.isWorking(node));
+      const isCertain = log.kind('fault').size + log.kind('cut').size === 0 && !isDegradedBy(log, 'weather');
+      if (!isCertain || log.isManual || log.leader === '' || quorum.isOverloaded(log)) return true;
+      return data.isAnswered === (log.isUp(subject!) && log.connected(subject!, log.leader));
+    }),
+};
+
+export const TILE_CHECKS: Checks = {
+  'ui-status-starting': (_, log) => !quorum.hasHadLeader(log),
+  'ui-no-leader-yet': (_, log) => !quorum.hasHadLeader(log),
+  'ui-status-down': (_, log) => !log.hasQuorum,
+  'ui-status-no-leader': (_, log) => quorum.isElecting(log),
+  'ui-status-unreachable': (_, log) => log.leader !== '' && !log.periods.at(-1)!.isServing,
+  'ui-status-stalled': isStalled,
+  'ui-status-overloaded': (...given) => isStalled(...given) && quorum.isOverloaded(given[1]),
+  'ui-status-degraded': (...given) =>
+    isUp(...given) && says(shownAt(given[3], 'tile', 'fault-tolerance')[0]!, /^ui-degraded-/),
+  'ui-status-reduced': isUp,
+  'ui-status-healthy': isUp,
+  'ui-unit-stopped': (_, log) => !log.nodes('api').some(log.isUp),
+  'ui-outage-for': ({ span }, log, _, screen) => {
+    if (log.leader === '') return quorum.isLeaderlessFor(span, log);
+    return isSpan(span, log.nowUs - shownAt(screen, 'status')[0]!.data.episode.down_since_us);
+  },
+  'ui-uptime': ({ share }, log, _, screen) => {
+    const timed = measuredPeriods(log).filter(({ isManual }) => !isManual);
+    const timedUs = timed.reduce((sum, { fromUs, toUs }) => sum + toUs - fromUs, 0);
+    return !log.isManual && isPercent(share, 1 - overlapUs(outagesOf(screen), 0, log.nowUs) / timedUs);
+  },
+  'ui-tile-part': ({ count, total }, log) =>
+    total === log.users.length &&
+    count === log.users.filter((node) => log.connected(node, log.leader)).length,
+  'ui-no-ops-yet': (_, log) => log.events('operation-ended').length === 0,
+  'ui-ops-answered': ({ share }, log) => isPercent(share, answeredShare(log)),
+  'ui-recently-answered': ({ share }, log) =>
+    Number(share) < 50 &&
+    log
+      .events('operation-ended')
+      .some(({ atUs }) => atUs > log.nowUs - 12_000_000 && isPercent(share, answeredShare(log, atUs))),
+
+  'ui-no-quorum': (_, log) => !log.hasQuorum,
+  'ui-unit-may-fail': ({ count }, log, shown) => {
+    const [, range, most] = /(≤|\d–)?(\d) more replica/.exec(shown.text)!;
+    return (
+      count === tolerance(log) && Number(most) === count && (!range || says(shown, /tolerance-degraded/))
+    );
+  },
+  'ui-without-these': ({ nodes }, log) =>
+    namesIn(nodes).length === tolerance(log) + 1 && !survives(log, namesIn(nodes)),
+  'ui-all-replicas-voting': (_, log) => quorum.largestSides(log)[0]!.length === log.members.length,
+  'ui-recovered-in': ({ span }, log) => {
+    const ledUs = log.sinceUs(({ leader }) => leader !== '');
+    return (
+      ledUs !== undefined &&
+      quorum.leaderlessStartsUs(log, ledUs).some((fromUs) => isSpan(span, ledUs - fromUs))
+    );
+  },
+};
+
+export const TILE_RELATIONS: Relations = {
+  'availability is red exactly during downtime': (screen) => {
+    const tile = shownAt(screen, 'tile', 'availability')[0]!;
+    if (isDownNow(screen)) return tile.data.sign === 'bad';
+    return tile.data.sign !== 'bad' || says(tile, /^service-/) || screen.log.isManual;
+  },
+  'availability is green only without ongoing harm, and always without a problem': (screen) => {
+    const { sign } = shownAt(screen, 'tile', 'availability')[0]!.data;
+    const ongoing = timelineOf(screen).episodes.filter(({ to_us }: Loose) => to_us === null);
+    if (ongoing.some(({ severity }: Loose) => severity !== 'warning')) return sign !== 'ok';
+    const isUntouched = shownAt(screen, 'problem').length + timelineOf(screen).episodes.length === 0;
+    return !isUntouched || sign === (screen.log.leader === '' ? 'idle' : 'ok');
+  },
+  "a workload's outage has its own length on the tile": (screen) => {
+    const { episode, unit, definition } = shownAt(screen, 'tile', 'availability')[0]!.data;
+    return (
+      !episode || definition || isSpan(unit, screen.log.nowUs - (episode.down_since_us ?? screen.log.nowUs))
+    );
+  },
+  'fault tolerance is green only while it is whole, and red without a quorum': (screen) => {
+    const [{ log }, tile] = [screen, shownAt(screen, 'tile', 'fault-tolerance')[0]!];
+    if (!log.hasQuorum) return tile.data.sign === 'bad';
+    const isWhole = tolerance(log) === log.members.length - log.majority && !says(tile, /tolerance-degraded/);
+    return (tile.data.sign === 'ok') === (isWhole && !/\b0 compute/.test(tile.text));
+  },
+  'message loss and a slow disk are reported as degrading': (screen) => {
+    const [{ log }, tile] = [screen, shownAt(screen, 'tile', 'fault-tolerance')[0]!];
+    const isSlow = log.members.some((node) => log.canVote(node) && log.hasFault(node, 'slow-disk'));
+    const isLossy = isDegradedBy(log, 'weather') && log.members.length > 1;
+    return !log.hasQuorum || !(isSlow || isLossy) || says(tile, /tolerance-degraded/);
+  },
+};

@@ -1,0 +1,237 @@
+/** Checks of the labels of replicas and clients, the areas of a partition, and the log's caption. */
+import { namesIn, sameSet, says, shownAt } from './check.testing';
+import type { Check, Checks, Relations, Shown } from './check.testing';
+import type { LogEvent, LogReading, Loose } from './log.testing';
+import { isStaleRead } from './problems.testing';
+import { cutOffFromLeader, invocationOf, isElecting, isOverloaded, largestSides } from './quorum.testing';
+
+const VERBS: Record<string, string> = { get: 'read', 'get-as-is': 'read', del: 'delete' };
+const TIMEOUT_US = 10_000_000;
+
+/** Return a check of the machine that a label belongs to. */
+const about =
+  (holds: (log: LogReading, node: string, fields: Loose) => boolean): Check =>
+  (fields, log, { subject }) =>
+    holds(log, subject!, fields);
+
+const runningPeers = (log: LogReading, node: string): string[] =>
+  log.nodes('storage').filter((peer) => peer !== node && log.isUp(peer));
+
+const isOutside = (log: LogReading, node: string): boolean =>
+  log.isUp(node) && largestSides(log).some((side) => side.every((voter) => !log.connected(node, voter)));
+
+const isSuperseded = (log: LogReading, node: string): boolean =>
+  log.nodes('storage').some((peer) => {
+    const [{ role, ballot }, own] = [log.get('memory', peer), log.get('memory', node).ballot];
+    return role === 'leader' && (ballot[0] - own[0] || ballot[1].localeCompare(own[1])) > 0;
+  });
+
+function hasOlderLog(log: LogReading, node: string, peer: string): boolean {
+  const [own, other] = [node, peer].map((name) => {
+    const { last } = log.get('memory', name);
+    return { last, term: log.get('vote', `${last}/${name}`).ballot?.[0] };
+  });
+  return own!.term < other!.term || (own!.term === other!.term && own!.last < other!.last);
+}
+
+const lastResponse = (log: LogReading, node: string): LogEvent | undefined =>
+  [...log.events('operation-ended'), ...log.events('task-answered')]
+    .filter(({ client }) => client === node)
+    .sort((a, b) => a.seq - b.seq)
+    .at(-1);
+
+const wordsOf = ({ op: [verb, key, value] }: LogEvent): string =>
+  verb === 'put' ? `${key}=${value}` : `${VERBS[verb] ?? verb} ${key}`;
+
+function openOperations(log: LogReading, node: string): LogEvent[] {
+  const startSeq = log.events('client-started').findLast(({ client }) => client === node)!.seq;
+  const ended = new Set(log.events('operation-ended').map(({ session, number }) => `${session} ${number}`));
+  return log
+    .events('operation-invoked')
+    .filter(
+      ({ client, seq, session, number }) =>
+        client === node && seq > startSeq && !ended.has(`${session} ${number}`),
+    );
+}
+
+const endedWith = (status: string, outcome = ''): Check =>
+  about((log, node, { operation }) => {
+    const response = lastResponse(log, node)!;
+    if (response.tag === 'task-answered')
+      return response.outcome === outcome && response.job.endsWith(operation);
+    const ended = ['ok', 'unknown'].includes(response.status) ? response.status : 'failed';
+    return ended === status && operation === wordsOf(invocationOf(log, response));
+  });
+
+const isChosen = (log: LogReading, slot: number): boolean =>
+  log
+    .events('value-chosen')
+    .some((event) => event.slot === slot || (log.constants.terms && event.slot > slot));
+
+/** Return the number of members that store each ballot's entry in a slot. */
+function copiesOf(log: LogReading, slot: number): number[] {
+  const ballots = log.members.flatMap((node) => log.get('vote', `${slot}/${node}`).ballot?.join() ?? []);
+  return [0, ...ballots.map((ballot) => ballots.filter((other) => other === ballot).length)];
+}
+
+const storedWrites = (log: LogReading, node: string): string[] =>
+  [...log.kind('vote').values()].flatMap((vote) =>
+    vote.node === node ? vote.value.map((label: string[]) => label.slice(1).join('=')) : [],
+  );
+
+export const isOnMajority: Check = ({ slot }, log) =>
+  (Math.max(...copiesOf(log, slot)) >= log.majority || isChosen(log, slot)) &&
+  log.members.every((node) => !log.isUp(node) || !(log.get('memory', node).applied >= slot));
+
+export const NODE_CHECKS: Checks = {
+  'ui-cluster-crashed': about((log, node) => log.get('node', node).state === 'down'),
+  'ui-mark-paused': about((log, node) => log.get('node', node).state === 'paused'),
+  'ui-mark-blank': about((log, node) => log.get('memory', node).role === 'blank'),
+  'ui-mark-disk': about((log, node) => log.hasFault(node, 'full-disk', 'failing-disk', 'torn-write')),
+  'ui-mark-spare': about((log, node) => !log.members.includes(node) && !log.kind('learner').has(node)),
+  'ui-mark-learner': about((log, node) => log.kind('learner').has(node)),
+  'ui-load-cut': about(
+    (log, node) =>
+      isOutside(log, node) &&
+      (!node.startsWith('s') || runningPeers(log, node).every((peer) => !log.connected(node, peer))),
+  ),
+  'stage-one-way': about(
+    (log, node) =>
+      isOutside(log, node) &&
+      runningPeers(log, node).some((peer) => log.canSend(node, peer) || log.canSend(peer, node)),
+  ),
+  'stage-reaches': about(
+    (log, node, { count, all }) =>
+      isOutside(log, node) &&
+      all === log.nodes('storage').length &&
+      count === 1 + runningPeers(log, node).filter((peer) => log.connected(node, peer)).length,
+  ),
+  'ui-cluster-old-leader': about(
+    (log, node) => log.get('memory', node).role === 'leader' && isSuperseded(log, node),
+  ),
+  'ui-cluster-stale-leader': about((log, node) => log.claimants.includes(node) && !isSuperseded(log, node)),
+  'ui-cluster-elected': about(
+    (log, node) => log.get('memory', node).role === 'leader' && !log.claimants.includes(node),
+  ),
+  'ui-cluster-log-too-old': about(
+    (log, node) =>
+      log.constants.terms &&
+      log.leader === '' &&
+      log.votersOf(node).some((peer) => hasOlderLog(log, node, peer)) &&
+      log.votersOf(node).filter((peer) => !hasOlderLog(log, node, peer)).length < log.majority,
+  ),
+  'stage-raft-round': about(
+    (log, node, { round }) => log.constants.terms && round === String(log.get('node', node).promised[0]),
+  ),
+  'stage-paxos-round': about((log, node, { round }) => round === log.get('node', node).promised.join('.')),
+
+  'ui-cluster-request-waits': about((log, node, { operation }) =>
+    openOperations(log, node).some(
+      (event) => operation === wordsOf(event) || log.nowUs - event.atUs > TIMEOUT_US,
+    ),
+  ),
+  'ui-cluster-response-ok': endedWith('ok', 'Complete'),
+  'ui-cluster-response-unknown': endedWith('unknown'),
+  'ui-cluster-response-failed': endedWith('failed', 'Failed'),
+  'ui-cluster-response-read': about((log, node, { key, value }) => {
+    const response = lastResponse(log, node)!;
+    const { op } = invocationOf(log, response);
+    return (
+      key === op[1] && value === ((op[0] === 'get' ? response.result : response.result.value) ?? 'nothing')
+    );
+  }),
+  'ui-cluster-client-stale': about((log, node) => isStaleRead(log, lastResponse(log, node)!)),
+  'ui-cluster-client-timed-out': about(
+    (log, node) => log.all[lastResponse(log, node)!.cause!]!.tag === 'timer-fired',
+  ),
+  'ui-cluster-client-redirected': about(
+    (log, node) => log.all[lastResponse(log, node)!.cause!]!.tag === 'message-delivered',
+  ),
+  'ui-cluster-client-cut-off': about(
+    (log, node, { leader }) => leader === log.leader && cutOffFromLeader(log).includes(node),
+  ),
+  'ui-cluster-client-down': (_, log) => !log.hasQuorum,
+  'ui-cluster-client-no-leader': (_, log) => isElecting(log),
+  'ui-cluster-client-overloaded': (_, log) => isOverloaded(log),
+
+  'ui-grid-no-quorum': ({ votes, needed }, log) =>
+    !log.hasQuorum && votes === largestSides(log)[0]!.length && needed === log.majority,
+  'ui-grid-is-committed': ({ slot }, log) => isChosen(log, slot) || log.faults('authentication').length > 0,
+  'ui-grid-needs-votes': ({ slot, votes, needed }, log) =>
+    !isChosen(log, slot) &&
+    votes < needed &&
+    (log.kind('configuration').has('next') ||
+      (needed === log.majority && copiesOf(log, slot).includes(votes))),
+  'ui-grid-will-be-lost': ({ entry, nodes, slot, ballot }, log) =>
+    (entry.match(/\w+=\w+/g) ?? []).every((write: string) =>
+      storedWrites(log, namesIn(nodes)[0]!).includes(write),
+    ) &&
+    (isChosen(log, slot) || Math.max(...copiesOf(log, slot)) >= log.majority) &&
+    namesIn(nodes).every((node) => log.get('vote', `${slot}/${node}`).ballot?.join('.') !== ballot),
+};
+
+function hasItsRole(log: LogReading, { subject, data }: Shown): boolean {
+  const [node, { role = 'follower' }] = [subject!, log.get('memory', subject!)];
+  if ((data.state === 'leader') !== (node === log.leader)) return false;
+  if ((data.state === 'down') !== (log.get('node', node).state === 'down')) return false;
+  if (data.label === 'follower') {
+    const isInTouch = largestSides(log).some((side) => side.some((voter) => log.connected(node, voter)));
+    return role === 'follower' && (!log.members.includes(node) || (log.canVote(node) && isInTouch));
+  }
+  return !['leader', 'candidate'].includes(data.label) || (data.label === role && log.isUp(node));
+}
+
+export const NODE_RELATIONS: Relations = {
+  'each replica is drawn in its role': (screen) =>
+    shownAt(screen, 'replica').every((shown) => hasItsRole(screen.log, shown)),
+  'a candidate has no more votes than were promised to it': (screen) =>
+    shownAt(screen, 'replica').every(({ subject, data: { tally } }) => {
+      const { log } = screen;
+      const { role, ballot } = log.get('memory', subject!);
+      if (!tally) return role !== 'candidate';
+      const promised = log
+        .nodes('storage')
+        .filter((node) => log.get('node', node).promised?.join() === ballot.join());
+      return tally.votes <= promised.length && tally.needed === Math.floor(tally.members / 2) + 1;
+    }),
+  'the inspector calls only the leader a leader': (screen) =>
+    shownAt(screen, 'inspector').every(
+      ({ subject, data }) => /^Leader with /.test(data.summary) === (subject === screen.log.leader),
+    ),
+  'a client shows that it waits, and what keeps it from being served': (screen) =>
+    shownAt(screen, 'client').every(({ subject, data }) => {
+      const [{ log }, node] = [screen, subject!];
+      if (!log.isUp(node)) return data.state === 'down';
+      const sinceUs = log.nowUs - (lastResponse(log, node)?.atUs ?? -Infinity);
+      if (sinceUs > 1e6 && (data.state === 'waiting') !== openOperations(log, node).length > 0) return false;
+      const reachesLeader = log.members.some(
+        (peer) => log.get('memory', peer).role === 'leader' && log.connected(node, peer),
+      );
+      return data.problem !== '' || (log.leader !== '' && reachesLeader);
+    }),
+  'an area encloses replicas that have no link to the others, and never the quorum': (screen) => {
+    const { log } = screen;
+    const areas: string[][] = shownAt(screen, 'area').map(({ data }) => data.replicas);
+    if (log.get('network', 'network').loss_ppm === 1_000_000) return true;
+    const isClosed = (area: string[]) =>
+      log
+        .nodes('storage')
+        .every(
+          (node) =>
+            area.includes(node) ||
+            area.every((inner) => !log.canSend(node, inner) && !log.canSend(inner, node)),
+        );
+    const sides = largestSides(log);
+    const isTie = sides.some((side) => !sameSet(side, sides[0]!));
+    const main = log.nodes('storage').filter((node) => !areas.flat().includes(node));
+    const isJoined = (node: string) =>
+      main.some((peer) => peer !== node && (log.canSend(node, peer) || log.canSend(peer, node)));
+    return (
+      areas.every(isClosed) &&
+      (main.length < 2 || main.every(isJoined)) &&
+      (isTie || sides[0]!.every((node) => main.includes(node)))
+    );
+  },
+  'the caption shows no progress without a quorum': (screen) =>
+    screen.log.hasQuorum || !says(shownAt(screen, 'log')[0]!, /is-committed/),
+};
