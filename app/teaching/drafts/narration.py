@@ -27,6 +27,7 @@ BRIEF_US, NAMED_MAX = 2 * SECOND, 8
 RECENT_US = 6 * SECOND
 """For this long, the stage's share of successful requests includes a failure."""
 _LEADERLESS = ("no-leader", "no-quorum")
+_CLUSTER_WIDE = (*_LEADERLESS, "election-loop")
 _REPAIR_WORDS = frozenset("heal healed restart restarted resume resumed undo uncordon".split())
 _KUBERNETES_WORDS = frozenset(
     """api computation drain-blocked image job manifest object objects pod pods requests rollout task tasks trace workload
@@ -106,6 +107,17 @@ def is_notable(episode: Episode) -> bool:
     return not is_brief or episode.severity != "warning" or episode.cost != Cost()
 
 
+def _first_state(episode: Episode, outcomes: Outcomes) -> tuple[int, Episode, int | None]:
+    """Return when an episode became visible, what it was then, and when its description first changed."""
+    versions = outcomes.episodes.get(episode.number, {})
+    at_us, first = next(iter(versions.items()), (episode.from_us, episode))
+    if first.kind != episode.kind or (episode.to_us is not None and at_us > episode.to_us):
+        return episode.from_us, episode, None
+    text = describe_state(first)
+    changes_us = (changed_us for changed_us, later in versions.items() if describe_state(later) != text)
+    return at_us, first, next(changes_us, None)
+
+
 def episode_facts(
     episode: Episode, actions: list[Fact], report: Report, outcomes: Outcomes, until_us: int
 ) -> Iterator[Fact]:
@@ -113,25 +125,24 @@ def episode_facts(
     from_us, to_us, kind = episode.from_us, episode.to_us, episode.kind
     counts = asdict(episode.cost)
     costs = cost_texts(counts | {"downtime_us": 0})
-    at_us, first = outcomes.episodes.get(episode.number, (from_us, episode))
-    if first.kind != kind or (to_us is not None and at_us > to_us):
-        at_us, first = from_us, episode
+    at_us, first, changed_us = _first_state(episode, outcomes)
     text, cause = describe_state(first), first.cause
     earlier = [action.at_us for action in actions if action.at_us <= at_us]
     if cause and earlier[-1:] != [cause.at_us]:
         action = action_text(cause.message, cause.arguments, outcomes.protocol)
         is_partition = cause.code == "partition"
         text = sentence("cause-partition" if is_partition else "cause", text=text, action=action)
-    nodes = [] if kind in _LEADERLESS else [one for one in first.affected if "/" not in one]
+    nodes = [] if kind in _CLUSTER_WIDE else [name for name in first.affected if "/" not in name]
     end_us = to_us if to_us is not None and to_us > at_us and has_message(f"draft-after-{kind}") else None
     heading = translate_code("episode", f"name-{kind}")
     notes = episode_text(episode, report.to_us, outcomes.protocol)
-    yield Fact(at_us, text, _emphasis(kind), nodes, until_us=end_us, notes=notes, heading=heading)
+    true_until_us = min(filter(None, (end_us, changed_us)), default=None)
+    yield Fact(at_us, text, _emphasis(kind), nodes, until_us=true_until_us, notes=notes, heading=heading)
     arguments = episode_arguments(episode) | {"costs": costs}
     if kind in _LEADERLESS and not any(one.kind == "leader" and one.at_us == to_us for one in report.lines):
         return  # The wait for a leader has not ended, but only changed its kind.
     if kind == "requests-failing":
-        arguments["how"] = translate_code("request", f"reason-{episode.reason}")
+        arguments["how"] = translate_code("request", f"reason-{episode.reason}", arguments)
         if to_us is not None and to_us < until_us:
             next_us = [*(one.at_us for one in actions), *(one.from_us for one in report.episodes)]
             to_us = min(to_us + RECENT_US, until_us, *(one - 1 for one in next_us if one > to_us))

@@ -9,6 +9,7 @@ import msgspec
 
 from app.i18n import translate_code
 from app.teaching.drafts.facts import Fact, Plain, sentence
+from app.teaching.drafts.steps import STEP_US_MAX
 from app.vocabulary.base import ClusterState
 from app.vocabulary.ids import SECOND
 from app.vocabulary.state import fold
@@ -49,7 +50,7 @@ class Outcomes:
     """Reads wire entries in order, from `state` on.
 
     commands: by entry. replicas: by entry of a storage node's fault or repair, those that are up, and all.
-    episodes: by number, when each was first published, and what it was then. Only the current version numbers them alike.
+    episodes: by number and time, as published during their first steps. Only the current version numbers them alike.
     keys: those that a user's operation named.
     """
 
@@ -57,11 +58,12 @@ class Outcomes:
         self.state, self.protocol, self.facts = state, protocol, list[Fact]()
         self.commands: dict[int, Plain] = {}
         self.replicas: dict[int, tuple[list[str], list[str]]] = {}
-        self.episodes: dict[int, tuple[int, Episode]] = {}
+        self.episodes: dict[int, dict[int, Episode]] = {}
         self.keys: dict[str, None] = {}
         self._now_us = 0
         self._operations: dict[tuple[str, int], tuple[Plain, Fact]] = {}
         self._waves: dict[str, Fact] = {}
+        self._readiness: dict[tuple[str, str], tuple[Fact, int]] = {}
         self._reported: set[str] = set()
         self._finished: set[str] = set()
         self._evicted: set[str] = set()
@@ -93,7 +95,12 @@ class Outcomes:
                 self._on_backends(key, fields.get("rollout"))
             elif fields and kind == "episode" and fields.get("seq") == seq:
                 self._on_episode(int(key), fields)
+            elif fields and kind == "episode" and (versions := self.episodes.get(int(key))):
+                if self._now_us <= min(versions) + STEP_US_MAX:
+                    versions[self._now_us] = msgspec.convert(self.state[kind][key] | fields, Episode)
         fold(self.state, changes)
+        if self._readiness:
+            self._expire_readiness({kind for kind, _, _ in changes})
         if handler := self._handlers.get(event[0]):
             handler(entry_as_dict(entry))
 
@@ -103,6 +110,26 @@ class Outcomes:
             self._reported.add(text)
             role: Any = "detail" if is_detail else "effect"
             self.facts.append(Fact(self._now_us, text, "kubernetes", nodes, role))
+
+    def _add_readiness(self, text: str, kind: str, key: str, count: int, is_detail: bool = False) -> None:
+        """Add a fact that holds while a workload has this many ready pods, and is not failing."""
+        if text not in self._reported:
+            self._add(text, is_detail=is_detail)
+            self._readiness[kind, key] = self.facts[-1], count
+
+    def _expire_readiness(self, changed: set[str]) -> None:
+        """End the facts about ready pods that no longer hold. changed: the kinds that an entry has changed."""
+        if changed.isdisjoint(("episode", *_WORKLOADS)):
+            return
+        for (kind, key), (fact, count) in list(self._readiness.items()):
+            if _ready(self.state.get(kind, {}).get(key, {})) != count or _is_failing(
+                self.state, f"{kind}/{key}"
+            ):
+                fact.until_us = self._now_us
+            if fact.until_us == fact.at_us:
+                self._reported.discard(fact.text)
+            if fact.until_us is not None or self._now_us > fact.at_us + STEP_US_MAX:
+                del self._readiness[kind, key]
 
     def _quote(self, event: Plain) -> None:
         self._add(translate_code("event", event["type"], event), is_detail=event["type"] == "node-reachable")
@@ -207,13 +234,14 @@ class Outcomes:
         if fields["kind"] == "rollout-stalled":
             kind, _, key = fields["affected"][0].partition("/")
             if count := _ready(self.state.get(kind, {}).get(key, {})):
-                self._add(sentence("still-ready", kind=kind, name=key, count=count), is_detail=True)
+                text = sentence("still-ready", kind=kind, name=key, count=count)
+                self._add_readiness(text, kind, key, count, is_detail=True)
                 self._add(sentence("new-images", images=_images(self.state[kind][key])), is_detail=True)
         for operation, _ in self._operations.values() if fields["kind"] == "write-overwritten" else ():
             if fields["details"].get("write") == f"{operation.get('key')}={operation.get('value')}":
                 operation["was_overwritten"] = True
         if is_current(self.state):
-            self.episodes[number] = self._now_us, msgspec.convert(fields, Episode)
+            self.episodes[number] = {self._now_us: msgspec.convert(fields, Episode)}
 
     def _on_workload(self, kind: str, key: str, new: Plain) -> None:
         old = self.state.get(kind, {}).get(key)
@@ -228,8 +256,7 @@ class Outcomes:
         elif replicas[0] != replicas[1]:
             self._add(sentence("scaled", **fields, old=replicas[0], new=replicas[1]), is_detail=True)
         elif is_rolled_out(kind, new) and not is_rolled_out(kind, old) and _ready(new):
-            if not _is_crashing(self.state, f"{kind}/{key}"):
-                self._add(sentence("ready", **fields, count=_ready(new)))
+            self._add_readiness(sentence("ready", **fields, count=_ready(new)), kind, key, _ready(new))
 
     def _on_backends(self, key: str, rollout: Plain | None) -> None:
         before = self.state.get("backends", {}).get(key, {}).get("rollout")
@@ -239,10 +266,12 @@ class Outcomes:
             self._add(sentence("lossless", count=rollout["ok"]))
 
 
-def _is_crashing(state: ClusterState, workload: str) -> bool:
-    """Return whether a workload is in a crash loop, in which its pods are ready only for a moment."""
+def _is_failing(state: ClusterState, workload: str) -> bool:
+    """Return whether a workload is down or in a crash loop, whatever its status still reports."""
     return any(
-        episode["kind"] == "crash-loop" and episode["to_us"] is None and workload in episode["affected"]
+        episode["kind"] in ("crash-loop", "workload-down")
+        and episode["to_us"] is None
+        and workload in episode["affected"]
         for episode in state.get("episode", {}).values()
     )
 

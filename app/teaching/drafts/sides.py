@@ -8,6 +8,7 @@ from typing import Any, NamedTuple
 
 import msgspec
 
+from app.checking.health import leader_of
 from app.formats.talk import PERIODS_MAX, SIDES_BYTES_MAX, Part, SideState, StepSides
 from app.teaching.drafts.story import Log
 from app.teaching.script import queries
@@ -109,7 +110,9 @@ def _leaders(log: Log, from_us: int, to_us: int) -> list[tuple[int, str, int]]:
     state = cursor.state
     for entry in takewhile(lambda one: one.at_us <= to_us, cursor.remaining()):
         fold(state, entry.changes)
-        leader = "" if _is_down(state) else state.get("tally", {}).get("leadership", {}).get("leader") or ""
+        if periods and all(kind == "message" for kind, _, _ in entry.changes):
+            continue  # Most entries only move a message, and finding the leader takes longer than reading them.
+        leader = "" if _is_down(state) else leader_of(state)
         if leader != (periods[-1][1] if periods else ""):
             ballot = state.get("memory", {}).get(leader, {}).get("ballot") or [0]
             periods.append((entry.at_us, leader, ballot[0]))

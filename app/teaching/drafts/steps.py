@@ -15,6 +15,8 @@ from app.vocabulary.ids import MS, SECOND
 CAPTION_CHARS = 300
 """The editor's limit, which fits on a slide."""
 TOGETHER_US, SETTLE_US, LEAD_IN_US = 1_500 * MS, 600 * MS, 2 * SECOND
+STEP_US_MAX = TOGETHER_US + SETTLE_US
+"""A step stops at most this long after each of its facts."""
 _SPACE_IN_CHINESE = re.compile("(?<=[\u4e00-\u9fff]) (?=[\u4e00-\u9fff])")
 
 

@@ -11,6 +11,7 @@ import msgspec
 from msgspec import Struct
 from msgspec.structs import asdict, replace
 
+from app.checking.health import leader_of
 from app.formats.talk import StepSubject, Talk
 from app.i18n import has_message, translate_code
 from app.teaching.drafts.facts import Fact, Plain, common_emphasis, sentence
@@ -31,6 +32,7 @@ ENTRIES_MAX, LISTED_MAX = 300_000, 4
 CALM_US = 12 * SECOND
 """After this long, the stage's rates no longer include the last failure."""
 _TITLES = (
+    "election-loop",
     "two-leaders",
     "no-quorum",
     "crash-loop",
@@ -105,11 +107,12 @@ def _frame(
     condition: tuple[list[str], list[str]],
     last: Sequence[str] = (),
 ) -> list[Fact]:
-    """Describe a state in one step. The problems that do not fit are counted."""
+    """Describe a state in one step. The problems that do not fit, or that read like another, are counted."""
     values, wrong = condition
-    for count in range(min(len(wrong), LISTED_MAX), -1, -1):
+    distinct = list(dict.fromkeys(wrong))
+    for count in range(min(len(distinct), LISTED_MAX), -1, -1):
         rest = [sentence("more-problems", count=len(wrong) - count)] if count < len(wrong) else []
-        texts = [*first, *values, *wrong[:count], *rest, *last]
+        texts = [*first, *values, *distinct[:count], *rest, *last]
         if len(caption_of(texts)) <= CAPTION_CHARS:
             break
     return [Fact(at_us, text, common_emphasis(facts)) for text in texts]
@@ -165,7 +168,7 @@ def _introduction(state: ClusterState, facts: list[Fact]) -> list[str]:
 
 
 def _leader(state: ClusterState, facts: list[Fact]) -> list[str]:
-    leader = state.get("tally", {}).get("leadership", {}).get("leader")
+    leader = leader_of(state)
     return [sentence("leader", node=leader)] if leader and common_emphasis(facts) != "kubernetes" else []
 
 

@@ -40,6 +40,7 @@ _HEADLINE_COSTS = (
 )
 _HEADLINE_KINDS = (
     "two-leaders",
+    "election-loop",
     "kubernetes-stopped",
     "crash-loop",
     "rollout-stalled",
@@ -247,7 +248,7 @@ def _cause_text(episode: Episode, protocol: str) -> str:
 
     cause, others = episode.cause, [one for one in episode.sustained_by if one != episode.cause]
     began = describe("episode-cause", cause) if cause else translate("episode-cause-unknown")
-    if not others:
+    if not others or (cause and episode.is_recovering and episode.to_us is None):
         return began
     named = [describe("episode-action-at", action) for action in others[-NAMED_MAX:]]
     if more := len(others) - len(named):

@@ -66,6 +66,7 @@ summary-headline-violated = { $count } { $count ->
 summary-resumed = The leader { $node } could commit again
 summary-cause-requests = no request to { $services } succeeded
 summary-headline-two-leaders = two leaders at once
+summary-headline-election-loop = repeated elections
 summary-headline-rollout-stalled = a rollout stalled
 summary-headline-workload-not-started = a workload had trouble starting
 summary-headline-task-unschedulable = tasks waited for a node

@@ -36,6 +36,7 @@ summary-headline-violated = 违反 { $count } 项检查
 summary-resumed = 领导者 { $node } 又具备了提交的条件
 summary-cause-requests = 发往 { $services } 的请求全部失败
 summary-headline-two-leaders = 同时有两个领导者
+summary-headline-election-loop = 反复选举
 summary-headline-rollout-stalled = 滚动更新停滞
 summary-headline-workload-not-started = 工作负载启动受阻
 summary-headline-task-unschedulable = 任务等待节点
