@@ -280,11 +280,12 @@ export class SlidingWindow {
   /** Return the costs in the window that was last read. */
   costs(): Costs {
     const [writes, reads, slots] = [[] as number[], [] as number[], new Set<unknown>()];
-    let messages = 0;
+    // A restarted Raft leader commits its old entries again.
+    const replications = new Set<Replication | undefined>();
     for (const entry of this.#counted) {
       const [event, wasRead] = [entry[3], this.#wasRead.get(entry)];
       if (this.#replicationOf.has(entry)) slots.add(valueAt(event, AT.slot));
-      messages += this.#replicationOf.get(entry)?.messages ?? 0;
+      replications.add(this.#replicationOf.get(entry));
       if (wasRead !== undefined && valueAt(event, AT.status) !== 'unknown')
         (wasRead ? reads : writes).push(numberAt(event, AT.latencyUs) ?? 0);
     }
@@ -294,6 +295,7 @@ export class SlidingWindow {
         0.5,
       ),
     );
+    const messages = [...replications].reduce((sum, replication) => sum + (replication?.messages ?? 0), 0);
     return { writeUs, readUs, commits: slots.size, messages };
   }
 
@@ -383,7 +385,7 @@ export class SlidingWindow {
     const tookUs = numberAt(entry[3], AT.tookUs) ?? 0;
     if (entry[1] - tookUs < this.#scannedFromUs) return; // Some of its messages were not seen.
     const replication = this.#replication(valueAt(entry[3], AT.leader), valueAt(entry[3], AT.slot));
-    replication.untilUs = entry[1] + Math.max(tookUs, SLOWEST_REPLY_US);
+    replication.untilUs = Math.min(replication.untilUs, entry[1] + Math.max(tookUs, SLOWEST_REPLY_US));
     this.#replicationOf.set(entry, replication);
   }
 
