@@ -49,10 +49,12 @@ class TaskNumbers:
                     del self._latest[task]
                 _annotate(host, seq, oldest, None)
             return
+        is_recreated = pod in self._deleted
         self._deleted.pop(pod, None)
         stored = pods.get(pod)
         job = stored.job.uid if stored and stored.job else None
-        if pod not in self._numbers or (job and self._numbers[pod].get("job") != job):
+        is_next_attempt = is_recreated and stored is not None and stored.index is not None
+        if pod not in self._numbers or (job and (is_next_attempt or self._numbers[pod].get("job") != job)):
             self._numbers[pod] = self._next(job, stored.index if stored else None)
             if stored and stored.job:
                 self._numbers[pod]["job_name"] = stored.job.name

@@ -78,7 +78,6 @@ LOST_TASK = [
     "task-interrupted/node-stopped < 2",
     "task-backoff < 2",
 ]
-LOST_POD = ["workload-down < 3", "workload-down < 3"]
 STOPPED = "kubernetes-stopped < 3..."
 
 STORIES = {
@@ -122,28 +121,28 @@ STORIES = {
     "website-kill": Story(
         [*ONE_POD, kill(20, host("web"))],
         45,
-        [*LOST_POD, "requests-failing/no-ready < 3"],
+        ["workload-down/last-node-down < 3"] * 2 + ["requests-failing/no-ready < 3"],
         REPLACEMENT,
         ("restart",),
     ),
     "website-pause": Story(
         [*ONE_POD, on(20, "pause", host("web"))],
         45,
-        [*LOST_POD, "requests-failing/no-ready < 3"],
+        ["workload-down/last-node-paused < 3"] * 2 + ["requests-failing/no-ready < 3"],
         REPLACEMENT,
         ("resume",),
     ),
     "website-isolate": Story(
         [*ONE_POD, on(20, "isolate", host("web"))],
         45,
-        [*LOST_POD, "requests-failing/no-ready < 3"],
+        ["workload-down/last-no-route < 3"] * 2 + ["requests-failing/no-ready < 3"],
         REPLACEMENT,
         ("heal",),
     ),
     "website-drain": Story(
         [*ONE_POD, on(20, "drain", host("web"))],
         40,
-        [*LOST_POD, "requests-failing/no-ready < 3"],
+        ["workload-down/last-evicted < 3"] * 2 + ["requests-failing/no-ready < 3"],
         (1, 6),
         ("uncordon",),
     ),
@@ -213,7 +212,7 @@ STORIES = {
     "api-server-and-node": Story(
         [*ONE_POD, kill(18, "api1"), kill(20, host("web"))],
         45,
-        ["workload-down < 4 3...", "workload-down < 4 3...", "requests-failing/node-down < 4 3...", STOPPED],
+        ["workload-down/last-node-down < 4 3..."] * 2 + ["requests-failing/node-down < 4 3...", STOPPED],
         (25, 25),
         ("restart",) * 6,
     ),
@@ -243,21 +242,21 @@ STORIES = {
             on(21, "restart", "c6"),
         ],
         60,
-        ["workload-down < 3..."] * 2,
+        ["workload-down/last-node-down < 3..."] * 2,
         (42, 42),
         ("heal",) * 3,
     ),
     "drain-then-node": Story(
         [pinned_website(), on(18, "drain", "c6"), kill(24, "c6"), on(26, "uncordon", "c6")],
         45,
-        ["workload-down < 3..."] * 2,
+        ["workload-down/last-evicted < 3..."] * 2,
         (25, 27),
         ("restart",) * 3,
     ),
     "node-then-api-server": Story(
         [pinned_website(), requests(4), kill(18, "api1"), kill(20, "c6"), on(26, "restart", "c6")],
         40,
-        ["workload-down < 3...", "workload-down < 3...", "requests-failing/pod-stopped < 3...", STOPPED],
+        ["workload-down/last-node-down < 3..."] * 2 + ["requests-failing/pod-stopped < 3...", STOPPED],
         (20, 20),
         ("restart",) * 5,
     ),
@@ -287,7 +286,7 @@ STORIES = {
     "scaled-to-zero": Story(
         [*ONE_POD, (20, "scale-object", {**WEB, "replicas": 0})],
         30,
-        ["workload-down < 3...", "requests-failing/no-ready < 3..."],
+        ["workload-down/scaled-to-zero < 3...", "requests-failing/no-ready < 3..."],
         (8, 10),
         ("scale", "scale"),
     ),

@@ -17,7 +17,7 @@ _BY_REASON = {
     "no-room": "no-room",
     "too-large": "too-large",
     "not-listening": "early-requests",
-    **dict.fromkeys(("queue-full", "timeout"), "overload"),
+    **dict.fromkeys(("queue-full", "timeout", "autoscaler-limit"), "overload"),
     **dict.fromkeys(("no-port", "wrong-port"), "wrong-port"),
     **dict.fromkeys(("pod-stopped", "reset"), "late-requests"),
     **dict.fromkeys(("node-down", "unreachable", "node-stopped"), "lost-node"),

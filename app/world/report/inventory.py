@@ -23,6 +23,13 @@ class Crash(Struct, frozen=True):
         return {"container": self.container} | ({} if self.code is None else {"code": self.code})
 
 
+class Loss(Struct, frozen=True):
+    """Why a pod stopped serving, as the reason and the details of an episode."""
+
+    reason: str = ""
+    details: dict[str, str] = {}
+
+
 class Pod(Struct):
     """A stored pod.
 
@@ -33,6 +40,7 @@ class Pod(Struct):
     container: "" until one has started, then "running", "stopped", or "restarted" until that has been reported.
     obstacle: why it does not serve although it is `ready`: "node-down", "node-paused", "stopped" or "no-route".
     serves: the subjects that count it as serving.
+    created_by, revised_by: the action for which it was created, and the one behind its template.
     stopped_by: the action that stopped or deleted it.
     crash: its latest. exits_us: when each container last ended. expects_exit: the kubelet restarts one on purpose.
     """
@@ -54,6 +62,7 @@ class Pod(Struct):
     obstacle: str = ""
     serves: list[str] = []
     created_by: Action | None = None
+    revised_by: Action | None = None
     stopped_by: Action | None = None
     has_been_ready: bool = False
     crash: Crash | None = None
@@ -76,7 +85,7 @@ class Subject(Struct):
     spec, template: checksums.
     revised_by: the action that created it or last changed its pod template, at `revised_us`.
     changed_by: the same for any change of its spec, or its deletion.
-    reduced_by: the action that last took a pod from it, at `reduced_us`.
+    reduced_by: the action that last took a pod from it, at `reduced_us`. loss: how that pod was lost.
     timed_out: its rollout has passed the progress deadline.
     has_served: it has had a serving pod since it has wanted one. For a Job, any pod.
     pod_labels: those of its template, unless it is a Job.
@@ -88,6 +97,7 @@ class Subject(Struct):
     parent: str = ""
     wants_pods: bool = False
     wanted_us: int = 0
+    is_deleting: bool = False
     deleted: bool = False
     selector: dict[str, str] = {}
     spec: int = 0
@@ -97,6 +107,7 @@ class Subject(Struct):
     changed_by: Action | None = None
     reduced_by: Action | None = None
     reduced_us: int = 0
+    loss: Loss = Loss()
     is_rolling_out: bool = False
     timed_out: bool = False
     pods: int = 0

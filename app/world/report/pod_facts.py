@@ -59,11 +59,7 @@ def start_cause(context: Context, pod: Pod) -> Action | None:
         return cause
     if pod.problem == "no-room" and (cause := _last_node_lost(context)):
         return cause
-    if (owner := context.inventory.subjects.get(pod.owner)) is None:
-        return pod.created_by
-    if pod.problem == "no-room":
-        return latest(owner.changed_by, owner.reduced_by)
-    return owner.revised_by if pod.created_us >= owner.revised_us else None
+    return pod.created_by if pod.problem == "no-room" or not pod.owner else pod.revised_by
 
 
 def _last_node_lost(context: Context) -> Action | None:

@@ -43,7 +43,8 @@ def repairs_of(
         return combined(causes)
     if name.startswith("Service/"):
         return _for_service(context, episode, backends.get(name.partition("/")[2], {}).get("workloads", []))
-    return _for_workload(context, name, episode.reason)
+    # What took the last pod away is not what keeps its replacement from starting.
+    return _for_workload(context, name, "" if episode.kind == "workload-down" else episode.reason)
 
 
 def _faults_on(context: Context, role: str, kinds: Sequence[str]) -> list[Problem]:

@@ -30,7 +30,7 @@ export function failedCount(report: Report, { key, failed }: Pick<Service, 'key'
 function costOf(episodes: Episode[]): { count: number; reason: string } {
   const worst = episodes.reduce((most, one) => (failedIn(one) > failedIn(most) ? one : most));
   const count = episodes.reduce((sum, one) => sum + failedIn(one), 0);
-  return { count, reason: formatMessage('request', `reason-${worst.reason}`) };
+  return { count, reason: formatMessage('request', `reason-${worst.reason}`, worst.details) };
 }
 
 /** Describe the last rollout, and the last other cause of failures since it began. */

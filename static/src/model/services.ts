@@ -1,7 +1,8 @@
 /** The Services that receive requests: what their balancer believes, and what their users get. Pure. */
 import type { TrafficEntity } from '../contract/entities.gen';
-import { formatMessage, type FieldsOf } from '../i18n';
+import { firstNames, formatMessage, spanText, type FieldsOf } from '../i18n';
 import { canReach, isUp, list, nodesOf, number, record, text, type Entities } from './state';
+import { taskName } from './task_names';
 
 export const POLICIES = ['random', 'round-robin', 'least-requests', 'two-choices'] as const;
 export const CHART_S = 30;
@@ -62,9 +63,22 @@ export function sumOf(seconds: readonly Second[]): Second {
 export const failedPercent = ({ ok, failed }: Second): number =>
   failed === 0 ? 0 : Math.min(ok > 0 ? 99 : 100, Math.max(1, Math.round((100 * failed) / (ok + failed))));
 
-export function outcomeText({ recent, rate }: Service): string {
+/** Earlier successes say nothing about the present once no endpoint can answer. */
+export const isSucceeding = ({ recent, endpoints }: Service): boolean =>
+  recent.ok > 0 && endpoints.some(({ isDead }) => !isDead);
+
+export function outcomeText(service: Service): string {
+  const { recent, rate } = service;
   if (recent.failed > 0) return serviceText('failing', { percent: failedPercent(recent) });
-  return serviceText(recent.ok > 0 ? 'succeeding' : rate > 0 ? 'waiting' : 'stopped');
+  return serviceText(isSucceeding(service) ? 'succeeding' : rate > 0 ? 'waiting' : 'stopped');
+}
+
+export const latencyText = ({ recent }: Service): string => (recent.ok > 0 ? spanText(recent.meanUs) : '');
+
+/** Name the pods that the balancer believes ready. */
+export function beliefText(state: Entities, { endpoints }: Service): string {
+  const pods = endpoints.map(({ pod }) => taskName(state, pod)).sort();
+  return pods.length > 0 ? serviceText('sends-to', { pods: firstNames(pods) }) : serviceText('no-endpoints');
 }
 
 function secondsOf(series: unknown, nowUs: number): Second[] {

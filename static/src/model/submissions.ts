@@ -41,6 +41,7 @@ function waitingText(state: Entities, { uid, client, count }: Fields): string {
   const job = jobOf(state, uid);
   const [api = ''] = nodesOf(state, 'api');
   const { leader, cutOffClients } = healthOf(state);
+  if (job === undefined && attemptsOf(state, uid).length > 0) return work('job-deleted');
   if (!isUp(state, text(client))) return work('client-paused', { client });
   if (!isUp(state, api) || !linksOf(state).connected(text(client), api)) return work('no-api', { client });
   if (leader === '' || cutOffClients.includes(api))

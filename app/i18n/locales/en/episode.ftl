@@ -90,6 +90,16 @@ episode-reason-startup-probe = container { $container } failed its startup probe
 episode-reason-exiting = container { $container } exited with code { $code }
 episode-reason-not-ready = a pod has not become ready
 episode-reason-no-pods = no new pod has been created
+episode-reason-last-node-down = the last one was on { $node }, which went down
+episode-reason-last-node-paused = the last one was on { $node }, which was paused
+episode-reason-last-no-route = requests lost their route to the last one, on { $node }
+episode-reason-last-evicted = the last one was evicted from { $node }
+episode-reason-last-deleted = the last one was deleted
+episode-reason-last-stopped = the containers of the last one stopped
+episode-reason-last-unready = the last one, on { $node }, was marked as not ready
+episode-reason-last-deselected = its selector no longer matches the last one
+episode-reason-scaled-to-zero = { $workload } was scaled to zero
+episode-reason-workload-deleted = { $workload } was deleted
 episode-reason-node-stopped = its node stopped
 episode-reason-preempted = its pod was preempted
 episode-reason-removed = its pod was evicted or deleted
@@ -146,7 +156,11 @@ episode-action-isolate-node = { $role ->
     [leader] The leader{ " " }
     [follower] The follower{ " " }
    *[other] { "" }
-  }{ $node } was isolated
+  }{ $node } was isolated{ OPTIONAL($way) ->
+    [deaf] { " " }from incoming messages
+    [mute] { " " }for outgoing messages
+   *[other] { "" }
+  }
 episode-action-node-restarted = { $node } was restarted
 episode-action-node-resumed = { $node } was resumed
 episode-action-partition = The network was partitioned{ OPTIONAL($label, before: ": ") }
@@ -193,7 +207,7 @@ episode-fault-cut = The link { $count ->
     [one] from { $src } to { $dst }
    *[other] between { $src } and { $dst }
   } is cut
-episode-api-stopped = Running pods keep serving, but nothing is submitted, scheduled or replaced
+episode-api-stopped = Nothing is submitted, scheduled or replaced
 episode-api-simplified = Unlike in real Kubernetes, pods are still scheduled and replaced { $cut ->
     [yes] while the API server is only cut off
    *[no] without the API server in this run

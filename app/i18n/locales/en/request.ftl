@@ -20,6 +20,7 @@ request-reason-wrong-port = nothing listens on the target port
 request-reason-reset = the container ended before it answered
 request-reason-queue-full = the pod's queue was full
 request-reason-timeout = no response arrived in time
+request-reason-autoscaler-limit = the pods were overloaded, with the autoscaler { $autoscaler } at its limit of { $max_replicas }
 request-assumptions = Arrivals are Poisson, and work is exponential. A pod serves one request at a time, and its HTTP and gRPC probes wait in the same queue. Busy pods share their node's cores by their CPU requests, up to their limits. One balancer, which never fails, reads the endpoints every 0.5 s and applies them after its delay (0.5 s by default). It uses the Service's first port, and ignores session affinity and traffic policies. Connections are not reused, and lost packets are not resent. Latencies cover successful requests only.
 request-slowed = Requests are drawn slowly, but take realistic times. The control plane's messages are slowed down.
 request-detection = Failure detection is shortened: a silent node counts as unreachable after { $grace_us }, instead of 40 s.

@@ -87,6 +87,16 @@ episode-reason-startup-probe = 容器 { $container } 的启动探针失败
 episode-reason-exiting = 容器 { $container } 以退出码 { $code } 退出
 episode-reason-not-ready = Pod 一直未就绪
 episode-reason-no-pods = 尚未创建新的 Pod
+episode-reason-last-node-down = 最后一个 Pod 所在的 { $node } 宕机了
+episode-reason-last-node-paused = 最后一个 Pod 所在的 { $node } 被暂停了
+episode-reason-last-no-route = 请求失去了通往 { $node } 上最后一个 Pod 的路由
+episode-reason-last-evicted = 最后一个 Pod 被从 { $node } 驱逐
+episode-reason-last-deleted = 最后一个 Pod 被删除
+episode-reason-last-stopped = 最后一个 Pod 的容器已停止
+episode-reason-last-unready = { $node } 上的最后一个 Pod 被标记为未就绪
+episode-reason-last-deselected = 其选择器不再匹配最后一个 Pod
+episode-reason-scaled-to-zero = { $workload } 被缩容到零
+episode-reason-workload-deleted = { $workload } 被删除
 episode-reason-node-stopped = 所在节点已停止
 episode-reason-preempted = 其 Pod 被抢占
 episode-reason-removed = 其 Pod 被驱逐或删除
@@ -117,7 +127,11 @@ episode-action-isolate-node = { $role ->
     [leader] 领导者{ " " }
     [follower] 跟随者{ " " }
    *[other] { "" }
-  }{ $node } 被隔离
+  }{ $node } 被隔离{ OPTIONAL($way) ->
+    [deaf] （无法接收消息）
+    [mute] （无法发送消息）
+   *[other] { "" }
+  }
 episode-action-node-restarted = { $node } 重启
 episode-action-node-resumed = { $node } 恢复运行
 episode-action-partition = 网络发生分区{ OPTIONAL($label, before: "（", after: "）") }
@@ -147,7 +161,7 @@ episode-fault-cut = { $count ->
     [1] 从 { $src } 到 { $dst } 的
    *[other] { $src } 与 { $dst } 之间的
   }链路已切断
-episode-api-stopped = 运行中的 Pod 继续提供服务，但无法提交、调度或替换任何 Pod
+episode-api-stopped = 无法提交、调度或替换任何 Pod
 episode-api-simplified = 与真实的 Kubernetes 不同，{ $cut ->
     [yes] API 服务器只是被隔离时
    *[no] 在这次运行中即使没有 API 服务器

@@ -19,19 +19,21 @@ class ApiServer(Detector):
     @on("kubernetes-stopped")
     def on_stopped(self, context: Context, event: Any) -> None:
         episode = context.begin(KIND, "", "warning", context.causes.active.get(f"node/{event.node}"))
-        context.episodes.update(episode, [event.node], jobs=0)
-        _add_waiting_jobs(context, context.inventory.count_open_jobs())
+        context.episodes.update(episode, [event.node])
+        _count_waiting_jobs(context)
 
-    @on("task-requested")
-    def on_job_requested(self, context: Context, event: Event) -> None:
-        _add_waiting_jobs(context, 1)
+    @on("task-requested", "job-started", "job-finished", "node-killed")
+    def on_jobs_changed(self, context: Context, event: Event) -> None:
+        """A Job that was being committed still changes, and a client that crashes stops asking for its Jobs."""
+        _count_waiting_jobs(context)
 
     @on("kubernetes-resumed")
     def on_resumed(self, context: Context, event: Event) -> None:
         context.end(KIND)
 
 
-def _add_waiting_jobs(context: Context, count: int) -> None:
-    if count and (episode := context.ongoing(KIND)):
-        episode.severity = "error"
-        context.episodes.update(episode, jobs=episode.details["jobs"] + count)
+def _count_waiting_jobs(context: Context) -> None:
+    if episode := context.ongoing(KIND):
+        if jobs := context.inventory.count_open_jobs():
+            episode.severity = "error"
+        context.episodes.update(episode, jobs=jobs)

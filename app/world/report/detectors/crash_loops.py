@@ -7,6 +7,7 @@ from app.world.report.context import NEVER, Context
 from app.world.report.crashes import PROBE_REASONS
 from app.world.report.detector import Detector, on
 from app.world.report.inventory import Crash, Pod, PodChanged, Subject, SubjectChanged
+from app.world.report.losses import loss_of_workload
 from app.world.report.model import Action, Episode
 from app.world.report.pod_facts import start_cause
 
@@ -114,7 +115,7 @@ def _release_services(context: Context, name: str, workload: Subject | None) -> 
     for key in _services(context, name, workload) if workload else ():
         service = context.inventory.subjects[key]
         if workload and not service.serving:
-            service.reduced_by = workload.changed_by
+            service.reduced_by, service.loss = workload.changed_by, loss_of_workload(name, workload)
             context.signals.append(SubjectChanged(key))
 
 

@@ -10,7 +10,7 @@ import msgspec
 
 from app.orchestration.protocol.events import EventsRecorded, ObjectDeleted, ObjectStored
 from app.vocabulary.base import ClusterState, Fields
-from app.world.report.causes import remember
+from app.world.report.causes import latest, remember
 from app.world.report.context import Context
 from app.world.report.crashes import read_exits, read_killing
 from app.world.report.detector import Detector, on
@@ -148,9 +148,7 @@ class Objects(Detector):
     def _store_pod(self, context: Context, key: str, stored: Fields) -> None:
         metadata, status = stored["metadata"], stored.get("status") or {}
         if (pod := context.inventory.pods.get(key)) is None:
-            pod = context.inventory.pods[key] = Pod(key, metadata.get("uid", ""), context.now_us)
-            if not metadata.get("ownerReferences"):
-                pod.created_by = _writer(context, f"Pod/{key}", lambda action: not _is_deletion(action))
+            pod = context.inventory.pods[key] = _new_pod(context, key, metadata)
         owner, node = _owner(context, key, metadata), stored.get("spec", {}).get("nodeName", "")
         if (owner, node) != (pod.owner, pod.node):
             _move(context, pod, owner, node)
@@ -185,6 +183,15 @@ class Objects(Detector):
         return (
             requested(spec, "cpu") > self.capacity[0] > 0 or requested(spec, "memory") > self.capacity[1] > 0
         )
+
+
+def _new_pod(context: Context, key: str, metadata: Fields) -> Pod:
+    pod = Pod(key, metadata.get("uid", ""), context.now_us)
+    if not metadata.get("ownerReferences"):
+        pod.created_by = _writer(context, f"Pod/{key}", lambda action: not _is_deletion(action))
+    elif owner := context.inventory.subjects.get(_owner(context, key, metadata)):
+        pod.created_by, pod.revised_by = latest(owner.changed_by, owner.reduced_by), owner.revised_by
+    return pod
 
 
 def _is_deletion(action: Action) -> bool:
@@ -295,12 +302,12 @@ def _store_subject(context: Context, name: str, stored: Fields) -> None:
         subject.completed_us = status.get("completionTime")
     elif kind in WORKLOADS:
         subject.pod_labels = (spec.get("template") or {}).get("metadata", {}).get("labels") or {}
-    is_deleting = bool(metadata.get("deletionTimestamp"))
-    if is_deleting and subject.wants_pods:
+    subject.is_deleting = bool(metadata.get("deletionTimestamp"))
+    if subject.is_deleting and subject.wants_pods:
         subject.changed_by = _writer(context, name, _is_deletion)
     if not subject.wants_pods:
         subject.wanted_us = context.now_us
-    subject.wants_pods = not is_deleting and _wants_pods(kind, spec, status)
+    subject.wants_pods = not subject.is_deleting and _wants_pods(kind, spec, status)
     subject.is_rolling_out = subject.is_rolling_out and not is_rolled_out(kind, stored)
     subject.timed_out = condition(status, "Progressing").get("reason") == "ProgressDeadlineExceeded"
     context.signals.append(SubjectChanged(name))

@@ -5,13 +5,14 @@ from __future__ import annotations
 from msgspec import Struct
 from msgspec.structs import replace
 
-from app.vocabulary.base import ClusterState
+from app.orchestration.protocol.events import ObjectDeleted, ObjectStored
+from app.vocabulary.base import ClusterState, Fields
 from app.vocabulary.ids import SECOND
-from app.world.report.causes import latest
+from app.world.report.causes import latest, remember
 from app.world.report.context import Context
 from app.world.report.detector import Detector, on
 from app.world.report.model import Action, Episode
-from app.world.report.pod_facts import stop_cause
+from app.world.report.pod_facts import condition, stop_cause
 from app.world.services.protocol import RequestEnded, RequestSettings, RequestsSet, RequestsTallied
 
 GAP_US, RECOVERY_REQUESTS = 3 * SECOND, 10
@@ -19,6 +20,8 @@ GAP_US, RECOVERY_REQUESTS = 3 * SECOND, 10
 OUTAGE_US, OUTAGE_REQUESTS = 2 * SECOND, 10
 """Failures in a row are an outage if they last this long and are this many. Fewer can be chance."""
 KIND = "requests-failing"
+_AUTOSCALER = "HorizontalPodAutoscaler"
+_OVERLOAD = ("queue-full", "timeout")
 _NO_ENDPOINTS = ("no-service", "no-match", "no-port", "no-ready")
 _LASTING = ("queue-full", "wrong-port", *_NO_ENDPOINTS)
 """These keep their first cause. They continue for a moment after the action that repairs them."""
@@ -27,11 +30,15 @@ _LIFECYCLE, ROLLOUT_GAP_US = ("pod-stopped", "reset", "not-listening"), 120 * SE
 
 
 class Burst(Struct):
-    """The failures with one cause. last_us, last_number: the time of the latest, and `Stream.ended` then."""
+    """The failures with one cause.
+
+    last_us, last_number: the time of the latest, and `Stream.ended` then. main_reason: the most frequent of `reasons`.
+    """
 
     last_us: int = 0
     last_number: int = 0
     reasons: dict[str, int] = {}
+    main_reason: str = ""
 
 
 class Stream(Struct):
@@ -39,7 +46,7 @@ class Stream(Struct):
 
     sent, retried, ended: the totals of the whole run.
     failures: those since the last success, the first of which was at `first_us`. is_down: they are an outage.
-    bursts: the ongoing ones, by the subject of their episodes.
+    bursts: the ongoing ones, by the subject of their episodes. earlier: the latest ended ones, which may resume.
     """
 
     rate: int = 0
@@ -51,12 +58,22 @@ class Stream(Struct):
     first_us: int = 0
     is_down: bool = False
     bursts: dict[str, Burst] = {}
+    earlier: dict[str, Burst] = {}
 
 
 class Requests(Detector):
+    """limits: by autoscaler that wants more pods than its maximum, its workload and that maximum."""
+
     KINDS = (KIND,)
 
     streams: dict[str, Stream] = {}
+    limits: dict[str, tuple[str, int]] = {}
+
+    @on("object-stored", "object-deleted")
+    def on_object(self, context: Context, event: ObjectStored | ObjectDeleted) -> None:
+        if event.kind == _AUTOSCALER:
+            stored = event.object if isinstance(event, ObjectStored) else {}
+            self._store_autoscaler(f"{event.namespace}/{event.name}", stored)
 
     @on("requests-set")
     def on_set(self, context: Context, event: RequestsSet) -> None:
@@ -88,7 +105,7 @@ class Requests(Detector):
         if event.outcome != "ok":
             totals["failed"] += 1
             totals["reasons"][event.outcome] = totals["reasons"].get(event.outcome, 0) + 1
-            _on_failure(context, event, stream)
+            _on_failure(context, event, stream, self._limit_of(context, event))
             return
         totals["ok"] += 1
         context.measure(event.service, event.latency_us)
@@ -101,6 +118,8 @@ class Requests(Detector):
                     context.end_outage(episode, context.now_us)
 
     def restore(self, context: Context, state: ClusterState) -> None:
+        for key, stored in state.get(_AUTOSCALER, {}).items():
+            self._store_autoscaler(key, stored)
         for service, traffic in state.get("traffic", {}).items():
             stream = self._add(context, service)
             stream.rate, stream.sent, stream.retried = traffic["rate"], traffic["sent"], traffic["retried"]
@@ -110,6 +129,22 @@ class Requests(Detector):
                 context.services[service] |= {
                     name: traffic[name] for name in ("sent", "ok", "failed", "retried")
                 }
+
+    def _store_autoscaler(self, key: str, stored: Fields) -> None:
+        self.limits.pop(key, None)
+        spec, status = stored.get("spec", {}), stored.get("status") or {}
+        is_limited = condition(status, "ScalingLimited").get("reason") == "TooManyReplicas"
+        if is_limited and status.get("currentReplicas") == spec["maxReplicas"]:
+            target, namespace = spec["scaleTargetRef"], key.partition("/")[0]
+            self.limits[key] = f"{target['kind']}/{namespace}/{target['name']}", spec["maxReplicas"]
+
+    def _limit_of(self, context: Context, event: RequestEnded) -> Fields:
+        """Describe the autoscaler of a request's pod if it is at its limit, and no fault failed the request."""
+        pod = context.inventory.pods.get(event.pod)
+        for key, (workload, maximum) in self.limits.items():
+            if pod and pod.owner == workload and not context.causes.of_entry(context.cause):
+                return {"autoscaler": key.partition("/")[2], "max_replicas": maximum}
+        return {}
 
     def _add(self, context: Context, service: str) -> Stream:
         context.services.setdefault(service, {"sent": 0, "ok": 0, "failed": 0, "retried": 0, "reasons": {}})
@@ -124,7 +159,7 @@ def _end_bursts(context: Context, stream: Stream, has_stopped: bool) -> None:
         )
         if is_over or has_stopped:
             context.end(KIND, subject, burst.last_us)
-            del stream.bursts[subject]
+            remember(stream.earlier, subject, stream.bursts.pop(subject))
 
 
 def _exceeds_capacity(context: Context, service: str) -> bool:
@@ -143,7 +178,7 @@ def _overload_cause(context: Context, event: RequestEnded, stream: Stream) -> Ac
 
 def _subject_of(context: Context, event: RequestEnded, stream: Stream) -> tuple[str, Action | None]:
     """Return a failure's burst and cause. Simultaneous actions of one type, such as a zone's loss, share a burst."""
-    if event.outcome in ("queue-full", "timeout") and not context.causes.of_entry(context.cause):
+    if event.outcome in _OVERLOAD and not context.causes.of_entry(context.cause):
         subject = f"{event.service} overload"
         if subject in stream.bursts or _exceeds_capacity(context, event.service):
             return subject, _overload_cause(context, event, stream)
@@ -168,20 +203,25 @@ def _burst_of(context: Context, event: RequestEnded, stream: Stream) -> tuple[Bu
         for burst in stream.bursts.values():
             if stream.failures and burst.last_number == stream.ended - 1:
                 burst.last_us = context.now_us  # Nothing succeeded in between.
-        stream.bursts[subject] = Burst()
+        earlier = stream.earlier.pop(subject, None)
+        stream.bursts[subject] = earlier if earlier and episode.affected else Burst()
     if not episode.affected:
         context.episodes.update(episode, [f"Service/{event.service}"], request=event.request)
     return stream.bursts[subject], episode
 
 
-def _on_failure(context: Context, event: RequestEnded, stream: Stream) -> None:
+def _on_failure(context: Context, event: RequestEnded, stream: Stream, limit: Fields) -> None:
     now_us, (burst, episode) = context.now_us, _burst_of(context, event, stream)
     stream.first_us = stream.first_us if stream.failures else now_us
     stream.failures += 1
     burst.last_us, burst.last_number = now_us, stream.ended
     burst.reasons[event.outcome] = burst.reasons.get(event.outcome, 0) + 1
-    if burst.reasons[event.outcome] > burst.reasons.get(episode.reason, 0):
-        episode.reason = event.outcome
+    if burst.reasons[event.outcome] > burst.reasons.get(burst.main_reason, 0):
+        burst.main_reason = event.outcome
+    if limit and burst.main_reason in _OVERLOAD:
+        context.episodes.update(episode, reason="autoscaler-limit", **limit)
+    else:
+        episode.reason = burst.main_reason
     context.charge(episode, "failed_requests")
     context.lines.increase(context.seq, now_us, "requests", "requests-failed")
     if episode.down_since_us is None and (stream.is_down or _is_outage(stream, event.outcome, now_us)):

@@ -13,6 +13,7 @@ from app.vocabulary.base import ClusterState, Event
 from app.world.report.context import Context
 from app.world.report.detector import Detector, on
 from app.world.report.inventory import Pod, PodChanged, SubjectChanged
+from app.world.report.losses import loss_of_pod
 from app.world.report.model import Action
 from app.world.report.pod_facts import stop_cause
 from app.world.services.protocol import BalancerStarted
@@ -90,6 +91,7 @@ class Serving(Detector):
             if change and (subject := context.inventory.subjects.get(name)):
                 subject.serving += change
                 if change < 0:
+                    subject.loss = loss_of_pod(pod, context.inventory.subjects.get(pod.owner))
                     is_cut_off, subject.reduced_us = obstacle == "no-route", context.now_us
                     subject.reduced_by = (
                         self._separation(context, pod.node, services)

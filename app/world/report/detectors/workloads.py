@@ -135,5 +135,5 @@ def _report_down(context: Context, name: str, subject: Subject) -> None:
         context.downtime.explain(context.lines, "workload", [name])
         return
     episode = context.begin("workload-down", name, "outage", subject.reduced_by)
-    context.episodes.update(episode, [name])
+    context.episodes.update(episode, [name], subject.loss.reason, **subject.loss.details)
     context.begin_outage(episode, "workload")

@@ -3,7 +3,7 @@ import { formatMessage, ui } from '../../i18n';
 import { isFailing } from '../../model/diagnosis';
 import { failureLines, failureSentence } from '../../model/eviction_text';
 import { NO_FAILURES, type NodeFailures } from '../../model/evictions';
-import { boundPods, loadOf, type NodeLoad } from '../../model/load';
+import { boundPods, loadOf, unreportedPods, type NodeLoad } from '../../model/load';
 import { podOf, type Pod } from '../../model/objects';
 import { familyStyles } from '../../model/pod_colours';
 import {
@@ -149,7 +149,9 @@ function stateOf(state: Entities, pod: Pod): Task['state'] {
   if (pod.deleting) return runs && marksOf(state)(pod.node) === 'cut' ? 'lingering' : 'terminating';
   if (['down', 'paused'].includes(text(state.get('node', pod.node)?.state))) return 'stopped';
   if (isFailing(state, pod)) return 'failing';
-  if (pod.phase === 'Running' && !runs && state.get('memory', pod.node)?.running) return 'finished';
+  // A kubelet that has just restarted lists nothing yet.
+  const isKnown = state.get('memory', pod.node)?.running ?? state.get('node', pod.node)?.since_us;
+  if (pod.phase === 'Running' && !runs && isKnown) return 'finished';
   if (pod.phase === 'Running' && pod.job !== '' && runs) return 'running';
   return pod.phase !== 'Running' ? 'starting' : pod.ready ? 'running' : 'unready';
 }
@@ -161,6 +163,12 @@ const failureText = ({ status }: Pod): string =>
       ? ui('task-state-crashing')
       : status;
 
+function describeState(cluster: Entities, pod: Pod, state: Task['state']): string {
+  if (state === 'failing') return failureText(pod);
+  const mayHaveRun = state === 'starting' && unreportedPods(cluster).some(({ id }) => id === pod.id);
+  return mayHaveRun ? formatMessage('work', 'not-running') : ui(`task-state-${state}`);
+}
+
 const isPreempted = (state: Entities, pod: Pod): boolean =>
   list(at(state.get('Pod', pod.id), 'status', 'conditions')).some(
     (condition) => at(condition, 'reason') === 'PreemptionByScheduler',
@@ -171,8 +179,7 @@ export function taskOf(cluster: Entities, pod: Pod, share = 0, clockUs = NaN): T
   const name = taskName(cluster, pod.id);
   const nominated = text(at(cluster.get('Pod', pod.id), 'status', 'nominatedNodeName'));
   const preempted = state === 'terminating' && isPreempted(cluster, pod);
-  const stateText =
-    state === 'failing' ? failureText(pod) : ui(`task-state-${preempted ? 'preempted' : state}`);
+  const stateText = preempted ? ui('task-state-preempted') : describeState(cluster, pod, state);
   return {
     id: pod.id,
     name,

@@ -6,10 +6,17 @@ one line, which opens the rest.
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { following } from '../../follow/following.svelte';
-  import { firstNames, spanText, ui } from '../../i18n';
+  import { ui } from '../../i18n';
   import { failedCount } from '../../model/service_results';
-  import { assumptionsOf, failedPercent, outcomeText, serviceText, type Service } from '../../model/services';
-  import { taskName } from '../../model/task_names';
+  import {
+    assumptionsOf,
+    beliefText,
+    failedPercent,
+    latencyText,
+    outcomeText,
+    serviceText,
+    type Service,
+  } from '../../model/services';
   import { useApp } from '../../page/app.svelte';
   import ContextMenu from '../../widgets/ContextMenu.svelte';
   import { objectOf } from '../../model/workloads';
@@ -29,13 +36,10 @@ one line, which opens the rest.
   let anchor = $state<HTMLElement>();
   const { name, recent, seconds, failure } = $derived(service);
   const workload = $derived(objectOf(app.timeline.state, 'Service', service.key));
-  const pods = $derived(service.endpoints.map(({ pod }) => taskName(app.timeline.state, pod)).sort());
-  const belief = $derived(
-    pods.length > 0 ? serviceText('sends-to', { pods: firstNames(pods) }) : serviceText('no-endpoints'),
-  );
+  const belief = $derived(beliefText(app.timeline.state, service));
   const assumptions = $derived((app.kind('traffic'), assumptionsOf(app.timeline.state)));
   const failed = $derived((app.kind('episode'), failedCount(app.report.atCursor, service)));
-  const latency = $derived(recent.ok > 0 ? spanText(recent.meanUs) : '');
+  const latency = $derived(latencyText(service));
 
   function follow(): void {
     anchor = undefined;

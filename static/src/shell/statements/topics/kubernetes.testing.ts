@@ -1,3 +1,104 @@
-import type { Topic } from '../topic.testing';
+/** The compute nodes, the queue, the workloads and the Services. It also checks what other topics show about them. */
+import type { Timeline } from '../../../history/timeline';
+import { nodeFailures } from '../../../model/evictions';
+import { reportOf } from '../../../model/report';
+import { backendsOf, costTexts, failedCount } from '../../../model/service_results';
+import {
+  assumptionsOf,
+  beliefText,
+  latencyText,
+  outcomeText,
+  servicesOf,
+  serviceText,
+} from '../../../model/services';
+import { submissionsOf } from '../../../model/submissions';
+import { queueOf } from '../../../panels/cluster/task_queue';
+import { tilesOf } from '../../../panels/cluster/tasks';
+import { withErrors, workloadFacts } from '../../../panels/tasks/workload_facts';
+import { COMPUTE_CHECKS, COMPUTE_RELATIONS } from '../checks/compute_nodes.testing';
+import { REQUEST_CHECKS, REQUEST_REASONS, REQUEST_RELATIONS } from '../checks/requests.testing';
+import { WORK_CHECKS, WORK_RELATIONS } from '../checks/work.testing';
+import { EPISODE_NAMES, EXIT_REASONS, WORKLOAD_CHECKS } from '../checks/workload_episodes.testing';
+import { HARM_RELATIONS } from '../checks/workload_harm.testing';
+import type { Reading, Topic } from '../topic.testing';
+import { KUBERNETES_STORIES } from './kubernetes_stories.testing';
 
-export const kubernetes: Topic = { checks: {}, labels: [] };
+const LISTED_MAX = 12;
+
+function readScheduling(timeline: Timeline): Reading[] {
+  const { state, nowUs, landmarks, cursorSeq } = timeline;
+  const queue = queueOf(
+    state,
+    landmarks.filter(({ seq }) => seq <= cursorSeq),
+    '',
+    false,
+    nowUs,
+  );
+  const tiles = tilesOf(state, nodeFailures(timeline), '', { clockUs: nowUs });
+  const tasks = [...tiles.flatMap((tile) => tile.tasks), ...queue.tasks];
+  return [
+    { place: 'queue', text: [queue.reason, queue.fragmented].join(' | '), data: queue },
+    ...tasks.map(({ id, description }) => ({ place: 'pod', subject: id, text: description })),
+    ...tiles.map((tile) => {
+      const { id, label, free, note } = tile;
+      const texts = [label, free, ...(note?.lines ?? []), note?.kind === 'failure' ? note.description : ''];
+      return { place: 'compute', subject: id, text: texts.join(' | '), data: tile };
+    }),
+  ];
+}
+
+function readWork({ state, landmarks, cursorSeq }: Timeline): Reading[] {
+  const [{ listed, notes }, report] = [workloadFacts(state, LISTED_MAX), reportOf(state)];
+  return [
+    { place: 'episodes', text: '', data: report },
+    ...notes.map((text) => ({ place: 'workload-note', text })),
+    ...listed.map((facts) => ({
+      place: 'workload',
+      subject: facts.workload.id,
+      text: facts.lines.join(' | '),
+      data: withErrors(facts, report),
+    })),
+    ...submissionsOf(state, landmarks, cursorSeq, LISTED_MAX).map((data) => ({
+      place: 'result',
+      subject: data.uid,
+      text: data.text,
+      data,
+    })),
+  ];
+}
+
+function readServices({ state, nowUs }: Timeline): Reading[] {
+  return servicesOf(state, nowUs).map((service) => {
+    const texts = [
+      outcomeText(service),
+      beliefText(state, service),
+      serviceText('succeed-in', { latency: latencyText(service) }),
+      serviceText('key-failed', { count: failedCount(reportOf(state), service) }),
+      ...costTexts(reportOf(state), service.key, backendsOf(state, service.key)),
+      assumptionsOf(state).brief,
+    ];
+    return {
+      place: 'service',
+      subject: service.key,
+      text: texts.join(' | '),
+      data: { ...service, problems: [] },
+    };
+  });
+}
+
+export const kubernetes: Topic = {
+  read: ({ timeline }) => [...readScheduling(timeline), ...readWork(timeline), ...readServices(timeline)],
+  covers:
+    /^(ui-eviction-|request-reason-|service-(rollout|tile)-|work-counts|episode-(api|task|workload|reason-last)-)/,
+  checks: { ...WORKLOAD_CHECKS, ...REQUEST_CHECKS, ...COMPUTE_CHECKS, ...WORK_CHECKS },
+  families: [EPISODE_NAMES, EXIT_REASONS, REQUEST_REASONS],
+  labels: [
+    'work-cpu',
+    'work-about-task',
+    'service-unit-requests',
+    'service-unit-latency',
+    'service-unit-queue',
+  ],
+  relations: { ...HARM_RELATIONS, ...REQUEST_RELATIONS, ...COMPUTE_RELATIONS, ...WORK_RELATIONS },
+  stories: KUBERNETES_STORIES,
+};

@@ -1,0 +1,243 @@
+/** Checks of the compute nodes: their labels, their pods, their evictions and the tiles that count them. */
+import { namesIn, sameSet, says, shownAt } from './check.testing';
+import type { Check, Checks, Relations } from './check.testing';
+import type { LogReading, Loose } from './log.testing';
+import * as pods from './pods.testing';
+import { isNameOf, rangeOf } from './requests.testing';
+import { hasChangedClock, isApiStopped, waitsFor } from './workload_episodes.testing';
+
+type NodeCheck = (log: LogReading, node: string, fields: Loose) => boolean;
+
+const ofNodes =
+  (holds: NodeCheck): Check =>
+  (fields, log, { subject }) =>
+    namesIn(fields.node ?? subject).every((node) => holds(log, node, fields));
+const ofPod =
+  (holds: (log: LogReading, pod: Loose) => boolean): Check =>
+  (_, log, { place, subject }) =>
+    (place === 'pod' ? [log.get('Pod', subject!)] : pods.podsOn(log, subject!)).some((pod) =>
+      holds(log, pod),
+    );
+
+const isMarked = (log: LogReading, node: string): boolean =>
+  pods.conditionOf(log.get('Node', node), 'Ready').status === 'Unknown';
+const isSilent = (log: LogReading, node: string): boolean =>
+  !log.isUp(node) || !log.canSend(node, log.leader);
+const taintsOf = (log: LogReading, node: string): Loose[] => log.get('Node', node).spec?.taints ?? [];
+const evictionTaint = (log: LogReading, node: string): Loose | undefined =>
+  taintsOf(log, node).find(({ effect }) => effect === 'NoExecute');
+const remainingPods = (log: LogReading, node: string): Loose[] =>
+  pods.podsOn(log, node).filter(pods.isActive);
+const awaitsEviction = (log: LogReading, node: string): boolean =>
+  isMarked(log, node) && isSilent(log, node) && remainingPods(log, node).length > 0;
+const controllersRun = (log: LogReading): boolean => log.leader !== '' && !isApiStopped(log);
+const runningNodes = (log: LogReading): string[] => log.nodes('compute').filter(log.isUp);
+const podCounts = (log: LogReading): number[] =>
+  runningNodes(log).map((node) => pods.runningOn(log, node).length);
+const runsNothing: Check = (_, log) => pods.sum(podCounts(log)) === 0;
+
+const lastUs = (log: LogReading, ...tags: string[]): number =>
+  Math.max(...tags.map((tag) => log.events(tag).at(-1)?.atUs ?? 0));
+const controllersStartUs = (log: LogReading): number =>
+  lastUs(log, 'leader-ready', 'control-plane-resumed', 'kubernetes-resumed');
+
+function isCountdown(log: LogReading, { timing, seconds }: Loose, dueUs: number): boolean {
+  const left = Math.ceil((dueUs - log.nowUs) / 1e6);
+  if (timing === 'unknown') return hasChangedClock(log);
+  return timing === 'due' ? left <= 0 : seconds > 0 && seconds === left;
+}
+
+/** The leader examines the leases at regular times, unless a pause has shifted these. */
+function isDetectionTime(log: LogReading, node: string, fields: Loose): boolean {
+  const { grace_us, monitor_us } = log.constants;
+  const renewal = log
+    .events('lease-renewed')
+    .findLast((event) => event.node === node && event.leader === log.leader);
+  const expiresUs =
+    Math.max(renewal?.atUs ?? 0, controllersStartUs(log), lastUs(log, 'disruption-ended')) + grace_us;
+  const dueUs = expiresUs + monitor_us - ((expiresUs - controllersStartUs(log)) % monitor_us);
+  if (fields.timing === 'earliest')
+    return fields.seconds > 0 && fields.seconds <= Math.ceil((dueUs - log.nowUs) / 1e6);
+  return (
+    (fields.timing === 'unknown' && (expiresUs <= log.nowUs || !isSilent(log, node))) ||
+    (isSilent(log, node) && isCountdown(log, fields, dueUs))
+  );
+}
+
+const STAGES: Record<string, NodeCheck> = {
+  unnoticed: (log, node, fields) =>
+    controllersRun(log) && !isMarked(log, node) && isDetectionTime(log, node, fields),
+  evicting: (log, node, fields) =>
+    controllersRun(log) &&
+    awaitsEviction(log, node) &&
+    isCountdown(
+      log,
+      fields,
+      Math.max(evictionTaint(log, node)!.timeAdded, controllersStartUs(log)) + log.constants.toleration_us,
+    ),
+  evicted: (log, node) =>
+    isMarked(log, node) && pods.podsOn(log, node).length > 0 && remainingPods(log, node).length === 0,
+  empty: (log, node) => isMarked(log, node) && pods.podsOn(log, node).length === 0,
+  tolerated: (log, node) =>
+    awaitsEviction(log, node) &&
+    remainingPods(log, node).every(({ spec }) =>
+      spec.tolerations.every((toleration: Loose) => toleration.tolerationSeconds === undefined),
+    ),
+  returning: (log, node) => isMarked(log, node) && !isSilent(log, node),
+  'no-leader': (log) => log.leader === '',
+  'no-api-server': isApiStopped,
+  'all-silent': (log) => [...log.kind('Node').keys()].every((node) => isSilent(log, node)),
+  'zone-silent': (log, node) => {
+    const zone = log
+      .nodes('compute')
+      .filter((other) => log.get('node', other).zone === log.get('node', node).zone);
+    return !evictionTaint(log, node) && 2 * zone.filter((other) => isMarked(log, other)).length > zone.length;
+  },
+  'rate-limited': (log, node) =>
+    controllersRun(log) && awaitsEviction(log, node) && !evictionTaint(log, node),
+};
+
+/** Return how many nodes may fail, whichever they are, so that one is left and every workload serves. */
+function nodesThatMayFail(log: LogReading): number {
+  if (pods.withoutServingPod(log).length > 0) return -1;
+  const owners = new Set(pods.allPods(log).flatMap((pod) => (pods.isTask(pod) ? [] : pods.ownerOf(pod))));
+  const spreads = [...owners].map(
+    (name) => new Set(pods.servingPods(log, name).map(({ spec }) => spec.nodeName)).size,
+  );
+  return Math.min(runningNodes(log).length, ...spreads.filter(Boolean)) - 1;
+}
+
+const gibibytesIn = (amount = '0'): number => parseFloat(amount) / (amount.includes('Mi') ? 1024 : 1);
+
+function freeGibibytes(log: LogReading, node: string): number {
+  const containers = pods.podsOn(log, node).flatMap(({ spec }) => spec.containers);
+  return (
+    log.get('node', node).memory_mib / 1024 -
+    pods.sum(containers.map(({ resources }) => gibibytesIn(resources?.requests?.memory)))
+  );
+}
+
+/** Count the pods of the same task up to this one. A retry's name is that of the first attempt, perhaps with a suffix. */
+function attemptOf(log: LogReading, pod: Loose): number {
+  const taskOf = (name: string): string => name.replace(/-r\d+$/, '');
+  const versions = pods
+    .podVersions(log, pods.ownerOf(pod))
+    .filter(({ name }) => taskOf(name) === taskOf(pod.metadata.name));
+  return [...new Set(versions.map(({ object }) => object.metadata.uid))].indexOf(pod.metadata.uid) + 1;
+}
+
+const hasStarted = (log: LogReading, pod: Loose): boolean =>
+  log.events('container-started').some((event) => event.pod === pods.keyOf(pod));
+
+export const COMPUTE_CHECKS: Checks = {
+  ...Object.fromEntries(
+    Object.entries(STAGES).flatMap(([stage, holds]) =>
+      ['', 'short-'].map((form) => [`ui-eviction-${form}${stage}`, ofNodes(holds)]),
+    ),
+  ),
+  'ui-eviction-marked': ofNodes(isMarked),
+  'ui-eviction-unmarked': ofNodes(
+    (log, node) => pods.conditionOf(log.get('Node', node), 'Ready').status === 'True',
+  ),
+  'ui-overview-why-eviction': ({ grace_us, toleration_us }, log) =>
+    grace_us === log.constants.grace_us &&
+    toleration_us === log.constants.toleration_us &&
+    log
+      .nodes('compute')
+      .some((node) => isMarked(log, node) || !log.isUp(node) || !log.connected(node, log.leader)),
+  'ui-overview-tasks-continue': (_, log) => log.leader === '' && pods.sum(podCounts(log)) > 0,
+  'ui-load-paused': ofNodes((log, node) => log.get('node', node).state === 'paused'),
+  'ui-load-cordoned': ofNodes((log, node) => log.get('Node', node).spec.unschedulable),
+  'ui-load-tainted': ofNodes((log, node) => taintsOf(log, node).length > 0),
+  'work-free': ofNodes((log, node, { amount }) =>
+    amount.endsWith('CPU')
+      ? Math.abs(parseFloat(amount) - pods.freeCores(log, node)) < 0.01
+      : Math.abs(gibibytesIn(amount) - freeGibibytes(log, node)) < 0.1,
+  ),
+
+  'ui-task-description': ({ task, node, pod: facts }, log, { subject }) => {
+    const pod = log.get('Pod', subject!);
+    return (
+      isNameOf(log, task, subject!) &&
+      node === (pod.spec.nodeName ?? '') &&
+      facts.includes(` ${pods.coresOf(pod)} CPU`)
+    );
+  },
+  'work-attempt': ({ attempt }, log, { subject }) =>
+    attempt > 1 && attempt === attemptOf(log, log.get('Pod', subject!)),
+  'work-priority': ({ priority }, log, { subject }) => priority === log.get('Pod', subject!).spec.priority,
+  'ui-task-state-pending': ofPod((_, { spec }) => !spec.nodeName),
+  'ui-task-state-starting': ofPod(
+    (log, pod) =>
+      log.isUp(pod.spec.nodeName) &&
+      pod.status.phase !== 'Running' &&
+      (pods.isRunning(log, pod) || (controllersRun(log) && !isSilent(log, pod.spec.nodeName))),
+  ),
+  'work-not-running': ofPod((log, pod) => !pods.isRunning(log, pod)),
+  'ui-task-state-unready': ofPod((_, pod) => !pods.isReady(pod)),
+  'ui-task-state-running': ofPod(
+    (log, pod) => pods.isRunning(log, pod) && (pods.isTask(pod) || pods.isReady(pod)),
+  ),
+  'ui-task-state-crashing': ofPod((_, pod) => waitsFor(pod, /CrashLoop/)),
+  'ui-task-state-finished': ofPod(
+    (log, pod) => hasStarted(log, pod) && !pods.isRunning(log, pod) && pods.isActive(pod),
+  ),
+  'ui-task-state-stopped': ofPod((log, { spec }) => !log.isUp(spec.nodeName)),
+  'ui-task-state-lingering': ofPod((log, pod) => pods.isDeleting(pod) && pods.isRunning(log, pod)),
+  'ui-task-state-terminating': ofPod((_, pod) => pods.isDeleting(pod)),
+  'ui-task-state-preempted': ofPod(
+    (_, pod) => pods.conditionOf(pod, 'DisruptionTarget').reason === 'PreemptionByScheduler',
+  ),
+
+  'work-no-nodes': (_, log) => runningNodes(log).length === 0,
+  'work-tile-no-nodes': (_, log) => runningNodes(log).length === 0,
+  'work-tile-no-pods': runsNothing,
+  'ui-no-tasks-run': (fields, log, shown, screen) =>
+    runsNothing(fields, log, shown, screen) && shown.data.sign === 'idle',
+  // An empty node that accepts no pods may be left out.
+  'work-per-node': (_, log, { text }) => {
+    const isOpen = (node: string) =>
+      taintsOf(log, node).length === 0 && !log.get('Node', node).spec?.unschedulable;
+    const counts = runningNodes(log).flatMap(
+      (node) => pods.runningOn(log, node).length || (isOpen(node) ? 0 : []),
+    );
+    return [rangeOf(counts), rangeOf(podCounts(log))].includes(/(\S+) pods? per node/.exec(text)![1]!);
+  },
+  'ui-tasks-on-nodes': ({ tasks, nodes, jain }, log, { data }) => {
+    const [counts, total] = [podCounts(log), pods.sum(podCounts(log))];
+    const index = total ** 2 / counts.length / pods.sum(counts.map((count) => count ** 2));
+    const isUneven = Math.max(...counts) > 2 * Math.ceil(total / counts.length);
+    const hasClosedNode = runningNodes(log).some((node) => taintsOf(log, node).length > 0);
+    const hasSign = data.sign === (isUneven ? 'warn' : 'ok') || (hasClosedNode && data.sign === 'ok');
+    return (
+      Number(tasks) === total &&
+      nodes === counts.length &&
+      Math.abs(Number(jain) - index) <= 0.0051 &&
+      hasSign
+    );
+  },
+  'ui-unit-nodes-may-fail': ({ count }, log, { text, data }) => {
+    const expected = nodesThatMayFail(log);
+    return (
+      count === Math.max(0, expected) &&
+      text.includes(`${count} compute`) &&
+      (data.sign === 'bad') === expected < 0
+    );
+  },
+};
+
+export const COMPUTE_RELATIONS: Relations = {
+  'each compute node shows its pods, and any failure or cordon': (screen) =>
+    screen.log.nodes('compute').every((node) => {
+      const [{ log }, shown] = [screen, shownAt(screen, 'compute', node)[0]!];
+      const hasFailed = log.kind('Node').has(node) && (!log.isUp(node) || isMarked(log, node));
+      return (
+        sameSet(
+          shown.data.tasks.map(({ id }: Loose) => id),
+          pods.podsOn(log, node).map(pods.keyOf),
+        ) &&
+        (!hasFailed || says(shown, /eviction-short|lingering/)) &&
+        (shown.data.label !== '' || (log.isUp(node) && !log.get('Node', node).spec?.unschedulable))
+      );
+    }),
+};

@@ -1,0 +1,218 @@
+/** Checks of what the Service card, the tiles and the episodes say about requests. */
+import { isSpan, sameSet, says, shownAt } from './check.testing';
+import type { Check, Checks, Relations, Shown } from './check.testing';
+import type { LogEvent, LogReading, Loose } from './log.testing';
+import * as pods from './pods.testing';
+import { isWithin, lagStartUs } from './workload_episodes.testing';
+
+const RECENT_US = 5_000_000;
+
+const hasFailed = ({ outcome }: LogEvent): boolean => outcome !== 'ok';
+const serviceOf = ({ data, subject }: Shown): string =>
+  data.episode ? pods.keyIn(data.episode.affected[0]) : subject!;
+
+/** Return the failures of a card's Service, or those during an episode. */
+const failuresOf = (log: LogReading, shown: Shown): LogEvent[] =>
+  pods
+    .requestsTo(log, serviceOf(shown))
+    .filter((event) => hasFailed(event) && isWithin(shown.data.episode ?? { from_us: 0 }, event));
+
+/** Return the requests of the last five whole seconds. `uncounted` have failed since, and may be included. */
+function recentRequests(
+  log: LogReading,
+  key?: string,
+): { ok: LogEvent[]; failed: number; uncounted: number } {
+  const [counted, later]: [LogEvent[], LogEvent[]] = [[], []];
+  for (const name of key ? [key] : log.kind('traffic').keys()) {
+    if (!log.get('traffic', name).rate && !log.kind('Service').has(name)) continue;
+    // A change of the settings adds a tally that ends no second.
+    const changesUs = log.events('requests-set').map(({ atUs }) => atUs);
+    const tallies = log
+      .events('requests-tallied')
+      .filter(({ service, atUs }) => service === name && !changesUs.includes(atUs));
+    const fromSeq = tallies.findLast(({ atUs }) => atUs <= log.nowUs - RECENT_US)?.seq ?? 0;
+    for (const event of pods.requestsTo(log, name))
+      if (event.seq > fromSeq) (event.seq < (tallies.at(-1)?.seq ?? 0) ? counted : later).push(event);
+  }
+  return {
+    ok: counted.filter((event) => !hasFailed(event)),
+    failed: counted.filter(hasFailed).length,
+    uncounted: later.filter(hasFailed).length,
+  };
+}
+
+function isFailedPercent(percent: number, log: LogReading, key?: string): boolean {
+  const { ok, failed, uncounted } = recentRequests(log, key);
+  if (percent === 0) return failed === 0 && ok.length > 0;
+  if (percent === 100) return ok.length === 0 && failed + uncounted > 0;
+  const percentOf = (count: number) =>
+    Math.min(99, Math.max(1, Math.round((100 * count) / (count + ok.length))));
+  return failed + uncounted > 0 && percent >= percentOf(failed) && percent <= percentOf(failed + uncounted);
+}
+
+/** The balancer keeps each second's mean in whole milliseconds. */
+function isMeanLatency(text: string, log: LogReading, key?: string): boolean {
+  const { ok } = recentRequests(log, key);
+  const meanUs = pods.sum(ok.map(({ latency_us }) => latency_us)) / ok.length;
+  if (ok.length === 0) return !/\d/.test(text);
+  return Array.from({ length: 21 }, (_, index) => meanUs + 100 * (index - 10)).some((us) => isSpan(text, us));
+}
+
+function endpointsOf(log: LogReading, key: string): string[] {
+  const changes = log.events('endpoints-learned').filter(({ service }) => service === key);
+  return changes.reduce(
+    (known: string[], { added, removed }) => [...known.filter((pod) => !removed.includes(pod)), ...added],
+    [],
+  );
+}
+
+/** Return whether a letter on the stage stands for a pod. */
+export const isNameOf = (log: LogReading, name: string, key: string): boolean =>
+  [...name].reduce((number, letter) => number * 24 + 'ABCDEFGHJKLMNPQRSTUVWXYZ'.indexOf(letter) + 1, 0) ===
+  log.get('task-number', key).number + 1;
+
+/** Return the requests since a workload behind a Service last changed its pods' template. */
+function sinceRollout(log: LogReading, key: string): LogEvent[] {
+  const owners = new Set(pods.podVersions(log, `Service/${key}`).map(({ object }) => pods.ownerOf(object)));
+  const templateOf = ({ object }: LogEvent) => JSON.stringify(object.spec.template);
+  const changes = [...owners].flatMap((name) =>
+    pods
+      .versionsOf(log, name)
+      .filter((event, index, all) => index > 0 && templateOf(event) !== templateOf(all[index - 1]!)),
+  );
+  const hadRequests = ({ seq }: LogEvent) =>
+    log.events('requests-set').findLast((event) => event.service === key && event.seq < seq)?.rate;
+  const { seq } = changes.findLast(hadRequests)!;
+  return pods.requestsTo(log, key).filter((event) => event.seq > seq);
+}
+
+const failedInRollout: Check = ({ count }, log, { subject }) =>
+  count >= 1 && count <= sinceRollout(log, subject!).filter(hasFailed).length;
+const isCost: Check = ({ count }, log, shown) => count >= 1 && count <= failuresOf(log, shown).length;
+
+const isAtLimit = (autoscaler: Loose): boolean =>
+  pods.conditionOf(autoscaler, 'ScalingLimited').reason === 'TooManyReplicas' &&
+  autoscaler.status.currentReplicas === autoscaler.spec.maxReplicas;
+
+/** An episode's reason is its most frequent outcome, although other episodes may own some failures of its period. */
+const isMainOutcome =
+  (pattern: RegExp): Check =>
+  (_, log, shown) => {
+    const outcomes: string[] = failuresOf(log, shown).map(({ outcome }) => outcome);
+    const count = outcomes.filter((outcome) => pattern.test(outcome)).length;
+    const foreign = outcomes.length - (shown.data.episode?.cost.failed_requests ?? 0);
+    return (
+      count > 0 &&
+      [...new Set(outcomes)].every(
+        (other) => outcomes.filter((outcome) => outcome === other).length - foreign <= count,
+      )
+    );
+  };
+
+export const REQUEST_REASONS: [RegExp, (code: string) => Check] = [
+  /^request-reason-/,
+  (code) => isMainOutcome(new RegExp(`^${code.replace('request-reason-', '')}$`)),
+];
+
+/** A pod that is being deleted, or is wrongly marked as not ready, may still answer. */
+const reachesEndpoint = (log: LogReading, key: string): boolean =>
+  log
+    .get('traffic', key)
+    .endpoints.some(({ node }: Loose) => log.isUp(node) && pods.balancerReaches(log, node));
+
+const isIdle =
+  (hasTraffic: boolean): Check =>
+  (_, log, { subject }) => {
+    const { ok, failed } = recentRequests(log, subject);
+    const isServed =
+      ok.length > 0 &&
+      endpointsOf(log, subject!).some(
+        (key) => log.kind('Pod').has(key) && pods.isServing(log, log.get('Pod', key)),
+      );
+    return failed === 0 && !isServed && log.get('traffic', subject!).rate > 0 === hasTraffic;
+  };
+
+export const REQUEST_CHECKS: Checks = {
+  'episode-cost-failed-requests': isCost,
+  'request-reason-autoscaler-limit': (fields, log, ...rest) =>
+    isMainOutcome(/queue-full|timeout/)(fields, log, ...rest) &&
+    pods
+      .versionsOf(log, `HorizontalPodAutoscaler/default/${fields.autoscaler}`)
+      .some(({ object }) => isAtLimit(object) && object.spec.maxReplicas === fields.max_replicas),
+
+  'service-failing': ({ percent }, log, { subject }) => percent > 0 && isFailedPercent(percent, log, subject),
+  'service-succeeding': (_, log, { subject }) =>
+    isFailedPercent(0, log, subject) && reachesEndpoint(log, subject!),
+  'service-waiting': isIdle(true),
+  'service-stopped': isIdle(false),
+  'service-succeed-in': ({ latency }, log, { subject }) => isMeanLatency(latency, log, subject),
+  'service-no-endpoints': (_, log, { subject }) => endpointsOf(log, subject!).length === 0,
+  'service-sends-to': (fields, log, { subject }) => {
+    const [names, known] = [String(fields.pods).match(/\b[A-Z]+\b/g)!, endpointsOf(log, subject!)];
+    return (
+      names.length < known.length === fields.pods.includes('…') &&
+      names.every((name) => known.some((key) => isNameOf(log, name, key)))
+    );
+  },
+  'service-key-failed': ({ count }, log, shown) =>
+    count <= failuresOf(log, shown).length &&
+    count >= failuresOf(log, shown).filter(({ atUs }) => atUs < lagStartUs(log)).length,
+  'service-fault-cost': isCost,
+  'service-rollout-dropped': failedInRollout,
+  'service-rollout-unclear': failedInRollout,
+  'service-rollout-ongoing': (_, log, { subject }) => !sinceRollout(log, subject!).some(hasFailed),
+  'service-rollout-lossless': ({ count }, log, { subject }) =>
+    sinceRollout(log, subject!)
+      .slice(0, count)
+      .filter((event) => !hasFailed(event)).length === count,
+  'service-slowed': (_, log) => log.events('balancer-started').some(({ slowed }) => slowed),
+  'service-detection': ({ grace_us }, log) => grace_us === log.constants.grace_us && grace_us < 40e6,
+  'service-survives': (_, log) =>
+    isFailedPercent(0, log) && [...log.kind('traffic').keys()].some((key) => reachesEndpoint(log, key)),
+  'service-band': ({ count }, log, _, screen) =>
+    shownAt(screen, 'timeline')[0]!.data.episodes.some(
+      (episode: Loose) =>
+        count === episode.cost.failed_requests &&
+        count <=
+          log.events('request-ended').filter((event) => hasFailed(event) && isWithin(episode, event)).length,
+    ),
+  'service-why': (_, log) => log.events('request-ended').some(hasFailed),
+
+  'service-tile-availability': (_, log, { data: { value, sign } }) =>
+    isFailedPercent(100 - parseInt(value), log) && sign === (value === '100 %' ? 'ok' : 'bad'),
+  'service-tile-performance': (_, log, { data: { value, sign } }) =>
+    isMeanLatency(value, log) && sign === (recentRequests(log).ok.length > 0 ? 'ok' : 'bad'),
+  'service-tile-load-balance': (_, log, { data: { value, sign } }) => {
+    const lengths = [...log.kind('traffic')].flatMap(([key, { queues }]) =>
+      endpointsOf(log, key).map((pod) => queues?.[pod] ?? 0),
+    );
+    return sign === 'ok' && value === rangeOf(lengths);
+  },
+};
+
+export const rangeOf = (counts: number[]): string =>
+  [...new Set([Math.min(...counts), Math.max(...counts)])].join('–');
+
+export const REQUEST_RELATIONS: Relations = {
+  'the tiles report recent requests': (screen) => {
+    const { ok, failed } = recentRequests(screen.log);
+    const reports = (code: string) =>
+      shownAt(screen, 'tile', code).every((tile) => says(tile, /^service-tile/));
+    return (failed === 0 || reports('availability')) && (ok.length + failed === 0 || reports('performance'));
+  },
+  'each Service with requests has a card, which marks the endpoints that cannot answer': (screen) =>
+    [...screen.log.kind('traffic')].every(([key, { rate }]) => {
+      if (rate === 0) return true;
+      const [{ log }, { endpoints }] = [screen, shownAt(screen, 'service', key)[0]!.data];
+      const isMarkedRightly = ({ pod, node, isDead }: Loose) =>
+        isDead
+          ? !log.kind('Pod').has(pod) || !pods.isServing(log, log.get('Pod', pod))
+          : log.isUp(node) && pods.balancerReaches(log, node);
+      return (
+        sameSet(
+          endpoints.map(({ pod }: Loose) => pod),
+          endpointsOf(log, key),
+        ) && endpoints.every(isMarkedRightly)
+      );
+    }),
+};

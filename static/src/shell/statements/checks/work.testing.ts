@@ -1,0 +1,218 @@
+/** Checks of the queue, the rows of workloads, and the results that clients wait for. */
+import { isSpan, sameSet, shownAt } from './check.testing';
+import type { Check, Checks, Relations, Shown } from './check.testing';
+import type { LogEvent, LogReading, Loose } from './log.testing';
+import * as pods from './pods.testing';
+import { isNameOf } from './requests.testing';
+import { hasChangedClock, isApiStopped, isOpenJob, lacksAttempt } from './workload_episodes.testing';
+
+const waitingPods = (log: LogReading): Loose[] =>
+  pods.allPods(log).filter((pod) => pods.isActive(pod) && !pod.spec.nodeName);
+const ofWaitingPod =
+  (holds: (log: LogReading, pod: Loose, fields: Loose) => boolean): Check =>
+  (fields, log) =>
+    waitingPods(log).some((pod) => isNameOf(log, fields.task, pods.keyOf(pod)) && holds(log, pod, fields));
+
+const gapsOf = (log: LogReading): number[] =>
+  [...log.kind('Node')].flatMap(([node, object]) =>
+    pods.conditionOf(object, 'Ready').status === 'True' && !object.spec?.unschedulable
+      ? pods.freeCores(log, node)
+      : [],
+  );
+const isCores = (text: string, cores: number): boolean => Math.abs(parseFloat(text) - cores) < 0.01;
+const apiReaches = (log: LogReading, node: string): boolean =>
+  node !== '' && log.nodes('api').some((api) => log.isUp(api) && log.connected(api, node));
+
+/** Return the Jobs that lack an attempt: that of an episode, or any. */
+const retryingJobs = (log: LogReading, { data }: Shown): Loose[] =>
+  (data.episode?.affected ?? pods.workloadsOf(log, ['Job'])).flatMap((name: string) =>
+    lacksAttempt(log, name) ? pods.objectOf(log, name) : [],
+  );
+
+interface Submission {
+  request: LogEvent;
+  answer: Loose;
+  job: Loose | undefined;
+}
+
+const jobWith = (log: LogReading, uid: string): Loose | undefined =>
+  log.events('object-stored').findLast(({ kind, object }) => kind === 'Job' && object.metadata.uid === uid)
+    ?.object;
+
+const ofSubmission =
+  (state: RegExp, holds: (log: LogReading, submission: Submission, fields: Loose) => boolean): Check =>
+  (fields, log, { subject, data }) => {
+    const [request, answer] = ['task-requested', 'task-answered'].map((tag) =>
+      log.events(tag).find(({ uid }) => uid === subject),
+    );
+    const isOver = answer !== undefined || hasCrashed(log, request!);
+    return (
+      state.test(data.state) &&
+      isOver === (data.state !== 'waiting') &&
+      (fields.client ?? data.client) === request!.client &&
+      holds(log, { request: request!, answer: answer ?? {}, job: jobWith(log, subject!) }, fields)
+    );
+  };
+
+const hasCrashed = (log: LogReading, { client, seq }: LogEvent): boolean =>
+  log.events('node-killed').some((kill) => kill.node === client && kill.seq > seq);
+const hasPath = (log: LogReading, { client }: LogEvent): boolean =>
+  log.isUp(client) && apiReaches(log, client) && apiReaches(log, log.leader);
+
+const hasCounts: Check = ({ desired, serving }, log, { subject }) =>
+  desired === (pods.objectOf(log, subject!).spec.replicas ?? 1) &&
+  serving === pods.servingPods(log, subject!).length;
+const imageOf = ({ spec }: Loose): string => (spec.template?.spec ?? spec).containers[0].image;
+
+export const WORK_CHECKS: Checks = {
+  'ui-cluster-queue-down': (_, log) => !log.hasQuorum,
+  'ui-cluster-queue-no-leader': (_, log) => log.hasQuorum && log.leader === '',
+  'ui-cluster-queue-stopped': (_, log) => isApiStopped(log),
+  'ui-cluster-queue-api-down': (_, log) => isApiStopped(log),
+  'ui-cluster-queue-api-cut-off': (_, log) => !isApiStopped(log) && !apiReaches(log, log.leader),
+  'ui-cluster-queue-committing': (_, log) =>
+    apiReaches(log, log.leader) &&
+    (log.events('tasks-submitted').length > 0 ||
+      log.events('task-requested').some(({ uid }) => !jobWith(log, uid)?.status?.startTime)),
+  'ui-cluster-queue-lost': ({ count }, log) => {
+    const crash = log.events('node-killed').findLast(({ node }) => log.nodes('api').includes(node))!;
+    return (
+      count >= 1 &&
+      count <=
+        pods.sum(log.events('tasks-submitted').map((event) => (event.seq < crash.seq ? event.count : 0)))
+    );
+  },
+  'ui-cluster-queue-undecided': ofWaitingPod((_, pod) => !pods.isUnschedulable(pod)),
+  'ui-cluster-queue-full': ofWaitingPod((_, pod) => pods.isUnschedulable(pod)),
+  'ui-cluster-queue-binding': ofWaitingPod((log, { metadata }, { node, slot }) =>
+    log
+      .get('vote', `${slot}/${log.leader}`)
+      .value.some((command: string[]) => command.join() === `bind,${metadata.name},${node}`),
+  ),
+  'work-too-large': ofWaitingPod(
+    (log, pod, { request, most }) =>
+      isCores(request, pods.coresOf(pod)) &&
+      isCores(most, Math.max(...gapsOf(log))) &&
+      parseFloat(most) < parseFloat(request),
+  ),
+  'work-fragmented': ({ total }, log) =>
+    isCores(total, pods.sum(gapsOf(log))) &&
+    waitingPods(log).some((pod) => pods.coresOf(pod) <= parseFloat(total)),
+  'work-replacing': (_, log, shown) => retryingJobs(log, shown).length > 0,
+  'work-back-off': ({ seconds }, log, shown) =>
+    retryingJobs(log, shown).some(({ status: { failureTime, failureStreak } }) => {
+      const dueUs = failureTime + log.constants.job_backoff_us * 2 ** (failureStreak - 1);
+      return seconds === ''
+        ? hasChangedClock(log)
+        : dueUs > log.nowUs && Number(seconds) === Math.ceil((dueUs - log.nowUs) / 1e6);
+    }),
+
+  'work-counts': hasCounts,
+  'work-counts-believed': (fields, log, shown, screen) =>
+    hasCounts(fields, log, shown, screen) &&
+    fields.ready > fields.serving &&
+    fields.ready === pods.objectOf(log, shown.subject!).status.readyReplicas,
+  'work-service': ({ name, count }, log) => count === pods.servingPods(log, `Service/${name}`).length,
+  'ui-fact-rollout': ({ image, updated, desired }, log, { subject }) => {
+    const workload = pods.objectOf(log, subject!);
+    return (
+      image === imageOf(workload) &&
+      desired === (workload.spec.replicas ?? 1) &&
+      ['…', workload.status.updatedReplicas ?? 0].includes(updated)
+    );
+  },
+  'ui-fact-rollout-complete': ({ image }, log, { subject }) =>
+    [pods.objectOf(log, subject!), ...pods.servingPods(log, subject!)].every(
+      (object) => imageOf(object) === image,
+    ),
+  'ui-fact-budget': ({ name }, log) => log.kind('PodDisruptionBudget').has(`default/${name}`),
+  'ui-pdb-rule': ({ min, max }, log) =>
+    [...log.kind('PodDisruptionBudget').values()].some(
+      ({ spec }) => min === String(spec.minAvailable ?? '') && max === String(spec.maxUnavailable ?? ''),
+    ),
+  'ui-fact-cpu': ({ current, target }, log) =>
+    [...log.kind('HorizontalPodAutoscaler').values()].some(
+      ({ spec, status }) =>
+        current === status.currentMetrics[0].averageUtilization &&
+        target === spec.metrics[0].resource.target.averageUtilization,
+    ),
+
+  'work-progress': ({ done, count }, log, { place, subject }) => {
+    const { spec, status } = place === 'result' ? jobWith(log, subject!)! : pods.objectOf(log, subject!);
+    return done === (status?.succeeded ?? 0) && count === (spec.completions ?? 1);
+  },
+  'work-submitting': ofSubmission(/waiting/, (log, { request, job }) => !job && hasPath(log, request)),
+  'work-job-deleted': ofSubmission(
+    /waiting/,
+    (log, { job }) => log.get('Job', pods.keyOf(job!)).metadata?.uid !== job!.metadata.uid,
+  ),
+  'work-returning': ofSubmission(
+    /waiting/,
+    (log, { request, job }) => !isOpenJob(job!) && hasPath(log, request),
+  ),
+  'work-no-api': ofSubmission(
+    /waiting/,
+    (log, { request }) => log.isUp(request.client) && !apiReaches(log, request.client),
+  ),
+  'work-client-paused': ofSubmission(
+    /waiting/,
+    (log, { request }) => log.get('node', request.client).state === 'paused',
+  ),
+  'work-submission-needs-leader': ofSubmission(
+    /waiting/,
+    (log, { job }) => !job && !apiReaches(log, log.leader),
+  ),
+  'work-result-needs-leader': ofSubmission(
+    /waiting/,
+    (log, { job }) => job !== undefined && !apiReaches(log, log.leader),
+  ),
+  'work-client-crashed': ofSubmission(
+    /failed/,
+    (log, { request, answer }) => !answer.outcome && hasCrashed(log, request),
+  ),
+  'work-no-result': ofSubmission(
+    /failed|deleted/,
+    (_, { answer }, { outcome }) => outcome === answer.outcome && outcome !== 'Complete',
+  ),
+  'work-done': ofSubmission(/answered/, (_, { answer }) => answer.outcome === 'Complete'),
+  'work-answer': ofSubmission(/answered/, (log, { request, answer }, { span, reruns }) => {
+    const attempts = new Set(
+      pods.podVersions(log, `Job/${answer.job}`).map(({ object }) => object.metadata.uid),
+    );
+    return isSpan(span, answer.atUs - request.atUs) && reruns === attempts.size - request.count;
+  }),
+};
+
+export const WORK_RELATIONS: Relations = {
+  'the queue has each pod without a node, and gives a reason': (screen) => {
+    const [{ log }, { tasks, reason, blocked, pending }] = [screen, shownAt(screen, 'queue')[0]!.data];
+    const listed = tasks.flatMap(({ id, state }: Loose) => (state === 'pending' ? id : []));
+    const mayBeBlocked = log.leader === '' || isApiStopped(log);
+    return (
+      sameSet(listed, waitingPods(log).map(pods.keyOf)) &&
+      pending === tasks.length &&
+      (pending === 0 || (reason !== '' && blocked === mayBeBlocked))
+    );
+  },
+  'each task of a client has a row': (screen) =>
+    sameSet(
+      shownAt(screen, 'result').map(({ subject }) => subject),
+      screen.log.events('task-requested').map(({ uid }) => uid),
+    ),
+  'a workload is red without a serving pod, and not while all its pods have always served': (screen) => {
+    const [{ log }, down] = [screen, pods.withoutServingPod(screen.log)];
+    return pods.workloadsOf(log).every((name) => {
+      const [{ bad }, own] = [shownAt(screen, 'workload', name)[0]!.data, pods.podsOf(log, name)];
+      if (down.includes(name) || !bad) return bad || !down.includes(name);
+      const hasRestarted = ({ status }: Loose) =>
+        status.containerStatuses?.some(({ restartCount }: Loose) => restartCount);
+      return (
+        shownAt(screen, 'episodes')[0]!.data.episodes.some(
+          ({ affected, to_us }: Loose) => to_us === null && affected.includes(name),
+        ) ||
+        own.some(hasRestarted) ||
+        pods.servingPods(log, name).length < (pods.objectOf(log, name).spec.replicas ?? 1)
+      );
+    });
+  },
+};
