@@ -336,3 +336,11 @@ it('is not ready until an old keyframe has been folded up to the present', () =>
   timeline.advance(32);
   expect([timeline.ready, timeline.cursorSeq]).toEqual([true, headSeq]);
 });
+
+it.each([undefined, 200])('returns an earlier state without moving the cursor, keeping %s entries', async (maxEntries) => {
+  const { run, timeline } = live(60, maxEntries);
+  const { cursorSeq } = timeline;
+  const state = await timeline.stateAt(150);
+  for (const [kind, entities] of Object.entries(foldUpTo(run.entries, 150))) expect(Object.fromEntries(state!.kind(kind))).toEqual(entities);
+  expect([timeline.cursorSeq, timeline.entry(151)]).toEqual([cursorSeq, run.entries[151]]);
+});

@@ -252,6 +252,22 @@ export class Timeline {
     return this.#checkpoints.atOrBeforeTime(us);
   }
 
+  /** Return the state at an entry without moving the cursor, and load the entries just after it. */
+  async stateAt(seq: number): Promise<ClusterState | undefined> {
+    const end = Math.min(this.headSeq, seq + LOOKAHEAD);
+    let base = this.#checkpoints.atOrBeforeSeq(seq);
+    if (base === undefined || !this.#log.hasRange(base.seq + 1, end)) {
+      const keyframe = await this.source.keyframe({ seq });
+      base = { seq: keyframe.seq, atUs: keyframe.at_us, state: ClusterState.of(keyframe.view) };
+      this.#checkpoints.add(base.seq, base.atUs, base.state);
+      await this.#fetchRange(base.seq + 1, end, () => true);
+    }
+    if (base.seq > seq || !this.#log.hasRange(base.seq + 1, end)) return undefined;
+    const state = base.state.snapshot();
+    for (let at = base.seq + 1; at <= seq; at++) state.apply(this.#log.at(at)![4]);
+    return state;
+  }
+
   async seekSeq(seq: number): Promise<void> {
     if (this.headSeq < 0) return;
     return this.#goTo(Math.max(0, Math.min(seq, this.headSeq)), undefined);

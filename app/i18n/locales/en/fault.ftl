@@ -14,7 +14,7 @@ fault-majority = Majority and minority
 fault-majority-sentence = The storage nodes are split in two, with the leader in the { $leader }
 fault-isolate = Cut off
 fault-isolate-sentence = { $node } { $way ->
-    [both] is cut off
+    [both] cannot send or receive messages
     [deaf] cannot receive messages
     [mute] cannot send messages
    *[other] { "" }

@@ -182,6 +182,9 @@ raft-ui-grid-needs-votes = Entry { $slot } has { $votes } of the { $needed } { $
 raft-ui-grid-will-be-lost = { $entry } on { $nodes } will be overwritten: entry { $slot } of term { $ballot } is committed instead
 raft-ui-grid-committed-lost = { $entry } was committed as entry { $slot }, and is lost: { $winner } of term { $ballot } replaced it
 raft-grid-entry-leader-started = no-op
+raft-stream-decision-outdated = { $dst } rejected the { stream-kind } from { $src }, because it is already in term { ROUND($promised) }
+raft-stream-decision-ignored = { $dst } ignored the { stream-kind } from { $src }, because it no longer leads or campaigns in term { ROUND($ballot) }
+raft-stream-decision-yielded = { $dst } became a follower, because { $src } is in the later term { ROUND($higher) }
 raft-stream-leader-ready = { $node } became the leader, in term { ROUND($ballot) }
 raft-stream-value-chosen = { $writes } was committed, on { $count } { $count ->
     [one] replica

@@ -14,7 +14,33 @@ stream-more-effects = It has { $count } more { $count ->
 stream-network-partitioned = { $nodes } { $count ->
     [one] was
    *[other] were
-  } cut off
+  } separated from { HAS($others) ->
+    [yes] { $others }
+   *[no] the rest
+  }
+stream-machines = { $nodes } { $tag ->
+    [node-killed] were killed
+    [node-paused] were paused
+    [node-resumed] resumed
+    [node-restarted] restarted from their disks
+    [node-unreachable] are unreachable: they stopped renewing their leases
+   *[node-reachable] are renewing their leases again
+  }
+stream-links = { $count ->
+    [one] The link { $links } was
+   *[other] The links { $links } were
+  } { $tag ->
+    [link-cut] cut
+   *[link-healed] healed
+  }
+stream-mark-replay = replay rejected
+stream-mark-isolate = { $node } { $way ->
+    [deaf] cannot receive
+    [mute] cannot send
+   *[both] isolated
+  }
+stream-authentication-restored = Authentication is back to its original setting
+stream-removed = Events before { $at_us } were removed
 stream-campaign-started = { $node } timed out and began an election
 stream-leader-ready = { $node } became the leader, with ballot { $ballot }
 stream-value-chosen = { $writes } was chosen, with { $count } { $count ->
@@ -22,8 +48,9 @@ stream-value-chosen = { $writes } was chosen, with { $count } { $count ->
    *[other] votes
   }
 stream-operation-ended = { $client } got no result for its operation
-stream-put-key = { $client } sent the write { $key }={ $value }
-stream-get-key = { $client } asked for the value of { $key }
+# A busy client sends a request only later.
+stream-put-key = { $client } was told to write { $key }={ $value }
+stream-get-key = { $client } was told to read { $key }
 stream-pod-bound = The scheduler picked { $node } for pod { $pod }
 stream-pod-evicted = Pod { $pod } was evicted from { $node }
 stream-container-lost = { $restarting ->
@@ -45,3 +72,46 @@ stream-set-requests = Requests to { $service } { $what ->
     [policy] now use the policy { $policy }
    *[other] have new settings
   }
+
+## What the receiver did with a message that was delivered by hand.
+
+stream-kind = { $kind ->
+    [accepted] vote
+    [appended] acknowledgement
+    [client-request] request
+    [nack] rejection
+    [prevote] pre-vote request
+    [prevote-reply] pre-vote
+    [request-vote] vote request
+   *[other] { $kind }
+  }
+stream-decision-down = { $dst } is down, so the { stream-kind } from { $src } was lost
+stream-decision-outdated = { $dst } rejected the { stream-kind } from { $src }, because it has promised ballot { $promised }
+stream-decision-promised = { $dst } promised ballot { $ballot } to { $src }, having promised none higher
+stream-decision-accepted = { $dst } accepted the value of { $src } for slot { $slot }, having promised no higher ballot
+stream-decision-voted = { $dst } voted for { $src }, whose log is at least as up to date
+stream-decision-older-log = { $dst } refused its vote to { $src }, whose log is older
+stream-decision-vote-taken = { $dst } refused its vote to { $src }, because it supports { $other } in this term
+stream-decision-prevoted = { $dst } granted a pre-vote to { $src }, because it hears from no leader
+stream-decision-prevote-refused = { $dst } refused a pre-vote to { $src }, { $why ->
+    [log] whose log is older
+    [leader] because it is the leader
+   *[timer] because its own election timeout has not passed
+  }
+stream-decision-mismatch = { $dst } rejected the { stream-kind } from { $src }, because it lacks the preceding entry { $slot } of term { $term }
+stream-decision-repaired = { $dst } replaced its entries from { $slot } on, which conflict with the log of { $src }
+stream-decision-stored = { $dst } stored entries from { $src } up to { $slot }, because the preceding entries match
+stream-decision-matched = { $dst } confirmed to { $src } that their logs match up to entry { $slot }
+stream-decision-backed-up = { $dst } learned that the log of { $src } differs, and resent from entry { $slot }
+stream-decision-followed = { $dst } accepted the heartbeat of { $src }, and reset its election timer
+stream-decision-learned = { $dst } learned from { $src } that the log is decided up to { $slot }, and applied it
+stream-decision-quorum = { $dst } counted the { stream-kind } from { $src }, which completes a quorum
+stream-decision-counted = { $dst } counted the { stream-kind } from { $src }, but has no quorum yet
+stream-decision-uncommitted = { $dst } learned that { $src } has entry { $slot }, but cannot commit it yet
+stream-decision-surplus = { $dst } did not need the { stream-kind } from { $src }, because it already had a quorum
+stream-decision-ignored = { $dst } ignored the { stream-kind } from { $src }, because it has given up ballot { $ballot }
+stream-decision-denied = { $dst } learned that { $src } refuses to support it
+stream-decision-yielded = { $dst } gave up, because { $src } has promised the higher ballot { $higher }
+stream-decision-redirected = { $dst } turned away the request of { $src }, because it is not the leader
+stream-decision-proposed = { $dst } acts as the leader, so it proposed the request of { $src }
+stream-decision-answered = { $dst } answered the { stream-kind } from { $src }

@@ -14,7 +14,7 @@ fault-majority = 多数派与少数派
 fault-majority-sentence = 存储节点分成两组，领导者在{ NAME($leader) }一侧
 fault-isolate = 隔离
 fault-isolate-sentence = { $node } { $way ->
-    [both] 被完全隔离
+    [both] 无法收发任何消息
     [deaf] 收不到任何消息
     [mute] 发不出任何消息
    *[other] { "" }

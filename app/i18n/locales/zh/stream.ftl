@@ -6,13 +6,36 @@ stream-no-problems = 此刻没有任何问题。
 stream-at = 发生于 { $time } s
 stream-effect = { $title }{ OPTIONAL($facts, before: "（", after: "）") }
 stream-more-effects = 另有 { $count } 项影响
-stream-network-partitioned = { $nodes } 被隔离
+stream-network-partitioned = { $nodes } 与{ HAS($others) ->
+    [yes] { " " }{ $others }{ " " }
+   *[no] 其余机器
+  }被分隔开
+stream-machines = { $nodes } { $tag ->
+    [node-killed] 宕机
+    [node-paused] 被暂停
+    [node-resumed] 已恢复运行
+    [node-restarted] 已从磁盘重启
+    [node-unreachable] 不可达：已停止续租
+   *[node-reachable] 已恢复续租
+  }
+stream-links = 链路 { $links } { $tag ->
+    [link-cut] 被切断
+   *[link-healed] 已恢复
+  }
+stream-mark-replay = 重放被拒绝
+stream-mark-isolate = { $node } { $way ->
+    [deaf] 无法接收
+    [mute] 无法发送
+   *[both] 被隔离
+  }
+stream-authentication-restored = 认证已恢复为原来的设置
+stream-removed = { $at_us } 之前的事件已被删除
 stream-campaign-started = { $node } 超时，发起了选举
 stream-leader-ready = { $node } 成为领导者，提案编号为 { $ballot }
 stream-value-chosen = { $writes } 以 { $count } 票被选定
 stream-operation-ended = { $client } 的操作未得到结果
-stream-put-key = { $client } 发出写入 { $key }={ $value }
-stream-get-key = { $client } 请求读取 { $key }
+stream-put-key = { $client } 收到指令：写入 { $key }={ $value }
+stream-get-key = { $client } 收到指令：读取 { $key }
 stream-pod-bound = 调度器为 Pod { $pod } 选择了 { $node }
 stream-pod-evicted = Pod { $pod } 被从 { $node } 驱逐
 stream-container-lost = { $restarting ->
@@ -34,3 +57,34 @@ stream-set-requests = 发往 { $service } 的请求{ $what ->
     [policy] 改用 { $policy } 策略
    *[other] 采用了新的设置
   }
+stream-kind = { NAME($kind) }消息
+stream-decision-down = { $dst } 已宕机，来自 { $src } 的{ stream-kind }丢失
+stream-decision-outdated = { $dst } 拒绝了 { $src } 的{ stream-kind }，因为它已承诺提案编号 { $promised }
+stream-decision-promised = { $dst } 未承诺过更高的编号，于是向 { $src } 承诺了提案编号 { $ballot }
+stream-decision-accepted = { $dst } 未承诺过更高的编号，于是接受了 { $src } 在槽位 { $slot } 的值
+stream-decision-voted = { $dst } 投票给 { $src }，因为后者的日志至少一样新
+stream-decision-older-log = { $dst } 拒绝投票给 { $src }，因为后者的日志更旧
+stream-decision-vote-taken = { $dst } 拒绝投票给 { $src }，因为它在本任期已支持 { $other }
+stream-decision-prevoted = { $dst } 收不到领导者的消息，于是同意了 { $src } 的预投票
+stream-decision-prevote-refused = { $dst } 拒绝了 { $src } 的预投票，因为{ $why ->
+    [log] 后者的日志更旧
+    [leader] 它自己是领导者
+   *[timer] 它自己的选举超时未到
+  }
+stream-decision-mismatch = { $dst } 拒绝了 { $src } 的{ stream-kind }，因为它缺少前一条目 { $slot }（任期 { $term }）
+stream-decision-repaired = { $dst } 替换了从 { $slot } 起的条目，因为它们与 { $src } 的日志冲突
+stream-decision-stored = 此前的条目一致，于是 { $dst } 存储了 { $src } 发来的条目，直到 { $slot }
+stream-decision-matched = { $dst } 向 { $src } 确认两者的日志直到条目 { $slot } 都一致
+stream-decision-backed-up = { $dst } 得知 { $src } 的日志不一致，于是从条目 { $slot } 起重发
+stream-decision-followed = { $dst } 接受了 { $src } 的心跳，并重置了选举定时器
+stream-decision-learned = { $dst } 从 { $src } 得知日志直到 { $slot } 都已确定，并将其应用
+stream-decision-quorum = { $dst } 计入了 { $src } 的{ stream-kind }，由此达到法定人数
+stream-decision-counted = { $dst } 计入了 { $src } 的{ stream-kind }，但尚未达到法定人数
+stream-decision-uncommitted = { $dst } 得知 { $src } 已有条目 { $slot }，但还不能提交它
+stream-decision-surplus = { $dst } 已达到法定人数，不再需要 { $src } 的{ stream-kind }
+stream-decision-ignored = { $dst } 忽略了 { $src } 的{ stream-kind }，因为它已放弃提案编号 { $ballot }
+stream-decision-denied = { $dst } 得知 { $src } 拒绝支持它
+stream-decision-yielded = { $dst } 放弃了，因为 { $src } 已承诺更高的提案编号 { $higher }
+stream-decision-redirected = { $dst } 不是领导者，于是退回了 { $src } 的请求
+stream-decision-proposed = { $dst } 作为领导者提议了 { $src } 的请求
+stream-decision-answered = { $dst } 回应了 { $src } 的{ stream-kind }

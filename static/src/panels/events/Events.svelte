@@ -16,6 +16,7 @@ The key events and the users' reads and writes, newest first, each with its caus
   import { Causes } from './causes.svelte';
   import EventGlyph from './EventGlyph.svelte';
   import RawEntries from './RawEntries.svelte';
+  import { RemovedHistory } from './removed.svelte';
   import { requestsOf } from './requests.svelte';
   import { eventRows, rowOf, type EventRow } from './scene';
 
@@ -41,6 +42,7 @@ The key events and the users' reads and writes, newest first, each with its caus
 
   const causes = $derived(new Causes(app.timeline));
   const run = $derived(app.meta?.run ?? '');
+  const removed = new RemovedHistory(app);
   const requests = $derived(requestsOf(app.timeline, run));
   $effect(() => {
     void [throttle.stamp, requests];
@@ -110,7 +112,7 @@ The key events and the users' reads and writes, newest first, each with its caus
           </div>
         </li>
       {:else}
-        <li class="none">{filter !== '' ? ui('no-events-match', { filter }) : ui(app.historyLoaded ? 'no-events' : 'events-loading')}{#if filter !== ''} <button class="link" onclick={() => (filter = '')}>{ui('clear-filter')}</button>{/if}</li>
+        <li class="none">{filter !== '' ? ui('no-events-match', { filter }) : removed.text || ui(app.historyLoaded ? 'no-events' : 'events-loading')}{#if filter !== ''} <button class="link" onclick={() => (filter = '')}>{ui('clear-filter')}</button>{/if}</li>
       {/each}
     </ol>
     {#if rows.length === rowLimit}<button class="link more" onclick={() => (rowLimit += PAGE)}>{ui('earlier-events')}</button>{/if}

@@ -1,4 +1,4 @@
-/** The reads, writes and changes of load that users gave as commands, and the outcomes of writes. They are not key events, so they are collected from the log. */
+/** The commands that users gave, and the outcomes of writes. They are not key events, so they are collected from the log. */
 import { landmarkOf } from '../../history/entry';
 import type { Timeline } from '../../history/timeline';
 import type { Fields, Landmark } from '../../history/types';
@@ -17,7 +17,11 @@ const OUTCOMES_WANTED = 100;
 const OUTCOMES_MAX = 500;
 const OUTCOME_TAGS = ['value-chosen', 'operation-ended'];
 
-const isListed = (type: unknown): boolean =>
+/** Tests and Kubernetes clients send these in great numbers. */
+const AUTOMATED = /^(record-|invoke-operation|api-request)/;
+
+/** Return whether a command is a read, a write or a change of load. */
+export const isRequest = (type: unknown): boolean =>
   isKeyCommand(type) || type === 'set-rate' || type === 'set-requests';
 
 type Range = readonly [fromSeq: number, toSeq: number];
@@ -35,7 +39,9 @@ const isOutcome = ({ fields }: Landmark): boolean =>
 
 export class UserRequests {
   /** In the order of the log. */
-  found = $state.raw<readonly Landmark[]>([]);
+  commands = $state.raw<readonly Landmark[]>([]);
+  /** The reads, writes and changes of load among them. */
+  readonly found = $derived(this.commands.filter(({ fields }) => isRequest(record(fields.command).type)));
   /** The chosen writes and the unanswered operations shortly before the cursor, in the same order. */
   outcomes = $state.raw<readonly Landmark[]>([]);
   /** The entries that have not been searched for outcomes, in order. */
@@ -64,8 +70,8 @@ export class UserRequests {
     // Without a server, the loaded entries are all there is.
     if (commands.length < expected)
       commands = await this.#fetch([TAG], fromSeq, cursorSeq).catch(() => commands);
-    const added = commands.filter(({ fields }) => isListed(record(fields.command).type));
-    if (added.length > 0) this.found = [...this.found, ...added].sort((a, b) => a.seq - b.seq);
+    const added = commands.filter(({ fields }) => !AUTOMATED.test(String(record(fields.command).type)));
+    if (added.length > 0) this.commands = [...this.commands, ...added].sort((a, b) => a.seq - b.seq);
   }
 
   /** Read the outcomes up to the cursor. canRequest: ask the server for those in entries that are not loaded. */

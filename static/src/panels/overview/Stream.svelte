@@ -13,14 +13,18 @@ The latest events on the stage. Pointing at one highlights its nodes, and clicki
   import CausalChain from '../events/CausalChain.svelte';
   import { Causes } from '../events/causes.svelte';
   import EventGlyph from '../events/EventGlyph.svelte';
+  import { RemovedHistory } from '../events/removed.svelte';
   import { requestsOf } from '../events/requests.svelte';
-  import { countUpTo, streamRows, type StreamRow } from './stream';
+  import { countUpTo, ROWS_MAX, streamRows, type Decisions, type StreamRow } from './stream';
 
-  const [ROWS_MAX, COUNTED_MAX] = [20, 99];
+  const COUNTED_MAX = 99;
   const app = useApp();
   const throttle = new Throttle(app, 250);
   const causes = $derived(new Causes(app.timeline));
   const requests = $derived(requestsOf(app.timeline, app.meta?.run ?? ''));
+  const removed = new RemovedHistory(app);
+  const decisions: Decisions = new WeakMap();
+  let decisionLoads = $state(0);
   let list = $state<HTMLElement>();
   let explainedSeq = $state(-1);
 
@@ -33,26 +37,42 @@ The latest events on the stage. Pointing at one highlights its nodes, and clicki
   const marks = $derived(
     (void throttle.stamp,
     void app.historyLoaded,
-    [app.timeline.landmarks, requests.found, requests.outcomes]),
+    [app.timeline.landmarks, requests.commands, requests.outcomes]),
   );
   /** The rows are computed again only when an event arrives or the cursor passes one. */
   const newest = $derived(
     marks.map((some) => `${some.length} ${some[countUpTo(some, app.timeline.cursorSeq) - 1]?.seq}`).join(),
   );
+  const hasDeliveries = $derived(
+    (void newest, untrack(() => app.timeline.landmarks.some(({ tag }) => tag === 'message-released'))),
+  );
+  /** A decision is complete only some entries after its key event. */
+  const deliverySeq = $derived((void throttle.stamp, hasDeliveries ? app.timeline.cursorSeq : -1));
   const rows = $derived(
-    (void newest, untrack(() => streamRows(app.timeline.state, marks, app.timeline.cursorSeq, ROWS_MAX))),
+    (void [newest, deliverySeq, decisionLoads],
+    untrack(() => streamRows(app.timeline.state, marks, app.timeline.cursorSeq, ROWS_MAX, decisions))),
   );
 
-  async function explain({ mark }: StreamRow): Promise<void> {
+  $effect(() => {
+    void newest;
+    if (!hasDeliveries) return;
+    import('../events/decisions')
+      .then(({ loadDecisions }) => loadDecisions(app.timeline, decisions, ROWS_MAX))
+      .then(() => decisionLoads++)
+      // The rows still say that the messages were released.
+      .catch(() => {});
+  });
+
+  async function explain({ mark, endSeq }: StreamRow): Promise<void> {
     explainedSeq = mark.seq;
-    await app.seek(() => app.timeline.seekSeq(mark.seq));
+    await app.seek(() => app.timeline.seekSeq(endSeq));
     list?.scrollTo?.({ top: 0 });
   }
 </script>
 
 <ol bind:this={list} data-stream>
   {#each rows as row (row.mark.seq)}
-    {@const { mark, parts, glyph, nodes, more } = row}
+    {@const { mark, sentence, glyph, nodes, more } = row}
     {@const isExplained = mark.seq === explainedSeq && !app.live}
     <li class:explained={isExplained}>
       <button
@@ -64,7 +84,7 @@ The latest events on the stage. Pointing at one highlights its nodes, and clicki
       >
         <time>{seconds(mark.atUs, 1)} s</time>
         <EventGlyph name={glyph} />
-        <span class="sentence"><Sentence of={parts} quiet /></span>
+        <span class="sentence"><Sentence of={sentence()} quiet /></span>
         {#if more > 0}<span class="badge" title={formatMessage('stream', 'folded')}>
             {more > COUNTED_MAX ? `>${COUNTED_MAX}` : `+${more}`}
           </span>{/if}
@@ -76,9 +96,12 @@ The latest events on the stage. Pointing at one highlights its nodes, and clicki
         </div>
       {/if}
     </li>
-  {:else}
-    <li class="none">{ui(app.historyLoaded ? 'no-events' : 'events-loading')}</li>
   {/each}
+  {#if removed.text}
+    <li class="none">{removed.text}</li>
+  {:else if rows.length === 0}
+    <li class="none">{ui(app.historyLoaded ? 'no-events' : 'events-loading')}</li>
+  {/if}
 </ol>
 
 <style>

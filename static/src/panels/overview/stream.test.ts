@@ -25,12 +25,15 @@ const killed = (node: string): Event => ['node-killed', { node }];
 
 function shown(events: Event[], seq = Infinity): string[] {
   return streamRows(STATE, [marksOf(events)], seq, 5).map(
-    ({ parts, more }) => parts.map(({ text }) => text).join('') + (more ? ` +${more}` : ''),
+    ({ sentence, more }) =>
+      sentence()
+        .map(({ text }) => text)
+        .join('') + (more ? ` +${more}` : ''),
   );
 }
 
 it.each<[Event, string, string[]]>([
-  [['network-partitioned', { groups: [['s2', 's3'], ['s1']] }], 's1 was cut off', ['s1']],
+  [['network-partitioned', { groups: [['s2', 's3'], ['s1']] }], 's1 was separated from s2 and s3', ['s1']],
   [
     ['network-partitioned', { groups: [['s1'], ['s2'], ['s3']], label: '' }],
     'The network was partitioned',
@@ -46,10 +49,10 @@ it.each<[Event, string, string[]]>([
         ],
       },
     ],
-    's1, c4 and w1 were cut off',
-    ['s1', 'c4'],
+    's2 and s3 were separated from the rest',
+    ['s2', 's3'],
   ],
-  [['network-partitioned', { groups: [['s2'], ['c4']] }], 'The network was partitioned', []],
+  [['network-partitioned', { groups: [['s2'], ['c4']] }], 's2 was separated from c4', ['s2']],
   [
     ['container-lost', { node: 'c4', pod: 'default/web', restarting: true }],
     'Pod web starts again on c4',
@@ -80,7 +83,7 @@ it.each<[Event, string, string[]]>([
   ],
   [
     ['fault-began', { fault: 'isolate', nodes: ['s3'], detail: { node: 's3', way: 'both' } }],
-    's3 is cut off',
+    's3 cannot send or receive messages',
     ['s3'],
   ],
   [chosen(2), 'y=2 was chosen, with 2 votes', ['s1', 's2']],

@@ -1,19 +1,24 @@
 /** The stage's stream: the latest events in one plain sentence each, with repeats folded. Pure. */
-import type { Fields, Landmark } from '../../history/types';
-import { has, messageParts, type Part } from '../../i18n';
-import { entryText, keyWrites } from '../../model/entry_label';
-import { list, nodesOf as nodesWithRole, number, record, text, type Entities } from '../../model/state';
-import { taskName } from '../../model/task_names';
-import { captionOf, shortened } from '../caption/latest';
+import { FAULTS } from '../../contract/faults.gen';
+import type { Landmark } from '../../history/types';
+import { messageParts, type Part } from '../../i18n';
+import { list, record, text, type Entities } from '../../model/state';
+import type { Decision } from '../events/decisions';
+import { isRequest } from '../events/requests.svelte';
 import { rowOf, type Glyph } from '../events/scene';
+import { groupsBySize } from '../events/partition';
+import { actionSentence, eventSentence } from './stream_text';
 
 export interface StreamRow {
+  /** The newest of its events. */
   mark: Landmark;
-  parts: readonly Part[];
+  /** The entry by which all that it says has happened. */
+  endSeq: number;
+  sentence: () => readonly Part[];
   glyph: Glyph;
   /** The machines that it is about. */
   nodes: string[];
-  /** The number of earlier events that are folded into it. */
+  /** The number of earlier events that are folded into it, and that it does not describe. */
   more: number;
 }
 
@@ -30,10 +35,32 @@ const FREQUENT = new Set([
   'job-finished',
   'message-refused',
 ]);
-const [UNFOLDED_MAX, NAMED_MAX] = [2, 8];
+/** Events of one instant that map to the same action share a row, which describes them all. */
+const ACTIONS: Readonly<Record<string, string>> = {
+  'node-killed': 'kill',
+  'node-paused': 'pause',
+  'link-cut': 'cut',
+  'node-unreachable': 'lose',
+  'node-reachable': 'regain',
+  'node-restarted': 'repair',
+  'node-resumed': 'repair',
+  'link-healed': 'repair',
+  'partition-healed': 'repair',
+  'fault-ended': 'repair',
+};
+/** Each of these is an action of its own. */
+const SEPARATE = new Set(['command-taken', 'fault-began', 'network-partitioned']);
+export const ROWS_MAX = 20;
+const UNFOLDED_MAX = 2;
+
+/** What the receivers did with the messages that were delivered by hand, by the events that released them. */
+export type Decisions = WeakMap<Landmark, Decision | undefined>;
 
 const isOmitted = ({ tag, fields }: Landmark): boolean =>
-  OMITTED.has(tag) || (tag === 'configuration-in-force' && fields.number === 0);
+  OMITTED.has(tag) ||
+  (tag === 'configuration-in-force' && fields.number === 0) ||
+  // The damage of a fault such as a wipe outlasts its event.
+  (tag === 'fault-ended' && FAULTS.some(({ name, end }) => name === fields.fault && end === null));
 
 /** Return how many events are at or before an entry. */
 export function countUpTo(marks: readonly Landmark[], seq: number): number {
@@ -57,78 +84,80 @@ function* newestFirst(sources: readonly (readonly Landmark[])[], seq: number): G
   }
 }
 
-/** Return the side of a partition that has fewer replicas, which the drawing marks. A tie, a bridge or a third group leaves none. */
-function cutOffGroup(state: Entities, fields: Fields): readonly unknown[] {
-  const groups = list(fields.groups).map(list);
-  if (groups.length !== 2) return [];
-  const replicas = nodesWithRole(state, 'storage');
-  const [first = 0, second = 0] = groups.map((group) => replicas.filter((one) => group.includes(one)).length);
-  return first === second || first + second < replicas.length ? [] : groups[first < second ? 0 : 1]!;
-}
-
-/** Describe a change of load. Settings other than the rate and the policy are only mentioned. */
-function loadSentence(code: string, fields: Fields): readonly Part[] {
-  const rate = code === 'set-rate' ? number(fields.per_1000_s) / 1000 : fields.rate;
-  const what = rate === 0 ? 'stop' : rate ? 'rate' : fields.policy ? 'policy' : 'other';
-  return messageParts('stream', code, { client: '', policy: '', ...fields, what, rate: String(rate) });
-}
-
-function sentenceOf(state: Entities, mark: Landmark): readonly Part[] {
-  const command = mark.tag === 'command-taken' ? record(mark.fields.command) : undefined;
-  const [code, fields] = command ? [text(command.type), command] : [mark.tag, mark.fields];
-  const fault = `${fields.fault}-sentence`;
-  if (code === 'fault-began' && has('fault', fault) && record(fields.detail).on === undefined)
-    return messageParts('fault', fault, { node: list(fields.nodes)[0] ?? '', ...record(fields.detail) });
-  if (code === 'set-rate' || code === 'set-requests') return loadSentence(code, fields);
-  const [pod, group] = [text(fields.pod), cutOffGroup(state, fields)];
-  const isPlain =
-    code === 'campaign-started'
-      ? fields.because === 'leader-silent'
-      : code !== 'network-partitioned' || group.length > 0;
-  if (!isPlain || !has('stream', code)) return command ? rowOf(mark).parts : captionOf(mark);
-  const writes = keyWrites(list(fields.value));
-  return messageParts('stream', code, {
-    ...fields,
-    pod: state.get('task-number', pod) ? taskName(state, pod) : pod.replace('default/', ''),
-    job: text(fields.job).replace('default/', ''),
-    nodes: group.length <= NAMED_MAX ? group : shortened(group),
-    count: code === 'value-chosen' ? list(fields.voters).length : group.length,
-    writes: writes.map((one) => (one[0] === 'put' ? `${one[1]}=${one[2]}` : entryText([one]))),
-  });
-}
-
 function nodesOf(state: Entities, { fields }: Landmark): string[] {
   const all = { ...record(fields.command), ...fields };
   const named = ['node', 'client', 'src', 'dst', 'via', 'replica'].map((name) => all[name]);
-  return [...new Set([...named, ...list(all.voters), ...list(all.nodes), ...cutOffGroup(state, all)])]
+  return [...new Set([...named, ...list(all.voters), ...list(all.nodes), ...(groupsBySize(all)[0] ?? [])])]
     .map(text)
     .filter((node) => state.get('node', node));
 }
 
-const isRepeat = (last: Landmark | undefined, mark: Landmark): boolean =>
-  last?.tag === mark.tag &&
-  !FREQUENT.has(mark.tag) &&
-  (last.atUs === mark.atUs || rowOf(last).text === rowOf(mark).text);
+const isSameText = (a: Landmark, b: Landmark): boolean => rowOf(a).text === rowOf(b).text;
 
-/** Group the events that one row stands for, newest first. */
-function groupsOf(marks: Iterable<Landmark>, limit: number): Landmark[][] {
-  const [groups, frequent] = [[] as Landmark[][], new Map<string, Landmark[]>()];
+function isRepeat(state: Entities, last: Landmark, mark: Landmark): boolean {
+  if (last.tag !== mark.tag || SEPARATE.has(mark.tag)) return false;
+  const isAboutReplica = state.get('node', text(mark.fields.node))?.role === 'storage';
+  return (last.atUs === mark.atUs && !isAboutReplica) || isSameText(last, mark);
+}
+
+/** Skip the events that get no row. The newest comes first. */
+function* listed(marks: Iterable<Landmark>): Generator<Landmark> {
   const deposed = new Set<unknown>();
+  let eventUs = -1;
   for (const mark of marks) {
+    const isCommand = mark.tag === 'command-taken';
+    // A key event that follows a command at once describes it better.
+    const isDescribed = isCommand && mark.atUs === eventUs && !isRequest(record(mark.fields.command).type);
+    eventUs = isCommand ? -1 : mark.atUs;
+    if (isDescribed) continue;
     if (mark.tag === 'leader-stepped-down') deposed.add(mark.fields.node);
     if (mark.tag === 'leader-ready') deposed.delete(mark.fields.node);
     // A winner that stepped down before it could commit has no other event to introduce it.
-    if (isOmitted(mark) && !(mark.tag === 'leader-elected' && deposed.delete(mark.fields.node))) continue;
-    const previous = isRepeat(groups.at(-1)?.at(-1), mark) ? groups.at(-1) : undefined;
-    const group = FREQUENT.has(mark.tag) ? frequent.get(mark.tag) : previous;
-    if (group) group.push(mark);
-    else if (groups.length === limit) break;
-    else groups.push([mark]);
-    if (!FREQUENT.has(mark.tag)) frequent.clear();
-    else if (!group) frequent.set(mark.tag, groups.at(-1)!);
+    if (!isOmitted(mark) || (mark.tag === 'leader-elected' && deposed.delete(mark.fields.node))) yield mark;
+  }
+}
+
+/** Group the events that one row stands for, newest first. */
+function groupsOf(
+  state: Entities,
+  marks: Iterable<Landmark>,
+  limit: number,
+  decisions: Decisions,
+): Landmark[][] {
+  const [groups, frequent] = [[] as Landmark[][], new Map<string, Landmark[]>()];
+  const keyOf = ({ tag, fields }: Landmark): string => `${tag} ${fields.dst}`;
+  let action: Landmark[] = [];
+  const groupFor = (mark: Landmark): Landmark[] | undefined => {
+    if (FREQUENT.has(mark.tag)) return frequent.get(keyOf(mark));
+    if (ACTIONS[mark.tag])
+      return action[0]?.atUs === mark.atUs && ACTIONS[action[0].tag] === ACTIONS[mark.tag]
+        ? action
+        : undefined;
+    const last = groups.at(-1)?.at(-1);
+    if (!last || decisions.get(last) || decisions.get(mark)) return undefined;
+    return isRepeat(state, last, mark) ? groups.at(-1) : undefined;
+  };
+  for (const mark of listed(marks)) {
+    const group = groupFor(mark) ?? [];
+    if (group.length === 0 && groups.length >= limit && action[0]?.atUs !== mark.atUs) break;
+    if (group.length === 0) groups.push(group);
+    group.push(mark);
+    if (ACTIONS[mark.tag]) action = group;
+    else if (SEPARATE.has(mark.tag)) action = [];
+    if (FREQUENT.has(mark.tag)) frequent.set(keyOf(mark), group);
+    else frequent.clear();
   }
   return groups;
 }
+
+function isOneRow(group: readonly Landmark[]): boolean {
+  const { tag } = group[0]!;
+  if (ACTIONS[tag] || group.length > UNFOLDED_MAX) return true;
+  return !FREQUENT.has(tag) && isSameText(group[0]!, group.at(-1)!);
+}
+
+/** An action is listed where it began, before its effects. */
+const positionOf = (group: readonly Landmark[]): number => group.at(ACTIONS[group[0]!.tag] ? -1 : 0)!.seq;
 
 /** Return up to `limit` rows at or before an entry, newest first. */
 export function streamRows(
@@ -136,24 +165,20 @@ export function streamRows(
   sources: readonly (readonly Landmark[])[],
   seq: number,
   limit: number,
+  decisions: Decisions = new WeakMap(),
 ): StreamRow[] {
-  const isSame = ([one, other]: Landmark[]): boolean =>
-    !FREQUENT.has(one!.tag) && other !== undefined && rowOf(one!).text === rowOf(other).text;
-  return groupsOf(newestFirst(sources, seq), limit)
-    .flatMap((group) =>
-      group.length > UNFOLDED_MAX || isSame(group) ? [group] : group.map((mark) => [mark]),
-    )
-    .sort((a, b) => b[0]!.seq - a[0]!.seq)
+  return groupsOf(state, newestFirst(sources, seq), limit, decisions)
+    .flatMap((group) => (isOneRow(group) ? [group] : group.map((mark) => [mark])))
+    .sort((a, b) => positionOf(b) - positionOf(a))
     .slice(0, limit)
     .map((group) => {
       const mark = group[0]!;
-      const nodes = [...new Set(group.slice(0, 20).flatMap((one) => nodesOf(state, one)))];
-      return {
-        mark,
-        parts: sentenceOf(state, mark),
-        glyph: rowOf(mark).glyph,
-        nodes,
-        more: group.length - 1,
-      };
+      const nodes = [...new Set(group.slice(0, 20).flatMap((member) => nodesOf(state, member)))];
+      const row = { mark, endSeq: mark.seq, glyph: rowOf(mark).glyph, nodes, more: 0 };
+      const decision = decisions.get(mark);
+      if (decision && decision.endSeq <= seq)
+        return { ...row, endSeq: decision.endSeq, sentence: () => messageParts(...decision.message) };
+      if (ACTIONS[mark.tag]) return { ...row, sentence: () => actionSentence(state, [...group].reverse()) };
+      return { ...row, sentence: () => eventSentence(state, mark), more: group.length - 1 };
     });
 }

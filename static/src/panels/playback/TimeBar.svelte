@@ -7,13 +7,14 @@ actions, and acts as a slider for keyboards and screen readers.
   import { duration, seconds } from '../../geometry/time_text';
   import { TimeScale } from '../../geometry/time_scale';
   import { UNKNOWN_LEADER } from '../../history/timeline';
-  import type { Landmark, LeaderChange } from '../../history/types';
+  import type { LeaderChange } from '../../history/types';
   import { useApp } from '../../page/app.svelte';
-  import { has, ui } from '../../i18n';
+  import { ui } from '../../i18n';
   import { fitCanvas, CanvasTheme, pixelRatio } from '../../widgets/canvas.svelte';
-  import { hasLeaders, record } from '../../model/state';
+  import { hasLeaders } from '../../model/state';
   import { story } from '../bugs/story.svelte';
-  import { faultTitle } from '../../i18n/faults';
+  import { RemovedHistory } from '../events/removed.svelte';
+  import { markLabel } from './mark_label';
   import { bandsOf, FaultSpanCache } from './bands';
   import Icon from '../../widgets/Icon.svelte';
   import { BAR_HEIGHT, barFont, paintBar } from './paint';
@@ -61,6 +62,8 @@ actions, and acts as a slider for keyboards and screen readers.
   );
   const unit = $derived(unitOverride ?? theme.unit);
   let window: Window = { fromUs: 0, toUs: 40_000_000 };
+  const removed = new RemovedHistory(app);
+  let removedWidth = $state(0);
   let dragging = $state(false);
   let tooltip = $state('');
   let valueText = $state('');
@@ -108,6 +111,7 @@ actions, and acts as a slider for keyboards and screen readers.
       theme.version,
       pixelRatio(),
       range?.toUs,
+      removed.untilUs,
       app.report.loaded?.seq,
     ].join();
     if (state === painted.slice(0, state.length) && (due === '' || painted === `${state}|${due}`))
@@ -165,16 +169,6 @@ actions, and acts as a slider for keyboards and screen readers.
       : [{ seq: -1, atUs: 0, leader: UNKNOWN_LEADER }];
   }
 
-  function nameOf(mark: Landmark): string {
-    if (mark.fields.fault === 'authentication' && mark.tag === 'fault-began')
-      return ui('authentication', { on: Boolean(record(mark.fields.detail).on) });
-    if (mark.tag === 'fault-began') return faultTitle(String(mark.fields.fault));
-    if (mark.tag === 'campaign-started' && !faults && !app.onLessonRecording) return '';
-    if (mark.tag === 'network-partitioned' && !mark.fields.label) return ui('mark-partition');
-    const code = `mark-${mark.tag}`;
-    return has('ui', code) ? ui(code, mark.fields) : '';
-  }
-
   $effect(() => {
     void app.tick;
     const { colours } = theme;
@@ -192,6 +186,7 @@ actions, and acts as a slider for keyboards and screen readers.
     else if (!dragging)
       window = showsWholeRun() ? { fromUs: 0, toUs: span } : stableWindow(window, timeline.nowUs, span);
     const scale = new TimeScale(window.fromUs, window.toUs, width);
+    removedWidth = removed.untilUs && Math.min(width, scale.toX(removed.untilUs));
     g.font = barFont(colours, unit, 600);
     const scene = barScene({
       report: app.onLessonRecording ? app.report.atCursor : app.report.forTimeline,
@@ -201,7 +196,7 @@ actions, and acts as a slider for keyboards and screen readers.
       live: timeline.live,
       leaderChanges: visibleLeaderChanges(),
       landmarks: visibleOnly(timeline.landmarks),
-      name: nameOf,
+      name: (mark) => markLabel(mark, faults || app.onLessonRecording),
       measure: (text) => g.measureText(text).width,
     });
     const bands = !faults
@@ -320,6 +315,9 @@ actions, and acts as a slider for keyboards and screen readers.
     onwheel={onWheel}
   >
     <canvas bind:this={bar} style:height="{BAR_HEIGHT * unit}px" aria-hidden="true"></canvas>
+    {#if removedWidth > 0}
+      <span class="removed" style:width="{removedWidth}px" title={removed.text}>{removed.text}</span>
+    {/if}
   </div>
 </div>
 {#if zoomable}
@@ -356,6 +354,18 @@ actions, and acts as a slider for keyboards and screen readers.
     outline-offset: -2px;
     cursor: pointer;
     border-radius: var(--r-1);
+  }
+  .removed {
+    position: absolute;
+    top: 34%;
+    left: 0;
+    overflow: hidden;
+    background: var(--surface-2);
+    color: var(--ink-2);
+    font-size: var(--t-12);
+    text-align: center;
+    text-overflow: ellipsis;
+    white-space: nowrap;
   }
   canvas {
     display: block;

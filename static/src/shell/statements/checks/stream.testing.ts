@@ -1,0 +1,202 @@
+/** Checks of the rows under Events. */
+import {
+  namesIn,
+  sameSet,
+  shownAt,
+  type Check,
+  type Checks,
+  type Relations,
+  type Screen,
+  type Shown,
+} from './check.testing';
+import type { LogEvent, LogReading, Loose } from './log.testing';
+import { commandsFor, eventsFor, listsAll, quotesCommand, quotesEvent } from './quotes.testing';
+
+const ROWS_MAX = 20;
+const LETTERS = 'ABCDEFGHJKLMNPQRSTUVWXYZ';
+
+const writesOf = ({ value }: Loose): string[][] =>
+  value.filter(([code]: string[]) => ['put', 'cas', 'del', 'append'].includes(code!));
+
+/** Return each direction of links such as "s1–s2" and "s1→s2". */
+export const directionsOf = (links: string[]): string[] =>
+  links.flatMap((link) =>
+    link.includes('–') ? [link.replace('–', '→'), link.split('–').reverse().join('→')] : link,
+  );
+
+export const isSmallest = (group: string[], groups: string[][]): boolean =>
+  groups.every((other) => other.length >= group.length);
+
+/** A task's pod is named by a letter. */
+const aboutPod =
+  (tag: string): Check =>
+  ({ pod, ...fields }, ...rest) =>
+    quotesEvent(tag, (_, event, log) => {
+      const { number } = log.get('task-number', event.pod);
+      return number === undefined ? pod === event.pod : pod.at(-1) === LETTERS[number % LETTERS.length];
+    })(fields, ...rest);
+
+export const STREAM_CHECKS: Checks = {
+  'stream-network-partitioned': quotesEvent(
+    'network-partitioned',
+    ({ nodes, count, others }, { groups }, log) => {
+      const rest = [...log.kind('node').keys()].filter(
+        (node) => ![...nodes, ...log.nodes('intruder')].includes(node),
+      );
+      const isOtherSide = (group: string[]) =>
+        others ? sameSet(group, others) : rest.every((node) => group.includes(node));
+      const isGroup = groups.some((group: string[]) => sameSet(group, nodes));
+      return isGroup && count === nodes.length && isSmallest(nodes, groups) && groups.some(isOtherSide);
+    },
+  ),
+  'stream-machines': ({ tag, nodes }, log, shown) =>
+    nodes.length > 1 &&
+    listsAll(
+      nodes,
+      eventsFor(tag, log, shown).map(({ node }) => node),
+    ),
+  'stream-links': ({ tag, links, count }, log, shown) =>
+    count === new Set(links.map((link: string) => String(link.split(/[–→]/).sort()))).size &&
+    listsAll(
+      directionsOf(links),
+      eventsFor(tag, log, shown).map(({ src, dst }) => `${src}→${dst}`),
+    ),
+  'stream-campaign-started': quotesEvent('campaign-started', (_, { node, seq }, log) => {
+    const lastOf = (tag: string) =>
+      log.events(tag).findLast((event) => event.node === node && event.seq < seq)?.seq ?? -1;
+    return Math.max(lastOf('election-timed-out'), lastOf('prevote-started')) > lastOf('campaign-started');
+  }),
+  'stream-authentication-restored': quotesEvent('fault-ended', (_, { fault }) => fault === 'authentication'),
+  'stream-leader-ready': quotesEvent('leader-ready'),
+  'stream-value-chosen': quotesEvent('value-chosen', ({ writes, count }, event, log) => {
+    const stored = [...log.events('vote-cast'), ...log.events('entry-stored')].filter(
+      ({ slot }) => slot === event.slot,
+    );
+    const isWrite = ([code, key, value]: string[], index: number) =>
+      code === 'put' ? writes[index] === `${key}=${value}` : writes[index].includes(key);
+    const voters = event.voters.filter((voter: string) => stored.some(({ node }) => node === voter));
+    return (
+      count === voters.length &&
+      writes.length > 0 &&
+      writes.length === writesOf(event).length &&
+      writesOf(event).every(isWrite)
+    );
+  }),
+  'stream-operation-ended': quotesEvent('operation-ended', (_, { status }) => status === 'unknown'),
+  'stream-put-key': quotesCommand('put-key'),
+  'stream-get-key': quotesCommand('get-key'),
+  'stream-pod-bound': aboutPod('pod-bound'),
+  'stream-pod-evicted': aboutPod('pod-evicted'),
+  'stream-container-lost': aboutPod('container-lost'),
+  'stream-job-finished': quotesEvent('job-finished'),
+  'stream-kubernetes-stopped': quotesEvent('kubernetes-stopped'),
+  'stream-set-rate': quotesCommand(
+    'set-rate',
+    ({ what, rate }, { per_1000_s }) =>
+      what === (per_1000_s > 0 ? 'rate' : 'stop') && Number(rate) === per_1000_s / 1000,
+  ),
+  'stream-set-requests': ({ service, what, rate, policy }, log, shown) =>
+    commandsFor('set-requests', log, shown).some((command) => {
+      if (command.service !== service) return false;
+      if (command.rate === 0) return what === 'stop';
+      if (command.rate > 0) return what === 'rate' && Number(rate) === command.rate;
+      return command.policy ? what === 'policy' && policy === command.policy : what === 'other';
+    }),
+};
+
+/** The events of these actions must be named, never folded away. */
+const NAMED = ['node-killed', 'node-paused', 'node-restarted', 'node-resumed', 'link-cut', 'link-healed'];
+/** Each of these events is a row's own, or is counted in its "+n". */
+const COUNTED =
+  `campaign-started leader-ready leader-stepped-down value-chosen operation-ended pod-bound pod-evicted
+  job-finished fault-began network-partitioned message-released message-refused container-lost`.split(/\s+/);
+const SIGNS: Record<string, string> = {
+  'node-killed': 'down',
+  'node-restarted': 'up',
+  'node-paused': 'paused',
+  'link-cut': 'cut',
+  'link-healed': 'heal',
+  'network-partitioned': 'cut',
+  'partition-healed': 'heal',
+  'leader-ready': 'leader',
+  'value-chosen': 'done',
+  'operation-ended': 'refused',
+  'fault-began': 'bad',
+  'fault-ended': 'heal',
+};
+
+function isNotable(event: LogEvent): boolean {
+  if (event.tag === 'value-chosen') return writesOf(event).length > 0;
+  return event.tag !== 'operation-ended' || event.status === 'unknown';
+}
+
+/** Return a row's event, and those that its "+n" counts. Rejections are counted for each receiver. */
+function foldedIn({ data }: Shown, log: LogReading): LogEvent[] {
+  const { tag, dst } = log.all[data.seq]!;
+  if (data.more === 0) return [log.all[data.seq]!];
+  return log
+    .events(tag)
+    .filter(
+      (event) =>
+        event.seq <= data.seq && isNotable(event) && (tag !== 'message-refused' || event.dst === dst),
+    )
+    .slice(-data.more - 1);
+}
+
+/** Return the events that are recent enough to be among the rows. */
+function recent(screen: Screen, tags: string[]): LogEvent[] {
+  const rows = shownAt(screen, 'event');
+  const fromUs = rows.length < ROWS_MAX ? -1 : rows.at(-1)!.data.eventUs;
+  return tags
+    .flatMap((tag) => screen.log.events(tag))
+    .filter((event) => event.atUs > fromUs && isNotable(event));
+}
+
+const everyRow = (holds: (row: Shown, log: LogReading) => boolean) => (screen: Screen) =>
+  shownAt(screen, 'event').every((row) => holds(row, screen.log));
+
+export const STREAM_RELATIONS: Relations = {
+  'rows have the times of their events, the newest first': (screen) =>
+    shownAt(screen, 'event').every(
+      ({ data }, index, rows) =>
+        data.eventUs === screen.log.all[data.seq]!.atUs &&
+        data.eventUs >= (rows[index + 1]?.data.eventUs ?? 0),
+    ),
+  'a row has the sign of its event': everyRow(({ data }, log) => {
+    const { tag, condition } = log.all[data.seq]!;
+    if (tag === 'job-finished') return (data.glyph === 'done') === (condition === 'Complete');
+    return data.glyph === (SIGNS[tag] ?? data.glyph);
+  }),
+  'a folded row names the replicas in it': everyRow(
+    (row, log) =>
+      row.data.more === 0 ||
+      foldedIn(row, log).every(
+        ({ tag, node }) =>
+          tag === 'value-chosen' || !log.nodes('storage').includes(node) || namesIn(row.text).includes(node),
+      ),
+  ),
+  'the rows count each event once': (screen) => {
+    const rows = shownAt(screen, 'event');
+    const counted = new Set(rows.flatMap((row) => foldedIn(row, screen.log)));
+    const total = rows.reduce((sum, { data }) => sum + data.more + 1, 0);
+    return counted.size === total && recent(screen, COUNTED).every((event) => counted.has(event));
+  },
+  'an action has one row, which names its machines': (screen) =>
+    recent(screen, NAMED).every(({ tag, atUs, node, src, dst }) => {
+      const rows = shownAt(screen, 'event').filter(
+        ({ data, statements }) =>
+          data.eventUs === atUs &&
+          statements.some(({ code, fields }) => code === `event-${tag}` || fields.tag === tag),
+      );
+      return rows.length === 1 && (node ? [node] : [src, dst]).every((name) => rows[0]!.text.includes(name));
+    }),
+  'no action of the user is missing from the rows': (screen) => {
+    const { log } = screen;
+    const timesUs = shownAt(screen, 'event').flatMap((row) => foldedIn(row, log).map(({ atUs }) => atUs));
+    const missing = recent(screen, ['command-taken']).find(
+      ({ atUs }) => atUs < log.nowUs && !timesUs.includes(atUs),
+    );
+    if (missing) throw new Error(JSON.stringify(missing.command));
+    return true;
+  },
+};

@@ -1,0 +1,74 @@
+/** Stories of actions on several machines, and of messages that are delivered by hand. */
+import type { Command } from '../../../wire/socket';
+import { applyShop } from '../manifests.testing';
+import { on, type Step, type Story } from '../story.testing';
+
+const MANUAL = { type: 'set-delivery', manual: true };
+const DROP_ALL = { type: 'drop-message', message: {} };
+const deliver = (rounds: number, message = {}): Step[] =>
+  Array.from({ length: rounds }, () => [0.1, { type: 'deliver-message', message }]);
+const write = (via: string, client = 'w1'): Command => ({
+  type: 'put-key',
+  client,
+  key: 'x',
+  value: via,
+  via,
+});
+const heartbeat = (node: string): Command => ({ type: 'time-out-node', node, timer: 'heartbeat' });
+const cut = (dst: string, both: boolean): Command => ({ type: 'cut-link', src: 's1', dst, both });
+const propose = (node: string): Command => ({ type: 'propose-value', node, value: node });
+
+/** The leader s1 keeps an entry to itself, and is replaced twice. */
+const RIVALS: Step[] = [
+  [0.1, MANUAL, heartbeat('s1'), write('s1')],
+  ...deliver(1),
+  [0.1, DROP_ALL, ...on('time-out', 's2', 's3')],
+  ...deliver(1, { src: 's2' }),
+  ...deliver(3),
+  [0.1, ...on('kill', 's5'), write('s4', 'w2')],
+  ...deliver(6),
+  [0.1, ...on('restart', 's5'), ...on('time-out', 's4'), heartbeat('s2'), heartbeat('s3')],
+  ...deliver(4),
+  [0.1, { type: 'duplicate-message', message: {} }],
+  ...deliver(4),
+];
+
+export const EVENT_STORIES: Record<string, Story> = {
+  'actions on several machines': {
+    steps: [
+      [
+        2,
+        { type: 'put-key', client: 'w1', key: 'x', value: '1' },
+        { type: 'delete-key', client: 'w2', key: 'x' },
+      ],
+      [1, ...on('kill', 's1', 'api1', 's4', 'c2')],
+      [1, cut('s2', true), cut('s3', false)],
+      [1, ...on('pause', 's2', 'c1')],
+      [1, { type: 'partition', groups: [['s2', 's3'], ['s5']] }],
+      [1, { type: 'set-authentication', on: false }, { type: 'isolate-node', node: 'c3', way: 'deaf' }],
+      [1, { type: 'heal-everything' }],
+      [1, { type: 'wipe-disk', node: 's3' }],
+    ],
+  },
+  'a machine that restarts under its pod': {
+    steps: [
+      [8, applyShop({ replicas: 6 })],
+      [1, ...on('kill', 'c1')],
+      [4, ...on('restart', 'c1')],
+    ],
+  },
+  'a local read by hand': {
+    steps: [[0.1, MANUAL, { type: 'get-key', client: 'w1', key: 'x', replica: 's2' }], ...deliver(2)],
+  },
+  'Paxos by hand': { steps: RIVALS },
+  'Raft by hand': { scenario: 'explore:raft', steps: RIVALS },
+  'pre-votes by hand': {
+    scenario: 'explore:raft',
+    settings: { 'consensus.pre_vote': true },
+    steps: RIVALS.slice(0, 8),
+  },
+  'single-decree Paxos by hand': {
+    scenario: 'textbook-singledecree',
+    steps: [[0.1, MANUAL, propose('p1')], ...deliver(1), [0.1, propose('p2')], ...deliver(7)],
+  },
+};
