@@ -54,11 +54,13 @@ const inWholeMs = (episode: Episode): Episode =>
   JSON.parse(JSON.stringify(episode), (name, value) => (name === 'at_us' ? value - (value % 1000) : value));
 
 function itemOf(place: string, text: string, { messages }: Told<unknown>, data: Loose): Reading {
+  const partitions = messages.filter(
+    (message) => message.code === 'draft-partition' && text.includes(message.text),
+  );
+  const sides = partitions.flatMap(({ fields }) => [fields.one, ...fields.others]);
   // These are so short that other messages contain the same words.
-  const isPossible = ({ code }: Statement): boolean =>
-    code === 'draft-side'
-      ? text.includes('partition cut off')
-      : data.line?.kind !== 'outage' || OWN.test(code);
+  const isPossible = ({ code, text: part }: Statement): boolean =>
+    code === 'draft-side' ? sides.includes(part) : data.line?.kind !== 'outage' || OWN.test(code);
   const found = statementsIn(text, messages.filter(isPossible));
   const quoted = found.filter(({ code }) => !OWN.test(code));
   return { place, text, statements: found.filter(({ code }) => OWN.test(code)), data: { ...data, quoted } };
