@@ -422,10 +422,31 @@ def test_ended_episode_names_what_began_it_and_what_sustained_it():
     assert "partitioned. Later sustained by: w2 was isolated" in run.summary["episodes"][0]["text"]
 
 
-def test_one_cut_link_is_the_cause_of_the_election_that_it_starts():
+def test_elections_that_a_cut_link_keeps_causing_are_one_episode():
     run = started()
     act(run, 40, "cut-link", src="s1", dst="s5", both=True)
-    assert blamed(run, "no-leader") == [["cut-link"]] * 3
+    [loop] = (episode for episode in run.report().episodes if episode.severity == "outage")
+    assert (loop.kind, loop.cause.code) == ("election-loop", "cut-link")
+    assert loop.details["count"] == len(run.summary["outages"]) > 2
+    assert loop.cost.downtime_us == run.summary["downtime_us"]
+
+
+def test_outbid_leader_is_downtime_before_it_steps_down():
+    run = synod.Run("explore:raft", 7)
+    run.advance(12)
+    act(run, 8.2, "cut-link", src="s1", dst="s2", both=True)
+    assert (run.health.leader, len(run.health.claimants)) == ("", 1)
+    assert run.report().figures.availability.is_down
+
+
+@pytest.mark.parametrize("thinking_s", [1, 180])
+def test_manual_delivery_counts_neither_as_downtime_nor_as_uptime(thinking_s):
+    run = started()
+    act(run, 1, "kill-node", node="s1")
+    before = run.report().figures.availability
+    act(run, thinking_s, "set-delivery", manual=True)
+    after = run.report().figures.availability
+    assert (after.downtime_us, after.uptime_ppm) == (1_000_000, before.uptime_ppm)
 
 
 def test_follower_that_times_out_as_it_resumes_is_named():

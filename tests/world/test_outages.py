@@ -46,7 +46,7 @@ def test_an_overload_is_an_outage_from_the_last_response_to_the_next():
 @both_protocols
 @pytest.mark.parametrize(
     ("clients", "status"),
-    [(["w1", "w2", "api1"], "unreachable"), (["w1", "w2"], "stalled"), (["w1"], "reduced")],
+    [(["w1", "w2", "api1"], "unreachable"), (["w1", "w2"], "unreachable"), (["w1"], "reduced")],
 )
 def test_cutting_off_clients_is_an_outage_only_if_none_is_left(scenario, clients, status):
     run = started(scenario)

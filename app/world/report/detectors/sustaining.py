@@ -27,6 +27,9 @@ _OWN_REASONS = (
     "no-match",
     "no-port",
     "wrong-port",
+    "scaled-to-zero",
+    "workload-deleted",
+    "last-deselected",
     *CRASH_REASONS,
 )
 """A workload with one of these would fail in a healthy cluster too."""

@@ -12,7 +12,16 @@ export interface Claim {
 }
 
 /** The entity kinds that quorums depend on. */
-export const QUORUM_KINDS = ['run', 'node', 'memory', 'configuration', 'partition', 'cut', 'fault', 'network'];
+export const QUORUM_KINDS = [
+  'run',
+  'node',
+  'memory',
+  'configuration',
+  'partition',
+  'cut',
+  'fault',
+  'network',
+];
 
 export const membersOf = memoizeByKinds(QUORUM_KINDS, (state) => new Replicas(state));
 
@@ -21,7 +30,9 @@ export const claimsOf = memoizeByKinds(['memory'], (state): Claim[] => {
   const claims: Claim[] = [];
   for (const [node, { role, ballot, leading }] of state.kind('memory')) {
     if (!isBallot(ballot)) continue;
-    if (role === 'candidate' && ballot[1] === node) claims.push({ node, ballot, stage: 'campaigning' });
+    // The ballots of a replica that has rejoined also have its incarnation.
+    if (role === 'candidate' && ballot[1].startsWith(node))
+      claims.push({ node, ballot, stage: 'campaigning' });
     if (role === 'leader') claims.push({ node, ballot, stage: leading ? 'leading' : 'elected' });
   }
   return claims.sort((a, b) => compareBallots(a.ballot, b.ballot));
@@ -43,7 +54,9 @@ export function rejects(state: Entities, voter: string, node: string): boolean {
 }
 
 const supportOf = (state: Entities, node: string): number =>
-  membersOf(state).reachedBy(node).filter((voter) => !rejects(state, voter, node)).length;
+  membersOf(state)
+    .reachedBy(node)
+    .filter((voter) => !rejects(state, voter, node)).length;
 
 /** Return the leader that can commit, or "". A node program's quorums are unknown, so its own report counts. */
 export const leaderOf = memoizeByKinds([...QUORUM_KINDS, 'tally'], (state): string => {
@@ -68,11 +81,16 @@ export function viableCandidates(state: Entities): string[] {
 export const viableCampaign = (state: Entities): Claim | undefined =>
   claimsOf(state).findLast(
     ({ node, stage }) =>
-      stage !== 'leading' && viableCandidates(state).includes(node) && supportOf(state, node) >= membersOf(state).q1,
+      stage !== 'leading' &&
+      viableCandidates(state).includes(node) &&
+      supportOf(state, node) >= membersOf(state).q1,
   );
 
 /** Say what has become of a replica that won an election. It is "" for any other. */
-export function standingOf(state: Entities, node: string): '' | 'leader' | 'old-leader' | 'stale-leader' | 'elected' {
+export function standingOf(
+  state: Entities,
+  node: string,
+): '' | 'leader' | 'old-leader' | 'stale-leader' | 'elected' {
   if (node === leaderOf(state)) return 'leader';
   const winners = winnersOf(state);
   const claim = winners.find((winner) => winner.node === node);

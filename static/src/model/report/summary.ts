@@ -1,7 +1,7 @@
 /** Takes from a run's summary what its entries lack: a report of the current version, and old episodes. Pure. */
 import type { RunSummary } from '../../contract/rest.gen';
 import { number, record, type Entities } from '../state';
-import { UNKNOWN_REPORT, type Episode, type Outage, type Report } from '.';
+import { hasReport, UNKNOWN_REPORT, type Episode, type Outage, type Report } from '.';
 
 export interface Summary extends Pick<RunSummary, 'complete' | 'lines' | 'outages'> {
   episodes: readonly Episode[];
@@ -23,6 +23,32 @@ function outagesAt({ outages }: Summary, seq: number, nowUs: number): Outage[] {
   });
 }
 
+/** Return an episode as it was at an entry before its end. downUs: since when the cluster was down then. */
+function asOngoing(episode: Episode, state: Entities, seq: number, downUs: number | null): Episode {
+  const isDown = episode.severity === 'outage' && episode.kind !== 'election-loop' && downUs !== null;
+  const down_since_us = isDown ? Math.max(downUs, episode.from_us) : null;
+  // Only the faults that sustained it last are stored. They may have come later, or have been repaired by then.
+  const sustained_by = episode.sustained_by?.every((action) => action.seq <= seq) ? episode.sustained_by : [];
+  const activeUs = [...state.kind('problem').values()].map(({ cause }) => record(cause).at_us);
+  const is_recovering = hasReport(state) && !sustained_by.some(({ at_us }) => activeUs.includes(at_us));
+  return { ...episode, sustained_by, is_recovering, down_since_us, to_us: null, end_seq: null, cost: {} };
+}
+
+/** Return the election in progress, if a loop has since taken over its episode. */
+function electionInLoop(
+  { episodes }: Summary,
+  nowUs: number,
+  downUs: number | null,
+  known: Episode[],
+): Episode[] {
+  const loop = episodes.find(
+    ({ kind, from_us, to_us }) => kind === 'election-loop' && from_us <= nowUs && nowUs < (to_us ?? Infinity),
+  );
+  if (!loop || downUs === null || known.some(({ down_since_us }) => down_since_us !== null)) return [];
+  const ongoing = { from_us: downUs, down_since_us: downUs, to_us: null, end_seq: null, cost: {} };
+  return [{ ...loop, ...ongoing, kind: 'no-leader' }];
+}
+
 /** Return the report as of an entry. An episode that was ongoing then has no cost, because only its total is stored. */
 export function reportFromSummary(summary: Summary, state: Entities, seq: number, nowUs: number): Report {
   if (summary.lines.some((line) => line.code === 'stopped' && line.seq <= seq)) return UNKNOWN_REPORT;
@@ -30,13 +56,8 @@ export function reportFromSummary(summary: Summary, state: Entities, seq: number
   const downUs = outages.find(({ to_us }) => to_us === null)?.from_us ?? null;
   const begun = summary.episodes.filter((one) => one.seq <= seq);
   const hasEnded = ({ end_seq }: Episode): boolean => end_seq !== null && end_seq <= seq;
-  const episodes = begun.map((one): Episode => {
-    if (hasEnded(one)) return one;
-    const sinceUs = one.severity === 'outage' && downUs !== null ? Math.max(downUs, one.from_us) : null;
-    // Only the faults that sustained it last are stored, and they may have come later.
-    const sustained_by = one.sustained_by?.every((action) => action.seq <= seq) ? one.sustained_by : [];
-    return { ...one, sustained_by, to_us: null, end_seq: null, cost: {}, down_since_us: sinceUs };
-  });
+  const episodes = begun.map((one) => (hasEnded(one) ? one : asOngoing(one, state, seq, downUs)));
+  episodes.push(...electionInLoop(summary, nowUs, downUs, episodes));
   let isLowerBound = summary.partial || summary.omitted_episodes > 0;
   const count = (name: keyof Episode['cost']): number => {
     const counted = begun.filter(({ cost }) => cost[name]);
@@ -46,9 +67,11 @@ export function reportFromSummary(summary: Summary, state: Entities, seq: number
   const isWhole =
     !summary.partial && sum(summary.outages.map((line) => number(line.length_us))) >= summary.downtime_us;
   const first = summary.lines.find((line) => ['leader', 'outage'].includes(line.kind) && line.seq <= seq);
+  // The summary does not say for how long delivery was manual.
+  const isTimed = !summary.lines.some((line) => line.code === 'set-delivery' && line.seq <= seq);
   const switched = record(state.get('fault', 'authentication')?.detail).on;
   const figures = {
-    measured_from_us: isWhole && first ? first.at_us : null,
+    measured_from_us: isWhole && isTimed && first ? first.at_us : null,
     downtime_us: sum(outages.map(({ from_us, to_us }) => (to_us ?? from_us) - from_us)),
     down_since_us: downUs,
     authentication: Boolean(switched ?? record(state.get('run', 'run')?.constants).authentication ?? true),

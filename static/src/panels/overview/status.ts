@@ -116,7 +116,8 @@ const publishedWith = (state: Entities, { figures, isFromSummary }: Report): Pub
 /** Return the active faults. Only published ones have causes. */
 function faultRows(state: Entities, { failures, nowUs }: NodeFailures, published?: Published): Problem[] {
   const isApi = (node: string): boolean => state.get('node', node)?.role === 'api';
-  const isApiCutOff = healthOf(state).cutOffClients.some(isApi);
+  const { leader, cutOffClients } = healthOf(state);
+  const cutOffApis = cutOffClients.filter(isApi);
   const simplified = (cut: boolean): string => formatMessage('episode', 'api-simplified', { cut });
   const effectOn = (nodes: readonly string[], isNetwork: boolean): Pick<Problem, 'note' | 'caveat'> => {
     if (nodes.some((node) => isApi(node) && !isUp(state, node)))
@@ -126,7 +127,10 @@ function faultRows(state: Entities, { failures, nowUs }: NodeFailures, published
     const own = failures.filter(({ node }) => nodes.includes(node));
     return {
       note: own[0] ? failureSentence(own.find(({ deadline }) => deadline) ?? own[0], nowUs, own) : '',
-      caveat: isNetwork && isApiCutOff ? simplified(true) : '',
+      caveat:
+        isNetwork && cutOffApis.some((api) => nodes.includes(api) || nodes.includes(leader))
+          ? simplified(true)
+          : '',
     };
   };
   if (published === undefined)
@@ -140,8 +144,8 @@ function faultRows(state: Entities, { failures, nowUs }: NodeFailures, published
       ),
       repairs: [{ name: 'heal', commands: [end] }],
     }));
-  return [...published]
-    .flatMap(([key, { kind = 'episode', affected = [], details = {}, repairs = [], cause = null }]) => {
+  return [...published].flatMap(
+    ([key, { kind = 'episode', affected = [], details = {}, repairs = [], cause = null }]) => {
       if (kind === 'episode') return [];
       const title =
         kind === 'fault'
@@ -155,7 +159,8 @@ function faultRows(state: Entities, { failures, nowUs }: NodeFailures, published
         cause,
         repairs,
       };
-    });
+    },
+  );
 }
 
 /** Count down a Job's back-off, as the queue does. */
@@ -199,7 +204,11 @@ function wholeOutage(report: Report, { episode, cause, sustained_by = [] }: Prob
   const [first, facts] = [replicaOutageOf(report)?.first, costOf(episode!)];
   if (first === undefined || first === episode) return { facts };
   const isCauseActive = cause && sustained_by.length === 0 && !episode!.is_recovering;
-  return { facts, cause: first.cause ?? (cause ? undefined : null), sustained_by: isCauseActive ? [cause] : sustained_by };
+  return {
+    facts,
+    cause: first.cause ?? (cause ? undefined : null),
+    sustained_by: isCauseActive ? [cause] : sustained_by,
+  };
 }
 
 /** Replace the row of the replicas' episode with the health model's more detailed description. */
