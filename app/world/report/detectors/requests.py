@@ -12,7 +12,7 @@ from app.world.report.causes import latest, remember
 from app.world.report.context import Context
 from app.world.report.detector import Detector, on
 from app.world.report.model import Action, Episode
-from app.world.report.pod_facts import condition, stop_cause
+from app.world.report.pod_facts import condition, start_cause, stop_cause
 from app.world.services.protocol import RequestEnded, RequestSettings, RequestsSet, RequestsTallied
 
 GAP_US, RECOVERY_REQUESTS = 3 * SECOND, 10
@@ -238,6 +238,16 @@ def _is_outage(stream: Stream, outcome: str, now_us: int) -> bool:
     return stream.failures >= OUTAGE_REQUESTS and span_us >= OUTAGE_US
 
 
+def _unstarted_cause(context: Context, service: str) -> Action | None:
+    """Return the action that keeps the pods of a Service from starting."""
+    selector = context.inventory.subjects[f"Service/{service}"].selector
+    for pod in context.inventory.pods.values():
+        is_in_namespace = pod.key.partition("/")[0] == service.partition("/")[0]
+        if (pod.problem or pod.crash) and is_in_namespace and selector.items() <= pod.labels.items():
+            return start_cause(context, pod)
+    return None
+
+
 def _cause(context: Context, event: RequestEnded, stream: Stream) -> Action | None:
     """Return the action behind a failure. The entry's own cause is the fault, if the balancer knew one."""
     inventory, name, outcome = context.inventory, f"Service/{event.service}", event.outcome
@@ -253,13 +263,9 @@ def _cause(context: Context, event: RequestEnded, stream: Stream) -> Action | No
     if service is None:
         return None
     if outcome in ("no-match", "no-ready"):
-        return (
-            service.reduced_by
-            if service.has_served
-            else service.changed_by
-            if outcome == "no-match"
-            else None
-        )
+        if service.has_served:
+            return service.reduced_by
+        return service.changed_by if outcome == "no-match" else _unstarted_cause(context, event.service)
     owner = inventory.subjects.get(pod.owner) if pod else None
     if outcome in ("wrong-port", "no-port"):
         return latest(service.changed_by, owner.revised_by if owner else None)
