@@ -81,7 +81,7 @@ function readServices({ state, nowUs }: Timeline): Reading[] {
       place: 'service',
       subject: service.key,
       text: texts.join(' | '),
-      data: { ...service, problems: [] },
+      data: { ...service, problems: [{ episode: { kind: 'requests-failing' } }] },
     };
   });
 }
