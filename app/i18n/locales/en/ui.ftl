@@ -608,8 +608,8 @@ ui-scalability-no-commits = nothing is being committed
 ui-scalability-curve = Measure throughput by number of replicas
 ui-unit-refused = { $count ->
     [0] no forgery seen
-    [one] 1 forgery rejected
-   *[other] { $count } forgeries rejected
+    [one] 1 bad message rejected
+   *[other] { $count } bad messages rejected
   }
 ui-unit-accepted = { $count ->
     [one] forgery accepted
@@ -622,7 +622,7 @@ ui-authentication = { $on ->
   }
 ui-security-off = Off
 ui-security-on = On
-ui-security-counts = forgeries: { $accepted } accepted, { $rejected } rejected
+ui-security-counts = bad messages: { $accepted } accepted, { $rejected } rejected
 ui-sign-warn = needs attention
 ui-sign-bad = bad
 ui-property-availability = Availability
@@ -868,7 +868,7 @@ ui-mark-links = { $count ->
 ui-mark-campaign-started = { $node } prepares
 ui-mark-leader-ready = { $node } elected
 ui-mark-leader-stepped-down = { $node } steps down
-ui-mark-message-refused = forgery rejected
+ui-mark-message-refused = bad message rejected
 ui-mark-network-changed = network
 ui-mark-program-failed = { $node } failed
 ui-mark-test-phase-changed = { $phase ->

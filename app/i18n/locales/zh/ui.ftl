@@ -578,7 +578,7 @@ ui-scalability-no-commits = 当前没有提交
 ui-scalability-curve = 测量不同副本数下的吞吐量
 ui-unit-refused = { $count ->
     [0] 未发现伪造
-   *[other] 已拒绝 { $count } 条伪造消息
+   *[other] 已拒绝 { $count } 条无效消息
   }
 ui-unit-accepted = 条伪造消息被接受
 ui-unit-forgeable = 消息可被伪造
@@ -588,7 +588,7 @@ ui-authentication = { $on ->
   }
 ui-security-off = 认证关闭
 ui-security-on = 认证开启
-ui-security-counts = 伪造消息：{ $accepted } 条被接受，{ $rejected } 条被拒绝
+ui-security-counts = 无效消息：{ $accepted } 条被接受，{ $rejected } 条被拒绝
 ui-sign-warn = 需要注意
 ui-sign-bad = 异常
 ui-property-availability = 可用性
@@ -802,7 +802,7 @@ ui-mark-links = { $count } 条链路
 ui-mark-campaign-started = { $node } 竞选
 ui-mark-leader-ready = { $node } 当选
 ui-mark-leader-stepped-down = { $node } 卸任
-ui-mark-message-refused = 伪造，已拒绝
+ui-mark-message-refused = 无效，已拒绝
 ui-mark-network-changed = 网络状况
 ui-mark-program-failed = { $node } 出错
 ui-mark-test-phase-changed = { $phase ->

@@ -55,5 +55,5 @@ export function statusLine(cluster: Entities, report: Report, nowUs: number): St
   }
   // The first election is an outage only if it is overdue.
   if (status === 'no-leader' && (span !== '' || hasHadLeader(cluster))) return { state: asSentence(ui(claimants.length > 0 ? 'health-stale-leader' : 'health-no-leader', { span })), cause: degraded, outage: false };
-  return degraded === '' ? undefined : { state: degraded, cause: '', outage: false };
+  return degraded === '' || status === 'no-leader' ? undefined : { state: degraded, cause: '', outage: false };
 }

@@ -363,10 +363,10 @@ describe('tiles', () => {
   });
 
   it.each([
-    [true, 0, ['On', '3 forgeries rejected', 'of 18,204 messages', 'ok', 'none']],
-    [false, 0, ['Off', 'forgery is possible', 'Authentication off; forgeries: 0 accepted, 3 rejected', 'warn', 'none']],
-    [false, 1, ['Off', '1 forgery accepted', 'Authentication off; forgeries: 1 accepted, 3 rejected', 'bad', 'none']],
-    [true, 1, ['On', '1 forgery accepted', 'Authentication on; forgeries: 1 accepted, 3 rejected', 'bad', 'none']],
+    [true, 0, ['On', '3 bad messages rejected', 'of 18,204 messages', 'ok', 'none']],
+    [false, 0, ['Off', 'forgery is possible', 'Authentication off; bad messages: 0 accepted, 3 rejected', 'warn', 'none']],
+    [false, 1, ['Off', '1 forgery accepted', 'Authentication off; bad messages: 1 accepted, 3 rejected', 'bad', 'none']],
+    [true, 1, ['On', '1 forgery accepted', 'Authentication on; bad messages: 1 accepted, 3 rejected', 'bad', 'none']],
   ])('security: authentication %s, %d accepted', (authentication, accepted_forgeries, expected) => {
     const report = reportWith([], { authentication, accepted_forgeries, rejected_messages: 3 });
     const { security } = read({}, [entry(1, 'message-sent', 18204, 'accept')], { report });

@@ -196,7 +196,7 @@ export const NODE_RELATIONS: Relations = {
     }),
   'the inspector calls only the leader a leader': (screen) =>
     shownAt(screen, 'inspector').every(
-      ({ subject, data }) => /^Leader with /.test(data.summary) === (subject === screen.log.leader),
+      ({ subject, data }) => /^Leader (with|in) /.test(data.summary) === (subject === screen.log.leader),
     ),
   'a client shows that it waits, and what keeps it from being served': (screen) =>
     shownAt(screen, 'client').every(({ subject, data }) => {

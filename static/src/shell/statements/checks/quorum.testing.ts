@@ -132,6 +132,12 @@ const waitingOperations = (log: LogReading): number =>
 
 export const isOverloaded = (log: LogReading): boolean => waitingOperations(log) > log.constants.batch_max;
 
+/** The health model and the report each have a message for these. */
+export const QUORUM_FAMILIES: [RegExp, () => Check][] = [
+  [/^(ui-health|episode-leader)-stalled$/, () => isStalled],
+  [/^(ui-health|episode)-clients-cut-off$/, () => namesCutOff],
+];
+
 export const QUORUM_CHECKS: Checks = {
   'ui-overview-starting': (_, log) => !hasHadLeader(log) && isElecting(log),
   'ui-overview-leader': ({ node }, log) => node !== '' && node === log.leader,
@@ -179,11 +185,9 @@ export const QUORUM_CHECKS: Checks = {
     isElecting(log) && log.claimants.length > 0 && isLeaderlessFor(span, log),
   'ui-health-leaders': ({ nodes, leader }, log) =>
     leader === log.leader && log.claimants.length > 1 && sameSet(namesIn(nodes), log.claimants),
-  'ui-health-clients-cut-off': namesCutOff,
   'ui-health-no-forwarding': (_, log) => log.users.every((node) => cutOffFromLeader(log).includes(node)),
   'ui-health-unanswered': ({ span }, log, { data }) =>
     isSpan(span, log.nowUs - data.episode.from_us) && isUnansweredSince(log, data.episode.from_us),
-  'ui-health-stalled': isStalled,
   'ui-health-overloaded': ({ leader, backlog }, log) =>
     leader === log.leader &&
     isOverloaded(log) &&
@@ -198,8 +202,6 @@ export const QUORUM_CHECKS: Checks = {
   'ui-problem-cut-off': namesOutsiders(false),
   'ui-problem-partly-cut-off': namesOutsiders(true),
 
-  'episode-leader-stalled': isStalled,
-  'episode-clients-cut-off': namesCutOff,
   'episode-two-leaders': ({ leaders, newest }, log) =>
     sameSet(leaders, log.claimants) &&
     newest === log.events('leader-elected').findLast(({ node }) => leaders.includes(node))!.node,

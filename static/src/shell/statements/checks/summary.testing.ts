@@ -283,7 +283,7 @@ export const SUMMARY_RELATIONS: Relations = {
     'headline',
     (shown) => {
       const named = shown.data.quoted.flatMap(
-        ({ code }: Statement) => /^episode-name-(.*)/.exec(code)?.[1] ?? [],
+        ({ code }: Statement) => /^episode-(?:name-|(?=no-))(.*)/.exec(code)?.[1] ?? [],
       );
       const remaining = episodesOf(shown)
         .filter(

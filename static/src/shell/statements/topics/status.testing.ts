@@ -9,7 +9,7 @@ import { statusOf } from '../../../panels/overview/status';
 import { barScene, spansOf } from '../../../panels/playback/scene';
 import { TIMELINE_CHECKS, TIMELINE_RELATIONS } from '../checks/downtime.testing';
 import { PROBLEM_CHECKS, PROBLEM_RELATIONS } from '../checks/problems.testing';
-import { QUORUM_CHECKS, QUORUM_RELATIONS } from '../checks/quorum.testing';
+import { QUORUM_CHECKS, QUORUM_FAMILIES, QUORUM_RELATIONS } from '../checks/quorum.testing';
 import type { Reading, Topic } from '../topic.testing';
 import { CONSENSUS_STORIES } from './consensus_stories.testing';
 
@@ -70,6 +70,9 @@ export const status: Topic = {
     }));
   },
   checks: { ...QUORUM_CHECKS, ...PROBLEM_CHECKS, ...TIMELINE_CHECKS },
+  families: QUORUM_FAMILIES,
+  covers:
+    /^(ui-problem-|episode-cost-|episode-fault-(?!nemesis)|ui-health-(?!no-proposer|no-ready-pod|tolerates))/,
   labels: ['ui-health-separator', 'episode-comma', 'episode-semicolon', 'episode-title'],
   stories: CONSENSUS_STORIES,
   relations: { ...QUORUM_RELATIONS, ...PROBLEM_RELATIONS, ...TIMELINE_RELATIONS },

@@ -47,6 +47,7 @@ export const tiles: Topic = {
       text: `${tile.value} ${tile.unit} | ${tile.line}`,
       data: tile,
     })),
+  covers: /^ui-(status-(?!no-proposer)|degraded-)/,
   checks: TILE_CHECKS,
   families: [[/^ui-degraded-/, (code) => (_, log) => isDegradedBy(log, code.replace('ui-degraded-', ''))]],
   labels: ['ui-tolerance-degraded', 'ui-health-degraded', 'ui-unit-clients-served'],
