@@ -85,10 +85,10 @@ stream-kind = { $kind ->
     [request-vote] vote request
    *[other] { $kind }
   }
-stream-decision-down = { $dst } is down, so the { stream-kind } from { $src } was lost
-stream-decision-outdated = { $dst } rejected the { stream-kind } from { $src }, because it has promised ballot { $promised }
-stream-decision-promised = { $dst } promised ballot { $ballot } to { $src }, having promised none higher
-stream-decision-accepted = { $dst } accepted the value of { $src } for slot { $slot }, having promised no higher ballot
+stream-decision-down = { $dst } is down, so the { $what } from { $src } was lost
+stream-decision-outdated = { $dst } rejected the { $what } from { $src }, because it has promised ballot { $promised }
+stream-decision-paxos-promised = { $dst } promised ballot { $ballot } to { $src }, having promised none higher
+stream-decision-paxos-accepted = { $dst } accepted the value of { $src } for slot { $slot }, having promised no higher ballot
 stream-decision-voted = { $dst } voted for { $src }, whose log is at least as up to date
 stream-decision-older-log = { $dst } refused its vote to { $src }, whose log is older
 stream-decision-vote-taken = { $dst } refused its vote to { $src }, because it supports { $other } in this term
@@ -98,20 +98,20 @@ stream-decision-prevote-refused = { $dst } refused a pre-vote to { $src }, { $wh
     [leader] because it is the leader
    *[timer] because its own election timeout has not passed
   }
-stream-decision-mismatch = { $dst } rejected the { stream-kind } from { $src }, because it lacks the preceding entry { $slot } of term { $term }
+stream-decision-mismatch = { $dst } rejected the { $what } from { $src }, because it lacks the preceding entry { $slot } of term { $term }
 stream-decision-repaired = { $dst } replaced its entries from { $slot } on, which conflict with the log of { $src }
-stream-decision-stored = { $dst } stored entries from { $src } up to { $slot }, because the preceding entries match
+stream-decision-stored = { $dst } stored the log of { $src } up to entry { $slot }, because the preceding entry matches
 stream-decision-matched = { $dst } confirmed to { $src } that their logs match up to entry { $slot }
 stream-decision-backed-up = { $dst } learned that the log of { $src } differs, and resent from entry { $slot }
 stream-decision-followed = { $dst } accepted the heartbeat of { $src }, and reset its election timer
 stream-decision-learned = { $dst } learned from { $src } that the log is decided up to { $slot }, and applied it
-stream-decision-quorum = { $dst } counted the { stream-kind } from { $src }, which completes a quorum
-stream-decision-counted = { $dst } counted the { stream-kind } from { $src }, but has no quorum yet
+stream-decision-quorum = { $dst } counted the { $what } from { $src }, which completes a quorum
+stream-decision-counted = { $dst } counted the { $what } from { $src }, but has no quorum yet
 stream-decision-uncommitted = { $dst } learned that { $src } has entry { $slot }, but cannot commit it yet
-stream-decision-surplus = { $dst } did not need the { stream-kind } from { $src }, because it already had a quorum
-stream-decision-ignored = { $dst } ignored the { stream-kind } from { $src }, because it has given up ballot { $ballot }
+stream-decision-surplus = { $dst } did not need the { $what } from { $src }, because it already had a quorum
+stream-decision-ignored = { $dst } ignored the { $what } from { $src }, because it has given up ballot { $ballot }
 stream-decision-denied = { $dst } learned that { $src } refuses to support it
 stream-decision-yielded = { $dst } gave up, because { $src } has promised the higher ballot { $higher }
 stream-decision-redirected = { $dst } turned away the request of { $src }, because it is not the leader
 stream-decision-proposed = { $dst } acts as the leader, so it proposed the request of { $src }
-stream-decision-answered = { $dst } answered the { stream-kind } from { $src }
+stream-decision-answered = { $dst } answered the { $what } from { $src }

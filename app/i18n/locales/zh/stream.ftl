@@ -58,10 +58,10 @@ stream-set-requests = 发往 { $service } 的请求{ $what ->
    *[other] 采用了新的设置
   }
 stream-kind = { NAME($kind) }消息
-stream-decision-down = { $dst } 已宕机，来自 { $src } 的{ stream-kind }丢失
-stream-decision-outdated = { $dst } 拒绝了 { $src } 的{ stream-kind }，因为它已承诺提案编号 { $promised }
-stream-decision-promised = { $dst } 未承诺过更高的编号，于是向 { $src } 承诺了提案编号 { $ballot }
-stream-decision-accepted = { $dst } 未承诺过更高的编号，于是接受了 { $src } 在槽位 { $slot } 的值
+stream-decision-down = { $dst } 已宕机，来自 { $src } 的{ $what }丢失
+stream-decision-outdated = { $dst } 拒绝了 { $src } 的{ $what }，因为它已承诺提案编号 { $promised }
+stream-decision-paxos-promised = { $dst } 未承诺过更高的编号，于是向 { $src } 承诺了提案编号 { $ballot }
+stream-decision-paxos-accepted = { $dst } 未承诺过更高的编号，于是接受了 { $src } 在槽位 { $slot } 的值
 stream-decision-voted = { $dst } 投票给 { $src }，因为后者的日志至少一样新
 stream-decision-older-log = { $dst } 拒绝投票给 { $src }，因为后者的日志更旧
 stream-decision-vote-taken = { $dst } 拒绝投票给 { $src }，因为它在本任期已支持 { $other }
@@ -71,20 +71,20 @@ stream-decision-prevote-refused = { $dst } 拒绝了 { $src } 的预投票，因
     [leader] 它自己是领导者
    *[timer] 它自己的选举超时未到
   }
-stream-decision-mismatch = { $dst } 拒绝了 { $src } 的{ stream-kind }，因为它缺少前一条目 { $slot }（任期 { $term }）
+stream-decision-mismatch = { $dst } 拒绝了 { $src } 的{ $what }，因为它缺少前一条目 { $slot }（任期 { $term }）
 stream-decision-repaired = { $dst } 替换了从 { $slot } 起的条目，因为它们与 { $src } 的日志冲突
 stream-decision-stored = 此前的条目一致，于是 { $dst } 存储了 { $src } 发来的条目，直到 { $slot }
 stream-decision-matched = { $dst } 向 { $src } 确认两者的日志直到条目 { $slot } 都一致
 stream-decision-backed-up = { $dst } 得知 { $src } 的日志不一致，于是从条目 { $slot } 起重发
 stream-decision-followed = { $dst } 接受了 { $src } 的心跳，并重置了选举定时器
 stream-decision-learned = { $dst } 从 { $src } 得知日志直到 { $slot } 都已确定，并将其应用
-stream-decision-quorum = { $dst } 计入了 { $src } 的{ stream-kind }，由此达到法定人数
-stream-decision-counted = { $dst } 计入了 { $src } 的{ stream-kind }，但尚未达到法定人数
+stream-decision-quorum = { $dst } 计入了 { $src } 的{ $what }，由此达到法定人数
+stream-decision-counted = { $dst } 计入了 { $src } 的{ $what }，但尚未达到法定人数
 stream-decision-uncommitted = { $dst } 得知 { $src } 已有条目 { $slot }，但还不能提交它
-stream-decision-surplus = { $dst } 已达到法定人数，不再需要 { $src } 的{ stream-kind }
-stream-decision-ignored = { $dst } 忽略了 { $src } 的{ stream-kind }，因为它已放弃提案编号 { $ballot }
+stream-decision-surplus = { $dst } 已达到法定人数，不再需要 { $src } 的{ $what }
+stream-decision-ignored = { $dst } 忽略了 { $src } 的{ $what }，因为它已放弃提案编号 { $ballot }
 stream-decision-denied = { $dst } 得知 { $src } 拒绝支持它
 stream-decision-yielded = { $dst } 放弃了，因为 { $src } 已承诺更高的提案编号 { $higher }
 stream-decision-redirected = { $dst } 不是领导者，于是退回了 { $src } 的请求
 stream-decision-proposed = { $dst } 作为领导者提议了 { $src } 的请求
-stream-decision-answered = { $dst } 回应了 { $src } 的{ stream-kind }
+stream-decision-answered = { $dst } 回应了 { $src } 的{ $what }

@@ -85,9 +85,9 @@ export class Receipt {
       return response === 'nack' || detail === 'no' ? ['outdated', { promised: this.#promised }] : undefined;
     switch (response) {
       case 'promise':
-        return ['promised', { ballot: this.#ballot }];
+        return ['paxos-promised', { ballot: this.#ballot }];
       case 'accepted':
-        return ['accepted', { slot: detail }];
+        return ['paxos-accepted', { slot: detail }];
       case 'vote':
         return this.#ofVoteRequest(detail === 'yes');
       case 'prevote-reply':

@@ -1,13 +1,13 @@
 /** The stage's stream: the latest events in one plain sentence each, with repeats folded. Pure. */
 import { FAULTS } from '../../contract/faults.gen';
 import type { Landmark } from '../../history/types';
-import { messageParts, type Part } from '../../i18n';
+import type { Part } from '../../i18n';
 import { list, record, text, type Entities } from '../../model/state';
 import type { Decision } from '../events/decisions';
 import { isRequest } from '../events/requests.svelte';
 import { rowOf, type Glyph } from '../events/scene';
 import { groupsBySize } from '../events/partition';
-import { actionSentence, eventSentence } from './stream_text';
+import { actionSentence, decisionSentence, eventSentence } from './stream_text';
 
 export interface StreamRow {
   /** The newest of its events. */
@@ -177,7 +177,7 @@ export function streamRows(
       const row = { mark, endSeq: mark.seq, glyph: rowOf(mark).glyph, nodes, more: 0 };
       const decision = decisions.get(mark);
       if (decision && decision.endSeq <= seq)
-        return { ...row, endSeq: decision.endSeq, sentence: () => messageParts(...decision.message) };
+        return { ...row, endSeq: decision.endSeq, sentence: () => decisionSentence(decision) };
       if (ACTIONS[mark.tag]) return { ...row, sentence: () => actionSentence(state, [...group].reverse()) };
       return { ...row, sentence: () => eventSentence(state, mark), more: group.length - 1 };
     });

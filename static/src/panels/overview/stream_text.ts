@@ -1,11 +1,12 @@
 /** The sentences of the stage's stream. Pure. */
 import type { Fields, Landmark } from '../../history/types';
-import { has, messageParts, type Part } from '../../i18n';
+import { formatMessage, has, messageParts, type Part } from '../../i18n';
 import { punctuation } from '../../i18n/language';
 import { entryText, keyWrites } from '../../model/entry_label';
 import { list, number, record, text, type Entities } from '../../model/state';
 import { taskName } from '../../model/task_names';
 import { captionOf } from '../caption/latest';
+import type { Decision } from '../events/decisions';
 import { entryParts } from '../events/scene';
 import { groupsBySize } from '../events/partition';
 
@@ -55,6 +56,9 @@ export function eventSentence(state: Entities, mark: Landmark): readonly Part[] 
     ),
   });
 }
+
+export const decisionSentence = ({ message: [section, code, fields] }: Decision): readonly Part[] =>
+  messageParts(section, code, { ...fields, what: formatMessage('stream', 'kind', fields) });
 
 /** Name each link once: "s1–s2" for both directions, and "s1→s2" for one. */
 function linksOf(marks: readonly Landmark[]): string[] {

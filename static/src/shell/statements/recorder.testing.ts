@@ -3,8 +3,8 @@ import { catalog } from '../../i18n/language';
 import type { Shown, Statement } from './checks/check.testing';
 import type { Reading } from './topic.testing';
 
-/** Punctuation and the names of terms and log entries. */
-const VOCABULARY = /^(list|name|grid-entry)-/;
+/** Punctuation and the names of terms, log entries and messages. */
+const VOCABULARY = /^(list|name|grid-entry)-|^stream-kind$/;
 
 const bare = (text: string): string => text.toLowerCase().replace(/[.。]+$/, '');
 

@@ -119,8 +119,9 @@ const RULES: Record<string, (delivery: Delivery, fields: Loose) => boolean> = {
     (delivery.responded('prevote-reply', 'no')
       ? !delivery.isAbove(delivery.ballot, promised)
       : !delivery.isCurrent && (delivery.responded('nack') || delivery.responded('vote', 'no'))),
-  promised: (delivery, { ballot }) => delivery.isCurrent && delivery.responded('promise', ballot.join('.')),
-  accepted: (delivery, { slot }) => delivery.isCurrent && delivery.responded('accepted', slot),
+  'paxos-promised': (delivery, { ballot }) =>
+    delivery.isCurrent && delivery.responded('promise', ballot.join('.')),
+  'paxos-accepted': (delivery, { slot }) => delivery.isCurrent && delivery.responded('accepted', slot),
   voted: (delivery) => delivery.responded('vote', 'yes') && !delivery.hasNewerLog,
   'older-log': (delivery) => delivery.responded('vote', 'no') && delivery.hasNewerLog,
   'vote-taken': (delivery, { other, src }) =>
