@@ -7,6 +7,7 @@ import { taskName } from './task_names';
 export const POLICIES = ['random', 'round-robin', 'least-requests', 'two-choices'] as const;
 export const CHART_S = 30;
 const RECENT_S = 5;
+const BACKLOG_PER_POD = 10;
 export const BALANCER = 'balancer';
 /** Kubernetes' time until a silent node is unreachable. */
 const GRACE_US = 40e6;
@@ -66,6 +67,13 @@ export const failedPercent = ({ ok, failed }: Second): number =>
 /** Earlier successes say nothing about the present once no endpoint can answer. */
 export const isSucceeding = ({ recent, endpoints }: Service): boolean =>
   recent.ok > 0 && endpoints.some(({ isDead }) => !isDead);
+
+/** Return the number of requests at the working pods if that shows an overload, and otherwise 0. */
+export function backlogOf({ endpoints }: Service): number {
+  const queues = endpoints.flatMap(({ isDead, queue }) => (isDead ? [] : queue));
+  const total = queues.reduce((sum, queue) => sum + queue, 0);
+  return total >= BACKLOG_PER_POD * queues.length ? total : 0;
+}
 
 export function outcomeText(service: Service): string {
   const { recent, rate } = service;

@@ -354,6 +354,17 @@ export class SlidingWindow {
       this.#reading.set(valueAt(entry[3], AT.invokedBy), READS.has(list(valueAt(entry[3], AT.op))[0]));
     else if (tag === 'operation-ended') this.#end(entry);
     else if (tag === 'value-applied') this.#apply(entry);
+    else if (tag === 'disk-changed') this.#forget(entry[3][1]);
+  }
+
+  /** Forget what a replica applied before its disk was damaged, unless that shows a violation. */
+  #forget(node: unknown): void {
+    for (const [slot, entries] of this.#applied) {
+      if (new Set(entries.map((entry) => valueAt(entry[3], AT.digest))).size > 1) continue;
+      const others = entries.filter((entry) => valueAt(entry[3], AT.applier) !== node);
+      if (others.length > 0) this.#applied.set(slot, others);
+      else this.#applied.delete(slot);
+    }
   }
 
   #end(entry: WireEntry): void {

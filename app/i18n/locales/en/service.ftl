@@ -63,6 +63,7 @@ service-band = { $count } { $count ->
     [one] request
    *[other] requests
   } failed
+service-backlog = Requests to Service { $name } pile up at its pods (backlog: { $count })
 service-survives = Requests still succeed.
 service-why = The balancer sends requests to the pods that it believes ready, and learns of changes late. A pod’s queue is limited.
 service-request = request { $request }

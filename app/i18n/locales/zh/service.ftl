@@ -57,6 +57,7 @@ service-tile-performance = 最近 5 秒内成功请求的平均延迟。存储�
 service-tile-load-balance = 各 Pod 上等待或正在处理的请求。调度：{ $other }
 service-stale = 沿用旧列表
 service-band = { $count } 个请求失败
+service-backlog = 发往 Service { $name } 的请求在 Pod 处积压（积压量：{ $count }）
 service-survives = 请求仍然成功。
 service-why = 负载均衡器把请求发给它认为就绪的 Pod，而它得知变化总有延迟。Pod 的队列长度也有限。
 service-request = 请求 { $request }

@@ -60,7 +60,7 @@ describe('the task queue', () => {
   });
 
   it.each([
-    [[], 'Pods are created when their Job commits', false],
+    [[], 'Pods are created after their Job commits', false],
     [['api1'], 'The API server is not running', true],
     [['s1'], 'Waiting for a leader', true],
     [['s1', 's2', 's3'], 'No quorum: scheduling has stopped', true],
@@ -91,9 +91,9 @@ describe('the task queue', () => {
 
   it.each([
     ['46/s1', '', 'b goes to c2 when entry 46 commits'],
-    ['46/s1', 'default/a', 'a fits on no node'],
+    ['46/s1', 'default/a', 'The scheduler last found no node for a'],
     ['46/s1', 'default/g', 'g is held by a scheduling gate'],
-    ['46/s2', '', 'a fits on no node'],
+    ['46/s2', '', 'The scheduler last found no node for a'],
     ['45/s1', 'default/b', 'b has no node yet'],
   ])('with a binding in vote %s and "%s" followed, says "%s"', (id, followed, reason) => {
     const vote = {

@@ -16,10 +16,13 @@ const RANKING: Record<string, Rank> = {
   'no compute node runs': ({ key }) => key === 'no-nodes',
   'a workload is down': ({ episode }) => typeof episode?.down_since_us === 'number',
   'requests fail': (problem) => hasKind(problem, 'requests-failing'),
-  'other harm continues': (problem) => isOngoing(problem) && problem.alarming === true && !hasKind(problem, ...STUCK),
+  'other harm continues': (problem) =>
+    isOngoing(problem) && problem.alarming === true && !hasKind(problem, ...STUCK),
+  'requests pile up': ({ key }) => key.startsWith('backlog/'),
   'something has just occurred': ({ episode }, latestActionSeq) =>
     typeof episode?.end_seq === 'number' && episode.end_seq > latestActionSeq,
-  'some users are not served': (problem) => hasKind(problem, 'two-leaders', 'clients-cut-off', 'kubernetes-stopped'),
+  'some users are not served': (problem) =>
+    hasKind(problem, 'two-leaders', 'clients-cut-off', 'kubernetes-stopped'),
   'any other fault or warning': () => true,
 };
 

@@ -12,7 +12,7 @@ import { configurationsOf } from '../../model/quorums';
 import { currentEpisodes, hasReport, replicaOutageOf, type Episode, type Report } from '../../model/report';
 import { episodeFacts, episodeTitle, type Blame } from '../../model/report/text';
 import { decisionOf } from '../../model/roles';
-import { isSucceeding, serviceText, type Service } from '../../model/services';
+import { backlogOf, isSucceeding, serviceText, type Service } from '../../model/services';
 import { hasNoComputeNode } from '../../model/serving';
 import {
   canReach,
@@ -181,7 +181,30 @@ function blameOf(episode: Episode, published?: Published): Blame {
   return { cause, sustained_by: episode.is_recovering ? [] : (episode.sustained_by ?? []).filter(sustains) };
 }
 
-function episodeRows(state: Entities, report: Report, nowUs: number, faults: readonly Problem[]): Problem[] {
+/** Say what follows from the fault behind an episode. Of several failed nodes, only one that had the episode's pod matters. */
+function noteOf(episode: Episode, fault: Problem | undefined, { failures, nowUs }: NodeFailures): string {
+  const failed = failures.filter(({ node }) => fault?.nodes?.includes(node));
+  if (failed.length < 2 || episode.kind === 'kubernetes-stopped') return fault?.note ?? '';
+  const own = failed.find(({ node }) => node === (episode.details.node ?? episode.cause?.arguments.node));
+  return own ? failureSentence(own, nowUs) : '';
+}
+
+/** Return the overloads that have no episode, because no request has failed yet. */
+function backlogRows(services: readonly Service[], rows: readonly Problem[]): Problem[] {
+  return services.flatMap((service) => {
+    const [{ key, name }, count] = [service, backlogOf(service)];
+    if (count === 0 || rows.some(({ episode }) => episode?.affected[0] === `Service/${key}`)) return [];
+    return { key: `backlog/${key}`, title: serviceText('backlog', { name, count }), repairs: [] };
+  });
+}
+
+function episodeRows(
+  state: Entities,
+  report: Report,
+  nowUs: number,
+  faults: readonly Problem[],
+  compute: NodeFailures,
+): Problem[] {
   const published = publishedWith(state, report);
   return currentEpisodes(report, nowUs).map((episode) => {
     const [key, blame] = [String(episode.number), blameOf(episode, published)];
@@ -191,7 +214,7 @@ function episodeRows(state: Entities, report: Report, nowUs: number, faults: rea
       episode,
       ...blame,
       title: episodeTitle(episode, state),
-      note: retryText(state, episode, nowUs) || (fault?.note ?? ''),
+      note: retryText(state, episode, nowUs) || noteOf(episode, fault, compute),
       facts: isManual(state) || episode.from_us === nowUs ? costOf(episode) : episodeFacts(episode, nowUs),
       repairs: published?.get(key)?.repairs ?? [],
       alarming: episode.severity !== 'warning',
@@ -228,9 +251,16 @@ function withHealth(state: Entities, report: Report, nowUs: number, rows: Proble
   return [row, ...rows.filter((other) => other !== own)];
 }
 
-function problemsOf(state: Entities, report: Report, nowUs: number, compute: NodeFailures): Problem[] {
+function problemsOf(
+  state: Entities,
+  report: Report,
+  nowUs: number,
+  compute: NodeFailures,
+  services: readonly Service[],
+): Problem[] {
   const faults = faultRows(state, compute, publishedWith(state, report));
-  const rows = [...episodeRows(state, report, nowUs, faults), ...faults];
+  const rows = [...episodeRows(state, report, nowUs, faults, compute), ...faults];
+  rows.push(...backlogRows(services, rows));
   if (hasNoComputeNode(state))
     rows.push({
       key: 'no-nodes',
@@ -284,7 +314,7 @@ export function statusOf(
   const { needed, leader } = healthOf(state);
   const { q1, q2, members } = configurationsOf(state)[0]!;
   const quorum = { needed, q1, q2, members: members.length };
-  const problems = problemsOf(state, report, nowUs, compute).filter(
+  const problems = problemsOf(state, report, nowUs, compute, services).filter(
     (one) => !hidesFaults || one.episode || one.alarming,
   );
   const worst = problems.find(({ key }) => key !== MANUAL);

@@ -1,6 +1,6 @@
 /** While requests flow, three tiles report what their users get instead of the control plane. Pure. */
 import { formatMessage, spanText } from '../../i18n';
-import { failedPercent, serviceText, sumOf, type Service } from '../../model/services';
+import { backlogOf, failedPercent, serviceText, sumOf, type Service } from '../../model/services';
 import { lineOf, type Tile } from './scene';
 
 export function withRequests(
@@ -14,6 +14,7 @@ export function withRequests(
   const latencies = seconds.flatMap(({ ok, meanUs }) => (ok > 0 ? meanUs : []));
   const shares = seconds.flatMap(({ ok, failed }) => (ok + failed > 0 ? ok / (ok + failed) : []));
   const queues = services.flatMap(({ endpoints }) => endpoints.map(({ queue }) => queue));
+  const sign = services.some(backlogOf) ? 'warn' : 'ok';
   const replaced: Record<string, Partial<Tile> | false> = {
     // A warning beside "100 %" would not say what it is about.
     availability: (recent.failed > 0 || ['ok', 'idle'].includes(tiles[0]!.sign)) && {
@@ -23,13 +24,13 @@ export function withRequests(
       chart: { kind: 'line', values: shares, low: 0, high: 1 },
     },
     performance: {
-      sign: recent.ok > 0 ? 'ok' : 'bad',
+      sign: recent.ok > 0 ? sign : 'bad',
       value: recent.ok > 0 ? spanText(recent.meanUs) : '–',
       unit: serviceText('unit-latency'),
       chart: { kind: 'line', values: latencies, low: 0, high: Math.max(1, ...latencies) },
     },
     'load-balance': queues.length > 0 && {
-      sign: 'ok',
+      sign,
       value: [...new Set([Math.min(...queues), Math.max(...queues)])].join('–'),
       unit: serviceText('unit-queue'),
       chart: lineOf(longestQueues),

@@ -263,7 +263,7 @@ function faultTolerance({ state, report, trends }: TileInput): Tile {
   if (nodes === undefined) return { ...tile, sign, ...replicas };
   const compute = { value: countText(Math.max(0, nodes)), unit: ui('unit-nodes-may-fail', { count: Math.max(0, nodes) }) };
   // The tile states the figure that its warning is about.
-  const [first, second] = intact && nodes <= 0 ? [compute, replicas] : [replicas, compute];
+  const [first, second] = nodes < 0 || (intact && nodes === 0) ? [compute, replicas] : [replicas, compute];
   return { ...tile, sign, ...first, line: clauses(`${second.value} ${second.unit}`, tile.line), chart: first === compute ? lineOf(trends?.nodes) : chart };
 }
 

@@ -58,7 +58,9 @@ function replicationMessages(log: LogReading): number {
 
 /** Return the events of the highest slot at which several replicas recently reported their state. */
 function lastComparison(log: LogReading): LogEvent[] {
-  const applied = log.events('value-applied');
+  const isLost = ({ node, seq }: LogEvent) =>
+    log.events('disk-changed').some((change) => change.node === node && change.seq > seq);
+  const applied = log.events('value-applied').filter((event) => !isLost(event));
   for (const { slot_to, node } of within(log, 60, applied).sort((a, b) => b.slot_to - a.slot_to)) {
     const events = applied.filter((event) => event.slot_to === slot_to);
     if (events.some((event) => event.node !== node)) return events;

@@ -167,6 +167,7 @@ export const REQUEST_CHECKS: Checks = {
       .filter((event) => !hasFailed(event)).length === count,
   'service-slowed': (_, log) => log.events('balancer-started').some(({ slowed }) => slowed),
   'service-detection': ({ grace_us }, log) => grace_us === log.constants.grace_us && grace_us < 40e6,
+  'service-backlog': ({ name, count }, log) => count > 0 && count === backlog(log, `default/${name}`),
   'service-survives': (_, log) =>
     isFailedPercent(0, log) && [...log.kind('traffic').keys()].some((key) => reachesEndpoint(log, key)),
   'service-band': ({ count }, log, _, screen) =>
@@ -181,19 +182,48 @@ export const REQUEST_CHECKS: Checks = {
   'service-tile-availability': (_, log, { data: { value, sign } }) =>
     isFailedPercent(100 - parseInt(value), log) && sign === (value === '100 %' ? 'ok' : 'bad'),
   'service-tile-performance': (_, log, { data: { value, sign } }) =>
-    isMeanLatency(value, log) && sign === (recentRequests(log).ok.length > 0 ? 'ok' : 'bad'),
+    isMeanLatency(value, log) && sign === (recentRequests(log).ok.length > 0 ? loadSign(log) : 'bad'),
   'service-tile-load-balance': (_, log, { data: { value, sign } }) => {
     const lengths = [...log.kind('traffic')].flatMap(([key, { queues }]) =>
       endpointsOf(log, key).map((pod) => queues?.[pod] ?? 0),
     );
-    return sign === 'ok' && value === rangeOf(lengths);
+    return sign === loadSign(log) && value === rangeOf(lengths);
   },
 };
 
 export const rangeOf = (counts: number[]): string =>
   [...new Set([Math.min(...counts), Math.max(...counts)])].join('–');
 
+/** Return the requests at a Service's reachable pods, if they are ten or more for each. */
+function backlog(log: LogReading, key: string): number {
+  const { endpoints = [], queues = {} } = log.get('traffic', key);
+  const isAlive = ({ pod, node }: Loose): boolean => {
+    const stored = log.kind('Pod').get(pod);
+    return (
+      log.isUp(node) &&
+      pods.balancerReaches(log, node) &&
+      (!stored || !pods.isReady(stored) || pods.isServing(log, stored))
+    );
+  };
+  const lengths = endpoints.filter(isAlive).map(({ pod }: Loose) => queues[pod] ?? 0);
+  return pods.sum(lengths) >= 10 * lengths.length ? pods.sum(lengths) : 0;
+}
+
+const hasBacklog = (log: LogReading): boolean =>
+  [...log.kind('traffic').keys()].some((key) => backlog(log, key) > 0);
+const loadSign = (log: LogReading): string => (hasBacklog(log) ? 'warn' : 'ok');
+
 export const REQUEST_RELATIONS: Relations = {
+  'an overload is a problem before any request fails': (screen) =>
+    !hasBacklog(screen.log) ||
+    shownAt(screen, 'problem').some((row) => says(row, /service-backlog|requests-failing|workload-down/)),
+  'the node in the note of a failing workload has had one of its pods': (screen) =>
+    shownAt(screen, 'problem').every(({ data: { episode }, statements }) => {
+      const note = statements.find(({ code }) => code.startsWith('ui-eviction-'));
+      if (!note || !/^(last-no|node-|unreachable)/.test(episode?.reason)) return true;
+      const own = pods.podsDuring(screen.log, episode.affected[0], 0);
+      return own.some(({ spec }) => spec.nodeName === note.fields.node);
+    }),
   'the tiles report recent requests': (screen) => {
     const { ok, failed } = recentRequests(screen.log);
     const reports = (code: string) =>
