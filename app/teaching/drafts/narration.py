@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from itertools import pairwise
 
 from msgspec.structs import asdict
 
@@ -43,6 +44,7 @@ def _emphasis(code: str) -> Emphasis:
 def line_facts(lines: list[Line], outcomes: Outcomes) -> Iterator[Fact]:
     """Describe the actions, faults, leaders and violations."""
     last_seqs = {line.at_us: line.seq for line in lines if _is_replica_fault(line, outcomes)}
+    next_change_us = dict(pairwise(last_seqs))
     for line in lines:
         at_us, command = line.at_us, outcomes.commands.get(line.seq, {})
         if line.kind not in ("action", "fault", "leader", "violation") or line.code == "node-unreachable":
@@ -66,9 +68,8 @@ def line_facts(lines: list[Line], outcomes: Outcomes) -> Iterator[Fact]:
         yield fact
         if last_seqs.get(at_us) == line.seq:
             up, members = outcomes.replicas[line.seq]
-            yield Fact(
-                at_us, sentence("replicas", up=len(up), count=len(members)), "consensus", role="detail"
-            )
+            text = sentence("replicas", up=len(up), count=len(members))
+            yield Fact(at_us, text, "consensus", role="detail", until_us=next_change_us.get(at_us))
 
 
 def _is_replica_fault(line: Line, outcomes: Outcomes) -> bool:

@@ -177,6 +177,8 @@ class Outcomes:
             if is_stored and self._now_us <= waiting.at_us:
                 waiting.nodes = sorted({*waiting.nodes, event["node"]} - {fields["client"]})
                 waiting.text = sentence("stored", **fields, nodes=waiting.nodes)
+            elif is_stored:
+                waiting.until_us = waiting.until_us or self._now_us
 
     def _on_stepped_down(self, event: Plain) -> None:
         text = sentence("stepped-down", **event)
@@ -185,7 +187,7 @@ class Outcomes:
     def _on_ended(self, event: Plain) -> None:
         if found := self._operations.pop((event["session"], event["number"]), None):
             fields, waiting = found
-            waiting.until_us = self._now_us
+            waiting.until_us = waiting.until_us or self._now_us
             code = event["status"] if event["status"] in ("ok", "unknown") else "failed"
             if code == "ok" and fields["type"] == "get-key":
                 if isinstance(event["result"], dict):  # A read from a replica's own state.

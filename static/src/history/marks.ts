@@ -26,7 +26,7 @@ export function collectMarks(newEntries: readonly WireEntry[], landmarks: Landma
   for (const marks of [landmarks, leaderChanges]) if (marks.length > MARKS_MAX) marks.splice(0, marks.length - MARKS_MAX);
 }
 
-/** How far the report of a new leader can be from its cause, in entries. */
+/** How many entries to load after the cursor, so that they include a pending change of leader. */
 export const LOOKAHEAD = 200;
 
 /**
@@ -34,7 +34,7 @@ export const LOOKAHEAD = 200;
  * a cursor on a key event would show a leader that is ready beside "No leader".
  */
 export function pendingLeadership(entryAt: (seq: number) => WireEntry | undefined, seq: number): WireEntry[4] {
-  for (let at = seq + 1; at <= seq + LOOKAHEAD; at++) {
+  for (let at = seq + 1; ; at++) {
     const entry = entryAt(at);
     if (entry === undefined || entry[1] !== entryAt(seq)?.[1]) break;
     if (entry[3][0] !== LEADERSHIP_TAG) continue;

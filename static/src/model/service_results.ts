@@ -49,7 +49,7 @@ export function costTexts(report: Report, key: string, { rollout }: Partial<Back
   else if (rollout?.ongoing && !other && report.figures) texts.push(serviceText('rollout-ongoing'));
   if (other) {
     const cost = costOf(other.cause ? causedBy(other.cause.seq) : [other]);
-    texts.push(serviceText('fault-cost', { ...cost, cause: causeText(other) }));
+    texts.push(serviceText('fault-cost', { ...cost, cause: causeText({ cause: other.cause }) }));
   }
   return texts;
 }

@@ -51,7 +51,7 @@ class Leadership(Detector):
 
     awaited_us: since when the timers have run without a first leader.
     outbidding: by replica, the ballot of its campaign while a fault kept it from the last leader or others, and that fault.
-    pauses: by machine, the action that last paused it. Its timers fire when it resumes.
+    silenced: by replica, the fault that last kept it from the leader, and until when. Its timer may expire just after.
     """
 
     KINDS = ("no-quorum", "no-leader")
@@ -61,7 +61,7 @@ class Leadership(Detector):
     candidate: str = ""
     awaited_us: int = 0
     outbidding: dict[str, tuple[tuple[int, str], Action]] = {}
-    pauses: dict[str, Action | None] = {}
+    silenced: dict[str, tuple[Action, int]] = {}
     resumption: Resumption | None = None
 
     def listens_to(self, context: Context, event: type) -> bool:
@@ -94,16 +94,21 @@ class Leadership(Detector):
         ballot = event.ballot.round, event.ballot.node
         self.outbidding = {node: one for node, one in self.outbidding.items() if one[0] > ballot}
 
-    @on("node-paused")
-    def on_paused(self, context: Context, event: Any) -> None:
-        self.pauses[event.node] = context.causes.of_entry(context.seq)
+    def _note_silences(self, context: Context, leader: str) -> None:
+        for node in context.cluster.get("configuration", {}).get("current", {}).get("members", ()):
+            if fault := context.separation(node, leader):
+                self.silenced[node] = fault, NEVER
+            elif node in self.silenced:
+                fault, until_us = self.silenced[node]
+                self.silenced[node] = fault, min(until_us, context.now_us)
 
     @on("campaign-started")
     def on_campaign(self, context: Context, event: Any) -> None:
         self.candidate = event.node
-        has_resumed = context.node(event.node).get("since_us") == context.now_us
-        pause = self.pauses.get(event.node) if has_resumed else None
-        if self.last and (fault := context.separation(event.node, self.last[0]) or pause or _isolation(context, event.node)):
+        fault, until_us = self.silenced.get(event.node, (None, 0))
+        if context.now_us - until_us >= context.constants.get("election_us_min", 0):
+            fault = None
+        if self.last and (fault := fault or _isolation(context, event.node)):
             self.outbidding[event.node] = (event.ballot.round, event.ballot.node), fault
 
     @on("leader-stepped-down")
@@ -137,6 +142,8 @@ class Leadership(Detector):
             self._on_leader(context, context.now_us)
         elif not context.leader and context.seq > 0 and (context.has_quorums or self.last):
             self._on_no_leader(context)
+        if self.last:
+            self._note_silences(context, self.last[0])
 
     def restore(self, context: Context, state: ClusterState) -> None:
         if (tally := state.get("tally", {}).get("leadership")) is None:
@@ -185,6 +192,8 @@ class Leadership(Detector):
                 context.end(kind)
         if context.first_leader_us is None:
             context.first_leader_us = at_us
+        if self.last and self.last[0] != context.leader:
+            self.silenced = {}
         ballot = context.cluster.get("memory", {}).get(context.leader, {}).get("ballot")
         before, self.last = self.last, (context.leader, (ballot[0], ballot[1]) if ballot else None)
         context.count("leader_changes", before not in (None, self.last))
@@ -219,10 +228,14 @@ class Leadership(Detector):
 
     def _cut_from_leader(self, context: Context) -> Action | None:
         """Return the fault that keeps a candidate from the last leader, although it reaches other replicas."""
-        known = self.outbidding.get(self.candidate)
-        reached = (node for node in context.responses.running("storage") if node != self.candidate)
-        is_heard = any(context.separation(self.candidate, node) is None for node in reached)
-        return known[1] if known and is_heard else None
+        running = context.responses.running("storage")
+        for node in sorted(self.outbidding, key=lambda name: self.outbidding[name][0], reverse=True):
+            fault = self.outbidding[node][1]
+            can_send = fault.arguments.get("way") == "deaf" or fault.arguments.get("dst") == node
+            has_link = any(context.separation(node, peer) is None for peer in running if peer != node)
+            if node in running and (can_send or has_link):
+                return fault
+        return None
 
     def _on_no_leader(self, context: Context) -> None:
         health, cause = assess(context.cluster), context.causes.of_entry(context.seq)

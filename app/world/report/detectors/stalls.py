@@ -13,7 +13,7 @@ from msgspec import Struct, field
 from app.checking.health import TRACKED_TAGS
 from app.checking.health.effects_gen import EFFECTS
 from app.checking.health.links import Links
-from app.checking.health.model import cut_off_clients, is_unreachable
+from app.checking.health.model import can_commit, cut_off_clients, is_unreachable
 from app.consensus.client import OperationEnded, OperationInvoked
 from app.consensus.events import ValueChosen
 from app.vocabulary.base import ClusterState, Event
@@ -231,6 +231,8 @@ class Stalls(Detector):
     def _update_cut_off(self, context: Context) -> None:
         leader = context.leader
         cut_off = cut_off_clients(context.cluster, leader)
+        if cut_off and context.has_quorums and not can_commit(context.cluster, leader):
+            cut_off = []  # The tally has yet to follow this fault.
         episode = context.ongoing("clients-cut-off")
         if episode and (episode.details["leader"], episode.details["clients"]) != (leader, cut_off):
             if episode.down_since_us is not None:

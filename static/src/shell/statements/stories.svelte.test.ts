@@ -7,11 +7,15 @@ import { playSeeded } from './seeded_story.testing';
 import { play } from './story.testing';
 import { expectTrueStatements } from './verify.testing';
 
+/** Each of these seeds has found a wrong statement. */
+const FOUND_BUGS = [67, 74, 145, 294, 321, 20053, 20062, 20125, 20150, 20167, 20211, 20246, 30020, 30025];
 const isSample = process.env.STORY_SEEDS === undefined;
-const seeds = (process.env.STORY_SEEDS ?? `0-${FAULTS.length - 1}`).split(',').flatMap((range) => {
-  const [first = 0, last = first] = range.split('-').map(Number);
-  return Array.from({ length: last - first + 1 }, (_, index) => first + index);
-});
+const seeds = (process.env.STORY_SEEDS ?? `0-${FAULTS.length - 1},${FOUND_BUGS}`)
+  .split(',')
+  .flatMap((range) => {
+    const [first = 0, last = first] = range.split('-').map(Number);
+    return Array.from({ length: last - first + 1 }, (_, index) => first + index);
+  });
 const scripted = isSample ? SELECTED.flatMap(({ stories = {} }) => Object.entries(stories)) : [];
 const reached = new Set<string>();
 

@@ -212,7 +212,7 @@ export const QUORUM_RELATIONS: Relations = {
     const [{ log }, status] = [screen, shownAt(screen, 'status')[0]!];
     if (!log.hasQuorum) return says(status, /health-down/) && status.data.alarming;
     if (log.leader === '') return says(status, /(no|stale)-leader|overview-starting/);
-    return log.periods.at(-1)!.isServing || (says(status, /no-forwarding/) && status.data.alarming);
+    return log.periods.at(-1)!.isServing || (says(status, /clients-cut-off/) && status.data.alarming);
   },
   'two leaders and clients that are cut off are listed': (screen) => {
     const isListed = (code: RegExp) => shownAt(screen, 'problem').some((problem) => says(problem, code));
