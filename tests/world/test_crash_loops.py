@@ -52,16 +52,20 @@ def tagged(run, tag):
 
 
 def logged_downtime_us(run):
-    """Add up the time without a ready pod of the workload, from its first one on."""
-    is_ready, moments = {}, []
-    for entry in tagged(run, "object-stored"):
-        if entry.event.kind == "Pod" and entry.event.name.startswith("web-"):
+    """Add up the time without a pod of the workload that is ready and runs, from its first one on."""
+    is_ready, runs, moments = {}, {}, []
+    starts = {entry.seq for entry in run.entries_of("container-started")}
+    for entry in run.entries_of("object-stored", "container-started", "container-finished"):
+        if hasattr(entry.event, "container"):
+            runs[entry.event.pod.removeprefix("default/")] = entry.seq in starts
+        elif entry.event.kind == "Pod" and entry.event.name.startswith("web-"):
             conditions = entry.event.object["status"].get("conditions", ())
             is_ready[entry.event.name] = any(
                 (condition["type"], condition["status"]) == ("Ready", "True") for condition in conditions
             )
-            if moments or any(is_ready.values()):
-                moments.append((entry.at_us, any(is_ready.values())))
+        serves = any(ready and runs[name] for name, ready in is_ready.items())
+        if moments or serves:
+            moments.append((entry.at_us, serves))
     moments.append((run.report().to_us, True))
     return sum(to_us - from_us for (from_us, serves), (to_us, _) in pairwise(moments) if not serves)
 

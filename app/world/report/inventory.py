@@ -38,7 +38,8 @@ class Pod(Struct):
     problem: why it cannot become ready, since `problem_us`: "no-room", "too-large", "image", "config" or "crashing".
     disruption: the reason of its `DisruptionTarget` condition.
     container: "" until one has started, then "running", "stopped", or "restarted" until that has been reported.
-    obstacle: why it does not serve although it is `ready`: "node-down", "node-paused", "stopped" or "no-route".
+    obstacle: why it does not serve although it is `ready`: "node-down", "node-paused", "stopped", "exited" or "no-route".
+    backing_off: by container that has been restarted, whether it has exited again. Only the first restart is immediate.
     serves: the subjects that count it as serving.
     created_by, revised_by: the action for which it was created, and the one behind its template.
     stopped_by: the action that stopped or deleted it.
@@ -59,6 +60,7 @@ class Pod(Struct):
     problem_us: int = 0
     disruption: str = ""
     container: str = ""
+    backing_off: dict[str, bool] = {}
     obstacle: str = ""
     serves: list[str] = []
     created_by: Action | None = None

@@ -34,7 +34,7 @@ it('keeps a dead pod among the believed endpoints', () => {
 
 it('reports only the recent seconds, weighted by their requests', () => {
   expect(servicesOf(state, 10e6)[0]!.recent).toEqual({ ok: 4, failed: 2, meanUs: 250_000 });
-  expect(servicesOf(state, 20e6).map(outcomeText)).toEqual(['No response yet']);
+  expect(servicesOf(state, 20e6).map(outcomeText)).toEqual(['No response counted yet']);
 });
 
 it('counts a failure before its second has ended, and only once', () => {

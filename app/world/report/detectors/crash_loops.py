@@ -82,7 +82,7 @@ class CrashLoops(Detector):
         if context.ongoing("workload-down", name):
             return False
         pods = (context.inventory.pods.get(key) for key in self.looping[name])
-        return any(pod and not pod.ready and not pod.stopped_by for pod in pods)
+        return any(pod and (not pod.ready or pod.obstacle == "exited") and not pod.stopped_by for pod in pods)
 
 
 def is_down_in_loop(context: Context, name: str) -> bool:

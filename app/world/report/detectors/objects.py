@@ -122,8 +122,12 @@ class Objects(Detector):
         if (pod := context.inventory.pods.get(event.pod)) and pod.node == event.node:
             if tag_of(event) == "container-started":
                 pod.container = "restarted" if pod.container in ("stopped", "restarted") else "running"
+                if (event.restarts and not pod.is_task) or event.container in pod.backing_off:
+                    pod.backing_off[event.container] = False
             elif all(row[0] != event.pod for row in event.running):
                 pod.container = "stopped"
+            elif getattr(event, "container", "") in pod.backing_off and (event.exit_code or pod.ready):
+                pod.backing_off[event.container] = True
             if pod.ready:
                 context.signals.append(PodChanged(pod))
 

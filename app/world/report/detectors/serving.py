@@ -105,6 +105,8 @@ class Serving(Detector):
             return f"node-{state}"
         if pod.container in ("stopped", "restarted"):
             return "stopped"
+        if any(pod.backing_off.values()):
+            return "exited"
         if not services:
             return ""
         if not self.clients:

@@ -185,7 +185,13 @@ def _workload_faults(context: Context, episode: Episode) -> list[Problem]:
         pods = () if fault.kind == "cordoned" else context.inventory.pods_on(node)
         if "no-room" in problems or any(_belongs(context, pod, episode) for pod in pods):
             faults.append(fault)
+    if episode.reason == "no-room" and not faults and not _is_repaired(context, episode):
+        return []  # A working control plane would not find room either.
     return faults + (_control_plane_faults(context) if faults or episode.reason not in _OVERLOADS else [])
+
+
+def _is_repaired(context: Context, episode: Episode) -> bool:
+    return episode.cause is not None and episode.cause.seq in context.causes.repaired
 
 
 def _workloads(context: Context, name: str) -> list[Subject]:

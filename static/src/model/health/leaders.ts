@@ -1,6 +1,6 @@
 /** Who leads, who claims to, and whose campaign can succeed. See app/checking/health/leaders.py. */
 import { compareBallots, isBallot, type Ballot } from '../../i18n';
-import { canReach, isUp, memoizeByKinds, record, text, type Entities } from '../state';
+import { isUp, memoizeByKinds, record, text, type Entities } from '../state';
 import { isTest } from '../test_run';
 import { Replicas } from './replicas';
 
@@ -101,4 +101,5 @@ export function standingOf(
 
 /** Return the newest running winner that a client reaches, even if it cannot commit, or "". */
 export const reachedLeader = (state: Entities, client: string): string =>
-  winnersOf(state).findLast(({ node }) => isUp(state, node) && canReach(state, client, node))?.node ?? '';
+  winnersOf(state).findLast(({ node }) => isUp(state, node) && membersOf(state).links.connected(client, node))
+    ?.node ?? '';

@@ -77,19 +77,18 @@ export function lossOf(state: Entities, { log, lost }: LogGrid, claims: readonly
   }
   const [node, slot] = [...lost][0] ?? [];
   if (node === undefined || slot === undefined) return '';
-  const copy = log.copyOf(node, slot)!;
-  const holders = [...lost].filter(
-    ([other, own]) => own === slot && log.isSame(log.copyOf(other, slot)!, copy),
-  );
-  const written = log
-    .lostSlots(node)
-    .map((one) => log.copyOf(node, one)!)
-    .filter(({ value }) => !isRoutine(value));
+  const userSlots = log.lostSlots(node).filter((own) => !isRoutine(log.copyOf(node, own)!.value));
+  const slots = userSlots.length > 0 ? userSlots : [slot];
+  const holdsAll = (other: string): boolean =>
+    slots.every((own) => {
+      const copy = log.copyOf(other, own);
+      return copy !== undefined && log.isSame(copy, log.copyOf(node, own)!);
+    });
   // In Raft, the conflict may be in an earlier slot.
   const conflict = log.decided(slot) === undefined ? log.lostSlots(node)[0]! : slot;
   return ui('grid-will-be-lost', {
-    entry: firstNames((written.length > 0 ? written : [copy]).map(({ value }) => entryLabel(state, value))),
-    nodes: firstNames(holders.map(([holder]) => holder)),
+    entry: firstNames(slots.map((own) => entryLabel(state, log.copyOf(node, own)!.value))),
+    nodes: firstNames([...lost.keys()].filter(holdsAll)),
     slot: conflict,
     ballot: ballotText(log.decided(conflict)!.ballot),
   });

@@ -152,6 +152,7 @@ function stateOf(state: Entities, pod: Pod): Task['state'] {
   // A kubelet that has just restarted lists nothing yet.
   const isKnown = state.get('memory', pod.node)?.running ?? state.get('node', pod.node)?.since_us;
   if (pod.phase === 'Running' && !runs && isKnown) return 'finished';
+  if (state.get('not-serving', pod.id)?.reason === 'exited') return 'finished';
   if (pod.phase === 'Running' && pod.job !== '' && runs) return 'running';
   return pod.phase !== 'Running' ? 'starting' : pod.ready ? 'running' : 'unready';
 }

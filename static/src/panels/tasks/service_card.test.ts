@@ -13,7 +13,7 @@ function show(traffic: object): HTMLElement {
 }
 
 it.each([
-  [0, 0, 'No response yet', false],
+  [0, 0, 'No response counted yet', false],
   [0, 3, '0 % succeed', true],
   [1, 3, `25 % succeed, in ${spanText(200_000)}`, true],
   [1, 0, `100 % succeed, in ${spanText(200_000)}`, false],

@@ -176,11 +176,13 @@ export const COMPUTE_CHECKS: Checks = {
   'work-not-running': ofPod((log, pod) => !pods.isRunning(log, pod)),
   'ui-task-state-unready': ofPod((_, pod) => !pods.isReady(pod)),
   'ui-task-state-running': ofPod(
-    (log, pod) => pods.isRunning(log, pod) && (pods.isTask(pod) || pods.isReady(pod)),
+    (log, pod) =>
+      pods.isRunning(log, pod) && (pods.isTask(pod) || (pods.isReady(pod) && !pods.hasExited(log, pod))),
   ),
   'ui-task-state-crashing': ofPod((_, pod) => waitsFor(pod, /CrashLoop/)),
   'ui-task-state-finished': ofPod(
-    (log, pod) => hasStarted(log, pod) && !pods.isRunning(log, pod) && pods.isActive(pod),
+    (log, pod) =>
+      hasStarted(log, pod) && (!pods.isRunning(log, pod) || pods.hasExited(log, pod)) && pods.isActive(pod),
   ),
   'ui-task-state-stopped': ofPod((log, { spec }) => !log.isUp(spec.nodeName)),
   'ui-task-state-lingering': ofPod((log, pod) => pods.isDeleting(pod) && pods.isRunning(log, pod)),

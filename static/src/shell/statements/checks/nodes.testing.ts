@@ -164,7 +164,7 @@ export const NODE_CHECKS: Checks = {
       (needed === log.majority && copiesOf(log, slot).includes(votes))),
   'ui-grid-will-be-lost': ({ entry, nodes, slot, ballot }, log) =>
     (entry.match(/\w+=\w+/g) ?? []).every((write: string) =>
-      storedWrites(log, namesIn(nodes)[0]!).includes(write),
+      namesIn(nodes).every((node) => storedWrites(log, node).includes(write)),
     ) &&
     (isChosen(log, slot) || Math.max(...copiesOf(log, slot)) >= log.majority) &&
     namesIn(nodes).every((node) => log.get('vote', `${slot}/${node}`).ballot?.join('.') !== ballot),

@@ -27,6 +27,12 @@ export const podsOn = (log: LogReading, node: string): Loose[] =>
 export const runningOn = (log: LogReading, node: string): string[] =>
   log.isUp(node) ? (log.get('memory', node).running ?? []).map(([key]: string[]) => key) : [];
 
+/** A kubelet keeps a pod whose container waits for its restart. */
+export function hasExited(log: LogReading, pod: Loose): boolean {
+  const lastSeq = (tag: string) => log.events(tag).findLast((event) => event.pod === keyOf(pod))?.seq ?? 0;
+  return lastSeq('container-finished') > lastSeq('container-started');
+}
+
 export const isRunning = (log: LogReading, pod: Loose): boolean =>
   runningOn(log, pod.spec.nodeName).includes(keyOf(pod));
 
@@ -104,7 +110,7 @@ function hasRoute(log: LogReading, pod: Loose): boolean {
 
 /** After its node has crashed, a pod must start again and report that. */
 export function isServing(log: LogReading, pod: Loose): boolean {
-  if (!isReady(pod) || !isRunning(log, pod) || !hasRoute(log, pod)) return false;
+  if (!isReady(pod) || !isRunning(log, pod) || hasExited(log, pod) || !hasRoute(log, pod)) return false;
   const crash = log.events('node-killed').findLast(({ node }) => node === pod.spec.nodeName);
   if (!crash) return true;
   const start = log

@@ -273,6 +273,20 @@ export const PROBLEM_RELATIONS: Relations = {
     const row = problemsOn(screen).find(({ episode }) => episode?.kind === 'clients-cut-off');
     return !row || separationsUs(log, cutOffFromLeader(log), [log.leader]).includes(lastActionUs(row));
   },
+  'no fault is blamed for a lack of room while every compute node is usable': (screen) => {
+    const { log } = screen;
+    const hasNodeFault = log
+      .events('command-taken')
+      .some(({ command }) => /"c\d+"/.test(JSON.stringify(command.groups?.[0] ?? command)));
+    const isUsable = (node: string) =>
+      log.isUp(node) && (log.leader === '' || log.connected(node, log.leader));
+    if (hasNodeFault || !log.nodes('compute').every(isUsable) || log.events('node-unreachable').length > 0)
+      return true;
+    return problemsOn(screen).every(
+      ({ episode, cause, sustained_by }) =>
+        episode?.reason !== 'no-room' || !cause || sustained_by.length < 2,
+    );
+  },
   'ongoing harm leads the status': (screen) => {
     const [problems, { data }] = [problemsOn(screen), shownAt(screen, 'status')[0]!];
     if (data.key === 'no-nodes' || !screen.log.periods.at(-1)!.isServing) return true;
