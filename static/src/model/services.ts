@@ -37,6 +37,8 @@ export interface Service extends Pick<
   name: string;
   namespace: string;
   workMs: number;
+  /** No request has been sent yet, because the pods are still starting. */
+  isHeld?: boolean;
   /** The pods that the balancer believes ready, and those that only finish their queues. */
   endpoints: Endpoint[];
   draining: Endpoint[];
@@ -78,6 +80,7 @@ export function backlogOf({ endpoints }: Service): number {
 export function outcomeText(service: Service): string {
   const { recent, rate } = service;
   if (recent.failed > 0) return serviceText('failing', { percent: failedPercent(recent) });
+  if (service.isHeld && rate > 0) return serviceText('held');
   return serviceText(isSucceeding(service) ? 'succeeding' : rate > 0 ? 'waiting' : 'stopped');
 }
 
@@ -163,7 +166,7 @@ export function servicesOf(state: Entities, nowUs: number): Service[] {
         number(from_us) > countedUs
       )
         recent.failed += number(record(cost).failed_requests);
-    const figures = { workMs, failed, seconds, recent, failure };
+    const figures = { workMs, isHeld: fields.waiting === true, failed, seconds, recent, failure };
     return { key, name, namespace, rate, policy, retries, sample, stale, endpoints, draining, ...figures };
   });
   return services

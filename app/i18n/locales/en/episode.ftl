@@ -208,7 +208,7 @@ episode-fault-cut = The link { $count ->
    *[other] between { $src } and { $dst }
   } is cut
 episode-api-stopped = Nothing is submitted, scheduled or replaced
-episode-api-simplified = Unlike in real Kubernetes, pods are still scheduled and replaced { $cut ->
+episode-api-simplified = Unlike in real Kubernetes, the scheduler and controllers keep running { $cut ->
     [yes] while the API server is only cut off
    *[no] without the API server in this run
   }

@@ -14,6 +14,7 @@ service-no-endpoints = knows no ready pod
 service-follow = Follow the last failed request to its cause
 service-earlier-failure = Last failure
 service-waiting = No response counted yet
+service-held = Requests begin once the pods have started
 service-stopped = No requests
 service-succeeding = Requests succeed now
 service-failing = { $percent } % of requests fail

@@ -14,6 +14,7 @@ service-no-endpoints = 没有已知就绪的 Pod
 service-follow = 追踪最近一个失败请求的原因
 service-earlier-failure = 上次失败
 service-waiting = 尚未统计到响应
+service-held = Pod 启动后才开始发送请求
 service-stopped = 没有请求
 service-succeeding = 当前请求均成功
 service-failing = { $percent } % 的请求失败

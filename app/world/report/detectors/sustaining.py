@@ -126,6 +126,8 @@ def _attribute(context: Context, episode: Episode, faults: list[Problem]) -> Non
     if cause is None and not faults:
         faults = [one for one in context.faults.values() if _can_matter(context, one, episode)]
     actions = {fault.cause.seq: fault.cause for fault in faults if fault.cause}
+    if cause is None:  # A fault that has ended may have begun it.
+        actions |= {action.seq: action for action in episode.sustained_by}
     is_repaired = cause is None or (cause.seq in context.causes.repaired and cause.seq not in actions)
     _set_recovering(context, episode, is_repaired and not actions and bool(episode.actions))
     if is_repaired and not actions:

@@ -60,8 +60,8 @@ describe('the status sentence', () => {
 
   it.each<[string, Record<string, Record<string, Fields>>, string]>([
     ['down', { tally: { leadership: { leader: 's1' }, kubernetes: { stopped_by: 'api1' } } }, 'Nothing is submitted, scheduled or replaced'],
-    ['down', {}, 'Unlike in real Kubernetes, pods are still scheduled and replaced without the API server in this run'],
-    ['up', { partition: { p1: { groups: [['api1'], NODES], label: '' } } }, 'Unlike in real Kubernetes, pods are still scheduled and replaced while the API server is only cut off'],
+    ['down', {}, 'Unlike in real Kubernetes, the scheduler and controllers keep running without the API server in this run'],
+    ['up', { partition: { p1: { groups: [['api1'], NODES], label: '' } } }, 'Unlike in real Kubernetes, the scheduler and controllers keep running while the API server is only cut off'],
   ])('says what Kubernetes does without its API server, case %#', (api, kinds, expected) => {
     const node = { ...storage(...NODES.map((one): [string] => [one])), api1: { role: 'api', state: api } };
     const fault = statusOf(cluster('s1', [], { node, ...kinds }), reportWith(), 0).problems.at(-1)!;

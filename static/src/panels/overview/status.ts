@@ -175,6 +175,8 @@ const costOf = (episode: Episode): string => episodeFacts({ ...episode, to_us: e
 function blameOf(episode: Episode, published?: Published): Blame {
   const together = published?.get(String(episode.number))?.cause;
   const cause = together ?? episode.cause;
+  // Without a cause, all faults that were active during it are listed.
+  if (cause === null) return { cause, sustained_by: episode.sustained_by ?? [] };
   const activeUs = new Set([...(published?.values() ?? [])].map((problem) => problem.cause?.at_us));
   const sustains = ({ seq, at_us }: NonNullable<Blame['cause']>): boolean =>
     seq === cause?.seq || (at_us !== together?.at_us && (!published || activeUs.has(at_us)));

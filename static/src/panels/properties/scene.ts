@@ -314,7 +314,8 @@ function security({ stats, report }: TileInput): Tile {
 
 function loadBalance({ state, trends, load = loadOf(state) }: TileInput): Tile {
   const counts = load.nodes.flatMap((node) => (node.state === 'up' || node.state === 'cut' || node.tasks > 0 ? node.tasks : []));
-  const [fewest, most] = [Math.min(...counts), Math.max(...counts)];
+  // An empty node that accepts no pods is in the range, but does not make the load uneven.
+  const [fewest, most] = [counts.length < load.up ? 0 : Math.min(...counts), Math.max(...counts)];
   // Tasks cannot be split, so a small difference is as even as it gets.
   const uneven = most > 2 * Math.ceil(load.tasks / counts.length);
   return {

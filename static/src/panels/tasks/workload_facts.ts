@@ -110,11 +110,24 @@ function selectingServices(
   });
 }
 
+/** Return whether a pod has a Service's target port. Only a named one can be missing. */
+function hasTargetPort(service: unknown, pod: unknown): boolean {
+  const targets = list(at(service, 'spec', 'ports')).map((port) => at(port, 'targetPort'));
+  const extra = list(at(JSON.parse(text(at(pod, 'spec', 'extra')) || '{}'), 'containers'));
+  const ports = [...list(at(pod, 'spec', 'containers')), ...extra].flatMap((container) =>
+    list(at(container, 'ports')),
+  );
+  const exists = (target: unknown) =>
+    typeof target !== 'string' || /^\d*$/.test(target) || ports.some((port) => at(port, 'name') === target);
+  return targets.length === 0 || targets.some(exists);
+}
+
 function serviceText(state: Entities, { key, selects }: ReturnType<typeof selectingServices>[0]): string {
   const pods = podsOf(state).filter(
     (pod) => isServing(state, pod) && selects(pod.id, state.get('Pod', pod.id)),
   );
-  return formatMessage('work', 'service', { name: key, count: pods.length });
+  const working = pods.filter(({ id }) => hasTargetPort(state.get('Service', key), state.get('Pod', id)));
+  return formatMessage('work', 'service', { name: key, count: working.length });
 }
 
 /**

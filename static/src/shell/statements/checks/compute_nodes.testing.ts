@@ -196,15 +196,7 @@ export const COMPUTE_CHECKS: Checks = {
   'work-tile-no-pods': runsNothing,
   'ui-no-tasks-run': (fields, log, shown, screen) =>
     runsNothing(fields, log, shown, screen) && shown.data.sign === 'idle',
-  // An empty node that accepts no pods may be left out.
-  'work-per-node': (_, log, { text }) => {
-    const isOpen = (node: string) =>
-      taintsOf(log, node).length === 0 && !log.get('Node', node).spec?.unschedulable;
-    const counts = runningNodes(log).flatMap(
-      (node) => pods.runningOn(log, node).length || (isOpen(node) ? 0 : []),
-    );
-    return [rangeOf(counts), rangeOf(podCounts(log))].includes(/(\S+) pods? per node/.exec(text)![1]!);
-  },
+  'work-per-node': (_, log, { text }) => rangeOf(podCounts(log)) === /(\S+) pods? per node/.exec(text)![1],
   'ui-tasks-on-nodes': ({ tasks, nodes, jain }, log, { data }) => {
     const [counts, total] = [podCounts(log), pods.sum(podCounts(log))];
     const index = total ** 2 / counts.length / pods.sum(counts.map((count) => count ** 2));

@@ -189,6 +189,11 @@ export const TILE_RELATIONS: Relations = {
     if (isDownNow(screen)) return tile.data.sign === 'bad';
     return tile.data.sign !== 'bad' || says(tile, /^service-/) || screen.log.isManual;
   },
+  'a green or red availability comes with the uptime': (screen) => {
+    const [{ log }, tile] = [screen, shownAt(screen, 'tile', 'availability')[0]!];
+    const isDue = ['ok', 'bad'].includes(tile.data.sign) && quorum.hasHadLeader(log) && !log.isManual;
+    return !isDue || says(tile, /^ui-uptime|^service-/);
+  },
   'availability is green only without ongoing harm, and always without a problem': (screen) => {
     const { sign } = shownAt(screen, 'tile', 'availability')[0]!.data;
     const ongoing = timelineOf(screen).episodes.filter(({ to_us }: Loose) => to_us === null);

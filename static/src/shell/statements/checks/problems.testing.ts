@@ -287,6 +287,12 @@ export const PROBLEM_RELATIONS: Relations = {
         episode?.reason !== 'no-room' || !cause || sustained_by.length < 2,
     );
   },
+  'an election without a known cause lists the message loss under which it began': (screen) =>
+    problemsOn(screen).every(({ episode, sustained_by }) => {
+      if (episode?.kind !== 'no-leader' || episode.cause) return true;
+      const weather = screen.log.events('network-changed').findLast(({ atUs }) => atUs < episode.from_us);
+      return !weather?.loss_ppm || sustained_by.some(({ at_us }: Loose) => at_us === weather.atUs);
+    }),
   'ongoing harm leads the status': (screen) => {
     const [problems, { data }] = [problemsOn(screen), shownAt(screen, 'status')[0]!];
     if (data.key === 'no-nodes' || !screen.log.periods.at(-1)!.isServing) return true;

@@ -120,6 +120,9 @@ const reachesEndpoint = (log: LogReading, key: string): boolean =>
     .get('traffic', key)
     .endpoints.some(({ node }: Loose) => log.isUp(node) && pods.balancerReaches(log, node));
 
+const sentTo = (log: LogReading, key: string): number =>
+  log.events('requests-tallied').findLast(({ service }) => service === key)?.sent ?? 0;
+
 const isIdle =
   (hasTraffic: boolean): Check =>
   (_, log, { subject }) => {
@@ -143,7 +146,10 @@ export const REQUEST_CHECKS: Checks = {
   'service-failing': ({ percent }, log, { subject }) => percent > 0 && isFailedPercent(percent, log, subject),
   'service-succeeding': (_, log, { subject }) =>
     isFailedPercent(0, log, subject) && reachesEndpoint(log, subject!),
-  'service-waiting': isIdle(true),
+  'service-held': (_, log, { subject }) =>
+    sentTo(log, subject!) === 0 && log.get('traffic', subject!).rate > 0,
+  'service-waiting': (fields, log, shown, screen) =>
+    isIdle(true)(fields, log, shown, screen) && !log.get('traffic', shown.subject!).waiting,
   'service-stopped': isIdle(false),
   'service-succeed-in': ({ latency }, log, { subject }) => isMeanLatency(latency, log, subject),
   'service-no-endpoints': (_, log, { subject }) => endpointsOf(log, subject!).length === 0,

@@ -112,7 +112,12 @@ export const WORK_CHECKS: Checks = {
     hasCounts(fields, log, shown, screen) &&
     fields.ready > fields.serving &&
     fields.ready === pods.objectOf(log, shown.subject!).status.readyReplicas,
-  'work-service': ({ name, count }, log) => count === pods.servingPods(log, `Service/${name}`).length,
+  'work-service': ({ name, count }, log) => {
+    const { targetPort = 0 } = log.get('Service', name).spec.ports[0];
+    const listens = ({ spec }: Loose) =>
+      Number.isInteger(Number(targetPort)) || JSON.stringify(spec).includes(targetPort);
+    return count === pods.servingPods(log, `Service/${name}`).filter(listens).length;
+  },
   'ui-fact-rollout': ({ image, updated, desired }, log, { subject }) => {
     const workload = pods.objectOf(log, subject!);
     return (
