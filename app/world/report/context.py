@@ -54,6 +54,7 @@ class Context(Struct):
     signals: notifications from one detector to the others, which receive them like events.
     due_us: when the first detector is to be woken.
     resubscribe: the result of a detector's `listens_to` has changed.
+    unschedulable_us: when the scheduler last found no node for a pod.
     stopped_api: the API server without which Kubernetes has stopped, or "".
     error: the internal error at which the report has stopped, or "".
     balancer: the last that started, or None in service model 1.
@@ -68,6 +69,7 @@ class Context(Struct):
     first_outage_us: int | None = None
     led_before_us: int = 0
     partial: bool = False
+    unschedulable_us: int = 0
     stopped_api: str = ""
     error: str = ""
     lines: Lines = field(default_factory=Lines)
@@ -241,7 +243,9 @@ class Context(Struct):
     def total_manual_us(self, now_us: int) -> int:
         if self.manual_since_us is None or self.measured_from_us is None:
             return self.manual_us
-        return self.manual_us + max(0, now_us - max(self.manual_since_us, self.measured_from_us, self.from_us))
+        return self.manual_us + max(
+            0, now_us - max(self.manual_since_us, self.measured_from_us, self.from_us)
+        )
 
     def separation(self, one: str, other: str) -> Action | None:
         """Return the action that keeps two machines from communicating."""

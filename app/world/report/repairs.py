@@ -73,7 +73,7 @@ def _for_replicas(context: Context, episode: Episode, causes: Sequence[Problem])
     if diagnose(episode) == "leader-overload":
         return [*combined(causes), Repair.of("stop-clients", "set-rate", per_1000_s=0)]
     if episode.kind == "no-quorum" and diagnose(episode) != "no-leader":
-        return combined(quorum_faults(context))
+        return combined(quorum_faults(context, all_links=True))
     return combined(causes)
 
 

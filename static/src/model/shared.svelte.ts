@@ -8,6 +8,7 @@ import { loadOf, type Load } from './load';
 import { Throttle } from './throttle.svelte';
 import { ratesOf, type Rates } from './rates';
 import type { Report } from './report';
+import { servicesOf, type Service } from './services';
 import { SlidingWindow, windowStats } from './window';
 
 const INTERVAL_MS = 250;
@@ -41,6 +42,9 @@ export function startSharedMetrics(app: AppState): void {
 
 /** Return how the tasks are spread over the nodes. */
 export const currentLoad: (app: AppState) => Load = perPage((app) => () => loadOf(app.timeline.state));
+
+/** Return the Services that receive requests. */
+export const currentServices: (app: AppState) => Service[] = perPage((app) => () => servicesOf(app.timeline.state, app.timeline.nowUs));
 
 /** Return the failed compute nodes and their countdowns. */
 export const currentNodeFailures: (app: AppState) => NodeFailures = perPage((app) => () => (void app.historyLoaded, nodeFailures(app.timeline)));

@@ -201,6 +201,7 @@ episode-fault-cordoned = { $affected } { $count ->
     [one] is cordoned, and gets
    *[other] are cordoned, and get
   } no new pods
+episode-fault-wiped = The disk of { $affected } was wiped
 episode-fault-blank = { $affected } has lost its data, and waits for a quorum to readmit it
 episode-fault-partition = A partition separates { $affected } from the rest
 episode-fault-cut = The link { $count ->

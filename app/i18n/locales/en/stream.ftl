@@ -51,6 +51,7 @@ stream-operation-ended = { $client } got no result for its operation
 # A busy client sends a request only later.
 stream-put-key = { $client } was told to write { $key }={ $value }
 stream-get-key = { $client } was told to read { $key }
+stream-message-altered = { $dst } rejected a message from { $src } that was altered on its way
 stream-pod-bound = The scheduler picked { $node } for pod { $pod }
 stream-pod-evicted = Pod { $pod } was evicted from { $node }
 stream-container-lost = { $restarting ->
@@ -79,6 +80,7 @@ stream-kind = { $kind ->
     [accepted] vote
     [appended] acknowledgement
     [client-request] request
+    [kube] Kubernetes message
     [nack] rejection
     [prevote] pre-vote request
     [prevote-reply] pre-vote

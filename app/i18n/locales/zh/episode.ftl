@@ -155,6 +155,7 @@ episode-election-due = 下一个选举计时器将在 { $seconds } 秒后超时
 episode-fault-down = { $affected } 已宕机
 episode-fault-paused = { $affected } 已暂停
 episode-fault-cordoned = { $affected } 已停止调度，不再接收新的 Pod
+episode-fault-wiped = { $affected } 的磁盘已被清空
 episode-fault-blank = { $affected } 丢失了数据，正等待法定人数同意其重新加入
 episode-fault-partition = 网络分区将 { $affected } 与其余节点隔开
 episode-fault-cut = { $count ->

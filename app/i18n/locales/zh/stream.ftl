@@ -36,6 +36,7 @@ stream-value-chosen = { $writes } 以 { $count } 票被选定
 stream-operation-ended = { $client } 的操作未得到结果
 stream-put-key = { $client } 收到指令：写入 { $key }={ $value }
 stream-get-key = { $client } 收到指令：读取 { $key }
+stream-message-altered = { $dst } 拒绝了来自 { $src } 的一条在途中被改动的消息
 stream-pod-bound = 调度器为 Pod { $pod } 选择了 { $node }
 stream-pod-evicted = Pod { $pod } 被从 { $node } 驱逐
 stream-container-lost = { $restarting ->

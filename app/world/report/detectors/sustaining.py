@@ -70,6 +70,12 @@ class Sustaining(Detector):
                 _update(context, episode)
         self.wake_at(context, context.now_us + 1)
 
+    @on("pod-unschedulable")
+    def on_verdict(self, context: Context, event: object) -> None:
+        context.unschedulable_us = context.now_us
+        if context.faults:
+            self.wake_at(context, context.now_us + SECOND)
+
     @on(PodChanged)
     def on_pod(self, context: Context, signal: PodChanged) -> None:
         if context.faults and signal.pod.problem in ("image", "no-room"):
@@ -93,11 +99,13 @@ def is_about_kubernetes(episode: Episode) -> bool:
     return any("/" in name for name in episode.affected[:1])
 
 
-def quorum_faults(context: Context) -> list[Problem]:
-    """Return the active faults that keep a replica from voting."""
+def quorum_faults(context: Context, all_links: bool = False) -> list[Problem]:
+    """Return the active faults that keep a replica from voting. all_links: also those between stopped replicas."""
     members = _members(context)
     keys = {f"{kind}/{node}" for kind in ("node", "blank") for node in members}
-    keys.update(separating(context.cluster, list(combinations(members, 2))))
+    running = context.responses.running("storage")
+    pairs = [pair for pair in combinations(members, 2) if all_links or any(node in running for node in pair)]
+    keys.update(separating(context.cluster, pairs))
     keys.update(
         key
         for key, fault in context.faults.items()
@@ -185,11 +193,19 @@ def _workload_faults(context: Context, episode: Episode) -> list[Problem]:
     ]
     for fault, node in islice(_failed_nodes(context), NODES_MAX):
         pods = () if fault.kind == "cordoned" else context.inventory.pods_on(node)
-        if "no-room" in problems or any(_belongs(context, pod, episode) for pod in pods):
+        if ("no-room" in problems and _took_room(context, fault, episode)) or any(
+            _belongs(context, pod, episode) for pod in pods
+        ):
             faults.append(fault)
     if episode.reason == "no-room" and not faults and not _is_repaired(context, episode):
         return []  # A working control plane would not find room either.
     return faults + (_control_plane_faults(context) if faults or episode.reason not in _OVERLOADS else [])
+
+
+def _took_room(context: Context, fault: Problem, episode: Episode) -> bool:
+    """A node's fault cannot explain a verdict that the scheduler reached before it."""
+    is_later = fault.cause is not None and fault.cause.at_us > context.unschedulable_us
+    return not is_later or _is_repaired(context, episode)
 
 
 def _is_repaired(context: Context, episode: Episode) -> bool:

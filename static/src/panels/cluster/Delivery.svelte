@@ -164,7 +164,7 @@ Under manual delivery: the timers that can be fired, and the messages that can b
     flex: 1;
     overflow: hidden;
     text-overflow: ellipsis;
-    white-space: nowrap;
+    line-height: 1.1;
   }
   li b {
     font-weight: 600;

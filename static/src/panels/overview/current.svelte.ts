@@ -1,7 +1,6 @@
 /** The status at the cursor, which the headline and the list of problems share. */
 import { attempt } from '../../challenges/attempt.svelte';
-import { servicesOf } from '../../model/services';
-import { currentNodeFailures, currentStatus } from '../../model/shared.svelte';
+import { currentNodeFailures, currentServices, currentStatus } from '../../model/shared.svelte';
 import type { AppState } from '../../page/app.svelte';
 import { causesOf, type Cause } from './causes';
 import { statusOf, type Status } from './status';
@@ -15,14 +14,18 @@ export class CurrentStatus {
   tab = $state<'events' | 'problems'>('events');
 
   constructor(app: AppState) {
-    const services = $derived(
-      (app.kind('traffic').size > 0 && void app.beat, servicesOf(app.timeline.state, app.timeline.nowUs)),
-    );
     const isPuzzle = $derived(Boolean(attempt.challenge?.objects.length));
     this.offersRepairs = $derived(!isPuzzle && !app.lesson?.model.steps[app.lesson.step]?.check);
     this.status = $derived.by(() => {
       const { state, nowUs } = app.timeline;
-      return statusOf(state, currentStatus(app).report, nowUs, currentNodeFailures(app), services, isPuzzle);
+      return statusOf(
+        state,
+        currentStatus(app).report,
+        nowUs,
+        currentNodeFailures(app),
+        currentServices(app),
+        isPuzzle,
+      );
     });
     this.causes = $derived(causesOf(this.status.problems));
   }

@@ -156,6 +156,9 @@ function faultRows(state: Entities, { failures, nowUs }: NodeFailures, published
         title,
         nodes: affected,
         ...(kind === 'cordoned' ? {} : effectOn(affected, NETWORK_FAULTS.includes(kind))),
+        ...(cause?.code === 'wipe-disk' && {
+          note: formatMessage('episode', 'fault-wiped', { affected: [cause.arguments.node] }),
+        }),
         cause,
         repairs,
       };

@@ -43,6 +43,8 @@ export function eventSentence(state: Entities, mark: Landmark): readonly Part[] 
   if (code === 'network-partitioned') return partitionSentence(state, mark);
   if (code === 'fault-ended' && fields.fault === 'authentication')
     return messageParts('stream', 'authentication-restored');
+  if (code === 'message-refused' && fields.reason === 'forged' && fields.src === fields.claims)
+    return messageParts('stream', 'message-altered', fields);
   const isPlain = code !== 'campaign-started' || fields.because === 'leader-silent';
   if (!isPlain || !has('stream', code))
     return command || code === 'fault-ended' ? entryParts(mark) : captionOf(mark);

@@ -4,7 +4,7 @@ import { UNKNOWN_LEADER } from '../../history/timeline';
 import type { Landmark, LeaderChange } from '../../history/types';
 import { firstNames, spanText, ui } from '../../i18n';
 import { termColour } from '../../model/terms';
-import type { Episode, Outage, Report } from '../../model/report';
+import { isAboutQuorum, type Episode, type Outage, type Report } from '../../model/report';
 import { serviceText } from '../../model/services';
 
 export interface Span {
@@ -101,6 +101,26 @@ export function spansOf(
 /** Return whether a span precedes the first leader. Uptime does not count it as an outage. */
 export const isStartup = (span: Span): boolean => span.leader === '' && span.fromUs === 0;
 
+/** Return the report's outages, if it is known. */
+const outagesOf = ({ report, headUs }: BarInput): Span[] | undefined =>
+  report?.figures &&
+  report.outages.map(({ from_us, to_us }) => ({
+    fromUs: from_us,
+    toUs: Math.min(to_us ?? headUs, headUs),
+    leader: '',
+  }));
+
+/** Under manual delivery, a time without a leader is no outage, and is drawn like the time before the first one. */
+function periodBlocks(input: BarInput, spans: readonly Span[]): Block[] {
+  const blocks = spans.flatMap((span) => blocksOf(span, input));
+  const outages = input.landmarks.some(({ tag }) => tag === 'delivery-set') && outagesOf(input);
+  if (!outages) return blocks;
+  const neutral = blocks.map((block): Block =>
+    block.kind === 'led' ? block : { ...block, kind: 'starting' },
+  );
+  return [...neutral, ...outages.flatMap((span) => blocksOf(span, input))];
+}
+
 export function barScene(input: BarInput): BarScene {
   const { scale, nowUs, live } = input;
   const spans = spansOf(input.leaderChanges, input.headUs, input.report?.outages);
@@ -109,7 +129,7 @@ export function barScene(input: BarInput): BarScene {
   const gaps = leaderlessLabels(input, spans, taken);
   const episodes = episodeBlocks(input, taken, gaps);
   return {
-    blocks: [...spans.flatMap((span) => blocksOf(span, input)), ...episodes],
+    blocks: [...periodBlocks(input, spans), ...episodes],
     marks,
     labels: [...labels, ...gaps, ...ticksOf(input, taken)],
     cursorX: scale.toX(nowUs),
@@ -267,13 +287,11 @@ function thinned(marks: readonly Mark[]): Mark[] {
 
 function leaderlessLabels(input: BarInput, spans: readonly Span[], taken: Label[]): Label[] {
   const labels: Label[] = [];
-  // Under manual delivery, a time without a leader is no outage.
-  const { report, headUs } = input;
-  const gaps = report?.figures
-    ? report.outages.map(({ from_us, to_us }) => ({ fromUs: from_us, toUs: Math.min(to_us ?? headUs, headUs), leader: '' }))
-    : spans.filter(({ leader }) => leader === '');
+  const gaps = outagesOf(input) ?? spans.filter(({ leader }) => leader === '');
   // Longest first, because a short outage's label would also cover its neighbours.
-  const outages = gaps.filter((span) => !isStartup(span)).sort((a, b) => b.toUs - b.fromUs - (a.toUs - a.fromUs));
+  const outages = gaps
+    .filter((span) => !isStartup(span))
+    .sort((a, b) => b.toUs - b.fromUs - (a.toUs - a.fromUs));
   for (const span of [...outages, ...spans.filter(isStartup)]) {
     const { toUs } = span;
     const x0 = Math.max(0, input.scale.toX(span.fromUs));
@@ -302,7 +320,10 @@ function episodeBlocks(input: BarInput, taken: Label[], labels: Label[]): Block[
       const width = input.measure(text);
       place({ text, x: Math.min(x, scale.width - width), width, tone: 'bad', row: 'below' }, taken, labels);
     }
-    const colour = episode.severity === 'warning' ? 'ink-3' : 'bad';
+    const isHarmless = isAboutQuorum(episode)
+      ? episode.severity !== 'outage'
+      : episode.severity === 'warning';
+    const colour = isHarmless ? 'ink-3' : 'bad';
     return {
       x,
       width: Math.max(4, right - x),

@@ -13,7 +13,7 @@ The seven properties as one strip. Each states its value at the cursor, and open
   import { ui, formatMessage } from '../../i18n';
   import { Lookback } from '../../model/lookback';
   import { Throttle } from '../../model/throttle.svelte';
-  import { currentLoad, currentRates, currentStatus } from '../../model/shared.svelte';
+  import { currentLoad, currentRates, currentServices, currentStatus } from '../../model/shared.svelte';
   import Popover from '../../widgets/Popover.svelte';
   import Chart from './Chart.svelte';
   import { EarlierCosts } from './earlier_costs.svelte';
@@ -21,7 +21,6 @@ The seven properties as one strip. Each states its value at the cursor, and open
   import { tileAriaLabel, tiles, violations } from './scene';
   import { LastValidStats } from '../../model/last_valid_stats';
   import { SlidingWindow, windowStats } from '../../model/window';
-  import { servicesOf } from '../../model/services';
   import { withRequests } from './request_tiles';
   import { Sampler } from '../curves/sampler';
   import { TREND_READERS, trendsOf } from './trends';
@@ -97,7 +96,7 @@ The seven properties as one strip. Each states its value at the cursor, and open
         rates: currentRates(app),
         outage,
       }),
-      servicesOf(input.state, input.nowUs),
+      currentServices(app),
       trends.current?.queue,
     ),
   );

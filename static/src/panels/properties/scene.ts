@@ -129,10 +129,11 @@ function availability({ state, nowUs, stats, report, outage: span = outageText(r
   const average = uptime === undefined ? '' : ui('uptime', { share: percentText(uptime) });
   const tile = { code: 'availability', sign: SIGNS[status], value: ui(`status-${status}`), chart };
   if (tile.sign === 'bad' && hasLeaders(state) || status === 'down')
-    return { ...tile, unit: span && ui('outage-for', { span }), line: average };
+    return { ...tile, sign: isManual(state) ? 'warn' : 'bad', unit: span && ui('outage-for', { span }), line: average };
   const worst = currentEpisodes(report, nowUs).find((one) => isOngoing(one) && !isAboutQuorum(one));
+  // A crash loop is down only for part of its length.
   if (worst && worst.down_since_us !== null)
-    return { ...tile, episode: worst, sign: 'bad', value: episodeName(worst), unit: spanText(nowUs - worst.down_since_us), line: average };
+    return { ...tile, episode: worst, sign: 'bad', value: episodeName(worst.kind === 'crash-loop' ? { ...worst, kind: 'workload-down' } : worst), unit: spanText(nowUs - worst.down_since_us), line: average };
   if (isKubernetesStopped(state)) return { ...tile, sign: 'warn', value: 'Kubernetes', unit: ui('unit-stopped'), line: clauses(ui('cluster-queue-api-down'), average) };
   if (hasNoComputeNode(state)) return { ...tile, sign: 'warn', value: formatMessage('work', 'tile-no-nodes'), unit: '', line: average };
   if (report.figures === undefined) return unreported('availability');

@@ -17,6 +17,7 @@ a column of the stage or, if `brief`, a few lines below the nodes.
   import { at, memoizeByKinds } from '../../model/state';
   import { isOpenJob, objectOf, WATCHED } from '../../model/workloads';
   import { servicesOf, serviceText } from '../../model/services';
+  import { currentServices } from '../../model/shared.svelte';
   import { stageFocus } from '../../page/focus.svelte';
   import { backendsOf } from '../../model/service_results';
   import CardHeader from '../../widgets/CardHeader.svelte';
@@ -51,7 +52,7 @@ a column of the stage or, if `brief`, a few lines below the nodes.
     });
   });
   const deployment = $derived((app.kind('Deployment'), startDeployment(app.timeline.state)));
-  const services = $derived((void throttle.stamp, servicesOf(app.timeline.state, app.timeline.nowUs)));
+  const services = $derived(currentServices(app));
   /** A workload behind a Service is listed in the first such Service's card. */
   const serviceOf = (id: string): string | undefined =>
     services.find(({ key }) => backendsOf(app.timeline.state, key).workloads?.includes(id))?.key;

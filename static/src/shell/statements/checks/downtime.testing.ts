@@ -97,6 +97,9 @@ export const TIMELINE_RELATIONS: Relations = {
       const downUs = overlapUs(outagesOf(screen), fromUs, toUs);
       return isManual ? downUs === 0 : isServing || downUs === toUs - fromUs;
     }),
+  'the timeline is hatched for as long as the downtime': (screen) =>
+    !quorum.hasHadLeader(screen.log) ||
+    Math.abs(timelineOf(screen).hatchedUs - overlapUs(outagesOf(screen), 0, screen.log.nowUs)) < 10_000,
   'an ongoing outage has a reason in the log': (screen) => {
     const { log } = screen;
     if (!isDownNow(screen) || !log.periods.at(-1)!.isServing || downWorkloads(log).length > 0) return true;
@@ -187,7 +190,7 @@ export const TILE_RELATIONS: Relations = {
   'availability is red exactly during downtime': (screen) => {
     const tile = shownAt(screen, 'tile', 'availability')[0]!;
     if (isDownNow(screen)) return tile.data.sign === 'bad';
-    return tile.data.sign !== 'bad' || says(tile, /^service-/) || screen.log.isManual;
+    return tile.data.sign !== 'bad' || says(tile, /^service-/);
   },
   'a green or red availability comes with the uptime': (screen) => {
     const [{ log }, tile] = [screen, shownAt(screen, 'tile', 'availability')[0]!];

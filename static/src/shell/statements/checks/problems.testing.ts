@@ -157,6 +157,8 @@ export const PROBLEM_CHECKS: Checks = {
       .events('message-stopped')
       .some((event) => event.src === src && event.dst === dst && isHeld(log, event)),
   'episode-fault-authentication': (_, log) => activeFaults(log).has('fault/authentication'),
+  'episode-fault-wiped': ({ affected }, log) =>
+    log.events('disk-changed').some(({ reason, node }) => reason === 'wiped' && affected.includes(node)),
   'episode-fault-manual': (_, log) => log.isManual,
 
   'episode-length': ({ ongoing }, log, { data: { episode }, statements }) =>
@@ -263,7 +265,7 @@ export const PROBLEM_RELATIONS: Relations = {
     );
     const faultsUs = [
       ...stopping.map(([, { atUs }]) => atUs),
-      ...separationsUs(log, log.members, log.members),
+      ...separationsUs(log, log.members.filter(log.isUp), log.members),
     ];
     const blamedUs = data.sustained_by.map((action: Loose) => action.at_us);
     return sameSet([...faultsUs, data.cause?.at_us], [...blamedUs, data.cause?.at_us]);

@@ -68,6 +68,14 @@ export const STREAM_CHECKS: Checks = {
   }),
   'stream-authentication-restored': quotesEvent('fault-ended', (_, { fault }) => fault === 'authentication'),
   'stream-leader-ready': quotesEvent('leader-ready'),
+  'stream-message-altered': quotesEvent(
+    'message-refused',
+    (_, { src, claims, reason }) => src === claims && reason === 'forged',
+  ),
+  'event-message-refused': quotesEvent(
+    'message-refused',
+    (_, { src, claims, reason }) => src !== claims || reason === 'replayed',
+  ),
   'stream-value-chosen': quotesEvent('value-chosen', ({ writes, count }, event, log) => {
     const stored = [...log.events('vote-cast'), ...log.events('entry-stored')].filter(
       ({ slot }) => slot === event.slot,

@@ -16,23 +16,25 @@ import { CONSENSUS_STORIES } from './consensus_stories.testing';
 const CLIENTS = ['w1', 'w2'];
 
 /** Read the timeline as it looked while the cursor's moment was live, with room for every label. */
-function readTimeline({ state, nowUs, leaderChanges: all }: Timeline): Reading[] {
+function readTimeline({ state, nowUs, landmarks, leaderChanges: all }: Timeline): Reading[] {
   const [report, scale] = [reportOf(state), new TimeScale(0, nowUs, 10_000)];
   const leaderChanges = all.filter(({ atUs }) => atUs <= nowUs);
   const times = { scale, nowUs, headUs: nowUs, live: true };
-  const { labels } = barScene({
+  const { blocks, labels } = barScene({
     ...times,
     leaderChanges,
     report,
-    landmarks: [],
+    landmarks: landmarks.filter(({ tag }) => tag === 'delivery-set'),
     name: () => '',
     measure: () => 0,
   });
+  const hatched = blocks.filter(({ kind }) => kind === 'leaderless');
+  const hatchedUs = scale.usAt(hatched.reduce((sum, { width }) => sum + width, 0));
   return [
     {
       place: 'timeline',
       text: '',
-      data: { ...report, spans: spansOf(leaderChanges, nowUs, report.outages) },
+      data: { ...report, hatchedUs, spans: spansOf(leaderChanges, nowUs, report.outages) },
     },
     ...labels
       .filter(({ tone }) => tone !== 'faint')
