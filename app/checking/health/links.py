@@ -42,10 +42,10 @@ class Links:
                 sides[BALANCER] = side
         return self
 
-    @property
-    def is_irregular(self) -> bool:
-        """Whether links may be cut in one direction, or otherwise than into separate groups."""
-        return bool(self._cuts or self._blocking)
+    def is_irregular(self, one: NodeId, other: NodeId) -> bool:
+        """Return whether a link is cut otherwise than by a partition into groups, and so perhaps in one direction."""
+        is_cut = f"{one}>{other}" in self._cuts or f"{other}>{one}" in self._cuts
+        return is_cut or any(_affects(fault, one, other) for fault in self._blocking)
 
     def connected(self, one: NodeId, other: NodeId) -> bool:
         """Return whether messages can pass in both directions."""

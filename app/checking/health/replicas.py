@@ -115,7 +115,7 @@ class Replicas:
 
     def _is_partly_connected(self) -> bool:
         running = [*self.voters, *self.stuck]
-        return self.links.is_irregular and not all(starmap(self.links.connected, combinations(running, 2)))
+        return any(starmap(self.links.is_irregular, combinations(running, 2)))
 
     def _adjacency(self, linked: Callable[[NodeId, NodeId], bool]) -> tuple[int, ...]:
         return tuple(self.mask(peer for peer in self._nodes if linked(node, peer)) for node in self._nodes)

@@ -75,6 +75,7 @@ class Outcomes:
             **dict.fromkeys(("command-taken", "nemesis-acted"), self._on_command),
             **dict.fromkeys(_DECREE, self._on_decree),
             "operation-invoked": self._on_invoked,
+            "disk-changed": self._on_disk_changed,
             "vote-cast": self._on_vote,
             "leader-stepped-down": self._on_stepped_down,
             "operation-ended": self._on_ended,
@@ -178,6 +179,11 @@ class Outcomes:
                 waiting.nodes = sorted({*waiting.nodes, event["node"]} - {fields["client"]})
                 waiting.text = sentence("stored", **fields, nodes=waiting.nodes)
             elif is_stored:
+                waiting.until_us = waiting.until_us or self._now_us
+
+    def _on_disk_changed(self, event: Plain) -> None:
+        for _, waiting in self._operations.values():
+            if event["node"] in waiting.nodes:
                 waiting.until_us = waiting.until_us or self._now_us
 
     def _on_stepped_down(self, event: Plain) -> None:

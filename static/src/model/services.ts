@@ -66,9 +66,9 @@ export function sumOf(seconds: readonly Second[]): Second {
 export const failedPercent = ({ ok, failed }: Second): number =>
   failed === 0 ? 0 : Math.min(ok > 0 ? 99 : 100, Math.max(1, Math.round((100 * failed) / (ok + failed))));
 
-/** Earlier successes say nothing about the present once no endpoint can answer. */
-export const isSucceeding = ({ recent, endpoints }: Service): boolean =>
-  recent.ok > 0 && endpoints.some(({ isDead }) => !isDead);
+/** Earlier successes say nothing about the present once the requests have stopped, or no endpoint can answer. */
+export const isSucceeding = ({ rate, recent, endpoints }: Service): boolean =>
+  rate > 0 && recent.ok > 0 && endpoints.some(({ isDead }) => !isDead);
 
 /** Return the number of requests at the working pods if that shows an overload, and otherwise 0. */
 export function backlogOf({ endpoints }: Service): number {

@@ -241,6 +241,7 @@ class Stalls(Detector):
             context.end("clients-cut-off")
         if cut_off:
             cause = latest(*(context.separation(client, leader) for client in cut_off))
+            _resume_cut_off(context, cut_off, cause)
             episode = context.begin("clients-cut-off", "", "warning", cause)
             context.episodes.update(episode, cut_off, leader=leader, clients=cut_off)
             if is_unreachable(context.cluster, cut_off):
@@ -249,6 +250,16 @@ class Stalls(Detector):
             elif episode.down_since_us is not None or episode.number in context.suspended:
                 context.end_outage(episode, context.now_us)
                 _show(context, "", None)
+
+
+def _resume_cut_off(context: Context, clients: list[str], cause: Action | None) -> None:
+    """After an election, continue the episode of clients that the same fault kept from the last leader."""
+    election = context.ongoing("no-leader") or context.ongoing("no-quorum")
+    for _, episode in context.episodes.ended_since(election.from_us) if election else ():
+        if episode.kind == "clients-cut-off":
+            if (episode.cause, episode.details["clients"]) == (cause, clients):
+                context.resume(episode.kind, "", context.now_us - (episode.to_us or 0))
+            return
 
 
 def _is_reliable(context: Context, client: str, replicas: list[str]) -> bool:

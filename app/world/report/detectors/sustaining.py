@@ -9,7 +9,7 @@ from app.checking.health.effects_gen import EFFECTS
 from app.vocabulary.fault_effects import FAILING_WRITES, SLOWING
 from app.vocabulary.ids import SECOND
 from app.world.report.causes import separating
-from app.world.report.context import Context, EpisodeBegan, FaultsChanged
+from app.world.report.context import Context, EpisodeBegan, FaultsChanged, LeaderChanged
 from app.world.report.crashes import CRASH_REASONS
 from app.world.report.detector import Detector, on
 from app.world.report.episodes import AFFECTED_MAX
@@ -53,6 +53,11 @@ class Sustaining(Detector):
             _update(context, signal.episode)
             if signal.episode.kind in ("no-quorum", "no-leader"):
                 self.wake_at(context, context.now_us + 1)
+
+    @on(LeaderChanged)
+    def on_leader(self, context: Context, signal: LeaderChanged) -> None:
+        if episode := context.ongoing("clients-cut-off"):
+            _update(context, episode)
 
     @on(FaultsChanged)
     def on_faults(self, context: Context, signal: FaultsChanged) -> None:

@@ -6,8 +6,8 @@ const PPM = 1_000_000;
 export interface Links {
   /** The active faults that break the protocol's assumptions. */
   outside: readonly string[];
-  /** Whether links may be cut in one direction, or otherwise than into separate groups. */
-  isIrregular: boolean;
+  /** Return whether a link is cut otherwise than by a partition into groups, and so perhaps in one direction. */
+  isIrregular(one: string, other: string): boolean;
   /** Return whether messages can pass in both directions. */
   connected(one: string, other: string): boolean;
   /** Return the faults that lose or delay messages between two connected machines. */
@@ -23,18 +23,19 @@ const linkFaults = memoizeByKinds(['fault'], (state) => {
   const lossy = faults.filter((fault) => effectOf(fault) === 'drops-messages');
   return {
     outside,
-    cutsLinks: faults.some((fault) => ['partitions', 'cuts-links'].includes(effectOf(fault))),
+    cutting: faults.filter((fault) => ['partitions', 'cuts-links'].includes(effectOf(fault))),
     blocking: lossy.filter((fault) => number(record(fault.detail).loss_ppm) >= PPM),
     degrading: [...lossy, ...faults.filter((fault) => effectOf(fault) === 'slows-links')],
   };
 });
 
 export function linksOf(state: Entities): Links {
-  const { outside, cutsLinks, blocking, degrading } = linkFaults(state);
+  const { outside, cutting, blocking, degrading } = linkFaults(state);
   const lossPpm = number(state.get('network', 'network')?.loss_ppm);
   return {
     outside,
-    isIrregular: cutsLinks || blocking.length + state.kind('cut').size > 0,
+    isIrregular: (one, other) =>
+      one !== other && (state.kind('cut').has(`${one}>${other}`) || state.kind('cut').has(`${other}>${one}`) || [...cutting, ...blocking].some((fault) => affects(fault, one, other))),
     connected: (one, other) =>
       one === other || (lossPpm < PPM && canReach(state, one, other) && canReach(state, other, one) && !blocking.some((fault) => affects(fault, one, other))),
     degradedBy: (one, other) =>

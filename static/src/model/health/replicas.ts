@@ -69,7 +69,7 @@ export class Replicas {
       q2: this.q2,
       leader: this.mask(leader === '' ? [] : [leader]),
       needsClique: record(this.state.get('run', 'run')?.constants).terms === true,
-      leaderLingers: record(this.state.get('run', 'run')?.constants).check_quorum === false && links.isIrregular && running.some((node) => running.some((peer) => !links.connected(node, peer))),
+      leaderLingers: record(this.state.get('run', 'run')?.constants).check_quorum === false && running.some((node) => running.some((peer) => links.isIrregular(node, peer))),
     };
   }
 }

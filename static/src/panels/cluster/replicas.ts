@@ -74,6 +74,7 @@ function roleOf(state: Entities, node: string, forecasts: boolean): Pick<Replica
   if (isTest(state) && memory === undefined) return { state: 'follower', label: '' };
   if (standing === 'leader') return { state: 'leader', label: termName('leader') };
   if (forecasts && standing === '' && healthOf(state).leader === '' && isOutdated(state, node)) return { state: 'outdated', label: ui('cluster-log-too-old') };
+  if (role === 'blank') return { state: 'impaired', label: markText(role) };
   if (role === 'candidate') return { state: role, label: termName(role) };
   if (standing !== '') return { state: standing === 'elected' ? 'candidate' : 'stale', label: ui(`cluster-${standing}`) };
   if (configurationsOf(state).some(({ members }) => members.includes(node))) return { state: 'follower', label: termName('follower') };

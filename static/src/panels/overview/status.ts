@@ -19,6 +19,7 @@ import {
   hasLeaders,
   isKubernetesStopped,
   isManual,
+  isTopologyFault,
   isUp,
   number,
   record,
@@ -62,7 +63,7 @@ export interface Status {
   problems: Problem[];
 }
 
-const NETWORK_FAULTS = ['partition', 'cut', 'fault'];
+const NETWORK_FAULTS = ['partition', 'cut'];
 const MANUAL = 'delivery/delivery';
 const NAMED_MAX = 6;
 /** The statuses in which the replicas serve nobody, with the kinds of episode that report them. */
@@ -155,7 +156,9 @@ function faultRows(state: Entities, { failures, nowUs }: NodeFailures, published
         key,
         title,
         nodes: affected,
-        ...(kind === 'cordoned' ? {} : effectOn(affected, NETWORK_FAULTS.includes(kind))),
+        ...(kind === 'cordoned'
+          ? {}
+          : effectOn(affected, NETWORK_FAULTS.includes(kind) || isTopologyFault(text(details.fault)))),
         ...(cause?.code === 'wipe-disk' && {
           note: formatMessage('episode', 'fault-wiped', { affected: [cause.arguments.node] }),
         }),

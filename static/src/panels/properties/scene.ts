@@ -224,7 +224,7 @@ function consistency({ stats, verdicts, report }: TileInput): Tile {
 
 function toleranceLine(report: Report, health: Health): string {
   const { status, degradedBy, fatal, voters, needed } = health;
-  if (degradedBy.length > 0) return ui('tolerance-degraded', { faults: degradationText(health) });
+  if (degradedBy.length > 0) return clauses(problemsText(health), ui('tolerance-degraded', { faults: degradationText(health) }));
   if (status !== 'down' && fatal.length <= voters.length - needed)
     return ui('without-these', { nodes: listText(fatal) });
   if (Object.keys(health.problems).length > 0) return problemsText(health);

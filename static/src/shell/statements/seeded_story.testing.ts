@@ -60,7 +60,13 @@ class Actor {
   }
 
   /** Fill in a fault's form. */
-  inject(fault: FaultInfo): void {
+  async inject(fault: FaultInfo): Promise<void> {
+    if (fault.name === 'edit-message') {
+      // Only a held message can be edited.
+      this.send({ type: 'hold-message', message: Number(this.pick([...this.state.kind('message').keys()])) });
+      await this.wait(0.3);
+      return this.send(commandOf(fault, { ...initialValues(fault, this.state), value: '7' }));
+    }
     const values = { ...initialValues(fault, this.state) };
     for (const field of fault.form) {
       const options = optionsOf(field, this.state, values, fault.form);
@@ -175,7 +181,7 @@ export async function playSeeded(seed: number): Promise<{ story: Story; run: Sim
   const count = actor.pick([3, 4, 5, 6, 7, 8]);
   const faultAt = actor.pick([0, 1, 2]);
   for (let index = 0; index < count; index++) {
-    if (index === faultAt) actor.inject(FAULTS[seed % FAULTS.length]!);
+    if (index === faultAt) await actor.inject(FAULTS[seed % FAULTS.length]!);
     else await actor.act();
     await actor.wait(index === count - 1 ? 12 : actor.pick([0.3, 1, 3, 6, 10]));
   }

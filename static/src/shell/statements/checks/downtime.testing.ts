@@ -79,7 +79,15 @@ export function isDegradedBy(log: LogReading, name: string): boolean {
   if (name === 'reconfiguration') return log.kind('configuration').has('next');
   if (name !== 'partial-connectivity') return log.faults(name).length > 0;
   const running = log.members.filter(log.isUp);
-  return running.some((node) => running.some((peer) => !log.canSend(node, peer)));
+  return running.some((node) =>
+    running.some(
+      (peer) =>
+        !log.canSend(node, peer) &&
+        (log.barriers(node, peer).some((key) => !key.startsWith('partition/')) ||
+          log.faults('full-disk').length > 0 ||
+          running.some((via) => log.connected(node, via) && log.connected(via, peer))),
+    ),
+  );
 }
 
 export const TIMELINE_CHECKS: Checks = {

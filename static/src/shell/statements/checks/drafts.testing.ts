@@ -157,10 +157,15 @@ export const DRAFT_CHECKS: Checks = {
     ),
   'draft-side': ({ nodes, count, total }, log, shown) => {
     const side = sidesIn(log, shown).find((group) => isGroup(String(nodes), group))!;
-    return (
-      total === log.members.length &&
-      count === log.members.filter((node) => side.includes(node)).length % total
-    );
+    // The members may have changed since the partition.
+    return log
+      .events('configuration-in-force')
+      .slice(-2)
+      .some(
+        ({ members }) =>
+          total === members.length &&
+          count === members.filter((node: string) => side.includes(node)).length % total,
+      );
   },
   'draft-others': ({ count }, log, shown) =>
     count > 0 && sidesIn(log, shown).some(({ length }) => length >= count),

@@ -44,7 +44,7 @@ const wordsOf = ({ op: [verb, key, value] }: LogEvent): string =>
   verb === 'put' ? `${key}=${value}` : `${VERBS[verb] ?? verb} ${key}`;
 
 function openOperations(log: LogReading, node: string): LogEvent[] {
-  const startSeq = log.events('client-started').findLast(({ client }) => client === node)!.seq;
+  const startSeq = log.events('node-killed').findLast((event) => event.node === node)?.seq ?? 0;
   const ended = new Set(log.events('operation-ended').map(({ session, number }) => `${session} ${number}`));
   return log
     .events('operation-invoked')

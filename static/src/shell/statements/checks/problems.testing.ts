@@ -295,6 +295,21 @@ export const PROBLEM_RELATIONS: Relations = {
       const weather = screen.log.events('network-changed').findLast(({ atUs }) => atUs < episode.from_us);
       return !weather?.loss_ppm || sustained_by.some(({ at_us }: Loose) => at_us === weather.atUs);
     }),
+  'an election does not restart the count of how long a client has been cut off': (screen) => {
+    const all: Loose[] = shownAt(screen, 'timeline')[0]!.data.episodes;
+    const cutOff = all.filter(({ kind }) => kind === 'clients-cut-off');
+    return all.every(({ kind, from_us, to_us }) => {
+      const before = cutOff.find((episode) => episode.to_us === from_us);
+      const after = cutOff.find((episode) => episode.from_us === to_us);
+      return (
+        kind !== 'no-leader' ||
+        !before ||
+        !after ||
+        before.cause?.seq !== after.cause?.seq ||
+        !sameSet(before.affected, after.affected)
+      );
+    });
+  },
   'ongoing harm leads the status': (screen) => {
     const [problems, { data }] = [problemsOn(screen), shownAt(screen, 'status')[0]!];
     if (data.key === 'no-nodes' || !screen.log.periods.at(-1)!.isServing) return true;

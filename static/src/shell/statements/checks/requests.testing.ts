@@ -132,7 +132,7 @@ const isIdle =
       endpointsOf(log, subject!).some(
         (key) => log.kind('Pod').has(key) && pods.isServing(log, log.get('Pod', key)),
       );
-    return failed === 0 && !isServed && log.get('traffic', subject!).rate > 0 === hasTraffic;
+    return failed === 0 && !(hasTraffic && isServed) && log.get('traffic', subject!).rate > 0 === hasTraffic;
   };
 
 export const REQUEST_CHECKS: Checks = {
@@ -145,7 +145,9 @@ export const REQUEST_CHECKS: Checks = {
 
   'service-failing': ({ percent }, log, { subject }) => percent > 0 && isFailedPercent(percent, log, subject),
   'service-succeeding': (_, log, { subject }) =>
-    isFailedPercent(0, log, subject) && reachesEndpoint(log, subject!),
+    log.get('traffic', subject!).rate > 0 &&
+    isFailedPercent(0, log, subject) &&
+    reachesEndpoint(log, subject!),
   'service-held': (_, log, { subject }) =>
     sentTo(log, subject!) === 0 && log.get('traffic', subject!).rate > 0,
   'service-waiting': (fields, log, shown, screen) =>
@@ -175,7 +177,10 @@ export const REQUEST_CHECKS: Checks = {
   'service-detection': ({ grace_us }, log) => grace_us === log.constants.grace_us && grace_us < 40e6,
   'service-backlog': ({ name, count }, log) => count > 0 && count === backlog(log, `default/${name}`),
   'service-survives': (_, log) =>
-    isFailedPercent(0, log) && [...log.kind('traffic').keys()].some((key) => reachesEndpoint(log, key)),
+    isFailedPercent(0, log) &&
+    [...log.kind('traffic').keys()].some(
+      (key) => log.get('traffic', key).rate > 0 && reachesEndpoint(log, key),
+    ),
   'service-band': ({ count }, log, _, screen) =>
     shownAt(screen, 'timeline')[0]!.data.episodes.some(
       (episode: Loose) =>
@@ -220,6 +225,14 @@ const hasBacklog = (log: LogReading): boolean =>
 const loadSign = (log: LogReading): string => (hasBacklog(log) ? 'warn' : 'ok');
 
 export const REQUEST_RELATIONS: Relations = {
+  'failures are over only after three seconds without one, or when the requests stop': (screen) =>
+    shownAt(screen, 'timeline')[0]!.data.episodes.every(({ kind, to_us, end_seq }: Loose) => {
+      const end = screen.log.all[end_seq];
+      if (kind !== 'requests-failing' || !end) return true;
+      return (
+        end.atUs - to_us >= 3_000_000 || screen.log.events('requests-set').some(({ rate }) => rate === 0)
+      );
+    }),
   'an overload is a problem before any request fails': (screen) =>
     !hasBacklog(screen.log) ||
     shownAt(screen, 'problem').some((row) => says(row, /service-backlog|requests-failing|workload-down/)),

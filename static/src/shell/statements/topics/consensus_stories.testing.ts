@@ -129,6 +129,12 @@ export const CONSENSUS_STORIES: Record<string, Story> = {
       [3, { type: 'add-learner', node: 's5' }],
     ],
   },
+  'a wiped replica rejoins': {
+    steps: [
+      [1, { type: 'wipe-disk', node: 's5' }],
+      [10, ...on('restart', 's5')],
+    ],
+  },
   'an accepted forgery': {
     steps: [
       [4, { type: 'set-authentication', on: false }, { type: 'forge-prepare', target: 's2', claims: 's3' }],
