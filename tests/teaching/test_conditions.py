@@ -37,7 +37,7 @@ def scene() -> Scene:
     messages = {"Scale-down: removing n1": 5, "node removed": 9, "Scale-down: removing n2": 7}
     return Scene({
         "node": {node: {"zone": zone, "state": "up"} for node, zone in ZONES.items()},
-        "configuration": {"current": {"members": VOTERS}, "next": {"members": VOTERS[:3]}},
+        "configuration": {"current": {"q1": 3, "q2": 3, "members": VOTERS}, "next": {"members": VOTERS[:3]}},
         "tally": {"leadership": {"leader": "s4"}},
         "memory": memory,
         "Job": {"default/hello": {}},

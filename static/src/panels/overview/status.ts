@@ -129,7 +129,7 @@ function faultRows(state: Entities, { failures, nowUs }: NodeFailures, published
     return {
       note: own[0] ? failureSentence(own.find(({ deadline }) => deadline) ?? own[0], nowUs, own) : '',
       caveat:
-        isNetwork && cutOffApis.some((api) => nodes.includes(api) || nodes.includes(leader))
+        isNetwork && cutOffApis.some((api) => !published || nodes.includes(api) || nodes.includes(leader))
           ? simplified(true)
           : '',
     };

@@ -171,6 +171,11 @@ export const MEASUREMENT_RELATIONS: Relations = {
     const tile = tileOf(screen, 'scalability');
     return says(tile, /^service-/) || tile.data.sign === (says(tile, /per-entry/) ? 'ok' : 'idle');
   },
+  'consistency describes a stale read, unless a check has a verdict': (screen) => {
+    const tile = shownAt(screen, 'tile', 'consistency')[0]!;
+    const hasVerdict = verdictsOn(screen, 'invalid').length + verdictsOn(screen, 'unknown').length > 0;
+    return hasVerdict || says(tile, /^episode-stale-read/) === says(tile, /cost-stale-reads/);
+  },
   'security is red after an accepted forgery, and amber without authentication': (screen) => {
     const expected = accepted(screen.log) > 0 ? 'bad' : isAuthenticated(screen.log) ? 'ok' : 'warn';
     return tileOf(screen, 'security').data.sign === expected;

@@ -130,9 +130,12 @@ export const CONSENSUS_STORIES: Record<string, Story> = {
     ],
   },
   'a wiped replica rejoins': {
+    seed: 21080,
+    settings: { replicas: 9 },
     steps: [
-      [1, { type: 'wipe-disk', node: 's5' }],
-      [10, ...on('restart', 's5')],
+      [1, { type: 'wipe-disk', node: 's6' }],
+      [3.6, ...on('restart', 's6')],
+      [2, { type: 'split-majority', leader: 'majority' }],
     ],
   },
   'an accepted forgery': {
