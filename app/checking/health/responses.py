@@ -112,7 +112,9 @@ class Responses(Struct):
         leader, state = self._tallied or "", self.tracker.state
         if is_outbid(state, leader):
             leader = leader_of(state)
-        elif leader != self.leader and not is_tally:  # It was outbid, and may have stopped or lost its links since.
+        elif (
+            leader != self.leader and not is_tally
+        ):  # It was outbid, and may have stopped or lost its links since.
             leader = leader if leader in claimants_of(state) and leader_of(state) else self.leader
         if leader != self.leader:
             self.leader, self._led_us, self._led_since_us = leader, self.led_us(now_us), now_us

@@ -129,7 +129,10 @@ it.each(Array.from({ length: SEEDS }, (_, seed) => seed))(
       await timeline.seekUs(atUs);
       const { state, cursorSeq } = timeline;
       const { measured_from_us, downtime_us } = reportOf(state).figures!;
-      expect(reportFromSummary(summary, state, cursorSeq, atUs).figures).toMatchObject({ measured_from_us, downtime_us });
+      expect(reportFromSummary(summary, state, cursorSeq, atUs).figures).toMatchObject({
+        measured_from_us,
+        downtime_us,
+      });
     }
   },
 );

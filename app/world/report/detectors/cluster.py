@@ -7,8 +7,8 @@ from typing import Any
 from app.checking.health.responses import RESPONSE_TAGS
 from app.consensus.client import OperationEnded
 from app.consensus.events import ValueChosen
-from app.vocabulary.base import ClusterState, Event
 from app.consensus.log_events import LeaderReady
+from app.vocabulary.base import ClusterState, Event
 from app.vocabulary.state import fold
 from app.world.events import LeadershipTallied
 from app.world.report.causes import NETWORK_KINDS

@@ -19,7 +19,9 @@ def _election_cause(context: Context) -> Action | None:
 class TwoLeaders(Detector):
     KINDS = ("two-leaders",)
 
-    @on("leader-ready", "leader-stepped-down", "node-killed", "machine-removed", "node-paused", "node-resumed")
+    @on(
+        "leader-ready", "leader-stepped-down", "node-killed", "machine-removed", "node-paused", "node-resumed"
+    )
     def on_change(self, context: Context, event: Event | None) -> None:
         running = claimants_of(context.cluster)
         if len(running) < 2:

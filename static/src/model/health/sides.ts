@@ -16,7 +16,12 @@ export interface Sides {
 }
 
 /** Split the machines into sides. A bridge or a one-way link joins two groups into one side. */
-export function sidesOf(replicas: readonly string[], others: readonly string[], reaches: Reaches, voters: readonly string[] = []): Sides {
+export function sidesOf(
+  replicas: readonly string[],
+  others: readonly string[],
+  reaches: Reaches,
+  voters: readonly string[] = [],
+): Sides {
   const touches: Reaches = (a, b) => reaches(a, b) || reaches(b, a);
   const groups: string[][] = [];
   for (const first of replicas) {
@@ -41,4 +46,3 @@ export function sidesOf(replicas: readonly string[], others: readonly string[], 
     ],
   };
 }
-

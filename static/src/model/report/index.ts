@@ -79,12 +79,17 @@ function firstOf(episodes: readonly Episode[], last: Episode): Episode {
 }
 
 /** Return since when the replicas have served nobody, and the episode with which that began. */
-export function replicaOutageOf({ episodes, figures }: Report): { sinceUs: number; first: Episode } | undefined {
+export function replicaOutageOf({
+  episodes,
+  figures,
+}: Report): { sinceUs: number; first: Episode } | undefined {
   const down = episodes.filter((episode) => episode.down_since_us !== null && isAboutQuorum(episode));
   const last = down.find(isLeaderless) ?? down[0];
   if (last === undefined) return undefined;
   const first = firstOf(episodes, last);
-  const sinceUs = isLeaderless(last) ? Math.max(first.from_us, figures?.down_since_us ?? 0) : last.down_since_us!;
+  const sinceUs = isLeaderless(last)
+    ? Math.max(first.from_us, figures?.down_since_us ?? 0)
+    : last.down_since_us!;
   return { sinceUs, first };
 }
 

@@ -40,7 +40,12 @@ function actionText(code: string, { message: id, arguments: fields, at_us }: Act
 }
 
 /** Name the cause, unless it has been repaired and other faults still sustain the episode. */
-export function causeText({ cause, sustained_by = [], is_recovering, to_us }: Blame & { to_us?: number | null }): string {
+export function causeText({
+  cause,
+  sustained_by = [],
+  is_recovering,
+  to_us,
+}: Blame & { to_us?: number | null }): string {
   const others = sustained_by.filter(({ seq }) => seq !== cause?.seq);
   const began = cause ? actionText('cause', cause) : message('cause-unknown');
   if (others.length === 0 || (cause && is_recovering && !to_us)) return began;

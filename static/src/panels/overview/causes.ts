@@ -23,7 +23,8 @@ const commandsOf = ({ commands }: Repair): string[] => commands.map((one) => JSO
 /** One action can begin several faults, as a drag across links does. An episode belongs to its cause while that sustains it, and then to the first action that does. */
 function keyOf({ key, cause, sustained_by }: Problem): string {
   const action =
-    cause !== null && (sustained_by?.find(({ at_us }) => at_us === cause?.at_us) ?? sustained_by?.[0] ?? cause);
+    cause !== null &&
+    (sustained_by?.find(({ at_us }) => at_us === cause?.at_us) ?? sustained_by?.[0] ?? cause);
   return action ? `${action.at_us} ${action.code}` : key;
 }
 
