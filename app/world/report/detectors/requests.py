@@ -263,6 +263,9 @@ def _cause(context: Context, event: RequestEnded, stream: Stream) -> Action | No
     if service is None:
         return None
     if outcome in ("no-match", "no-ready"):
+        stops = filter(None, map(context.ongoing, ("no-quorum", "no-leader", "kubernetes-stopped")))
+        if service.serving and (stop := next(stops, None)):
+            return stop.cause  # The balancer cannot learn of the pods.
         if service.has_served:
             return service.reduced_by
         return service.changed_by if outcome == "no-match" else _unstarted_cause(context, event.service)

@@ -329,7 +329,9 @@ export function statusOf(
   const unknown = report.figures === undefined && state.get('run', 'run') && ui('report-unknown');
   const survives =
     services.some((service) => service.stale && isSucceeding(service)) &&
-    services.every(({ recent }) => recent.failed === 0) &&
+    services.every(
+      ({ recent, endpoints }) => recent.failed === 0 && !endpoints.some(({ isDead }) => isDead),
+    ) &&
     serviceText('survives');
   const explanation = sentences(
     unknown,

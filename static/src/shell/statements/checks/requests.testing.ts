@@ -178,6 +178,9 @@ export const REQUEST_CHECKS: Checks = {
   'service-backlog': ({ name, count }, log) => count > 0 && count === backlog(log, `default/${name}`),
   'service-survives': (_, log) =>
     isFailedPercent(0, log) &&
+    [...log.kind('traffic').values()].every(
+      ({ rate, endpoints }) => !rate || endpoints.every(({ node }: Loose) => log.isUp(node)),
+    ) &&
     [...log.kind('traffic').keys()].some(
       (key) => log.get('traffic', key).rate > 0 && reachesEndpoint(log, key),
     ),
@@ -231,6 +234,15 @@ export const REQUEST_RELATIONS: Relations = {
       if (kind !== 'requests-failing' || !end) return true;
       return (
         end.atUs - to_us >= 3_000_000 || screen.log.events('requests-set').some(({ rate }) => rate === 0)
+      );
+    }),
+  'a manifest is not blamed for missing endpoints while its pod serves without a leader': (screen) =>
+    shownAt(screen, 'problem').every(({ data: { episode } }) => {
+      if (episode?.reason !== 'no-ready' || episode.from_us !== screen.log.nowUs || screen.log.leader)
+        return true;
+      return (
+        episode.cause?.code !== 'submit-manifest' ||
+        pods.servingPods(screen.log, episode.affected[0]).length === 0
       );
     }),
   'an overload is a problem before any request fails': (screen) =>

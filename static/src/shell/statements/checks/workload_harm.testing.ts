@@ -76,6 +76,14 @@ function isRelevant(
   if (kind === 'kubernetes-stopped') return node === name;
   if (/^last-(node|no-route)/.test(reason))
     return event.atUs === from_us && (reason === 'last-no-route' || node === details.node);
+  // A stopped control plane keeps the balancer from learning of ready pods.
+  const isUnled = log.periods.findLast(({ fromUs }) => fromUs <= from_us)!.leader === '';
+  if (
+    /^no-(ready|match)/.test(reason) &&
+    !/^(submit|api)-/.test(command.type) &&
+    (isUnled || node === 'api1')
+  )
+    return true;
   if (reason === 'scaled-to-zero') return command.replicas === 0;
   if (kind === 'drain-blocked') return command.type === 'drain-node' && node === details.node;
   const own = pods.podVersions(log, name).map(({ object }) => object);
