@@ -1,7 +1,25 @@
 import { readFileSync } from 'node:fs';
+import { basename } from 'node:path';
 import type { Plugin } from 'vite';
 
-/** The catalogues are bundled as text, and their comments and the spaces around `=` are only for translators. */
+const ID = /^[\w-]+=/gm;
+
+/** Comments and the spaces around `=` are only for translators. */
+const compact = (path: string): string =>
+  readFileSync(path, 'utf8')
+    .replace(/^#.*/gm, '')
+    .replace(/^([\w-]+) = ?/gm, '$1=');
+
+/** Return a translation's messages in the order of the English IDs, or undefined if it has other IDs. */
+function inEnglishOrder(text: string, english: string): string[] | undefined {
+  const ids: string[] = text.match(ID) ?? [];
+  const englishIds: string[] = english.match(ID) ?? [];
+  const messages = text.split(ID).slice(1);
+  if (ids.toSorted().join() !== englishIds.toSorted().join()) return undefined;
+  return englishIds.map((id) => messages[ids.indexOf(id)]!.trimEnd());
+}
+
+/** Bundles the catalogues as compact text. A translation takes its IDs from the English file, which is always loaded. */
 export const withoutFluentComments: Plugin = {
   name: 'without-fluent-comments',
   apply: 'build',
@@ -9,10 +27,14 @@ export const withoutFluentComments: Plugin = {
   load(id) {
     if (!id.endsWith('.ftl?raw')) return null;
     const path = id.replace(/\?raw$/, '');
+    const englishPath = path.replace(/[^/]+(?=\/[^/]+$)/, 'en');
     this.addWatchFile(path);
-    const text = readFileSync(path, 'utf8')
-      .replace(/^#.*/gm, '')
-      .replace(/^([\w-]+) = /gm, '$1=');
-    return `export default ${JSON.stringify(text)}`;
+    const text = compact(path);
+    const messages = path !== englishPath && inEnglishOrder(text, compact(englishPath));
+    if (!messages) return `export default ${JSON.stringify(text)}`;
+    return `import files from '/src/i18n/en.ts';
+      const [, english] = Object.entries(files).find(([name]) => name.endsWith('/${basename(path)}'));
+      const messages = ${JSON.stringify(messages)};
+      export default (english.match(${ID}) ?? []).map((id, index) => id + messages[index]).join('\\n');`;
   },
 };
