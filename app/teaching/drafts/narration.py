@@ -109,13 +109,17 @@ def is_notable(episode: Episode) -> bool:
 
 
 def _first_state(episode: Episode, outcomes: Outcomes) -> tuple[int, Episode, int | None]:
-    """Return when an episode became visible, what it was then, and when its description first changed."""
+    """Return when an episode became visible, what it was then, and when it first changed or was interrupted."""
     versions = outcomes.episodes.get(episode.number, {})
     at_us, first = next(iter(versions.items()), (episode.from_us, episode))
     if first.kind != episode.kind or (episode.to_us is not None and at_us > episode.to_us):
         return episode.from_us, episode, None
     text = describe_state(first)
-    changes_us = (changed_us for changed_us, later in versions.items() if describe_state(later) != text)
+    changes_us = (
+        changed_us
+        for changed_us, later in versions.items()
+        if describe_state(later) != text or (first.to_us is None and later.to_us not in (None, episode.to_us))
+    )
     return at_us, first, next(changes_us, None)
 
 

@@ -11,7 +11,7 @@ fault-weather-sentence = All links have { $loss_ppm } loss, { $duplicate_ppm } d
 fault-forge = Forge a prepare
 fault-forge-sentence = The intruder impersonates { $claims } and sends { $target } a prepare with a very high ballot
 fault-majority = Majority and minority
-fault-majority-sentence = The storage nodes are split in two, with the leader in the { $leader }
+fault-majority-sentence = The storage nodes were split in two, with the leader in the { $leader }
 fault-isolate = Cut off
 fault-isolate-sentence = { $node } { $way ->
     [both] cannot send or receive messages
@@ -22,7 +22,7 @@ fault-isolate-sentence = { $node } { $way ->
 fault-ring = Ring
 fault-ring-sentence = Each storage node can reach only its two neighbours
 fault-bridge = Bridge
-fault-bridge-sentence = The storage nodes are split in two; only { $node } can reach both sides
+fault-bridge-sentence = The storage nodes were split in two, with { $node } as the only bridge
 fault-link-delay = Delay
 fault-link-delay-sentence = Messages{ OPTIONAL($src, before: " from ") }{ OPTIONAL($dst, before: " to ") } take { $delay_us } longer{ OPTIONAL($both) ->
     [yes] , in both directions

@@ -22,7 +22,7 @@ fault-isolate-sentence = { $node } { $way ->
 fault-ring = 环形分区
 fault-ring-sentence = 每个存储节点只能连到两个相邻节点
 fault-bridge = 桥接分区
-fault-bridge-sentence = 存储节点分成两半，只有 { $node } 能连到两边
+fault-bridge-sentence = 存储节点被分成两半，仅以 { $node } 作为桥接
 fault-link-delay = 延迟
 fault-link-delay-sentence = { OPTIONAL($src, after: " 发出的") }{ OPTIONAL($dst, before: "发往 ", after: " 的") }消息延迟增加 { $delay_us }{ OPTIONAL($both) ->
     [yes] （双向）
