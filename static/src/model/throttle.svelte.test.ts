@@ -1,6 +1,7 @@
 import { flushSync } from 'svelte';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { AppState } from '../page/app.svelte';
+import { stateOf, storage } from './fixture';
 import { Throttle } from './throttle.svelte';
 
 /** The after-paint callbacks, which the tests run manually. */
@@ -15,7 +16,9 @@ class Page {
   tick = $state(0);
   jumps = $state(0);
   leader = 's1';
-  timeline = { state: { get: () => ({ leader: this.leader }) } };
+  get timeline() {
+    return { state: stateOf({ node: storage(['s1']), tally: { leadership: { leader: this.leader } } }) };
+  }
 }
 
 /** Create panels with the given refresh intervals. */

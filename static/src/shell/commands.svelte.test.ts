@@ -116,7 +116,7 @@ class Page extends SimulatedRun {
 
   /** Use every control of a component, with each option of its first list. */
   async checkControls<Props extends object>(component: Component<Props>, props: Props): Promise<void> {
-    vi.mocked(this.app.send).mockImplementation(async (command) => {
+    vi.spyOn(this.app, 'send').mockImplementation(async (command) => {
       this.send(command);
       return { ok: false, refused: { code: 'not-connected', fields: {} } };
     });

@@ -60,7 +60,7 @@ it('reports full disks as an outage in every part', () => {
   expect(textOf('[data-status] > p')).toContain(cause);
   expect(tile('availability')).toContain(ui('status-down'));
   expect(tile('fault-tolerance')).toMatch(new RegExp(`${ui('no-quorum')}.*${cause}`));
-  expect(tile('performance')).toContain(ui('no-commits'));
+  expect(tile('performance')).toContain(ui('scalability-no-commits'));
 });
 
 it('is healthy after healing, with the same latency in the summary and the tile', () => {

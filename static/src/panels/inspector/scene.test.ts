@@ -35,7 +35,7 @@ const values = (kind: string, id: string) =>
 describe('a subject', () => {
   it('is a storage node with its memory and its disk', () => {
     const subject = subjectOf(STATE, { kind: 'node', id: 's4' }, 0)!;
-    expect([subject.title, subject.kind, subject.summary]).toEqual(['s4', 'storage, zone c', 'Leader with ballot 7.s4']);
+    expect([subject.title, subject.kind, subject.summary]).toEqual(['s4', 'storage, zone c', 'Leader without a quorum']);
     expect(values('node', 's4')).toMatchObject({ role: 'leader', ballot: '7.s4', promised: '7.s4', 'open slots': '488–492', inbox: '2' });
     expect(values('node', 's1')['open slots']).toBe('none');
   });

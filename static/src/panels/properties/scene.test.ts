@@ -215,12 +215,17 @@ describe('tiles', () => {
   });
 
   it('availability: is not "Up" while Kubernetes is stopped', () => {
-    expect(read({ node: five, tally: { leadership: led, kubernetes: {} } }).availability).toMatchObject({ value: 'Kubernetes', unit: 'has stopped', sign: 'bad' });
+    expect(read({ node: five, tally: { leadership: led, kubernetes: {} } }).availability).toMatchObject({ value: 'Kubernetes', unit: 'has stopped', sign: 'warn' });
+  });
+
+  it('fault tolerance: gives the length of the last election', () => {
+    const report = reportWith([episode('no-leader', 0, { to_us: 212_000, down_since_us: null, cost: { downtime_us: 212_000 } })]);
+    expect(read({ node: five, tally: { leadership: led } }, [], { report })['fault-tolerance']!.line).toBe('recovered in 212 ms');
   });
 
   it('fault tolerance: names the compute nodes if only they have no margin', () => {
     const node = { ...five, c1: { role: 'compute', state: 'up' } };
-    expect(shown(read({ node, tally: { leadership: led } })['fault-tolerance'])).toEqual(['0', 'compute nodes may fail', '2 more replicas may fail; recovered in 212 ms', 'warn']);
+    expect(shown(read({ node, tally: { leadership: led } })['fault-tolerance'])).toEqual(['0', 'compute nodes may fail', '2 more replicas may fail; all replicas can vote', 'warn']);
   });
 
   it('says that it is loading before the cluster is known', () => {
@@ -338,7 +343,7 @@ describe('tiles', () => {
       line: string,
     ]
   >([
-    ['all well', five, {}, '2', 'ok', 'recovered in 212 ms'],
+    ['all well', five, {}, '2', 'ok', 'all replicas can vote'],
     ['one down', { ...five, ...storage(['s2', 'down']) }, {}, '1', 'warn', 's2 down'],
     [
       'one down, one cut',
