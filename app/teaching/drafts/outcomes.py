@@ -76,7 +76,7 @@ class Outcomes:
             **dict.fromkeys(_DECREE, self._on_decree),
             "operation-invoked": self._on_invoked,
             "disk-changed": self._on_disk_changed,
-            "vote-cast": self._on_vote,
+            **dict.fromkeys(("vote-cast", "entry-stored"), self._on_vote),
             "leader-stepped-down": self._on_stepped_down,
             "operation-ended": self._on_ended,
             "container-started": self._on_started,
@@ -148,6 +148,9 @@ class Outcomes:
 
     def _on_node(self, event: Plain) -> None:
         self.replicas[event["seq"]] = nodes_of(self.state, "storage", True), nodes_of(self.state, "storage")
+        for fields, waiting in self._operations.values() if event["type"] == "node-killed" else ():
+            if fields["client"] == event["node"]:
+                waiting.until_us = waiting.until_us or self._now_us
         if event["type"] == "node-killed" and (names := _workloads_on(self.state, event["node"])):
             self._add(sentence("hosted", node=event["node"], names=names), is_detail=True)
 
@@ -257,6 +260,8 @@ class Outcomes:
             return
         fields = {"kind": kind, "name": key, "images": _images(new), "before": _images(old)}
         replicas = [one["spec"].get("replicas", 1) for one in (old, new)]
+        if old["spec"] != new["spec"] and (kind, key) in self._readiness:
+            self._readiness.pop((kind, key))[0].until_us = self._now_us
         if old["spec"].get("template") != new["spec"].get("template"):
             self._add(sentence("rollout", **fields, same=fields["images"] == fields["before"]))
             if "preStop" in str(new["spec"]) and "preStop" not in str(old["spec"]):
