@@ -60,6 +60,7 @@ class Pod(Struct):
     problem_us: int = 0
     disruption: str = ""
     container: str = ""
+    init_containers: list[str] = []
     backing_off: dict[str, bool] = {}
     obstacle: str = ""
     serves: list[str] = []

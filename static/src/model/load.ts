@@ -48,6 +48,8 @@ export function isCordoned(state: Entities, node: string): boolean {
 function isRunningOnNode(state: Entities, pod: Pod): boolean | undefined {
   if (state.get('node', pod.node) !== undefined && !isUp(state, pod.node)) return false;
   const running = state.get('memory', pod.node)?.running;
+  // A kubelet that has just restarted lists nothing yet.
+  if (running === undefined && state.get('node', pod.node)?.since_us) return false;
   return Array.isArray(running) ? running.some((row) => list(row)[0] === pod.id) : undefined;
 }
 

@@ -17,12 +17,13 @@ CALM_TIMEOUTS = 2
 class ElectionLoops(Detector):
     """A loop begins with its second election. It takes over the `no-leader` episodes as they end.
 
-    elected_us: when the latest election ended.
+    elected_us: when the latest election ended. is_electing: one of the loop has begun since.
     """
 
     KINDS = (KIND,)
 
     elected_us: int = 0
+    is_electing: bool = False
 
     @on(EpisodeBegan)
     def on_episode(self, context: Context, signal: EpisodeBegan) -> None:
@@ -30,7 +31,7 @@ class ElectionLoops(Detector):
         if election.kind not in ("no-leader", "no-quorum"):
             return
         if not _is_due_to_link(context, election):
-            context.end(KIND, at_us=self.elected_us)
+            context.end(KIND, at_us=None if self.is_electing else self.elected_us)
             return
         if loop is None:
             ended = context.episodes.ended_since(context.now_us - _calm_us(context))
@@ -40,11 +41,12 @@ class ElectionLoops(Detector):
             loop = context.begin(KIND, "", first.severity, first.cause, first.from_us)
             context.episodes.absorb(loop, "no-leader ", keeps_downtime=True)
         context.episodes.update(loop, election.affected, count=loop.details.get("count", 1) + 1)
+        self.is_electing = True
 
     @on(LeaderChanged)
     def on_leader(self, context: Context, signal: LeaderChanged) -> None:
         if context.leader:
-            self.elected_us = context.now_us
+            self.elected_us, self.is_electing = context.now_us, False
             if loop := context.ongoing(KIND):
                 context.episodes.absorb(loop, "no-leader ", keeps_downtime=True)
                 self.wake_at(context, context.now_us + _calm_us(context))

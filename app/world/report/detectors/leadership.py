@@ -105,6 +105,9 @@ class Leadership(Detector):
     @on("campaign-started")
     def on_campaign(self, context: Context, event: Any) -> None:
         self.candidate = event.node
+        outage = context.ongoing("no-leader") or context.ongoing("no-quorum")
+        if outage and event.because == "leader-went":
+            context.episodes.update(outage, successor=[event.ballot.round, event.ballot.node])
         fault, until_us = self.silenced.get(event.node, (None, 0))
         if context.now_us - until_us >= context.constants.get("election_us_min", 0):
             fault = None

@@ -122,11 +122,12 @@ class Objects(Detector):
         if (pod := context.inventory.pods.get(event.pod)) and pod.node == event.node:
             if tag_of(event) == "container-started":
                 pod.container = "restarted" if pod.container in ("stopped", "restarted") else "running"
-                if (event.restarts and not pod.is_task) or event.container in pod.backing_off:
+                must_run = not pod.is_task and event.container not in pod.init_containers
+                if must_run and (event.restarts or event.container in pod.backing_off):
                     pod.backing_off[event.container] = False
             elif all(row[0] != event.pod for row in event.running):
                 pod.container = "stopped"
-            elif getattr(event, "container", "") in pod.backing_off and (event.exit_code or pod.ready):
+            elif getattr(event, "container", "") in pod.backing_off:
                 pod.backing_off[event.container] = True
             if pod.ready:
                 context.signals.append(PodChanged(pod))
@@ -153,6 +154,9 @@ class Objects(Detector):
         metadata, status = stored["metadata"], stored.get("status") or {}
         if (pod := context.inventory.pods.get(key)) is None:
             pod = context.inventory.pods[key] = _new_pod(context, key, metadata)
+            pod.init_containers = [
+                init["name"] for init in stored.get("spec", {}).get("initContainers") or ()
+            ]
         owner, node = _owner(context, key, metadata), stored.get("spec", {}).get("nodeName", "")
         if (owner, node) != (pod.owner, pod.node):
             _move(context, pod, owner, node)

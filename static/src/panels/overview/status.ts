@@ -82,13 +82,13 @@ export const sentences = (...parts: (string | false | undefined)[]): string =>
     .flatMap((part) => (part ? clause(part) + punctuation('stop') : []))
     .join(punctuation('between-sentences').slice(1));
 
-/** Describe the election that can give the cluster a leader. cause: of the time without one. */
-function electionProgress(state: Entities, nowUs: number, cause?: Problem['cause']): string {
+/** Describe the election that can give the cluster a leader. */
+function electionProgress(state: Entities, nowUs: number, episode?: Episode): string {
   const [campaign, candidates] = [viableCampaign(state), viableCandidates(state)];
   if (campaign !== undefined) {
-    const { node, stage } = campaign;
+    const { node, ballot, stage } = campaign;
     if (stage === 'elected') return ui('overview-elected', { node });
-    const isSuccessor = cause?.code === 'transfer-leadership' || cause?.code === 'remove-replica';
+    const isSuccessor = String(episode?.details.successor) === String(ballot);
     return ui(isSuccessor ? 'overview-successor' : 'overview-candidate', { node });
   }
   // A pre-vote changes no state, so it shows only in its messages.
@@ -253,7 +253,7 @@ function withHealth(state: Entities, report: Report, nowUs: number, rows: Proble
   const row: Problem = { key: 'replicas', repairs: [], ...own, title: line.state, note: line.cause };
   if (kinds) Object.assign(row, { alarming: true, isReplicaOutage: true }, own && wholeOutage(report, own));
   if (status === 'no-leader') {
-    row.note = electionProgress(state, nowUs, own?.cause);
+    row.note = electionProgress(state, nowUs, own?.episode);
     if (isManual(state)) Object.assign(row, { title: formatMessage('stage', 'no-leader'), alarming: false });
   }
   return [row, ...rows.filter((other) => other !== own)];

@@ -17,14 +17,14 @@ const isDownNow = (screen: Screen): boolean =>
 const overlapUs = (spans: [number, number][], fromUs: number, toUs: number): number =>
   spans.reduce((sum, span) => sum + Math.max(0, Math.min(toUs, span[1]) - Math.max(fromUs, span[0])), 0);
 
-/** Return the periods since the first leader, each with its end. */
+/** Return the periods since the first leader or an earlier loss of the quorum, each with its end. */
 const measuredPeriods = ({ periods, nowUs }: LogReading) =>
   periods
     .map((period, index) => ({ ...period, toUs: periods[index + 1]?.fromUs ?? nowUs }))
     .slice(
       Math.max(
         0,
-        periods.findIndex(({ leader }) => leader !== ''),
+        periods.findIndex(({ leader, hasQuorum }) => leader !== '' || !hasQuorum),
       ),
     );
 

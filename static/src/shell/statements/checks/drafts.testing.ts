@@ -156,16 +156,12 @@ export const DRAFT_CHECKS: Checks = {
         groups.every((group: string[]) => [one, ...others].some((side) => isGroup(side, group))),
     ),
   'draft-side': ({ nodes, count, total }, log, shown) => {
-    const side = sidesIn(log, shown).find((group) => isGroup(String(nodes), group))!;
+    const sides = sidesIn(log, shown).filter((group) => isGroup(String(nodes), group));
+    const hasCounts = (members: string[], side: string[]): boolean =>
+      total === members.length && count === members.filter((node) => side.includes(node)).length % total;
     // The members may have changed since the partition.
-    return log
-      .events('configuration-in-force')
-      .slice(-2)
-      .some(
-        ({ members }) =>
-          total === members.length &&
-          count === members.filter((node: string) => side.includes(node)).length % total,
-      );
+    const configurations = log.events('configuration-in-force').slice(-2);
+    return configurations.some(({ members }) => sides.some((side) => hasCounts(members, side)));
   },
   'draft-others': ({ count }, log, shown) =>
     count > 0 && sidesIn(log, shown).some(({ length }) => length >= count),

@@ -152,12 +152,21 @@ export function hasServed(log: LogReading, name: string): boolean {
   const fromUs = wantedSinceUs(log, name);
   const faultUs = Math.max(...NETWORK_TAGS.map((tag) => log.events(tag).at(-1)?.atUs ?? 0));
   return podVersions(log, name).some(
-    ({ object: pod, atUs }) =>
+    ({ object: pod, atUs, seq }) =>
       atUs >= fromUs &&
       isReady(pod) &&
+      ranDuring(log, pod, seq) &&
       wasUp(log, pod.spec.nodeName, atUs) &&
       (atUs < faultUs || hasRoute(log, pod)),
   );
+}
+
+/** Return whether a pod's container ran at some time while the version stored at `seq` was current. */
+function ranDuring(log: LogReading, pod: Loose, seq: number): boolean {
+  const nextSeq = versionsOf(log, `Pod/${keyOf(pod)}`).find((version) => version.seq > seq)?.seq ?? Infinity;
+  const lastSeq = (tag: string, before: number): number =>
+    log.events(tag).findLast((event) => event.pod === keyOf(pod) && event.seq < before)?.seq ?? 0;
+  return lastSeq('container-started', nextSeq) > lastSeq('container-finished', seq);
 }
 
 /** Return the workloads and Services that have lost their last serving pod, and still want one. */

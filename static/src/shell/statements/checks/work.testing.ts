@@ -15,7 +15,9 @@ const ofWaitingPod =
 
 const gapsOf = (log: LogReading): number[] =>
   [...log.kind('Node')].flatMap(([node, object]) =>
-    pods.conditionOf(object, 'Ready').status === 'True' && !object.spec?.unschedulable
+    pods.conditionOf(object, 'Ready').status === 'True' &&
+    log.kind('node').has(node) &&
+    !object.spec?.unschedulable
       ? pods.freeCores(log, node)
       : [],
   );
