@@ -146,7 +146,7 @@ export class ToyRun {
       };
       changes.push(['node', id, fields], ['memory', id, this.#memory(id, role)]);
     }
-    changes.push(['tally', 'leadership', { leader: this.leader, led_us: 0, since_us: 0, changes: 1, recovered_us: 0 }]);
+    changes.push(['tally', 'leadership', { led_us: 0, since_us: 0, changes: 1, recovered_us: 0 }]);
     this.emit('run-started', ['classroom', 42, [], {}], changes);
     this.#cause = 0;
     this.emit('leader-ready', [this.leader, this.ballot, this.slot]);

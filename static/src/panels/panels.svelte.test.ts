@@ -78,11 +78,11 @@ describe('the events panel', () => {
 
 describe('the inspector', () => {
   it('shows the leader', () => {
-    const app = page((run) => run.until(3 * S));
-    app.select('node', 's2');
+    const app = page((run) => (run.kill('s2'), run.until(8 * S)));
+    app.select('node', 's4');
     render(Inspector, onPage(app));
-    expect(screen.getByRole('heading', { level: 3 }).textContent).toBe('s2 storage, zone a');
-    expect(screen.getByText('Leader with ballot 6.s2')).toBeTruthy();
+    expect(screen.getByRole('heading', { level: 3 }).textContent).toBe('s4 storage, zone c');
+    expect(screen.getByText('Leader with ballot 7.s4')).toBeTruthy();
   });
 
   it('shows a hint while nothing is selected', () => {
