@@ -161,6 +161,7 @@ def all_stages(targets: set[str]) -> list[Stage]:
     projects = [*["--project=quick"] * (QUICK in targets), *["--project=slow*"] * (SLOW in targets)]
     vitest = [".ci/npm.sh", "run", "test", "--"]
     seeds = os.environ.get("STORY_SEEDS", "50000-50999")
+    stories = ["statements/stories", "--reporter=verbose"]  # A stage that prints nothing is stopped.
     # The quick tests need no build, and rarely wait.
     needs, workers = (built, WORKERS) if SLOW in targets else ((), min(CPUS, WORKERS))
     return [
@@ -181,7 +182,7 @@ def all_stages(targets: set[str]) -> list[Stage]:
             "browser", pytest("not wide", "tests/browser"), after=("manual", "lessons", *built), targets=()
         ),
         Stage("stage seeds", ["env", "STAGE_SEEDS=12", *vitest, "stage_actions"], targets=(WIDE,)),
-        Stage("statements", ["env", f"STORY_SEEDS={seeds}", *vitest, "statements/stories"], targets=(WIDE,)),
+        Stage("statements", ["env", f"STORY_SEEDS={seeds}", *vitest, *stories], targets=(WIDE,)),
         Stage("seeds", pytest("wide"), after=built, waits_for=tools, targets=(WIDE,)),
     ]
 
