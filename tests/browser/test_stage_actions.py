@@ -156,7 +156,7 @@ def test_pointer_partitions_cuts_heals_and_isolates(page: Page, open_stage: Open
         stage.node(node).click(modifiers=["Shift"])
     stage.node("s3").click()
     stage.item("ui-action-on-many", act=text("ui-action-isolate"), count=3).click()
-    expect(page.locator(".apart")).to_have_count(3)
+    expect(page.locator(".replica.apart, .client.apart")).to_have_count(3)
 
 
 def test_everything_works_by_keyboard(page: Page, open_stage: OpenStage) -> None:
