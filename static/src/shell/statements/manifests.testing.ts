@@ -7,7 +7,7 @@ interface Variation {
   container?: object;
   service?: object;
   /** A further object. */
-  beside?: { apiVersion: string; kind: string; spec: object };
+  extra?: { apiVersion: string; kind: string; spec: object };
 }
 
 const NAME = 'shop';
@@ -31,7 +31,7 @@ export const MISTAKES = {
   'wrong-selector': { service: { selector: { app: 'other' } } },
   'wrong-port': { service: { ports: [{ port: 80, targetPort: 'absent' }] } },
   'strict-budget': {
-    beside: {
+    extra: {
       apiVersion: 'policy/v1',
       kind: 'PodDisruptionBudget',
       spec: { selector: { matchLabels: labels }, minAvailable: 2 },
@@ -39,7 +39,7 @@ export const MISTAKES = {
   },
   'autoscaler-limit': {
     container: { resources: { limits: { cpu: '200m' } } },
-    beside: {
+    extra: {
       apiVersion: 'autoscaling/v2',
       kind: 'HorizontalPodAutoscaler',
       spec: {
@@ -54,13 +54,7 @@ export const MISTAKES = {
 export const SHOP_REQUESTS: Command = { type: 'set-requests', service: NAME, rate: 6 };
 
 /** Return the command that applies the Deployment and the Service "shop". */
-export function applyShop({
-  replicas = 2,
-  annotations,
-  container,
-  service,
-  beside,
-}: Variation = {}): Command {
+export function applyShop({ replicas = 2, annotations, container, service, extra }: Variation = {}): Command {
   const containers = [
     { name: NAME, image: 'nginx:1.27', resources: { requests: { cpu: '1' } }, ...container },
   ];
@@ -72,7 +66,7 @@ export function applyShop({
       spec: { replicas, selector: { matchLabels: labels }, template },
     },
     { apiVersion: 'v1', kind: 'Service', spec: { selector: labels, ports: [{ port: 80 }], ...service } },
-    ...(beside ? [beside] : []),
+    ...(extra ? [extra] : []),
   ];
   const manifest = JSON.stringify(objects.map((object) => ({ ...object, metadata: { name: NAME } })));
   return { type: 'submit-manifest', manifest };

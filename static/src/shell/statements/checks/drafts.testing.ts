@@ -17,7 +17,7 @@ import {
 } from './summary.testing';
 import { failedRequests, successfulRequests } from './totals.testing';
 
-/** These episodes are told in the past tense. */
+/** These episodes are described in the past tense. */
 const OCCURRENCES =
   /^(unanswered|write-overwritten|stale-read|forgery-accepted|task-failed|task-rerun|job-failed)$/;
 

@@ -104,7 +104,7 @@ const NEVER_ENDED = ['wipe', 'authentication'];
 
 function checkOfEvent(tag: string): Check {
   if (!tag.startsWith('fault-')) return quotesEvent(tag);
-  // The fault's title is a message with a check of its own.
+  // The fault's title is a message that is checked separately.
   const isTrue = quotesEvent(tag, (_, { fault }) => tag === 'fault-began' || !NEVER_ENDED.includes(fault));
   return ({ nodes }, ...rest) => isTrue({ nodes }, ...rest);
 }

@@ -66,7 +66,7 @@ function endpointsOf(log: LogReading, key: string): string[] {
   );
 }
 
-/** Return whether a letter on the stage stands for a pod. */
+/** Return whether a letter on the stage is the name of a pod. */
 export const isNameOf = (log: LogReading, name: string, key: string): boolean =>
   [...name].reduce((number, letter) => number * 24 + 'ABCDEFGHJKLMNPQRSTUVWXYZ'.indexOf(letter) + 1, 0) ===
   log.get('task-number', key).number + 1;

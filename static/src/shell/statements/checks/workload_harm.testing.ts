@@ -174,7 +174,7 @@ export const HARM_RELATIONS: Relations = {
         )
       );
     }),
-  'a Kubernetes episode blames an action that bears on it': (screen) =>
+  'a Kubernetes episode blames an action that affects it': (screen) =>
     episodesOn(screen).every((episode) =>
       episode.cause
         ? isRelevant(screen.log, episode)

@@ -11,16 +11,16 @@ import { statementsIn } from '../recorder.testing';
 import type { Reading, Topic } from '../topic.testing';
 import { NARRATIVE_STORIES } from './narrative_stories.testing';
 
-interface Told<T> {
+interface Traced<T> {
   result: T;
   messages: Statement[];
 }
 
 /** See tests/support/narratives.py. */
 interface Narration {
-  summary: Told<{ headline: string; lines: Loose[]; episodes: Episode[] }>;
-  talk: Told<{ title: string; steps: { at_us: number; caption: string; heading?: string }[] }>;
-  name: Told<string>;
+  summary: Traced<{ headline: string; lines: Loose[]; episodes: Episode[] }>;
+  talk: Traced<{ title: string; steps: { at_us: number; caption: string; heading?: string }[] }>;
+  name: Traced<string>;
 }
 
 const OWN = /^(summary|draft|runname)-/;
@@ -53,7 +53,7 @@ async function pageAt({ timeline, verdicts }: SimulatedRun, atUs: number): Promi
 const inWholeMs = (episode: Episode): Episode =>
   JSON.parse(JSON.stringify(episode), (name, value) => (name === 'at_us' ? value - (value % 1000) : value));
 
-function itemOf(place: string, text: string, { messages }: Told<unknown>, data: Loose): Reading {
+function itemOf(place: string, text: string, { messages }: Traced<unknown>, data: Loose): Reading {
   const partitions = messages.filter(
     (message) => message.code === 'draft-partition' && text.includes(message.text),
   );
