@@ -6,6 +6,7 @@ from collections.abc import Iterable, Sequence
 from itertools import combinations, islice, product
 
 from app.checking.health.effects_gen import EFFECTS
+from app.checking.health.replicas import Replicas
 from app.vocabulary.fault_effects import FAILING_WRITES, SLOWING
 from app.vocabulary.ids import SECOND
 from app.world.report.causes import separating
@@ -105,21 +106,27 @@ def is_about_kubernetes(episode: Episode) -> bool:
 
 
 def quorum_faults(context: Context, all_links: bool = False) -> list[Problem]:
-    """Return the active faults that keep a replica from voting. all_links: also those between stopped replicas."""
+    """Return the active faults that keep a replica from voting. all_links: also those on unneeded links."""
     members = _members(context)
     keys = {f"{kind}/{node}" for kind in ("node", "blank") for node in members}
     running = context.responses.running("storage")
     pairs = [pair for pair in combinations(members, 2) if all_links or any(node in running for node in pair)]
-    running_pairs = [pair for pair in pairs if all_links or all(node in running for node in pair)]
-    keys.update(separating(context.cluster, running_pairs))
-    # A stopped replica could not return across a partition, whereas a single cut leaves it other links.
-    keys.update(key for key in separating(context.cluster, pairs) if not key.startswith("cut/"))
+    keys.update(key for key in separating(context.cluster, pairs) if all_links or not key.startswith("cut/"))
+    keys.update(separating(context.cluster, _links_of_uncut_quorums(context)))
     keys.update(
         key
         for key, fault in context.faults.items()
         if _effect(fault) in FAILING_WRITES and set(fault.affected) & set(members)
     )
     return _active(context, keys)
+
+
+def _links_of_uncut_quorums(context: Context) -> list[tuple[str, str]]:
+    """Return the links that a quorum could use if none were cut. Restoring any other link would not help."""
+    replicas = Replicas({**context.cluster, "cut": {}})
+    reached = {node: replicas.reached_by(node) for node in replicas.candidates}
+    quorum = min(replicas.q1, replicas.q2)
+    return [(node, peer) for node, peers in reached.items() if len(peers) >= quorum for peer in peers]
 
 
 def _update(context: Context, episode: Episode) -> None:

@@ -236,15 +236,30 @@ const lastActionUs = ({ cause, sustained_by = [], episode }: Loose): number =>
   Math.max(cause?.at_us ?? episode?.from_us ?? 0, ...sustained_by.map((action: Loose) => action.at_us));
 
 /** Return the times of the active faults that keep some of these machines from the others. */
-function separationsUs(log: LogReading, nodes: string[], others: string[]): number[] {
+function separationsUs(
+  log: LogReading,
+  nodes: string[],
+  others: string[],
+  cutMatters = (_: string, other: string) => log.isUp(other),
+): number[] {
   const keys = nodes.flatMap((node) =>
     others.flatMap((other) =>
       [...log.barriers(node, other), ...log.barriers(other, node)].filter(
-        (key) => log.isUp(other) || !key.startsWith('cut/'),
+        (key) => !key.startsWith('cut/') || cutMatters(node, other),
       ),
     ),
   );
   return [...activeFaults(log)].flatMap(([key, { atUs }]) => (keys.includes(key) ? atUs : []));
+}
+
+/** Return whether a link would be part of a quorum, if every cut link were restored. */
+function completesQuorum(log: LogReading, node: string, other: string): boolean {
+  const reached = log.members
+    .filter(log.canVote)
+    .filter((peer) =>
+      [...log.barriers(node, peer), ...log.barriers(peer, node)].every((key) => key.startsWith('cut/')),
+    );
+  return reached.length >= log.majority && reached.includes(node) && reached.includes(other);
 }
 
 export const PROBLEM_RELATIONS: Relations = {
@@ -277,7 +292,9 @@ export const PROBLEM_RELATIONS: Relations = {
     );
     const faultsUs = [
       ...stopping.map(([, { atUs }]) => atUs),
-      ...separationsUs(log, log.members.filter(log.isUp), log.members),
+      ...separationsUs(log, log.members.filter(log.isUp), log.members, (node, other) =>
+        completesQuorum(log, node, other),
+      ),
     ];
     const blamedUs = data.sustained_by.map((action: Loose) => action.at_us);
     return sameSet([...faultsUs, data.cause?.at_us], [...blamedUs, data.cause?.at_us]);

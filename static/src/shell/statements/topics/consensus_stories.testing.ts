@@ -45,6 +45,13 @@ export const CONSENSUS_STORIES: Record<string, Story> = {
       [7, { type: 'heal-everything' }],
     ],
   },
+  'a cut link matters only once a majority runs': {
+    steps: [
+      [1, ...on('kill', 's3', 's4', 's5')],
+      [1, cut('s1', 's2'), cut('s1', 's3')],
+      [1, ...on('restart', 's3')],
+    ],
+  },
   'a hopeless campaign is older than the outage': {
     steps: [
       [12, split('s3')],
