@@ -6,16 +6,23 @@ import type { Reading } from './topic.testing';
 /** Punctuation and the names of terms, log entries and messages. */
 const VOCABULARY = /^(list|name|grid-entry)-|^stream-kind$/;
 
-const bare = (text: string): string => text.toLowerCase().replace(/[.。]+$/, '');
+/** Every text of a screen is searched for every message. */
+const bareTexts = new WeakMap<Statement, string>();
+
+function bare(message: Statement): string {
+  let text = bareTexts.get(message);
+  if (text === undefined) bareTexts.set(message, (text = message.text.toLowerCase().replace(/[.。]+$/, '')));
+  return text;
+}
 
 /** Return the longest messages that cover a text, and the messages in their arguments. */
 export function statementsIn(text: string, formatted: readonly Statement[]): Statement[] {
   let rest = text.toLowerCase();
-  const candidates = formatted.filter((message) => bare(message.text) && rest.includes(bare(message.text)));
+  const candidates = formatted.filter((message) => bare(message) && rest.includes(bare(message)));
   const found: Statement[] = [];
   for (const message of candidates.sort((a, b) => b.text.length - a.text.length)) {
-    if (!rest.includes(bare(message.text))) continue;
-    rest = rest.replaceAll(bare(message.text), '\n');
+    if (!rest.includes(bare(message))) continue;
+    rest = rest.replaceAll(bare(message), '\n');
     const inner = Object.values(message.fields).flat();
     const others = candidates.filter((other) => other.code !== message.code || other.text !== message.text);
     found.push(
