@@ -80,7 +80,7 @@ class Requests(Detector):
         stream = self._add(context, event.service)
         action, before_ms = context.causes.of_entry(context.seq), context.work_ms[event.service]
         work_ms = action.arguments.get("work_ms", before_ms) if action else before_ms
-        if action and work_ms > before_ms:
+        if action and stream.rate and work_ms > before_ms:
             action = replace(action, message="episode-action-work-raised")
         growth = event.rate * work_ms - stream.rate * before_ms
         if growth > 0 or (growth == 0 and not _exceeds_capacity(context, event.service)):

@@ -103,7 +103,15 @@ const DERIVED_ACTIONS: Checks = {
         .slice(0, index)
         .findLast((other) => other.service === command.service && other.work_ms);
       const set = log.events('requests-set').find(({ seq }) => seq > command.seq);
-      return command.work_ms === work_ms && work_ms > (before?.work_ms ?? 0) && set?.rate === Number(rate);
+      const hadLoad = log
+        .events('requests-set')
+        .some(({ seq, service }) => seq < command.seq && service === set?.service);
+      return (
+        hadLoad &&
+        command.work_ms === work_ms &&
+        work_ms > (before?.work_ms ?? 0) &&
+        set?.rate === Number(rate)
+      );
     }),
   patch: quotesCommand('api-request', ({ changes }, { verb, object }) => {
     const words = String(changes).split(/,? and |[, ]+/);
