@@ -1,14 +1,15 @@
 """Failures in `explore`, each with the remedies that must be offered and must work."""
 
+from copy import deepcopy
 from typing import NamedTuple
 
-from tests.stories.table import ONE_CORE, apply, budget, heal, host, on, split, write
+from tests.stories.table import ONE_CORE, STORIES, apply, budget, heal, host, on, split, write
 from tests.support.repetition import kill
 from tests.support.web_service import LABELS, PROBE, deployment, pods, service
 
 
 class Failure(NamedTuple):
-    """remedies: the codes of the suggestions, separated by spaces."""
+    """remedies: the codes of the suggestions, or the fields that they set or remove, separated by spaces."""
 
     remedies: str
     actions: list
@@ -88,7 +89,134 @@ def claim(**spec):
     return resource("v1", "PersistentVolumeClaim", spec=spec)
 
 
+def story(remedies, name):
+    return Failure(remedies, STORIES[name].actions, STORIES[name].until_s)
+
+
+def with_spec(workload, **fields):
+    return workload | {"spec": workload["spec"] | fields}
+
+
+def lose_zone_of(node):
+    def kills(run):
+        nodes = run.picture["node"]
+        members = [name for name in nodes if nodes[name].get("zone") == nodes[node]["zone"]]
+        return [{"type": "kill-node", "node": name} for name in members]
+
+    return 10, "together", {"commands": kills}
+
+
+ZONE = "topology.kubernetes.io/zone"
+ZONAL_CLASS = resource("storage.k8s.io/v1", "StorageClass", "zonal", provisioner="ebs.csi.aws.com")
+IN_ZONE_B = {"allowedTopologies": [{"matchLabelExpressions": [{"key": ZONE, "values": ["b"]}]}]}
+ZONAL_VOLUME = [ZONAL_CLASS | IN_ZONE_B, claim(storageClassName="zonal")]
+MOUNTING_IN_ZONE_C = with_pod(deepcopy(MOUNTING), nodeSelector={ZONE: "c"})
+RECREATE = {"type": "Recreate"}
+LATE_TARGET = {"name": "cpu", "target": {"type": "Utilization", "averageUtilization": 150}}
+
 FAILURES = {
+    "lost-volume-zone": Failure(
+        "restart", [apply(*ZONAL_VOLUME, MOUNTING), kill(18, "c3"), kill(18, "c4")], 65
+    ),
+    "volume-in-other-zone": Failure(
+        "volumeBindingMode", [apply(ZONAL_CLASS, claim(storageClassName="zonal"), MOUNTING_IN_ZONE_C)], 25
+    ),
+    "ordered-start": Failure(
+        "podManagementPolicy",
+        [apply(with_spec(DATABASE, **deployment(3, {"sim/listen-after": "70s"}, **PROBE)["spec"]))],
+        230,
+        TWO_NODES,
+    ),
+    "slow-stop": Failure(
+        "terminationGracePeriodSeconds",
+        [
+            apply(
+                with_spec(
+                    deployment(1, grace_s=60, lifecycle={"preStop": {"sleep": {"seconds": 50}}}),
+                    strategy=RECREATE,
+                )
+            ),
+            ROLLOUT,
+        ],
+        60,
+    ),
+    "late-crash": Failure(
+        "minReadySeconds keep-version",
+        [website(1), (16, *website(1, {"sim/exit-code": "1", "sim/duration": "4s"})[1:])],
+    ),
+    "high-target": Failure(
+        "averageUtilization",
+        [
+            website(1),
+            apply(with_spec(autoscaler(4), metrics=[{"type": "Resource", "resource": LATE_TARGET}])),
+            send(13, queue=10),
+        ],
+        80,
+    ),
+    "never-pull": Failure("pull-policy", [website(image="web:2", imagePullPolicy="Never")], 25),
+    "unready-endpoints": Failure(
+        "publishNotReadyAddresses",
+        [
+            apply(service(publishNotReadyAddresses=True), deployment(1, {"sim/listen-after": "6s"}, **PROBE)),
+            send(4, 20),
+            (21, "scale-object", {"kind": "Deployment", "name": "web", "replicas": 3}),
+        ],
+        32,
+    ),
+    "no-scaling-up": Failure(
+        "behavior",
+        [
+            website(1),
+            apply(with_spec(autoscaler(4), behavior={"scaleUp": {"selectPolicy": "Disabled"}})),
+            send(13, queue=10),
+        ],
+        80,
+    ),
+    "strict-failure-policy": Failure(
+        "podFailurePolicy",
+        [
+            apply(
+                job(
+                    {"sim/fail-times": "1", "sim/duration": "2s"},
+                    podFailurePolicy={
+                        "rules": [{"action": "FailJob", "onExitCodes": {"operator": "NotIn", "values": [0]}}]
+                    },
+                )
+            )
+        ],
+        30,
+    ),
+    "recreated": Failure("rolling-update", [apply(with_spec(deployment(), strategy=RECREATE)), ROLLOUT], 32),
+    "no-readiness-probe": Failure(
+        "readiness",
+        [
+            website(1, {"sim/listen-after": "6s"}),
+            send(4, 20),
+            (21, "scale-object", {"kind": "Deployment", "name": "web", "replicas": 3}),
+        ],
+        32,
+    ),
+    "lost-endpoint": Failure("retries", [website(), send(4), kill(18, host("web"))], 30),
+    "large-requests": Failure("half-requests", [website(1, resources=LARGE)], 25, ONE_NODE),
+    "two-zones": Failure("zones", [lose_zone_of("s1")], 25, {"replicas": 3, "zones": 2}),
+    "uneven-zones": Failure("even", [lose_zone_of("s1")], 25, {"placement": "3+1+1"}),
+    "even-replicas": Failure("odd-spread", [lose_zone_of("s1")], 25, {"replicas": 4, "zones": 2}),
+    "lost-quorum": Failure("replicas", [kill(10, "s2")], 15, {"replicas": 2}),
+    "three-groups": Failure(
+        "network", [(10, "partition", {"groups": [["s1", "s2"], ["s3"], ["s4", "s5"]]})], 15
+    ),
+    "stale-read": Failure(
+        "leader-reads",
+        [split(9, "s5", "w2"), write(10), (13, "get-key", {"client": "w2", "key": "x", "replica": "s5"})],
+        15,
+    ),
+    "dead-contact": Failure("any-replica", [kill(9, "s5"), write(10, via="s5")], 22),
+    "forgery": story("authentication", "forgery"),
+    "returning-follower": story("pre-vote", "returning-follower"),
+    "large-task": story("fitting-requests", "large-task"),
+    "blocked-drain": story("budget", "blocked-drain"),
+    "out-of-memory": story("memory", "out-of-memory"),
+    "slow-disks": Failure("disk", [], 20, {"disk_sync": "10s"}),
     "deaf-leader": Failure("check-quorum-pre-vote", [(10, "isolate-node", {"node": "s1", "way": "deaf"})]),
     "split-votes": Failure(
         "wider-timeout restore",

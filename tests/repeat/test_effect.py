@@ -33,7 +33,7 @@ def test_pods_that_an_autoscaler_removes_are_no_remedy():
     assert (found.verdict, found.label, found.price) == ("unclear", "Did not take effect", "")
     assert found.effects.startswith("The autoscaler set web to 2 pods instead of 5.")
     assert names_of(judgement) == ["1 pod (2 in effect)", "5 pods (2 in effect)"]
-    assert what_if.answer(applying(*autoscaled_website(1, 3)), 1).price == "1 more pod"
+    assert what_if.answer(applying(*autoscaled_website(1, 3)), 1).price.startswith("1 more pod; room for")
 
 
 def test_pods_without_room_are_not_priced():
@@ -49,7 +49,7 @@ def test_rollout_may_finish_and_never_deploying_is_less_work():
     what_if = WhatIf(scripted([apply(service(), recreated), requests(4), update], 42))
     found = what_if.answer(applying(service(), rolling), 8)
     assert (found.verdict, found.fate) == ("better", "gone"), found.sentence
-    assert found.price.startswith("two versions run at once; rollouts take")
+    assert found.price.startswith("two versions run at once, which needs room for extra pods; rollouts take")
     dropped = what_if.answer(Change(remove=[3]), 8)
     assert (dropped.verdict, dropped.price) == ("mixed", "the new version is not deployed")
 

@@ -6,24 +6,30 @@ from msgspec.structs import replace
 from app.cli.repeat import _row_figure
 from app.experiments.repeat.change import Change
 from app.experiments.repeat.judgement import Judgement
+from app.experiments.repeat.plan import RepeatError
 from app.experiments.repeat.remedy_list import describe_list, in_order
+from app.experiments.repeat.text import shown_figures
 from tests.repeat.failures import (
     APART,
     DATABASE,
     FAILURES,
     NO_REGISTRY,
     ONE_NODE,
+    PASSWORD,
+    RECREATE,
     ROLLOUT,
+    ZONE,
     autoscaler,
     job,
     probe,
     send,
     website,
     with_pod,
+    with_spec,
 )
 from tests.stories.table import apply, host, on
 from tests.support.repetition import WhatIf, described, kill, names_of, scripted
-from tests.support.web_service import deployment, pods, service
+from tests.support.web_service import deployment, manifest, pods, service
 
 pytestmark = pytest.mark.slow
 
@@ -73,7 +79,8 @@ def test_pods_that_a_cordon_put_together_need_spreading_and_not_nodes():
     actions += [on(16, "uncordon", "c1"), on(16, "uncordon", "c2"), kill(26, host("web"))]
     what_if = WhatIf(scripted(actions, 28, {"compute_nodes": 3}))
     assert "nodes" not in offered(what_if)
-    assert unanimous(what_if, offered(what_if)["node-spread"]).fate == "gone"
+    spread = described(unanimous(what_if, offered(what_if)["node-spread"]))
+    assert (spread.fate, spread.price) == ("gone", "pods may wait for a suitable node")
     assert described(unanimous(what_if, Change({"compute_nodes": 5}))).label == "Not comparable"
 
 
@@ -111,6 +118,7 @@ def test_replicas_are_left_to_the_autoscaler():
     what_if = WhatIf(scripted(actions, 50), settles=False)
     found = unanimous(what_if, offered(what_if)["omit-replicas"])
     assert (found.verdict, names_of(found)[1]) == ("better", "no fixed number of pods")
+    assert "one pod until it is scaled" in described(found).price
 
 
 def test_eviction_is_blamed_on_the_pods_that_took_the_memory():
@@ -173,3 +181,46 @@ def test_overload_after_scaling_down_needs_the_pod_and_not_patience():
     what_if = WhatIf(scripted([web, send(7), scaling], 45), "workload-down")
     assert unanimous(what_if, offered(what_if)["probe-timeout"]).verdict != "better"
     assert what_if.answer(Change(remove=[3]), 1).price == "1 more pod"
+
+
+def test_better_suggestions_come_first():
+    results = [
+        ("worse", "longer"),
+        ("unclear", "same"),
+        ("mixed", "gone"),
+        ("better", "same"),
+        ("better", "gone"),
+    ]
+    rows = [{"verdict": verdict, "fate": fate} for verdict, fate in results]
+    assert in_order(rows, len(rows)) == rows[::-1]
+
+
+@pytest.mark.parametrize(
+    "workload",
+    [FAILURES["lost-volume-zone"].actions[0], apply(with_pod(deployment(1), nodeSelector={ZONE: "b"}))],
+    ids=["volume", "selector"],
+)
+def test_more_pods_do_not_escape_the_loss_of_all_their_nodes(workload):
+    what_if = WhatIf(scripted([workload, kill(18, "c3"), kill(18, "c4")], 19), settles=False)
+    for pair in what_if.compare(offered(what_if)["pods"], 3).pairs:
+        for side in pair:
+            assert sorted(side.results[2].names + side.results[3].names) == ["c3", "c4"]
+    with pytest.raises(RepeatError, match="kills no node"):
+        what_if.compare(Change(restart=[1]))
+
+
+def test_rolling_update_admits_that_the_rollout_stalls():
+    old, new = (with_spec(deployment(1, **fields), strategy=RECREATE) for fields in ({}, {"env": PASSWORD}))
+    run = scripted([apply(old), (16, "submit-manifest", {"manifest": manifest(new)})], 36)
+    what_if = WhatIf(run, settles=False)
+    found = described(unanimous(what_if, offered(what_if)["rolling-update"]))
+    assert found.effects.endswith('It still ends with "Stalled rollout".')
+    assert "the rollout stalls" in found.price
+
+
+def test_heading_names_the_violated_checks():
+    first = WhatIf(scripted([kill(8)], 9), settles=False).compare(Change(), 1)
+    sound = first.pairs[0][0]
+    unsound = replace(sound, figures=sound.figures | {"violated_checks": 2})
+    old, new = shown_figures(Judgement(first.plans, first.subject, [[unsound, sound]]), "")
+    assert old == f"{new} · 2 checks violated"

@@ -5,12 +5,16 @@ from pathlib import Path
 from typing import get_args
 
 import pytest
+from msgspec.structs import replace
 
 from app import i18n
 from app.experiments.repeat import remedy_table, suggestions
 from app.experiments.repeat.change import Change, both_sides, validated
+from app.experiments.repeat.judgement import Judgement
+from app.experiments.repeat.price import added_costs
 from app.experiments.repeat.subject import Subject, worst_subject
 from app.experiments.repeat.trial import Trial
+from app.scenarios.library import load_profile
 from app.vocabulary.fault_effects import FaultEffect
 from app.world.report.detectors import KINDS
 from app.world.report.model import Episode
@@ -23,7 +27,13 @@ from tests.support.web_service import PROBE, deployment, service
 def suggested(run):
     episodes = run.report().episodes
     found = suggestions.suggest(plan(run), worst_subject(plan(run), episodes), episodes)
-    return {suggestion.code: suggestion for suggestion in found}
+    return {key: row for row in found for key in (row.code, row.fields.get("field", row.code))}
+
+
+def price_of(plans, outcome):
+    """Return the price that follows from the inputs alone, whatever a run measures."""
+    unmeasured = replace(outcome, usage={}, figures=outcome.figures | {"compute_nodes": 0})
+    return list(added_costs(Judgement(plans, None, [[unmeasured] * 2])))
 
 
 def test_every_reason_effect_and_kind_has_a_row():
@@ -45,17 +55,59 @@ def test_usual_remedy_is_offered_and_works(name, monkeypatch):
     original, offered = plan(run), suggested(run)
     for code in failure.remedies.split():
         suggestion = offered[code]
-        assert i18n.has_message(f"repeat-idea-{code}")
+        assert i18n.has_message(f"repeat-idea-{suggestion.code}")
         assert "{" not in suggestion.title
         outcome = cached(Trial(both_sides(original, validated(original, suggestion.change))[1]))
         assert not any(result.rejection for result in outcome.results.values())
         if suggestion.episode.kind == "job-failed":
             assert "job-failed" not in {episode.kind for episode in outcome.episodes}
             assert outcome.figures["finished_tasks"] == 1
+        elif code == "minReadySeconds":  # The new pods still crash, but the old ones serve.
+            assert outcome.figures["downtime_us"] == 0 < run.report().figures.flat()["downtime_us"]
         else:
             subject = Subject(suggestion.episode)
             before = subject.size(run.report().episodes, original.until_us)
             assert subject.size(outcome.episodes, original.until_us) < before / 2, code
+    for row in offered.values():
+        price = price_of(both_sides(original, validated(original, row.change)), outcome)
+        assert bool(price) != (row.code in remedy_table.FREE), (row.title, price)
+
+
+PRICED_ONLY = {
+    "regions": ({"regions": 1}, [], Change({"regions": 3})),
+    "binpack": ({}, [], Change({"scheduler": "binpack"})),
+    "default": ({"scheduler": load_profile("binpack").document}, [], Change({"scheduler": "default"})),
+    "check-quorum": ({}, [], Change({"consensus.check_quorum": True})),
+    "shorter-timeout": ({}, [], Change({"election_timeout": "1.5s-2.5s"})),
+    "batches": ({}, [], Change({"batch_size": 128})),
+    "no-lease": ({"reads": "lease"}, [], Change({"reads": "read-index"})),
+    "toleration": ({}, [], Change({"kube.toleration_us": "1s"})),
+    "longer-toleration": ({}, [], Change({"kube.toleration_us": "60s"})),
+    "detection": ({}, [], Change({"kube.grace_us": "3s"})),
+    "restore": ({"kube.sync_us": "9s"}, [], Change({"kube.sync_us": "2s"})),
+    "policy": ({}, [website(), send(1, 10)], Change(edit={2: {"policy": "least-requests"}})),
+}
+"""The settings, actions and change for each suggestion that `FAILURES` does not price."""
+PRICED_IN_OWN_TESTS = ("learner", "sidecars", "node-spread", "omit-replicas")
+
+
+@pytest.mark.parametrize("code", PRICED_ONLY)
+def test_change_has_a_price(code):
+    settings, actions, change = PRICED_ONLY[code]
+    original = plan(scripted(actions, 10 if actions else 0, settings))
+    assert price_of(both_sides(original, change), cached(Trial(original)))
+
+
+def test_every_remedy_has_a_tested_price_or_is_declared_free():
+    catalog = (Path(i18n.__file__).parent / "locales/en/server/repeat.ftl").read_text("utf-8")
+    codes = set(re.findall(r"^repeat-idea-(\S+) =", catalog, re.MULTILINE))
+    tested = {code for failure in FAILURES.values() for code in failure.remedies.split()}
+    assert codes - tested - {*PRICED_ONLY, *PRICED_IN_OWN_TESTS, *remedy_table.FREE} == set()
+
+
+def test_restored_setting_is_explained():
+    run = scripted([website(6)], 22, {"kube.pods_per_node": 1})
+    assert suggested(run)["restore"].title == "reset the limit of pods per node from 1 to the default, 110"
 
 
 @pytest.mark.parametrize(
@@ -101,7 +153,9 @@ def test_longer_timeout_is_not_judged_on_its_first_election(design):
 def test_replica_that_fails_after_joining_does_no_harm_as_a_learner():
     actions = [kill(8), (18, "add-replica", {"node": "s4"}), kill(26, "s4")]
     run = scripted(actions, 35, {"protocol": "raft", "clients.per_1000_s": 0}, "spares")
-    old, new = WhatIf(run, settles=False).compare(suggested(run)["learner"].change, 1).pairs[0]
+    found = WhatIf(run, settles=False).compare(suggested(run)["learner"].change, 1)
+    assert "until it is promoted" in described(found).price
+    old, new = found.pairs[0]
     assert (old.figures["is_down"], new.figures["is_down"], new.results[3].names) == (1, 0, ["s4"])
 
 
@@ -116,8 +170,9 @@ def test_job_completes_once_its_proxy_is_a_native_sidecar():
     workload = job({})
     workload["spec"]["template"]["spec"]["containers"].append({"name": "proxy", "image": "nginx"})
     run = scripted([apply(workload)], 30)
-    pair = WhatIf(run, settles=False).compare(suggested(run)["sidecars"].change, 1).pairs[0]
-    assert [side.figures["unfinished_jobs"] for side in pair] == [1, 0]
+    found = WhatIf(run, settles=False).compare(suggested(run)["sidecars"].change, 1)
+    assert "after its sidecars" in described(found).price
+    assert [side.figures["unfinished_jobs"] for side in found.pairs[0]] == [1, 0]
 
 
 def test_unready_pods_are_no_crash_loop():

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from typing import Any
 
 import msgspec
@@ -10,7 +10,7 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from app.experiments.repeat.interpret import names_of
-from app.experiments.repeat.plan import Plain, Plan, RepeatError, Step
+from app.experiments.repeat.plan import Plain, Plan, RepeatError, Role, Step
 from app.experiments.repeat.roles import targets
 from app.i18n import format_rejection
 from app.i18n.validation import validation_message
@@ -21,9 +21,12 @@ from app.scenarios.pasted import with_manifests
 from app.scenarios.settings import with_settings
 from app.scenarios.yaml_text import ManifestTextError
 from app.vocabulary.base import Refused
+from app.vocabulary.ids import SECOND
 from app.world.registry import decode_command
 from app.world.scenario import Scenario, to_plain
 from app.world.services.protocol import SetRequests
+
+RESTART_US = 15 * SECOND
 
 
 class Change(Struct, frozen=True, forbid_unknown_fields=True, omit_defaults=True):
@@ -32,12 +35,14 @@ class Change(Struct, frozen=True, forbid_unknown_fields=True, omit_defaults=True
     settings: as for `--set`. `scheduler` may also name a built-in profile.
     edit: new values for fields of an action's command. None removes a field.
     pin: the actions that keep their recorded names on both sides.
+    restart: the kills whose nodes are restarted `RESTART_US` later.
     """
 
     settings: dict[str, Any] = {}
     remove: list[int] = []
     edit: dict[int, Plain] = {}
     pin: list[int] = []
+    restart: list[int] = []
 
 
 def both_sides(plan: Plan, change: Change) -> tuple[Plan, Plan]:
@@ -47,6 +52,9 @@ def both_sides(plan: Plan, change: Change) -> tuple[Plan, Plan]:
     steps = [
         _edited(one, change.edit.get(one.number, {})) for one in steps if one.number not in change.remove
     ]
+    if restarts := list(_restarts(plan, change.restart)):
+        steps = sorted(steps + restarts, key=lambda step: step.at_us)
+        plan = replace(plan, until_us=max(plan.until_us, steps[-1].at_us))
     changed = replace(plan, steps=steps)
     if (
         change.settings
@@ -54,6 +62,17 @@ def both_sides(plan: Plan, change: Change) -> tuple[Plan, Plan]:
     ):
         changed = replace(changed, scenario_text=msgspec.json.encode(to_plain(scenario)).decode())
     return plan, replace(changed, is_exact=plan.is_exact and changed == plan)
+
+
+def _restarts(plan: Plan, kills: list[int]) -> Iterator[Step]:
+    """Yield a step for each of these kills, which restarts whatever nodes the kill hits."""
+    number = max((step.number + len(step.commands) for step in plan.steps), default=1)
+    for step in plan.steps:
+        if step.number in kills:
+            roles = dict.fromkeys(names_of(step), Role("earlier", step=step.number))
+            commands = [{"type": "restart-node", "node": node} for node in roles]
+            yield Step(number, step.at_us + RESTART_US, commands, roles)
+            number += len(commands)
 
 
 def changed_scenario(scenario: Scenario, settings: Mapping[str, Any]) -> Scenario:
@@ -67,9 +86,11 @@ def changed_scenario(scenario: Scenario, settings: Mapping[str, Any]) -> Scenari
 def validated(plan: Plan, change: Change) -> Change:
     """Return a change with its manifests as JSON, and without Secret values. Raises RepeatError."""
     steps = {step.number: step for step in plan.steps}
-    for number in (*change.remove, *change.edit, *change.pin):
+    for number in (*change.remove, *change.edit, *change.pin, *change.restart):
         if number not in steps:
             raise RepeatError("action", number=number, numbers=[one for one in steps if steps[one].is_listed])
+        if number in change.restart and steps[number].type != "kill-node":
+            raise RepeatError("not-a-kill", number=number)
     secrets = SecretValues(Sealed(step.commands[0], {}) for step in plan.steps if change.edit)
     edit = {
         number: _validated_fields(steps[number], fields, secrets) for number, fields in change.edit.items()

@@ -98,6 +98,9 @@ def hasten_readiness(spec: Plain) -> None:
 def shorten_grace_period(spec: Plain, seconds: int) -> None:
     if pod_of(spec).get("terminationGracePeriodSeconds", 30) > seconds:
         pod_of(spec)["terminationGracePeriodSeconds"] = seconds
+        for container in _containers(spec):  # A sleep may not exceed the grace period.
+            if sleep := at(container, "lifecycle", "preStop", "sleep"):
+                sleep["seconds"] = min(sleep["seconds"], seconds - MARGIN_S)
 
 
 def make_native_sidecars(spec: Plain) -> None:

@@ -48,7 +48,7 @@ def paired_figures(
         if subject:
             figures[subject_figure(subject)] = subject.size(outcome.episodes, outcome.until_us)
             figures["is_ongoing"] = any(one.to_us is None for one in subject.among(outcome.episodes))
-        for step in _unmatched(plans[side], plans[1 - side]):
+        for step in unmatched(plans[side], plans[1 - side]):
             if step.type in OPERATIONS:
                 _discount(figures, outcome.results[step.number].latency_us)
     return sides[0], sides[1]
@@ -60,7 +60,7 @@ def advantage_of(side: int, plans: Sequence[Plan], pairs: Pairs) -> Advantage | 
     if skipped := skipped_action(side, plans, pairs):
         return skipped
     names = {name for step in own.actions for name in workload_names(step)}
-    for step in _unmatched(other, own):
+    for step in unmatched(other, own):
         if step.type in (*OPERATIONS, *SUBMISSIONS, "replay-trace", "set-background") or not names.issuperset(
             workload_names(step)
         ):
@@ -119,7 +119,7 @@ def dropped_rollouts(side: int, plans: Sequence[Plan], pairs: Pairs) -> list[Ste
     rolled_out = {name for name, usage in pairs[0][1 - side].usage.items() if usage.rollout_us}
     rolled_out &= pairs[0][side].usage.keys()
     dropped = []
-    for step in _unmatched(plans[1 - side], plans[side]):
+    for step in unmatched(plans[1 - side], plans[side]):
         revised = {name for name, document in objects_of(step).items() if at(document, "spec", "template")}
         if step.type == "set-image" or revised & rolled_out:
             dropped.append(step)
@@ -144,7 +144,7 @@ def _was_skipped(outcome: Outcome, step: Step) -> bool:
     return result.status in ("partial", "skipped") or bool(result.message)
 
 
-def _unmatched(plan: Plan, other: Plan) -> list[Step]:
+def unmatched(plan: Plan, other: Plan) -> list[Step]:
     """Return the actions that the other plan lacks. One at another time is still there."""
     excess = Counter(step.type for step in plan.actions) - Counter(step.type for step in other.actions)
     kept = {(step.number, step.at_us) for step in other.actions}

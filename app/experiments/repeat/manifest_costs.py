@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from contextlib import suppress
+from math import ceil
 from typing import Any
 
 from app.experiments.repeat.ideas.defaults import OPTIONAL_FIELDS
@@ -28,13 +29,13 @@ def manifest_amounts(plan: Plan) -> dict[str, Amounts]:
     for step in plan.actions:
         for name, document in objects_of(step).items():
             is_whole = "kind" in document and document["kind"] != "Scale"
-            spec = document.get("spec", {})
+            spec = document if name.startswith("StorageClass/") else document.get("spec", {})
             specs[name] = spec if is_whole else _patched(specs.get(name), spec)
     toleration_s = plan.scenario().kube.toleration_us // SECOND  # Unless a pod has its own.
     for name, spec in specs.items():
         amounts = found[name] = {"eviction": -toleration_s, "late-eviction": toleration_s}
         with suppress(ArithmeticError, *MALFORMED):
-            for key, amount in _object_amounts(name.partition("/")[0], spec):
+            for key, amount in _object_amounts(name.partition("/")[0], spec, specs):
                 amounts[key] = int(amount)
     return found
 
@@ -50,38 +51,87 @@ def _patched(old: Any, patch: Any) -> Any:
     return patch
 
 
-def _object_amounts(kind: str, spec: Plain) -> _Items:
+def _object_amounts(kind: str, spec: Plain, specs: Plain) -> _Items:
+    """specs: those of all objects, by name."""
     for field in OPTIONAL_FIELDS:
         yield f"unset {field}", not any(holders_of(spec, field))
     if kind == "PersistentVolumeClaim":
         yield "shared-volume", "ReadWriteMany" in spec["accessModes"]
+    elif kind == "StorageClass":
+        yield "late-binding", spec.get("volumeBindingMode") == "WaitForFirstConsumer"
+    elif kind == "HorizontalPodAutoscaler":
+        yield from _autoscaler_amounts(spec)
     elif kind == "CronJob":
         yield "skipped-runs", spec.get("concurrencyPolicy", "Allow") != "Allow"
-        yield from _object_amounts("Job", spec["jobTemplate"]["spec"])
+        yield from _object_amounts("Job", spec["jobTemplate"]["spec"], specs)
     elif kind == "PodDisruptionBudget":
-        yield "disruption", _number(spec.get("maxUnavailable", 0)) - _number(spec.get("minAvailable", 0))
-        yield "disruption unhealthy", spec.get("unhealthyPodEvictionPolicy") == "AlwaysAllow"
+        yield from _budget_amounts(spec, specs)
     elif kind == "LimitRange":
-        yield "quota", -sum(field in rule for rule in spec["limits"] for field in ("max", "default"))
+        yield (
+            "quota",
+            -sum(
+                field in rule
+                for rule in spec["limits"]
+                for field in ("min", "max", "maxLimitRequestRatio", "default")
+            ),
+        )
     elif kind == "ResourceQuota":
         for resource, quantity in spec["hard"].items():
             yield f"quota {resource}", _milli(quantity)
     elif kind == "Pod":
         yield from _pod_amounts(spec)
     elif "template" in spec:
-        yield "attempts", spec.get("backoffLimit", 6)
-        yield "deadline", spec.get("activeDeadlineSeconds", _UNLIMITED)
-        is_rolling = at(spec, "strategy", "type") != "Recreate"
-        yield "two-versions", is_rolling
-        yield "recreate", not is_rolling
-        yield "readiness", spec.get("minReadySeconds", 0)
-        if is_rolling:
-            yield "disruption", _number(at(spec, "strategy", "rollingUpdate", "maxUnavailable") or 0)
+        yield from _workload_amounts(spec)
         yield from _pod_amounts(spec["template"]["spec"])
 
 
+def _autoscaler_amounts(spec: Plain) -> _Items:
+    yield "idle-pods", spec.get("minReplicas", 1)
+    yield "peak-pods", spec["maxReplicas"]
+    for index, target in enumerate(holders_of(spec, "averageUtilization")):
+        yield f"headroom {index}", -target["averageUtilization"]
+
+
+def _budget_amounts(budget: Plain, specs: Plain) -> _Items:
+    """The keys include the number of pods, because a budget is no looser for having more of them."""
+    labels = at(budget, "selector", "matchLabels") or {}
+    pods = sum(
+        spec.get("replicas", 1)
+        for spec in specs.values()
+        if (own := at(spec, "template", "metadata", "labels")) and labels.items() <= own.items()
+    )
+    if "maxUnavailable" in budget:
+        evictions = _pod_count(budget["maxUnavailable"], pods)
+    else:
+        evictions = pods - _pod_count(budget.get("minAvailable", 0), pods)
+    yield f"disruption of {pods}", evictions
+    yield f"budget of {pods}", -evictions
+    yield "budget", pods > 0
+    yield "disruption unhealthy", budget.get("unhealthyPodEvictionPolicy") == "AlwaysAllow"
+
+
+def _workload_amounts(spec: Plain) -> _Items:
+    pods = spec.get("replicas", 1)
+    yield "attempts", spec.get("backoffLimit", 6)
+    yield "deadline", spec.get("activeDeadlineSeconds", _UNLIMITED)
+    yield "one-pod", "replicas" not in spec
+    yield "unordered", spec.get("podManagementPolicy") == "Parallel"
+    if spec.get("volumeClaimTemplates") or any(holders_of(spec, "claimName")):
+        yield "replication", pods > 1
+    strategy = spec.get("strategy") or spec.get("updateStrategy")
+    is_rolling = at(strategy, "type") != "Recreate"
+    yield "two-versions", is_rolling
+    yield "recreate", not is_rolling
+    yield "readiness", spec.get("minReadySeconds", 0)
+    if is_rolling:
+        unavailable = _pod_count(at(strategy, "rollingUpdate", "maxUnavailable") or 0, pods)
+        yield f"disruption of {pods}", unavailable
+        yield f"gradual of {pods}", -unavailable
+        yield "disruption without surge", at(strategy, "rollingUpdate", "maxSurge") == 0
+
+
 def _pod_amounts(pod: Plain) -> _Items:
-    containers = pod["containers"]
+    containers = [*pod["containers"], *pod.get("initContainers", ())]
     yield from _resource_amounts(containers)
     for index, container in enumerate(containers):
         for code, amount in _container_amounts(container):
@@ -94,7 +144,10 @@ def _pod_amounts(pod: Plain) -> _Items:
     )
     yield "spread", bool(is_strict)
     yield "shared-nodes", not is_strict
-    yield "any-node", not (pod.get("nodeName") or pod.get("nodeSelector"))
+    has_affinity = at(pod, "affinity", "nodeAffinity") or at(pod, "affinity", "podAffinity")
+    yield "any-node", not (pod.get("nodeName") or pod.get("nodeSelector") or has_affinity)
+    yield "deadline of a pod", pod.get("activeDeadlineSeconds", _UNLIMITED)
+    yield "sidecars", len(list(holders_of(pod.get("initContainers"), "restartPolicy")))
     yield (
         "any-node taints",
         sum(rule.get("key", "") not in _LOST_NODE_TAINTS for rule in pod.get("tolerations", ())),
@@ -125,6 +178,7 @@ def _resource_amounts(containers: list[Plain]) -> _Items:
         )
         yield resource, requested
         yield risk, -requested
+        yield f"limit {resource}", bool(allowed)
         if allowed:
             yield f"{resource}-limit", allowed
 
@@ -135,10 +189,12 @@ def _container_amounts(container: Plain) -> _Items:
     if sleep_s or not hook:
         yield "pre-stop-sleep", sleep_s or 0
     yield "pre-stop", bool(hook) and not sleep_s
+    yield "registry", container.get("imagePullPolicy") != "Never"
     yield "cached-image", _uses_cached_image(container)
     yield "readiness", bool(container.get("readinessProbe"))
     if readiness := container.get("readinessProbe"):
         yield "late-readiness", _patience_s(readiness)
+        yield "early-readiness", -readiness.get("initialDelaySeconds", 0) - readiness.get("periodSeconds", 10)
     startup, liveness = container.get("startupProbe"), container.get("livenessProbe")
     yield "startup", _patience_s(startup) if startup else 0
     yield "no-liveness", not liveness
@@ -163,5 +219,6 @@ def _milli(quantity: object) -> int:
     return int(1_000 * exact_quantity(str(quantity)))
 
 
-def _number(count_or_percentage: object) -> int:
-    return int(str(count_or_percentage).removesuffix("%"))
+def _pod_count(count_or_percentage: object, pods: int) -> int:
+    text = str(count_or_percentage)
+    return ceil(int(text[:-1]) * pods / 100) if text.endswith("%") else int(text)

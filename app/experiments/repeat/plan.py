@@ -22,6 +22,7 @@ ENTRIES_MAX = 500_000
 """The limit for the estimated length of one side's log. A simulation stops at twice as many."""
 SUBMISSIONS = ("submit-tasks", "submit-computation")
 OPERATIONS = ("put-key", "get-key", "compare-and-set", "delete-key", "append-key", "read-range", "transact")
+COMPUTE_ROLES = ("holder", "fallback", "idle")
 SEEDS = 20
 SEEDS_MAX = 200
 
@@ -92,7 +93,7 @@ class Step(Struct, frozen=True):
             .keys()
             .isdisjoint(("name", "manifest", "service", "count", "rows", "objects"))
         )
-        return has_object or any(role.kind in ("holder", "idle") for role in self.roles.values())
+        return has_object or any(role.kind in COMPUTE_ROLES for role in self.roles.values())
 
 
 class Plan(Struct, frozen=True):

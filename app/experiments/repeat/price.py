@@ -6,17 +6,21 @@ also sends and uses less.
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterator
 from statistics import median_low
 
 import msgspec
 
 from app.experiments.repeat.effect import typical_usage
-from app.experiments.repeat.fairness import dropped_rollouts
-from app.experiments.repeat.ideas.actions import DISK_FAULTS
+from app.experiments.repeat.fairness import dropped_rollouts, unmatched
+from app.experiments.repeat.ideas.actions import ADMINISTRATION, DISK_FAULTS
+from app.experiments.repeat.ideas.defaults import altered_settings
+from app.experiments.repeat.inputs import action_text
 from app.experiments.repeat.judgement import Judgement
 from app.experiments.repeat.manifest_costs import Amounts, manifest_amounts
-from app.experiments.repeat.plan import SUBMISSIONS, Plan, election_us
+from app.experiments.repeat.plan import OPERATIONS, SUBMISSIONS, Plan, election_us
+from app.experiments.repeat.recovery import lasting_kinds
 from app.experiments.repeat.usage import SAMPLE_US
 from app.experiments.repeat.workloads import workload_names
 from app.faults import commands_with
@@ -27,7 +31,7 @@ from app.world.services.protocol import RequestSettings
 
 _AVOIDED_COMMANDS = {
     "mirror": commands_with("blocks-images"),
-    "sound-network": commands_with("cuts-links", *DEGRADING_LINKS),
+    "sound-network": commands_with("partitions", "cuts-links", *DEGRADING_LINKS),
     "sound-disks": DISK_FAULTS,
     "sound-clocks": commands_with("shifts-clock"),
     "maintenance": ("cordon-node", "drain-node"),
@@ -37,6 +41,22 @@ _AVOIDED_COMMANDS = {
 
 def added_costs(judgement: Judgement) -> Iterator[str]:
     """Yield the resources and risks that the second side adds."""
+    yield from list(_specific_costs(judgement)) or _given_up(*judgement.plans)
+    if judgement.fate in ("gone", "shorter") and "rollout-stalled" in lasting_kinds(judgement.pairs, 1):
+        yield translate("repeat-price-stalled")
+
+
+def _given_up(old: Plan, new: Plan) -> Iterator[str]:
+    """Yield the user's own choices that a change undoes. They had a purpose, although it is unknown."""
+    for step in unmatched(old, new):
+        if step.type in (*ADMINISTRATION, "remove-replica"):
+            yield translate("repeat-price-left-out", action=action_text(step))
+    if old.scenario_text != new.scenario_text:
+        for path in sorted(altered_settings(old.scenario()).keys() - altered_settings(new.scenario())):
+            yield translate("repeat-price-restored", field=path)
+
+
+def _specific_costs(judgement: Judgement) -> Iterator[str]:
     for old, new in zip(_amounts(judgement, 0), _amounts(judgement, 1), strict=True):
         yield from _increases(old, new)
     old_objects, new_objects = (manifest_amounts(plan) for plan in judgement.plans)
@@ -64,7 +84,12 @@ def _increases(old: Amounts, new: Amounts) -> Iterator[str]:
 
 def _amounts(judgement: Judgement, side: int) -> list[Amounts]:
     plan = judgement.plans[side]
-    return [_measured_amounts(judgement, side), _cluster_amounts(plan), _command_amounts(plan)]
+    return [
+        _measured_amounts(judgement, side),
+        _cluster_amounts(plan),
+        _quorum_amounts(plan),
+        _command_amounts(plan),
+    ]
 
 
 def _measured_amounts(judgement: Judgement, side: int) -> Amounts:
@@ -92,6 +117,7 @@ def _measured_amounts(judgement: Judgement, side: int) -> Amounts:
 def _cluster_amounts(plan: Plan) -> Amounts:
     scenario = plan.scenario()
     nodes = [machine for machine in scenario.machines if machine.role == "compute"]
+    is_packing = "MostAllocated" in str(scenario.scheduler)
     eviction_us = scenario.kube.toleration_us + scenario.kube.grace_us
     return {
         "regions" if scenario.network.regions else "zones": len(scenario.zones()),
@@ -109,6 +135,27 @@ def _cluster_amounts(plan: Plan) -> Amounts:
         "late-eviction": eviction_us,
         "force-deletion": -scenario.kube.pod_gc_us,
         "authentication": scenario.network.authentication,
+        "detach": -scenario.kube.detach_us,
+        "heartbeats of the leader": -getattr(scenario.consensus, "heartbeat_us", 0),
+        "heartbeats of the nodes": -scenario.kube.lease_us,
+        "rejoin": getattr(scenario.consensus, "rejoin_as_new", None) is not False,
+        "checksums": scenario.disk.checksums,
+        "sound-network": -scenario.network.loss_ppm,
+        "shared-nodes density": scenario.kube.pods_per_node,
+        "shared-nodes packing": is_packing,
+        "fragmentation": not is_packing,
+    }
+
+
+def _quorum_amounts(plan: Plan) -> Amounts:
+    """The keys include the cluster's size, because a larger cluster has a price of its own."""
+    scenario = plan.scenario()
+    count = int(short_values(scenario)["replicas"])
+    by_zone = Counter(machine.zone for machine in scenario.machines if machine.role == "storage")
+    return {
+        f"election-quorum of {count}": getattr(scenario.consensus, "quorum1", 0) or count // 2 + 1,
+        f"commit-quorum of {count}": getattr(scenario.consensus, "quorum2", 0) or count // 2 + 1,
+        f"cross-zone of {count} in {len(scenario.zones())}": -max(by_zone.values(), default=0),
     }
 
 
@@ -126,6 +173,12 @@ def _command_amounts(plan: Plan) -> Amounts:
     amounts["learner"] = sum(command["type"] == "add-learner" for command in commands)
     amounts["maintenance taints"] = -sum(command.get("effect") == "NoExecute" for command in commands)
     amounts["priority"] = max((task.get("priority", 0) for task in tasks), default=0)
+    switches = [command for command in commands if command["type"] == "set-authentication"]
+    amounts["authentication"] = all(switch.get("on") for switch in switches)
+    amounts["repair"] = sum(command["type"] == "restart-node" for command in commands)
+    amounts["pool"] = sum(command["max"] for command in commands if command["type"] == "set-node-pool")
+    operations = [command for command in commands if command["type"] in OPERATIONS]
+    amounts[f"discovery of {len(operations)}"] = sum(not operation.get("via") for operation in operations)
 
     loads = [command for command in commands if command["type"] == "set-requests"]
     if loads:
@@ -134,6 +187,7 @@ def _command_amounts(plan: Plan) -> Amounts:
             for field, default in msgspec.to_builtins(RequestSettings()).items()
         }
         amounts |= {
+            "balancer": any(load.get("policy") == "least-requests" for load in loads),
             "endpoints": -highest["delay_ms"],
             "retries": highest["retries"],
             "fewer-retries": -highest["retries"],

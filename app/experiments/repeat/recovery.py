@@ -2,8 +2,11 @@
 
 from __future__ import annotations
 
+from collections import Counter
+
+from app.experiments.repeat.fairness import Pairs
 from app.experiments.repeat.plan import Plan
-from app.experiments.repeat.subject import Subject
+from app.experiments.repeat.subject import Subject, is_routine
 from app.experiments.repeat.trial import Outcome
 from app.experiments.repeat.workloads import behind
 from app.world.report.inventory import WORKLOADS
@@ -22,6 +25,15 @@ def ends_broken(plan: Plan, subject: Subject, outcome: Outcome) -> bool:
         subject.among([outage]) or _workloads(plan, outage) & _workloads(plan, subject.episode)
         for outage in outages
     )
+
+
+def lasting_kinds(pairs: Pairs, side: int) -> set[str]:
+    """Return the kinds of episode with which a side ends in most seeds."""
+    seeds = Counter[str]()
+    for pair in pairs:
+        ongoing = [episode for episode in pair[side].episodes if episode.to_us is None]
+        seeds.update({episode.kind for episode in ongoing if not is_routine(episode)})
+    return {kind for kind, count in seeds.items() if 2 * count > len(pairs)}
 
 
 def job_of(episode: Episode) -> str:

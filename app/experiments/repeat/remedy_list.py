@@ -19,6 +19,7 @@ from app.i18n import translate, translate_code, without_full_stop
 from app.world.report.text import action_text, episode_title
 
 CHOICES_MAX, NAMED_MAX = 20, 3
+_VERDICT_ORDER = ("better", "mixed", "unclear", "not-exercised", "worse", None)
 
 
 def title_of(plan: Plan, change: Change, suggestion: Suggestion | None) -> str:
@@ -59,17 +60,22 @@ def describe_row(
 
 
 def in_order(rows: list[Plain], suggested: int) -> list[Plain]:
-    """Once the first `suggested` rows are judged, move those that end down or failed behind the others.
+    """Once the first `suggested` rows are judged, sort them with the most helpful first.
 
     The user's own changes stay where they were added.
     """
     suggestions = rows[:suggested]
     if all(row["verdict"] or row["error"] for row in suggestions):
-        suggestions.sort(key=lambda row: bool(row.get("is_broken")))
+        suggestions.sort(key=_rank)
     return [
         {name: value for name, value in row.items() if name != "is_broken"}
         for row in suggestions + rows[suggested:]
     ]
+
+
+def _rank(row: Plain) -> tuple[int, bool, bool]:
+    is_unimproved = row.get("fate") not in ("gone", "shorter")
+    return _VERDICT_ORDER.index(row["verdict"]), bool(row.get("is_broken")), is_unimproved
 
 
 def describe_list(question: Question, baseline: Baseline | None, rows: list[Plain]) -> Plain:

@@ -34,7 +34,7 @@ class Kind(NamedTuple):
 # fmt: off
 _SLOW_REPLICAS = (consensus.longer_timeout, consensus.pre_vote, consensus.faster_disk)
 _DIRECT_CLIENT = (consensus.any_replica, consensus.leader_reads)
-_REPLACE_SOONER = (nodes.force_deletion, nodes.shorter_toleration, nodes.faster_detection)
+_REPLACE_SOONER = (nodes.force_deletion, volumes.restart_nodes, nodes.shorter_toleration, nodes.faster_detection)
 _LOST_WORKLOAD = (nodes.spare_nodes, scaling.more_pods, consensus.zones, nodes.unpin, nodes.spread, *_REPLACE_SOONER)
 _LOST_ENDPOINT = (requests.retries, requests.fresher_endpoints, nodes.faster_detection)
 _PROBES = (containers.startup_probe, containers.probe_target)
@@ -42,7 +42,8 @@ _BUSY_PROBES = (scaling.autoscaled_replicas, containers.patient_probes, scaling.
 _CRASHES = (containers.more_memory, *_PROBES)
 _CONFIGURATION = (actions.keep_configuration, containers.missing_configuration, containers.missing_key)
 _REJECTED = (scaling.larger_quota, defaults.priority_class, scaling.required_resources, scaling.no_limit_range)
-_VOLUMES = (volumes.missing_claim, volumes.recreate, volumes.late_binding, defaults.storage_class, volumes.shared_access)
+_VOLUMES = (volumes.missing_claim, volumes.recreate, volumes.late_binding, volumes.restart_nodes,
+            defaults.storage_class, volumes.shared_access)
 _STOPPING_POD = (*_CRASHES, requests.pre_stop, requests.grace_period, containers.memory_request,
                  requests.fresher_endpoints, requests.retries)
 _CAPACITY = (scaling.autoscaled_replicas, scaling.larger_quota, nodes.spare_nodes, scaling.autoscaler_target,
@@ -182,7 +183,8 @@ BY_KIND: dict[str, Kind] = {
     "stale-read":           Kind("result", (consensus.leader_reads,)),
     "forgery-accepted":     Kind("result", (consensus.authentication,)),
     "kubernetes-stopped":   Kind("api"),
-    "workload-down":        Kind("workload", (scaling.managed_pods, *_CONFIGURATION, defaults.storage_class)),
+    "workload-down":        Kind("workload", (volumes.restart_nodes, scaling.managed_pods, *_CONFIGURATION,
+                                              defaults.storage_class)),
     "crash-loop":           Kind("pods", (actions.previous_version, containers.slower_rollout)),
     "workload-not-started": Kind("pods"),
     "rollout-stalled":      Kind("pods", (actions.previous_version,)),
@@ -206,6 +208,20 @@ UNSIMULATED = {
     "exit-code": "repeat-list-program",
 }
 """By reason or kind, the message that names a usual remedy which cannot be simulated."""
+
+FREE = (
+    "configuration",
+    "key",
+    "password",
+    "image",
+    "selector",
+    "target-port",
+    "deployment",
+    "read-index",
+    "no-bugs",
+    "probe-target",
+)
+"""The suggestions that have no known price, mostly because they correct a mistake. All others must have one."""
 
 FOR_REPLICAS: Row = (consensus.reads_without_lease, defaults.replica_settings)
 FOR_PODS: Row = (defaults.kubernetes_settings,)

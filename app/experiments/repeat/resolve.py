@@ -9,7 +9,7 @@ from itertools import count
 import msgspec
 
 from app.experiments.repeat.interpret import names_of
-from app.experiments.repeat.plan import Plain, Role, Step
+from app.experiments.repeat.plan import COMPUTE_ROLES, Plain, Role, Step
 from app.experiments.repeat.roles import SIZED_ROLES, Cluster, targets
 from app.faults.partition import LABEL_MAX
 
@@ -65,7 +65,7 @@ class Resolution:
         if role.kind == "new":
             free = (f"c{number}" for number in count(1) if f"c{number}" not in cluster.nodes)
             return [next(free) if name in cluster.nodes else name]
-        is_compute = role.kind in ("holder", "idle")
+        is_compute = role.kind in COMPUTE_ROLES
         affected = _chosen_for_others(name, [self._concurrent])
         used = _chosen_for_others(name, self._earlier.values()) if is_compute else affected
         taken = set(self.chosen)

@@ -7,6 +7,7 @@ from collections.abc import Mapping
 from functools import cached_property
 
 from app.experiments.repeat.plan import Plain, Role
+from app.experiments.repeat.workloads import SCALABLE, at
 from app.teaching.script import queries, symbols
 from app.teaching.script.scene import Scene
 from app.vocabulary.base import ClusterState, Fields
@@ -72,6 +73,9 @@ class Cluster:
         if role.kind == "pod":
             pods = self.state.get("Pod", {})
             return [key for key, pod in pods.items() if self._is_about(role, self._owner(pod))]
+        if role.kind == "fallback":
+            nodes = self._usable_nodes(role.about)
+            return [node for node in nodes if role.about not in self._owners.get(node, ())] or nodes
         if role.kind == "idle":
             return [node for node in self.running("compute") if node not in self._owners]
         return [
@@ -119,10 +123,7 @@ class Cluster:
         if role not in SIZED_ROLES or self.nodes[node]["state"] != "up":
             return None
         if role == "compute":
-            if node not in self._owners:
-                return Role("idle", traits=traits)
-            owner = max(self._owners[node], key=self._importance)
-            return Role("holder", owner, traits, self._step_of(owner))
+            return self._compute_role(node, traits)
         if "+" in (claimed := str(queries.memory(self.state, node).get("role"))) or claimed in (
             "proposer",
             "acceptor",
@@ -135,6 +136,28 @@ class Cluster:
         return Role(
             "cut-off" if node in self._cut_off else "follower" if self.leader else "replica", "", traits
         )
+
+    def _compute_role(self, node: str, traits: tuple[str, ...]) -> Role:
+        """Name a node after the most important workload that runs on it, or that has few other nodes to use."""
+        held = list(self._owners.get(node, ()))
+        confined = [owner for owner, nodes in self._confined.items() if node in nodes]
+        if not held and not confined:
+            return Role("idle", traits=traits)
+        owner = max(held + confined, key=self._importance)
+        return Role("holder" if owner in held else "fallback", owner, traits, self._step_of(owner))
+
+    def _usable_nodes(self, owner: str) -> list[str]:
+        """Return the running nodes that a workload selects, or else those of the zones that it is in."""
+        specs = self._pod_specs.get(owner, [])
+        if specs and (selector := specs[0].get("nodeSelector")):
+            return [
+                node for node in self.running("compute") if selector.items() <= self._labels(node).items()
+            ]
+        zones = {self.zone_of(spec["nodeName"]) for spec in specs if spec.get("nodeName")}
+        return [node for node in self.running("compute") if self.zone_of(node) in zones]
+
+    def _labels(self, node: str) -> Plain:
+        return at(self.state.get("Node", {}).get(node), "metadata", "labels") or {}
 
     def _importance(self, owner: str) -> tuple[bool, int, str]:
         """Rank a workload that receives requests first, and then the newest."""
@@ -192,6 +215,25 @@ class Cluster:
         return found
 
     @cached_property
+    def _pod_specs(self) -> dict[str, list[Plain]]:
+        """The `spec` of each pod, by workload."""
+        found: dict[str, list[Plain]] = {}
+        for pod in self.state.get("Pod", {}).values():
+            found.setdefault(self._owner(pod), []).append(pod["spec"])
+        return found
+
+    @cached_property
+    def _confined(self) -> dict[str, list[str]]:
+        """The usable nodes of each workload that a volume or a placement rule may keep off the others."""
+        found = {}
+        for owner, specs in self._pod_specs.items():
+            if owner.startswith(SCALABLE) and _is_constrained(specs[0]):
+                nodes = self._usable_nodes(owner)
+                if len(nodes) < len(self.running("compute")):
+                    found[owner] = nodes
+        return found
+
+    @cached_property
     def _cut_off(self) -> set[str]:
         """The nodes in a partition's groups that have no majority of the voters."""
         groups = [set(group) for one in self.state.get("partition", {}).values() for group in one["groups"]]
@@ -201,3 +243,8 @@ class Cluster:
 def _is_live(pod: Fields) -> bool:
     is_finished = pod.get("status", {}).get("phase") in queries.FINISHED_PHASES
     return not is_finished and not pod["metadata"].get("deletionTimestamp")
+
+
+def _is_constrained(spec: Plain) -> bool:
+    has_claim = any("persistentVolumeClaim" in volume for volume in spec.get("volumes", ()))
+    return bool(has_claim or spec.get("nodeSelector") or at(spec, "affinity", "nodeAffinity"))

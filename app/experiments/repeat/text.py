@@ -14,7 +14,7 @@ from app.experiments.repeat.judgement import SEEDS_MIN, SIMILAR, Fate, Judgement
 from app.experiments.repeat.plan import Plan, Step
 from app.experiments.repeat.player import StepResult
 from app.experiments.repeat.price import added_costs
-from app.experiments.repeat.recovery import job_of
+from app.experiments.repeat.recovery import job_of, lasting_kinds
 from app.experiments.repeat.subject import Subject, group_of
 from app.experiments.repeat.trial import Outcome
 from app.experiments.repeat.verdict import Finding, Trend, Verdict, deciding
@@ -86,6 +86,18 @@ def names_as_run(judgement: Judgement, names: Sequence[str]) -> list[str]:
         if counts := [deviation.ran for deviation in judgement.deviations if deviation.side == side]:
             corrected[side] = translate("repeat-side-as-run", name=name, count=sum(counts))
     return corrected
+
+
+def shown_figures(judgement: Judgement, figure: str) -> list[str]:
+    """State a figure for each side of a single seed, by default the main one, and the checks that it violates."""
+    finding = judgement.by_name.get(figure, judgement.main)
+    label, texts = figure_label(judgement.subject, finding.name), []
+    for side, outcome in enumerate(judgement.pairs[0]):
+        text = translate("repeat-shown", label=label, value=_value_text(finding, side))
+        if (count := outcome.figures["violated_checks"]) and finding.name != "violated_checks":
+            text = translate("repeat-shown-violated", figure=text, count=count)
+        texts.append(text)
+    return texts
 
 
 def capitalized(text: str) -> str:
@@ -261,13 +273,20 @@ def _effects(judgement: Judgement) -> Iterator[str]:
         others.append(unanswered)
     for one in others:
         yield capitalized(_change(judgement, one)) + translate("list-stop")
-    if judgement.is_futile:
-        return  # The opening has said how it ends.
+    if not judgement.is_futile:  # Otherwise, the opening has said how it ends.
+        yield from _ending(judgement)
+
+
+def _ending(judgement: Judgement) -> Iterator[str]:
+    """Name what is still wrong on both sides at the end."""
     sides = [side for pair in judgement.figures for side in pair]
     if all(side["is_down"] for side in sides):
         yield translate("repeat-verdict-both-down")
     elif all(side["is_failing"] for side in sides):
         yield translate("repeat-verdict-both-failing")
+    elif judgement.fate in ("gone", "shorter"):
+        if kinds := sorted(lasting_kinds(judgement.pairs, 0) & lasting_kinds(judgement.pairs, 1)):
+            yield translate("repeat-verdict-remaining", kinds=[_quoted_kind(kind) for kind in kinds])
 
 
 def _other_forms(judgement: Judgement) -> Iterator[str]:

@@ -14,10 +14,9 @@ from app.experiments.repeat.subject import opening
 from app.experiments.repeat.text import (
     capitalized,
     conclude,
-    figure_label,
     names_as_run,
     problem_text,
-    row_of,
+    shown_figures,
 )
 from app.i18n import translate
 from app.server.repeat.links import Link
@@ -77,7 +76,6 @@ def timeline(link: Link, figure: str = "") -> Plain:
     ]
     parts_us, has_pods = opening(link.subject, [one.episodes for one in outcomes], first.plan.until_us)
     shown = Judgement(link.plans, link.subject, [outcomes])
-    row = row_of(shown, shown.by_name.get(figure, shown.main), False)
     is_whole = first.plan.is_exact and not first.outcome.gaps and first.plan.until_us >= link.source_until_us
     return {
         "actions": actions,
@@ -87,10 +85,7 @@ def timeline(link: Link, figure: str = "") -> Plain:
             link.subject.periods(one.episodes, one.until_us) if link.subject else [] for one in outcomes
         ],
         "gaps": [one.gaps for one in outcomes],
-        "shown": [
-            translate("repeat-shown", label=figure_label(link.subject, row.name), value=text)
-            for text in row.texts
-        ],
+        "shown": shown_figures(shown, figure),
         "shows_original": is_whole and link.change is not None and not link.is_swapped,
     }
 

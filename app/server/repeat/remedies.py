@@ -20,11 +20,13 @@ from app.experiments.repeat.remedy_list import (
     other_subject_text,
     title_of,
 )
+from app.experiments.repeat.remedy_table import FREE
 from app.experiments.repeat.suggestions import suggest
 from app.experiments.repeat.trial import Outcome
 from app.experiments.workers.interface import WorkerPool
 from app.experiments.workers.tasks import Task
 from app.history.ownership import creator
+from app.i18n import translate
 from app.i18n.language import current_locale
 from app.server.common.errors import RefusedError
 from app.server.common.offload import call_in_thread
@@ -189,5 +191,7 @@ def _describe(inquiry: _Inquiry, baseline: Baseline, row: _Row) -> Plain:
             "seeds": max(len(pairs), seeds.wanted if seeds else inquiry.seeds),
             "error": row.error,
         }
+        if shown and row.suggestion and row.suggestion.code in FREE and not described["price"]:
+            described["price"] = translate("repeat-price-none")
         row.described = key, described
     return described

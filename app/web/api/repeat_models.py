@@ -42,17 +42,18 @@ class RunChange(Strict):
     """Actions are given by their numbers.
 
     edit: new values for the fields of an action's command; null removes a field. pin: keep the recorded names.
+    restart: the kills whose nodes are restarted 15 s later.
     """
 
     settings: SettingsField = {}
     remove: Numbers = []
     edit: dict[Annotated[str, Field(pattern=r"^[0-9]{1,6}$")], dict[str, Any]] = {}
     pin: Numbers = []
+    restart: Numbers = []
 
     def to_change(self) -> Change:
-        return Change(
-            self.settings, self.remove, {int(number): one for number, one in self.edit.items()}, self.pin
-        )
+        edit = {int(number): fields for number, fields in self.edit.items()}
+        return Change(self.settings, self.remove, edit, self.pin, self.restart)
 
 
 class NewRepetition(RunChange):

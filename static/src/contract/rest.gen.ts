@@ -1066,6 +1066,7 @@ export interface NewRepetition {
   episode?: number | null;
   pin?: readonly number[];
   remove?: readonly number[];
+  restart?: readonly number[];
   seed?: number | null;
   settings?: Readonly<Record<string, unknown>>;
   settle?: boolean;
@@ -1795,11 +1796,13 @@ export interface RuleLineModel {
  * Actions are given by their numbers.
  *
  * edit: new values for the fields of an action's command; null removes a field. pin: keep the recorded names.
+ * restart: the kills whose nodes are restarted 15 s later.
  */
 export interface RunChange {
   edit?: Readonly<Record<string, unknown>>;
   pin?: readonly number[];
   remove?: readonly number[];
+  restart?: readonly number[];
   settings?: Readonly<Record<string, unknown>>;
 }
 

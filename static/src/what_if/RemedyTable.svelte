@@ -1,6 +1,6 @@
 <!--
 @component
-One row for each tested change: its figure, verdict and price. Rows keep their order and height as results arrive.
+One row for each tested change: its figure, verdict and price. Rows keep their height as results arrive, and are sorted at the end.
 -->
 <script lang="ts">
   import type { RemedyList, RunChange } from '../contract/rest.gen';

@@ -11,7 +11,9 @@ from app.vocabulary.fault_effects import DEGRADING_LINKS, FAILING_WRITES
 from app.vocabulary.ids import SECOND
 from app.world.report.model import Episode
 
-_ADMINISTRATION = (
+ADMINISTRATION = (
+    "api-request",
+    "submit-manifest",
     "scale-object",
     "delete-object",
     "cordon-node",
@@ -50,7 +52,7 @@ def _is_administration(case: Case, step: Step) -> bool:
             return False  # `previous_version` decides about rollouts.
         elif (at(document, "spec", "replicas") or 0) > (at(known[name], "spec", "replicas") or 1):
             return False
-    return step.type in (*_ADMINISTRATION, "api-request", "submit-manifest")
+    return step.type in ADMINISTRATION
 
 
 def previous_version(case: Case) -> Found:

@@ -106,7 +106,10 @@ def zones(case: Case) -> Found:
     elif len(case.scenario.zones()) < 3:
         yield from case.configure(kind, {kind: 3})
     elif "largest-zone" in lost:
-        yield from case.configure("even", {"replicas": replicas})
+        zone_count = len(case.scenario.zones())
+        share, extra = divmod(replicas, zone_count)
+        placement = "+".join(str(share + (index < extra)) for index in range(zone_count))
+        yield from case.configure("even", {"placement": placement})
 
 
 def faster_disk(case: Case) -> Found:

@@ -43,8 +43,8 @@ def _annotated_s(case: Case, *keys: str) -> int:
 
 
 def _scripted_s(case: Case, followed_by: str = "") -> int:
-    """Return the first sleep in a container's command, or 0."""
-    found = re.search(rf"sleep\W+(\d+){followed_by}", str(case.documents()))
+    """Return the first sleep in a container's command or hook, or 0."""
+    found = re.search(rf"sleep\W+(?:seconds\W+)?(\d+){followed_by}", str(case.documents()))
     return int(found[1]) if found else 0
 
 

@@ -12,8 +12,13 @@ import msgspec
 from app.experiments.repeat.ideas.case import Case, Found
 from app.experiments.repeat.plan import Plain
 from app.experiments.repeat.workloads import holders_of
+from app.i18n import show
+from app.i18n.values import with_unit
 from app.scenarios import SettingError, load_shipped, shipped, with_settings
+from app.scenarios.setting_values import shorten
+from app.world.scenario import Scenario
 
+_REPLICA_SECTIONS = ("consensus", "disk", "cpu", "network", "clients.session")
 _TOGETHER = {
     "consensus.election_us_min": "election_timeout",
     "consensus.election_us_max": "election_timeout",
@@ -44,14 +49,15 @@ OPTIONAL_FIELDS = (
     "behavior",
     "storageClassName",
     "podFailurePolicy",
+    "priorityClassName",
 )
-"""The fields whose removal has no more specific price."""
+"""The fields whose removal has the price `repeat-price-unset`."""
 
 
 def replica_settings(case: Case) -> Found:
     if case.scenario.switches:
-        yield from case.configure("restore", {"switches": []}, field="switches")
-    yield from _restore(case, "consensus", "disk", "cpu", "network", "clients.session")
+        yield from case.configure("no-bugs", {"switches": []})
+    yield from _restore(case, *_REPLICA_SECTIONS)
 
 
 def kubernetes_settings(case: Case) -> Found:
@@ -59,22 +65,39 @@ def kubernetes_settings(case: Case) -> Found:
 
 
 def _restore(case: Case, *sections: str) -> Found:
-    """Restore each setting that differs from the built-in scenario on which the run is based."""
-    name = case.scenario.name.partition(":")[0]
-    if name not in shipped():
-        return
     changes: dict[str, Plain] = {}
+    for path, default in altered_settings(case.scenario, sections).items():
+        changes.setdefault(_TOGETHER.get(path, path), {})[path] = default
+    for field, settings in changes.items():
+        old = {path: attrgetter(path)(case.scenario) for path in settings}
+        if field == "election_timeout":
+            old = {path: attrgetter(path)(case.scenario) for path in _TOGETHER}
+        texts = {"old": _values_text(old), "new": _values_text(old | settings)}
+        yield from case.configure("restore", settings, field=field, setting=field.rpartition(".")[2], **texts)
+
+
+def _values_text(settings: Plain) -> str:
+    texts = [
+        str(value).lower() if isinstance(value, bool) else shorten(show(with_unit(path, value))) or "-"
+        for path, value in settings.items()
+    ]
+    return "-".join(texts)
+
+
+def altered_settings(scenario: Scenario, sections: Sequence[str] = (*_REPLICA_SECTIONS, "kube")) -> Plain:
+    """Return the default of each setting that differs from the built-in scenario on which this one is based."""
+    name = scenario.name.partition(":")[0]
+    defaults: Plain = {}
+    if name not in shipped():
+        return defaults
     with suppress(SettingError):
-        built_in = with_settings(load_shipped(name), {"protocol": case.scenario.protocol})
+        built_in = with_settings(load_shipped(name), {"protocol": scenario.protocol})
         for section in sections:
-            own, usual = (attrgetter(section)(scenario) for scenario in (case.scenario, built_in))
+            own, usual = attrgetter(section)(scenario), attrgetter(section)(built_in)
             for field, value in msgspec.structs.asdict(usual).items():
                 if field not in _KEPT and value != getattr(own, field):
-                    path = f"{section}.{field}"
-                    plain = msgspec.json.decode(msgspec.json.encode(value))
-                    changes.setdefault(_TOGETHER.get(path, path), {})[path] = plain
-    for field, settings in changes.items():
-        yield from case.configure("restore", settings, field=field)
+                    defaults[f"{section}.{field}"] = msgspec.json.decode(msgspec.json.encode(value))
+    return defaults
 
 
 def placement_fields(case: Case) -> Found:

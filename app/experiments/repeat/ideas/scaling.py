@@ -235,7 +235,14 @@ def stricter_budget(case: Case) -> Found:
 
 
 def looser_budget(case: Case) -> Found:
-    return case.edit("budget", pod_edits.allow_one_eviction, list(case.of_kind("PodDisruptionBudget")))
+    """Skip a budget that would already allow an eviction if its pods were healthy."""
+    allowing = range(_fewest_pods(case))
+    names = [
+        name
+        for name, budget in case.of_kind("PodDisruptionBudget").items()
+        if at(budget, "spec", "minAvailable") not in allowing
+    ]
+    return case.edit("budget", pod_edits.allow_one_eviction, names)
 
 
 def disruption_budget(case: Case) -> Found:

@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from app.experiments.repeat.change import Change
+from app.experiments.repeat.change import RESTART_US, Change
 from app.experiments.repeat.ideas.case import Case, Found, Suggestion
+from app.experiments.repeat.interpret import names_of
 from app.experiments.repeat.plan import Plain
 from app.experiments.repeat.workloads import holders_of, with_objects
 
@@ -29,6 +30,17 @@ def recreate(case: Case) -> Found:
     if _claims(case) and case.episode and case.episode.kind == "rollout-stalled":
         names = [name for name in case.workloads if name.startswith("Deployment/")]
         yield from case.edit("recreate", stop_first, names)
+
+
+def restart_nodes(case: Case) -> Found:
+    """A volume that only the lost nodes can reach is of no use until one of them is back."""
+    has_volume = _claims(case) or any(holders_of(case.documents(), "volumeClaimTemplates"))
+    if not has_volume or case.episode is None or case.episode.to_us is not None:
+        return
+    lost = case.lost_nodes("compute")
+    kills = [step.number for step in case.of_type("kill-node") if not lost.isdisjoint(names_of(step))]
+    if kills:
+        yield Suggestion("restart", Change(restart=kills), {"delay_us": RESTART_US})
 
 
 def shared_access(case: Case) -> Found:

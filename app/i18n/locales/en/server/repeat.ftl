@@ -7,6 +7,7 @@ repeat-error-not-editable = Action { $number } cannot be edited in this way. Onl
 repeat-error-edit = Action { $number }: { $problem }
 repeat-error-experiment = There is no experiment "{ $name }". The experiments are { $names }.
 repeat-error-suggest-seed = --suggest compares many seeds, so it cannot be combined with --seed.
+repeat-error-not-a-kill = Action { $number } kills no node, so there is nothing to restart.
 
 repeat-action = "{ $action }" at { $time_us }
 repeat-action-partition = cut off { $nodes }
@@ -38,9 +39,11 @@ repeat-role-leader-zone = the leader's zone
 repeat-role-minority = a minority without the leader
 repeat-role-leader-minority = a minority with the leader
 repeat-role-largest-zone = the zone with the most replicas
+repeat-role-fallback = another node that { $about } could use
 repeat-missing = { $role ->
     [leader] there was no leader
     [holder] no running node had such a pod
+    [fallback] the workload had no other node
     [idle] no compute node was idle
     [pod] there was no such pod
     [job] there was no such Job
@@ -137,7 +140,27 @@ repeat-idea-deployment = run the pod in a Deployment
 repeat-idea-deadline = extend the Job's deadline
 repeat-idea-wider-timeout = spread the election timeout from { $from_us } to { $to_us }
 repeat-idea-learner = add the new replica as a learner
-repeat-idea-restore = restore the default of { $field }
+repeat-idea-restore = reset { $setting ->
+    [election_timeout] the election timeout
+    [heartbeat_us] the leader's heartbeat interval
+    [retransmit_us] the wait before a message is resent
+    [batch_max] the largest batch of writes
+    [batch_us] the wait for a batch to fill
+    [queue_max] the length of the leader's queue
+    [window] the limit of proposals in flight
+    [snapshot_every] the entries between snapshots
+    [rejoin_as_new] "a wiped replica must rejoin before it votes"
+    [checksums] "checksums detect damaged records"
+    [message_us] the CPU time per message
+    [loss_ppm] the share of lost messages
+    [retry_us] the clients' retry interval
+    [timeout_us] the clients' timeout
+    [lease_us] the nodes' heartbeat interval
+    [grace_us] the time until a silent node counts as lost
+    [toleration_us] the time for which pods stay on a lost node
+    [pods_per_node] the limit of pods per node
+   *[other] { $field }
+  } from { $old } to the default, { $new }
 repeat-idea-unset = remove { $field } from the manifest
 repeat-idea-assign = set { $field } to { $value }
 repeat-idea-recreate = use the Recreate strategy
@@ -153,6 +176,8 @@ repeat-idea-odd-spread = spread { $total } replicas over 3 { $kind ->
     [regions] regions
    *[zones] zones
   }
+repeat-idea-restart = bring the lost nodes back within { $delay_us }
+repeat-idea-no-bugs = switch the planted bugs off
 
 repeat-input-protocol = protocol
 repeat-input-replicas = replicas
@@ -417,6 +442,7 @@ repeat-verdict-deviation = { $reason ->
     [one] pod
    *[other] pods
   } instead of { $requested }.
+repeat-verdict-remaining = It still ends with { $kinds }.
 repeat-side-as-run = { $name } ({ $count } in effect)
 repeat-price-machines = { $count } more { $count ->
     [one] machine
@@ -471,7 +497,7 @@ repeat-price-shorter-timeout = slow requests fail instead of finishing
 repeat-price-shorter-queue = a burst of requests is rejected sooner
 repeat-price-version = the new version is not deployed
 repeat-price-rollout = rollouts take { $new_us } instead of { $old_us }
-repeat-price-two-versions = two versions run at once
+repeat-price-two-versions = two versions run at once, which needs room for extra pods
 repeat-price-disruption = more pods may be down at once
 repeat-price-quota = the namespace may use more of the cluster
 repeat-price-attempts = a broken Job takes longer to fail
@@ -490,12 +516,64 @@ repeat-price-endpoints = more frequent updates of the balancer
 repeat-price-confirmed-reads = each read waits for a quorum
 repeat-price-skipped-runs = a scheduled run may not complete
 repeat-price-shared-nodes = one failure may take several pods
-repeat-price-unset = whatever needed { $field } must do without it
+repeat-price-unset = { $field ->
+    [storageClassName] the pods get a new, empty volume of the default class, and any data stays behind on the old one
+    [runAsNonRoot] the container may run as root
+    [hostPort] the pods cannot be reached at their nodes' ports
+    [postStart] the work of the postStart hook is not done
+    [priorityClassName] the pods have only the default priority
+    [behavior] the number of pods may change more abruptly
+    [podFailurePolicy] every failure is retried, even a hopeless one
+   *[other] whatever needed { $field } must do without it
+  }
 repeat-price-learner = a learner adds no fault tolerance until it is promoted
 repeat-price-recreate = no pod serves during a rollout
 repeat-price-shared-volume = storage and a program that allow several writers
 repeat-price-short-grace = a pod may be killed before it has finished its work
 repeat-price-latency = operations take { $new } instead of { $old } while healthy
+repeat-price-none = None known
+repeat-price-stalled = the rollout stalls, so the new version is not fully deployed
+repeat-price-left-out = the purpose of { $action } is not achieved
+repeat-price-restored = any benefit of your value of { $field } is lost
+repeat-price-repair = someone or something must repair a node that fast
+repeat-price-idle-pods = the autoscaler keeps { $count } more { $count ->
+    [one] pod
+   *[other] pods
+  } even without load
+repeat-price-peak-pods = room for up to { $count } more { $count ->
+    [one] pod
+   *[other] pods
+  } at a peak
+repeat-price-pool = the pool may grow by { $count } more { $count ->
+    [one] machine
+   *[other] machines
+  }
+repeat-price-headroom = more pods for the same load
+repeat-price-replication = the program must share or replicate its data between pods (not simulated)
+repeat-price-unordered = pods no longer start and stop in order
+repeat-price-one-pod = a new workload has one pod until it is scaled
+repeat-price-gradual = rollouts replace fewer pods at once, and may need room for extra ones
+repeat-price-late-binding = a pod waits while its volume is created
+repeat-price-sidecars = the work starts only after its sidecars
+repeat-price-limit = a pod that exceeds its limit is throttled or killed
+repeat-price-registry = the nodes depend on the registry
+repeat-price-early-readiness = more probes, and a pod may get requests before it has warmed up
+repeat-price-balancer = the balancer must track each pod's open requests
+repeat-price-discovery = clients must know and reach all replicas
+repeat-price-election-quorum = an election needs { $count } more { $count ->
+    [one] replica
+   *[other] replicas
+  }
+repeat-price-commit-quorum = a commit needs { $count } more { $count ->
+    [one] replica
+   *[other] replicas
+  }
+repeat-price-cross-zone = more messages between zones
+repeat-price-fragmentation = more nodes are in use, so a large pod may find no room
+repeat-price-heartbeats = more heartbeats
+repeat-price-rejoin = a wiped replica cannot vote until a quorum has readmitted it
+repeat-price-checksums = a replica with a damaged record needs repair before it serves
+repeat-price-detach = a node that is still writing may corrupt the volume
 repeat-list-episode = { $title }, from { $time_us }.{ OPTIONAL($cause, before: " Cause: ", after: ".") }{ OPTIONAL($fault, before: " Active fault: ", after: ".") }
 repeat-list-choice = { $kind } at { $time_us }
 repeat-list-work = This run had no outage or error, so each change is judged by how fast the work gets done.
@@ -508,3 +586,7 @@ repeat-switch = { $value ->
    *[no] off
   }
 repeat-shown = { $label } by the end: { $value }
+repeat-shown-violated = { $figure } · { $count } { $count ->
+    [one] check
+   *[other] checks
+  } violated

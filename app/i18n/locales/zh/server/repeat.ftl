@@ -7,6 +7,7 @@ repeat-error-not-editable = 无法这样编辑操作 { $number }。只能修改�
 repeat-error-edit = 操作 { $number }：{ $problem }
 repeat-error-experiment = 没有名为“{ $name }”的实验。现有实验：{ $names }。
 repeat-error-suggest-seed = --suggest 会比较多个种子，因此不能与 --seed 同时使用。
+repeat-error-not-a-kill = 操作 { $number } 没有终止节点，因此没有可重启的节点。
 
 repeat-action = { $time_us } 时的“{ $action }”
 repeat-action-partition = 隔离 { $nodes }
@@ -38,9 +39,11 @@ repeat-role-leader-zone = 领导者所在的可用区
 repeat-role-minority = 不含领导者的少数派
 repeat-role-leader-minority = 含领导者的少数派
 repeat-role-largest-zone = 副本最多的可用区
+repeat-role-fallback = { $about } 可用的另一个节点
 repeat-missing = { $role ->
     [leader] 当时没有领导者
     [holder] 没有节点在运行这样的 Pod
+    [fallback] 该工作负载没有其他可用节点
     [idle] 没有空闲的计算节点
     [pod] 没有这样的 Pod
     [job] 没有这样的 Job
@@ -134,7 +137,27 @@ repeat-idea-deployment = 用 Deployment 运行 Pod
 repeat-idea-deadline = 延长 Job 的截止期限
 repeat-idea-wider-timeout = 将选举超时的范围扩大为 { $from_us } 至 { $to_us }
 repeat-idea-learner = 将新副本作为学习者加入
-repeat-idea-restore = 恢复 { $field } 的默认值
+repeat-idea-restore = 将{ $setting ->
+    [election_timeout] 选举超时
+    [heartbeat_us] 领导者的心跳间隔
+    [retransmit_us] 重发消息前的等待时间
+    [batch_max] 每批写入的上限
+    [batch_us] 凑批的等待时间
+    [queue_max] 领导者的队列长度
+    [window] 并发提案的上限
+    [snapshot_every] 两次快照之间的条目数
+    [rejoin_as_new] “磁盘被清空的副本重新加入后才能投票”
+    [checksums] “用校验和检测损坏的记录”
+    [message_us] 每条消息的 CPU 时间
+    [loss_ppm] 消息丢失率
+    [retry_us] 客户端的重试间隔
+    [timeout_us] 客户端超时
+    [lease_us] 节点的心跳间隔
+    [grace_us] 节点被判定失联前的时间
+    [toleration_us] Pod 留在失联节点上的时间
+    [pods_per_node] 每个节点的 Pod 上限
+   *[other] {" "}{ $field }{" "}
+  }从 { $old } 恢复为默认值 { $new }
 repeat-idea-unset = 从清单中移除 { $field }
 repeat-idea-assign = 将 { $field } 设为 { $value }
 repeat-idea-recreate = 使用 Recreate 策略
@@ -150,6 +173,8 @@ repeat-idea-odd-spread = 将 { $total } 个副本分布到 3 个{ $kind ->
     [regions] 区域
    *[zones] 可用区
   }
+repeat-idea-restart = 在 { $delay_us } 内恢复故障节点
+repeat-idea-no-bugs = 关闭植入的缺陷
 
 repeat-input-protocol = 协议
 repeat-input-replicas = 副本数
@@ -389,6 +414,7 @@ repeat-verdict-deviation = { $reason ->
     [autoscaler] 自动扩缩器将 { $workload } 调整为
    *[unplaced] 集群只为 { $workload } 运行了
   } { $count } 个 Pod，而不是 { $requested } 个。
+repeat-verdict-remaining = 结束时仍有{ $kinds }。
 repeat-side-as-run = { $name }（实际 { $count } 个）
 repeat-price-machines = 多用 { $count } 台机器
 repeat-price-pods = 多用 { $count } 个 Pod
@@ -428,7 +454,7 @@ repeat-price-shorter-timeout = 较慢的请求会失败，而不是等到完成
 repeat-price-shorter-queue = 突发的请求更早被拒绝
 repeat-price-version = 新版本没有上线
 repeat-price-rollout = 上线耗时从 { $old_us } 增至 { $new_us }
-repeat-price-two-versions = 两个版本会同时运行
+repeat-price-two-versions = 两个版本会同时运行，需要容纳额外 Pod 的空间
 repeat-price-disruption = 可能有更多 Pod 同时不可用
 repeat-price-quota = 该命名空间可能占用更多集群资源
 repeat-price-attempts = 有缺陷的 Job 要更久才会失败
@@ -447,12 +473,49 @@ repeat-price-endpoints = 负载均衡器更新得更频繁
 repeat-price-confirmed-reads = 每次读取都要等待法定人数确认
 repeat-price-skipped-runs = 计划中的某次运行可能无法完成
 repeat-price-shared-nodes = 一次故障可能影响多个 Pod
-repeat-price-unset = 依赖 { $field } 的功能不再可用
+repeat-price-unset = { $field ->
+    [storageClassName] Pod 改用默认存储类的新空卷，已有数据留在旧卷上
+    [runAsNonRoot] 容器可能以 root 身份运行
+    [hostPort] 无法再通过节点端口访问 Pod
+    [postStart] postStart 钩子的工作不再执行
+    [priorityClassName] Pod 只有默认优先级
+    [behavior] Pod 数量的变化可能更剧烈
+    [podFailurePolicy] 每次失败都会重试，即使重试无济于事
+   *[other] 依赖 { $field } 的功能不再可用
+  }
 repeat-price-learner = 学习者在提升之前不会增加容错能力
 repeat-price-recreate = 发布期间没有 Pod 提供服务
 repeat-price-shared-volume = 存储和程序都必须支持多方写入
 repeat-price-short-grace = Pod 可能在完成工作前被终止
 repeat-price-latency = 健康时操作耗时从 { $old } 升至 { $new }
+repeat-price-none = 无已知代价
+repeat-price-stalled = 上线停滞，新版本没有完全上线
+repeat-price-left-out = { $action }的目的无法达成
+repeat-price-restored = 失去自定义 { $field } 带来的好处
+repeat-price-repair = 需要有人或自动化系统如此迅速地修复节点
+repeat-price-idle-pods = 即使没有负载，自动扩缩器也多保留 { $count } 个 Pod
+repeat-price-peak-pods = 高峰时最多需要多容纳 { $count } 个 Pod
+repeat-price-pool = 节点池最多可多用 { $count } 台机器
+repeat-price-headroom = 相同负载需要更多 Pod
+repeat-price-replication = 程序必须在 Pod 之间共享或复制数据（未模拟）
+repeat-price-unordered = Pod 不再按顺序启动和停止
+repeat-price-one-pod = 新建的工作负载在扩容前只有一个 Pod
+repeat-price-gradual = 上线时同时替换的 Pod 更少，且可能需要额外空间
+repeat-price-late-binding = Pod 要等待卷创建完成
+repeat-price-sidecars = 边车容器启动后工作才能开始
+repeat-price-limit = 超出限制的 Pod 会被限流或终止
+repeat-price-registry = 节点依赖镜像仓库
+repeat-price-early-readiness = 探测更多，Pod 可能在预热完成前就收到请求
+repeat-price-balancer = 负载均衡器必须跟踪每个 Pod 未完成的请求
+repeat-price-discovery = 客户端必须知道并能连接所有副本
+repeat-price-election-quorum = 选举需要多 { $count } 个副本
+repeat-price-commit-quorum = 提交需要多 { $count } 个副本
+repeat-price-cross-zone = 跨可用区的消息更多
+repeat-price-fragmentation = 占用的节点更多，大的 Pod 可能找不到空间
+repeat-price-heartbeats = 心跳消息更多
+repeat-price-rejoin = 磁盘被清空的副本在法定人数重新接纳它之前不能投票
+repeat-price-checksums = 记录损坏的副本修复后才能提供服务
+repeat-price-detach = 仍在写入的节点可能损坏卷
 repeat-list-episode = { $title }（发生于 { $time_us }）。{ OPTIONAL($cause, before: "原因：", after: "。") }{ OPTIONAL($fault, before: "当时的故障：", after: "。") }
 repeat-list-choice = { $kind }（始于 { $time_us }）
 repeat-list-work = 此运行没有中断或错误，因此按完成工作的快慢来评价每项修改。
@@ -465,3 +528,4 @@ repeat-switch = { $value ->
    *[no] 关
   }
 repeat-shown = { $label }（截至结束）：{ $value }
+repeat-shown-violated = { $figure } · 违反 { $count } 项检查
