@@ -21,7 +21,7 @@ help:  ## List the targets
 
 .PHONY: run
 run:  ## Start the server and print its URL (OPEN=1 opens a browser)
-	@$(MAKE) --silent --jobs=2 .venv/.installed static/dist/manifest.json
+	@$(MAKE) --silent --jobs=2 .build/compiled static/dist/manifest.json
 	@exec $(MAKE) --silent --jobs=2 serve extras
 
 .PHONY: serve
@@ -31,7 +31,7 @@ serve:
 # The server does not wait for these, and runs even if they fail. It records a lesson itself if that is opened first.
 .PHONY: extras
 extras:
-	-@exec nice $(MAKE) --keep-going manual .build/recorded >/dev/null
+	-@exec nice $(MAKE) --keep-going manual build .build/recorded >/dev/null
 
 .PHONY: watch
 watch: .venv/.installed static/node_modules/.installed  ## Start a server that reloads when you edit the page or Python
@@ -42,7 +42,7 @@ dist: | .build/uv/bin/uv  ## Build the sdist, and from it the wheel, into DIST=.
 	@./.ci/uv.sh build --quiet --python .build/uv/bin/python --out-dir "$(or $(DIST),.build/dist)"
 
 .PHONY: site
-site: .venv/.installed static/dist/manifest.json manual  ## Write the simulator as a static website into .build/site
+site: .venv/.installed build manual  ## Write the simulator as a static website into .build/site
 	@$(PY) -m synod site .build/site $(SITE_OPTIONS)
 
 CHECKS := test check test-slow test-seeds
@@ -72,16 +72,16 @@ test-tools:  ## Install Chromium and PostgreSQL for test-slow, with apt
 	@ALLOW_APT=1 ./.ci/system.sh
 
 .PHONY: soak
-soak: .venv/.installed-dev static/dist/manifest.json  ## Inject server and database failures for an hour; check durability and linearizability
+soak: .venv/.installed-dev build  ## Inject server and database failures for an hour; check durability and linearizability
 	@$(PY) -m tests.soak
 
 .PHONY: pictures
-pictures: .venv/.installed-dev static/dist/manifest.json  ## Regenerate the documentation's screenshots and animation, and the pictures of demos and lessons
+pictures: .venv/.installed-dev build  ## Regenerate the documentation's screenshots and animation, and the pictures of demos and lessons
 	@$(PY) -m tests.pictures
 	@$(PY) -m tests.gallery_pictures
 
 .PHONY: bench
-bench: .venv/.installed-dev static/dist/manifest.json  ## Run the benchmarks; print a table and write .build/bench.json
+bench: .venv/.installed-dev build  ## Run the benchmarks; print a table and write .build/bench.json
 	@$(PY) -m tests.bench
 
 .PHONY: bench-release
@@ -109,7 +109,7 @@ format: dev  ## Format the Python and front-end code, and apply lint fixes
 	@./.ci/npm.sh run format
 
 .PHONY: build
-build: static/dist/manifest.json  ## Build the front end into static/dist
+build: static/dist/alone/page.js  ## Build the front end into static/dist
 
 .PHONY: manual
 manual: static/manual/index.html  ## Build docs into static/manual
@@ -141,7 +141,6 @@ clean:  ## Remove dependencies, build output and caches; keep recorded runs
 .build/:
 	@mkdir -p .build
 
-# A target of its own, so that parallel jobs do not each create it.
 .build/uv/bin/uv: | .build/
 	@./.ci/uv.sh --version >/dev/null
 
@@ -154,7 +153,13 @@ clean:  ## Remove dependencies, build output and caches; keep recorded runs
 	@./.ci/python.sh requirements-dev.txt
 	@touch $@ .venv/.installed
 
-.build/node-path: .ci/requirements-node.txt static/package-lock.json | .build/uv/bin/uv
+# Compile most of the server's modules to bytecode while the front end builds. The server reports any error itself.
+.build/compiled: .venv/.installed
+	@$(PY) -c 'import app.entry.serve, app.server.service, app.web.application, app.kubeapi.http, flask_socketio' >/dev/null 2>&1 || true
+	@touch $@
+
+# This runs while uv is being installed, unless both jobs would try to install Python.
+.build/node-path: .ci/requirements-node.txt static/package-lock.json | .build/ $(if $(shell command -v python3),,.build/uv/bin/uv)
 	@./.ci/node.sh
 
 static/node_modules/.installed: static/package-lock.json static/.npmrc | .build/node-path
@@ -164,7 +169,13 @@ static/node_modules/.installed: static/package-lock.json static/.npmrc | .build/
 
 static/dist/manifest.json: static/node_modules/.installed $(FRONT_END)
 	@echo "front end: building"
-	@./.ci/npm.sh run build
+	@./.ci/npm.sh run build:dashboard
+	@touch $@
+
+# Only offline pages and the static site need this.
+static/dist/alone/page.js: static/dist/manifest.json
+	@echo "offline page: building"
+	@./.ci/npm.sh run build:standalone
 	@touch $@
 
 # The generator has an environment of its own, because the server does not need it.

@@ -22,7 +22,7 @@ from typing import Any
 from hatchling.builders.hooks.plugin.interface import BuildHookInterface
 
 PACKAGE = "synod"
-PAGE, MANUAL = "static/dist/manifest.json", "static/manual/index.html"
+PAGE, MANUAL = "static/dist/alone/page.js", "static/manual/index.html"
 OWN = ("app", "wsgi")
 """Modules that are top-level in a checkout and inside the package in a wheel."""
 PARTS = ("app", "migrations", "templates", "static/dist", "static/manual", "wsgi.py")

@@ -3,8 +3,17 @@
 set -euo pipefail
 export UV_PYTHON_DOWNLOADS=never UV_NO_PROGRESS=1
 
-if ! .build/uv/bin/uv --version >/dev/null 2>&1; then
+is_installed() {
+    .build/uv/bin/uv --version >/dev/null 2>&1
+}
+
+install_uv() {
     interpreters=$(.ci/interpreters.sh)
+    # Parallel jobs take turns. The lock lasts until descriptor 9 is closed; macOS has no flock command.
+    "${interpreters%%$'\n'*}" -c 'import fcntl; fcntl.flock(9, fcntl.LOCK_EX)'
+    if is_installed; then
+        return
+    fi
     for python in $interpreters; do
         "$python" -c 'import ensurepip, venv' 2>/dev/null && break
         python=
@@ -21,5 +30,10 @@ if ! .build/uv/bin/uv --version >/dev/null 2>&1; then
         echo "pip could not install uv (see the output above). Check the connection to the package index and run make again." >&2
         exit 1
     }
+}
+
+if ! is_installed; then
+    mkdir -p .build
+    install_uv 9>.build/uv.lock
 fi
 exec .build/uv/bin/uv "$@"

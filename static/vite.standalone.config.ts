@@ -1,7 +1,12 @@
+import { renameSync, rmSync } from 'node:fs';
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { build, defineConfig, type Plugin } from 'vite';
 import { withoutFluentComments } from './fluent_comments.ts';
 import { scaleOnLargeScreens } from './large_screens.ts';
+
+const OUTPUT = 'dist/alone';
+/** A server may be running, so the files are moved into place only when all are complete. */
+const UNFINISHED = 'dist/alone.partial';
 
 /** An exported run has no gallery, so the demos' pictures would only enlarge it. */
 const withoutPictures: Plugin = {
@@ -22,10 +27,10 @@ const withoutVideoEncoder: Plugin = {
   load: (id) => (id.endsWith('/export/video_encoder.ts') ? "export * from '../../wire/site_video_encoder';" : null),
 };
 
-/** Builds the static site's workers and its video encoder, each as one file. */
+/** Builds the static site's workers and its video encoder, each as one file, and moves the finished build into place. */
 const withWorkers: Plugin = {
   name: 'with-workers',
-  async closeBundle() {
+  async writeBundle() {
     for (const name of ['widgets/export/video_encoder', 'engine/worker', 'engine/service_worker']) {
       const isEncoder = name.endsWith('encoder');
       const output = { codeSplitting: false, entryFileNames: '[name].js' };
@@ -34,7 +39,7 @@ const withWorkers: Plugin = {
         configFile: false,
         publicDir: false,
         build: {
-          outDir: 'dist/alone',
+          outDir: UNFINISHED,
           emptyOutDir: false,
           target: 'es2022',
           modulePreload: false,
@@ -43,6 +48,8 @@ const withWorkers: Plugin = {
         },
       });
     }
+    rmSync(OUTPUT, { recursive: true, force: true });
+    renameSync(UNFINISHED, OUTPUT);
   },
 };
 
@@ -53,7 +60,7 @@ export default defineConfig({
   publicDir: false,
   css: { postcss: { plugins: [scaleOnLargeScreens] } },
   build: {
-    outDir: 'dist/alone',
+    outDir: UNFINISHED,
     target: 'es2022',
     sourcemap: false,
     modulePreload: false,

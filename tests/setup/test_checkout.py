@@ -101,8 +101,9 @@ def test_nothing_is_built_without_serving(checkout, npm, arguments):
 
 
 @pytest.mark.usefixtures("built_manual")
-def test_make_run_does_not_wait_for_the_manual_or_the_lessons(checkout):
+def test_make_run_does_not_wait_for_the_manual_the_offline_page_or_the_lessons(checkout):
     shutil.copytree(ROOT / "static/dist", checkout / "static/dist", copy_function=shutil.copy)
+    shutil.rmtree(checkout / "static/dist/alone")
     for program in ("manual/build.py", "app/teaching/recordings/__main__.py"):
         (checkout / program).write_text("import os, signal; os.mkdir('started'); signal.pause()")
     with serving(checkout, "make", "run") as server:
@@ -110,6 +111,7 @@ def test_make_run_does_not_wait_for_the_manual_or_the_lessons(checkout):
         waiting = requests.get(f"{server.url}/manual/", headers={"Accept": "text/html"}, timeout=PATIENCE_S)
         assert waiting.text.startswith("The manual is not built")
         eventually((checkout / "started").exists, "the background build starts")
+        assert not (checkout / "static/dist/alone").exists()
 
 
 def test_make_watch_serves_edits_and_survives_a_syntax_error(checkout):
