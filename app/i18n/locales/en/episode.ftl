@@ -359,7 +359,10 @@ episode-repair-release = Release
 episode-repair-turn-on = Turn on
 episode-repair-turn-off = Turn off
 episode-repair-undo = Undo the rollout
-episode-repair-cancel = Cancel
+episode-repair-cancel = { $count ->
+    [1] Cancel
+   *[other] Cancel { $count } tasks
+  }
 episode-repair-delete = Delete { $kind } { $name }
 episode-repair-scale = Scale { $name } to { $replicas }
 episode-repair-add-node = Add a node

@@ -298,7 +298,10 @@ episode-repair-release = 放行
 episode-repair-turn-on = 开启
 episode-repair-turn-off = 关闭
 episode-repair-undo = 回滚
-episode-repair-cancel = 取消任务
+episode-repair-cancel = { $count ->
+    [1] 取消任务
+   *[other] 取消 { $count } 个任务
+  }
 episode-repair-delete = 删除 { $kind } { $name }
 episode-repair-scale = 将 { $name } 的副本数设为 { $replicas }
 episode-repair-add-node = 添加节点

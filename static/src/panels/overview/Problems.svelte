@@ -11,11 +11,11 @@ What is wrong at the cursor: one row for each cause, with its effects and the re
   import { iconOf } from '../../widgets/icons';
   import WhatIfButton from '../../widgets/WhatIfButton.svelte';
   import type { Command } from '../../wire/socket';
-  import { effectsOf, notesOf } from './causes';
+  import { effectsOf, labelOf, notesOf } from './causes';
   import type { CurrentStatus } from './current.svelte';
   import { sentences, type Problem, type Repair } from './status';
 
-  const [ROWS_MAX, NAMED_MAX] = [40, 3];
+  const ROWS_MAX = 40;
 
   let { current }: { current: CurrentStatus } = $props();
   const app = useApp();
@@ -24,11 +24,6 @@ What is wrong at the cursor: one row for each cause, with its effects and the re
     current.offersRepairs &&
     app.canAct &&
     commands.every(({ type }) => app.allowedCommands?.includes(String(type)) ?? true);
-
-  function labelOf({ name, commands }: Repair): string {
-    const nodes = commands.length > NAMED_MAX ? '' : commands.map(({ node }) => node).join(', ');
-    return formatMessage('episode', `repair-${name}`, { ...commands[0], nodes });
-  }
 
   const effectOf = ({ title, facts }: Problem): string =>
     formatMessage('stream', 'effect', { title: title.replace(/[.。]$/, ''), facts: facts ?? '' });

@@ -3,7 +3,7 @@ import { episode, reportWith, stateOf, storage } from '../../model/fixture';
 import type { Episode } from '../../model/report';
 import type { Fields } from '../../model/state';
 import { FIGURES } from '../../history/testing';
-import { causesOf, effectsOf, notesOf } from './causes';
+import { causesOf, labelOf, effectsOf, notesOf } from './causes';
 import { statusOf } from './status';
 
 const action = (seq: number, code: string, at_us = seq * 1e6) => ({
@@ -70,6 +70,17 @@ it('gives a fault and its effects one row, with each repair once', () => {
     ['c1 is down', 2, 1],
     ['Job big waits for a node', 1, 0],
   ]);
+});
+
+it.each([
+  ['cancel', 'Cancel 2 tasks'],
+  ['undo', 'Undo the rollout'],
+])('offers one button to %s two objects', (name, label) => {
+  const commands = [{ name: 'a' }, { name: 'b' }];
+  const { repairs } = causesOf(
+    commands.map((command) => ({ key: '1', title: 'A', repairs: [{ name, commands: [command] }] })),
+  )[0]!;
+  expect([repairs.map(labelOf), repairs[0]!.commands]).toEqual([[label], commands]);
 });
 
 it('repairs all the links that one drag has cut', () => {

@@ -1,4 +1,5 @@
 /** Groups the problems into one row for each cause. Pure. */
+import { formatMessage } from '../../i18n';
 import { causeText } from '../../model/report/text';
 import { sentences, type Problem, type Repair } from './status';
 
@@ -18,6 +19,7 @@ export interface Cause {
 /** The most commands in a batch. */
 const REPAIRED_MAX = 100;
 const EFFECTS_MAX = 4;
+const NAMED_MAX = 3;
 const isFault = ({ nodes }: Problem): boolean => nodes !== undefined;
 const commandsOf = ({ commands }: Repair): string[] => commands.map((one) => JSON.stringify(one));
 
@@ -29,17 +31,30 @@ function keyOf({ key, cause, sustained_by }: Problem): string {
   return action ? `${action.at_us} ${action.code}` : key;
 }
 
-/** Offer one repair for all the faults, and no repair twice. */
+export function labelOf({ name, commands }: Repair): string {
+  const nodes = commands.length > NAMED_MAX ? '' : commands.map(({ node }) => node).join(', ');
+  return formatMessage('episode', `repair-${name}`, { ...commands[0], nodes, count: commands.length });
+}
+
+/** Return a single repair that does all of these, if there are any. */
+function combined(repairs: readonly Repair[]): Repair[] {
+  const all = repairs.flatMap(({ commands }) => commands);
+  const commands = [...new Map(all.map((command) => [JSON.stringify(command), command])).values()];
+  return repairs.slice(0, 1).map(({ name }) => ({ name, commands: commands.slice(0, REPAIRED_MAX) }));
+}
+
+/** Offer one repair for all the faults, no repair twice, and no two with the same label. */
 function repairsOf(problems: readonly Problem[]): Repair[] {
-  const own = problems.filter(isFault).flatMap(({ repairs }) => repairs);
-  const commands = [
-    ...new Map(own.flatMap((one) => one.commands).map((one) => [JSON.stringify(one), one])).values(),
-  ];
   const all = [
-    ...own.slice(0, 1).map(({ name }) => ({ name, commands: commands.slice(0, REPAIRED_MAX) })),
+    ...combined(problems.filter(isFault).flatMap(({ repairs }) => repairs)),
     ...problems.filter((one) => !isFault(one)).flatMap(({ repairs }) => repairs),
   ];
-  return [...new Map(all.map((one) => [commandsOf(one).sort().join(), one])).values()];
+  const alike = new Map<string, Repair[]>();
+  for (const repair of new Map(all.map((one) => [commandsOf(one).sort().join(), one])).values()) {
+    const label = repair.name === 'cancel' ? repair.name : labelOf(repair);
+    alike.set(label, [...(alike.get(label) ?? []), repair]);
+  }
+  return [...alike.values()].flatMap(combined);
 }
 
 /** Return the effects that a row spells out. Of tasks with the same problem, it has the first. */
