@@ -212,15 +212,14 @@ export class ReplicatedLog {
     return decided !== undefined && !this.isSame(copy, decided);
   }
 
-  /** Count the committed slots that a replica lacks, up to the last one shown. Return 0 if all of them are `hidden`. */
+  /** Count the committed slots that a replica lacks. Return 0 if all of them are `hidden`. */
   lagOf(node: string, hidden: readonly number[] = []): number {
     const stored = [...this.slots].filter(([, copies]) => copies.has(node)).map(([slot]) => slot);
     const held = stored.filter((slot) => slot <= this.commitIndex);
     // A crashed replica has no commit index, so only what follows the end of its disk is known to be missing.
     const from =
       this.commitIndexOf(node) ?? Math.max(this.snapshotOf(node), held.at(-1) ?? (stored[0] ?? 1) - 1);
-    let last = this.commitIndex;
-    while (hidden.includes(last)) last--;
+    const last = this.commitIndex;
     const missingBeside = (slots: readonly number[]): number =>
       last - from - new Set(slots.filter((slot) => slot > from && slot <= last)).size;
     return missingBeside([...held, ...hidden]) > 0 ? missingBeside(held) : 0;

@@ -81,9 +81,9 @@ describe.each(['raft', 'multipaxos'] as const)('%s', (protocol) => {
     expect(logGrid(state, { columns: 3, until }).columns.map(({ slot }) => slot)).toEqual(slots);
   });
 
-  it('counts a lag up to the last column', () => {
+  it('counts a lag up to the commit index, although its slot has no column', () => {
     const full = 'a=1 lease b=2 lease |';
-    expect(drawn(cluster(protocol, [full, full, 'a=1 |'])).at(-1)).toBe('a=1 | (2 behind)');
+    expect(drawn(cluster(protocol, [full, full, 'a=1 |'])).at(-1)).toBe('a=1 | (3 behind)');
   });
 
   it('shows only the latest slots if leases are not logged', () => {

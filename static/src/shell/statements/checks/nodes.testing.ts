@@ -102,6 +102,16 @@ export const isOnMajority: Check = ({ slot }, log) =>
   (Math.max(...copiesOf(log, slot)) >= log.majority || isChosen(log, slot)) &&
   log.members.every((node) => !log.isUp(node) || !(log.get('memory', node).applied >= slot));
 
+/** A replica lacks at least the committed slots after the last one that it has, and at most those that it has not applied. */
+function isBehind(log: LogReading, node: string, { count }: Loose): boolean {
+  const knownBy = (replica: string): number => log.get('memory', replica).chosen ?? 0;
+  const committed = Math.max(...log.nodes('storage').map(knownBy));
+  const stored = [...log.kind('vote').keys()].flatMap((key) =>
+    key.endsWith(`/${node}`) ? parseInt(key) : [],
+  );
+  return count >= committed - Math.max(knownBy(node), ...stored) && count <= committed - knownBy(node);
+}
+
 export const NODE_CHECKS: Checks = {
   'stage-slow-disk': about((log, node) => log.hasFault(node, 'slow-disk')),
   'stage-took': about((log, node, { span }) => isSpan(span, lastResponse(log, node)!.latency_us)),
@@ -181,6 +191,7 @@ export const NODE_CHECKS: Checks = {
   'ui-cluster-client-no-leader': (_, log) => isElecting(log),
   'ui-cluster-client-overloaded': (_, log) => isOverloaded(log),
 
+  'ui-grid-behind': about(isBehind),
   'ui-grid-no-quorum': ({ votes, needed }, log) =>
     !log.hasQuorum && votes === largestSides(log)[0]!.length && needed === log.majority,
   'ui-grid-is-committed': ({ slot }, log) => isChosen(log, slot) || log.faults('authentication').length > 0,

@@ -1,4 +1,4 @@
-/** The replicas, the clients, the areas of a partition and the log's caption. */
+/** The replicas, the clients, the areas of a partition and the log's caption and notes. */
 import type { MessageEntity } from '../../../contract/entities.gen';
 import type { History } from '../../../model/evictions';
 import { nodesOf } from '../../../model/state';
@@ -72,13 +72,14 @@ export const nodes: Topic = {
       ...items,
       ...readRing(timeline),
       ...readDetails(timeline),
+      ...grid.rows.map(({ node, note }) => ({ place: 'log row', subject: node, text: note })),
       { place: 'log', text: `${progressOf(state, grid)?.text ?? ''} | ${lossOf(state, grid)}` },
     ];
   },
   covers: /^ui-cluster-(client-|request-|response-)|^stage-(intruder|side|task)-/,
   checks: { ...NODE_CHECKS, ...LINK_CHECKS },
   families: [[/^ui-grid-needs-(responses|term)|^grid-(is-unannounced|on-majority)/, () => isOnMajority]],
-  labels: ['ui-cluster-request-read', 'ui-absent', 'ui-promised-ballot'],
+  labels: ['ui-grid-on-disk', 'ui-cluster-request-read', 'ui-absent', 'ui-promised-ballot'],
   relations: { ...NODE_RELATIONS, ...LINK_RELATIONS },
   stories: {
     'a partition across a one-way cut': {
@@ -86,6 +87,9 @@ export const nodes: Topic = {
         [2, { type: 'cut-link', src: 's4', dst: 's3', both: false }],
         [8, { type: 'partition', groups: [['s4'], ['s1', 's2', 's3', 's5']] }],
       ],
+    },
+    'a crashed replica misses routine entries': {
+      steps: [[8, ...on('kill', 's2'), { ...ONE_TASK, client: 'w1' }]],
     },
     'a slow disk': { steps: [[1, { type: 'slow-disk', node: 's2' }]] },
     'a rejected forgery': { steps: [[3, FORGERY]] },
