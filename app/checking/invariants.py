@@ -127,7 +127,7 @@ class Checker:
                 handlers = by_type[type(event)]
             except KeyError:
                 handlers = self._cache_handlers(event)
-            if not handlers and (handlers is None or entry.at_us <= terms.due_us):
+            if handlers is None or (not handlers and entry.at_us <= terms.due_us):
                 continue
             seq = entry.seq
             progress.now_us = terms.now_us = at_us = entry.at_us

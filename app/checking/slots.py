@@ -6,7 +6,7 @@ simulation's event log. `q2` is the phase-2 quorum size. A label is an operation
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Collection, Iterator, Sequence
 from typing import Any, NamedTuple
 
 from app.checking.terms import TORN, Terms
@@ -236,11 +236,11 @@ class Slots:
         return [Verdict("one-value-per-ballot", INVALID, seq, (seq,), "two-values-in-one-ballot", fields)]
 
     def _on_chosen(self, seq: int, event: Any) -> list[Verdict]:
-        slot = self._slot(event.slot)
+        slot = self._slots.get(event.slot) or self._slot(event.slot)
         if slot is None:
             return self.report_forgotten("quorums", seq, event.slot)
         mark, voters, seqs = slot.ballots.get(event.ballot, (event.mark, [], []))
-        confirmed = [voter for voter in dict.fromkeys(event.voters) if voter in voters]
+        confirmed = {*event.voters}.intersection(voters)
         needed = self._terms.groups.at(event.slot).q2
         if mark == event.mark and (len(confirmed) >= needed or self._is_uncommitted_quorum(confirmed)):
             return choose(seq, event.slot, event.ballot, slot, mark, seqs) if self._terms.uses_terms else []
@@ -254,15 +254,16 @@ class Slots:
         }
         return [Verdict("quorums", INVALID, seq, (*seqs, seq), "chosen-without-majority", fields)]
 
-    def _is_uncommitted_quorum(self, voters: Sequence[NodeId]) -> bool:
+    def _is_uncommitted_quorum(self, voters: Collection[NodeId]) -> bool:
         groups = self._terms.groups
         return any(groups.count(voters, group) >= group.q2 for group in self._terms.uncommitted_groups())
 
     # Validity
 
     def _on_invoked(self, seq: int, event: Any) -> list[Verdict]:
-        self._invoked.pop(tuple(event.op), None)
-        self._invoked[tuple(event.op)] = None
+        label = tuple(event.op)
+        self._invoked.pop(label, None)
+        self._invoked[label] = None
         if len(self._invoked) > KEEP_LABELS:
             del self._invoked[next(iter(self._invoked))]
             self._has_all_invocations = False
@@ -306,11 +307,14 @@ class Slots:
         self._applied[node] = event.slot_to
         if self._dropped_unchosen:
             verdicts += self.report_forgotten("applied", seq, event.slot_from)
-        for number in range(max(event.slot_from, self._highest - KEEP_SLOTS + 1), event.slot_to + 1):
+        forgotten_to = self._highest - KEEP_SLOTS
+        number = event.slot_from if event.slot_from > forgotten_to else forgotten_to + 1
+        while number <= event.slot_to:
             slot = self._slots.get(number)
             if slot is None or slot.chosen is None:
                 fields = {"node": node, "slot": number}
                 verdicts.append(Verdict("applied", INVALID, seq, (seq,), "applied-before-chosen", fields))
+            number += 1
         verdicts += self._check_state(seq, node, event.slot_to, event.digest)
         return verdicts
 

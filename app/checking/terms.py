@@ -279,10 +279,11 @@ class Terms:
         if promisers is None:
             return self.report_forgotten("quorums", seq, event.ballot.round)
         group = self.groups.at(event.slot)
-        if (
-            sum([promisers.get(node, -1) >= incarnation for node, incarnation in group.members.items()])
-            >= group.q1
-        ):
+        promises = 0
+        for node, incarnation in group.members.items():
+            if promisers.get(node, -1) >= incarnation:
+                promises += 1
+        if promises >= group.q1:
             return []
         ballot = event.ballot
         fields = {"node": event.node, "ballot": str(ballot), "slot": event.slot, "promises": len(promisers)}

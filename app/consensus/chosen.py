@@ -83,13 +83,17 @@ class Chosen:
         """Apply the gapless prefix of chosen values. Return the newly applied slots with their outcomes."""
         applied: list[tuple[int, Value, tuple[Outcome, ...]]] = []
         machine, configurations = self.machine, self.configurations
-        for slot in range(self.applied + 1, self.chosen_to + 1):
+        slot = self.applied
+        while slot < self.chosen_to:
+            slot += 1
             value = self.chosen[slot]
             outcomes, answers = [], []
             for request in value:
                 # The protocol handles reconfiguration itself. Everything else goes to the state machine.
-                changes = type(request.op) is Reconfigure
-                outcome = configurations.apply(slot, request.op) if changes else machine.apply(slot, request)
+                if type(request.op) is Reconfigure:
+                    outcome = configurations.apply(slot, request.op)
+                else:
+                    outcome = machine.apply(slot, request)
                 outcomes.append(outcome)
                 answers.append((outcome.status, outcome.result))
             if len(configurations.held) > 1:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from functools import lru_cache
 from typing import Any
 from zlib import crc32
 
@@ -194,7 +195,8 @@ class KeyValueStore:
         kind = type(op)
         if kind is not Put and kind is not Get and kind is not CompareAndSet:
             return _OTHERS[kind](self, slot, request)
-        held = self.entries.get(op.key)
+        key = op.key
+        held = self.entries.get(key)
         if kind is Get:
             return Outcome("ok", None if held is None else held[0])
         if kind is CompareAndSet:
@@ -203,12 +205,12 @@ class KeyValueStore:
                 return Outcome("failed", found)
         version = 1 if held is None else held[1] + 1
         if held is not None:
-            self.checksum ^= _checksum(op.key, held)
-        entry = self.entries[op.key] = (op.value, version, slot)
-        self.checksum ^= _checksum(op.key, entry)
+            self.checksum ^= _checksum(key, held)
+        entry = self.entries[key] = (op.value, version, slot)
+        self.checksum ^= _checksum(key, entry)
         if not self.listened:
             return _DONE
-        written = KeyWritten(op.key, op.value, version, slot, request.client, request.number)
+        written = KeyWritten(key, op.value, version, slot, request.client, request.number)
         return Outcome("ok", None, (written,))
 
     def _write(self, key: str, value: str, slot: int, request: Request) -> tuple[Event, ...]:
@@ -280,5 +282,6 @@ _OTHERS: dict[type[Operation], Callable[[KeyValueStore, int, Request], Outcome]]
 }
 
 
+@lru_cache(maxsize=1_024)  # Every replica needs each checksum twice: to add it, and later to remove it.
 def _checksum(key: str, entry: tuple[str, int, int]) -> int:
     return crc32(_encode((key, entry)))

@@ -178,10 +178,11 @@ class Leadership(ABC):
     def answers(self, value: Value, outcomes: Sequence[Outcome]) -> list[Send]:
         """Return replies for the waiting clients whose requests are in `value`."""
         answers, pending = [], self.pending
-        for request, outcome in zip(value, outcomes, strict=True):
+        for index, request in enumerate(value):
             client, number = request.client, request.number
             sender = pending.pop((client, number), None)
             if sender is not None:
+                outcome = outcomes[index]
                 answers.append(Send(sender, ClientReply(client, number, outcome.status, outcome.result)))
         return answers
 

@@ -141,7 +141,7 @@ class Membership:
         if self.incarnation is None:
             return False
         known = applied < slot <= applied + self.configurations.alpha
-        return not known or self.is_voter(self.configurations.at(slot))
+        return not known or self.configurations.at(slot).has_member(self.node, self.incarnation)
 
     # Rejoining
 

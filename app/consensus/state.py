@@ -93,10 +93,11 @@ class SessionTable:
     sessions_max: above this, the least recently used session is evicted. Every replica evicts the same one.
     """
 
-    __slots__ = ("epoch", "routes", "sessions", "sessions_max", "stores")
+    __slots__ = ("_checksummed", "epoch", "routes", "sessions", "sessions_max", "stores")
 
     def __init__(self, stores: Sequence[Store], sessions_max: int = SESSIONS_MAX) -> None:
         self.stores = tuple(stores)
+        self._checksummed: list[Any] = [store for store in stores if hasattr(store, "checksum")]
         self.routes: dict[type[Operation], Store] = {
             op: store for store in self.stores for op in store.operations
         }
@@ -175,8 +176,8 @@ class SessionTable:
     def checksum(self) -> int:
         """Return the combined checksum of the stores that have one."""
         found = 0
-        for store in self.stores:
-            found ^= getattr(store, "checksum", 0)
+        for store in self._checksummed:
+            found ^= store.checksum
         return found
 
     def snapshot(self) -> tuple[Any, ...]:

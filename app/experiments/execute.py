@@ -7,6 +7,8 @@ from typing import Any
 
 from app.checking.invariants import Checker
 from app.checking.verdict import INVALID, Verdict
+from app.consensus.events import ValueChosen
+from app.consensus.log_events import LeaderElected
 from app.nodes.check import WorkloadCheck
 from app.scenarios.library import Workload
 from app.vocabulary.base import Entry, Refused
@@ -77,11 +79,10 @@ class Summary:
         self.verdicts += self.checker.on_entries(entries)
         for entry in entries:
             event = entry.event
-            tag = event.__struct_config__.tag
-            if tag == "value-chosen":
+            if type(event) is ValueChosen:
                 self._on_chosen(event)
-            elif tag == "leader-elected":
-                self.leaders.append(str(event.node))  # type: ignore[attr-defined]
+            elif type(event) is LeaderElected:
+                self.leaders.append(event.node)
 
     @property
     def leader_changes(self) -> int:
@@ -93,7 +94,7 @@ class Summary:
         """The number of invariant violations."""
         return sum(1 for verdict in self.verdicts if verdict.status == INVALID)
 
-    def _on_chosen(self, event: Any) -> None:
+    def _on_chosen(self, event: ValueChosen) -> None:
         # A new leader chooses adopted slots again, so count each slot's commands only once.
         if event.slot in self._decided:
             return

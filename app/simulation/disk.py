@@ -111,7 +111,9 @@ class Disk:
             return None
         self._syncing, self.waiting = self.waiting, []
         self.busy = True
-        keys = sum(len(writes) for writes, _, _ in self._syncing)
+        keys = 0
+        for writes, _, _ in self._syncing:
+            keys += len(writes)
         return (keys * self._model.write_us + self._model.draw_fsync_us(self._rng)) * self.latency_factor
 
     def end_sync(self) -> list[PendingWrite]:

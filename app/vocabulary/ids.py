@@ -13,7 +13,7 @@ SECOND = 1_000_000
 """Microseconds in a second; virtual time is an integer count of microseconds."""
 
 
-class Ballot(Struct, frozen=True, order=True, array_like=True, gc=False):
+class Ballot(Struct, frozen=True, order=True, array_like=True, gc=False, cache_hash=True):
     """A proposal number, ordered by round and then by node, so that no two proposers share one.
 
     round: counted from 1; 0 means none yet.

@@ -49,9 +49,11 @@ Value = tuple[Request, ...]
 
 def label_of(value: Value) -> list[list[str | int]]:
     """Return the labels of a batch's first three operations, and `["more", n]` for the rest."""
+    if len(value) == 1:
+        return [[*value[0].op.label()]]
     labels: list[list[str | int]] = []
     for request in value[:3]:
-        labels.append(list(request.op.label()))
+        labels.append([*request.op.label()])
     if len(value) > 3:
         labels.append(["more", len(value) - 3])
     return labels

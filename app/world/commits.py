@@ -32,7 +32,7 @@ class Commits:
             "node": event.node,
             "voters": list(event.voters),
             "value": event.value,
-            "at_us": host.now_us,
+            "at_us": host.loop.now_us,
             "seq": seq,
         }
         records[event.slot] = (event.mark, fields)

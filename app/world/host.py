@@ -157,14 +157,20 @@ class Host:
 
     def run_instant(self) -> None:
         """Advance to the next scheduled time and run everything that is due then."""
-        heap, item, shown = self.loop.heap, heappop(self.loop.heap), self.election_timers
-        at_us = self.loop.now_us = item[0]
+        loop, shown = self.loop, self.election_timers
+        heap = loop.heap
+        item = heappop(heap)
+        at_us = loop.now_us = item[0]
         while True:
-            _ACTIONS[item[2]](self, item)
+            action = item[2]
+            if action == messaging.DELIVER:
+                messaging.arrive(self, item)  # The interpreter specialises a call that has only one target.
+            else:
+                _ACTIONS[action](self, item)
             if shown is not None:
-                if item[2] == messaging.DELIVER:
+                if action == messaging.DELIVER:
                     shown.publish(self, self.running_node)
-                elif item[2] in _ON_ONE_NODE:
+                elif action in _ON_ONE_NODE:
                     shown.publish(self, item[3])
                 else:
                     shown.publish_all(self)
@@ -247,7 +253,10 @@ class Host:
     def run(self, machine: Machine, effects: Sequence[Effect], cause: int) -> None:
         """Perform a handler's effects, and immediately deliver the messages that the node sent to itself."""
         for effect in effects:  # `perform`, inlined: this runs for every message.
-            _PERFORMERS[type(effect)](self, machine, effect, cause)
+            if type(effect) is Send:
+                messaging.send(self, machine, effect, cause)
+            else:
+                _PERFORMERS.get(type(effect), _reject)(self, machine, effect, cause)
         if self.self_messages:
             self._deliver_self_messages()
         # Start the fsync only now, so that all writes of one handler share it.
@@ -269,7 +278,7 @@ class Host:
     def perform(self, machine: Machine, effects: Sequence[Effect], cause: int) -> None:
         """Perform effects in order. `cause` applies to those that do not name their own."""
         for effect in effects:
-            _PERFORMERS[type(effect)](self, machine, effect, cause)
+            _PERFORMERS.get(type(effect), _reject)(self, machine, effect, cause)
 
     def send_message(
         self, src: NodeId, dst: NodeId, message: Message, cause: int, claims: NodeId = ""
@@ -310,12 +319,19 @@ class Host:
     def _emit(self, machine: Machine, effect: Emit, cause: int) -> None:
         event, seq = effect.event, self.seq
         self.seq = seq + 1  # `log`, inlined: this runs for most entries.
-        cause = cause if effect.because is None else seq_of(effect.because)
+        if effect.because is not None:
+            cause = seq_of(effect.because)
         self.entries.append(Entry(seq, self.loop.now_us, cause, event))
         if type(event) in self._watched:
             self.observer.observe(self, event, seq)
         for then in effect.then:
-            _PERFORMERS[type(then)](self, machine, then, seq)
+            # Nearly all are of these two types, and a direct call is faster than one through the table.
+            if type(then) is Send:
+                messaging.send(self, machine, then, seq)
+            elif type(then) is Announce:
+                self.observer.announce(self, then, seq)
+            else:
+                _PERFORMERS.get(type(then), _reject)(self, machine, then, seq)
 
     def _announce(self, machine: Machine, effect: Announce, cause: int) -> None:
         self.observer.announce(self, effect, cause)
@@ -379,7 +395,8 @@ class Host:
         machine.disk.busy = False
         if faulty:
             disks.end_overwritten_bit_rot(self, machine)
-        self._sync(machine)
+        if machine.disk.waiting:
+            self._sync(machine)
 
 
 SYNC = 2
@@ -396,22 +413,17 @@ _ACTIONS: tuple[Callable[[Host, Item], None], ...] = (
 )
 
 
-class _Performers(dict[type[Effect], Callable[[Host, Machine, Any, int], None]]):
-    """Effect type -> the function that performs it."""
-
-    def __missing__(self, kind: type) -> NoReturn:
-        raise TypeError(f"a process returned a {kind.__name__}, which is not an effect")
+def _reject(host: Host, machine: Machine, effect: object, cause: int) -> NoReturn:
+    raise TypeError(f"a process returned a {type(effect).__name__}, which is not an effect")
 
 
-_PERFORMERS = _Performers(
-    {
-        Send: messaging.send,
-        Persist: Host._persist,
-        SetTimer: timers.set_timer,
-        CancelTimer: timers.cancel_timer,
-        Emit: Host._emit,
-        Announce: Host._announce,
-        AddMachine: fleet.on_add_machine,
-        RemoveMachine: fleet.on_remove_machine,
-    }
-)
+_PERFORMERS: dict[type[Effect], Callable[[Host, Machine, Any, int], None]] = {
+    Send: messaging.send,
+    Persist: Host._persist,
+    SetTimer: timers.set_timer,
+    CancelTimer: timers.cancel_timer,
+    Emit: Host._emit,
+    Announce: Host._announce,
+    AddMachine: fleet.on_add_machine,
+    RemoveMachine: fleet.on_remove_machine,
+}

@@ -19,7 +19,7 @@ from app.simulation.flight import Flight
 from app.simulation.links import ALTERED, CUT, EDITED, LATE, LOSS, REPLAY
 from app.simulation.loop import Item
 from app.simulation.machine import DELIVERY, PAUSED, UP, Machine
-from app.vocabulary.base import Entry
+from app.vocabulary.base import Entry, Moment
 from app.vocabulary.effects import Send
 from app.vocabulary.events import (
     MessageDelivered,
@@ -173,8 +173,10 @@ def deliver(host: Host, machine: Machine, flight: Flight, cause: int) -> None:
     host.running_node = machine.node
     process = machine.process
     assert process is not None, f"{machine.node} is up, but has no process"
+    clock = machine.clock
+    at = Moment(now_us, seq, now_us + clock.offset_us) if clock.is_exact else machine.moment(now_us, seq)
     try:
-        effects = process.on_message(machine.moment(now_us, seq), flight.claims, message)
+        effects = process.on_message(at, flight.claims, message)
     except Exception:
         if flight.fate not in ALTERED and flight.src == flight.claims:
             raise

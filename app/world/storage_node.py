@@ -77,8 +77,10 @@ class StorageNode:
             )
         replica = self.replica
         effects = replica.on_message(at, sender, message)
-        if replica.news or replica.leading is not self._was_leading:
+        if replica.leading is not self._was_leading or (self._was_leading and replica.news):
             return self.after_replica(at, effects)
+        if replica.news:
+            replica.news.clear()  # A follower has no control plane to notify.
         return effects
 
     def on_timer(self, at: Moment, name: str) -> list[Effect]:

@@ -9,7 +9,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from heapq import heappush
-from typing import TYPE_CHECKING, cast
+from typing import TYPE_CHECKING, Any, cast
 
 from app.simulation.links import Mark
 from app.simulation.loop import NEVER_US, Item, Timer
@@ -140,9 +140,8 @@ def fire(host: Host, machine: Machine, name: str, number: int) -> None:
     del machine.timers[name]
     cause = _timeout_cause(host, machine, timer) if host.logs_sends else timer.cause
     host.running_node = machine.node
-    firing = Firing()
-    # Typed as a seq, since it is opaque to the process. See `Moment.cause`.
-    effects = machine.running().on_timer(machine.moment(now_us, cast(int, firing)), name)
+    firing: Any = Firing()  # It stands for a seq, which is opaque to the process. See `Moment.cause`.
+    effects = machine.running().on_timer(machine.moment(now_us, firing), name)
     firing_seq = cause
     if _produces_entries(host, effects):
         firing_seq = host.number() if host.terse else host.log(TimerFired(machine.node, name), cause)

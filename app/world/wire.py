@@ -11,7 +11,7 @@ import re
 from collections.abc import Sequence
 from functools import cache, reduce
 from hashlib import blake2b
-from operator import attrgetter, or_
+from operator import or_
 from typing import Any
 
 import msgspec
@@ -23,7 +23,6 @@ from app.vocabulary.events import MessageDelivered, NodeKilled
 from app.world import commits, task_numbers
 
 _encode = msgspec.msgpack.Encoder().encode
-_without_annotations = attrgetter("seq", "at_us", "cause", "event")
 _parts = msgspec.msgpack.Decoder(tuple[int, int, int | None, msgspec.Raw, msgspec.Raw])
 _split = msgspec.msgpack.Decoder(list[msgspec.Raw])
 _DERIVED_KINDS = (
@@ -181,12 +180,13 @@ class Digest:
         done = 0
         while done < len(entries):
             block_remaining = 1 - self._entries % -MARK_INTERVAL
-            part: Sequence[Any] = entries[done : done + block_remaining]
+            part = [
+                entry
+                if type(entry) is Entry and type(entry.event) not in WORDING
+                else (entry.seq, entry.at_us, entry.cause, _unworded(entry.event))
+                for entry in entries[done : done + block_remaining]
+            ]
             done += len(part)
-            if not WORDING.keys().isdisjoint(map(type, map(attrgetter("event"), part))):
-                part = [(e.seq, e.at_us, e.cause, _unworded(e.event)) for e in part]
-            elif AnnotatedEntry in map(type, part):
-                part = list(map(_without_annotations, part))
             # A MessagePack array is a header followed by its items.
             head = 1 if len(part) < 16 else 3
             self._chain(memoryview(_encode(part))[head:], len(part))

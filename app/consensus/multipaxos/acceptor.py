@@ -7,6 +7,7 @@ logs an event. A `mark` is a value's checksum, and `because` is the log entry to
 from __future__ import annotations
 
 from collections.abc import Mapping
+from functools import lru_cache
 from typing import Any
 
 from app.consensus.events import BallotPromised, ConflictingAcceptSeen, VoteCast
@@ -22,6 +23,7 @@ PROMISED = "promised"
 NO_SLOT = 1 << 62
 
 
+@lru_cache(maxsize=1_024)  # The replicas share each key, which is then built and hashed only once.
 def vote_key(slot: int) -> str:
     return f"vote/{slot}"
 

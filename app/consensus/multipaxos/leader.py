@@ -218,12 +218,12 @@ class Leader(Leadership):
         accept = Accept(self.ballot, slot, value, mark_of(value), chosen_to)
         self.open[slot] = OpenProposal(accept, now_us, configuration)
         self.notified_to = chosen_to
-        asked = [
-            Send(member.node, accept, because) for member in configuration.members if member.node != self.node
+        asked: list[Effect] = [
+            Send(node, accept, because) for node in configuration.nodes if node != self.node
         ]
         if len(asked) < len(configuration.members):
             asked.append(Send(self.node, accept, because))
-        return list[Effect](asked)
+        return asked
 
     def flush(self, now_us: int, chosen_to: int, cause: int) -> list[Effect]:
         """Propose queued requests as far as the window allows, batching those that had to wait."""

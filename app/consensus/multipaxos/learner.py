@@ -32,17 +32,17 @@ class Learner(Chosen):
         """
         if ballot < self.notice_ballot:
             return
-        start = self.chosen_to + 1
-        if ballot == self.notice_ballot:
-            start = max(start, self.notice_to + 1)
-        else:
+        if ballot != self.notice_ballot:
             self.notice_ballot = ballot
             self.notice_to = 0
+        # Skip the slots that are known to be chosen, and those of this ballot's earlier notices.
+        slot = self.chosen_to if self.chosen_to > self.notice_to else self.notice_to
         if up_to > self.notice_to:
             self.notice_to = up_to
         if up_to > self.known_to:
             self.known_to = up_to
-        for slot in range(start, up_to + 1):
+        while slot < up_to:
+            slot += 1
             vote = votes.get(slot)
             if vote is not None and self.is_chosen(vote, ballot):
                 self.choose(slot, vote.value)

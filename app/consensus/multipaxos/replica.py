@@ -282,9 +282,10 @@ class Replica(Member[Leader]):
         learner = self.learner
         if learner.chosen_to < chosen_to:
             learner.on_notice(ballot, chosen_to, self.acceptor.votes)
-        if learner.chosen_to > learner.applied:
-            return self.advance(at) + self.upkeep.notice_gap()
-        return self.upkeep.notice_gap()
+        effects = self.advance(at) if learner.chosen_to > learner.applied else []
+        if learner.known_to > learner.chosen_to:
+            effects += self.upkeep.notice_gap()
+        return effects
 
     # ReadIndex and lease reads: see `leases` and `reads`
 

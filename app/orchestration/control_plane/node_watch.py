@@ -77,7 +77,8 @@ class NodeWatch:
                 Emit((DisruptionBegan if lifecycle.full_disruption else DisruptionEnded)(len(nodes)))
             )
         for node in nodes:
-            if any(write_key(op) not in writes.in_flight for op in self.evaluate(at, node)):
+            ops = self.evaluate(at, node)
+            if ops and any(write_key(op) not in writes.in_flight for op in ops):
                 effects.append(SetTimer(SILENT + node.key, 1, awaiting=node.key))
         return effects
 
@@ -148,7 +149,7 @@ class NodeWatch:
 
 
 def has_no_execute(taints: tuple[Taint, ...]) -> bool:
-    return any(taint.effect == NO_EXECUTE for taint in taints)
+    return bool(taints) and any(taint.effect == NO_EXECUTE for taint in taints)
 
 
 def in_full_disruption(store: ObjectStore) -> bool:

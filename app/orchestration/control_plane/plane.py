@@ -115,10 +115,10 @@ class ControlPlane:
             return []
         relevant = False
         for _, value, outcomes in applied:
-            for request, outcome in zip(value, outcomes, strict=True):
+            for index, request in enumerate(value):
                 if type(request.op) not in _OBJECT_OPERATIONS:
                     continue
-                relevant = True
+                relevant, outcome = True, outcomes[index]
                 for event in outcome.events:
                     if type(event) is ObjectStored or type(event) is ObjectDeleted:
                         self._dispatch_change(memory, at, event.kind, entity_id(event.namespace, event.name))

@@ -176,7 +176,6 @@ class NodeLifecycle:
 
     def _taints(self, node: Node, ready: str, now_us: int, wall_us: int) -> tuple[Taint, ...]:
         """Return the unmanaged taints, followed by those that the conditions require."""
-        others = tuple(taint for taint in node.spec.taints if taint.key not in MANAGED)
         wanted = [
             (taint, NO_SCHEDULE)
             for condition, taint in CONDITION_TAINTS.items()
@@ -190,6 +189,9 @@ class NodeLifecycle:
             old = any(taint.key == key and taint.effect == NO_EXECUTE for taint in node.spec.taints)
             if not self.full_disruption and (old or self._may_evict(node, ready, now_us)):
                 wanted.append((key, NO_EXECUTE))
+        if not wanted and not node.spec.taints:
+            return ()
+        others = [taint for taint in node.spec.taints if taint.key not in MANAGED]
         old_taints = {(taint.key, taint.effect): taint for taint in node.spec.taints}
         if any(key == UNREACHABLE and (key, effect) not in old_taints for key, effect in wanted):
             self.stamps[wall_us] = now_us

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterable
 from itertools import compress, filterfalse
-from operator import not_
 
 from app.orchestration.containers.config_references import ConfigProblems
 from app.orchestration.objects.pod import Pod
@@ -30,6 +29,8 @@ class AssignedPods:
 
         released: keys of pods that have stopped here and whose report is already queued.
         """
+        if not pods and not self._pods:
+            return {}, []
         added, removed = _without(pods, self._pods), _without(self._pods, pods)
         self._pods = pods
         for pod in removed:
@@ -62,7 +63,7 @@ class AssignedPods:
 def _without(pods: tuple[Pod, ...], others: tuple[Pod, ...]) -> list[Pod]:
     """Return the pods that are not in `others`, by object identity."""
     known = _identities(others)
-    return list(compress(pods, map(not_, map(known.__contains__, map(id, pods)))))
+    return [pod for pod in pods if id(pod) not in known]
 
 
 def _identities(pods: Iterable[Pod]) -> Collection[int]:

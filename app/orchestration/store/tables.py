@@ -120,7 +120,7 @@ class Tables:
     def snapshot(self) -> Any:
         """Return a value for `restore`. It shares the immutable objects."""
         return (
-            self.revision, self.epoch, self.generated, {kind: dict(table) for kind, table in self.objects.items()},
+            self.revision, self.epoch, self.generated, {kind: table.copy() for kind, table in self.objects.items()},
             dict(self.attempts), dict(self.inputs), tuple(self.finished), tuple(self.finished_jobs),
             dict(self.removed_machines), dict(self.last_writes),
             *([self.job_number] if self.job_number else []),  # The snapshots of stored runs stay the same.
@@ -258,6 +258,8 @@ class Tables:
             self._forget_owners(kind, key, old)
         table[key] = obj
         self._index(kind, key, obj)
+        if type(obj) is Lease:
+            return  # Most writes renew a lease, which is in none of the other indexes.
         self._index_addresses(old, obj)
         if event_id is not None:
             self.event_keys[event_id] = key
