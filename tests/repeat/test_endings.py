@@ -28,16 +28,10 @@ from tests.repeat.failures import (
     with_spec,
 )
 from tests.stories.table import apply, host, on
-from tests.support.repetition import WhatIf, described, kill, names_of, scripted
+from tests.support.repetition import WhatIf, described, kill, names_of, scripted, unanimous
 from tests.support.web_service import deployment, manifest, pods, service
 
 pytestmark = pytest.mark.slow
-
-
-def unanimous(what_if, change):
-    """Judge a change as if ten seeds had the outcome of the first."""
-    first = what_if.compare(change, 1)
-    return Judgement(first.plans, first.subject, list(first.pairs) * 10)
 
 
 def offered(what_if):

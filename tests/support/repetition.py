@@ -86,6 +86,12 @@ class WhatIf:
         return described(self.compare(change, seeds))
 
 
+def unanimous(what_if, change, seeds=1):
+    """Judge a change whose effect needs no luck, as if ten seeds repeated the outcomes of the first few."""
+    first = what_if.compare(change, seeds)
+    return Judgement(first.plans, first.subject, list(first.pairs) * (10 // seeds))
+
+
 def names_of(judgement):
     return names_as_run(judgement, side_names(distinct_changes(differing_inputs(*judgement.plans, True))))
 
