@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
-import { withScenario, withSetting } from './design';
+import { stateOf, storage } from '../model/fixture';
+import { clusterTitle, withScenario, withSetting } from './design';
 
 it.each([
   [{ placement: '3+2' }, 'replicas', '9', { replicas: '9' }],
@@ -16,4 +17,14 @@ it.each([
 ])('choosing %s keeps %o', (scenario, kept) => {
   const design = { scenario: 'intro', settings: { protocol: 'raft', placement: '5+4', zones: 'a+b' } };
   expect(withScenario(design, scenario)).toEqual({ scenario, settings: kept });
+});
+
+it('does not count a spare as a replica', () => {
+  const members = ['s1', 's2', 's3'];
+  const state = stateOf({
+    run: { run: { constants: { protocol: 'raft' } } },
+    node: storage([...members, 's4']),
+    configuration: { current: { members } },
+  });
+  expect(clusterTitle(state, false)).toBe('3 replicas');
 });

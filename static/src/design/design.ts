@@ -2,6 +2,7 @@
 import type { DesignReport, RunDesign } from '../contract/rest.gen';
 
 import { formatMessage, has, ui } from '../i18n';
+import { configurationsOf } from '../model/quorums';
 import { nodesInRole } from '../model/roles';
 import { nodesOf, protocolOf, type Entities } from '../model/state';
 import { getJson, postJson } from '../wire/rest';
@@ -62,7 +63,7 @@ export function clusterTitle(state: Entities, detailed: boolean): string {
   const replicas =
     acceptors > 0
       ? formatMessage('stage', 'paxos-acceptor-count', { count: acceptors })
-      : ui('design-replica-count', { count: nodesOf(state, 'storage').length });
+      : ui('design-replica-count', { count: configurationsOf(state)[0]!.members.length });
   if (!detailed) return replicas;
   const count = nodesOf(state, 'compute').length;
   const nodes = count > 0 ? [ui('design-node-count', { count })] : [];
