@@ -2,9 +2,10 @@
 import { firstNames, listText, ui } from '../i18n';
 import type { NodeFailure } from './evictions';
 
-/** Round up, so that a countdown reaches zero at its deadline. */
+/** Round up, so that a countdown reaches zero at its deadline. A lower bound is rounded down, to stay one. */
 function countdown({ deadline }: NodeFailure, nowUs: number): { timing: string; seconds: number } {
-  const seconds = Math.ceil(((deadline?.atUs ?? 0) - nowUs) / 1_000_000);
+  const round = deadline?.exact ? Math.ceil : Math.floor;
+  const seconds = round(((deadline?.atUs ?? 0) - nowUs) / 1_000_000);
   if (deadline === undefined || (!deadline.exact && seconds <= 0)) return { timing: 'unknown', seconds: 0 };
   return { timing: seconds <= 0 ? 'due' : deadline.exact ? 'exact' : 'earliest', seconds };
 }

@@ -124,7 +124,7 @@ describe.each<[name: string, node: string, stages: string | RegExp, exact: Stage
 
 it.each([
   [{ atUs: 3_200_000, exact: true }, 'noticed in 4 s'],
-  [{ atUs: 3_200_000, exact: false }, 'noticed in 4+ s'],
+  [{ atUs: 3_200_000, exact: false }, 'noticed in 3+ s'],
   [{ atUs: 0, exact: true }, 'being marked'],
   [{ atUs: 0, exact: false }, 'not noticed yet'],
   [undefined, 'not noticed yet'],

@@ -90,9 +90,9 @@ work-exited = exited
 work-exited-unreported = exited, not reported
 work-picked = picked
 work-score-for = Score for { $task }
-work-load = { $tasks } { $tasks ->
-    [one] task
-   *[other] tasks
+work-load = { $count } { $count ->
+    [one] pod
+   *[other] pods
   } on { $nodes } { $nodes ->
     [one] node
    *[other] nodes

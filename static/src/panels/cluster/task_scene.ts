@@ -95,7 +95,10 @@ function movePicked(state: Entities, queue: Queue, tiles: readonly Tile[]): void
 function summaryOf(state: Entities): string {
   const { tasks, nodes } = loadOf(state);
   if (tasks > 0 && (isTrafficOn(state) || podsOf(state).some(({ job }) => job !== '')))
-    return formatMessage('work', 'load', { tasks, nodes: nodes.filter((node) => node.tasks > 0).length });
+    return formatMessage('work', 'load', {
+      count: tasks,
+      nodes: nodes.filter((node) => node.tasks > 0).length,
+    });
   const cores = commonCores(state);
   return cores ? ui('cluster-compute-cores', { cores }) : 'Kubernetes';
 }

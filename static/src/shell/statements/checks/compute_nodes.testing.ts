@@ -44,6 +44,7 @@ const controllersStartUs = (log: LogReading): number =>
 function isCountdown(log: LogReading, { timing, seconds }: Loose, dueUs: number): boolean {
   const left = Math.ceil((dueUs - log.nowUs) / 1e6);
   if (timing === 'unknown') return hasChangedClock(log);
+  if (timing === 'earliest') return seconds > 0 && seconds === Math.floor((dueUs - log.nowUs) / 1e6);
   return timing === 'due' ? left <= 0 : seconds > 0 && seconds === left;
 }
 
@@ -56,10 +57,9 @@ function isDetectionTime(log: LogReading, node: string, fields: Loose): boolean 
   const expiresUs =
     Math.max(renewal?.atUs ?? 0, controllersStartUs(log), lastUs(log, 'disruption-ended')) + grace_us;
   const dueUs = expiresUs + monitor_us - ((expiresUs - controllersStartUs(log)) % monitor_us);
-  if (fields.timing === 'earliest')
-    return fields.seconds > 0 && fields.seconds <= Math.ceil((dueUs - log.nowUs) / 1e6);
+  if (fields.timing === 'earliest') return fields.seconds > 0 && fields.seconds <= (dueUs - log.nowUs) / 1e6;
   return (
-    (fields.timing === 'unknown' && (expiresUs <= log.nowUs || !isSilent(log, node))) ||
+    (fields.timing === 'unknown' && (expiresUs < log.nowUs + 1e6 || !isSilent(log, node))) ||
     (isSilent(log, node) && isCountdown(log, fields, dueUs))
   );
 }
@@ -217,8 +217,8 @@ export const COMPUTE_CHECKS: Checks = {
       !spec.nodeName && proposed.some((command) => String(command) === `bind,${metadata.name},${row.subject}`)
     );
   },
-  'work-load': ({ tasks, nodes }, log) =>
-    tasks === pods.sum(podCounts(log)) && nodes === podCounts(log).filter(Boolean).length,
+  'work-load': ({ count, nodes }, log) =>
+    count === pods.sum(podCounts(log)) && nodes === podCounts(log).filter(Boolean).length,
   'ui-cluster-compute-cores': ({ cores }, log) =>
     log.nodes('compute').every((node) => log.get('node', node).cpu_milli === 1000 * Number(cores)),
   'work-score-for': ({ task }, log, { data }) => {

@@ -46,6 +46,12 @@ const LONG = { 'sim/duration': '100s' };
 const pinnedTo = (node: string) => ({ nodeSelector: { 'kubernetes.io/hostname': node } });
 
 export const KUBERNETES_STORIES: Record<string, Story> = {
+  'a paused leader shifts the check of the leases': {
+    steps: [
+      [1, ...on('kill', 'c1'), ...on('pause', 's1')],
+      [14, ...on('resume', 's1')],
+    ],
+  },
   'mistakes in manifests': story([
     22,
     ...(['out-of-memory', 'exiting', 'missing-config', 'too-large'] as const).map((name) =>
