@@ -31,7 +31,7 @@ work-done = done
 work-no-api = { $client } cannot reach the API server, and retries
 work-client-paused = { $client } is paused
 work-submission-needs-leader = waits for a leader that can store it
-work-result-needs-leader = needs a leader to return its result
+work-result-needs-leader = needs a leader to complete
 work-client-crashed = result lost, because { $client } crashed
 work-no-result = { $outcome ->
     [Failed] failed

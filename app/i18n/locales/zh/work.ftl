@@ -31,7 +31,7 @@ work-done = 已完成
 work-no-api = { $client } 无法连接 API 服务器，正在重试
 work-client-paused = { $client } 已暂停
 work-submission-needs-leader = 正在等待能保存它的领导者
-work-result-needs-leader = 其结果须等待领导者
+work-result-needs-leader = 有领导者才能完成
 work-client-crashed = { $client } 宕机，结果已丢失
 work-no-result = { $outcome ->
     [Failed] 已失败
