@@ -1,13 +1,14 @@
 """Regenerate the documentation's screenshots and animation: `python -m tests.pictures [NAME...]`.
 
 The names are the keys of `PICTURES`. For example, `start start-zh` regenerates those of Getting started.
-Seeds, commands and times are fixed, so the screenshots change only when the dashboard does.
+Seeds, commands and times are fixed, so the screenshots change only when the dashboard does, apart from a join code.
 """
 
 from __future__ import annotations
 
 import io
 import json
+import re
 import sys
 import tempfile
 from collections.abc import Callable
@@ -27,23 +28,24 @@ from tests.support.server import ROOT, ServerProcess
 FOLDER = ROOT / "static" / "pictures"
 LARGE: ViewportSize = {"width": 1440, "height": 900}
 SMALL: ViewportSize = {"width": 1366, "height": 650}
-FRAME_MS = 900
-RESULT_FRAMES_MAX = 60
-HIDDEN = "[data-paused], .toasts { display: none !important }"
-STAGE_PARTS = (
-    ".layer.replicas",
-    ".layer.log",
-    ".layer.compute",
-    "[data-status]",
-    "section.properties",
-    ".timebar",
-)
-"""In the order of their numbers in docs/guides/stage.md."""
-LABEL = """(part, number) => {
+PHONE: ViewportSize = {"width": 360, "height": 650}
+FRAME_MS = 600
+FRAME_VIRTUAL_MS = 700
+HIDDEN = "[data-paused], .toasts { display: none !important } :focus-visible { outline: none !important }"
+STAGE_PARTS = {
+    ".layer.replicas": "left: 16px; bottom: 56px",
+    ".layer.log": "right: 72px; top: 6px",
+    ".layer.compute": "right: 16px; top: 40px",
+    "[data-status]": "right: -13px; top: -16px",
+    "section.properties": "left: 39%; top: 12px",
+    ".timebar": "right: 12px; top: -2px",
+}
+"""The position of each part's number, in the order of docs/guides/stage.md."""
+LABEL = """(part, [number, position]) => {
     const { left, top, width, height } = part.getBoundingClientRect();
-    document.body.insertAdjacentHTML('beforeend', `<div style="position: fixed; z-index: 99; left: ${left - 4}px;
-        top: ${top}px; width: ${width + 8}px; height: ${height - 2}px; border: 2px solid var(--highlight)">
-        <b style="position: absolute; ${height > 100 ? "left: 58%; top: -22px" : "right: 12px; top: 2px"};
+    document.body.insertAdjacentHTML('beforeend', `<div style="position: fixed; z-index: 99; left: ${left}px;
+        top: ${top}px; width: ${width}px; height: ${height}px; outline: 2px solid var(--highlight);
+        outline-offset: ${height < 40 ? 4 : 0}px; border-radius: 6px"><b style="position: absolute; ${position};
         width: 26px; border-radius: 50%; text-align: center;
         font: 700 18px/26px var(--font-ui); background: var(--highlight); color: var(--bg)">${number}</b></div>`);
 }"""
@@ -71,9 +73,9 @@ def failover(stage: Stage) -> None:
     stage.server.advance_to(stage.run, "leader-ready")
     stage.advance(3)
     press(stage, "Shift+1")
-    save_png(stage, "dashboard-dark")
+    save_png(screenshot(stage.page), "dashboard-dark")
     press(stage, "2")
-    save_png(stage, "space-time-dark")
+    save_png(screenshot(stage.page), "space-time-dark")
 
 
 def nodes(stage: Stage) -> None:
@@ -81,7 +83,7 @@ def nodes(stage: Stage) -> None:
     deploy(stage, 14)
     stage.advance(90)
     press(stage, "Shift+7")
-    save_png(stage, "nodes-dark")
+    save_png(screenshot(stage.page), "nodes-dark")
 
 
 def pending_pod(stage: Stage) -> None:
@@ -93,7 +95,7 @@ def pending_pod(stage: Stage) -> None:
     stage.page.get_by_text(text("ui-objects-find")).click()
     stage.page.locator("[data-objects]").get_by_role("button", name="big-0").click()
     stage.page.get_by_role("table", name=text("ui-why-table")).wait_for()
-    save_png(stage, "why-dark")
+    save_png(screenshot(stage.page), "why-dark")
 
 
 def counterexample(stage: Stage) -> None:
@@ -102,15 +104,15 @@ def counterexample(stage: Stage) -> None:
     stage.page.get_by_role("button", name=text("ui-bug-story")).click()
     steps = int(stage.page.locator(".at", has_text="1/").inner_text().split("/")[1])
     press(stage, *["Shift+ArrowRight"] * (steps - 1))
-    save_png(stage, "bugs-dark")
+    save_png(screenshot(stage.page), "bugs-dark")
 
 
 def labelled_stage(stage: Stage) -> None:
     stage.button("ui-overview-partition").click()
     stage.advance(8)
-    for number, part in enumerate(STAGE_PARTS, 1):
-        stage.page.locator(part).evaluate(LABEL, number)
-    save_png(stage, "stage-dark")
+    for number, (part, position) in enumerate(STAGE_PARTS.items(), 1):
+        stage.page.locator(part).evaluate(LABEL, [number, position])
+    save_png(screenshot(stage.page), "stage-dark")
 
 
 def getting_started(stage: Stage, locale: str = "en") -> None:
@@ -121,9 +123,9 @@ def getting_started(stage: Stage, locale: str = "en") -> None:
     page.goto(explore)
     button("ui-overview-kill-leader").click()
     stage.advance(1)
-    save_png(stage, f"start-break{suffix}")
+    save_png(screenshot(stage.page), f"start-break{suffix}")
     page.locator("[data-status] .why").click()
-    save_png(stage, f"start-why{suffix}")
+    save_png(screenshot(stage.page), f"start-why{suffix}")
     page.locator("[data-tab=events]").click()
     stage.advance(10)
     button("compare-button").click()
@@ -132,7 +134,7 @@ def getting_started(stage: Stage, locale: str = "en") -> None:
     page.locator("[data-verdict]").wait_for()
     for side in page.frames[1:]:
         side.locator("[data-page-state=settled] .disc").first.wait_for()
-    save_png(stage, f"start-what-if{suffix}")
+    save_png(screenshot(stage.page), f"start-what-if{suffix}")
     page.goto(explore)
     for message in ("ui-present", "ui-demo-make-this"):
         button(message).click()
@@ -140,7 +142,7 @@ def getting_started(stage: Stage, locale: str = "en") -> None:
     button("ui-present").click()
     page.locator(".present .demo").wait_for()
     press(stage, "ArrowRight")
-    save_png(stage, f"start-present{suffix}")
+    save_png(screenshot(stage.page), f"start-present{suffix}")
 
 
 def screenshot(page: Page) -> Image.Image:
@@ -149,9 +151,9 @@ def screenshot(page: Page) -> Image.Image:
     return Image.open(io.BytesIO(settled(page).screenshot())).convert("RGB")
 
 
-def save_png(stage: Stage, name: str) -> None:
+def save_png(image: Image.Image, name: str) -> None:
     """Save with a palette, at a third of the size: the 128 most common colours exactly, and 128 for the rest."""
-    image, path = screenshot(stage.page), FOLDER / f"{name}.png"
+    path = FOLDER / f"{name}.png"
     common = sorted(image.getcolors(1 << 24) or [], reverse=True)[:128]
     others = image.quantize(128, Image.Quantize.MAXCOVERAGE).getpalette() or []
     palette = Image.new("P", (1, 1))
@@ -164,7 +166,7 @@ def measurement(stage: Stage) -> None:
     stage.page.goto(f"{stage.server.url}/measure")
     stage.page.get_by_role("main").get_by_role("button", name=text("ui-measure-start"), exact=True).click()
     stage.page.get_by_role("table").wait_for()
-    save_png(stage, "measure-dark")
+    save_png(screenshot(stage.page), "measure-dark")
 
 
 def followed_write(stage: Stage) -> None:
@@ -175,32 +177,91 @@ def followed_write(stage: Stage) -> None:
     for number in range(2, 7):
         stage.page.get_by_role("button", name=text("ui-lesson-next")).click()
         stage.page.locator(f"[data-step-number='{number}']").wait_for()
-    save_png(stage, "follow-dark")
+    save_png(screenshot(stage.page), "follow-dark")
+
+
+def join(stage: Stage, url: str, name: str) -> Page:
+    """Join a class or an audience session on a new phone."""
+    browser = stage.page.context.browser
+    assert browser is not None
+    phone = browser.new_page(viewport=PHONE, color_scheme="dark")
+    phone.set_default_timeout(WORKING_MS)
+    phone.goto(url)
+    phone.get_by_role("textbox").last.fill(name)
+    phone.keyboard.press("Enter")
+    return phone
+
+
+def audience(stage: Stage) -> None:
+    """Save the projector beside the last of three phones that have predicted the next leader."""
+    page = stage.page
+    press(stage, "f", "q")
+    code = page.get_by_role("dialog").get_by_text(re.compile(r"^[2-9A-Z]{5}$")).inner_text()
+    page.get_by_role("button", name=text("question-next-leader")).click()
+    for name, vote in (("Ana", "s5"), ("Ben", "s5"), ("Chen", "s2")):
+        phone = join(stage, f"{stage.server.url}/join/{code}", name)
+        phone.locator("section.asked").get_by_role("button", name=vote, exact=True).click()
+    page.get_by_text(text("audience-votes", votes=3)).wait_for()
+    stage.button("ui-overview-kill-leader").click()
+    stage.advance(8)
+    phone.get_by_text(text("audience-score", right=1, asked=1)).wait_for()
+    projector, gap = screenshot(page), 16
+    both = Image.new("RGB", (projector.width + gap + PHONE["width"], projector.height), "grey")
+    both.paste(projector)
+    both.paste(Image.open(io.BytesIO(phone.screenshot(animations="disabled"))), (projector.width + gap, 0))
+    save_png(both, "audience-dark")
+
+
+def class_results(stage: Stage) -> None:
+    """Save the results of three students who have answered a lesson's question, on a class server."""
+    page, folder = stage.page, stage.server.folder / "class"
+    folder.mkdir()
+    server = ServerProcess(folder, {"SYNOD_CLASS_MODE": "1", "SYNOD_SCENARIO": "explore"})
+    server.start()
+    try:
+        lecturer_link, join_link = re.findall(r"http://\S+", server.log.read_text("utf-8"))[:2]
+        page.goto(lecturer_link)
+        stage.button("ui-pause").click()
+        page.goto(f"{server.url}/?lesson=why-a-majority&step=5")
+        stage.button("audience-ask-class").click()
+        for option, name in enumerate(("Ana", "Ben", "Chen")):
+            poll = join(stage, join_link, name).get_by_role("region", name=text("audience-poll"))
+            poll.locator("button[aria-pressed]").nth(option % 2).click()
+        page.get_by_text(text("audience-votes", votes=3)).wait_for()
+        for message in ("audience-reveal", "ui-class", "ui-class-results"):
+            stage.button(message).click()
+        page.get_by_role("region", name=text("audience-missed")).wait_for()
+        save_png(screenshot(page), "class-dark")
+    finally:
+        server.stop()
 
 
 def animation(stage: Stage) -> None:
-    """Save a GIF of the overview: a computation survives a crash and a partition, and returns its result."""
-    page, path, frames = stage.page, FOLDER / "overview.gif", []
+    """Save a GIF in which traffic runs through a crash and a partition. The run is paused at every frame."""
+    frames = []
 
-    def play(*steps: float) -> None:
-        for seconds in steps:
-            stage.advance(seconds)
-            frames.append(screenshot(page))
+    def play(seconds: float) -> None:
+        for _ in range(round(seconds * 1_000 / FRAME_VIRTUAL_MS)):
+            stage.advance(FRAME_VIRTUAL_MS / 1_000)
+            frames.append(screenshot(stage.page))
 
-    play(1)
-    stage.submit({"ui-duration-each": 20}, what="primes")
-    play(1, 1.5, 1.5, 2, 2)
+    stage.send("set-background", on=True)
+    stage.advance(10)
+    play(3)
+    (leader,) = stage.replicas("leader")
+    stage.send("kill-node", node=leader)
+    play(8)
+    stage.send("restart-node", node=leader)
+    play(3)
     stage.button("ui-overview-partition").click()
-    play(1, 3, 3, 1)
+    play(10)
     stage.button("ui-key-heal").click()
-    play(2)
-    stage.emphasise("kubernetes")
-    play(0.5)
-    stage.choose("c2", "ui-action-kill")
-    while not page.locator("[data-result=answered]").count():
-        assert len(frames) < RESULT_FRAMES_MAX, "the computation returned no result"
-        play(3)
-    frames += frames[-1:] * 3
+    play(6)
+    save_gif(frames, FOLDER / "overview.gif")
+
+
+def save_gif(frames: list[Image.Image], path: Path) -> None:
+    """Save with one palette, so that each frame stores only what has changed."""
     samples = frames[:: len(frames) // 8]
     sheet = Image.new("RGB", (samples[0].width, samples[0].height * len(samples)))
     for index, frame in enumerate(samples):
@@ -220,6 +281,8 @@ PICTURES: dict[str, tuple[Callable[[Stage], None], str, ViewportSize]] = {
     "bugs": (counterexample, "classroom", LARGE),
     "measure": (measurement, "explore", {"width": 1366, "height": 720}),
     "follow": (followed_write, "explore", SMALL),
+    "audience": (audience, "explore", {"width": 1100, "height": 650}),
+    "class": (class_results, "explore", SMALL),
     "overview": (animation, "explore", SMALL),
 }
 
@@ -244,6 +307,8 @@ def main(names: list[str]) -> int:
                 with browser.new_page(viewport=size, color_scheme="dark") as page:
                     page.set_default_timeout(WORKING_MS)
                     draw(Stage(page, server, scenario))
+                for phone in browser.contexts:
+                    phone.close()
         finally:
             browser.close()
             server.stop()

@@ -28,7 +28,9 @@ import pytest
 from click.testing import CliRunner
 
 from app.cli.groups import root
+from app.i18n import translate
 from app.scenarios import load_scenario
+from app.teaching.lessons.library import builtin_lessons
 from app.teaching.practice import generate, questions_about
 from tests.docs.names import find_command, options_of
 from tests.docs.parts import ROOT
@@ -162,6 +164,14 @@ def test_textbook_guide_quotes_the_answer_to_its_state(tmp_path: Path) -> None:
     _, _, text = next(blocks(page))
     scenario.write_text(text, "utf-8")
     assert quotation_in(page) in questions_about(load_scenario(str(scenario)))[0].explanation
+
+
+def test_site_guide_shows_the_report_of_a_build() -> None:
+    """A build takes too long for this module, so format only its message."""
+    (documented,) = [text for _, name, text in blocks(ROOT / "docs/guides/site.md") if name == "output"]
+    lessons = len(builtin_lessons())
+    report = translate("cli-site-written-live", lessons=lessons, demos=2, directory="public", megabytes=1)
+    assert matches(documented, f"{report}\npython3")
 
 
 @pytest.mark.slow
