@@ -49,7 +49,7 @@ def test_rollout_may_finish_and_never_deploying_is_less_work():
     what_if = WhatIf(scripted([apply(service(), recreated), requests(4), update], 42))
     found = what_if.answer(applying(service(), rolling), 8)
     assert (found.verdict, found.fate) == ("better", "gone"), found.sentence
-    assert found.price.startswith("two versions run at once, which needs room for extra pods; rollouts take")
+    assert found.price.startswith("two versions need room to run at once; rollouts take")
     dropped = what_if.answer(Change(remove=[3]), 8)
     assert (dropped.verdict, dropped.price) == ("mixed", "the new version is not deployed")
 

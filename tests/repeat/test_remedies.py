@@ -107,7 +107,7 @@ def test_every_remedy_has_a_tested_price_or_is_declared_free():
 
 def test_restored_setting_is_explained():
     run = scripted([website(6)], 22, {"kube.pods_per_node": 1})
-    assert suggested(run)["restore"].title == "reset the limit of pods per node from 1 to the default, 110"
+    assert suggested(run)["restore"].title == "reset the limit of pods per node from 1 to 110"
 
 
 @pytest.mark.parametrize(

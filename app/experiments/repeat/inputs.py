@@ -231,7 +231,10 @@ def _step_inputs(old: Step | None, new: Step | None) -> Sequence[Input]:
         return []
     action = action_text(step)
     if old is None or new is None:
-        names = [translate("repeat-side-action", action=action, has=bool(side)) for side in (old, new)]
+        name = (
+            translate("repeat-action-restart", time_us=step.at_us) if step.type == "restart-node" else action
+        )
+        names = [translate("repeat-side-action", action=name, has=bool(side)) for side in (old, new)]
         return [Input(action, [translate("repeat-taken", has=bool(side)) for side in (old, new)], names)]
     defaults = msgspec.to_builtins(RequestSettings()) if step.type == "set-requests" else {}
     sides = [defaults | (side.portable or side.commands[0]) | {"time_us": side.at_us} for side in (old, new)]

@@ -160,7 +160,7 @@ repeat-idea-restore = reset { $setting ->
     [toleration_us] the time for which pods stay on a lost node
     [pods_per_node] the limit of pods per node
    *[other] { $field }
-  } from { $old } to the default, { $new }
+  } from { $old } to { $new }
 repeat-idea-unset = remove { $field } from the manifest
 repeat-idea-assign = set { $field } to { $value }
 repeat-idea-recreate = use the Recreate strategy
@@ -348,6 +348,7 @@ repeat-created = Repeated as run { $run }. Watch both at { $url }
 repeat-not-repeated = "{ $action }" at { $time_us } was not repeated in full: { $problem }.
 repeat-unset = not set
 repeat-action-remove-node = remove { $node }
+repeat-action-restart = the restart at { $time_us }
 repeat-verdict-same-design = Both sides have the same cluster and actions, so any difference between them is luck.
 repeat-verdict-both-failing = Requests still fail on both sides at the end.
 repeat-verdict-incomparable = { $name }: not comparable.
@@ -497,7 +498,7 @@ repeat-price-shorter-timeout = slow requests fail instead of finishing
 repeat-price-shorter-queue = a burst of requests is rejected sooner
 repeat-price-version = the new version is not deployed
 repeat-price-rollout = rollouts take { $new_us } instead of { $old_us }
-repeat-price-two-versions = two versions run at once, which needs room for extra pods
+repeat-price-two-versions = two versions need room to run at once
 repeat-price-disruption = more pods may be down at once
 repeat-price-quota = the namespace may use more of the cluster
 repeat-price-attempts = a broken Job takes longer to fail
@@ -517,7 +518,7 @@ repeat-price-confirmed-reads = each read waits for a quorum
 repeat-price-skipped-runs = a scheduled run may not complete
 repeat-price-shared-nodes = one failure may take several pods
 repeat-price-unset = { $field ->
-    [storageClassName] the pods get a new, empty volume of the default class, and any data stays behind on the old one
+    [storageClassName] an empty volume of the default class: any old data is left behind
     [runAsNonRoot] the container may run as root
     [hostPort] the pods cannot be reached at their nodes' ports
     [postStart] the work of the postStart hook is not done
@@ -532,7 +533,7 @@ repeat-price-shared-volume = storage and a program that allow several writers
 repeat-price-short-grace = a pod may be killed before it has finished its work
 repeat-price-latency = operations take { $new } instead of { $old } while healthy
 repeat-price-none = None known
-repeat-price-stalled = the rollout stalls, so the new version is not fully deployed
+repeat-price-stalled = the rollout stalls unfinished
 repeat-price-left-out = the purpose of { $action } is not achieved
 repeat-price-restored = any benefit of your value of { $field } is lost
 repeat-price-repair = someone or something must repair a node that fast
@@ -573,7 +574,7 @@ repeat-price-fragmentation = more nodes are in use, so a large pod may find no r
 repeat-price-heartbeats = more heartbeats
 repeat-price-rejoin = a wiped replica cannot vote until a quorum has readmitted it
 repeat-price-checksums = a replica with a damaged record needs repair before it serves
-repeat-price-detach = a node that is still writing may corrupt the volume
+repeat-price-detach = a volume may be corrupted
 repeat-list-episode = { $title }, from { $time_us }.{ OPTIONAL($cause, before: " Cause: ", after: ".") }{ OPTIONAL($fault, before: " Active fault: ", after: ".") }
 repeat-list-choice = { $kind } at { $time_us }
 repeat-list-work = This run had no outage or error, so each change is judged by how fast the work gets done.

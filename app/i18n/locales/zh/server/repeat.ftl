@@ -326,6 +326,7 @@ repeat-created = 已重复为运行 { $run }。可在 { $url } 同时观看两�
 repeat-not-repeated = { $time_us } 时的“{ $action }”未能完整重复：{ $problem }。
 repeat-unset = 未设置
 repeat-action-remove-node = 移除 { $node }
+repeat-action-restart = { $time_us } 时的重启
 repeat-verdict-same-design = 两侧的集群和操作相同，因此任何差异都只是运气。
 repeat-verdict-both-failing = 结束时两侧的请求都仍在失败。
 repeat-verdict-incomparable = { $name }：不可比较。
