@@ -9,10 +9,11 @@ Each run uses the entries from its own `first_seq` on. A row is deleted only whe
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
+from functools import cache
 from typing import Any
 
 from msgspec import Struct
-from sqlalchemy import Connection, bindparam, delete, exists, func, insert, select, update
+from sqlalchemy import Connection, Insert, bindparam, delete, exists, func, insert, select, update
 
 from app.checking.verdict import INVALID
 from app.history.models import (
@@ -49,7 +50,10 @@ MAX_SEQ = (1 << 63) - 1
 LOG_ROWS = (Operation, Placement)
 ROW_BYTES = {"sqlite": 45, "postgresql": 140}
 """About what a `CountedRow` and its key take, apart from its text."""
+# Frequent statements are built once, because that costs several times as much as executing them.
 _FORK = select(Run.parent, Run.forked_at_seq).where(Run.run == bindparam("id"))
+_FIRST_SEQ = select(Run.first_seq).where(Run.run == bindparam("id"))
+_ADD_BYTES = update(Run).where(Run.run == bindparam("id")).values(bytes=Run.bytes + bindparam("added"))
 
 
 class Segment(Struct, frozen=True):
@@ -130,7 +134,7 @@ def mark_deleted(connection: Connection, run: str) -> None:
 
 def first_seq_of(connection: Connection, run: str) -> int:
     """Return the run's oldest entry that retention has kept. Older rows may remain for other branches."""
-    return connection.execute(select(Run.first_seq).where(Run.run == run)).scalar() or 0
+    return connection.execute(_FIRST_SEQ, {"id": run}).scalar() or 0
 
 
 class UnusedRange(Struct, frozen=True):
@@ -217,6 +221,12 @@ def size_of(table: Any) -> Any:
     return table.size if issubclass(table, CountedRow) else func.length(table.data)
 
 
+@cache
+def insert_into(table: Any) -> Insert:
+    """Return a table's INSERT statement, which is built only once."""
+    return insert(table)
+
+
 def insert_rows(connection: Connection, run: str, table: type[CountedRow], rows: list[dict[str, Any]]) -> int:
     """Insert rows under a run, update its size, and return the bytes added."""
     added, fixed = 0, ROW_BYTES[connection.dialect.name]
@@ -225,8 +235,8 @@ def insert_rows(connection: Connection, run: str, table: type[CountedRow], rows:
         row["size"] = fixed + len("".join([value for value in row.values() if type(value) is str]))
         added += row["size"]
     if rows:
-        connection.execute(insert(table), rows)
-        connection.execute(update(Run).where(Run.run == run).values(bytes=Run.bytes + added))
+        connection.execute(insert_into(table), rows)
+        connection.execute(_ADD_BYTES, {"id": run, "added": added})
     return added
 
 
@@ -235,5 +245,5 @@ def delete_rows(connection: Connection, run: str, table: Any, condition: Any) ->
     freed = int(connection.execute(select(func.sum(size_of(table))).where(condition)).scalar() or 0)
     if freed:
         connection.execute(delete(table).where(condition))
-        connection.execute(update(Run).where(Run.run == run).values(bytes=Run.bytes - freed))
+        connection.execute(_ADD_BYTES, {"id": run, "added": -freed})
     return freed

@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Hashable
+from functools import cache
 from operator import itemgetter
 from typing import Any
 
 import msgspec
 from msgspec.structs import asdict
-from sqlalchemy import Connection, select
+from sqlalchemy import Connection, Executable, bindparam, select
 
 from app.history.batching import QueryBudget
 from app.history.database import Database
@@ -22,6 +23,22 @@ from app.world.registry import EVENTS
 
 VALUE_CHARS_MAX = 200
 """Longer values are cut. Unlike the log, rows are not compressed."""
+
+
+@cache
+def _open_rows_query(table: Any) -> Executable:
+    """Build the query for the first open rows of the run `id` that began after the entry `after`."""
+    query = select(table).where(
+        table.run == bindparam("id"), table.seq == OPEN_SEQ, table.begun_seq > bindparam("after")
+    )
+    return query.order_by(table.begun_seq).limit(ROWS_PER_QUERY)
+
+
+@cache
+def _ended_rows_query(table: Any) -> Executable:
+    """Build the query for the keys of the rows of the run `id` that ended from the entry `first` to `last`."""
+    has_ended = table.seq.between(bindparam("first"), bindparam("last"))
+    return select(table.begun_seq).where(table.run == bindparam("id"), has_ended)
 
 
 class LogRows(OpenRows):
@@ -77,13 +94,10 @@ class LogRows(OpenRows):
         return super().names()
 
     def _load(self) -> None:
-        table, after_seq = self.table, -1
+        after_seq = -1
         while not self._is_loaded:
-            query = select(table).where(
-                table.run == self._run, table.seq == OPEN_SEQ, table.begun_seq > after_seq
-            )
             with self._database.reading() as connection:
-                found = connection.execute(query.order_by(table.begun_seq).limit(ROWS_PER_QUERY)).all()
+                found = connection.execute(_open_rows_query(self.table), {"id": self._run, "after": after_seq}).all()
             for row in (one._asdict() for one in found):
                 self._open.setdefault(self.name_of(row), row)
                 self._stored_open.add(after_seq := row["begun_seq"])
@@ -111,10 +125,8 @@ class LogRows(OpenRows):
             rows = [row for row in changed.values() if from_seq <= row["seq"] <= part.last_seq]
             if ends := [row["seq"] for row in rows if row["seq"] != OPEN_SEQ]:
                 # Another branch, or an earlier version of the report, may have read these entries.
-                query = select(table.begun_seq).where(
-                    table.run == part.run, table.seq.between(min(ends), max(ends))
-                )
-                known = set(connection.scalars(query))
+                bounds = {"id": part.run, "first": min(ends), "last": max(ends)}
+                known = set(connection.scalars(_ended_rows_query(table), bounds))
                 rows = [row for row in rows if row["begun_seq"] not in known]
             written += insert_rows(connection, part.run, table, rows)
             from_seq = max(from_seq, part.last_seq + 1)

@@ -4,10 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from itertools import takewhile
+from functools import cache
 from typing import Any
 
 import msgspec
-from sqlalchemy import func, select
+from sqlalchemy import BigInteger, Executable, bindparam, func, select
 
 from app.formats.chunks import KEYFRAME_ENTRIES, filter_entries, unpack_view
 from app.history.batching import QueryBudget, QueryThrottle
@@ -68,6 +69,19 @@ class StoredChunk(msgspec.Struct, frozen=True):
     first_us: int
     last_us: int
     data: bytes
+
+
+@cache
+def _chunks_query() -> Executable:
+    """Build the query for the first chunks under the run `id` that end between `from_seq` and `to_seq`."""
+    from_seq = bindparam("from_seq", type_=BigInteger)
+    in_segment = (Chunk.run == bindparam("id")) & (Chunk.last_seq <= bindparam("to_seq", type_=BigInteger))
+    # Use the primary key, since last_seq has no index.
+    start = select(func.max(Chunk.first_seq)).where(in_segment, Chunk.first_seq <= from_seq)
+    query = select(*(getattr(Chunk, name) for name in StoredChunk.__struct_fields__)).where(
+        in_segment, Chunk.first_seq >= func.coalesce(start.scalar_subquery(), 0), Chunk.last_seq >= from_seq
+    )
+    return query.order_by(Chunk.first_seq).limit(CHUNKS_PER_QUERY)
 
 
 class Reader:
@@ -314,19 +328,11 @@ class Reader:
 
         A live run's last chunk may be rewritten with more entries during iteration. It is then yielded again.
         """
-        columns = [getattr(Chunk, name) for name in StoredChunk.__struct_fields__]
         while True:
             with self._engine.connect() as connection:
                 segment = segment_of(connection, run, from_seq)
-                in_segment = segment.condition(Chunk, Chunk.last_seq)
-                # Use the primary key, since last_seq has no index.
-                start = select(func.max(Chunk.first_seq)).where(in_segment, Chunk.first_seq <= from_seq)
-                query = select(*columns).where(
-                    in_segment,
-                    Chunk.first_seq >= func.coalesce(start.scalar_subquery(), 0),
-                    Chunk.last_seq >= from_seq,
-                )
-                rows = connection.execute(query.order_by(Chunk.first_seq).limit(CHUNKS_PER_QUERY)).all()
+                bounds = {"id": segment.run, "from_seq": from_seq, "to_seq": segment.last_seq}
+                rows = connection.execute(_chunks_query(), bounds).all()
             yield from (StoredChunk(*row) for row in rows)
             if rows:
                 from_seq = rows[-1].last_seq + 1

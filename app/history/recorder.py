@@ -16,6 +16,7 @@ from app.checking.verdict import INVALID, Verdict
 from app.formats.chunks import CHUNK_BYTES, CHUNK_ENTRIES, KEYFRAME_ENTRIES, pack, pack_view
 from app.history import models
 from app.history.database import Database, DatabaseUnavailableError, query_timeout
+from app.history.lineage import insert_into
 from app.history.replays import assign_seqs, finish_replay
 from app.history.signing import SnapshotSigner
 from app.history.thinning import snapshots_to_delete
@@ -38,6 +39,9 @@ CommandRow = tuple[int, str, int, int, dict[str, Any], dict[str, str]]
 _UPDATE = update(models.Run).where(models.Run.run == bindparam("id"))
 _UPDATE_OWNED = _UPDATE.where(models.Run.opened_at == bindparam("token"))
 _UPDATE_HEAD = _UPDATE.values(bytes=models.Run.bytes + bindparam("added"))
+_DELETE_CHUNK = delete(models.Chunk).where(
+    models.Chunk.run == bindparam("id"), models.Chunk.first_seq == bindparam("seq")
+)
 
 
 class RunRecorder:
@@ -197,7 +201,7 @@ class RunRecorder:
                 self._reconcile(connection)
             self._write_chunk(connection, digest, first_us, last_us, data)
             if self._landmarks:
-                connection.execute(insert(models.Landmark), self._landmarks)
+                connection.execute(insert_into(models.Landmark), self._landmarks)
             if self._verdicts:
                 write_verdicts(connection, self.run, self._verdicts)
             added_bytes = len(data) - self._open_bytes
@@ -266,11 +270,10 @@ class RunRecorder:
     ) -> None:
         """Write the open chunk, replacing its earlier, shorter version."""
         first_seq = self._head_seq + 1 - len(self._open)
-        table = models.Chunk
         if self._open_written:
-            connection.execute(delete(table).where(table.run == self.run, table.first_seq == first_seq))
+            connection.execute(_DELETE_CHUNK, {"id": self.run, "seq": first_seq})
         row = {"run": self.run, "first_seq": first_seq, "last_seq": self._head_seq, "first_us": first_us}
-        connection.execute(insert(table), {**row, "last_us": last_us, "digest": digest, "data": data})
+        connection.execute(insert_into(models.Chunk), {**row, "last_us": last_us, "digest": digest, "data": data})
 
     def _keyframe_due(self, added_bytes: int) -> bool:
         if self._keyframe_seq < 0:
@@ -280,7 +283,7 @@ class RunRecorder:
 
     def _write_keyframe(self, connection: Connection, digest: str, data: bytes) -> None:
         row = {"run": self.run, "seq": self._head_seq, "at_us": self._head_us, "digest": digest, "data": data}
-        connection.execute(insert(models.Keyframe), row)
+        connection.execute(insert_into(models.Keyframe), row)
 
     def _update(self, engine: SqlEngine, **values: Any) -> None:
         values |= {"id": self.run, "token": self._opened_at}

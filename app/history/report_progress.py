@@ -10,7 +10,7 @@ from typing import Any
 
 import msgspec
 from msgspec import Struct
-from sqlalchemy import select
+from sqlalchemy import bindparam, select
 
 from app.checking.verdict import INVALID, Verdict
 from app.consensus.session import SessionSettings
@@ -27,6 +27,7 @@ from app.world.report.reporter import Reporter
 
 BATCH_ENTRIES = 250
 """Other greenlets may run after this many entries."""
+_ANY_VERDICT = select(models.Verdict.seq).where(models.Verdict.run == bindparam("id")).limit(1)
 
 
 class _Machine(Struct):
@@ -132,9 +133,15 @@ class Progress:
     def add_violations(self, from_seq: int = 0) -> None:
         """Report the first violation of each check, from an entry up to the last one read."""
         table, database = models.Verdict, self._reader.database
-        query = select(table).where(table.verdict == INVALID, table.seq.between(from_seq, self.last_seq))
         with database.reading() as connection:
-            parts = segments(connection, self.run)
+            parts = [
+                part
+                for part in segments(connection, self.run)
+                if connection.execute(_ANY_VERDICT, {"id": part.run}).first()
+            ]
+        if not parts:
+            return
+        query = select(table).where(table.verdict == INVALID, table.seq.between(from_seq, self.last_seq))
         seen = list(self.reporter.context.violated)
         while parts:
             new = query.where(parts[0].condition(table, table.seq), table.check.not_in(seen))

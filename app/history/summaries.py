@@ -8,14 +8,14 @@ from __future__ import annotations
 import logging
 from typing import Any, NamedTuple
 
-from sqlalchemy import Connection, case, delete, func, insert, select, update
+from sqlalchemy import Connection, bindparam, case, delete, func, select, update
 
 from app.history import models
 from app.history.archive import Archive, StoredRun
 from app.history.batching import QueryBudget
 from app.history.database import DatabaseUnavailableError, query_timeout
 from app.history.kept_summary import continue_summary, encode_totals
-from app.history.lineage import GONE, delete_rows, insert_rows, segments
+from app.history.lineage import GONE, delete_rows, insert_into, insert_rows, segments
 from app.history.log_rows import OperationRows, PlacementRows
 from app.history.models import Run, Summary, SummaryLine
 from app.history.reader import Reader
@@ -43,6 +43,14 @@ BATCH_ROWS = 600
 """Progress is stored whenever this many rows have changed."""
 RANGES_MAX = 32
 """The number of incomplete ranges that are kept for the next request."""
+# Built once, because every update of every playing run executes them.
+_OF_RUN = Summary.run == bindparam("id")
+_LOAD = select(Summary, Run.first_seq, Run.start_seq).join(Run).where(_OF_RUN)
+_POSITION = select(Summary.version, Summary.last_seq).where(_OF_RUN)
+_TOTALS = select(Summary.totals).where(_OF_RUN)
+_DELETE = delete(Summary).where(_OF_RUN)
+_LOCK = update(Run).values(bytes=Run.bytes).where(Run.run == bindparam("id"))
+_LOCK_UNLESS_GONE = _LOCK.where(Run.state != GONE)
 
 
 class _Update(Progress):
@@ -190,7 +198,7 @@ class Summaries:
         progress.tables = [rows(self._database, run.run, budget) for rows in (OperationRows, PlacementRows)]
         with self._database.reading() as connection:
             row = connection.execute(
-                select(Summary, Run.first_seq, Run.start_seq).join(Run).where(Run.run == run.run)
+                _LOAD, {"id": run.run}
             ).first()
         if row is None:
             return progress
@@ -248,12 +256,12 @@ class Summaries:
 
 def _lock(connection: Connection, progress: _Update) -> bool:
     """Lock a run and then its ancestors, as retention does. Return whether the progress continues what is stored."""
-    lock, run = update(Run).values(bytes=Run.bytes), progress.run
-    if not connection.execute(lock.where(Run.run == run, Run.state != GONE)).rowcount:
+    run = progress.run
+    if not connection.execute(_LOCK_UNLESS_GONE, {"id": run}).rowcount:
         return False
     for part in reversed(segments(connection, run)[:-1]):
-        connection.execute(lock.where(Run.run == part.run))
-    row = connection.execute(select(Summary.version, Summary.last_seq).where(Summary.run == run)).first()
+        connection.execute(_LOCK, {"id": part.run})
+    row = connection.execute(_POSITION, {"id": run}).first()
     return progress.stored == (tuple(row) if row else None)
 
 
@@ -269,7 +277,7 @@ def _replace_rows(connection: Connection, progress: _Update, lines: list[dict[st
     if progress.restarts or reporter.episodes:
         delete_rows(connection, run, models.Episode, replaced(models.Episode, reporter.episodes))
     if lines:
-        connection.execute(insert(SummaryLine), lines)
+        connection.execute(insert_into(SummaryLine), lines)
     return insert_rows(
         connection, run, models.Episode, [episode_row(one) for one in reporter.episodes.values() if one]
     )
@@ -279,7 +287,7 @@ def _continued_checkpoints(connection: Connection, progress: _Update) -> list[Ch
     """Return the stored checkpoints, with the old values of the rows that this update replaces."""
     if progress.restarts or progress.stored is None or progress.stored[0] != VERSION:
         return []
-    totals = connection.execute(select(Summary.totals).where(Summary.run == progress.run)).scalar_one()
+    totals = connection.execute(_TOTALS, {"id": progress.run}).scalar_one()
     if checkpoints := decode_checkpoints(totals):
         keep_old_rows(connection, progress.run, checkpoints[-1], progress.changed)
     return checkpoints
@@ -307,5 +315,5 @@ def _replace_summary(
         "replicas": progress.scenario.count("storage"),
         "compute_nodes": progress.scenario.count("compute"),
     }
-    connection.execute(delete(Summary).where(Summary.run == progress.run))
-    connection.execute(insert(Summary), row)
+    connection.execute(_DELETE, {"id": progress.run})
+    connection.execute(insert_into(Summary), row)

@@ -14,6 +14,7 @@ import sqlite3
 import subprocess
 import sys
 import tempfile
+import threading
 import time
 from collections.abc import Iterator
 from contextlib import closing
@@ -22,7 +23,9 @@ from pathlib import Path
 
 from app import ROOT
 from tests.bench import applying, frames, importing
+from tests.bench.classroom import SANDBOXES
 from tests.bench.measure import percentile
+from tests.bench.readers import watch_all
 from tests.bench.release import Cost, Probe
 from tests.bench.servers import idle_server
 from tests.nodes.rig import install
@@ -157,6 +160,24 @@ def recorded(scenario: str, rate: int, seconds: int, checkout: Path) -> dict[str
     return {what: Cost(cpu_s, "s CPU"), f"{what}: storage": Cost(size / 1e6, "MB")}
 
 
+def sandboxes(checkout: Path) -> dict[str, Cost]:
+    """Measure a server on which many `classroom` runs play at 1x, each with a viewer."""
+    with idle_server(checkout) as server:
+        runs = [server.create_run(scenario="classroom", seed=seed) for seed in range(SANDBOXES)]
+        readers, stop = [frames.RawViewer(server.port, run) for run in runs], threading.Event()
+        threading.Thread(target=watch_all, args=(readers, stop), daemon=True).start()
+        for run in runs:
+            server.set_playback(run, playing=True)
+        samples = []
+        for span_s in (5, 30):  # The elections are over after the first. The second has two updates of the summaries.
+            time.sleep(span_s)
+            listed = server.request("GET", "/api/v1/runs")["runs"]
+            samples.append((frames.cpu_s(server), sum(run["now_us"] for run in listed) / 1e6))
+        stop.set()
+    cpu_s, played_s = (after - before for before, after in zip(*samples, strict=True))
+    return {f"{SANDBOXES} sandboxes: one virtual second of one": Cost(cpu_s / played_s * 1_000, "ms CPU")}
+
+
 def stored_bytes(url: str) -> int:
     """Return the size of a SQLite database's used pages, without snapshots, whose number depends on the machine."""
     with closing(sqlite3.connect(url.removeprefix("sqlite:///"))) as database:
@@ -186,6 +207,7 @@ PROBES: dict[str, Probe] = {
     "programs": partial(command, "test a broadcast program, 20 s", TEST, "2", "20"),
     "recording": partial(recorded, "classroom", 2, 600),
     "recording-busy": partial(recorded, "etcd", 500, 6),
+    "sandboxes": sandboxes,
     "applying": kubernetes,
     "importing": cluster_import,
     "frames": viewers,

@@ -85,6 +85,8 @@ class WorkQueue:
 
     def ready(self, now_us: int) -> list[tuple[Item, int]]:
         """Dequeue the items that can be reconciled now, with their causes."""
+        if not self.dirty and not self.held_until:
+            return []
         for item in [item for item, until_us in self.held_until.items() if until_us <= now_us]:
             del self.held_until[item]
         found = [
@@ -142,5 +144,7 @@ class WorkQueue:
 
     def next_us(self) -> int | None:
         """Return the next time at which an item is requeued or released."""
+        if not self.wake and not self.held_until:
+            return None
         held = (until_us for item, until_us in self.held_until.items() if item in self.dirty)
         return min((*self.wake.values(), *held), default=None)
