@@ -30,6 +30,8 @@ class Groups:
     If the log has no configuration events, a quorum is a majority of the non-spare storage nodes.
     """
 
+    __slots__ = ("groups", "handlers", "incarnations")
+
     def __init__(self) -> None:
         self.groups = [Group({}, 1, 1, 1)]
         self.incarnations: dict[NodeId, int] = {}

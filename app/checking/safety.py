@@ -26,6 +26,8 @@ class Safety:
     _not_promised_cache: the cached (group, ballot, result) of `_not_promised`, or () after a promise or membership change.
     """
 
+    __slots__ = ("_blank", "_groups", "_not_promised_cache", "_slots", "_terms", "handlers")
+
     def __init__(self, terms: Terms, slots: Slots) -> None:
         self._terms = terms
         self._slots = slots

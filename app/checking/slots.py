@@ -58,6 +58,22 @@ class Slots:
     _dropped_unchosen: whether a slot was dropped from `_slots` before a value was chosen in it.
     """
 
+    __slots__ = (
+        "_applied",
+        "_digests",
+        "_digests_kept_near",
+        "_digests_max",
+        "_dropped_unchosen",
+        "_has_all_invocations",
+        "_highest",
+        "_invoked",
+        "_slots",
+        "_terms",
+        "_torn_votes",
+        "handlers",
+        "opened_by",
+    )
+
     def __init__(self, terms: Terms) -> None:
         self._terms = terms
         self._slots: dict[int, Slot] = {}

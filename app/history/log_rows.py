@@ -97,7 +97,9 @@ class LogRows(OpenRows):
         after_seq = -1
         while not self._is_loaded:
             with self._database.reading() as connection:
-                found = connection.execute(_open_rows_query(self.table), {"id": self._run, "after": after_seq}).all()
+                found = connection.execute(
+                    _open_rows_query(self.table), {"id": self._run, "after": after_seq}
+                ).all()
             for row in (one._asdict() for one in found):
                 self._open.setdefault(self.name_of(row), row)
                 self._stored_open.add(after_seq := row["begun_seq"])

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from itertools import takewhile
 from functools import cache
+from itertools import takewhile
 from typing import Any
 
 import msgspec

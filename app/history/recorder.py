@@ -273,7 +273,9 @@ class RunRecorder:
         if self._open_written:
             connection.execute(_DELETE_CHUNK, {"id": self.run, "seq": first_seq})
         row = {"run": self.run, "first_seq": first_seq, "last_seq": self._head_seq, "first_us": first_us}
-        connection.execute(insert_into(models.Chunk), {**row, "last_us": last_us, "digest": digest, "data": data})
+        connection.execute(
+            insert_into(models.Chunk), {**row, "last_us": last_us, "digest": digest, "data": data}
+        )
 
     def _keyframe_due(self, added_bytes: int) -> bool:
         if self._keyframe_seq < 0:

@@ -197,9 +197,7 @@ class Summaries:
         progress = _Update(self._reader, run)
         progress.tables = [rows(self._database, run.run, budget) for rows in (OperationRows, PlacementRows)]
         with self._database.reading() as connection:
-            row = connection.execute(
-                _LOAD, {"id": run.run}
-            ).first()
+            row = connection.execute(_LOAD, {"id": run.run}).first()
         if row is None:
             return progress
         progress.stored = row.version, row.last_seq

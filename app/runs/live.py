@@ -19,7 +19,7 @@ from app.orchestration.api.secrets import Sealed, SecretValues
 from app.runs.feed import REAL_TIME_SLICE_US, SLICE_US, Feed, FeedRecorder
 from app.runs.frames import Frames
 from app.runs.info import run_metadata
-from app.runs.intervals import Intervals
+from app.runs.intervals import IN_USE_S, Intervals
 from app.runs.lane import Lane
 from app.runs.monitor import InvariantMonitor
 from app.runs.outage import Outage
@@ -400,7 +400,8 @@ class LiveRun:
         if self.pace.playing and self._turned_s < self._commanded_s + RESPONSIVE_S:
             return min(self.frames.due_s(interval_s), self._turned_s + interval_s / RESPONSIVE_TURNS)
         if self.pace.playing or self.director is not None or self.frames.stale:
-            return self.frames.due_s(interval_s)
+            is_unused = self._turned_s - self.used_s > IN_USE_S and self.director is None
+            return self.frames.due_s(intervals.unused_s if is_unused else interval_s)
         # All paused runs share these instants, so that the loop wakes once for them.
         return (self._turned_s // HOUSEKEEPING_S + 1) * HOUSEKEEPING_S
 

@@ -51,6 +51,8 @@ class RunState:
     @property
     def world(self) -> World:
         """The simulation, between two steps. This waits while someone else holds the lane."""
+        if not self.lane.busy:
+            return self._world
         self.lane.wait()
         return cast(World, ThreadedWorld(self._world, self.lane)) if self.lane.held else self._world
 

@@ -9,7 +9,7 @@ from collections.abc import Callable, Collection
 from weakref import WeakKeyDictionary
 
 from app.runs.capacity import is_recording
-from app.runs.intervals import Intervals, intervals_for
+from app.runs.intervals import IN_USE_S, Intervals, intervals_for
 from app.runs.live import LiveRun
 from app.runs.slices import SLICE_S
 
@@ -22,8 +22,6 @@ DELAY_FACTOR, ROUND_MAX_S = 4, 0.05
 """After requests have delayed it, a round may take four times as long as they did, so that a flood stalls no run."""
 OVERLOADED_S = 0.25
 """A run that has had a backlog for this long asks for more speed than the machine has. It never extends a round."""
-IN_USE_S = 2.0
-"""A run without viewers counts as watched for this long after a request for it."""
 INSTALMENTS = 20
 """Charged at once, a snapshot would stop its run for seconds while each of the others used as much time."""
 CREDIT_S = 0.003

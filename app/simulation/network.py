@@ -44,6 +44,27 @@ class Network:
     authentication: whether receivers verify the sender and reject replays.
     """
 
+    __slots__ = (
+        "_delay",
+        "_links",
+        "_partition_count",
+        "_rng",
+        "_secret",
+        "_sent",
+        "_zones",
+        "authentication",
+        "conditions",
+        "cuts",
+        "fault_rng",
+        "flights",
+        "held",
+        "link_blocks",
+        "link_faults",
+        "may_duplicate",
+        "partitions",
+        "rates",
+    )
+
     def __init__(self, seed: int, conditions: NetworkConditions, zones: Mapping[NodeId, str]) -> None:
         self.conditions = conditions
         self.rates = conditions.rates

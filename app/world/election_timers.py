@@ -57,6 +57,8 @@ class ElectionTimer:
 class ElectionTimers:
     """The election timers of all running replicas."""
 
+    __slots__ = ("_timers",)
+
     def __init__(self, replicas: tuple[NodeId, ...]) -> None:
         self._timers = {node: ElectionTimer(0) for node in replicas}
 

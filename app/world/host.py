@@ -99,6 +99,30 @@ class Host:
     manual: the state of manual delivery, or None while delivery is automatic.
     """
 
+    # Without slots, attributes are slower to read once an object has been pickled.
+    __slots__ = (
+        "_watched",
+        "active_faults",
+        "active_nemesis",
+        "automatic_batches",
+        "election_timers",
+        "entries",
+        "firing",
+        "logs_sends",
+        "loop",
+        "machines",
+        "manual",
+        "network",
+        "observer",
+        "programs",
+        "removed",
+        "rules",
+        "running_node",
+        "self_messages",
+        "seq",
+        "terse",
+    )
+
     def __init__(
         self,
         loop: Loop,

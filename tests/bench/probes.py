@@ -160,22 +160,28 @@ def recorded(scenario: str, rate: int, seconds: int, checkout: Path) -> dict[str
     return {what: Cost(cpu_s, "s CPU"), f"{what}: storage": Cost(size / 1e6, "MB")}
 
 
-def sandboxes(checkout: Path) -> dict[str, Cost]:
-    """Measure a server on which many `classroom` runs play at 1x, each with a viewer."""
+def sandboxes(watched: bool, checkout: Path) -> dict[str, Cost]:
+    """Measure a server on which many `classroom` runs play at 1x, each with a viewer if `watched`."""
     with idle_server(checkout) as server:
         runs = [server.create_run(scenario="classroom", seed=seed) for seed in range(SANDBOXES)]
-        readers, stop = [frames.RawViewer(server.port, run) for run in runs], threading.Event()
-        threading.Thread(target=watch_all, args=(readers, stop), daemon=True).start()
+        readers, stop = [frames.RawViewer(server.port, run) for run in runs if watched], threading.Event()
+        watcher = threading.Thread(target=watch_all, args=(readers, stop), daemon=True)
+        watcher.start()
         for run in runs:
             server.set_playback(run, playing=True)
         samples = []
-        for span_s in (5, 30):  # The elections are over after the first. The second has two updates of the summaries.
+        for span_s in (
+            5,
+            30,
+        ):  # The elections are over after the first. The second has two updates of the summaries.
             time.sleep(span_s)
             listed = server.request("GET", "/api/v1/runs")["runs"]
             samples.append((frames.cpu_s(server), sum(run["now_us"] for run in listed) / 1e6))
         stop.set()
+        watcher.join()
     cpu_s, played_s = (after - before for before, after in zip(*samples, strict=True))
-    return {f"{SANDBOXES} sandboxes: one virtual second of one": Cost(cpu_s / played_s * 1_000, "ms CPU")}
+    what = f"{SANDBOXES} {'watched' if watched else 'unwatched'} sandboxes: one virtual second"
+    return {what: Cost(cpu_s / played_s * 1_000, "ms CPU")}
 
 
 def stored_bytes(url: str) -> int:
@@ -207,7 +213,8 @@ PROBES: dict[str, Probe] = {
     "programs": partial(command, "test a broadcast program, 20 s", TEST, "2", "20"),
     "recording": partial(recorded, "classroom", 2, 600),
     "recording-busy": partial(recorded, "etcd", 500, 6),
-    "sandboxes": sandboxes,
+    "sandboxes": partial(sandboxes, False),
+    "sandboxes-watched": partial(sandboxes, True),
     "applying": kubernetes,
     "importing": cluster_import,
     "frames": viewers,

@@ -5,7 +5,7 @@ from types import SimpleNamespace
 
 import pytest
 
-from app.runs.intervals import FRAME_INTERVAL_S
+from app.runs.intervals import FRAME_INTERVAL_S, IN_USE_S, intervals_for
 from app.runs.live import HOUSEKEEPING_S
 from app.runs.scheduler import Scheduler
 from app.vocabulary.commands import KillNode
@@ -101,7 +101,9 @@ def test_saturated_loop_is_shared_by_time_and_favours_watched_runs():
     assert [run.served_s for run in (short, long, unwatched)] == pytest.approx([4, 4, 1], rel=0.05)
 
 
-@pytest.mark.parametrize(("runs", "intervals"), [(10, (0.05, 1)), (35, (0.1, 3.5)), (100, (0.15, 10))])
+@pytest.mark.parametrize(
+    ("runs", "intervals"), [(10, (0.05, 1, 0.05)), (35, (0.1, 3.5, 0.4)), (100, (0.15, 10, 0.4))]
+)
 def test_frames_and_writes_are_less_frequent_when_many_runs_play(runs, intervals):
     loop = Loop()
     loads = [loop.add(0.001) for _ in range(runs)]
@@ -128,6 +130,15 @@ def test_run_gets_turns_only_when_it_has_work(harness, monkeypatch, playing, tur
     monkeypatch.setattr(run, "turn", lambda *arguments: (turns.append(harness.now_s), turn(*arguments)))
     harness.advance(5)
     assert len(set(turns)) == pytest.approx(5 * turns_per_s, rel=0.2)
+
+
+def test_unused_run_takes_fewer_turns_on_a_busy_server_until_it_is_used(harness):
+    run, intervals = harness.new(), intervals_for(50)
+    harness.advance(0.1)
+    run.used_s -= 2 * IN_USE_S
+    unused_due_s = run.due_s(intervals)
+    run.touch()
+    assert unused_due_s - run.due_s(intervals) == pytest.approx(intervals.unused_s - intervals.frame_s)
 
 
 def test_paused_run_shows_a_command_at_once_and_stores_it_soon(harness):
