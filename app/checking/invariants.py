@@ -122,14 +122,13 @@ class Checker:
         verdicts: list[Verdict] = []
         by_type, terms, progress = self._by_type, self._terms, self._progress
         for entry in entries:
-            event = entry.event
             try:
-                handlers = by_type[type(event)]
+                handlers = by_type[type(entry.event)]
             except KeyError:
-                handlers = self._cache_handlers(event)
+                handlers = self._cache_handlers(entry.event)
             if handlers is None or (not handlers and entry.at_us <= terms.due_us):
                 continue
-            seq = entry.seq
+            seq, event = entry.seq, entry.event
             progress.now_us = terms.now_us = at_us = entry.at_us
             violations: Sequence[Verdict] = terms.overdue(seq) if at_us > terms.due_us else ()
             for handler in handlers:

@@ -103,7 +103,7 @@ def _run(
     tracker, started_s = ResultTracker(world), time.perf_counter()
     batches = execute(world, commands, until_us, stop is not None, ignore_not_found)
     try:
-        happened = _consume(batches, summary, world.reporter, tracker, stop)
+        happened = _consume(batches, summary, world.reporter, tracker if commands else None, stop)
     except CommandRejectedError as error:
         raise rejected_command(error, world) from None
     except SimulationFailedError as error:
@@ -188,7 +188,7 @@ def _consume(
     batches: Iterable[list[Entry]],
     summary: Summary,
     reporter: Reporter,
-    tracker: ResultTracker,
+    tracker: ResultTracker | None,
     stop: Until | None,
 ) -> bool:
     """Read a simulation's entries to its end or until the stop condition is met. Return whether it was met."""
@@ -196,7 +196,8 @@ def _consume(
         known_verdicts = len(summary.verdicts)
         summary.add_entries(entries)
         reporter.add_verdicts(summary.verdicts[known_verdicts:], entries)
-        tracker.add(entries)
+        if tracker is not None:
+            tracker.add(entries)
         if stop is not None and any(
             [*map(stop.matches_entry, entries), *map(stop.matches_verdict, summary.verdicts[known_verdicts:])]
         ):

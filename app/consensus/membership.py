@@ -93,7 +93,16 @@ class Membership:
     token: identifies the membership granted for the current wipe.
     """
 
-    __slots__ = ("acceptor", "configurations", "election", "incarnation", "node", "settings", "token")
+    __slots__ = (
+        "acceptor",
+        "blank",
+        "configurations",
+        "election",
+        "incarnation",
+        "node",
+        "settings",
+        "token",
+    )
 
     def __init__(
         self,
@@ -126,11 +135,8 @@ class Membership:
 
     def _become(self, incarnation: int | None) -> None:
         self.incarnation = self.election.incarnation = incarnation
+        self.blank = incarnation is None
         self.acceptor.incarnation = -1 if incarnation is None else incarnation
-
-    @property
-    def blank(self) -> bool:
-        return self.incarnation is None
 
     def is_voter(self, configuration: Configuration) -> bool:
         """Return whether this replica's current incarnation is a member of `configuration`."""

@@ -72,11 +72,7 @@ class Stream:
             return quantiles[0]
         # `bits_32`, inlined: every message and every fsync draws a delay.
         state = self._state = (self._state * _MULTIPLIER + _INCREMENT) & _MASK_64
-        bits = ((state ^ (state >> 22)) >> (22 + (state >> 61))) & _MASK_32
-        if steps == 1:
-            low, high = quantiles
-            return low + ((high - low) * bits >> 32)
-        position = bits * steps
+        position = (((state ^ (state >> 22)) >> (22 + (state >> 61))) & _MASK_32) * steps
         step, fraction = position >> 32, position & _MASK_32
         low = quantiles[step]
         return low + ((quantiles[step + 1] - low) * fraction >> 32)

@@ -329,7 +329,8 @@ class Replica(Member[Leader]):
         learner = self.learner
         vote = self.acceptor.votes[message.slot]
         learner.on_vote(vote.ballot, vote.slot, vote.value)
-        return effects + self.learn(at, ballot, message.chosen_to)
+        effects += self.learn(at, ballot, message.chosen_to)
+        return effects
 
     def _on_commit(self, at: Moment, sender: NodeId, message: Commit) -> list[Effect]:
         if message.ballot < self.acceptor.promised:

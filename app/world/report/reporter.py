@@ -4,11 +4,12 @@ from __future__ import annotations
 
 import traceback
 import warnings
+from bisect import bisect_left
 from collections import Counter
 from collections.abc import Callable, Iterable, Sequence
 from copy import deepcopy
 from functools import reduce
-from operator import or_
+from operator import attrgetter, or_
 from typing import Any
 
 import msgspec
@@ -74,20 +75,22 @@ class Reporter:
         context, handlers, messages = self.context, self._handlers, 0
         if self.publisher and self.publisher.replacement and entries:
             entries[0], self.publisher.replacement = _annotated(entries[0], self.publisher.replacement), []
-        for index, entry in enumerate(entries):
+        due_us = context.due_us
+        for entry in entries:
             kind = type(entry.event)
             if kind is MessageSent:
                 messages += 1
-            if kind not in handlers and entry.at_us < context.due_us:
+            if kind not in handlers and entry.at_us < due_us:
                 continue
             context.seq, context.now_us, context.cause = entry.seq, entry.at_us, entry.cause
-            if is_due := entry.at_us >= context.due_us:
+            if is_due := entry.at_us >= due_us:
                 self._wake()
             for handler in handlers.get(kind, ()):
                 handler(context, entry.event)
             has_news = context.signals or context.shown or context.lines.changed or context.episodes.changed
             if (is_due or has_news or context.resubscribe or kind.LANDMARK) and (changes := self._settle()):
-                entries[index] = _annotated(entry, changes)
+                entries[bisect_left(entries, entry.seq, key=attrgetter("seq"))] = _annotated(entry, changes)
+            due_us = context.due_us
         if messages:
             context.count("messages", messages)
 
@@ -207,7 +210,8 @@ class Reporter:
 
     def _settle(self) -> Changes:
         """Deliver the signals, collect what has changed, and return it as changes of the cluster state."""
-        context, changes = self.context, Changes()
+        context = self.context
+        changes: Changes = []
         for signal in context.signals:  # Handlers may add more.
             for handler in self._handlers.get(type(signal), ()):
                 handler(context, signal)
