@@ -34,6 +34,7 @@ LESSON_STEPS = {
     "possible-logs": 3,
     "earlier-terms": 2,
     "changing-members": 2,
+    "tasks-and-nodes": 9,
     "both-layers": 6,
     "unequal-pods": 2,
     "safe-rollouts": 3,
@@ -44,10 +45,10 @@ SIZE = (560, 280)
 STAGE_STYLE = """
     [data-stage] { position: fixed !important; inset: 0; z-index: 99; background: var(--surface); }
     [data-stage] :is(.words, .chapters) { display: none !important; }
-    [data-stage] :is(h2, .key, .heading, .work, .control, .delivery, .log:has(+ .compute)) { display: none !important; }
+    [data-stage] :is(h2, .card-header, .key, .heading, .work, .control, .delivery, .log:has(+ .compute)) { display: none !important; }
     [data-stage] .wraps > .compute { grid-column: auto !important; height: 28em !important; }
 """
-"""Give the stage the whole window, without its keys."""
+"""Give the stage the whole window, without its headers and keys."""
 COMPUTE_ONLY = "[data-stage] .compute { position: absolute; inset: 8px; height: auto !important; }"
 BOTH_LAYERS = ("lesson-both-layers", "lesson-measure-it", "lose-the-majority", "drain-from-your-terminal")
 """Any other picture with compute nodes shows only those."""

@@ -256,7 +256,7 @@ def animation(stage: Stage) -> None:
     stage.button("ui-overview-partition").click()
     play(10)
     stage.button("ui-key-heal").click()
-    play(6)
+    play(4)
     save_gif(frames, FOLDER / "overview.gif")
 
 
