@@ -170,10 +170,8 @@ def sandboxes(watched: bool, checkout: Path) -> dict[str, Cost]:
         for run in runs:
             server.set_playback(run, playing=True)
         samples = []
-        for span_s in (
-            5,
-            30,
-        ):  # The elections are over after the first. The second has two updates of the summaries.
+        # The elections are over after the first span. The second has two updates of the summaries.
+        for span_s in (5, 30):
             time.sleep(span_s)
             listed = server.request("GET", "/api/v1/runs")["runs"]
             samples.append((frames.cpu_s(server), sum(run["now_us"] for run in listed) / 1e6))
