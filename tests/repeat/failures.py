@@ -114,7 +114,23 @@ MOUNTING_IN_ZONE_C = with_pod(deepcopy(MOUNTING), nodeSelector={ZONE: "c"})
 RECREATE = {"type": "Recreate"}
 LATE_TARGET = {"name": "cpu", "target": {"type": "Utilization", "averageUtilization": 150}}
 
+
+def labelled(version):
+    workload = deployment(1)
+    workload["spec"]["template"]["metadata"]["labels"] = LABELS | {"version": version}
+    return workload
+
+
 FAILURES = {
+    "relabelled": Failure(
+        "selector",
+        [
+            apply(service(selector=LABELS | {"version": "v1"}), labelled("v1")),
+            send(1),
+            (17, *apply(labelled("v2"))[1:]),
+        ],
+        35,
+    ),
     "lost-volume-zone": Failure(
         "restart", [apply(*ZONAL_VOLUME, MOUNTING), kill(18, "c3"), kill(18, "c4")], 65
     ),

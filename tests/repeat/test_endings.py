@@ -218,3 +218,35 @@ def test_heading_names_the_violated_checks():
     unsound = replace(sound, figures=sound.figures | {"violated_checks": 2})
     old, new = shown_figures(Judgement(first.plans, first.subject, [[unsound, sound]]), "")
     assert old == f"{new} · 2 checks violated"
+
+
+def test_more_replicas_in_two_zones_do_not_survive_the_loss_of_one():
+    def ask(*times_s):
+        kills = [kill(at_s, f"s{number}") for number, at_s in enumerate(times_s, 1)]
+        return WhatIf(scripted(kills, 14, {"zones": 2, "placement": "3+2"} | ONE_NODE))
+
+    at_once, in_turn = ask(10, 10, 10), ask(10, 11, 12)
+    verdicts = {code: unanimous(at_once, change).verdict for code, change in offered(at_once).items()}
+    assert verdicts == {"zones": "better", "replicas": "unclear"}
+    assert "still take 4 of the 7" in described(unanimous(in_turn, Change({"replicas": 7}))).effects
+
+
+@pytest.mark.parametrize(("age_s", "verdict"), [(2, "better"), (15, "mixed")])
+def test_election_that_the_end_cuts_short_is_no_trade_off(age_s, verdict):
+    first = WhatIf(scripted([kill(10)], 11, ONE_NODE)).compare(Change(), 1)
+    old = first.pairs[0][0]
+    cured = replace(old, episodes=[], figures=old.figures | {"downtime_us": 0})
+    election = replace(old.episodes[0], from_us=old.until_us - age_s * 1_000_000, to_us=None)
+    pairs = [[old, cured]] * 19 + [[old, replace(cured, episodes=[election])]]
+    assert Judgement(first.plans, first.subject, pairs).verdict == verdict
+
+
+def test_init_container_is_raised_and_priced_alone():
+    resources = {"limits": {"memory": "256Mi"}}
+    command = ["stress", "--vm", "1", "--vm-bytes", "400M", "--timeout", "3s"]
+    init = {"name": "init", "image": "polinux/stress", "command": command, "resources": resources}
+    workload = with_pod(deployment(1, resources=resources), initContainers=[init])
+    what_if = WhatIf(scripted([apply(workload)], 36), settles=False)
+    change = offered(what_if)["memory"]
+    assert '"256Mi"' in change.edit[1]["manifest"]
+    assert what_if.answer(change, 1).price == "344 MiB more memory per pod"

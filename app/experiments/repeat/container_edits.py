@@ -29,9 +29,16 @@ def ports_of(container: Plain) -> list[int]:
     return list(server.ports) if server else [port["containerPort"] for port in container.get("ports", ())]
 
 
+def _memory_users(spec: Plain) -> list[Plain]:
+    """Return the containers whose commands allocate memory, or else all."""
+    return [container for container in _containers(spec) if "--vm-bytes" in str(container)] or _containers(
+        spec
+    )
+
+
 def raise_memory_limit(spec: Plain, used: float, has_default: bool) -> None:
     """has_default: a LimitRange may limit a container that has no limit of its own."""
-    for container in _containers(spec):
+    for container in _memory_users(spec):
         limit = at(container, "resources", "limits", "memory")
         is_too_low = used >= exact_quantity(str(limit)) if limit else has_default
         if is_too_low:
@@ -40,7 +47,7 @@ def raise_memory_limit(spec: Plain, used: float, has_default: bool) -> None:
 
 
 def raise_memory_request(spec: Plain, used: float) -> None:
-    container = _containers(spec)[0]
+    container = _memory_users(spec)[0]
     request, limit = (at(container, "resources", section, "memory") for section in ("requests", "limits"))
     is_within_limit = not limit or used < exact_quantity(str(limit))
     if is_within_limit and used > exact_quantity(str(request or limit or 0)):

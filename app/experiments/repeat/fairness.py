@@ -10,6 +10,7 @@ from app.experiments.repeat.plan import OPERATIONS, SUBMISSIONS, Figures, Plan, 
 from app.experiments.repeat.subject import CONSENSUS, COSTS, Subject, group_of, is_routine
 from app.experiments.repeat.trial import Outcome
 from app.experiments.repeat.workloads import at, behind, objects_of, workload_names
+from app.vocabulary.ids import SECOND
 from app.world.report.model import Episode
 
 Pairs = Sequence[Sequence[Outcome]]
@@ -17,6 +18,7 @@ PROBLEM = "problem:"
 """The prefix of a figure for a group of episodes: 0 if there was none, 1 if all have ended, and else `ONGOING`."""
 ONGOING = 2
 _NODE_LOSSES = ("last-node-down", "last-node-paused", "last-no-route")
+_PASSING_US = {"no-leader": 10 * SECOND, "requests-failing": 5 * SECOND}
 _NEED_A_LEADER = ("two-leaders", "clients-cut-off")
 
 
@@ -171,6 +173,11 @@ def _discount(figures: Figures, latency_us: int | None) -> None:
         )
 
 
+def is_lasting(episode: Episode, outcome: Outcome) -> bool:
+    """Return whether a side ends with a problem, other than one that passes by itself and has only just begun."""
+    return episode.to_us is None and outcome.until_us - episode.from_us >= _PASSING_US.get(episode.kind, 0)
+
+
 def _problems(pair: Sequence[Outcome]) -> list[Counter[str]]:
     found = [Counter[str](), Counter[str]()]
     for levels, outcome in zip(found, pair, strict=True):
@@ -178,7 +185,7 @@ def _problems(pair: Sequence[Outcome]) -> list[Counter[str]]:
             if is_routine(one):
                 continue
             if one.kind not in COSTS or one.kind in ("requests-failing", "job-failed"):
-                levels[group_of(one)] = max(levels[group_of(one)], ONGOING if one.to_us is None else 1)
+                levels[group_of(one)] = max(levels[group_of(one)], ONGOING if is_lasting(one, outcome) else 1)
     for side in (0, 1):
         lacking_pods = _ending_with(pair[1 - side], "pods")
         if lacking_pods and lacking_pods <= _ending_with(pair[side], "workload-down"):

@@ -96,7 +96,20 @@ def _with_other_nodes(step: Step, following: Iterable[Recorded], cluster: Cluste
     commands = [one.command for one in alike[: len(members)]]
     if step.type in _STOPS and (zone := _zone_role([one["node"] for one in commands], step.type, cluster)):
         return replace(step, commands=commands, group=zone)
+    commands = [recorded.command for recorded in alike]
+    if step.type in _STOPS and (zone := _replicas_role([command["node"] for command in commands], cluster)):
+        return replace(step, commands=commands, group=zone)
     return replace(step, commands=[one.command for one in alike if one.seq == alike[0].seq])
+
+
+def _replicas_role(nodes: Sequence[str], cluster: Cluster) -> Role | None:
+    """Recognise the replicas of a zone that the quorum needs. More replicas in that zone would be lost with them."""
+    zone = cluster.zone_of(nodes[0])
+    voters = [node for node in cluster.voters if cluster.zone_of(node) == zone]
+    is_whole = sorted(nodes) == sorted(voters) and set(nodes) <= set(cluster.running("storage"))
+    if zone and is_whole and 1 < len(nodes) < len(cluster.voters) <= 2 * len(nodes):
+        return Role("zone-replicas", zone, ("leads",) if cluster.leader in nodes else ())
+    return None
 
 
 def _zone_role(nodes: Sequence[str], command: str, cluster: Cluster) -> Role | None:

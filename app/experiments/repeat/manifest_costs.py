@@ -132,7 +132,7 @@ def _workload_amounts(spec: Plain) -> _Items:
 
 def _pod_amounts(pod: Plain) -> _Items:
     containers = [*pod["containers"], *pod.get("initContainers", ())]
-    yield from _resource_amounts(containers)
+    yield from _resource_amounts(pod)
     for index, container in enumerate(containers):
         for code, amount in _container_amounts(container):
             yield f"{code} {index}", amount
@@ -164,18 +164,25 @@ def _pod_amounts(pod: Plain) -> _Items:
         yield "late-eviction", min(seconds)
 
 
-def _resource_amounts(containers: list[Plain]) -> _Items:
-    """Yield a pod's totals. A limit without a request is also the request."""
-    limits = [at(container, "resources", "limits") or {} for container in containers]
-    requests = [
-        limit | (at(container, "resources", "requests") or {})
-        for limit, container in zip(limits, containers, strict=True)
-    ]
+def _effective_milli(pod: Plain, section: str, resource: str) -> int:
+    """Return a pod's request or limit. An init container runs alone, except for the sidecars before it."""
+
+    def amount(container: Plain) -> int:
+        limit = at(container, "resources", "limits", resource)  # It is also the default request.
+        return _milli(at(container, "resources", section, resource) or limit or 0)
+
+    sidecars = peak = 0
+    for container in pod.get("initContainers", ()):
+        peak = max(peak, sidecars + amount(container))
+        if container.get("restartPolicy") == "Always":
+            sidecars += amount(container)
+    return max(peak, sidecars + sum(map(amount, pod["containers"])))
+
+
+def _resource_amounts(pod: Plain) -> _Items:
     for resource, milli_per_unit, risk in (("cpu", 1, "requests"), ("memory", 1_000 * _MIB, "less-memory")):
-        requested, allowed = (
-            sum(_milli(section.get(resource, 0)) for section in sections) // milli_per_unit
-            for sections in (requests, limits)
-        )
+        requested = _effective_milli(pod, "requests", resource) // milli_per_unit
+        allowed = _effective_milli(pod, "limits", resource) // milli_per_unit
         yield resource, requested
         yield risk, -requested
         yield f"limit {resource}", bool(allowed)

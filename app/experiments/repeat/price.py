@@ -147,11 +147,16 @@ def _cluster_amounts(plan: Plan) -> Amounts:
     }
 
 
+def replicas_by_zone(plan: Plan) -> Counter[str]:
+    machines = plan.scenario().machines
+    return Counter(machine.zone for machine in machines if machine.role == "storage" and not machine.spare)
+
+
 def _quorum_amounts(plan: Plan) -> Amounts:
     """The keys include the cluster's size, because a larger cluster has a price of its own."""
     scenario = plan.scenario()
     count = int(short_values(scenario)["replicas"])
-    by_zone = Counter(machine.zone for machine in scenario.machines if machine.role == "storage")
+    by_zone = replicas_by_zone(plan)
     return {
         f"election-quorum of {count}": getattr(scenario.consensus, "quorum1", 0) or count // 2 + 1,
         f"commit-quorum of {count}": getattr(scenario.consensus, "quorum2", 0) or count // 2 + 1,

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 
-from app.experiments.repeat.fairness import Pairs
+from app.experiments.repeat.fairness import Pairs, is_lasting
 from app.experiments.repeat.plan import Plan
 from app.experiments.repeat.subject import Subject, is_routine
 from app.experiments.repeat.trial import Outcome
@@ -31,7 +31,7 @@ def lasting_kinds(pairs: Pairs, side: int) -> set[str]:
     """Return the kinds of episode with which a side ends in most seeds."""
     seeds = Counter[str]()
     for pair in pairs:
-        ongoing = [episode for episode in pair[side].episodes if episode.to_us is None]
+        ongoing = [episode for episode in pair[side].episodes if is_lasting(episode, pair[side])]
         seeds.update({episode.kind for episode in ongoing if not is_routine(episode)})
     return {kind for kind, count in seeds.items() if 2 * count > len(pairs)}
 

@@ -85,7 +85,7 @@ BY_REASON: dict[str, Row] = {
     "last-evicted":     (nodes.tolerate_taints, nodes.gentle_taints, scaling.stricter_budget,
                          nodes.avoid_preemption, containers.memory_request, scaling.disruption_budget,
                          nodes.spare_nodes, scaling.more_pods, nodes.unpin, nodes.spread),
-    "last-deleted":     (scaling.rolling_update, nodes.avoid_preemption, scaling.more_pods,
+    "last-deleted":     (requests.selector, scaling.rolling_update, nodes.avoid_preemption, scaling.more_pods,
                          containers.shorter_grace, containers.prompt_readiness),
     "last-stopped":     (*_CRASHES, containers.memory_request, scaling.rolling_update, *_BUSY_PROBES,
                          containers.slower_rollout),

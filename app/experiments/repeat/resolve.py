@@ -15,7 +15,9 @@ from app.faults.partition import LABEL_MAX
 
 Binding = dict[str, list[str]]
 """The names that replace each recorded name. The key "" has the ID of the fault that the step began."""
-ZONES, MINORITIES = ("zone", "leader-zone", "largest-zone"), ("minority", "leader-minority")
+LARGEST_ZONES = ("largest-zone", "zone-replicas")
+ZONES = ("zone", "leader-zone", *LARGEST_ZONES)
+MINORITIES = ("minority", "leader-minority")
 
 
 class Resolution:
@@ -92,7 +94,7 @@ class Resolution:
         ]
 
         def similarity(zone: str) -> tuple[int, bool, bool]:
-            voters, is_largest = cluster.voters_in(zone), role.kind == "largest-zone"
+            voters, is_largest = cluster.voters_in(zone), role.kind in LARGEST_ZONES
             size = voters if is_largest else 2 * voters < len(cluster.voters)
             return size, (zone == leading) == ("leads" in role.traits), zone == role.about
 
@@ -100,6 +102,8 @@ class Resolution:
         if role.kind == "leader-zone":
             self._zone = leading
         members, names = cluster.zone_members(self._zone, command), list(self.binding)
+        if role.kind == "zone-replicas":
+            members = [node for node in members if node in cluster.voters]
         if not members:
             self.missing.append("leader" if role.kind == "leader-zone" and not cluster.leader else "zone")
         # A later restart of one recorded node should restart a node of the same kind.

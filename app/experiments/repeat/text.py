@@ -13,7 +13,7 @@ from app.experiments.repeat.inputs import action_text
 from app.experiments.repeat.judgement import SEEDS_MIN, SIMILAR, Fate, Judgement
 from app.experiments.repeat.plan import Plan, Step
 from app.experiments.repeat.player import StepResult
-from app.experiments.repeat.price import added_costs
+from app.experiments.repeat.price import added_costs, replicas_by_zone
 from app.experiments.repeat.recovery import job_of, lasting_kinds
 from app.experiments.repeat.subject import Subject, group_of
 from app.experiments.repeat.trial import Outcome
@@ -107,6 +107,8 @@ def capitalized(text: str) -> str:
 
 def figure_label(subject: Subject | None, name: str) -> str:
     if subject and name.startswith("episode_"):
+        if subject.episode.kind == "election-loop":  # The cluster serves between the elections.
+            return translate("repeat-figure-length", outage=False)
         if not subject.cost:
             return translate(
                 "repeat-figure-length",
@@ -225,6 +227,8 @@ def _opening(judgement: Judgement, name: str) -> str:
             "seeds": seeds,
         }
         sentence = translate_code("repeat", "verdict-futile", fields | ending)
+        if leading.name != "job_us" and min(leading.open) == seeds:
+            return sentence  # Neither outage has ended, so neither is known to be shorter.
         return _joined([sentence, capitalized(fields["change"]) + translate("list-stop")])
     if subject or judgement.fate == "too-early":
         kind = translate_code("episode", f"name-{subject.episode.kind}") if subject else ""
@@ -259,6 +263,7 @@ def _effects(judgement: Judgement) -> Iterator[str]:
         yield translate_code("repeat", f"verdict-{advantage.reason}", fields)
         if judgement.verdict == "unclear":
             return
+    yield from _zone_risk(judgement)
     yield from _other_forms(judgement)
     yield from _problems(judgement)
     leading, violations = _leading(judgement), judgement.by_name["violated_checks"]
@@ -275,6 +280,15 @@ def _effects(judgement: Judgement) -> Iterator[str]:
         yield capitalized(_change(judgement, one)) + translate("list-stop")
     if not judgement.is_futile:  # Otherwise, the opening has said how it ends.
         yield from _ending(judgement)
+
+
+def _zone_risk(judgement: Judgement) -> Iterator[str]:
+    """Warn that added replicas which survive these faults would not survive the loss of a zone."""
+    old, new = (replicas_by_zone(plan) for plan in judgement.plans)
+    if judgement.verdict == "better" and new.total() > old.total() and len(new) > 1:
+        zone, count = new.most_common(1)[0]
+        if 2 * count >= new.total():
+            yield translate("repeat-verdict-one-zone", zone=zone, lost=count, total=new.total())
 
 
 def _ending(judgement: Judgement) -> Iterator[str]:

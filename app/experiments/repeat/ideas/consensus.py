@@ -7,6 +7,7 @@ from math import ceil
 from app.experiments.repeat.change import Change
 from app.experiments.repeat.ideas.case import Case, Found, Suggestion
 from app.experiments.repeat.plan import OPERATIONS, Plain, election_us
+from app.experiments.repeat.resolve import LARGEST_ZONES
 from app.faults import commands_with
 from app.scenarios.topology import round_trips, voters
 from app.vocabulary.ids import MS, SECOND
@@ -105,7 +106,7 @@ def zones(case: Case) -> Found:
         yield from case.configure("odd-spread", {kind: 3, "replicas": count}, total=count, kind=kind)
     elif len(case.scenario.zones()) < 3:
         yield from case.configure(kind, {kind: 3})
-    elif "largest-zone" in lost:
+    elif any(role in LARGEST_ZONES for role in lost):
         zone_count = len(case.scenario.zones())
         share, extra = divmod(replicas, zone_count)
         placement = "+".join(str(share + (index < extra)) for index in range(zone_count))

@@ -108,13 +108,20 @@ def target_port(case: Case) -> Found:
 
 
 def selector(case: Case) -> Found:
-    """Give a selector that matches no workload the most similar labels."""
-    templates = [template_of(document) for _, document in case.written]
-    candidates = [labels for template in templates if (labels := at(template, "metadata", "labels"))]
+    """Give a selector that matches no workload the most similar labels, without those that a rollout changes."""
+    versions: dict[str, list[Plain]] = {}
+    for name, document in case.written:
+        if labels := at(template_of(document), "metadata", "labels"):
+            earlier = versions.setdefault(name, [])
+            earlier.append(earlier[-1] | labels if earlier and "kind" not in document else labels)
+    candidates = [
+        {key: value for key, value in history[-1].items() if history[0].get(key) == value}
+        for history in versions.values()
+    ]
 
     def correct(spec: Plain) -> None:
         wanted = spec["selector"]
-        if not any(wanted.items() <= labels.items() for labels in candidates):
+        if not any(wanted.items() <= history[-1].items() for history in versions.values()):
             spec["selector"] = max(
                 candidates, key=lambda labels: SequenceMatcher(None, str(wanted), str(labels)).ratio()
             )

@@ -40,6 +40,7 @@ repeat-role-minority = a minority without the leader
 repeat-role-leader-minority = a minority with the leader
 repeat-role-largest-zone = the zone with the most replicas
 repeat-role-fallback = another node that { $about } could use
+repeat-role-zone-replicas = all replicas of the largest zone
 repeat-missing = { $role ->
     [leader] there was no leader
     [holder] no running node had such a pod
@@ -96,7 +97,7 @@ repeat-idea-network = repair the network
 repeat-idea-check-quorum-pre-vote = turn on check-quorum and pre-vote
 repeat-idea-majorities = use majority quorums
 repeat-idea-no-lease = serve reads without a lease
-repeat-idea-sound-disks = replace the faulty disks in time
+repeat-idea-sound-disks = fix or replace the disks in time
 repeat-idea-clocks = keep the clocks synchronised
 repeat-idea-mirror = keep the images available in a registry mirror
 repeat-idea-schedulable = keep the nodes schedulable
@@ -444,6 +445,7 @@ repeat-verdict-deviation = { $reason ->
    *[other] pods
   } instead of { $requested }.
 repeat-verdict-remaining = It still ends with { $kinds }.
+repeat-verdict-one-zone = Losing zone { $zone } would still take { $lost } of the { $total } replicas, and with them the majority.
 repeat-side-as-run = { $name } ({ $count } in effect)
 repeat-price-machines = { $count } more { $count ->
     [one] machine

@@ -40,6 +40,7 @@ repeat-role-minority = 不含领导者的少数派
 repeat-role-leader-minority = 含领导者的少数派
 repeat-role-largest-zone = 副本最多的可用区
 repeat-role-fallback = { $about } 可用的另一个节点
+repeat-role-zone-replicas = 最大可用区的所有副本
 repeat-missing = { $role ->
     [leader] 当时没有领导者
     [holder] 没有节点在运行这样的 Pod
@@ -93,7 +94,7 @@ repeat-idea-network = 修复网络
 repeat-idea-check-quorum-pre-vote = 开启法定人数检查和预投票
 repeat-idea-majorities = 使用多数派法定人数
 repeat-idea-no-lease = 不依赖租约处理读取
-repeat-idea-sound-disks = 及时更换有故障的磁盘
+repeat-idea-sound-disks = 及时修复或更换磁盘
 repeat-idea-clocks = 保持时钟同步
 repeat-idea-mirror = 用备用镜像仓库保证镜像可用
 repeat-idea-schedulable = 保持节点可调度
@@ -416,6 +417,7 @@ repeat-verdict-deviation = { $reason ->
    *[unplaced] 集群只为 { $workload } 运行了
   } { $count } 个 Pod，而不是 { $requested } 个。
 repeat-verdict-remaining = 结束时仍有{ $kinds }。
+repeat-verdict-one-zone = 若可用区 { $zone } 整体故障，仍会失去 { $total } 个副本中的 { $lost } 个，从而失去多数派。
 repeat-side-as-run = { $name }（实际 { $count } 个）
 repeat-price-machines = 多用 { $count } 台机器
 repeat-price-pods = 多用 { $count } 个 Pod
