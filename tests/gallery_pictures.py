@@ -44,8 +44,8 @@ LESSON_STEPS = {
 SIZE = (560, 280)
 STAGE_STYLE = """
     [data-stage] { position: fixed !important; inset: 0; z-index: 99; background: var(--surface); }
-    [data-stage] :is(.words, .chapters) { display: none !important; }
-    [data-stage] :is(h2, .card-header, .key, .heading, .work, .control, .delivery, .log:has(+ .compute)) { display: none !important; }
+    [data-stage] :is(.words, .chapters, h2, .card-header) { display: none !important; }
+    [data-stage] :is(.key, .heading, .work, .control, .delivery, .log:has(+ .compute)) { display: none !important; }
     [data-stage] .wraps > .compute { grid-column: auto !important; height: 28em !important; }
 """
 """Give the stage the whole window, without its headers and keys."""
