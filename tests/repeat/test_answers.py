@@ -17,17 +17,7 @@ from app.i18n.language import LANGUAGES, use_locale
 from app.teaching.recordings.comparisons import EXPERIMENTS, experiment_result
 from app.world.version import BEHAVIOUR
 from tests.stories.table import STORIES, apply, host, requests
-from tests.support.repetition import (
-    WhatIf,
-    changed,
-    described,
-    kill,
-    names_of,
-    outcomes,
-    plan,
-    scripted,
-    unanimous,
-)
+from tests.support.repetition import WhatIf, changed, kill, names_of, outcomes, plan, scripted
 from tests.support.sides import hatched_us, sides_of
 from tests.support.web_service import deployment, manifest, service
 
@@ -60,7 +50,7 @@ def test_only_five_replicas_survive_two_dead_leaders():
 
 @pytest.fixture(scope="module")
 def failover():
-    run = scripted([kill(10)], 30)
+    run = scripted([kill(10)], 40)
     return run, outcomes(plan(run))
 
 
@@ -123,17 +113,18 @@ ROLLOUT = 22, "restart-rollout", {"kind": "Deployment", "name": "web"}
 )
 def test_first_suggestion_is_the_usual_remedy_and_works(actions, title):
     what_if = WhatIf(scripted(actions, 40))
-    first = what_if.suggestions[0]
-    found = described(unanimous(what_if, first.change, 10 if first.code in ("retries", "toleration") else 2))
-    assert (first.title, found.verdict) == (title, "better"), found.sentence
+    found = what_if.answer(what_if.suggestions[0].change, 10)
+    assert (what_if.suggestions[0].title, found.verdict) == (title, "better"), found.sentence
     assert found.fate in ("gone", "shorter")
 
 
 def test_version_that_crashes_after_it_is_ready_is_rolled_back():
     update = 20, *apply(deployment(3, {"sim/exit-code": "1", "sim/duration": "3s"}))[1:]
     what_if = WhatIf(scripted([WEBSITE, requests(10), update], 50), settles=False)
-    change = next(row.change for row in what_if.suggestions if row.code == "keep-version")
-    assert unanimous(what_if, change, 2).fate == "gone"
+    assert (
+        what_if.answer(next(one.change for one in what_if.suggestions if one.code == "keep-version"), 10).fate
+        == "gone"
+    )
 
 
 def test_retries_do_not_cure_an_overload():
@@ -145,7 +136,7 @@ def test_rollout_that_never_starts_is_not_simply_better():
     update = 13, "submit-manifest", {"manifest": manifest(deployment(image="nginx:1.28"))}
     run = scripted([WEBSITE, (11, "set-requests", {"service": "web", "work_ms": 10}), update], 36)
     too_large = manifest(deployment(resources={"requests": {"cpu": "500"}}))
-    found = described(unanimous(WhatIf(run), Change(edit={3: {"manifest": too_large}}), 5))
+    found = WhatIf(run).answer(Change(edit={3: {"manifest": too_large}}), 10)
     assert found.verdict == "mixed"
     assert 'Only this side ends with "Stalled rollout"' in found.sentence
 

@@ -23,14 +23,14 @@ from tests.stories.table import (
     split,
     write,
 )
-from tests.support.repetition import WhatIf, described, kill, names_of, plan, scripted, unanimous
+from tests.support.repetition import WhatIf, described, kill, names_of, plan, scripted
 from tests.support.web_service import deployment, manifest, service
 
 S = 1_000_000
 slow = pytest.mark.slow
 PARTITION = split(10, "s1", "s2", "w2")
 FOLLOWERS = [kill(10, "s5"), kill(12, "s4"), kill(14, "s3")]
-TASKS = [(10, "submit-tasks", {"count": 14, "cpu_milli": 2_000, "duration_ms": 10_000})]
+TASKS = [(10, "submit-tasks", {"count": 24, "cpu_milli": 2_000, "duration_ms": 10_000})]
 BUDGETED = manifest(deployment(1), budget(minAvailable=1))
 
 
@@ -133,8 +133,7 @@ def case(name, *values, marks=slow):
     ],
 )
 def test_verdict(actions, until_s, change, verdict, words):
-    is_about_luck = verdict == "unclear" or "election_timeout" in change.settings
-    found = described(unanimous(WhatIf(scripted(actions, until_s)), change, 10 if is_about_luck else 2))
+    found = WhatIf(scripted(actions, until_s)).answer(change, 10)
     assert (found.verdict, words in found.sentence) == (verdict, True), found.sentence
 
 
