@@ -86,10 +86,10 @@ class WhatIf:
         return described(self.compare(change, seeds))
 
 
-def unanimous(what_if, change, seeds=1):
-    """Judge a change whose effect needs no luck, as if ten seeds repeated the outcomes of the first few."""
-    first = what_if.compare(change, seeds)
-    return Judgement(first.plans, first.subject, list(first.pairs) * (10 // seeds))
+def unanimous(what_if, change):
+    """Judge a change whose effect needs no luck, as if ten seeds had the outcome of the first."""
+    first = what_if.compare(change, 1)
+    return Judgement(first.plans, first.subject, list(first.pairs) * 10)
 
 
 def names_of(judgement):
