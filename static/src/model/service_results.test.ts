@@ -21,7 +21,7 @@ it.each([
   ],
   [{ ok: 9 }, [burst(2, 5)], /^This rollout dropped no requests \(9 served\).$/],
   [{ ongoing: true }, [], /^No request has failed since/],
-  [{ ok: 9, failed: 4 }, [burst(2)], /may not be the cause.*c1 was killed/],
+  [{ ok: 9, failed: 4 }, [burst(2)], /c1 was killed.*may not be the cause/],
   [{}, [], /^$/],
 ])('describes the rollout %j', (fields, episodes, expected) => {
   const rollout = { workload: '', from_us: 10, cause_seq: 1, ongoing: false, ok: 0, failed: 0, ...fields };

@@ -33,7 +33,7 @@ function costOf(episodes: Episode[]): { count: number; reason: string } {
   return { count, reason: formatMessage('request', `reason-${worst.reason}`, worst.details) };
 }
 
-/** Describe the last rollout, and the last other cause of failures since it began. */
+/** Describe the last other cause of failures since the last rollout began, and then that rollout. */
 export function costTexts(report: Report, key: string, { rollout }: Partial<Backends>): string[] {
   const failing = failuresOf(report, key)
     .filter(({ to_us }) => (to_us ?? Infinity) >= (rollout?.from_us ?? 0))
@@ -49,7 +49,7 @@ export function costTexts(report: Report, key: string, { rollout }: Partial<Back
   else if (rollout?.ongoing && !other && report.figures) texts.push(serviceText('rollout-ongoing'));
   if (other) {
     const cost = costOf(other.cause ? causedBy(other.cause.seq) : [other]);
-    texts.push(serviceText('fault-cost', { ...cost, cause: causeText({ cause: other.cause }) }));
+    texts.unshift(serviceText('fault-cost', { ...cost, cause: causeText({ cause: other.cause }) }));
   }
   return texts;
 }
