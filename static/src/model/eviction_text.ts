@@ -18,7 +18,7 @@ export function failureLines(failure: NodeFailure, nowUs: number): [belief: stri
   ];
 }
 
-/** The sentences of these stages are about tasks, and can name several nodes. */
+/** The sentences of these stages are about pods, and can name several nodes. */
 const SHARED = ['evicted', 'tolerated', 'no-leader'];
 const LISTED_MAX = 4;
 

@@ -136,5 +136,5 @@ it('names every node whose tasks share a fate', () => {
   const failures = ['evicted', 'empty', 'evicted'].map(
     (stage, at) => ({ node: `c${at + 1}`, stage }) as NodeFailure,
   );
-  expect(failureSentence(failures[0]!, 0, failures)).toContain('The tasks on c1 and c3 were evicted');
+  expect(failureSentence(failures[0]!, 0, failures)).toContain('The pods on c1 and c3 were evicted');
 });

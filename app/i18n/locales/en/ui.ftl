@@ -91,7 +91,7 @@ ui-cluster-queue-details = Show the result for each node
 ui-cluster-key-guarded = protected by a disruption budget
 ui-cluster-hint = Drag to cut links. Click anything to act on it.
 ui-cluster-hint-read-only = Click anything to inspect it.
-ui-cluster-tasks-on = Tasks: { $count }
+ui-cluster-tasks-on = Pods: { $count }
 ui-cluster-zone-name = Zone { $zone }
 ui-task-list = Tasks. Choose one with the arrow keys, and press Enter for its menu.
 ui-task-follow = Follow
@@ -165,9 +165,9 @@ ui-eviction-short-evicting = { $timing ->
     [due] evicting now
    *[unknown] eviction ahead
   }
-ui-eviction-short-evicted = tasks evicted
-ui-eviction-short-empty = no tasks
-ui-eviction-short-tolerated = tasks stay
+ui-eviction-short-evicted = pods evicted
+ui-eviction-short-empty = no pods
+ui-eviction-short-tolerated = pods stay
 ui-eviction-short-returning = reconnecting
 ui-eviction-short-no-leader = needs a leader
 ui-eviction-short-no-api-server = needs the API
@@ -182,22 +182,22 @@ ui-eviction-unnoticed = { $timing ->
   }
 ui-eviction-evicting = { $timing ->
     [exact] { $node } is marked unreachable, and eviction starts in { $seconds } s.
-    [due] The eviction of the tasks on { $node } is being committed.
+    [due] The eviction of the pods on { $node } is being committed.
    *[unknown] { $node } is marked unreachable. The eviction time is unknown, because of a changed clock, another taint or missing history.
   }
-ui-eviction-evicted = The tasks on { $node } were evicted, so their controllers can replace them elsewhere.
-ui-eviction-empty = { $node } is marked unreachable, and gets no new tasks.
-ui-eviction-tolerated = The tasks on { $node } tolerate an unreachable node, so they are not evicted.
+ui-eviction-evicted = The pods on { $node } were evicted, so their controllers can replace them elsewhere.
+ui-eviction-empty = { $node } is marked unreachable, and gets no new pods.
+ui-eviction-tolerated = The pods on { $node } tolerate an unreachable node, so they are not evicted.
 ui-eviction-returning = { $node } stays marked unreachable until its next heartbeat commits.
-ui-eviction-no-leader = No task can be evicted from { $node } until a leader can commit.
-ui-eviction-no-api-server = Kubernetes cannot check { $node } or evict its tasks until the API server runs again.
+ui-eviction-no-leader = No pod can be evicted from { $node } until a leader can commit.
+ui-eviction-no-api-server = Kubernetes cannot check { $node } or evict its pods until the API server runs again.
 ui-eviction-all-silent = Every node is silent, so Kubernetes suspects its own network and evicts nothing.
 ui-eviction-zone-silent = Most nodes in the zone of { $node } are silent, so Kubernetes evicts nothing there.
 ui-eviction-rate-limited = { $node } waits for its turn, because Kubernetes limits the eviction rate in each zone.
 ui-cluster-zone-summary =
     Nodes: { $nodes }
     Unavailable: { $down }
-    Running tasks: { $running }
+    Running pods: { $running }
 ui-cluster-details = Details
 ui-decree-proposers = Proposers
 ui-decree-acceptors = Acceptors
@@ -234,7 +234,7 @@ ui-overview-elected = { $node } won the election and is taking over.
 ui-overview-paused = Paused
 ui-overview-api-down = The API server is not running, so no task can be submitted.
 ui-overview-heartbeats-block = { $node } cannot commit, but its heartbeats keep others from timing out.
-ui-overview-tasks-continue = Running tasks continue.
+ui-overview-tasks-continue = Running pods continue.
 ui-overview-why-eviction = Each compute node renews a lease as its heartbeat. After { $grace_us } without a renewal, Kubernetes marks the node unreachable. Pods tolerate that for { $toleration_us } by default, and are then evicted and replaced. Each of these steps is a log entry, so it needs a quorum.
 ui-overview-why-leader = The leader appends every write and every scheduling decision to a replicated log. An entry commits once a quorum, { $q2 } of { $members } replicas, has stored it. Every election needs at least one of those replicas, so no committed entry is lost. The leader's heartbeats reset the followers' election timers.
 ui-overview-why-unanswered = A quorum is not enough: a client is served only if its response arrives before its timeout. Requests that timed out may still be processed, and retries add to the load. Reduce the load or end the faults to recover.

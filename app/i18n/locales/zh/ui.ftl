@@ -85,7 +85,7 @@ ui-cluster-queue-details = 查看每个节点的结果
 ui-cluster-key-guarded = 受干扰预算保护
 ui-cluster-hint = 拖动可切断链路，点击任意对象可对其操作。
 ui-cluster-hint-read-only = 点击任意对象可查看详情。
-ui-cluster-tasks-on = 任务数：{ $count }
+ui-cluster-tasks-on = Pod 数：{ $count }
 ui-cluster-zone-name = 可用区 { ZONE($zone) }
 ui-task-list = 任务。用方向键选择任务，按 Enter 打开菜单。
 ui-task-follow = 跟踪
@@ -159,9 +159,9 @@ ui-eviction-short-evicting = { $timing ->
     [due] 正在驱逐
    *[unknown] 驱逐时间未知
   }
-ui-eviction-short-evicted = 任务已驱逐
-ui-eviction-short-empty = 没有任务
-ui-eviction-short-tolerated = 任务保留
+ui-eviction-short-evicted = Pod 已驱逐
+ui-eviction-short-empty = 没有 Pod
+ui-eviction-short-tolerated = Pod 保留
 ui-eviction-short-returning = 正在重连
 ui-eviction-short-no-leader = 等待领导者
 ui-eviction-short-no-api-server = 等待 API 服务器
@@ -176,22 +176,22 @@ ui-eviction-unnoticed = { $timing ->
   }
 ui-eviction-evicting = { $timing ->
     [exact] { $node } 已被标记为不可达，{ $seconds } 秒后开始驱逐。
-    [due] 正在提交对 { $node } 上任务的驱逐。
+    [due] 正在提交对 { $node } 上 Pod 的驱逐。
    *[unknown] { $node } 已被标记为不可达。由于时钟被修改、存在其他污点或缺少历史记录，驱逐时间未知。
   }
-ui-eviction-evicted = { $node } 上的任务已被驱逐，控制器可以在其他节点上重建它们。
-ui-eviction-empty = { $node } 已被标记为不可达，不再接收新任务。
-ui-eviction-tolerated = { $node } 上的任务容忍节点不可达，因此不会被驱逐。
+ui-eviction-evicted = { $node } 上的 Pod 已被驱逐，控制器可以在其他节点上重建它们。
+ui-eviction-empty = { $node } 已被标记为不可达，不再接收新 Pod。
+ui-eviction-tolerated = { $node } 上的 Pod 容忍节点不可达，因此不会被驱逐。
 ui-eviction-returning = 在下一次心跳提交之前，{ $node } 仍被标记为不可达。
-ui-eviction-no-leader = 在领导者能够提交之前，无法从 { $node } 驱逐任何任务。
-ui-eviction-no-api-server = 在 API 服务器恢复之前，Kubernetes 无法检查 { $node }，也无法驱逐其上的任务。
-ui-eviction-all-silent = 所有节点都没有心跳，Kubernetes 怀疑是自身网络故障，因此不驱逐任务。
+ui-eviction-no-leader = 在领导者能够提交之前，无法从 { $node } 驱逐任何 Pod。
+ui-eviction-no-api-server = 在 API 服务器恢复之前，Kubernetes 无法检查 { $node }，也无法驱逐其上的 Pod。
+ui-eviction-all-silent = 所有节点都没有心跳，Kubernetes 怀疑是自身网络故障，因此不驱逐 Pod。
 ui-eviction-zone-silent = { $node } 所在可用区的多数节点没有心跳，Kubernetes 暂停在该可用区驱逐。
 ui-eviction-rate-limited = Kubernetes 限制每个可用区的驱逐速率，{ $node } 正在排队。
 ui-cluster-zone-summary =
     { $nodes } 个节点
     { $down } 个不可用
-    { $running } 个任务运行中
+    { $running } 个 Pod 运行中
 ui-cluster-details = 详情
 ui-decree-proposers = 提案者
 ui-decree-acceptors = 接受者
@@ -228,7 +228,7 @@ ui-overview-elected = { $node } 已当选，正在接管。
 ui-overview-paused = 已暂停
 ui-overview-api-down = API 服务器未运行，因此无法提交任务。
 ui-overview-heartbeats-block = { $node } 无法提交，但它的心跳使其他副本不会超时。
-ui-overview-tasks-continue = 运行中的任务不受影响。
+ui-overview-tasks-continue = 运行中的 Pod 不受影响。
 ui-overview-why-eviction = 每个计算节点通过续租来发送心跳。{ $grace_us } 内没有续租，Kubernetes 就把该节点标记为不可达。Pod 默认容忍 { $toleration_us }，之后被驱逐并重建。每一步都是一条日志，因此都需要法定人数。
 ui-overview-why-leader = 领导者把每次写入和每个调度决定追加到复制日志中。法定人数（{ $members } 个副本中的 { $q2 } 个）保存后，条目即提交。每次选举都至少需要其中一个副本参与，因此已提交的条目不会丢失。领导者的心跳会重置跟随者的选举计时器。
 ui-overview-why-unanswered = 仅有法定人数还不够：响应必须在超时之前到达，客户端才算得到服务。已超时的请求仍可能被处理，而重试会加重负载。降低负载或结束故障即可恢复。

@@ -44,6 +44,9 @@ export const WORDING_RELATIONS: Relations = {
       )
     );
   }),
+  "a workload's pods are not called tasks": ({ items, log }) =>
+    log.events('object-stored').some(({ kind }) => kind === 'Job') ||
+    !items.some(({ text }) => /Running tasks|tasks (on|evicted|stay)/.test(text)),
   'no crash is predicted for a node that is down': noSentence(
     ({ text }, log) => /will (crash|shut)/.test(text) && !namesIn(text).every(log.isUp),
   ),
