@@ -212,6 +212,7 @@ function hasItsRole(log: LogReading, { subject, data }: Shown): boolean {
   const [node, { role = 'follower' }] = [subject!, log.get('memory', subject!)];
   if ((data.state === 'leader') !== (node === log.leader)) return false;
   if ((data.state === 'down') !== (log.get('node', node).state === 'down')) return false;
+  if (log.claimants.includes(node) && !['leader', 'stale'].includes(data.state)) return false;
   if (data.label === 'follower') {
     const isInTouch = largestSides(log).some((side) => side.some((voter) => log.connected(node, voter)));
     return role === 'follower' && (!log.members.includes(node) || (log.canVote(node) && isInTouch));

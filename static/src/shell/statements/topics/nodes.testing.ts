@@ -91,6 +91,9 @@ export const nodes: Topic = {
     'a crashed replica misses routine entries': {
       steps: [[8, ...on('kill', 's2'), { ...ONE_TASK, client: 'w1' }]],
     },
+    'a leader with a full disk loses its quorum': {
+      steps: [[2, { type: 'fill-disk', node: 's1' }, ...on('kill', 's2', 's3')]],
+    },
     'a slow disk': { steps: [[1, { type: 'slow-disk', node: 's2' }]] },
     'a rejected forgery': { steps: [[3, FORGERY]] },
     'accepted forgeries': {
