@@ -235,7 +235,7 @@ export class Toasts {
 function undoneText(command: Command): string | undefined {
   if (unbatch(command).length > 1) return ui('toast-undone');
   const fault = FAULTS.find((info) => info.begin === command.type && info.end === 'end-fault');
-  return fault === undefined ? undefined : ui('toast-end-fault', { title: faultTitle(fault.name) });
+  return fault === undefined ? undefined : ui('toast-fault-ended', { title: faultTitle(fault.name) });
 }
 
 /** A long key or value is shortened, so that its notice does not move the page. */

@@ -19,6 +19,7 @@ import { appContext } from '../page/app.svelte';
 import { dialogs } from '../page/dialogs.svelte';
 import { stageFocus } from '../page/focus.svelte';
 import { stubSize } from '../page/testing';
+import { resultText } from '../page/toasts.svelte';
 import { inverseOf } from '../page/undo';
 import { linkMenu, messageMenu, networkMenu, nodeMenu } from '../panels/actions/menus';
 import NodeList from '../panels/actions/NodeList.svelte';
@@ -91,6 +92,8 @@ class Page extends SimulatedRun {
       (one) => !INAPPLICABLE.some((known) => known.test(one)),
     );
     expect.soft(problems, source).toEqual([]);
+    const unfilled = distinct.map(resultText).filter((text) => /\{\$|undefined|NaN/.test(text));
+    expect.soft(unfilled, `confirmations of ${source}`).toEqual([]);
     for (const { type } of distinct.flatMap(unbatch)) this.checked.add(type);
   }
 

@@ -76,7 +76,7 @@ function endItems(app: AppState, isWanted: (fault: ActiveFault) => boolean): Men
     .flatMap(({ title, end }) =>
       acting(app, end.type, {
         label: ui('end-of', { title }),
-        run: () => void app.send(end, { text: ui('toast-end-fault', { title }) }),
+        run: () => void app.send(end, { text: ui('toast-fault-ended', { title }) }),
       }),
     );
 }

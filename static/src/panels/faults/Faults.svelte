@@ -23,7 +23,7 @@ The fault palette: active faults with buttons to end them, available faults with
   let open = $state<string | null>(null);
 
   function end(one: ActiveFault): void {
-    void app.send(one.end, { text: ui('toast-end-fault', { title: one.title }) });
+    void app.send(one.end, { text: ui('toast-fault-ended', { title: one.title }) });
   }
 
   function toggle(name: string): void {
