@@ -69,6 +69,14 @@ def test_language_has_every_message(language):
 
 
 @pytest.mark.parametrize("language", OTHERS)
+def test_zone_of_a_partition_is_translated(language):
+    partitions = {name: text for name, text in messages(language).items() if "partition" in name}
+    assert [
+        name for name, text in partitions.items() if "label" in displayed(text) and "ZONE(" not in text
+    ] == []
+
+
+@pytest.mark.parametrize("language", OTHERS)
 def test_translations_use_the_same_arguments(language):
     english = messages(ENGLISH)
     wrong = [

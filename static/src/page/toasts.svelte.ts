@@ -265,8 +265,8 @@ export function resultText(command: Command): string {
   };
   const many = String(command.label ?? '').includes(',') ? '-many' : '';
   const code = `toast-${command.type}${many}`;
-  const label = typeof command.label === 'string' ? command.label.replace(/^zone/, 'Zone') : '';
-  if (has('ui', code)) return ui(code, { ...fields, label: label || ui('whole-network') });
+  const label = typeof command.label === 'string' ? command.label : '';
+  if (has('ui', code)) return ui(code, { ...fields, label: label || ui('whole-network') }).replace(/^zone /, 'Zone ');
   const description = fault === undefined ? '' : faultDescription(fault.name, fields);
   if (description !== '') return description + punctuation('stop');
   return ui('toast-requested', { action: formatMessage('command', command.type, fields) });

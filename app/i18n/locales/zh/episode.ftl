@@ -152,7 +152,7 @@ episode-action-isolate-node = { $role ->
   }
 episode-action-node-restarted = { $node } 重启
 episode-action-node-resumed = { $node } 恢复运行
-episode-action-partition = 网络发生分区{ OPTIONAL($label, before: "（", after: "）") }
+episode-action-partition = 网络发生分区{ OPTIONAL(ZONE($label), before: "（", after: "）") }
 episode-action-heal-network = 网络恢复
 episode-action-deliver-message = 手动投递了一条消息
 episode-action-heal-partition = 分区恢复

@@ -15,7 +15,7 @@ event-timer-fired = { $node } { $name ->
   }
 event-run-started = 运行 { $scenario } 开始，种子为 { $seed }
 event-node-killed = { $node } 宕机
-event-node-restarted = { $node } 已从磁盘恢复并重启
+event-node-restarted = { $node } 已从磁盘重启
 event-node-paused = { $node } 已暂停
 event-node-resumed = { $node } 继续运行；期间积压了 { $waiting } 条消息
 event-clock-changed = { $node } 的时钟已改变：漂移 { $drift_ppm }，墙上时钟偏差 { $offset_us }

@@ -662,7 +662,7 @@ ui-toast-set-background = { $on ->
    *[no] 流量已关闭。
   }
 ui-toast-kill-node = { $node } 已宕机。
-ui-toast-restart-node = { $node } 已从磁盘恢复并重启。
+ui-toast-restart-node = { $node } 已从磁盘重启。
 ui-toast-pause-node = { $node } 已暂停，消息将排队等待。
 ui-toast-resume-node = { $node } 继续运行。
 ui-toast-partition = { ZONE($label) } 已被隔离。
@@ -806,7 +806,7 @@ ui-mark-node-killed = { $node } 宕机
 ui-mark-node-restarted = { $node } 重启
 ui-mark-node-paused = { $node } 暂停
 ui-mark-node-resumed = { $node } 继续
-ui-mark-network-partitioned = { $label } 被分隔
+ui-mark-network-partitioned = { ZONE($label) } 被分隔
 ui-mark-partition = 网络分区
 ui-mark-partition-healed = { ZONE($label) } 恢复
 ui-mark-link-cut = { $link } 断开
