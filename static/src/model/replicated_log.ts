@@ -215,7 +215,8 @@ export class ReplicatedLog {
   /** Count the committed slots that a replica lacks. Return 0 if all of them are `hidden`. */
   lagOf(node: string, hidden: readonly number[] = []): number {
     const stored = [...this.slots].filter(([, copies]) => copies.has(node)).map(([slot]) => slot);
-    const held = stored.filter((slot) => slot <= this.commitIndex);
+    const lost = new Set(this.lostSlots(node));
+    const held = stored.filter((slot) => slot <= this.commitIndex && !lost.has(slot));
     // A crashed replica has no commit index, so only what follows the end of its disk is known to be missing.
     const from =
       this.commitIndexOf(node) ?? Math.max(this.snapshotOf(node), held.at(-1) ?? (stored[0] ?? 1) - 1);

@@ -157,7 +157,7 @@ describe.each(['raft', 'multipaxos'] as const)('%s', (protocol) => {
   it('keeps an entry that will be overwritten in view', () => {
     const majority = 'a=1 b=2@2 c=3@2 d=4@2 e=5@2 f=6@2 |';
     const state = cluster(protocol, ['a=1 | x=7', majority, majority], [2, 's2']);
-    expect(drawn(state).slice(0, 3)).toEqual(['2 … 4 5 6', '| x=7! (4 behind)', 'b=2 d=4 e=5 f=6 |']);
+    expect(drawn(state).slice(0, 3)).toEqual(['2 … 4 5 6', '| x=7! (5 behind)', 'b=2 d=4 e=5 f=6 |']);
     expect(lossOf(state, logGrid(state, { columns: 4 }))).toMatch(/^x=7 on s1 will be overwritten: .*2/);
   });
 
@@ -220,7 +220,7 @@ describe('Raft', () => {
 
   it('loses everything after a conflict', () => {
     const state = cluster('raft', ['| lease x=7 y=8', 'no-op@2 |', 'no-op@2 |'], [2, 's2']);
-    expect(drawn(state)[1]).toBe('| lease! x=7! y=8!');
+    expect(drawn(state)[1]).toBe('| lease! x=7! y=8! (1 behind)');
     expect(lossOf(state, logGrid(state, { columns: 4 }))).toBe(
       'x=7, y=8 on s1 will be overwritten: entry 1 of term 2 is committed instead',
     );
