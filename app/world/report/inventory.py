@@ -103,9 +103,10 @@ class Subject(Struct):
     """A workload, Job, CronJob or Service.
 
     parent: the Deployment of a ReplicaSet.
-    spec, template: checksums.
+    spec, template, resources: checksums.
     revised_by: the action that created it or last changed its pod template, at `revised_us`.
     changed_by: the same for any change of its spec, or its deletion.
+    shrunk_by: the action that last lowered its `replicas` or changed its containers' `resources`.
     reduced_by: the action that last took a pod from it, at `reduced_us`. loss: how that pod was lost.
     timed_out: its rollout has passed the progress deadline.
     has_served: it has had a serving pod since it has wanted one. For a Job, any pod.
@@ -142,6 +143,9 @@ class Subject(Struct):
     is_unnamed: bool = False
     letters: list[str] = []
     revisions: dict[str, tuple[int, bool]] = {}
+    replicas: int = 0
+    resources: int = 0
+    shrunk_by: Action | None = None
 
 
 class Inventory(Struct):

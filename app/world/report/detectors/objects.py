@@ -378,6 +378,7 @@ def _store_subject(context: Context, name: str, stored: Fields) -> None:
             return
     if (checksum := crc32(msgspec.msgpack.encode(spec))) != subject.spec:
         _on_spec_changed(context, name, subject, stored)
+        _note_size(subject, spec)
         subject.spec = checksum
     if kind == "Service":
         subject.selector = spec.get("selector") or {}
@@ -395,6 +396,15 @@ def _store_subject(context: Context, name: str, stored: Fields) -> None:
     subject.is_rolling_out = subject.is_rolling_out and not is_rolled_out(kind, stored)
     subject.timed_out = condition(status, "Progressing").get("reason") == "ProgressDeadlineExceeded"
     context.signals.append(SubjectChanged(name))
+
+
+def _note_size(subject: Subject, spec: Fields) -> None:
+    containers = (spec.get("template") or {}).get("spec", {}).get("containers") or ()
+    resources = crc32(msgspec.msgpack.encode([container.get("resources") for container in containers]))
+    replicas = spec.get("replicas", 1) or 0
+    if subject.spec and (replicas < subject.replicas or resources != subject.resources):
+        subject.shrunk_by = subject.changed_by
+    subject.replicas, subject.resources = replicas, resources
 
 
 def _on_spec_changed(context: Context, name: str, subject: Subject, stored: Fields) -> None:

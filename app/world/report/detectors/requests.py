@@ -170,10 +170,9 @@ def _exceeds_capacity(context: Context, service: str) -> bool:
 
 def _overload_cause(context: Context, event: RequestEnded, stream: Stream) -> Action | None:
     """Return the action that raised the load or shrank the workload."""
-    pod, subjects = context.inventory.pods.get(event.pod), context.inventory.subjects
-    owner, service = subjects.get(pod.owner if pod else ""), subjects.get(f"Service/{event.service}")
-    shrunk_by = owner.changed_by if owner and service and owner.changed_by == service.reduced_by else None
-    return latest(stream.set_by, shrunk_by)
+    pod = context.inventory.pods.get(event.pod)
+    owner = context.inventory.subjects.get(pod.owner if pod else "")
+    return latest(stream.set_by, owner.shrunk_by if owner else None)
 
 
 def _subject_of(context: Context, event: RequestEnded, stream: Stream) -> tuple[str, Action | None]:
