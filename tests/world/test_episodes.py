@@ -380,6 +380,17 @@ def test_one_repair_ends_an_overload(fields, rate):
     assert story(run) == ["requests-failing/queue-full < set-requests"]
 
 
+@pytest.mark.slow
+def test_overload_is_blamed_on_the_lost_capacity_and_not_on_a_later_rollout():
+    run, web = (
+        website(service(), deployment(resources={"limits": {"cpu": "1"}})),
+        {"kind": "Deployment", "name": "web"},
+    )
+    act(run, 4, "scale-object", **web, replicas=1)
+    act(run, 50, "set-image", **web, image="web:v2")
+    assert story(run)[-1] == "requests-failing/queue-full < scale-object..."
+
+
 def blamed(run, kind):
     return [[action.code for action in one.actions] for one in run.report().episodes if one.kind == kind]
 
@@ -574,3 +585,18 @@ def test_violation_is_listed_at_the_time_of_its_entry():
     lines = [line for line in run.report().lines if line.kind == "violation"]
     assert lines
     assert [line.at_us for line in lines] == [run.entries[line.seq].at_us for line in lines]
+
+
+@pytest.mark.slow
+def test_start_that_a_probe_keeps_killing_is_reported_with_its_first_back_off():
+    run, probe = started(), {"httpGet": {"port": 80}, "periodSeconds": 2}
+    act(
+        run,
+        1,
+        "submit-manifest",
+        manifest=manifest(deployment(1, {"sim/listen-after": "15s"}, startupProbe=probe)),
+    )
+    while "CrashLoopBackOff" not in str(run.picture["Pod"]) and run.now_s < 90:
+        run.advance(0.5)
+    run.advance(2)
+    assert story(run) == ["workload-not-started/startup-probe < submit-manifest..."]

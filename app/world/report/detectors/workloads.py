@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from app.vocabulary.ids import SECOND
 from app.world.report.context import NEVER, Context
-from app.world.report.crashes import explain
+from app.world.report.crashes import PROBE_REASONS, explain
 from app.world.report.detector import Detector, on
 from app.world.report.detectors.crash_loops import is_down_in_loop
 from app.world.report.inventory import Pod, PodChanged, Subject, SubjectChanged
@@ -14,7 +14,7 @@ PROBLEM_US = 10 * SECOND
 """How long a pod's problem must last. During a normal rollout, a pod can wait briefly for the room of an old one."""
 START_US = 60 * SECOND
 """How long a pod without a known problem may take to become ready."""
-_LASTING = ("config", "image", "too-large")
+_LASTING = ("config", "image", "too-large", *PROBE_REASONS)
 """No healthy start passes through these problems, so they are reported at once."""
 _WAITING_KINDS = ("workload-not-started", "rollout-stalled", "pods-not-ready")
 
@@ -93,7 +93,7 @@ class Workloads(Detector):
         if context.ongoing("crash-loop", name) and (pod is None or pod.crash):
             return ""
         due_us = since_us + (PROBLEM_US if pod and pod.problem else START_US)
-        if pod and pod.problem in _LASTING:
+        if pod and explain(pod)[0] in _LASTING:
             due_us = since_us
         is_rollout = subject.is_rolling_out and (
             pod.created_us >= subject.revised_us if pod else subject.timed_out
@@ -136,7 +136,7 @@ class Workloads(Detector):
 
 def _urgency(wait: tuple[Pod, int]) -> tuple[bool, bool, int]:
     pod, since_us = wait
-    return pod.problem not in _LASTING, not pod.problem, since_us
+    return explain(pod)[0] not in _LASTING, not pod.problem, since_us
 
 
 def _report_down(context: Context, name: str, subject: Subject) -> None:
