@@ -23,7 +23,7 @@ it('does not count a spare as a replica', () => {
   const members = ['s1', 's2', 's3'];
   const state = stateOf({
     run: { run: { constants: { protocol: 'raft' } } },
-    node: storage([...members, 's4']),
+    node: storage(['s1'], ['s2'], ['s3'], ['s4']),
     configuration: { current: { members } },
   });
   expect(clusterTitle(state, false)).toBe('3 replicas');
