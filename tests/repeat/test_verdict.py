@@ -74,6 +74,20 @@ def test_sending_no_requests_is_not_better():
     assert (verdict, trends["failed_requests"]) == ("unclear", "not-exercised")
 
 
+def test_gain_elsewhere_is_not_better_while_the_subject_is_much_longer():
+    before = {"episode_us": S, "overwritten_writes": 1}
+    assert decide((20, before, {"episode_us": S}))[0] == "better"
+    assert decide((10, before, {"episode_us": 0}), (10, before, {"episode_us": 12 * S}))[0] == "unclear"
+
+
+@pytest.mark.parametrize(("wins", "losses", "is_promising"), [(2, 0, False), (3, 0, True), (3, 1, False)])
+def test_problem_that_only_some_seeds_have_gets_more_seeds(wins, losses, is_promising):
+    failing, healthy = figures({"failed_requests": 20}), figures({})
+    pairs = [(failing, healthy)] * wins + [(healthy, failing)] * losses + [(healthy, healthy)] * 4
+    findings = {finding.name: finding for finding in compare_figures(pairs)}
+    assert findings["failed_requests"].is_promising == is_promising
+
+
 def with_added_seeds(draw):
     pairs = []
     for seeds in (20, 40, 80):

@@ -112,7 +112,8 @@ class Finding(Struct):
     def is_promising(self) -> bool:
         """Whether the evidence is one-sided, but not yet enough."""
         is_uneven = self.has_outliers or min(sign_test(self.signs), sign_test(self.large)) < PROMISING
-        return self.trend in ("unclear", "open") and is_uneven
+        is_unopposed = 3 <= abs(sum(self.signs)) == sum(map(abs, self.signs))
+        return self.trend in ("unclear", "open") and (is_uneven or is_unopposed)
 
     def burdens(self, side: int) -> bool:
         """Return whether a side more often violates a check or ends with this problem, however rarely."""
@@ -154,6 +155,9 @@ def overall(findings: Sequence[Finding], is_idle: bool) -> Verdict:
         return "not-exercised" if is_identical or is_idle else "unclear"
     if len(trends) > 1 or any(one.burdens("better" in trends) for one in findings):
         return "mixed"
+    old, new = (mean or 0 for mean in findings[0].means)
+    if "better" in trends and findings[0].name.startswith("episode_") and new > LARGE * old > 0:
+        return "unclear"  # A gain elsewhere does not outweigh a subject that is much worse on average.
     return "better" if "better" in trends else "worse"
 
 
