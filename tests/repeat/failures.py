@@ -217,6 +217,13 @@ FAILURES = {
     "two-zones": Failure("zones", [lose_zone_of("s1")], 25, {"replicas": 3, "zones": 2}),
     "uneven-zones": Failure("even", [lose_zone_of("s1")], 25, {"placement": "3+1+1"}),
     "even-replicas": Failure("odd-spread", [lose_zone_of("s1")], 25, {"replicas": 4, "zones": 2}),
+    "unreachable-zone": Failure(
+        "even network",
+        [(10, "partition", {"groups": [["s1", "s2", "s3"], ["w1", "w2", "api1"]]})],
+        28,
+        {"placement": "3+0+0"},
+    ),
+    "isolated-majority": Failure("network", [(10, "isolate-node", {"node": "s2"})], 15, {"replicas": 2}),
     "lost-quorum": Failure("replicas", [kill(10, "s2")], 15, {"replicas": 2}),
     "three-groups": Failure(
         "network", [(10, "partition", {"groups": [["s1", "s2"], ["s3"], ["s4", "s5"]]})], 15

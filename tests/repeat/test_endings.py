@@ -198,7 +198,7 @@ def test_more_pods_do_not_escape_the_loss_of_all_their_nodes(workload):
     what_if = WhatIf(scripted([workload, kill(18, "c3"), kill(18, "c4")], 19), settles=False)
     for pair in what_if.compare(offered(what_if)["pods"], 3).pairs:
         for side in pair:
-            assert sorted(side.results[2].names + side.results[3].names) == ["c3", "c4"]
+            assert side.results[2].names == ["c3", "c4"]
     with pytest.raises(RepeatError, match="kills no node"):
         what_if.compare(Change(restart=[1]))
 

@@ -7,6 +7,7 @@ import pytest
 from msgspec.structs import replace
 
 import synod
+from app.experiments.repeat.change import Change, both_sides
 from app.experiments.repeat.inputs import meaning, recorded_text
 from app.experiments.repeat.trial import Trial, simulate, with_seed
 from tests.repeat.failures import TAINTS
@@ -137,6 +138,15 @@ def test_last_action_is_repeated_by_role(actions, change, text, status, names):
     other = changed(scripted(actions, 7), **change)
     result = outcome_of(other).results[other.steps[-1].number]
     assert (meaning(other.steps[-1]), result.status, sorted(result.names)) == (text, status, names.split())
+
+
+@pytest.mark.parametrize("actions", [[kill(5, "c3"), kill(5, "c4")], [cut(5, "c3", "c4")]])
+def test_added_compute_nodes_are_lost_with_their_zone(actions):
+    larger = both_sides(plan(scripted(actions, 6)), Change({"compute_nodes": 12}))[1]
+    assert meaning(larger.steps[0]).endswith("all compute nodes of a zone")
+    lost = outcome_of(larger).results[1].names
+    zones = [machine.zone for machine in larger.scenario().machines if machine.node in lost]
+    assert (len(lost), len(set(zones))) == (4, 1)
 
 
 def test_partition_leaves_out_no_added_node():

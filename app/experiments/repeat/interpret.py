@@ -78,7 +78,7 @@ def _with_roles(step: Step, following: Iterable[Recorded], cluster: Cluster, ear
     if step.type in _POWER:
         step = _with_other_nodes(step, following, cluster)
     roles = {}
-    for command in [] if step.group else step.commands:
+    for command in [] if step.group and step.group.kind != "zone-compute" else step.commands:
         for field, kind in targets(command).items():
             if role := _role(command, kind, str(command[field]), cluster, earlier):
                 roles[str(command[field])] = role
@@ -92,10 +92,12 @@ def _with_other_nodes(step: Step, following: Iterable[Recorded], cluster: Cluste
         if one.at_us != step.at_us or one.command["type"] != step.type:
             break
         alike.append(one)
-    members = cluster.zone_members(cluster.zone_of(step.commands[0]["node"]), step.type)
-    commands = [one.command for one in alike[: len(members)]]
-    if step.type in _STOPS and (zone := _zone_role([one["node"] for one in commands], step.type, cluster)):
-        return replace(step, commands=commands, group=zone)
+    for role, recognise in (("", _zone_role), ("compute", _compute_role)):
+        members = cluster.zone_members(cluster.zone_of(step.commands[0]["node"]), step.type, role)
+        commands = [recorded.command for recorded in alike[: len(members)]]
+        nodes = [command["node"] for command in commands]
+        if step.type in _STOPS and (zone := recognise(nodes, step.type, cluster)):
+            return replace(step, commands=commands, group=zone)
     commands = [recorded.command for recorded in alike]
     if step.type in _STOPS and (zone := _replicas_role([command["node"] for command in commands], cluster)):
         return replace(step, commands=commands, group=zone)
@@ -107,9 +109,24 @@ def _replicas_role(nodes: Sequence[str], cluster: Cluster) -> Role | None:
     zone = cluster.zone_of(nodes[0])
     voters = [node for node in cluster.voters if cluster.zone_of(node) == zone]
     is_whole = sorted(nodes) == sorted(voters) and set(nodes) <= set(cluster.running("storage"))
-    if zone and is_whole and 1 < len(nodes) < len(cluster.voters) <= 2 * len(nodes):
+    if (
+        zone
+        and is_whole
+        and len(cluster.zones) > 1
+        and len(nodes) > 1
+        and 2 * len(nodes) >= len(cluster.voters)
+    ):
         return Role("zone-replicas", zone, ("leads",) if cluster.leader in nodes else ())
     return None
+
+
+def _compute_role(nodes: Sequence[str], command: str, cluster: Cluster) -> Role | None:
+    """Recognise the compute nodes of one of several zones. Each keeps its own role too, which selects the zone."""
+    if len(nodes) < 2 or len(cluster.zones) < 2:
+        return None
+    zone = cluster.zone_of(nodes[0])
+    is_whole = set(nodes) == set(cluster.zone_members(zone, command, "compute"))
+    return Role("zone-compute", zone) if is_whole else None
 
 
 def _zone_role(nodes: Sequence[str], command: str, cluster: Cluster) -> Role | None:
@@ -163,6 +180,9 @@ def _partition(step: Step, cluster: Cluster, earlier: list[Step]) -> Step:
             return replace(step, group=zone)
         if zone := _zone_role(largest, step.type, cluster):
             return replace(step, group=zone, others=sides[0])
+        if len(largest) == len(voters) and (zone := _replicas_role(largest, cluster)):
+            return replace(step, group=zone, others=sides[0])
+        step = replace(step, group=_compute_role(sides[0], step.type, cluster))
         count = len(voters & set(sides[0]))
         has_client = any(cluster.nodes.get(name, {}).get("role") not in SIZED_ROLES for name in sides[0])
         if count and count == (len(voters) - 1) // 2 and (count > 1 or has_client):

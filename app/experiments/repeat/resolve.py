@@ -36,6 +36,9 @@ class Resolution:
         self.missing: list[str] = []
         self.binding: Binding = {name: [name] for name in names_of(step) if name not in step.roles}
         group = step.group
+        if group and group.kind == "zone-compute":
+            self._choose_compute_zone(group)
+            return
         if group and group.kind in ZONES:
             self._choose_zone(group)
         for name, role in sorted(step.roles.items(), key=lambda item: item[1].kind != "earlier"):
@@ -87,11 +90,7 @@ class Resolution:
     def _choose_zone(self, role: Role) -> None:
         cluster, command = self._cluster, self._step.type
         leading = cluster.zone_of(cluster.leader)
-        zones = [
-            one
-            for one in dict.fromkeys(map(cluster.zone_of, cluster.nodes))
-            if cluster.zone_members(one, command)
-        ]
+        zones = [zone for zone in cluster.zones if cluster.zone_members(zone, command)]
 
         def similarity(zone: str) -> tuple[int, bool, bool]:
             voters, is_largest = cluster.voters_in(zone), role.kind in LARGEST_ZONES
@@ -101,12 +100,38 @@ class Resolution:
         self._zone = max(zones, key=similarity, default="")
         if role.kind == "leader-zone":
             self._zone = leading
-        members, names = cluster.zone_members(self._zone, command), list(self.binding)
+        members = cluster.zone_members(self._zone, command)
         if role.kind == "zone-replicas":
             members = [node for node in members if node in cluster.voters]
         if not members:
             self.missing.append("leader" if role.kind == "leader-zone" and not cluster.leader else "zone")
-        # A later restart of one recorded node should restart a node of the same kind.
+        self._bind(members)
+
+    def _choose_compute_zone(self, group: Role) -> None:
+        """Choose all compute nodes of the zone that has the same workloads, or that is also idle."""
+        cluster = self._cluster
+        roles = [role for role in self._step.roles.values() if role.kind in ("holder", "fallback")]
+        members = {zone: cluster.zone_members(zone, self._step.type, "compute") for zone in cluster.zones}
+        idle = set(cluster.candidates(Role("idle")))
+        affected = _chosen_for_others("", [self._concurrent])
+
+        def similarity(zone: str) -> tuple[int, ...]:
+            nodes = set(members[zone])
+            shared = sum(not nodes.isdisjoint(cluster.candidates(role)) for role in roles)
+            return (
+                bool(nodes),
+                bool(nodes - affected),
+                shared if roles else nodes <= idle,
+                zone == group.about,
+            )
+
+        self._bind(members[max(members, key=similarity)] if members else [])
+        if not self.chosen:
+            self.missing.append("zone")
+
+    def _bind(self, members: list[str]) -> None:
+        """A later restart of one recorded node should restart a node of the same kind."""
+        names = names_of(self._step)
         self.binding = {name: [name] if name in members else [] for name in names}
         for node in members:
             if node not in self.binding:

@@ -109,13 +109,13 @@ class Cluster:
     def voters_in(self, zone: str) -> int:
         return sum(self.zone_of(node) == zone for node in self.voters)
 
-    def zone_members(self, zone: str, command: str) -> list[str]:
-        """Return the nodes of a zone to which a command applies."""
+    def zone_members(self, zone: str, command: str, role: str = "") -> list[str]:
+        """Return the nodes of a zone to which a command applies, or only those with a role."""
         excluded = {"kill-node": ("down",), "pause-node": ("down", "paused")}.get(command, ())
         return [
             node
             for node, one in self.nodes.items()
-            if zone and one.get("zone") == zone and one["state"] not in excluded
+            if zone and one.get("zone") == zone and one["state"] not in excluded and role in ("", one["role"])
         ]
 
     def _node_role(self, node: str) -> Role | None:
@@ -188,6 +188,10 @@ class Cluster:
             return self._step_of(owner) == role.step
         # A change may run a bare pod in a Deployment of the same name.
         return owner in (role.about, role.about.replace("Pod/", "Deployment/"))
+
+    @cached_property
+    def zones(self) -> list[str]:
+        return [zone for zone in dict.fromkeys(map(self.zone_of, self.nodes)) if zone]
 
     @cached_property
     def _job_steps(self) -> dict[str, int]:

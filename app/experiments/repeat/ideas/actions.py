@@ -102,9 +102,19 @@ def keep_members(case: Case) -> Found:
 
 def sound_network(case: Case) -> Found:
     """No design makes up for a network that is too slow or lossy, or that leaves no majority."""
+    return _leave_out("network", _network_faults(case))
+
+
+def _network_faults(case: Case) -> list[Step]:
     steps = case.of_type(*commands_with("cuts-links", *DEGRADING_LINKS))
-    steps += [step for step in case.of_type("partition") if len(step.commands[0]["groups"]) > 2]
-    return _leave_out("network", steps)
+    return steps + [step for step in case.of_type("partition") if len(step.commands[0]["groups"]) > 2]
+
+
+def reconnect(case: Case) -> Found:
+    """Also leave out the partitions behind an outage that no failover ends."""
+    partitions = [step for step in case.of_type(*commands_with("partitions")) if step in case.causes()]
+    if partitions and case.episode and case.episode.severity == "outage" and case.episode.to_us is None:
+        yield from _leave_out("network", partitions + _network_faults(case))
 
 
 def sound_disks(case: Case) -> Found:
@@ -122,4 +132,4 @@ def registry_mirror(case: Case) -> Found:
 
 def _leave_out(code: str, steps: list[Step]) -> Found:
     if steps:
-        yield Suggestion(code, Change(remove=sorted(step.number for step in steps)))
+        yield Suggestion(code, Change(remove=sorted({step.number for step in steps})))

@@ -7,7 +7,7 @@ from math import ceil
 from app.experiments.repeat.change import Change
 from app.experiments.repeat.ideas.case import Case, Found, Suggestion
 from app.experiments.repeat.plan import OPERATIONS, Plain, election_us
-from app.experiments.repeat.resolve import LARGEST_ZONES
+from app.experiments.repeat.resolve import LARGEST_ZONES, ZONES
 from app.faults import commands_with
 from app.scenarios.topology import round_trips, voters
 from app.vocabulary.ids import MS, SECOND
@@ -97,7 +97,7 @@ def majority_quorums(case: Case) -> Found:
 
 def zones(case: Case) -> Found:
     """Place the replicas so that no zone has half of them."""
-    lost = [step.group.kind for step in case.steps if step.group and "zone" in step.group.kind]
+    lost = [step.group.kind for step in case.steps if step.group and step.group.kind in ZONES]
     if not lost:
         return
     kind = "regions" if case.scenario.network.regions else "zones"
