@@ -224,6 +224,12 @@ FAILURES = {
         {"placement": "3+0+0"},
     ),
     "isolated-majority": Failure("network", [(10, "isolate-node", {"node": "s2"})], 15, {"replicas": 2}),
+    "busy-leader": Failure(
+        "replicas faster-cpu",
+        [(10, "set-rate", {"per_1000_s": 2000})],
+        30,
+        {"replicas": 9, "message_cost": "18ms"},
+    ),
     "lost-quorum": Failure("replicas", [kill(10, "s2")], 15, {"replicas": 2}),
     "three-groups": Failure(
         "network", [(10, "partition", {"groups": [["s1", "s2"], ["s3"], ["s4", "s5"]]})], 15

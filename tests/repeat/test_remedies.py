@@ -130,6 +130,21 @@ def test_previous_version_is_offered_only_if_the_new_one_fails(image, is_offered
     assert ("rolling-update" in offered, "keep-version" in offered) == (True, is_offered)
 
 
+def test_restored_timeout_has_units():
+    run = scripted([kill(10)], 11, {"protocol": "raft", "election_timeout": "3s-5s"})
+    assert suggested(run)["restore"].title.endswith("from 3.0 s-5.0 s to 3.0 s-8.0 s")
+
+
+def test_cordon_that_blocks_a_replacement_is_questioned():
+    def pod(run):
+        return next(key.partition("/")[2] for key in run.picture["Pod"] if "/web-" in key)
+
+    cordons = [(16, "cordon-node", {"node": node}) for node in ("c1", "c2")]
+    actions = [apply(deployment(1)), *cordons, (20, "delete-pod", {"name": pod})]
+    offered = suggested(scripted(actions, 35, {"compute_nodes": 2}))
+    assert (offered["schedulable"].change.remove, offered["pods"].fields["count"]) == ([2, 3], 2)
+
+
 def test_remedy_is_sized_from_the_run():
     counts = [
         suggested(scripted([website(), send(rate, queue=5)], 20))["pods"].fields["count"] for rate in (30, 60)

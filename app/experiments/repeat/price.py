@@ -125,6 +125,7 @@ def _cluster_amounts(plan: Plan) -> Amounts:
         "larger-nodes memory": max((node.memory_mib for node in nodes), default=0),
         "tolerance": -((int(short_values(scenario)["replicas"]) - 1) // 2),
         "elections": -election_us(scenario),
+        "faster-cpu": -scenario.cpu.message_us,
         "failover": election_us(scenario),
         "pre-vote": getattr(scenario.consensus, "pre_vote", None) is not False,
         "check-quorum": getattr(scenario.consensus, "check_quorum", None) is not False,

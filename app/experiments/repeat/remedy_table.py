@@ -55,7 +55,7 @@ BY_REASON: dict[str, Row] = {
     "electing":         (consensus.wider_timeout,),
     "overdue":          _SLOW_REPLICAS,
     "returned":         (consensus.pre_vote,),
-    "overloaded":       (consensus.larger_batches, consensus.read_index, consensus.faster_disk),
+    "overloaded":       (consensus.fewer_replicas, consensus.larger_batches, consensus.read_index, consensus.faster_disk),
     "cut-off":          (consensus.check_quorum,),
     "no-reply":         _DIRECT_CLIENT,
     "redirected":       _DIRECT_CLIENT,
@@ -185,7 +185,7 @@ BY_KIND: dict[str, Kind] = {
     "forgery-accepted":     Kind("result", (consensus.authentication,)),
     "kubernetes-stopped":   Kind("api"),
     "workload-down":        Kind("workload", (volumes.restart_nodes, scaling.managed_pods, *_CONFIGURATION,
-                                              defaults.storage_class)),
+                                              defaults.storage_class, actions.room_for_replacements)),
     "crash-loop":           Kind("pods", (actions.previous_version, containers.slower_rollout)),
     "workload-not-started": Kind("pods"),
     "rollout-stalled":      Kind("pods", (actions.previous_version,)),
@@ -224,7 +224,7 @@ FREE = (
 )
 """The suggestions that have no known price, mostly because they correct a mistake. All others must have one."""
 
-FOR_REPLICAS: Row = (consensus.reads_without_lease, defaults.replica_settings)
+FOR_REPLICAS: Row = (consensus.reads_without_lease, consensus.faster_cpu, defaults.replica_settings)
 FOR_PODS: Row = (defaults.kubernetes_settings,)
 """Every episode gets one of these."""
 

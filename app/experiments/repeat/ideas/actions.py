@@ -94,6 +94,12 @@ def schedulable_nodes(case: Case) -> Found:
     return _leave_out("schedulable", case.of_type("cordon-node", "taint-node"))
 
 
+def room_for_replacements(case: Case) -> Found:
+    """Whatever took a pod, a cordon can keep its replacement from starting."""
+    if any(step.type == "cordon-node" for step in case.causes()):
+        yield from schedulable_nodes(case)
+
+
 def keep_members(case: Case) -> Found:
     """Removing a working replica while another is down can cost the quorum."""
     for step in case.of_type("remove-replica")[-1:]:

@@ -80,6 +80,20 @@ def more_replicas(case: Case) -> Found:
     return case.configure("replicas", {"replicas": count}, total=count)
 
 
+def fewer_replicas(case: Case) -> Found:
+    """A leader spends CPU time on the messages of every follower."""
+    if case.scenario.cpu.message_us and len(voters(case.scenario)) > 3:
+        yield from case.configure("replicas", {"replicas": 3}, total=3)
+
+
+def faster_cpu(case: Case) -> Found:
+    """Only a cost that is noticeable within a heartbeat interval is worth reducing."""
+    cost_us = case.scenario.cpu.message_us
+    is_overloaded = case.episode and case.episode.reason == "overloaded"
+    if cost_us >= 4 and (is_overloaded or 100 * cost_us > case.consensus.get("heartbeat_us", SECOND)):
+        yield from case.configure("faster-cpu", {"cpu.message_us": f"{cost_us // 4}us"})
+
+
 def learner(case: Case) -> Found:
     """A learner does not raise the quorum. The faults that hit the new replica still do, although it is no follower."""
     additions = case.of_type("add-replica")

@@ -32,6 +32,7 @@ _KEPT = (
         "quorum2",
         "reads",
         "authentication",
+        "message_us",
         "fsync_us",
         "fsync_ranks_ppm",
     ),
@@ -78,7 +79,9 @@ def _restore(case: Case, *sections: str) -> Found:
 
 def _values_text(settings: Plain) -> str:
     texts = [
-        str(value).lower() if isinstance(value, bool) else shorten(show(with_unit(path, value))) or "-"
+        str(value).lower()
+        if isinstance(value, bool)
+        else shorten(show(with_unit("election_us" if path in _TOGETHER else path, value))) or "-"
         for path, value in settings.items()
     ]
     return "-".join(texts)

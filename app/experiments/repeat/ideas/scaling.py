@@ -67,7 +67,9 @@ def _scale(case: Case, count: int) -> Found:
 def more_pods(case: Case) -> Found:
     """Add half as many pods, and have more pods than lost nodes."""
     fewest = _fewest_pods(case)
-    return _scale(case, max(fewest + 1, fewest * 3 // 2, len(case.lost_nodes("compute")) + 1))
+    is_deleted = case.episode and case.episode.reason == "last-deleted"
+    lost = 0 if is_deleted else len(case.lost_nodes("compute"))
+    return _scale(case, max(fewest + 1, fewest * 3 // 2, lost + 1))
 
 
 def enough_pods(case: Case) -> Found:

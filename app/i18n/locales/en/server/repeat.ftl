@@ -141,6 +141,7 @@ repeat-idea-no-overlap = keep the CronJob's runs from overlapping
 repeat-idea-deployment = run the pod in a Deployment
 repeat-idea-deadline = extend the Job's deadline
 repeat-idea-wider-timeout = spread the election timeout from { $from_us } to { $to_us }
+repeat-idea-faster-cpu = use CPUs that are four times as fast
 repeat-idea-learner = add the new replica as a learner
 repeat-idea-restore = reset { $setting ->
     [election_timeout] the election timeout
@@ -153,7 +154,6 @@ repeat-idea-restore = reset { $setting ->
     [snapshot_every] the entries between snapshots
     [rejoin_as_new] "a wiped replica must rejoin before it votes"
     [checksums] "checksums detect damaged records"
-    [message_us] the CPU time per message
     [loss_ppm] the share of lost messages
     [retry_us] the clients' retry interval
     [timeout_us] the clients' timeout
@@ -530,6 +530,7 @@ repeat-price-unset = { $field ->
     [podFailurePolicy] every failure is retried, even a hopeless one
    *[other] whatever needed { $field } must do without it
   }
+repeat-price-faster-cpu = faster CPUs
 repeat-price-learner = a learner adds no fault tolerance until it is promoted
 repeat-price-recreate = no pod serves during a rollout
 repeat-price-shared-volume = storage and a program that allow several writers

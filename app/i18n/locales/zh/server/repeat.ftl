@@ -138,6 +138,7 @@ repeat-idea-no-overlap = 禁止 CronJob 并发运行
 repeat-idea-deployment = 用 Deployment 运行 Pod
 repeat-idea-deadline = 延长 Job 的截止期限
 repeat-idea-wider-timeout = 将选举超时的范围扩大为 { $from_us } 至 { $to_us }
+repeat-idea-faster-cpu = 使用速度为四倍的 CPU
 repeat-idea-learner = 将新副本作为学习者加入
 repeat-idea-restore = 将{ $setting ->
     [election_timeout] 选举超时
@@ -150,7 +151,6 @@ repeat-idea-restore = 将{ $setting ->
     [snapshot_every] 两次快照之间的条目数
     [rejoin_as_new] “磁盘被清空的副本重新加入后才能投票”
     [checksums] “用校验和检测损坏的记录”
-    [message_us] 每条消息的 CPU 时间
     [loss_ppm] 消息丢失率
     [retry_us] 客户端的重试间隔
     [timeout_us] 客户端超时
@@ -487,6 +487,7 @@ repeat-price-unset = { $field ->
     [podFailurePolicy] 每次失败都会重试，即使重试无济于事
    *[other] 依赖 { $field } 的功能不再可用
   }
+repeat-price-faster-cpu = 更快的 CPU
 repeat-price-learner = 学习者在提升之前不会增加容错能力
 repeat-price-recreate = 发布期间没有 Pod 提供服务
 repeat-price-shared-volume = 存储和程序都必须支持多方写入
