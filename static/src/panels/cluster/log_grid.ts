@@ -2,6 +2,7 @@
 import type { Landmark } from '../../history/types';
 import { ballotText, compareBallots, formatMessage, ui, type Ballot } from '../../i18n';
 import { replicaMarksOf } from '../../model/health';
+import { configurationsOf } from '../../model/quorums';
 import { at, canReach, hasLeaders, isManual, list, number, text, type Entities } from '../../model/state';
 import { ballotName } from '../../model/terms';
 import { bindsPod, entryLabel, entryText, isRoutine } from '../../model/entry_label';
@@ -193,11 +194,11 @@ function cellsOf(
   return cells.slice(0, cells.findLastIndex((cell) => cell.state !== 'empty') + 1);
 }
 
-function noteOf(state: Entities, log: ReplicatedLog, node: string, lag: number): string {
+function noteOf(state: Entities, node: string, lag: number): string {
   const mark = replicaMarksOf(state)(node);
   if (mark === 'blank') return ui('mark-blank');
-  if (!log.quorumOf(Infinity).members.includes(node) && state.get('learner', node) === undefined)
-    return hasLeaders(state) ? ui('mark-spare') : '';
+  const isVoter = configurationsOf(state).some(({ members }) => members.includes(node));
+  if (!isVoter && state.get('learner', node) === undefined) return hasLeaders(state) ? ui('mark-spare') : '';
   return lag > 0 ? ui('grid-behind', { count: lag }) : mark === 'down' ? ui('grid-on-disk') : '';
 }
 
@@ -304,7 +305,7 @@ export function logGrid(state: Entities, options: GridOptions): LogGrid {
       committed:
         commitIndex === undefined ? undefined : columns.filter(({ slot }) => slot <= commitIndex).length,
       // A log that has diverged is behind even if it lacks only routine entries.
-      note: noteOf(state, log, node, log.lagOf(node, lostSlots.get(node)!.length > 0 ? [] : hidden)),
+      note: noteOf(state, node, log.lagOf(node, lostSlots.get(node)!.length > 0 ? [] : hidden)),
       cutFromPrevious: state.kind('partition').size > 0 && !canReach(state, node, above),
     };
   });
