@@ -69,7 +69,7 @@ function roleOf(state: Entities, node: string, forecasts: boolean): Pick<Replica
   const standing = standingOf(state, node);
   // A leader can commit on its followers' disks alone.
   if (mark === 'disk' && standing === 'leader') return { state: 'leader', label: termName('leader') };
-  if (mark === 'disk' && memory?.leading) return { state: 'stale', label: markText(mark) };
+  if (mark === 'disk' && ['stale-leader', 'old-leader'].includes(standing)) return { state: 'stale', label: markText(mark) };
   if (mark !== '' && (mark !== 'cut' || role === 'follower')) return { state: mark === 'down' ? 'down' : 'impaired', label: mark === 'cut' ? isolationText(state, node) : markText(mark) };
   if (isTest(state) && memory === undefined) return { state: 'follower', label: '' };
   if (standing === 'leader') return { state: 'leader', label: termName('leader') };
