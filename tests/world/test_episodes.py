@@ -600,3 +600,11 @@ def test_start_that_a_probe_keeps_killing_is_reported_with_its_first_back_off():
         run.advance(0.5)
     run.advance(2)
     assert story(run) == ["workload-not-started/startup-probe < submit-manifest..."]
+
+
+@pytest.mark.slow
+def test_deployment_whose_pods_are_rejected_is_reported_after_ten_seconds():
+    run, web = started(), deployment()
+    web["spec"]["template"]["spec"]["serviceAccountName"] = "missing"
+    act(run, 14, "submit-manifest", manifest=manifest(web))
+    assert story(run) == ["workload-not-started/no-pods < submit-manifest..."]

@@ -109,6 +109,7 @@ class Subject(Struct):
     shrunk_by: the action that last lowered its `replicas` or changed its containers' `resources`.
     reduced_by: the action that last took a pod from it, at `reduced_us`. loss: how that pod was lost.
     timed_out: its rollout has passed the progress deadline.
+    is_rejected: the API server refuses to create its pods.
     has_served: it has had a serving pod since it has wanted one. For a Job, any pod.
     pod_labels: those of its template, unless it is a Job.
     pod_problem: the latest `Pod.problem` since one of its pods became ready.
@@ -133,6 +134,7 @@ class Subject(Struct):
     loss: Loss = Loss()
     is_rolling_out: bool = False
     timed_out: bool = False
+    is_rejected: bool = False
     pods: int = 0
     serving: int = 0
     has_served: bool = False

@@ -92,7 +92,8 @@ class Workloads(Detector):
         pod, since_us = self._longest_wait(context, name, subject)
         if context.ongoing("crash-loop", name) and (pod is None or pod.crash):
             return ""
-        due_us = since_us + (PROBLEM_US if pod and pod.problem else START_US)
+        has_problem = bool(pod.problem) if pod else subject.is_rejected
+        due_us = since_us + (PROBLEM_US if has_problem else START_US)
         if pod and explain(pod)[0] in _LASTING:
             due_us = since_us
         is_rollout = subject.is_rolling_out and (
