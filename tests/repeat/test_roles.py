@@ -234,3 +234,11 @@ def test_roles_give_the_recorded_commands_and_apply_to_any_cluster(seed):
     other = with_seed(changed(run, settings={"replicas": 3 + seed % 5, "compute_nodes": 2 + seed % 7}), 99)
     rejections = {one.rejection[0] for one in outcome_of(other).results.values() if one.rejection}
     assert rejections.isdisjoint({"command-malformed", "node-in-two-groups"})
+
+
+@pytest.mark.parametrize("replicas", [2, 7])
+def test_restart_of_all_replicas_spares_none(replicas):
+    restarts = [(6, "restart-node", {"node": node}) for node in NODES[:3]]
+    run = scripted([*(kill(5, node) for node in NODES[:3]), *restarts], 7, {"replicas": 3})
+    repeated = run.repeat(settings={"replicas": replicas})
+    assert len(repeated.entries_of("node-killed")) == len(repeated.entries_of("node-restarted")) == replicas

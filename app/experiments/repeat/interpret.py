@@ -105,19 +105,14 @@ def _with_other_nodes(step: Step, following: Iterable[Recorded], cluster: Cluste
 
 
 def _replicas_role(nodes: Sequence[str], cluster: Cluster) -> Role | None:
-    """Recognise the replicas of a zone that the quorum needs. More replicas in that zone would be lost with them."""
+    """Recognise all replicas, or those of a zone that the quorum needs. Added replicas would be lost with them."""
+    if len(nodes) < 2 or not set(nodes) <= set(cluster.running("storage")):
+        return None
     zone = cluster.zone_of(nodes[0])
-    voters = [node for node in cluster.voters if cluster.zone_of(node) == zone]
-    is_whole = sorted(nodes) == sorted(voters) and set(nodes) <= set(cluster.running("storage"))
-    if (
-        zone
-        and is_whole
-        and len(cluster.zones) > 1
-        and len(nodes) > 1
-        and 2 * len(nodes) >= len(cluster.voters)
-    ):
+    is_whole = sorted(nodes) == sorted(node for node in cluster.voters if cluster.zone_of(node) == zone)
+    if zone and is_whole and len(cluster.zones) > 1 and 2 * len(nodes) >= len(cluster.voters):
         return Role("zone-replicas", zone, ("leads",) if cluster.leader in nodes else ())
-    return None
+    return Role("all-replicas") if sorted(nodes) == sorted(cluster.voters) else None
 
 
 def _compute_role(nodes: Sequence[str], command: str, cluster: Cluster) -> Role | None:
@@ -180,7 +175,8 @@ def _partition(step: Step, cluster: Cluster, earlier: list[Step]) -> Step:
             return replace(step, group=zone)
         if zone := _zone_role(largest, step.type, cluster):
             return replace(step, group=zone, others=sides[0])
-        if len(largest) == len(voters) and (zone := _replicas_role(largest, cluster)):
+        zone = _replicas_role(largest, cluster)
+        if len(largest) == len(voters) and zone and zone.kind == "zone-replicas":
             return replace(step, group=zone, others=sides[0])
         step = replace(step, group=_compute_role(sides[0], step.type, cluster))
         count = len(voters & set(sides[0]))

@@ -39,6 +39,8 @@ class Resolution:
         if group and group.kind == "zone-compute":
             self._choose_compute_zone(group)
             return
+        if group and group.kind == "all-replicas":
+            self._bind([node for node in cluster.running("storage") if node in cluster.voters])
         if group and group.kind in ZONES:
             self._choose_zone(group)
         for name, role in sorted(step.roles.items(), key=lambda item: item[1].kind != "earlier"):

@@ -40,6 +40,7 @@ repeat-role-minority = a minority without the leader
 repeat-role-leader-minority = a minority with the leader
 repeat-role-largest-zone = the zone with the most replicas
 repeat-role-fallback = another node that { $about } could use
+repeat-role-all-replicas = all replicas
 repeat-role-zone-compute = all compute nodes of a zone
 repeat-role-zone-replicas = all replicas of the largest zone
 repeat-missing = { $role ->

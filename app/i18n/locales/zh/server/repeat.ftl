@@ -40,6 +40,7 @@ repeat-role-minority = 不含领导者的少数派
 repeat-role-leader-minority = 含领导者的少数派
 repeat-role-largest-zone = 副本最多的可用区
 repeat-role-fallback = { $about } 可用的另一个节点
+repeat-role-all-replicas = 所有副本
 repeat-role-zone-compute = 一个可用区的所有计算节点
 repeat-role-zone-replicas = 最大可用区的所有副本
 repeat-missing = { $role ->
