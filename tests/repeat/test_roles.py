@@ -161,6 +161,16 @@ def test_restarting_a_zone_restarts_all_that_its_failure_stopped():
     assert down(scripted([*kills, *(restart(6, node) for node in ZONE_C)], 6).repeat(settings)) == set()
 
 
+@pytest.mark.parametrize(("zone", "is_cut_off"), [(ZONE_C, False), (["s1", "s2", "c1", "c2"], True)])
+@pytest.mark.parametrize("seed", [1, 2, 3])
+def test_zone_that_fails_during_a_partition_is_on_the_same_side(zone, is_cut_off, seed):
+    run = scripted([cut(5, "s1", "s2", "w2"), *(kill(15, node) for node in zone)], 15, seed=2)
+    assert meaning(plan(run).steps[1]) == "kill a zone without the leader"
+    results = outcome_of(with_seed(plan(run), seed)).results
+    killed = {node for node in results[2].names if node.startswith("s")}
+    assert (killed <= set(results[1].names)) == is_cut_off
+
+
 @pytest.mark.parametrize("seed", [2, 3, 4])
 def test_node_of_a_workload_is_killed_wherever_its_pod_is(seed):
     repeated = scripted([WEBSITE, kill(12, lambda run: web_pod(run)["spec"]["nodeName"])], 12).repeat(

@@ -129,7 +129,9 @@ def _zone_role(nodes: Sequence[str], command: str, cluster: Cluster) -> Role | N
         return None
     if 2 * cluster.voters_in(zone) >= len(cluster.voters):
         return Role("largest-zone", zone, ("leads",) * (cluster.leader in nodes))
-    return Role("leader-zone" if cluster.leader in nodes else "zone", zone)
+    if cluster.leader in nodes:
+        return Role("leader-zone", zone)
+    return Role("zone", zone, (cluster.zone_condition(zone),))
 
 
 def _role(command: Plain, kind: str, name: str, cluster: Cluster, earlier: list[Step]) -> Role | None:

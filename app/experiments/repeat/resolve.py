@@ -94,10 +94,11 @@ class Resolution:
         leading = cluster.zone_of(cluster.leader)
         zones = [zone for zone in cluster.zones if cluster.zone_members(zone, command)]
 
-        def similarity(zone: str) -> tuple[int, bool, bool]:
+        def similarity(zone: str) -> tuple[int, ...]:
             voters, is_largest = cluster.voters_in(zone), role.kind in LARGEST_ZONES
             size = voters if is_largest else 2 * voters < len(cluster.voters)
-            return size, (zone == leading) == ("leads" in role.traits), zone == role.about
+            leads_alike = (zone == leading) == ("leads" in role.traits)
+            return size, leads_alike, cluster.zone_condition(zone) in role.traits, zone == role.about
 
         self._zone = max(zones, key=similarity, default="")
         if role.kind == "leader-zone":
