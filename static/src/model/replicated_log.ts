@@ -116,9 +116,10 @@ export class ReplicatedLog {
     return this.holders(slot, copy).length;
   }
 
-  /** Return the voters that store this copy in the same ballot. */
+  /** Return the voters that store this copy in the same ballot. A wiped replica's copy counts only once it has rejoined. */
   holders(slot: number, { ballot }: Copy): string[] {
     return this.quorumOf(slot).members.filter((node) => {
+      if (this.state.get('memory', node)?.role === 'blank') return false;
       const copy = this.copyOf(node, slot);
       return copy !== undefined && compareBallots(copy.ballot, ballot) === 0;
     });

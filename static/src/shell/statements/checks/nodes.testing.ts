@@ -87,9 +87,10 @@ const isChosen = (log: LogReading, slot: number): boolean =>
     .events('value-chosen')
     .some((event) => event.slot === slot || (log.constants.terms && event.slot > slot));
 
-/** Return the number of members that store each ballot's entry in a slot. */
+/** Return the number of members that store each ballot's entry in a slot. A wiped one counts only once it has rejoined. */
 function copiesOf(log: LogReading, slot: number): number[] {
-  const ballots = log.members.flatMap((node) => log.get('vote', `${slot}/${node}`).ballot?.join() ?? []);
+  const voters = log.members.filter((node) => log.get('memory', node).role !== 'blank');
+  const ballots = voters.flatMap((node) => log.get('vote', `${slot}/${node}`).ballot?.join() ?? []);
   return [0, ...ballots.map((ballot) => ballots.filter((other) => other === ballot).length)];
 }
 

@@ -94,7 +94,9 @@ function isOnQuorum(log: LogReading, start: LogEvent): boolean {
   return votesFor(log, start).some(({ slot, ballot }, _, votes) => {
     if (votes.some((vote) => vote.slot === slot && isHigher(vote.ballot, ballot))) return false;
     const holders = log.members.filter(
-      (node) => String(log.get('vote', `${slot}/${node}`).ballot) === String(ballot),
+      (node) =>
+        log.get('memory', node).role !== 'blank' &&
+        String(log.get('vote', `${slot}/${node}`).ballot) === String(ballot),
     );
     return holders.length >= log.majority && !isDecided(log, slot);
   });

@@ -95,6 +95,14 @@ export const nodes: Topic = {
     'a leader with a full disk loses its quorum': {
       steps: [[2, { type: 'fill-disk', node: 's1' }, ...on('kill', 's2', 's3')]],
     },
+    'a wiped replica has the third copy': {
+      scenario: 'explore:raft',
+      steps: [
+        [1, ...on('kill', 's4', 's5')],
+        [1, { type: 'wipe-disk', node: 's3' }],
+        [8, ...on('restart', 's3'), { type: 'put-key', client: 'w1', key: 'x', value: '7' }],
+      ],
+    },
     'a slow disk': { steps: [[1, { type: 'slow-disk', node: 's2' }]] },
     'a rejected forgery': { steps: [[3, FORGERY]] },
     'accepted forgeries': {
