@@ -99,6 +99,8 @@ def describe_actions(
     topic = "request" if _is_for_kubernetes(last) else "other"
     if topic == "request":
         subject = picture.compute_subject(state)
+    if last.code == "requests-set":  # The balancer's settings are not in the log.
+        return Slide(sentence("heading-action-requests"), text, subject, nodes)
     for word in last.code.split("-"):
         if has_message(f"draft-heading-action-{word}"):
             topic = word

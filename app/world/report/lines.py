@@ -70,6 +70,8 @@ class Lines(Struct):
 
 def message_of(code: str, fields: dict[str, Any]) -> tuple[str, dict[str, Any]]:
     """Return the ID and the arguments of the message for the line of an action or a fault."""
+    if "setting" in fields:
+        return "stream-set-requests", fields["event"] | fields["setting"]
     if "event" in fields:
         return f"event-{code}", fields["event"]
     arguments = {**fields, **fields.get("command", {})}

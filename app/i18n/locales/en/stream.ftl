@@ -119,6 +119,11 @@ stream-set-requests = Requests to { $service } { $what ->
     [stop] were stopped
     [rate] were set to { $rate } per second
     [policy] now use the policy { $policy }
+    [retries] { $retries ->
+        [0] are no longer retried
+        [one] are now retried once
+       *[other] are now retried up to { $retries } times
+      }
    *[other] have new settings
   }
 

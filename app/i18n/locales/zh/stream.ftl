@@ -101,6 +101,10 @@ stream-set-requests = 发往 { $service } 的请求{ $what ->
     [stop] 已停止
     [rate] 设为每秒 { $rate } 个
     [policy] 改用 { $policy } 策略
+    [retries] { $retries ->
+        [0] 失败后不再重试
+       *[other] 失败后最多重试 { $retries } 次
+      }
    *[other] 采用了新的设置
   }
 stream-kind = { NAME($kind) }消息

@@ -87,10 +87,25 @@ class Actions(Detector):
         _add_line(context, kind, tag, {"node": event.node, "role": role, **crash})
         context.causes.latest = context.seq, context.now_us
 
-    @on("manifest-submitted", "requests-set")
-    def on_request(self, context: Context, event: Event) -> None:
-        if type(event) is RequestsSet or self.has_manifests:
+    @on("manifest-submitted")
+    def on_manifest(self, context: Context, event: Event) -> None:
+        if self.has_manifests:
             _add_line(context, "action", tag_of(event), {"event": _plain(asdict(event))})
+
+    @on("requests-set")
+    def on_requests(self, context: Context, event: RequestsSet) -> None:
+        fields, action = {"event": _plain(asdict(event))}, context.causes.of_entry(context.cause)
+        if (
+            action
+            and event.service in context.rates
+            and action.arguments.keys().isdisjoint(("rate", "policy"))
+        ):
+            # The event has only the two settings that the command did not change.
+            retries = action.arguments.get("retries")
+            fields["setting"] = (
+                {"what": "other"} if retries is None else {"what": "retries", "retries": retries}
+            )
+        _add_line(context, "action", tag_of(event), fields)
 
     @on("node-unreachable", "handler-failed")
     def on_failure(self, context: Context, event: Event) -> None:

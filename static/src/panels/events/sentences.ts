@@ -20,7 +20,8 @@ function replicasFirst(state: Entities, nodes: readonly string[]): string[] {
 /** Describe a change of load. Settings other than the rate and the policy are only mentioned. */
 function loadSentence(code: string, fields: Fields): readonly Part[] {
   const rate = code === 'set-rate' ? number(fields.per_1000_s) / 1000 : fields.rate;
-  const what = rate === 0 ? 'stop' : rate ? 'rate' : fields.policy ? 'policy' : 'other';
+  const setting = fields.policy ? 'policy' : typeof fields.retries === 'number' ? 'retries' : 'other';
+  const what = rate === 0 ? 'stop' : rate ? 'rate' : setting;
   return messageParts('stream', code, { client: '', policy: '', ...fields, what, rate: String(rate) });
 }
 

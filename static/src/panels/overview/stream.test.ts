@@ -67,9 +67,11 @@ it.each<[Event, string, string[]]>([
   [taken('set-requests', { service: 'web', rate: 0 }), 'Requests to web were stopped', []],
   [
     taken('set-requests', { service: 'web', rate: null, retries: 2 }),
-    'Requests to web have new settings',
+    'Requests to web are now retried up to 2 times',
     [],
   ],
+  [taken('set-requests', { service: 'web', retries: 0 }), 'Requests to web are no longer retried', []],
+  [taken('set-requests', { service: 'web', queue: 5 }), 'Requests to web have new settings', []],
   [taken('set-rate', { per_1000_s: 500 }), 'Client traffic was set to 0.5 per second', []],
   [
     ['campaign-started', { node: 's2', because: 'leader-silent' }],

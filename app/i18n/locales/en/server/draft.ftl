@@ -164,6 +164,7 @@ draft-heading-action-computation = New work
 draft-heading-action-key = A client's request
 draft-heading-action-forge = An intruder
 draft-heading-action-message = A single message
+draft-heading-action-requests = New settings for the requests
 draft-heading-action-rate = Client traffic
 draft-heading-action-leadership = Handing over
 draft-heading-action-disk = A disk fault

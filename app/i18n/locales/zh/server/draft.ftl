@@ -108,7 +108,7 @@ draft-repaired = { $name ->
     [cordoned] { $nodes } 又可以接收新的 Pod 了
     [blank] { $nodes } 已重新加入
     [wiped] { $nodes } 从空磁盘启动
-    [partition] 网络分区已恢复
+    [partition] 网络分区已消除
     [isolate] { $nodes } 的隔离已解除
     [cut] { $nodes } 之间的链路已修复
     [held] 消息不再被扣留
@@ -150,6 +150,7 @@ draft-heading-action-computation = 新的任务
 draft-heading-action-key = 客户端的请求
 draft-heading-action-forge = 入侵者
 draft-heading-action-message = 干预一条消息
+draft-heading-action-requests = 请求的新设置
 draft-heading-action-rate = 客户端流量
 draft-heading-action-leadership = 移交领导权
 draft-heading-action-disk = 磁盘故障
@@ -335,7 +336,7 @@ draft-during-job-failed = Kubernetes 放弃了 { $affected }，{ $why ->
   }
 draft-during-requests-failing = 访问 { $service } 的用户遇到错误，因为{ $reason ->
     [node-down] 请求仍被发往已宕机的节点
-    [pod-stopped] 负载均衡器仍选中了已停止的 Pod
+    [pod-stopped] 先前有请求被发往已停止的 Pod
     [not-listening] 负载均衡器选中了还在启动的 Pod
     [queue-full] 队列已满，请求被拒绝
     [unreachable] 网络丢失了请求或应答

@@ -136,12 +136,14 @@ export const STREAM_CHECKS: Checks = {
     ({ what, rate }, { per_1000_s }) =>
       what === (per_1000_s > 0 ? 'rate' : 'stop') && Number(rate) === per_1000_s / 1000,
   ),
-  'stream-set-requests': ({ service, what, rate, policy }, log, shown) =>
+  'stream-set-requests': ({ service, what, rate, policy, retries }, log, shown) =>
     commandsFor('set-requests', log, shown).some((command) => {
       if (command.service !== service) return false;
       if (command.rate === 0) return what === 'stop';
       if (command.rate > 0) return what === 'rate' && Number(rate) === command.rate;
-      return command.policy ? what === 'policy' && policy === command.policy : what === 'other';
+      if (command.policy) return what === 'policy' && policy === command.policy;
+      if (typeof command.retries === 'number') return what === 'retries' && retries === command.retries;
+      return what === 'other';
     }),
 };
 

@@ -358,6 +358,14 @@ export const SUMMARY_RELATIONS: Relations = {
       );
     },
   ),
+  'a line about requests names a setting that its command changed': forEach('summary', (shown, log) => {
+    const { tag, cause, service, seq } = log.all[shown.data.line.seq] ?? ({} as Loose);
+    if (tag !== 'requests-set') return true;
+    const { rate, policy, retries } = log.all[cause]?.command ?? {};
+    const isFirst = log.events(tag).find((event) => event.service === service)!.seq === seq;
+    if (isFirst || typeof rate === 'number' || policy) return /per second/.test(shown.text);
+    return typeof retries === 'number' ? /retried/.test(shown.text) : !/per second/.test(shown.text);
+  }),
   "an outage's line names a lost quorum or leader": forEach('summary', (shown, log) => {
     const periods = shown.data.line.kind === 'outage' ? periodsIn(log, shown.data.line) : [];
     if (periods.some(({ hasQuorum }) => !hasQuorum)) return says(shown, /cause-no-quorum/);

@@ -39,7 +39,8 @@ const NOT_IN_STORIES = [
 const OVERLAP_US = 4e6;
 /** These name a topic or explain a mechanism, and claim nothing about a run. */
 const TOPIC_HEADINGS = `end earlier violation event-decree event-no-result action-request action-other action-tasks
-  action-computation action-key action-forge action-message action-rate action-leadership action-disk action-clock`;
+  action-computation action-key action-forge action-message action-rate action-leadership action-disk action-clock
+  action-requests`;
 const GENERAL_NOTES = `end violation event-decree event-no-result action-request down paused isolate partition cut cordoned
   quorum-lost healed back repair episode-requests-failing episode-crash-loop episode-rollout-stalled
   episode-task-unschedulable episode-write-overwritten`;
