@@ -20,9 +20,14 @@ _RATES = ("loss_ppm", "duplicate_ppm", "reorder_ppm")
 
 
 class Faults(Detector):
-    """Fills `Context.faults`. cordons: by node, the action that is about to cordon it. held: message IDs."""
+    """Fills `Context.faults`.
+
+    cordons: by node, the action that is about to cordon it. wipes: by replica, the wipe that it has not recovered from.
+    held: message IDs.
+    """
 
     cordons: dict[str, Action] = {}
+    wipes: dict[str, Action] = {}
     held: list[int] = []
 
     def listens_to(self, context: Context, event: type) -> bool:
@@ -45,14 +50,25 @@ class Faults(Detector):
 
     @on("replica-blank", "replica-rejoined")
     def on_blank(self, context: Context, event: Any) -> None:
-        is_blank = tag_of(event) == "replica-blank"
-        _set(context, f"blank/{event.node}", Problem("blank", [event.node]) if is_blank else None)
+        key, wipe = f"blank/{event.node}", self.wipes.get(event.node)
+        if tag_of(event) == "replica-rejoined":
+            self.wipes.pop(event.node, None)
+            _set(context, key, None)
+            return
+        _set(context, key, Problem("blank", [event.node], cause=wipe))
+        if wipe:  # The restart has repaired the crash, but not the loss of data.
+            context.causes.repaired.pop(wipe.seq, None)
 
     @on("command-taken")
     def on_command(self, context: Context, event: Event) -> None:
         action = context.causes.of_entry(context.seq)
         if action and action.code in ("cordon-node", "drain-node"):
             self.cordons[action.arguments["node"]] = action
+
+    @on("disk-changed")
+    def on_disk(self, context: Context, event: Any) -> None:
+        if event.reason == "wiped" and (action := context.causes.of_entry(context.cause)):
+            self.wipes[event.node] = action
 
     @on("object-stored", "object-deleted")
     def on_object(self, context: Context, event: Any) -> None:

@@ -20,6 +20,10 @@ function activeFaults(log: LogReading): Map<string, LogEvent> {
     if (state !== 'up') add(`node/${node}`, state === 'down' ? 'node-killed' : 'node-paused', isAbout);
     const rejoinedSeq = log.events('replica-rejoined').findLast(isAbout)?.seq ?? 0;
     add(`blank/${node}`, 'replica-blank', (event) => isAbout(event) && event.seq > rejoinedSeq);
+    // The restart only reveals that the disk is empty.
+    const blankSeq = found.get(`blank/${node}`)?.seq ?? 0;
+    const isWipe = (event: Loose) => isAbout(event) && event.reason === 'wiped';
+    add(`blank/${node}`, 'disk-changed', (one) => isWipe(one) && one.seq > rejoinedSeq && one.seq < blankSeq);
   }
   for (const id of log.kind('partition').keys())
     add(`partition/${id}`, 'network-partitioned', ({ partition }) => partition === id);
