@@ -9,6 +9,7 @@ export const POLICIES = ['random', 'round-robin', 'least-requests', 'two-choices
 export const CHART_S = 30;
 const RECENT_S = 5;
 const BACKLOG_PER_POD = 10;
+const NO_ENDPOINTS = ['no-service', 'no-match', 'no-port', 'no-ready'];
 export const BALANCER = 'balancer';
 /** Kubernetes' time until a silent node is unreachable. */
 const GRACE_US = 40e6;
@@ -76,6 +77,11 @@ export function backlogOf({ endpoints }: Service): number {
   const queues = endpoints.flatMap(({ isDead, queue }) => (isDead ? [] : queue));
   const total = queues.reduce((sum, queue) => sum + queue, 0);
   return total >= BACKLOG_PER_POD * queues.length ? total : 0;
+}
+
+/** Return why the balancer has nowhere to send requests, once one has failed for that reason. Otherwise return "". */
+export function missingEndpointsReason({ endpoints, failure }: Service): string {
+  return endpoints.length === 0 && failure && NO_ENDPOINTS.includes(failure.reason) ? failure.reason : '';
 }
 
 export function outcomeText(service: Service): string {

@@ -13,7 +13,13 @@ import { configurationsOf } from '../../model/quorums';
 import { currentEpisodes, hasReport, replicaOutageOf, type Episode, type Report } from '../../model/report';
 import { episodeFacts, episodeTitle, type Blame } from '../../model/report/text';
 import { decisionOf } from '../../model/roles';
-import { backlogOf, isSucceeding, serviceText, type Service } from '../../model/services';
+import {
+  backlogOf,
+  isSucceeding,
+  missingEndpointsReason,
+  serviceText,
+  type Service,
+} from '../../model/services';
 import { hasNoComputeNode } from '../../model/serving';
 import {
   at,
@@ -246,12 +252,21 @@ const missingPortRows = (state: Entities): Problem[] =>
     return { key: `Service/${name}`, title, repairs: [] };
   });
 
+/** Return an episode with the reason for which requests fail now. Its own is the most frequent one so far. */
+function withPresentReason(episode: Episode, services: readonly Service[]): Episode {
+  if (episode.kind !== 'requests-failing' || episode.to_us !== null) return episode;
+  const service = services.find(({ key }) => episode.affected[0] === `Service/${key}`);
+  const reason = service && missingEndpointsReason(service);
+  return reason ? { ...episode, reason } : episode;
+}
+
 function episodeRows(
   state: Entities,
   report: Report,
   nowUs: number,
   faults: readonly Problem[],
   compute: NodeFailures,
+  services: readonly Service[],
 ): Problem[] {
   const published = publishedWith(state, report);
   return currentEpisodes(report, nowUs).map((episode) => {
@@ -262,7 +277,7 @@ function episodeRows(
       key,
       episode,
       ...blame,
-      title: episodeTitle(episode, state),
+      title: episodeTitle(withPresentReason(episode, services), state),
       ...(retry ? { note: retry } : noteOf(state, episode, fault, compute)),
       facts: isManual(state) || episode.from_us === nowUs ? costOf(episode) : episodeFacts(episode, nowUs),
       repairs: published?.get(key)?.repairs ?? [],
@@ -308,7 +323,7 @@ function problemsOf(
   services: readonly Service[],
 ): Problem[] {
   const faults = faultRows(state, compute, publishedWith(state, report));
-  const rows = [...episodeRows(state, report, nowUs, faults, compute), ...faults];
+  const rows = [...episodeRows(state, report, nowUs, faults, compute, services), ...faults];
   const isUnreported = ({ key }: Problem) => rows.every(({ episode }) => episode?.affected[0] !== key);
   rows.push(...backlogRows(services, rows), ...missingPortRows(state).filter(isUnreported));
   if (hasNoComputeNode(state))

@@ -101,9 +101,25 @@ const isMainOutcome =
     );
   };
 
+/** Return why all of a Service's requests fail now, if its balancer has nowhere to send them and a problem is shown. */
+function presentOutcome(log: LogReading, shown: Shown): string | undefined {
+  if (!['status', 'problem'].includes(shown.place) || shown.data.episode?.to_us !== null) return undefined;
+  // The balancer reports its failures once a second.
+  const key = serviceOf(shown);
+  const tallySeq = log.events('requests-tallied').findLast(({ service }) => service === key)?.seq ?? 0;
+  const last = pods.requestsTo(log, key).findLast((event) => hasFailed(event) && event.seq < tallySeq);
+  const outcome: string = last?.outcome ?? '';
+  return endpointsOf(log, key).length === 0 && outcome.startsWith('no-') ? outcome : undefined;
+}
+
 export const REQUEST_REASONS: [RegExp, (code: string) => Check] = [
   /^request-reason-/,
-  (code) => isMainOutcome(new RegExp(`^${code.replace('request-reason-', '')}$`)),
+  (code) => (fields, log, shown, screen) => {
+    const [reason, present] = [code.replace('request-reason-', ''), presentOutcome(log, shown)];
+    return present
+      ? reason === present
+      : isMainOutcome(new RegExp(`^${reason}$`))(fields, log, shown, screen);
+  },
 ];
 
 /** A pod that is being deleted, or is wrongly marked as not ready, may still answer. */

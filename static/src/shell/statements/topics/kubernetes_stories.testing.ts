@@ -171,6 +171,12 @@ export const KUBERNETES_STORIES: Record<string, Story> = {
     [4, ...on('kill', 'api1'), TASK],
     [2, ...on('kill', ...NODES, 'w1')],
   ),
+  'an overloaded website gets retries, and is scaled to zero': story(
+    [12, applyShop({ replicas: 1 }), { ...SHOP_REQUESTS, rate: 20, work_ms: 100 }],
+    [1, { type: 'set-requests', service: 'shop', retries: 2 }],
+    [1, { type: 'set-requests', service: 'shop', timeout_ms: 9000 }],
+    [6, { type: 'scale-object', ...SHOP, replicas: 0 }],
+  ),
   'a website is taken away': story(
     [4, applyShop()],
     [2, { type: 'scale-object', ...SHOP, replicas: 0 }],
