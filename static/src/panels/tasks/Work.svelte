@@ -12,14 +12,13 @@ a column of the stage or, if `brief`, one line below the nodes.
   import { deploymentItems, offers, work } from './menus';
   import IdleServices from './IdleServices.svelte';
   import Scale from './Scale.svelte';
-  import { withErrors, workloadFacts, type WorkloadFacts } from './workload_facts';
+  import { isBehind, withErrors, workloadFacts, type WorkloadFacts } from './workload_facts';
   import WorkloadButton from './WorkloadButton.svelte';
   import { at, memoizeByKinds } from '../../model/state';
   import { WATCHED } from '../../model/workloads';
   import { serviceText } from '../../model/services';
   import { useStage } from '../../page/stage.svelte';
   import { stageFocus } from '../../page/focus.svelte';
-  import { backendsOf } from '../../model/service_results';
   import CardHeader from '../../widgets/CardHeader.svelte';
   import { briefRow } from './brief_row';
   import Results from './Results.svelte';
@@ -55,8 +54,8 @@ a column of the stage or, if `brief`, one line below the nodes.
     ),
   );
   /** A workload behind a Service is listed in the first such Service's card. */
-  const serviceOf = (id: string): string | undefined =>
-    services.find(({ key }) => backendsOf(history.state, key).workloads?.includes(id))?.key;
+  const serviceOf = ({ workload }: WorkloadFacts): string | undefined =>
+    services.find(({ key }) => isBehind(history.state, key, workload))?.key;
   const idle = $derived(
     [...(offers(app, 'set-requests') ? stage.state.kind('Service') : [])]
       .filter(([, service]) => at(service, 'spec', 'selector'))
@@ -66,8 +65,7 @@ a column of the stage or, if `brief`, one line below the nodes.
   const offersService = $derived(
     services.length === 0 && offers(app, 'set-requests') && offers(app, 'submit-manifest'),
   );
-  const behind = (key?: string): WorkloadFacts[] =>
-    listed.filter(({ workload }) => serviceOf(workload.id) === key);
+  const behind = (key?: string): WorkloadFacts[] => listed.filter((facts) => serviceOf(facts) === key);
   const isQuiet = ({ workload, bad }: WorkloadFacts): boolean =>
     !bad && workload.settled && !workload.autoscaler;
   /** Beside a Service, the other workloads are in its menu unless they need attention. */

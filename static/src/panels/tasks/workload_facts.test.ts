@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { stateOf } from '../../model/fixture';
 import { familyStyles } from '../../model/pod_colours';
 import type { Fields } from '../../model/state';
-import { workloadFacts } from './workload_facts';
+import { isBehind, workloadFacts } from './workload_facts';
 
 const ownedBy = (name: string, kind: string, owner: string) => ({
   name,
@@ -80,6 +80,19 @@ it('lists the workload behind a Service first', () => {
     ...workload('Service', { selector: { app: 'web' } }, {}),
   });
   expect(workloadFacts(state, 3).listed.map((one) => one.workload.name)).toEqual(['web', 'api']);
+});
+
+it.each([
+  [[], true],
+  [['Deployment/default/green'], false],
+])('keeps a workload without pods behind its Service, whose backends are %j', (workloads, expected) => {
+  const spec = { replicas: 0, template: { metadata: { labels: { app: 'web' } } } };
+  const state = stateOf({
+    Deployment: { 'default/web': { metadata: { name: 'web' }, spec } },
+    ...workload('Service', { selector: { app: 'web' } }, {}),
+    backends: { 'default/shop': { workloads } },
+  });
+  expect(isBehind(state, 'default/shop', workloadFacts(state, 3).listed[0]!.workload)).toBe(expected);
 });
 
 it('gives each release its own colour, which stays when the other has gone', () => {

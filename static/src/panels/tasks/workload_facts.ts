@@ -4,6 +4,7 @@ import { isBackgroundName } from '../../model/background';
 import { isRunningOnNode } from '../../model/load';
 import { podsOf } from '../../model/objects';
 import { isOngoing, type Report } from '../../model/report';
+import { backendsOf } from '../../model/service_results';
 import { isServing } from '../../model/serving';
 import { at, list, memoizeByKinds, record, text, type Entities } from '../../model/state';
 import {
@@ -137,6 +138,14 @@ export function selectingServices(
         id.split('/')[0] === key.split('/')[0] && matches(record(at(pod, 'metadata', 'labels'))),
     };
   });
+}
+
+/** Return whether a workload is behind a Service. One that is scaled to zero is, unless another has taken its place. */
+export function isBehind(state: Entities, service: string, { id, kind, key }: Workload): boolean {
+  const { workloads: backends = [] } = backendsOf(state, service);
+  if (backends.length > 0) return backends.includes(id);
+  const selection = selectingServices(state).find((one) => one.key === service);
+  return selection?.selects(key, at(state.get(kind, key), 'spec', 'template')) ?? false;
 }
 
 /** Return whether a pod has a Service's target port. Only a named one can be missing. */
