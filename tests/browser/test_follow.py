@@ -8,7 +8,7 @@ from contextlib import contextmanager
 import pytest
 from playwright.sync_api import Locator, Page, expect
 
-from tests.browser.boxes import resize
+from tests.browser.boxes import box_of, resize
 from tests.browser.conftest import Shot
 from tests.browser.messages import pattern, text
 from tests.browser.stage import Stage, centre, choose_delivery
@@ -135,6 +135,8 @@ def test_replica_loses_an_election_because_of_its_log(page: Page, server: Server
     values = dict.fromkeys(("lastLogIndex", "lastLogTerm", "ownIndex", "ownTerm"), ...)
     expect(user.sentence).to_contain_text(pattern("rule-raft-vote-2-no", **values))
     expect(user.rule.locator("[data-state=fails]")).to_contain_text(text("rule-raft-vote-2"))
+    failed, conclusion = (box_of(user.rule.locator(f"[data-state={state}]")) for state in ("fails", "taken"))
+    assert failed["y"] + failed["height"] <= conclusion["y"] + 1
     shot(page, "follow-refused")
     user.next_until("cannot-win")
     expect(user.button("ui-lesson-next")).to_be_disabled()

@@ -25,6 +25,15 @@ The rule that a node applied in the selected step, as pseudocode with the actual
   );
   let showsSource = $state(false);
 
+  /** Scroll the condition that failed out from under the conclusion. */
+  function revealFailure(card: HTMLElement): void {
+    if (!applied) return;
+    card.scrollTop = 0;
+    const [failed, taken] = [card.querySelector('.fails'), card.querySelector('.fails ~ .taken')];
+    if (failed && taken)
+      card.scrollTop = Math.ceil(failed.getBoundingClientRect().bottom - taken.getBoundingClientRect().top);
+  }
+
   onMount(() => {
     if (inStrip) return;
     following.cards++;
@@ -40,6 +49,7 @@ The rule that a node applied in the selected step, as pseudocode with the actual
     tabindex="0"
     aria-label={formatMessage('rule', 'label')}
     data-rule={applied.name}
+    {@attach revealFailure}
   >
     <header>
       <h3>{formatMessage('rule', 'title', { node: actorOf(applied) })}</h3>
