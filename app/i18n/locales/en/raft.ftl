@@ -195,7 +195,7 @@ raft-stream-decision-outdated = { $dst } rejected the { $what } from { $src }, b
 raft-stream-decision-ignored = { $dst } ignored the { $what } from { $src }, because it no longer leads or campaigns in term { ROUND($ballot) }
 raft-stream-decision-yielded = { $dst } became a follower, because { $src } is in the later term { ROUND($higher) }
 raft-stream-leader-ready = { $node } became the leader, in term { ROUND($ballot) }
-raft-stream-value-chosen = { $writes } was committed, on { $count } { $count ->
-    [one] replica
-   *[other] replicas
+raft-stream-value-chosen = { $writes } was committed, with { $count } { $count ->
+    [one] acknowledgement
+   *[other] acknowledgements
   }

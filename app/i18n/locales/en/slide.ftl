@@ -38,9 +38,9 @@ slide-select-hint = Shift-click or Ctrl-click the numbers to select several step
 slide-rate = requests per second
 slide-latency = per response
 slide-failed = of requests fail
-slide-pods = ready { $count ->
+slide-pods = { $count ->
     [one] pod
    *[other] pods
-  }
+  } in rotation
 slide-no-comparison = This run has no suggested change. Open a comparison in What if, and then add it here.
 slide-verdict = { $name }: { $count } runs.

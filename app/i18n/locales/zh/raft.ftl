@@ -175,4 +175,4 @@ raft-stream-decision-outdated = { $dst } 拒绝了 { $src } 的{ $what }，因�
 raft-stream-decision-ignored = { $dst } 忽略了 { $src } 的{ $what }，因为它已不是任期 { ROUND($ballot) } 的领导者或候选者
 raft-stream-decision-yielded = { $dst } 成为跟随者，因为 { $src } 已处于更新的任期 { ROUND($higher) }
 raft-stream-leader-ready = { $node } 成为任期 { ROUND($ballot) } 的领导者
-raft-stream-value-chosen = { $writes } 已提交，存于 { $count } 个副本
+raft-stream-value-chosen = { $writes } 经 { $count } 个副本确认后提交

@@ -29,6 +29,6 @@ slide-select-hint = 按住 Shift 或 Ctrl 点击编号，可选择多个步骤
 slide-rate = 个请求/秒
 slide-latency = 平均响应时间
 slide-failed = 的请求失败
-slide-pods = 个就绪的 Pod
+slide-pods = 个 Pod 在转发列表中
 slide-no-comparison = 这次运行没有建议的改动。请先打开一个对比，再回到这里添加。
 slide-verdict = { $name }：{ $count }。
