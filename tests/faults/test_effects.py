@@ -9,6 +9,7 @@ from app.experiments.repeat.subject import worst_subject
 from app.experiments.repeat.suggestions import rows_for, suggest
 from app.faults import FAULTS
 from app.history.run_filters import ACTIONS
+from app.i18n import translate
 from app.world.report.model import Action, Episode
 from tests.support.repetition import plan, scripted
 
@@ -113,3 +114,10 @@ def test_same_effect_gives_the_same_cause_and_remedies(fault):
         for suggestion in suggest(plan(run), subject, episodes)
     ]
     assert suggested[: len(REMEDIES[row.effect])] == REMEDIES[row.effect]
+
+
+def test_each_condition_of_the_fault_model_has_its_own_explanation():
+    conditional = [fault for fault in FAULTS if callable(fault.model)]
+    explained = {(fault.model, translate("ui-fault-depends-why", fault=fault.name)) for fault in conditional}
+    conditions, explanations = map(set, zip(*explained, strict=True))
+    assert len(conditions) == len(explanations) == len(explained)

@@ -1474,7 +1474,14 @@ ui-fault-outside = outside
 ui-fault-depends = depends
 ui-fault-inside-why = Inside the fault model: the protocol is designed to tolerate it.
 ui-fault-outside-why = Outside the fault model: any violation is reported as a broken assumption, not as a protocol bug.
-ui-fault-depends-why = Inside the fault model only with message authentication on: modified or forged messages are then rejected and counted.
+ui-fault-depends-why = Inside the fault model only { $fault ->
+    [clock-drift] while the drift is within the bound that leases allow for.
+    [torn-write] with checksums on, which discard the half-written value.
+    [bit-rot] with checksums on, and if the other replicas can readmit this one.
+    [wipe] if the other replicas can readmit this one, under a new identity.
+    [authentication] while no message is being forged, modified or replayed.
+   *[other] with message authentication on: modified or forged messages are then rejected and counted.
+  }
 ui-fault-group-machines = Machines
 ui-fault-group-network = Network
 ui-fault-group-links = Links

@@ -1333,7 +1333,14 @@ ui-fault-outside = 模型外
 ui-fault-depends = 视情况
 ui-fault-inside-why = 在故障模型内：协议按设计可以容忍。
 ui-fault-outside-why = 在故障模型外：由此引起的违反会报告为假设不成立，而不是协议缺陷。
-ui-fault-depends-why = 仅在启用消息认证时属于故障模型：被篡改或伪造的消息会被拒绝并计数。
+ui-fault-depends-why = { $fault ->
+    [clock-drift] 仅在漂移不超过租约容许的上限时属于故障模型。
+    [torn-write] 仅在启用校验和时属于故障模型：写了一半的值会被丢弃。
+    [bit-rot] 仅在启用校验和、且其他副本能让它重新加入时属于故障模型。
+    [wipe] 仅在其他副本能让它以新身份重新加入时属于故障模型。
+    [authentication] 仅在没有消息被伪造、篡改或重放时属于故障模型。
+   *[other] 仅在启用消息认证时属于故障模型：被篡改或伪造的消息会被拒绝并计数。
+  }
 ui-fault-group-machines = 机器
 ui-fault-group-network = 网络
 ui-fault-group-links = 链路

@@ -65,12 +65,12 @@ The fault palette: active faults with buttons to end them, available faults with
           <li class:open={open === fault.name}>
             <button class="row" aria-expanded={open === fault.name} onclick={() => toggle(fault.name)}>
               <i style:background="var(--{fault.band}, var(--bad))"></i><span>{faultTitle(fault.name)}</span>
-              {#if fault.model !== 'inside' && !app.isNeutral}<span class="tag {fault.model === 'outside' ? 'out' : ''}" title={ui(`fault-${fault.model}-why`)}>{ui(`fault-${fault.model}`)}</span>{/if}
+              {#if fault.model !== 'inside' && !app.isNeutral}<span class="tag {fault.model === 'outside' ? 'out' : ''}" title={ui(`fault-${fault.model}-why`, { fault: fault.name })}>{ui(`fault-${fault.model}`)}</span>{/if}
             </button>
             {#if open === fault.name}
               <div class="body">
                 <FaultForm {fault} />
-                {#if !app.isNeutral}<p class="model">{ui(`fault-${fault.model}-why`)}</p>{/if}
+                {#if !app.isNeutral}<p class="model">{ui(`fault-${fault.model}-why`, { fault: fault.name })}</p>{/if}
               </div>
             {/if}
           </li>
