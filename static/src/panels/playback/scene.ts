@@ -342,18 +342,33 @@ function leaderlessLabels(input: BarInput, spans: readonly Span[], taken: Label[
   return labels;
 }
 
-/** Return a block for each episode, and add the labels of those in which requests failed. */
+/** Return the periods in which requests failed. Overlapping episodes look like one, so they are counted together. */
+function failureBands(episodes: readonly Episode[]): { fromUs: number; toUs: number; count: number }[] {
+  const bands: { fromUs: number; toUs: number; count: number }[] = [];
+  const failing = episodes.filter(({ cost }) => cost.failed_requests);
+  for (const { from_us, to_us, cost } of failing.sort((a, b) => a.from_us - b.from_us)) {
+    if (from_us > (bands.at(-1)?.toUs ?? -1)) bands.push({ fromUs: from_us, toUs: from_us, count: 0 });
+    const band = bands.at(-1)!;
+    band.toUs = Math.max(band.toUs, to_us ?? Infinity);
+    band.count += cost.failed_requests ?? 0;
+  }
+  return bands;
+}
+
+/** Return a block for each episode, and add the labels of the periods in which requests failed. */
 function episodeBlocks(input: BarInput, taken: Label[], labels: Label[]): Block[] {
   const { scale, headUs, nowUs, report } = input;
+  const begun = (report?.episodes ?? []).filter(({ from_us }) => from_us <= headUs);
+  for (const { fromUs, toUs, count } of failureBands(begun).toReversed()) {
+    const [x, text] = [Math.max(0, scale.toX(fromUs)), serviceText('band', { count })];
+    if (scale.toX(Math.min(toUs, headUs)) < 0 || x > scale.width) continue;
+    const width = input.measure(text);
+    place({ text, x: Math.min(x, scale.width - width), width, tone: 'bad', row: 'below' }, taken, labels);
+  }
   return (report?.episodes ?? []).toReversed().flatMap((episode) => {
-    const { from_us, to_us, cost } = episode;
+    const { from_us, to_us } = episode;
     const [x, right] = [Math.max(0, scale.toX(from_us)), scale.toX(Math.min(to_us ?? nowUs, headUs))];
     if (from_us > headUs || right < 0 || x > scale.width) return [];
-    if (cost.failed_requests) {
-      const text = serviceText('band', { count: cost.failed_requests });
-      const width = input.measure(text);
-      place({ text, x: Math.min(x, scale.width - width), width, tone: 'bad', row: 'below' }, taken, labels);
-    }
     const isHarmless = isAboutQuorum(episode)
       ? episode.severity !== 'outage'
       : episode.severity === 'warning';

@@ -192,13 +192,22 @@ export const REQUEST_CHECKS: Checks = {
     [...log.kind('traffic').keys()].some(
       (key) => log.get('traffic', key).rate > 0 && reachesEndpoint(log, key),
     ),
-  'service-band': ({ count }, log, _, screen) =>
-    shownAt(screen, 'timeline')[0]!.data.episodes.some(
-      (episode: Loose) =>
-        count === episode.cost.failed_requests &&
-        count <=
-          log.events('request-ended').filter((event) => hasFailed(event) && isWithin(episode, event)).length,
-    ),
+  // Overlapping episodes look like one band, so its label counts them all.
+  'service-band': ({ count }, log, _, screen) => {
+    const all: Loose[] = shownAt(screen, 'timeline')[0]!.data.episodes;
+    const failing = all.filter(({ cost }) => cost.failed_requests);
+    const overlap = (a: Loose, b: Loose) =>
+      a.from_us <= (b.to_us ?? Infinity) && b.from_us <= (a.to_us ?? Infinity);
+    return failing.some((first) => {
+      const band = new Set([first]);
+      for (const member of band) for (const other of failing) if (overlap(member, other)) band.add(other);
+      const isInBand = (event: LogEvent) => [...band].some((episode) => isWithin(episode, event));
+      return (
+        count === pods.sum([...band].map(({ cost }) => cost.failed_requests)) &&
+        count <= log.events('request-ended').filter((event) => hasFailed(event) && isInBand(event)).length
+      );
+    });
+  },
   'service-why': (_, log) => log.events('request-ended').some(hasFailed),
 
   'service-tile-availability': (_, log, { data: { value, sign } }) =>
