@@ -422,7 +422,7 @@ repeat-figure-length = { $outage ->
     [pods] time without a serving pod
    *[no] time with the problem
   }
-repeat-figure-cost = { $label } in this episode
+repeat-figure-cost = { $label } around this episode
 repeat-label-better = Better
 repeat-label-slightly-better = Slightly better
 repeat-label-worse = Worse

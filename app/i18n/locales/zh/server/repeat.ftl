@@ -397,7 +397,7 @@ repeat-figure-length = { $outage ->
     [pods] 没有可用 Pod 的时长
    *[no] 持续时间
   }
-repeat-figure-cost = 本次{ $label }
+repeat-figure-cost = 本次前后{ $label }
 repeat-label-better = 更好
 repeat-label-slightly-better = 略有改善
 repeat-label-worse = 更差
