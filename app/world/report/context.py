@@ -176,6 +176,10 @@ class Context(Struct):
         if episode := self.ongoing(kind, subject):
             episode.to_us = max(episode.from_us, self.now_us if at_us is None else at_us)
             episode.end_seq = self.seq
+            # An end can be noticed late, after actions that had no part in the episode.
+            earlier = [action for action in episode.sustained_by if action.at_us <= episode.to_us]
+            if earlier != episode.sustained_by:
+                episode.sustained_by = [] if earlier == [episode.cause] else earlier
             self.end_outage(episode, episode.to_us)
             self.episodes.close(f"{kind} {subject}", is_instant)
 

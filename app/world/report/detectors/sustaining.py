@@ -6,6 +6,7 @@ from collections.abc import Iterable, Sequence
 from itertools import combinations, islice, product
 
 from app.checking.health.effects_gen import EFFECTS
+from app.checking.health.leaders import claimants_of
 from app.checking.health.replicas import Replicas
 from app.vocabulary.fault_effects import FAILING_WRITES, SLOWING
 from app.vocabulary.ids import SECOND
@@ -200,7 +201,7 @@ def _faults_of(context: Context, episode: Episode) -> list[Problem]:
         case "two-leaders":
             return _between(context, combinations(episode.details["leaders"], 2))
         case "no-leader" if context.now_us >= _overlong_us(context, episode.from_us):
-            return _slowing_faults(context, episode)
+            return _cuts_of_replies(context) or _slowing_faults(context, episode)
         case "leader-stalled" if episode.cause and episode.cause.seq in context.causes.repaired:
             return _slowing_faults(context, episode)
     return []
@@ -209,6 +210,18 @@ def _faults_of(context: Context, episode: Episode) -> list[Problem]:
 def _overlong_us(context: Context, from_us: int) -> int:
     """Return from when an election has taken longer than its cause explains."""
     return from_us + 2 * int(context.constants.get("election_us_max", 0))
+
+
+def _cuts_of_replies(context: Context) -> list[Problem]:
+    """Return the one-way cuts towards a leader whose heartbeats still reach everyone, and so prevent an election."""
+    cuts, members = context.cluster.get("cut", {}), _members(context)
+    running = [node for node in context.responses.running("storage") if node in members]
+    for claimant in claimants_of(context.cluster):
+        faults = _between(context, ((claimant, peer) for peer in running if peer != claimant))
+        is_heard = not any(f"{claimant}>{peer}" in cuts for peer in running)
+        if is_heard and all(fault.kind == "cut" for fault in faults):
+            return faults
+    return []
 
 
 def _slowing_faults(context: Context, episode: Episode) -> list[Problem]:

@@ -293,6 +293,10 @@ export const PROBLEM_RELATIONS: Relations = {
         !cause || !episode || cause.at_us <= (isTimed ? leaderlessStartsUs(screen.log)[0]! : episode.from_us)
       );
     }),
+  'no action after the end of an episode sustained it': (screen) =>
+    shownAt(screen, 'timeline')[0]!.data.episodes.every(({ to_us, sustained_by = [] }: Loose) =>
+      sustained_by.every(({ at_us }: Loose) => at_us <= (to_us ?? Infinity)),
+    ),
   'a lost quorum is blamed on all the faults of the replicas, and on no other': (screen) => {
     const [{ log }, { data }] = [screen, shownAt(screen, 'status')[0]!];
     if (log.hasQuorum) return true;
@@ -309,6 +313,19 @@ export const PROBLEM_RELATIONS: Relations = {
     ];
     const blamedUs = data.sustained_by.map((action: Loose) => action.at_us);
     return sameSet([...faultsUs, data.cause?.at_us], [...blamedUs, data.cause?.at_us]);
+  },
+  'while heartbeats prevent an election, only the faults that stop their replies sustain it': (screen) => {
+    const [{ log }, { data, statements }] = [screen, shownAt(screen, 'status')[0]!];
+    const node = statements.find(({ code }) => code === 'ui-overview-heartbeats-block')?.fields.node;
+    const running = log.members.filter(log.isUp);
+    if (!node || running.some((peer) => peer !== node && !log.canSend(node, peer))) return true;
+    const cutsUs = separationsUs(log, [node], running);
+    const blamedUs = data.sustained_by.map((action: Loose) => action.at_us);
+    return (
+      cutsUs.length === 0 ||
+      blamedUs.length === 0 ||
+      sameSet([...cutsUs, data.cause?.at_us], [...blamedUs, data.cause?.at_us])
+    );
   },
   'clients are cut off by a fault between them and the leader': (screen) => {
     const { log } = screen;

@@ -22,6 +22,14 @@ const manual = (isManual: boolean): Command => ({ type: 'set-delivery', manual: 
 
 export const CONSENSUS_STORIES: Record<string, Story> = {
   'an outbid leader': { scenario: RAFT, seed: 7, steps: [[14, cut('s1', 's2')]] },
+  'a leader with a slow disk hears no replies': {
+    settings: { replicas: 3 },
+    steps: [
+      [1, { type: 'slow-disk', node: 's1' }],
+      [1, cut('s2', 's1', false)],
+      [13, cut('s3', 's1', false)],
+    ],
+  },
   'duelling leaders': {
     seed: 122,
     steps: [

@@ -177,6 +177,16 @@ export const KUBERNETES_STORIES: Record<string, Story> = {
     [1, { type: 'set-requests', service: 'shop', timeout_ms: 9000 }],
     [6, { type: 'scale-object', ...SHOP, replicas: 0 }],
   ),
+  'requests fail for two causes at once': story(
+    [6, applyShop({ replicas: 6 }), { ...SHOP_REQUESTS, rate: 10, timeout_ms: 500 }],
+    [2, ...on('pause', 'c2', 'c4')],
+    [3, ...on('kill', 'c5', 'c6')],
+  ),
+  'the only replica is killed just after the last failed request': story(
+    [6, applyShop({ replicas: 6 }), { ...SHOP_REQUESTS, rate: 15, work_ms: 10 }],
+    [8, ...on('kill', 'c2', 'c4', 'c5')],
+    [4, ...on('kill', 's1')],
+  ),
   'a website is taken away': story(
     [4, applyShop()],
     [2, { type: 'scale-object', ...SHOP, replicas: 0 }],
