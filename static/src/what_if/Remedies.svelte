@@ -13,7 +13,7 @@ The page that What if opens: the changes that suit a problem, each tested on the
   import Navigation from '../panels/header/Navigation.svelte';
   import { errorText } from '../wire/request_error';
   import { routePath, runUrl } from '../wire/root';
-  import { Remedies } from './remedies.svelte';
+  import { Remedies } from './remedy_list.svelte';
   import RemedyTable from './RemedyTable.svelte';
 
   let { app }: { app: AppState } = $props();

@@ -21,7 +21,7 @@ Two runs on one clock: an iframe for each, a shared time bar, and the verdict on
   import ClockBar from './ClockBar.svelte';
   import { Comparison } from './comparison.svelte';
   import { clockUs, runUs, type Gaps } from '../geometry/gaps';
-  import { rememberTried } from './remedies.svelte';
+  import { rememberTried } from './remedy_list.svelte';
   import Lanes, { type Period } from './Lanes.svelte';
   import Verdict from './Verdict.svelte';
   import { navigate, pageUrl, routePath, runUrl } from '../wire/root';

@@ -9,7 +9,7 @@ The operations chart: client names and two canvases, one for the faults and axis
   import { useApp } from '../../page/app.svelte';
   import { ui } from '../../i18n';
   import { pixelRatio } from '../../widgets/canvas.svelte';
-  import { ChartModel, TOP } from '../spacetime/chart.svelte';
+  import { ChartModel, TOP } from '../spacetime/chart_model.svelte';
   import type { TimeAxis } from '../spacetime/axis.svelte';
   import { indexLoaderOf } from '../spacetime/index_loader.svelte';
   import { AXIS, paintBackground } from '../spacetime/paint_background';

@@ -13,7 +13,7 @@ the cursor, and hovering highlights an entry's causes and effects.
   import type { Family } from '../../model/message_styles';
   import { pixelRatio } from '../../widgets/canvas.svelte';
   import type { TimeAxis } from './axis.svelte';
-  import { ChartModel, highlightOf, slotHighlight, seqOf, TOP, type Target } from './chart.svelte';
+  import { ChartModel, highlightOf, slotHighlight, seqOf, TOP, type Target } from './chart_model.svelte';
   import { coneOf, placeOf } from './causal';
   import type { Lanes } from '../../model/lanes';
   import { indexLoaderOf } from './index_loader.svelte';

@@ -14,7 +14,7 @@ The tooltip for an entry, a message and its outcome, or a fault.
   import { entryParts } from '../events/scene';
   import type { Band } from './bands';
   import { coneOf } from './causal';
-  import { seqOf, type Target } from './chart.svelte';
+  import { seqOf, type Target } from './chart_model.svelte';
   import { indexLoaderOf } from './index_loader.svelte';
   import type { View } from './scene';
   import { CHUNK, State } from './entry_index';

@@ -1,7 +1,7 @@
 /** Maps the page's selection to entries in the diagram. */
 import { FIELDS } from '../../contract/events.gen';
 import type { Timeline } from '../../history/timeline';
-import type { Target } from './chart.svelte';
+import type { Target } from './chart_model.svelte';
 import type { Lanes } from '../../model/lanes';
 import { CHUNK, type EntryIndex } from './entry_index';
 

@@ -1,6 +1,6 @@
 import { beforeEach, expect, it, vi } from 'vitest';
 import { abandon, postJson } from '../wire/rest';
-import { Remedies } from './remedies.svelte';
+import { Remedies } from './remedy_list.svelte';
 
 vi.mock('../wire/backend', () => ({ can: () => true }));
 vi.mock('../wire/rest', () => ({
