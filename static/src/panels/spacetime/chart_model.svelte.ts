@@ -25,7 +25,11 @@ export const TOP = ROWS * ROW + 2;
 
 /** The diagram's derived data, with each part cached until its inputs change. */
 export class ChartModel {
-  #bands: { landmarks: readonly unknown[]; count: number; bands: Band[] } = { landmarks: [], count: -1, bands: [] };
+  #bands: { landmarks: readonly unknown[]; count: number; bands: Band[] } = {
+    landmarks: [],
+    count: -1,
+    bands: [],
+  };
   #lanes: { key: unknown; height: number; lanes: Lanes } | null = null;
 
   constructor(private app: AppState) {}
@@ -40,7 +44,14 @@ export class ChartModel {
     return this.#lanes.lanes;
   }
 
-  view(index: EntryIndex, span: Span, width: number, lanes: Lanes, hidden: ReadonlySet<string>, ratio: number): View {
+  view(
+    index: EntryIndex,
+    span: Span,
+    width: number,
+    lanes: Lanes,
+    hidden: ReadonlySet<string>,
+    ratio: number,
+  ): View {
     const at = alignToPixels(span, width * ratio);
     return viewOf(index, new TimeScale(at.fromUs, at.toUs, width), lanes, hidden);
   }
@@ -57,13 +68,29 @@ export class ChartModel {
   rows(span: Span): Row<Band>[] {
     const { timeline } = this.app;
     // A leaderless protocol has no leadership gaps to show.
-    const spans = hasLeaders(timeline.state) || reportsRaft(timeline.state, timeline.landmarks) ? spansOf(withSuccessors(timeline.leaderChanges, timeline.landmarks), timeline.headUs, this.app.report.whole.outages) : [];
+    const spans =
+      hasLeaders(timeline.state) || reportsRaft(timeline.state, timeline.landmarks)
+        ? spansOf(
+            withSuccessors(timeline.leaderChanges, timeline.landmarks),
+            timeline.headUs,
+            this.app.report.whole.outages,
+          )
+        : [];
     const leaderless = spans
       .filter((one) => one.leader === '')
       .map((one): Band => ({
-        id: `leaderless ${one.fromUs}`, title: one.fromUs === 0 ? ui('band-starting') : ui('band-no-leader', { span: duration(one.toUs - one.fromUs) }),
-        fromUs: one.fromUs, toUs: one.toUs,
-        nodes: [], links: [], style: 'outlined', outside: false, seq: -1,
+        id: `leaderless ${one.fromUs}`,
+        title:
+          one.fromUs === 0
+            ? ui('band-starting')
+            : ui('band-no-leader', { span: duration(one.toUs - one.fromUs) }),
+        fromUs: one.fromUs,
+        toUs: one.toUs,
+        nodes: [],
+        links: [],
+        style: 'outlined',
+        outside: false,
+        seq: -1,
       }));
     const all = [...leaderless, ...this.bands()].sort((a, b) => a.fromUs - b.fromUs);
     return packRows(bandsWithin(all, span.fromUs, span.toUs), ROWS);
@@ -73,7 +100,11 @@ export class ChartModel {
   bandAt(span: Span, share: number, row: number): Band | null {
     const us = span.fromUs + share * (span.toUs - span.fromUs);
     const slack = (span.toUs - span.fromUs) / 300;
-    return this.rows(span).findLast(({ item, row: at }) => at === row && item.fromUs - slack <= us && us <= item.toUs + slack)?.item ?? null;
+    return (
+      this.rows(span).findLast(
+        ({ item, row: at }) => at === row && item.fromUs - slack <= us && us <= item.toUs + slack,
+      )?.item ?? null
+    );
   }
 
   isLeader(node: string): boolean {
@@ -82,18 +113,23 @@ export class ChartModel {
 
   leaderPeriods(lanes: Lanes): LeaderPeriod[] {
     const { timeline } = this.app;
-    return spansOf(withSuccessors(timeline.leaderChanges, timeline.landmarks), timeline.headUs).flatMap(({ leader, fromUs, toUs }) => {
-      const lane = lanes.indexOf.get(leader);
-      if (lane === undefined || leader === '' || leader === UNKNOWN_LEADER) return [];
-      return [{ lane, fromUs, toUs, now: fromUs <= timeline.nowUs && timeline.nowUs <= toUs }];
-    });
+    return spansOf(withSuccessors(timeline.leaderChanges, timeline.landmarks), timeline.headUs).flatMap(
+      ({ leader, fromUs, toUs }) => {
+        const lane = lanes.indexOf.get(leader);
+        if (lane === undefined || leader === '' || leader === UNKNOWN_LEADER) return [];
+        return [{ lane, fromUs, toUs, now: fromUs <= timeline.nowUs && timeline.nowUs <= toUs }];
+      },
+    );
   }
 
   /** Return the visible ranges whose entries are not loaded. */
   blanks(loader: IndexLoader, span: Span): Blank[] {
     const { timeline } = this.app;
     if (timeline.headSeq < 0) return [];
-    const label = loader.missing.state === 'too-many' ? ui('diagram-too-many', { entries: countText(loader.missing.entries) }) : ui('diagram-fetching');
+    const label =
+      loader.missing.state === 'too-many'
+        ? ui('diagram-too-many', { entries: countText(loader.missing.entries) })
+        : ui('diagram-fetching');
     const blanks: Blank[] = [];
     const ranges = loader.index.covered();
     let next = Math.max(0, span.fromUs);
@@ -107,7 +143,6 @@ export class ChartModel {
     if (next < toUs) blanks.push({ fromUs: next, toUs, label });
     return blanks.filter((blank) => blank.toUs - blank.fromUs > (span.toUs - span.fromUs) / 400);
   }
-
 }
 
 export function seqOf(index: EntryIndex, target: Target): number {
@@ -116,11 +151,17 @@ export function seqOf(index: EntryIndex, target: Target): number {
 }
 
 /** Return the highlight geometry for a target and, optionally, its causal past and future. */
-export function highlightOf(index: EntryIndex, view: View, target: Target, withCone: boolean): Highlight | null {
+export function highlightOf(
+  index: EntryIndex,
+  view: View,
+  target: Target,
+  withCone: boolean,
+): Highlight | null {
   const seq = seqOf(index, target);
   if (seq < 0) return null;
   const cone = withCone ? coneOf(index, seq) : { past: [], future: [] };
-  const arrows = 'message' in target ? [target.message].flatMap((position) => arrowsAt(index, view, position)) : [];
+  const arrows =
+    'message' in target ? [target.message].flatMap((position) => arrowsAt(index, view, position)) : [];
   const place = 'seq' in target ? placeOf(index, seq) : null;
   return {
     past: stepsOf(index, [seq, ...cone.past]),
@@ -140,7 +181,8 @@ function arrowsAt(index: EntryIndex, view: View, position: number) {
 export function slotHighlight(index: EntryIndex, view: View, seqs: readonly number[]): Highlight {
   const arrows = seqs.flatMap((seq) => {
     const cause = index.chunks.get(Math.floor(seq / CHUNK))?.cause[seq % CHUNK] ?? -1;
-    const position = cause < 0 ? -1 : (index.chunks.get(Math.floor(cause / CHUNK))?.message[cause % CHUNK] ?? -1);
+    const position =
+      cause < 0 ? -1 : (index.chunks.get(Math.floor(cause / CHUNK))?.message[cause % CHUNK] ?? -1);
     return position < 0 ? [] : arrowsAt(index, view, position);
   });
   const spots = seqs.flatMap((seq) => {
