@@ -5,9 +5,10 @@ import { catalog } from '../../i18n/language';
 import { useSimulator } from '../simulator.testing';
 import { checkOf, LABELS, TOPICS } from './checker.testing';
 import { withStatements } from './recorder.testing';
+import { REGRESSIONS } from './regressions.testing';
 import { playSeeded } from './seeded_story.testing';
-import { on, shrink, type Story } from './story.testing';
-import { expectTrueStatements } from './verify.testing';
+import { on, shrink, type Step, type Story } from './story.testing';
+import { expectNoRegression, expectTrueStatements } from './verify.testing';
 
 const topics = Object.values(TOPICS);
 
@@ -36,6 +37,21 @@ it('shrinks a story to the actions that its failure needs', async () => {
   const story: Story = { steps: ['s1', 's2', 's3'].map((node) => [1, ...on('kill', node)]) };
   const { steps } = await shrink(story, async (smaller) => JSON.stringify(smaller).includes('s2'));
   expect(steps).toEqual([[1], [1, ...on('kill', 's2')], [1]]);
+});
+
+it.each<[string, Step]>([
+  ['was rejected', [1, ...on('restart', '$leader')]],
+  ['Found no $down', [1, ...on('restart', '$down')]],
+  ['no longer shows ui-health-down', [1]],
+])('fails a stored story that has lost its purpose: %s', async (message, step) => {
+  const story = { settings: { replicas: 1 }, topics: ['status'], reaches: 'ui-health-down', steps: [step] };
+  await expect(expectNoRegression(story)).rejects.toThrow(message);
+});
+
+it('stores no story that names a message by its number', () => {
+  expect(
+    JSON.stringify([REGRESSIONS, topics.map(({ stories }) => stories)]).match(/"message":\d+/g),
+  ).toBeNull();
 });
 
 it.each([39, 40])('says only what is true with seed %d', async (seed) => {

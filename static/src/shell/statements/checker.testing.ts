@@ -27,9 +27,19 @@ export const TOPICS: Record<string, Topic> = {
 };
 const CHECKS: Checks = Object.assign({}, ...Object.values(TOPICS).map((topic) => topic.checks));
 export const LABELS = new Set(Object.values(TOPICS).flatMap((topic) => topic.labels));
-export const SELECTED = (process.env.STORY_TOPICS?.split(',') ?? Object.keys(TOPICS)).map(
-  (name) => TOPICS[name]!,
-);
+
+/** The checks of these topics also look at what other topics read. */
+const NEEDS: Record<string, string[]> = {
+  tiles: ['status', 'measurements'],
+  measurements: ['status', 'tiles'],
+  kubernetes: ['status'],
+};
+
+/** Return the topics with these names, and those that they need. */
+export const topicsNamed = (names: string[]): Topic[] =>
+  [...new Set([...names, ...names.flatMap((name) => NEEDS[name] ?? [])])].map((name) => TOPICS[name]!);
+
+export const SELECTED = topicsNamed(process.env.STORY_TOPICS?.split(',') ?? Object.keys(TOPICS));
 
 const FAMILIES = Object.values(TOPICS).flatMap(({ families = [] }) => families);
 
@@ -43,8 +53,8 @@ const INTERVAL_US = 1_700_000;
 const OPENING_US = 12_000_000;
 
 /** The other topics assume a protocol with leaders. */
-const topicsOf = ({ timeline }: SimulatedRun): Topic[] =>
-  SELECTED.filter((topic) => topic === events || hasLeaders(timeline.state));
+const topicsOf = ({ timeline }: SimulatedRun, topics: Topic[]): Topic[] =>
+  topics.filter((topic) => topic === events || hasLeaders(timeline.state));
 
 export interface Failure {
   /** The code of a statement, or the name of a relation. */
@@ -71,10 +81,10 @@ function momentsOf(timeline: Timeline, timesUs: number[]): { atUs: number; seq?:
 }
 
 /** Yield the screens of a finished run in order. They share one log, which grows. */
-export async function* screensOf(run: SimulatedRun): AsyncGenerator<Screen> {
+export async function* screensOf(run: SimulatedRun, topics = SELECTED): AsyncGenerator<Screen> {
   const { timeline } = run;
   const retold: (Shown & { atUs: number })[] = [];
-  for (const { readAtEnd } of topicsOf(run))
+  for (const { readAtEnd } of topicsOf(run, topics))
     if (readAtEnd) retold.push(...(await withStatements(() => readAtEnd(run))));
   const log = new LogReading();
   for (const { atUs, seq } of momentsOf(
@@ -85,15 +95,20 @@ export async function* screensOf(run: SimulatedRun): AsyncGenerator<Screen> {
     while (log.all.length <= timeline.cursorSeq) log.read(timeline.entry(log.all.length)!);
     log.nowUs = timeline.nowUs;
     const items: Shown[] = seq === undefined ? retold.filter((item) => item.atUs === atUs) : [];
-    for (const { read } of topicsOf(run)) if (read) items.push(...(await withStatements(() => read(run))));
+    for (const { read } of topicsOf(run, topics))
+      if (read) items.push(...(await withStatements(() => read(run))));
     yield { log, items };
   }
 }
 
 /** Return the first failure of each rule, and add the codes that were shown to `reached`. */
-export async function failuresOf(run: SimulatedRun, reached = new Set<string>()): Promise<Failure[]> {
+export async function failuresOf(
+  run: SimulatedRun,
+  reached = new Set<string>(),
+  topics = SELECTED,
+): Promise<Failure[]> {
   const failures = new Map<string, Failure>();
-  for await (const screen of screensOf(run)) {
+  for await (const screen of screensOf(run, topics)) {
     const verify = (rule: string, text: string, holds: () => boolean): void => {
       try {
         if (failures.has(rule) || holds()) return;
@@ -111,7 +126,7 @@ export async function failuresOf(run: SimulatedRun, reached = new Set<string>())
         else verify(`${code} has no check`, text, () => LABELS.has(code));
       }
     const headline = screen.items.find(({ place }) => place === 'status')?.text ?? '';
-    for (const { relations = {} } of topicsOf(run))
+    for (const { relations = {} } of topicsOf(run, topics))
       for (const [name, holds] of Object.entries(relations)) verify(name, headline, () => holds(screen));
   }
   return [...failures.values()];

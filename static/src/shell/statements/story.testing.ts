@@ -1,4 +1,6 @@
 /** A story is a cluster and a series of actions, which begin at 12 s. */
+import { leaderOf } from '../../model/health/leaders';
+import { isUp, nodesOf, type Entities } from '../../model/state';
 import type { Command } from '../../wire/socket';
 import { SimulatedRun } from '../simulator.testing';
 
@@ -15,14 +17,61 @@ export interface Story {
 export const on = (verb: string, ...nodes: string[]): Command[] =>
   nodes.map((node) => ({ type: `${verb}-node`, node }));
 
-export async function play({ scenario = 'explore', seed, settings, steps }: Story): Promise<SimulatedRun> {
+export const split = (...side: string[]): Command => ({ type: 'partition', groups: [side] });
+
+/** An action of a story does not apply to the run. */
+export class StaleStoryError extends Error {}
+
+const followersOf = (state: Entities): string[] =>
+  nodesOf(state, 'storage').filter((node) => isUp(state, node) && node !== leaderOf(state));
+const replicaThatIs = (state: Entities, wanted: string): string | undefined =>
+  nodesOf(state, 'storage').find((node) => state.get('node', node)?.state === wanted);
+
+/** The symbols that a command can use in place of a replica's name or a message's number. */
+const SYMBOLS: Record<string, (state: Entities, argument: string) => string | number | undefined> = {
+  leader: leaderOf,
+  follower: (state, index) => followersOf(state)[Number(index)],
+  down: (state) => replicaThatIs(state, 'down'),
+  paused: (state) => replicaThatIs(state, 'paused'),
+  message: (state, kind) => Number([...state.kind('message')].find(([, one]) => one.kind === kind)?.[0]),
+};
+const [POLL_S, POLLS_MAX] = [0.1, 100];
+
+/** Replace a command's symbols. The run advances until each exists, because elections and messages can come later. */
+async function resolve(command: Command, run: SimulatedRun): Promise<Command> {
+  for (let polls = 0; ; polls++) {
+    const { state } = run.timeline;
+    let absent = '';
+    const resolved: Command = JSON.parse(JSON.stringify(command), (key, value) => {
+      // A partition with one group separates it from all other machines.
+      if (key === 'groups' && value.length === 1)
+        return [value[0], [...state.kind('node').keys()].filter((node) => !value[0].includes(node))];
+      const [, name, argument = ''] =
+        (typeof value === 'string' && /^\$(\w+)(?:\((.+)\))?$/.exec(value)) || [];
+      return name ? SYMBOLS[name]?.(state, argument) || (absent = value) : value;
+    });
+    if (!absent) return resolved;
+    if (polls === POLLS_MAX) throw new StaleStoryError(`Found no ${absent} for ${JSON.stringify(command)}`);
+    await run.wait(POLL_S);
+  }
+}
+
+/** Play a story. With `isStrict`, a rejected action is an error. */
+export async function play(
+  { scenario = 'explore', seed, settings, steps }: Story,
+  isStrict = false,
+): Promise<SimulatedRun> {
   const run = new SimulatedRun();
   // Some faults are outside the protocols' fault model.
   run.allowsViolations = true;
   await run.open(scenario, seed, settings);
   for (const [seconds, ...commands] of steps) {
-    run.commands.push(...commands);
-    await run.wait(seconds);
+    const resolved: Command[] = [];
+    for (const command of commands) resolved.push(await resolve(command, run));
+    run.commands.push(...resolved);
+    const [rejection] = await run.wait(seconds);
+    if (isStrict && rejection)
+      throw new StaleStoryError(`${JSON.stringify(commands)} was rejected: ${rejection}`);
   }
   return run;
 }

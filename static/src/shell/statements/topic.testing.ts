@@ -19,6 +19,6 @@ export interface Topic {
   /** The messages that claim nothing, such as headings and punctuation. */
   labels: readonly string[];
   relations?: Relations;
-  /** Stories for the statements that the seeded sample does not reach, and for past mistakes. */
+  /** Stories for the statements that the seeded sample does not reach. All topics read them. */
   stories?: Record<string, Story>;
 }

@@ -1,15 +1,10 @@
 /** Stories about the replicas and their clients. With seed 42, s1 is the first leader. */
 import type { Command } from '../../../wire/socket';
-import { on, type Story } from '../story.testing';
+import { on, split, type Story } from '../story.testing';
 
 const RAFT = 'explore:raft';
-const MACHINES = 's1 s2 s3 s4 s5 c1 c2 c3 c4 c5 c6 w1 w2 api1 x1'.split(' ');
 const HEAL = { type: 'heal-network' };
 
-const split = (...side: string[]): Command => ({
-  type: 'partition',
-  groups: [side, MACHINES.filter((node) => !side.includes(node))],
-});
 const cut = (src: string, dst: string, both = true): Command => ({ type: 'cut-link', src, dst, both });
 const write = (client: string, value: string, via = ''): Command => ({
   type: 'put-key',

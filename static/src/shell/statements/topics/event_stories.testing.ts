@@ -39,8 +39,7 @@ export const EVENT_STORIES: Record<string, Story> = {
     scenario: 'explore:raft',
     steps: [
       [0.3, { type: 'set-authentication', on: false }, write('s1')],
-      // This is the leader's append to s2.
-      [3, { type: 'edit-message', message: 401, field: 'entries.0.index', value: '999' }],
+      [3, { type: 'edit-message', message: '$message(append)', field: 'entries.0.index', value: '999' }],
     ],
   },
   'actions on several machines': {
