@@ -23,6 +23,7 @@ Loader: Any = yaml.CSafeLoader if yaml.__with_libyaml__ else yaml.SafeLoader
 
 DIGITS_MAX = 400
 """The maximum length of a number."""
+LIBYAML_DEPTH_MAX = 1_000
 TAG = "tag:yaml.org,2002:"
 MERGE = f"{TAG}merge"
 
@@ -149,14 +150,20 @@ def scan_shape(text: str) -> Iterator[tuple[int, int, int, bool]]:
     Raises yaml.YAMLError or ValueError.
     """
     depth = values = 0
-    for event in yaml.parse(text, Loader):
-        if isinstance(event, yaml.NodeEvent):
-            values += 1
-            depth += isinstance(event, yaml.CollectionStartEvent)
-            line = event.start_mark.line + 1 if event.start_mark else 1
-            yield line, values, depth, isinstance(event, yaml.AliasEvent)
-        elif isinstance(event, yaml.CollectionEndEvent):
-            depth -= 1
+    try:
+        for event in yaml.parse(text, Loader):
+            if isinstance(event, yaml.NodeEvent):
+                values += 1
+                depth += isinstance(event, yaml.CollectionStartEvent)
+                line = event.start_mark.line + 1 if event.start_mark else 1
+                yield line, values, depth, isinstance(event, yaml.AliasEvent)
+            elif isinstance(event, yaml.CollectionEndEvent):
+                depth -= 1
+    except yaml.MarkedYAMLError as error:
+        # libyaml reads ahead, so it can reach its own limit first. The caller's message for that is clearer.
+        if error.problem == "exceeded maximum nesting depth" and error.problem_mark:
+            yield error.problem_mark.line + 1, values, LIBYAML_DEPTH_MAX, False
+        raise
 
 
 def describe_yaml_error(error: yaml.YAMLError, text: str) -> tuple[int, str]:
