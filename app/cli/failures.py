@@ -9,6 +9,7 @@ from __future__ import annotations
 import errno
 import os
 import signal
+import stat
 import sys
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
@@ -52,12 +53,12 @@ def reporting_failures(ctx: click.Context) -> Iterator[None]:
     except KeyboardInterrupt as interrupt:
         warn(translate("cli-interrupted", command=ctx.command_path))
         sys.exit(SIGNAL_STATUS + getattr(interrupt, "number", signal.SIGINT))
-    except BrokenPipeError:
-        _discard_unwritable_output()
-        sys.exit(SIGNAL_STATUS + SIGPIPE)
     except click.exceptions.Exit:
         raise
     except Exception as error:
+        if _is_closed_pipe(error):
+            _discard_unwritable_output()
+            sys.exit(SIGNAL_STATUS + SIGPIPE)
         if isinstance(error, click.ClickException) and not is_machine_failure(error):
             raise
         with suppress(OSError):
@@ -66,6 +67,15 @@ def reporting_failures(ctx: click.Context) -> Iterator[None]:
                 warn(translate("cli-resume-with", command=resume))
         _discard_unwritable_output()
         sys.exit(FAILURE_STATUS)
+
+
+def _is_closed_pipe(error: Exception) -> bool:
+    """Return whether the reader of the output has exited. Windows reports that as an invalid argument."""
+    if sys.platform == "win32" and isinstance(error, OSError):
+        if error.errno == errno.EINVAL and not (error.filename or error.winerror):
+            with suppress(OSError):
+                return stat.S_ISFIFO(os.fstat(sys.stdout.fileno()).st_mode)
+    return isinstance(error, BrokenPipeError)
 
 
 def is_machine_failure(error: BaseException | None) -> bool:
