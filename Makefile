@@ -11,31 +11,27 @@ MAKEFLAGS += --no-print-directory
 unexport PYTHONPATH PYTHONHOME VIRTUAL_ENV PYTHONDONTWRITEBYTECODE
 
 PY := .venv/bin/python
-FRONT_END := $(shell find static/src -type f 2>/dev/null) $(wildcard app/i18n/locales/*/*.ftl static/*.ts static/svelte.config.js static/tsconfig.json)
-SERVER := $(shell find app -name '*.py' -o -name '*.yaml' -o -name '*.json*' -o -name '*.ftl' -o -name '*.txt' 2>/dev/null)
-MANUAL := $(shell find docs manual static/pictures -type f 2>/dev/null; find app tests -name '*.md' 2>/dev/null) $(wildcard *.md)
+# This runs a step only if its inputs have changed. It installs its own tools with $(UV).
+BUILD := $(PY) -m app.environment.builds
+export UV := $(CURDIR)/.build/uv/bin/uv
 
 .PHONY: help
 help:  ## List the targets
 	@awk -F ':.*##' '/^[a-z][a-z-]*:.*##/ {printf "  make %-14s %s\n", $$1, $$2}' $(firstword $(MAKEFILE_LIST))
 
 .PHONY: run
-run:  ## Start the server and print its URL (OPEN=1 opens a browser)
-	@$(MAKE) --silent --jobs=2 .build/compiled static/dist/manifest.json
-	@exec $(MAKE) --silent --jobs=2 serve extras
+run: .venv/.installed  ## Start the server and print its URL (OPEN=1 opens a browser)
+	@$(MAKE) --silent --jobs=2 .build/compiled dashboard
+	@exec $(MAKE) --silent serve
 
 .PHONY: serve
-serve:
-	@exec $(PY) -m synod $(if $(OPEN),--open)
-
-# The server does not wait for these, and runs even if they fail. It records a lesson itself if that is opened first.
-.PHONY: extras
-extras:
-	-@exec nice $(MAKE) --keep-going manual build .build/recorded >/dev/null
+serve: .venv/.installed
+	@exec $(PY) wsgi.py $(if $(OPEN),--open)
 
 .PHONY: watch
-watch: .venv/.installed static/node_modules/.installed  ## Start a server that reloads when you edit the page or Python
-	@PATH=$$(cat .build/node-path):$$PATH; cd static; exec node_modules/.bin/vite --config vite.watch.config.ts
+watch: packages  ## Start a server that reloads when you edit the page or Python
+	@node=$$($(PY) -c 'from app.environment.builds import node_and_npm; print(node_and_npm()[0])'); \
+	cd static; exec "$$node" node_modules/.bin/vite --config vite.watch.config.ts
 
 .PHONY: dist
 dist: | .build/uv/bin/uv  ## Build the sdist, and from it the wheel, into DIST=.build/dist
@@ -59,7 +55,7 @@ $(CHECKS):
 CHANGED :=
 .PHONY: stages
 stages:
-	@since=$$(date +%s); $(MAKE) --silent --jobs=2 dev; \
+	@since=$$(date +%s); $(MAKE) --silent dev; \
 	exec $(PY) .ci/stages.py --since $$since $(if $(filter-out 0,$(RESUME)),--resume) $(addprefix --maxfail=,$(MAXFAIL)) \
 		$(addprefix --target=,$(filter $(CHECKS),$(MAKECMDGOALS))) $(CHANGED) $(STAGES)
 
@@ -88,6 +84,10 @@ bench: .venv/.installed-dev build  ## Run the benchmarks; print a table and writ
 bench-release: .venv/.installed-dev  ## Compare the main benchmarks with the last release; fail if one is 20% worse
 	@$(PY) -m tests.bench.release
 
+.PHONY: test-windows
+test-windows: .venv/.installed-dev  ## Follow the README under Wine, with Windows' Python, uv and Node.js
+	@./.ci/windows.sh
+
 DRAINS ?= 200
 .PHONY: differential
 differential: .venv/.installed-dev  ## Compare DRAINS=200 predictions with a real control plane, and timings with etcd (ETCD=1: only those; RECORD=1 updates the recorded cases)
@@ -108,33 +108,27 @@ format: dev  ## Format the Python and front-end code, and apply lint fixes
 	@.venv/bin/ruff format .
 	@./.ci/npm.sh run format
 
-.PHONY: build
-build: static/dist/alone/page.js  ## Build the front end into static/dist
-
-.PHONY: manual
-manual: static/manual/index.html  ## Build docs into static/manual
-	@:
+.PHONY: build extras packages dashboard offline-page manual lessons
+build: offline-page  ## Build the front end into static/dist
+manual:  ## Build docs into static/manual
+extras: manual build lessons
+packages dashboard offline-page manual lessons: .venv/.installed
+	@$(BUILD) $@
 
 .PHONY: dev
-dev: .venv/.installed-dev static/node_modules/.installed  ## Install the development dependencies
+dev: .venv/.installed-dev  ## Install the development dependencies
+	@$(BUILD) packages
 
 .PHONY: lock
-lock: .build/node-path  ## Regenerate the lock files (UPGRADE=--upgrade selects the newest versions)
-	@compile="./.ci/uv.sh pip compile --universal --python-version 3.11 --generate-hashes --no-emit-index-url --no-emit-find-links --quiet"; \
-	export UV_CUSTOM_COMPILE_COMMAND="make lock"; \
-	$$compile $(UPGRADE) --extra postgres --extra wasm pyproject.toml -o requirements.txt; \
-	$$compile $(UPGRADE) --all-extras --group dev -c requirements.txt pyproject.toml -o requirements-dev.txt; \
-	$$compile $(UPGRADE) --group client -o .ci/requirements-client.txt; \
-	$$compile $(UPGRADE) --group manual -c requirements.txt -o .ci/requirements-manual.txt; \
-	$$compile $(UPGRADE) --group node -o .ci/requirements-node.txt; \
-	$$compile $(UPGRADE) --group uv -o .ci/requirements-uv.txt; \
-	./.ci/uv.sh pip compile --universal --python-version 3.14 --quiet --format pylock.toml --group browser --group node \
+lock: .venv/.installed  ## Regenerate the lock files, and check that every platform has wheels (UPGRADE=--upgrade selects the newest versions)
+	@$(PY) .ci/lock.py $(UPGRADE)
+	@./.ci/uv.sh pip compile --universal --python-version 3.14 --quiet --format pylock.toml --group browser --group node \
 		-c requirements.txt -c .ci/requirements-node.txt | .build/uv/bin/python .ci/engine_lock.py
-	@VERBOSE=1 ./.ci/npm.sh install --package-lock-only
+	@./.ci/npm.sh install --package-lock-only
 
 .PHONY: clean
 clean:  ## Remove dependencies, build output and caches; keep recorded runs
-	@rm -rf .venv .build static/node_modules static/dist static/manual app/teaching/recordings/built tests/browser/artefacts
+	@rm -rf .venv uv.lock .build static/node_modules static/dist static/manual app/teaching/recordings/built tests/browser/artefacts
 	@rm -rf .pytest_cache .mypy_cache .ruff_cache .import_linter_cache .hypothesis .coverage
 	@find app tests migrations -name __pycache__ -type d -prune -exec rm -rf {} + 2>/dev/null || true
 
@@ -156,39 +150,4 @@ clean:  ## Remove dependencies, build output and caches; keep recorded runs
 # Compile most of the server's modules to bytecode while the front end builds. The server reports any error itself.
 .build/compiled: .venv/.installed
 	@$(PY) -c 'import app.entry.serve, app.server.service, app.web.application, app.kubeapi.http, flask_socketio' >/dev/null 2>&1 || true
-	@touch $@
-
-# This runs while uv is being installed, unless both jobs would try to install Python.
-.build/node-path: .ci/requirements-node.txt static/package-lock.json | .build/ $(if $(shell command -v python3),,.build/uv/bin/uv)
-	@./.ci/node.sh
-
-static/node_modules/.installed: static/package-lock.json static/.npmrc | .build/node-path
-	@echo "front end: installing packages"
-	@./.ci/npm.sh ci
-	@touch $@
-
-static/dist/manifest.json: static/node_modules/.installed $(FRONT_END)
-	@echo "front end: building"
-	@./.ci/npm.sh run build:dashboard
-	@touch $@
-
-# Only offline pages and the static site need this.
-static/dist/alone/page.js: static/dist/manifest.json
-	@echo "offline page: building"
-	@./.ci/npm.sh run build:standalone
-	@touch $@
-
-# The generator has an environment of its own, because the server does not need it.
-.build/manual/.installed: .ci/requirements-manual.txt | .build/uv/bin/uv
-	@./.ci/uv.sh venv --quiet --clear --python .build/uv/bin/python .build/manual
-	@./.ci/install.sh .build/manual .ci/requirements-manual.txt
-	@touch $@
-
-static/manual/index.html: .build/manual/.installed $(MANUAL)
-	@echo "manual: building"
-	@.build/manual/bin/python manual/build.py
-
-.build/recorded: $(SERVER) | .venv/.installed
-	@echo "lessons: recording"
-	@$(PY) -m app.teaching.recordings
 	@touch $@

@@ -2,32 +2,30 @@
 
 A checkout has `app`, `migrations`, `static` and `templates` at the top level. Installed that way, they would shadow
 a user's own `app`, so the wheel puts them inside `synod` and rewrites their imports. An sdist is the checkout with
-the front end and the manual built and the commit recorded, so installing it needs only Python.
+the front end, the manual and the lessons built and the commit recorded, so installing it needs only Python.
 """
 
 from __future__ import annotations
 
 import ast
 import json
-import os
 import re
-import runpy
 import shutil
-import subprocess
-import sys
 import tomllib
 from pathlib import Path
 from typing import Any
 
+from hatchling.build import *  # noqa: F403 (this module is the build backend)
 from hatchling.builders.hooks.plugin.interface import BuildHookInterface
 
+from app.environment import builds
+from app.environment.release import release
+
 PACKAGE = "synod"
-PAGE, MANUAL = "static/dist/alone/page.js", "static/manual/index.html"
 OWN = ("app", "wsgi")
 """Modules that are top-level in a checkout and inside the package in a wheel."""
 PARTS = ("app", "migrations", "templates", "static/dist", "static/manual", "wsgi.py")
-RECORDING_NEEDS = ("fluent-runtime", "jsonpatch", "msgspec", "pyyaml", "zstandard")
-FRONT_END = runpy.run_path(str(Path(__file__).parent / "app/environment/front_end.py"))
+BUILD_NEEDS = ("filelock", "fluent-runtime", "jsonpatch", "msgspec", "pyyaml", "zstandard")
 MAIN = "import sys\n\nfrom synod import main\n\nif __name__ == '__main__':\n    sys.exit(main())\n"
 
 
@@ -45,36 +43,29 @@ class Hook(BuildHookInterface[Any]):
         return (self.root_path / "PKG-INFO").exists()
 
     def dependencies(self) -> list[str]:
-        """Require what recording needs. A checkout also needs the manual's generator, and Node.js if none suits."""
-        project = tomllib.loads((self.root_path / "pyproject.toml").read_text("utf-8"))
-        required = [name for name in project["project"]["dependencies"] if name.startswith(RECORDING_NEEDS)]
+        """Require what a checkout needs to record lessons and build the manual, and Node.js if none suits."""
         if self.is_unpacked:
-            return required
+            return []
+        project = tomllib.loads((self.root_path / "pyproject.toml").read_text("utf-8"))
+        required = [name for name in project["project"]["dependencies"] if name.startswith(BUILD_NEEDS)]
         groups = project["dependency-groups"]
-        return [
-            *required,
-            *groups["manual"],
-            *(() if FRONT_END["system_npm"](self.root_path) else groups["node"]),
-        ]
+        return [*required, *groups["manual"], *(() if builds.system_npm() else groups["node"])]
 
     def initialize(self, version: str, build_data: dict[str, Any]) -> None:
         """Prepare the files that go into the archive."""
         if version == "editable":
             return
         root, made = self.root_path, self.root_path / ".build" / "package" / PACKAGE
-        if not self.is_unpacked:
-            if not is_built(root, PAGE):  # A server may be using it.
-                FRONT_END["build"](root)
-            build_manual(root)
+        stamps = (
+            (root / "build.json").read_text("utf-8") if self.is_unpacked else json.dumps(build_checkout())
+        )
         shutil.rmtree(made.parent, ignore_errors=True)
         made.mkdir(parents=True)
-        number, commit = runpy.run_path(str(root / "app/environment/release.py"))["release"]()
-        (made / "build.json").write_text(json.dumps({"version": number, "commit": commit}) + "\n", "utf-8")
+        (made / "build.json").write_text(stamps, "utf-8")
         if self.target_name == "sdist":
             build_data["force_include"][str(made / "build.json")] = "build.json"
         else:
             lay_out(root, made)
-            record_lessons(made)
             build_data["force_include"][str(made)] = PACKAGE
 
 
@@ -83,7 +74,9 @@ def lay_out(root: Path, package: Path) -> None:
     for part in PARTS:
         source, target = root / part, package / part
         if source.is_dir():
-            shutil.copytree(source, target, ignore=shutil.ignore_patterns("__pycache__", "*.pyc"))
+            shutil.copytree(
+                source, target, ignore=shutil.ignore_patterns("__pycache__", "*.pyc", builds.STAMP)
+            )
         elif part != "static/manual":
             shutil.copy(source, target)
     shutil.copy(root / "synod.py", package / "__init__.py")
@@ -93,14 +86,6 @@ def lay_out(root: Path, package: Path) -> None:
     (package / "py.typed").touch()
     for path in package.rglob("*.py"):
         path.write_bytes(renamed(path.read_text("utf-8")).encode())
-
-
-def record_lessons(package: Path) -> None:
-    """Record the built-in lessons with the package's own code, whose hash names the recordings."""
-    command = [sys.executable, "-B", "-m", f"{PACKAGE}.app.teaching.recordings"]
-    # pipx sets PYTHONSAFEPATH, with which `-m` ignores the working directory.
-    environment = {name: value for name, value in os.environ.items() if name != "PYTHONSAFEPATH"}
-    subprocess.run(command, cwd=package.parent, env=environment, check=True)
 
 
 def renamed(source: str) -> str:
@@ -124,17 +109,18 @@ def renamed(source: str) -> str:
     return "\n".join(lines)
 
 
-def build_manual(root: Path) -> None:
-    """Build static/manual unless it is up to date. Synod works without it, so a failure is only a warning."""
-    command = [sys.executable, str(root / "manual" / "build.py")]
-    if not is_built(root, MANUAL) and subprocess.run(command).returncode:
-        sys.stderr.write("Warning: the manual could not be built. The installation continues.\n")
+def build_checkout() -> dict[str, str]:
+    """Update the checkout's builds, and return the content of build.json."""
+    from app.teaching.recordings.lessons import input_fingerprint
+
+    builds.update(builds.OFFLINE_PAGE)
+    builds.update(builds.LESSONS)
+    builds.try_update(builds.MANUAL)  # Synod works without it.
+    number, commit = release()
+    # The hash of the code names the recordings. Rewriting the imports changes that hash, but no recording.
+    return {"version": number, "commit": commit, "recordings": input_fingerprint().hex()}
 
 
-def is_built(root: Path, target: str) -> bool:
-    """Return whether `make` considers a target up to date."""
-    make = shutil.which("make")
-    return (
-        make is not None
-        and subprocess.run([make, "-q", target], cwd=root, capture_output=True).returncode == 0
-    )
+def get_requires_for_build_editable(config_settings: dict[str, Any] | None = None) -> list[str]:
+    """Require nothing for `uv run` and make, which only link to the checkout. A hook cannot tell these builds apart."""
+    return []

@@ -72,10 +72,10 @@ def __dir__() -> list[str]:
 
 
 def main() -> int:
-    """Run the `synod` command and return its exit status."""
+    """Run the `synod` command and return its exit status. Unlike the command, `python -m synod` builds nothing."""
     from app.entry.program import main
 
-    return main(sys.argv[1:])
+    return main(sys.argv[1:], build_page=__name__ != "__main__")
 
 
 if __name__ == "__main__":

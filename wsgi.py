@@ -1,7 +1,7 @@
 """The application object, for the `flask` command and for servers such as gunicorn. `python wsgi.py` serves it.
 
 Importing it starts the services only if the importing process is about to serve requests. Only `python wsgi.py` and
-`flask run` build a missing front end.
+`flask run` update the builds of a checkout.
 """
 
 from __future__ import annotations

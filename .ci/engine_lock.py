@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import json
-import os
 import subprocess
 import sys
 import tomllib
@@ -45,7 +44,7 @@ def browser_wheel(package: dict[str, Any], tag: str) -> dict[str, str]:
 def pyodide_pin(version: str) -> dict[str, str]:
     """Return the pin of Pyodide's npm package."""
     command = [".ci/npm.sh", "view", f"pyodide@{version}", "dist.integrity"]
-    integrity = subprocess.check_output(command, env=os.environ | {"VERBOSE": "1"}, text=True)
+    integrity = subprocess.check_output(command, text=True)
     algorithm, digest = integrity.strip().split("-", 1)
     checksum = f"{algorithm}:{b64decode(digest).hex()}"
     return {"name": "pyodide", "version": version, "file": f"pyodide-{version}.tgz", "checksum": checksum}

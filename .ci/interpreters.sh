@@ -3,7 +3,7 @@
 set -euo pipefail
 # For each version, prefer the system's interpreter: distributions enable all optimisations, while version managers'
 # builds take about 20% longer to run.
-candidates=${PYTHON:-$(printf '/usr/bin/python3%s python3%s ' .11 .11 .12 .12 .13 .13 .14 .14)python3}
+candidates=${PYTHON:-$(printf '/usr/bin/python3%s python3%s ' .11 .11 .12 .12 .13 .13 .14 .14 .15 .15)python3}
 
 list() {
     local candidate found=1
@@ -21,5 +21,5 @@ list && exit
 if [ -z "${PYTHON:-}" ] && ! command -v python3 >/dev/null; then
     .ci/apt.sh "Synod" python3 python3-venv >&2 && list && exit
 fi
-echo "Synod needs Python 3.11 or newer, but none was found (tried: ${PYTHON:-python3.11 to python3.14, python3})." >&2
+echo "Synod needs Python 3.11 or newer, but none was found (tried: ${PYTHON:-python3.11 to python3.15, python3})." >&2
 exit 1

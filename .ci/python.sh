@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Create .venv and install exactly the packages in a lock file: `.ci/python.sh requirements.txt`.
+# Create .venv and install exactly the packages in a lock file, and the `synod` command: `.ci/python.sh requirements.txt`.
 # Use the first interpreter for which every locked package has a wheel.
 set -euo pipefail
 lock=$1
@@ -25,4 +25,7 @@ if ! .venv/bin/python -c '' 2>/dev/null; then
 fi
 
 echo "python: installing $lock"
-exec .ci/install.sh .venv "$lock"
+.ci/install.sh .venv "$lock"
+# This writes .venv/bin/synod, as `uv run` does.
+.ci/uv.sh pip install --quiet --no-deps --python .venv/bin/python --editable . 2>.build/editable.log ||
+    .venv/bin/python -m pip install --quiet --disable-pip-version-check --no-deps --editable .

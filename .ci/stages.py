@@ -2,7 +2,7 @@
 
 A failed stage does not stop the others. Its output is printed; the output of every stage is in `.build/stages/`.
 The processes that a stage starts are terminated when it ends, or when this program is interrupted.
-Arguments select stages, along with their prerequisites. The Makefile creates .venv first.
+Arguments select stages, along with their prerequisites. The Makefile or `uv run --group test` creates .venv first.
 `--resume` continues the last run of these stages: first the tests that failed, then whatever has not passed yet.
 `--changed` skips the test modules that the changed paths cannot affect.
 """
@@ -94,7 +94,7 @@ def pytest(markers: str, *arguments: str, workers: int = WORKERS) -> list[str]:
     """Return the command that runs tests from one queue of modules, in the order that tests/conftest.py gives."""
     return [
         *(
-            f"{BIN}python",
+            sys.executable,
             "-m",
             "pytest",
             "-q",
@@ -120,7 +120,7 @@ def early_stages() -> list[Stage]:
     return [
         Stage("front end", ["make", "build"], targets=()),
         Stage("manual", ["make", "manual"], targets=(SLOW, WIDE)),
-        Stage("lessons", ["make", ".build/recorded"], targets=(SLOW, WIDE)),
+        Stage("lessons", ["make", "lessons"], targets=(SLOW, WIDE)),
         Stage(
             "inventories",
             pytest("inventory and not wide", *inventory_modules(), workers=min(CPUS, WORKERS)),
@@ -159,7 +159,7 @@ def all_stages(targets: set[str]) -> list[Stage]:
     )
     built, tools = BUILDS[:1], BUILDS[1:]
     projects = [*["--project=quick"] * (QUICK in targets), *["--project=slow*"] * (SLOW in targets)]
-    vitest = [".ci/npm.sh", "run", "test", "--"]
+    vitest = [sys.executable, "-m", "app.environment.builds", "npm", "run", "test", "--"]
 
     def stories(file: str, seeds: str) -> list[str]:
         variable = f"STORY_SEEDS={os.environ.get('STORY_SEEDS', seeds)}"
@@ -224,7 +224,8 @@ def main() -> int:
         forget(stages)
     record_time(setup)
     signal.signal(signal.SIGTERM, signal.default_int_handler)
-    signal.signal(signal.SIGHUP, signal.default_int_handler)
+    if sys.platform != "win32":
+        signal.signal(signal.SIGHUP, signal.default_int_handler)
     try:
         Runner(stages).run()
     except KeyboardInterrupt:
@@ -369,8 +370,10 @@ class Runner:
 def execute(stage: Stage) -> bool:
     """Run a stage until it exits or stops producing output. Return whether it passed."""
     log = stage.log
-    environment = {**os.environ, "VERBOSE": "1", "NO_COLOR": "1", "COLUMNS": "120", MARK: stage.mark}
+    environment = {**os.environ, "NO_COLOR": "1", "COLUMNS": "120", MARK: stage.mark}
     environment["PYTHONHASHSEED"] = str(SEED)
+    if sys.platform == "win32":
+        environment["PYTHONUTF8"] = "1"  # Many tests read their files without naming the encoding.
     with log.open("w") as sink:
         process = subprocess.Popen(
             [*stage.command, *stage.options],
@@ -387,11 +390,14 @@ def execute(stage: Stage) -> bool:
         end(stage)
         # Without /proc, `end` finds nothing. The process group can still be killed.
         if process.poll() is None:
-            os.killpg(process.pid, signal.SIGKILL)
+            if sys.platform == "win32":
+                subprocess.run(["taskkill", "/F", "/T", "/PID", str(process.pid)], capture_output=True)
+            else:
+                os.killpg(process.pid, signal.SIGKILL)
             process.wait()
         if status is None:
             sink.write(f"\nstopped: it had printed nothing for {stage.quiet_s:g} s\n")
-    stage.output = log.read_text(errors="replace")
+    stage.output = log.read_text("utf-8", errors="replace")
     return status == 0
 
 
@@ -430,7 +436,9 @@ def processes_of(stage: Stage) -> list[int]:
 
 def progress(stage: Stage) -> str:
     """Return a running stage's name, with the last percentage that pytest printed."""
-    return " ".join([stage.name, *re.findall(r"\[ *(\d+%)\]", stage.log.read_text(errors="replace"))[-1:]])
+    return " ".join(
+        [stage.name, *re.findall(r"\[ *(\d+%)\]", stage.log.read_text("utf-8", errors="replace"))[-1:]]
+    )
 
 
 def skip_reasons(output: str) -> Counter[str]:
@@ -492,4 +500,5 @@ def report(stages: list[Stage], total_s: float) -> None:
 
 
 if __name__ == "__main__":
+    sys.stdout.reconfigure(errors="replace")  # On Windows, a pipe cannot encode all of a test's output.
     sys.exit(main())

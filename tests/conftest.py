@@ -6,7 +6,7 @@ import gc
 import os
 import socket
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from functools import cache
 from pathlib import Path
 
@@ -16,7 +16,6 @@ from flask import request_started
 from hypothesis import HealthCheck, settings
 from hypothesis.internal.conjecture import providers
 
-from app.environment import front_end
 from app.i18n.language import ENGLISH, use_locale
 from app.orchestration.scheduler.plugins import PLUGINS
 from app.scenarios.plugin_files import VARIABLE as PLUGINS_VARIABLE
@@ -27,12 +26,19 @@ from tests.durations import long_modules, module_of
 pytest.register_assert_rewrite("tests.support")
 
 from tests.postgres.rig import postgres_server, postgres_url  # noqa: E402
-from tests.support.required import missing  # noqa: E402
+from tests.support.required import NODE_PROGRAMS, missing, require_unix  # noqa: E402
 
 __all__ = ["postgres_server", "postgres_url"]
 
 ROOT = Path(__file__).parent.parent
 SLOW_FIXTURES = {"shared_dir", "built_manual", "built_page", "go"}
+UNIX_MODULES = {
+    "tests/nodes/test_command.py": NODE_PROGRAMS,
+    "tests/nodes/test_wasm.py": NODE_PROGRAMS,
+    "tests/search/test_worker.py": "it sends signals",
+    "tests/soak/test_soak.py": "it sends signals and sets resource limits",
+}
+"""The test modules that Windows cannot import, and why."""
 CASES = pytest.StashKey[Counter[str]]()
 
 # The user's own settings, such as a database or a token, must not reach the tests.
@@ -60,6 +66,19 @@ def pytest_configure(config: pytest.Config) -> None:
         return
     is_whole_suite = {Path(argument).resolve() for argument in config.args} <= {ROOT, ROOT / "tests"}
     config.option.markexpr = "not wide and not slow" if is_whole_suite else "not wide"
+
+
+class UnixModule(pytest.Module):
+    """A module that is skipped on Windows before it is imported."""
+
+    def collect(self) -> Iterable[pytest.Item | pytest.Collector]:
+        require_unix(UNIX_MODULES[self.nodeid])
+        return super().collect()
+
+
+def pytest_pycollect_makemodule(module_path: Path, parent: pytest.Collector) -> pytest.Module | None:
+    needs_unix = any(module_path == ROOT / name for name in UNIX_MODULES)
+    return UnixModule.from_parent(parent, path=module_path) if needs_unix else None
 
 
 def pytest_itemcollected(item: pytest.Item) -> None:
@@ -185,7 +204,7 @@ def closed_address() -> Iterator[str]:
 @pytest.fixture(scope="session")
 def built_page() -> None:
     """Require the front end, which `make test-slow` builds first."""
-    if front_end.is_missing(ROOT):
+    if not (ROOT / "static/dist/alone/page.js").exists():
         missing("needs `make build`")
 
 

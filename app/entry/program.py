@@ -15,12 +15,14 @@ from app.environment.gc_threshold import collect_less_often
 
 
 def main(arguments: Sequence[str], build_page: bool = False) -> int:
-    """Run the program and return its exit status. build_page: build a missing front end before serving."""
+    """Run the program and return its exit status. build_page: first build what the command needs in a checkout."""
     collect_less_often()
     _write_utf8_when_redirected()
     try:
         if COMPLETION_VARIABLE not in os.environ and (options := _server_options(arguments)) is not None:
             return _serve(options, build_page)
+        if build_page:
+            _build_for(arguments)
         return _run_command(list(arguments))
     except KeyboardInterrupt:
         print("\nInterrupted during startup.", file=sys.stderr)
@@ -79,6 +81,21 @@ def _serve(options: dict[str, Any], build_page: bool) -> int:
     from app.entry import serve
 
     return serve.main(options["open"], overrides, build_page)
+
+
+def _build_for(arguments: Sequence[str]) -> None:
+    """Update the builds that a command reads. The command itself reports one that is still missing."""
+    words = [argument.partition("=")[0] for argument in arguments]
+    if {"site", "view", "--open", "--html"}.isdisjoint(words) or {"-h", "--help"} & {*words}:
+        return
+    from app.environment import builds
+
+    if words[0] == "site":
+        builds.try_update(*builds.BACKGROUND)
+    elif words[0] == "view" or (words[0] == "test" and "--open" in words):
+        builds.prepare_server()
+    elif "export" in words[:2] and "--html" in words:
+        builds.try_update(builds.OFFLINE_PAGE)
 
 
 def _run_command(arguments: list[str]) -> int:

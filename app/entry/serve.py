@@ -15,6 +15,7 @@ import signal
 import socket
 import sys
 import threading
+import warnings
 import webbrowser
 from collections.abc import Mapping
 from contextlib import suppress
@@ -23,6 +24,7 @@ from typing import Any, Protocol
 import gevent
 from gevent.pywsgi import WSGIHandler, WSGIServer
 
+from app.environment import builds
 from app.environment.config import Settings, SettingsError, read_settings, setting_warnings
 from app.environment.port_file import record_port
 from app.i18n import translate
@@ -43,6 +45,9 @@ ALL_INTERFACES = ("0.0.0.0", "::")
 DRAIN_BYTES = 16_384
 DRAIN_S = 0.2
 REJECTIONS_WAITING_MAX = 16
+
+# On Windows, gevent rounds shorter waits up to a millisecond. That is harmless, and any computed timeout can be so short.
+warnings.filterwarnings("ignore", "libuv only supports millisecond timer resolution")
 
 
 class NoDelayHandler(WSGIHandler):
@@ -127,7 +132,7 @@ def main(open_page: bool = False, options: Mapping[str, str] | None = None, buil
 
     open_page: open the dashboard in a browser once the server is ready.
     options: for each variable that was set by a command-line option, that option's name, for error messages.
-    build_page: first build the front end if it is missing.
+    build_page: first update the builds of a checkout.
     """
     signal.signal(signal.SIGINT, exit_on_interrupt)
     # For the terminal only: each request has its own language.
@@ -137,7 +142,6 @@ def main(open_page: bool = False, options: Mapping[str, str] | None = None, buil
         print(translate("error-assertions"), file=sys.stderr)
         return 2
     from app.history.database import DatabaseError
-    from app.web.hosting import build_missing_page
     from app.world.scenario import ScenarioError
 
     for message in setting_warnings(os.environ):
@@ -145,7 +149,7 @@ def main(open_page: bool = False, options: Mapping[str, str] | None = None, buil
     try:
         settings = read_settings().with_tokens()
         if build_page:
-            build_missing_page()
+            builds.prepare_server()
         serve(settings, open_page)
     except (SettingsError, StartError, DatabaseError, ScenarioError) as error:
         message = str(error)

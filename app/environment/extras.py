@@ -6,6 +6,7 @@ import os
 import shlex
 import subprocess
 import sys
+import sysconfig
 from importlib.util import find_spec
 from pathlib import Path
 
@@ -16,6 +17,8 @@ EXTRAS = {"postgres": "psycopg[binary]~=3.3", "dask": "distributed>=2026.1", "wa
 def install_command(extra: str) -> str:
     """Return the shell command that adds an extra to this installation. Those of pipx and uv have no pip."""
     environment, requirement = Path(sys.prefix), EXTRAS[extra]
+    if sysconfig.get_platform() == "win-arm64":
+        requirement = requirement.replace("[binary]", "")  # psycopg has no binary package there.
     if (environment / "pipx_metadata.json").exists():
         words = ["pipx", "inject", environment.name]
     elif find_spec("pip") is None:

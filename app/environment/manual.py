@@ -46,7 +46,7 @@ class Topic(Enum):
 
 
 def is_built() -> bool:
-    """Return whether the manual is built. A package always has it, and a checkout after `make run`."""
+    """Return whether the manual is built. A package always has it, and a checkout after its first start."""
     return (BUILT / "index.html").is_file()
 
 

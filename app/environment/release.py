@@ -10,8 +10,9 @@ ROOT = Path(__file__).parents[2]
 BUILD = ROOT / "build.json"
 """Written when a package or a site is built. A checkout has none and uses git instead."""
 
-COMMAND = "flask" if __name__ == "app.environment.release" and sys.platform != "emscripten" else "synod"
-"""The program name to show in hints. In a checkout, `synod` is not on the PATH."""
+_IS_CHECKOUT = __name__ == "app.environment.release" and sys.platform != "emscripten"
+COMMAND = "flask" if _IS_CHECKOUT and Path(sys.argv[0]).name not in ("synod", "synod.exe") else "synod"
+"""The program name to show in hints. In a checkout, `synod` may not exist unless it started this process."""
 
 START = "make run" if COMMAND == "flask" else COMMAND
 """The command that starts the server, for hints."""

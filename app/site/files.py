@@ -81,7 +81,7 @@ class SiteFiles:
 
 def _manual_files(folder: Path) -> dict[Path, bytes]:
     """Return the manual's files by their place in `folder`. The index is first, because it marks the folder as ours."""
-    paths = [manual.BUILT / INDEX, *filter(Path.is_file, manual.BUILT.rglob("*"))]
+    paths = [manual.BUILT / INDEX, *filter(Path.is_file, manual.BUILT.rglob("[!.]*"))]
     return {folder / path.relative_to(manual.BUILT): path.read_bytes() for path in paths}
 
 

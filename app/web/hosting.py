@@ -16,9 +16,8 @@ from flask.cli import run_command
 from flask.helpers import get_debug_flag
 from werkzeug.serving import is_running_from_reloader
 
-from app.environment import front_end
+from app.environment import builds
 from app.environment.config import Settings, setting_warnings
-from app.environment.release import ROOT
 from app.history.database import DatabaseError
 from app.history.lock import DatabaseInUseError
 from app.i18n import translate
@@ -42,22 +41,11 @@ def serve_with_host(app: Flask) -> None:
     elif _preloaded():
         exit_with_error(translate("error-gunicorn-preload"))
     elif (options := _flask_run()) is not None:
-        build_missing_page()
+        builds.prepare_server()
         _start(app, STATUS)
         _warn_if_open(app, [options["host"]])
         if signal.getsignal(signal.SIGTERM) is signal.SIG_DFL:
             signal.signal(signal.SIGTERM, lambda *_: sys.exit(0))
-
-
-def build_missing_page() -> None:
-    """Build a checkout's front end if it is missing. A failure is only reported, because the API works without it."""
-    if not front_end.is_missing(ROOT):
-        return
-    print(translate("error-page-building"), file=sys.stderr, flush=True)
-    try:
-        front_end.build(ROOT)
-    except OSError as error:
-        print(error, translate("error-page-build-failed"), sep="\n", file=sys.stderr, flush=True)
 
 
 def exit_with_error(message: str) -> NoReturn:

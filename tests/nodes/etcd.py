@@ -14,10 +14,10 @@ from app.nodes.harness.options import Program, TestOptions
 from app.nodes.harness.wasm import go
 from app.nodes.harness.wasm.build import prepare
 from app.vocabulary.ids import SECOND
-from tests.nodes.rig import NODE_PATH, PROGRAMS, path_with_go
+from tests.nodes.rig import GO_BIN, PROGRAMS, path_with_go
 
 SYSTEM_GOPATH = "usr/share/gocode"
-GOPATHS = (NODE_PATH.with_name("etcd-raft") / SYSTEM_GOPATH, Path("/", SYSTEM_GOPATH))
+GOPATHS = (GO_BIN.with_name("etcd-raft") / SYSTEM_GOPATH, Path("/", SYSTEM_GOPATH))
 MISSING = "needs Go 1.21 or newer and Debian's golang-etcd-server-dev: run .ci/etcd_raft.sh"
 
 

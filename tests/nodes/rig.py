@@ -14,13 +14,15 @@ from click.testing import CliRunner
 
 from app.cli.groups import root
 from app.cli.nodes.init import GO_MODULE, LIBRARIES
+from app.environment.builds import node_and_npm
+from tests.support.required import NODE_PROGRAMS, require_unix
 
 PROGRAMS = Path(__file__).parent / "programs"
 RAFT = (
     "-w lin-kv --node-count 3 --time-limit 5 --rate 30 --concurrency 4n --latency 40"
     " --nemesis partition,kill --nemesis-interval 2"
 )
-NODE_PATH = Path(__file__).parents[2] / ".build" / "node-path"
+GO_BIN = Path(__file__).parents[2] / ".build" / "go-bin"
 
 
 def install(folder: Path) -> Path:
@@ -34,7 +36,7 @@ def install(folder: Path) -> Path:
 
 def path_with_go() -> str | None:
     """Return a PATH whose Go can build for WASI, or None. `.ci/go.sh` may have installed one."""
-    path = os.pathsep.join([str(NODE_PATH.with_name("go-bin")), os.environ["PATH"]])
+    path = os.pathsep.join([str(GO_BIN), os.environ["PATH"]])
     go = shutil.which("go", path=path)
     return (
         path
@@ -44,8 +46,8 @@ def path_with_go() -> str | None:
 
 
 def node_js() -> str:
-    """Return the Node.js that builds the front end, or else the system's."""
-    return str(Path(NODE_PATH.read_text().strip(), "node")) if NODE_PATH.exists() else "node"
+    """Return the Node.js that builds the front end."""
+    return node_and_npm()[0]
 
 
 def command(folder: Path, program: str) -> list[str]:
@@ -57,6 +59,7 @@ def command(folder: Path, program: str) -> list[str]:
 
 def synod_test(folder: Path, program: str, options: str) -> tuple[int, dict]:
     """Return the exit status and the report of a test."""
+    require_unix(NODE_PROGRAMS)
     interpreter, *arguments = command(folder, program)
     common = ["--json", "--output", str(folder / "results"), "--program-timeout", "300", "--bin", interpreter]
     result = CliRunner().invoke(root(), ["test", *shlex.split(options), *common, "--", *arguments])

@@ -1,4 +1,4 @@
-"""The ways to start a checkout: `python wsgi.py`, `flask run`, `make run` and `make watch`."""
+"""The ways to start a checkout: `uv run synod`, `python wsgi.py`, `flask run`, `make run` and `make watch`."""
 
 import os
 import re
@@ -11,6 +11,7 @@ import psutil
 import pytest
 import requests
 
+from app.environment import builds
 from tests.docs.names import files
 from tests.patience import PATIENCE_S, eventually
 from tests.support.manual import built_manual
@@ -18,11 +19,12 @@ from tests.support.server import ROOT, ServerProcess
 
 __all__ = ["built_manual"]
 
-pytestmark = pytest.mark.usefixtures("built_page")
+pytestmark = pytest.mark.usefixtures("built_page", "built_manual")
 
 WSGI = (sys.executable, "wsgi.py")
 FLASK = (sys.executable, "-m", "flask", "run", "--port", "{port}")
-DEPENDENCIES = (".venv", ".build/uv", ".build/manual", ".build/node-path", "static/node_modules")
+UV = str(ROOT / ".build/uv/bin/uv")
+DEPENDENCIES = (".venv", ".build/uv", builds.GENERATOR.output, builds.NODE.output, "static/node_modules")
 
 
 @pytest.fixture
@@ -43,9 +45,9 @@ def checkout(tmp_path):
 
 @pytest.fixture
 def npm(tmp_path, monkeypatch):
-    """Replace npm with a script that copies the built page. The installation with pipx tests a real build."""
+    """Replace npm with a script that copies the built page. `make build` runs the same steps with the real one."""
     script = tmp_path / "npm"
-    script.write_text(f'#!/bin/sh\n[ "$*" != "run build" ] || cp -R "{ROOT}/static/dist" .\n')
+    script.write_text(f'#!/bin/sh\n[ "$1" != run ] || cp -R "{ROOT}/static/dist" .\n')
     script.chmod(0o755)
     (tmp_path / "node").symlink_to(script)
     monkeypatch.setenv("PATH", str(tmp_path), prepend=os.pathsep)
@@ -88,10 +90,10 @@ def test_missing_page_is_built_once(checkout, npm, command):
 
 
 def test_failed_build_is_reported_and_the_api_is_served(checkout, npm):
-    npm.write_text("#!/bin/sh\necho no network; exit 1")
+    npm.write_text('#!/bin/sh\necho no memory; [ "$1" != run ]')
     with serving(checkout, *WSGI) as server:
         assert [get(server, path).status_code for path in ("/", "/api/v1/runs")] == [503, 200]
-    assert re.search(r"no network\s+The dashboard could not be built", server.log.read_text())
+    assert re.search(r"no memory\s+static/dist could not be built", server.log.read_text())
 
 
 @pytest.mark.parametrize("arguments", [("-c", "import wsgi"), ("wsgi.py", "--help")], ids=" ".join)
@@ -100,18 +102,43 @@ def test_nothing_is_built_without_serving(checkout, npm, arguments):
     assert not (checkout / "static/dist").exists()
 
 
-@pytest.mark.usefixtures("built_manual")
-def test_make_run_does_not_wait_for_the_manual_the_offline_page_or_the_lessons(checkout):
-    shutil.copytree(ROOT / "static/dist", checkout / "static/dist", copy_function=shutil.copy)
-    shutil.rmtree(checkout / "static/dist/alone")
-    for program in ("manual/build.py", "app/teaching/recordings/__main__.py"):
-        (checkout / program).write_text("import os, signal; os.mkdir('started'); signal.pause()")
+def test_make_run_does_not_wait_for_the_background_build_which_stops_with_it(checkout, npm):
+    (checkout / "manual/build.py").write_text("import os, signal; os.mkdir('started'); signal.pause()")
     with serving(checkout, "make", "run") as server:
         assert_serves_dashboard(server)
         waiting = requests.get(f"{server.url}/manual/", headers={"Accept": "text/html"}, timeout=PATIENCE_S)
         assert waiting.text.startswith("The manual is not built")
         eventually((checkout / "started").exists, "the background build starts")
-        assert not (checkout / "static/dist/alone").exists()
+        children = psutil.Process(server.process.pid).children(recursive=True)
+        (build,) = [child for child in children if "manual/build.py" in child.cmdline()]
+        server.process.terminate()
+        eventually(lambda: has_exited(build), "the background build stops")
+    assert "could not be built" not in server.log.read_text()
+
+
+def has_exited(process: psutil.Process) -> bool:
+    with suppress(psutil.NoSuchProcess):
+        return process.status() == psutil.STATUS_ZOMBIE
+    return True
+
+
+def test_uv_run_installs_only_the_locked_server_and_rebuilds_after_a_change(checkout, npm):
+    (checkout / ".venv").unlink()
+    subprocess.run("git init -q && git add -A", shell=True, cwd=checkout, check=True)
+    for text in ("old", "new"):
+        (checkout / "static/src/pulled.ts").write_text(text)
+        with serving(checkout, UV, "run", "--python", sys.executable, "synod") as server:
+            assert_serves_dashboard(server)
+    assert server.log.read_text().count("Building the dashboard") == 2
+
+    def output(*command: str) -> list[str]:
+        return subprocess.check_output(command, cwd=checkout, text=True).split()
+
+    installed = output(UV, "pip", "freeze", "--exclude-editable", "--python", ".venv")
+    assert set(installed) <= set((ROOT / "requirements.txt").read_text().split())
+    assert output("git", "ls-files", "--modified", "--others", "--exclude-standard") == [
+        "static/src/pulled.ts"
+    ]
 
 
 def test_make_watch_serves_edits_and_survives_a_syntax_error(checkout):

@@ -11,7 +11,9 @@ from app.environment.release import ROOT
 
 def test_every_extra_has_its_declared_requirement():
     declared = tomllib.loads((ROOT / "pyproject.toml").read_text("utf-8"))["project"]["optional-dependencies"]
-    assert {extra: [requirement] for extra, requirement in EXTRAS.items()} == declared
+    for extra, requirements in declared.items():
+        assert EXTRAS[extra] in [requirement.partition(";")[0] for requirement in requirements]
+    assert EXTRAS.keys() == declared.keys()
 
 
 @pytest.mark.parametrize(
@@ -30,4 +32,5 @@ def test_command_suits_the_installation(tool, start, tmp_path, monkeypatch):
     monkeypatch.setattr(sys, "prefix", str(environment))
     monkeypatch.setattr(sys, "executable", "/my env/python")
     monkeypatch.setattr("app.environment.extras.find_spec", lambda name: object() if tool == "pip" else None)
-    assert install_command("wasm") == f"{start} 'wasmtime~=51.0'"
+    quote = '"' if sys.platform == "win32" else "'"
+    assert install_command("wasm") == f"{start} 'wasmtime~=51.0'".replace("'", quote)

@@ -4,6 +4,7 @@ import json
 import os
 import re
 import shlex
+import shutil
 import signal
 import subprocess
 import tarfile
@@ -13,6 +14,7 @@ from pathlib import Path
 
 import pytest
 
+from app.environment import builds
 from app.environment.release import release
 from app.runs.engine import core_version
 from tests.nodes.rig import path_with_go
@@ -46,6 +48,24 @@ def write_pins(folder):
     return pins
 
 
+def clone_with_builds(clone: Path) -> str:
+    """Clone the last commit, add this checkout's builds so that they are not repeated, and return PATH@COMMIT.
+
+    The manual and one recording are left out, to check that the package build has their dependencies.
+    """
+    run("make", "build", "lessons")
+    run("git", "clone", "--quiet", ROOT, clone)
+    for step in (builds.DASHBOARD, builds.LESSONS):
+        shutil.copytree(ROOT / step.output, clone / step.output)
+    recordings = clone / builds.LESSONS.output
+    (recordings / builds.STAMP).unlink()
+    min(recordings.iterdir(), key=os.path.getsize).unlink()
+    run("git", "add", "--force", ".", cwd=clone)
+    author = "-c", "user.name=Test", "-c", "user.email=test@example.invalid"
+    run("git", *author, "commit", "--no-gpg-sign", "--message=Add the builds", cwd=clone)
+    return f"{clone}@{run('git', 'rev-parse', 'HEAD', cwd=clone).strip()}"
+
+
 @pytest.fixture(scope="module")
 def pipx_environment(tmp_path_factory):
     """Install Synod with pipx, and return the environment variables of its user."""
@@ -67,7 +87,7 @@ def pipx_environment(tmp_path_factory):
         "PIP_CONSTRAINT": str(write_pins(folder)),
     }
     # pipx installs twice, first to learn the name. Given a commit, pip reuses the wheel instead of building it again.
-    clone = f"{ROOT}@{run('git', 'rev-parse', 'HEAD').strip()}"
+    clone = clone_with_builds(folder / "clone")
     run(*shlex.split(command.replace("/PATH/TO/CLONE", clone)), cwd=folder, env=settings)
     return settings
 
@@ -177,6 +197,7 @@ def test_sdist_contains_what_only_a_checkout_can_build(packages):
     with tarfile.open(next(packages.glob("*.tar.gz"))) as archive:
         names = {name.partition("/")[2] for name in archive.getnames()}
     assert {"build.json", "static/dist/manifest.json", "static/manual/index.html"} <= names
+    assert any(name.startswith(builds.LESSONS.output) and name.endswith(".msgpack") for name in names)
     sources = run("git", "ls-files", "app", "migrations", "templates", ":(glob)*.py").splitlines()
     assert set(sources) - names == set()
 

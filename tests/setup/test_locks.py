@@ -4,7 +4,10 @@ import base64
 import hashlib
 import os
 import re
+import runpy
+import shutil
 import subprocess
+import sysconfig
 import tomllib
 import zipfile
 from pathlib import Path
@@ -46,6 +49,19 @@ def test_every_locked_package_has_version_and_hashes(lock):
     for package in packages:
         assert re.match(r"[\w.-]+==[\w.]+ ", package), package
         assert "--hash=sha256:" in package, package
+
+
+def test_uv_run_gets_the_versions_of_the_lock_files(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.chdir(ROOT)
+    settings = tomllib.loads((ROOT / "pyproject.toml").read_text("utf-8"))["tool"]["uv"]
+    pins = runpy.run_path(".ci/lock.py")["project_pins"]()
+    assert settings["constraint-dependencies"] == pins, "Run `make lock`."
+
+
+def test_environment_has_the_synod_command(tmp_path: Path) -> None:
+    command = shutil.which("synod", path=sysconfig.get_path("scripts"))
+    assert command, "make and `uv run` must install it"
+    assert subprocess.check_output([command, "--version"], cwd=tmp_path).startswith(b"synod ")
 
 
 def test_browser_gets_the_same_versions_as_the_server():

@@ -9,8 +9,11 @@ import subprocess
 import sys
 import urllib.error
 import urllib.request
+from contextlib import suppress
 from pathlib import Path
 from typing import Any
+
+import psutil
 
 from tests.patience import PATIENCE_S, eventually
 from tests.support.ports import reserve_port
@@ -110,7 +113,10 @@ class ServerProcess:
             return False  # Not listening yet.
 
     def stop(self) -> None:
-        """Stop the server with SIGINT (Ctrl-C)."""
+        """Stop the server with SIGINT (Ctrl-C). Windows cannot send that to one process, so it is killed there."""
+        if sys.platform == "win32":
+            self.kill()
+            return
         assert self.process is not None
         self.process.send_signal(signal.SIGINT)
         self.process.wait()
@@ -119,7 +125,15 @@ class ServerProcess:
     def kill(self) -> None:
         """Kill the server and its worker processes with SIGKILL."""
         assert self.process is not None
-        os.killpg(self.process.pid, signal.SIGKILL)
+        if sys.platform != "win32":
+            os.killpg(self.process.pid, signal.SIGKILL)
+        elif self.process.poll() is None:
+            parent = psutil.Process(self.process.pid)
+            family = [parent, *parent.children(recursive=True)]
+            for process in family:
+                with suppress(psutil.Error):  # A launcher's child exits with it.
+                    process.kill()
+            psutil.wait_procs(family)
         self.process.wait()
         self.process = None
 

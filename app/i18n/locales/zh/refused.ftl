@@ -248,7 +248,7 @@ refused-no-such-key = { OPTIONAL($run_label, before: "运行 ", after: " 中") }
   }{ $node } 的磁盘上没有键 { $key }；现有 { $allowed }
 refused-other-protocol = { $protocol } 没有入侵者能伪造的消息
 refused-export-unknown = 没有可保存的 { $file }；现有 { $allowed }
-refused-export-unbuilt = 离线页面尚未构建。请运行 'make build'；如果刚启动 'make run'，请稍等一分钟
+refused-export-unbuilt = 离线页面尚未构建。请运行 'uv run synod' 或 'make build'；如果刚启动 Synod，请稍等一分钟
 refused-export-crowded = { $program } 最多画 { $limit } 个节点，少于本次运行的节点数（{ $machines }）
 refused-nemesis-rests = 随机故障已经停止
 refused-authentication-is = 消息认证已处于 { NAME($state) } 状态
