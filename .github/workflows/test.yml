@@ -1,4 +1,5 @@
 # Runs the static checks, and the quick tests on the oldest and the newest supported Python.
+# It follows the README's uv commands on Linux, Windows and macOS.
 # Once a week, it also runs the slow tests and the seeds that CI leaves out. Tests that need ../shared are skipped.
 name: Test
 
@@ -21,7 +22,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        python: ["3.11", "3.14"]
+        python: ["3.11", "3.15"]
     runs-on: ubuntu-latest
     # `make test-tools` installs Debian's Chromium and PostgreSQL. Ubuntu packages Chromium only as a snap.
     container:
@@ -47,3 +48,43 @@ jobs:
           path: |
             .build/stages
             tests/browser/artefacts
+
+  digest:
+    runs-on: ubuntu-latest
+    timeout-minutes: 10
+    outputs:
+      result: ${{ steps.simulate.outputs.result }}
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - run: pipx install uv
+      - id: simulate
+        run: |
+          result=$(uv run synod simulate classroom --seed 7 --json)
+          echo "result=$result" >>"$GITHUB_OUTPUT"
+
+  readme:
+    needs: digest
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [ubuntu-latest, windows-latest, macos-latest]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 45
+    env:
+      UV_PYTHON: "3.14"
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - run: pipx install uv
+      - name: Save the result from Linux
+        shell: bash
+        env:
+          RESULT: ${{ needs.digest.outputs.result }}
+        run: mkdir .build && echo "$RESULT" >.build/linux.json
+      - name: Start Synod, kill the leader, ask What if and compare the digest
+        run: uv run python -m tests.setup.journey .build/linux.json
+      - if: ${{ !cancelled() }}
+        run: uv run --group test .ci/stages.py --maxfail=0
