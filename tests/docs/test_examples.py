@@ -147,6 +147,13 @@ def test_documented_output_may_omit_text_only_where_it_says_so() -> None:
     assert not matches("...\nDowntime 3.5 s\n", printed)
 
 
+def test_examples_omit_an_optional_run_argument() -> None:
+    """A reader who pastes the placeholder gets an error."""
+    for page in PAGES:
+        for words in re.findall(r"^synod ((?:\w[\w-]* )+)RUN\b", page.read_text("utf-8"), re.MULTILINE):
+            assert "--run" not in options_of(find_command(words.split())), f"{page.name}: synod {words}RUN"
+
+
 def quotation_in(page: Path) -> str:
     (quotation,) = re.findall(r"^> (.+)", page.read_text("utf-8"), re.MULTILINE)
     return quotation
