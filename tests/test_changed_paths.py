@@ -9,6 +9,7 @@ from pathlib import Path
 import pytest
 
 from app import ROOT
+from tests.support.required import require_git
 
 CHANGED = runpy.run_path(str(ROOT / ".ci/changed.py"))
 MODULES = {
@@ -54,6 +55,8 @@ def test_changed_paths_select_modules(paths: str, selected: str) -> None:
 def test_committed_edited_renamed_and_new_files_count_as_changed(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
+    require_git()
+
     def git(command: str) -> None:
         identity = ("-c", "user.name=Test", "-c", "user.email=test@example.org", "-c", "commit.gpgsign=false")
         subprocess.run(["git", *identity, *command.split()], check=True, capture_output=True)

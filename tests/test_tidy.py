@@ -11,6 +11,8 @@ from pathlib import Path
 
 import pytest
 
+from tests.support.required import require_git
+
 pytestmark = pytest.mark.slow
 
 ROOT = Path(__file__).parent.parent
@@ -68,6 +70,7 @@ def relative(path: Path) -> str:
 
 
 def tracked_files() -> list[Path]:
+    require_git()
     listing = subprocess.run(
         ["git", "ls-files", "-z"], cwd=ROOT, capture_output=True, check=True
     ).stdout.decode()

@@ -56,7 +56,9 @@ FILES = {
 }
 TEST = "test -w echo --bin node.py --time-limit 1"
 SEARCH = "search --seeds 2 --workers 1"
-needs_posix = pytest.mark.skipif(not os.path.exists("/dev/full"), reason="needs /dev/full")
+needs_posix = pytest.mark.skipif(
+    os.name == "nt" or not os.path.exists("/dev/full"), reason="needs Unix with /dev/full"
+)
 
 
 @pytest.fixture(scope="module")
@@ -326,7 +328,6 @@ def test_verdict_that_cannot_be_written(folder: Path) -> None:
     assert result.stderr.endswith("The command could not finish (No space left on device).\n")
 
 
-@needs_posix
 def test_closed_pipe(folder: Path) -> None:
     reader, writer = os.pipe()
     os.close(reader)

@@ -7,6 +7,7 @@ import shlex
 import socket
 import threading
 from collections.abc import Iterator
+from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
@@ -178,7 +179,8 @@ def other_server() -> Iterator[Any]:
         return f"http://127.0.0.1:{listener.getsockname()[1]}"
 
     yield respond_with
-    listener.shutdown(socket.SHUT_RDWR)
+    with suppress(OSError):  # Only Linux needs this to end `accept`, and other systems reject it.
+        listener.shutdown(socket.SHUT_RDWR)
     listener.close()
     thread.join(10)
 

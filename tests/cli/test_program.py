@@ -50,7 +50,11 @@ def url(tmp_path):
 
 def test_version(capsys):
     version, commit = release()
-    assert run(capsys, "--version") == (0, f"synod {version} ({commit})\n", "")
+    assert run(capsys, "--version") == (
+        0,
+        f"synod {version} ({commit})\n" if commit else f"synod {version}\n",
+        "",
+    )
 
 
 @pytest.mark.parametrize("option", ["--help", "-h"])

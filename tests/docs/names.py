@@ -18,6 +18,7 @@ from app.cli.groups import load, root
 from app.cli.tree import SERVER_OPTIONS, walk
 from app.environment.compat import FLASK_COMMANDS
 from tests.docs.parts import ROOT, app
+from tests.support.required import require_git
 
 BLOCK = re.compile(r"^ *```(?:.*\n)+?^ *```$|(?<=\n\n)(?: {4,}.+\n)+", re.MULTILINE)
 SPAN = re.compile(r"`([^`\n]+)`")
@@ -43,6 +44,7 @@ PATH_COLUMNS = ("module", "room", "package", "file", "directory")
 @cache
 def files():
     """Return all project files that git does not ignore."""
+    require_git()
     command = ["git", "ls-files", "--cached", "--others", "--exclude-standard"]
     listed = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=True).stdout
     return [name for name in listed.splitlines() if (ROOT / name).is_file()]

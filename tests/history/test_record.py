@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import random
+import sys
 from itertools import pairwise
 from typing import Any
 
@@ -406,6 +407,7 @@ def test_run_that_failed_on_an_infrastructure_error_is_recovered(archive: Archiv
             "sqlite:////proc/none/x.sqlite",
             "Cannot create the directory for the database /proc/none/x.sqlite \\(No such file or directory\\). Set",
             id="no such directory",
+            marks=pytest.mark.skipif(sys.platform != "linux", reason="needs /proc"),
         ),
         pytest.param("postgresql+psycopg://a:secret@NOBODY/x", "SYNOD_DATABASE_URL", id="no server"),
     ],

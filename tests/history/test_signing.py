@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import logging
+import os
 from pathlib import Path
 
 import pytest
@@ -15,7 +16,8 @@ def test_key_is_generated_once(tmp_path: Path) -> None:
     key = load_or_create_key(path)
     assert len(key) == 32
     assert load_or_create_key(path) == key
-    assert path.stat().st_mode & 0o077 == 0
+    if os.name != "nt":  # Windows has access control lists instead.
+        assert path.stat().st_mode & 0o077 == 0
 
 
 def test_unwritable_key_file_gives_a_warning(tmp_path: Path, caplog: pytest.LogCaptureFixture) -> None:

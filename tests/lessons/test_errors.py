@@ -24,7 +24,7 @@ def error_of(text: str) -> str:
 def test_missing_directory_is_reported(tmp_path: Path) -> None:
     lessons, problems = known_lessons(str(tmp_path / "nowhere"))
     assert len(lessons) == len(builtin_lessons())
-    assert problems == [f"SYNOD_LESSONS is not a directory: {tmp_path}/nowhere"]
+    assert problems == [f"SYNOD_LESSONS is not a directory: {tmp_path / 'nowhere'}"]
 
 
 def test_custom_lessons_are_found_by_either_suffix_in_any_case(tmp_path: Path) -> None:

@@ -11,6 +11,7 @@ from click.testing import CliRunner
 from app.cli.groups import root
 from app.cli.nodes.init import LIBRARIES
 from tests.nodes.rig import node_js
+from tests.support.required import runs_node_programs
 
 
 @pytest.fixture(autouse=True)
@@ -24,6 +25,7 @@ def synod(*arguments):
 
 @pytest.mark.sweep
 @pytest.mark.parametrize("arguments", [(), ("my nodes/first", "--language", "javascript")], ids=["py", "js"])
+@runs_node_programs
 def test_printed_command_passes(arguments, monkeypatch):
     interpreters = [str(Path(program).parent) for program in (sys.executable, node_js())]
     monkeypatch.setenv("PATH", os.pathsep.join([*interpreters, os.environ["PATH"]]))
@@ -55,4 +57,5 @@ def test_update_replaces_only_the_library():
 def test_file_in_place_of_the_folder_is_an_error():
     Path("taken").touch()
     result = synod("init", "taken")
-    assert (result.exit_code, result.stderr) == (2, "Cannot write taken/synod_node.py: Not a directory.\n")
+    reason = "No such file or directory" if os.name == "nt" else "Not a directory"
+    assert (result.exit_code, result.stderr) == (2, f"Cannot write taken{os.sep}synod_node.py: {reason}.\n")

@@ -22,6 +22,7 @@ from tests.cli.serving import serving
 from tests.nodes.reporting_raft import Style, run_raft
 from tests.nodes.scripted import NODE, arguments, run_test, synod
 from tests.patience import PATIENCE_S, eventually
+from tests.support.required import runs_node_programs
 from tests.web.conftest import settings
 
 API = "/api/v1"
@@ -89,6 +90,7 @@ def test_a_user_kills_restarts_and_pauses_a_live_test(app, real_time):
     assert real_time or logged["text"] == f"handling {json.loads(received['body'])['echo']}"
 
 
+@runs_node_programs
 def test_a_live_deterministic_test_equals_a_local_one(app):
     program, finished = Program((sys.executable, "-S", NODE, "correct"), "."), threading.Event()
     workload = Settings("echo", 3, setup_timeout_us=PATIENCE_S * SECOND)

@@ -15,7 +15,7 @@ from app.vocabulary.commands import KillNode, RestartNode
 from tests.nodes.rig import command, path_with_go
 from tests.nodes.scripted import Cluster
 from tests.patience import PATIENCE_S
-from tests.support.required import missing
+from tests.support.required import missing, runs_node_programs
 
 WRITE = {"type": "write", "key": 1, "value": 2}
 
@@ -201,6 +201,7 @@ func main() {
 @pytest.mark.parametrize(
     "name", ["states.py", "states.cjs", pytest.param("states.go", marks=pytest.mark.slow)]
 )
+@runs_node_programs
 def test_helpers_print_only_what_changed(folder, name, monkeypatch):
     (folder / name).write_text(HELPERS[name])
     program = command(folder, name)

@@ -14,6 +14,7 @@ from app.world.registry import decode_command
 from app.world.wire import Digest
 from app.world.world import World
 from tests.nodes.scripted import Cluster, run_test, synod
+from tests.support.required import runs_node_programs
 
 
 @pytest.fixture(autouse=True)
@@ -21,6 +22,7 @@ def in_empty_folder(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
 
 
+@runs_node_programs
 def test_both_charts_mark_the_faults_and_the_history_has_times():
     _, report = run_test("correct", "--nemesis pause --output out")
     svg = parse(report["charts"])
@@ -64,6 +66,7 @@ def test_view_finds_a_result(given, found):
     assert results.find_run_file(given).parent.name == found
 
 
+@runs_node_programs
 def test_view_without_a_result_is_a_usage_error():
     result = synod("view")
     assert result.exit_code == 2

@@ -13,6 +13,7 @@ from app.nodes.harness.local import LocalRun
 from app.nodes.harness.options import NEMESES, Program, TestOptions
 from tests.nodes.rig import synod_test
 from tests.nodes.scripted import Cluster, run_test
+from tests.support.required import runs_node_programs
 
 
 @pytest.fixture(autouse=True)
@@ -34,6 +35,7 @@ def test_too_little_load_is_unknown(folder, program, options, code):
     assert (status, report["code"]) == (3, f"workload-{code}")
 
 
+@runs_node_programs
 def test_a_fault_that_was_never_injected_is_unknown(monkeypatch):
     monkeypatch.setattr(driver.Nemesis, "_pause", lambda self: None)
     status, report = run_test("correct", "--nemesis pause")
@@ -42,11 +44,13 @@ def test_a_fault_that_was_never_injected_is_unknown(monkeypatch):
 
 @pytest.mark.sweep
 @pytest.mark.parametrize("fault", [name for name in NEMESES if name != "kill"])
+@runs_node_programs
 def test_a_fault_counts_once_however_many_links_it_has(fault):
     assert run_test("correct", f"--node-count 3 --nemesis {fault}")[1]["faults"] == {fault: 1}
 
 
 @pytest.mark.parametrize(("clients", "overlap"), [(1, 0), (2, 0.5)])
+@runs_node_programs
 def test_requests_overlap_without_changing_the_rate(clients, overlap):
     _, report = run_test("correct", f"--time-limit 20 --concurrency {clients}")
     assert report["rate"] == {"requested": 5, "achieved": pytest.approx(5, rel=0.15)}
@@ -72,6 +76,7 @@ def test_nodes_that_never_replicate_get_a_warning(folder, program, options, warn
     assert (translate("test-no-messages") in report["warnings"]) == warned
 
 
+@runs_node_programs
 def test_nodes_can_be_named(folder):
     assert synod_test(folder, "echo.py correct", "-w echo --nodes n1 --time-limit 1")[0] == 0
     assert [path.name for path in folder.glob("results/*.log")] == ["n1.log"]
@@ -117,6 +122,7 @@ def test_lag_excuses_only_missing_progress(shortfall, final_read, verdict):
     assert cluster.verdict() == verdict
 
 
+@runs_node_programs
 def test_a_program_that_exits_at_once_ends_the_test_without_another_step():
     run = LocalRun(TestOptions(Program(("false",), "."), Settings("echo", 1), 1), 1)
     run.start()

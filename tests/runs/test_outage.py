@@ -19,6 +19,7 @@ from app.runs.responses import CommandAccepted, UnrecordedCommand
 from app.vocabulary.base import Refused
 from app.vocabulary.commands import KillNode, RestartNode
 from tests.runs.conftest import RegistryHarness
+from tests.support.required import needs_unix
 
 
 @pytest.fixture(autouse=True)
@@ -147,6 +148,7 @@ def test_full_disk_is_reported_once_although_small_writes_succeed(
 
 
 @pytest.mark.parametrize("file", ["", "-wal"])
+@needs_unix("Windows cannot move or delete an open file")
 def test_nothing_is_acknowledged_while_a_database_file_is_missing(
     harness: RegistryHarness, file: str
 ) -> None:
@@ -157,6 +159,7 @@ def test_nothing_is_acknowledged_while_a_database_file_is_missing(
             harness.new()
 
 
+@needs_unix("Windows cannot move or delete an open file")
 def test_shutdown_without_the_wal_file_keeps_acknowledged_commands(harness: RegistryHarness) -> None:
     run = harness.new()
     accepted = run.submit("a", KillNode("s1"))

@@ -17,7 +17,10 @@ from gevent.queue import JoinableQueue
 from app.server.streaming.connection import FrameEncoder
 from app.server.streaming.handoff import DelegatedWebSocket, SenderProcess
 from app.server.streaming.websocket import CONNECTION, close_frame, message_frame
+from tests.support.required import needs_unix
 from tests.support.websocket import UPGRADE
+
+pytestmark = needs_unix("only there can a socket be passed to the sender process")
 
 Join = Callable[[], "HandedViewer"]
 

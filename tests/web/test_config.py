@@ -119,7 +119,7 @@ def test_database(monkeypatch: pytest.MonkeyPatch, url: str, engine: str) -> Non
 
 def test_the_default_database_is_in_the_users_folder() -> None:
     assert read_settings().database.startswith("sqlite:///")
-    assert read_settings().database.endswith("/synod/synod.sqlite")
+    assert read_settings().database.replace("\\", "/").endswith("/synod/synod.sqlite")
 
 
 @pytest.mark.parametrize("host", ["127.0.0.1", "localhost", "::1", "127.8.8.8"])

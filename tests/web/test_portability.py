@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import fcntl
 import json
 import mimetypes
 import os
@@ -152,6 +151,7 @@ def test_taken_default_port_is_replaced_and_found_by_the_command_line(start: Sta
 
 
 def test_idle_watch_notices_a_disconnect_on_a_high_descriptor() -> None:
+    fcntl = pytest.importorskip("fcntl", reason="only Unix can choose the number of a descriptor")
     raise_open_file_limit()
     near, far = socket.socketpair()
     with near, far, socket.socket(fileno=fcntl.fcntl(near, fcntl.F_DUPFD, 1024)) as high:

@@ -4,6 +4,7 @@ import pytest
 
 from tests.nodes.lab.stages import run_seeds, write_program
 from tests.nodes.scripted import synod
+from tests.support.required import runs_node_programs
 
 QUIET = "--node-count 3 --time-limit 0.1 --nemesis="
 TIMEOUT = "        self.current_term += 1\n"
@@ -59,6 +60,7 @@ def test_verdict(tmp_path, edits, verdict, code):
     assert (report["verdict"], report["code"]) == (verdict, f"workload-{code}")
 
 
+@runs_node_programs
 def test_two_nodes_cannot_replace_a_leader():
     result = synod("test", "-w", "raft-election", "--bin", "raft.py", "--node-count", "2")
     assert result.exit_code == 2
@@ -74,6 +76,7 @@ def test_two_nodes_cannot_replace_a_leader():
         ("False", "nobody wins"),
     ],
 )
+@runs_node_programs
 def test_hint_follows_from_the_reported_states(tmp_path, condition, hint):
     edits = {
         TIMEOUT: f"        if {condition}:\n            return\n{TIMEOUT}",

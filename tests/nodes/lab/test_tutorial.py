@@ -14,6 +14,7 @@ from app.nodes.harness.wasm.go import build
 from tests.nodes.lab.mistakes import MISTAKES
 from tests.nodes.lab.stages import TUTORIAL, run_seeds, tutorial_command, write_program
 from tests.nodes.scripted import synod
+from tests.support.required import runs_node_programs
 
 STAGES = (1, 2, 3)
 
@@ -31,6 +32,7 @@ def assert_caught(folder, language, name):
     assert re.search(mistake.rule, report["reason"])
 
 
+@runs_node_programs
 def test_init_prints_the_command_of_the_first_stage():
     printed = synod("init", "--template", "raft").stdout.splitlines()[-1]
     assert shlex.split(printed)[1:] == tutorial_command(1, "./raft.py")
