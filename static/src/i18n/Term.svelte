@@ -35,7 +35,9 @@ in every row.
 <style>
   .term {
     font-style: inherit;
-    text-decoration: underline dotted var(--line-strong);
+    text-decoration-line: underline;
+    text-decoration-style: dotted;
+    text-decoration-color: var(--line-strong);
     text-underline-offset: 3px;
     cursor: help;
     border-radius: 2px;

@@ -229,6 +229,7 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
       rowHeight={Math.max(rowHeight, scrolls ? ROW_MIN * scale : 0)}
       fold={scene.fold && { span: scene.fold.span, range: `1–${scene.fold.until}`, content: shared }}
       minor={explores}
+      parentWidth={width}
       {count}
       {tall}
       {scale}

@@ -49,6 +49,7 @@ The drawing of the log grid: one row per replica and one column per slot. The ca
     minor?: boolean;
     /** Without it, the table fills its positioned parent's width. */
     cellWidth?: number;
+    parentWidth?: number;
     /** The slots to show as placeholders. */
     unused?: readonly number[];
     before?: readonly Field[];
@@ -68,6 +69,7 @@ The drawing of the log grid: one row per replica and one column per slot. The ca
     scale = 1,
     minor = false,
     cellWidth,
+    parentWidth = 0,
     unused = [],
     before = [],
     after = [],
@@ -75,6 +77,8 @@ The drawing of the log grid: one row per replica and one column per slot. The ca
     labelledBy,
   }: Props = $props();
   const free = $derived(count - (fold?.span ?? 0));
+  // When spans change, Firefox keeps surplus columns, which would share the room with any that have no width.
+  const columnWidth = $derived(cellWidth ?? Math.max(1, (parentWidth - NAME_WIDTH * scale) / count));
   const width = $derived(
     cellWidth && [...before, ...after].reduce((sum, one) => sum + one.width, NAME_WIDTH + count * cellWidth),
   );
@@ -92,7 +96,7 @@ The drawing of the log grid: one row per replica and one column per slot. The ca
   <colgroup>
     <col style:width="{NAME_WIDTH * scale}px" />
     {#each before as one (one.name)}<col style:width="{one.width}px" />{/each}
-    <col span={count} /><col style:width="0" />
+    <col span={count} style:width="{columnWidth}px" /><col style:width="0" />
     {#each after as one (one.name)}<col style:width="{one.width}px" />{/each}
   </colgroup>
   <thead>
@@ -282,7 +286,9 @@ The drawing of the log grid: one row per replica and one column per slot. The ca
   }
   td :global(.lost b) {
     color: var(--ink);
-    text-decoration: line-through 1px var(--bad);
+    text-decoration-line: line-through;
+    text-decoration-thickness: 1px;
+    text-decoration-color: var(--bad);
   }
   td > :global(.lost) {
     border-color: var(--bad);
