@@ -20,6 +20,7 @@ from app.formats.chunks import unpack
 from app.history.exports.replay import SCRIPT, style_sheet
 from app.i18n import translate
 from app.i18n.language import LANGUAGES, use_locale
+from app.i18n.old_browser import notice_html
 from app.runs.engine import core_version
 from app.scenarios import Scenario, load_scenario
 from app.scenarios.loader import shipped
@@ -126,7 +127,9 @@ def _write_page(files: SiteFiles, catalog: Plain, more_licenses: str, on_demand:
         "separators": (",", ":"),
     }
     with app.app_context():
-        page = render_template("site.html", catalog=catalog, bundle=bundle, texts=_texts)
+        page = render_template(
+            "site.html", catalog=catalog, bundle=bundle, texts=_texts, old_browser=notice_html()
+        )
     precache = [url for url in files.urls if url not in on_demand]
     offline = json.dumps({"page": page, "assets": files.urls, "precache": precache})
     service_worker = f"const SITE = {offline};\n{SCRIPT.with_name('service_worker.js').read_text('utf-8')}"

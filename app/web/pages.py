@@ -23,6 +23,7 @@ from flask import (
 )
 from werkzeug.wrappers import Response as BaseResponse
 
+from app.i18n import old_browser
 from app.server.classes.links import JOIN_PATH
 from app.server.common.permissions import embed_token, token_scope
 from app.web.access import public, role, run_readers, set_token_cookie, student, watchers
@@ -99,6 +100,7 @@ class Assets:
             scripts=self._scripts,
             styles=self._styles,
             preloads=self._preloads,
+            old_browser=old_browser.notice_html(),
             role=role(),
             student=student(),
             root=relative_root(),
@@ -186,9 +188,7 @@ def add_security_headers(response: Response) -> Response:
     headers = response.headers
     ancestors = _frame_ancestors()
     if response.mimetype == "text/html":
-        docs = request.path.startswith("/api/docs")
-        # Swagger UI starts from an inline script, so only that page may run its own inline scripts.
-        script = " " + " ".join(_hashes(response)) if docs else ""
+        script = "".join(f" {one}" for one in _hashes(response))
         socket = f"ws://{request.host} wss://{request.host}"
         headers.setdefault(
             "Content-Security-Policy", POLICY.format(script=script, socket=socket, framed=ancestors)
@@ -215,8 +215,12 @@ def _frame_ancestors() -> str:
 
 
 def _hashes(response: Response) -> list[str]:
-    """Return the Content-Security-Policy hashes of a page's inline scripts."""
-    scripts = _INLINE.findall(response.get_data(as_text=True))
+    """Return the Content-Security-Policy hashes of the inline scripts that a page may run."""
+    if request.path.startswith("/api/docs"):
+        # Swagger UI starts from an inline script, so only that page may run its own inline scripts.
+        scripts = _INLINE.findall(response.get_data(as_text=True))
+    else:
+        scripts = [old_browser.SCRIPT] if request.blueprint == "pages" else []
     digests = [hashlib.sha256(script.encode()).digest() for script in scripts]
     return [f"'sha256-{base64.b64encode(digest).decode()}'" for digest in digests]
 

@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+from base64 import b64encode
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
+from hashlib import sha256
 from pathlib import Path
 from threading import Timer
 from types import SimpleNamespace
@@ -15,6 +17,7 @@ from flask.testing import FlaskClient
 
 from app import create_app
 from app.history.database import Database, DatabaseUnavailableError
+from app.i18n import old_browser
 from app.server.common.rate_counters import RateCounters
 from app.web.pages import ENTRY, PHONE, Assets
 from tests.patience import eventually
@@ -99,10 +102,11 @@ def test_only_configured_origins_may_embed_a_run(
     assert (headers.get("X-Frame-Options") == "DENY") == (ancestors == "'none'")
 
 
-def test_dashboard_csp_allows_only_same_origin_scripts(client: FlaskClient) -> None:
+def test_dashboard_csp_allows_only_same_origin_scripts_and_the_browser_check(client: FlaskClient) -> None:
     policy = client.get("/").headers["Content-Security-Policy"]
     script = next(part for part in policy.split(";") if "script-src" in part)
-    assert script.split() == ["script-src", "'self'"]
+    digest = b64encode(sha256(old_browser.SCRIPT.encode()).digest()).decode()
+    assert script.split() == ["script-src", "'self'", f"'sha256-{digest}'"]
 
 
 @pytest.mark.usefixtures("built_page")

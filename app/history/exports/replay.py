@@ -16,6 +16,7 @@ from pathlib import Path
 import msgspec
 
 from app.history.exports.base import RunSegment
+from app.i18n.old_browser import notice_html
 
 SCRIPT = Path(__file__).parents[3] / "static" / "dist" / "alone" / "page.js"
 POLICY = "default-src 'none'; script-src 'unsafe-inline'; style-src 'unsafe-inline'; font-src data:; img-src data: blob:"
@@ -31,6 +32,7 @@ HEAD = """<!doctype html>
 <style>{style}</style>
 </head>
 <body>
+{old_browser}
 <div id="app"></div>
 <noscript>This file plays a run of Synod, and needs JavaScript for it.</noscript>
 <script type="application/octet-stream" id="enclosed-run">"""
@@ -50,7 +52,11 @@ def page(segment: RunSegment) -> Iterator[str]:
     """Yield the text of the HTML file."""
     title = f"{segment.metadata['scenario']}, seed {segment.metadata['seed']} - Synod"
     yield HEAD.format(
-        policy=escape(POLICY), title=escape(title), style=style_sheet(), language=_caption_language(segment)
+        policy=escape(POLICY),
+        title=escape(title),
+        style=style_sheet(),
+        language=_caption_language(segment),
+        old_browser=notice_html(),
     )
     yield from _gzip_base64(_encode_segment(segment))
     # Escape the sequences that would close the script element or hide its end tag.

@@ -540,3 +540,4 @@ error-site-download = { $client } could not download the packages. Check the con
 error-site-checksum = { $file } does not match its checksum, so it was discarded.
 error-site-compile = Cannot compile for the browser with { $node }: { $reason }
 error-site-no-node = Install Node.js { $version } or later, which compiles the simulator for the browser.
+error-old-browser = This browser is too old for Synod, which needs at least Chrome 111, Edge 111, Firefox 121 or Safari 16.4.

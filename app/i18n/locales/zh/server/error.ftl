@@ -545,3 +545,4 @@ error-site-download = { $client } 无法下载软件包。请检查网络连接�
 error-site-checksum = { $file } 与校验和不符，已丢弃。
 error-site-compile = 无法用 { $node } 为浏览器编译：{ $reason }
 error-site-no-node = 请安装 Node.js { $version } 或更高版本，用于为浏览器编译模拟器。
+error-old-browser = 当前浏览器版本过低，Synod 需要 Chrome 111、Edge 111、Firefox 121、Safari 16.4 或更高版本。
