@@ -1,6 +1,6 @@
 """Decide which modules of slow tests `make test-changed` can skip, from the paths that have changed.
 
-A module is skipped only if no changed path can affect it. A path without a rule affects every module.
+A module is skipped only if every changed path allows it. A path without a rule affects every module.
 """
 
 from __future__ import annotations
@@ -13,16 +13,16 @@ from typing import NamedTuple
 
 
 class Rule(NamedTuple):
-    """The test modules that a change cannot affect.
+    """The test modules that a change is unlikely to affect.
 
     paths:      a regular expression for the whole of a changed path.
     unaffected: how these modules' paths begin, after `tests/`.
-    unless:     a regular expression. A module whose source contains it is affected all the same.
+    unless:     a regular expression. A module whose source contains it is affected all the same. By default, none is.
     """
 
     paths: str
     unaffected: tuple[str, ...]
-    unless: str
+    unless: str = "(?!)"
 
     def spares(self, module: str, source: str) -> bool:
         return module.removeprefix("tests/").startswith(self.unaffected) and not re.search(
@@ -30,13 +30,89 @@ class Rule(NamedTuple):
         )
 
 
+class Group(NamedTuple):
+    """A finished feature, whose slow tests do not run for changes to other parts of the product.
+
+    paths:   a regular expression for the start of the feature's own paths.
+    modules: a regular expression for the start of its modules' paths, after `tests/`.
+    journey: the one module that is selected like those of no group.
+    """
+
+    paths: str
+    modules: str
+    journey: str
+
+    def has(self, module: str) -> bool:
+        return bool(re.match(f"tests/({self.modules})", module))
+
+
+GROUPS = {
+    "static site": Group(
+        r"app/(site/|browser/|cli/site|.*/site\.ftl)|static/src/(engine/|site/|wire/|shell/Site|main\.ts)",
+        r"browser/test_(site|engine|talk_copies)|exports/test_site|cli/test_site|hosts/",
+        "browser/test_site.py",
+    ),
+    "node programs and history checkers": Group(
+        r"app/(nodes/|formats/|checking/(histories|linearizability|reported)|experiments/node_search"
+        r"|cli/(nodes/|check|histories|anomalies)|.*/(program|external|init|test)\.ftl)|static/src/panels/program/",
+        r"nodes/|checking/(histories|linearizability)/|browser/test_node_programs",
+        "nodes/test_live.py",
+    ),
+    "installation": Group(
+        r"app/(entry/|environment/|__init__)", r"setup/|web/test_portability", "web/test_portability.py"
+    ),
+    "search, measure and predict": Group(
+        r"app/(experiments/(?!repeat/|follow/)|consensus/.*broken/|.*(search|measure|campaign|shrink|disruption))"
+        r"|static/src/(measure|panels/bugs)/",
+        r"search/|measure/|differential/|(browser|cli|scenarios|web)/test_(search|measure|disruption|planted_bugs)",
+        "web/test_search_api.py",
+    ),
+    "Kubernetes API": Group(
+        r"app/(kubeapi|orchestration|server/kubernetes)/", r"kubeapi/", "kubeapi/test_acceptance.py"
+    ),
+    "earlier releases and soak": Group(
+        r"app/(history|runs|server|web|cli|formats|vocabulary|scripting|public|environment)/",
+        r"soak/|test_earlier_releases|web/test_upgrades_api",
+        "web/test_upgrades_api.py",
+    ),
+}
+PRODUCT = ("app/", "static/src/")
+PLATFORM_PATHS = r"app/(entry|environment|cli|nodes|history|runs|server|site|web|experiments/workers)/.*\.py"
+"""The product's code that uses the operating system. Its types can differ on Windows and macOS."""
+PLATFORM_STAGES = ("mypy win32", "mypy darwin")
+
 BACK_END = (
     *("checking/", "conformance/", "consensus/", "counterexamples/", "faults/", "hosts/", "kubeapi/"),
     *("measure/", "orchestration/", "placement/", "properties/", "search/", "simulation/", "soak/", "world/"),
     "test_earlier_releases.py",
 )
+WITHOUT_PAGE = (
+    *BACK_END,
+    *(
+        "challenges/",
+        "cli/",
+        "differential/",
+        "exports/",
+        "follow/",
+        "history/",
+        "lessons/",
+        "nodes/",
+        "repeat/",
+    ),
+    *("runs/", "scenarios/", "setup/", "streaming/", "teaching/", "web/"),
+)
+STAGE = (
+    r"static/src/(panels/(actions|cluster|overview|playback|properties|tasks)|model|geometry|shell/\w+)/.+"
+    r"|app/i18n/locales/\w+/(episode|event|fault|follow|grid|raft|service|stage|stream|ui|work)\.ftl"
+)
+AWAY_FROM_STAGE = tuple(
+    f"browser/test_{name}.py"
+    for name in "audience automation class imports manual proxy runs_page slides soak talk_drafts tokens".split()
+)
 RULES = (
-    Rule(r"static/src/.+\.(ts|svelte|css)", (*BACK_END, "nodes/", "setup/"), r'built_page|static[/_"]'),
+    Rule(r"static/src/.+\.(ts|svelte|css|md)", WITHOUT_PAGE, r'built_page|static[/_"]'),
+    Rule(r"app/i18n/locales/\w+/\w+\.ftl", WITHOUT_PAGE, r"\.ftl|LANGUAGES"),
+    Rule(STAGE, AWAY_FROM_STAGE),
     Rule(r"(docs/.+|[^/]+)\.md", (*BACK_END, "browser/"), r"\.md\b|docs\b|manual|tutorial|site"),
 )
 TEST_MODULE = r"tests/(.+/)?test_[^/]+\.py"
@@ -44,9 +120,15 @@ TEST_MODULE = r"tests/(.+/)?test_[^/]+\.py"
 
 
 def is_affected(module: str, source: str, path: str) -> bool:
-    """Return whether a change to `path` can change the outcome of a test module."""
+    """Return whether a change to `path` selects a test module."""
     if re.fullmatch(TEST_MODULE, path):
         return module == path
+    for group in GROUPS.values():
+        if group.has(module) and path.startswith(PRODUCT):
+            if re.match(group.paths, path):
+                return True
+            if module != f"tests/{group.journey}":
+                return False
     return not any(re.fullmatch(rule.paths, path) and rule.spares(module, source) for rule in RULES)
 
 
@@ -77,10 +159,19 @@ def changed_paths(base: str) -> list[str]:
     return (tracked + git("ls-files", "--others", "--exclude-standard", "-z")).split("\0")[:-1]
 
 
-def skipped_modules(base: str) -> list[str]:
+def skipped_stages(paths: Iterable[str]) -> tuple[str, ...]:
+    """Return the names of the stages that none of the paths affects."""
+    others = (*PRODUCT, "tests/", "docs/")
+    is_needed = any(
+        re.fullmatch(PLATFORM_PATHS, path) or not (path.startswith(others) or path.endswith(".md"))
+        for path in paths
+    )
+    return () if is_needed else PLATFORM_STAGES
+
+
+def skipped_modules(paths: list[str]) -> list[str]:
     """Return the modules to skip, and print how many run."""
     sources = {path.as_posix(): path.read_text("utf-8") for path in sorted(Path("tests").rglob("test_*.py"))}
-    paths = changed_paths(base)
     skipped = unaffected(sources, paths)
     print(
         f"changed paths: {len(paths)}; test modules: {len(sources) - len(skipped)} of {len(sources)}",

@@ -4,7 +4,7 @@ A failed stage does not stop the others. Its output is printed; the output of ev
 The processes that a stage starts are terminated when it ends, or when this program is interrupted.
 Arguments select stages, along with their prerequisites. The Makefile or `uv run --group test` creates .venv first.
 `--resume` continues the last run of these stages: first the tests that failed, then whatever has not passed yet.
-`--changed` skips the test modules that the changed paths cannot affect.
+`--changed` skips the stages and test modules that the changed paths do not select (see changed.py).
 """
 
 from __future__ import annotations
@@ -186,7 +186,7 @@ def all_stages(targets: set[str]) -> list[Stage]:
         ),
         Stage("stage seeds", ["env", "STAGE_SEEDS=12", *vitest, "stage_actions"], targets=(WIDE,)),
         Stage("statements", stories("statements/stories", "90000-90999"), targets=(WIDE,)),
-        Stage("layout", stories("layout/layout", "80000-80199"), targets=(WIDE,)),
+        Stage("layout", stories("layout/layout", "0-35,80000-80199"), targets=(WIDE,)),
         Stage("seeds", pytest("wide"), after=built, waits_for=tools, targets=(WIDE,)),
     ]
 
@@ -217,7 +217,7 @@ def main() -> int:
         if RESUME_PLUGIN in stage.command:
             stage.options = (f"--maxfail={arguments.maxfail}", f"--outcomes={stage.outcomes}")
     if arguments.changed is not None:
-        skip_modules(stages, runpy.run_path(".ci/changed.py")["skipped_modules"](arguments.changed))
+        stages = affected(stages, arguments.changed)
     if arguments.resume:
         stages = resumed(stages)
     else:
@@ -249,6 +249,14 @@ def select_stages(names: list[str], targets: set[str], parser: argparse.Argument
         if stage.name in selected:
             selected.update(stage.after)
     return [stage for stage in stages if stage.name in selected]
+
+
+def affected(stages: list[Stage], base: str) -> list[Stage]:
+    """Leave out the stages and test modules that the changes since `base` do not select."""
+    changed = runpy.run_path(".ci/changed.py")
+    paths = changed["changed_paths"](base)
+    skip_modules(stages, changed["skipped_modules"](paths))
+    return [stage for stage in stages if stage.name not in changed["skipped_stages"](paths)]
 
 
 def skip_modules(stages: list[Stage], modules: list[str]) -> None:

@@ -1,7 +1,8 @@
-"""`make test-changed` skips only the slow tests that the changed paths cannot affect."""
+"""`make test-changed` skips the slow tests that the changed paths do not concern."""
 
 from __future__ import annotations
 
+import re
 import runpy
 import subprocess
 from pathlib import Path
@@ -36,9 +37,13 @@ EVERYTHING = " ".join(MODULES)
         ("tests/consensus/test_deleted.py", ""),
         ("static/src/main.ts tests/consensus/test_raft.py", "stage manual raft page colours new"),
         ("static/src/main.ts README.md", "stage manual page colours tutorial install new"),
-        ("static/src/main.ts app/world/host.py", EVERYTHING),
-        ("app/i18n/locales/en/ui.ftl", EVERYTHING),
-        ("app/nodes/libraries/README.md", EVERYTHING),
+        ("static/src/main.ts app/world/host.py", "stage manual raft page colours new"),
+        ("app/i18n/locales/en/stage.ftl", "stage new"),
+        ("static/src/panels/cluster/ring.ts", "stage page colours new"),
+        ("app/i18n/locales/en/server/cli.ftl", "stage manual raft page colours new"),
+        ("app/entry/serve.py", "stage manual raft page colours install new"),
+        ("app/experiments/measure/engine.py", "stage manual raft page colours tutorial new"),
+        ("app/nodes/libraries/README.md", "stage manual raft page colours new"),
         ("docs/reference/scenario.schema.json", EVERYTHING),
         ("static/package-lock.json", EVERYTHING),
         ("tests/consensus/harness.py", EVERYTHING),
@@ -50,6 +55,39 @@ EVERYTHING = " ".join(MODULES)
 def test_changed_paths_select_modules(paths: str, selected: str) -> None:
     skipped = CHANGED["unaffected"](dict(MODULES.values()), paths.split())
     assert [name for name, (module, _) in MODULES.items() if module not in skipped] == selected.split()
+
+
+def files_in(folder: str, pattern: str) -> list[str]:
+    return [path.relative_to(ROOT).as_posix() for path in (ROOT / folder).rglob(pattern)]
+
+
+def test_every_module_belongs_to_one_group_or_runs_after_a_change_to_the_core() -> None:
+    modules = dict.fromkeys(files_in("tests", "test_*.py"), "")
+    product = files_in("app", "*.py")
+    skipped = CHANGED["unaffected"](modules, ["app/simulation/network.py"])
+    grouped = []
+    for name, group in CHANGED["GROUPS"].items():
+        own = {module: "" for module in modules if group.has(module)}
+        assert own.keys() - skipped == {f"tests/{group.journey}"}, name
+        path = next(path for path in product if re.match(group.paths, path))
+        assert CHANGED["unaffected"](own, [path]) == [], name
+        grouped += own
+    assert len(grouped) == len(set(grouped))
+    assert set(skipped) <= set(grouped)
+    assert {f"tests/{module}" for module in CHANGED["AWAY_FROM_STAGE"]} <= modules.keys()
+
+
+@pytest.mark.parametrize(
+    ("path", "is_checked"),
+    [
+        ("app/entry/serve.py", True),
+        ("pyproject.toml", True),
+        ("app/world/host.py", False),
+        ("README.md", False),
+    ],
+)
+def test_other_platforms_are_type_checked_after_a_change_to_system_code(path: str, is_checked: bool) -> None:
+    assert CHANGED["skipped_stages"]([path]) == (() if is_checked else ("mypy win32", "mypy darwin"))
 
 
 def test_committed_edited_renamed_and_new_files_count_as_changed(
