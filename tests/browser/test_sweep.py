@@ -20,7 +20,7 @@ from app.scenarios import load_shipped
 from app.teaching.challenges.challenge import builtin_challenges
 from app.teaching.demos.library import known_demos
 from app.teaching.lessons.library import builtin_lessons
-from app.teaching.script.schema import localize
+from app.teaching.script.schema import Step, localize
 from app.world.scenario import to_plain
 from tests.browser.boxes import MEASURE, resize
 from tests.browser.conftest import NewRun, Shot
@@ -83,6 +83,8 @@ LESSONS_IN_CI = (
     "scale-and-regions",  # Charts and regions.
     "why-a-majority:zh",
 )
+SAMPLE = "-sample"
+"""Marks a case that checks only the steps that add to its lesson's layouts. static/src/shell/steps reads every step."""
 DEMOS_IN_CI = (
     "add-a-replica",  # Spare replicas.
     "cut-the-network-in-two",  # A partition.
@@ -111,14 +113,15 @@ def id_and_language(case: str) -> tuple[str, str]:
     return name, language or "en"
 
 
+def layout_of(step: Step) -> set[tuple[str, object]]:
+    """Return a step's panel, its view and its kinds of highlight, and whether it is a question or an exercise."""
+    fields = asdict(step.look) | {"ask": step.ask, "exercise": step.exercise}
+    return {(field, value if field in ("panel", "view") else bool(value)) for field, value in fields.items()}
+
+
 def test_lessons_in_ci_show_every_panel_and_kind_of_highlight() -> None:
     def kinds(lessons: Iterable[str]) -> set[tuple[str, object]]:
-        return {
-            (field, value if field in ("panel", "view") else bool(value))
-            for lesson in lessons
-            for step in LESSONS[lesson].steps
-            for field, value in asdict(step.look).items()
-        }
+        return {kind for lesson in lessons for step in LESSONS[lesson].steps for kind in layout_of(step)}
 
     assert kinds(LESSONS.keys() & LESSONS_IN_CI) == kinds(LESSONS)
 
@@ -184,8 +187,13 @@ def expect_subjects(page: Page, look: dict) -> None:
 
 # With reduced motion, the next step is a seek instead of a replay.
 @pytest.mark.look(reduced_motion="reduce")
-@cases(LESSONS_IN_CI, (*LESSONS, "raft-replication:zh", "tasks-and-nodes:zh"))
+@cases(
+    [case + SAMPLE for case in LESSONS_IN_CI],
+    (*LESSONS, *LESSONS_IN_CI, "raft-replication:zh", "tasks-and-nodes:zh"),
+)
 def test_every_lesson_step(screen: Screen, server: ServerProcess, case: str) -> None:
+    is_sample, case = case.endswith(SAMPLE), case.removesuffix(SAMPLE)
+    seen: set[tuple[str, object]] = set()
     lesson, language = id_and_language(case)
     page, size = screen.page, LAPTOP
     drawings = dict(DRAWINGS.get(lesson, {})) if language == "en" else {}
@@ -197,6 +205,10 @@ def test_every_lesson_step(screen: Screen, server: ServerProcess, case: str) -> 
             page.keyboard.press("PageDown")
         position = text("ui-lesson-step", locale=language, step=number, steps=len(steps))
         expect(page.locator(".lesson[data-phase=step]")).to_contain_text(position)
+        layout = layout_of(LESSONS[lesson].steps[number - 1])
+        if is_sample and layout <= seen and localize(step["title"], "en") not in drawings:
+            continue
+        seen |= layout
         # A step starts at the size at which the previous one ended.
         for resizes in (False, True) if language == "en" else (False,):
             if resizes:

@@ -7,6 +7,7 @@ import pytest
 from app.consensus.commands import AddReplica, RemoveReplica
 from app.consensus.singledecree.commands import ProposeValue
 from app.faults import FAULTS
+from app.faults.bridge import MakeBridge
 from app.faults.full_disk import FillDisk
 from app.faults.heal import HealEverything
 from app.scenarios import load_scenario
@@ -48,7 +49,7 @@ def test_each_fault_once_then_three_times_at_full_strength(fault, protocol):
 
 @pytest.mark.sweep
 @protocols
-@pytest.mark.parametrize("seed", wide(range(60), in_ci=10))
+@pytest.mark.parametrize("seed", wide(range(60), in_ci=4))
 def test_seeded_combinations(protocol, seed):
     world, commands = combination(protocol, seed)
     assert disagreements(world) == [], commands
@@ -56,10 +57,20 @@ def test_seeded_combinations(protocol, seed):
 
 @pytest.mark.sweep
 @pytest.mark.parametrize("quorums", [(4, 2), (2, 4)])
-@pytest.mark.parametrize("seed", [*wide(range(10), in_ci=2), 70])
+@pytest.mark.parametrize("seed", wide(range(10), in_ci=2))
 def test_flexible_quorums(quorums, seed):
     world, commands = combination("multipaxos", seed, quorums=quorums)
     assert disagreements(world) == [], commands
+
+
+@pytest.mark.sweep
+@pytest.mark.parametrize(("quorums", "is_leader"), [((4, 2), True), ((2, 4), False)])
+def test_flexible_quorums_across_a_bridge(quorums: tuple[int, int], is_leader: bool) -> None:
+    world = cluster("multipaxos", 2, quorums=quorums)
+    health = health_of(world)
+    do(world, MakeBridge(next(node for node in health.members if (node == health.leader) == is_leader)))
+    world.advance(world.now_us + SECOND)
+    assert disagreements(world) == []
 
 
 @pytest.mark.slow

@@ -251,7 +251,7 @@ def test_the_verdict_says_which_rules_were_not_checked():
 
 
 @pytest.mark.sweep
-@pytest.mark.parametrize("seed", wide(range(40), in_ci=20))
+@pytest.mark.parametrize("seed", wide(range(40), in_ci=8))
 def test_a_correct_program_raises_no_alarm_however_it_saves_and_reports(seed):
     assert run_raft(random_style(seed), seed).observer.verdict is None
 

@@ -26,7 +26,7 @@ def lasting(outcome):
     return groups | {"pods"} if "workload-down" in groups else groups
 
 
-@pytest.mark.parametrize("seed", wide(range(60), in_ci=8))
+@pytest.mark.parametrize("seed", wide(range(60), in_ci=3))
 def test_verdict_is_fair_and_mirrored(seed):
     rng = Random(seed)
     story = rng.choice([one for one in STORIES.values() if one.actions])

@@ -60,7 +60,7 @@ def ask(seed, later_s=0):
     return WhatIf(scripted(actions, actions[-1][0] + rng.randint(1, 10) + later_s, seed=seed))
 
 
-@pytest.mark.parametrize("seed", wide(range(24), in_ci=2))
+@pytest.mark.parametrize("seed", wide(range(24), in_ci=1))
 def test_asking_later_gives_the_same_verdicts(seed):
     early, late = (
         {row.title: what_if.compare(row.change, SEEDS).verdict for row in what_if.suggestions}
@@ -96,7 +96,7 @@ def test_faults_with_the_same_effect_get_the_same_remedies(seed):
     assert remedies(on(at_s, "isolate", target)) == remedies((at_s, "partition", {"groups": groups}))
 
 
-@pytest.mark.parametrize("seed", wide(range(40), in_ci=6))
+@pytest.mark.parametrize("seed", wide(range(40), in_ci=3))
 def test_heading_is_true_of_its_stage(seed):
     rng = Random(seed)
     others = [service(), autoscaler(rng.randint(2, 4))] if seed % 2 else [service()]

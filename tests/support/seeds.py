@@ -6,7 +6,7 @@ import pytest
 
 
 def wide(seeds: Iterable[object], in_ci: int) -> list[object]:
-    """Return seeds as parameters, of which CI runs the first `in_ci`. List a seed that has found a bug separately.
+    """Return seeds as parameters, of which CI runs the first `in_ci`. If one finds a bug, store its actions.
 
     The values must repeat one check, as seeds and sizes do. Cases of different behaviours all belong in CI.
     """

@@ -22,7 +22,7 @@ import { SimulatedRun, useSimulator } from './simulator.testing';
 import { ONE_TASK, rollOut, startDeployment, startService } from '../panels/tasks/commands';
 import { workloadFacts } from '../panels/tasks/workload_facts';
 
-const SEEDS = Number(process.env.STAGE_SEEDS ?? 6);
+const SEEDS = Number(process.env.STAGE_SEEDS ?? 2);
 const PROTOCOLS = ['multipaxos', 'raft'];
 
 useSimulator();

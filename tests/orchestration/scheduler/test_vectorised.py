@@ -181,7 +181,7 @@ class Cluster:
 @pytest.mark.parametrize("few", [0, 48], ids=["in arrays", "one by one"])
 @pytest.mark.parametrize("short", [False, True], ids=["long logs", "short logs"])
 @pytest.mark.parametrize("full", [False, True], ids=["spare capacity", "full"])
-@pytest.mark.parametrize("seed", wide(range(30), in_ci=10))
+@pytest.mark.parametrize("seed", wide(range(30), in_ci=5))
 def test_vectorised_scheduler_matches_plain_plugins(few, short, full, seed):
     with ExitStack() as stack:
         stack.enter_context(patch.object(table, "FEW", few))

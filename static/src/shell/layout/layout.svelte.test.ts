@@ -19,7 +19,8 @@ const checks = Object.entries(
 useSimulator();
 afterEach(() => loadLanguage('en'));
 
-it.each(selectedSeeds('0-35'))('lays out the stage with seed %d', async (seed) => {
+// The sample has every number of replicas, both protocols and traffic.
+it.each(selectedSeeds('0,3-4,7-8,13,16-17,20-22,25'))('lays out the stage with seed %d', async (seed) => {
   const { run } = await playSeeded(seed);
   const violations: string[] = [];
   let turn = seed;
