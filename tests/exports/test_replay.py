@@ -54,7 +54,7 @@ def test_export_escapes_text_and_has_no_urls() -> None:
         replay.page(msgspec.structs.replace(whole, metadata=whole.metadata | {"scenario": "</title>"}))
     )
     assert "<title>&lt;/title&gt;, seed 7" in text
-    assert text.count("</script") == 2, "the run and the page"
+    assert text.count("</script") == 3, "the browser check, the run and the page"
     assert "<!--" not in text
     assert r"say('\x3C!-- \x3C/script> <b>')" in text
     assert "://" not in text
