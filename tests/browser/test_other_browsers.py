@@ -10,7 +10,7 @@ import pytest
 from playwright.sync_api import Page
 
 from tests.browser import webdriver
-from tests.browser.boxes import MEASURE
+from tests.browser.boxes import MEASURE, resize
 from tests.browser.conftest import NewPage, Shot
 from tests.browser.messages import text
 from tests.browser.settling import caught_up
@@ -66,7 +66,7 @@ def journey(page: Page, server: ServerProcess) -> Iterator[Look]:
     """Click through the journey in a new run, and yield what the page looks like after each step."""
     run = server.create_run(scenario="explore", seed=42)
     server.play_to(run, 12)
-    page.set_viewport_size({"width": 1366, "height": 768})
+    resize(page, 1366, 768)
     page.goto(f"{server.url}/r/{run}?view=overview&theme=dark&lang=en")
     page.evaluate(WATCH)
     page.evaluate(f"() => {{ {MEASURE} }}")

@@ -28,7 +28,7 @@ FIREFOX_PREFERENCES: dict[str, bool | int | str] = {
 
 
 class WebDriverPage:
-    """The methods of Playwright's `Page` that settling.py and the journey in test_other_browsers.py use."""
+    """The methods of Playwright's `Page` that the journey in test_other_browsers.py needs."""
 
     def __init__(self, driver: WebDriver) -> None:
         self._driver = driver
@@ -36,8 +36,11 @@ class WebDriverPage:
     def goto(self, url: str) -> None:
         self._driver.get(url)
 
-    def evaluate(self, function: str, arg: Any = None) -> Any:
-        return self._driver.execute_script(f"return ({function})(arguments[0])", arg)
+    def evaluate(self, expression: str, arg: Any = None) -> Any:
+        script = (
+            f"const value = ({expression}); return typeof value === 'function' ? value(arguments[0]) : value"
+        )
+        return self._driver.execute_script(script, arg)
 
     def wait_for_function(self, function: str, arg: Any = None, **_: object) -> None:
         eventually(lambda: self.evaluate(function, arg), f"{function} with {arg}")
