@@ -8,7 +8,7 @@ import { scaleOnLargeScreens } from './large_screens.ts';
 
 const TESTS = readdirSync('src', { recursive: true, encoding: 'utf8' })
   .filter((file) => file.endsWith('.test.ts'))
-  .map((file) => `src/${file}`);
+  .map((file) => `src/${file.replaceAll('\\', '/')}`); // These become glob patterns, also on Windows.
 const testsWith = (pattern: RegExp): string[] => TESTS.filter((file) => pattern.test(readFileSync(file, 'utf8')));
 /** Tests that mock a module. They need isolation, or the mock would leak into other files. */
 const MOCKING = testsWith(/vi\.mock\(/);
