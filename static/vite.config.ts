@@ -41,6 +41,8 @@ export default defineConfig({
   },
   test: {
     environment: 'happy-dom',
+    // Under Wine, the default pool of child processes hung after a few files.
+    pool: process.platform === 'win32' ? 'threads' : 'forks',
     setupFiles: ['./vitest.setup.ts'],
     // Long enough for a busy machine: only a hung test reaches it.
     testTimeout: 300_000,

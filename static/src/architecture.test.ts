@@ -1,7 +1,13 @@
 /** Import rules between the dashboard's folders. */
 import { readdirSync, readFileSync } from 'node:fs';
-import { join, relative, resolve, dirname } from 'node:path';
+import paths, { dirname } from 'node:path';
 import { describe, expect, it } from 'vitest';
+
+// The rules are written with forward slashes, which Windows also accepts.
+const slashed = (path: string): string => path.replaceAll(paths.sep, '/');
+const join = (...parts: string[]): string => slashed(paths.join(...parts));
+const resolve = (...parts: string[]): string => slashed(paths.resolve(...parts));
+const relative = (from: string, to: string): string => slashed(paths.relative(from, to));
 
 const SRC = resolve(process.cwd(), 'src');
 

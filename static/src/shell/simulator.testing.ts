@@ -32,7 +32,8 @@ let request: (body: object) => Promise<Response>;
 export function usePython<T>(module: string): (body: object) => Promise<T> {
   let exchange: (body: object) => Promise<T>;
   beforeAll(() => {
-    const python = spawn('.venv/bin/python', ['-m', `tests.support.${module}`], {
+    const program = process.platform === 'win32' ? '.venv/Scripts/python.exe' : '.venv/bin/python';
+    const python = spawn(program, ['-m', `tests.support.${module}`], {
       cwd: join(import.meta.dirname, '../../..'),
       stdio: ['pipe', 'pipe', 'inherit'],
     });
