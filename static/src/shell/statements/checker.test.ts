@@ -39,7 +39,10 @@ it('shrinks a story to the actions that its failure needs', async () => {
   expect(steps).toEqual([[1], [1, ...on('kill', 's2')], [1]]);
 });
 
-it.each<[string, Step]>([
+// These need Unix, because the simulator forks to try writes in a copy of the run.
+const onUnix = it.skipIf(process.platform === 'win32');
+
+onUnix.each<[string, Step]>([
   ['was rejected', [1, ...on('restart', '$leader')]],
   ['Found no $down', [1, ...on('restart', '$down')]],
   ['no longer shows ui-health-down', [1]],
@@ -54,7 +57,7 @@ it('stores no story that names a message by its number', () => {
   ).toBeNull();
 });
 
-it.each([39, 40])('says only what is true with seed %d', async (seed) => {
+onUnix.each([39, 40])('says only what is true with seed %d', async (seed) => {
   const { story, run } = await playSeeded(seed);
   await expectTrueStatements(story, run);
 });
