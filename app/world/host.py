@@ -92,7 +92,8 @@ class Host:
     removed: removed node -> the time and entry of its removal.
     running_node: the node whose handler is running, or "". Used in failure reports.
     self_messages: undelivered messages from nodes to themselves, with their causes.
-    terse: deliveries and timer firings get a sequence number but no entry, and sent messages get no label.
+    terse: timer firings get a sequence number but no entry.
+    logs_deliveries: if False, the same holds for deliveries, and sent messages get no label. Only for terse worlds.
     logs_sends: if False, sent messages get a sequence number but no entry. That breaks causal chains, so timeouts
     are not traced back to faults either. Only for terse worlds.
     election_timers: publishes the replicas' election timers, or None if they are not shown.
@@ -108,6 +109,7 @@ class Host:
         "election_timers",
         "entries",
         "firing",
+        "logs_deliveries",
         "logs_sends",
         "loop",
         "machines",
@@ -147,7 +149,7 @@ class Host:
         self.self_messages: deque[tuple[Machine, Message, int]] = deque()
         self.firing: tuple[str, int] = ("", 0)
         self.terse = False
-        self.logs_sends = True
+        self.logs_sends = self.logs_deliveries = True
         self.election_timers: ElectionTimers | None = None
         self.manual: manual.ManualDelivery | None = None
         self.automatic_batches = False

@@ -60,7 +60,7 @@ def launch(host: Host, flight: Flight, cause: int) -> int:
     host.seq = seq + 1  # `host.log`, inlined: this runs for every message.
     if host.logs_sends:
         message = flight.message
-        label = () if host.terse else message.label()
+        label = message.label() if host.logs_deliveries else ()
         sent = MessageSent(
             flight.id, message.KIND, flight.src, flight.dst, flight.sent_us, flight.arrives_us, label
         )
@@ -167,7 +167,7 @@ def deliver(host: Host, machine: Machine, flight: Flight, cause: int) -> None:
         return
     seq, now_us = host.seq, host.loop.now_us
     host.seq = seq + 1  # `host.log`, inlined: this runs for every message.
-    if not host.terse:
+    if host.logs_deliveries:
         delivered = MessageDelivered(flight.id, message.KIND, flight.src, flight.dst)
         host.entries.append(Entry(seq, now_us, cause, delivered))
     host.running_node = machine.node

@@ -81,7 +81,7 @@ class World:
         self._observer = Observer(observed_state, scenario, programs.api)
         self._host = Host(Loop(), network, machines, programs, self._observer)
         self._host.rules = scenario.rules(seed)
-        self._host.terse = terse
+        self._host.terse, self._host.logs_deliveries = terse, not terse
         self.reporter = Reporter(scenario.clients.session.timeout_us, () if terse else DETECTORS)
         self.reporter.keeps_history, self.reporter.publisher = False, None if terse else Publisher()
         if scenario.show_election_timers and not terse:
@@ -120,6 +120,10 @@ class World:
     def log_sends(self, enabled: bool) -> None:
         """Turn `message-sent` entries on or off. Sequence numbers and behaviour stay the same."""
         self._host.logs_sends = enabled
+
+    def log_deliveries(self) -> None:
+        """Log `message-delivered` entries and the labels of messages, even if the world is terse."""
+        self._host.logs_deliveries = True
 
     def fault_context(self) -> FaultContext:
         """Return the context that faults act on, for choosing targets. Do not modify it."""
