@@ -29,8 +29,8 @@ from app.vocabulary.base import Entry
 
 Handler = Callable[[int, Any], list[Verdict]]
 """An event handler: (seq, event) -> the violations that the event reveals."""
-CLOCK_TAG = "message-sent"
-"""No handler reads this event, but it is frequent, so it is used to notice expired deadlines."""
+MESSAGE_TAGS = ("message-sent", "message-delivered")
+"""No handler reads these frequent events. They matter only while a leader has a deadline for stepping down."""
 
 
 class RuleGroup(Protocol):
@@ -126,11 +126,11 @@ class Checker:
                 handlers = by_type[type(entry.event)]
             except KeyError:
                 handlers = self._cache_handlers(entry.event)
-            if handlers is None or (not handlers and entry.at_us <= terms.due_us):
+            if handlers is None or (not handlers and not terms.has_deadline):
                 continue
             seq, event = entry.seq, entry.event
-            progress.now_us = terms.now_us = at_us = entry.at_us
-            violations: Sequence[Verdict] = terms.overdue(seq) if at_us > terms.due_us else ()
+            progress.now_us = terms.now_us = entry.at_us
+            violations: Sequence[Verdict] = terms.overdue(seq, event) if terms.has_deadline else ()
             for handler in handlers:
                 found = handler(seq, event)
                 if found:
@@ -149,13 +149,13 @@ class Checker:
             part.handlers.clear()
 
     def _cache_handlers(self, event: Any) -> tuple[Handler, ...] | None:
-        """Cache and return the handlers for an event type, or None if it is not even used as a clock."""
+        """Cache and return the handlers for an event type, or None if no deadline needs it either."""
         kind, tag = type(event), str(event.__struct_config__.tag)
         if tag == "run-started" and event.constants.get("protocol") == "external":
             # The events of node programs are claims, which cannot be recounted. See `reported`.
             self._parts = tuple([part for part in self._parts if part not in self._replication])
         handlers = tuple([part.handlers[tag] for part in self._parts if tag in part.handlers])
-        self._by_type[kind] = handlers if handlers or tag == CLOCK_TAG else None
+        self._by_type[kind] = handlers if handlers or tag in MESSAGE_TAGS else None
         return self._by_type[kind]
 
     def _record(self, violations: Sequence[Verdict]) -> list[Verdict]:

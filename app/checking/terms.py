@@ -20,16 +20,18 @@ KEEP_BALLOTS = 1024
 TORN = "torn"
 """The `DiskChanged.reason` of a torn write."""
 NEVER_US = 1 << 62
+PPM = 1_000_000
+ROUNDING_US = 10
 
 
 class NewestLeader:
-    """The highest ballot in which a leader became ready, with its node and time."""
+    """The highest ballot in which a leader became ready, with its node and entry."""
 
-    __slots__ = ("at_us", "ballot", "node", "seq")
+    __slots__ = ("ballot", "node", "seq")
 
-    def __init__(self, ballot: Ballot, node: NodeId, seq: int, at_us: int) -> None:
+    def __init__(self, ballot: Ballot, node: NodeId, seq: int) -> None:
         self.ballot, self.node = ballot, node
-        self.seq, self.at_us = seq, at_us
+        self.seq = seq
 
 
 class ActiveLeader:
@@ -50,15 +52,13 @@ class Terms:
     "votes" checks show that the older one cannot choose values. This class checks that it steps down in time:
 
     - A ready newer leader had a phase-1 quorum in the configuration of its first entry, and each member of that
-      quorum has rejected the older ballot since. Every phase-2 quorum includes such a member, so the last message
-      that a quorum answered for the older leader was sent before the newer one was ready. (If that entry is in a
-      later configuration, an earlier election must have reached the older leader's configuration. There is no
-      other way to learn what was chosen there.) A leader steps down `election_us_min` after that send, shortened
-      to allow for `drift_ppm_max`. So still leading `election_us_min` after a newer leader became ready is a
-      violation. A paused node is exempt until it resumes, and must then step down in the same instant. Pre-votes
-      play no part in this argument: a prepare may be delayed, and a voter may hear from its old leader meanwhile.
-      With `periodic_quorum_check` there is no deadline, because any late reply prolongs the leadership.
-      Nor is there one if `check_quorum` is off.
+      quorum has rejected the older ballot since. Every phase-2 quorum includes such a member, so only a late reply
+      from one of them lets the older leader pass a quorum check. (If that entry is in a later configuration, an
+      earlier election must have reached the older leader's configuration. There is no other way to learn what was
+      chosen there.) It therefore steps down within two periods of `election_us_min`, on a clock that may be slow by
+      `drift_ppm_max`. They count from the last of these: the newer leader became ready, such a member's message
+      arrived, the older leader applied a slot, or it resumed after a pause.
+      There is no deadline without `check_quorum`, or with `blocking_disk`, which suspends the check.
       Manual delivery stops the clocks, so the deadline restarts when it ends.
     - A lease is stronger: while it lasts, no other candidate can get a phase-1 quorum. So a lease read after a
       newer leader is ready is a violation, even if the value happens to be current.
@@ -74,7 +74,7 @@ class Terms:
     _proposed: Raft only: the proposed configurations, with their numbers. Raft allows a server to use one as
     soon as it is in its log (Ongaro's dissertation, 4.1), so their majorities count too.
     now_us: the time of the current entry.
-    due_us: the earliest step-down deadline. See `overdue`.
+    has_deadline: a superseded leader has yet to step down, so `overdue` must see each entry.
     """
 
     def __init__(self, groups: Groups) -> None:
@@ -90,11 +90,11 @@ class Terms:
         self._chosen_number = 0
         self._ready: dict[Ballot, tuple[NodeId, int]] = {}
         self._leading: dict[NodeId, ActiveLeader] = {}
-        self._newest = NewestLeader(ZERO, "", 0, 0)
+        self._newest = NewestLeader(ZERO, "", 0)
         self._step_down_us = NEVER_US
         self._clocks_run = True
         self.now_us = 0
-        self.due_us = NEVER_US
+        self.has_deadline = False
         self._paused: dict[NodeId, None] = {}
         self.handlers: dict[str, Callable[[int, Any], list[Verdict]]] = {
             "run-started": self._on_run_started,
@@ -117,8 +117,12 @@ class Terms:
         }
 
     def _on_run_started(self, seq: int, event: Any) -> list[Verdict]:
-        if not event.constants.get("periodic_quorum_check") and event.constants.get("check_quorum", True):
-            self._step_down_us = int(event.constants.get("election_us_min", NEVER_US))
+        constants = event.constants
+        if constants.get("check_quorum", True) and not constants.get("blocking_disk"):
+            period_us = int(constants.get("election_us_min", NEVER_US))
+            self._step_down_us = 2 * (
+                period_us * PPM // (PPM - constants.get("drift_ppm_max", 0)) + ROUNDING_US
+            )
         self.uses_terms = bool(event.constants.get("terms", False))
         return []
 
@@ -128,7 +132,6 @@ class Terms:
 
     def _on_delivery_set(self, seq: int, event: Any) -> list[Verdict]:
         self._clocks_run = not event.manual
-        self._newest.at_us = self.now_us
         for leadership in self._leading.values():
             if leadership.successor is not None:
                 leadership.due_us = self.now_us + self._step_down_us
@@ -303,13 +306,10 @@ class Terms:
             del self._ready[next(iter(self._ready))]
         self._leading[node] = ActiveLeader(ballot, seq)
         if ballot > self._newest.ballot:
-            self._newest = NewestLeader(ballot, node, seq, self.now_us)
+            self._newest = NewestLeader(ballot, node, seq)
         for leadership in self._leading.values():
             if leadership.successor is None and leadership.ballot < self._newest.ballot:
-                leadership.successor, leadership.due_us = (
-                    self._newest,
-                    self._newest.at_us + self._step_down_us,
-                )
+                leadership.successor, leadership.due_us = self._newest, self.now_us + self._step_down_us
         self._update_deadline()
         return verdicts
 
@@ -317,10 +317,21 @@ class Terms:
         deadlines = [
             leadership.due_us for node, leadership in self._leading.items() if node not in self._paused
         ]
-        self.due_us = min(deadlines) if deadlines and self._clocks_run else NEVER_US
+        self.has_deadline = self._clocks_run and min(deadlines, default=NEVER_US) < NEVER_US
 
-    def overdue(self, seq: int) -> list[Verdict]:
+    def _extend_deadline(self, node: NodeId) -> None:
+        leadership = self._leading.get(node)
+        if leadership is not None and leadership.due_us < NEVER_US:
+            leadership.due_us = self.now_us + self._step_down_us
+
+    def overdue(self, seq: int, event: Any) -> list[Verdict]:
         """Report the leaders that have missed their step-down deadline, once each."""
+        tag = event.__struct_config__.tag
+        if tag in ("value-applied", "state-received"):
+            self._extend_deadline(event.node)
+        elif tag == "message-delivered" and event.dst in self._leading and event.src in self.promised:
+            if self.promised[event.src][0] != self._leading[event.dst].ballot:
+                self._extend_deadline(event.dst)
         verdicts: list[Verdict] = []
         for node, leadership in self._leading.items():
             if leadership.due_us < self.now_us and node not in self._paused:
@@ -360,10 +371,7 @@ class Terms:
         return []
 
     def _on_resumed(self, seq: int, event: Any) -> list[Verdict]:
-        # Its overdue timers fire now, so a superseded leader must step down in this instant.
         self._paused.pop(event.node, None)
-        leadership = self._leading.get(event.node)
-        if leadership is not None and leadership.due_us < self.now_us:
-            leadership.due_us = self.now_us
+        self._extend_deadline(event.node)
         self._update_deadline()
         return []

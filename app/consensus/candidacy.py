@@ -93,6 +93,10 @@ class Candidacy:
         self.highest = ZERO
         self.why: int | None = None
 
+    def last_tick_us(self, at: Moment) -> int:
+        """Return the time from which a timeout that starts now is counted."""
+        return at.now_us
+
     def wait(self, at: Moment) -> SetTimer:
         """Restart the election timer. The timeout is random, so two replicas rarely time out together."""
         self.heard_us = at.now_us

@@ -8,13 +8,12 @@ from __future__ import annotations
 
 from abc import ABC, abstractmethod
 from collections import deque
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from typing import Protocol
 
 from app.consensus.chosen import Chosen
 from app.consensus.configuration import Configurations
 from app.consensus.events import ValueApplied
-from app.consensus.leases import held_for_us
 from app.consensus.membership import Joiner
 from app.consensus.reads import HeartbeatReplyFields
 from app.consensus.tuning import LogSettings
@@ -47,8 +46,10 @@ class Leadership(ABC):
     beats: the number of heartbeats sent. Each heartbeat and its reply carry this number.
     beat_us: when the last heartbeat was sent.
     notified_to: the last commit notice sent to all peers.
-    contact: peer -> send time of the last message it answered.
-    lease_us: until this time no quorum can have elected another leader. It steps down afterwards.
+    contact: peer -> send time of the last heartbeat it answered.
+    replies: node -> its incarnation and the arrival time of its last reply of any kind.
+    confirmed_us: when it was elected or its configuration last changed. Either shows that a quorum was working.
+    checked_us, check_us: the times of the last and the next quorum check.
     queue: requests to propose, each with its cause.
     pending: (session, request number) -> the client node that awaits its reply.
     applied_of: peer -> the last slot that it reported as applied.
@@ -62,11 +63,13 @@ class Leadership(ABC):
         "beats",
         "began_us",
         "changing",
+        "check_us",
+        "checked_us",
         "configurations",
+        "confirmed_us",
         "contact",
         "elected",
         "joiner",
-        "lease_us",
         "node",
         "notified_to",
         "peers",
@@ -74,6 +77,7 @@ class Leadership(ABC):
         "queue",
         "ready",
         "ready_slot",
+        "replies",
         "settings",
     )
 
@@ -100,7 +104,8 @@ class Leadership(ABC):
         self.contact: dict[NodeId, int] = {}
         self.applied_of: dict[NodeId, int] = {}
         self.peers: tuple[NodeId, ...] = ()
-        self.lease_us = NEVER_US
+        self.replies: dict[NodeId, tuple[int, int]] = {}
+        self.confirmed_us = self.checked_us = self.check_us = now_us
         self.batch_armed = False
 
     @abstractmethod
@@ -129,35 +134,28 @@ class Leadership(ABC):
             return  # Its disk is blank or it is another incarnation, so its reply does not count.
         if message.sent_us > self.contact.get(sender, 0):
             self.contact[sender] = message.sent_us
-            self.renew_lease()
 
     def heard_since(self, since_us: int) -> list[NodeId]:
         """Return the peers that have answered a message sent at or after `since_us`."""
         return [node for node, sent_us in self.contact.items() if sent_us >= since_us]
 
-    def renew_lease(self) -> None:
-        """Extend the leadership to `election_us_min` after the last send time that a phase-2 quorum has answered.
-
-        Each responder received the message after it was sent and rejects pre-votes for `election_us_min` from then
-        on. So the leader steps down before another is elected, provided clocks drift by at most `drift_ppm_max`.
-        This holds because a campaign needs pre-votes from a phase-1 quorum of the first unchosen slot's
-        configuration, and every such quorum contains a responder.
-        """
+    def replied_us(self) -> int:
+        """Return the time since which every member of some phase-2 quorum has replied."""
         current = self.configurations.current
-        needed = current.q2 - (current.member_of(self.node) is not None)
-        if needed == 0:
-            self.lease_us = NEVER_US
-            return
-        own, contact = self.node, self.contact
-        heard = [contact[node] for node in current.nodes if node != own and node in contact]
-        if len(heard) < needed and not self.ready:
-            # Elected by fewer nodes than a phase-2 quorum: the others get one timeout from the first prepare to
-            # reply.
-            heard += [self.began_us] * (needed - len(heard))
-        if len(heard) >= needed:
-            heard.sort(reverse=True)
-            settings = self.settings
-            self.lease_us = heard[needed - 1] + held_for_us(settings.election_us_min, settings.drift_ppm_max)
+        times = {
+            node: at_us
+            for node, (incarnation, at_us) in self.replies.items()
+            if current.has_member(node, incarnation)
+        }
+        return max(self.confirmed_us, self._reached_by_quorum(times))
+
+    def _reached_by_quorum(self, times: Mapping[NodeId, int]) -> int:
+        """Return the latest time that a phase-2 quorum has reached. The leader itself has reached every time."""
+        current = self.configurations.current
+        reached = [
+            NEVER_US if node == self.node else times.get(node, self.began_us) for node in current.nodes
+        ]
+        return sorted(reached)[-current.q2]
 
     def voters(self) -> tuple[NodeId, ...]:
         """Return the peers that are voters. The others are learners."""
@@ -165,10 +163,7 @@ class Leadership(ABC):
 
     def answered_us(self) -> int:
         """Return the last send time that a phase-2 quorum has answered. No later leader existed before then."""
-        settings = self.settings
-        if self.lease_us == NEVER_US:
-            return NEVER_US
-        return self.lease_us - held_for_us(settings.election_us_min, settings.drift_ppm_max)
+        return self._reached_by_quorum(self.contact)
 
     def all_applied(self, applied: int) -> int:
         """Return the highest slot that every replica has applied, or 0 until all have reported."""

@@ -15,7 +15,7 @@ from app.consensus.chosen import Chosen
 from app.consensus.commands import AddLearner, AddReplica, RemoveReplica, TimeOutNode, TransferLeadership
 from app.consensus.configuration import Configuration
 from app.consensus.keys import GetAsIs
-from app.consensus.leadership import NEVER_US, HeartbeatAnswer, Leadership
+from app.consensus.leadership import HeartbeatAnswer, Leadership
 from app.consensus.leases import Grants
 from app.consensus.log_events import (
     CampaignFailed,
@@ -47,8 +47,7 @@ class Member(ABC, Generic[L]):
 
     ballot: its own ballot during and after a campaign, or the leader's while it follows one.
     leading: it may propose, schedule and serve clients, because it has applied everything that earlier leaders may
-    have chosen and its own first entry. Ends when no majority has replied for `election_us_min`, at the latest
-    (`Leadership.renew_lease`).
+    have chosen and its own first entry.
     news: the slots applied since the list was last cleared, in order, with each request's outcome.
     grants: the leases it has granted.
     reads: the reads that bypass the log while it leads.
@@ -117,12 +116,12 @@ class Member(ABC, Generic[L]):
         "check-quorum",
         1,
         "Ongaro's dissertation, 6.2",
-        silent_us="at.now_us - leader.answered_us()",
-        limit_us="leader.lease_us - leader.answered_us()",
+        silent_us="at.now_us - leader.replied_us()",
+        limit_us="leader.check_us - leader.checked_us",
     )
     def has_lost_quorum(self, at: Moment, leader: L) -> bool:
-        """Return whether no quorum has replied for so long that another leader may have been elected."""
-        return leader.lease_us <= at.now_us
+        """Return whether no quorum has replied since the last check."""
+        return leader.replied_us() <= leader.checked_us
 
     def yield_to(self, at: Moment, ballot: Ballot) -> list[Effect]:
         """Step down or stop campaigning if `ballot` is higher than this replica's."""
@@ -252,19 +251,27 @@ class Member(ABC, Generic[L]):
         return leader.flush(at.now_us, self.learner.chosen_to, at.cause)
 
     def watch_quorum(self, at: Moment, leader: L) -> list[Effect]:
-        """Set a timer for the end of the leadership lease, attributed to the peers that have not replied."""
-        if leader.lease_us == NEVER_US or self.settings.check_quorum is False:
-            return []
+        """Give the voters a whole period to reply, after an election or a change of the configuration."""
+        leader.confirmed_us = leader.checked_us = at.now_us
+        leader.check_us = self.election.last_tick_us(at) + self.settings.election_us_min
+        return self._set_quorum_timer(at, leader)
+
+    def _set_quorum_timer(self, at: Moment, leader: L) -> list[Effect]:
+        """Set a timer for the next check, attributed to the peers that have not replied."""
         needed = leader.configurations.current.q2 - 1
-        return [SetTimer(QUORUM, max(0, leader.lease_us - at.now_us), Quorum(leader.voters(), needed))]
+        if self.settings.check_quorum is False or not needed:
+            return []
+        return [SetTimer(QUORUM, leader.check_us - at.now_us, Quorum(leader.voters(), needed))]
 
     def _on_quorum_timer(self, at: Moment) -> list[Effect]:
         leader = self.leader
         if leader is None or not leader.elected:
             return []
-        if self.has_lost_quorum(at, leader):
-            return self.step_down(at, "no-quorum")
-        return self.watch_quorum(at, leader)
+        if leader.check_us <= at.now_us:
+            if self.has_lost_quorum(at, leader):
+                return self.step_down(at, "no-quorum")
+            leader.checked_us, leader.check_us = at.now_us, at.now_us + self.settings.election_us_min
+        return self._set_quorum_timer(at, leader)
 
     # Clients
 

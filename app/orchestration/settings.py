@@ -97,7 +97,7 @@ class KubeSettings(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True
     ties_by_chance: break score ties at random, as Kubernetes does, instead of taking the first node.
     unlogged_leases: the leader renews node leases in its memory, as etcd does, so a stored Lease keeps its `renewTime`.
     unreported_images: kubelets do not list their images in the node status (--node-status-max-images=0).
-    renew_deadline_us: without check-quorum, the controllers stop when no quorum has replied for this long and for
+    renew_deadline_us: the controllers stop when no quorum has replied for this long and for
     an election timeout (--leader-elect-renew-deadline).
     service_model: the model of requests, hooks, sidecars and word counts. Runs that 1.4.0 or earlier recorded have 1.
     needs_api_server: Kubernetes stops while the API server is down or paused. Runs that 1.5.0 or earlier recorded have null.

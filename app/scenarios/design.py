@@ -152,10 +152,8 @@ def _slowness_warning(scenario: Scenario) -> str:
         return ""
     sync_us = scenario.disk_model().median_fsync_us()
     reply_us = longest_round_trip_us(scenario) + sync_us
-    if not getattr(consensus, "periodic_quorum_check", None):
-        # A new leader's lease counts from the start of its campaign, and must last until a heartbeat is answered.
-        first_us = getattr(consensus, "heartbeat_us", 0) + 2 * (sync_us + _quorum_round_trip_us(scenario))
-        reply_us = max(reply_us, first_us)
+    # A candidate syncs its own vote before it asks for the others.
+    reply_us = max(reply_us, 2 * sync_us + _quorum_round_trip_us(scenario))
     if reply_us >= timeout_us:
         return translate("design-timeout-short", timeout_us=timeout_us, reply_us=reply_us)
     if getattr(consensus, "blocking_disk", None) and fsync_us[-1] >= timeout_us:

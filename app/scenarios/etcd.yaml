@@ -8,5 +8,6 @@ reads: read-index
 consensus:
   steady_heartbeat: true
   count_ticks: true
-  periodic_quorum_check: true
   blocking_disk: true
+kube:
+  renew_deadline_us: 10s  # --leader-elect-renew-deadline

@@ -65,5 +65,4 @@ search:
     eager_notices: [false, false, false, false, true]
     steady_heartbeat: [false, false, false, true]
     count_ticks: [false, false, false, false, true]
-    periodic_quorum_check: [false, false, false, false, false, false, false, true]
     blocking_disk: [false, false, false, false, false, false, false, true]

@@ -50,7 +50,7 @@ class LeadershipTallied(Event, frozen=True, tag="leadership-tallied"):
 
 
 class ControlPlaneResumed(Event, frozen=True, tag="control-plane-resumed"):
-    """A leader without check-quorum has regained its quorum, and has restarted the scheduler and the controllers."""
+    """A leader has regained its quorum, and has restarted the scheduler and the controllers."""
 
     LANDMARK = True
     node: NodeId

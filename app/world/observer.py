@@ -50,6 +50,7 @@ from app.world.registry import EVENTS
 from app.world.scenario import Scenario
 from app.world.services.protocol import SetRequests
 from app.world.services.traffic import CONTAINER_EVENTS, Traffic
+from app.world.storage_node import StorageNode
 
 # The observer emits LeadershipTallied itself, and does not need it back.
 _TRACKED = frozenset(EVENTS[tag] for tag in TRACKED_TAGS) - {LeadershipTallied}
@@ -111,8 +112,7 @@ class Observer:
         self.traffic = Traffic(self.objects, self.effective_leader, scenario)
         self.background = Background(self.objects, scenario)
         self._api_watch = ApiWatch(scenario, api)
-        self._leaders_linger = getattr(scenario.consensus, "check_quorum", None) is False
-        self._newest = ZERO  # The highest ballot that has had a ready leader, if leaders linger.
+        self._newest = ZERO  # The highest ballot that has had a ready leader.
         self._tracker = StateTracker()
         self._lost_us: int | None = None
         self.pending_seq: int | None = None
@@ -200,7 +200,7 @@ class Observer:
         elif type(event) in _AFFECT_LEADERSHIP:
             if type(event) in _TRACKED:
                 self._tracker.apply(event)
-            elif self._leaders_linger and type(event) is LeaderReady:
+            elif type(event) is LeaderReady:
                 self._newest = max(self._newest, event.ballot)
             self.pending_seq = seq
             if type(event) in _LIFECYCLE:
@@ -290,7 +290,7 @@ class Observer:
             process: Any = host.machines[node].process
             # When a partition heals, a deposed leader reaches a quorum again, which will reject it.
             is_current = getattr(process, "leading", False) and (
-                not self._leaders_linger or process.replica.ballot >= self._newest
+                type(process) is not StorageNode or process.replica.ballot >= self._newest
             )
             if is_current and can_commit(self._tracker.state, node):
                 return node

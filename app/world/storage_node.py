@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from typing import Any
 
+from app.consensus.leadership import NEVER_US, Leadership
 from app.consensus.member import Member
 from app.consensus.protocol import Replica
 from app.orchestration import MESSAGES as KUBE_MESSAGES
@@ -27,15 +28,20 @@ CONTROL_PLANE = "cp:"
 class StorageNode:
     """A composite `Process`. The replica handles its messages and timers, then the control plane is notified.
 
-    A leader without check-quorum lingers after losing its quorum. Its control plane must stop, like a controller manager
-    that cannot renew its lease. Otherwise it would evict the pods of every node that it no longer hears.
+    A leader outlasts its quorum by up to two election timeouts, or for ever without check-quorum. Its control plane must
+    stop sooner, like a controller manager that cannot renew its lease. Otherwise it would evict the pods of every node
+    that it no longer hears.
+
+    _deadline_us: when the control plane stops, unless a quorum has replied in the meantime.
+    _stopped_ballot, _stopped_us: the leadership during which it last stopped for that reason, and the time.
     """
 
     __slots__ = (
+        "_deadline_us",
         "_last_proposal",
-        "_lingers",
         "_renews_leases",
         "_stopped_ballot",
+        "_stopped_us",
         "_was_leading",
         "control",
         "replica",
@@ -46,7 +52,7 @@ class StorageNode:
         self.control = control
         self._was_leading = False
         self._renews_leases = bool(control.settings.unlogged_leases)
-        self._lingers = self.member is not None and self.member.settings.check_quorum is False
+        self._deadline_us = self._stopped_us = NEVER_US
         self._last_proposal: Operation | None = None  # Until it is applied.
         self._stopped_ballot: Ballot | None = None
 
@@ -65,6 +71,9 @@ class StorageNode:
         return self.after_replica(at, self.replica.on_start(at))
 
     def on_message(self, at: Moment, sender: NodeId, message: Message) -> list[Effect]:
+        if at.now_us >= self._deadline_us:
+            # This comes first, because a reply that has waited through a pause proves nothing.
+            return self._check_deadline(at) + self.on_message(at, sender, message)
         if (
             self.control.api.up_seq is None
             and self.leading
@@ -84,9 +93,9 @@ class StorageNode:
         return effects
 
     def on_timer(self, at: Moment, name: str) -> list[Effect]:
+        if at.now_us >= self._deadline_us:
+            return self._check_deadline(at) + self.on_timer(at, name)
         if name.startswith(CONTROL_PLANE):
-            if self._lingers and not self._may_control(at):
-                return self.after_replica(at, [])  # The timer may have waited through a pause.
             return self.after_replica(at, self._route_proposals(at, self.control.on_timer(at, name)))
         return self.after_replica(at, self.replica.on_timer(at, name))
 
@@ -101,23 +110,25 @@ class StorageNode:
             newly_applied.clear()
             return effects
         while True:
-            is_leading, was_leading = (
-                self._may_control(at) if self._lingers else replica.leading,
-                self._was_leading,
-            )
+            if self._last_proposal is not None and any(
+                request.op == self._last_proposal for _, value, _ in newly_applied for request in value
+            ):
+                self._last_proposal = None
+            was_leading = self._was_leading
+            is_leading = replica.leading and (was_leading or self._may_start())
             if not newly_applied and is_leading is was_leading:
                 break
             applied = tuple(newly_applied)
             newly_applied.clear()
             if is_leading and not was_leading:
-                self._last_proposal = None
+                self._last_proposal, self._deadline_us = None, at.now_us + self._renew_us()
                 # It reads the current store, which already includes the applied slots.
                 control_effects = self.control.on_lead(at, replica.ballot)
                 if replica.ballot == self._stopped_ballot and self.control.api.is_up:
                     control_effects.insert(0, Emit(ControlPlaneResumed(self.control.node)))
             elif was_leading and not is_leading:
                 control_effects = self.control.on_step_down(at)
-                self._stopped_ballot = replica.ballot if replica.leading else None
+                self._deadline_us = NEVER_US
             elif is_leading:
                 control_effects = self.control.on_applied(at, applied)
             else:
@@ -126,21 +137,34 @@ class StorageNode:
             effects = effects + self._route_proposals(at, control_effects)
         return effects
 
-    def _may_control(self, at: Moment) -> bool:
-        """Return whether a lingering leader's control plane may run.
+    def _leadership(self) -> Leadership:
+        member = self.member
+        assert member is not None, "only a replica with a log has a control plane"
+        leadership: Leadership | None = member.leader
+        assert leadership is not None, "it does not lead"
+        return leadership
 
-        It resumes only when its earlier writes are applied, because it has forgotten them and would repeat them.
+    def _renew_us(self) -> int:
+        return max(self._leadership().settings.election_us_min, self.control.settings.renew_deadline_us or 0)
+
+    def _check_deadline(self, at: Moment) -> list[Effect]:
+        """Extend the deadline if a quorum has replied, and otherwise stop the control plane."""
+        self._deadline_us = self._leadership().replied_us() + self._renew_us()
+        if at.now_us < self._deadline_us:
+            return []
+        self._was_leading, self._deadline_us = False, NEVER_US
+        self._stopped_ballot, self._stopped_us = self.replica.ballot, at.now_us
+        return self.control.on_step_down(at)
+
+    def _may_start(self) -> bool:
+        """Return whether the leader's control plane may start.
+
+        After a stop, a quorum must answer a new heartbeat. Its earlier writes must also be applied, because it has
+        forgotten them and would repeat them.
         """
-        replica = self.member
-        assert replica is not None, "no other protocol has check-quorum"
-        if any(request.op == self._last_proposal for _, value, _ in replica.news for request in value):
-            self._last_proposal = None
-        leader, renew_us = replica.leader, self.control.settings.renew_deadline_us or 0
-        if not replica.leading or leader is None:
-            return False
-        if max(leader.lease_us, leader.answered_us() + renew_us) <= at.now_us:
-            return False
-        return self._was_leading or replica.ballot != self._stopped_ballot or self._last_proposal is None
+        if self.replica.ballot != self._stopped_ballot:
+            return True
+        return self._last_proposal is None and self._leadership().answered_us() >= self._stopped_us
 
     def _route_proposals(self, at: Moment, effects: Iterable[Effect]) -> list[Effect]:
         """Return effects that the host can perform, by routing the control plane's proposals through the replica."""

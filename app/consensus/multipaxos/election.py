@@ -3,8 +3,8 @@
 Pre-votes keep a campaign from disrupting a leader that a majority can reach. They do not prevent a second leader: a
 voter may grant a pre-vote, hear from its leader again, and then receive the prepare, which it still promises.
 Rejecting it would amount to a lease for every leader, including the wait after each restart (see `leases`). Without
-`reads: lease` nothing depends on that: the old leader can no longer choose values, and it steps down when its own
-timeout expires at the latest (`Leader.renew_lease`).
+`reads: lease` nothing depends on that: the old leader can no longer choose values, and it steps down once it meets
+the higher ballot or fails a quorum check.
 """
 
 from __future__ import annotations

@@ -205,7 +205,6 @@ class Leader(Leadership):
             for slot in range(self.next_slot, max(highest, default=0) + 1)
         ]
         self.promises = {}
-        self.renew_lease()
         return adopted
 
     # Phase 2

@@ -124,13 +124,7 @@ class Replica(Member[Leader]):
 
     def on_message(self, at: Moment, sender: NodeId, message: Message) -> list[Effect]:
         handler = _ON_MESSAGE.get(type(message))
-        if handler is None:
-            return []
-        leader = self.leader
-        if leader is not None and leader.lease_us <= at.now_us and self.settings.check_quorum is not False:
-            # Messages queued during a pause must not be handled by a leader whose lease has expired.
-            return self.step_down(at, "no-quorum") + handler(self, at, sender, message)
-        return handler(self, at, sender, message)
+        return [] if handler is None else handler(self, at, sender, message)
 
     def on_timer(self, at: Moment, name: str) -> list[Effect]:
         handler = _ON_TIMER.get(name)
@@ -267,7 +261,6 @@ class Replica(Member[Leader]):
             return []
         if self.needs_promises(leader):
             effects += leader.prepare(at.now_us)
-        leader.renew_lease()
         effects += self.watch_quorum(at, leader)
         return effects + leader.flush(at.now_us, self.learner.chosen_to, at.cause)
 
@@ -413,10 +406,6 @@ class Replica(Member[Leader]):
         if leader is None:
             return []
         if leader.on_promise(sender, message):
-            leader.renew_lease()
-            if leader.lease_us <= at.now_us:
-                # The promises were queued during a pause. A majority may have elected another leader since.
-                return self.give_up(at, "no-quorum")
             return self.lead(at, leader)
         if sender == self.node and not leader.elected:
             return leader.prepare(at.now_us)
@@ -433,6 +422,8 @@ class Replica(Member[Leader]):
         leader = self.leader
         if leader is None:
             return []
+        if message.ballot == leader.ballot:
+            leader.replies[sender] = (message.incarnation, at.now_us)
         chosen = leader.on_accepted(sender, message)
         if chosen is None:
             return []
@@ -458,7 +449,9 @@ class Replica(Member[Leader]):
         if leader is None or not leader.elected:
             return []
         learner = self.learner
-        if not leader.ready and at.now_us - leader.began_us > 2 * self.settings.election_us_max:
+        is_fetching = not leader.ready and leader.fetch_to > learner.chosen_to
+        if is_fetching and at.now_us - leader.confirmed_us > 2 * self.settings.election_us_max:
+            # The replica that knew these values is gone. Only another phase 1 can recover them from the votes.
             return self.step_down(at, "not-recovered")
         self.upkeep.all_applied = leader.all_applied(learner.applied)
         skips = can_skip_heartbeat(leader, at.now_us, learner.chosen_to) and not self.reads.waiting
@@ -470,9 +463,10 @@ class Replica(Member[Leader]):
 
     def _on_heartbeat_reply(self, at: Moment, sender: NodeId, message: HeartbeatReply) -> list[Effect]:
         leader = self.leader
-        if leader is None:
+        if leader is None or message.ballot != leader.ballot:
             return []
         leader.on_heartbeat_reply(sender, message)
+        leader.replies[sender] = (message.incarnation, at.now_us)
         effects = self.handle_heartbeat_reply(at, leader, sender, message)
         return effects + self.admit(at, leader, sender, message) if leader.joiner else effects
 

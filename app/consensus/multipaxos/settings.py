@@ -23,8 +23,8 @@ class Settings(Tuning, frozen=True, forbid_unknown_fields=True):
     heartbeat_us: the longest delay before followers learn of a newly chosen slot. An idle leader sends heartbeats
     at this interval or at `pulse_us`, whichever is longer.
     election_us_min, election_us_max: the range of the random election timeout. A replica rejects pre-votes for
-    `election_us_min` after hearing from a leader. A leader steps down if a majority has not answered any message
-    sent within `election_us_min`.
+    `election_us_min` after hearing from a leader. A leader checks once per `election_us_min` whether a quorum has
+    replied since the last check, and steps down if not.
     retransmit_us: the delay before an unanswered prepare or accept is resent (accepts at the next heartbeat).
     catchup_us: how long to wait for a missing value before fetching it.
     window: the maximum number of open slots (proposed but not known to be chosen).
@@ -45,7 +45,7 @@ class Settings(Tuning, frozen=True, forbid_unknown_fields=True):
     read_lease_us: the lease duration from each heartbeat, or 0 for `election_us_min`.
     sessions_max: the number of client sessions kept before the least recently used is evicted. Nodes have several
     sessions each, so this must exceed the number of nodes.
-    drift_ppm_max: the clock drift bound, in parts per million. Leases and leaderships are shortened to allow for
+    drift_ppm_max: the clock drift bound, in parts per million. Leases are shortened to allow for
     it, and are unsafe beyond it.
     pre_vote: if false, a replica campaigns as soon as its election timer expires, as in the paper, and can depose a
     working leader. By default it first asks whether a majority has lost the leader too.

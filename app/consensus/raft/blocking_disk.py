@@ -11,7 +11,6 @@ from typing import Any
 
 from msgspec.structs import replace
 
-from app.consensus.member import QUORUM
 from app.consensus.raft.server import Server
 from app.vocabulary.base import Command, Message, Moment
 from app.vocabulary.effects import Effect, Emit, Persist, Send, SetTimer
@@ -58,8 +57,7 @@ class BlockingServer:
 
     def on_timer(self, at: Moment, name: str) -> list[Effect]:
         server, began = self.server, self.began
-        # A leadership lease runs on the clock, not on ticks.
-        if began is None or (name == QUORUM and not server.settings.periodic_quorum_check):
+        if began is None:
             return self._pass_on(at, server.on_timer(at, name))
         if name != SYNCED:
             self.expired[name] = None

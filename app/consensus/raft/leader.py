@@ -37,17 +37,15 @@ class Follower:
     match: its log is known to match the leader's, on disk, up to this index.
     incarnation: the incarnation that reported `match`.
     probing: the match point is unknown, so only one message is sent at a time.
-    replied: the incarnation that has replied since the last periodic quorum check, or -1.
     """
 
-    __slots__ = ("incarnation", "match", "next", "probing", "replied", "sent_us")
+    __slots__ = ("incarnation", "match", "next", "probing", "sent_us")
 
     def __init__(self, after: int) -> None:
         self.next = after + 1
         self.match = 0
         self.incarnation = -1
         self.probing = False
-        self.replied = -1
         self.sent_us = 0
 
 
@@ -58,10 +56,9 @@ class Leader(Leadership):
     followers: the progress of every server it has sent entries to, including itself.
     begun_us: index -> when the entry was appended, until it is committed.
     called: the campaign was started by a leadership transfer.
-    check_us: the time of the next periodic quorum check.
     """
 
-    __slots__ = ("begun_us", "called", "check_us", "followers", "log", "votes")
+    __slots__ = ("begun_us", "called", "followers", "log", "votes")
 
     settings: Settings
 
@@ -78,7 +75,6 @@ class Leader(Leadership):
         super().__init__(node, settings, ballot, now_us, configurations)
         self.log = log
         self.called = called
-        self.check_us = 0
         self.votes: dict[NodeId, int] = {}
         self.followers: dict[NodeId, Follower] = {}
         self.begun_us: dict[int, int] = {}
@@ -122,13 +118,6 @@ class Leader(Leadership):
     def has_votes(self) -> bool:
         """Return whether a majority has voted for this candidate."""
         return self.configurations.current.promised_by(self.votes)
-
-    def check_quorum(self) -> bool:
-        """Return whether a majority has replied since the last call. (Ongaro's dissertation, 6.2)"""
-        replied = {node: follower.replied for node, follower in self.followers.items()}
-        for follower in self.followers.values():
-            follower.replied = -1
-        return self.configurations.current.promised_by({**replied, self.node: self.own_incarnation})
 
     # Replication
 
@@ -208,7 +197,6 @@ class Leader(Leadership):
     def on_reply(self, sender: NodeId, message: AppendReply) -> bool:
         """Update a server's progress from its reply. Return whether to send it more now."""
         follower = self.follower(sender)
-        follower.replied = message.incarnation
         if message.incarnation != follower.incarnation:
             follower.incarnation, follower.match = message.incarnation, 0
         if message.matches:

@@ -47,7 +47,7 @@ from app.consensus.raft.settings import Settings
 from app.consensus.state import LeaderStarted
 from app.i18n import translate
 from app.vocabulary.base import Message, Moment, Refused
-from app.vocabulary.effects import CancelTimer, Effect, Emit, Persist, Quorum, Send, SetTimer
+from app.vocabulary.effects import CancelTimer, Effect, Emit, Persist, Send, SetTimer
 from app.vocabulary.ids import ZERO, Ballot, NodeId
 from app.vocabulary.replicated import ClientRequest, RandomSource, Request, StateMachine, label_of
 from app.vocabulary.rules import rule
@@ -167,8 +167,6 @@ class Server(Member[Leader]):
         self.reads.begin(self.voter.incarnation)
         leader.elected = True
         leader.ready_slot = self.log.last + 1
-        leader.renew_lease()
-        leader.check_us = self.election.last_tick_us(at) + self.settings.election_us_min
         self.election.follow(self.node, leader.ballot)
 
     def lead(self, at: Moment, leader: Leader) -> list[Effect]:
@@ -189,22 +187,6 @@ class Server(Member[Leader]):
     def is_caught_up(self, leader: Leader) -> bool:
         # The leader of an initial state is ready before it has committed an entry.
         return leader.ready and self.learner.applied >= leader.ready_slot
-
-    def watch_quorum(self, at: Moment, leader: Leader) -> list[Effect]:
-        if not self.settings.periodic_quorum_check or self.settings.check_quorum is False:
-            return super().watch_quorum(at, leader)
-        awaited = Quorum(leader.voters(), leader.configurations.current.q2 - 1)
-        return [SetTimer(QUORUM, max(0, leader.check_us - at.now_us), awaited)]
-
-    def _on_quorum_timer(self, at: Moment) -> list[Effect]:
-        leader = self.leader
-        if leader is None or not leader.elected or not self.settings.periodic_quorum_check:
-            return super()._on_quorum_timer(at)
-        if leader.check_us <= at.now_us:
-            if not leader.check_quorum():
-                return self.step_down(at, "no-quorum")
-            leader.check_us = at.now_us + self.settings.election_us_min
-        return self.watch_quorum(at, leader)
 
     def miss_ticks(self, since: Moment, at: Moment) -> None:
         """Postpone the election timeout and the quorum check by the ticks between two moments, except one."""
@@ -300,7 +282,6 @@ class Server(Member[Leader]):
             effects += leader.beat(at.now_us, chosen_to, self.learner.applied, before)
         if gone:
             return effects + self.hand_over(at, leader.successor(), "removed")
-        leader.renew_lease()
         return effects + self.watch_quorum(at, leader)
 
     def transfer_message(self, leader: Leader) -> Message:
@@ -316,18 +297,7 @@ class Server(Member[Leader]):
 
     def on_message(self, at: Moment, sender: NodeId, message: Message) -> list[Effect]:
         handler = _ON_MESSAGE.get(type(message))
-        if handler is None:
-            return []
-        leader = self.leader
-        if (
-            leader is not None
-            and leader.lease_us <= at.now_us
-            and not self.settings.periodic_quorum_check
-            and self.settings.check_quorum is not False
-        ):
-            # Messages queued during a pause must not be handled by a leader whose lease has expired.
-            return self.step_down(at, "no-quorum") + handler(self, at, sender, message)
-        return handler(self, at, sender, message)
+        return [] if handler is None else handler(self, at, sender, message)
 
     def on_timer(self, at: Moment, name: str) -> list[Effect]:
         handler = _ON_TIMER.get(name)
@@ -387,10 +357,6 @@ class Server(Member[Leader]):
         if leader is None:
             return effects
         if leader.on_vote(sender, message):
-            leader.renew_lease()
-            if leader.lease_us <= at.now_us and not self.settings.periodic_quorum_check:
-                # The votes were queued during a pause. A majority may have elected another leader since.
-                return effects + self.give_up(at, "no-quorum")
             return effects + self.lead(at, leader)
         if sender == self.node and message.ballot == leader.ballot and not leader.elected:
             return effects + leader.ask_for_votes()
@@ -465,6 +431,7 @@ class Server(Member[Leader]):
         leader = self.leader
         if leader is None or message.ballot != leader.ballot or not leader.elected:
             return []
+        leader.replies[sender] = (message.incarnation, at.now_us)
         lacks = leader.on_reply(sender, message)
         effects = self.commit(at, leader, sender)
         if lacks and self.leader is leader and leader.replicates_to(sender):
@@ -476,9 +443,6 @@ class Server(Member[Leader]):
         if leader is None or not leader.elected:
             return []
         now_us, chosen_to = at.now_us, self.learner.chosen_to
-        overdue = not leader.ready and now_us - leader.began_us > 2 * self.settings.election_us_max
-        if overdue and not self.settings.periodic_quorum_check:
-            return self.step_down(at, "not-recovered")
         skips = can_skip_heartbeat(leader, now_us, chosen_to) and not self.reads.waiting
         effects = [] if skips else self.beat(at, leader)
         for peer in leader.silent(now_us):
@@ -490,8 +454,7 @@ class Server(Member[Leader]):
         if leader is None or message.ballot != leader.ballot:
             return []
         leader.on_heartbeat_reply(sender, message)
-        if sender in leader.followers:
-            leader.followers[sender].replied = message.incarnation
+        leader.replies[sender] = (message.incarnation, at.now_us)
         if not message.matches:
             leader.forget_match(sender)
         effects = self.handle_heartbeat_reply(at, leader, sender, message)

@@ -15,8 +15,8 @@ class Settings(Tuning, frozen=True, forbid_unknown_fields=True):
     heartbeat_us: the longest delay before followers learn of a new commit. An idle leader sends heartbeats at this
     interval or at `pulse_us`, whichever is longer.
     election_us_min, election_us_max: the range of the random election timeout. A server rejects pre-votes for
-    `election_us_min` after hearing from a leader. A leader steps down if a majority has not answered any message
-    sent within `election_us_min`.
+    `election_us_min` after hearing from a leader. A leader checks once per `election_us_min` whether a quorum has
+    replied since the last check, and steps down if not.
     retransmit_us: the delay before an unanswered request is resent (entries at the next heartbeat).
     ahead_max: the maximum number of uncommitted entries on the leader.
     batch_max: the maximum number of commands in one entry.
@@ -37,8 +37,7 @@ class Settings(Tuning, frozen=True, forbid_unknown_fields=True):
     working leader. By default it first asks whether a majority has lost the leader too.
     check_quorum: if false, a leader that has lost its quorum stays until it hears of a newer one, as in the paper. It
     stores writes that it cannot commit. By default it steps down.
-    periodic_quorum_check: a leader checks once per `election_us_min` whether a majority has replied since the last
-    check, and steps down only then, as in etcd. It tolerates longer round trips, but may outlast its successor's election.
+    periodic_quorum_check: has no effect, because every quorum check is periodic.
     blocking_disk: a server sends nothing and counts no time towards its timeouts while it syncs its disk, as in etcd.
     A stalled disk can then cost a leader its leadership.
 

@@ -39,7 +39,7 @@ def short_timeout(scenario: Scenario) -> dict[str, str | int]:
         "disk.write_us": scenario.disk.write_us * consensus.window,
         "message_cost": 2 * len(scenario.members()) * scenario.cpu.message_us,
     }
-    # A new leader must win its votes and get a heartbeat answered within one lease.
+    # Before its voters time out again, a candidate must win the pre-vote and the election, and send a heartbeat.
     election_us = {name: 2 * span_us for name, span_us in exchange_us.items()}
     election_us["heartbeat"] = consensus.heartbeat_us
     request_us = {name: REQUEST_EXCHANGES * span_us for name, span_us in exchange_us.items()}

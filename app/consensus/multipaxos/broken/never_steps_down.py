@@ -12,8 +12,8 @@ class NoCheckQuorumLeader(Leader):
 
     __slots__ = ()
 
-    def renew_lease(self) -> None:
-        self.lease_us = NEVER_US
+    def replied_us(self) -> int:
+        return NEVER_US
 
 
 SWITCH = PlantedBug(
