@@ -307,7 +307,7 @@ class Server(Member[Leader]):
 
     def must_defer(self, at: Moment, ballot: Ballot) -> bool:
         """Return whether voting in this term would violate a granted lease."""
-        return ballot.round > self.voter.promised.round and self.grants.defers(at.now_us, ballot)
+        return self.voter.may_vote(ballot) and self.grants.defers(at.now_us, ballot)
 
     def _on_election_timer(self, at: Moment) -> list[Effect]:
         leader, election = self.leader, self.election
@@ -352,7 +352,7 @@ class Server(Member[Leader]):
         return effects + answers
 
     def _on_vote(self, at: Moment, sender: NodeId, message: VoteReply) -> list[Effect]:
-        effects = self.enter(at, message.promised)
+        effects = self.enter(at, Ballot(message.promised.round, ""))
         leader = self.leader
         if leader is None:
             return effects
@@ -375,7 +375,9 @@ class Server(Member[Leader]):
         if late or self.leader is not None or not self.election.eligible():
             return []
         self.election.why = at.cause
-        return self.campaign(at, "leader-went", called=True)
+        # If it skips a term, that term may have a leader whose lease the voters must respect.
+        is_next = self.election.next_ballot(self.voter.promised).round == message.ballot.round + 1
+        return self.campaign(at, "leader-went", called=is_next)
 
     # Following
 
@@ -465,7 +467,7 @@ class Server(Member[Leader]):
         refusal_events: list[Effect] = []
         if leader is not None and message.ballot == leader.ballot and self.voter.is_below(message.promised):
             refusal_events = [Emit(BallotRefused(self.node, leader.ballot, message.promised))]
-        return refusal_events + self.enter(at, message.promised)
+        return refusal_events + self.enter(at, Ballot(message.promised.round, ""))
 
 
 _ON_MESSAGE: dict[type[Message], Callable[[Server, Moment, NodeId, Any], list[Effect]]] = {
