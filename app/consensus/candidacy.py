@@ -53,6 +53,7 @@ class Candidacy:
     latest request count, and only for `election_us_min`, after which a voter may have been following a leader for a
     while.
     why: the cause of the pre-vote. The campaign is attributed to it rather than to the last reply.
+    removed_in: the number of a configuration without this replica that a peer has reported, or 0.
     highest: the highest ballot seen so far. The next campaign uses a higher one.
     """
 
@@ -68,6 +69,7 @@ class Candidacy:
         "leader_ballot",
         "led_us",
         "node",
+        "removed_in",
         "rng",
         "settings",
         "timeout_us",
@@ -91,6 +93,7 @@ class Candidacy:
         self.asked_us = 0
         self.granted: list[NodeId] = []
         self.highest = ZERO
+        self.removed_in = 0
         self.why: int | None = None
 
     def last_tick_us(self, at: Moment) -> int:
@@ -160,6 +163,8 @@ class Candidacy:
 
     def eligible(self) -> bool:
         """Return whether this replica may campaign: as far as it knows, its current incarnation is a voter."""
+        if self.removed_in and self.removed_in > self.configurations.current.number:
+            return False
         for configuration in self.configurations.held:  # noqa: SIM110 (a generator costs 2% of a simulation)
             if (self.node, self.incarnation) in configuration.incarnations:
                 return True

@@ -11,10 +11,12 @@ from collections import deque
 from collections.abc import Mapping, Sequence
 from typing import Protocol
 
+from msgspec import Struct
+
 from app.consensus.chosen import Chosen
 from app.consensus.configuration import Configurations
 from app.consensus.events import ValueApplied
-from app.consensus.membership import Joiner
+from app.consensus.membership import Invitation, Joiner
 from app.consensus.reads import HeartbeatReplyFields
 from app.consensus.tuning import LogSettings
 from app.vocabulary.effects import Announce, Effect, Emit, Send
@@ -34,6 +36,14 @@ class HeartbeatAnswer(HeartbeatReplyFields, Protocol):
     def applied(self) -> int: ...
 
 
+class Transfer(Struct, frozen=True):
+    """A leadership transfer that waits for its target. `cause` is the log entry of its command."""
+
+    target: NodeId
+    began_us: int
+    cause: int
+
+
 class Leadership(ABC):
     """One replica's campaign and leadership in one ballot. Discarded when the leadership ends.
 
@@ -42,6 +52,8 @@ class Leadership(ABC):
     ready: it has applied everything that earlier leaders may have chosen, and its own first entry (at
     `ready_slot`). Only then may it accept commands, serve reads and schedule.
     joiner: the node to add as a voter once it has caught up.
+    invitation: the request to add it, which heartbeats carry until the addition is chosen.
+    transfer: the leadership transfer in progress.
     changing: the number of the last configuration it proposed.
     beats: the number of heartbeats sent. Each heartbeat and its reply carry this number.
     beat_us: when the last heartbeat was sent.
@@ -69,6 +81,7 @@ class Leadership(ABC):
         "confirmed_us",
         "contact",
         "elected",
+        "invitation",
         "joiner",
         "node",
         "notified_to",
@@ -79,6 +92,7 @@ class Leadership(ABC):
         "ready_slot",
         "replies",
         "settings",
+        "transfer",
     )
 
     def __init__(
@@ -96,6 +110,8 @@ class Leadership(ABC):
         self.began_us = now_us
         self.changing = 0
         self.joiner: Joiner | None = None
+        self.invitation: Invitation | None = None
+        self.transfer: Transfer | None = None
         self.beats = self.beat_us = self.notified_to = 0
         self.elected = self.ready = False
         self.ready_slot = 0
@@ -138,6 +154,20 @@ class Leadership(ABC):
     def heard_since(self, since_us: int) -> list[NodeId]:
         """Return the peers that have answered a message sent at or after `since_us`."""
         return [node for node, sent_us in self.contact.items() if sent_us >= since_us]
+
+    def replication_targets(self) -> tuple[NodeId, ...]:
+        """Return the peers and any joining node."""
+        joiner = self.joiner
+        return self.peers if joiner is None or joiner.node in self.peers else (*self.peers, joiner.node)
+
+    def can_take_over(self, node: NodeId) -> bool:
+        """Return whether a peer has what it needs to win an election. It must at least know that it is a voter."""
+        latest = self.configurations.latest
+        return node in latest.nodes and self.applied_of.get(node, 0) + 1 >= latest.from_slot
+
+    def has_replied(self, node: NodeId, since_us: int) -> bool:
+        """Return whether a reply from `node` has arrived at or after `since_us`."""
+        return node in self.replies and self.replies[node][1] >= since_us
 
     def replied_us(self) -> int:
         """Return the time since which every member of some phase-2 quorum has replied."""

@@ -70,20 +70,21 @@ class Grants:
     not campaign sooner anyway, and it saves a disk write.
 
     holder: the ballot whose heartbeats were answered, or ZERO if unknown.
+    unknown_until_us: until then a lease from before the start may run, whatever `holder` is.
     last_deferred: the last ballot reported as deferred.
     """
 
-    __slots__ = ("grant_us", "holder", "last_deferred", "until_us")
+    __slots__ = ("grant_us", "holder", "last_deferred", "unknown_until_us", "until_us")
 
     def __init__(self, settings: LogSettings) -> None:
         self.grant_us = settings.grant_us
         self.holder = ZERO
         self.last_deferred = ZERO
-        self.until_us = 0
+        self.until_us = self.unknown_until_us = 0
 
     def begin(self, now_us: int) -> None:
         """Wait out a full lease on startup, which covers any lease granted before the restart."""
-        self.until_us = self.grant_until(now_us)
+        self.until_us = self.unknown_until_us = self.grant_until(now_us)
 
     def grant(self, now_us: int, ballot: Ballot) -> None:
         """Grant a lease to the leader of `ballot`, which may count it from when it sent the heartbeat."""
@@ -91,6 +92,11 @@ class Grants:
             return
         self.until_us = max(self.until_us, self.grant_until(now_us))
         self.holder = max(self.holder, ballot)
+
+    def release(self, ballot: Ballot) -> None:
+        """End the lease of a leader that has handed over, and so serves no more reads."""
+        if ballot == self.holder:
+            self.until_us = self.unknown_until_us
 
     def grant_until(self, now_us: int) -> int:
         return now_us + self.grant_us

@@ -125,7 +125,8 @@ class CampaignStarted(Event, frozen=True, tag="campaign-started"):
 class CampaignFailed(Event, frozen=True, tag="campaign-failed"):
     """A candidate abandoned its campaign.
 
-    reason: "outbid" (it saw a higher ballot) or "no-quorum" (too few promises in time).
+    reason: "outbid" (it saw a higher ballot), "no-quorum" (too few promises in time), "rejected" (too many voters
+    refused) or "behind" (it learned of a later configuration).
     """
 
     node: NodeId
@@ -183,6 +184,14 @@ class LeaderSteppedDown(Event, frozen=True, tag="leader-stepped-down"):
 
     def changes(self) -> Changes:
         return [("memory", self.node, {"role": "follower", "leader": "", "leading": False})]
+
+
+class TransferAbandoned(Event, frozen=True, tag="transfer-abandoned"):
+    """A leader kept its leadership, because the target of a transfer was not ready within an election timeout."""
+
+    LANDMARK = True
+    node: NodeId
+    target: NodeId
 
 
 class LeaderBelieved(Event, frozen=True, tag="leader-believed"):
@@ -331,6 +340,7 @@ EVENTS: tuple[type[Event], ...] = (
     LeaderElected,
     LeaderReady,
     LeaderSteppedDown,
+    TransferAbandoned,
     LeaderBelieved,
     VotesTrimmed,
     EntryStored,

@@ -15,7 +15,7 @@ from app.consensus.chosen import Chosen
 from app.consensus.commands import AddLearner, AddReplica, RemoveReplica, TimeOutNode, TransferLeadership
 from app.consensus.configuration import Configuration
 from app.consensus.keys import GetAsIs
-from app.consensus.leadership import HeartbeatAnswer, Leadership
+from app.consensus.leadership import HeartbeatAnswer, Leadership, Transfer
 from app.consensus.leases import Grants
 from app.consensus.log_events import (
     CampaignFailed,
@@ -23,8 +23,9 @@ from app.consensus.log_events import (
     LeaderSteppedDown,
     ReadAsIs,
     ReplicaInvited,
+    TransferAbandoned,
 )
-from app.consensus.membership import Joiner, Membership, Rejoin
+from app.consensus.membership import Invitation, Joiner, Membership, MembershipNotice, Rejoin
 from app.consensus.reads import LOG, Reads
 from app.consensus.tuning import LogSettings
 from app.vocabulary.base import Command, Message, Moment, Refused
@@ -49,6 +50,7 @@ class Member(ABC, Generic[L]):
     leading: it may propose, schedule and serve clients, because it has applied everything that earlier leaders may
     have chosen and its own first entry.
     news: the slots applied since the list was last cleared, in order, with each request's outcome.
+    invitation: the addition that the last leader was working on.
     grants: the leases it has granted.
     reads: the reads that bypass the log while it leads.
     leader: its own campaign or leadership, or None while it is a follower.
@@ -59,6 +61,7 @@ class Member(ABC, Generic[L]):
         "ballot",
         "election",
         "grants",
+        "invitation",
         "leader",
         "leading",
         "learner",
@@ -78,6 +81,7 @@ class Member(ABC, Generic[L]):
     membership: Membership
     grants: Grants
     reads: Reads
+    invitation: Invitation | None
     leader: L | None
     leading: bool
 
@@ -143,16 +147,21 @@ class Member(ABC, Generic[L]):
             self.election.wait(at),
         ]
 
-    def step_down(self, at: Moment, reason: str) -> list[Effect]:
+    def step_down(self, at: Moment, reason: str, because: int | None = None) -> list[Effect]:
         """End the leadership and redirect waiting clients. See `LeaderSteppedDown` for the reasons."""
         leader = self.leader
         assert leader is not None, "there is no leadership to step down from"
         self.leader = None
         self.leading = False
+        self.invitation = leader.invitation
         self.election.forget_leader()
         event = LeaderSteppedDown(self.node, leader.ballot, reason)
         timers = [CancelTimer(HEARTBEAT), CancelTimer(QUORUM), CancelTimer(BATCH), self.election.wait(at)]
-        return [Emit(event, tuple(leader.redirect_waiting())), *timers, *self.reads.redirect_waiting()]
+        return [
+            Emit(event, tuple(leader.redirect_waiting()), because),
+            *timers,
+            *self.reads.redirect_waiting(),
+        ]
 
     # Proposing
 
@@ -161,7 +170,7 @@ class Member(ABC, Generic[L]):
         if type(command) is TimeOutNode:
             return self._time_out(at, command.timer or ELECTION)
         if type(command) is TransferLeadership:
-            return self.hand_over(at, command.node, "transferred")
+            return self.begin_transfer(at, command.node)
         if type(command) is AddLearner:
             return self.reconfigure(at, "learn", command.node)
         assert isinstance(command, AddReplica | RemoveReplica), f"{command!r} is not for replicas"
@@ -179,12 +188,35 @@ class Member(ABC, Generic[L]):
             self.leader.expire(at.now_us)
         return self.on_timer(at, name)
 
-    def hand_over(self, at: Moment, successor: NodeId, reason: str) -> list[Effect]:
+    def begin_transfer(self, at: Moment, target: NodeId) -> list[Effect]:
+        """Find out with a heartbeat whether `target` can take over. Repeating a transfer does not prolong it."""
+        leader = self.leader
+        assert leader is not None, "there is no leadership to transfer"
+        if leader.transfer is None or leader.transfer.target != target:
+            leader.transfer = Transfer(target, at.now_us, at.cause)
+        return self.beat(at, leader)
+
+    def continue_transfer(self, at: Moment, leader: L) -> list[Effect]:
+        """Hand over once the target has answered and caught up, or keep leading after an election timeout."""
+        transfer = leader.transfer
+        if transfer is None or self.leader is not leader:
+            return []
+        target = transfer.target
+        if at.now_us - transfer.began_us >= self.settings.election_us_min:
+            leader.transfer = None
+            return [Emit(TransferAbandoned(self.node, target), (), transfer.cause), *self.flush(at, leader)]
+        if target in leader.heard_since(transfer.began_us) and leader.can_take_over(target):
+            return self.hand_over(at, target, "transferred", transfer.cause)
+        return []
+
+    def hand_over(
+        self, at: Moment, successor: NodeId, reason: str, because: int | None = None
+    ) -> list[Effect]:
         """Step down and tell `successor` to campaign without waiting for a timeout. (Ongaro's dissertation, 3.10)"""
         leader = self.leader
         assert leader is not None, "there is no leadership to hand over"
-        effects = self.step_down(at, reason)
-        return [*effects, Send(successor, self.transfer_message(leader))] if successor else effects
+        effects = self.step_down(at, reason, because)
+        return [*effects, Send(successor, self.transfer_message(leader), because)] if successor else effects
 
     def transfer_refused(self, at: Moment, node: NodeId) -> Refused | None:
         """Return why leadership cannot be transferred to `node` now, or None."""
@@ -361,6 +393,33 @@ class Member(ABC, Generic[L]):
 
     # Membership
 
+    def ignores_candidate(self, at: Moment, node: NodeId) -> bool:
+        """Return whether a candidate is not a member, and this replica has a working leader. (Dissertation, 4.2.3)
+
+        Without a leader it must vote, because it may have missed the candidate's addition.
+        """
+        if self.election.configurations.is_member(node):
+            return False
+        leader = self.leader
+        led_us = leader.replied_us() if leader is not None and leader.elected else self.election.led_us
+        return led_us is not None and at.now_us - led_us < self.settings.election_us_min
+
+    def notify_candidate(self, node: NodeId, term: int = 0) -> list[Effect]:
+        """Tell a candidate about the configuration, if it or this replica is not a voter there."""
+        configurations = self.membership.configurations
+        is_voter = configurations.is_member(node)
+        if is_voter and configurations.is_member(self.node):
+            return []
+        notice = MembershipNotice(configurations.current.number, is_voter, self.learner.chosen_to, term)
+        return [Send(node, notice)]
+
+    def heed_notice(self, at: Moment, notice: MembershipNotice) -> list[Effect]:
+        """Stop campaigning in an outdated configuration. A removed replica waits until it is added again."""
+        if not notice.is_voter:
+            self.election.removed_in = max(self.election.removed_in, notice.number)
+        self.election.cancel_prevote()
+        return self.give_up(at, "behind") if self.role == "candidate" else []
+
     def _on_rejoin(self, at: Moment, sender: NodeId, message: Rejoin) -> list[Effect]:
         leader = self.leader
         membership = self.membership
@@ -403,9 +462,18 @@ class Member(ABC, Generic[L]):
         ):
             return []
         leader.joiner = Joiner(node, quorum1, quorum2)
-        learner = self.learner
-        beat = leader.beat(at.now_us, learner.chosen_to, learner.applied, leader.peers)
-        return [Emit(ReplicaInvited(self.node, node), tuple(beat))]
+        leader.invitation = Invitation(node, self.membership.configurations.latest.number, quorum1, quorum2)
+        return [Emit(ReplicaInvited(self.node, node), tuple(self.beat(at, leader)))]
+
+    def continue_invitation(self, at: Moment, leader: L) -> list[Effect]:
+        """Take over the addition that an earlier leader began, or forget it once the configuration has changed."""
+        invitation = leader.invitation
+        if invitation is None or invitation.number != self.membership.configurations.latest.number:
+            leader.invitation = None
+            return []
+        return (
+            [] if leader.joiner else self.invite(at, invitation.node, invitation.quorum1, invitation.quorum2)
+        )
 
     def admit(self, at: Moment, leader: L, sender: NodeId, reply: HeartbeatAnswer) -> list[Effect]:
         """Add the joining node once it has nearly caught up and its incarnation is known."""
@@ -425,6 +493,8 @@ class Member(ABC, Generic[L]):
         membership, leader = self.membership, self.leader
         if leader is not None and leader.changing > membership.configurations.latest.number:
             return Refused("reconfiguring", {"number": leader.changing})
+        if leader is not None and leader.transfer is not None:
+            return Refused("transferring", {"node": leader.transfer.target})
         refused = membership.refusal(change, node, quorum1, quorum2)
         if refused is not None or leader is None or change == "rejoin":
             return refused

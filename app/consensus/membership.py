@@ -12,6 +12,8 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any, Protocol
 
+from msgspec import Struct
+
 from app.consensus.configuration import (
     Configuration,
     Configurations,
@@ -52,6 +54,30 @@ class Rejoin(Message, frozen=True, tag="rejoin"):
     KIND = "rejoin"
     token: int
     number: int
+
+
+class MembershipNotice(Message, frozen=True, tag="membership-notice"):
+    """Tells a candidate about a configuration that it may have missed.
+
+    number: the sender's configuration.
+    is_voter: whether the candidate is a voter in it.
+    chosen_to, term: the sender's commit index, and in Raft the term of that entry.
+    """
+
+    KIND = "membership"
+    number: int
+    is_voter: bool
+    chosen_to: int
+    term: int = 0
+
+
+class Invitation(Struct, frozen=True, array_like=True, gc=False):
+    """A request to add a voter to configuration `number`. Heartbeats carry it, so that the next leader continues it."""
+
+    node: NodeId
+    number: int
+    quorum1: int
+    quorum2: int
 
 
 class Joiner:

@@ -49,6 +49,7 @@ class Leader(Leadership):
     late: votes reported after the election.
     backlog: the values it must propose before it is ready.
     fetch_to: a promise reported the slots up to here as chosen, so they are fetched instead of proposed.
+    released: see `Prepare`.
     reported_to: the highest slot that any promise reported as voted in or chosen.
     """
 
@@ -65,6 +66,7 @@ class Leader(Leadership):
         "prepared",
         "promised",
         "promises",
+        "released",
         "reported_to",
     )
 
@@ -81,6 +83,7 @@ class Leader(Leadership):
         self.electorate = configurations.held
         self.prepared: dict[int, None] = {}
         self.first_slot = first_slot
+        self.released: Ballot | None = None
         self.promises: dict[NodeId, Promise] = {}
         self.promised: dict[NodeId, int] = {}
         self.late: dict[int, Vote] = {}
@@ -97,10 +100,11 @@ class Leader(Leadership):
             if self.promised.get(member.node, member.incarnation) != member.incarnation:
                 self.contact.pop(member.node, None)
 
-    def successor(self) -> NodeId:
-        """Return the other member that has applied the most slots, or "" if there is none."""
+    def successor(self, now_us: int) -> NodeId:
+        """Return the other member that has applied the most slots, preferring those that still reply, or ""."""
         others = [node for node in self.configurations.current.nodes if node != self.node]
-        return max(others, key=lambda node: self.applied_of.get(node, 0), default="")
+        replying = [node for node in others if self.has_replied(node, now_us - self.settings.heartbeat_us)]
+        return max(replying or others, key=lambda node: self.applied_of.get(node, 0), default="")
 
     def awaits_promises(self) -> bool:
         """Return whether a pending configuration still lacks a phase-1 quorum of promises."""
@@ -123,7 +127,7 @@ class Leader(Leadership):
 
     def prepare(self, now_us: int) -> list[Effect]:
         """Phase 1a. The local acceptor goes first: once its promise is on disk, a restart cannot reuse the ballot."""
-        message = Prepare(self.ballot, self.first_slot)
+        message = Prepare(self.ballot, self.first_slot, self.released)
         if self.node not in self.promised:
             return [Send(self.node, message)]
         return [Send(peer, message) for peer in self.peers if not self._has_current_promise(peer)]
@@ -319,6 +323,7 @@ class Leader(Leadership):
         """Send a heartbeat to every peer not in `but`."""
         self.beats += 1
         self.beat_us, self.notified_to = now_us, chosen_to
-        message = Heartbeat(self.ballot, now_us, chosen_to, self.all_applied(applied), self.beats)
-        joiners = () if self.joiner is None else (self.joiner.node,)
-        return [Send(node, message) for node in (*self.peers, *joiners) if node not in but]
+        message = Heartbeat(
+            self.ballot, now_us, chosen_to, self.all_applied(applied), self.beats, self.invitation
+        )
+        return [Send(node, message) for node in self.replication_targets() if node not in but]

@@ -9,7 +9,7 @@ from __future__ import annotations
 from msgspec import Struct
 
 from app.consensus.chosen import Snapshot
-from app.consensus.membership import Rejoin
+from app.consensus.membership import Invitation, MembershipNotice, Rejoin
 from app.vocabulary.base import Label, Message
 from app.vocabulary.ids import Ballot
 from app.vocabulary.replicated import Value
@@ -60,11 +60,15 @@ class PreVoteReply(Message, frozen=True, tag="prevote-reply"):
 
 
 class Prepare(Message, frozen=True, tag="prepare"):
-    """Phase 1a, for all slots from `first_slot` on at once. ("Paxos Made Simple", sections 2.2 and 3)"""
+    """Phase 1a, for all slots from `first_slot` on at once. ("Paxos Made Simple", sections 2.2 and 3)
+
+    released: the ballot of the leader that handed over to the sender. Its read lease need not be waited for.
+    """
 
     KIND = "prepare"
     ballot: Ballot
     first_slot: int
+    released: Ballot | None = None
 
     def label(self) -> Label:
         return ("prepare", str(self.ballot))
@@ -140,6 +144,7 @@ class Heartbeat(Message, frozen=True, tag="heartbeat"):
     chosen_to: int
     all_applied: int
     number: int = 0
+    invitation: Invitation | None = None
 
     def label(self) -> Label:
         return ("heartbeat", self.chosen_to)
@@ -233,5 +238,6 @@ MESSAGES: tuple[type[Message], ...] = (
     CatchUpReply,
     State,
     Rejoin,
+    MembershipNotice,
     TakeOver,
 )

@@ -23,7 +23,7 @@ from app.consensus.log_events import (
     ReplicaStarted,
 )
 from app.consensus.member import BATCH, CAMPAIGN, HEARTBEAT, QUORUM, Member
-from app.consensus.membership import Rejoin
+from app.consensus.membership import MembershipNotice, Rejoin
 from app.consensus.multipaxos.election import Election
 from app.consensus.multipaxos.leader import Leader
 from app.consensus.multipaxos.learner import Learner
@@ -109,6 +109,7 @@ class Replica(Member[Leader]):
         self.held: tuple[Configuration, ...] = configurations.held
         self.leader: Leader | None = None
         self.leading = False
+        self.invitation = None
         self.ballot: Ballot = ZERO
 
     # Process
@@ -151,8 +152,8 @@ class Replica(Member[Leader]):
             return []
         return self.campaign(at, "leader-silent" if self.ballot.round else "no-leader")
 
-    def campaign(self, at: Moment, because: str) -> list[Effect]:
-        """Start phase 1. See `CampaignStarted` for the values of `because`."""
+    def campaign(self, at: Moment, because: str, released: Ballot | None = None) -> list[Effect]:
+        """Start phase 1. See `CampaignStarted` for the values of `because`, and `Prepare` for `released`."""
         election = self.election
         ballot = election.next_ballot(self.acceptor.promised)
         election.asking = None
@@ -165,6 +166,7 @@ class Replica(Member[Leader]):
             self.learner.chosen_to + 1,
             self.learner.configurations,
         )
+        leader.released = released
         election.heard_us = at.now_us
         event = CampaignStarted(self.node, ballot, because)
         started = Emit(event, tuple(leader.prepare(at.now_us)), election.why)
@@ -179,6 +181,7 @@ class Replica(Member[Leader]):
         leader.backlog.extend((*values, (Request("", 0, LeaderStarted(leader.ballot)),)))
         leader.ready_slot = leader.next_slot + len(leader.backlog) - 1
         proposals = leader.flush(at.now_us, learner.chosen_to, at.cause)
+        leader.invitation = self.invitation
         self.election.follow(self.node, leader.ballot)
         gaps = sum(1 for value in values if not value)
         elected = LeaderElected(self.node, leader.ballot, promised_by, len(values) - gaps, gaps)
@@ -244,14 +247,14 @@ class Replica(Member[Leader]):
         before = leader.peers
         leader.update_peers()
         gone = not self.membership.is_voter(configurations.current)
-        if leader.peers != before:
+        if gone or leader.peers != before:
             # Removed peers get a commit notice, so that they learn of their removal, and new peers get a heartbeat.
             # If the leader itself is removed, all peers get the notice.
             notice = Commit(leader.ballot, self.learner.chosen_to)
             effects += [Send(peer, notice) for peer in before if gone or peer not in leader.peers]
             effects += leader.beat(at.now_us, self.learner.chosen_to, self.learner.applied, before)
         if gone:
-            return effects + self.hand_over(at, leader.successor(), "removed")
+            return effects + self.hand_over(at, leader.successor(at.now_us), "removed")
         return effects + self.extend(at, leader)
 
     def extend(self, at: Moment, leader: Leader) -> list[Effect]:
@@ -297,6 +300,19 @@ class Replica(Member[Leader]):
     # Messages and timers: acceptor and learner
 
     def _on_prepare(self, at: Moment, sender: NodeId, message: Prepare) -> list[Effect]:
+        notice = [] if self.learner.configurations.is_member(sender) else self.notify_candidate(sender)
+        if message.released is not None:
+            self.grants.release(message.released)
+        elif self.ignores_candidate(at, sender):
+            return notice
+        return self._promise(at, sender, message) + notice
+
+    def _on_notice(self, at: Moment, sender: NodeId, notice: MembershipNotice) -> list[Effect]:
+        if notice.number <= self.learner.configurations.current.number:
+            return []
+        return self.heed_notice(at, notice) + self.follow_log(sender, notice.chosen_to)
+
+    def _promise(self, at: Moment, sender: NodeId, message: Prepare) -> list[Effect]:
         if self.must_defer(at, message.ballot):
             return self.grants.defer(at, self.node, message.ballot)
         effects: list[Effect] = []
@@ -339,6 +355,7 @@ class Replica(Member[Leader]):
             self.upkeep.all_applied = message.all_applied
         effects += self.learn(at, message.ballot, message.chosen_to)
         self.grants.grant(at.now_us, message.ballot)
+        self.invitation = message.invitation
         applied, incarnation = self.learner.applied, self.acceptor.incarnation
         reply = HeartbeatReply(message.ballot, message.sent_us, applied, incarnation, message.number)
         effects += (Send(sender, reply), *self.membership.request_rejoin(sender))
@@ -390,13 +407,15 @@ class Replica(Member[Leader]):
         if message.ballot < self.acceptor.promised or self.leader is not None or not self.election.eligible():
             return []
         self.election.why = at.cause
-        return self.campaign(at, "leader-went")
+        return self.campaign(at, "leader-went", message.ballot)
 
     def _on_campaign_timer(self, at: Moment) -> list[Effect]:
         leader = self.leader
         if leader is None or leader.elected:
             return []
-        effects = leader.prepare(at.now_us) if leader.promises else []
+        # Without its own promise it waits for its disk, unless a lease deferred that promise.
+        is_deferred = self.grants.last_deferred == leader.ballot
+        effects = leader.prepare(at.now_us) if leader.promises or is_deferred else []
         return [*effects, SetTimer(CAMPAIGN, self.settings.retransmit_us)]
 
     # Leader
@@ -459,7 +478,10 @@ class Replica(Member[Leader]):
         effects += leader.retransmit(at.now_us)
         if self.needs_promises(leader):
             effects += leader.prepare(at.now_us)
-        return [*effects, SetTimer(HEARTBEAT, self.settings.heartbeat_us)]
+        if leader.invitation:
+            effects += self.continue_invitation(at, leader)
+        effects.append(SetTimer(HEARTBEAT, self.settings.heartbeat_us))
+        return effects + self.continue_transfer(at, leader) if leader.transfer else effects
 
     def _on_heartbeat_reply(self, at: Moment, sender: NodeId, message: HeartbeatReply) -> list[Effect]:
         leader = self.leader
@@ -468,6 +490,8 @@ class Replica(Member[Leader]):
         leader.on_heartbeat_reply(sender, message)
         leader.replies[sender] = (message.incarnation, at.now_us)
         effects = self.handle_heartbeat_reply(at, leader, sender, message)
+        if leader.transfer:
+            return effects + self.continue_transfer(at, leader)
         return effects + self.admit(at, leader, sender, message) if leader.joiner else effects
 
     def _on_nack(self, at: Moment, sender: NodeId, message: Nack) -> list[Effect]:
@@ -475,6 +499,8 @@ class Replica(Member[Leader]):
         leader = self.leader
         if leader is None or message.ballot != leader.ballot or message.promised <= leader.ballot:
             return []
+        if sender not in (self.node, *leader.replication_targets()):
+            return []  # It was removed.
         refused: Effect = Emit(BallotRefused(self.node, leader.ballot, message.promised))
         return [refused, *self.yield_to(at, message.promised)]
 
@@ -516,6 +542,7 @@ _ON_MESSAGE: dict[type[Message], Callable[[Replica, Moment, NodeId, Any], list[E
     CatchUpReply: Replica._on_catchup_reply,
     State: Replica._on_state,
     Rejoin: Replica._on_rejoin,
+    MembershipNotice: Replica._on_notice,
     TakeOver: Replica._on_take_over,
 }
 

@@ -53,12 +53,13 @@ class Leader(Leadership):
     """A Raft candidate or leader.
 
     votes: node -> the incarnation that voted for it.
+    rejected_by: the voters that refused.
     followers: the progress of every server it has sent entries to, including itself.
     begun_us: index -> when the entry was appended, until it is committed.
     called: the campaign was started by a leadership transfer.
     """
 
-    __slots__ = ("begun_us", "called", "followers", "log", "votes")
+    __slots__ = ("begun_us", "called", "followers", "log", "rejected_by", "votes")
 
     settings: Settings
 
@@ -76,6 +77,7 @@ class Leader(Leadership):
         self.log = log
         self.called = called
         self.votes: dict[NodeId, int] = {}
+        self.rejected_by: dict[NodeId, None] = {}
         self.followers: dict[NodeId, Follower] = {}
         self.begun_us: dict[int, int] = {}
         self.update_peers()
@@ -94,13 +96,20 @@ class Leader(Leadership):
     # Election
 
     def ask_for_votes(self) -> list[Effect]:
-        """Send RequestVote to the voters that have not granted their vote."""
+        """Send RequestVote to the voters that have not replied."""
         question = RequestVote(self.ballot, self.log.end, self.called)
-        return [Send(peer, question) for peer in self.voters() if peer not in self.votes]
+        return [
+            Send(peer, question)
+            for peer in self.voters()
+            if peer not in self.votes and peer not in self.rejected_by
+        ]
 
     def on_vote(self, sender: NodeId, message: VoteReply) -> bool:
         """Count a vote and return whether it completes the majority. (5.2)"""
-        if self.elected or not message.granted or message.ballot != self.ballot:
+        if self.elected or message.ballot != self.ballot:
+            return False
+        if not message.granted:
+            self.rejected_by[sender] = None
             return False
         self.votes[sender] = message.incarnation
         if sender != self.node:
@@ -119,13 +128,21 @@ class Leader(Leadership):
         """Return whether a majority has voted for this candidate."""
         return self.configurations.current.promised_by(self.votes)
 
+    def has_lost(self) -> bool:
+        """Return whether so many voters have refused that the others are no majority."""
+        current = self.configurations.current
+        return sum(node in self.votes or node not in self.rejected_by for node in current.nodes) < current.q1
+
     # Replication
 
     def flush(self, now_us: int, chosen_to: int, cause: int) -> list[Effect]:
-        """Append queued requests, up to `ahead_max` uncommitted entries, batching those that had to wait."""
+        """Append queued requests, up to `ahead_max` uncommitted entries, batching those that had to wait.
+
+        Nothing is appended during a leadership transfer, so that its target can catch up.
+        """
         effects: list[Effect] = []
         queue, settings = self.queue, self.settings
-        while queue and self.log.last < chosen_to + settings.ahead_max:
+        while queue and self.log.last < chosen_to + settings.ahead_max and self.transfer is None:
             first, because = queue.popleft()
             value = [first]
             while queue and len(value) < settings.batch_max:
@@ -156,10 +173,8 @@ class Leader(Leadership):
     def own_incarnation(self) -> int:
         return self.votes[self.node]
 
-    def replication_targets(self) -> tuple[NodeId, ...]:
-        """Return the replication targets: the peers and any joining node."""
-        joiner = self.joiner
-        return self.peers if joiner is None or joiner.node in self.peers else (*self.peers, joiner.node)
+    def can_take_over(self, node: NodeId) -> bool:
+        return self.follower(node).match == self.log.last and super().can_take_over(node)
 
     def replicates_to(self, node: NodeId) -> bool:
         """Return whether to keep replicating to `node`. A removed server is served until it has its removal entry."""
@@ -183,9 +198,11 @@ class Leader(Leadership):
         save: returns a snapshot of the current state.
         """
         follower, log = self.follower(peer), self.log
-        follower.sent_us = now_us
         before = follower.next - 1
         ballot = log.ballot_at(before)
+        if ballot is None and not self.has_replied(peer, follower.sent_us):
+            return []  # A snapshot is too large to send to a server that may be down.
+        follower.sent_us = now_us
         if ballot is None:
             follower.probing = True
             return [Send(peer, InstallSnapshot(self.ballot, save(), chosen_to))]
@@ -234,14 +251,13 @@ class Leader(Leadership):
         peers = [peer for peer in self.replication_targets() if peer not in but]
         if all(self.follower(peer).match >= chosen_to for peer in peers):
             self.notified_to = chosen_to
-        return [Send(peer, self.heartbeat(peer, now_us, chosen_to)) for peer in peers]
+        return [Send(peer, self.heartbeat(self.follower(peer).match, now_us, chosen_to)) for peer in peers]
 
-    def heartbeat(self, peer: NodeId, now_us: int, chosen_to: int) -> Heartbeat:
-        """Return the heartbeat for one peer, with its match index as the preceding entry."""
-        match = self.follower(peer).match
+    def heartbeat(self, match: int, now_us: int, chosen_to: int) -> Heartbeat:
+        """Return a heartbeat with `match` as the preceding entry. A peer that has this entry may commit up to it."""
         ballot = self.log.ballot_at(match)
         prev = (0, 0) if ballot is None else (match, ballot.round)
-        return Heartbeat(self.ballot, *prev, chosen_to, now_us, self.beats)
+        return Heartbeat(self.ballot, *prev, chosen_to, now_us, self.beats, self.invitation)
 
     def forget_match(self, node: NodeId) -> None:
         """Reset the progress of a server that has lost entries, and probe for the end of its log."""

@@ -9,7 +9,7 @@ from __future__ import annotations
 from msgspec import Struct
 
 from app.consensus.chosen import Snapshot
-from app.consensus.membership import Rejoin
+from app.consensus.membership import Invitation, MembershipNotice, Rejoin
 from app.vocabulary.base import Label, Message
 from app.vocabulary.ids import ZERO, Ballot
 from app.vocabulary.replicated import Value
@@ -151,6 +151,7 @@ class Heartbeat(Message, frozen=True, tag="raft-heartbeat"):
     commit: int
     sent_us: int
     number: int
+    invitation: Invitation | None = None
 
     def label(self) -> Label:
         return ("heartbeat", self.commit)
@@ -222,4 +223,5 @@ MESSAGES: tuple[type[Message], ...] = (
     InstallSnapshot,
     TimeoutNow,
     Rejoin,
+    MembershipNotice,
 )

@@ -25,7 +25,7 @@ from app.consensus.log_events import (
     ReplicaStarted,
 )
 from app.consensus.member import BATCH, CAMPAIGN, HEARTBEAT, QUORUM, Member
-from app.consensus.membership import Rejoin
+from app.consensus.membership import MembershipNotice, Rejoin
 from app.consensus.raft.election import Election
 from app.consensus.raft.leader import Leader
 from app.consensus.raft.log import SNAPSHOT, entry_key
@@ -97,6 +97,7 @@ class Server(Member[Leader]):
         self.held: tuple[Configuration, ...] = configurations.held
         self.leader: Leader | None = None
         self.leading = False
+        self.invitation = None
         self.ballot: Ballot = ZERO
 
     # Process
@@ -167,6 +168,7 @@ class Server(Member[Leader]):
         self.reads.begin(self.voter.incarnation)
         leader.elected = True
         leader.ready_slot = self.log.last + 1
+        leader.invitation = self.invitation
         self.election.follow(self.node, leader.ballot)
 
     def lead(self, at: Moment, leader: Leader) -> list[Effect]:
@@ -274,11 +276,11 @@ class Server(Member[Leader]):
         before = leader.peers
         leader.update_peers()
         gone = not self.membership.is_voter(configurations.current)
-        if leader.peers != before:
+        if gone or leader.peers != before:
             # Tell removed peers that the change is committed. If the leader itself is removed, tell all peers.
             chosen_to = self.learner.chosen_to
             recipients = [peer for peer in before if gone or peer not in leader.peers]
-            effects += [Send(peer, leader.heartbeat(peer, at.now_us, chosen_to)) for peer in recipients]
+            effects += [Send(peer, leader.heartbeat(chosen_to, at.now_us, chosen_to)) for peer in recipients]
             effects += leader.beat(at.now_us, chosen_to, self.learner.applied, before)
         if gone:
             return effects + self.hand_over(at, leader.successor(), "removed")
@@ -328,7 +330,7 @@ class Server(Member[Leader]):
         waits = self.grants.defer(at, self.node, ballot) if self.must_defer(at, ballot) else []
         committed = self.log.place(self.learner.chosen_to)
         reply = self.election.on_prevote(at, message, self.voter.promised, self.log.end, committed, leads)
-        return [*waits, Send(sender, reply)]
+        return [*waits, Send(sender, reply), *self.notify_candidate(sender, committed.term)]
 
     def _on_prevote_reply(self, at: Moment, sender: NodeId, message: PreVoteReply) -> list[Effect]:
         self.election.on_prevote_reply(at, sender, message)
@@ -338,9 +340,23 @@ class Server(Member[Leader]):
         return effects + self.campaign_if_prevoted(at)
 
     def _on_request_vote(self, at: Moment, sender: NodeId, message: RequestVote) -> list[Effect]:
-        ballot = message.ballot
-        if self.membership.blank:
+        notice = self.notify_candidate(sender, self.log.place(self.learner.chosen_to).term)
+        if self.membership.blank or (self.ignores_candidate(at, sender) and not message.called):
+            return notice
+        effects = self._vote(at, sender, message)
+        # A member that gets this vote may well win, and will then learn of the configuration anyway.
+        may_win = self.voter.promised == message.ballot and self.learner.configurations.is_member(sender)
+        return effects if may_win else effects + notice
+
+    def _on_notice(self, at: Moment, sender: NodeId, notice: MembershipNotice) -> list[Effect]:
+        if notice.number <= self.learner.configurations.current.number or self.role == "leader":
             return []
+        if self.log.matches(notice.chosen_to, notice.term):
+            return self.heed_notice(at, notice) + self.commit_to(at, notice.chosen_to)
+        return [] if notice.is_voter else self.heed_notice(at, notice)
+
+    def _vote(self, at: Moment, sender: NodeId, message: RequestVote) -> list[Effect]:
+        ballot = message.ballot
         if self.must_defer(at, ballot) and not message.called:
             return self.grants.defer(at, self.node, ballot)
         self.election.observe_ballot(ballot)
@@ -358,6 +374,8 @@ class Server(Member[Leader]):
             return effects
         if leader.on_vote(sender, message):
             return effects + self.lead(at, leader)
+        if not leader.elected and leader.has_lost():
+            return effects + self.give_up(at, "rejected")
         if sender == self.node and message.ballot == leader.ballot and not leader.elected:
             return effects + leader.ask_for_votes()
         return effects
@@ -415,6 +433,7 @@ class Server(Member[Leader]):
         if matches:
             effects += self.commit_to(at, self.committed(message.commit, message.prev_index))
         self.grants.grant(at.now_us, ballot)
+        self.invitation = message.invitation
         applied, incarnation = self.learner.applied, self.voter.incarnation
         reply = HeartbeatReply(ballot, matches, message.sent_us, applied, incarnation, message.number)
         return [*effects, Send(sender, reply), *self.membership.request_rejoin(sender)]
@@ -438,7 +457,7 @@ class Server(Member[Leader]):
         effects = self.commit(at, leader, sender)
         if lacks and self.leader is leader and leader.replicates_to(sender):
             effects += leader.send(sender, at.now_us, self.learner.chosen_to, self.compaction.state)
-        return effects
+        return effects + self.continue_transfer(at, leader) if leader.transfer else effects
 
     def _on_heartbeat_timer(self, at: Moment) -> list[Effect]:
         leader = self.leader
@@ -449,7 +468,10 @@ class Server(Member[Leader]):
         effects = [] if skips else self.beat(at, leader)
         for peer in leader.silent(now_us):
             effects += leader.send(peer, now_us, chosen_to, self.compaction.state)
-        return [*effects, SetTimer(HEARTBEAT, self.settings.heartbeat_us)]
+        if leader.invitation:
+            effects += self.continue_invitation(at, leader)
+        effects.append(SetTimer(HEARTBEAT, self.settings.heartbeat_us))
+        return effects + self.continue_transfer(at, leader) if leader.transfer else effects
 
     def _on_heartbeat_reply(self, at: Moment, sender: NodeId, message: HeartbeatReply) -> list[Effect]:
         leader = self.leader
@@ -460,10 +482,14 @@ class Server(Member[Leader]):
         if not message.matches:
             leader.forget_match(sender)
         effects = self.handle_heartbeat_reply(at, leader, sender, message)
+        if leader.transfer:
+            return effects + self.continue_transfer(at, leader)
         return effects + self.admit(at, leader, sender, message) if leader.joiner else effects
 
     def _on_outdated(self, at: Moment, sender: NodeId, message: Outdated) -> list[Effect]:
         leader = self.leader
+        if leader is not None and sender not in leader.replication_targets():
+            return []  # It was removed.
         refusal_events: list[Effect] = []
         if leader is not None and message.ballot == leader.ballot and self.voter.is_below(message.promised):
             refusal_events = [Emit(BallotRefused(self.node, leader.ballot, message.promised))]
@@ -484,6 +510,7 @@ _ON_MESSAGE: dict[type[Message], Callable[[Server, Moment, NodeId, Any], list[Ef
     InstallSnapshot: Server._on_snapshot,
     TimeoutNow: Server._on_timeout_now,
     Rejoin: Server._on_rejoin,
+    MembershipNotice: Server._on_notice,
 }
 
 _ON_TIMER: dict[str, Callable[[Server, Moment], list[Effect]]] = {

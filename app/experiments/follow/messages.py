@@ -12,7 +12,9 @@ from app.vocabulary.ids import Ballot
 from app.vocabulary.replicated import Request, label_of
 
 TEXT_MAX, PROGRAM_FIELDS_MAX = 200, 16
-HIDDEN = frozenset({"mark", "incarnation", "sent_us", "asked_us", "all_applied", "opened"})
+HIDDEN = frozenset(
+    {"mark", "incarnation", "sent_us", "asked_us", "all_applied", "opened", "released", "invitation"}
+)
 """Fields that the papers do not have."""
 
 _NAMES = {"chosen_to": "chosenUpTo", "first_slot": "fromSlot", "votes": "accepted", "vote": "accepted"}

@@ -50,6 +50,7 @@ event-replica-started = { $node } recovered the log up to slot { $applied } from
 event-replica-blank = { $node } has no acceptor identity on its disk; it cannot vote until it rejoins
 event-replica-rejoined = { $node } rejoined as a new acceptor (incarnation { $incarnation })
 event-replica-invited = { $node } is bringing { $guest } up to date before adding it as a voter
+event-transfer-abandoned = { $node } stays leader, because { $target } was not ready to take over in time
 event-configuration-proposed = { $node } proposed configuration { $number }: { $change } { $member }
 event-configuration-chosen = Configuration { $number } was chosen in slot { $slot }: { $change } { $member }; it takes effect at slot { $from_slot }
 event-configuration-in-force = Configuration { $number } took effect: { $members }; quorums: { $q1 } { $q1 ->

@@ -131,6 +131,9 @@ follow-paxos-failed-outbid = { $node } learns of a higher ballot, and gives up b
 follow-raft-failed-outbid = { $node } learns of a later term or another leader, and gives up its election.
 follow-paxos-failed-no-quorum = { $node } did not get enough promises for ballot { $ballot } in time.
 follow-raft-failed-no-quorum = { $node } did not get enough votes in term { ROUND($ballot) } in time.
+follow-raft-failed-rejected = { $node } cannot win term { ROUND($ballot) }, because too many replicas have refused.
+follow-paxos-failed-behind = { $node } learns that the membership has changed, and abandons ballot { $ballot }.
+follow-raft-failed-behind = { $node } learns that the membership has changed, and stops campaigning in term { ROUND($ballot) }.
 follow-paxos-elected = { $log ->
     [yes] { $node } becomes the leader of ballot { $ballot }.
    *[no] { $node } has enough promises, and asks the acceptors to accept { $value }.

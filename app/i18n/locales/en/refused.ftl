@@ -30,6 +30,7 @@ refused-lease-granted = { $node } may have granted the leader a lease, so it can
 refused-no-election-timer = { $node } has no election timer, because this protocol elects no leader
 refused-via-and-replica = Use either via (a linearizable read) or replica (a stale read), not both
 refused-does-not-answer = { $node } is not responding to the leader, so it cannot take over
+refused-transferring = The leadership is being transferred to { $node }. Try again in a moment
 refused-already-down = { $node } is already down
 refused-not-down = { $node } is not down, so it cannot be restarted
 refused-not-up = { $node } is { $state }

@@ -50,6 +50,7 @@ event-replica-started = { $node } 从磁盘恢复了截至槽位 { $applied } �
 event-replica-blank = { $node } 的磁盘上没有接受者身份记录，重新加入之前不能投票
 event-replica-rejoined = { $node } 以新接受者的身份重新加入（第 { $incarnation } 代实例）
 event-replica-invited = { $node } 正在向 { $guest } 同步日志，之后将其加为投票成员
+event-transfer-abandoned = { $target } 未能及时做好接任准备，{ $node } 继续担任领导者
 event-configuration-proposed = { $node } 提议配置 { $number }：{ NAME($change) } { $member }
 event-configuration-chosen = 配置 { $number } 在槽位 { $slot } 被选定：{ NAME($change) } { $member }；从槽位 { $from_slot } 起生效
 event-configuration-in-force = 配置 { $number } 生效：{ $members }；法定人数：{ $q1 } 个承诺，{ $q2 } 票

@@ -131,6 +131,9 @@ follow-paxos-failed-outbid = { $node } 得知有更高的提案编号，放弃�
 follow-raft-failed-outbid = { $node } 得知有更新的任期或其他领导者，放弃了选举。
 follow-paxos-failed-no-quorum = { $node } 的提案编号 { $ballot } 没有及时得到足够的承诺。
 follow-raft-failed-no-quorum = { $node } 在任期 { ROUND($ballot) } 没有及时得到足够的选票。
+follow-raft-failed-rejected = 拒绝投票的副本太多，{ $node } 已无法在任期 { ROUND($ballot) } 当选。
+follow-paxos-failed-behind = { $node } 得知成员已变更，放弃提案编号 { $ballot }。
+follow-raft-failed-behind = { $node } 得知成员已变更，停止在任期 { ROUND($ballot) } 竞选。
 follow-paxos-elected = { $log ->
     [yes] { $node } 成为提案编号 { $ballot } 的领导者。
    *[no] { $node } 得到了足够的承诺，请求接受者接受 { $value }。

@@ -149,6 +149,7 @@ name-prevote-reply = 预投票响应
 name-request-vote = 请求投票
 name-saved = 保存确认
 name-take-over = 接任请求
+name-membership = 成员配置
 name-timeout-now = 立即选举
 name-vote = 投票
 name-delayed = 延迟

@@ -30,6 +30,7 @@ refused-lease-granted = { $node } 可能已向领导者授予租约，{ $rest_us
 refused-no-election-timer = 此协议不选举领导者，因此 { $node } 没有选举计时器
 refused-via-and-replica = via（可线性化读）和 replica（陈旧读）不能同时使用
 refused-does-not-answer = { $node } 目前没有响应领导者，因此不能接替它
+refused-transferring = 正在将领导权转移给 { $node }，请稍后重试
 refused-already-down = { $node } 已经宕机
 refused-not-down = { $node } 没有宕机，无需启动
 refused-not-up = { $node } 的状态是 { NAME($state) }
