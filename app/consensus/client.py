@@ -16,6 +16,7 @@ from app.vocabulary import background, commands
 from app.vocabulary.base import Changes, Command, Event, Label, Message, Moment, Operation
 from app.vocabulary.effects import CancelTimer, Effect, Emit, SetTimer
 from app.vocabulary.ids import SECOND, NodeId
+from app.vocabulary.leader_belief import LeaderBelief
 from app.vocabulary.replicated import ClientReply, Completion, RandomSource
 
 NEXT = "next"
@@ -166,11 +167,11 @@ class ClientMachine:
         "_waiting",
         "failed",
         "invoked",
+        "leader",
         "node",
         "ok",
         "per_1000_s",
         "recorder",
-        "replicas",
         "rng",
         "settings",
         "unknown",
@@ -188,7 +189,7 @@ class ClientMachine:
         self.node = node
         self._generation = generation
         self.recorder = recorder()
-        self.replicas = replicas
+        self.leader = LeaderBelief(replicas, rng.pick(replicas))
         self.settings = settings
         self.rng = rng
         self.per_1000_s = settings.per_1000_s
@@ -218,10 +219,7 @@ class ClientMachine:
         group = SessionGroup()
         for number in range(self.settings.sessions):
             session_id = f"{self.node}.{number}@{self._boot}"
-            target = self.rng.pick(self.replicas)
-            self._sessions[session_id] = ClientSession(
-                session_id, self.replicas, self.settings.session, target, group
-            )
+            self._sessions[session_id] = ClientSession(session_id, self.leader, self.settings.session, group)
             self._numbers[session_id] = number
             self._idle.append((number, self._sessions[session_id]))
         return [Emit(ClientStarted(self.node, self.per_1000_s)), *self._arm_next()]
@@ -229,6 +227,7 @@ class ClientMachine:
     def on_message(self, at: Moment, sender: NodeId, message: Message) -> list[Effect]:
         if type(message) is not ClientReply:
             return []
+        self.leader.on_reply(at.now_us, sender, message)
         session = self._sessions.get(message.client)
         if session is None:
             return []
@@ -275,8 +274,7 @@ class ClientMachine:
         if self._background is None:
             session_id = f"{self.node}.{background.SESSION}@{self._boot}"
             settings = structs.replace(self.settings.session, timeout_us=NO_TIMEOUT_US)
-            target = next(iter(self._sessions.values())).target
-            self._background = ClientSession(session_id, self.replicas, settings, target)
+            self._background = ClientSession(session_id, self.leader, settings)
             self._sessions[session_id] = self._background
         if not self._background.busy:
             return self._invoke(at, self._background, write, "", None)

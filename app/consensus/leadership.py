@@ -208,7 +208,8 @@ class Leadership(ABC):
             sender = pending.pop((client, number), None)
             if sender is not None:
                 outcome = outcomes[index]
-                answers.append(Send(sender, ClientReply(client, number, outcome.status, outcome.result)))
+                reply = ClientReply(client, number, outcome.status, outcome.result, "", self.ballot)
+                answers.append(Send(sender, reply))
         return answers
 
     def redirect_waiting(self) -> list[Send]:

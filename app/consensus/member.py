@@ -313,9 +313,7 @@ class Member(ABC, Generic[L]):
             return self.read_as_is(at, sender, request)
         leader = self.leader
         if leader is None or not leader.ready:
-            believed = self.election.leader
-            status = "busy" if believed == self.node else "redirect"
-            return [Send(sender, ClientReply(request.client, request.number, status, None, believed))]
+            return [self.redirect(sender, request.client, request.number)]
         if self.may_bypass(leader, request):
             return self.read(at, leader, sender, request)
         key = (request.client, request.number)
@@ -328,6 +326,12 @@ class Member(ABC, Generic[L]):
         leader.pending[key] = sender
         leader.queue.append((request, at.cause))
         return self.flush(at, leader)
+
+    def redirect(self, to: NodeId, client: str = "", number: int = 0) -> Send:
+        """Return the reply of a replica that does not serve clients. A request outside a session has no `client`."""
+        believed = self.election.leader
+        status = "busy" if believed == self.node else "redirect"
+        return Send(to, ClientReply(client, number, status, None, believed))
 
     def beat(self, at: Moment, leader: L) -> list[Effect]:
         """Send a heartbeat to every peer, and grant the lease on the local acceptor too."""
@@ -380,7 +384,9 @@ class Member(ABC, Generic[L]):
             return self._log_reads(at, leader)
         due, how = reads.due(at.now_us)
         machine, index = self.learner.machine, self.learner.applied
-        effects: list[Effect] = [reads.served(read, machine.read(read.request), how, index) for read in due]
+        effects: list[Effect] = [
+            reads.served(read, machine.read(read.request), how, index, leader.ballot) for read in due
+        ]
         return effects + (self.beat(at, leader) if reads.needs_heartbeat(leader.beats) else [])
 
     def _log_reads(self, at: Moment, leader: L) -> list[Effect]:

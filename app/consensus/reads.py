@@ -21,7 +21,7 @@ from app.consensus.leases import FOREVER, agreed_by, held_for_us
 from app.consensus.log_events import ReadServed
 from app.consensus.tuning import LogSettings
 from app.vocabulary.effects import Effect, Emit, Send
-from app.vocabulary.ids import NodeId
+from app.vocabulary.ids import Ballot, NodeId
 from app.vocabulary.replicated import ClientReply, Outcome, Request
 
 LOG, READ_INDEX, LEASE = "log", "read-index", "lease"
@@ -132,10 +132,10 @@ class Reads:
         """Return whether reads are waiting for a new heartbeat and no earlier one is outstanding."""
         return self.confirmed() >= beats and any(read.beat > beats for read in self.waiting.values())
 
-    def served(self, read: PendingRead, outcome: Outcome, how: str, index: int) -> Effect:
+    def served(self, read: PendingRead, outcome: Outcome, how: str, index: int, ballot: Ballot) -> Effect:
         """Return the `ReadServed` event and the reply for a read."""
         request = read.request
-        reply = ClientReply(request.client, request.number, outcome.status, outcome.result)
+        reply = ClientReply(request.client, request.number, outcome.status, outcome.result, "", ballot)
         event = ReadServed(self.node, request.client, request.number, str(request.op.key), how, index)
         return Emit(event, (Send(read.sender, reply),), read.because)
 

@@ -7,7 +7,8 @@ from msgspec import Struct
 from app.i18n import translate
 from app.vocabulary.base import Moment, Operation
 from app.vocabulary.effects import CancelTimer, Effect, Send, SetTimer
-from app.vocabulary.ids import MS, SECOND, NodeId
+from app.vocabulary.ids import MS, SECOND, ZERO, NodeId
+from app.vocabulary.leader_belief import LeaderBelief
 from app.vocabulary.replicated import IMPLICIT, ClientReply, ClientRequest, Completion, OpenSession, Request
 
 
@@ -50,8 +51,7 @@ class ClientSession:
 
     session_id: unique within the run. It names the node, the session and the boot (`w1.0@12000000`), so a restarted
     node is a new client and never reuses a request number.
-    replicas: the replicas to try, in a fixed order.
-    target: the replica to try first.
+    leader: the node's belief. The node shows it each reply before it passes that to a session.
     group: the sessions on the same node.
 
     A session must be opened through the log before it writes. If the replicas have evicted it, the write is
@@ -63,12 +63,14 @@ class ClientSession:
     _opened: the slot in which it was opened, 0 or `IMPLICIT`.
     _opening: the request number for reopening it, or 0 until it first expires.
     _hops: the redirects followed in this attempt, or -1 during a back-off.
-    _asked: the replicas already tried for this request.
+    _asked, _asked_us: the replica that got the last attempt, and when.
+    _route: `leader`, or a separate belief for a request that must start at `_via`.
     _via: the replica that the user chose for this operation, or "".
     """
 
     __slots__ = (
         "_asked",
+        "_asked_us",
         "_deadline_us",
         "_hops",
         "_message",
@@ -77,27 +79,25 @@ class ClientSession:
         "_op",
         "_opened",
         "_opening",
+        "_route",
         "_timer",
         "_via",
         "group",
-        "replicas",
+        "leader",
         "session_id",
         "settings",
-        "target",
     )
 
     def __init__(
         self,
         session_id: str,
-        replicas: tuple[NodeId, ...],
+        leader: LeaderBelief,
         settings: SessionSettings,
-        target: NodeId = "",
         group: SessionGroup | None = None,
     ) -> None:
         self.session_id = session_id
-        self.replicas = replicas
+        self.leader = self._route = leader
         self.settings = settings
-        self.target = target or replicas[0]
         self.group = group or SessionGroup()
         self.group.sessions.append(self)
         self._timer = f"session:{session_id}"
@@ -110,7 +110,8 @@ class ClientSession:
         self._message: ClientRequest | None = None
         self._deadline_us = 0
         self._hops = 0
-        self._asked: list[NodeId] = []
+        self._asked: NodeId = ""
+        self._asked_us = 0
 
     @property
     def busy(self) -> bool:
@@ -152,7 +153,7 @@ class ClientSession:
         if self._message is None:
             return self._proceed(at), None
         if self._hops >= 0 and not self._only:
-            self._rotate()
+            self._route.on_timeout(self._asked, self._asked_us)
         return self._ask(at), None
 
     def on_reply(
@@ -162,17 +163,16 @@ class ClientSession:
         message = self._message
         if message is None or reply.number != message.request.number or reply.client != self.session_id:
             return [], None
+        if reply.status in ("redirect", "busy") and sender != self._asked:
+            return [], None
         if reply.status == "redirect":
-            if self._sends_once() and sender == self.target and not reply.leader:
+            if self._sends_once() and not reply.leader:
                 # A leader that steps down replies like this too, and it may have proposed the request.
                 return [CancelTimer(self._timer)], self._complete("unknown")
-            return self._redirected(at, sender, reply.leader), None
+            return self._redirected(at, sender, reply), None
         if reply.status == "busy":
-            if sender != (self._only or self.target):
-                return [], None
             self._hops = -1
             return [self._wait(at, self.settings.busy_us)], None
-        self.target = self.target if self._only else sender
         ended: list[Effect] = [CancelTimer(self._timer)]
         if type(message.request.op) is OpenSession:
             if type(reply.result) is int:
@@ -218,15 +218,13 @@ class ClientSession:
         effects: list[Effect] = []
         for session in together:
             session._opened = slot
-            session.target = self.target
             if session._op is not None and session._message is None:
                 effects += session._proceed(at)
         return effects
 
     def _request(self, at: Moment, number: int, op: Operation) -> list[Effect]:
         self._message = ClientRequest(Request(self.session_id, number, op, self._opened))
-        self._asked = []
-        self.target = self._via or self.target
+        self._route = LeaderBelief(self.leader.replicas, self._via) if self._via else self.leader
         return self._ask(at)
 
     def _sends_once(self) -> bool:
@@ -236,47 +234,33 @@ class ClientSession:
     def _wait_for_reply(self, at: Moment) -> SetTimer:
         return self._wait(at, self.settings.timeout_us if self._sends_once() else self.settings.retry_us)
 
-    def _ask(self, at: Moment) -> list[Effect]:
+    def _ask(self, at: Moment, hops: int = 0) -> list[Effect]:
         assert self._message is not None, "no operation is in progress"
-        self._hops = 0
-        if self._only:
-            return [Send(self._only, self._message), self._wait(at, self.settings.retry_us)]
-        self._asked.append(self.target)
-        return [Send(self.target, self._message), self._wait_for_reply(at)]
+        self._hops, self._asked, self._asked_us = hops, self._only or self._route.target, at.now_us
+        return [Send(self._asked, self._message), self._wait_for_reply(at)]
 
     def _wait(self, at: Moment, for_us: int) -> SetTimer:
-        return SetTimer(self._timer, min(for_us, self._deadline_us - at.now_us), self._only or self.target)
+        return SetTimer(
+            self._timer, min(for_us, self._deadline_us - at.now_us), self._only or self._route.target
+        )
 
-    def _redirected(self, at: Moment, sender: NodeId, leader: NodeId) -> list[Effect]:
+    def _redirected(self, at: Moment, sender: NodeId, reply: ClientReply) -> list[Effect]:
         """Follow a redirect. The number of hops is limited, since two replicas may each name the other as leader."""
-        message = self._message
-        assert message is not None, "there is nothing to redirect"
-        if sender != self.target:
-            return []
-        self._hops += 1
-        if not leader or leader == sender or leader not in self.replicas or self._hops > len(self.replicas):
-            self._rotate()
-            self._hops = -1
-            return [self._wait(at, self.settings.busy_us)]
-        self.target = leader
-        self._asked.append(leader)
-        return [Send(leader, message), self._wait_for_reply(at)]
-
-    def _rotate(self) -> None:
-        """Target the next untried replica. A removed replica may keep naming an old leader forever."""
-        place = self.replicas.index(self.target) if self.target in self.replicas else -1
-        ring = self.replicas[place + 1 :] + self.replicas[: place + 1]
-        fresh = [replica for replica in ring if replica not in self._asked]
-        if not fresh:
-            self._asked = []
-        self.target = (fresh or ring)[0]
+        route = self._route
+        if route is not self.leader:
+            route.on_reply(at.now_us, sender, reply)
+        if self._hops >= len(route.replicas) and route.ballot == ZERO:
+            route.on_timeout(route.target, at.now_us)
+        elif route.target != sender and (route.target == reply.leader or route.ballot != ZERO):
+            return self._ask(at, self._hops + 1)
+        self._hops = -1
+        return [self._wait(at, self.settings.busy_us)]
 
     def _complete(self, status: str, result: object = None) -> Completion | None:
         """End the operation and return its completion, or None if the session was only being opened."""
         op = self._op
         self._message = self._op = None
         self._via = ""
-        self._asked = []
         if self.group.opener is self:
             self.group.opener = None
         return None if op is None else Completion(self._number, op, status, result)

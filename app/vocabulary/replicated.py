@@ -8,7 +8,7 @@ from msgspec import Struct
 
 from app.vocabulary.base import Event, Label, Message, Moment, Operation
 from app.vocabulary.effects import Effect
-from app.vocabulary.ids import NodeId
+from app.vocabulary.ids import Ballot, NodeId
 
 IMPLICIT = -1
 """`Request.opened` of a session that its first write opens."""
@@ -111,6 +111,7 @@ class ClientReply(Message, frozen=True, tag="client-reply"):
     """The response to a client request, or a redirect.
 
     status: an `Outcome.status`, "busy", or "redirect" (not the leader; `leader` is a hint, or "").
+    ballot: the sender's ballot, if it served the request as leader.
     """
 
     KIND = "client-reply"
@@ -119,6 +120,7 @@ class ClientReply(Message, frozen=True, tag="client-reply"):
     status: str
     result: Any = None
     leader: NodeId = ""
+    ballot: Ballot | None = None
 
     def label(self) -> Label:
         return ("reply", self.status)

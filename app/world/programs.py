@@ -26,6 +26,7 @@ from app.simulation.randomness import stream
 from app.vocabulary.base import Changes, Command, Message, Moment
 from app.vocabulary.effects import AddMachine, Effect
 from app.vocabulary.ids import NodeId
+from app.vocabulary.leader_belief import LeaderBelief
 from app.vocabulary.replicated import Process
 from app.world.client_node import ClientNode
 from app.world.scenario import Scenario
@@ -78,7 +79,7 @@ class Programs:
         self.steps = Steps()
         self.registry = Registry(scenario.kube.images)
         self.stored_images: dict[NodeId, set[str]] = {}
-        self.api = ApiAvailability()
+        self.api = ApiAvailability(node=next(iter(scenario.of_role("api")), ""))
         self.settings = {machine.node: machine for machine in scenario.machines}
         self.recorder = PROTOCOLS[scenario.protocol].parts(scenario.switches).recorder
 
@@ -103,9 +104,8 @@ class Programs:
             keys = ClientMachine(
                 machine.node, self.replicas, settings, machine.rng, machine.generation, self.recorder
             )
-            api = next(iter(self.scenario.of_role("api")), "")
             return ClientNode(
-                keys, TaskClient(machine.node, machine.generation, api, self.scenario.kube.sync_us)
+                keys, TaskClient(machine.node, machine.generation, self.api.node, self.scenario.kube.sync_us)
             )
         if role == "compute":
             return self._kubelet(machine, now_us)
@@ -158,30 +158,33 @@ class Programs:
             capacity = capacity_of(request)
         kube = self.scenario.kube
         on_disk = self.stored_images.setdefault(spec.node, set()) if kube.keeps_images else set()
+        leader = LeaderBelief(self.replicas, machine.rng.pick(self.replicas))
         return Kubelet(
             spec.node,
             capacity,
             kube,
-            self.replicas,
+            leader,
             machine.rng,
-            self._session_factory(machine, now_us),
+            self._session_factory(machine, now_us, leader),
             Images(kube.pull_mib_per_s, self.registry, on_disk),
             machine.generation,
         )
 
     def _api(self, machine: Machine, now_us: int) -> ApiServer:
-        disk, open_session = machine.disk.content, self._session_factory(machine, now_us)
-        return ApiServer(machine.node, self.scenario.kube, disk, self.replicas, machine.rng, open_session)
+        leader = LeaderBelief(self.replicas, machine.rng.pick(self.replicas))
+        open_session = self._session_factory(machine, now_us, leader)
+        return ApiServer(machine.node, self.scenario.kube, machine.disk.content, leader, open_session)
 
-    def _session_factory(self, machine: Machine, now_us: int) -> Callable[[str], ClientSession]:
+    def _session_factory(
+        self, machine: Machine, now_us: int, leader: LeaderBelief
+    ) -> Callable[[str], ClientSession]:
         """Return a function that creates named sessions. The boot time and generation make their IDs unique."""
         group = SessionGroup()
 
         def open_session(name: str) -> ClientSession:
             settings = self.scenario.clients.session
-            target = machine.rng.pick(self.replicas)
             return ClientSession(
-                f"{machine.node}.{name}@{now_us}.{machine.generation}", self.replicas, settings, target, group
+                f"{machine.node}.{name}@{now_us}.{machine.generation}", leader, settings, group
             )
 
         return open_session

@@ -81,6 +81,8 @@ class StorageNode:
         ):
             return refusal
         if type(message) in _KUBE or (self._renews_leases and self.leading and is_renewal(message)):
+            if not self.leading and (member := self.member) is not None:
+                return [member.redirect(sender)]
             return self.after_replica(
                 at, self._route_proposals(at, self.control.on_message(at, sender, message))
             )

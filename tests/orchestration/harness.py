@@ -31,6 +31,7 @@ from app.vocabulary.effects import (
     SetTimer,
 )
 from app.vocabulary.ids import SECOND, Ballot
+from app.vocabulary.leader_belief import LeaderBelief
 from app.vocabulary.replicated import ClientReply, ClientRequest, Completion, Request
 
 DELAY_US = 1_000
@@ -163,11 +164,17 @@ class Cluster:
 
         disk = self.disks.setdefault(name, {})
         if name == "api1":
-            self.processes[name] = ApiServer(name, self.settings, disk, ("s1",), FixedRandom(), session)
+            self.processes[name] = ApiServer(name, self.settings, disk, LeaderBelief(("s1",)), session)
         else:
             images = Images(self.settings.pull_mib_per_s, self.registry, set())
             self.processes[name] = Kubelet(
-                name, self.capacities[name], self.settings, ("s1",), FixedRandom(), session, images
+                name,
+                self.capacities[name],
+                self.settings,
+                LeaderBelief(("s1",)),
+                FixedRandom(),
+                session,
+                images,
             )
         self.perform(name, self.processes[name].on_start(self.at()))
 

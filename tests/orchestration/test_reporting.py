@@ -3,9 +3,9 @@
 from types import SimpleNamespace
 
 import pytest
+from app.orchestration.protocol.leader_hint import LeaderHint
 
 from app.orchestration.kubelet.outbox import Outbox
-from app.orchestration.protocol.leader_hint import LeaderHint
 from app.vocabulary.replicated import ClientReply
 
 

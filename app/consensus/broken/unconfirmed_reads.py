@@ -52,7 +52,7 @@ class LocalReads(Member[L]):
         waiting, self.reads.waiting = self.reads.waiting, {}
         machine, index = self.learner.machine, self.learner.applied
         return [
-            self.reads.served(read, machine.read(read.request), READ_INDEX, index)
+            self.reads.served(read, machine.read(read.request), READ_INDEX, index, leader.ballot)
             for read in waiting.values()
         ]
 

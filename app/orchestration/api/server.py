@@ -14,6 +14,7 @@ from msgspec.structs import replace
 
 from app.orchestration.api.admission import admit
 from app.orchestration.api.application import ManifestApplication, steps_of
+from app.orchestration.api.job_watch import JobWatch
 from app.orchestration.api.jobs import NAMESPACE, create_job, size_of
 from app.orchestration.api.requests import translate
 from app.orchestration.api.traced import Arrival, traced_pod
@@ -34,7 +35,6 @@ from app.orchestration.protocol.api_events import (
 )
 from app.orchestration.protocol.client_operations import ApiWrite, ReadObjects, Restore
 from app.orchestration.protocol.commands import CREATE, READ, ApiRequest, RestoreObjects
-from app.orchestration.protocol.leader_hint import LeaderHint
 from app.orchestration.protocol.messages import JobsEnded, JobsWatched, TaskReply, TaskRequest
 from app.orchestration.protocol.operations import CreateObject, DeleteObject
 from app.orchestration.protocol.wording import with_wording
@@ -43,7 +43,8 @@ from app.vocabulary.base import Command, Fields, Message, Moment, Operation
 from app.vocabulary.commands import ReplayTrace, SubmitComputation, SubmitManifest, SubmitTasks
 from app.vocabulary.effects import Effect, Emit, Persist, Send, SetTimer
 from app.vocabulary.ids import NodeId
-from app.vocabulary.replicated import ClientReply, Completion, RandomSource, Session
+from app.vocabulary.leader_belief import LeaderBelief
+from app.vocabulary.replicated import ClientReply, Completion, Session
 
 SYNC, ARRIVAL = "api:sync", "api:arrival"
 _AWAITED = "awaited/"
@@ -68,13 +69,13 @@ class ApiServer:
         node: NodeId,
         settings: KubeSettings,
         disk: Mapping[str, Any],
-        peers: tuple[NodeId, ...],
-        rng: RandomSource,
+        leader: LeaderBelief,
         open_session: Callable[[str], Session],
     ) -> None:
         self.node = node
         self.settings = settings
-        self.hint = LeaderHint(peers, rng.uniform_int(0, len(peers) - 1))
+        self.leader = leader
+        self.watch = JobWatch(leader)
         self.sessions = tuple(open_session(str(number)) for number in range(settings.api_sessions))
         self.boot = int(disk.get("boot", 0)) + 1
         self.requests = 0
@@ -118,20 +119,28 @@ class ApiServer:
             for key, uid in message.jobs:
                 self.awaited[uid], self.submitters[uid] = key, sender
             return []
-        self.hint.observe(sender, message)
         if type(message) is JobsEnded:
-            return self._on_ended(message)
-        if type(message) is ClientReply:
-            for session in self.sessions:
-                if session.session_id == message.client:
-                    effects, completion = session.on_reply(at, sender, message)
-                    return effects + self._on_completion(at, session, completion)
+            self.leader.on_answer(at.now_us, sender, message.ballot)
+            effects, named = self._on_ended(message), ""
+        elif type(message) is ClientReply:
+            self.leader.on_reply(at.now_us, sender, message)
+            effects, named = self._on_reply(at, sender, message), message.leader
+        else:
+            return []
+        return effects + self._watch(at) if self.watch.must_move(sender, named) else effects
+
+    def _on_reply(self, at: Moment, sender: NodeId, reply: ClientReply) -> list[Effect]:
+        for session in self.sessions:
+            if session.session_id == reply.client:
+                effects, completion = session.on_reply(at, sender, reply)
+                return effects + self._on_completion(at, session, completion)
         return []
 
     def on_timer(self, at: Moment, name: str) -> list[Effect]:
         """Handle a session timer, the Job watch timer or a trace arrival."""
         if name == SYNC:
-            return [SetTimer(SYNC, self.settings.sync_us), *self._watch()]
+            self.watch.expire(at.now_us - self.settings.sync_us)
+            return [SetTimer(SYNC, self.settings.sync_us), *self._watch(at)]
         if name == ARRIVAL:
             return self._arrive(at)
         for session in self.sessions:
@@ -282,7 +291,7 @@ class ApiServer:
             # The same session retries at once. The store recognises a repeat by its id, or a Job or pod by its uid.
             self.waiting.insert(0, (completion.op, cause))
         elif type(completion.op) is CreateObject:
-            effects += self._job_created(completion)
+            effects += self._job_created(at, completion)
         if completion.status == "failed":
             result = with_wording(completion.result)
             why, message = str(result.get("why", "")), str(result.get("message", ""))
@@ -306,7 +315,7 @@ class ApiServer:
 
     # Computation results
 
-    def _job_created(self, completion: Completion) -> list[Effect]:
+    def _job_created(self, at: Moment, completion: Completion) -> list[Effect]:
         assert type(completion.op) is CreateObject
         uid = completion.op.object.metadata.uid
         if uid not in self.awaited:
@@ -318,10 +327,10 @@ class ApiServer:
             return [Persist(((_AWAITED + uid, None),))]
         self.awaited[uid] = completion.result["key"]
         if uid in self.submitters:
-            return [Send(self.submitters[uid], TaskReply(uid, self.awaited[uid])), *self._watch()]
-        return [Persist(((_AWAITED + uid, self.awaited[uid]),)), *self._watch()]
+            return [Send(self.submitters[uid], TaskReply(uid, self.awaited[uid])), *self._watch(at)]
+        return [Persist(((_AWAITED + uid, self.awaited[uid]),)), *self._watch(at)]
 
-    def _watch(self) -> list[Effect]:
+    def _watch(self, at: Moment) -> list[Effect]:
         # A keyless Job from before a restart may or may not have been stored. The leader looks it up by UID.
         life = f"{self.node}.{self.boot}."
         jobs = tuple(
@@ -329,7 +338,7 @@ class ApiServer:
             for uid, key in self.awaited.items()
             if key or not (uid.startswith(life) or uid in self.submitters)
         )
-        return [Send(self.hint.next_target(), JobsWatched(jobs))] if jobs else []
+        return self.watch.send(at, jobs)
 
     def _on_ended(self, message: JobsEnded) -> list[Effect]:
         effects: list[Effect] = []

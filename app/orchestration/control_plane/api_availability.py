@@ -17,9 +17,11 @@ class ApiAvailability(Struct):
     """Shared by all storage nodes, and updated by the world.
 
     up_seq: the log entry since which the API server has been running, or None while it is stopped.
+    node: its name, or "" if there is none.
     """
 
     up_seq: int | None = 0
+    node: NodeId = ""
 
     @property
     def is_up(self) -> bool:

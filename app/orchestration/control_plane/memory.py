@@ -54,7 +54,7 @@ class LeaderState:
         self.driver = SchedulerDriver(store, settings, configuration, ballot, rng)
         self.driver.start(at)
         self.nodes = NodeWatch(store, settings, ballot, at)
-        self.notifications = Notifications(store, settings.detach_us)
+        self.notifications = Notifications(store, settings.detach_us, ballot)
         self.provisioner = Provisioner(store)
         self.work = WorkQueue(controllers)
         self.controller_state: dict[str, dict[str, Any]] = {}

@@ -22,7 +22,7 @@ from app.orchestration.objects.unstructured import Unstructured
 from app.orchestration.protocol.messages import JobsEnded, JobsWatched, PodsAssigned
 from app.orchestration.store import ObjectStore
 from app.vocabulary.effects import Effect, Send
-from app.vocabulary.ids import NodeId
+from app.vocabulary.ids import Ballot, NodeId
 
 _EXTRA_DATA_ANNOTATIONS = frozenset((FAIL_TIMES, COMPUTATION))
 
@@ -94,8 +94,9 @@ class Notifications:
     loaded: objects with a load annotation, by kind and key.
     """
 
-    def __init__(self, store: ObjectStore, detach_us: int) -> None:
+    def __init__(self, store: ObjectStore, detach_us: int, ballot: Ballot) -> None:
         self.store = store
+        self.ballot = ballot
         self.nodes: dict[NodeId, None] = {}
         self.watchers: dict[tuple[str, str], NodeId] = {}
         self.ended: dict[str, None] = {}
@@ -163,7 +164,7 @@ class Notifications:
             for key, uid in [on_watch for on_watch in self.watchers if on_watch[0] in self.ended]:
                 end = self._end_of(key, uid)
                 if end is not None:
-                    effects.append(Send(self.watchers.pop((key, uid)), JobsEnded((end,))))
+                    effects.append(Send(self.watchers.pop((key, uid)), JobsEnded((end,), self.ballot)))
             self.ended.clear()
         return effects
 
@@ -177,7 +178,7 @@ class Notifications:
                 self.watchers[(key, uid)] = sender
             else:
                 ended.append(end)
-        return [Send(sender, JobsEnded(tuple(ended)))]
+        return [Send(sender, JobsEnded(tuple(ended), self.ballot))]
 
     def assignment(self, node: NodeId) -> Send:
         """Build the message with a kubelet's full pod assignment."""
@@ -205,7 +206,10 @@ class Notifications:
         )
         config = self._problems(pods)
         return Send(
-            node, PodsAssigned(node, store.revision, pods, inputs, loads, attempts, labels, taints, config)
+            node,
+            PodsAssigned(
+                node, store.revision, pods, inputs, loads, attempts, labels, taints, config, self.ballot
+            ),
         )
 
     def _problems(self, pods: tuple[Pod, ...]) -> dict[str, ConfigProblems]:

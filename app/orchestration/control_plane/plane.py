@@ -30,7 +30,7 @@ from app.orchestration.protocol.events import (
     ObjectStored,
     entity_id,
 )
-from app.orchestration.protocol.messages import JobsWatched, KubeletSync
+from app.orchestration.protocol.messages import JobsEnded, JobsWatched, KubeletSync
 from app.orchestration.protocol.operations import BindPod, ForgetNode, RenewLease, UpdateStatus
 from app.orchestration.scheduler.configuration import Configuration, default_configuration
 from app.orchestration.settings import KubeSettings
@@ -89,7 +89,11 @@ class ControlPlane:
         memory = self.memory = LeaderState(
             at, ballot, self.store, self.settings, self.configuration, self.rng, self.controllers
         )
-        return self._start(at, memory)
+        effects = self._start(at, memory)
+        if self.api.node and self.store.jobs:
+            # The last leader's watches are lost. A real client would see its connection close, and watch again.
+            effects.append(Send(self.api.node, JobsEnded((), ballot)))
+        return effects
 
     def _start(self, at: Moment, memory: LeaderState) -> list[Effect]:
         self._started_with = self.api.up_seq
@@ -153,7 +157,7 @@ class ControlPlane:
         return effects + self._process_pending(at, memory)
 
     def on_message(self, at: Moment, sender: NodeId, message: Message) -> list[Effect]:
-        """Handle a request from a kubelet or api1. Only the leader replies; senders retry with the next node."""
+        """Handle a request from a kubelet or api1. A stopped control plane does not reply."""
         memory = self.memory
         self._record_cause(at)
         if memory is None or not self._is_running:
@@ -172,9 +176,9 @@ class ControlPlane:
         op: RenewLease = request.op
         lease = self.store.leases.get(op.node)
         if lease is None:
-            return [Send(sender, ClientReply(request.client, request.number, "failed"))]
+            return [Send(sender, ClientReply(request.client, request.number, "failed", ballot=memory.ballot))]
         memory.nodes.on_change(at, replace(lease, spec=replace(lease.spec, renew_time=op.at_us)))
-        reply = Send(sender, ClientReply(request.client, request.number, "ok"))
+        reply = Send(sender, ClientReply(request.client, request.number, "ok", ballot=memory.ballot))
         return [Emit(LeaseRenewed(op.node, self.node), (reply,)), *self._process_pending(at, memory)]
 
     def _record_cause(self, at: Moment) -> None:

@@ -49,13 +49,13 @@ from app.orchestration.protocol.events import (
     Running,
     UsageMeasured,
 )
-from app.orchestration.protocol.leader_hint import LeaderHint
 from app.orchestration.protocol.messages import KubeletSync, PodsAssigned
 from app.orchestration.protocol.operations import RegisterNode, ReleasePod, RenewLease, ReportNode, ReportPod
 from app.orchestration.settings import KubeSettings
 from app.vocabulary.base import Fields, Message, Moment
 from app.vocabulary.effects import CancelTimer, Effect, Emit, Send, SetTimer
 from app.vocabulary.ids import SECOND, NodeId
+from app.vocabulary.leader_belief import LeaderBelief
 from app.vocabulary.replicated import ClientReply, Completion, RandomSource, Session
 
 LEASE, SYNC = "kl:lease", "kl:sync"
@@ -89,7 +89,7 @@ class Kubelet:
         node: NodeId,
         capacity: Capacity,
         settings: KubeSettings,
-        peers: tuple[NodeId, ...],
+        leader: LeaderBelief,
         rng: RandomSource,
         open_session: Callable[[str], Session],
         images: Images,
@@ -100,7 +100,7 @@ class Kubelet:
         self.capacity = capacity
         self.settings = settings
         self.rng = rng
-        self.hint = LeaderHint(peers, rng.uniform_int(0, len(peers) - 1))
+        self.leader = leader
         self.lease_session = open_session("lease")
         self.registered = False
         self.revision = 0
@@ -140,11 +140,12 @@ class Kubelet:
 
     def on_message(self, at: Moment, sender: NodeId, message: Message) -> list[Effect]:
         """Handle a pod list from the leader, or a reply to one of the sessions."""
-        self.hint.observe(sender, message)
         if type(message) is PodsAssigned:
+            self.leader.on_answer(at.now_us, sender, message.ballot)
             return self._on_assigned(at, message)
         if type(message) is not ClientReply:
             return []
+        self.leader.on_reply(at.now_us, sender, message)
         if message.client == self.lease_session.session_id:
             effects, completion = self.lease_session.on_reply(at, sender, message)
             return effects + self._lease_done(at, completion)
@@ -226,7 +227,7 @@ class Kubelet:
             self.usage = rows
             effects.append(Emit(UsageMeasured(self.node, rows)))
         detailed = {key: (*usage[key], *run.served) for key, run in self.running.items()}
-        effects.append(Send(self.hint.next_target(), KubeletSync(self.node, tuple(self.running), detailed)))
+        effects.append(Send(self.leader.target, KubeletSync(self.node, tuple(self.running), detailed)))
         return effects + self._check_memory(at, sum(memory for _, memory in usage.values()))
 
     def _check_memory(self, at: Moment, used: int) -> list[Effect]:

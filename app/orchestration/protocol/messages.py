@@ -9,7 +9,7 @@ from app.orchestration.objects.node import Taint
 from app.orchestration.objects.pod import Pod
 from app.vocabulary.base import Label, Message
 from app.vocabulary.commands import SubmitComputation, SubmitTasks
-from app.vocabulary.ids import NodeId
+from app.vocabulary.ids import ZERO, Ballot, NodeId
 
 
 class PodsAssigned(Message, frozen=True, tag="pods-assigned"):
@@ -22,6 +22,7 @@ class PodsAssigned(Message, frozen=True, tag="pods-assigned"):
     labels: the Node's labels, if a pending pod has a selector or affinity.
     taints: the Node's NoExecute taints.
     config: the missing ConfigMaps and Secrets, and other reasons not to start containers, by pod key.
+    ballot: the leader's.
     """
 
     KIND = "kube"
@@ -34,6 +35,7 @@ class PodsAssigned(Message, frozen=True, tag="pods-assigned"):
     labels: dict[str, str] = {}
     taints: tuple[Taint, ...] = ()
     config: dict[str, ConfigProblems] = {}
+    ballot: Ballot = ZERO
 
     def label(self) -> Label:
         return ("pods", len(self.pods))
@@ -69,6 +71,7 @@ class JobsEnded(Message, frozen=True, tag="jobs-ended"):
 
     KIND = "kube"
     jobs: tuple[tuple[str, str, str, Any], ...]
+    ballot: Ballot = ZERO
 
     def label(self) -> Label:
         return ("ended", len(self.jobs))

@@ -1,0 +1,53 @@
+"""The API server's watch on Jobs, which follows the leader."""
+
+from __future__ import annotations
+
+from app.orchestration.protocol.messages import JobsWatched
+from app.vocabulary.base import Moment
+from app.vocabulary.effects import Effect, Send
+from app.vocabulary.ids import ZERO, Ballot, NodeId
+from app.vocabulary.leader_belief import LeaderBelief
+
+
+class JobWatch:
+    """Remembers where the watch was sent. A leader keeps it only in memory, so each new leader needs it again.
+
+    _asked: the replica that last got it, and the ballot in which that was known to lead.
+    _unanswered_us: when the oldest request that it has not answered was sent, or None.
+    _redirects: the redirects followed since the last renewal. Two replicas may each name the other.
+    """
+
+    def __init__(self, leader: LeaderBelief) -> None:
+        self._leader = leader
+        self._asked: tuple[NodeId, Ballot] = ("", ZERO)
+        self._unanswered_us: int | None = None
+        self._redirects = 0
+
+    def send(self, at: Moment, jobs: tuple[tuple[str, str], ...]) -> list[Effect]:
+        """Ask the leader for the outcomes of these Jobs, if there are any."""
+        leader = self._leader
+        if not jobs:
+            self._unanswered_us = None
+        elif self._unanswered_us is None or self._asked[0] != leader.target:
+            self._unanswered_us = at.now_us
+        self._asked = (leader.target, leader.ballot)
+        return [Send(leader.target, JobsWatched(jobs))] if jobs else []
+
+    def expire(self, before_us: int) -> None:
+        """Prepare a renewal: give up on a replica that has not answered a request sent by this time."""
+        self._redirects = 0
+        if self._unanswered_us is not None and self._unanswered_us <= before_us:
+            self._leader.on_timeout(self._asked[0], self._unanswered_us)
+            self._unanswered_us = None
+
+    def must_move(self, sender: NodeId, named: NodeId = "") -> bool:
+        """Note a replica's message, which may name a leader. Return whether to send the watch again at once."""
+        leader = self._leader
+        if sender == self._asked[0]:
+            self._unanswered_us = None
+        if self._asked == (leader.target, leader.ballot):
+            return False
+        if leader.ballot != ZERO:
+            return True
+        self._redirects += named == leader.target
+        return named == leader.target and self._redirects <= len(leader.replicas)
