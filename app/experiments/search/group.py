@@ -32,7 +32,6 @@ class Group:
     configurations: the events of the configurations that may govern an open slot, in order. Each has number, members,
     incarnations, q1 and q2.
     proposed: the event of the latest proposed configuration, which may still be chosen.
-    has_removed: whether the removal of a member was ever proposed.
     non_voters: node -> "learner", "joining" or "removed". Spares that were never invited are not included.
     """
 
@@ -40,7 +39,6 @@ class Group:
         self.is_flexible = is_flexible
         self.configurations: list[Any] = []
         self.proposed: list[Any] = []
-        self.has_removed = False
         self.non_voters: dict[NodeId, str] = {}
         self.handlers: dict[str, Callable[[int, Any], None]] = {
             "replica-invited": self._on_invited,
@@ -54,7 +52,6 @@ class Group:
 
     def _on_proposed(self, at_us: int, event: Any) -> None:
         self.proposed = [event]
-        self.has_removed |= event.change == "remove"
 
     def _on_chosen(self, at_us: int, event: Any) -> None:
         self.configurations.append(event)

@@ -6,8 +6,11 @@ from collections import Counter
 from collections.abc import Callable, Iterable, Sequence, Set
 from typing import Protocol
 
+from msgspec.structs import replace
+
 from app.checking.invariants import Checker, RuleGroup
 from app.checking.linearizability.live import LiveHistory
+from app.checking.liveness import Liveness
 from app.checking.verdict import INVALID, UNKNOWN, Verdict
 from app.experiments.search.coverage import coverage_key
 from app.experiments.search.group import Group
@@ -63,8 +66,9 @@ class Harness(Runner):
     watches: the active triggers.
     idle_until_us: the workload sends nothing until then, so that the replicas' logs stay equal.
     coverage: how often each command met each machine state; see `coverage`.
-    skips_sends: log `message-sent` only while a watch waits for it. This is faster, but the checkers use those
-    entries as a clock, so they may report a violation a few entries later.
+    liveness: the checks that read every message, or None.
+    skips_sends: log `message-sent` only while a watch waits for it, and no deliveries. This is faster, but a violation
+    must then be confirmed with those entries, which can explain why a leader steps down late.
     """
 
     def __init__(self, world: World, checker: Checker, history_checker: HistoryChecker | None = None) -> None:
@@ -81,19 +85,31 @@ class Harness(Runner):
         self.watches: list[Watch] = []
         self.coverage: Counter[str] = Counter()
         self.idle_until_us = 0
+        self.liveness: Liveness | None = None
         self.skips_sends = False
 
     @classmethod
-    def new(cls, scenario: Scenario, seed: int, history_checker: HistoryChecker | None = None) -> Harness:
+    def new(
+        cls,
+        scenario: Scenario,
+        seed: int,
+        history_checker: HistoryChecker | None = None,
+        skips_sends: bool = False,
+    ) -> Harness:
         """Create and start a simulation.
 
         Args:
             history_checker: Defaults to checking the client history incrementally.
+            skips_sends: Leave out the messages, and with them the checks of `Liveness`.
         """
         history_checker = history_checker or LiveHistory()
         harness = cls(
             World(scenario, seed, terse=True), Checker(history_checker, check_progress=False), history_checker
         )
+        harness.skips_sends = skips_sends
+        if not skips_sends:
+            harness.world.log_deliveries()
+            harness.liveness = Liveness(scenario.clients.session.retry_us, scenario.clients.session.busy_us)
         harness.start()
         return harness
 
@@ -165,6 +181,8 @@ class Harness(Runner):
     def close(self) -> None:
         """Break the reference cycles through the agenda, so that memory is freed without the garbage collector."""
         self.checker.close()
+        if self.liveness is not None:
+            self.liveness.close()
         vars(self).clear()
 
     def _waits_for_send(self) -> bool:
@@ -199,8 +217,12 @@ class Harness(Runner):
     def _check_entries(self, entries: Sequence[Entry], after_us: int = 1) -> None:
         if not entries:
             return
+        verdicts = self.checker.on_entries(entries)
+        if self.liveness is not None:
+            verdicts += [replace(verdict, status=INVALID) for verdict in self.liveness.on_entries(entries)]
+            verdicts.sort(key=lambda verdict: verdict.seq)
         # A run until T includes commands at T but not other events at T, hence `after_us`.
-        for verdict in self.checker.on_entries(entries):
+        for verdict in verdicts:
             at_us = next(entry.at_us for entry in entries if entry.seq == verdict.seq)
             self._record_verdicts([verdict], at_us + after_us)
         self.progress.on_entries(entries)

@@ -9,9 +9,10 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable
 from typing import Any
 
+from app.checking.liveness.faults import FAULT_TAGS, ActiveFaults
 from app.checking.verdict import INVALID, Verdict
 from app.experiments.search.group import Group
-from app.experiments.search.overrides import WITHOUT_PRE_VOTE, has_quorum_sizes
+from app.experiments.search.overrides import has_quorum_sizes
 from app.experiments.search.slowness import excuse
 from app.faults.base import FaultContext
 from app.vocabulary.base import Entry, Event
@@ -20,20 +21,6 @@ from app.world.scenario import Scenario
 
 TIMEOUT_ELECTIONS = 8
 """The cluster is stuck after this many maximum election timeouts without faults and without any response."""
-
-_WITHOUT_PRE_VOTE = frozenset((*WITHOUT_PRE_VOTE.values(), "leases-without-pre-vote"))
-_BEGINS = {
-    "node-killed": "node",
-    "node-paused": "node",
-    "network-partitioned": "partition",
-    "fault-began": "id",
-}
-_ENDS = {
-    "node-restarted": "node",
-    "node-resumed": "node",
-    "partition-healed": "partition",
-    "fault-ended": "id",
-}
 
 
 class Progress:
@@ -60,24 +47,16 @@ class Progress:
         self._waiting_since_us: int | None = None
         self._seq = self._fault_free_seq = 0
         self._invoked_us: dict[tuple[str, int], int] = {}
-        self._active_faults: dict[str, None] = {}
-        self._baseline_rates = scenario.conditions().rates
-        self._has_pre_vote = (
-            _WITHOUT_PRE_VOTE.isdisjoint(scenario.switches)
-            and getattr(scenario.consensus, "pre_vote", None) is not False
-        )
+        rates = scenario.conditions().rates
+        self._faults = ActiveFaults((rates.loss_ppm, rates.duplicate_ppm, rates.reorder_ppm))
         self.group = Group(has_quorum_sizes(scenario))
         handlers: dict[str, Callable[[int, Any], None]] = {
             "value-chosen": self._on_chosen,
             "operation-invoked": self._on_invoked,
             "operation-ended": self._on_ended,
-            "link-cut": self._on_cut,
-            "link-healed": self._on_link_healed,
-            "network-changed": self._on_network_changed,
+            **dict.fromkeys(FAULT_TAGS, self._on_fault),
+            **self.group.handlers,
         }
-        handlers.update(self.group.handlers)
-        handlers.update({tag: self._begin(field) for tag, field in _BEGINS.items()})
-        handlers.update({tag: self._end(field) for tag, field in _ENDS.items()})
         self._handlers: dict[type[Event], Callable[[int, Any], None]] = {
             EVENTS[tag]: handler for tag, handler in handlers.items() if tag in EVENTS
         }
@@ -118,9 +97,6 @@ class Progress:
 
     def verdicts(self, now_us: int, context: FaultContext) -> list[Verdict]:
         """Return the liveness verdicts at the end of a run."""
-        if self.group.has_removed and not self._has_pre_vote:
-            # Removed servers can depose every leader. (Ongaro's dissertation, 4.2.3)
-            return self._displaced_member_verdicts(context)
         late = [*self._stuck_verdicts(now_us), *self._lag_verdicts(now_us, context)]
         return [
             *self._displaced_member_verdicts(context),
@@ -205,38 +181,12 @@ class Progress:
         ):
             self.answered += 1
 
-    # Active faults
-
-    def _begin(self, field: str) -> Callable[[int, Any], None]:
-        return lambda at_us, event: self._set_fault(at_us, str(getattr(event, field)), True)
-
-    def _end(self, field: str) -> Callable[[int, Any], None]:
-        return lambda at_us, event: self._set_fault(at_us, str(getattr(event, field)), False)
-
-    def _on_cut(self, at_us: int, event: Any) -> None:
-        self._set_fault(at_us, f"{event.src}>{event.dst}", True)
-
-    def _on_link_healed(self, at_us: int, event: Any) -> None:
-        self._set_fault(at_us, f"{event.src}>{event.dst}", False)
-
-    def _on_network_changed(self, at_us: int, event: Any) -> None:
-        now = (event.loss_ppm, event.duplicate_ppm, event.reorder_ppm)
-        baseline = (
-            self._baseline_rates.loss_ppm,
-            self._baseline_rates.duplicate_ppm,
-            self._baseline_rates.reorder_ppm,
-        )
-        self._set_fault(at_us, "weather", now != baseline)
-
-    def _set_fault(self, at_us: int, fault: str, active: bool) -> None:
-        if active:
-            self._active_faults[fault] = None
-        else:
-            self._active_faults.pop(fault, None)
+    def _on_fault(self, at_us: int, event: Any) -> None:
+        self._faults.apply(event)
         # Messages still in flight on a slow link delay later ones, so the period starts when they have arrived.
         flights = self._network.flights.values()
         self.fault_free_since_us = (
-            None if self._active_faults else max([at_us, *[flight.arrives_us for flight in flights]])
+            None if self._faults.active else max([at_us, *[flight.arrives_us for flight in flights]])
         )
         self._fault_free_seq, self._fault_free_slot = self._seq, self._last_slot
         self.answered = 0

@@ -25,6 +25,8 @@ from app.world.scenario import Scenario
 FAULT_PHASE_ELECTIONS = 9
 """The length of the fault injection phase, in maximum election timeouts."""
 RECOVERY_WRITES = 6
+LIVENESS_PPM = 100_000
+"""The share of seeds that log every message for the liveness checks, which makes them about 1.5 times as costly."""
 
 
 class Outcome(Struct, frozen=True):
@@ -60,13 +62,13 @@ def trial(scenario: Scenario, seed: int) -> Outcome:
     """Try a seed: inject faults for a while, then repair them and require a response. The result is deterministic.
 
     The seed runs with the settings that `draw_overrides` gives it. Most seeds find nothing, so the first pass takes
-    two shortcuts: it checks the client history only at the end, and it skips `message-sent` entries. A seed that
+    two shortcuts: it checks the client history only at the end, and it usually logs no messages. A seed that
     finds something runs again without them, to stop at the same entry as a replay.
     """
     scenario = draw_overrides(scenario, seed).apply(scenario)
     history_checker = BatchHistory()
-    harness = Harness.new(scenario, seed, history_checker)
-    harness.skips_sends = True
+    skips_sends = not stream(seed, "search:liveness").chance_ppm(LIVENESS_PPM)
+    harness = Harness.new(scenario, seed, history_checker, skips_sends)
     outcome = _run_trial(harness, seed)
     return (
         outcome
