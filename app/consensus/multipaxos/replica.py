@@ -139,6 +139,7 @@ class Replica(Member[Leader]):
         election.heard_us = election.led_us = at.now_us
         if election.leader_ballot == ballot:
             return []
+        election.observe_ballot(ballot)
         effects = self.yield_to(at, ballot)
         leader = node_of(ballot)
         election.follow(leader, ballot)
