@@ -10,6 +10,7 @@ from app.consensus.keys import Get, Put
 from app.consensus.session import ClientSession, SessionGroup, SessionSettings
 from app.vocabulary.base import Moment, Operation
 from app.vocabulary.effects import CancelTimer, Effect, Send, SetTimer
+from app.vocabulary.leader_belief import LeaderBelief
 from app.vocabulary.replicated import ClientReply, ClientRequest, Completion, OpenSession, Request
 
 SETTINGS = SessionSettings(retry_us=2_000, busy_us=500, timeout_us=10_000)
@@ -24,7 +25,7 @@ class SessionDriver:
     """A session with its first operation in flight. If `opened`, it was opened in slot 7."""
 
     def __init__(self, op: Operation = OP, opened: bool = True) -> None:
-        self.session = ClientSession("w1.0@0", ("s1", "s2", "s3"), SETTINGS)
+        self.session = ClientSession("w1.0@0", LeaderBelief(("s1", "s2", "s3")), SETTINGS)
         self.now_us = 0
         self.effects: list[Effect] = self.session.submit(Moment(0, 0), op)
         self.completion: Completion | None = None

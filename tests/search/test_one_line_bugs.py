@@ -2,16 +2,14 @@
 
 from __future__ import annotations
 
-import inspect
-import sys
-import textwrap
-
 import pytest
 
 from app.consensus.leadership import Leadership
 from app.consensus.multipaxos.leader import Leader
+from app.consensus.raft.server import Server
 from app.experiments.search.trial import trial
 from app.scenarios import load_scenario
+from tests.support.source_edits import edit
 
 BUGS = {
     "majority-instead-of-quorum2": (
@@ -26,23 +24,19 @@ BUGS = {
         "vote.ballot > known.ballot",
         "vote.ballot.round > known.ballot.round",
     ),
-    "non-voter-renews-the-lease": (
+    "non-voter-counts-for-check-quorum": (
         "search:raft",
-        Leadership.renew_lease,
-        "for node in current.nodes",
-        "for node in contact",
+        Leadership.replied_us,
+        "self._reached_by_quorum(times)",
+        "self._reached_by_quorum(times), *[self.replies[node][1] for node in self.replies if node not in current.nodes]",
+    ),
+    "lease-guards-only-later-terms": (
+        "search:raft",
+        Server.must_defer,
+        "self.voter.may_vote(ballot)",
+        "ballot.round > self.voter.promised.round",
     ),
 }
-
-
-def edit(monkeypatch, function, old, new):
-    """Change a function's source text in place."""
-    source = textwrap.dedent(inspect.getsource(function))
-    source = source[source.index("def ") :]
-    assert source.count(old) == 1
-    scope = dict(vars(sys.modules[function.__module__]))
-    exec(f"from __future__ import annotations\n{source.replace(old, new)}", scope)
-    monkeypatch.setattr(function, "__code__", scope[function.__name__].__code__)
 
 
 @pytest.mark.slow

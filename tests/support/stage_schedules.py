@@ -87,7 +87,7 @@ def draw_scenario(protocol, rng):
 
 
 def act(run, rng):
-    """Do one thing that a visitor can do on the stage."""
+    """Do one thing that a visitor can do on the stage. A number is a wait, in election timeouts."""
     scenario = run.world.scenario
     storage, timeout_us = scenario.of_role("storage"), scenario.consensus.election_us_min
     node, other = rng.choice(storage), rng.choice(storage)
@@ -112,6 +112,14 @@ def act(run, rng):
         [("time-out-node", {"node": node})],
         [("transfer-leadership", {"node": node})],
         [write, ("transfer-leadership", {"node": node})],
+        [
+            ("kill-node", {"node": node}),
+            write,
+            0.5,
+            ("restart-node", {"node": node}),
+            ("transfer-leadership", {"node": node}),
+            2,
+        ],
         *[[("remove-replica", {"node": rng.choice([node, *stopped])})]] * 2,
         [("add-replica", {"node": name}) for name in storage],
         [write],
@@ -127,8 +135,11 @@ def act(run, rng):
         * 2,
         [("set-background", {"on": True})],
     ]
-    for command, fields in rng.choice(choices):
-        run.do(command, **fields)
+    for step in rng.choice(choices):
+        if isinstance(step, tuple):
+            run.do(step[0], **step[1])
+        else:
+            run.wait(step * timeout_us / 1e6)
 
 
 def play(protocol, seed):
