@@ -138,6 +138,7 @@ export const FIELDS: Record<string, readonly string[]> = {
   'test-phase-changed': ['phase', 'deterministic'],
   'timer-fired': ['node', 'name'],
   'trace-replay-started': ['node', 'requests', 'pods', 'gap_max_us', 'compress'],
+  'transfer-abandoned': ['node', 'target'],
   'uncordon-requested': ['node', 'requests', 'target'],
   'usage-measured': ['node', 'pods'],
   'value-applied': ['node', 'slot_from', 'slot_to', 'digest'],
@@ -224,6 +225,7 @@ export const LANDMARKS: readonly string[] = [
   'tasks-submitted',
   'test-phase-changed',
   'trace-replay-started',
+  'transfer-abandoned',
   'uncordon-requested',
   'value-proposed',
   'vote-abandoned',
@@ -425,7 +427,7 @@ export interface ContainerStartedEvent {
   running: readonly (readonly [string, number, number | null, string, number | null])[];
 }
 
-/** A leader without check-quorum has regained its quorum, and has restarted the scheduler and the controllers. */
+/** A leader has regained its quorum, and has restarted the scheduler and the controllers. */
 export interface ControlPlaneResumedEvent {
   node: string;
 }
@@ -1300,6 +1302,12 @@ export interface TraceReplayStartedEvent {
   compress: number;
 }
 
+/** A leader kept its leadership, because the target of a transfer was not ready within an election timeout. */
+export interface TransferAbandonedEvent {
+  node: string;
+  target: string;
+}
+
 /** Uncordoning a node was requested. */
 export interface UncordonRequestedEvent {
   node: string;
@@ -1526,6 +1534,7 @@ export interface EventFields {
   'test-phase-changed': TestPhaseChangedEvent;
   'timer-fired': TimerFiredEvent;
   'trace-replay-started': TraceReplayStartedEvent;
+  'transfer-abandoned': TransferAbandonedEvent;
   'uncordon-requested': UncordonRequestedEvent;
   'usage-measured': UsageMeasuredEvent;
   'value-applied': ValueAppliedEvent;
