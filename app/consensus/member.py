@@ -414,7 +414,7 @@ class Member(ABC, Generic[L]):
         """Tell a candidate about the configuration, if it or this replica is not a voter there."""
         configurations = self.membership.configurations
         is_voter = configurations.is_member(node)
-        if is_voter and configurations.is_member(self.node):
+        if configurations.current.number == 0 or (is_voter and configurations.is_member(self.node)):
             return []
         notice = MembershipNotice(configurations.current.number, is_voter, self.learner.chosen_to, term)
         return [Send(node, notice)]

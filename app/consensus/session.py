@@ -15,7 +15,7 @@ from app.vocabulary.replicated import IMPLICIT, ClientReply, ClientRequest, Comp
 class SessionSettings(Struct, frozen=True, forbid_unknown_fields=True):
     """Session timing, in microseconds of virtual time. The defaults match the classroom scenario.
 
-    retry_us: how long to wait for a reply before trying the next replica.
+    retry_us: how long to wait for a reply before trying again, at the next replica if the leader is silent.
     busy_us: the back-off when the leader is unknown or not ready.
     timeout_us: the overall deadline, after which the outcome is unknown.
     implicit: a session's first write opens it, without a log entry of its own, while the session table has room.

@@ -123,6 +123,10 @@ def test_schedules_of_stage_actions_pass(protocol, first):
         assert play(protocol, seed).verdicts == [], f"seed {seed}"
 
 
+def test_transfer_to_a_replica_that_is_then_wiped_raises_no_alarm():
+    assert codes_of({}, ["transfer-leadership s3", 0.4, "wipe-disk s3", "restart-node s3", 20]) == set()
+
+
 @pytest.mark.sweep
 @pytest.mark.parametrize("name", list(BUGS))
 def test_bug_is_caught(name, monkeypatch):

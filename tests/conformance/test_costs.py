@@ -57,7 +57,7 @@ def elected(size: int, **changes: Any) -> tuple[Cluster, str]:
     leader = cluster.elect()
     cluster.run(10 * DELAY_US)
     session = next(iter(cluster.nodes["w1"].process._sessions.values()))
-    session.target = leader
+    session.leader.target = leader
     cluster.perform("w1", session.open(Moment(cluster.now_us, 0)), 0)
     cluster.run(10 * DELAY_US)
     cluster.sent.clear()

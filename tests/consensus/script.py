@@ -220,7 +220,7 @@ class LeaderScript:
             return "\n".join(lines(self.leader.prepare(self.now_us)))
         if name == "now":
             self.now_us = int(words[0])
-            return f"lease {'over' if self.now_us >= leader.lease_us else 'holds'}"
+            return ""
         if name == "promise":
             complete = leader.on_promise(words[0], message([name, *words[1:]]))
             return "a quorum" if complete else "not yet"
@@ -235,7 +235,7 @@ class LeaderScript:
             return f"chosen, voters {show(done.voters)}" if done else "not chosen"
         if name == "heartbeat-reply":
             leader.on_heartbeat_reply(words[0], message([name, *words[1:]]))
-            return f"lease until {leader.lease_us}, all applied {leader.all_applied(99)}"
+            return f"answered at {leader.answered_us()}, all applied {leader.all_applied(99)}"
         return "\n".join(lines(self._propose(name, words)))
 
     def _propose(self, name: str, words: list[str]) -> Any:

@@ -2,8 +2,6 @@
 
 from unittest.mock import Mock
 
-import pytest
-
 from app.consensus.member import QUORUM
 from app.consensus.raft.blocking_disk import SYNCED, BlockingServer
 from app.vocabulary.base import Moment
@@ -40,6 +38,5 @@ def test_a_postponed_write_keeps_its_cause_and_starts_the_next_sync():
     assert server.on_timer(AT, SYNCED) == []
 
 
-@pytest.mark.parametrize(("periodic", "effects"), [(True, []), (False, [SetTimer(QUORUM, 100)])])
-def test_only_a_periodic_quorum_check_waits_for_the_disk(periodic, effects):
-    assert syncing_server(periodic_quorum_check=periodic).on_timer(AT, QUORUM) == effects
+def test_quorum_check_waits_for_the_disk():
+    assert syncing_server().on_timer(AT, QUORUM) == []

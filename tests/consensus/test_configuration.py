@@ -264,7 +264,8 @@ def test_wiped_replica_does_not_vote_until_it_rejoins() -> None:
     cluster.run(100_000)
     assert cluster.nodes[wiped].disk["identity"] == 1
     assert cluster.configurations.current.has_member(wiped, 1)
-    cluster.isolate(other)
+    leader = cluster.elect()
+    cluster.isolate(next(name for name in cluster.names if name not in (leader, wiped)))
     cluster.perform(leader, cluster.replica(leader).propose(Moment(cluster.now_us, 0), Put("k", "v")), 0)
     cluster.run(50_000)
     assert wiped in cluster.events("value-chosen")[-1].voters

@@ -204,7 +204,7 @@ def test_the_registry_of_planted_bugs_is_complete() -> None:
 @pytest.mark.parametrize("control", [control.id for control in PROTOCOLS["raft"].controls])
 def test_controls_are_never_reported(control: str) -> None:
     scenario = plant_bug(load_scenario("search"), control)
-    assert {seed: trial(scenario, seed).violations for seed in range(25)} == dict.fromkeys(range(25), ())
+    assert {seed: trial(scenario, seed).violation for seed in range(25)} == dict.fromkeys(range(25))
 
 
 def test_non_member_takes_part_in_election() -> None:

@@ -152,7 +152,7 @@ def any_identity(self: Membership, disk: Mapping[str, Any]) -> int | None:
 
 PLANTED: dict[str, tuple[type, str, Any, str]] = {
     "no phase 1 in a new configuration": (Leader, "clear", all_cleared, "chosen-without-promises"),
-    "a blank disk votes": (Membership, "identity_on", any_identity, "promise-went-back"),
+    "a blank disk votes": (Membership, "identity_on", any_identity, "vote-not-safe"),
     "no window": (
         Configurations, "first_slot_of", lambda self, slot: slot + 1, "configuration-too-early",
     ),

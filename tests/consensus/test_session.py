@@ -10,6 +10,7 @@ from app.consensus.keys import Get, Put
 from app.consensus.session import ClientSession, SessionGroup, SessionSettings
 from app.vocabulary.base import Moment, Operation
 from app.vocabulary.effects import CancelTimer, Effect, Send, SetTimer
+from app.vocabulary.ids import Ballot
 from app.vocabulary.leader_belief import LeaderBelief
 from app.vocabulary.replicated import ClientReply, ClientRequest, Completion, OpenSession, Request
 
@@ -36,6 +37,7 @@ class SessionDriver:
         self, sender: str, status: str, result: Any = None, leader: str = "", number: int = 1
     ) -> SessionDriver:
         reply = ClientReply("w1.0@0", number, status, result, leader)
+        self.session.leader.on_reply(self.now_us, sender, reply)
         self.effects, self.completion = self.session.on_reply(Moment(self.now_us, 0), sender, reply)
         return self
 
@@ -99,9 +101,9 @@ class ThreeSessions:
     """Sessions a, b and c of one client. b submits a write while a is opening all three."""
 
     def __init__(self) -> None:
-        group = SessionGroup()
+        group, leader = SessionGroup(), LeaderBelief(("s1", "s2"))
         self.a, self.b, self.c = (
-            ClientSession(name, ("s1", "s2"), SETTINGS, group=group) for name in ("a", "b", "c")
+            ClientSession(name, leader, SETTINGS, group=group) for name in ("a", "b", "c")
         )
         self.opening = ClientRequest(Request("a", 0, OpenSession(("b", "c"))))
         assert self.a.open(Moment(0, 0))[0] == Send("s1", self.opening)
@@ -110,6 +112,7 @@ class ThreeSessions:
 
 def test_one_session_opens_whole_group() -> None:
     trio = ThreeSessions()
+    trio.a.leader.on_answer(5, "s2", Ballot(1, "s2"))
     effects, ended = trio.a.on_reply(Moment(5, 0), "s2", ClientReply("a", 0, "ok", SLOT))
     assert ended is None
     assert Send("s2", ClientRequest(Request("b", 1, OP, SLOT))) in effects
@@ -165,6 +168,41 @@ def test_redirect_loop_is_bounded() -> None:
         driver.deliver_reply(("s1", "s2")[turn % 2], "redirect", leader=("s2", "s1")[turn % 2])
         sent += sum(1 for effect in driver.effects if isinstance(effect, Send))
     assert sent == 3
+
+
+def test_request_is_retried_at_a_leader_that_answers_others() -> None:
+    driver = SessionDriver()
+    driver.session.leader.on_answer(1_000, "s1", Ballot(1, "s1"))
+    assert driver.wait(2_000).effects == request_effects("s1")
+
+
+@pytest.mark.parametrize(
+    ("sender", "status", "named", "ballot", "target"),
+    [
+        ("s3", "ok", "", Ballot(3, "s3"), "s3"),
+        ("s1", "ok", "", Ballot(1, "s1"), "s2"),  # A late response of an older leader.
+        ("s1", "ok", "", None, "s2"),  # A stale read.
+        ("c1", "ok", "", Ballot(9, "c1"), "s2"),
+        ("s2", "redirect", "s1", None, "s1"),
+        ("s2", "redirect", "", None, "s3"),
+        ("s3", "redirect", "s1", None, "s2"),
+        ("s3", "busy", "s3", None, "s2"),
+    ],
+)
+def test_machine_leaves_its_leader_only_for_a_newer_one_or_on_its_word(
+    sender, status, named, ballot, target
+) -> None:
+    leader = LeaderBelief(("s1", "s2", "s3"))
+    leader.on_answer(0, "s2", Ballot(2, "s2"))
+    leader.on_reply(1, sender, ClientReply("a", 1, status, None, named, ballot))
+    assert leader.target == target
+
+
+def test_timeouts_of_several_sessions_skip_one_replica() -> None:
+    leader = LeaderBelief(("s1", "s2", "s3"))
+    leader.on_timeout("s1", 0)
+    leader.on_timeout("s1", 1)
+    assert leader.target == "s2"
 
 
 def test_unanswered_request_is_retried_on_next_replica() -> None:

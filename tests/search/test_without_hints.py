@@ -21,15 +21,14 @@ BUGS = [bug for name in SEARCHABLE_PROTOCOLS for bug in PROTOCOLS[name].switches
 CONTROLS = [control for name in SEARCHABLE_PROTOCOLS for control in PROTOCOLS[name].controls]
 LATE_SEEDS = {
     "counts-earlier-incarnations": 208,
-    "forgets-lease-on-restart": 125,
-    "forgotten-session-starts-anew": 37,
-    "lease-counted-from-answer": 218,
+    "forgets-lease-on-restart": 142,
+    "forgotten-session-starts-anew": 33,
+    "lease-counted-from-answer": 118,
     "old-retry-takes-effect": 66,
     "raft-changes-members-too-early": 36,
-    "raft-forgets-vote-on-restart": 90,
-    "trimmed-slot-looks-empty": 40,
-    "truncates-before-snapshot": 82,
-    "wiped-replica-votes": 33,
+    "raft-forgets-vote-on-restart": 190,
+    "reports-promised-ballot": 107,
+    "trimmed-slot-looks-empty": 166,
 }
 """The seed that finds a bug is tried first. An outdated entry only makes its test slower."""
 

@@ -7,7 +7,7 @@ from typing import Any
 import msgspec
 import pytest
 
-from app.consensus.log_events import CampaignFailed
+from app.consensus.log_events import LeaderSteppedDown
 from app.vocabulary.commands import PauseNode, ResumeNode
 from app.vocabulary.events import MessageSent
 from app.vocabulary.ids import SECOND
@@ -39,8 +39,8 @@ def _first_candidate(simulation: World) -> str:
     raise AssertionError("nobody campaigned")
 
 
-def test_resumed_candidate_with_stale_promises_abandons_campaign():
-    """Its lease would have started at its prepare and expired, so the majority may have elected another leader."""
+def test_resumed_candidate_with_stale_promises_wins_and_then_yields():
+    """The majority has elected another leader during its pause, whose messages are queued behind the promises."""
     simulation = world(seed=1)
     candidate = _first_candidate(simulation)
     simulation.take(PauseNode(candidate))
@@ -48,8 +48,8 @@ def test_resumed_candidate_with_stale_promises_abandons_campaign():
     resumed = simulation.take(ResumeNode(candidate))
     assert isinstance(resumed, list)
     assert simulation.failure is None
-    [failed] = [entry.event for entry in resumed if type(entry.event) is CampaignFailed]
-    assert (failed.node, failed.reason) == (candidate, "no-quorum")
+    [ended] = [entry.event for entry in resumed if type(entry.event) is LeaderSteppedDown]
+    assert (ended.node, ended.reason) == (candidate, "outbid")
 
 
 def test_object_store_is_notified_of_each_leader():

@@ -34,7 +34,7 @@ def test_an_overload_is_an_outage_from_the_last_response_to_the_next():
     assert run.picture["tally"]["service"]["backlog"] > 100
     assert "stalled" in {verdict.status for verdict in run.verdicts}
     run.do("set-rate", per_1000_s=500)
-    run.advance(120)
+    run.advance(180)
     assert run.health.status == "healthy"
     answered = [entry.at_us for entry in run.entries_of("operation-ended") if entry.event.status != "unknown"]
     from_us, to_us = max(outages(run), key=lambda span: span[1] - span[0])

@@ -77,7 +77,7 @@ class Convergence:
         exchange_us = 2 * (self._one_way_us + self._sync_us())
         if entry.at_us <= self._calm_us or not self._is_calm() or not self._has_time(exchange_us):
             return
-        if self._handed_us is not None and not self._faults.active:
+        if self._handed_us is not None:
             self._expect(entry, self._handed_us, 2 * exchange_us, "transfer-late")
         leaders = [node for node, replica in self._cluster.replicas.items() if replica.is_ready]
         if len(leaders) != 1:
@@ -203,7 +203,8 @@ class Convergence:
         is_unopposed = (
             event.ballot.round == self._highest.round and entry.at_us >= self._started_us + withheld_us
         )
-        if event.reason == "transferred" and is_unopposed:
+        can_all_vote = len(self._voters()) == len(self._cluster.configurations[-1].members)
+        if event.reason == "transferred" and is_unopposed and can_all_vote:
             self._handed_us = entry.at_us
 
     def _on_operation(self, entry: Entry, event: Any) -> None:
