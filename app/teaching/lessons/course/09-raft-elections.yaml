@@ -104,7 +104,8 @@ steps:
       en: "The four resume together. Watch their requests and the replies."
       zh: "四个副本同时恢复。观察它们的请求和收到的回复。"
     do: {type: resume-node, each: $rest, node: $each}
-    rest_s: 1
+    until: {flying: vote}
+    rest_s: 0.15
     let: {one: $candidate, split_term: $term($one)}
     say:
       en: "Each candidate voted for itself, so none can reach a quorum. This is a **split vote**. Term {split_term} will end without a leader."
@@ -185,6 +186,7 @@ steps:
   - title: {en: "Recap", zh: "小结"}
     watch: {en: "The winner opens its term.", zh: "当选者开启自己的任期。"}
     until: {leader: true, same_ballot: true}
+    rest_s: 1.5
     say:
       en: "A follower that times out becomes a candidate in a new term. Each replica votes once per term, and a quorum of votes makes a leader. Random timeouts resolve split votes, and a higher term overrides a lower one."
       zh: "跟随者超时后，进入新的任期并成为候选人。每个副本在一个任期内只投一票，得到多数派选票的候选人成为领导者。随机超时化解选票瓜分，更高的任期总是取代更低的任期。"
