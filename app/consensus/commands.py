@@ -35,7 +35,7 @@ class AddLearner(Command, frozen=True, tag="add-learner"):
 
 
 class TransferLeadership(Command, frozen=True, tag="transfer-leadership"):
-    """Transfer leadership to another voter, which campaigns immediately."""
+    """Transfer leadership to another voter, once it has answered the leader and caught up."""
 
     node: NodeId
 

@@ -201,7 +201,7 @@ helptext-traffic--state = With off, work that has begun still finishes.
 
 helptext-replica-add = The membership change is committed through the log. A learner is promoted to a voter.
 helptext-replica-add-learner = A learner receives the whole log but does not vote. Promote it with 'synod replica add'.
-helptext-replica-transfer-leadership--node = Voter that should lead. It starts an election at once.
+helptext-replica-transfer-leadership--node = Voter that should lead. It starts an election once it has caught up.
 helptext-fault-delivery--manual = Hold every message and timer until it is chosen. Without this flag, they continue.
 helptext-replica-time-out = With pre-vote, the other replicas refuse while they still hear from a leader.
 helptext-replica-time-out--node = A voter that is not the leader.

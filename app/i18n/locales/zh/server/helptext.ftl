@@ -201,7 +201,7 @@ helptext-traffic--state = 设为 off 后，已开始的工作仍会完成。
 
 helptext-replica-add = 成员变更通过日志提交。学习者会被提升为投票成员。
 helptext-replica-add-learner = 学习者接收完整的日志，但不参与投票。可用 'synod replica add' 将其提升。
-helptext-replica-transfer-leadership--node = 要成为领导者的投票成员。它会立即发起选举。
+helptext-replica-transfer-leadership--node = 要成为领导者的投票成员。它追上日志后会发起选举。
 helptext-fault-delivery--manual = 让所有消息和定时器等待选择。不带此选项则让它们继续。
 helptext-replica-time-out = 启用预投票时，其他副本只要仍能收到领导者的消息就会拒绝。
 helptext-replica-time-out--node = 不是领导者的投票成员。
