@@ -21,7 +21,7 @@ TORN = "torn"
 """The `DiskChanged.reason` of a torn write."""
 NEVER_US = 1 << 62
 PPM = 1_000_000
-ROUNDING_US = 10
+ROUNDING_US = 2
 
 
 class NewestLeader:

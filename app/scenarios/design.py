@@ -152,8 +152,9 @@ def _slowness_warning(scenario: Scenario) -> str:
         return ""
     sync_us = scenario.disk_model().median_fsync_us()
     reply_us = longest_round_trip_us(scenario) + sync_us
-    # A candidate syncs its own vote before it asks for the others.
-    reply_us = max(reply_us, 2 * sync_us + _quorum_round_trip_us(scenario))
+    if not getattr(consensus, "blocking_disk", None):
+        # A candidate's timer also runs while it syncs its own vote, before it asks for the others.
+        reply_us = max(reply_us, 2 * sync_us + _quorum_round_trip_us(scenario))
     if reply_us >= timeout_us:
         return translate("design-timeout-short", timeout_us=timeout_us, reply_us=reply_us)
     if getattr(consensus, "blocking_disk", None) and fsync_us[-1] >= timeout_us:

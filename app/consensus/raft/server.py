@@ -309,7 +309,7 @@ class Server(Member[Leader]):
 
     def must_defer(self, at: Moment, ballot: Ballot) -> bool:
         """Return whether voting in this term would violate a granted lease."""
-        return self.voter.may_vote(ballot) and self.grants.defers(at.now_us, ballot)
+        return self.grants.defers(at.now_us, ballot) and self.voter.may_vote(ballot)
 
     def _on_election_timer(self, at: Moment) -> list[Effect]:
         leader, election = self.leader, self.election
