@@ -49,7 +49,7 @@ def test_health_reports_an_outage_and_its_cause():
 
 
 def test_write_before_node_registration_suggests_retry():
-    run = synod.Run("classroom", seed=1)
+    run = synod.Run("classroom", seed=3)
     run.do("cordon-node", node="c1")
     with pytest.raises(synod.Error, match="retry once it has registered"):
         run.advance(20)

@@ -26,7 +26,14 @@ from app.consensus.log_events import (
 )
 from app.faults.events import DiskChanged
 from app.vocabulary.base import Entry, Event
-from app.vocabulary.events import MachineSpec, NodeKilled, NodePaused, NodeResumed, RunStarted
+from app.vocabulary.events import (
+    MachineSpec,
+    MessageDelivered,
+    NodeKilled,
+    NodePaused,
+    NodeResumed,
+    RunStarted,
+)
 from app.vocabulary.ids import Ballot
 from tests.consensus.cluster import Cluster
 from tests.support.raft_log_cases import INVALID_LOGS as LOGS
@@ -72,8 +79,8 @@ TORN_VOTE = DiskChanged(
 TORN_PROMISE = DiskChanged("s2", "torn", ("promised",), (("node", "s2", {"promised": [1, "s1"]}),))
 """A torn write: it reached the disk as power failed, so the acceptor never reported it."""
 
-WAIT: list[Event] = promises(THREE, "s3", "s3", "s3", "s3")
-"""Filler entries that span one election timeout, at one microsecond each."""
+WAIT: list[Event] = promises(THREE, *["s3"] * 12)
+"""Filler entries that span two election timeouts and the margin for rounding, at one microsecond each."""
 
 VALID_LOGS: dict[str, list[Event]] = {
     "a value is chosen, and chosen again by a later ballot": [
@@ -101,7 +108,11 @@ VALID_LOGS: dict[str, list[Event]] = {
     "the leader was killed": [LeaderReady("s1", ONE, 1), NodeKilled("s1", 1), LeaderReady("s2", TWO, 1)],
     "a paused leader cannot commit": [LeaderReady("s1", ONE, 1), NodePaused("s1", 1), LeaderReady("s2", TWO, 1)],
     "an old leader steps down in time": [
-        LeaderReady("s1", ONE, 1), LeaderReady("s2", TWO, 2), *WAIT[:3], LeaderSteppedDown("s1", ONE, "no-quorum"), *WAIT,
+        LeaderReady("s1", ONE, 1), LeaderReady("s2", TWO, 2), *WAIT[1:], LeaderSteppedDown("s1", ONE, "no-quorum"), *WAIT,
+    ],
+    "a late reply prolongs a superseded leadership": [
+        LeaderReady("s1", ONE, 1), LeaderReady("s2", TWO, 2), *WAIT[1:],
+        MessageDelivered(1, "heartbeat-reply", "s3", "s1"), *WAIT,
     ],
     "a paused old leader is killed": [
         LeaderReady("s1", ONE, 1), NodePaused("s1", 1), LeaderReady("s2", TWO, 2), *WAIT, NodeKilled("s1", 1), *WAIT,
@@ -206,7 +217,7 @@ INVALID_LOGS: dict[str, tuple[str, str, list[Event]]] = {
         [LeaderReady("s1", ONE, 1), LeaderReady("s2", TWO, 2), *WAIT, LeaderSteppedDown("s1", ONE, "outbid")],
     ),
     "a leader is ready after a newer one, and stays": (
-        "one-leader", "two-leaders", [LeaderReady("s2", TWO, 1), LeaderReady("s1", ONE, 2), *WAIT],
+        "one-leader", "two-leaders", [LeaderReady("s2", TWO, 1), LeaderReady("s1", ONE, 2), *WAIT, *WAIT[:1]],
     ),
     "a newer leader is gone, the older one stays": (
         "one-leader", "two-leaders",
@@ -216,7 +227,7 @@ INVALID_LOGS: dict[str, tuple[str, str, list[Event]]] = {
         "one-leader", "two-leaders",
         [
             LeaderReady("s1", ONE, 1), NodePaused("s1", 1), LeaderReady("s2", TWO, 2), *WAIT,
-            NodeResumed("s1", 2, 0), *WAIT[:1],
+            NodeResumed("s1", 2, 0), *WAIT, *WAIT[:1],
         ],
     ),
     "a lease outlives a newer election": (

@@ -139,7 +139,7 @@ def test_existing_object_is_deleted() -> None:
     for _ in range(2):
         run.advance(1)
         run.do("delete-object", kind="ConfigMap", name="once", ignore_not_found=True)
-    run.advance(1)
+    run.advance(3)
     assert [result.status for result in run.results] == ["ok", "ok", "failed"]
 
 

@@ -76,7 +76,17 @@ def test_correct_protocol_has_no_violations(cli: Any) -> None:
 
 @pytest.mark.slow
 def test_slow_design_gets_a_warning_and_no_violation(cli: Any) -> None:
-    result = cli("search", "--scenario", "search:raft", "--set", "regions=3", "--seed", "0")
+    result = cli(
+        "search",
+        "--scenario",
+        "search:raft",
+        "--set",
+        "regions=3",
+        "--set",
+        "round_trip=150ms",
+        "--seed",
+        "0",
+    )
     assert result.exit_code == 0
     assert "may never keep a leader" in result.stderr
     assert "election_timeout allows" in result.stdout

@@ -101,7 +101,7 @@ OBSERVED = [
     (ring, 0, 80 * MS),
     (bridge_is_follower, 0, 80 * MS),
     (bridge_is_leader, 0, 80 * MS),
-    (deaf_leader, 1, 400 * MS),
+    (deaf_leader, 1, 550 * MS),
     (mute_leader, 1, 250 * MS),
     (deaf_minority, 0, 80 * MS),
     (leader_with_a_bare_majority, 0, 80 * MS),

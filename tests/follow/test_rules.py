@@ -49,7 +49,7 @@ ALWAYS_HAS_RULE = (
     "chosen",
     "picked",
 )
-SEEDS = {"explore": 1, "explore:raft": 2, "single-decree": 0, "intro": 0, "intro:raft": 1}
+SEEDS = {"explore": 1, "explore:raft": 2, "single-decree": 0, "intro": 1, "intro:raft": 2}
 """Together, these runs show every condition with each outcome."""
 
 

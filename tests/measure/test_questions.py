@@ -173,7 +173,7 @@ def test_formula_is_given_only_if_a_write_quorum_can_also_elect(quorum1, quorum2
 @pytest.mark.parametrize(
     ("settings", "cause"),
     [
-        ({"disk_sync": "200ms", "load": 5}, "did not keep a leader"),
+        ({"disk_sync": "600ms", "load": 5}, "did not keep a leader"),
         ({"message_cost": "1ms", "batch_size": 1, "load": 400}, "piled up"),
     ],
 )

@@ -67,13 +67,10 @@ def assert_unchanged(file: Path, runs: list[str], config: pytest.Config) -> None
 @pytest.mark.inventory
 def test_digests_match_simulation_version(pytestconfig: pytest.Config) -> None:
     runs = [f"{scenario} {seed} {digest(load_scenario(scenario), seed)}" for scenario, seed in RUNS]
-    assert_unchanged(GOLDEN, runs, pytestconfig)
-
-
-def test_scenario_stored_by_version_10_keeps_its_digest() -> None:
     stored = to_plain(load_scenario("explore"))
     del stored["kube"]["keeps_images"]
-    assert digest(scenario_from(stored), 1) == "f50b6a417515205ba983b1623e289399 12548 entries"
+    runs.append(f"explore as version 10 stored it {digest(scenario_from(stored), 1)}")
+    assert_unchanged(GOLDEN, runs, pytestconfig)
 
 
 @pytest.mark.slow

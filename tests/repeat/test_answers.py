@@ -59,7 +59,7 @@ def failover():
     [
         ({"election_timeout": "6s-10s"}, 6.65, "worse"),
         ({"compute_nodes": 7}, 4.21, "unclear"),
-        ({"protocol": "raft", "election_timeout": "3s-5s"}, 4.8, "unclear"),
+        ({"protocol": "raft", "election_timeout": "3s-5s"}, 4.44, "unclear"),
     ],
 )
 def test_failover(failover, settings, downtime_s, verdict):

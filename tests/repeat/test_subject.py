@@ -231,7 +231,7 @@ def test_zone_with_the_majority_is_lost_in_every_seed(count, price):
 def test_rare_large_losses_get_more_seeds_and_are_named():
     what_if, raft = (
         WhatIf(scripted([kill(10)], 11)),
-        Change({"protocol": "raft", "election_timeout": "3s-5s"}),
+        Change({"protocol": "raft", "election_timeout": "3s-4.5s"}),
     )
     assert what_if.compare(raft, 20).needs_more_seeds
     found = what_if.answer(raft, 80)

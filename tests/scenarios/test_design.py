@@ -81,8 +81,8 @@ def test_timeout_below_the_round_trip_gives_a_warning(timeout: str, warns: bool)
         ("etcd", {"regions": 3, "round_trip": "1100ms"}, "may never keep a leader"),
         ("etcd", {"disk_sync": "500ms"}, ""),
         ("etcd", {"disk_sync": "2ms-1500ms"}, "sends no heartbeats"),
-        ("datacenter:raft", {"regions": 3, "round_trip": "150ms"}, ""),
-        ("datacenter:raft", {"regions": 3, "round_trip": "300ms"}, "may never keep a leader"),
+        ("datacenter:raft", {"regions": 3, "round_trip": "300ms"}, ""),
+        ("datacenter:raft", {"regions": 3, "round_trip": "550ms"}, "may never keep a leader"),
     ],
 )
 def test_warning_follows_the_step_down_rule(name: str, settings: dict[str, object], warning: str) -> None:
@@ -91,7 +91,7 @@ def test_warning_follows_the_step_down_rule(name: str, settings: dict[str, objec
 
 
 @pytest.mark.parametrize("protocol", ["multipaxos", "raft"])
-@pytest.mark.parametrize(("sync", "warns"), [("175ms", False), ("200ms", True)])
+@pytest.mark.parametrize(("sync", "warns"), [("225ms", False), ("550ms", True)])
 def test_disk_too_slow_to_keep_a_leader_gives_a_warning(protocol: str, sync: str, warns: bool) -> None:
     settings = {"protocol": protocol, "replicas": 3, "disk_sync": sync}
     assert bool(timeout_warning(load_scenario("datacenter", settings))) == warns

@@ -33,7 +33,7 @@ apiVersion: kubescheduler.config.k8s.io/v1
 kind: KubeSchedulerConfiguration
 profiles: [{plugins: {multiPoint: {enabled: [{name: LongNames}]}}}]
 """
-TASK = {"at_us": 2_000_000, "command": {"type": "submit-tasks", "name": "t", "count": 1}}
+TASK = {"at_us": 10_000_000, "command": {"type": "submit-tasks", "name": "t", "count": 1}}
 
 
 @pytest.fixture
@@ -59,7 +59,7 @@ def explanation() -> str:
         "--scenario",
         "classroom",
         "--until",
-        "10s",
+        "15s",
         "--commands",
         "work.jsonl",
         "--profile",

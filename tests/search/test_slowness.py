@@ -19,9 +19,9 @@ from app.vocabulary.ids import SECOND
 @pytest.mark.parametrize(
     ("name", "settings", "culprit"),
     [
-        ("search:raft", {"regions": 3}, "round_trip"),
+        ("search:raft", {"regions": 3, "round_trip": "150ms"}, "round_trip"),
         ("search", {"message_cost": "4ms"}, "message_cost"),
-        ("search", {"disk_sync": "60ms"}, "disk_sync"),
+        ("search", {"disk_sync": "120ms"}, "disk_sync"),
     ],
 )
 def test_slow_design_is_no_violation_and_names_its_setting(name, settings, culprit):

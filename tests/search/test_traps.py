@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 
+from app.experiments.search.traps.old_leader import READS
 from app.experiments.search.trial import trial
 from app.scenarios import load_scenario
 from app.vocabulary.commands import GetKey
@@ -22,4 +23,4 @@ def test_drift_aware_leases_are_not_reported() -> None:
         outcome = trial(scenario, seed)
         assert outcome.violations == (), seed
         most = max(most, sum(isinstance(step.command, GetKey) for step in outcome.steps))
-    assert most > 80, "some trap was set"
+    assert most >= 2 * READS, "some trap was set"

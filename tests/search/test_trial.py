@@ -39,7 +39,7 @@ SURVIVED = range(150)
 @pytest.mark.parametrize("first", wide(SURVIVED[::25], in_ci=1))
 def test_the_correct_protocol_survives(first: int, protocol: str) -> None:
     scenario = load_scenario(f"search:{protocol}")
-    broken = {seed: trial(scenario, seed).violations for seed in range(first, first + 25)}
+    broken = {seed: trial(scenario, seed).violation for seed in range(first, first + 25)}
     assert {seed: found for seed, found in broken.items() if found} == {}, (
         f"reproduce with: flask search --scenario search:{protocol} --seed N"
     )
@@ -136,7 +136,7 @@ def test_unresponsive_cluster_is_reported_as_stalled() -> None:
     harness.run(500_000)
     for node in ("s1", "s2", "s3"):
         harness.submit(PauseNode(node))
-    harness.progress._active_faults.clear()
+    harness.progress._faults.active.clear()
     harness.progress.fault_free_since_us = harness.now_us
     harness.submit(PutKey("w1", "k", "1"))
     harness.run(harness.now_us + harness.progress.timeout_us + 1)
@@ -173,14 +173,14 @@ def test_planted_bug_ids_are_unique() -> None:
         assert len(ids) == len(set(ids))
 
 
-@pytest.mark.parametrize(("switch", "codes"), [("", ["nothing-answered"]), ("raft-without-pre-vote", [])])
-def test_progress_after_a_removal_is_required_only_with_pre_votes(switch, codes, monkeypatch) -> None:
+@pytest.mark.parametrize("switch", ["", "raft-without-pre-vote"])
+def test_progress_after_a_removal_is_required_with_or_without_pre_votes(switch, monkeypatch) -> None:
     harness = Harness.new(plant_bug(load_scenario("search:raft"), switch), 1)
     harness.run(1_000_000)
     assert harness.submit(RemoveReplica("s1"))
     monkeypatch.setattr(harness.progress, "is_stuck", lambda now_us: True)
     harness.end()
-    assert [verdict.code for verdict in harness.violations] == codes
+    assert [verdict.code for verdict in harness.violations] == ["nothing-answered"]
 
 
 @pytest.mark.slow

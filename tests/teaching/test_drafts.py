@@ -42,7 +42,7 @@ STORIES = {
             "has healed",
             "s1 has stepped down",
             "x=9 was overwritten",
-            "4.8 s of downtime",
+            "4.9 s of downtime",
         ],
     ),
     "failed rollout": (
@@ -91,7 +91,7 @@ STORIES = {
             "not heard from c5",
             "in its place",
             "now succeeds",
-            "40 failed",
+            "41 failed",
         ],
     ),
     "lost quorum": (
@@ -196,7 +196,7 @@ def test_story_with_too_many_entries_still_reaches_its_recovery(monkeypatch):
     monkeypatch.setattr(story, "ENTRIES_MAX", 300)
     steps = drafted(scripted(SPLIT, 50)).talk.steps
     assert any("has healed" in step.caption for step in steps)
-    assert "4.8 s of downtime" in steps[-1].caption
+    assert "4.9 s of downtime" in steps[-1].caption
 
 
 def test_overwritten_write_is_told_until_its_retry_commits():

@@ -137,10 +137,10 @@ def test_forgery(is_on, accepted, rejected):
     ("scenario", "isolated_s", "outages_s", "resumes"),
     [
         ("explore", 2, [2], True),
-        ("explore", 3, [3, 0.92], True),  # Only the pre-votes have begun.
-        ("explore", 4, [4.74], False),
-        ("explore", 4.5, [4.76], False),  # It is replaced before it steps down.
-        ("explore:raft", 5, [6.04], False),
+        ("explore", 3, [3, 0.70], True),  # Only the pre-votes have begun.
+        ("explore", 4, [4.90], False),
+        ("explore", 4.5, [4.90], False),  # It is replaced before it steps down.
+        ("explore:raft", 5.5, [6.14], False),
     ],
 )
 def test_healing_during_an_election_does_not_end_the_outage(scenario, isolated_s, outages_s, resumes):

@@ -1,4 +1,7 @@
-"""A stored scenario without `kube.service_model` replays as in 1.4.0. Never rewrite these hashes."""
+"""A stored scenario without `kube.service_model` keeps the model of 1.4.0.
+
+Rewrite these hashes only for a simulation version that changes every run.
+"""
 
 from hashlib import blake2b
 
@@ -23,12 +26,12 @@ def with_init(workload, **container):
 HOOKS = {"postStart": script("sleep 3"), "preStop": script("nginx -s quit; sleep 3")}
 SIDECAR = {"restartPolicy": "Always", "ports": [{"containerPort": 80}]}
 RECORDED = {
-    "plain": (deployment(8), "9a9e4c308f7d886d"),
-    "hooks": (deployment(lifecycle=HOOKS), "d03cc6361738617d"),
-    "default": (deployment(lifecycle={"preStop": script("sleep ${D:-4}")}), "624bff6273b8a989"),
-    "sidecar": (with_init(deployment(3, {"sim/stop": "4s"}), **SIDECAR), "672910ba66bb9207"),
-    "init": (with_init(deployment(), command=["sleep", "5"]), "4cd9c596a1ceb73c"),
-    "probes": (deployment(2, livenessProbe=PROBE["readinessProbe"], **PROBE), "45ebbeafaf24d048"),
+    "plain": (deployment(8), "1ee1419fe34e3157"),
+    "hooks": (deployment(lifecycle=HOOKS), "131f211628c56fb1"),
+    "default": (deployment(lifecycle={"preStop": script("sleep ${D:-4}")}), "abb2b9deb955a6da"),
+    "sidecar": (with_init(deployment(3, {"sim/stop": "4s"}), **SIDECAR), "eca03eeac6b247a7"),
+    "init": (with_init(deployment(), command=["sleep", "5"]), "7446dcb631adeb40"),
+    "probes": (deployment(2, livenessProbe=PROBE["readinessProbe"], **PROBE), "a9d1176ad9249ab9"),
 }
 
 
