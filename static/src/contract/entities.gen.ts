@@ -1,6 +1,6 @@
 // Generated from app/world/entities.py by `python -m app.generate`. Do not edit.
 
-export const REPORT_VERSION = 4;
+export const REPORT_VERSION = 5;
 
 /** A node. */
 export interface NodeEntity {

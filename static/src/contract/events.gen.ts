@@ -2304,7 +2304,7 @@ export interface TransactCommand {
   delete?: readonly string[];
 }
 
-/** Transfer leadership to another voter, which campaigns immediately. */
+/** Transfer leadership to another voter, once it has answered the leader and caught up. */
 export interface TransferLeadershipCommand {
   type: 'transfer-leadership';
   node: string;

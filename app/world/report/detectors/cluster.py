@@ -89,7 +89,9 @@ class Cluster(Detector):
         }
         context.set_manual(False)
         context.running = {node: len(one["running"]) for node, one in memories.items() if one.get("running")}
-        self.last_slot = max((memory.get("applied", 0) for memory in memories.values()), default=0)
+        # A slot that was committed before an earlier one is not applied yet.
+        applied = [memory.get("applied", 0) for memory in memories.values()]
+        self.last_slot = max([*applied, *map(int, state.get("commit", {}))], default=0)
         if tally := state.get("tally", {}).get("leadership"):
             event = LeadershipTallied(
                 tally["leader"], tally["led_us"], tally["since_us"], tally["changes"], None
