@@ -52,7 +52,9 @@ def lose_most_of_a_zone(run: Run) -> None:
     for node in ("c7", "c8"):
         run.do("add-node", node=node, zone="a")
     run.advance(8)
-    kill(run, "c1", "c2", "c7")
+    kill(run, "c1", "c7")
+    run.advance(1)  # The last node to fall silent finds the zone unhealthy.
+    kill(run, "c2")
 
 
 def tolerate(seconds: int | None) -> Script:

@@ -166,6 +166,7 @@ stream-decision-uncommitted = { $dst } learned that { $src } has entry { $slot }
 stream-decision-surplus = { $dst } did not need the { $what } from { $src }, because it already had a quorum
 stream-decision-ignored = { $dst } ignored the { $what } from { $src }, because it has given up ballot { $ballot }
 stream-decision-denied = { $dst } learned that { $src } refuses to support it
+stream-decision-defeated = { $dst } gave up, because after the refusal of { $src } it cannot get a majority
 stream-decision-yielded = { $dst } gave up, because { $src } has promised the higher ballot { $higher }
 stream-decision-redirected = { $dst } turned away the request of { $src }, because it is not the leader
 stream-decision-proposed = { $dst } acts as the leader, so it proposed the request of { $src }

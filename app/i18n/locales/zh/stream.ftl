@@ -134,6 +134,7 @@ stream-decision-uncommitted = { $dst } 得知 { $src } 已有条目 { $slot }，
 stream-decision-surplus = { $dst } 已达到法定人数，不再需要 { $src } 的{ $what }
 stream-decision-ignored = { $dst } 忽略了 { $src } 的{ $what }，因为它已放弃提案编号 { $ballot }
 stream-decision-denied = { $dst } 得知 { $src } 拒绝支持它
+stream-decision-defeated = { $dst } 放弃了，因为被 { $src } 拒绝后，它已无法获得多数票
 stream-decision-yielded = { $dst } 放弃了，因为 { $src } 已承诺更高的提案编号 { $higher }
 stream-decision-redirected = { $dst } 不是领导者，于是退回了 { $src } 的请求
 stream-decision-proposed = { $dst } 作为领导者提议了 { $src } 的请求

@@ -133,6 +133,7 @@ export class Receipt {
     const { role, phase } = this.#memory;
     if (this.#effect('leader-elected', 'value-chosen', 'campaign-started') || this.#hasSent('accept'))
       return ['quorum'];
+    if (this.#effect('campaign-failed')?.reason === 'rejected') return ['defeated'];
     if (this.#effect('leader-stepped-down', 'campaign-failed', 'vote-abandoned'))
       return this.#isBelow(own, higher) ? ['yielded', { higher }] : undefined;
     if (this.#message.granted === 'no') return ['denied'];

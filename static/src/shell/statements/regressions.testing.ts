@@ -449,7 +449,7 @@ export const REGRESSIONS: Record<string, Regression> = {
     ],
   },
   'a task is submitted before manual delivery': {
-    ...raft(1, 41035),
+    ...raft(1, 41036),
     topics: ['status', 'kubernetes'],
     reaches: 'episode-fault-manual',
     steps: [
@@ -512,7 +512,7 @@ export const REGRESSIONS: Record<string, Regression> = {
     ],
   },
   'a rollout begins before all pods are ready': {
-    ...paxos(5, 50336, 'pre_vote'),
+    ...paxos(5, 50339, 'pre_vote'),
     topics: ['narratives'],
     reaches: 'draft-ready',
     steps: [
@@ -551,10 +551,8 @@ export const REGRESSIONS: Record<string, Regression> = {
     topics: ['kubernetes'],
     reaches: 'work-not-running',
     steps: [
-      [4, { ...TASK, count: 8, cpu_milli: 3000 }],
-      [1.3, ...on('kill', '$leader')],
-      [10, { type: 'add-node', node: 'c7', zone: 'a', cpu_milli: 4000, memory_mib: 8192 }],
-      [3.3, { type: 'together', commands: on('kill', '$follower(2)', '$leader', 'c5', 'c6') }],
+      [3.3, { ...TASK, count: 8, cpu_milli: 3000 }],
+      [0.3, { type: 'together', commands: on('kill', '$leader', 'c5', 'c6') }],
       [12, { type: 'heal-everything' }],
     ],
   },
@@ -575,7 +573,7 @@ export const REGRESSIONS: Record<string, Regression> = {
     ...raft(5, 50705),
     topics: ['status'],
     reaches: 'ui-overview-successor',
-    steps: [[1], [13, { type: 'remove-replica', node: '$follower(2)' }]],
+    steps: [[1], [13, { type: 'remove-replica', node: '$leader' }]],
   },
   'traffic fills the rows of Events': {
     ...raft(5, 60269, 'check_quorum', 'pre_vote'),
@@ -648,7 +646,7 @@ export const REGRESSIONS: Record<string, Regression> = {
     ],
   },
   'a pod and a machine have both crashed': {
-    ...paxos(4, 90210),
+    ...paxos(4, 90214),
     topics: ['nodes', 'kubernetes'],
     reaches: 'work-crashed-unreported',
     steps: [

@@ -157,6 +157,12 @@ const RULES: Record<string, (delivery: Delivery, fields: Loose) => boolean> = {
   ignored: (delivery, { ballot }) =>
     isSame(ballot, delivery.ballot) && !delivery.usesBallot && !delivery.responded(),
   denied: (delivery) => delivery.isRefusal && delivery.caused(...GAVE_UP).length === 0,
+  // This refusal ended the campaign, although it named no later term.
+  defeated: (delivery) =>
+    delivery.isRefusal &&
+    delivery.usesBallot &&
+    delivery.caused('campaign-failed').length === 1 &&
+    !delivery.isAbove(parseBallot(delivery.message.promised), delivery.ballot),
   yielded: (delivery, { higher }) =>
     isSame(higher, parseBallot(delivery.message.promised)) &&
     delivery.caused(...GAVE_UP).some(({ ballot }) => delivery.isAbove(higher, ballot)),
