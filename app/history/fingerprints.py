@@ -1,6 +1,7 @@
 """Hash what the steps of a talk show, so that a replay by another version can be compared step by step.
 
 Run files store these hashes. To change what a part covers, give it a new name: only parts on both sides are compared.
+The exception is "timing", which files of 1.7.0 and earlier lack although their captions quote it.
 """
 
 from __future__ import annotations
@@ -22,7 +23,7 @@ Fingerprints = Mapping[int, Mapping[str, str]]
 
 
 def fingerprint(state: ClusterState) -> dict[str, str]:
-    """Hash each part of the stage. Times, ballots, log positions and generated names are left out."""
+    """Hash each part of the stage. Ballots, log positions and generated names are left out."""
     parts: dict[str, list[Any]] = {
         "leaders": [node for node, one in state.get("memory", {}).items() if one.get("role") == "leader"],
         "nodes": [(node, one.get("state")) for node, one in state.get("node", {}).items()],
@@ -33,10 +34,23 @@ def fingerprint(state: ClusterState) -> dict[str, str]:
         parts["episodes"] = [
             one.get("kind") for one in state.get("episode", {}).values() if one.get("to_us") is None
         ]
-    return {
-        name: blake2b(b"".join(sorted(map(msgspec.json.encode, items))), digest_size=4).hexdigest()
-        for name, items in parts.items()
-    }
+        parts["timing"] = _timing(state)
+    return {name: _hash(items) for name, items in parts.items()}
+
+
+def _hash(items: list[Any]) -> str:
+    return blake2b(b"".join(sorted(map(msgspec.json.encode, items))), digest_size=4).hexdigest()
+
+
+def _timing(state: ClusterState) -> list[Any]:
+    """Return the candidates and the downtime in tenths of a second, or nothing before the first outage."""
+    figures = state["figures"].get("run", {})
+    candidates = [
+        node for node, memory in state.get("memory", {}).items() if memory.get("role") == "candidate"
+    ]
+    if not figures.get("downtime_us") and figures.get("down_since_us") is None:
+        return candidates
+    return [*candidates, round(figures.get("downtime_us", 0) / 100_000)]
 
 
 def _pod(pod: Fields) -> list[Any]:
@@ -74,6 +88,9 @@ def with_changes(talk: Talk, before: Fingerprints, after: Fingerprints, is_ident
     for step in talk.steps:
         old, new = before.get(step.at_us, {}), after.get(step.at_us, {})
         is_unchecked |= not (is_identical or old.keys() & new.keys())
+        if old and not is_identical:
+            # Without a record of the timing, only a step before any election or outage is known to be the same.
+            old = {"timing": _hash([]), **old}
         parts = {name for name in new if old.get(name, new[name]) != new[name] and not step.comparison}
         steps.append(replace(step, changed=sorted(parts.union(step.changed or ())) or UNSET))
     return replace(talk, steps=steps, outdated=talk.outdated or is_unchecked)

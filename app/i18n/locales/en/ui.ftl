@@ -1068,6 +1068,7 @@ ui-talk-part = { $part ->
     [keys] key values
     [pods] pods
     [episodes] ongoing problems
+    [timing] the timing of elections and outages
    *[other] the stage
   }
 ui-talk-changed-steps = Steps to review: { $steps }.

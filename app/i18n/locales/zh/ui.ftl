@@ -969,6 +969,7 @@ ui-talk-part = { $part ->
     [keys] 键值
     [pods] Pod
     [episodes] 当前问题
+    [timing] 选举和中断的时间
    *[other] 画面
   }
 ui-talk-changed-steps = 需要核对的步骤：{ $steps }。
