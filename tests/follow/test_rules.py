@@ -49,7 +49,7 @@ ALWAYS_HAS_RULE = (
     "chosen",
     "picked",
 )
-SEEDS = {"explore": 1, "explore:raft": 2, "single-decree": 0, "intro": 1, "intro:raft": 2}
+SEEDS = {"explore": 3, "explore:raft": 2, "single-decree": 0, "intro": 1, "intro:raft": 2}
 """Together, these runs show every condition with each outcome."""
 
 
@@ -148,6 +148,13 @@ def figure_8():
     return run.follow(command=command)
 
 
+def rival_candidates():
+    """Return the story of a Raft candidate that asks a rival in the same term."""
+    run = FollowedRun("explore:raft")
+    run.do("time-out-node", node="s3")
+    return run.follow(command=run.do("time-out-node", node="s2"))
+
+
 def lagging_follower():
     """Return the story of a new Raft leader's first entry, which a follower rejects because it lacks the one before."""
     run = FollowedRun("explore:raft")
@@ -165,7 +172,7 @@ def test_every_condition_is_shown_with_each_outcome_and_agrees_with_the_log(monk
     stories = [one for name, seed in SEEDS.items() for one in checked_stories(name, seed)]
     shown = {
         (step.rule.name, line.line, line.holds)
-        for followed in (*stories, figure_8(), lagging_follower())
+        for followed in (*stories, figure_8(), lagging_follower(), rival_candidates())
         for step in followed.steps
         for line in (step.rule.lines if step.rule else ())
         if line.values is not None

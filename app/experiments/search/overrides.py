@@ -137,7 +137,8 @@ def default_search(scenario: Scenario) -> SearchSetting:
     values = {
         name: (type(getattr(search.vary, name)[0])(value), *getattr(search.vary, name)[1:])
         for name, (_, value) in _variable_settings(scenario).items()
-        if not name.endswith("_us")
+        if getattr(search.vary, name)
+        and not name.endswith("_us")
         and not (name == "sessions_max" and scenario.of_role("compute"))
         and not (name == "voters" and value not in search.vary.voters)
     }
