@@ -13,7 +13,7 @@ from app.consensus.candidacy import TIMER as ELECTION
 from app.consensus.candidacy import Candidacy
 from app.consensus.chosen import Chosen
 from app.consensus.commands import AddLearner, AddReplica, RemoveReplica, TimeOutNode, TransferLeadership
-from app.consensus.configuration import Configuration
+from app.consensus.configuration import Configuration, node_of
 from app.consensus.keys import GetAsIs
 from app.consensus.leadership import HeartbeatAnswer, Leadership, Transfer
 from app.consensus.leases import Grants
@@ -409,6 +409,16 @@ class Member(ABC, Generic[L]):
         leader = self.leader
         led_us = leader.replied_us() if leader is not None and leader.elected else self.election.led_us
         return led_us is not None and at.now_us - led_us < self.settings.election_us_min
+
+    def outbid_joiner(self, at: Moment, sender: NodeId, promised: Ballot) -> list[Effect]:
+        """Campaign again at once if a returning replica rejects this leader only for a campaign of its own.
+
+        That campaign was ignored, so no other replica is about to lead. Return nothing for any other rejection.
+        """
+        if not self.leading or node_of(promised) != sender or not self.ignores_candidate(at, sender):
+            return []
+        self.election.observe_ballot(promised)
+        return self.hand_over(at, self.node, "outbid")
 
     def notify_candidate(self, node: NodeId, term: int = 0) -> list[Effect]:
         """Tell a candidate about the configuration, if it or this replica is not a voter there."""

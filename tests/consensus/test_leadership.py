@@ -280,6 +280,23 @@ def test_replica_removed_while_down_is_told_and_can_be_added_again(start):
     assert "s5" in members(run)
 
 
+@pytest.mark.parametrize("command", ["add-replica", "add-learner"])
+@pytest.mark.parametrize("reads", ["log", "lease"])
+def test_replica_that_returns_with_a_much_higher_ballot_costs_one_short_election(start, command, reads):
+    run = start(reads=reads)
+    for step in ("isolate-node", "remove-replica"):
+        each(run, step, "s2")
+        run.wait(15)
+    run.do("heal-network")
+    run.wait(10)
+    run.entries.clear()
+    each(run, command, "s2")
+    run.wait(20)
+    assert run.events("campaign-started")[0].because == "leader-went"
+    assert step_downs(run) == [("s1", "outbid")]
+    assert run.replica("s2").applied == run.replica(run.leader).applied
+
+
 def test_voter_that_missed_an_addition_votes_for_the_new_member(start):
     run = start(replicas=4)
     for command, node in (("remove-replica", "s4"), ("kill-node", "s3"), ("add-replica", "s4")):

@@ -503,7 +503,8 @@ class Replica(Member[Leader]):
         if sender not in (self.node, *leader.replication_targets()):
             return []  # It was removed.
         refused: Effect = Emit(BallotRefused(self.node, leader.ballot, message.promised))
-        return [refused, *self.yield_to(at, message.promised)]
+        again = self.outbid_joiner(at, sender, message.promised)
+        return [refused, *(again or self.yield_to(at, message.promised))]
 
     # Catch-up
 

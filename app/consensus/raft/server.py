@@ -493,6 +493,8 @@ class Server(Member[Leader]):
         refusal_events: list[Effect] = []
         if leader is not None and message.ballot == leader.ballot and self.voter.is_below(message.promised):
             refusal_events = [Emit(BallotRefused(self.node, leader.ballot, message.promised))]
+            if again := self.outbid_joiner(at, sender, message.promised):
+                return refusal_events + again
         return refusal_events + self.enter(at, Ballot(message.promised.round, ""))
 
 

@@ -49,6 +49,7 @@ def _isolation(context: Context, node: str) -> Action | None:
 class Leadership(Detector):
     """last: the latest leader and its ballot. candidate: the latest candidate since that election.
 
+    successor: the ballot of a campaign that a leader asked for, until the outage for it has begun.
     awaited_us: since when the timers have run without a first leader.
     outbidding: by replica, the ballot of its campaign while a fault kept it from the last leader or others, and that fault.
     silenced: by replica, the fault that last kept it from the leader, and until when. Its timer may expire just after.
@@ -60,6 +61,7 @@ class Leadership(Detector):
     leader: str = ""
     last: tuple[str, tuple[int, str] | None] | None = None
     candidate: str = ""
+    successor: tuple[int, str] | None = None
     awaited_us: int = 0
     outbidding: dict[str, tuple[tuple[int, str], Action]] = {}
     silenced: dict[str, tuple[Action, int]] = {}
@@ -110,7 +112,7 @@ class Leadership(Detector):
 
     @on("leader-ready")
     def on_ready(self, context: Context, event: LeaderReady) -> None:
-        self.candidate = ""
+        self.candidate, self.successor = "", None
         ballot = event.ballot.round, event.ballot.node
         self.outbidding = {node: one for node, one in self.outbidding.items() if one[0] > ballot}
 
@@ -124,15 +126,21 @@ class Leadership(Detector):
 
     @on("campaign-started")
     def on_campaign(self, context: Context, event: Any) -> None:
-        self.candidate = event.node
-        outage = context.ongoing("no-leader") or context.ongoing("no-quorum")
-        if outage and event.because == "leader-went":
-            context.episodes.update(outage, successor=[event.ballot.round, event.ballot.node])
+        if event.node != self.leader:  # A leader campaigns again only because of another candidate.
+            self.candidate = event.node
+        if event.because == "leader-went":
+            self.successor = event.ballot.round, event.ballot.node
+            self._name_successor(context)
         fault, until_us = self.silenced.get(event.node, (None, 0))
         if context.now_us - until_us >= context.constants.get("election_us_min", 0):
             fault = None
         if self.last and (fault := fault or _isolation(context, event.node)):
             self.outbidding[event.node] = (event.ballot.round, event.ballot.node), fault
+
+    def _name_successor(self, context: Context) -> None:
+        if self.successor and (outage := context.ongoing("no-leader") or context.ongoing("no-quorum")):
+            context.episodes.update(outage, successor=list(self.successor))
+            self.successor = None
 
     @on("leader-stepped-down")
     def on_stepped_down(self, context: Context, event: LeaderSteppedDown) -> None:
@@ -165,6 +173,7 @@ class Leadership(Detector):
             self._on_leader(context, context.now_us)
         elif not context.leader and context.seq > 0 and (context.has_quorums or self.last):
             self._on_no_leader(context)
+            self._name_successor(context)
         if self.last:
             self._note_silences(context, self.last[0])
 

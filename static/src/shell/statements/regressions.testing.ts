@@ -569,6 +569,17 @@ export const REGRESSIONS: Record<string, Regression> = {
       [12.3, ...on('kill', '$follower(1)')],
     ],
   },
+  'a removed replica returns with a higher term': {
+    ...raft(5, 3),
+    topics: ['status', 'narratives'],
+    reaches: 'ui-overview-successor',
+    steps: [
+      [2, ...on('kill', 's2')],
+      [4, { type: 'remove-replica', node: 's2' }],
+      [12, ...on('restart', 's2')],
+      [6, { type: 'add-replica', node: 's2' }],
+    ],
+  },
   'a removed leader hands over': {
     ...raft(5, 50705),
     topics: ['status'],
