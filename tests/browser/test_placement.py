@@ -20,6 +20,7 @@ pytestmark = [pytest.mark.details, pytest.mark.run(scenario="classroom")]
 
 def test_bound_pod_shows_its_scores(dashboard: Page, server: ServerProcess, shot: Shot) -> None:
     ui = Dashboard(dashboard)
+    advance(dashboard, server, 5)  # Every node must have registered.
     ui.submit_tasks("words", count=3, seconds=3000)
     advance(dashboard, server, 15)
     ui.expect_running("words", 3)
@@ -46,6 +47,7 @@ def test_bound_pod_shows_its_scores(dashboard: Page, server: ServerProcess, shot
 @pytest.mark.patient
 def test_pending_pod_shows_suggestions(dashboard: Page, server: ServerProcess, run: str, shot: Shot) -> None:
     ui = Dashboard(dashboard)
+    advance(dashboard, server, 5)  # Every node must have registered.
     send_command(
         server,
         run,
