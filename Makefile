@@ -64,7 +64,7 @@ test-changed:  ## Run test-slow without the tests that your changes cannot affec
 	@$(MAKE) test-slow CHANGED='--changed="$(BASE)"'
 
 .PHONY: test-tools
-test-tools:  ## Install Chromium and PostgreSQL for test-slow, with apt
+test-tools:  ## Install the browsers and PostgreSQL for test-slow, with apt
 	@ALLOW_APT=1 ./.ci/system.sh
 
 .PHONY: soak
