@@ -10,7 +10,7 @@ cluster:
   replicas: 5
   clients: 2
   timings: explore
-  seed: 6
+  seed: 11
   settings:
     kube.scale_scan_us: 9s # so that pods are seen waiting before their node appears
     kube.scale_down_us: 5s
