@@ -127,6 +127,11 @@ def test_transfer_to_a_replica_that_is_then_wiped_raises_no_alarm():
     assert codes_of({}, ["transfer-leadership s3", 0.4, "wipe-disk s3", "restart-node s3", 20]) == set()
 
 
+def test_lost_result_arrives_after_both_watches_are_renewed():
+    lose_it = [TASK, 5, ("cut-link", {"src": "api1", "dst": "w1", "both": True}), 15.5, ("heal-network", {})]
+    assert codes_of({"kube.sync_us": "10s"}, [0.1, *lose_it, 30]) == set()
+
+
 @pytest.mark.sweep
 @pytest.mark.parametrize("name", list(BUGS))
 def test_bug_is_caught(name, monkeypatch):

@@ -91,7 +91,10 @@ class Convergence:
         for client, since_us in self._waiting.items():
             bound_us = search_us + constants["election_us_max"] + 4 * exchange_us
             self._expect(entry, max(since_us, self._led_us), bound_us, "response-late", node=client)
-        watched_us = max(self._calm_us, self._led_us) + constants["sync_us"] + search_us
+        # If a fault has lost the result, the client renews its watch, and then the API server renews its own.
+        watched_us = (
+            max(self._calm_us + constants["sync_us"], self._led_us) + constants["sync_us"] + search_us
+        )
         for job, since_us in self._finished.values():
             self._expect(entry, max(since_us, watched_us), 2 * exchange_us, "result-late", job=job)
 
