@@ -270,7 +270,7 @@ class Cluster:
         node = self.nodes[dst]
         if (
             node.process is None
-            or (src, dst) in self.cut
+            or (src != dst and (src, dst) in self.cut)
             or (boot_count is not None and boot_count != node.boot_count)
         ):
             if self.messages_logged:
