@@ -17,7 +17,7 @@ from typing import NamedTuple
 
 from app import ROOT
 
-RELEASE = "14bd0ae9"
+RELEASE = "007b5636"
 ROUNDS = 3
 RATIO_MAX = 1.2
 
