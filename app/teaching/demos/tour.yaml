@@ -389,7 +389,7 @@ steps:
       en: "Then the cluster should grow by itself. Here is our website again, with a load balancer that sends each request to a pod. We have switched on two autoscalers: one for pods, and one for machines. From now on, we only change the number of visitors."
       zh: "那就该让集群自己扩容。还是刚才的网站，负载均衡器把每个请求发给一个 Pod。我们启用了两个自动扩缩器，一个管 Pod，一个管机器。从现在起，我们只改变访问量。"
   - do: {type: set-requests, service: web, rate: 4, work_ms: 150, policy: least-requests}
-    rest_s: 10
+    rest_s: 5
     claim: {requests_succeed: true, requests_within_ms: 200, running_at_most: 3}
   - title: {en: "Overload", zh: "过载"}
     say:
