@@ -203,6 +203,8 @@ def dying_workers(monkeypatch: pytest.MonkeyPatch) -> None:
         return process
 
     monkeypatch.setattr(Worker, "_ensure_process", start_and_kill)
+    # Where processes start slowly, a progress line would precede the error.
+    monkeypatch.setattr("app.experiments.search.campaign.REPORT_INTERVAL_S", float("inf"))
 
 
 @pytest.mark.sweep
