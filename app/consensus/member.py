@@ -429,7 +429,7 @@ class Member(ABC, Generic[L]):
         notice = MembershipNotice(configurations.current.number, is_voter, self.learner.chosen_to, term)
         return [Send(node, notice)]
 
-    def heed_notice(self, at: Moment, notice: MembershipNotice) -> list[Effect]:
+    def apply_notice(self, at: Moment, notice: MembershipNotice) -> list[Effect]:
         """Stop campaigning in an outdated configuration. A removed replica waits until it is added again."""
         if not notice.is_voter:
             self.election.removed_in = max(self.election.removed_in, notice.number)

@@ -269,7 +269,7 @@ def test_removing_the_leader_costs_one_election(start):
     assert [event.because for event in run.events("campaign-started")] == ["leader-went"]
 
 
-def test_replica_removed_while_down_is_told_and_can_be_added_again(start):
+def test_replica_removed_while_down_is_notified_and_can_be_added_again(start):
     run = start()
     for command, wait_s in (("kill-node", 2), ("remove-replica", 5), ("restart-node", 30)):
         each(run, command, "s5")

@@ -162,7 +162,7 @@ class Convergence:
     def _on_fault(self, entry: Entry, event: Any) -> None:
         self._faults.apply(event)
         if getattr(event, "fault", "") == "slow-disk":
-            # A sync that has begun stays slow.
+            # A sync that is in progress stays slow.
             rest_us = self._slow_disks.pop(event.id, 0) * self._sync_us()
             self._settled_us = max(self._settled_us, entry.at_us + rest_us)
             if event.id in self._faults.active:

@@ -311,7 +311,7 @@ class Replica(Member[Leader]):
     def _on_notice(self, at: Moment, sender: NodeId, notice: MembershipNotice) -> list[Effect]:
         if notice.number <= self.learner.configurations.current.number:
             return []
-        return self.heed_notice(at, notice) + self.follow_log(sender, notice.chosen_to)
+        return self.apply_notice(at, notice) + self.follow_log(sender, notice.chosen_to)
 
     def _promise(self, at: Moment, sender: NodeId, message: Prepare) -> list[Effect]:
         if self.must_defer(at, message.ballot):

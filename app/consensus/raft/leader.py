@@ -129,7 +129,7 @@ class Leader(Leadership):
         return self.configurations.current.promised_by(self.votes)
 
     def has_lost(self) -> bool:
-        """Return whether so many voters have refused that the others are no majority."""
+        """Return whether too many voters have rejected this candidate for it to win a majority."""
         current = self.configurations.current
         return sum(node in self.votes or node not in self.rejected_by for node in current.nodes) < current.q1
 

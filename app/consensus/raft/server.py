@@ -352,8 +352,8 @@ class Server(Member[Leader]):
         if notice.number <= self.learner.configurations.current.number or self.role == "leader":
             return []
         if self.log.matches(notice.chosen_to, notice.term):
-            return self.heed_notice(at, notice) + self.commit_to(at, notice.chosen_to)
-        return [] if notice.is_voter else self.heed_notice(at, notice)
+            return self.apply_notice(at, notice) + self.commit_to(at, notice.chosen_to)
+        return [] if notice.is_voter else self.apply_notice(at, notice)
 
     def _vote(self, at: Moment, sender: NodeId, message: RequestVote) -> list[Effect]:
         ballot = message.ballot
