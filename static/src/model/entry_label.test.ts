@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { entryLabel, isAbout, isFolded } from './entry_label';
+import { entryLabel, isUserCommand } from './entry_label';
 import { stateOf } from './fixture';
 
 it.each(['evict', 'delete'])('does not call the operation %s on a pod an eviction', (code) => {
@@ -7,14 +7,31 @@ it.each(['evict', 'delete'])('does not call the operation %s on a pod an evictio
   expect(entryLabel(state, [[code, 'Pod', 'web-1']])).toBe('stop C');
 });
 
+const TRAFFIC = stateOf({
+  background: { background: { on: true, keys: ['bg1'] } },
+  'task-number': { 'default/task-1-0': { number: 0 }, 'default/synod-bg-4-0': { number: 1 } },
+});
+
 it.each([
-  [['put', 'x', '1'], { key: 'x', value: '1' }, true, false],
-  [['put', 'x', '2'], { key: 'x', value: '1' }, false, false],
-  [['status', 'task-1-0', 'Succeeded'], { type: 'submit-tasks', name: 'task-' }, true, false],
-  [['status', 'gone', 'Running'], { type: 'kill-node' }, false, true],
-  [['create', 'Job', 'synod-bg-4'], { type: 'kill-node' }, false, true],
-  [['bind', 'synod-bg-4-0', 'c1'], { type: 'kill-node' }, false, false],
-  [['update', 'EndpointSlice', 'web-a'], { name: 'web' }, false, true],
-])('%j is about %j: %s, and folded: %s', (label, command, about, folded) => {
-  expect([isAbout([label], command), isFolded(stateOf({}), [label])]).toEqual([about, folded]);
+  [['put', 'x', '1'], true],
+  [['put', 'bg1', '1'], false],
+  [['get', 'bg1'], true],
+  [['bind', 'task-1-0', 'c1'], true],
+  [['bind', 'synod-bg-4-0', 'c1'], false],
+  [['status', 'task-1-0', 'Succeeded'], false],
+  [['node', 'c1', 'KubeletReady'], false],
+  [['reconfigure', 1, 'remove', 's2'], true],
+])("%j is the user's: %s", (label, expected) => {
+  expect(isUserCommand(TRAFFIC, label)).toBe(expected);
+});
+
+it.each([
+  ['', 'x=1'],
+  ['default/synod-bg-4-0', 'B on c1'],
+])("names a batch after the user's command, unless the pod '%s' is selected", (pod, expected) => {
+  const batch = [
+    ['bind', 'synod-bg-4-0', 'c1'],
+    ['put', 'x', '1'],
+  ];
+  expect(entryLabel(TRAFFIC, batch, pod)).toBe(expected);
 });

@@ -1,11 +1,11 @@
-/** Names a log entry in a few characters, such as `x=2` or `A→c1`. Pure. */
+/** Names a log entry in a few characters, such as `x=2` or `A on c1`, and tells the user's entries from the background. Pure. */
 import { formatLabel, formatMessage, has, type FieldsOf } from '../i18n';
-import { isBackgroundName } from './background';
-import { at, list, number, text, type Entities, type Fields } from './state';
+import { isBackgroundKey, isBackgroundName } from './background';
+import { at, list, number, text, type Entities } from './state';
 import { podId, taskName } from './task_names';
 
 /** The room for a cell's label, in widths of an average letter. */
-const WIDTH = 7;
+const WIDTH = 9;
 const [NARROW, WIDE, DOUBLE] = [/[ fijlrt1:./-]/g, /[A-Zmw]/g, /[\p{Script=Han}→…]/gu];
 
 const countOf = (text: string, pattern: RegExp): number => text.match(pattern)?.length ?? 0;
@@ -13,17 +13,28 @@ const fits = (text: string): boolean =>
   text.length - 0.45 * countOf(text, NARROW) + 0.3 * countOf(text, WIDE) + 0.85 * countOf(text, DOUBLE) <=
   WIDTH;
 
-/** Lease renewals and status reports about nodes and workloads. Updates of EndpointSlices are routine too. */
-const ROUTINE: ReadonlySet<unknown> = new Set(['lease', 'set-status', 'report-node', 'job']);
-const isRoutineCommand = (label: unknown): boolean =>
-  ROUTINE.has(list(label)[0]) || list(label)[1] === 'EndpointSlice';
 const WORKLOADS: ReadonlySet<string> = new Set(['Deployment', 'ReplicaSet', 'StatefulSet', 'DaemonSet']);
 
-/** Return whether an entry is known to hold only routine commands. A long batch does not list all of its commands. */
-export const isRoutine = (value: readonly unknown[]): boolean =>
-  value.length > 0 && value.every(isRoutineCommand);
-
 const WRITES: ReadonlySet<unknown> = new Set(['put', 'cas', 'del', 'append']);
+/** The other commands that only a user gives. */
+const REQUESTS: ReadonlySet<unknown> = new Set(
+  'get get-as-is range txn command propose reconfigure'.split(' '),
+);
+
+/** Return whether a command is a request of the user or places one of their pods. The traffic and Kubernetes issue the rest. */
+export function isUserCommand(state: Entities, label: unknown): boolean {
+  const [code, subject] = list(label);
+  if (code === 'bind') return !isBackgroundName(subject);
+  return WRITES.has(code) ? !isBackgroundKey(state, subject) : REQUESTS.has(code);
+}
+
+/** Return whether an entry is known to hold a command of the user. A long batch does not list all of its commands. */
+export const isUserEntry = (state: Entities, value: readonly unknown[]): boolean =>
+  value.some((label) => isUserCommand(state, label));
+
+/** Return whether an entry changes nothing, as when a new leader starts its term or fills a hole. */
+export const isNoOp = (value: readonly unknown[]): boolean =>
+  value.every((label) => ['no-op', 'leader-started'].includes(text(list(label)[0])));
 
 /** Return an entry's commands that change a key. */
 export const keyWrites = (value: readonly unknown[]): (readonly unknown[])[] =>
@@ -57,33 +68,6 @@ function runsWell(state: Entities, pod: string): boolean {
   );
 }
 
-/** Return whether an entry is routine, or only tidies up or reports on pods that restart or have gone. Of the traffic's tasks, only bindings are shown. */
-export const isFolded = (state: Entities, value: readonly unknown[]): boolean =>
-  value.length > 0 &&
-  value
-    .map(list)
-    .every(
-      ([code, pod, phase]) =>
-        isRoutineCommand([code, pod]) ||
-        code === 'release' ||
-        (code !== 'bind' && !WRITES.has(code) && [pod, phase].some(isBackgroundName)) ||
-        (code === 'status' && phase === 'Running' && !runsWell(state, String(pod))),
-    );
-
-/** Return whether an entry is about the key, object or tasks that a command names. */
-export function isAbout(value: readonly unknown[], command: Fields): boolean {
-  const [name, isJob] = [text(command.name), text(command.type).startsWith('submit-')];
-  return value
-    .map(list)
-    .some(([code, ...fields]) =>
-      command.key
-        ? fields[0] === command.key && (code !== 'put' || String(fields[1]) === String(command.value))
-        : name !== '' &&
-          !ROUTINE.has(code) &&
-          fields.some((one) => (isJob ? text(one).startsWith(name) : one === name)),
-    );
-}
-
 /** Return the names of a command, most specific first. */
 function namesOf(state: Entities, [code = 'no-op', a = '', b = '', c = '']: readonly string[]): string[] {
   const word = (id: string, fields: FieldsOf = { name: '' }): string =>
@@ -104,7 +88,7 @@ function namesOf(state: Entities, [code = 'no-op', a = '', b = '', c = '']: read
     case 'register':
       return named(code, a);
     case 'bind':
-      return [`${taskName(state, podId(a))}→${b}`, ...ofTask(code, a)];
+      return [word('placed', { name: taskName(state, podId(a)), node: b }), ...ofTask(code, a)];
     case 'status': {
       const phase = b.toLowerCase();
       const isPlain = phase === 'running' ? runsWell(state, a) : has('grid', `entry-${phase}`);
@@ -135,10 +119,14 @@ function namesOf(state: Entities, [code = 'no-op', a = '', b = '', c = '']: read
   }
 }
 
-/** Name an entry after the pod that it binds, or else after its first command that is not routine. */
-export function entryLabel(state: Entities, value: readonly unknown[]): string {
-  const notable = value.filter((label) => !isFolded(state, [label]));
-  const command = list(notable.find((label) => list(label)[0] === 'bind') ?? notable[0] ?? value[0]);
+/** Name an entry after its command about `pod`, or else after the user's command, a placement or its first command. */
+export function entryLabel(state: Entities, value: readonly unknown[], pod = ''): string {
+  const command = list(
+    value.find((label) => pod !== '' && list(label).some((field) => podId(String(field)) === podId(pod))) ??
+      value.find((label) => isUserCommand(state, label)) ??
+      value.find((label) => list(label)[0] === 'bind') ??
+      value[0],
+  );
   const names = namesOf(state, command.map(String));
   return names.find(fits) ?? names.at(-1)!;
 }

@@ -16,6 +16,8 @@ export interface MessageStyle {
   size: number;
   /** Hidden first when there are too many messages. */
   faint: boolean;
+  /** The stage draws it as a grey dot. */
+  isBackground?: boolean;
 }
 
 const style = (family: Family, shape: Shape, hue: Hue, hollow: boolean, size = 1, faint = false): MessageStyle => ({

@@ -1,6 +1,5 @@
 /** Reads the replicas' logs from the cluster state, and decides which entries are committed and which are lost. Pure. */
 import { compareBallots, isBallot, type Ballot } from '../i18n';
-import { isFolded } from './entry_label';
 import { configurationForSlot, configurationsOf } from './quorums';
 import { list, memoizeByKinds, nodesOf, number, text, type Entities } from './state';
 import { isTest, usesTerms } from './test_run';
@@ -15,7 +14,7 @@ export interface Copy {
 /** slot -> replica -> copy, in the order of the slots. */
 type Slots = ReadonlyMap<number, ReadonlyMap<string, Copy>>;
 
-const slotsOf = memoizeByKinds(['vote'], (state): Slots => {
+export const slotsOf = memoizeByKinds(['vote'], (state): Slots => {
   const slots = new Map<number, Map<string, Copy>>();
   for (const { slot, node, ballot, value } of state.kind('vote').values()) {
     if (!isBallot(ballot)) continue;
@@ -24,15 +23,6 @@ const slotsOf = memoizeByKinds(['vote'], (state): Slots => {
   }
   return new Map([...slots].sort(([a], [b]) => a - b));
 });
-
-/** Return whether the grid folds routine entries. A node program's entries are never known to be routine. */
-export const hidesRoutine = (state: Entities): boolean => !isTest(state);
-
-/** Return whether every replica that stores a slot has a routine entry there, or undefined if none stores it. */
-export function isRoutineSlot(state: Entities, slot: number): boolean | undefined {
-  const copies = slotsOf(state).get(slot);
-  return copies && [...copies.values()].every(({ value }) => isFolded(state, value));
-}
 
 /** How a slot was committed. The state has this for the latest slots (app/world/commits.py). */
 export interface Commit {
@@ -60,6 +50,7 @@ export class ReplicatedLog {
   readonly commitIndex: number;
   readonly #configurations;
   #committedThrough: number | undefined;
+  readonly #lastStored = new Map<string, number>();
   readonly #decided = new Map<number, Copy | undefined>();
 
   /** `snapshots` has the slot of the last snapshot that each replica received. */
@@ -93,6 +84,14 @@ export class ReplicatedLog {
   /** Return the end of a running replica's log. */
   lastOf(node: string): number {
     return number(this.state.get('memory', node)?.last);
+  }
+
+  /** Return the last slot on a replica's disk. */
+  lastStoredOf(node: string): number {
+    if (this.#lastStored.size === 0)
+      for (const [slot, copies] of this.slots)
+        for (const own of copies.keys()) this.#lastStored.set(own, slot);
+    return this.#lastStored.get(node) ?? 0;
   }
 
   copyOf(node: string, slot: number): Copy | undefined {
@@ -223,8 +222,8 @@ export class ReplicatedLog {
     return decided !== undefined && !this.isSame(copy, decided);
   }
 
-  /** Count the committed slots that a replica lacks. Return 0 if all of them are `hidden`. */
-  lagOf(node: string, hidden: readonly number[] = []): number {
+  /** Count the committed slots that a replica lacks. */
+  lagOf(node: string): number {
     const stored = [...this.slots].filter(([, copies]) => copies.has(node)).map(([slot]) => slot);
     const lost = new Set(this.lostSlots(node));
     const last = this.committedThrough;
@@ -232,8 +231,6 @@ export class ReplicatedLog {
     // A crashed replica has no commit index, so only what follows the end of its disk is known to be missing.
     const from =
       this.commitIndexOf(node) ?? Math.max(this.snapshotOf(node), held.at(-1) ?? (stored[0] ?? 1) - 1);
-    const missingBeside = (slots: readonly number[]): number =>
-      last - from - new Set(slots.filter((slot) => slot > from && slot <= last)).size;
-    return missingBeside([...held, ...hidden]) > 0 ? missingBeside(held) : 0;
+    return Math.max(0, last - from - held.filter((slot) => slot > from).length);
   }
 }

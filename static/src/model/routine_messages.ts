@@ -1,44 +1,84 @@
-/** Mutes the messages of work that the log grid does not show. Pure. */
+/** Tells the messages of the user's actions, of elections and of failures from the background. Pure. */
 import type { MessageEntity } from '../contract/entities.gen';
-import { isBackgroundName } from './background';
-import { boundPods } from './load';
+import { isTrafficOn } from './background';
+import { isNoOp, isUserCommand, isUserEntry } from './entry_label';
+import type { History } from './evictions';
 import { messageStyle, stepOf, type MessageStyle } from './message_styles';
-import { hidesRoutine, isRoutineSlot } from './replicated_log';
+import type { Commit } from './replicated_log';
 import { hasLeaders, list, number, text, type Entities } from './state';
+import { isTest } from './test_run';
 
-function replicatesRoutine(state: Entities, { kind, label }: MessageEntity, moving: boolean): boolean {
-  if (
-    !stepOf(kind)?.startsWith('accept') ||
-    label[0] === 'not-appended' ||
-    !hasLeaders(state) ||
-    !hidesRoutine(state)
-  )
-    return false;
-  const [first, last] = [number(label[1]), number(label[2] ?? label[1])];
-  // A slot is unknown until the leader's disk has stored it. In motion, a label for those few frames would flicker.
-  for (let slot = first; slot <= last; slot++) if (!(isRoutineSlot(state, slot) ?? moving)) return false;
-  return first <= last;
+const roleOf = (state: Entities, node: string): string => text(state.get('node', node)?.role);
+/** A message is drawn in many frames, and must not change its look on the way. */
+const verdicts = new WeakMap<MessageEntity, boolean>();
+
+/** Return whether a replica has an entry of the user or a no-op in some slots, or undefined if it has not stored the last one yet. */
+function holdsNotable(state: Entities, node: string, first: number, last: number): boolean | undefined {
+  for (let slot = last; slot >= first; slot--) {
+    const vote = state.get('vote', `${slot}/${node}`);
+    if (vote === undefined) return slot === last ? undefined : false;
+    if (isUserEntry(state, list(vote.value)) || isNoOp(list(vote.value))) return true;
+  }
+  return false;
 }
 
-/** Return whether a message tells a kubelet only about pods that it already runs, as the response to each poll does. */
-function repeatsPods(state: Entities, { dst, label }: MessageEntity): boolean {
-  if (label[0] !== 'pods') return false;
-  const running = list(state.get('memory', dst)?.running).length;
-  return (
-    running === label[1] &&
-    !boundPods(state)
-      .get(dst)
-      ?.some((pod) => pod.deleting)
+/** A task's messages do not name it. Only the user's tasks have key events, which show when one is sent or has finished. */
+function carriesUserTask(
+  { landmarks }: History,
+  { src, label: [code], sent_us: sentUs }: MessageEntity,
+): boolean {
+  const tags = code === 'task' ? ['task-requested'] : ['job-finished', 'task-answered'];
+  const latest = landmarks.findLast(({ tag, atUs }) => atUs <= sentUs && tags.includes(tag));
+  if (code === 'task') return latest?.atUs === sentUs && latest.fields.client === src;
+  return (code === 'task-result' || code === 'ended') && latest?.tag === 'job-finished';
+}
+
+/** A response does not name its request, but it leaves when that is committed. */
+function answersUser(state: Entities, { src, dst, sent_us: sentUs }: MessageEntity): boolean {
+  const isClient = roleOf(state, dst) === 'client';
+  if (isClient && !isTrafficOn(state)) return true;
+  return ([...state.kind('commit').values()] as unknown as Commit[]).some(
+    ({ node, at_us: atUs, value }) =>
+      node === src &&
+      atUs === sentUs &&
+      value.some((label) => isUserCommand(state, label) && (list(label)[0] !== 'bind') === isClient),
   );
 }
 
-/** Return a message's style on the stage, which is faint if the message is routine. `moving` is false while time stands still. */
-export function stageStyle(state: Entities, message: MessageEntity, moving: boolean): MessageStyle {
-  const roleOf = (node: string): string => text(state.get('node', node)?.role);
-  const style = messageStyle(message.kind, roleOf(message.src), roleOf(message.dst), message.label);
-  const isForTraffic = style.family === 'kube' && message.label.some(isBackgroundName);
-  if (isForTraffic || repeatsPods(state, message)) return { ...style, faint: true };
-  return replicatesRoutine(state, message, moving)
-    ? { ...style, hue: 'beat', size: 0.55, faint: true }
-    : style;
+function isNotable(
+  history: History,
+  message: MessageEntity,
+  { family, faint }: MessageStyle,
+): boolean | undefined {
+  const [{ state }, { kind, src, dst, label }] = [history, message];
+  const [code, slot, last = slot] = label;
+  if (kind === 'client-request') {
+    // A request to another replica is part of the search for the leader.
+    const isServed = state.get('memory', dst)?.role === 'leader' || slot === 'get-as-is';
+    return isServed && isUserCommand(state, label.slice(1));
+  }
+  if (kind === 'client-reply') return slot !== 'redirect' && answersUser(state, message);
+  if (kind === 'commit')
+    return holdsNotable(state, src, number(state.get('memory', dst)?.chosen) + 1, number(slot));
+  if (family === 'kube') return !faint && carriesUserTask(history, message);
+  if (kind.startsWith('catchup')) return false;
+  return stepOf(kind)?.startsWith('accept') && code === kind
+    ? holdsNotable(state, src, number(slot), number(last))
+    : !faint;
+}
+
+/** Return a message's style on the stage: a grey dot if it is in the background. `moving` is false while time stands still. */
+export function stageStyle(history: History, message: MessageEntity, moving: boolean): MessageStyle {
+  const { state } = history;
+  const style = messageStyle(
+    message.kind,
+    roleOf(state, message.src),
+    roleOf(state, message.dst),
+    message.label,
+  );
+  if (!hasLeaders(state) || isTest(state)) return style;
+  const verdict = verdicts.get(message) ?? isNotable(history, message, style);
+  if (verdict !== undefined) verdicts.set(message, verdict);
+  // A slot is unknown until the leader's disk has stored it. In motion, a label for those few frames would flicker.
+  return (verdict ?? !moving) ? { ...style, faint: false } : { ...style, faint: true, isBackground: true };
 }

@@ -63,7 +63,7 @@ class Stage extends SimulatedRun {
     const { state, nowUs, cursorSeq, landmarks } = timeline;
     const { headline, detail, problems } = statusOf(state, reportOf(state), nowUs);
     const recent = timeline.between(nowUs - 15_000_000, nowUs).filter(([seq]) => seq <= cursorSeq);
-    const grid = logGrid(state, { columns: 8 });
+    const grid = logGrid(state, { room: 330 });
     return {
       status: headline + detail,
       problems: problems.map(({ title, note, cause }) => `${title} ${note} ${cause?.code}`).join('\n'),

@@ -1,22 +1,8 @@
 # The log grid and the figures below the stage.
 
-grid-latest = Latest
-grid-later = Later
-grid-earlier = Earlier
-grid-browse = Show earlier and routine entries
-grid-shared = same on { $count ->
-        [2] both
-        [3] all three
-        [4] all four
-        [5] all five
-        [6] all six
-        [7] all seven
-       *[other] all { $count }
-    }
-grid-key-own = your latest action, or the entry being explained
 grid-known-elsewhere = committed, but this replica does not know it yet
 grid-known-nowhere = committed, but no running replica knows it yet
-grid-key-routine = Routine entries are hidden, and their messages are dots: lease renewals and status reports.
+grid-bars = Thin bars are the traffic and the cluster's own records.
 grid-is-unannounced = Slot { $slot } is chosen, but no running replica knows it yet
 grid-on-majority = Entry { $slot } is on a majority, but no running replica has marked it as committed
 grid-menu-title = Slot { $slot } on { $node }
@@ -34,14 +20,13 @@ grid-per-read = per read
 grid-latest-unanswered = the latest request got no result
 grid-throughput = { $rate } requests/s; { $commits }
 
-## Cell labels, of at most seven letters. `name` is empty if it does not fit.
+## Cell labels, of at most nine letters. `name` is empty if it does not fit.
 
 grid-entry-no-op = no-op
 grid-entry-leader-started = leader
 grid-entry-open-session = connect
 grid-entry-lease = lease
 grid-entry-snapshot = snapshot
-grid-entry-more = batch
 grid-entry-put = write { $name }
 grid-entry-get = read { $name }
 grid-entry-cas = cas { $name }
@@ -54,6 +39,7 @@ grid-entry-submit = submit
 grid-entry-deploy = deploy
 grid-entry-new = new { $name }
 grid-entry-bind = place { $name }
+grid-entry-placed = { $name } on { $node }
 grid-entry-pending = { $name } waits
 grid-entry-unschedulable = { $name } waits
 grid-entry-running = { $name } runs
@@ -80,7 +66,7 @@ grid-entry-slots = { $count ->
     [one] Slot
    *[other] Slots
   } { $slots }
-grid-has-votes = Slot { $slot } has { $votes } of { $members } { $members ->
+grid-has-votes = { $entry } has { $votes } of { $members } { $members ->
     [one] vote
    *[other] votes
   }

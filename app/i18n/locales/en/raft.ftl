@@ -170,7 +170,7 @@ raft-ui-nothing-selected = Select a machine, an entry, a message or a pod.
 raft-ui-cluster-agreed = committed up to { $slot }
 raft-ui-grid-is-committed = Entry { $slot } is committed
 raft-grid-committed-through = Committed up to entry { $slot }
-raft-grid-has-votes = Entry { $slot } is on { $votes } of { $members } { $members ->
+raft-grid-has-votes = { $entry } is on { $votes } of { $members } { $members ->
     [one] replica
    *[other] replicas
   }
@@ -184,7 +184,7 @@ raft-grid-fact-proposed = Appended by
 raft-grid-proposer = { PROPOSER($ballot) }, in term { ROUND($ballot) }
 raft-grid-fact-votes = Stored by
 raft-grid-fact-committed = Committed
-raft-ui-grid-needs-votes = Entry { $slot } has { $votes } of the { $needed } { $needed ->
+raft-ui-grid-needs-votes = { $entry } has { $votes } of the { $needed } { $needed ->
     [one] copy
    *[other] copies
   } it needs

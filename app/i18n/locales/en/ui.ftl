@@ -30,7 +30,7 @@ ui-cluster-client-overloaded = overloaded
 ui-cluster-client-timed-out = timed out
 ui-cluster-client-stale = stale value
 ui-cluster-client-redirected = redirected
-ui-cluster-client-no-leader = no leader
+ui-cluster-client-no-leader = waits for a leader
 ui-cluster-request-read = read { $key }
 ui-cluster-request-waits = { $operation } waits
 ui-cluster-key = Key
@@ -42,6 +42,7 @@ ui-cluster-key-timer = election timer
 ui-cluster-key-cut = cut link; an arrow shows a direction that still works
 ui-cluster-key-side = cut off from the other replicas
 ui-cluster-key-link = working link
+ui-cluster-drag-hint = Drag to cut links
 ui-cluster-key-dropped = dropped message
 ui-cluster-key-hollow = Requests are solid, and responses are hollow.
 ui-grid-committed = committed
@@ -55,7 +56,7 @@ ui-grid-behind = { $count } behind
 ui-grid-on-disk = on disk
 ui-grid-no-quorum = Replicas that can vote: { $votes }, of { $needed } needed
 ui-grid-is-committed = Slot { $slot } is chosen
-ui-grid-needs-votes = Slot { $slot } has { $votes } of the { $needed } { $needed ->
+ui-grid-needs-votes = { $entry } has { $votes } of the { $needed } { $needed ->
     [one] vote
    *[other] votes
   } it needs

@@ -1,14 +1,8 @@
 # The log grid and the figures below the stage.
 
-grid-latest = 最新
-grid-later = 较新
-grid-earlier = 较早
-grid-browse = 显示较早的条目和例行条目
-grid-shared = { $count } 个副本都相同
-grid-key-own = 你最近的操作，或正在讲解的条目
 grid-known-elsewhere = 已提交，但此副本还不知道
 grid-known-nowhere = 已提交，但运行中的副本都还不知道
-grid-key-routine = 例行条目（续租约和状态报告）已隐藏，其消息显示为小圆点。
+grid-bars = 细条是背景流量和集群自身的记录。
 grid-is-unannounced = 槽位 { $slot } 已选定，但运行中的副本都还不知道
 grid-on-majority = 条目 { $slot } 已保存在多数派上，但运行中的副本都还没有把它标为已提交
 grid-menu-title = { $node } 上的槽位 { $slot }
@@ -33,7 +27,6 @@ grid-entry-leader-started = 就任
 grid-entry-open-session = 连接
 grid-entry-lease = 租约
 grid-entry-snapshot = 快照
-grid-entry-more = 批量
 grid-entry-put = 写入{ $name }
 grid-entry-get = 读取{ $name }
 grid-entry-cas = CAS { $name }
@@ -46,6 +39,7 @@ grid-entry-submit = 新任务
 grid-entry-deploy = 部署
 grid-entry-new = 新建{ $name }
 grid-entry-bind = 绑定{ $name }
+grid-entry-placed = { $name } 在 { $node }
 grid-entry-pending = { $name }等待
 grid-entry-unschedulable = { $name }等待
 grid-entry-running = { $name }运行
@@ -69,4 +63,4 @@ grid-entry-add = 添加{ $name }
 grid-entry-forget-node = 移除{ $name }
 grid-committed-through = 已选定至槽位 { $slot }
 grid-entry-slots = 槽位 { $slots }
-grid-has-votes = 槽位 { $slot } 已获 { $votes }/{ $members } 票
+grid-has-votes = { $entry } 已获 { $votes }/{ $members } 票

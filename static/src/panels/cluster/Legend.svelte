@@ -5,16 +5,10 @@ The key to every shape and colour of the replicas, their messages and the log.
 <script lang="ts">
   import { ballotText, formatMessage, termName, ui, type Ballot } from '../../i18n';
   import { familiesOf, LEGEND } from '../../model/message_styles';
-  import { hidesRoutine } from '../../model/replicated_log';
   import { ballotName, termColour } from '../../model/terms';
   import { useApp } from '../../page/app.svelte';
   import MessageGlyph from '../../widgets/MessageGlyph.svelte';
 
-  interface Props {
-    ballots: readonly Ballot[];
-  }
-
-  let { ballots }: Props = $props();
   const CELLS = ['committed', 'stored', 'lost', 'learned', 'snapshot', 'hole'];
   const SHAPES = ['marker', 'violated', 'leader', 'stale', 'timer', 'link', 'cut', 'side'];
   const app = useApp();
@@ -23,10 +17,6 @@ The key to every shape and colour of the replicas, their messages and the log.
 
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 <ul tabindex="0" aria-label={ui('cluster-key')}>
-  {#each ballots as ballot (ballotText(ballot))}
-    <li><i style:background="var(--{termColour(ballot)})"></i>{ballotName(ballot)}</li>
-  {/each}
-  <li><i class="own"></i>{formatMessage('grid', 'key-own')}</li>
   {#each CELLS as cell (cell)}<li><i class={cell}></i>{ui(`grid-${cell}`)}</li>{/each}
   {#each SHAPES.filter((shape) => shape !== 'timer' || !app.isTest) as shape (shape)}<li>
       <i class={shape}></i>{ui(`cluster-key-${shape}`)}
@@ -36,7 +26,6 @@ The key to every shape and colour of the replicas, their messages and the log.
   {/each}
   <li><MessageGlyph dropped />{ui('cluster-key-dropped')}</li>
   <li>{ui('cluster-key-hollow')}</li>
-  {#if hidesRoutine(app.timeline.state)}<li>{formatMessage('grid', 'key-routine')}</li>{/if}
 </ul>
 
 <style>

@@ -1,16 +1,14 @@
 <!--
 @component
-The replicated log as an aligned grid: one row per replica, one column per slot, and one colour per term or ballot. A cell opens a
-menu with its history. The grid is one tab stop, within which arrow keys move.
+The replicated log as an aligned grid: one row per replica, one column per slot, and one colour per term or ballot. Pointing at a cell
+names it, and a click opens its history. The grid is one tab stop, within which arrow keys move.
 -->
 <script lang="ts">
   import { following } from '../../follow/following.svelte';
   import RuleCard from '../../follow/RuleCard.svelte';
-  import { ballotText, formatMessage, ui } from '../../i18n';
+  import { formatMessage, ui } from '../../i18n';
   import { leaderOf } from '../../model/health/leaders';
-  import { isAbout } from '../../model/entry_label';
   import { replicaMarksOf } from '../../model/health';
-  import { commitOf } from '../../model/replicated_log';
   import { isManual } from '../../model/state';
   import { termColour } from '../../model/terms';
   import { useApp } from '../../page/app.svelte';
@@ -22,7 +20,7 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
   import Legend from './Legend.svelte';
   import { followedPod, isAsking } from './lesson.svelte';
   import { nextCell, receivedSnapshots } from './log_grid';
-  import { factsOf, lossOf, progressOf } from './log_summary';
+  import { describeCell, factsOf, lossOf, progressOf } from './log_summary';
   import { cellText, logLayout, ROW_MIN } from './log_layout';
   import LogTable from './LogTable.svelte';
   import Pips from './Pips.svelte';
@@ -43,25 +41,25 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
   const app = useApp();
   const stage = useStage();
   const history = stage.throttled();
-  const run = $derived(app.meta?.run);
   let width = $state(0);
   let height = $state(0);
   let headerHeight = $state(0);
-  /** The last slot in view, while the reader pages through the log. */
-  let until = $derived<number | undefined>(void [run, following.stepping]);
   let menu = $state.raw<{ node: string; slot: number; anchor: Element }>();
+  /** The cell under the pointer or with the focus. */
+  let pointed = $state.raw<{ node: string; slot: number }>();
   /** The row and column of the cell that last had the focus. */
   let focused = $state.raw<readonly [number, number]>([0, Infinity]);
 
   const showsRule = $derived(following.stepping && !small);
   const { mode } = $derived(stage);
   const explores = $derived(mode === 'explore');
-  /** A small stage hides the header, and with it the buttons that page through the log. */
+  /** A small stage hides the header. */
   const hasHeader = $derived(headerHeight > 0 && !small);
   const manual = $derived(isManual(stage.state));
   const plain = $derived(stage.look?.plain === true);
   const slot = $derived(Number((stage.subject ?? stage.look)?.slot) || 0);
   const followedSlot = $derived(following.stepping ? (following.step?.slots.at(-1) ?? 0) : 0);
+  const selectedSlot = $derived(app.selection?.kind === 'slot' ? Number(app.selection.id) : 0);
   const pod = $derived(stage.isStored ? '' : followedPod(app));
   const asking = $derived(!stage.isStored && isAsking(app));
   const scene = $derived.by(() => {
@@ -72,8 +70,7 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
       {
         wideCells,
         plain,
-        until,
-        slot: slot || menu?.slot || followedSlot,
+        slots: [slot, menu?.slot ?? 0, followedSlot, selectedSlot],
         pod,
         snapshots: receivedSnapshots(landmarks, cursorSeq),
         disputed: violations.slots,
@@ -82,41 +79,32 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
     );
     return {
       ...grid,
-      progress: asking ? undefined : progressOf(state, grid, slot || grid.podSlot),
+      progress: asking ? undefined : progressOf(state, grid, slot || grid.podSlot, !grid.isDetailed),
       loss: lossOf(state, grid, violations.claims),
       leader: leaderOf(state),
       cutOff: grid.log.nodes.filter((node) => replicaMarksOf(state)(node) === 'cut'),
     };
   });
-  const { count, scale, rowHeight, tall } = $derived(scene);
-  /** A log that has no entry yet shows its first slots. */
-  const unused = $derived(
-    scene.columns.length === 0 && scene.rows.every(({ note }) => note === '') && scene.log.commitIndex === 0
-      ? Array.from({ length: count }, (_, index) => index + 1)
-      : [],
-  );
-  /** The newest slot in view that this user's last command led to. */
-  const ownSlot = $derived.by(() => {
-    const { accepted } = app;
-    if (followedSlot || !accepted || accepted.run !== run) return followedSlot;
-    return scene.columns.findLast(({ slot }) => {
-      const commit = commitOf(history.state, slot);
-      return (
-        commit && commit.seq > accepted.seq && accepted.commands.some((one) => isAbout(commit.value, one))
-      );
-    })?.slot;
-  });
-  const isMarked = (column: number): boolean => column === slot || column === scene.podSlot;
+  const { scale, rowHeight, tall, isDetailed } = $derived(scene);
+  const isMarked = (column: number): boolean => [slot, scene.podSlot, followedSlot].includes(column);
   const scrolls = $derived(following.stepping || small || explores);
   const tabStop = $derived(nextCell(scene.rows, focused));
+  const cellAt = (at: { node: string; slot: number }) =>
+    scene.rows.find(({ node }) => node === at.node)?.cells[
+      scene.columns.findIndex(({ slot }) => slot === at.slot)
+    ];
   const facts = $derived.by(() => {
-    const column = scene.columns.findIndex((one) => one.slot === menu?.slot);
-    const cell = scene.rows.find(({ node }) => node === menu?.node)?.cells[column];
+    const cell = menu && cellAt(menu);
     return (
       menu &&
       cell && { rows: factsOf(history.state, scene, menu.slot, cell), hasEntry: cell.copy !== undefined }
     );
   });
+  const pointedText = $derived.by(() => {
+    const cell = pointed && cellAt(pointed);
+    return pointed && cell ? describeCell(scene.log, pointed.slot, cell) : '';
+  });
+  const hasBars = $derived(scene.columns.some(({ isLabelled }) => !isLabelled));
 
   $effect(() => {
     if (!facts) menu = undefined;
@@ -124,14 +112,6 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
 
   function toggleMenu(anchor: Element, node: string, slot: number): void {
     if (!stage.isStored) menu = menu?.anchor === anchor ? undefined : { node, slot, anchor };
-  }
-
-  function itemsOf(subject: { kind: 'slot'; slot: number; node: string }, hasEntry: boolean) {
-    const follow = { label: formatMessage('grid', 'follow'), run: () => following.start(app, subject) };
-    const browse = { label: formatMessage('grid', 'browse'), run: () => (until = subject.slot) };
-    const canBrowse =
-      until === undefined && mode !== 'lesson' && hasHeader && scene.log.slots.size > scene.columns.length;
-    return [...(hasEntry ? [follow] : []), ...(canBrowse ? [browse] : [])];
   }
 
   function moveFocus(
@@ -153,21 +133,6 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
     box.scrollTop += Math.max(0, inner.bottom - outer.bottom) - Math.max(0, outer.top - inner.top);
   });
 </script>
-
-{#snippet turn(name: string, to?: number, disabled = false)}
-  <button class="button small" {disabled} onclick={() => (until = to)}>{formatMessage('grid', name)}</button>
-{/snippet}
-
-{#snippet shared()}
-  <button
-    class="shared"
-    disabled={!hasHeader}
-    title={formatMessage('grid', 'browse')}
-    onclick={() => (until = scene.fold?.until)}
-  >
-    {formatMessage('grid', 'shared', { count: scene.rows.length })}
-  </button>
-{/snippet}
 
 {#snippet summary(brief: boolean)}
   <div class="summary" class:brief>
@@ -191,19 +156,13 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
 >
   <div class="header" class:sr={small} bind:clientHeight={headerHeight}>
     <CardHeader {id} title={ui(plain ? 'cluster-log-plain' : 'cluster-log')}>
-      {#if until !== undefined}
-        {@const slots = [...scene.log.slots.keys()]}
-        {@const end = slots.indexOf(scene.columns.at(-1)?.slot ?? 0)}
-        {@render turn('earlier', slots[Math.max(0, end - count)], end < count)}
-        {@render turn('later', slots[end + count] ?? slots.at(-1), end === slots.length - 1)}
-        {@render turn('latest')}
-      {:else if !plain && !small}
+      {#if !plain && !small}
         {#if explores && hasHeader}{@render summary(true)}{/if}
         <Popover label={ui('cluster-key')} placement="bottom-end">
           {#snippet trigger()}<span class="button small quiet" data-off-slides>
               {ui('cluster-key')}
             </span>{/snippet}
-          <Legend ballots={scene.ballots} />
+          <Legend />
         </Popover>
       {/if}
     </CardHeader>
@@ -218,6 +177,7 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
     <LogTable
       columns={scene.columns.map((column) => ({
         ...column,
+        label: column.isLabelled ? column.slot : '',
         marked: isMarked(column.slot),
         violated: violations.slots.includes(column.slot),
       }))}
@@ -227,43 +187,41 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
         apart: scene.cutOff.includes(row.node),
       }))}
       rowHeight={Math.max(rowHeight, scrolls ? ROW_MIN * scale : 0)}
-      fold={scene.fold && { span: scene.fold.span, range: `1–${scene.fold.until}`, content: shared }}
       minor={explores}
-      parentWidth={width}
-      {count}
+      detailed={isDetailed}
       {tall}
       {scale}
-      {unused}
       labelledBy={id}
     >
       {#snippet entry(row, index)}
         {@const { node, cells } = scene.rows[row]!}
-        {@const { state, description, ballot } = cells[index]!}
-        {@const column = scene.columns[index]!}
-        {@const { label, note } = cellText(scene, cells[index]!, index, {
-          mode,
-          manual,
-          small,
-          plain,
-          isMarked: isMarked(column.slot) || violations.slots.includes(column.slot),
-        })}
+        {@const cell = cells[index]!}
+        {@const column = scene.columns[index]!.slot}
+        {@const isViolated = violations.slots.includes(column)}
+        {@const context = { mode, manual, small, plain, isMarked: isMarked(column) || isViolated }}
+        {@const { label, note } = cellText(scene, cell, index, context)}
+        {@const isPointed = pointed?.slot === column && pointed.node === node}
+        {@const description = label || isPointed ? describeCell(scene.log, column, cell) : column}
         <button
-          class="entry {state}"
-          class:dimmed={following.dims('slot', column.slot) ||
-            (mode === 'slide' && slot > 0 && column.slot !== slot && state !== 'lost')}
-          class:own={column.slot === ownSlot}
-          class:slot={isMarked(column.slot)}
-          class:violated={violations.slots.includes(column.slot)}
-          style:--term="var(--{termColour(ballot)})"
-          title="{cells[index]!.label} {ballot ? ballotText(ballot) : ''} · {description}"
+          class="entry {cell.state}"
+          class:bar={label === ''}
+          class:dimmed={following.dims('slot', column) ||
+            (mode === 'slide' && slot > 0 && column !== slot && cell.state !== 'lost')}
+          class:slot={isMarked(column)}
+          class:violated={isViolated}
+          style:--term="var(--{termColour(cell.copy?.ballot)})"
+          title={isPointed ? pointedText : undefined}
           tabindex={tabStop?.[0] === row && tabStop[1] === index ? 0 : -1}
           aria-haspopup="dialog"
-          onclick={(event) => toggleMenu(event.currentTarget, node, column.slot)}
-          onfocus={() => (focused = [row, index])}
-          onkeydown={(event) => moveFocus(event, [row, index])}
           aria-label="{label} {note}: {node}, {description}"
+          onclick={(event) => toggleMenu(event.currentTarget, node, column)}
+          onpointerenter={() => (pointed = { node, slot: column })}
+          onpointerleave={() => (pointed = undefined)}
+          onfocus={() => ([focused, pointed] = [[row, index], { node, slot: column }])}
+          onblur={() => (pointed = undefined)}
+          onkeydown={(event) => moveFocus(event, [row, index])}
         >
-          <b>{label}</b>
+          {#if label}<b>{label}</b>{/if}
           {#if note}<small>{note}</small>{/if}
         </button>
       {/snippet}
@@ -272,16 +230,19 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
   {#if showsRule && app.isTest}
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
     <div class="input" tabindex="0"><InputDetails node={following.step?.nodes[0] ?? ''} /></div>
-  {:else if showsRule}<RuleCard />{:else if !plain && !small && !(explores && hasHeader)}{@render summary(
-      false,
-    )}{/if}
+  {:else if showsRule}<RuleCard />
+  {:else if explores && hasHeader && !isDetailed}
+    <p class="pointed" data-pointed>{pointedText || (hasBars ? formatMessage('grid', 'bars') : '')}</p>
+  {:else if !plain && !small && !(explores && hasHeader)}{@render summary(false)}{/if}
   {#if menu && facts}
     {@const subject = { kind: 'slot', slot: menu.slot, node: menu.node } as const}
     {#key menu}
       <ContextMenu
         title={formatMessage('grid', 'menu-title', subject)}
         anchor={menu.anchor}
-        items={itemsOf(subject, facts.hasEntry)}
+        items={facts.hasEntry
+          ? [{ label: formatMessage('grid', 'follow'), run: () => following.start(app, subject) }]
+          : []}
         onclose={() => (menu = undefined)}
       >
         <dl>
@@ -306,6 +267,10 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
   }
   dt {
     color: var(--ink-2);
+  }
+  .drawing {
+    overflow-x: clip;
+    overflow-clip-margin: 3px;
   }
   .squeezed {
     overflow: hidden auto;
@@ -344,19 +309,14 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
     font-size: var(--t-minor);
     line-height: 1.1;
   }
-  .shared {
-    position: absolute;
-    inset: 1px 2px;
-    padding: 0 0.4em;
-    border-radius: var(--r-1);
-    background: var(--surface-2);
+  .pointed {
+    flex: none;
+    height: 1.7em;
+    overflow: hidden;
     color: var(--ink-3);
-    line-height: 1.3;
-    opacity: 1;
-    white-space: normal;
-  }
-  .shared:hover:enabled {
-    background: var(--surface-3);
-    color: var(--ink);
+    font-size: var(--t-minor);
+    line-height: 2;
+    text-overflow: ellipsis;
+    white-space: nowrap;
   }
 </style>

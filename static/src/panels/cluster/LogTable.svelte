@@ -1,10 +1,11 @@
 <!--
 @component
 The drawing of the log grid: one row per replica and one column per slot. The caller renders each entry, as an element with the classes
-`entry` and its state, and with its colour in `--term`.
+`entry`, its state and perhaps `bar`, and with its colour in `--term`.
 -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import { GAP } from './log_grid';
   import { NAME_WIDTH } from './log_layout';
 
   /** A column for something other than entries, such as the replicas' terms. */
@@ -30,28 +31,25 @@ The drawing of the log grid: one row per replica and one column per slot. The ca
   interface Props {
     columns: readonly {
       slot: number;
-      label?: string;
+      width: number;
+      /** The text above it. */
+      label: string | number;
       afterGap?: boolean;
       marked?: boolean;
       violated?: boolean;
     }[];
     rows: readonly Row[];
-    /** The number of columns that there is room for. */
-    count: number;
     rowHeight: number;
     /** An entry has two lines. */
     tall: boolean;
     entry: Snippet<[row: number, column: number]>;
-    /** The shared prefix, as one cell before the columns. */
-    fold?: { span: number; range: string; content: Snippet } | undefined;
     scale?: number;
     /** Use the size of secondary text. */
     minor?: boolean;
+    /** Show the columns' labels and the commit markers. */
+    detailed?: boolean;
     /** Without it, the table fills its positioned parent's width. */
-    cellWidth?: number;
-    parentWidth?: number;
-    /** The slots to show as placeholders. */
-    unused?: readonly number[];
+    sized?: boolean;
     before?: readonly Field[];
     after?: readonly Field[];
     field?: Snippet<[node: string, field: Field]>;
@@ -61,88 +59,72 @@ The drawing of the log grid: one row per replica and one column per slot. The ca
   let {
     columns,
     rows,
-    count,
     rowHeight,
     tall,
     entry,
-    fold,
     scale = 1,
     minor = false,
-    cellWidth,
-    parentWidth = 0,
-    unused = [],
+    detailed = true,
+    sized = false,
     before = [],
     after = [],
     field,
     labelledBy,
   }: Props = $props();
-  const free = $derived(count - (fold?.span ?? 0));
-  // When spans change, Firefox keeps surplus columns, which would share the room with any that have no width.
-  const columnWidth = $derived(cellWidth ?? Math.max(1, (parentWidth - NAME_WIDTH * scale) / count));
-  const width = $derived(
-    cellWidth && [...before, ...after].reduce((sum, one) => sum + one.width, NAME_WIDTH + count * cellWidth),
-  );
+  const widths = $derived([
+    NAME_WIDTH,
+    ...before.map(({ width }) => width),
+    ...columns.map(({ width, afterGap }) => width + (afterGap ? GAP : 0)),
+    ...after.map(({ width }) => width),
+  ]);
 </script>
 
 <table
   class:tall
   class:minor
-  class:sized={width}
-  style:width={width && `${width}px`}
+  class:sized
+  style:width={sized ? `${widths.reduce((sum, width) => sum + width)}px` : undefined}
+  style:--gap="{GAP * scale}px"
   style:font-size="{(minor ? 12 : 14) * scale}px"
   style:--row="{rowHeight}px"
   aria-labelledby={labelledBy}
 >
   <colgroup>
-    <col style:width="{NAME_WIDTH * scale}px" />
-    {#each before as one (one.name)}<col style:width="{one.width}px" />{/each}
-    <col span={count} style:width="{columnWidth}px" /><col style:width="0" />
-    {#each after as one (one.name)}<col style:width="{one.width}px" />{/each}
+    {#each widths as width, index (index)}<col style:width="{width * scale}px" />{/each}
+    {#if !sized}<col />{/if}
   </colgroup>
-  <thead>
-    <tr>
-      <td></td>
-      {#each before as { name, label } (name)}<th scope="col">{label}</th>{/each}
-      {#if fold}<td class="range" colspan={fold.span}>{fold.range}</td>{/if}
-      {#each columns as { slot, label, afterGap, marked, violated }, index (index)}
-        <th scope="col" class:gap={afterGap} class:marked class:violated>{label ?? slot}</th>
-      {/each}
-      {#each unused as number (number)}<th scope="col">{number}</th>{/each}
-      <td colspan={free - columns.length - unused.length + 1}></td>
-      {#each after as { name, label } (name)}<th scope="col">{label}</th>{/each}
-    </tr>
-  </thead>
+  {#if detailed}
+    <thead>
+      <tr>
+        <td></td>
+        {#each before as { name, label } (name)}<th scope="col">{label}</th>{/each}
+        {#each columns as { slot, label, afterGap, marked, violated } (slot)}
+          {#if label === ''}<td></td>
+          {:else}<th scope="col" class:gap={afterGap} class:marked class:violated>{label}</th>{/if}
+        {/each}
+        {#each after as { name, label } (name)}<th scope="col">{label}</th>{/each}
+      </tr>
+    </thead>
+  {/if}
   <tbody>
     {#each rows as { node, down, leader, apart, cells, committed, note, cutFromPrevious }, row (node)}
       <tr class:down class:cut={cutFromPrevious} data-log={node}>
-        <th scope="row" class:leader class:apart class:marker={committed === 0 && !fold} title={node}>
+        <th scope="row" class:leader class:apart class:marker={detailed && committed === 0} title={node}>
           {node}
         </th>
         {#each before as one (one.name)}<td>{@render field?.(node, one)}</td>{/each}
-        {#if fold && row === 0}
-          <td class="fold" colspan={fold.span} rowspan={rows.length} data-fold>{@render fold.content()}</td>
-        {/if}
-        {#each cells as { state }, index (index)}
-          {@const column = columns[index]!}
+        {#each columns.slice(0, cells.length) as { slot, afterGap }, index (slot)}
           <td
-            class:marker={committed === index + 1}
-            class:gap={column.afterGap}
-            data-slot={column.slot}
-            data-cell={state}
+            class:marker={detailed && committed === index + 1}
+            class:gap={afterGap}
+            data-slot={slot}
+            data-cell={cells[index]?.state}
           >
             {@render entry(row, index)}
           </td>
         {/each}
-        {#each unused as number (number)}<td><div class="entry unused"></div></td>{/each}
-        <td
-          class="note"
-          class:roomy={cells.length < free}
-          colspan={free - cells.length - unused.length + 1}
-          title={note}
-        >
-          {note}
-        </td>
         {#each after as one (one.name)}<td>{@render field?.(node, one)}</td>{/each}
+        {#if !sized}<td class="note" title={note}><span>{note}</span></td>{/if}
       </tr>
     {/each}
   </tbody>
@@ -174,10 +156,11 @@ The drawing of the log grid: one row per replica and one column per slot. The ca
     padding: 0;
     line-height: 1.15;
   }
-  thead th,
-  .range {
-    text-align: center;
+  thead tr {
     height: 1.55em;
+  }
+  thead th {
+    text-align: center;
     color: var(--ink-3);
     font-weight: 400;
     font-variant-numeric: tabular-nums;
@@ -190,10 +173,13 @@ The drawing of the log grid: one row per replica and one column per slot. The ca
     color: var(--bad);
     font-weight: 700;
   }
-  thead .gap::before {
+  th.gap {
+    padding-left: var(--gap);
+  }
+  td.gap::before {
     content: '⋯';
-    position: absolute;
-    left: -0.5em;
+    color: var(--ink-3);
+    font-size: var(--gap);
   }
   tbody th {
     text-align: left;
@@ -210,7 +196,7 @@ The drawing of the log grid: one row per replica and one column per slot. The ca
   tbody td {
     height: var(--row);
   }
-  .cut > * {
+  .cut {
     background: repeating-linear-gradient(to right, var(--bad) 0 5px, transparent 0 9px) top / 100% 1px
       no-repeat;
   }
@@ -221,9 +207,6 @@ The drawing of the log grid: one row per replica and one column per slot. The ca
     z-index: 1;
     width: 2px;
     background: var(--ink);
-  }
-  .minor .marker::after {
-    background: var(--line-strong);
   }
   th.marker::after {
     right: 0;
@@ -247,13 +230,9 @@ The drawing of the log grid: one row per replica and one column per slot. The ca
     inset-block: 2px;
     flex-direction: column;
   }
-  td.gap > :global(.entry) {
-    left: 5px;
-  }
   td :global(b) {
     max-width: 100%;
     font-weight: 550;
-    letter-spacing: -0.02em;
     overflow: hidden;
     text-overflow: ellipsis;
   }
@@ -276,7 +255,7 @@ The drawing of the log grid: one row per replica and one column per slot. The ca
     border-color: transparent;
     background: color-mix(in srgb, var(--term) 13%, var(--surface));
   }
-  tr:not(.down) td > :global(.committed:is(.own, .slot, .violated):not(.dimmed)) {
+  tr:not(.down) td > :global(.committed:is(.slot, .violated):not(.dimmed)) {
     background: var(--term);
     color: var(--surface);
   }
@@ -313,13 +292,29 @@ The drawing of the log grid: one row per replica and one column per slot. The ca
   }
   td :global(.snapshot b) {
     font-weight: 400;
-    letter-spacing: -0.06em;
   }
   td > :global(.hole) {
     border: 1.5px dotted var(--line-strong);
   }
   td > :global(.unused) {
     border: 1px solid var(--line);
+  }
+  td > :global(.entry.bar) {
+    inset-inline: 1px;
+    min-width: 0;
+    border-style: solid;
+    border-width: 1px;
+    border-radius: 2px;
+  }
+  td > :global(.bar:is(.committed, .learned):not(.dimmed)) {
+    border-color: transparent;
+    background: color-mix(in srgb, var(--term) 45%, var(--surface));
+  }
+  td > :global(.bar.hole) {
+    border-style: dotted;
+  }
+  td.gap > :global(.entry) {
+    left: calc(var(--gap) + 1px);
   }
   td > :global(.empty) {
     border: 0;
@@ -336,15 +331,11 @@ The drawing of the log grid: one row per replica and one column per slot. The ca
   td > :global(.entry.violated) {
     outline: 2px solid var(--bad);
   }
-  .note {
-    padding-left: 0.5em;
-    letter-spacing: -0.02em;
+  .note span {
+    position: absolute;
+    left: 0.5em;
+    translate: 0 -50%;
     color: var(--ink-3);
-    overflow: hidden;
-    text-overflow: ellipsis;
-  }
-  .roomy {
-    overflow: visible;
   }
   @media (forced-colors: active) {
     td > :global(.committed) {

@@ -45,6 +45,7 @@ A storage node on the stage or on a phone: its term or ballot, its election time
 {#snippet disc()}
   <span class="disc" class:highlighted title="{node} {label} {ballotLabel}">
     <b>{node}</b>
+    <span class="sr">{label}</span>
     {#if detail}<small>{detail}</small>{/if}
   </span>
 {/snippet}
@@ -67,7 +68,7 @@ A storage node on the stage or on a phone: its term or ballot, its election time
   {/if}
   {@render control(disc)}
   {#if role}
-    <span class="role" style={boxStyle({ ...role, x: role.x - at.x, y: role.y - at.y })}>
+    <span class="role" aria-hidden="true" style={boxStyle({ ...role, x: role.x - at.x, y: role.y - at.y })}>
       {#each role.lines as line, index (index)}<span>{line}</span>{/each}
       {#if tally && role.hasPips}<Pips {...tally} />{/if}
     </span>

@@ -15,7 +15,7 @@ The consensus layer: the storage nodes with their roles, terms and election time
   import { allows, isPicture } from '../actions/commands';
   import NodeMenu from '../actions/NodeMenu.svelte';
   import Intruder from './Intruder.svelte';
-  import { boxStyle, centreOf } from './labels';
+  import { boxStyle, centreOf, freeLabel } from './labels';
   import { isAsking, loadRecentEntries } from './lesson.svelte';
   import { agreedText } from './log_summary';
   import NodeButton from './NodeButton.svelte';
@@ -97,6 +97,11 @@ The consensus layer: the storage nodes with their roles, terms and election time
     const running = machines.clients.filter((node) => isUp(stage.state, node));
     return running.find((node) => app.group.has(node)) ?? running[0];
   });
+  const hint = $derived.by(() => {
+    if (mode !== 'explore' || small || writer === undefined || app.embedded || app.accepted !== null)
+      return undefined;
+    return freeLabel(ui('cluster-drag-hint'), [{ x: 0, y: height - scene.fontPx }], scene.space);
+  });
   const note = $derived.by(() => {
     if (plain) return '';
     if (!small) return ui('cluster-consensus', { protocol: ui(`protocol-${protocolOf(stage.state)}`) });
@@ -154,6 +159,7 @@ The consensus layer: the storage nodes with their roles, terms and election time
         {majority}
         {fontPx}
       />
+      {#if hint}<p class="hint" style={boxStyle(hint)} data-off-slides>{hint.text}</p>{/if}
       <Outlines outlines={scene.outlines} />
       {#if !stage.isStored}
         <Traffic
@@ -192,7 +198,7 @@ The consensus layer: the storage nodes with their roles, terms and election time
           highlighted={stage.highlighted.has(scene.intruder.node)}
         />{/if}
       {#each replicas as replica, index (replica.node)}
-        {@const { node, label, ballotLabel, region } = replica}
+        {@const { node, ballotLabel, region } = replica}
         {@const role = scene.roles.get(node)}
         <Replica
           {replica}
@@ -205,7 +211,7 @@ The consensus layer: the storage nodes with their roles, terms and election time
           violated={violated.includes(node)}
         >
           {#snippet control(disc)}
-            <NodeButton {node} description={`${label} ${ballotLabel} ${region}`.trimEnd()} children={disc} />
+            <NodeButton {node} description={`${ballotLabel} ${region}`.trimEnd()} children={disc} />
           {/snippet}
         </Replica>
       {/each}
@@ -224,6 +230,13 @@ The consensus layer: the storage nodes with their roles, terms and election time
   }
   .drawing:not(:last-child) {
     margin-bottom: 0.3em;
+  }
+  .hint {
+    position: absolute;
+    color: var(--ink-3);
+    font-size: var(--minor);
+    white-space: nowrap;
+    pointer-events: none;
   }
   .more {
     position: absolute;

@@ -4,6 +4,7 @@ The box of a client or of the API server.
 -->
 <script lang="ts">
   import type { Rect } from '../../geometry/plane';
+  import { ui } from '../../i18n';
   import { boxStyle, LINE_HEIGHT } from './labels';
   import NodeButton from './NodeButton.svelte';
   import type { BoxLine, Requester } from './requesters';
@@ -30,6 +31,7 @@ The box of a client or of the API server.
       class="requester {state}"
       class:client={isClient}
       class:apart
+      class:patient={problem === ui('cluster-client-no-leader')}
       class:highlighted
       title={description}
       data-client={isClient ? node : undefined}
@@ -68,6 +70,7 @@ The box of a client or of the API server.
     white-space: nowrap;
   }
   b,
+  .patient em,
   .idle span {
     color: var(--ink-3);
     font-weight: 400;

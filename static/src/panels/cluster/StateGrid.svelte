@@ -165,13 +165,13 @@ them in.
   <LogTable
     columns={Array.from({ length: count }, (_, at) => ({
       slot: at + 1,
-      ...(isSingle && { label: say('paxos-accepted') }),
+      width: CELL_WIDTH[protocol],
+      label: isSingle ? say('paxos-accepted') : at + 1,
     }))}
     {rows}
-    {count}
     {before}
     {after}
-    cellWidth={CELL_WIDTH[protocol]}
+    sized
     rowHeight={ROW_HEIGHT}
     tall
   >

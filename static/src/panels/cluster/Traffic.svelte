@@ -75,6 +75,7 @@ Its `Surface` makes them respond to the pointer.
       look: stage.look,
       subject: stage.subject,
       hidden: stageView.hidden,
+      selected: app.selection?.kind === 'message' ? app.selection.id : undefined,
       isMuted: following.stepping ? (id) => following.dims('message', id) : undefined,
     }),
   );

@@ -7,15 +7,15 @@ The network at rest: distant regions, the areas that are cut off, and the links 
   import type { Label } from './labels';
   import { arrowPath, linePath, routePath, stubOf, type Area, type Wire, type WireKind } from './network';
   import type { Region } from './regions';
-  import type { Feed } from './requesters';
   import type { Segment } from './ring';
+  import type { Route } from './routes';
 
   interface Props {
     places: ReadonlyMap<string, Point>;
     wires: readonly Wire[];
     radius: number;
-    /** The links of the clients and the API server. */
-    feeds?: readonly Feed[];
+    /** The cut links of the clients and the API server. */
+    feeds?: readonly Route[];
     areas?: readonly Area[];
     regions?: readonly Region[];
     /** The caption of the side that is not cut off. */
@@ -40,8 +40,7 @@ The network at rest: distant regions, the areas that are cut off, and the links 
   const paths = $derived({
     quiet: segments('quiet').map(linePath),
     open: segments('open').map(linePath),
-    feed: feeds.filter(({ isBlocked }) => !isBlocked).map(({ route }) => routePath(route)),
-    blocked: feeds.filter(({ isBlocked }) => isBlocked).map(({ route }) => routePath(route)),
+    blocked: feeds.map(routePath),
     severed: stubs.map(linePath),
     cut: segments('cut').map(linePath),
     'one-way': segments('one-way').map(linePath),
@@ -110,8 +109,7 @@ The network at rest: distant regions, the areas that are cut off, and the links 
     stroke: var(--zone-line);
     stroke-width: 0.06em;
   }
-  .wire-open,
-  .wire-feed {
+  .wire-open {
     stroke: var(--link);
   }
   .wire-blocked,

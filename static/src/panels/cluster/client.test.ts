@@ -71,7 +71,12 @@ it('shows a response briefly while an older request is waiting', () => {
 it('does not show an earlier write as a success next to a problem', () => {
   const entries = [invoked(1, 1, ['put', 'x', '7']), ended(2, 1, 'ok', null)];
   const state = cluster(0, { tally: { leadership: { leader: '' } } });
-  expect(clientOf(state, 'w1', entries, SECOND)).toMatchObject({ text: '', problem: 'no leader' });
+  expect(clientOf(state, 'w1', entries, SECOND)).toMatchObject({ text: '', problem: 'waits for a leader' });
+});
+
+it("says nothing of the traffic's requests", () => {
+  const request: WireEntry = [3, 0, null, ['operation-invoked', 'w1', 'w1.bg@0', 1, ['put', 'bg1', '2']], []];
+  expect(clientOf(cluster(1), 'w1', [request], SECOND)).toMatchObject({ state: 'idle', text: '' });
 });
 
 it('knows that a client waits even if its request is no longer in memory', () => {
@@ -80,7 +85,7 @@ it('knows that a client waits even if its request is no longer in memory', () =>
 
 it.each([
   [{}, ''],
-  [{ tally: { leadership: { leader: '' } } }, 'no leader'],
+  [{ tally: { leadership: { leader: '' } } }, 'waits for a leader'],
   [
     {
       partition: {

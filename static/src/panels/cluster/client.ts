@@ -1,8 +1,8 @@
-/** What each key-value client is doing: waiting for a response and why, or the last response that it received. Pure. */
+/** What each key-value client is doing for the user: waiting for a response and why, or the last response that it received. Pure. */
 import { fieldsOf } from '../../history/entry';
 import type { WireEntry } from '../../history/types';
 import { formatLabel, formatMessage, formatValue, ui } from '../../i18n';
-import { isBackgroundName, isBackgroundSession } from '../../model/background';
+import { isBackgroundName, isBackgroundSession, isTrafficOn } from '../../model/background';
 import { reachedLeader } from '../../model/health/leaders';
 import { healthOf } from '../../model/health';
 import { list, number, record, text, type Entities } from '../../model/state';
@@ -19,12 +19,14 @@ export interface Client {
   problem: string;
   /** How long the operation took whose response it shows. */
   latencyUs?: number | undefined;
+  /** That response has only just arrived. */
+  isFresh?: boolean | undefined;
 }
 
 /** A response stays in view for this long although other requests are waiting. */
 const RESPONSE_US = 700_000;
-/** A response to the user stays in view for this long although traffic goes on. */
-const USER_RESPONSE_US = 4_000_000;
+/** A response stays in view for this long although a task is awaited. */
+const FRESH_US = 4_000_000;
 /** A longer key would leave no room for the value that was read. */
 const KEY_MAX = 9;
 
@@ -64,14 +66,16 @@ export function responseOf(
   };
 }
 
+/** Return the letters of a Job's tasks, or "". A Job without consecutive letters has only its Kubernetes name. */
+export const taskLetters = (state: Entities, uid: string): string =>
+  /^[A-Z].*/.exec(jobLabel(state, uid))?.[0] ?? '';
+
 function taskResultOf(
   state: Entities,
   [, , uid, , outcome, result]: WireEntry[3],
 ): Pick<Client, 'state' | 'text'> {
   if (outcome === 'Deleted') return { state: 'idle', text: '' };
-  const label = jobLabel(state, text(uid));
-  // A Job without consecutive letters has only its Kubernetes name, which is not a task's.
-  const task = /^[A-Z]/.test(label) ? label : '';
+  const task = taskLetters(state, text(uid));
   if (outcome === 'Complete' && task !== '' && record(result).primes !== undefined)
     return {
       state: 'answered',
@@ -106,21 +110,17 @@ function activityOf(
       open.delete(key);
     }
   }
-  const [waiting, responses] = [[...open.values()], own.filter(isResponse)];
-  const userRequest = waiting.find((entry) => !isTraffic(entry));
-  const userResponse = responses.findLast(
-    (entry) => !isTraffic(entry) && nowUs - entry[1] < USER_RESPONSE_US,
-  );
-  const ended = userResponse ?? responses.at(-1);
+  const waiting = [...open.values()].filter((entry) => !isTraffic(entry));
+  const ended = own.findLast((entry) => isResponse(entry) && !isTraffic(entry));
   const isFresh =
     ended !== undefined && nowUs - ended[1] < RESPONSE_US && (waiting.at(-1)?.[0] ?? 0) < ended[0];
-  const hidesTraffic = userResponse !== undefined && userRequest === undefined && waiting.length > 0;
-  if (number(state.get('memory', node)?.busy) > 0 && !isFresh && !hidesTraffic) {
-    const request = userRequest ?? waiting[0];
-    const operation = request === undefined ? '' : operationText(list(request[3][4]));
+  // Without traffic, a request that is no longer in memory is the user's too.
+  const isForUser = waiting.length > 0 || (!isTrafficOn(state) && !own.some(isTraffic));
+  if (number(state.get('memory', node)?.busy) > 0 && isForUser && !isFresh) {
+    const operation = waiting[0] === undefined ? '' : operationText(list(waiting[0][3][4]));
     return { state: 'waiting', text: ui('cluster-request-waits', { operation }).trim() };
   }
-  if (ended?.[3][0] === 'task-answered') return taskResultOf(state, ended[3]);
+  if (ended?.[3][0] === 'task-answered') return { ...taskResultOf(state, ended[3]), ended };
   const invoked = ended && invocations.get(ended);
   const operation = list(invoked?.[3][4]);
   if (!ended || !invoked || operation.length === 0) return { state: 'idle', text: '' };
@@ -185,5 +185,6 @@ export function clientOf(
     text: activity.text,
     problem: reason || problem,
     latencyUs: activity.latencyUs,
+    isFresh: activity.ended && nowUs - activity.ended[1] < FRESH_US,
   };
 }

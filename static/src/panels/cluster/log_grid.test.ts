@@ -4,10 +4,12 @@ import { stateOf } from '../../model/fixture';
 import { stageStyle } from '../../model/routine_messages';
 import type { Entities, Fields } from '../../model/state';
 import { entryLabel } from '../../model/entry_label';
-import { extentOf, logGrid, nextCell, type GridOptions } from './log_grid';
+import { BAR, CELL, GAP, logGrid, nextCell, NOTE, type GridOptions } from './log_grid';
 import { factsOf, lossOf, progressOf } from './log_summary';
 
 const MARKS = { committed: '', stored: '?', lost: '!', learned: '*', snapshot: '', hole: '_', empty: '' };
+
+const ROOM = 9 * CELL;
 
 const COMMANDS: Record<string, string[]> = { bind: ['bind', 'db', 'c1'], lease: ['lease', 'c1'] };
 
@@ -54,11 +56,11 @@ function cluster(
   });
 }
 
-/** Return the column numbers, and one line per replica with its cells, its commit marker and its note. */
+/** Return the column numbers, and one line per replica with its cells (a bar is a dot), its commit marker and its note. */
 function drawn(state: Entities, options: Partial<GridOptions> = {}): string[] {
-  const { columns, rows } = logGrid(state, { columns: 4, ...options });
+  const { columns, rows } = logGrid(state, { room: ROOM, ...options });
   const lines = rows.map(({ cells, committed, note }) => {
-    const words = cells.map(({ label, state }) => label + MARKS[state]);
+    const words = cells.map(({ label, state, copy }) => (label || (copy ? '.' : '')) + MARKS[state]);
     if (committed !== undefined) words.splice(committed, 0, '|');
     return [...words, note && `(${note})`].join(' ').trim();
   });
@@ -68,35 +70,28 @@ function drawn(state: Entities, options: Partial<GridOptions> = {}): string[] {
 afterEach(() => useProtocolTerms(''));
 
 describe.each(['raft', 'multipaxos'] as const)('%s', (protocol) => {
-  it('gives each replica its own commit marker, and folds lease renewals away', () => {
-    const state = cluster(protocol, ['a=1 lease b=2 | c=3', 'a=1 lease | b=2', 'a=1 |']);
-    expect(drawn(state)).toEqual(['1 … 3 4', 'a=1 b=2 | c=3?', 'a=1 | b=2?', 'a=1 | (2 behind)']);
+  it("shows every slot, and labels only the user's entries", () => {
+    const state = cluster(protocol, ['a=1 lease bind | lease', 'a=1 lease | bind', 'a=1 |']);
+    expect(drawn(state)).toEqual(['1 2 3 4', 'a=1 . db on c1 | .?', 'a=1 . | db on c1?', 'a=1 |']);
   });
 
-  it.each([
-    [1, [1, 2, 3]],
-    [5, [3, 4, 5]],
-  ])('pages back to slot %i, with routine entries', (until, slots) => {
-    const state = cluster(protocol, Array(3).fill('a=1 b=2 c=3 lease e=5 f=6 |'), [1, 's1']);
-    expect(logGrid(state, { columns: 3, until }).columns.map(({ slot }) => slot)).toEqual(slots);
+  it.each<[Partial<GridOptions>, string]>([
+    [{}, '. . |'],
+    [{ slots: [2] }, '. lease |'],
+    [{ isGuided: true }, 'no-op . |'],
+  ])('labels other entries with %j', (options, row) => {
+    expect(drawn(cluster(protocol, ['no-op lease |']), options)[1]).toBe(row);
   });
 
-  it('counts a lag up to the commit index, although its slot has no column', () => {
-    const full = 'a=1 lease b=2 lease |';
-    expect(drawn(cluster(protocol, [full, full, 'a=1 |'])).at(-1)).toBe('a=1 | (3 behind)');
+  it('counts a lag that is more than entries on their way', () => {
+    const full = 'a=1 lease lease lease lease |';
+    expect(drawn(cluster(protocol, [full, full, 'a=1 |'])).at(-1)).toBe('a=1 | (4 behind)');
   });
 
-  it('shows only the latest slots if leases are not logged', () => {
-    const run = {
-      run: { constants: { heartbeat_us: 1, terms: protocol === 'raft', unlogged_leases: true } },
-    };
-    const full = 'a=1 b=2 c=3 lease e=5 f=6 |';
-    expect(drawn(cluster(protocol, [full, full, 'a=1 |'], [1, 's1'], { run }))).toEqual([
-      '2 3 … 5 6',
-      'b=2 c=3 e=5 f=6 |',
-      'b=2 c=3 e=5 f=6 |',
-      '| (5 behind)',
-    ]);
+  it('scrolls a long log by several bars at a time', () => {
+    const firstSlot = (count: number) =>
+      logGrid(cluster(protocol, [`${'lease '.repeat(count)}|`]), { room: 20 * BAR }).columns[0]!.slot;
+    expect([20, 21, 28, 29, 2000].map(firstSlot)).toEqual([1, 9, 9, 17, 1985]);
   });
 
   it('remembers a commit that only a crashed leader knew of', () => {
@@ -104,7 +99,7 @@ describe.each(['raft', 'multipaxos'] as const)('%s', (protocol) => {
       1: { node: 's1', voters: ['s1', 's2'], value: [['put', 'x', '1']], at_us: 7_250_000, seq: 9 },
     };
     const state = cluster(protocol, ['x=1', '| x=1', '|'], [2, 's2'], { commit });
-    const grid = logGrid(state, { columns: 4 });
+    const grid = logGrid(state, { room: ROOM });
     expect(progressOf(state, grid)?.text).toMatch(
       /1 is (committed|chosen), but no running replica knows it yet/,
     );
@@ -123,7 +118,7 @@ describe.each(['raft', 'multipaxos'] as const)('%s', (protocol) => {
   it("does not give an overwritten entry its successor's commit", () => {
     const commit = { 1: { node: 's2', voters: ['s2', 's3'], value: [['put', 'y', '2']], at_us: 1, seq: 9 } };
     const state = cluster(protocol, ['| x=7', 'y=2@2 |', 'y=2@2 |'], [2, 's2'], { commit });
-    const grid = logGrid(state, { columns: 4 });
+    const grid = logGrid(state, { room: ROOM });
     expect(
       factsOf(state, grid, 1, grid.rows[0]!.cells[0]!)
         .map(([, value]) => value)
@@ -131,34 +126,26 @@ describe.each(['raft', 'multipaxos'] as const)('%s', (protocol) => {
     ).toEqual(['s1 (2 needed)', 'will be overwritten']);
   });
 
-  it('mutes the messages of hidden entries only', () => {
+  it("draws only the messages of the user's entries in the foreground", () => {
     const state = cluster(protocol, ['| lease x=7', '|', '|']);
-    const isFaint = (slot: number, moving = false): boolean => {
-      const label = protocol === 'raft' ? ['append', 1, slot] : ['accept', slot];
-      return stageStyle(
-        state,
-        { kind: String(label[0]), src: 's1', dst: 's2', sent_us: 0, arrives_us: 1, label },
-        moving,
-      ).faint;
-    };
-    expect([isFaint(1), isFaint(2), isFaint(2, true), isFaint(3)]).toEqual([true, false, false, false]);
+    const history = { state, landmarks: [], nowUs: 0, cursorSeq: 0, between: () => [] };
+    const isFaint = (label: (string | number)[], kind = String(label[0]), dst = 's2'): boolean =>
+      stageStyle(history, { kind, src: 's1', dst, sent_us: 0, arrives_us: 1, label }, false).faint;
+    const proposal = (slot: number) => (protocol === 'raft' ? ['append', 1, slot] : ['accept', slot]);
+    expect([1, 2, 3].map((slot) => isFaint(proposal(slot)))).toEqual([true, false, false]);
+    expect([1, 2].map((slot) => isFaint(['commit', slot]))).toEqual([true, false]);
+    const write = ['request', 'put', 'x', '8'];
+    expect(['s1', 's2'].map((dst) => isFaint(write, 'client-request', dst))).toEqual([false, true]);
   });
 
-  it("keeps the end of a crashed replica's disk in view", () => {
-    const full = 'a=1 b=2 c=3 d=4 e=5 f=6 g=7 |';
-    expect(drawn(cluster(protocol, [full, full, 'a=1 b=2']))).toEqual([
-      '2 … 5 6 7',
-      'b=2 e=5 f=6 g=7 |',
-      'b=2 e=5 f=6 g=7 |',
-      'b=2 (5 behind)',
-    ]);
-  });
-
-  it('keeps an entry that will be overwritten in view', () => {
+  it.each([
+    ['x=7', '| x=7! (5 behind)', /^x=7 on s1 will be overwritten: .*2/],
+    ['lease', '| .! (5 behind)', /^(Slot|Entry) 2 on s1 will be overwritten/],
+  ])('keeps %s in view if it will be overwritten', (entry, row, caption) => {
     const majority = 'a=1 b=2@2 c=3@2 d=4@2 e=5@2 f=6@2 |';
-    const state = cluster(protocol, ['a=1 | x=7', majority, majority], [2, 's2']);
-    expect(drawn(state).slice(0, 3)).toEqual(['2 … 4 5 6', '| x=7! (5 behind)', 'b=2 d=4 e=5 f=6 |']);
-    expect(lossOf(state, logGrid(state, { columns: 4 }))).toMatch(/^x=7 on s1 will be overwritten: .*2/);
+    const state = cluster(protocol, [`a=1 | ${entry}`, majority, majority], [2, 's2']);
+    expect(drawn(state, { room: 4 * CELL + GAP + NOTE }).slice(0, 2)).toEqual(['2 … 4 5 6', row]);
+    expect(lossOf(state, logGrid(state, { room: ROOM }))).toMatch(caption);
   });
 
   it('does not call an entry lost while the one that conflicts with it is uncommitted', () => {
@@ -166,13 +153,12 @@ describe.each(['raft', 'multipaxos'] as const)('%s', (protocol) => {
     expect(drawn(state).slice(1, 3)).toEqual(['a=1 | x=7?', 'a=1 | y=2?']);
   });
 
-  it.each([[{ slot: 1 }], [{ disputed: [1] }], [{ pod: 'default/db' }]])(
+  it.each([[{ slots: [1] }], [{ disputed: [1] }], [{ pod: 'default/db' }]])(
     'goes back to the entry named by %j',
     (options) => {
-      expect(drawn(cluster(protocol, ['bind b=2 c=3 d=4 e=5 f=6 |']), options)).toEqual([
-        '1 … 4 5 6',
-        'db→c1 d=4 e=5 f=6 |',
-      ]);
+      expect(
+        drawn(cluster(protocol, ['bind b=2 c=3 d=4 e=5 f=6 |']), { ...options, room: 4 * CELL + GAP }),
+      ).toEqual(['1 … 4 5 6', 'db on c1 d=4 e=5 f=6 |']);
     },
   );
 
@@ -183,7 +169,7 @@ describe.each(['raft', 'multipaxos'] as const)('%s', (protocol) => {
 
   it('counts the replicas that can vote, not an old entry, while there is no quorum', () => {
     const state = cluster(protocol, ['a=1 |', 'a=1', 'a=1']);
-    expect(progressOf(state, logGrid(state, { columns: 4 }))).toMatchObject({
+    expect(progressOf(state, logGrid(state, { room: ROOM }))).toMatchObject({
       outage: true,
       votes: 1,
       needed: 2,
@@ -200,28 +186,28 @@ describe('Raft', () => {
       3,
       'Entry 1 is on a majority, but no running replica has marked it as committed',
     ],
-    [['x=1 |', '| x=1', '|'], 1, 'Entry 1 is committed'],
+    [['x=1 |', '| x=1', '|'], 1, 'Committed up to entry 1'],
   ])('describes %j in term %d', (lines, term, expected) => {
     const state = cluster('raft', lines, [term, 's1']);
-    expect(progressOf(state, logGrid(state, { columns: 4 }))?.text).toBe(expected);
+    expect(progressOf(state, logGrid(state, { room: ROOM }))?.text).toBe(expected);
   });
 
   it('predicts no loss when a faulty leader has committed an entry of an earlier term', () => {
     const state = cluster('raft', ['x=1 |', '| x=1', 'no-op@2'], [3, 's1']);
     const claims = [{ slot: 1, value: [['put', 'x', '1']] }];
-    expect(lossOf(state, logGrid(state, { columns: 4, disputed: [1] }), claims)).toBe('');
+    expect(lossOf(state, logGrid(state, { room: ROOM, disputed: [1] }), claims)).toBe('');
   });
 
   it('predicts no loss for a faulty leader that lacks a committed entry', () => {
     const state = cluster('raft', ['| x=1 y=2', 'z=3@2 |', '| z=3@2'], [3, 's1']);
-    expect(lossOf(state, logGrid(state, { columns: 4 }))).toContain('will be overwritten');
-    expect(lossOf(state, logGrid(state, { columns: 4, disputed: [1] }))).toBe('');
+    expect(lossOf(state, logGrid(state, { room: ROOM }))).toContain('will be overwritten');
+    expect(lossOf(state, logGrid(state, { room: ROOM, disputed: [1] }))).toBe('');
   });
 
   it('loses everything after a conflict', () => {
     const state = cluster('raft', ['| lease x=7 y=8', 'no-op@2 |', 'no-op@2 |'], [2, 's2']);
-    expect(drawn(state)[1]).toBe('| lease! x=7! y=8! (1 behind)');
-    expect(lossOf(state, logGrid(state, { columns: 4 }))).toBe(
+    expect(drawn(state)[1]).toBe('| .! x=7! y=8!');
+    expect(lossOf(state, logGrid(state, { room: ROOM }))).toBe(
       'x=7, y=8 on s1 will be overwritten: entry 1 of term 2 is committed instead',
     );
   });
@@ -229,7 +215,7 @@ describe('Raft', () => {
   it('names a committed entry that no log holds any more', () => {
     const state = cluster('raft', ['no-op@2 |', 'no-op@2 |', 'no-op@2 |'], [2, 's2']);
     const claims = [{ slot: 1, value: [['put', 'x', '1']] }];
-    expect(lossOf(state, logGrid(state, { columns: 4 }), claims)).toBe(
+    expect(lossOf(state, logGrid(state, { room: ROOM }), claims)).toBe(
       'x=1 was committed as entry 1, and is lost: no-op of term 2 replaced it',
     );
   });
@@ -238,12 +224,12 @@ describe('Raft', () => {
 describe('Multi-Paxos', () => {
   it('shows holes, and values that a replica fetched in place of its own vote', () => {
     const state = cluster('multipaxos', ['a=1@2 b=2@2 c=3@2 |', 'a=1@2 b=2@2 c=3@2 |', 'x=7 | _ c=3@2']);
-    expect(drawn(state)[3]).toBe('a=1* | _ c=3? (1 behind)');
+    expect(drawn(state)[3]).toBe('a=1* | _ c=3?');
   });
 
   it('counts the votes of a chosen slot before any replica has learned that', () => {
     const state = cluster('multipaxos', ['| x=1', '| x=1', '|']);
-    expect(progressOf(state, logGrid(state, { columns: 4 }))?.text).toBe('Slot 1 has 2 of 3 votes');
+    expect(progressOf(state, logGrid(state, { room: ROOM }))?.text).toBe('Slot 1 has 2 of 3 votes');
   });
 
   it('does not call a vote lost if a later ballot chose the same value', () => {
@@ -253,7 +239,7 @@ describe('Multi-Paxos', () => {
 
 it.each([
   [[['put', 'x', '2']], 'x=2'],
-  [[['put', 'k6', 'w1-1234']], 'k6=…34'],
+  [[['put', 'k6', 'w1-1234']], 'k6=…234'],
   [[['put', 'customers/4711', 'a']], 'write'],
   [[['cas', 'x', '1', '2']], 'x:1→2'],
   [
@@ -261,21 +247,12 @@ it.each([
       ['lease', 'c1'],
       ['bind', 'job-1-3', 'c2'],
     ],
-    'A→c2',
+    'A on c2',
   ],
   [[['bind', 'job-1-3', 'gpu-worker-42']], 'place A'],
   [[['status', 'job-1-3', 'Succeeded']], 'A done'],
   [[['create', 'Job', 'job-']], 'submit'],
   [[['reconfigure', 1, 'remove', 's2']], 'drop s2'],
-  [
-    [
-      ['lease', 'c1'],
-      ['lease', 'c2'],
-      ['lease', 'c3'],
-      ['more', 5],
-    ],
-    'batch',
-  ],
   [[['create', 'Pod', 'job-1-3']], 'new A'],
   [[['create', 'Pod', 'job-9-3-r2']], 'new'],
   [[['register', 'c1']], 'c1 joins'],
@@ -305,7 +282,7 @@ it.each([
   [[0, 2], 'Home', [0, 0]],
   [[1, 5], '', [0, 2]],
 ] as const)('moves the focus from %j with "%s" to %j', (from, key, expected) => {
-  const { rows } = logGrid(cluster('raft', ['a=1 b=2 c=3 |', '|', 'a=1 |']), { columns: 4 });
+  const { rows } = logGrid(cluster('raft', ['a=1 b=2 c=3 |', '|', 'a=1 |']), { room: ROOM });
   expect(nextCell(rows, from, key)).toEqual(expected);
 });
 
@@ -316,12 +293,7 @@ it.each([
   [['| a@2 c@4', '| a@2 c@4', '| b@3'], 's1', 'no leader knows that yet'],
 ])('describes the first entry of %j, led by "%s"', (lines, leader, expected) => {
   const state = cluster('raft', lines, [4, leader]);
-  expect(progressOf(state, logGrid(state, { columns: 9 }))?.text).toContain(expected);
-});
-
-it('measures only the labels that a narrow cell must show', () => {
-  expect(extentOf(cluster('raft', ['| no-op x=1']))).toEqual({ slots: 2, labelLength: 3 });
-  expect(extentOf(cluster('raft', ['| deploy x=1'])).labelLength).toBe(6);
+  expect(progressOf(state, logGrid(state, { room: ROOM }))?.text).toContain(expected);
 });
 
 it.each([
@@ -330,35 +302,7 @@ it.each([
 ])('predicts an overwrite only for a built-in protocol: %s', (protocol, states) => {
   const run = { run: { constants: { heartbeat_us: 1, terms: true, protocol } } };
   const state = cluster('raft', ['a@2 |', 'a@2 |', '| b@1'], [2, 's1'], { run });
-  const grid = logGrid(state, { columns: 4 });
+  const grid = logGrid(state, { room: ROOM });
   expect(grid.rows[2]!.cells.map((cell) => cell.state)).toEqual(states);
   expect(lossOf(state, grid) === '').toBe(protocol === 'external');
-});
-
-describe('the shared prefix', () => {
-  const SAME = 'a=1 a=2 a=3 a=4 a=5 a=6';
-  const ALL = `${SAME} |`;
-
-  it.each<[string, string[], Partial<GridOptions>, number | undefined, number[]]>([
-    ['keeps the latest entries', [ALL, ALL, ALL], {}, 4, [5, 6]],
-    ['ends before what a replica lacks', [ALL, ALL, 'a=1 a=2 a=3 a=4 |'], {}, 2, [3, 4, 5, 6]],
-    ['ends with the disk of a crashed replica', [ALL, ALL, 'a=1 a=2 a=3 a=4'], {}, 2, [3, 4, 5, 6]],
-    ['keeps the slot that is pointed at', [ALL, ALL, ALL], { slot: 3 }, 2, [3, 4, 5, 6]],
-    ['is empty if a replica has nothing', [ALL, ALL, '|'], {}, undefined, [2, 3, 4, 5, 6]],
-    [
-      'ends before entries that differ',
-      [ALL, ALL, ALL.replace('a=2', 'b=2')],
-      {},
-      undefined,
-      [2, 3, 4, 5, 6],
-    ],
-    ['is open while the reader pages', [ALL, ALL, ALL], { until: 4 }, undefined, [1, 2, 3, 4, 5]],
-  ])('%s', (_name, lines, options, until, slots) => {
-    const { fold, columns } = logGrid(cluster('multipaxos', lines), {
-      columns: 5,
-      keepShared: 2,
-      ...options,
-    });
-    expect([fold?.until, columns.map(({ slot }) => slot)]).toEqual([until, slots]);
-  });
 });

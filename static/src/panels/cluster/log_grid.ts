@@ -1,18 +1,11 @@
-/** The log grid: one row per replica, and the few slots that matter as columns. Pure. */
+/** The log grid: one row per replica and one column per slot. The user's entries are labelled cells, and the others are thin bars. Pure. */
 import type { Landmark } from '../../history/types';
-import { ballotText, compareBallots, formatMessage, ui, type Ballot } from '../../i18n';
+import { compareBallots, formatMessage, ui } from '../../i18n';
+import { bindsPod, entryLabel, isNoOp, isUserEntry } from '../../model/entry_label';
 import { replicaMarksOf } from '../../model/health';
 import { configurationsOf } from '../../model/quorums';
-import { at, canReach, hasLeaders, isManual, list, number, text, type Entities } from '../../model/state';
-import { ballotName } from '../../model/terms';
-import { bindsPod, entryLabel, entryText, isRoutine } from '../../model/entry_label';
-import {
-  hidesRoutine,
-  isRoutineSlot,
-  isSameValue,
-  ReplicatedLog,
-  type Copy,
-} from '../../model/replicated_log';
+import { isSameValue, ReplicatedLog, type Copy } from '../../model/replicated_log';
+import { canReach, hasLeaders, isManual, number, text, type Entities } from '../../model/state';
 
 /**
  * committed: the replica knows that its entry is committed or, if it is down, the others know it.
@@ -26,11 +19,10 @@ export type CellState = 'committed' | 'stored' | 'lost' | 'learned' | 'snapshot'
 
 export interface Cell {
   state: CellState;
+  /** A bar has none. */
   label: string;
-  description: string;
-  copy?: Copy;
-  ballot?: Ballot;
-  /** The ballot differs from that of the cell before it. */
+  copy?: Copy | undefined;
+  /** Its ballot differs from that of the labelled cell before it. */
   startsBallot?: boolean;
 }
 
@@ -48,31 +40,31 @@ export interface GridRow {
 
 export interface Column {
   slot: number;
-  /** Slots are left out before it. */
+  width: number;
+  isLabelled: boolean;
+  /** Slots are left out between it and an older one that must stay in view. */
   afterGap: boolean;
 }
 
 export interface LogGrid {
   log: ReplicatedLog;
-  /** The slots from 1 to `until` are the same on every replica, and take the room of `span` columns. */
-  fold: { until: number; span: number } | undefined;
   columns: Column[];
   rows: GridRow[];
   /** The first entry of each replica that will be overwritten, by replica. */
   lost: ReadonlyMap<string, number>;
   /** The slot that binds the followed pod, or 0. */
   podSlot: number;
-  ballots: Ballot[];
 }
 
 export interface GridOptions {
-  columns: number;
-  /** Show consecutive slots up to this one, instead of choosing those that matter. */
-  until?: number | undefined;
-  /** Fold the prefix that all replicas share, apart from this many of the latest entries. */
-  keepShared?: number | undefined;
-  /** A slot that a lesson refers to. */
-  slot?: number;
+  /** The width of all columns together, in the unit of `BAR`. */
+  room: number;
+  /** Return the width of a labelled column. */
+  widthOf?: (cells: readonly Cell[], slot: number) => number;
+  /** A text may refer to any of the latest labelled entries or no-ops, so they stay in view. */
+  isGuided?: boolean;
+  /** The slots that a lesson refers to, or that the user has selected or follows. */
+  slots?: readonly number[];
   /** The slots in which a rule was violated. There, cells show only what is on the disks. */
   disputed?: readonly number[];
   /** Do not mark the entries that will be overwritten. */
@@ -100,57 +92,51 @@ export function isUnnamed(slot: number, { ballot: [term], value }: Copy): boolea
   return isSameValue({ value }, { value: [['command', `${letter}${slot}`]] });
 }
 
-/** Return the number of slots, and the length of their longest label. A narrow cell shows only the term of a no-op. */
-export function extentOf(state: Entities): { slots: number; labelLength: number } {
-  const { slots } = new ReplicatedLog(state);
-  const lengths = [...slots].flatMap(([slot, copies]) =>
-    [...copies.values()].map((copy) =>
-      isNoOp(copy) || isUnnamed(slot, copy) ? 0 : entryLabel(state, copy.value).length,
-    ),
-  );
-  return { slots: slots.size, labelLength: Math.max(0, ...lengths) };
-}
+/** The widths of a bar's column, of a labelled one by default, of a gap and of a row's note. */
+export const [BAR, CELL, GAP, NOTE] = [7, 54, 12, 68];
+/** A full grid drops this many bars at a time, so that it stands still in between. */
+const SCROLL_STEP = 8;
+/** Older entries may take this share of the room, so that the end of the log is always in view. */
+const PINNED_SHARE = 0.7;
+/** A healthy replica lacks fewer entries than this only because they are on their way. */
+const LAG_MIN = 4;
 
-export const isNoOp = ({ value }: Copy): boolean =>
-  value.every((label) => ['no-op', 'leader-started'].includes(text(list(label)[0])));
-
-/** This many columns always show the end of the log. */
-const LATEST_MIN = 2;
-
-/** Choose the latest of `slots`, giving up the oldest columns for `pinned` slots, which are in order of importance. */
-function chooseColumns(slots: readonly number[], pinned: readonly number[], count: number): Column[] {
-  const chosen = new Set(slots.slice(-Math.min(LATEST_MIN, count - 1)));
-  for (const slot of [...pinned, ...slots.slice(-count).reverse()]) if (chosen.size < count) chosen.add(slot);
-  return [...chosen]
-    .sort((a, b) => a - b)
-    .map((slot, index, all) => ({
-      slot,
-      afterGap: index > 0 && slot > all[index - 1]! + 1,
-    }));
-}
-
-/** Describe a cell's state. An entry that is committed is said to be, even if its replica does not know that. */
-export function stateText(log: ReplicatedLog, slot: number, state: CellState, copy?: Copy): string {
-  const decided = state === 'stored' ? log.decided(slot) : undefined;
-  if (copy === undefined || decided === undefined || !log.isSame(copy, decided)) return ui(`grid-${state}`);
-  return formatMessage('grid', slot <= log.commitIndex ? 'known-elsewhere' : 'known-nowhere');
-}
-
-function describe(log: ReplicatedLog, slot: number, state: CellState, copy?: Copy): string {
-  const entry = copy === undefined ? '' : `${entryText(copy.value)}, ${ballotName(copy.ballot)}: `;
-  return `${ui('slot-title', { slot })}: ${entry}${stateText(log, slot, state, copy)}`;
+/** Choose the latest slots up to `last` that fit, after the `pinned` ones, which are in order of importance. */
+function chooseSlots(
+  last: number,
+  pinned: readonly number[],
+  room: number,
+  widthOf: (slot: number) => number,
+): number[] {
+  const chosen = new Set(last > 0 ? [last] : []);
+  let used = last > 0 ? widthOf(last) : 0;
+  const add = (slot: number, limit: number): boolean => {
+    if (chosen.has(slot)) return true;
+    // A slot opens a gap, extends a run of slots, or closes a gap.
+    const width = widthOf(slot) + GAP * (1 - Number(chosen.has(slot - 1)) - Number(chosen.has(slot + 1)));
+    if (used + width > limit) return false;
+    used += width;
+    return Boolean(chosen.add(slot));
+  };
+  const kept = pinned.filter((slot, index) => add(slot, index === 0 ? room : PINNED_SHARE * room));
+  let first = last;
+  while (first > 1 && add(first - 1, room)) first--;
+  const isSpare = (slot: number): boolean => slot < last && widthOf(slot) === BAR && !kept.includes(slot);
+  while (first % SCROLL_STEP !== 1 && isSpare(first)) chosen.delete(first++);
+  return [...chosen].sort((a, b) => a - b);
 }
 
 /** Return a cell's state and the entry that it shows. */
 function contentOf(log: ReplicatedLog, node: string, slot: number, options: GridOptions): [CellState, Copy?] {
   const [own, decided, commitIndex] = [log.copyOf(node, slot), log.decided(slot), log.commitIndexOf(node)];
   const agrees = own !== undefined && decided !== undefined && log.isSame(own, decided);
-  const hasLater = (): boolean => [...log.slots].some(([other, copies]) => other > slot && copies.has(node));
+  const hasLater = (): boolean => slot < log.lastStoredOf(node);
   if (slot > (commitIndex ?? 0)) {
     if (own !== undefined) return [commitIndex === undefined && agrees ? 'committed' : 'stored', own];
     if (commitIndex === undefined && slot <= log.snapshotOf(node)) return ['snapshot'];
-    // A Raft log has no holes, so what precedes it is a snapshot.
-    return [!hasLater() ? 'empty' : log.hasTerms ? 'snapshot' : 'hole'];
+    // A Raft log has no holes, and a committed slot that nobody stores has been compacted.
+    const isTrimmed = log.hasTerms || (slot <= log.commitIndex && !log.slots.has(slot));
+    return [!hasLater() ? 'empty' : isTrimmed ? 'snapshot' : 'hole'];
   }
   // A node program's row shows what it reported, even if that is wrong.
   if (log.isReported)
@@ -160,37 +146,39 @@ function contentOf(log: ReplicatedLog, node: string, slot: number, options: Grid
   return decided !== undefined ? ['learned', decided] : own !== undefined ? ['stored', own] : ['snapshot'];
 }
 
+/** Return a slot's cell on each replica. */
 function cellsOf(
   state: Entities,
   log: ReplicatedLog,
-  node: string,
-  columns: readonly Column[],
-  lost: readonly number[],
+  slot: number,
+  lost: ReadonlyMap<string, readonly number[]>,
   options: GridOptions,
 ): Cell[] {
-  let previous: Ballot | undefined;
-  const cells = columns.map(({ slot }): Cell => {
-    const [kind, copy] = lost.includes(slot)
+  const labelsAll =
+    log.isReported || [options.slots, options.disputed].some((slots) => slots?.includes(slot));
+  const labelsNoOps = options.isGuided || isManual(state);
+  const cells = log.nodes.map((node): Cell => {
+    const [kind, copy] = lost.get(node)?.includes(slot)
       ? (['lost', log.copyOf(node, slot)] as const)
       : contentOf(log, node, slot, options);
-    const description = describe(log, slot, kind, copy);
-    if (copy === undefined)
-      return {
-        state: kind,
-        label: kind === 'snapshot' ? formatMessage('grid', 'entry-snapshot') : '',
-        description,
-      };
-    const startsBallot = previous === undefined || compareBallots(previous, copy.ballot) !== 0;
-    previous = copy.ballot;
-    return {
-      state: kind,
-      label: entryLabel(state, copy.value),
-      description,
-      copy,
-      ballot: copy.ballot,
-      startsBallot,
-    };
+    const isLabelled =
+      copy && (labelsAll || isUserEntry(state, copy.value) || (labelsNoOps && isNoOp(copy.value)));
+    return { state: kind, copy, label: isLabelled ? entryLabel(state, copy.value, options.pod) : '' };
   });
+  if (cells.some(({ label }) => label !== ''))
+    for (const cell of cells)
+      if (cell.state === 'snapshot') cell.label = formatMessage('grid', 'entry-snapshot');
+  return cells;
+}
+
+/** Mark where a row's ballots change, and leave out the empty cells at its end. */
+function trimmed(cells: Cell[]): Cell[] {
+  let previous: Copy | undefined;
+  for (const cell of cells) {
+    if (cell.copy === undefined || cell.label === '') continue;
+    cell.startsBallot = previous === undefined || compareBallots(previous.ballot, cell.copy.ballot) !== 0;
+    previous = cell.copy;
+  }
   return cells.slice(0, cells.findLastIndex((cell) => cell.state !== 'empty') + 1);
 }
 
@@ -199,130 +187,72 @@ function noteOf(state: Entities, node: string, lag: number): string {
   if (mark === 'blank') return ui('mark-blank');
   const isVoter = configurationsOf(state).some(({ members }) => members.includes(node));
   if (!isVoter && state.get('learner', node) === undefined) return hasLeaders(state) ? ui('mark-spare') : '';
-  return lag > 0 ? ui('grid-behind', { count: lag }) : mark === 'down' ? ui('grid-on-disk') : '';
+  const isBehind = lag >= (mark === '' && !isManual(state) ? LAG_MIN : 1);
+  return isBehind ? ui('grid-behind', { count: lag }) : mark === 'down' ? ui('grid-on-disk') : '';
 }
 
-/** Return the slots to keep in view although newer ones follow: what a replica will lose, or else where its log ends. */
-function pinnedSlots(
+/** Return each replica's first entry that will be overwritten, preferably one of the user's. */
+function firstLosses(state: Entities, log: ReplicatedLog, lost: ReadonlyMap<string, readonly number[]>) {
+  return new Map(
+    [...lost].flatMap(([node, slots]) => {
+      const first = slots.find((slot) => isUserEntry(state, log.copyOf(node, slot)!.value)) ?? slots[0];
+      return first === undefined ? [] : [[node, first] as const];
+    }),
+  );
+}
+
+function columnsOf(
   log: ReplicatedLog,
-  shown: readonly number[],
-  lost: ReadonlyMap<string, number>,
-): number[] {
-  const ends = log.nodes.flatMap((node) => {
-    const known = log.commitIndexOf(node) ?? 0;
-    return lost.has(node)
-      ? []
-      : (shown.findLast((slot) => slot <= known || log.copyOf(node, slot) !== undefined) ?? []);
-  });
-  return [...lost.values(), ...ends.sort((a, b) => a - b)];
-}
-
-/** Return the last slot up to which every replica has the same committed entries. */
-function sharedPrefix(log: ReplicatedLog, options: GridOptions): number {
-  const slots = [...log.slots.keys()];
-  const ends = log.nodes.map((node) => {
-    const known = log.commitIndexOf(node);
-    if (known !== undefined) return known;
-    // A crashed replica has only its disk.
-    const lacks = (slot: number) =>
-      !['committed', 'snapshot'].includes(contentOf(log, node, slot, options)[0]);
-    const last = slots.findLast((slot) => log.copyOf(node, slot) !== undefined) ?? 0;
-    return Math.min(last, (slots.find(lacks) ?? Infinity) - 1);
-  });
-  const end = Math.min(log.commitIndex, ...ends, ...(options.disputed ?? []).map((slot) => slot - 1));
-  const differs = (slot: number): boolean => {
-    const [first, ...rest] = log.nodes.flatMap((node) => log.copyOf(node, slot) ?? []);
-    return rest.some((copy) => !log.isSame(copy, first!));
-  };
-  return (slots.find((slot) => slot <= end && differs(slot)) ?? end + 1) - 1;
-}
-
-/** Choose the columns that follow the shared prefix, or return undefined if there is too little to fold. */
-function foldedColumns(
-  log: ReplicatedLog,
-  slots: readonly number[],
-  requested: readonly number[],
+  cellsAt: (slot: number) => Cell[],
   pinned: readonly number[],
-  options: GridOptions,
-): Pick<LogGrid, 'fold' | 'columns'> | undefined {
-  const { keepShared, columns: count } = options;
-  if (keepShared === undefined || log.isReported || log.nodes.length < 2) return undefined;
-  if (slots.length <= keepShared || count <= LATEST_MIN + 1) return undefined;
-  const shared = sharedPrefix(log, options);
-  const latest = slots.filter((slot) => slot <= shared).slice(-keepShared);
-  const chosen = chooseColumns(slots, [...requested, ...pinned], count - 1);
-  const start = chosen.findIndex(({ slot }) => slot > shared || [...latest, ...requested].includes(slot));
-  const [first, ...rest] = chosen.slice(Math.max(0, start));
-  const until = Math.min(shared, (first?.slot ?? 0) - 1);
-  if (first === undefined || until < 2) return undefined;
-  const afterGap = first.slot > until + 1;
-  // A row that ends early has its note in the columns that it lacks, so the fold takes all spare ones.
-  return { fold: { until, span: count - 1 - rest.length }, columns: [{ ...first, afterGap }, ...rest] };
+  { room, widthOf = () => CELL, isGuided }: GridOptions,
+): Column[] {
+  const isLabelled = (slot: number): boolean => cellsAt(slot).some(({ label }) => label !== '');
+  const widthAt = (slot: number): number => (isLabelled(slot) ? widthOf(cellsAt(slot), slot) : BAR);
+  const stored = [...log.slots.keys()];
+  const labelled = isGuided ? stored.filter(isLabelled).reverse() : [];
+  const last = Math.max(log.commitIndex, stored.at(-1) ?? 0);
+  return chooseSlots(last, [...pinned, ...labelled], room, widthAt).map((slot, index, all) => ({
+    slot,
+    width: widthAt(slot),
+    isLabelled: isLabelled(slot),
+    afterGap: index > 0 && slot > all[index - 1]! + 1,
+  }));
 }
 
 export function logGrid(state: Entities, options: GridOptions): LogGrid {
   const log = new ReplicatedLog(state, options.snapshots);
-  const all = [...log.slots.keys()];
-  const routine = new Set(hidesRoutine(state) ? all.filter((slot) => isRoutineSlot(state, slot)) : []);
-  const hidden = routine.size < all.length ? [...routine] : [];
-  const slots = hidden.length > 0 ? all.filter((slot) => !routine.has(slot)) : all;
-  const lostSlots = new Map(log.nodes.map((node) => [node, log.lostSlots(node, options.disputed)]));
+  const { pod = '', disputed = [] } = options;
   // A node program may keep an entry that a correct Raft would overwrite.
-  const hideLosses = options.hideLosses || log.isReported;
-  const lost = new Map<string, number>();
-  for (const [node, own] of lostSlots) {
-    const first = own.find((slot) => !isRoutine(log.copyOf(node, slot)!.value)) ?? own[0];
-    if (first !== undefined && !hideLosses) lost.set(node, first);
-  }
-  const { pod = '' } = options;
-  const podSlot =
-    pod === ''
-      ? 0
-      : (slots.findLast((slot) => bindsPod((log.decided(slot) ?? log.newest(slot)!).value, pod)) ?? 0);
-  const requested = [options.slot ?? 0, ...(options.disputed ?? []), podSlot].filter((slot) =>
-    log.slots.has(slot),
-  );
-  // A quiet log shows only its latest slots, unless an entry is about to be lost.
-  const isQuiet = at(state.get('run', 'run'), 'constants', 'unlogged_leases') === true;
-  const pinned =
-    hidesRoutine(state) && !isQuiet && !isManual(state) ? pinnedSlots(log, slots, lost) : [...lost.values()];
-  const { until, columns: count } = options;
-  const folded = until === undefined ? foldedColumns(log, slots, requested, pinned, options) : undefined;
-  const columns =
-    until === undefined
-      ? (folded?.columns ?? chooseColumns(slots, [...requested, ...pinned], count))
-      : chooseColumns(
-          all.filter((slot, index) => index < count || slot <= until),
-          [],
-          count,
-        );
+  const losers = options.hideLosses || log.isReported ? [] : log.nodes;
+  const lostSlots = new Map(losers.map((node) => [node, log.lostSlots(node, disputed)]));
+  const lost = firstLosses(state, log, lostSlots);
+  const binds = (slot: number): boolean => bindsPod((log.decided(slot) ?? log.newest(slot)!).value, pod);
+  const podSlot = pod === '' ? 0 : ([...log.slots.keys()].findLast(binds) ?? 0);
+  const slots = [...(options.slots ?? []), ...disputed, podSlot].filter((slot) => log.slots.has(slot));
+  const known = new Map<number, Cell[]>();
+  const cellsAt = (slot: number): Cell[] =>
+    known.get(slot) ??
+    known.set(slot, cellsOf(state, log, slot, lostSlots, { ...options, slots })).get(slot)!;
+  const lags = log.nodes.map((node) => log.lagOf(node));
+  const notes = log.nodes.map((node, index) => noteOf(state, node, lags[index]!));
+  // A note takes the room of the entries that its row lacks. A textbook situation needs all of it for whole logs.
+  const hasNotes = !isManual(state) && notes.some((note, index) => note !== '' && lags[index]! * BAR < NOTE);
+  const room = options.room - (hasNotes ? NOTE : 0);
+  const columns = columnsOf(log, cellsAt, [...slots, ...lost.values()], { ...options, room });
   const rows = log.nodes.map((node, index): GridRow => {
     const [commitIndex, above] = [log.commitIndexOf(node), log.nodes[index - 1] ?? node];
     return {
       node,
       down: state.get('node', node)?.state === 'down',
-      cells: cellsOf(state, log, node, columns, hideLosses ? [] : lostSlots.get(node)!, options),
+      cells: trimmed(columns.map(({ slot }) => cellsAt(slot)[index]!)),
       committed:
         commitIndex === undefined ? undefined : columns.filter(({ slot }) => slot <= commitIndex).length,
-      // A log that has diverged is behind even if it lacks only routine entries.
-      note: noteOf(state, node, log.lagOf(node, lostSlots.get(node)!.length > 0 ? [] : hidden)),
+      note: notes[index]!,
       cutFromPrevious: state.kind('partition').size > 0 && !canReach(state, node, above),
     };
   });
-  const ballots = new Map(
-    rows.flatMap(({ cells }) =>
-      cells.flatMap(({ ballot }) => (ballot ? [[ballotText(ballot), ballot] as const] : [])),
-    ),
-  );
-  return {
-    log,
-    fold: folded?.fold,
-    columns,
-    rows,
-    lost,
-    podSlot,
-    ballots: [...ballots.values()].sort(compareBallots),
-  };
+  return { log, columns, rows, lost, podSlot };
 }
 
 /** Return the row and column to which a key moves the focus. Without a key, return the nearest cell that exists. */

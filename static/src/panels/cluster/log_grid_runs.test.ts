@@ -8,22 +8,32 @@ import { ClusterState } from '../../history/state';
 import type { Landmark, WireEntry } from '../../history/types';
 import { list } from '../../model/state';
 import { entryText } from '../../model/entry_label';
+import { isSameValue } from '../../model/replicated_log';
 import { logGrid, receivedSnapshots, type Cell } from './log_grid';
+import { describeCell } from './log_summary';
 
 const ROOT = join(import.meta.dirname, '../../../..');
 
+type Described = Cell & { slot: number; description: string };
+
 /** Return every distinct cell that the grid shows during a run. */
-function cellsOf(entries: readonly WireEntry[]): (Cell & { slot: number })[] {
-  const [state, cells] = [new ClusterState(), new Map<string, Cell & { slot: number }>()];
+function cellsOf(entries: readonly WireEntry[]): Described[] {
+  const [state, cells] = [new ClusterState(), new Map<string, Described>()];
   const landmarks: Landmark[] = [];
   collectMarks(entries, landmarks, []);
   for (const [index, [seq, atUs, , , changes]] of entries.entries()) {
     state.apply(changes);
     if (entries[index + 1]?.[1] === atUs) continue;
-    const { columns, rows } = logGrid(state, { columns: 6, snapshots: receivedSnapshots(landmarks, seq) });
+    const { log, columns, rows } = logGrid(state, {
+      room: 330,
+      snapshots: receivedSnapshots(landmarks, seq),
+    });
     for (const row of rows) {
-      for (const [at, cell] of row.cells.entries())
-        cells.set(cell.description, { ...cell, slot: columns[at]!.slot });
+      for (const [at, cell] of row.cells.entries()) {
+        const { slot } = columns[at]!;
+        const description = describeCell(log, slot, cell);
+        cells.set(description, { ...cell, slot, description });
+      }
     }
   }
   return [...cells.values()];
@@ -47,8 +57,8 @@ it('calls an entry committed only if it is, and lost only if it never commits', 
     expect(committed.filter(({ slot }) => !chosen.has(slot) && chosen.has(slot + 1))).toEqual([]);
     for (const lost of cells.filter(({ state }) => state === 'lost')) {
       const same = committed.filter(
-        ({ slot, ballot, label }) =>
-          slot === lost.slot && ballot![0] === lost.ballot![0] && label === lost.label,
+        ({ slot, copy }) =>
+          slot === lost.slot && copy!.ballot[0] === lost.copy!.ballot[0] && isSameValue(copy!, lost.copy!),
       );
       expect(same, lost.description).toEqual([]);
     }

@@ -1,89 +1,70 @@
-/** Fits the log's grid into its card: the number of columns, the height of a row and the text of each cell. Pure. */
+/** Fits the log's grid into its card: the width of a column, the height of a row and the text of each cell. Pure. */
 import { textWidth } from '../../geometry/label_width';
 import { ballotText, ui } from '../../i18n';
+import { isNoOp } from '../../model/entry_label';
+import { slotsOf } from '../../model/replicated_log';
 import { isManual, type Entities } from '../../model/state';
+import { isTest } from '../../model/test_run';
 import type { Frame } from '../../page/stage.svelte';
-import { extentOf, isNoOp, isUnnamed, logGrid, type GridOptions, type LogGrid } from './log_grid';
+import { CELL, isUnnamed, logGrid, type Cell, type GridOptions, type LogGrid } from './log_grid';
 
-type Cell = LogGrid['rows'][number]['cells'][number];
-
-export interface LogOptions extends Omit<GridOptions, 'columns' | 'keepShared'> {
+export interface LogOptions extends Omit<GridOptions, 'room' | 'widthOf' | 'isGuided'> {
   /** Leave room for a task's name and a term on one line. */
   wideCells?: boolean;
-  /** Show only the cells. */
-  small?: boolean;
   /** The lesson has introduced neither slots nor ballots. */
   plain?: boolean;
 }
 
 export interface LogLayout extends LogGrid {
-  /** The number of columns that there is room for. */
-  count: number;
   scale: number;
-  /** At a scale of 1, like `fontPx`. */
-  cellWidth: number;
+  /** At a scale of 1, like the columns' widths. */
   fontPx: number;
   rowHeight: number;
   heightMax: number;
   /** A cell has two lines. */
   tall: boolean;
+  /** It shows the slots' numbers, the ballots and the commit markers. */
+  isDetailed: boolean;
   /** The cells are narrower than usual, to show whole logs. */
   isDense: boolean;
 }
 
 /** Widths and heights at a scale of 1. */
 export const [NAME_WIDTH, ROW_MIN] = [28, 15];
-const [CELL, CELL_MIN, LETTER, HEADER, TWO_LINES] = [54, 32, 12, 22, 37];
-const [COLUMNS_MAX, SLIDE_COLUMNS_MAX] = [16, 5];
+const [CELL_MIN, PADDING, HEADER, TWO_LINES] = [32, 14, 22, 37];
 const ROW_MAX = { explore: 96, presenter: 96, lesson: 56, slide: 40 };
-/** Explore shows at least this many of the entries that all replicas share. */
-const SHARED_SHOWN = 4;
-/** A lesson or a talk gives no column to the shared prefix if it has fewer than this. */
-const FOLD_COLUMNS_MIN = 6;
 /** Beyond this scale, a presenter's grid grows more slowly than the stage, and gains columns instead. */
 const [UNIT_MAX, GROWTH] = [18 / 14, 0.8];
 
-/** Return how many shared entries stay beside the folded prefix, or undefined to fold none. */
-function sharedToKeep({ mode }: Frame, count: number): number | undefined {
-  if (mode === 'explore') return Math.max(SHARED_SHOWN, Math.floor(count / 2));
-  // The text of a lesson or a talk may refer to any entry that fits.
-  return count >= FOLD_COLUMNS_MIN || mode === 'slide' ? count : undefined;
+/** An entry without a name shows only its term, as in the papers. A lesson's text refers to entries by name. */
+function labelOf({ label, copy }: Cell, slot: number, mode: Frame['mode'], isDense: boolean): string {
+  if (label === '' || copy === undefined || mode === 'lesson') return label;
+  return isUnnamed(slot, copy) || (isDense && isNoOp(copy.value)) ? String(copy.ballot[0]) : label;
 }
 
 export function logLayout(state: Entities, frame: Frame, options: LogOptions): LogLayout {
   const { width, height, unit, mode } = frame;
-  const manual = isManual(state);
+  const isGuided = mode === 'lesson' || mode === 'slide';
+  const isDetailed = mode !== 'explore' || isManual(state) || isTest(state);
   const scale = mode === 'presenter' ? Math.min(unit, Math.max(UNIT_MAX, GROWTH * unit)) : unit;
-  const room = width / scale - NAME_WIDTH;
-  const widening = options.wideCells ? 1.53 : mode === 'explore' ? 1 : 1.18;
-  const countMax = mode === 'slide' && !manual ? SLIDE_COLUMNS_MAX : COLUMNS_MAX;
-  const countOf = (cell: number): number =>
-    Math.max(2, Math.min(countMax, Math.floor(room / cell / widening)));
-  let count = countOf(CELL);
-  if (manual) {
-    // A textbook situation is about whole logs, so its cells shrink, as far as their labels allow, before any is left out.
-    const { slots, labelLength } = extentOf(state);
-    count = Math.max(count, Math.min(slots, countOf(Math.max(CELL_MIN, LETTER * labelLength))));
-  }
-  const keepShared = manual || options.plain ? undefined : sharedToKeep(frame, count);
-  const grid = logGrid(state, { ...options, columns: count, keepShared });
-  const rowMax = ROW_MAX[mode] * unit;
-  const rowHeight = Math.min(rowMax, (height - HEADER * scale) / Math.max(1, grid.rows.length));
-  const tall = rowHeight >= TWO_LINES * scale;
-  return {
-    ...grid,
-    count,
-    scale,
-    cellWidth: room / count,
-    fontPx: mode === 'explore' ? 12 : 14,
-    rowHeight,
-    heightMax: HEADER * scale + rowMax * grid.rows.length,
-    tall,
-    isDense: count > countOf(CELL),
+  const [room, fontPx] = [width / scale - NAME_WIDTH, mode === 'explore' ? 12 : 14];
+  const usual = CELL * (options.wideCells ? 1.53 : mode !== 'explore' ? 1.18 : isDetailed ? 1 : 0.8);
+  // A textbook situation is about whole logs, so its cells shrink, as far as their labels allow, before any is left out.
+  const share = isManual(state) ? Math.floor(room / slotsOf(state).size) : usual;
+  const [least, isDense] = [Math.max(CELL_MIN, Math.min(usual, share)), share < usual];
+  const widthOf = (cells: readonly Cell[], slot: number): number => {
+    const widths = cells.map((cell) => textWidth(labelOf(cell, slot, mode, isDense), fontPx));
+    return Math.ceil(Math.max(least, Math.max(...widths) + (isDense ? PADDING / 2 : PADDING)));
   };
+  const grid = logGrid(state, { ...options, room, widthOf, isGuided });
+  const [rowMax, header] = [ROW_MAX[mode] * unit, isDetailed ? HEADER * scale : 0];
+  const rowHeight = Math.min(rowMax, (height - header) / Math.max(1, grid.rows.length));
+  const [heightMax, tall] = [header + rowMax * grid.rows.length, rowHeight >= TWO_LINES * scale];
+  return { ...grid, scale, fontPx, rowHeight, heightMax, tall, isDetailed, isDense };
 }
 
-interface CellContext extends Pick<LogOptions, 'small' | 'plain'> {
+interface CellContext extends Pick<LogOptions, 'plain'> {
+  small?: boolean;
   mode: Frame['mode'];
   manual: boolean;
   /** Its slot is highlighted or disputed. */
@@ -92,16 +73,12 @@ interface CellContext extends Pick<LogOptions, 'small' | 'plain'> {
 
 /** Return a cell's label, and the note that names its ballot where that matters and fits. */
 export function cellText(layout: LogLayout, cell: Cell, index: number, context: CellContext) {
-  const { tall, cellWidth, fontPx } = layout;
+  const { tall, fontPx, isDetailed, isDense } = layout;
   const { mode, manual } = context;
-  const { label, copy, ballot } = cell;
-  // An entry without a name shows only its term, as in the papers. A lesson's text refers to entries by name.
-  if (copy && mode !== 'lesson')
-    if (isUnnamed(layout.columns[index]!.slot, copy) || (isNoOp(copy) && layout.isDense))
-      return { label: String(copy.ballot[0]), note: '' };
-  const hasNotes = tall || mode === 'lesson' || manual || layout.ballots.length > 1;
-  const begins = cell.startsBallot && mode !== 'slide' && (index > 0 || tall || mode !== 'explore');
-  if (!ballot || context.small || context.plain || !hasNotes || !(begins || manual || context.isMarked))
+  const { slot, width: cellWidth } = layout.columns[index]!;
+  const [label, ballot] = [labelOf(cell, slot, mode, isDense), cell.copy?.ballot];
+  const hasNote = (cell.startsBallot && mode !== 'slide') || manual || context.isMarked;
+  if (!ballot || !label || label !== cell.label || context.small || context.plain || !isDetailed || !hasNote)
     return { label, note: '' };
   const brief = ballotText(ballot);
   const fits = (note: string): boolean =>

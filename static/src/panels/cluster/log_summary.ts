@@ -2,10 +2,11 @@
 import { ballotText, firstNames, formatMessage, instantText, listText, ui } from '../../i18n';
 import { winnersOf } from '../../model/health/leaders';
 import { healthOf } from '../../model/health';
-import { isManual, list, type Entities } from '../../model/state';
-import { entryLabel, entryText, isRoutine } from '../../model/entry_label';
+import { isManual, type Entities } from '../../model/state';
+import { entryLabel, entryText, isUserEntry } from '../../model/entry_label';
 import { commitOf, isSameValue, ReplicatedLog } from '../../model/replicated_log';
-import { stateText, type Cell, type LogGrid } from './log_grid';
+import { ballotName } from '../../model/terms';
+import type { Cell, LogGrid } from './log_grid';
 
 export interface Progress {
   text: string;
@@ -40,12 +41,23 @@ export function agreedText(state: Entities): string {
   return slot > 0 ? ui('cluster-agreed', { slot }) : '';
 }
 
-/** Describe `slot` if it is in view, or else the oldest entry that is not committed, or else the last one. */
-export function progressOf(state: Entities, { log, columns }: LogGrid, slot = 0): Progress | undefined {
+const slotsText = (slots: readonly number[]): string =>
+  formatMessage('grid', 'entry-slots', { slots: firstNames(slots.map(String)), count: slots.length });
+
+/**
+ * Describe `slot` if it is in view, or else the oldest labelled entry that is not committed, or else how far the log is committed.
+ * Where the slots have no numbers, `byLabel` names an entry by its label.
+ */
+export function progressOf(
+  state: Entities,
+  { log, columns }: LogGrid,
+  slot = 0,
+  byLabel = false,
+): Progress | undefined {
   const health = healthOf(state);
-  const slots = columns.map((column) => column.slot);
-  const isRequested = slots.includes(slot);
-  if (!isRequested) slot = slots.find((one) => one > log.commitIndex) ?? slots.at(-1) ?? 0;
+  const isRequested = columns.some((column) => column.slot === slot);
+  const open = columns.find((one) => one.slot > log.commitIndex && (one.isLabelled || isManual(state)));
+  if (!isRequested) slot = open?.slot ?? log.commitIndex;
   const leader = winnersOf(state).at(-1);
   const copy = log.decided(slot) ?? (leader && log.copyOf(leader.node, slot)) ?? log.newest(slot);
   const isCommitted = slot <= log.commitIndex || log.decided(slot) !== undefined;
@@ -59,7 +71,8 @@ export function progressOf(state: Entities, { log, columns }: LogGrid, slot = 0)
   const votes = log.count(slot, copy);
   // Every entry passes through this state while its votes return to the leader.
   const isInTransit = health.leader !== '' && !isManual(state) && !commitOf(state, slot);
-  const count = { slot, votes, needed };
+  const isNamed = byLabel && isUserEntry(state, copy.value);
+  const count = { slot, votes, needed, entry: isNamed ? entryLabel(state, copy.value) : slotsText([slot]) };
   return {
     text: !isCommitted
       ? votes < needed
@@ -67,14 +80,12 @@ export function progressOf(state: Entities, { log, columns }: LogGrid, slot = 0)
         : majorityText(log, slot, copy.ballot[0], leader?.ballot[0])
       : slot > log.commitIndex
         ? formatMessage('grid', isInTransit ? 'has-votes' : 'is-unannounced', {
-            slot,
-            votes,
+            ...count,
             members: members.length,
           })
-        : isRequested || slot === log.commitIndex
+        : isRequested
           ? ui('grid-is-committed', count)
-          : // The grid hides the routine entries that follow.
-            formatMessage('grid', 'committed-through', { slot: log.committedThrough }),
+          : formatMessage('grid', 'committed-through', { slot: log.committedThrough }),
     votes,
     needed,
     members: members.length,
@@ -93,8 +104,8 @@ export function lossOf(state: Entities, { log, lost }: LogGrid, claims: readonly
   }
   const [node, slot] = [...lost][0] ?? [];
   if (node === undefined || slot === undefined) return '';
-  const userSlots = log.lostSlots(node).filter((own) => !isRoutine(log.copyOf(node, own)!.value));
-  const slots = userSlots.length > 0 ? userSlots : [slot];
+  const userSlots = log.lostSlots(node).filter((own) => isUserEntry(state, log.copyOf(node, own)!.value));
+  const slots = userSlots.length > 0 ? userSlots : log.lostSlots(node);
   const holdsAll = (other: string): boolean =>
     slots.every((own) => {
       const copy = log.copyOf(other, own);
@@ -102,18 +113,27 @@ export function lossOf(state: Entities, { log, lost }: LogGrid, claims: readonly
     });
   // In Raft, the conflict may be in an earlier slot.
   const conflict = log.decided(slot) === undefined ? log.lostSlots(node)[0]! : slot;
-  const values = slots.map((own) => log.copyOf(node, own)!.value);
-  const label = firstNames(values.map((value) => entryLabel(state, value)));
-  // A label such as "status" does not read as the name of an entry.
-  const isWord = !/[=→]/.test(label) && values.flat().every((command) => list(command)[0] !== 'command');
+  const labels = userSlots.map((own) => entryLabel(state, log.copyOf(node, own)!.value));
   return ui('grid-will-be-lost', {
-    entry: isWord
-      ? formatMessage('grid', 'entry-slots', { slots: firstNames(slots.map(String)), count: slots.length })
-      : label,
+    entry: labels.length > 0 ? firstNames(labels) : slotsText(slots),
     nodes: firstNames([...lost.keys()].filter(holdsAll)),
     slot: conflict,
     ballot: ballotText(log.decided(conflict)!.ballot),
   });
+}
+
+/** Describe a cell's state. An entry that is committed is said to be, even if its replica does not know that. */
+function stateText(log: ReplicatedLog, slot: number, { state, copy }: Cell): string {
+  const decided = state === 'stored' ? log.decided(slot) : undefined;
+  if (copy === undefined || decided === undefined || !log.isSame(copy, decided)) return ui(`grid-${state}`);
+  return formatMessage('grid', slot <= log.commitIndex ? 'known-elsewhere' : 'known-nowhere');
+}
+
+/** Name a cell's slot, commands, ballot and state. */
+export function describeCell(log: ReplicatedLog, slot: number, cell: Cell): string {
+  const entry =
+    cell.copy === undefined ? '' : `${entryText(cell.copy.value)}, ${ballotName(cell.copy.ballot)}: `;
+  return `${ui('slot-title', { slot })}: ${entry}${stateText(log, slot, cell)}`;
 }
 
 /** Return what a cell's menu says: its entry, who proposed it, who stores it, and when it was committed. */
@@ -121,8 +141,9 @@ export function factsOf(
   state: Entities,
   { log }: LogGrid,
   slot: number,
-  { state: kind, copy }: Cell,
+  cell: Cell,
 ): [name: string, value: string][] {
+  const { state: kind, copy } = cell;
   const facts: Record<string, string> = {};
   if (copy !== undefined) {
     const [commit, decided] = [commitOf(state, slot), log.decided(slot)];
@@ -134,6 +155,6 @@ export function factsOf(
     if (commit !== undefined && isSameValue(copy, commit) && log.isSame(copy, decided ?? copy))
       facts.committed = formatMessage('grid', 'commit', { ...commit, time: instantText(commit.at_us) });
   }
-  if (kind !== 'committed' || facts.committed === undefined) facts.state = stateText(log, slot, kind, copy);
+  if (kind !== 'committed' || facts.committed === undefined) facts.state = stateText(log, slot, cell);
   return Object.entries(facts).map(([name, value]) => [formatMessage('grid', `fact-${name}`), value]);
 }

@@ -26,6 +26,8 @@ export interface MessageOptions {
   look?: LessonLook | null;
   subject?: StepSubject | undefined;
   hidden?: ReadonlySet<Family>;
+  /** The ID of the selected message. */
+  selected?: string | undefined;
   /** While a step is followed, returns whether a message is no part of it. */
   isMuted?: ((id: string) => boolean) | undefined;
   /** Replaces the usual texts. Equal ones are then shown once. */
@@ -58,22 +60,23 @@ const isResponse = (state: Entities, { src, dst }: MessageEntity): boolean =>
 
 /** Return a message's style, or undefined if it is not drawn. */
 function drawnStyle(
-  state: Entities,
+  history: History,
   message: MessageEntity,
   id: string,
   options: MessageOptions,
 ): MessageStyle | undefined {
-  const { look, subject, moving, hidden, isMuted } = options;
+  const [{ state }, { look, subject, moving, hidden, isMuted }] = [history, options];
   const isNamed = namedKinds(options).includes(message.kind);
-  const isWanted = isNamed || isHeld(message) || isMuted?.(id) === false;
+  const isWanted = isNamed || isHeld(message) || isMuted?.(id) === false || id === options.selected;
   // The compute nodes are in another card.
   if (!isWanted && [message.src, message.dst].some((node) => roleOf(state, node) === 'compute'))
     return undefined;
   if (roleOf(state, message.src) === 'intruder')
     return { ...plainStyle(state, message), hue: 'bad', faint: false };
+  const plain = plainStyle(state, message);
   // A lesson's text refers to routine messages, too.
-  const style = look ? plainStyle(state, message) : stageStyle(state, message, moving);
-  if (!isHeld(message) && ((style.family === 'kube' && style.faint) || hidden?.has(style.family)))
+  const style = look || isWanted ? plain : stageStyle(history, message, moving);
+  if (!isHeld(message) && ((plain.family === 'kube' && plain.faint) || hidden?.has(style.family)))
     return undefined;
   if (subject === undefined || isNamed)
     return style.family === 'kube' ? { ...style, hollow: isResponse(state, message) } : style;
@@ -83,6 +86,7 @@ function drawnStyle(
 }
 
 function colourOf(history: History, { message, style }: Packet): string {
+  if (style.isBackground) return 'link';
   if (style.hue === 'client' || style.hue === 'kube') return 'ink-2';
   if (style.hue === 'bad' || !hasLeaders(history.state)) return style.hue;
   return termColour(roundOf(history, message));
@@ -176,7 +180,7 @@ function glyphsOf(
       Math.round(x),
       Math.round(y),
       degrees,
-      GLYPH_SCALE * unit * (style.faint ? 0.8 : 1),
+      GLYPH_SCALE * unit * (style.isBackground ? 0.65 : style.faint ? 0.8 : 1),
     );
     glyphs.set(key, glyph);
   }
@@ -210,7 +214,7 @@ export function messageScene(
 ): MessageScene {
   const { state, nowUs } = history;
   const { unit, moving, animated, describe } = options;
-  const exact = packetsOf(state, drawing, nowUs, (message, id) => drawnStyle(state, message, id, options));
+  const exact = packetsOf(state, drawing, nowUs, (message, id) => drawnStyle(history, message, id, options));
   const all = moving && !isManual(state) ? exact : spread(exact, GLYPH_GAP * unit);
   const labels = messageLabels(all, (packet) => textsOf(history, packet, options), drawing.space, {
     insists: describe !== undefined || namedKinds(options).length > 0,

@@ -2,7 +2,7 @@
 import type { MessageEntity } from '../../contract/entities.gen';
 import { formatLabel } from '../../i18n';
 import { shortMessageLabel } from '../../i18n/message_labels';
-import { entryLabel } from '../../model/entry_label';
+import { entryLabel, isUserCommand } from '../../model/entry_label';
 import type { History } from '../../model/evictions';
 import { stepOf } from '../../model/message_styles';
 import { isManual, list, number } from '../../model/state';
@@ -39,7 +39,9 @@ export function entryOf(history: History, message: MessageEntity): string {
   const vote = state.get('vote', `${slot}/${src}`);
   if (!stepOf(kind)?.startsWith('accept') || code !== kind || last !== slot || fields || !vote) return '';
   const current = usesTerms(state) ? state.get('node', src)?.promised : vote.ballot;
-  return roundIn(current) === roundOf(history, message) ? entryLabel(state, list(vote.value)) : '';
+  const isNamed =
+    roundIn(current) === roundOf(history, message) && list(list(vote.value)[0])[0] !== 'leader-started';
+  return isNamed ? entryLabel(state, list(vote.value)) : '';
 }
 
 /** Return the texts that a message may have, longest first. A response names its entry only with `namesEntry`. */
@@ -49,6 +51,9 @@ export function messageTexts(history: History, message: MessageEntity, namesEntr
   const { verb } = formatLabel(operation);
   if (kind === 'kube') return [shortMessageLabel(label)];
   if (stepOf(kind) === 'accepted' && label[0] === kind && !namesEntry) return [verb];
+  if (kind === 'commit') return [verb];
+  if (operation[0] === 'bind' && isUserCommand(history.state, operation))
+    return [entryLabel(history.state, [operation]), verb];
   // The stage names a task by its letter, so an object's name is left out.
   if (['api', 'compute'].includes(roleOf(history.state, src)))
     return operation[1] === 'Job' ? [`${verb} Job`, verb] : [verb];

@@ -1,4 +1,4 @@
-/** The boxes of the clients and the API server: what they say, and when they have a link to a replica. Pure. */
+/** The boxes of the clients and the API server: what they say, and which of their links are cut. Pure. */
 import { textWidth } from '../../geometry/label_width';
 import type { Rect } from '../../geometry/plane';
 import type { WireEntry } from '../../history/types';
@@ -9,8 +9,9 @@ import { reachedLeader, standingOf } from '../../model/health/leaders';
 import { linksOf } from '../../model/health/links';
 import type { Report } from '../../model/report';
 import { isUp, text, type Entities } from '../../model/state';
+import { submissionsOf } from '../../model/submissions';
 import { isTest } from '../../model/test_run';
-import { clientOf, type Client } from './client';
+import { clientOf, taskLetters, type Client } from './client';
 import { LINE_HEIGHT, wrap } from './labels';
 import { regionOf } from './regions';
 import { markText } from './replicas';
@@ -21,14 +22,8 @@ import type { Route } from './routes';
 
 export interface Requester extends Client {
   title: string;
-  /** The replica whose response it waits for, or else the leader that it cannot reach. */
-  link: { replica: string; isBlocked: boolean } | undefined;
-}
-
-/** A drawn link between a requester and a replica. */
-export interface Feed {
-  route: Route;
-  isBlocked: boolean;
+  /** The leader that it cannot reach, or "". */
+  unreachable: string;
 }
 
 export interface BoxLine {
@@ -37,28 +32,15 @@ export interface BoxLine {
   fontPx: number;
 }
 
-/** The log does not say when the API server gives up. While it waits, it sends its request again sooner than this. */
-const RETRY_US = 4_000_000;
 const PADDING = 0.4;
+/** A client's task is found among this many of the latest submissions. */
+const SUBMISSIONS_MAX = 4;
 
-/** Return the latest request that a machine sent, and whether a response has been sent to it since. */
-function lastRequest(node: string, recent: readonly WireEntry[]) {
-  let isAnswered = false;
-  for (let index = recent.length - 1; index >= 0; index--) {
-    const [, atUs, , event] = recent[index]!;
-    if (event[0] !== 'message-sent') continue;
-    const [, , kind, src, dst] = event;
-    if (kind === 'client-reply' && dst === node) isAnswered = true;
-    if (kind === 'client-request' && src === node) return { replica: text(dst), atUs, isAnswered };
-  }
-  return undefined;
-}
-
-function linkOf(state: Entities, node: string, awaited: string): Requester['link'] {
-  const replica = awaited || healthOf(state).leader;
-  if (replica === '' || !isUp(state, node) || isTest(state)) return undefined;
-  const isBlocked = !linksOf(state).connected(node, replica);
-  return awaited || (isBlocked && reachedLeader(state, node) === '') ? { replica, isBlocked } : undefined;
+function unreachableLeader(state: Entities, node: string): string {
+  const { leader } = healthOf(state);
+  const isCutOff =
+    leader !== '' && !linksOf(state).connected(node, leader) && reachedLeader(state, node) === '';
+  return isCutOff && isUp(state, node) && !isTest(state) ? leader : '';
 }
 
 /** Name the leader that a machine can reach. It uses that leader only if its latest message to a replica went there. */
@@ -73,15 +55,23 @@ function leaderText(state: Entities, node: string, recent: readonly WireEntry[])
   return replica && formatMessage('stage', latest?.[3][4] === replica ? 'uses' : 'can-reach', { replica });
 }
 
-function apiServerOf({ state, nowUs }: History, node: string, recent: readonly WireEntry[]): Requester {
-  const request = lastRequest(node, recent);
-  const awaited = request && !request.isAnswered && nowUs - request.atUs < RETRY_US ? request.replica : '';
-  const box = { node, title: ui('cluster-api-server'), problem: '', link: linkOf(state, node, awaited) };
-  const mark = marksOf(state)(node);
+function apiServerOf(state: Entities, node: string, recent: readonly WireEntry[]): Requester {
+  const [mark, leader] = [marksOf(state)(node), unreachableLeader(state, node)];
+  const box = { node, title: ui('cluster-api-server'), problem: '', unreachable: leader };
   if (mark !== '') return { ...box, state: 'down', text: markText(mark) };
-  if (awaited !== '' && awaited !== reachedLeader(state, node))
-    return { ...box, state: 'idle', text: formatMessage('stage', 'asked', { replica: awaited }) };
-  return { ...box, state: 'idle', text: leaderText(state, node, recent) };
+  if (leader !== '')
+    return { ...box, state: 'idle', text: '', problem: ui('cluster-client-cut-off', { leader }) };
+  return { ...box, state: 'idle', text: leaderText(state, node, recent) || ui('cluster-client-no-leader') };
+}
+
+/** Name the user's task whose result a client waits for, or return "". */
+function awaitedText({ state, landmarks, cursorSeq }: History, node: string): string {
+  const awaited = submissionsOf(state, landmarks, cursorSeq, SUBMISSIONS_MAX).find(
+    (one) => one.client === node && one.state === 'waiting',
+  );
+  if (awaited === undefined) return '';
+  const task = taskLetters(state, awaited.uid);
+  return formatMessage('stage', task ? 'awaits-task' : 'awaits-unnamed', { task });
 }
 
 function withLatency({ state, text, latencyUs }: Client): string {
@@ -105,32 +95,28 @@ export function requestersOf(
   const own = recent.filter((entry) => clients.includes(entry[3][1] as string));
   const requesters = clients.map((node): Requester => {
     const client = clientOf(state, node, own, nowUs, entryAt, report);
-    const awaited =
-      client.state === 'waiting' ? (lastRequest(node, recent)?.replica ?? reachedLeader(state, node)) : '';
     const region = regionOf(state, node);
     const namesReplica = client.problem === '' && options.mode !== 'slide' && !isQuiet;
     const activity = options.detailed?.has(node) ? withLatency(client) : client.text;
+    const isFree = client.state === 'idle' || (client.state === 'answered' && !client.isFresh);
+    const awaited = isFree && namesReplica ? awaitedText(history, node) : '';
     return {
       ...client,
+      ...(awaited && { state: 'idle' }),
       title: region ? `${node} · ${region}` : ui('cluster-client', { node }),
-      text: activity || (namesReplica ? leaderText(state, node, recent) : ''),
+      text: awaited || activity || (namesReplica ? leaderText(state, node, recent) : ''),
       problem: isQuiet ? '' : client.problem,
-      link: linkOf(state, node, awaited),
+      unreachable: unreachableLeader(state, node),
     };
   });
-  return apiServer === undefined ? requesters : [...requesters, apiServerOf(history, apiServer, recent)];
+  return apiServer === undefined ? requesters : [...requesters, apiServerOf(state, apiServer, recent)];
 }
 
-/** Route the requesters' links, and those of their links that carry the mark of a cut. */
-export function feedsOf(requesters: readonly Requester[], { router, cuts }: RingScene): Feed[] {
-  return requesters.flatMap(({ node, link }) => {
-    const blockedByPeer = new Map(link && [[link.replica, link.isBlocked]]);
-    for (const { src, dst } of cuts)
-      if (src === node || dst === node) blockedByPeer.set(src === node ? dst : src, true);
-    return [...blockedByPeer].flatMap(([peer, isBlocked]) => {
-      const route = router(node, peer);
-      return route ? { route, isBlocked } : [];
-    });
+/** Route the requesters' links that are cut, or that lead to a leader out of reach. */
+export function feedsOf(requesters: readonly Requester[], { router, cuts }: RingScene): Route[] {
+  return requesters.flatMap(({ node, unreachable }) => {
+    const peers = cuts.flatMap(({ src, dst }) => (src === node ? dst : dst === node ? src : []));
+    return [...new Set([unreachable, ...peers])].map((peer) => router(node, peer)).filter((route) => !!route);
   });
 }
 
@@ -145,7 +131,7 @@ function twoLines(content: string, fontPx: number, width: number): string[] {
 
 /** Fit a requester's texts into its box. The main one has `largePx` if there is room. */
 export function boxLines(
-  { node, title, text, problem }: Requester,
+  { node, state, title, text, problem }: Requester,
   box: Rect,
   fontPx: number,
   largePx: number,
@@ -161,7 +147,12 @@ export function boxLines(
     [...heading, ...problems],
   ];
   if (box.h < 2 * LINE_HEIGHT * fontPx) return heading;
-  if (text !== '' && problem === '' && textWidth(text, largePx) <= width - PADDING * fontPx)
+  if (
+    state !== 'idle' &&
+    text !== '' &&
+    problem === '' &&
+    textWidth(text, largePx) <= width - PADDING * fontPx
+  )
     return [...heading, { kind: 'text', text, fontPx: largePx }];
   return layouts.find((lines) => lines.length * LINE_HEIGHT * fontPx <= box.h) ?? heading;
 }

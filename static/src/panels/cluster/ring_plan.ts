@@ -36,7 +36,7 @@ export const MORE_CLIENTS = '+';
 
 /** Sizes in multiples of the font size. */
 const CLIENT = { crowdedWidth: 7.4, widthMin: 8.7, widthMax: 9.6, height: 4, gap: 0.5 };
-const API = { width: 7, height: 3.2, lowHeight: 2, lowBelow: 19 };
+const API = { width: 9.3, height: 3.2, lowHeight: 2, lowBelow: 19 };
 const BUTTON = { width: 7.6, height: 2.4 };
 /** On a slide, the room beside the ring for an intruder and its message, and the width from which there is such room. */
 const ATTACK = { width: 12.5, fromWidth: 31, intruder: 3.8 };

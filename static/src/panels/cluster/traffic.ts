@@ -2,6 +2,7 @@
 import type { MessageEntity } from '../../contract/entities.gen';
 import { distance, type Point } from '../../geometry/plane';
 import type { WireEntry } from '../../history/types';
+import { isTrafficOn } from '../../model/background';
 import { messageStyle, type MessageStyle } from '../../model/message_styles';
 import { canReach, text, type Entities } from '../../model/state';
 import type { Segment } from './ring';
@@ -117,6 +118,8 @@ export function dropsOf(
     const share = canReach(state, src, dst)
       ? progress
       : blockedShare(progress, barrierShare(route, barriers));
-    return { id: seq, faint: kind === 'kube' || messageStyle(kind, '', '').faint, ...pointOn(route, share) };
+    const { faint, hue } = messageStyle(kind, '', '');
+    const isMinor = kind === 'kube' || faint || (isTrafficOn(state) && hue !== 'p1');
+    return { id: seq, faint: isMinor, ...pointOn(route, share) };
   });
 }

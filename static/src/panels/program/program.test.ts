@@ -227,7 +227,7 @@ describe('state reports', () => {
       memory: { n0: { chosen: 1, last: 1 }, n1: { chosen: 1, last: 0 } },
       vote: { '1/n0': { slot: 1, node: 'n0', ballot: [1, ''], value: [] } },
     });
-    expect(logGrid(state, { columns: 4 }).rows.map(({ cells }) => cells[0]?.state)).toEqual(['committed', 'hole']);
+    expect(logGrid(state, { room: 330 }).rows.map(({ cells }) => cells[0]?.state)).toEqual(['committed', 'hole']);
   });
 
   it('tell the leader from an old one, and give no role to a node that has reported none', () => {

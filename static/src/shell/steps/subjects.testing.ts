@@ -29,7 +29,8 @@ function machine(node: string): Thing {
 function slot(number: number): Thing {
   // Single-decree Paxos has one slot, whose value is written beside each node.
   const cell = number === 1 && exists('.participant') ? '.participant' : `[data-slot="${number}"]`;
-  return { name: `slot ${number}`, isDrawn: exists(cell), isMarked: exists(`${cell} .slot`) };
+  const isLabelled = exists(cell === '.participant' ? cell : `${cell} b`);
+  return { name: `slot ${number}`, isDrawn: isLabelled, isMarked: exists(`${cell} .slot`) };
 }
 
 function task(id: string, state: Entities): Thing {

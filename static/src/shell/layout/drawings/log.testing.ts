@@ -1,6 +1,7 @@
 import { isManual, type Entities } from '../../../model/state';
 import type { Frame } from '../../../page/stage.svelte';
-import { cellText, logLayout, type LogLayout } from '../../../panels/cluster/log_layout';
+import { GAP } from '../../../panels/cluster/log_grid';
+import { cellText, logLayout, NAME_WIDTH, type LogLayout } from '../../../panels/cluster/log_layout';
 import { cut, type LayoutCheck } from '../boxes.testing';
 
 const FRAMES: Record<string, Frame> = {
@@ -14,8 +15,6 @@ const FRAMES: Record<string, Frame> = {
 };
 /** A cell's margins and borders. */
 const INSET = 6;
-/** A cell's letters are this much closer together, in em. */
-const TIGHTENING = { entry: 0.02, snapshot: 0.06 };
 /** Its text is lighter than `textWidth` assumes, and its digits are proportional. */
 const SHARE = 0.96;
 
@@ -24,15 +23,14 @@ export function checkLog(state: Entities, layout: LogLayout, frame: Frame): stri
   const violations = layout.rows.flatMap(({ cells }) =>
     cells.flatMap((cell, index) => {
       const { label } = cellText(layout, cell, index, context);
-      const tightening = cell.state === 'snapshot' ? TIGHTENING.snapshot : TIGHTENING.entry;
-      return cut(
-        label,
-        SHARE * layout.fontPx,
-        layout.cellWidth - INSET + tightening * layout.fontPx * label.length,
-      );
+      return label === '' ? [] : cut(label, SHARE * layout.fontPx, layout.columns[index]!.width - INSET);
     }),
   );
-  if (layout.columns.length + (layout.fold?.span ?? 0) > layout.count) violations.push('[outside] columns');
+  const used = layout.columns.reduce(
+    (sum, { width, afterGap }) => sum + width + (afterGap ? GAP : 0),
+    NAME_WIDTH,
+  );
+  if (used * layout.scale > frame.width + 1) violations.push('[outside] columns');
   return [...new Set(violations)];
 }
 

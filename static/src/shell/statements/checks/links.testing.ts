@@ -2,9 +2,6 @@
 import { shownAt, type Check, type Checks, type Relations, type Shown } from './check.testing';
 import type { LogEvent, LogReading } from './log.testing';
 
-const lastRequest = (log: LogReading, node: string): LogEvent | undefined =>
-  log.events('message-sent').findLast(({ kind, src }) => kind === 'client-request' && src === node);
-
 const lastContacted = (log: LogReading, node: string): string | undefined =>
   log
     .events('message-sent')
@@ -39,7 +36,6 @@ export const LINK_CHECKS: Checks = {
     isLeading(log, replica) && log.connected(subject!, replica) && lastContacted(log, subject!) === replica,
   'stage-can-reach': ({ replica }, log, { subject }) =>
     isLeading(log, replica) && log.connected(subject!, replica),
-  'stage-asked': ({ replica }, log, { subject }) => lastRequest(log, subject!)?.dst === replica,
   'stage-claims-to-lead': (_, log, { subject }) => isLeading(log, subject!) && log.leader !== subject,
   'stage-side-cut-off': ({ count, all }, log, { data }) => {
     const voters = log.members.filter((node) => data.replicas.includes(node));
@@ -65,13 +61,8 @@ export const LINK_CHECKS: Checks = {
 
 const writesOf = ({ value }: LogEvent): string[] => value.map((label: string[]) => label.slice(1).join('='));
 
-function hasTrueLink(log: LogReading, { subject, data: { link, state } }: Shown): boolean {
-  if (link === undefined) return true;
-  if (link.isBlocked === log.connected(subject!, link.replica)) return false;
-  if (link.isBlocked && link.replica === log.leader) return true;
-  const mayWait = state === 'waiting' || log.get('node', subject!).role === 'api';
-  return mayWait && (lastRequest(log, subject!)?.dst === link.replica || isLeading(log, link.replica));
-}
+const hasTrueLink = (log: LogReading, { subject, data: { unreachable } }: Shown): boolean =>
+  unreachable === '' || (unreachable === log.leader && !log.connected(subject!, unreachable));
 
 function isTrueProposal(log: LogReading, { data: { message, round, entry } }: Shown): boolean {
   const campaigns = log
@@ -88,7 +79,7 @@ function isTrueProposal(log: LogReading, { data: { message, round, entry } }: Sh
 }
 
 export const LINK_RELATIONS: Relations = {
-  'a link leads to the replica that was asked, or to a leader that is out of reach': (screen) =>
+  'a link leads only to a leader that is out of reach': (screen) =>
     [...shownAt(screen, 'client'), ...shownAt(screen, 'api server')].every((shown) =>
       hasTrueLink(screen.log, shown),
     ),

@@ -3,11 +3,10 @@ import { isSpan, namesIn, sameSet, says, shownAt } from './check.testing';
 import type { Check, Checks, Relations, Shown } from './check.testing';
 import type { LogEvent, LogReading, Loose } from './log.testing';
 import { isStaleRead } from './problems.testing';
-import { cutOffFromLeader, invocationOf, isElecting, isOverloaded, largestSides } from './quorum.testing';
+import { invocationOf, isElecting, isOverloaded, largestSides } from './quorum.testing';
 
 const VERBS: Record<string, string> = { get: 'read', 'get-as-is': 'read', del: 'delete' };
 const LETTERS = 'ABCDEFGHJKLMNPQRSTUVWXYZ';
-const USER_RESPONSE_US = 4_000_000;
 const TIMEOUT_US = 10_000_000;
 
 /** Return a check of the machine that a label belongs to. */
@@ -36,29 +35,34 @@ function hasOlderLog(log: LogReading, node: string, peer: string): boolean {
   return own!.term < other!.term || (own!.term === other!.term && own!.last < other!.last);
 }
 
-/** Return a client's latest response. One to the user stays in view for a while, although traffic has had a later one. */
+/** Return a client's latest response to the user. */
 function lastResponse(log: LogReading, node: string): LogEvent | undefined {
-  const responses = [...log.events('operation-ended'), ...log.events('task-answered')]
-    .filter(({ client, job }) => client === node && !job?.includes('synod-bg-'))
-    .sort((a, b) => a.seq - b.seq);
-  return (
-    responses.findLast((event) => !isTraffic(event) && log.nowUs - event.atUs < USER_RESPONSE_US) ??
-    responses.at(-1)
-  );
+  return [...log.events('operation-ended'), ...log.events('task-answered')]
+    .filter((event) => event.client === node && !event.job?.includes('synod-bg-') && !isTraffic(event))
+    .sort((a, b) => a.seq - b.seq)
+    .at(-1);
 }
 
 const isTraffic = ({ session }: LogEvent): boolean => /\.bg@/.test(session ?? '');
 
-/** Return whether a name is that of the Job whose result came last, or begins with the letter of its first task. */
+/** Return whether a name begins with the letter of one of a Job's tasks. */
+const namesTask = (log: LogReading, uid: string, name: string): boolean =>
+  [...log.kind('task-number').values()].some(
+    ({ job, number }) => job === uid && name.split('–')[0]!.endsWith(LETTERS[number % LETTERS.length]!),
+  );
+
 function namesAnsweredTask(log: LogReading, node: string, name: string): boolean {
   const { uid, job } = lastResponse(log, node)!;
-  const tasks = [...log.kind('task-number').values()].filter((task) => task.job === uid);
-  return (
-    name === '' ||
-    job.endsWith(name) ||
-    tasks.some(({ number }) => name.split('–')[0]!.endsWith(LETTERS[number % LETTERS.length]!))
-  );
+  return name === '' || job.endsWith(name) || namesTask(log, uid, name);
 }
+
+const awaitsTask: Check = about((log, node, { task }) =>
+  log
+    .events('task-requested')
+    .filter(({ client, job }) => client === node && !job?.includes('synod-bg-'))
+    .filter(({ uid }) => !log.events('task-answered').some((answer) => answer.uid === uid))
+    .some(({ uid }) => !task || namesTask(log, uid, task)),
+);
 
 const wordsOf = ({ op: [verb, key, value] }: LogEvent): string =>
   verb === 'put' ? `${key}=${value}` : `${VERBS[verb] ?? verb} ${key}`;
@@ -68,10 +72,8 @@ function openOperations(log: LogReading, node: string): LogEvent[] {
   const ended = new Set(log.events('operation-ended').map(({ session, number }) => `${session} ${number}`));
   return log
     .events('operation-invoked')
-    .filter(
-      ({ client, seq, session, number }) =>
-        client === node && seq > startSeq && !ended.has(`${session} ${number}`),
-    );
+    .filter((event) => event.client === node && event.seq > startSeq && !isTraffic(event))
+    .filter(({ session, number }) => !ended.has(`${session} ${number}`));
 }
 
 const endedWith = (status: string, outcome = ''): Check =>
@@ -176,6 +178,8 @@ export const NODE_CHECKS: Checks = {
     ),
   ),
   'ui-cluster-response-ok': endedWith('ok', 'Complete'),
+  'stage-awaits-task': awaitsTask,
+  'stage-awaits-unnamed': awaitsTask,
   'stage-task-name': about((log, node, { task }) => namesAnsweredTask(log, node, task)),
   'stage-task-result': about(
     (log, node, { task, answer }) =>
@@ -200,10 +204,12 @@ export const NODE_CHECKS: Checks = {
     (log, node) => log.all[lastResponse(log, node)!.cause!]!.tag === 'message-delivered',
   ),
   'ui-cluster-client-cut-off': about(
-    (log, node, { leader }) => leader === log.leader && cutOffFromLeader(log).includes(node),
+    (log, node, { leader }) => leader === log.leader && !log.connected(node, leader),
   ),
   'ui-cluster-client-down': (_, log) => !log.hasQuorum,
-  'ui-cluster-client-no-leader': (_, log) => isElecting(log),
+  'ui-cluster-client-no-leader': about((log, node) =>
+    log.get('node', node).role === 'api' ? log.leader === '' : isElecting(log),
+  ),
   'ui-cluster-client-overloaded': (_, log) => isOverloaded(log),
 
   'ui-cluster-agreed': ({ slot }, log) => {
@@ -268,9 +274,7 @@ export const NODE_RELATIONS: Relations = {
       const [{ log }, node] = [screen, subject!];
       if (!log.isUp(node)) return data.state === 'down';
       const sinceUs = log.nowUs - (lastResponse(log, node)?.atUs ?? -Infinity);
-      const heldUs = openOperations(log, node).some(isTraffic) ? USER_RESPONSE_US : 1e6;
-      if (sinceUs > heldUs && (data.state === 'waiting') !== openOperations(log, node).length > 0)
-        return false;
+      if (sinceUs > 1e6 && (data.state === 'waiting') !== openOperations(log, node).length > 0) return false;
       const reachesLeader = log.members.some(
         (peer) => log.get('memory', peer).role === 'leader' && log.connected(node, peer),
       );
@@ -306,6 +310,20 @@ export const NODE_RELATIONS: Relations = {
       areas.every(isClosed) &&
       (main.length < 2 || main.every(isJoined)) &&
       (isTie || sides[0]!.every((node) => main.includes(node) !== areAbandoned))
+    );
+  },
+  "the log labels the user's writes, and nothing of the traffic": (screen) => {
+    const [{ log }, { columns, rows }] = [screen, shownAt(screen, 'log cells')[0]!.data];
+    const keys: string[] = log.get('background', 'background').keys ?? [];
+    return rows.every(({ node, cells }: Loose) =>
+      cells.every(({ state, label }: Loose, index: number) => {
+        if (state !== 'committed' && state !== 'stored' && state !== 'lost') return true;
+        const commands: string[][] = log.get('vote', `${columns[index].slot}/${node}`).value;
+        const isTraffic = ([, name]: string[]) => keys.includes(name!) || /^synod-bg-/.test(name!);
+        if (commands.length > 0 && commands.every(isTraffic))
+          return label === '' || commands[0]![0] === 'get';
+        return label !== '' || commands.every((command) => command[0] !== 'put' || isTraffic(command));
+      }),
     );
   },
   'the caption shows no progress without a quorum': (screen) =>

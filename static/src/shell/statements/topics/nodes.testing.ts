@@ -67,13 +67,14 @@ export const nodes: Topic = {
       text: '',
       data: subjectOf(state, { kind: 'node', id }, nowUs)!,
     }));
-    const grid = logGrid(state, { columns: 8 });
+    const grid = logGrid(state, { room: 330 });
     return [
       ...items,
       ...readRing(timeline),
       ...readDetails(timeline),
       ...grid.rows.map(({ node, note }) => ({ place: 'log row', subject: node, text: note })),
-      { place: 'log', text: `${progressOf(state, grid)?.text ?? ''} | ${lossOf(state, grid)}` },
+      { place: 'log', text: `${progressOf(state, grid, 0, true)?.text ?? ''} | ${lossOf(state, grid)}` },
+      { place: 'log cells', text: '', data: grid },
       { place: 'consensus header', text: agreedText(state) },
     ];
   },
