@@ -5,7 +5,7 @@ import { at, list, number, text, type Entities } from './state';
 import { podId, taskName } from './task_names';
 
 /** The room for a cell's label, in widths of an average letter. */
-const WIDTH = 9;
+const WIDTH = 8;
 const [NARROW, WIDE, DOUBLE] = [/[ fijlrt1:./-]/g, /[A-Zmw]/g, /[\p{Script=Han}→…]/gu];
 
 const countOf = (text: string, pattern: RegExp): number => text.match(pattern)?.length ?? 0;

@@ -122,6 +122,6 @@ it("names tasks in order, and marks the selected one's binding in every log", as
   const task = all('.task.running')[0]!;
   await fireEvent.click(task);
   expect(textOf('.entry.slot').split('\n')).toEqual(
-    Array(5).fill(expect.stringContaining(`${task.querySelector('b')!.textContent}→`)),
+    Array(5).fill(expect.stringContaining(`${task.querySelector('b')!.textContent} on `)),
   );
 });

@@ -20,7 +20,7 @@ grid-per-read = per read
 grid-latest-unanswered = the latest request got no result
 grid-throughput = { $rate } requests/s; { $commits }
 
-## Cell labels, of at most nine letters. `name` is empty if it does not fit.
+## Cell labels, of at most eight letters. `name` is empty if it does not fit.
 
 grid-entry-no-op = no-op
 grid-entry-leader-started = leader

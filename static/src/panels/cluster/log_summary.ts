@@ -57,7 +57,7 @@ export function progressOf(
   const health = healthOf(state);
   const isRequested = columns.some((column) => column.slot === slot);
   const open = columns.find((one) => one.slot > log.commitIndex && (one.isLabelled || isManual(state)));
-  if (!isRequested) slot = open?.slot ?? log.commitIndex;
+  if (!isRequested) slot = open?.slot ?? Math.max(1, log.commitIndex);
   const leader = winnersOf(state).at(-1);
   const copy = log.decided(slot) ?? (leader && log.copyOf(leader.node, slot)) ?? log.newest(slot);
   const isCommitted = slot <= log.commitIndex || log.decided(slot) !== undefined;
