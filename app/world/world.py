@@ -309,5 +309,9 @@ class World:
         facts = {
             "events": event_types(self.scenario.protocol),
             "own_scheduler": bool(self.scenario.scheduler),
+            "own_objects": [
+                f"{one.get('kind')}/{(one.get('metadata') or {}).get('name')}"
+                for one in self.scenario.objects
+            ],
         }
         return {name: value for name, value in facts.items() if value}

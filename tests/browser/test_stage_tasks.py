@@ -45,7 +45,7 @@ def test_task_is_followed_from_the_queue_to_its_node(stage: Page, server: Server
     server.play_to(run, 21.9)
     task, queue = stage.locator("[data-task='default/report-0']"), stage.locator("[data-waiting]")
     task.click()
-    name = task.locator("b").inner_text()
+    name = task.locator("b").inner_text().split()[-1]
     binding = pattern("ui-cluster-queue-binding", task=name, node=re.compile(r"(c\d)"), slot=NUMBER)
     expect(queue).to_have_attribute("title", binding)
     node = binding.findall(" ".join(queue.inner_text().split()))[0][0]

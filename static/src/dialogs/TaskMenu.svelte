@@ -21,10 +21,12 @@ The menu of **Submit a task**: what the tasks compute, their number, size and du
 <script lang="ts">
   import { formatMessage, ui } from '../i18n';
   import { nodesOf } from '../model/state';
-  import { submitterOf } from '../model/submissions';
+  import { submissionsOf, submitterOf } from '../model/submissions';
   import { useApp } from '../page/app.svelte';
   import { dialogs } from '../page/dialogs.svelte';
   import { FormSubmission } from '../page/submission.svelte';
+  import { useStage } from '../page/stage.svelte';
+  import Results from '../panels/tasks/Results.svelte';
   import ContextMenu from '../widgets/ContextMenu.svelte';
   import { LIMITS } from './limits';
 
@@ -36,6 +38,9 @@ The menu of **Submit a task**: what the tasks compute, their number, size and du
   const items = [{ label: work('other-work'), run: () => dialogs.open('submit') }];
   let client = $state(submitterOf(app.timeline.state).client);
   let name = $state('');
+  const RESULTS_MAX = 4;
+  const history = useStage().throttled();
+  const results = $derived(submissionsOf(history.state, history.landmarks, history.cursorSeq, RESULTS_MAX));
 
   function submit(event: SubmitEvent): void {
     event.preventDefault();
@@ -118,6 +123,7 @@ The menu of **Submit a task**: what the tasks compute, their number, size and du
     {#if submission.problem}<p class="whole" role="alert">{submission.problem}</p>{/if}
     <button class="button primary whole" disabled={!app.canAct}>{ui('submit-work')}</button>
   </form>
+  {#if results.length > 0}<Results {results} />{/if}
 </ContextMenu>
 
 <style>

@@ -1,6 +1,6 @@
 /** Background traffic (`set-background`), and how to tell its work from the user's. See app/vocabulary/background.py. */
 import { BACKGROUND_NAME } from '../contract/events.gen';
-import { hasLeaders, isManual, list, nodesOf, record, text, type Entities, type Fields } from './state';
+import { hasLeaders, isManual, list, nodesOf, text, type Entities, type Fields } from './state';
 
 const settingOf = (state: Entities): Fields => state.get('background', 'background') ?? {};
 
@@ -21,5 +21,6 @@ export const isBackgroundSession = (session: unknown): boolean => text(session).
 /** Return whether a Job or pod, named with or without its namespace, belongs to the traffic. */
 export const isBackgroundName = (name: unknown): boolean => BACKGROUND_NAME.test(text(name));
 
-/** Return the traffic's latest answers, oldest first: the fields of `task-answered`, with `seq` and `at_us`. */
-export const backgroundAnswers = (state: Entities): Fields[] => list(settingOf(state).answers).map(record);
+/** Return whether the scenario itself applies an object, such as `ReplicaSet/demo`. */
+export const isScenarioObject = (state: Entities, name: unknown): boolean =>
+  list(state.get('run', 'run')?.own_objects).includes(name);

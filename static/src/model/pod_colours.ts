@@ -1,4 +1,5 @@
 /** Gives the pods of one workload one colour, and each release of a Deployment its own. */
+import { isBackgroundName, isScenarioObject } from './background';
 import { controllerOf, familiesOf, podsOf, type Pod } from './objects';
 import { at, byName, memoizeByKinds, number, record, text, type Entities } from './state';
 import { isClientUid } from './submissions';
@@ -36,8 +37,18 @@ export const familyStyles = memoizeByKinds(['Pod', 'Job', 'ReplicaSet'], (state:
   return styles;
 });
 
+/** Return whether a pod belongs to the traffic, or to the first release of one of the scenario's own workloads. */
+export function isBackgroundPod(state: Entities, id: string): boolean {
+  if (isBackgroundName(id)) return true;
+  const owner = controllerOf(record(at(state.get('Pod', id), 'metadata')));
+  const replicaSet = state.get('ReplicaSet', `${id.split('/')[0]}/${owner.replace('ReplicaSet/', '')}`);
+  const deployment = controllerOf(record(at(replicaSet, 'metadata')));
+  if (deployment !== '' && releaseNumbers(state).get(`${id.split('/')[0]}/${owner}`) !== 0) return false;
+  return isScenarioObject(state, deployment || owner);
+}
+
 /** Number each Deployment's ReplicaSets from 0, oldest first. The keys are `namespace/ReplicaSet/name`. */
-function releaseNumbers(state: Entities): Map<string, number> {
+const releaseNumbers = memoizeByKinds(['ReplicaSet'], (state: Entities): Map<string, number> => {
   const createdAt = (object: unknown): number => number(at(record(object), 'metadata', 'creationTimestamp'));
   const counts = new Map<string, number>();
   const numbers = new Map<string, number>();
@@ -50,7 +61,7 @@ function releaseNumbers(state: Entities): Map<string, number> {
     numbers.set(`${namespace}/ReplicaSet/${text(metadata.name)}`, count);
   }
   return numbers;
-}
+});
 
 /** Hash a family's name, so that its colour is stable when other families go. */
 const hash = (family: string): number => [...family].reduce((sum, letter) => (sum * 31 + letter.charCodeAt(0)) % 9973, 0);

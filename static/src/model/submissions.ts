@@ -1,7 +1,6 @@
 /** The Jobs that clients have submitted, and what became of them. Pure. */
 import type { Landmark } from '../history/types';
 import { countText, formatMessage, formatValue, spanText, type FieldsOf } from '../i18n';
-import { backgroundAnswers } from './background';
 import { healthOf } from './health';
 import { linksOf } from './health/links';
 import { at, isUp, list, nodesOf, number, text, type Entities, type Fields } from './state';
@@ -90,15 +89,7 @@ function namesOf(state: Entities, fields: Fields): Omit<Submission, 'state' | 't
   };
 }
 
-/** Return the traffic's latest result, if its task still has its letter. */
-function trafficResults(state: Entities): Submission[] {
-  const answer = backgroundAnswers(state).findLast(
-    ({ uid, outcome }) => outcome === 'Complete' && jobOf(state, uid),
-  );
-  return answer ? [{ ...namesOf(state, answer), state: 'answered', text: answerText(state, answer) }] : [];
-}
-
-/** Return up to `limit` of the user's submissions by their latest news or, if there are none, the traffic's latest result. */
+/** Return up to `limit` of the user's submissions by their latest news. */
 export function submissionsOf(
   state: Entities,
   landmarks: readonly Landmark[],
@@ -129,5 +120,5 @@ export function submissionsOf(
           : { state: 'waiting', text: waitingText(state, fields) };
     found.set(uid, { ...namesOf(state, fields), ...outcome });
   }
-  return found.size > 0 ? [...found.values()] : trafficResults(state);
+  return [...found.values()];
 }

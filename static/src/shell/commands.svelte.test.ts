@@ -370,11 +370,12 @@ it('keeps a task running without a quorum, while a new one waits', async () => {
   await click(ui('cluster-add-task'));
   await page.showStage(20);
   expect(textsOf('.task.running').filter((text) => /[56]\d%/.test(text))).toHaveLength(1);
-  expect(textsOf('[data-waiting="1"]')[0]).toContain(ui('cluster-queue-down'));
+  expect(textsOf('[data-waiting="1"]')[0]).toContain('1 task waits for a quorum');
   page.send(
     quickActions(page.state).find(({ label }) => label === ui('overview-restart-all', { count: 3 }))!
       .command!,
   );
   await page.showStage(30);
+  page.show(TaskMenu, { onclose: ignore });
   expect(textsOf('[data-result=answered]')).toHaveLength(2);
 });

@@ -99,7 +99,7 @@ it.each([
 
 it('keeps tasks running without a quorum, and explains why a new one waits', async () => {
   show('no quorum', 22);
-  expect(textOf('[data-waiting="1"]')).toContain(ui('cluster-queue-down'));
+  expect(textOf('[data-waiting="1"]')).toContain('1 task waits for a quorum');
   expect(all('.task.running')).toHaveLength(8);
   await fireEvent.click(all('[data-status] button')[0]!);
   expect(textOf('[data-status]')).toContain(ui('overview-tasks-continue'));

@@ -72,20 +72,28 @@ ui-cluster-response-unknown = { $operation } unknown
 ui-cluster-queue = Queue
 ui-cluster-queue-empty = empty
 ui-cluster-add-task = Submit a task
-ui-cluster-queue-down = No quorum: scheduling has stopped
-ui-cluster-queue-no-leader = Waiting for a leader
+ui-cluster-queue-blocked = { $count } { $count ->
+        [one] task waits
+       *[other] tasks wait
+    } for { $blocker ->
+        [down] a quorum
+        [api-down] the API server
+        [api-cut-off] a link to the leader
+       *[no-leader] a leader
+    }
+ui-cluster-queue-arriving = { $count } { $count ->
+        [one] task is
+       *[other] tasks are
+    } arriving
 ui-cluster-queue-full = The scheduler last found no node for { $task }
-ui-cluster-queue-committing = Pods are created after their Job commits
 ui-cluster-queue-binding = { $task } goes to { $node } when entry { $slot } commits
 ui-cluster-queue-undecided = { $task } has no node yet
 ui-cluster-queue-gated = { $task } is held by a scheduling gate
-ui-cluster-queue-api-cut-off = The API server cannot reach the leader
 ui-cluster-queue-lost = { $count } { $count ->
         [one] task
        *[other] tasks
     } not stored: the API server crashed
 ui-cluster-queue-api-down = The API server is not running
-ui-cluster-queue-stopped = No API server: scheduling has stopped
 ui-cluster-queue-why = Why is a task waiting?
 ui-cluster-queue-explanation = { $pod } is waiting because no node can take it. It requests { $cores } CPU and { $memory } MiB of memory. The scheduler retries when the cluster changes, and last reported:
 ui-cluster-queue-details = Show the result for each node

@@ -23,6 +23,7 @@ work-results = Results for clients
 work-results-none = Submit a task, and its result returns here.
 work-result-for = Job { $name }, submitted by { $client }
 work-unnamed = Task
+work-task-title = Task { $task }
 work-submitting = being submitted
 work-progress = { $done } of { $count } finished
 work-ended-awaited = ended, { $client } still waits
@@ -90,14 +91,6 @@ work-exited = exited
 work-exited-unreported = exited, not reported
 work-picked = picked
 work-score-for = Score for { $task }
-work-load = { $count } { $count ->
-    [one] pod
-   *[other] pods
-  } on { $nodes } { $nodes ->
-    [one] node
-   *[other] nodes
-  }
 work-awaited = awaited by { $client }
 work-running = { $count } running
 work-all-workloads = All workloads
-work-uncommitted = A submitted task. It gets its letter when its pod is committed.

@@ -69,17 +69,19 @@ ui-cluster-response-unknown = { $operation } 结果未知
 ui-cluster-queue = 队列
 ui-cluster-queue-empty = 空
 ui-cluster-add-task = 提交任务
-ui-cluster-queue-down = 没有法定人数，调度已停止
-ui-cluster-queue-no-leader = 正在等待领导者
+ui-cluster-queue-blocked = { $count } 个任务在等待{ $blocker ->
+        [down] 法定人数
+        [api-down] { " " }API 服务器
+        [api-cut-off] 与领导者的连接
+       *[no-leader] 领导者
+    }
+ui-cluster-queue-arriving = { $count } 个任务即将到达
 ui-cluster-queue-full = 调度器上次没有为 { $task } 找到节点
-ui-cluster-queue-committing = Job 提交到日志后才会创建 Pod
 ui-cluster-queue-binding = 条目 { $slot } 提交后，{ $task } 将前往 { $node }
 ui-cluster-queue-undecided = { $task } 还没有分配到节点
 ui-cluster-queue-gated = { $task } 被调度门控阻止
-ui-cluster-queue-api-cut-off = API 服务器无法连接领导者
 ui-cluster-queue-lost = API 服务器宕机，{ $count } 个任务未能保存
 ui-cluster-queue-api-down = API 服务器未运行
-ui-cluster-queue-stopped = API 服务器未运行，调度已停止
 ui-cluster-queue-why = 任务为什么在等待？
 ui-cluster-queue-explanation = 没有节点能容纳 { $pod }，所以它在等待。它请求 { $cores } 个 CPU 和 { $memory } MiB 内存。集群变化时调度器会重试，上次的结果是：
 ui-cluster-queue-details = 查看每个节点的结果

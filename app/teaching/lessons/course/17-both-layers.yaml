@@ -91,8 +91,8 @@ steps:
     until: {in_flight: {kind: client-request, src: api1}}
     rest_s: 0.1
     say:
-      en: "The new Job cannot be committed, so it does not exist. The grey shapes in the queue show only the request, which the API server keeps retrying. If a compute node failed now, its pods could not be replaced either."
-      zh: "新的 Job 无法提交，所以并不存在。队列中的灰色图形只表示这个请求，API 服务器会不断重试它。如果此时有计算节点出故障，它的 Pod 同样得不到替换。"
+      en: "The new Job cannot be committed, so it does not exist. The line above the nodes counts only the request, which the API server keeps retrying. If a compute node failed now, its pods could not be replaced either."
+      zh: "新的 Job 无法提交，所以并不存在。节点上方的计数只表示这个请求，API 服务器会不断重试它。如果此时有计算节点出故障，它的 Pod 同样得不到替换。"
     claim: {leader: false, running_at_least: 12, job: early}
     look: {machine: api1, messages: [client-request]}
   - title: {en: "Retries", zh: "重试"}

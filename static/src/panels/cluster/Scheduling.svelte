@@ -21,13 +21,13 @@ The Kubernetes layer: the task queue and the compute nodes. It draws the scene o
   import Outlines from './Outlines.svelte';
   import PodProblem from './PodProblem.svelte';
   import { computeScene } from './task_scene';
-  import TaskMark from './TaskMark.svelte';
   import TileLabel, { boxStyle } from './TileLabel.svelte';
   import ZoneTile from './ZoneTile.svelte';
   import Tasks from './Tasks.svelte';
   import ContextMenu from '../../widgets/ContextMenu.svelte';
   import { addNode, scoringOf } from '../tasks/commands';
   import { offers, scoringMenu, work } from '../tasks/menus';
+  import AddService from '../tasks/AddService.svelte';
   import TaskButtons from '../tasks/TaskButtons.svelte';
   import Work from '../tasks/Work.svelte';
   import ServiceCard from '../tasks/ServiceCard.svelte';
@@ -56,7 +56,6 @@ The Kubernetes layer: the task queue and the compute nodes. It draws the scene o
   const asking = $derived(isLive && isAsking(app));
   const hidden = $derived(isLive && hidesScores(app));
   const addsTasks = $derived(isLive && submits && offers(app, 'submit-tasks'));
-  const hasHint = $derived(stage.mode === 'explore' && withWork && !app.embedded && !app.talkStep);
   const scene = $derived(
     computeScene(
       history,
@@ -70,7 +69,6 @@ The Kubernetes layer: the task queue and the compute nodes. It draws the scene o
         isAsking: asking,
         hidesScores: hidden,
         submits: addsTasks,
-        hint: hasHint ? ui(app.canCreate ? 'cluster-hint' : 'cluster-hint-read-only') : '',
       },
     ),
   );
@@ -87,6 +85,7 @@ The Kubernetes layer: the task queue and the compute nodes. It draws the scene o
 
 <section class="layer compute" aria-labelledby="cluster-kubernetes">
   <CardHeader id="cluster-kubernetes" title={ui('cluster-compute')} note={scene.summary}>
+    {#if withWork && footer}<AddService />{/if}
     {#if isLive && offers(app, 'api-request') && stage.look === null}
       <button
         class="button small quiet opens"
@@ -130,12 +129,8 @@ The Kubernetes layer: the task queue and the compute nodes. It draws the scene o
       >
         <TileLabel label={line.labels.title} />
         {#if line.button}<div class="control" style={boxStyle(line.button)}><TaskButtons /></div>{/if}
-        <TileLabel
-          label={line.labels.reason}
-          tone={queue.blocked ? 'bad' : queue.isRoutine ? 'muted' : 'plain'}
-        />
+        <TileLabel label={line.labels.reason} tone={queue.isRoutine ? 'muted' : 'plain'} />
         {#if !line.labels.reason}<span class="sr">{queue.reason}</span>{/if}
-        <TileLabel label={line.labels.hint} />
         {#if queue.unschedulable && line.labels.why}
           {@const { id, cpuMilli, memoryMib, message } = queue.unschedulable}
           {@const requests = { cores: String(cpuMilli / 1000), memory: Math.round(memoryMib) }}
@@ -188,11 +183,6 @@ The Kubernetes layer: the task queue and the compute nodes. It draws the scene o
         </div>
       {/each}
       <Outlines {outlines} />
-      {#each scene.placeholders as place, index (index)}
-        <span class="placeholder" title={work('uncommitted')} style={boxStyle(place)}>
-          <TaskMark shape="uncommitted" />
-        </span>
-      {/each}
       {#if scene.flow}<RequestFlow flow={scene.flow} {unit} />{/if}
       <Tasks placed={scene.tasks} {followed} />
       {#each scene.overflows as place, index (index)}
@@ -202,7 +192,7 @@ The Kubernetes layer: the task queue and the compute nodes. It draws the scene o
   </div>
   {#if withWork}
     {#if services[0]}<ServiceCard service={services[0]} brief />{/if}
-    <Work brief widthEm={width / (14 * unit)} />
+    <Work brief hasSteps={footer !== undefined} widthEm={width / (14 * unit)} />
   {/if}
   {@render footer?.()}
 </section>

@@ -6,8 +6,7 @@ The shape of a task. It fills its parent and takes its colour from `--hue`.
   import type { Snippet } from 'svelte';
   import type { Task } from './tasks';
 
-  let { shape, children }: { shape: Task['state'] | 'uncommitted' | 'guarded'; children?: Snippet } =
-    $props();
+  let { shape, children }: { shape: Task['state'] | 'guarded'; children?: Snippet } = $props();
 </script>
 
 {#if shape === 'guarded'}
@@ -28,9 +27,9 @@ The shape of a task. It fills its parent and takes its colour from `--hue`.
     width: 100%;
     height: 100%;
     padding-left: var(--inset, 0);
-    border: 1px solid var(--colour);
+    border: 1px solid var(--border, var(--colour));
     border-radius: min(0.42em, 25%);
-    background: var(--surface);
+    background: var(--fill, var(--surface));
     color: var(--colour);
     transition: background var(--d-calm);
   }
@@ -38,13 +37,12 @@ The shape of a task. It fills its parent and takes its colour from `--hue`.
   [data-shape='lingering'],
   [data-shape='started'],
   [data-shape='running'] {
-    background: color-mix(in oklab, var(--colour) 11%, var(--surface));
+    background: var(--fill, color-mix(in oklab, var(--colour) 11%, var(--surface)));
   }
   [data-shape='lingering'] {
     outline: 2px dotted var(--bad);
   }
-  [data-shape='pending'],
-  [data-shape='uncommitted'] {
+  [data-shape='pending'] {
     border-radius: 1em;
   }
   [data-shape='picked'],
@@ -57,6 +55,7 @@ The shape of a task. It fills its parent and takes its colour from `--hue`.
   [data-shape='failing'],
   [data-shape='stopped'] {
     --colour: var(--bad);
+    --border: var(--bad);
   }
   [data-shape='failing'] {
     background: linear-gradient(135deg, var(--bad) 0.42em, var(--bad-soft) 0) var(--surface);
@@ -75,9 +74,5 @@ The shape of a task. It fills its parent and takes its colour from `--hue`.
     width: 0.9em;
     height: 1em;
     fill: currentColor;
-  }
-  [data-shape='uncommitted'] {
-    border-color: var(--zone-line);
-    background: var(--surface-3);
   }
 </style>

@@ -88,19 +88,22 @@ The tasks, above the queue and the tiles. They share one tab stop: arrow keys ch
     <div
       id="{uid}-{task.id}"
       class="task {task.state}"
-      class:labelled={text !== ''}
+      class:labelled={text !== '' || (name !== '' && w > 4 * fontPx)}
+      class:background={task.isBackground}
       class:highlighted={task.id === followed}
       class:dimmed={(!stage.isStored && following.dims('pod', task.id)) ||
         (isAboutPod && task.id !== followed && task.state === 'running')}
       role="option"
       aria-selected={task.id === followed}
-      aria-label="{task.name} {text}{task.description.slice(task.name.length)}"
+      aria-label="{name || task.name} {text}{task.description.slice(task.name.length)}"
       title="{task.description} · Pod {formatValue(task.id)}{task.guarded
         ? ` · ${ui('cluster-key-guarded')}`
         : ''}"
       data-fitted
       data-task={task.id}
-      style="translate: {x}px {y}px; width: {w}px; height: {h}px; font-size: {fontPx}px; --hue: var(--family-{task.hue})"
+      style="translate: {x}px {y}px; width: {w}px; height: {h}px; font-size: {fontPx}px; --hue: var(--{task.isBackground
+        ? 'ink-3'
+        : `family-${task.hue}`})"
     >
       <TaskMark shape={task.state}>
         {#if name}<b>{name}</b>
@@ -154,6 +157,13 @@ The tasks, above the queue and the tiles. They share one tab stop: arrow keys ch
     outline: 0.2em solid var(--highlight);
     outline-offset: -0.14em;
   }
+  .background {
+    --border: var(--zone-line);
+    --fill: var(--surface-3);
+  }
+  .background b {
+    font-weight: 450;
+  }
   .pending {
     border-radius: 1em;
   }
@@ -170,5 +180,9 @@ The tasks, above the queue and the tiles. They share one tab stop: arrow keys ch
     height: max(1.5px, 11%);
     background: var(--hue);
     transform-origin: left;
+  }
+  .background i {
+    height: 1.5px;
+    background: var(--line-strong);
   }
 </style>

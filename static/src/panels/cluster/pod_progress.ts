@@ -1,8 +1,8 @@
 /** How far one pod has come, from its submission to its result. Pure. */
 import type { Landmark } from '../../history/types';
 import { ui } from '../../i18n';
-import { isTrafficOn } from '../../model/background';
 import type { History } from '../../model/evictions';
+import { isBackgroundPod } from '../../model/pod_colours';
 import { at, list, number, text, type Entities } from '../../model/state';
 import { podId } from '../../model/task_names';
 import { attemptsOf, type Attempt } from '../why/scene';
@@ -66,18 +66,17 @@ export function podStages(state: Entities, pod: string, decision: Attempt | unde
   ];
 }
 
-/** How long the nodes show their scores after a binding. With traffic, the next one follows sooner. */
+/** How long the nodes show their scores after a binding. */
 const SCORES_US = 6_000_000;
 
-/** Return the pod that has just been bound, or "". The user's pods, whose bindings are key events, precede the traffic's. */
-export function justBound(history: History, past: readonly Landmark[]): string {
-  const { state, nowUs, cursorSeq } = history;
+/** Return the user's pod that has just been bound, or "". `past` has the key events up to the cursor. */
+export function justBound({ state, nowUs }: History, past: readonly Landmark[]): string {
   const fromUs = nowUs - SCORES_US;
-  const last = past.findLast(({ tag, atUs }) => tag === 'pod-bound' || atUs < fromUs);
-  if (last !== undefined && last.atUs >= fromUs) return podId(text(last.fields.pod));
-  const entries = isTrafficOn(state) ? history.between(fromUs, nowUs) : [];
-  const binding = entries.findLast(([seq, , , [tag]]) => tag === 'pod-bound' && seq <= cursorSeq);
-  return podId(text(binding?.[3][1]));
+  const last = past.findLast(
+    ({ tag, atUs, fields }) =>
+      atUs < fromUs || (tag === 'pod-bound' && !isBackgroundPod(state, podId(text(fields.pod)))),
+  );
+  return last !== undefined && last.atUs >= fromUs ? podId(text(last.fields.pod)) : '';
 }
 
 /** Return the time on the nodes' clocks, which stand still under manual delivery. `landmarks` end at the cursor. */

@@ -199,7 +199,7 @@ function placeZone(tile: Tile, box: Rect, { form, padding, namePx }: Grid, { min
   const note =
     labelIn(rest, [`${tile.label} · ${tile.free}`], minorPx) ?? labelIn(rest, [tile.label], minorPx);
   const bar = { ...line, y: box.y + line.h, h: Math.max(1, box.h - line.h - padding / 2) };
-  const marks = { tasks: [], placeholders: [], overflows: [], right: bar.x };
+  const marks = { tasks: [], overflows: [], right: bar.x };
   return { ...box, tile, form, bar, marks, cells: [], wanted: undefined, labels: { name, note } };
 }
 

@@ -28,8 +28,6 @@ export interface PlacedTask extends Rect {
 export interface Marks {
   /** In reading order. */
   tasks: PlacedTask[];
-  /** The places of the uncommitted tasks. */
-  placeholders: Rect[];
   /** Counts of the tasks that are not drawn. */
   overflows: (Rect & { count: number; text: string })[];
   /** Where the marks end. */
@@ -51,12 +49,14 @@ const sum = (values: number[]): number => values.reduce((total, value) => total 
 
 function placeTask(task: Task, box: Rect, { minorPx, unit }: Canvas): PlacedTask {
   const fontPx = Math.min(minorPx, box.h);
-  const spare = box.w - nameWidth(task.name, fontPx);
+  const hasTitle = task.title && nameWidth(task.title, fontPx) + TEXT_PADDING * fontPx <= box.w;
+  const name = hasTitle ? task.title! : task.name;
+  const spare = box.w - nameWidth(name, fontPx);
   if (spare < -0.01 || box.h < 10 * unit)
     return { ...box, task, fontPx, name: '', text: '', hasShield: false };
   const hasShield = task.guarded && spare >= SHIELD_WIDTH * fontPx;
   const room = spare - (TEXT_PADDING + (hasShield ? SHIELD_WIDTH : 0)) * fontPx;
-  return { ...box, task, fontPx, name: task.name, text: taskText(task, fontPx, room), hasShield };
+  return { ...box, task, fontPx, name, text: taskText(task, fontPx, room), hasShield };
 }
 
 function placeCount(count: number, box: Rect, { minorPx }: Canvas): Marks['overflows'][number] {
@@ -73,7 +73,7 @@ function firstOf(tasks: readonly Task[], count: number, followed: string): Task[
 /** Place the waiting tasks in a line. The first have names and the others are ticks, so that a long queue looks long. */
 export function placeWaiting(queue: Queue, room: Rect, canvas: Canvas): Marks {
   const { unit, minorPx, followed } = canvas;
-  const total = queue.pending + queue.uncommitted;
+  const total = queue.pending;
   const chip = Math.max(
     CHIP_WIDTH_MIN * unit,
     ...queue.tasks.map(({ name }) => nameWidth(name, minorPx) + 8 * unit),
@@ -81,9 +81,10 @@ export function placeWaiting(queue: Queue, room: Rect, canvas: Canvas): Marks {
   const pitch = chip + GAP * unit;
   const tick = unit * Math.max(TICK.min, Math.min(TICK.max, Math.floor(room.w / unit / (total || 1))));
   const countWidth = Math.min(room.w, textWidth(`+${total}`, minorPx) + 6 * unit);
-  const spare = Math.floor((room.w - total * tick) / (pitch - tick));
+  const reserved = total > queue.tasks.length ? countWidth : 0;
+  const spare = Math.floor((room.w - reserved - total * tick) / (pitch - tick));
   const named = Math.max(0, Math.min(total, spare));
-  const count = spare >= 0 ? total : Math.floor((room.w - countWidth) / tick);
+  const count = Math.min(queue.tasks.length, spare >= 0 ? total : Math.floor((room.w - countWidth) / tick));
   const cell = (index: number, w = index < named ? chip : 0.66 * tick): Rect => ({
     ...room,
     x: room.x + Math.min(index, named) * pitch + Math.max(0, index - named) * tick,
@@ -94,7 +95,6 @@ export function placeWaiting(queue: Queue, room: Rect, canvas: Canvas): Marks {
   );
   return {
     tasks,
-    placeholders: Array.from({ length: count - tasks.length }, (_, index) => cell(tasks.length + index)),
     overflows: total > count ? [placeCount(total - count, cell(count, countWidth), canvas)] : [],
     right: cell(count).x + (total > count ? countWidth : 0),
   };
@@ -114,7 +114,7 @@ export function placePods(all: readonly Task[], bar: Rect, limit: number, canvas
     parts.map(() => Math.min(POD_WIDTH_MIN * unit, bar.w / parts.length));
   const extra = parts.map(({ share }, index) => Math.max(0, share * bar.w - least[index]!));
   const scale = Math.min(1, (bar.w - sum(least)) / (sum(extra) || 1));
-  const marks: Marks = { tasks: [], placeholders: [], overflows: [], right: bar.x };
+  const marks: Marks = { tasks: [], overflows: [], right: bar.x };
   parts.forEach(({ name }, index) => {
     const width = least[index]! + scale * extra[index]!;
     const gap = Math.max(1, Math.min(GAP * unit, width - nameWidth(name, minorPx)));

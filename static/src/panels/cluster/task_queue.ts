@@ -17,7 +17,6 @@ import {
   type Fields,
 } from '../../model/state';
 import { podId, taskName } from '../../model/task_names';
-import { captionOf } from '../../model/captions';
 import {
   amountText,
   barsOf,
@@ -30,21 +29,18 @@ import {
   type TileOptions,
 } from './tasks';
 import { retriesOf } from './task_retries';
-import { hasClient } from '../../model/submissions';
 
 export interface Queue {
   /** The oldest waiting tasks, and the followed one. */
   tasks: Task[];
   /** The number of pods without a node, and of tasks that wait for another attempt. */
   pending: number;
-  /** Tasks that were submitted, but whose pods are not in the log yet. */
+  /** The tasks that are only counted, such as those whose pods are not in the log yet. */
   uncommitted: number;
-  /** Why tasks wait. If none does, the followed task's state or the latest result. */
+  /** Why tasks wait. If none does, the followed task's state. */
   reason: string;
   /** `reason` describes the normal course of a task. */
   isRoutine?: boolean;
-  /** `reason` is about the followed task, which has left the queue. */
-  hasLeft?: boolean;
   /** Nothing can be committed, so nothing can be scheduled. */
   blocked: boolean;
   /** The pod that `reason` is about, if the scheduler has tried and failed to place it. */
@@ -55,7 +51,7 @@ export interface Queue {
 
 /** More tasks than this never fit in the queue's box. */
 const TASKS_MAX = 100;
-/** Only this many key events are searched for submissions and results. */
+/** Only this many key events are searched for submissions. */
 const LOOKBACK = 500;
 /** The start of the name that the API server gives to a Job submitted without one. */
 const GENERATED_PREFIX = 'job-';
@@ -154,37 +150,23 @@ function explainWait(
   };
 }
 
-function explainSubmission(state: Entities): Pick<Queue, 'reason' | 'isRoutine'> {
-  const { cutOffClients } = healthOf(state);
-  const reachable = nodesOf(state, 'api').some((node) => isUp(state, node) && !cutOffClients.includes(node));
-  return {
-    reason: ui(reachable ? 'cluster-queue-committing' : 'cluster-queue-api-cut-off'),
-    isRoutine: reachable,
-  };
+/** Return what all tasks wait for, or "" if the control plane can commit. */
+function blockerOf(state: Entities, hasPods: boolean): string {
+  const { status, cutOffClients } = healthOf(state);
+  const apis = nodesOf(state, 'api');
+  if (status === 'down' || status === 'no-leader') return status;
+  if (hasPods ? isKubernetesStopped(state) : apis.some((node) => !isUp(state, node))) return 'api-down';
+  return apis.length > 0 && apis.every((node) => cutOffClients.includes(node)) ? 'api-cut-off' : '';
 }
 
-/** Describe the followed pod, or else the latest Job that finished, unless a client shows its result. */
-function idleText(
-  state: Entities,
-  landmarks: readonly Landmark[],
-  followed: string,
-  options: TileOptions,
-): string {
-  const object = state.get('Pod', followed);
-  if (object !== undefined) {
-    const pod = podOf(followed, object);
-    const hasEnded = pod.phase === 'Succeeded' || pod.phase === 'Failed';
-    return hasEnded
-      ? formatMessage('work', 'about-task', {
-          task: taskName(state, followed),
-          text: pod.phase === 'Succeeded' ? formatMessage('work', 'done') : pod.status,
-        })
-      : taskOf(state, pod, 0, options).description;
-  }
-  const result = landmarks.findLast(({ tag }) => tag === 'result-returned' || tag === 'job-finished');
-  return (result === undefined || hasClient(state, text(result.fields.job)) ? [] : captionOf(result))
-    .map((part) => part.text)
-    .join('');
+/** Describe the followed pod, which has left the queue. */
+function followedText(state: Entities, followed: string, options: TileOptions): string {
+  const pod = podOf(followed, state.get('Pod', followed)!);
+  if (pod.phase !== 'Succeeded' && pod.phase !== 'Failed') return taskOf(state, pod, 0, options).description;
+  return formatMessage('work', 'about-task', {
+    task: taskName(state, followed),
+    text: pod.phase === 'Succeeded' ? formatMessage('work', 'done') : pod.status,
+  });
 }
 
 /** Describe the queue. `landmarks` are the key events up to the cursor, and `followed` is a pod's ID or "". */
@@ -195,31 +177,28 @@ export function queueOf(
   hideWinner = false,
   options: TileOptions = {},
 ): Queue {
-  const recent = landmarks.slice(-LOOKBACK);
   const pods = podsOf(state).filter((pod) => pod.node === '' && !pod.deleting && pod.phase === 'Pending');
   const shown = pods.sort(byAge).filter(({ id }, index) => index < TASKS_MAX || id === followed);
-  const { status } = healthOf(state);
-  const [uncommitted, lost] = uncommittedTasks(state, recent);
+  const [uncommitted, lost] = uncommittedTasks(state, landmarks.slice(-LOOKBACK));
   const retries = retriesOf(state, options.clockUs ?? NaN);
   const queue = {
     tasks: [...shown.map((pod) => taskOf(state, pod)), ...retries],
     pending: pods.length + retries.length,
     uncommitted,
-    blocked: status === 'down' || status === 'no-leader',
+    blocked: false,
     unschedulable: undefined,
   };
-  if (queue.blocked) return { ...queue, reason: ui(`cluster-queue-${status}`) };
-  if (isKubernetesStopped(state) && queue.pending > 0)
-    return { ...queue, blocked: true, reason: ui('cluster-queue-stopped') };
+  const [blocker, count] = [blockerOf(state, queue.pending > 0), queue.pending + uncommitted];
+  if (blocker && count > 0)
+    return { ...queue, blocked: true, reason: ui('cluster-queue-blocked', { count, blocker }) };
   const subject = pods.filter(({ id }) => id === followed);
   const retry = retries.find(({ id }) => id === followed) ?? retries[0];
   if (retry && subject.length === 0) return { ...queue, reason: retry.description };
   if (pods.length > 0)
     return { ...queue, ...explainWait(state, subject.length > 0 ? subject : pods, hideWinner) };
   if (lost > 0) return { ...queue, reason: ui('cluster-queue-lost', { count: lost }) };
-  if (nodesOf(state, 'api').some((node) => !isUp(state, node)))
-    return { ...queue, blocked: true, reason: ui('cluster-queue-api-down') };
-  if (uncommitted > 0 && !state.get('Pod', followed)) return { ...queue, ...explainSubmission(state) };
-  const hasLeft = state.get('Pod', followed) !== undefined;
-  return { ...queue, reason: idleText(state, recent, followed, options), isRoutine: true, hasLeft };
+  if (state.get('Pod', followed))
+    return { ...queue, reason: followedText(state, followed, options), isRoutine: true };
+  const reason = uncommitted > 0 ? ui('cluster-queue-arriving', { count: uncommitted }) : '';
+  return { ...queue, reason, isRoutine: true };
 }

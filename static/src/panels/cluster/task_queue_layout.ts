@@ -7,7 +7,7 @@ import type { Queue } from './task_queue';
 import { labelIn, wrapped, type Label } from './tile_text';
 
 /** The texts at the end of the line, from right to left. Each may be "". `problem` and `why` are buttons. */
-const ENDINGS = ['scores', 'problem', 'why', 'hint'] as const;
+const ENDINGS = ['scores', 'problem', 'why'] as const;
 export type Endings = Record<(typeof ENDINGS)[number], string>;
 
 export interface PlacedQueue extends Rect {
@@ -37,19 +37,15 @@ function placeTexts(reason: string, endings: Endings, room: Rect, fontPx: number
 
 /** Leave out the endings that are less important than the reason, until it fits. */
 function fitTexts(queue: Queue, endings: Endings, room: Rect, fontPx: number): PlacedQueue['labels'] {
-  const choices = [endings, { ...endings, hint: '' }];
-  if (!queue.isRoutine)
-    choices.push(
-      { ...endings, hint: '', problem: '' },
-      { why: endings.why, hint: '', problem: '', scores: '' },
-    );
+  const choices = [endings];
+  if (!queue.isRoutine) choices.push({ ...endings, problem: '' }, { ...endings, problem: '', scores: '' });
   const placed = choices.map((choice) => placeTexts(queue.reason, choice, room, fontPx));
   return placed.find(({ reason }) => reason) ?? placed[0]!;
 }
 
-function titleOf({ hasLeft }: Queue, total: number): string {
-  if (hasLeft && total === 0) return '';
-  return total >= COUNTED_MIN && total < 100 ? `${ui('cluster-queue')} ${total}` : ui('cluster-queue');
+function titleOf({ pending, reason }: Queue): string {
+  if (pending === 0 && reason !== ui('cluster-queue-empty')) return '';
+  return pending >= COUNTED_MIN && pending < 100 ? `${ui('cluster-queue')} ${pending}` : ui('cluster-queue');
 }
 
 export const queueHeight = (hasButton: boolean, { width, minorPx: em }: Canvas): number =>
@@ -57,12 +53,11 @@ export const queueHeight = (hasButton: boolean, { width, minorPx: em }: Canvas):
 
 export function placeQueue(queue: Queue, endings: Endings, hasButton: boolean, canvas: Canvas): PlacedQueue {
   const { width, minorPx: em } = canvas;
-  const total = queue.pending + queue.uncommitted;
   const line = { x: 0, y: 0, w: width, h: SIZE.line * em };
   const second = { ...line, y: line.h, h: queueHeight(hasButton, canvas) - line.h };
   const hasTwoLines = second.h > 0;
   const right = Math.max(0, width - (hasButton ? SIZE.button * em : 0));
-  const title = titleOf(queue, total);
+  const title = titleOf(queue);
   const left = title === '' ? 0 : Math.min(right, textWidth(title, em) + SIZE.gap * em);
   const room = {
     x: left,
@@ -71,7 +66,7 @@ export function placeQueue(queue: Queue, endings: Endings, hasButton: boolean, c
     h: SIZE.chip * em,
   };
   const marks = placeWaiting(queue, room, canvas);
-  const textLeft = marks.right + (total > 0 ? (SIZE.gap / 2) * em : 0);
+  const textLeft = marks.right + (queue.pending > 0 ? (SIZE.gap / 2) * em : 0);
   const beside = { ...line, x: textLeft, w: right - textLeft };
   const short = hasTwoLines ? labelIn(beside, [queue.reason], em) : undefined;
   const texts = short

@@ -2,11 +2,11 @@
 import type { StepSubject } from '../../contract/rest.gen';
 import type { Landmark } from '../../history/types';
 import { formatMessage, ui } from '../../i18n';
-import { isTrafficOn } from '../../model/background';
+import { isBackgroundName } from '../../model/background';
 import { isFailing, troubledPods, troubleOf } from '../../model/diagnosis';
 import type { History, NodeFailures } from '../../model/evictions';
-import { loadOf } from '../../model/load';
-import { podOf, podsOf, type Pod } from '../../model/objects';
+import { podOf, type Pod } from '../../model/objects';
+import { isBackgroundPod } from '../../model/pod_colours';
 import { servicesOf, type Service } from '../../model/services';
 import { at, list, type Entities } from '../../model/state';
 import { taskName } from '../../model/task_names';
@@ -18,7 +18,7 @@ import { GAP, type Marks } from './task_marks';
 import { proposedBindings, queueOf, type Queue } from './task_queue';
 import { placeQueue, queueHeight, type Endings, type PlacedQueue } from './task_queue_layout';
 import { unreportedExits } from './task_state';
-import { commonCores, requestOf, tilesOf, type Tile } from './tasks';
+import { commonCores, requestOf, tilesOf, type Task, type Tile } from './tasks';
 
 export interface ComputeOptions {
   /** The selected pod, or that of a lesson or slide. */
@@ -33,8 +33,6 @@ export interface ComputeOptions {
   hidesScores?: boolean;
   /** The queue has a button that submits a task. */
   submits?: boolean;
-  /** Shown in the empty queue until the run's first command. */
-  hint?: string;
 }
 
 export interface ComputeContent {
@@ -62,6 +60,9 @@ const QUEUES_SHARE = 0.25;
 /** In units. Beside a balancer, narrower rows have a column of scores only for a followed pod. */
 const SCORES_BESIDE_FLOW_MIN = 390;
 
+/** So many tasks on their way to a node are worth a sentence, even if nothing is wrong. */
+const BACKLOG_MIN = 5;
+
 /** Return the pod whose filter results and scores the nodes show, or "". */
 function scoredPod(
   history: History,
@@ -76,7 +77,8 @@ function scoredPod(
     return isPlaced ? followed : (queue.unschedulable?.id ?? '');
   }
   if (followed || stepped || mode === 'lesson' || queue.blocked) return followed || stepped;
-  return queue.unschedulable?.id ?? justBound(history, past);
+  const waiting = queue.unschedulable?.id;
+  return waiting && !isBackgroundName(waiting) ? waiting : justBound(history, past);
 }
 
 /** Move the tasks whose binding the leader has proposed from the queue to their nodes. */
@@ -92,13 +94,28 @@ function movePicked(state: Entities, queue: Queue, tiles: readonly Tile[]): void
   }
 }
 
+/** Leave out what the step line tells, and the traffic's tasks unless they cannot be placed. */
+function quietQueue(queue: Queue, followed: string): void {
+  const count = queue.pending + queue.uncommitted;
+  if (!queue.isRoutine && !queue.blocked) return;
+  const tasks = queue.tasks.filter(({ id }) => id === followed || !isBackgroundName(id));
+  queue.pending -= queue.tasks.length - tasks.length;
+  Object.assign(queue, { tasks, uncommitted: count - queue.pending });
+  if (queue.isRoutine && followed === '')
+    queue.reason = count < BACKLOG_MIN ? '' : ui('cluster-queue-arriving', { count });
+}
+
+/** Turn the background's tasks grey unless they are followed, and give the user's tasks their full names. */
+function markOwners(state: Entities, tasks: readonly Task[], followed: readonly string[]): void {
+  for (const task of tasks) {
+    task.isBackground = !followed.includes(task.id) && isBackgroundPod(state, task.id);
+    if (task.isBackground && ['starting', 'started', 'finished'].includes(task.state)) task.details = [];
+    if (!task.isBackground && task.workload === '' && task.version === '')
+      task.title = formatMessage('work', 'task-title', { task: task.name });
+  }
+}
+
 function summaryOf(state: Entities): string {
-  const { tasks, nodes } = loadOf(state);
-  if (tasks > 0 && (isTrafficOn(state) || podsOf(state).some(({ job }) => job !== '')))
-    return formatMessage('work', 'load', {
-      count: tasks,
-      nodes: nodes.filter((node) => node.tasks > 0).length,
-    });
   const cores = commonCores(state);
   return cores ? ui('cluster-compute-cores', { cores }) : 'Kubernetes';
 }
@@ -132,11 +149,13 @@ export function computeContent(
   const isSubject = mode === 'slide' || scored === followed || scored === options.stepped;
   const decision = isSubject ? decisionOf(history, scored, hidesScores) : undefined;
   const tiles = tilesOf(state, failures, scored, { ...facts, decision, hideCountdowns: isAsking });
+  const isFree = mode === 'explore' || mode === 'presenter';
+  if (isFree) quietQueue(queue, followed);
+  else if (queue.pending + queue.uncommitted === 0) queue.reason ||= ui('cluster-queue-empty');
   // Lessons and slides teach that a task has no node until its binding commits.
   if (mode === 'explore' && !hidesScores) movePicked(state, queue, tiles);
-  // With traffic, these sentences would change faster than they can be read.
-  if (queue.isRoutine && isTrafficOn(state) && !state.get('Pod', followed)) queue.reason = '';
-  if (queue.pending + queue.uncommitted === 0) queue.reason ||= ui('cluster-queue-empty');
+  const tasks = [...queue.tasks, ...tiles.flatMap((tile) => tile.tasks)];
+  if (isFree) markOwners(state, tasks, [followed, options.stepped ?? '']);
   const hasZones =
     Object.keys(subject).length === 0 ||
     tiles.some((tile) => tile.state === 'down') ||
@@ -149,7 +168,7 @@ export function computeContent(
   }
   const hasWinner = tiles.some(({ verdict }) => verdict?.score && verdict.kind !== 'filtered');
   return {
-    summary: summaryOf(state),
+    summary: isFree ? 'Kubernetes' : summaryOf(state),
     queue,
     tiles,
     services: servicesOf(state, nowUs, history),
@@ -158,18 +177,11 @@ export function computeContent(
   };
 }
 
-function endingsOf(
-  state: Entities,
-  { queue, problem, scoresTitle }: ComputeContent,
-  mode: StageMode,
-  hint: string,
-): Endings {
-  const isUntouched = state.get('run', 'run')?.commands === undefined;
+function endingsOf({ queue, problem, scoresTitle }: ComputeContent, mode: StageMode): Endings {
   return {
     scores: scoresTitle,
     problem: problem ? `${problem.text} ${ui('why-short')}` : '',
     why: queue.unschedulable && mode !== 'slide' ? ui('why-short') : '',
-    hint: isUntouched && queue.reason === ui('cluster-queue-empty') ? hint : '',
   };
 }
 
@@ -181,7 +193,7 @@ export function computeScene(
 ): ComputeScene {
   const content = computeContent(history, failures, mode, options);
   const { queue, tiles, services } = content;
-  const { followed = '', submits = false, hint = '' } = options;
+  const { followed = '', submits = false } = options;
   const isSlide = mode === 'slide';
   const minorPx = Math.min(14 * unit, Math.max(12 * unit, MINOR_MIN_PX[mode]));
   const gutter =
@@ -194,7 +206,7 @@ export function computeScene(
     hasScores: Boolean(followed || options.stepped) || hasRoomForScores,
     saysFree: mode === 'lesson' && followed !== '',
   });
-  const endings = endingsOf(history.state, content, mode, hint);
+  const endings = endingsOf(content, mode);
   if (!rows.some(({ labels }) => labels.score)) endings.scores = '';
   const line = placeQueue(queue, endings, submits, canvas);
   if (!line.labels.scores) for (const { labels } of rows) delete labels.score;
@@ -206,7 +218,6 @@ export function computeScene(
     rows,
     flow: balancer && placeFlow(history.state, services, balancer, rows, canvas),
     tasks: marks.flatMap(({ tasks }) => tasks),
-    placeholders: line.marks.placeholders,
     overflows: marks.flatMap(({ overflows }) => overflows),
   };
 }

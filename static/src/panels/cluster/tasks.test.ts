@@ -70,10 +70,10 @@ describe('the task queue', () => {
   });
 
   it.each([
-    [[], 'Pods are created after their Job commits', false],
-    [['api1'], 'The API server is not running', true],
-    [['s1'], 'Waiting for a leader', true],
-    [['s1', 's2', 's3'], 'No quorum: scheduling has stopped', true],
+    [[], '6 tasks are arriving', false],
+    [['api1'], '6 tasks wait for the API server', true],
+    [['s1'], '6 tasks wait for a leader', true],
+    [['s1', 's2', 's3'], '6 tasks wait for a quorum', true],
   ])('with %j down, says "%s"', (down, reason, blocked) => {
     expect(queueOf(cluster({}, down), events(submitted))).toMatchObject({ reason, blocked });
   });
@@ -84,7 +84,7 @@ describe('the task queue', () => {
       tally: { leadership: { leader: 's1' }, kubernetes: { stopped_by: 'api1' } },
     };
     expect(queueOf(cluster(kinds, ['api1']), [])).toMatchObject({
-      reason: 'No API server: scheduling has stopped',
+      reason: '1 task waits for the API server',
       blocked: true,
     });
   });
@@ -128,7 +128,7 @@ describe('the task queue', () => {
   });
 
   it.each([
-    ['', "Job 'count' finished: Complete, 6 succeeded, 0 failed"],
+    ['', ''],
     ['default/a', 'a (a, 1 CPU, 256MiB) on c1: starting'],
   ])('when empty, with "%s" followed, says "%s"', (followed, reason) => {
     const finished = events([
@@ -281,19 +281,27 @@ describe('the layout', () => {
     expect(layoutOf(filled(6, 150), { followed }).tasks.map(({ task }) => task.id)).toContain(followed);
   });
 
-  it('draws every task of a long queue, on one line with its text', () => {
-    const { placeholders, line } = layoutOf(
-      cluster(),
-      { width: 396 },
-      events(['tasks-submitted', { job: 'a', count: 24 }]),
-    );
-    expect(placeholders).toHaveLength(24);
-    expect(placeholders.every(({ x, w }) => x + w < line.labels.reason!.x)).toBe(true);
+  it.each([
+    [1, ''],
+    [24, '24 tasks are arriving'],
+  ])('draws none of %i tasks without a pod, and says "%s"', (count, text) => {
+    const { tasks, line } = layoutOf(cluster(), {}, events(['tasks-submitted', { job: 'a', count }]));
+    expect([tasks, line.labels.title, line.labels.reason?.lines[0] ?? '']).toEqual([[], undefined, text]);
   });
 
-  it('counts the uncommitted tasks that do not fit', () => {
-    const layout = layoutOf(cluster(), {}, events(['tasks-submitted', { job: 'many', count: 500 }]));
-    expect(layout.placeholders.length + layout.overflows[0]!.count).toBe(500);
+  it.each([
+    ['synod-bg-1-0', '', {}, true],
+    ['synod-bg-1-0', '', { followed: 'default/synod-bg-1-0' }, false],
+    ['demo-1', 'demo', {}, true],
+    ['demo-1', 'demo', { mode: 'lesson' }, false],
+    ['web-1', 'web', {}, false],
+  ] as const)('draws the pod %s of "%s" with %j in grey: %s', (name, owner, options, isGrey) => {
+    const metadata = { name, ownerReferences: [{ kind: 'ReplicaSet', name: owner, controller: true }] };
+    const state = cluster({
+      run: { run: { own_objects: ['ReplicaSet/demo'] } },
+      Pod: { [`default/${name}`]: { ...pod(name, 'c1', 'Running', '1'), metadata } },
+    });
+    expect(layoutOf(state, options).tasks[0]!.task.isBackground ?? false).toBe(isGrey);
   });
 
   it.each([

@@ -35,6 +35,10 @@ export interface Task {
   priority?: string;
   /** The index of its workload's colour. */
   hue: number;
+  /** It is drawn in grey, because it is not the user's. */
+  isBackground?: boolean;
+  /** Replaces `name` where there is room, as in "Task M". */
+  title?: string;
   state: TaskState['state'];
   /** Its state unless it is running or just waiting, or the node that it is nominated for. The fullest text is first. */
   details: string[];

@@ -79,11 +79,11 @@ export function textsOf({ label, note, free, wanted }: Tile, withFree: boolean):
 
 /** Return as much as fits in `width` beside a task's name. */
 export function taskText(
-  { workload, version, priority, details, progress, state }: Task,
+  { workload, version, priority, details, progress, state, isBackground }: Task,
   fontPx: number,
   width: number,
 ): string {
-  const percent = progress === undefined ? '' : `${Math.round(100 * progress)}%`;
+  const percent = progress === undefined || isBackground ? '' : `${Math.round(100 * progress)}%`;
   const choices = [
     ...(details.length > 0 ? details : ['']).flatMap((detail) => [
       ...(priority

@@ -5,10 +5,10 @@ a column of the stage or, if `brief`, one line below the nodes.
 -->
 <script lang="ts">
   import { ui } from '../../i18n';
-  import { isBackgroundName } from '../../model/background';
+  import { isScenarioObject } from '../../model/background';
   import { submissionsOf } from '../../model/submissions';
   import { useApp } from '../../page/app.svelte';
-  import { startService } from './commands';
+  import AddService from './AddService.svelte';
   import { deploymentItems, offers, work } from './menus';
   import IdleServices from './IdleServices.svelte';
   import Scale from './Scale.svelte';
@@ -18,7 +18,6 @@ a column of the stage or, if `brief`, one line below the nodes.
   import { WATCHED } from '../../model/workloads';
   import { serviceText } from '../../model/services';
   import { useStage } from '../../page/stage.svelte';
-  import { stageFocus } from '../../page/focus.svelte';
   import CardHeader from '../../widgets/CardHeader.svelte';
   import { briefRow } from './brief_row';
   import Results from './Results.svelte';
@@ -26,13 +25,15 @@ a column of the stage or, if `brief`, one line below the nodes.
 
   interface Props {
     brief?: boolean;
+    /** A step line tells the latest task. The brief line then appears only for the user's workloads. */
+    hasSteps?: boolean;
     /** The width of the brief line. */
     widthEm?: number;
     /** Shown in the column until there is a result. */
     hint?: string;
   }
 
-  let { brief = false, widthEm = Infinity, hint = '' }: Props = $props();
+  let { brief = false, hasSteps = false, widthEm = Infinity, hint = '' }: Props = $props();
   const LISTED_MAX = 12;
   const WIDE_EM = 28;
   const app = useApp();
@@ -47,11 +48,8 @@ a column of the stage or, if `brief`, one line below the nodes.
     return { ...all, listed: all.listed.map((facts) => withErrors(facts, stage.report)) };
   });
   const services = $derived(stage.services);
-  /** A Service's card needs the room more than the traffic's result does. */
   const results = $derived(
-    submissionsOf(history.state, history.landmarks, history.cursorSeq, LISTED_MAX).filter(
-      ({ job }) => services.length === 0 || !isBackgroundName(job),
-    ),
+    hasSteps ? [] : submissionsOf(history.state, history.landmarks, history.cursorSeq, LISTED_MAX),
   );
   /** A workload behind a Service is listed in the first such Service's card. */
   const serviceOf = ({ workload }: WorkloadFacts): string | undefined =>
@@ -61,9 +59,6 @@ a column of the stage or, if `brief`, one line below the nodes.
       .filter(([, service]) => at(service, 'spec', 'selector'))
       .map(([key]) => key)
       .filter((key) => !services.some((one) => one.key === key && (one.rate > 0 || !brief))),
-  );
-  const offersService = $derived(
-    services.length === 0 && offers(app, 'set-requests') && offers(app, 'submit-manifest'),
   );
   const behind = (key?: string): WorkloadFacts[] => listed.filter((facts) => serviceOf(facts) === key);
   const isQuiet = ({ workload, bad }: WorkloadFacts): boolean =>
@@ -75,28 +70,14 @@ a column of the stage or, if `brief`, one line below the nodes.
     brief && results.length > 0 && widthEm >= WIDE_EM ? ui('workloads') : work('all', { count: total }),
   );
   const row = $derived.by(() => {
-    const last = idle.length > 0 ? serviceText('send') : offersService ? serviceText('add') : '';
+    const last =
+      idle.length > 0 ? serviceText('send') : hasSteps || services.length > 0 ? '' : serviceText('add');
     return briefRow(listed, results.length > 0, [allLabel, last], widthEm);
   });
-
-  async function addService(): Promise<void> {
-    if (stage.look === null) stageFocus.choose('kubernetes');
-    const [submit, send] = startService(stage.state);
-    if ((await app.send(submit, { text: serviceText('add-about') })).ok)
-      await app.send(send, { quiet: true });
-  }
+  const isOwn = ({ workload: { kind, name } }: WorkloadFacts): boolean =>
+    !isScenarioObject(history.state, `${kind}/${name}`);
+  const hasRow = $derived(!hasSteps || idle.length > 0 || listed.some(isOwn));
 </script>
-
-{#snippet service()}
-  <button
-    class="button small quiet add"
-    disabled={!app.canAct}
-    title={serviceText('add-about')}
-    onclick={addService}
-  >
-    {serviceText('add')}
-  </button>
-{/snippet}
 
 {#snippet rest(shown: number)}
   {#if total > shown}<WorkloadButton>{allLabel}</WorkloadButton>{/if}
@@ -127,7 +108,7 @@ a column of the stage or, if `brief`, one line below the nodes.
   {/each}
 {/snippet}
 
-{#if brief}
+{#if brief && hasRow}
   <div class="work brief row" class:unmeasured={widthEm === Infinity}>
     {#if results.length > 0}<Results {results} lineWidthEm={row.rest} />{/if}
     {#each row.shown as { workload, serving, badge, lines, bad } (workload.id)}
@@ -145,10 +126,10 @@ a column of the stage or, if `brief`, one line below the nodes.
     {/each}
     <span class="row add">
       {@render rest(row.shown.length)}
-      {#if idle.length > 0}<IdleServices keys={idle} brief />{:else if offersService}{@render service()}{/if}
+      {#if idle.length > 0}<IdleServices keys={idle} brief />{:else if !hasSteps}<AddService />{/if}
     </span>
   </div>
-{:else}
+{:else if !brief}
   <section class="layer work" class:serves={services.length > 0} aria-label={ui('workloads')}>
     {#if services.length === 0}
       <CardHeader title={ui('workloads')}>
@@ -168,7 +149,7 @@ a column of the stage or, if `brief`, one line below the nodes.
       {/each}
       {@render workloads(others)}
       <IdleServices keys={idle} />
-      {#if offersService}{@render service()}{/if}
+      <span class="row add"><AddService /></span>
       {#each notes as note, index (index)}<p class:sr={services.length > 0 && stage.mode === 'explore'}>
           {note}
         </p>{/each}

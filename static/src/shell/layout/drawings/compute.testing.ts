@@ -1,6 +1,5 @@
 /** Checks the layout of the compute card. */
 import type { Rect } from '../../../geometry/plane';
-import { ui } from '../../../i18n';
 import { nodeFailures } from '../../../model/evictions';
 import type { Frame } from '../../../page/stage.svelte';
 import type { PlacedTile } from '../../../panels/cluster/task_layout';
@@ -35,12 +34,12 @@ function checkPart(
   count: number,
   others: NamedBox[],
 ): string[] {
-  const { tasks, placeholders, overflows } = part.marks;
+  const { tasks, overflows } = part.marks;
   const labels = Object.values(part.labels).flatMap((label) =>
     label ? { ...label, name: label.lines.join(' ') } : [],
   );
-  const marks = named('a task', [...tasks, ...placeholders, ...overflows]);
-  const shown = overflows.reduce((sum, overflow) => sum + overflow.count, tasks.length + placeholders.length);
+  const marks = named('a task', [...tasks, ...overflows]);
+  const shown = overflows.reduce((sum, overflow) => sum + overflow.count, tasks.length);
   return [
     ...overlapping([...labels, ...marks]),
     ...overlapping([...labels, ...others]),
@@ -79,13 +78,10 @@ export function checkScene(scene: ComputeScene, { width, height, mode }: Frame):
   return [
     ...overlapping(parts),
     ...outside(parts, { x: 0, y: 0, w: width, h: height }),
-    ...checkPart(line, queue.pending + queue.uncommitted, named('the button', [line.button])),
+    ...checkPart(line, queue.pending, named('the button', [line.button])),
     ...rows.flatMap((row) => checkRow(row, scene)),
     ...(flow?.endpoints ?? []).flatMap(({ name, count, w }) => cut(name + count, minorPx, w)),
-    ...missing(
-      "the queue's title",
-      !line.labels.title && !(queue.hasLeft && queue.pending + queue.uncommitted === 0),
-    ),
+    ...missing("the queue's title", queue.pending > 0 && !line.labels.title),
     ...missing(`"${queue.reason}"`, queue.blocked && !line.labels.reason),
     ...missing(
       'the button that explains a waiting task',
@@ -105,7 +101,6 @@ export const check: LayoutCheck = ({ timeline }, turn) => {
       followed: turn % 3 === 0 ? (pods[(turn / 3) % pods.length] ?? '') : '',
       subject: frame.mode === 'slide' ? { service } : undefined,
       submits: frame.mode === 'lesson' && turn % 5 < 2,
-      hint: ui('cluster-hint'),
     });
     return checkScene(scene, frame).map((violation) => `${violation} (compute, ${name})`);
   });

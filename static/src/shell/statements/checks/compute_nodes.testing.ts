@@ -226,12 +226,9 @@ export const COMPUTE_CHECKS: Checks = {
       !spec.nodeName && proposed.some((command) => String(command) === `bind,${metadata.name},${row.subject}`)
     );
   },
-  'work-load': ({ count, nodes }, log) =>
-    count === pods.sum(podCounts(log)) && nodes === podCounts(log).filter(Boolean).length,
-  'ui-cluster-compute-cores': ({ cores }, log) =>
-    log.nodes('compute').every((node) => log.get('node', node).cpu_milli === 1000 * Number(cores)),
   'work-score-for': ({ task }, log, { data }) => {
-    const { node, attempt } = log.events('pod-bound').findLast(({ pod }) => isNameOf(log, task, pod))!;
+    const { node, attempt, pod } = log.events('pod-bound').findLast(({ pod }) => isNameOf(log, task, pod))!;
+    if (pod.includes('synod-bg-')) return false;
     return data.tiles.every(({ id, verdict }: Loose) => {
       const row = attempt.rows.find(([name]: string[]) => name === id);
       const total = verdict?.score.replace(/\D/g, '');

@@ -31,6 +31,29 @@ const isCores = (text: string, cores: number): boolean => Math.abs(parseFloat(te
 const apiReaches = (log: LogReading, node: string): boolean =>
   node !== '' && log.nodes('api').some((api) => log.isUp(api) && log.connected(api, node));
 
+const BLOCKERS: Record<string, (log: LogReading) => boolean> = {
+  down: (log) => !log.hasQuorum,
+  'no-leader': (log) => log.hasQuorum && log.leader === '',
+  'api-down': isApiStopped,
+  'api-cut-off': (log) => !isApiStopped(log) && !apiReaches(log, log.leader),
+};
+
+/** A count of waiting tasks includes each pod without a node, and no task that has started or was never submitted. */
+function isWaitingCount(log: LogReading, count: number): boolean {
+  const submitted = ['tasks-submitted', 'task-requested'].flatMap((tag) => log.events(tag));
+  const started = submitted.filter(
+    ({ uid, count }) => count === 1 && uid && jobWith(log, uid)?.status?.succeeded,
+  );
+  const most = waitingPods(log).length + pods.sum(submitted.map((event) => event.count)) - started.length;
+  return count >= Math.max(1, waitingPods(log).length) && count <= most + retryingCount(log);
+}
+const retryingCount = (log: LogReading): number =>
+  pods.sum(
+    pods
+      .workloadsOf(log, ['Job'])
+      .map((name) => (lacksAttempt(log, name) ? pods.objectOf(log, name).status.failed : 0)),
+  );
+
 /** Return the Jobs that lack an attempt: that of an episode, or any. */
 const retryingJobs = (log: LogReading, { data }: Shown): Loose[] =>
   (data.episode?.affected ?? pods.workloadsOf(log, ['Job'])).flatMap((name: string) =>
@@ -73,17 +96,10 @@ const hasCounts: Check = ({ desired, serving }, log, { subject }) =>
 const imageOf = ({ spec }: Loose): string => (spec.template?.spec ?? spec).containers[0].image;
 
 export const WORK_CHECKS: Checks = {
-  'ui-cluster-queue-empty': (_, log, __, screen) =>
-    sameSet(waitingPods(log).map(pods.keyOf), pickedTasks(screen)),
-  'ui-cluster-queue-down': (_, log) => !log.hasQuorum,
-  'ui-cluster-queue-no-leader': (_, log) => log.hasQuorum && log.leader === '',
-  'ui-cluster-queue-stopped': (_, log) => isApiStopped(log),
+  'ui-cluster-queue-blocked': ({ count, blocker }, log) =>
+    isWaitingCount(log, count) && BLOCKERS[blocker]!(log),
   'ui-cluster-queue-api-down': (_, log) => isApiStopped(log),
-  'ui-cluster-queue-api-cut-off': (_, log) => !isApiStopped(log) && !apiReaches(log, log.leader),
-  'ui-cluster-queue-committing': (_, log) =>
-    apiReaches(log, log.leader) &&
-    (log.events('tasks-submitted').length > 0 ||
-      log.events('task-requested').some(({ uid }) => !jobWith(log, uid)?.status?.startTime)),
+  'ui-cluster-queue-arriving': ({ count }, log) => apiReaches(log, log.leader) && isWaitingCount(log, count),
   'ui-cluster-queue-lost': ({ count }, log) => {
     const crash = log.events('node-killed').findLast(({ node }) => log.nodes('api').includes(node))!;
     return (
@@ -92,13 +108,7 @@ export const WORK_CHECKS: Checks = {
         pods.sum(log.events('tasks-submitted').map((event) => (event.seq < crash.seq ? event.count : 0)))
     );
   },
-  'ui-cluster-queue-undecided': ofWaitingPod((_, pod) => !pods.isUnschedulable(pod)),
   'ui-cluster-queue-full': ofWaitingPod((_, pod) => pods.isUnschedulable(pod)),
-  'ui-cluster-queue-binding': ofWaitingPod((log, { metadata }, { node, slot }) =>
-    log
-      .get('vote', `${slot}/${log.leader}`)
-      .value.some((command: string[]) => command.join() === `bind,${metadata.name},${node}`),
-  ),
   'work-too-large': ofWaitingPod(
     (log, pod, { request, most }) =>
       isCores(request, pods.coresOf(pod)) &&
@@ -218,24 +228,32 @@ export const WORK_CHECKS: Checks = {
 };
 
 export const WORK_RELATIONS: Relations = {
-  'the queue has each pod without a node, and gives a reason': (screen) => {
-    const [{ log }, { tasks, reason, blocked, pending }] = [screen, shownAt(screen, 'queue')[0]!.data];
+  "the queue has each of the user's pods without a node, and says if nothing can be scheduled": (screen) => {
+    const [{ log }, { tasks, blocked, pending }] = [screen, shownAt(screen, 'queue')[0]!.data];
     const listed = tasks.flatMap(({ id, state }: Loose) => (state === 'pending' ? id : []));
-    const mayBeBlocked = log.leader === '' || isApiStopped(log);
+    const [drawn, waiting] = [[...listed, ...pickedTasks(screen)], waitingPods(log).map(pods.keyOf)];
     return (
-      sameSet([...listed, ...pickedTasks(screen)], waitingPods(log).map(pods.keyOf)) &&
+      sameSet(
+        drawn,
+        waiting.filter((id) => drawn.includes(id) || !isTraffic({ job: id })),
+      ) &&
       pending === tasks.length &&
-      (pending === 0 ||
-        ((reason !== '' || (!blocked && log.get('background', 'background').on === true)) &&
-          blocked === mayBeBlocked))
+      (waiting.length === 0 || blocked === !apiReaches(log, log.leader))
     );
   },
-  "each of the user's tasks has a row, and the traffic has at most one if there are none": (screen) => {
+  "the traffic's tasks are grey, and a task that the user submitted has colour": (screen) =>
+    shownAt(screen, 'compute').every(({ data }) =>
+      data.tasks.every(
+        ({ id, isBackground }: Loose) =>
+          !pods.isTask(screen.log.get('Pod', id)) || isBackground === isTraffic({ job: id }),
+      ),
+    ),
+  "each of the user's tasks has a row, and the traffic has none": (screen) => {
     const rows = shownAt(screen, 'result').map(({ subject }) => subject);
     const requested = screen.log
       .events('task-requested')
       .flatMap((event) => (isTraffic(event) ? [] : event.uid));
-    return requested.length > 0 ? sameSet(rows, requested) : rows.length <= 1;
+    return sameSet(rows, requested);
   },
   'the row of a single task has the letter of its pod': (screen) =>
     shownAt(screen, 'result').every(({ subject, data }) => {
