@@ -4,19 +4,23 @@ import type { AppState } from './app.svelte';
 
 /** Without animation frames, a hidden tab's log must still be read, and countdowns and polls must go on. */
 const BACKGROUND_MS = 1000;
+/** A playing run is drawn 30 times a second, which halves its cost. The margin allows for the jitter of frames. */
+const FRAME_MS = 1000 / 30 - 4;
 
 /** Update the app in each animation frame, except while it is paused and still. Return a function that stops this. */
 export function startAnimationLoop(app: AppState): () => void {
   let resting = false;
   let beatAtChange = -1;
+  let drawnMs = -Infinity;
+  const isPlaying = (): boolean =>
+    app.timeline.replaying || (app.timeline.playing && app.connection === 'connected');
   const animation: Animation = {
     draw(ms, changed) {
       resting = false;
       if (changed) beatAtChange = app.beat;
-      app.update(ms);
+      if (!isPlaying() || Math.abs(ms - drawnMs) >= FRAME_MS) app.update((drawnMs = ms));
       afterPaint(() => app.decodeWhileIdle(ms));
-      const { playing, replaying } = app.timeline;
-      if (replaying || (playing && app.connection === 'connected')) return 'playing';
+      if (isPlaying()) return 'playing';
       // Slow metrics show a change only on the next beat.
       return app.beat === beatAtChange ? 'drawing' : 'still';
     },

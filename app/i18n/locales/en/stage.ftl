@@ -19,6 +19,7 @@ stage-slow-disk = slow disk
 stage-uses = uses { $replica }
 stage-can-reach = reaches { $replica }
 stage-awaits-task = awaits task { $task }
+stage-awaits-leader = waits for a leader
 stage-awaits-unnamed = awaits a result
 stage-intruder-forged = forged { $message }
 stage-intruder-claims = claims to be { $node }

@@ -19,6 +19,7 @@ stage-slow-disk = 磁盘缓慢
 stage-uses = 使用 { $replica }
 stage-can-reach = 可连接 { $replica }
 stage-awaits-task = 等待任务 { $task }
+stage-awaits-leader = 等待领导者
 stage-awaits-unnamed = 等待结果
 stage-intruder-forged = 伪造“{ $message }”
 stage-intruder-claims = 冒充 { $node }

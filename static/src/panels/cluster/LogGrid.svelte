@@ -11,6 +11,7 @@ names it, and a click opens its history. The grid is one tab stop, within which 
   import { replicaMarksOf } from '../../model/health';
   import { isManual } from '../../model/state';
   import { termColour } from '../../model/terms';
+  import { RowCache } from '../../model/throttle.svelte';
   import { useApp } from '../../page/app.svelte';
   import { useStage } from '../../page/stage.svelte';
   import CardHeader from '../../widgets/CardHeader.svelte';
@@ -19,7 +20,7 @@ names it, and a click opens its history. The grid is one tab stop, within which 
   import InputDetails from '../program/InputDetails.svelte';
   import Legend from './Legend.svelte';
   import { followedPod, isAsking } from './lesson.svelte';
-  import { nextCell, receivedSnapshots } from './log_grid';
+  import { nextCell, receivedSnapshots, type Cell } from './log_grid';
   import { describeCell, factsOf, lossOf, progressOf } from './log_summary';
   import { cellText, logLayout, ROW_MIN } from './log_layout';
   import LogTable from './LogTable.svelte';
@@ -36,6 +37,11 @@ names it, and a click opens its history. The grid is one tab stop, within which 
     small?: boolean;
   }
 
+  interface Place {
+    node: string;
+    slot: number;
+  }
+
   let { unit, violations, wideCells = false, small = false }: Props = $props();
   const id = $props.id();
   const app = useApp();
@@ -44,11 +50,10 @@ names it, and a click opens its history. The grid is one tab stop, within which 
   let width = $state(0);
   let height = $state(0);
   let headerHeight = $state(0);
-  let menu = $state.raw<{ node: string; slot: number; anchor: Element }>();
-  /** The cell under the pointer or with the focus. */
-  let pointed = $state.raw<{ node: string; slot: number }>();
-  /** The row and column of the cell that last had the focus. */
-  let focused = $state.raw<readonly [number, number]>([0, Infinity]);
+  let menu = $state.raw<Place & { anchor: Element }>();
+  /** The cell under the pointer or with the focus, and the one that last had the focus. */
+  let pointed = $state.raw<Place>();
+  let focused = $state.raw<Place>();
 
   const showsRule = $derived(following.stepping && !small);
   const { mode } = $derived(stage);
@@ -88,11 +93,15 @@ names it, and a click opens its history. The grid is one tab stop, within which 
   const { scale, rowHeight, tall, isDetailed } = $derived(scene);
   const isMarked = (column: number): boolean => [slot, scene.podSlot, followedSlot].includes(column);
   const scrolls = $derived(following.stepping || small || explores);
-  const tabStop = $derived(nextCell(scene.rows, focused));
-  const cellAt = (at: { node: string; slot: number }) =>
-    scene.rows.find(({ node }) => node === at.node)?.cells[
-      scene.columns.findIndex(({ slot }) => slot === at.slot)
-    ];
+  const indexesOf = (place?: Place): [row: number, column: number] => [
+    scene.rows.findIndex(({ node }) => node === place?.node),
+    place ? scene.columns.findIndex(({ slot }) => slot === place.slot) : Infinity,
+  ];
+  const tabStop = $derived(nextCell(scene.rows, indexesOf(focused)));
+  function cellAt(place: Place): Cell | undefined {
+    const [row, column] = indexesOf(place);
+    return scene.rows[row]?.cells[column];
+  }
   const facts = $derived.by(() => {
     const cell = menu && cellAt(menu);
     return (
@@ -106,21 +115,55 @@ names it, and a click opens its history. The grid is one tab stop, within which 
   });
   const hasBars = $derived(scene.columns.some(({ isLabelled }) => !isLabelled));
 
+  /** Return what is drawn for a cell. A bar is described only while it is pointed at. */
+  function drawn(cell: Cell, row: number, index: number) {
+    const [{ node }, { slot: column, afterGap }] = [scene.rows[row]!, scene.columns[index]!];
+    const [marked, violated] = [isMarked(column), violations.slots.includes(column)];
+    const { label, note } = cellText(scene, cell, index, {
+      mode,
+      manual,
+      small,
+      plain,
+      isMarked: marked || violated,
+    });
+    const isPointed = pointed?.slot === column && pointed.node === node;
+    const isAside = mode === 'slide' && slot > 0 && column !== slot && cell.state !== 'lost';
+    const dimmed = isAside || following.dims('slot', column);
+    const title = label || isPointed ? describeCell(scene.log, column, cell) : undefined;
+    const isTabStop = tabStop?.[0] === row && tabStop[1] === index;
+    return {
+      ...{ node, slot: column, afterGap, state: cell.state, label, note, title, isTabStop },
+      name: `${label} ${note}: ${node}, ${title ?? column}`,
+      classes: ['entry', cell.state, { bar: label === '', dimmed, slot: marked, violated }],
+      colour: `var(--${termColour(cell.copy?.ballot)})`,
+    };
+  }
+
+  /** The grid has hundreds of cells, of which few change. */
+  const unchanged = new RowCache<ReturnType<typeof drawn>>();
+  const rows = $derived.by(() => {
+    const all = scene.rows.flatMap(({ cells }, row) => cells.map((cell, index) => drawn(cell, row, index)));
+    const cells = unchanged.reuse(all, ({ node, slot }) => `${slot}/${node}`);
+    return scene.rows.map((row) => ({
+      ...row,
+      cells: cells.splice(0, row.cells.length),
+      leader: row.node === scene.leader,
+      apart: scene.cutOff.includes(row.node),
+    }));
+  });
+
   $effect(() => {
     if (!facts) menu = undefined;
   });
 
-  function toggleMenu(anchor: Element, node: string, slot: number): void {
+  function toggleMenu(anchor: Element, { node, slot }: Place): void {
     if (!stage.isStored) menu = menu?.anchor === anchor ? undefined : { node, slot, anchor };
   }
 
-  function moveFocus(
-    event: KeyboardEvent & { currentTarget: HTMLElement },
-    from: readonly [number, number],
-  ): void {
+  function moveFocus(event: KeyboardEvent & { currentTarget: HTMLElement }, from: Place): void {
     if (!/^(Arrow|Home|End)/.test(event.key) || event.shiftKey || event.altKey) return;
     event.preventDefault();
-    const [row, column] = nextCell(scene.rows, from, event.key) ?? from;
+    const [row, column] = nextCell(scene.rows, indexesOf(from), event.key) ?? indexesOf(from);
     event.currentTarget.closest('tbody')?.rows[row]?.querySelectorAll<HTMLElement>('.entry')[column]?.focus();
   }
 
@@ -181,11 +224,7 @@ names it, and a click opens its history. The grid is one tab stop, within which 
         marked: isMarked(column.slot),
         violated: violations.slots.includes(column.slot),
       }))}
-      rows={scene.rows.map((row) => ({
-        ...row,
-        leader: row.node === scene.leader,
-        apart: scene.cutOff.includes(row.node),
-      }))}
+      {rows}
       rowHeight={Math.max(rowHeight, scrolls ? ROW_MIN * scale : 0)}
       minor={explores}
       detailed={isDetailed}
@@ -193,36 +232,23 @@ names it, and a click opens its history. The grid is one tab stop, within which 
       {scale}
       labelledBy={id}
     >
-      {#snippet entry(row, index)}
-        {@const { node, cells } = scene.rows[row]!}
-        {@const cell = cells[index]!}
-        {@const column = scene.columns[index]!.slot}
-        {@const isViolated = violations.slots.includes(column)}
-        {@const context = { mode, manual, small, plain, isMarked: isMarked(column) || isViolated }}
-        {@const { label, note } = cellText(scene, cell, index, context)}
-        {@const isPointed = pointed?.slot === column && pointed.node === node}
-        {@const description = label || isPointed ? describeCell(scene.log, column, cell) : column}
+      {#snippet entry(cell)}
         <button
-          class="entry {cell.state}"
-          class:bar={label === ''}
-          class:dimmed={following.dims('slot', column) ||
-            (mode === 'slide' && slot > 0 && column !== slot && cell.state !== 'lost')}
-          class:slot={isMarked(column)}
-          class:violated={isViolated}
-          style:--term="var(--{termColour(cell.copy?.ballot)})"
-          title={isPointed ? pointedText : undefined}
-          tabindex={tabStop?.[0] === row && tabStop[1] === index ? 0 : -1}
+          class={cell.classes}
+          style:--term={cell.colour}
+          title={cell.title}
+          tabindex={cell.isTabStop ? 0 : -1}
           aria-haspopup="dialog"
-          aria-label="{label} {note}: {node}, {description}"
-          onclick={(event) => toggleMenu(event.currentTarget, node, column)}
-          onpointerenter={() => (pointed = { node, slot: column })}
+          aria-label={cell.name}
+          onclick={(event) => toggleMenu(event.currentTarget, cell)}
+          onpointerenter={() => (pointed = cell)}
           onpointerleave={() => (pointed = undefined)}
-          onfocus={() => ([focused, pointed] = [[row, index], { node, slot: column }])}
+          onfocus={() => (pointed = focused = cell)}
           onblur={() => (pointed = undefined)}
-          onkeydown={(event) => moveFocus(event, [row, index])}
+          onkeydown={(event) => moveFocus(event, cell)}
         >
-          {#if label}<b>{label}</b>{/if}
-          {#if note}<small>{note}</small>{/if}
+          {#if cell.label}<b>{cell.label}</b>
+            {#if cell.note}<small>{cell.note}</small>{/if}{/if}
         </button>
       {/snippet}
     </LogTable>

@@ -3,7 +3,7 @@
 The drawing of the log grid: one row per replica and one column per slot. The caller renders each entry, as an element with the classes
 `entry`, its state and perhaps `bar`, and with its colour in `--term`.
 -->
-<script lang="ts">
+<script lang="ts" generics="Cell extends { slot: number; state: string; afterGap?: boolean }">
   import type { Snippet } from 'svelte';
   import { GAP } from './log_grid';
   import { NAME_WIDTH } from './log_layout';
@@ -21,7 +21,7 @@ The drawing of the log grid: one row per replica and one column per slot. The ca
     leader: boolean;
     /** It is cut off from a quorum. */
     apart?: boolean;
-    cells: readonly { state: string }[];
+    cells: readonly Cell[];
     /** The number of columns before the commit marker. */
     committed: number | undefined;
     note?: string;
@@ -42,7 +42,7 @@ The drawing of the log grid: one row per replica and one column per slot. The ca
     rowHeight: number;
     /** An entry has two lines. */
     tall: boolean;
-    entry: Snippet<[row: number, column: number]>;
+    entry: Snippet<[cell: Cell]>;
     scale?: number;
     /** Use the size of secondary text. */
     minor?: boolean;
@@ -107,20 +107,21 @@ The drawing of the log grid: one row per replica and one column per slot. The ca
     </thead>
   {/if}
   <tbody>
-    {#each rows as { node, down, leader, apart, cells, committed, note, cutFromPrevious }, row (node)}
+    {#each rows as { node, down, leader, apart, cells, committed, note, cutFromPrevious } (node)}
+      {@const marker = detailed && committed ? cells[committed - 1]?.slot : 0}
       <tr class:down class:cut={cutFromPrevious} data-log={node}>
         <th scope="row" class:leader class:apart class:marker={detailed && committed === 0} title={node}>
           {node}
         </th>
         {#each before as one (one.name)}<td>{@render field?.(node, one)}</td>{/each}
-        {#each columns.slice(0, cells.length) as { slot, afterGap }, index (slot)}
+        {#each cells as cell (cell.slot)}
           <td
-            class:marker={detailed && committed === index + 1}
-            class:gap={afterGap}
-            data-slot={slot}
-            data-cell={cells[index]?.state}
+            class:marker={cell.slot === marker}
+            class:gap={cell.afterGap}
+            data-slot={cell.slot}
+            data-cell={cell.state}
           >
-            {@render entry(row, index)}
+            {@render entry(cell)}
           </td>
         {/each}
         {#each after as one (one.name)}<td>{@render field?.(node, one)}</td>{/each}

@@ -4,7 +4,6 @@ The box of a client or of the API server.
 -->
 <script lang="ts">
   import type { Rect } from '../../geometry/plane';
-  import { ui } from '../../i18n';
   import { boxStyle, LINE_HEIGHT } from './labels';
   import NodeButton from './NodeButton.svelte';
   import type { BoxLine, Requester } from './requesters';
@@ -31,7 +30,6 @@ The box of a client or of the API server.
       class="requester {state}"
       class:client={isClient}
       class:apart
-      class:patient={problem === ui('cluster-client-no-leader')}
       class:highlighted
       title={description}
       data-client={isClient ? node : undefined}
@@ -70,7 +68,6 @@ The box of a client or of the API server.
     white-space: nowrap;
   }
   b,
-  .patient em,
   .idle span {
     color: var(--ink-3);
     font-weight: 400;

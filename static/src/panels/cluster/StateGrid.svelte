@@ -59,7 +59,8 @@ them in.
           ? [first, rest.join(' ')]
           : ['', [first, ...rest].join(' ')];
         const blank = column < texts[row]!.length ? 'hole' : onchange || isSingle ? 'unused' : 'empty';
-        return { state: typed === '' ? blank : isChosen ? 'committed' : 'stored', typed, ballot, value };
+        const state = typed === '' ? blank : isChosen ? 'committed' : 'stored';
+        return { node, row, column, slot: column + 1, state, typed, ballot, value };
       });
       return { node, down, leader, cells, committed: commit || undefined };
     }),
@@ -175,9 +176,7 @@ them in.
     rowHeight={ROW_HEIGHT}
     tall
   >
-    {#snippet entry(row, column)}
-      {@const { node, cells } = rows[row]!}
-      {@const { state, typed, ballot, value } = cells[column]!}
+    {#snippet entry({ node, row, column, state, typed, ballot, value })}
       <label
         class="entry {state}"
         class:violated={isBroken(node, column + 1)}

@@ -71,7 +71,7 @@ it('shows a response briefly while an older request is waiting', () => {
 it('does not show an earlier write as a success next to a problem', () => {
   const entries = [invoked(1, 1, ['put', 'x', '7']), ended(2, 1, 'ok', null)];
   const state = cluster(0, { tally: { leadership: { leader: '' } } });
-  expect(clientOf(state, 'w1', entries, SECOND)).toMatchObject({ text: '', problem: 'waits for a leader' });
+  expect(clientOf(state, 'w1', entries, SECOND)).toMatchObject({ text: '', problem: 'no leader' });
 });
 
 it("says nothing of the traffic's requests", () => {
@@ -85,7 +85,7 @@ it('knows that a client waits even if its request is no longer in memory', () =>
 
 it.each([
   [{}, ''],
-  [{ tally: { leadership: { leader: '' } } }, 'waits for a leader'],
+  [{ tally: { leadership: { leader: '' } } }, 'no leader'],
   [
     {
       partition: {

@@ -3,6 +3,7 @@ import { textWidth } from '../../geometry/label_width';
 import type { Rect } from '../../geometry/plane';
 import type { WireEntry } from '../../history/types';
 import { formatMessage, spanText, ui } from '../../i18n';
+import { isTrafficOn } from '../../model/background';
 import type { History } from '../../model/evictions';
 import { healthOf, marksOf } from '../../model/health';
 import { reachedLeader, standingOf } from '../../model/health/leaders';
@@ -61,7 +62,11 @@ function apiServerOf(state: Entities, node: string, recent: readonly WireEntry[]
   if (mark !== '') return { ...box, state: 'down', text: markText(mark) };
   if (leader !== '')
     return { ...box, state: 'idle', text: '', problem: ui('cluster-client-cut-off', { leader }) };
-  return { ...box, state: 'idle', text: leaderText(state, node, recent) || ui('cluster-client-no-leader') };
+  return {
+    ...box,
+    state: 'idle',
+    text: leaderText(state, node, recent) || formatMessage('stage', 'awaits-leader'),
+  };
 }
 
 /** Name the user's task whose result a client waits for, or return "". */
@@ -100,14 +105,17 @@ export function requestersOf(
     const activity = options.detailed?.has(node) ? withLatency(client) : client.text;
     const isFree = client.state === 'idle' || (client.state === 'answered' && !client.isFresh);
     const awaited = isFree && namesReplica ? awaitedText(history, node) : '';
-    return {
+    const box = {
       ...client,
-      ...(awaited && { state: 'idle' }),
+      ...(awaited && { state: 'idle' as const }),
       title: region ? `${node} · ${region}` : ui('cluster-client', { node }),
       text: awaited || activity || (namesReplica ? leaderText(state, node, recent) : ''),
       problem: isQuiet ? '' : client.problem,
       unreachable: unreachableLeader(state, node),
     };
+    // An election only delays the traffic.
+    const isDelayed = isTrafficOn(state) && box.text === '' && box.problem === ui('cluster-client-no-leader');
+    return isDelayed ? { ...box, text: formatMessage('stage', 'awaits-leader'), problem: '' } : box;
   });
   return apiServer === undefined ? requesters : [...requesters, apiServerOf(state, apiServer, recent)];
 }

@@ -32,8 +32,9 @@ export class Violations {
         .filter((row) => row.verdict === 'invalid' && number(row.fields?.slot) > 0)
         .sort((a, b) => a.seq - b.seq),
     );
+    // Without a violation, this does not read `tick`, so the log's cells are not checked for changes in every frame.
     const reached = $derived(
-      (void app.tick, all.filter((row) => visibleFrom(row) <= app.timeline.cursorSeq).length),
+      all.filter((row) => (void app.tick, visibleFrom(row) <= app.timeline.cursorSeq)).length,
     );
     this.slots = $derived(
       [...new Set(all.slice(0, reached).map((row) => number(row.fields?.slot)))].slice(0, SLOTS_MAX),

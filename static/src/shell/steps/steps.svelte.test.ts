@@ -54,7 +54,7 @@ it('finds what is wrong in a talk and its layout', async () => {
     '../../panels/cluster/log_layout',
   );
   await vi.mocked(logLayout).withImplementation(
-    (...inputs) => ({ ...original(...inputs), count: -1 }),
+    (...inputs) => ({ ...original(...inputs), scale: 1000 }),
     async () =>
       expect(await problemsIn('wrong_talk.yaml')).toMatchInlineSnapshot(`
       [

@@ -88,7 +88,7 @@ function* wrongRequesters(requesters: Requester[], scene: RingScene, { unit }: R
     for (const text of [requester.text, requester.problem])
       if (!shown.includes(text)) yield `[missing] "${text}" in "${shown}"`;
   }
-  for (const leg of feedsOf(requesters, scene).flatMap(({ route }) => route))
+  for (const leg of feedsOf(requesters, scene).flat())
     for (const [node, at] of scene.places)
       if (distanceToSegment(at, ...leg) < 1.1 * scene.radius) yield `[link] a link touches ${node}`;
 }

@@ -207,9 +207,8 @@ export const NODE_CHECKS: Checks = {
     (log, node, { leader }) => leader === log.leader && !log.connected(node, leader),
   ),
   'ui-cluster-client-down': (_, log) => !log.hasQuorum,
-  'ui-cluster-client-no-leader': about((log, node) =>
-    log.get('node', node).role === 'api' ? log.leader === '' : isElecting(log),
-  ),
+  'ui-cluster-client-no-leader': (_, log) => isElecting(log),
+  'stage-awaits-leader': (_, log) => log.leader === '',
   'ui-cluster-client-overloaded': (_, log) => isOverloaded(log),
 
   'ui-cluster-agreed': ({ slot }, log) => {
@@ -270,15 +269,15 @@ export const NODE_RELATIONS: Relations = {
       ({ subject, data }) => /^Leader (with|in) /.test(data.summary) === (subject === screen.log.leader),
     ),
   'a client shows that it waits, and what keeps it from being served': (screen) =>
-    shownAt(screen, 'client').every(({ subject, data }) => {
-      const [{ log }, node] = [screen, subject!];
+    shownAt(screen, 'client').every((shown) => {
+      const [{ log }, node, { data }] = [screen, shown.subject!, shown];
       if (!log.isUp(node)) return data.state === 'down';
       const sinceUs = log.nowUs - (lastResponse(log, node)?.atUs ?? -Infinity);
       if (sinceUs > 1e6 && (data.state === 'waiting') !== openOperations(log, node).length > 0) return false;
       const reachesLeader = log.members.some(
         (peer) => log.get('memory', peer).role === 'leader' && log.connected(node, peer),
       );
-      return data.problem !== '' || (log.leader !== '' && reachesLeader);
+      return data.problem !== '' || says(shown, /awaits-leader/) || (log.leader !== '' && reachesLeader);
     }),
   'an area encloses replicas that have no link to the others, and never the quorum': (screen) => {
     const { log } = screen;
