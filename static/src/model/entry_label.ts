@@ -1,6 +1,7 @@
 /** Names a log entry in a few characters, such as `x=2` or `A on c1`, and tells the user's entries from the background. Pure. */
 import { formatLabel, formatMessage, has, type FieldsOf } from '../i18n';
-import { isBackgroundKey, isBackgroundName } from './background';
+import { isBackgroundKey } from './background';
+import { isBackgroundPod } from './pod_colours';
 import { at, list, number, text, type Entities } from './state';
 import { podId, taskName } from './task_names';
 
@@ -24,7 +25,7 @@ const REQUESTS: ReadonlySet<unknown> = new Set(
 /** Return whether a command is a request of the user or places one of their pods. The traffic and Kubernetes issue the rest. */
 export function isUserCommand(state: Entities, label: unknown): boolean {
   const [code, subject] = list(label);
-  if (code === 'bind') return !isBackgroundName(subject);
+  if (code === 'bind') return !isBackgroundPod(state, podId(text(subject)));
   return WRITES.has(code) ? !isBackgroundKey(state, subject) : REQUESTS.has(code);
 }
 

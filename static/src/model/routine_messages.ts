@@ -5,7 +5,7 @@ import { isNoOp, isUserCommand, isUserEntry } from './entry_label';
 import type { History } from './evictions';
 import { messageStyle, stepOf, type MessageStyle } from './message_styles';
 import type { Commit } from './replicated_log';
-import { hasLeaders, list, number, text, type Entities } from './state';
+import { canReach, hasLeaders, list, number, text, type Entities } from './state';
 import { isTest } from './test_run';
 
 const roleOf = (state: Entities, node: string): string => text(state.get('node', node)?.role);
@@ -25,12 +25,14 @@ function holdsNotable(state: Entities, node: string, first: number, last: number
 /** A task's messages do not name it. Only the user's tasks have key events, which show when one is sent or has finished. */
 function carriesUserTask(
   { landmarks }: History,
-  { src, label: [code], sent_us: sentUs }: MessageEntity,
+  { src, dst, label: [code], sent_us: sentUs }: MessageEntity,
 ): boolean {
-  const tags = code === 'task' ? ['task-requested'] : ['job-finished', 'task-answered'];
-  const latest = landmarks.findLast(({ tag, atUs }) => atUs <= sentUs && tags.includes(tag));
-  if (code === 'task') return latest?.atUs === sentUs && latest.fields.client === src;
-  return (code === 'task-result' || code === 'ended') && latest?.tag === 'job-finished';
+  const latest = (...tags: string[]) =>
+    landmarks.findLast(({ tag, atUs }) => atUs <= sentUs && tags.includes(tag));
+  const request = latest('task-requested');
+  if (code === 'task') return request?.atUs === sentUs && request.fields.client === src;
+  const hasFinished = latest('job-finished', 'task-answered')?.tag === 'job-finished';
+  return hasFinished && request?.fields.client === dst && (code === 'task-result' || code === 'ended');
 }
 
 /** A response does not name its request, but it leaves when that is committed. */
@@ -58,8 +60,11 @@ function isNotable(
     return isServed && isUserCommand(state, label.slice(1));
   }
   if (kind === 'client-reply') return slot !== 'redirect' && answersUser(state, message);
-  if (kind === 'commit')
-    return holdsNotable(state, src, number(state.get('memory', dst)?.chosen) + 1, number(slot));
+  // The leader's commit index tells a replica of the entries that it does not yet know to be committed.
+  if (kind === 'commit' || kind === 'heartbeat') {
+    const known = canReach(state, src, dst) ? state.get('memory', dst)?.chosen : undefined;
+    return known !== undefined && holdsNotable(state, src, number(known) + 1, number(slot)) === true;
+  }
   if (family === 'kube') return !faint && carriesUserTask(history, message);
   if (kind.startsWith('catchup')) return false;
   return stepOf(kind)?.startsWith('accept') && code === kind
@@ -79,6 +84,8 @@ export function stageStyle(history: History, message: MessageEntity, moving: boo
   if (!hasLeaders(state) || isTest(state)) return style;
   const verdict = verdicts.get(message) ?? isNotable(history, message, style);
   if (verdict !== undefined) verdicts.set(message, verdict);
-  // A slot is unknown until the leader's disk has stored it. In motion, a label for those few frames would flicker.
-  return (verdict ?? !moving) ? { ...style, faint: false } : { ...style, faint: true, isBackground: true };
+  // A slot is unknown until the leader's disk has stored it. Until then, only a still and quiet stage labels it.
+  return (verdict ?? (!moving && !isTrafficOn(state)))
+    ? { ...style, faint: false }
+    : { ...style, faint: true, isBackground: true };
 }

@@ -170,6 +170,7 @@ raft-ui-nothing-selected = Select a machine, an entry, a message or a pod.
 raft-ui-cluster-agreed = committed up to { $slot }
 raft-ui-grid-is-committed = Entry { $slot } is committed
 raft-grid-committed-through = Committed up to entry { $slot }
+raft-grid-key-ballot = current term. Each term has a colour
 raft-grid-has-votes = { $entry } is on { $votes } of { $members } { $members ->
     [one] replica
    *[other] replicas

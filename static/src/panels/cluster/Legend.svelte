@@ -1,75 +1,172 @@
 <!--
 @component
-The key to every shape and colour of the replicas, their messages and the log.
+The key to every mark on the stage: the replicas and their messages, the log, and the compute nodes.
 -->
 <script lang="ts">
-  import { ballotText, formatMessage, termName, ui, type Ballot } from '../../i18n';
-  import { familiesOf, LEGEND } from '../../model/message_styles';
-  import { ballotName, termColour } from '../../model/terms';
+  import { formatMessage, ui } from '../../i18n';
+  import { usesTerms } from '../../model/test_run';
   import { useApp } from '../../page/app.svelte';
-  import MessageGlyph from '../../widgets/MessageGlyph.svelte';
+  import TaskMark from './TaskMark.svelte';
+  import { hasComputeNodes } from './tasks';
 
+  interface Props {
+    /** The log shows its commit markers. */
+    detailed: boolean;
+  }
+
+  let { detailed }: Props = $props();
+  const RING = 'leader ballot timer votes stale request response background dropped cut side'.split(' ');
   const CELLS = ['committed', 'stored', 'lost', 'learned', 'snapshot', 'hole'];
-  const SHAPES = ['marker', 'violated', 'leader', 'stale', 'timer', 'link', 'cut', 'side'];
+  const TASKS = ['running', 'pending', 'picked', 'terminating', 'failing', 'guarded'] as const;
   const app = useApp();
-  const families = $derived(familiesOf(app.state));
+  const samples: Record<string, string> = $derived({
+    ballot: usesTerms(app.state) ? '2' : '2.s4',
+    votes: '●●○',
+    dropped: '✕',
+    gap: '⋯',
+    score: '474',
+  });
 </script>
 
+{#snippet mark(name: string, text = formatMessage('grid', `key-${name}`))}
+  <li><i class={name} aria-hidden="true">{samples[name]}</i>{text}</li>
+{/snippet}
+
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-<ul tabindex="0" aria-label={ui('cluster-key')}>
-  {#each CELLS as cell (cell)}<li><i class={cell}></i>{ui(`grid-${cell}`)}</li>{/each}
-  {#each SHAPES.filter((shape) => shape !== 'timer' || !app.isTest) as shape (shape)}<li>
-      <i class={shape}></i>{ui(`cluster-key-${shape}`)}
-    </li>{/each}
-  {#each LEGEND.filter(({ family }) => families.has(family)) as { family, style, label } (family)}
-    <li><MessageGlyph look={style} />{termName(label)}</li>
-  {/each}
-  <li><MessageGlyph dropped />{ui('cluster-key-dropped')}</li>
-  <li>{ui('cluster-key-hollow')}</li>
-</ul>
+<div role="group" tabindex="0" aria-label={ui('cluster-key')}>
+  <section>
+    <h3>{ui('cluster-storage')}</h3>
+    <ul>
+      {#each RING.filter((name) => name !== 'timer' || !app.isTest) as name (name)}{@render mark(name)}{/each}
+    </ul>
+  </section>
+  <section>
+    <h3>{ui('cluster-log')}</h3>
+    <ul>
+      {#each ['bar', 'open-bar'] as name (name)}{@render mark(name)}{/each}
+      {#each CELLS as name (name)}{@render mark(name, ui(`grid-${name}`))}{/each}
+      {#each ['gap', 'violated', ...(detailed ? ['marker'] : [])] as name (name)}{@render mark(name)}{/each}
+    </ul>
+  </section>
+  {#if hasComputeNodes(app.state)}<section>
+      <h3>{ui('cluster-compute')}</h3>
+      <ul>
+        {#each ['cpu', 'other-task', 'score'] as name (name)}{@render mark(name)}{/each}
+        {#each TASKS as shape (shape)}
+          <li>
+            <i class="sample"><TaskMark {shape} /></i>
+            {shape === 'guarded' ? ui('cluster-key-guarded') : formatMessage('grid', `key-${shape}`)}
+          </li>
+        {/each}
+      </ul>
+    </section>
+  {/if}
+</div>
 
 <style>
-  ul {
-    display: grid;
-    grid-template-columns: repeat(auto-fit, minmax(13em, 1fr));
-    gap: 0.4em 1em;
-    max-height: min(36em, 70dvh);
+  div {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0 1.5em;
+    max-height: min(44em, 70dvh);
     font-size: var(--t-12);
-    color: var(--ink);
     line-height: 1.25;
     overflow: auto;
   }
+  h3 {
+    font-size: 1em;
+  }
+  section {
+    flex: 1 1 15em;
+    max-width: 22em;
+  }
   li {
+    margin-block: 0.5em;
     display: flex;
     align-items: center;
     gap: 0.5em;
   }
   i {
+    --hue: var(--task);
     flex: none;
-    width: 18px;
+    display: grid;
+    place-content: center;
+    width: 28px;
     height: 14px;
     border-radius: 3px;
+    color: var(--term-2);
+    font-style: normal;
   }
-  .own {
-    background: var(--ink-2);
+  .sample {
+    place-content: stretch;
+  }
+  .leader,
+  .stale,
+  .timer {
+    width: 18px;
+    height: 18px;
+    margin-inline: 5px;
+    border-radius: 50%;
+  }
+  .leader {
+    background: var(--accent);
+  }
+  .stale {
+    border: 3px dashed var(--accent);
+  }
+  .timer {
+    border: 2px solid var(--link);
+    border-left-color: transparent;
+  }
+  .request,
+  .response,
+  .learned,
+  .open-bar {
+    border: 1px solid;
+  }
+  .request,
+  .response {
+    border-radius: 7px;
+  }
+  .request {
+    background: currentColor;
+  }
+  .background {
+    background: radial-gradient(circle, var(--link) 2.5px, transparent 3px);
+  }
+  .dropped {
+    color: var(--bad);
+  }
+  .cut {
+    height: 0;
+    border-top: 2px dotted var(--bad);
+  }
+  .side,
+  .lost {
+    border: 1px dashed var(--bad);
+    background: var(--bad-soft);
+  }
+  .bar,
+  .open-bar {
+    width: 6px;
+    margin-inline: 11px;
+  }
+  .bar {
+    background: color-mix(in srgb, currentColor 45%, var(--surface));
+  }
+  .committed {
+    background: color-mix(in srgb, currentColor 13%, var(--surface));
   }
   .stored {
-    border: 1.5px dashed var(--ink-2);
+    border: 1px dashed;
   }
-  .lost {
-    border: 1.5px dashed var(--bad);
-    background: linear-gradient(var(--bad) 0 0) center / 100% 2px no-repeat var(--bad-soft);
-  }
-  .learned,
-  .committed {
-    border: 1px solid var(--ink-2);
-  }
-  .committed {
-    border-color: transparent;
+  .snapshot,
+  .other-task {
     background: var(--surface-3);
   }
-  .snapshot {
-    background: var(--zone-line);
+  .cpu,
+  .other-task {
+    border: 1px solid var(--zone-line);
   }
   .hole {
     border: 1.5px dotted var(--line-strong);
@@ -80,32 +177,8 @@ The key to every shape and colour of the replicas, their messages and the log.
   .violated {
     border: 2px solid var(--bad);
   }
-  .leader,
-  .stale,
-  .timer {
-    height: 18px;
-    border-radius: 50%;
-  }
-  .leader {
-    background: var(--accent);
-  }
-  .stale {
-    border: 3px dashed var(--accent);
-  }
-  .timer {
-    border: 2px solid var(--ink-2);
-    border-left-color: transparent;
-  }
-  .cut,
-  .link {
-    height: 0;
-    border-top: 2px dashed var(--bad);
-  }
-  .side {
-    border: 1px dashed var(--bad);
-    background: var(--bad-soft);
-  }
-  .link {
-    border-top: 1px solid var(--link);
+  .gap,
+  .score {
+    color: var(--ink-3);
   }
 </style>

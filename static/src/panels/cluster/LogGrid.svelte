@@ -205,7 +205,7 @@ names it, and a click opens its history. The grid is one tab stop, within which 
           {#snippet trigger()}<span class="button small quiet" data-off-slides>
               {ui('cluster-key')}
             </span>{/snippet}
-          <Legend />
+          <Legend detailed={isDetailed} />
         </Popover>
       {/if}
     </CardHeader>
@@ -326,6 +326,9 @@ names it, and a click opens its history. The grid is one tab stop, within which 
   }
   .header:has(.brief) :global(.text) {
     flex: none;
+  }
+  .header :global(.popover .menu) {
+    max-width: min(56em, 100vw - 16px);
   }
   .brief {
     flex: 1;

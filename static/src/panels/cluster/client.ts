@@ -19,14 +19,12 @@ export interface Client {
   problem: string;
   /** How long the operation took whose response it shows. */
   latencyUs?: number | undefined;
-  /** That response has only just arrived. */
-  isFresh?: boolean | undefined;
+  /** When that response arrived. */
+  endedUs?: number | undefined;
 }
 
 /** A response stays in view for this long although other requests are waiting. */
 const RESPONSE_US = 700_000;
-/** A response stays in view for this long although a task is awaited. */
-const FRESH_US = 4_000_000;
 /** A longer key would leave no room for the value that was read. */
 const KEY_MAX = 9;
 
@@ -185,6 +183,6 @@ export function clientOf(
     text: activity.text,
     problem: reason || problem,
     latencyUs: activity.latencyUs,
-    isFresh: activity.ended && nowUs - activity.ended[1] < FRESH_US,
+    endedUs: activity.ended?.[1],
   };
 }

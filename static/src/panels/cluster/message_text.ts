@@ -51,7 +51,7 @@ export function messageTexts(history: History, message: MessageEntity, namesEntr
   const { verb } = formatLabel(operation);
   if (kind === 'kube') return [shortMessageLabel(label)];
   if (stepOf(kind) === 'accepted' && label[0] === kind && !namesEntry) return [verb];
-  if (kind === 'commit') return [verb];
+  if (kind === 'commit' || kind === 'heartbeat') return [verb];
   if (operation[0] === 'bind' && isUserCommand(history.state, operation))
     return [entryLabel(history.state, [operation]), verb];
   // The stage names a task by its letter, so an object's name is left out.

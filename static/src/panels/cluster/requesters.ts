@@ -34,6 +34,8 @@ export interface BoxLine {
 }
 
 const PADDING = 0.4;
+/** A response stays in view for this long although an earlier task is awaited. */
+const RESPONSE_US = 4_000_000;
 /** A client's task is found among this many of the latest submissions. */
 const SUBMISSIONS_MAX = 4;
 
@@ -70,7 +72,11 @@ function apiServerOf(state: Entities, node: string, recent: readonly WireEntry[]
 }
 
 /** Name the user's task whose result a client waits for, or return "". */
-function awaitedText({ state, landmarks, cursorSeq }: History, node: string): string {
+function awaitedText({ state, landmarks, cursorSeq, nowUs }: History, client: Client): string {
+  const { node, endedUs = -Infinity } = client;
+  const submitted = landmarks.findLast(({ seq, tag }) => seq <= cursorSeq && tag === 'task-requested');
+  if (submitted === undefined || client.state === 'waiting' || client.state === 'down') return '';
+  if (endedUs > submitted.atUs && nowUs - endedUs < RESPONSE_US) return '';
   const awaited = submissionsOf(state, landmarks, cursorSeq, SUBMISSIONS_MAX).find(
     (one) => one.client === node && one.state === 'waiting',
   );
@@ -103,8 +109,7 @@ export function requestersOf(
     const region = regionOf(state, node);
     const namesReplica = client.problem === '' && options.mode !== 'slide' && !isQuiet;
     const activity = options.detailed?.has(node) ? withLatency(client) : client.text;
-    const isFree = client.state === 'idle' || (client.state === 'answered' && !client.isFresh);
-    const awaited = isFree && namesReplica ? awaitedText(history, node) : '';
+    const awaited = namesReplica ? awaitedText(history, client) : '';
     const box = {
       ...client,
       ...(awaited && { state: 'idle' as const }),
