@@ -7,7 +7,6 @@ import re
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.boxes import resize
 from tests.browser.messages import text
 from tests.browser.settling import advance, settled
 
@@ -29,29 +28,20 @@ def idle(page, server, new_run):
 
 
 def slots(page) -> list[int]:
-    return [int(slot) for slot in page.locator(".log thead th").all_inner_texts()]
+    return page.locator("[data-log=s1] [data-slot]").evaluate_all("all => all.map(cell => +cell.dataset.slot)")
 
 
 def expect_last_writes_and_their_cost(page):
     expect(page.locator("[data-property=performance]")).to_contain_text(re.compile(r"\d m?s per write"))
     expect(page.locator("[data-property=scalability] b")).to_have_text("8")
-    shown = slots(page)
-    # The fold ends where the columns begin.
-    expect(page.locator("[data-fold]")).to_have_text(text("grid-shared", count=5))
-    expect(page.locator(".log .range")).to_have_text(f"1–{shown[0] - 1}")
-    assert len(shown) == 4
-    assert "status" not in page.locator(".entry b").all_inner_texts()
+    assert slots(page) == list(range(1, slots(page)[-1] + 1))
+    expect(page.locator("[data-log=s1] b")).to_have_text(["x=1", "y=4"])
     assert page.locator(".entry b, .entry small").evaluate_all(CLIPPED) == []
 
-    page.locator("[data-fold] button").click()
-    expect(page.locator(".log thead th").last).to_have_text(str(shown[0] - 1))
-    opened = slots(page)
-    assert opened == list(range(shown[0] - len(opened), shown[0]))
-    resize(page, 1920, 650)
-    expect(page.locator(".log thead th").nth(len(opened))).to_be_visible()
-    resize(page, 1366, 650)
-    page.get_by_role("button", name=text("grid-latest")).click()
-    expect(page.locator("[data-fold]")).to_be_visible()
+    expect(page.locator("[data-pointed]")).to_have_text(text("grid-bars"))
+    page.locator("[data-log=s1] .bar").first.hover()
+    expect(page.locator("[data-pointed]")).to_contain_text("slot 1:")
+    page.mouse.move(0, 0)
 
 
 def test_idle_log_is_readable_opens_by_keyboard_and_gets_traffic(page, server, idle):
@@ -74,5 +64,6 @@ def test_idle_log_is_readable_opens_by_keyboard_and_gets_traffic(page, server, i
     expect(switch).to_be_checked()
     advance(page, server, 20)
     assert slots(page)[-1] > last + 3
+    expect(page.locator(".entry, .requester, .message-label").filter(has_text=re.compile(r"bg\d="))).to_have_count(0)
     switch.click()
     expect(switch).not_to_be_checked()

@@ -49,7 +49,7 @@ def test_task_is_followed_from_the_queue_to_its_node(stage: Page, server: Server
     binding = pattern("ui-cluster-queue-binding", task=name, node=re.compile(r"(c\d)"), slot=NUMBER)
     expect(queue).to_have_attribute("title", binding)
     node = binding.findall(" ".join(queue.inner_text().split()))[0][0]
-    expect(stage.locator("table")).to_contain_text(f"{name}→{node}")
+    expect(stage.locator("table")).to_contain_text(f"{name} on {node}")
 
     server.play_to(run, 26)
     expect(queue).to_contain_text(

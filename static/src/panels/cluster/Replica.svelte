@@ -43,9 +43,14 @@ A storage node on the stage or on a phone: its term or ballot, its election time
 </script>
 
 {#snippet disc()}
-  <span class="disc" class:highlighted title="{node} {label} {ballotLabel}">
+  <span
+    class="disc"
+    class:highlighted
+    role="img"
+    aria-label="{node} {label}"
+    title="{node} {label} {ballotLabel}"
+  >
     <b>{node}</b>
-    <span class="sr">{label}</span>
     {#if detail}<small>{detail}</small>{/if}
   </span>
 {/snippet}
