@@ -48,8 +48,12 @@ export function costTexts(report: Report, key: string, { rollout }: Partial<Back
   else if (rollout?.ok) texts.push(serviceText('rollout-lossless', { count: rollout.ok }));
   else if (rollout?.ongoing && !other && report.figures) texts.push(serviceText('rollout-ongoing'));
   if (other) {
-    const cost = costOf(other.cause ? causedBy(other.cause.seq) : [other]);
-    texts.unshift(serviceText('fault-cost', { ...cost, cause: causeText({ cause: other.cause }) }));
+    const episodes = other.cause ? causedBy(other.cause.seq) : [other];
+    // A growing count is published late.
+    const ongoing = episodes.some(({ to_us }) => to_us === null);
+    texts.unshift(
+      serviceText('fault-cost', { ...costOf(episodes), ongoing, cause: causeText({ cause: other.cause }) }),
+    );
   }
   return texts;
 }

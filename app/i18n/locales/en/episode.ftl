@@ -341,10 +341,6 @@ episode-fault-cut = The link { $count ->
    *[other] between { $src } and { $dst }
   } is cut
 episode-api-stopped = Nothing is submitted, scheduled or replaced
-episode-api-simplified = Unlike in real Kubernetes, the scheduler and controllers keep running { $cut ->
-    [yes] while the API server is only cut off
-   *[no] without the API server in this run
-  }
 episode-fault-held = A message from { $src } to { $dst } is held
 episode-fault-authentication = Authentication is off, so nodes accept forged messages
 episode-fault-nemesis = Random faults are being injected

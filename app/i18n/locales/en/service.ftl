@@ -46,7 +46,10 @@ service-rollout-dropped = { $ongoing ->
 service-rollout-lossless = This rollout dropped no requests ({ $count } served).
 service-rollout-ongoing = No request has failed since this rollout began.
 service-rollout-unclear = { $count } failed during this rollout, which may not be the cause.
-service-fault-cost = { $count } failed, mainly because { $reason }. { $cause }.
+service-fault-cost = { $ongoing ->
+    [yes] Requests fail
+   *[no] { $count } failed
+  }, mainly because { $reason }. { $cause }.
 service-advice-all-at-once = Its strategy can stop all old pods before a new one is ready. Use RollingUpdate with maxUnavailable: 0.
 service-advice-one-pod = A StatefulSet stops its only pod before it replaces it. Add a replica.
 service-advice-hooks = The new pods have a preStop hook. Roll out again to test it: they must keep serving until the balancer has dropped them.

@@ -7,10 +7,6 @@ stream-folded = Earlier events of this kind
 stream-no-problems = Nothing is wrong at this moment.
 stream-at = since { $time } s
 stream-effect = { $title }{ OPTIONAL($facts, before: " (", after: ")") }
-stream-more-effects = It has { $count } more { $count ->
-    [one] effect
-   *[other] effects
-  }
 stream-network-partitioned = { $nodes } { $count ->
     [one] was
    *[other] were

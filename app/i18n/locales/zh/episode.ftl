@@ -280,10 +280,6 @@ episode-fault-cut = { $count ->
    *[other] { $src } 与 { $dst } 之间的
   }链路已切断
 episode-api-stopped = 无法提交、调度或替换任何 Pod
-episode-api-simplified = 与真实的 Kubernetes 不同，{ $cut ->
-    [yes] API 服务器只是被隔离时
-   *[no] 在这次运行中即使没有 API 服务器
-  }，调度器和控制器仍继续运行
 episode-fault-held = 从 { $src } 发往 { $dst } 的一条消息被扣留
 episode-fault-authentication = 认证已关闭，节点会接受伪造的消息
 episode-fault-nemesis = 正在注入随机故障

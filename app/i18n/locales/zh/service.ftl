@@ -43,7 +43,10 @@ service-rollout-dropped = 本次滚动更新{ $ongoing ->
 service-rollout-lossless = 本次滚动更新没有丢失请求（已处理 { $count } 个）。
 service-rollout-ongoing = 这次滚动更新开始以来，没有请求失败。
 service-rollout-unclear = 本次滚动更新期间有 { $count } 个请求失败，但未必由它引起。
-service-fault-cost = { $count } 个请求失败，主要是因为：{ $reason }。{ $cause }。
+service-fault-cost = { $ongoing ->
+    [yes] 请求正在失败
+   *[no] { $count } 个请求失败
+  }，主要是因为：{ $reason }。{ $cause }。
 service-advice-all-at-once = 其更新策略可能在新 Pod 就绪前停止所有旧 Pod。请改用 RollingUpdate，并设置 maxUnavailable: 0。
 service-advice-one-pod = StatefulSet 会先停止唯一的 Pod，再替换它。请增加一个副本。
 service-advice-hooks = 新 Pod 带有 preStop 钩子。请再重启一次来验证：在被负载均衡器移除之前，它们必须继续提供服务。

@@ -5,7 +5,6 @@ stream-folded = 更早的同类事件
 stream-no-problems = 此刻没有任何问题。
 stream-at = 自 { $time } s 起
 stream-effect = { $title }{ OPTIONAL($facts, before: "（", after: "）") }
-stream-more-effects = 另有 { $count } 项影响
 stream-network-partitioned = { $nodes } 与{ HAS($others) ->
     [yes] { " " }{ $others }{ " " }
    *[no] 其余机器

@@ -1,6 +1,6 @@
 <!--
 @component
-What is wrong at the cursor: one row for each cause, with its effects and the repairs that this viewer may make. An explanation follows.
+What is wrong at the cursor: one row for each cause, with its worst effect and one repair that this viewer may make. An explanation follows.
 -->
 <script lang="ts">
   import { seconds } from '../../geometry/time_text';
@@ -11,9 +11,9 @@ What is wrong at the cursor: one row for each cause, with its effects and the re
   import { iconOf } from '../../widgets/icons';
   import WhatIfButton from '../../widgets/WhatIfButton.svelte';
   import type { Command } from '../../wire/socket';
-  import { effectsOf, labelOf, notesOf } from './causes';
+  import { effectOf, labelOf } from './causes';
   import type { CurrentStatus } from './current.svelte';
-  import { sentences, type Problem, type Repair } from './status';
+  import type { Repair } from './status';
 
   const ROWS_MAX = 40;
 
@@ -24,9 +24,6 @@ What is wrong at the cursor: one row for each cause, with its effects and the re
     current.offersRepairs &&
     app.canAct &&
     commands.every(({ type }) => app.allowedCommands?.includes(String(type)) ?? true);
-
-  const effectOf = ({ title, facts }: Problem): string =>
-    formatMessage('stream', 'effect', { title: title.replace(/[.。]$/, ''), facts: facts ?? '' });
 
   /** The button disappears with its problem, so the list takes the focus. */
   function repair({ commands }: Repair): void {
@@ -40,8 +37,8 @@ What is wrong at the cursor: one row for each cause, with its effects and the re
 <div tabindex="-1" bind:this={root}>
   <ul>
     {#each current.causes.slice(0, ROWS_MAX) as { key, title, atUs, problems, blame, repairs, alarming } (key)}
-      {@const [lead, ...effects] = problems}
-      {@const shown = effectsOf(effects)}
+      {@const [lead] = problems}
+      {@const offered = repairs.find(isOffered)}
       {@const episode = problems.find((one) => one.episode)?.episode}
       {@const icon = iconOf(lead!.nodes && lead!.cause?.code)}
       <li
@@ -59,21 +56,13 @@ What is wrong at the cursor: one row for each cause, with its effects and the re
             {atUs === undefined ? lead!.facts : formatMessage('stream', 'at', { time: seconds(atUs, 1) })}
           </small>
         </p>
-        <p class="effects">
-          {sentences(
-            ...shown.map(effectOf),
-            effects.length > shown.length &&
-              formatMessage('stream', 'more-effects', { count: effects.length - shown.length }),
-            ...notesOf(problems),
-          )}
-          <small>{blame}</small>
-        </p>
+        <p class="effect">{effectOf(problems)} <small>{blame}</small></p>
         <div class="buttons">
-          {#each repairs.filter(isOffered) as one, index (index)}
-            <button class="button small" data-repair onclick={singleClick(() => repair(one))}>
-              {labelOf(one)}
+          {#if offered}
+            <button class="button small" data-repair onclick={singleClick(() => repair(offered))}>
+              {labelOf(offered)}
             </button>
-          {/each}
+          {/if}
           {#if episode}<WhatIfButton episode={episode.number} small />{/if}
         </div>
       </li>
@@ -118,11 +107,11 @@ What is wrong at the cursor: one row for each cause, with its effects and the re
     color: var(--ink-3);
     font-size: var(--t-minor);
   }
-  .effects {
+  .effect {
     grid-column: 2 / -1;
     color: var(--ink-2);
   }
-  .effects small {
+  .effect small {
     display: block;
   }
   .buttons {

@@ -3,7 +3,7 @@ import { episode, reportWith, stateOf, storage } from '../../model/fixture';
 import type { Episode } from '../../model/report';
 import type { Fields } from '../../model/state';
 import { FIGURES } from '../../history/testing';
-import { causesOf, labelOf, effectsOf, notesOf } from './causes';
+import { causesOf, labelOf, effectOf } from './causes';
 import { statusOf } from './status';
 
 const action = (seq: number, code: string, at_us = seq * 1e6) => ({
@@ -96,24 +96,27 @@ it('repairs all the links that one drag has cut', () => {
   expect([row!.repairs.map(({ commands }) => commands.length), others]).toEqual([[2], []]);
 });
 
-it('leaves out a note that repeats a title or another note', () => {
-  const problem = (title: string, note: string) => ({ key: title, title, note, repairs: [] });
-  expect(notesOf([problem('A', 'B.'), problem('B', 'C'), problem('D', 'C.')])).toEqual(['C.']);
+it('tells the worst effect of a fault, or else what happens next', () => {
+  const problem = (title: string, more = {}) => ({ key: title, title, repairs: [], ...more });
+  const own = problem('c1 is down', { nodes: ['c1'], note: 'Eviction starts in 4 s' });
+  const effects = [problem('Requests fail.', { facts: 'ongoing for 2 s' }), problem('A task waits')];
+  expect([effectOf([own, ...effects]), effectOf([own])]).toEqual([
+    'Requests fail (ongoing for 2 s).',
+    'Eviction starts in 4 s.',
+  ]);
+});
+
+it.each([
+  [null, 'ongoing for 18 s'],
+  [19e6, '9 failed requests'],
+])('counts failed requests only once they have stopped: until %s', (to_us, facts) => {
+  const failing = { ...down, from_us: 2e6, to_us, cost: { failed_requests: 9 } } as Episode;
+  const { problems } = statusWith({}, [{ ...failing, from_us: to_us ?? 2e6 }]);
+  expect(problems[0]!.facts).toBe(facts);
 });
 
 it('lists an episode under its cause, not under an older fault that also sustains it', () => {
   const [older, cause] = [action(1, 'node-killed'), action(2, 'node-killed')];
   const [row] = causesOf([{ key: '1', title: 'A', repairs: [], cause, sustained_by: [older, cause] }]);
   expect(row!.key).toBe('2000000 node-killed');
-});
-
-it('spells out one of several tasks that wait for the same reason', () => {
-  const kinds = ['task-unschedulable', 'task-unschedulable', 'workload-down', 'workload-down'];
-  const problems = kinds.map((kind, index) => ({
-    key: String(index),
-    title: '',
-    repairs: [],
-    episode: episode(kind, 0),
-  }));
-  expect(effectsOf(problems).map(({ key }) => key)).toEqual(['0', '2', '3']);
 });

@@ -10,7 +10,7 @@ export interface Cause {
   atUs: number | undefined;
   /** The episodes and faults behind the row, the worst first. */
   problems: Problem[];
-  /** The causes that the title does not name, or "". */
+  /** The action that began it, if the title names no fault. */
   blame: string;
   repairs: Repair[];
   alarming: boolean;
@@ -18,7 +18,6 @@ export interface Cause {
 
 /** The most commands in a batch. */
 const REPAIRED_MAX = 100;
-const EFFECTS_MAX = 4;
 const NAMED_MAX = 3;
 const isFault = ({ nodes }: Problem): boolean => nodes !== undefined;
 const commandsOf = ({ commands }: Repair): string[] => commands.map((one) => JSON.stringify(one));
@@ -57,19 +56,12 @@ function repairsOf(problems: readonly Problem[]): Repair[] {
   return [...alike.values()].flatMap(combined);
 }
 
-/** Return the effects that a row spells out. Of tasks with the same problem, it has the first. */
-export function effectsOf(problems: readonly Problem[]): Problem[] {
-  const kinds = problems.map(({ key, episode }) =>
-    episode?.kind.startsWith('task-') ? `${episode.kind} ${episode.reason}` : key,
-  );
-  return problems.filter((_, index) => kinds.indexOf(kinds[index]!) === index).slice(0, EFFECTS_MAX);
-}
-
-/** Return what follows from a row's problems, without repeating a sentence or a title. */
-export function notesOf(problems: readonly Problem[]): string[] {
-  const widest = ({ note, widerNote }: Problem) => (problems.some(isFault) && widerNote) || note;
-  const notes = new Set(problems.flatMap((one) => [sentences(widest(one)), sentences(one.caveat)]));
-  return [...notes].filter((note) => note && problems.every(({ title }) => sentences(title) !== note));
+/** Return the worst effect of a row's first problem, or else what happens next. */
+export function effectOf([lead, ...effects]: readonly Problem[]): string {
+  const worst = effects.find((one) => !isFault(one));
+  if (worst === undefined) return sentences(lead!.note);
+  const title = worst.title.replace(/[.。]$/, '');
+  return sentences(formatMessage('stream', 'effect', { title, facts: worst.facts ?? '' }));
 }
 
 /** Return the rows in the order of their worst problems. */
@@ -79,13 +71,13 @@ export function causesOf(problems: readonly Problem[]): Cause[] {
     groups.set(keyOf(problem), [...(groups.get(keyOf(problem)) ?? []), problem]);
   return [...groups].map(([key, group]) => {
     const lead = group.find(isFault) ?? group[0]!;
-    const blamed = isFault(lead) ? group.find(({ sustained_by = [] }) => sustained_by.length > 1) : lead;
+    const { cause } = lead;
     return {
       key,
       title: lead.title,
       atUs: isFault(lead) ? lead.cause?.at_us : undefined,
       problems: [lead, ...group.filter((one) => one !== lead)],
-      blame: blamed && (blamed.cause !== undefined || blamed.sustained_by?.length) ? causeText(blamed) : '',
+      blame: isFault(lead) || cause === undefined ? '' : causeText({ cause }),
       repairs: repairsOf(group),
       alarming: group.some(({ alarming }) => alarming),
     };

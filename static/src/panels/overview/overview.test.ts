@@ -60,12 +60,11 @@ describe('the status sentence', () => {
 
   it.each<[string, Record<string, Record<string, Fields>>, string]>([
     ['down', { tally: { leadership: { leader: 's1' }, kubernetes: { stopped_by: 'api1' } } }, 'Nothing is submitted, scheduled or replaced'],
-    ['down', {}, 'Unlike in real Kubernetes, the scheduler and controllers keep running without the API server in this run'],
-    ['up', { partition: { p1: { groups: [['api1'], NODES], label: '' } } }, 'Unlike in real Kubernetes, the scheduler and controllers keep running while the API server is only cut off'],
+    ['down', {}, 'The API server is not running, so no task can be submitted.'],
   ])('says what Kubernetes does without its API server, case %#', (api, kinds, expected) => {
     const node = { ...storage(...NODES.map((one): [string] => [one])), api1: { role: 'api', state: api } };
     const fault = statusOf(cluster('s1', [], { node, ...kinds }), reportWith(), 0).problems.at(-1)!;
-    expect(fault.caveat || fault.note).toBe(expected);
+    expect(fault.note).toBe(expected);
   });
 
   it('explains a lost quorum', () => {

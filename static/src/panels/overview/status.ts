@@ -27,7 +27,6 @@ import {
   hasLeaders,
   isKubernetesStopped,
   isManual,
-  isTopologyFault,
   isUp,
   list,
   number,
@@ -49,11 +48,7 @@ export interface Problem extends Blame {
   title: string;
   /** What follows from it, or what happens next. The headline includes this. */
   note?: string;
-  /** The note as it reads for all the fault's nodes of which it is true. */
-  widerNote?: string;
   facts?: string;
-  /** How the model differs from the real system. */
-  caveat?: string;
   episode?: Episode;
   /** The machines of a fault. */
   nodes?: readonly string[];
@@ -61,7 +56,7 @@ export interface Problem extends Blame {
   alarming?: boolean;
   /** The replicas serve nobody. */
   isReplicaOutage?: boolean;
-  /** A fault of links or messages that cuts nobody off and does not degrade commits. */
+  /** A fault of links or messages that cuts nobody off, does not degrade commits and has left the leader in place. */
   isHarmless?: boolean;
 }
 
@@ -77,7 +72,6 @@ export interface Status {
   problems: Problem[];
 }
 
-const NETWORK_FAULTS = ['partition', 'cut'];
 const MANUAL = 'delivery/delivery';
 const NAMED_MAX = 6;
 /** The statuses in which the replicas serve nobody, with the kinds of episode that report them. */
@@ -128,7 +122,12 @@ type Published = ReadonlyMap<string, Partial<ProblemEntity>>;
 const publishedWith = (state: Entities, { figures, isFromSummary }: Report): Published | undefined =>
   hasReport(state) && figures && !isFromSummary ? state.kind('problem') : undefined;
 
-function isHarmless(state: Entities, { kind, affected = [], details = {} }: Partial<ProblemEntity>): boolean {
+function isHarmless(
+  state: Entities,
+  { kind, affected = [], details = {}, cause }: Partial<ProblemEntity>,
+): boolean {
+  // A change of leader since the fault began may be its effect.
+  if (number(state.get('tally', 'leadership')?.since_us) > (cause?.at_us ?? Infinity)) return false;
   const { problems, degradedBy } = healthOf(state);
   const isInQuorum = (node: string): boolean =>
     state.get('node', node)?.role === 'storage' && !problems[node]?.endsWith('cut-off');
@@ -139,32 +138,18 @@ function isHarmless(state: Entities, { kind, affected = [], details = {} }: Part
 /** Return the active faults. Only published ones have causes. */
 function faultRows(state: Entities, { failures, nowUs }: NodeFailures, published?: Published): Problem[] {
   const isApi = (node: string): boolean => state.get('node', node)?.role === 'api';
-  const { leader, cutOffClients } = healthOf(state);
-  const cutOffApis = cutOffClients.filter(isApi);
-  const simplified = (cut: boolean): string => formatMessage('episode', 'api-simplified', { cut });
-  const effectOn = (nodes: readonly string[], isNetwork: boolean): Pick<Problem, 'note' | 'caveat'> => {
+  const noteOn = (nodes: readonly string[]): string => {
     if (nodes.some((node) => isApi(node) && !isUp(state, node)))
-      return isKubernetesStopped(state)
-        ? { note: formatMessage('episode', 'api-stopped') }
-        : { note: ui('overview-api-down'), caveat: simplified(false) };
+      return isKubernetesStopped(state) ? formatMessage('episode', 'api-stopped') : ui('overview-api-down');
     const own = failures.filter(({ node }) => nodes.includes(node));
-    return {
-      note: own[0] ? failureSentence(own.find(({ deadline }) => deadline) ?? own[0], nowUs, own) : '',
-      caveat:
-        isNetwork && cutOffApis.some((api) => !published || nodes.includes(api) || nodes.includes(leader))
-          ? simplified(true)
-          : '',
-    };
+    return own[0] ? failureSentence(own.find(({ deadline }) => deadline) ?? own[0], nowUs, own) : '';
   };
   if (published === undefined)
     return activeFaults(state).map(({ key, title, nodes, end }) => ({
       key,
       title,
       nodes,
-      ...effectOn(
-        nodes,
-        nodes.every((node) => isUp(state, node)),
-      ),
+      note: noteOn(nodes),
       repairs: [{ name: 'heal', commands: [end] }],
     }));
   return [...published].flatMap(
@@ -178,10 +163,8 @@ function faultRows(state: Entities, { failures, nowUs }: NodeFailures, published
         key,
         title,
         nodes: affected,
-        isHarmless: isHarmless(state, { kind, affected, details }),
-        ...(kind === 'cordoned'
-          ? {}
-          : effectOn(affected, NETWORK_FAULTS.includes(kind) || isTopologyFault(text(details.fault)))),
+        isHarmless: isHarmless(state, { kind, affected, details, cause }),
+        note: kind === 'cordoned' ? '' : noteOn(affected),
         ...(cause?.code === 'wipe-disk' && {
           note: formatMessage('episode', 'fault-wiped', { affected: [cause.arguments.node] }),
         }),
@@ -198,7 +181,14 @@ function retryText(state: Entities, { kind, reason, affected }: Episode, nowUs: 
   return job ? waitText(state, job, nowUs).replace(/^./, (first) => first.toUpperCase()) : '';
 }
 
-const costOf = (episode: Episode): string => episodeFacts({ ...episode, to_us: episode.from_us }, 0);
+/** Return an episode's length while it lasts, and its cost once it has ended. A growing count is published late. */
+function factsOf(state: Entities, episode: Episode, nowUs: number): string {
+  if (episode.to_us !== null) return episodeFacts({ ...episode, to_us: episode.from_us }, nowUs);
+  const length_us = nowUs - episode.from_us;
+  return isManual(state) || length_us === 0
+    ? ''
+    : formatMessage('episode', 'length', { length_us, ongoing: true });
+}
 
 /** Return an episode's causes. The published problems name simultaneous kills together, and are never out of date. */
 function blameOf(episode: Episode, published?: Published): Blame {
@@ -218,15 +208,13 @@ function noteOf(
   episode: Episode,
   fault: Problem | undefined,
   { failures, nowUs }: NodeFailures,
-): Pick<Problem, 'note' | 'widerNote'> {
+): string {
   const failed = failures.filter(({ node }) => fault?.nodes?.includes(node));
   const affected = fault?.nodes?.filter((node) => state.get('node', node)?.role === 'compute') ?? [];
   if (failed.length === 0 || affected.length < 2 || episode.kind === 'kubernetes-stopped')
-    return { note: fault?.note ?? '' };
+    return fault?.note ?? '';
   const own = failed.find(({ node }) => node === (episode.details.node ?? episode.cause?.arguments.node));
-  return own
-    ? { note: failureSentence(own, nowUs), widerNote: failureSentence(own, nowUs, failed) }
-    : { note: '' };
+  return own ? failureSentence(own, nowUs) : '';
 }
 
 /** Return the overloads that have no episode, because no request has failed yet. */
@@ -278,17 +266,17 @@ function episodeRows(
       episode,
       ...blame,
       title: episodeTitle(withPresentReason(episode, services), state),
-      ...(retry ? { note: retry } : noteOf(state, episode, fault, compute)),
-      facts: isManual(state) || episode.from_us === nowUs ? costOf(episode) : episodeFacts(episode, nowUs),
+      note: retry || noteOf(state, episode, fault, compute),
+      facts: factsOf(state, episode, nowUs),
       repairs: published?.get(key)?.repairs ?? [],
       alarming: episode.severity !== 'warning',
     };
   });
 }
 
-/** The title of an outage has its whole length. So its cause is that of its first episode, and its facts are only the cost. */
+/** The title of an outage has its whole length. So its cause is that of its first episode, and it needs no facts. */
 function wholeOutage(report: Report, { episode, cause, sustained_by = [] }: Problem): Partial<Problem> {
-  const [first, facts] = [replicaOutageOf(report)?.first, costOf(episode!)];
+  const [first, facts] = [replicaOutageOf(report)?.first, ''];
   if (first === undefined || first === episode) return { facts };
   const isCauseActive = cause && sustained_by.length === 0 && !episode!.is_recovering;
   return {

@@ -6,6 +6,7 @@ import { cutOffFromLeader, hasHadLeader, invocationOf, leaderlessStartsUs } from
 
 const BY_CHANCE =
   /on-link|(delay|corrupt|reorder)-link|bandwidth|set-network|clock|slow-disk|message|delivery/;
+const ROW_WORDS_MAX = 40;
 const TIMEOUT_US = 10_000_000;
 
 /** Return the event that began each active fault, by `kind/ID`. */
@@ -179,14 +180,6 @@ export const PROBLEM_CHECKS: Checks = {
       (episode.to_us ?? log.nowUs) - episode.from_us,
     ),
   'episode-cause': ({ at_us }, log) => isActionAt(log, at_us),
-  'episode-action-at': ({ at_us }, log, { statements }) =>
-    statements.some(({ fields }) => ['also', 'instead'].includes(fields.role) && 'began' in fields)
-      ? isActive(log, at_us)
-      : isActionAt(log, at_us),
-  'episode-sustained': ({ role }, _, shown) => (role === 'active') === says(shown, /cause-unknown/),
-  'episode-more-faults': ({ count }, log, { statements }) =>
-    count + statements.filter(({ code }) => code === 'episode-action-at').length <=
-    log.events('command-taken').length + log.events('node-killed').length,
   // Without a fault that acts by chance or on timing, the log shows why the replicas stopped serving.
   'episode-cause-unknown': (_, log, { data }) =>
     !hasHadLeader(log) ||
@@ -235,6 +228,9 @@ const isHarm = ({ episode }: Loose): boolean =>
   episode?.to_us === null && episode.severity !== 'warning' && !/unschedulable|rollout/.test(episode.kind);
 const isOnLinks = ({ key }: Loose): boolean =>
   /^(cut|message|network)\/|^fault\/(link-|tamper|replay)/.test(key);
+const hasNewLeaderSince = (log: LogReading, { cause }: Loose): boolean =>
+  log.leader !== '' &&
+  log.periods.some(({ leader, fromUs }) => leader !== log.leader && fromUs > cause?.at_us);
 const isOutage = ({ episode }: Loose): boolean => typeof episode?.down_since_us === 'number';
 const lastActionUs = ({ cause, sustained_by = [], episode }: Loose): number =>
   Math.max(cause?.at_us ?? episode?.from_us ?? 0, ...sustained_by.map((action: Loose) => action.at_us));
@@ -278,13 +274,10 @@ export const PROBLEM_RELATIONS: Relations = {
   },
   'a fault has the time of its action': (screen) =>
     shownAt(screen, 'blame').every(({ data }) => data.atUs === undefined || isActive(screen.log, data.atUs)),
-  'a row says nothing twice about a node': (screen) =>
-    shownAt(screen, 'blame').every(({ data }) => {
-      const claims = data.notes.flatMap((note: string) =>
-        [...new Set(namesIn(note))].map((node) => node + note.replace(/\bc\d+(, | and )?/g, '')),
-      );
-      return new Set(claims).size === claims.length;
-    }),
+  'a row is short': (screen) =>
+    shownAt(screen, 'blame').every(
+      ({ data }) => `${data.title} ${data.effect}`.split(' ').length <= ROW_WORDS_MAX,
+    ),
   'a cause precedes its effect': (screen) =>
     shownAt(screen, 'problem').every((shown) => {
       const { cause, episode } = shown.data;
@@ -380,7 +373,11 @@ export const PROBLEM_RELATIONS: Relations = {
     if (problems.some(({ nodes }) => !nodes) || screen.log.isManual) return true;
     return (
       !data.alarming &&
-      problems.every((problem) => isOnLinks(problem) || lastActionUs(problem) <= lastActionUs(data))
+      problems.every(
+        (problem) =>
+          (isOnLinks(problem) && !hasNewLeaderSince(screen.log, problem)) ||
+          lastActionUs(problem) <= lastActionUs(data),
+      )
     );
   },
   'a dead replica outranks a link fault that stops no commit': (screen) => {
@@ -388,6 +385,7 @@ export const PROBLEM_RELATIONS: Relations = {
     const running = log.members.filter(log.isUp);
     const isHarmless =
       says(status, /^episode-fault-(cut|held)|^fault-link-duplication/) &&
+      !hasNewLeaderSince(log, status.data) &&
       status.data.nodes.every((node: string) => log.members.includes(node)) &&
       running.every((node) => log.connected(node, log.leader));
     return !isHarmless || running.length === log.members.length;

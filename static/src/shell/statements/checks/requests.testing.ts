@@ -1,6 +1,6 @@
 /** Checks of what the Service card, the tiles and the episodes say about requests. */
 import { isSpan, sameSet, says, shownAt } from './check.testing';
-import type { Check, Checks, Relations, Shown } from './check.testing';
+import type { Check, Checks, Relations, Screen, Shown } from './check.testing';
 import type { LogEvent, LogReading, Loose } from './log.testing';
 import * as pods from './pods.testing';
 import { isWithin, lagStartUs } from './workload_episodes.testing';
@@ -80,7 +80,19 @@ function sinceRollout(log: LogReading, key: string): LogEvent[] {
 
 const failedInRollout: Check = ({ count }, log, { subject }) =>
   count >= 1 && count <= sinceRollout(log, subject!).filter(hasFailed).length;
-const isCost: Check = ({ count }, log, shown) => count >= 1 && count <= failuresOf(log, shown).length;
+
+/** Return whether a count is that of all the failures during some ended episodes, except any that another can own. */
+function isCost(count: number, own: Loose[], screen: Screen): boolean {
+  const others = failingEpisodes(screen).filter(({ number }) => own.every((one) => one.number !== number));
+  const failures = pods
+    .requestsTo(screen.log, pods.keyIn(own[0]!.affected[0]))
+    .filter((event) => hasFailed(event) && own.some((one) => isWithin(one, event)));
+  const certain = failures.filter((event) => !others.some((one) => isWithin(one, event)));
+  return own.every(({ to_us }) => to_us !== null) && count >= certain.length && count <= failures.length;
+}
+
+const failingEpisodes = (screen: Screen): Loose[] =>
+  shownAt(screen, 'episodes')[0]!.data.episodes.filter(({ kind }: Loose) => kind === 'requests-failing');
 
 const isAtLimit = (autoscaler: Loose): boolean =>
   pods.conditionOf(autoscaler, 'ScalingLimited').reason === 'TooManyReplicas' &&
@@ -144,7 +156,7 @@ const isIdle =
   };
 
 export const REQUEST_CHECKS: Checks = {
-  'episode-cost-failed-requests': isCost,
+  'episode-cost-failed-requests': ({ count }, _, { data }, screen) => isCost(count, [data.episode], screen),
   'request-reason-autoscaler-limit': (fields, log, ...rest) =>
     isMainOutcome(/queue-full|timeout/)(fields, log, ...rest) &&
     pods
@@ -173,7 +185,15 @@ export const REQUEST_CHECKS: Checks = {
   'service-key-failed': ({ count }, log, shown) =>
     count <= failuresOf(log, shown).length &&
     count >= failuresOf(log, shown).filter(({ atUs }) => atUs < lagStartUs(log)).length,
-  'service-fault-cost': isCost,
+  'service-fault-cost': ({ count, ongoing }, _, { subject }, screen) => {
+    const all = failingEpisodes(screen).filter(({ affected }) => affected.includes(`Service/${subject}`));
+    if (ongoing) return all.some(({ to_us }) => to_us === null);
+    // The card counts the episodes of one cause since the last rollout.
+    return all.some((first, index) => {
+      const own = all.slice(index).filter(({ cause }) => cause && cause.seq === first.cause?.seq);
+      return isCost(count, first.cause ? own : [first], screen);
+    });
+  },
   'service-rollout-dropped': failedInRollout,
   'service-rollout-unclear': failedInRollout,
   'service-rollout-ongoing': (_, log, { subject }) => !sinceRollout(log, subject!).some(hasFailed),

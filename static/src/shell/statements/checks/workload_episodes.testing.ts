@@ -355,6 +355,4 @@ export const WORKLOAD_CHECKS: Checks = {
         ({ attempt }) =>
           hasChangedClock(log) || attempt.at_us <= log.events('kubernetes-stopped').at(-1)!.atUs,
       ),
-  'episode-api-simplified': ({ cut }, log) =>
-    cut && !isApiStopped(log) && log.nodes('api').some((node) => !log.connected(node, log.leader)),
 };

@@ -17,6 +17,13 @@ const manual = (isManual: boolean): Command => ({ type: 'set-delivery', manual: 
 
 export const CONSENSUS_STORIES: Record<string, Story> = {
   'an outbid leader': { scenario: RAFT, seed: 7, steps: [[14, cut('s1', 's2')]] },
+  'a cut link deposes the leader after an idle node was isolated': {
+    settings: { replicas: 7 },
+    steps: [
+      [12, split('c2')],
+      [20, cut('s1', 's6')],
+    ],
+  },
   'a leader with a slow disk hears no replies': {
     settings: { replicas: 3 },
     steps: [

@@ -80,7 +80,7 @@ export const events: Topic = {
     ...readBands(timeline),
   ],
   // Stories have their whole history. panels/events/removed.svelte.test.ts checks `stream-removed`.
-  covers: /^stream-(?!(problems|no-problems|at|effect|more-effects|removed)$)/,
+  covers: /^stream-(?!(problems|no-problems|at|effect|removed)$)/,
   checks: { ...STREAM_CHECKS, ...DECISION_CHECKS, ...MARK_CHECKS },
   families: [...QUOTE_FAMILIES, MARK_FAMILY],
   labels: ['stream-command', 'stream-label', 'stream-live', 'stream-folded', 'stream-kind'],

@@ -4,7 +4,7 @@ import type { Timeline } from '../../../history/timeline';
 import { nodeFailures } from '../../../model/evictions';
 import { reportOf } from '../../../model/report';
 import { servicesOf } from '../../../model/services';
-import { causesOf, notesOf } from '../../../panels/overview/causes';
+import { causesOf, effectOf } from '../../../panels/overview/causes';
 import { statusOf } from '../../../panels/overview/status';
 import { barScene, spansOf, withSuccessors } from '../../../panels/playback/scene';
 import { TIMELINE_CHECKS, TIMELINE_RELATIONS } from '../checks/downtime.testing';
@@ -64,14 +64,14 @@ export const status: Topic = {
     ];
     for (const row of causesOf(shown.problems)) {
       for (const problem of row.problems) {
-        const text = [problem.title, problem.facts, ...notesOf([problem])].filter(Boolean).join(' | ');
+        const text = [problem.title, problem.facts, problem.note].filter(Boolean).join(' | ');
         items.push({ place: 'problem', subject: row.key, text, data: problem });
       }
       items.push({
         place: 'blame',
         subject: row.key,
         text: row.blame,
-        data: { ...row, notes: notesOf(row.problems) },
+        data: { ...row, effect: effectOf(row.problems) },
       });
     }
     return [...items, ...readTimeline(timeline)];
