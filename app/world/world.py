@@ -309,6 +309,7 @@ class World:
         facts = {
             "events": event_types(self.scenario.protocol),
             "own_scheduler": bool(self.scenario.scheduler),
+            "own_keys": [step.command["key"] for step in self.scenario.opening if "key" in step.command],
             "own_objects": [
                 f"{one.get('kind')}/{(one.get('metadata') or {}).get('name')}"
                 for one in self.scenario.objects

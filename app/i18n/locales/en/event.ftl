@@ -191,9 +191,9 @@ event-client-answered = { $node } responded{ OPTIONAL($key, before: ": ") }{ $st
 event-submission-failed = The store rejected a request: { $why }{ OPTIONAL($message, before: ": ") }
 event-result-returned = Job '{ $job }' returned its result: { $answer }
 event-result-missing = Job '{ $job }' finished without a result: { $why }
-event-task-requested = { $client } submitted { $count } { $count ->
-    [one] task
-   *[other] tasks
+event-task-requested = { $client } sent { $count ->
+    [one] a task
+   *[other] { $count } tasks
   }
 event-task-answered = { $outcome ->
     [Complete] { $client } received the result of Job '{ $job }'{ OPTIONAL($answer, before: ": ") }

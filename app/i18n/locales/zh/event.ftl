@@ -167,7 +167,7 @@ event-client-answered = { $node } 响应{ OPTIONAL($key, before: "：") }{ $stat
 event-submission-failed = 存储拒绝了一个请求：{ $why }{ OPTIONAL($message, before: "：") }
 event-result-returned = Job“{ $job }”返回了结果：{ $answer }
 event-result-missing = Job“{ $job }”已结束，但没有结果：{ $why }
-event-task-requested = { $client } 提交了 { $count } 个任务
+event-task-requested = { $client } 发出了 { $count } 个任务
 event-task-answered = { $outcome ->
     [Complete] { $client } 收到了 Job“{ $job }”的结果{ OPTIONAL($answer, before: "：") }
    *[other] { $client } 得知其 Job 没有结果：{ $outcome }

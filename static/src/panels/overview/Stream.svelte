@@ -15,8 +15,8 @@ The latest events on the stage. Pointing at one highlights its nodes, and clicki
   import EventGlyph from '../events/EventGlyph.svelte';
   import { RemovedHistory } from '../events/removed.svelte';
   import { requestsOf } from '../events/requests.svelte';
-  import { routineEvents } from './routine';
-  import { countUpTo, ROWS_MAX, streamRows, withRoutine, type Decisions, type StreamRow } from './stream';
+  import { withoutRoutine } from './routine';
+  import { countUpTo, ROWS_MAX, streamRows, type Decisions, type StreamRow } from './stream';
 
   const COUNTED_MAX = 99;
   const app = useApp();
@@ -49,16 +49,14 @@ The latest events on the stage. Pointing at one highlights its nodes, and clicki
   );
   /** A decision is complete only some entries after its key event. */
   const deliverySeq = $derived((void throttle.stamp, hasDeliveries ? app.timeline.cursorSeq : -1));
-  const keyRows = $derived(
+  const rows = $derived(
     (void [newest, deliverySeq, decisionLoads],
-    untrack(() => streamRows(app.timeline.state, marks, app.timeline.cursorSeq, ROWS_MAX, decisions))),
+    untrack(() => {
+      const { state, landmarks, cursorSeq } = app.timeline;
+      return streamRows(state, withoutRoutine(state, landmarks, requests), cursorSeq, ROWS_MAX, decisions);
+    })),
   );
 
-  const routine = $derived((void throttle.stamp, untrack(() => routineEvents(app.timeline))));
-  const routineSeqs = $derived(routine.map(({ seq }) => seq).join());
-  const rows = $derived(
-    (void [keyRows, routineSeqs], untrack(() => withRoutine(app.timeline.state, keyRows, routine))),
-  );
   $effect(() => {
     void newest;
     if (!hasDeliveries) return;

@@ -1,34 +1,56 @@
-/** Finds the latest steps of background traffic, which are not key events. Pure. */
-import { landmarkOf } from '../../history/entry';
-import type { Timeline } from '../../history/timeline';
+/** Recognises the events of the scenario's own routine, which get no row. Pure. */
 import type { Landmark } from '../../history/types';
-import { isBackgroundKey, isBackgroundName } from '../../model/background';
+import { isScenarioObject } from '../../model/background';
 import { keyWrites } from '../../model/entry_label';
-import { commitOf } from '../../model/replicated_log';
-import { list, number, type Entities } from '../../model/state';
+import { isKeyCommand } from '../../model/key_commands';
+import { at, list, record, text, type Entities } from '../../model/state';
 
-const TAGS = ['value-chosen', 'pod-bound', 'task-answered'];
-const SCANNED_MAX = 3_000;
+/** The scenario's first pods are bound within this many key events. */
+const OPENING_MAX = 500;
+/** After one of these, a new pod of the scenario is the effect of a failure or an action. */
+const CHANGES = ['pod-evicted', 'deletion-requested', 'change-requested', 'write-requested'];
 
-function isRoutine(state: Entities, { tag, atUs, fields }: Landmark): boolean {
-  if (tag !== 'value-chosen') return isBackgroundName(fields.job ?? fields.pod);
-  const writes = keyWrites(list(fields.value));
-  const isFirstChoice = commitOf(state, number(fields.slot))?.at_us === atUs;
-  return isFirstChoice && writes.length > 0 && writes.every(([, key]) => isBackgroundKey(state, key));
+/** Return the start of the run, the scenario's manifest and the bindings of its first pods. */
+function openingOf(state: Entities, landmarks: readonly Landmark[]): Set<Landmark> {
+  const first = landmarks.slice(0, OPENING_MAX);
+  const manifest = first.find(
+    ({ tag, fields }) =>
+      tag === 'manifest-submitted' && list(fields.objects).every((name) => isScenarioObject(state, name)),
+  );
+  const prefixes = list(manifest?.fields.objects).map((name) => `/${text(name).split('/')[1]}-`);
+  const endSeq = first.find(({ tag }) => CHANGES.includes(tag))?.seq ?? Infinity;
+  const isOwnBinding = ({ seq, tag, fields }: Landmark): boolean =>
+    tag === 'pod-bound' && seq < endSeq && prefixes.some((prefix) => text(fields.pod).includes(prefix));
+  return new Set(
+    first.filter((mark) => mark === manifest || mark.tag === 'run-started' || isOwnBinding(mark)),
+  );
 }
 
-/** Return the traffic's last write, placement and result before the cursor, newest first. */
-export function routineEvents(timeline: Pick<Timeline, 'entry' | 'cursorSeq' | 'state'>): Landmark[] {
-  const { cursorSeq, state } = timeline;
-  if (state.kind('background').size === 0) return [];
-  const found = new Map<string, Landmark>();
-  for (let seq = cursorSeq; seq > cursorSeq - SCANNED_MAX && found.size < TAGS.length; seq--) {
-    const entry = timeline.entry(seq);
-    if (entry === undefined) break;
-    const [tag] = entry[3];
-    if (!TAGS.includes(tag) || found.has(tag)) continue;
-    const mark = landmarkOf(entry);
-    if (isRoutine(state, mark)) found.set(tag, mark);
-  }
-  return [...found.values()];
+/** Return whether a chosen entry writes only keys that the scenario writes, and that the user has not written yet. */
+function isOwnWrite(state: Entities, { seq, fields }: Landmark, commands: readonly Landmark[]): boolean {
+  const run = state.get('run', 'run');
+  const hasLoad = Boolean(at(run, 'constants', 'per_1000_s'));
+  const isRequested = (key: unknown): boolean =>
+    commands.some((mark) => {
+      const { type, key: requested = key } = record(mark.fields.command);
+      const mayWrite = type === 'set-rate' || (isKeyCommand(type) && type !== 'get-key');
+      return mark.seq < seq && mayWrite && requested === key;
+    });
+  return keyWrites(list(fields.value)).every(
+    ([, key]) => (hasLoad || list(run?.own_keys).includes(key)) && !isRequested(key),
+  );
+}
+
+/** Return the key events, the commands and the outcomes of writes, without the scenario's routine. */
+export function withoutRoutine(
+  state: Entities,
+  landmarks: readonly Landmark[],
+  { commands, outcomes }: Record<'commands' | 'outcomes', readonly Landmark[]>,
+): (readonly Landmark[])[] {
+  const opening = openingOf(state, landmarks);
+  return [
+    landmarks.filter((mark) => !opening.has(mark)),
+    commands,
+    outcomes.filter((mark) => mark.tag !== 'value-chosen' || !isOwnWrite(state, mark, commands)),
+  ];
 }

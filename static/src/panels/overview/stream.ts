@@ -205,14 +205,3 @@ export function streamRows(
       return { ...row, more, sentence: () => eventSentence(state, mark) };
     });
 }
-
-/** Put the traffic's events on top. Those before the newest row are dropped, so that they never separate an action from its effects. */
-export function withRoutine(
-  state: Entities,
-  rows: readonly StreamRow[],
-  routine: readonly Landmark[],
-): StreamRow[] {
-  const newestSeq = Math.max(-1, ...rows.map(({ mark }) => mark.seq));
-  const newer = routine.filter(({ seq }) => seq > newestSeq).reverse();
-  return [...streamRows(state, [newer], Infinity, newer.length), ...rows];
-}

@@ -168,9 +168,24 @@ const SIGNS: Record<string, string> = {
   'fault-ended': 'heal',
 };
 
-/** Return whether an event is an ordinary step of the background traffic. */
-function isRoutine(event: LogEvent): boolean {
-  if (event.tag === 'value-chosen') return writesOf(event).every(([, key]) => /^bg\d/.test(key!));
+/** Return whether an event is an ordinary step of the background traffic, or of the opening of `explore`. */
+function isRoutine(log: LogReading, event: LogEvent): boolean {
+  const isOpeningWrite = ([, key, value]: string[]): boolean =>
+    ['x=1', 'y=4'].includes(`${key}=${value}`) &&
+    log
+      .events('command-taken')
+      .every(
+        ({ seq, command }) =>
+          seq > event.seq ||
+          (command.key !== key && !/set-rate|transact/.test(command.type)) ||
+          command.type === 'get-key',
+      );
+  if (event.tag === 'value-chosen')
+    return writesOf(event).every((write) => /^bg\d/.test(write[1]!) || isOpeningWrite(write));
+  if (event.tag === 'pod-bound' && log.get('task-number', event.pod).number < 2 && /demo-/.test(event.pod))
+    return ['pod-evicted', 'deletion-requested', 'change-requested', 'write-requested'].every((tag) =>
+      log.events(tag).every(({ seq }) => seq > event.seq),
+    );
   return /^(task-|job-|pod-bound)/.test(event.tag) && /synod-bg-/.test(event.job ?? event.pod);
 }
 
@@ -192,7 +207,7 @@ function foldedIn({ data }: Shown, log: LogReading): LogEvent[] {
       (event) =>
         event.seq <= data.seq &&
         isNotable(log, event) &&
-        !isRoutine(event) &&
+        !isRoutine(log, event) &&
         (tag !== 'message-refused' || event.dst === dst),
     )
     .slice(-data.more - 1);
@@ -200,11 +215,11 @@ function foldedIn({ data }: Shown, log: LogReading): LogEvent[] {
 
 /** Return the events that are recent enough to be among the rows. */
 function recent(screen: Screen, tags: string[]): LogEvent[] {
-  const rows = shownAt(screen, 'event').filter(({ data }) => !isRoutine(screen.log.all[data.seq]!));
+  const rows = shownAt(screen, 'event');
   const fromUs = rows.length < ROWS_MAX ? -1 : rows.at(-1)!.data.eventUs;
   return tags
     .flatMap((tag) => screen.log.events(tag))
-    .filter((event) => event.atUs > fromUs && isNotable(screen.log, event) && !isRoutine(event));
+    .filter((event) => event.atUs > fromUs && isNotable(screen.log, event) && !isRoutine(screen.log, event));
 }
 
 const everyRow = (holds: (row: Shown, log: LogReading) => boolean) => (screen: Screen) =>
@@ -218,18 +233,14 @@ export const STREAM_RELATIONS: Relations = {
         data.eventUs >= (rows[index + 1]?.data.eventUs ?? 0),
     ),
   'a choice is listed only the first time': everyRow(({ data }, log) => isNotable(log, log.all[data.seq]!)),
-  'traffic has at most three rows, all on top, and its latest step is one': (screen) => {
-    const { log } = screen;
-    const events = shownAt(screen, 'event').map(({ data }) => log.all[data.seq]!);
-    const count = events.filter(isRoutine).length;
-    const isListed = (tag: string): boolean => {
-      const last = log.events(tag).findLast(isRoutine);
-      return !last || last.seq < log.all.length - 1000 || events.some(({ seq }) => seq >= last.seq);
-    };
-    return (
-      count <= 3 && events.slice(0, count).every(isRoutine) && ['pod-bound', 'task-answered'].every(isListed)
-    );
-  },
+  'the traffic and the opening have no rows': everyRow(
+    ({ data }, log) => !isRoutine(log, log.all[data.seq]!),
+  ),
+  'a task is called submitted only once its Job is stored': everyRow(({ data, text }, log) => {
+    const { tag, uid } = log.all[data.seq]!;
+    const isStored = log.events('object-stored').some(({ object }) => object.metadata.uid === uid);
+    return tag !== 'task-requested' || isStored || !text.includes('submitted');
+  }),
   'a row has the sign of its event': everyRow(({ data }, log) => {
     const { tag, condition } = log.all[data.seq]!;
     if (tag === 'job-finished') return (data.glyph === 'done') === (condition === 'Complete');

@@ -4,8 +4,8 @@ import type { Timeline } from '../../../history/timeline';
 import type { Landmark } from '../../../history/types';
 import { loadDecisions } from '../../../panels/events/decisions';
 import { requestsOf } from '../../../panels/events/requests.svelte';
-import { routineEvents } from '../../../panels/overview/routine';
-import { ROWS_MAX, streamRows, withRoutine, type Decisions } from '../../../panels/overview/stream';
+import { withoutRoutine } from '../../../panels/overview/routine';
+import { ROWS_MAX, streamRows, type Decisions } from '../../../panels/overview/stream';
 import { faultSpans } from '../../../panels/playback/bands';
 import { markLabel } from '../../../panels/playback/mark_label';
 import { barScene } from '../../../panels/playback/scene';
@@ -27,10 +27,10 @@ async function readRows(timeline: Timeline): Promise<Reading[]> {
     requests.updateOutcomes(false),
     loadDecisions(timeline, decisions, ROWS_MAX),
   ]);
-  const sources = [timeline.landmarks, requests.commands, requests.outcomes];
+  const sources = withoutRoutine(timeline.state, timeline.landmarks, requests);
   const items: Reading[] = [];
   const rows = streamRows(timeline.state, sources, timeline.cursorSeq, ROWS_MAX, decisions);
-  for (const { mark, sentence, more, glyph } of withRoutine(timeline.state, rows, routineEvents(timeline))) {
+  for (const { mark, sentence, more, glyph } of rows) {
     const data = { seq: mark.seq, eventUs: mark.atUs, more, glyph };
     // Rows may have the same text, so each is recorded alone.
     items.push(
