@@ -156,3 +156,9 @@ export function actsOn(fault: Fields, src: string, dst: string): boolean {
   if (fault.fault === 'isolate') return (detail.node === src && detail.way !== 'deaf') || (detail.node === dst && detail.way !== 'mute');
   return list(fault.links).some((link) => list(link)[0] === src && list(link)[1] === dst);
 }
+
+/** No real message within a zone takes this long. */
+const SLOWED_US = 50_000;
+
+/** Return whether the scenario slows its network down, so that messages can be seen. */
+export const isSlowed = (state: Entities): boolean => number(at(state.get('run', 'run'), 'constants', 'within_us_min')) >= SLOWED_US;

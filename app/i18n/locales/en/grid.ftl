@@ -39,7 +39,10 @@ grid-fact-committed = Chosen
 grid-commit = at { $time } s, when { $node } had heard from { $voters }
 grid-fact-state = State
 grid-follow = Follow this entry
-grid-per-write = per write
+grid-per-write = per write{ $slowed ->
+    [yes] , slowed
+   *[no] { "" }
+  }
 grid-per-read = per read
 grid-latest-unanswered = the latest request got no result
 grid-throughput = { $rate } requests/s; { $commits }

@@ -57,6 +57,7 @@ service-graceful = Make later rollouts safe
 service-graceful-about = Replaces the pods, adding readinessProbe and preStop
 service-unit-requests = of requests
 service-unit-latency = per request
+service-tile-none = No request succeeds
 service-unit-queue = queued per pod
 service-tile-availability = Requests that succeeded in the last 5 s. Cluster: { $other }
 service-tile-performance = Mean latency of the successes in the last 5 s. Storage: { $other }

@@ -83,7 +83,6 @@ ui-cluster-queue-lost = { $count } { $count ->
         [one] task
        *[other] tasks
     } not stored: the API server crashed
-ui-cluster-queue-api-down = The API server is not running
 ui-cluster-queue-why = Why is a task waiting?
 ui-cluster-queue-explanation = { $pod } is waiting because no node can take it. It requests { $cores } CPU and { $memory } MiB of memory. The scheduler retries when the cluster changes, and last reported:
 ui-cluster-queue-details = Show the result for each node
@@ -567,6 +566,15 @@ ui-status-healthy = Up
 ui-outage-for = for { $span }
 ui-uptime = { $share } % uptime
 ui-recently-answered = { $share } % answered lately
+ui-tile-unknown = Unknown
+ui-tile-unmeasured = Not measured
+ui-tile-no-writes = No writes
+ui-unit-no-writes = { $commits ->
+    [yes] are answered
+   *[no] commit
+  }
+ui-unit-storage-only = for storage only
+ui-unit-some-clients = for { $count } of { $total } clients
 ui-no-quorum = No quorum
 ui-mark-disk = disk fault
 ui-mark-blank = wiped
@@ -587,15 +595,10 @@ ui-unit-may-fail = { $count ->
     [one] more replica may fail
    *[other] more replicas may fail
   }
-ui-unit-stopped = has stopped
-ui-tile-part = { $count } of { $total }
-ui-unit-clients-served = { $count ->
-    [one] client connected
-   *[other] clients connected
-  }
+ui-unit-may-fail-at-best = more may fail, at best
 ui-unit-nodes-may-fail = { $count ->
-    [one] compute node may fail
-   *[other] compute nodes may fail
+    [one] 1 compute node may fail
+   *[other] { $count } compute nodes may fail
   }
 ui-unit-messages-per-entry = messages per entry
 ui-scalability-counts = Replication messages: { $messages }. Committed entries: { $entries }

@@ -60,7 +60,6 @@ work-refused-taint = untolerated taint
 work-too-large = { $task } needs { $request }; the largest gap is { $most }
 work-fragmented = The scheduler counts { $total } free in total, but a pod cannot be split between nodes.
 work-no-nodes = No compute node is running.
-work-tile-no-nodes = No nodes
 work-per-node = { $most ->
     [one] pod
    *[other] pods

@@ -39,7 +39,10 @@ grid-fact-committed = 选定
 grid-commit = { $time } s，{ $node } 收到 { $voters } 的确认时
 grid-fact-state = 状态
 grid-follow = 跟踪此条目
-grid-per-write = / 次写入
+grid-per-write = / 次写入{ $slowed ->
+    [yes] （已放慢）
+   *[no] { "" }
+  }
 grid-per-read = / 次读取
 grid-latest-unanswered = 最近一个请求没有得到结果
 grid-throughput = 每秒 { $rate } 个请求；{ $commits }

@@ -54,6 +54,7 @@ service-graceful = 让之后的滚动更新更安全
 service-graceful-about = 替换 Pod，并添加 readinessProbe 和 preStop
 service-unit-requests = 请求成功
 service-unit-latency = 每个请求
+service-tile-none = 没有请求成功
 service-unit-queue = 个请求/Pod
 service-tile-availability = 最近 5 秒内成功的请求。集群：{ $other }
 service-tile-performance = 最近 5 秒内成功请求的平均延迟。存储：{ $other }

@@ -71,7 +71,6 @@ ui-cluster-queue-binding = 条目 { $slot } 提交后，{ $task } 将前往 { $n
 ui-cluster-queue-undecided = { $task } 还没有分配到节点
 ui-cluster-queue-gated = { $task } 被调度门控阻止
 ui-cluster-queue-lost = API 服务器宕机，{ $count } 个任务未能保存
-ui-cluster-queue-api-down = API 服务器未运行
 ui-cluster-queue-why = 任务为什么在等待？
 ui-cluster-queue-explanation = 没有节点能容纳 { $pod }，所以它在等待。它请求 { $cores } 个 CPU 和 { $memory } MiB 内存。集群变化时调度器会重试，上次的结果是：
 ui-cluster-queue-details = 查看每个节点的结果
@@ -546,6 +545,15 @@ ui-status-healthy = 可用
 ui-outage-for = { $span }
 ui-uptime = 累计可用 { $share } %
 ui-recently-answered = 最近 { $share } % 得到响应
+ui-tile-unknown = 未知
+ui-tile-unmeasured = 未测量
+ui-tile-no-writes = 没有写入
+ui-unit-no-writes = { $commits ->
+    [yes] 得到响应
+   *[no] 能够提交
+  }
+ui-unit-storage-only = 仅限存储
+ui-unit-some-clients = 仅限 { $count }/{ $total } 个客户端
 ui-no-quorum = 不足法定人数
 ui-mark-disk = 磁盘异常
 ui-mark-blank = 已清空
@@ -557,10 +565,8 @@ ui-tasks-on-nodes = Jain { $jain }，{ $nodes } 个节点上运行着 { $tasks }
 ui-unit-violation = 次违反
 ui-unit-violations = 次违反
 ui-unit-may-fail = 个副本故障可容忍
-ui-unit-stopped = 已停止
-ui-tile-part = { $count }/{ $total }
-ui-unit-clients-served = 个客户端已连通
-ui-unit-nodes-may-fail = 个计算节点故障可容忍
+ui-unit-may-fail-at-best = 个副本故障或可容忍
+ui-unit-nodes-may-fail = 可容忍 { $count } 个计算节点故障
 ui-unit-messages-per-entry = 条消息/条目
 ui-scalability-counts = 复制消息：{ $messages }。已提交条目：{ $entries }
 ui-scalability-no-commits = 当前没有提交

@@ -14,8 +14,6 @@ const NAMED_MAX = 3;
 
 const message = (code: string, fields?: FieldsOf): string => formatMessage('episode', code, fields);
 
-export const episodeName = ({ kind }: Episode): string => message(`name-${kind}`);
-
 export const costText = (name: string, count: number | string): string =>
   message(`cost-${name.replaceAll('_', '-')}`, { count });
 

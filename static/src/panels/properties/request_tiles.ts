@@ -25,8 +25,8 @@ export function withRequests(
     },
     performance: {
       sign: recent.ok > 0 ? sign : 'bad',
-      value: recent.ok > 0 ? spanText(recent.meanUs) : '–',
-      unit: serviceText('unit-latency'),
+      value: recent.ok > 0 ? spanText(recent.meanUs) : serviceText('tile-none'),
+      unit: recent.ok > 0 ? serviceText('unit-latency') : '',
       chart: { kind: 'line', values: latencies, low: 0, high: Math.max(1, ...latencies) },
     },
     'load-balance': queues.length > 0 && {

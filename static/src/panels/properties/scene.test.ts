@@ -186,13 +186,13 @@ describe('tiles', () => {
   });
 
   it.each([
-    ['No leader', five],
-    ['Down', { ...five, ...storage(['s1', 'down'], ['s2', 'down'], ['s3', 'down']) }],
-  ])('availability: an outage is the headline: %s', (state, node) => {
+    ['no leader', five],
+    ['no quorum', { ...five, ...storage(['s1', 'down'], ['s2', 'down'], ['s3', 'down']) }],
+  ])('availability: an outage is the headline: %s', (_name, node) => {
     const tally = { leadership: { ...led, leader: '', led_us: 45 * S, since_us: null } };
     const report = reportWith([episode('no-leader', 45 * S)], { down_since_us: 45 * S });
     expect(shown(read({ node, tally }, [], { report }).availability)).toEqual([
-      state,
+      'Down',
       'for 15 s',
       '75.0 % uptime',
       'bad',
@@ -211,11 +211,11 @@ describe('tiles', () => {
   it('availability: counts the clients that reach the leader', () => {
     const node = { ...five, w1: { role: 'client', state: 'up' }, w2: { role: 'client', state: 'up' } };
     const partition = { p1: { groups: [['w2'], [...Object.keys(five), 'w1']] } };
-    expect(read({ node, partition, tally: { leadership: led } }).availability).toMatchObject({ value: '1 of 2', unit: 'clients connected', sign: 'warn' });
+    expect(read({ node, partition, tally: { leadership: led } }).availability).toMatchObject({ value: 'Up', unit: 'for 1 of 2 clients', sign: 'warn' });
   });
 
-  it('availability: is not "Up" while Kubernetes is stopped', () => {
-    expect(read({ node: five, tally: { leadership: led, kubernetes: {} } }).availability).toMatchObject({ value: 'Kubernetes', unit: 'has stopped', sign: 'warn' });
+  it('availability: is up only for storage while Kubernetes is stopped', () => {
+    expect(read({ node: five, tally: { leadership: led, kubernetes: {} } }).availability).toMatchObject({ value: 'Up', unit: 'for storage only', sign: 'warn' });
   });
 
   it('fault tolerance: gives the length of the last election', () => {
@@ -223,11 +223,11 @@ describe('tiles', () => {
     expect(read({ node: five, tally: { leadership: led } }, [], { report })['fault-tolerance']!.line).toBe('recovered in 212 ms');
   });
 
-  it('fault tolerance: names the compute nodes if only they have no margin', () => {
+  it('fault tolerance: counts replicas, and has the compute nodes in its description', () => {
     const node = { ...five, c1: { role: 'compute', state: 'up' } };
     const metadata = { name: 'web-0', namespace: 'default', ownerReferences: [{ kind: 'ReplicaSet', name: 'web', controller: true }] };
     const Pod = { 'default/web-0': { metadata, spec: { nodeName: 'c1' }, status: { phase: 'Running', conditions: [{ type: 'Ready', status: 'True' }] } } };
-    expect(shown(read({ node, Pod, tally: { leadership: led } })['fault-tolerance'])).toEqual(['0', 'compute nodes may fail', '2 more replicas may fail; all replicas can vote', 'warn']);
+    expect(shown(read({ node, Pod, tally: { leadership: led } })['fault-tolerance'])).toEqual(['2', 'more replicas may fail', '0 compute nodes may fail; all replicas can vote', 'ok']);
   });
 
   it('says that it is loading before the cluster is known', () => {
@@ -235,24 +235,24 @@ describe('tiles', () => {
   });
 
   it.each<[name: string, kinds: Record<string, Record<string, Fields>>, value: string, line: string]>([
-    ['loss on all links', { network: { network: { loss_ppm: 100_000 } } }, '≤2', 'degraded: message loss'],
+    ['loss on all links', { network: { network: { loss_ppm: 100_000 } } }, '2', 'degraded: message loss'],
     [
       'one slow disk',
       { fault: { one: { fault: 'slow-disk', nodes: ['s2'] } } },
-      '1–2',
+      '2',
       'degraded: slow disks',
     ],
-  ])('fault tolerance is a range with %s', (_name, kinds, value, line) => {
+  ])('fault tolerance is an upper bound with %s', (_name, kinds, value, line) => {
     expect(shown(read({ node: five, tally: { leadership: led }, ...kinds })['fault-tolerance'])).toEqual([
       value,
-      'more replicas may fail',
+      'more may fail, at best',
       line,
       'warn',
     ]);
   });
 
   it('fault tolerance: the chart shows its samples', () => {
-    const trends = { replicas: [2, 0, 2], nodes: [], pods: [], queue: [] };
+    const trends = { replicas: [2, 0, 2], pods: [], queue: [] };
     expect(read({ node: five, tally: { leadership: led } }, [], { trends })['fault-tolerance']!.chart).toMatchObject({ values: [2, 0, 2] });
   });
 
@@ -409,7 +409,7 @@ describe('tiles', () => {
       expect(
         read(kinds, entries, { costs: { ...NO_COSTS, commits: entries.length, messages: 5 } }).scalability!
           .value,
-      ).toBe('–');
+      ).toBe('Not measured');
     });
   });
 

@@ -1,7 +1,7 @@
 /** The seven properties, each with a value, a status and a one-line description. Pure. */
 import type { RunVerdict } from '../../contract/rest.gen';
 import { countText, formatMessage, listText, spanText, ui } from '../../i18n';
-import { byName, hasLeaders, isKubernetesStopped, isManual, nodesOf, number, type Entities } from '../../model/state';
+import { byName, hasLeaders, isKubernetesStopped, isManual, isSlowed, nodesOf, number, type Entities } from '../../model/state';
 import { healthOf, usersOf, type Health, type Status } from '../../model/health';
 import { hasHadLeader } from '../../model/health/leaders';
 import { degradationText, outageText, problemsText } from '../../model/health/text';
@@ -11,7 +11,7 @@ import { loadOf, type Load } from '../../model/load';
 import { hasEnoughData } from '../../model/last_valid_stats';
 import type { Costs, Samples, WindowStats } from '../../model/window';
 import { currentEpisodes, isAboutQuorum, isOngoing, lastRecoveryUs, uptimeShare, uptimeShares, type Episode, type Report } from '../../model/report';
-import { costText, episodeName, episodeTitle } from '../../model/report/text';
+import { costText, episodeTitle } from '../../model/report/text';
 import { hasNoComputeNode, nodeTolerance } from '../../model/serving';
 import type { Trends } from './trends';
 
@@ -30,7 +30,7 @@ export interface Tile {
   chart: Chart;
   /** Replaces the usual definition. */
   definition?: string;
-  /** The episode that it names. */
+  /** The outage of a workload that it times. */
   episode?: Episode;
 }
 
@@ -56,7 +56,8 @@ export interface TileInput {
 }
 
 const NONE: Chart = { kind: 'none' };
-const UNKNOWN = '–';
+/** What `ratesOf` gives for a figure that it does not have. */
+const NO_RATE = '–';
 /** The length of the recent window, in virtual seconds. */
 const RECENT_S = 3;
 /** The window for an available cluster whose requests are so rare that the recent window has none. */
@@ -67,7 +68,7 @@ const RECENT_BINS = 5;
 
 const clauses = (...parts: string[]): string => parts.filter(Boolean).join(ui('health-separator'));
 export const lineOf = (values: readonly number[] = []): Chart => (values.length < 2 ? NONE : { kind: 'line', values, low: 0, high: Math.max(1, ...values) });
-const unreported = (code: string): Tile => ({ code, sign: 'idle', value: UNKNOWN, unit: '', line: ui('report-unknown'), chart: NONE });
+const unknown = (code: string, line: string, value = 'tile-unknown'): Tile => ({ code, sign: 'idle', value: ui(value), unit: '', line: ui(line), chart: NONE });
 const reportedCount = ({ isLowerBound }: Report, count: number): string => (isLowerBound && count > 0 ? '≥' : '') + countText(count);
 
 function percentText(share: number): string {
@@ -95,61 +96,38 @@ function waitingOps(state: Entities): number {
   return nodesOf(state, 'client').reduce((sum, client) => sum + number(state.get('memory', client)?.busy), 0);
 }
 
-const SIGNS: Readonly<Record<Status, Sign>> = {
-  down: 'bad',
-  'no-proposer': 'bad',
-  'no-leader': 'bad',
-  unreachable: 'bad',
-  overloaded: 'bad',
-  stalled: 'bad',
-  degraded: 'warn',
-  reduced: 'ok',
-  healthy: 'ok',
-};
+/** The statuses in which no client is served. */
+const OUTAGES: readonly Status[] = ['down', 'no-proposer', 'no-leader', 'unreachable', 'overloaded', 'stalled'];
 
-/** The current state first, then the averages over the run. It is red only during downtime. */
+/** Up or down, with one figure. It is red only during downtime. */
 function availability({ state, nowUs, stats, report, outage: span = outageText(report, nowUs) }: TileInput): Tile {
   const { status, members, cutOffClients } = healthOf(state);
   const uptime = isManual(state) ? undefined : uptimeShare(report, nowUs);
   const values = uptimeShares(report, stats.fromUs, nowUs, stats.bins.served.length);
   const chart: Chart = uptime === undefined ? NONE : { kind: 'line', values, low: 0, high: 1 };
-  if (members.length === 0)
-    return { code: 'availability', sign: 'idle', value: UNKNOWN, unit: '', line: ui('loading'), chart: NONE };
-  if (status === 'no-leader' && !hasHadLeader(state) && span === '') {
-    return {
-      code: 'availability',
-      sign: 'idle',
-      value: ui('status-starting'),
-      unit: '',
-      line: ui('no-leader-yet'),
-      chart,
-    };
-  }
+  if (members.length === 0) return unknown('availability', 'loading');
+  if (status === 'no-leader' && !hasHadLeader(state) && span === '') return { ...unknown('availability', 'no-leader-yet', 'status-starting'), chart };
   const answered = responseShare(state);
   const average = uptime === undefined ? '' : ui('uptime', { share: percentText(uptime) });
-  const tile = { code: 'availability', sign: SIGNS[status], value: ui(`status-${status}`), chart };
-  if (tile.sign === 'bad' && hasLeaders(state) || status === 'down')
-    return { ...tile, sign: isManual(state) ? 'warn' : 'bad', unit: span && ui('outage-for', { span }), line: average };
   const worst = currentEpisodes(report, nowUs).find((one) => isOngoing(one) && !isAboutQuorum(one));
-  // A crash loop is down only for part of its length.
+  const down = (length: string): Tile => ({ code: 'availability', sign: isManual(state) ? 'warn' : 'bad', value: ui('status-down'), unit: length && ui('outage-for', { span: length }), line: average, chart });
+  if (OUTAGES.includes(status)) return down(span);
   if (worst && worst.down_since_us !== null)
-    return { ...tile, episode: worst, sign: 'bad', value: episodeName(worst.kind === 'crash-loop' ? { ...worst, kind: 'workload-down' } : worst), unit: spanText(nowUs - worst.down_since_us), line: average };
-  if (isKubernetesStopped(state)) return { ...tile, sign: 'warn', value: 'Kubernetes', unit: ui('unit-stopped'), line: clauses(ui('cluster-queue-api-down'), average) };
-  if (hasNoComputeNode(state)) return { ...tile, sign: 'warn', value: formatMessage('work', 'tile-no-nodes'), unit: '', line: average };
-  if (report.figures === undefined) return unreported('availability');
+    return { ...down(spanText(nowUs - worst.down_since_us)), sign: 'bad', episode: worst, line: clauses(episodeTitle(worst, state), average) };
+  const tile: Tile = { code: 'availability', sign: 'warn', value: ui('status-healthy'), unit: average, line: average, chart };
+  if (isKubernetesStopped(state) || hasNoComputeNode(state)) return { ...tile, unit: ui('unit-storage-only') };
+  if (report.figures === undefined) return unknown('availability', 'report-unknown');
   const clients = usersOf(state);
   const reached = clients.filter((node) => !cutOffClients.includes(node)).length;
-  if (reached < clients.length)
-    return { ...tile, sign: 'warn', value: ui('tile-part', { count: reached, total: clients.length }), unit: ui('unit-clients-served', { count: clients.length }), line: average };
-  if (worst && worst.severity !== 'warning')
-    return { ...tile, episode: worst, sign: 'warn', value: episodeName(worst), unit: '', line: clauses(episodeTitle(worst, state), average) };
+  if (reached < clients.length) return { ...tile, unit: ui('unit-some-clients', { count: reached, total: clients.length }) };
+  if (worst && worst.severity !== 'warning') return { ...tile, line: episodeTitle(worst, state) };
   const line =
     answered === undefined ? ui('no-ops-yet') : ui('ops-answered', { share: percentText(answered) });
   const recent = (counts: readonly number[]): number => counts.slice(-RECENT_BINS).reduce((sum, count) => sum + count, 0);
-  const [served, unknown] = [recent(stats.bins.served), recent(stats.bins.unknown)];
-  if (served > 0 && unknown > served)
-    return { ...tile, sign: 'warn', unit: ui('recently-answered', { share: percentText(served / (served + unknown)) }), line };
-  return { ...tile, unit: tile.sign === 'ok' ? average : '', line };
+  const [served, lost] = [recent(stats.bins.served), recent(stats.bins.unknown)];
+  if (served > 0 && lost > served)
+    return { ...tile, unit: ui('recently-answered', { share: percentText(served / (served + lost)) }), line };
+  return { ...tile, sign: 'ok', line };
 }
 
 /** The time that a client waits. Throughput is only in the description, because it is the clients' pace unless they saturate the cluster. */
@@ -163,20 +141,21 @@ function performance({ state, stats, rates, costs, earlierCosts, samples }: Tile
     );
     return recent.reduce((sum, count) => sum + count, 0) / (recent.length * binSeconds);
   };
-  const stalled = SIGNS[healthOf(state).status] === 'bad';
+  const { status, leader } = healthOf(state);
+  const stalled = OUTAGES.includes(status);
   const rate = rateOver(RECENT_S) || (stalled ? 0 : rateOver(LIGHT_TRAFFIC_S));
   const writeUs = costs.writeUs ?? (costs.readUs === undefined ? earlierCosts?.writeUs : undefined);
   const waitUs = stalled ? undefined : (writeUs ?? costs.readUs);
   const commits =
-    rates.p50 === UNKNOWN
-      ? ui(rates.perSecond === UNKNOWN ? 'metric-loading' : healthOf(state).status === 'down' ? 'scalability-no-commits' : 'no-commits')
+    rates.p50 === NO_RATE
+      ? ui(rates.perSecond === NO_RATE ? 'metric-loading' : status === 'down' ? 'scalability-no-commits' : 'no-commits')
       : ui('commit-times', { ...rates });
   const tile: Tile = {
     code: 'performance',
     // An outage is not a failure of performance if there are no requests.
     sign: waitUs !== undefined ? 'ok' : stalled && waitingOps(state) > 0 ? 'bad' : 'idle',
-    value: waitUs === undefined ? UNKNOWN : spanText(waitUs),
-    unit: waitUs === undefined ? '' : formatMessage('grid', writeUs === undefined ? 'per-read' : 'per-write'),
+    value: waitUs === undefined ? ui(stalled ? 'tile-no-writes' : 'tile-unmeasured') : spanText(waitUs),
+    unit: waitUs !== undefined ? formatMessage('grid', writeUs === undefined ? 'per-read' : 'per-write', { slowed: isSlowed(state) }) : stalled ? ui('unit-no-writes', { commits: leader !== '' }) : '',
     line:
       rate > 0 && seconds >= RECENT_S
         ? formatMessage('grid', 'throughput', { rate: rateText(rate), commits })
@@ -235,57 +214,30 @@ function toleranceLine(report: Report, health: Health): string {
   return recovered > 0 ? ui('recovered-in', { span: spanText(recovered) }) : ui('all-replicas-voting');
 }
 
-/** Format the fault tolerance: an exact number, a range, or only an upper bound if commits are already uncertain. */
-function toleranceText({ tolerates, toleratesAtMost }: Health): string {
-  if (tolerates === toleratesAtMost) return countText(tolerates);
-  return tolerates < 0 && toleratesAtMost === 0
-    ? '0'
-    : tolerates < 0
-      ? `≤${toleratesAtMost}`
-      : `${tolerates}–${toleratesAtMost}`;
-}
-
 function faultTolerance({ state, report, trends }: TileInput): Tile {
   const health = healthOf(state);
-  const { status, members, needed, tolerates, degradedBy } = health;
-  if (members.length === 0)
-    return {
-      code: 'fault-tolerance',
-      sign: 'idle',
-      value: UNKNOWN,
-      unit: '',
-      line: ui('loading'),
-      chart: NONE,
-    };
-  const chart = lineOf(trends?.replicas);
-  const tile = { code: 'fault-tolerance', line: toleranceLine(report, health), chart };
+  const { status, members, needed, tolerates, toleratesAtMost: count, degradedBy } = health;
+  if (members.length === 0) return unknown('fault-tolerance', 'loading');
+  const tile = { code: 'fault-tolerance', line: toleranceLine(report, health), chart: lineOf(trends?.replicas) };
   if (status === 'down') return { ...tile, sign: 'bad', value: ui('no-quorum'), unit: '' };
-  const intact = degradedBy.length === 0 && tolerates >= members.length - needed;
   const nodes = nodeTolerance(state);
-  const sign = nodes === -1 ? 'bad' : intact && nodes !== 0 ? 'ok' : 'warn';
-  const replicas = { value: toleranceText(health), unit: ui('unit-may-fail', { count: health.toleratesAtMost }) };
-  if (nodes === undefined) return { ...tile, sign, ...replicas };
-  const compute = { value: countText(Math.max(0, nodes)), unit: ui('unit-nodes-may-fail', { count: Math.max(0, nodes) }) };
-  // The tile states the figure that its warning is about.
-  const [first, second] = nodes < 0 || (intact && nodes === 0) ? [compute, replicas] : [replicas, compute];
-  return { ...tile, sign, ...first, line: clauses(`${second.value} ${second.unit}`, tile.line), chart: first === compute ? lineOf(trends?.nodes) : chart };
+  return {
+    ...tile,
+    sign: degradedBy.length > 0 || (count === 0 && members.length > needed) ? 'warn' : 'ok',
+    value: countText(count),
+    unit: ui(count > Math.max(0, tolerates) ? 'unit-may-fail-at-best' : 'unit-may-fail', { count }),
+    line: clauses(nodes === undefined ? '' : ui('unit-nodes-may-fail', { count: Math.max(0, nodes) }), tile.line),
+  };
 }
 
 /** Return the scalability tile: the replication messages for each committed entry, which grow with the number of replicas. */
 function scalability({ state, costs, earlierCosts = costs, samples }: TileInput): Tile {
   const { commits, messages } = costs.commits > 0 ? costs : earlierCosts;
-  const unknown = (line: string): Tile => ({
-    code: 'scalability',
-    sign: 'idle',
-    value: UNKNOWN,
-    unit: '',
-    line: ui(line),
-    chart: NONE,
-  });
-  if (!hasLeaders(state)) return unknown('not-measured');
-  if (healthOf(state).leader === '' || commits === 0) return unknown('scalability-no-commits');
+  const unmeasured = (line: string): Tile => unknown('scalability', line, 'tile-unmeasured');
+  if (!hasLeaders(state)) return unmeasured('not-measured');
+  if (commits === 0) return unmeasured('scalability-no-commits');
   // A protocol from a plugin has its own message types.
-  if (messages === 0 && healthOf(state).members.length > 1) return unknown('not-measured');
+  if (messages === 0 && healthOf(state).members.length > 1) return unmeasured('not-measured');
   return {
     code: 'scalability',
     sign: 'ok',
@@ -297,7 +249,7 @@ function scalability({ state, costs, earlierCosts = costs, samples }: TileInput)
 }
 
 function security({ stats, report }: TileInput): Tile {
-  if (report.figures === undefined) return unreported('security');
+  if (report.figures === undefined) return unknown('security', 'report-unknown');
   const { authentication, accepted_forgeries: forgeries, rejected_messages } = report.figures;
   const [accepted, rejected] = [reportedCount(report, forgeries), countText(rejected_messages)];
   const line =
@@ -325,7 +277,7 @@ function loadBalance({ state, trends, load = loadOf(state) }: TileInput): Tile {
   return {
     code: 'load-balance',
     sign: load.imbalance === undefined ? 'idle' : uneven ? 'warn' : 'ok',
-    value: load.nodes.length === 0 ? UNKNOWN : load.tasks === 0 ? '0' : [...new Set([fewest, most])].join('–'),
+    value: load.nodes.length === 0 ? ui('tile-unmeasured') : load.tasks === 0 ? '0' : [...new Set([fewest, most])].join('–'),
     unit: load.nodes.length === 0 ? '' : load.tasks === 0 ? formatMessage('work', 'tile-no-pods') : formatMessage('work', 'per-node', { most: fewest === most ? most : 0 }),
     line:
       load.tasks === 0

@@ -2,16 +2,14 @@
 import { healthOf } from '../../model/health';
 import { loadOf } from '../../model/load';
 import { servicesOf } from '../../model/services';
-import { nodeTolerance } from '../../model/serving';
 import type { Entities } from '../../model/state';
 import type { Sampler } from '../curves/sampler';
 
-/** The replicas and compute nodes that may fail, the most pods on one node, and the longest queue of requests. */
-export type Trends = Record<'replicas' | 'nodes' | 'pods' | 'queue', number[]>;
+/** The replicas that may fail, the most pods on one node, and the longest queue of requests. */
+export type Trends = Record<'replicas' | 'pods' | 'queue', number[]>;
 
 export const TREND_READERS = new Map<keyof Trends, (at: { state: Entities }) => number>([
-  ['replicas', ({ state }) => Math.max(0, healthOf(state).tolerates)],
-  ['nodes', ({ state }) => Math.max(0, nodeTolerance(state) ?? 0)],
+  ['replicas', ({ state }) => Math.max(0, healthOf(state).toleratesAtMost)],
   ['pods', ({ state }) => Math.max(0, ...loadOf(state).nodes.map(({ tasks }) => tasks))],
   [
     'queue',

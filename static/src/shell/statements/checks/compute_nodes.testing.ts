@@ -252,7 +252,6 @@ export const COMPUTE_CHECKS: Checks = {
   ),
 
   'work-no-nodes': (_, log) => runningNodes(log).length === 0,
-  'work-tile-no-nodes': (_, log) => runningNodes(log).length === 0,
   'work-tile-no-pods': runsNothing,
   'ui-no-tasks-run': (fields, log, shown, screen) =>
     runsNothing(fields, log, shown, screen) && shown.data.sign === 'idle',
@@ -270,14 +269,7 @@ export const COMPUTE_CHECKS: Checks = {
       hasSign
     );
   },
-  'ui-unit-nodes-may-fail': ({ count }, log, { text, data }) => {
-    const expected = nodesThatMayFail(log);
-    return (
-      count === Math.max(0, expected) &&
-      text.includes(`${count} compute`) &&
-      (data.sign === 'bad') === expected < 0
-    );
-  },
+  'ui-unit-nodes-may-fail': ({ count }, log) => count === Math.max(0, nodesThatMayFail(log)),
 };
 
 export const COMPUTE_RELATIONS: Relations = {

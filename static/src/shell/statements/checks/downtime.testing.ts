@@ -39,14 +39,12 @@ const answeredShare = (log: LogReading, fromUs = 0): number => {
   return ended.filter(({ status }) => status !== 'unknown').length / ended.length;
 };
 
-const isUp: Check = (_, log, _shown, screen) =>
+const isUp: Check = (_, log, shown, screen) =>
   log.leader !== '' &&
   !isDownNow(screen) &&
-  log.users.every((node) => log.connected(node, log.leader)) &&
-  log.nodes('api').every(log.isUp);
-
-const isStalled: Check = (_, log, _shown, screen) =>
-  log.leader !== '' && says(shownAt(screen, 'status')[0]!, /health-unanswered/);
+  (says(shown, /storage-only/) ||
+    (log.nodes('api').every(log.isUp) &&
+      (says(shown, /some-clients/) || log.users.every((node) => log.connected(node, log.leader)))));
 
 /** Return whether a replica could still collect a majority without these. */
 const survives = (log: LogReading, failed: string[]): boolean =>
@@ -163,26 +161,21 @@ export const TIMELINE_RELATIONS: Relations = {
 export const TILE_CHECKS: Checks = {
   'ui-status-starting': (_, log) => !quorum.hasHadLeader(log),
   'ui-no-leader-yet': (_, log) => !quorum.hasHadLeader(log),
-  'ui-status-down': (_, log) => !log.hasQuorum,
-  'ui-status-no-leader': (_, log) => quorum.isElecting(log),
-  'ui-status-unreachable': (_, log) => log.leader !== '' && !log.periods.at(-1)!.isServing,
-  'ui-status-stalled': isStalled,
-  'ui-status-overloaded': (...given) => isStalled(...given) && quorum.isOverloaded(given[1]),
-  'ui-status-degraded': (...given) =>
-    isUp(...given) && says(shownAt(given[3], 'tile', 'fault-tolerance')[0]!, /^ui-degraded-/),
-  'ui-status-reduced': isUp,
+  'ui-status-down': (_, log, __, screen) => isDownNow(screen) || !log.periods.at(-1)!.isServing,
   'ui-status-healthy': isUp,
-  'ui-unit-stopped': (_, log) => !log.nodes('api').some(log.isUp),
-  'ui-outage-for': ({ span }, log, _, screen) => {
+  'ui-unit-storage-only': (_, log) =>
+    !log.nodes('api').some(log.isUp) || !log.nodes('compute').some(log.isUp),
+  'ui-outage-for': ({ span }, log, { data }, screen) => {
     if (log.leader === '') return quorum.isLeaderlessFor(span, log);
-    return isSpan(span, log.nowUs - shownAt(screen, 'status')[0]!.data.episode.down_since_us);
+    const { down_since_us } = data.episode ?? shownAt(screen, 'status')[0]!.data.episode;
+    return isSpan(span, log.nowUs - down_since_us);
   },
   'ui-uptime': ({ share }, log, _, screen) => {
     const timed = measuredPeriods(log).filter(({ isManual }) => !isManual);
     const timedUs = timed.reduce((sum, { fromUs, toUs }) => sum + toUs - fromUs, 0);
     return !log.isManual && isPercent(share, 1 - overlapUs(outagesOf(screen), 0, log.nowUs) / timedUs);
   },
-  'ui-tile-part': ({ count, total }, log) =>
+  'ui-unit-some-clients': ({ count, total }, log) =>
     total === log.users.length &&
     count === log.users.filter((node) => log.connected(node, log.leader)).length,
   'ui-no-ops-yet': (_, log) => log.events('operation-ended').length === 0,
@@ -194,12 +187,9 @@ export const TILE_CHECKS: Checks = {
       .some(({ atUs }) => atUs > log.nowUs - 12_000_000 && isPercent(share, answeredShare(log, atUs))),
 
   'ui-no-quorum': (_, log) => !log.hasQuorum,
-  'ui-unit-may-fail': ({ count }, log, shown) => {
-    const [, range, most] = /(≤|\d–)?(\d) more replica/.exec(shown.text)!;
-    return (
-      count === tolerance(log) && Number(most) === count && (!range || says(shown, /tolerance-degraded/))
-    );
-  },
+  'ui-unit-may-fail': ({ count }, log, { data }) => count === tolerance(log) && Number(data.value) === count,
+  'ui-unit-may-fail-at-best': (_, log, shown) =>
+    Number(shown.data.value) === tolerance(log) && says(shown, /tolerance-degraded/),
   'ui-without-these': ({ nodes }, log) =>
     namesIn(nodes).length === tolerance(log) + 1 && !survives(log, namesIn(nodes)),
   'ui-all-replicas-voting': (_, log) => quorum.largestSides(log)[0]!.length === log.members.length,
@@ -230,17 +220,13 @@ export const TILE_RELATIONS: Relations = {
     const isUntouched = shownAt(screen, 'problem').length + timelineOf(screen).episodes.length === 0;
     return !isUntouched || sign === (screen.log.leader === '' ? 'idle' : 'ok');
   },
-  "a workload's outage has its own length on the tile": (screen) => {
-    const { episode, unit, definition } = shownAt(screen, 'tile', 'availability')[0]!.data;
-    return (
-      !episode || definition || isSpan(unit, screen.log.nowUs - (episode.down_since_us ?? screen.log.nowUs))
-    );
-  },
-  'fault tolerance is green only while it is whole, and red without a quorum': (screen) => {
+  'a tile has a value, not a dash': (screen) =>
+    shownAt(screen, 'tile').every(({ data }) => /\w/.test(data.value)),
+  'fault tolerance is red without a quorum, and amber if degraded or used up': (screen) => {
     const [{ log }, tile] = [screen, shownAt(screen, 'tile', 'fault-tolerance')[0]!];
     if (!log.hasQuorum) return tile.data.sign === 'bad';
-    const isWhole = tolerance(log) === log.members.length - log.majority && !says(tile, /tolerance-degraded/);
-    return (tile.data.sign === 'ok') === (isWhole && !/\b0 compute/.test(tile.text));
+    const isUsedUp = tolerance(log) === 0 && log.members.length > log.majority;
+    return tile.data.sign === (isUsedUp || says(tile, /tolerance-degraded/) ? 'warn' : 'ok');
   },
   'message loss and a slow disk are reported as degrading': (screen) => {
     const [{ log }, tile] = [screen, shownAt(screen, 'tile', 'fault-tolerance')[0]!];

@@ -16,6 +16,7 @@ import {
 const LATE_REPLY_US = 300_000;
 
 const tileOf = (screen: Screen, property: string): Shown => shownAt(screen, 'tile', property)[0]!;
+const isStalled = (screen: Screen): boolean => says(shownAt(screen, 'status')[0]!, /health-unanswered/);
 const latencyIn = ({ text }: Shown): string => /[\d.]+ \S+(?= per (read|write))/.exec(text)![0];
 const numberIn = (text: unknown): number => Number(String(text).replaceAll(',', ''));
 const within = (log: LogReading, seconds: number, events: LogEvent[]): LogEvent[] =>
@@ -94,7 +95,16 @@ const isLatestUnanswered = (log: LogReading): boolean =>
 
 export const MEASUREMENT_CHECKS: Checks = {
   'grid-latest-unanswered': (_, log) => isLatestUnanswered(log),
-  'grid-per-write': (_, log, shown) => isSpan(latencyIn(shown), percentile(latenciesUs(log, false), 50)),
+  'grid-per-write': ({ slowed }, log, shown) =>
+    isSpan(latencyIn(shown), percentile(latenciesUs(log, false), 50)) &&
+    slowed === log.constants.within_us_min > 10_000,
+  'ui-tile-no-writes': (_, log, __, screen) => isStalled(screen) || !log.periods.at(-1)!.isServing,
+  'ui-unit-no-writes': ({ commits }, log) => commits === (log.leader !== ''),
+  'ui-tile-unmeasured': (_, log, { subject }) =>
+    subject === 'load-balance'
+      ? log.nodes('compute').length === 0
+      : (subject === 'performance' ? within(log, 60, answeredOperations(log)) : commits(log, 60)).length ===
+        0,
   'grid-per-read': (_, log, shown) =>
     latenciesUs(log, false).length === 0 && isSpan(latencyIn(shown), percentile(latenciesUs(log, true), 50)),
   'grid-throughput': ({ rate }, log) =>
@@ -123,12 +133,12 @@ export const MEASUREMENT_CHECKS: Checks = {
     );
   },
 
-  'ui-scalability-no-commits': (_, log) => log.leader === '' || commits(log, 60).length === 0,
+  'ui-scalability-no-commits': (_, log) => !log.hasQuorum || commits(log, 60).length === 0,
   'ui-scalability-counts': ({ messages, entries }, log) =>
     numberIn(entries) === commits(log, 60).length && numberIn(messages) === replicationMessages(log),
-  'ui-unit-messages-per-entry': (_, log, { data, statements }) => {
+  'ui-unit-messages-per-entry': (_, __, { data, statements }) => {
     const { messages, entries } = statements.find(({ code }) => code === 'ui-scalability-counts')!.fields;
-    return log.leader !== '' && Math.abs(data.value - numberIn(messages) / numberIn(entries)) <= 0.0501;
+    return Math.abs(data.value - numberIn(messages) / numberIn(entries)) <= 0.0501;
   },
 
   'ui-security-on': (_, log) => isAuthenticated(log),
@@ -146,9 +156,8 @@ export const MEASUREMENT_RELATIONS: Relations = {
   'performance has a latency while clients are served, and is red only while they wait in vain': (screen) => {
     const [{ log }, tile] = [screen, tileOf(screen, 'performance')];
     if (says(tile, /^service-/)) return true;
-    const isStalled = says(tileOf(screen, 'availability'), /^ui-status-(stalled|overloaded)/);
     const hasLatency = says(tile, /^grid-per-/);
-    if (isStalled || !log.periods.at(-1)!.isServing) {
+    if (isStalled(screen) || !log.periods.at(-1)!.isServing) {
       const isWaiting = log.nodes('client').some((node) => log.get('memory', node).busy > 0);
       return !hasLatency && tile.data.sign === (isWaiting ? 'bad' : 'idle');
     }

@@ -190,7 +190,6 @@ export const PROBLEM_CHECKS: Checks = {
       .some(({ reason }) => reason === 'no-quorum' || reason === 'not-recovered'),
 
   'episode-election-loop': isElectionLoop,
-  'episode-name-election-loop': isElectionLoop,
   'episode-unanswered': ({ affected }, log, { data }) => {
     const lost = ['operation-ended', 'client-answered'].flatMap((tag) =>
       unanswered(log, tag, data.episode.from_us),

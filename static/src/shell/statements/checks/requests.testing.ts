@@ -232,6 +232,7 @@ export const REQUEST_CHECKS: Checks = {
 
   'service-tile-availability': (_, log, { data: { value, sign } }) =>
     isFailedPercent(100 - parseInt(value), log) && sign === (value === '100 %' ? 'ok' : 'bad'),
+  'service-tile-none': (_, log) => recentRequests(log).ok.length === 0,
   'service-tile-performance': (_, log, { data: { value, sign } }) =>
     isMeanLatency(value, log) && sign === (recentRequests(log).ok.length > 0 ? loadSign(log) : 'bad'),
   'service-tile-load-balance': (_, log, { data: { value, sign } }) => {

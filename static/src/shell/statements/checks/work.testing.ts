@@ -98,7 +98,6 @@ const imageOf = ({ spec }: Loose): string => (spec.template?.spec ?? spec).conta
 export const WORK_CHECKS: Checks = {
   'ui-cluster-queue-blocked': ({ count, blocker }, log) =>
     isWaitingCount(log, count) && BLOCKERS[blocker]!(log),
-  'ui-cluster-queue-api-down': (_, log) => isApiStopped(log),
   'ui-cluster-queue-arriving': ({ count }, log) => apiReaches(log, log.leader) && isWaitingCount(log, count),
   'ui-cluster-queue-lost': ({ count }, log) => {
     const crash = log.events('node-killed').findLast(({ node }) => log.nodes('api').includes(node))!;

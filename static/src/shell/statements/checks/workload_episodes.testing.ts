@@ -319,12 +319,6 @@ const checksOf = (prefix: string, checks: Record<string, EpisodeCheck>): Checks 
 const costOf = (events: (log: LogReading) => LogEvent[]): Check =>
   ofEpisode((log, _, episode, { count }) => count >= 1 && count <= podsIn(events(log), episode).length);
 
-/** The short name of an episode claims what its title does. */
-export const EPISODE_NAMES: [RegExp, (code: string) => Check] = [
-  new RegExp(`^episode-name-(${KUBERNETES_KINDS.join('|')})$`),
-  (code) => ofEpisode(KINDS[code.replace('episode-name-', '')]!),
-];
-
 export function lacksTargetPort(log: LogReading, key: string): boolean {
   const { targetPort = 0 } = log.get('Service', key).spec.ports[0];
   const ready = pods.podsOf(log, `Service/${key}`).filter(pods.isReady);

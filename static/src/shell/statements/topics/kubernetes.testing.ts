@@ -17,7 +17,7 @@ import { withErrors, workloadFacts } from '../../../panels/tasks/workload_facts'
 import { COMPUTE_CHECKS, COMPUTE_RELATIONS } from '../checks/compute_nodes.testing';
 import { REQUEST_CHECKS, REQUEST_REASONS, REQUEST_RELATIONS } from '../checks/requests.testing';
 import { WORK_CHECKS, WORK_RELATIONS } from '../checks/work.testing';
-import { EPISODE_NAMES, EXIT_REASONS, WORKLOAD_CHECKS } from '../checks/workload_episodes.testing';
+import { EXIT_REASONS, WORKLOAD_CHECKS } from '../checks/workload_episodes.testing';
 import { HARM_RELATIONS } from '../checks/workload_harm.testing';
 import type { Reading, Topic } from '../topic.testing';
 import { KUBERNETES_STORIES } from './kubernetes_stories.testing';
@@ -89,7 +89,7 @@ export const kubernetes: Topic = {
   covers:
     /^(ui-eviction-|ui-fact-rollout|request-reason-|service-(rollout|tile)-|work-counts|episode-(api|task|workload|reason-last)-)/,
   checks: { ...WORKLOAD_CHECKS, ...REQUEST_CHECKS, ...COMPUTE_CHECKS, ...WORK_CHECKS },
-  families: [EPISODE_NAMES, EXIT_REASONS, REQUEST_REASONS],
+  families: [EXIT_REASONS, REQUEST_REASONS],
   labels: [
     'work-cpu',
     'work-about-task',

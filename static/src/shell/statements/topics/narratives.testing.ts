@@ -1,6 +1,7 @@
 /** What the server says about a finished run: its summary, its default name and the draft of a talk. */
 import { reportOf, type Episode } from '../../../model/report';
-import { causeText, episodeName, episodeText, episodeTitle } from '../../../model/report/text';
+import { formatMessage } from '../../../i18n';
+import { causeText, episodeText, episodeTitle } from '../../../model/report/text';
 import type { SimulatedRun } from '../../simulator.testing';
 import type { Statement } from '../checks/check.testing';
 import { DRAFT_FAULT_CHECKS, DRAFT_FAULT_RELATIONS } from '../checks/draft_faults.testing';
@@ -53,7 +54,7 @@ async function pageAt({ timeline, verdicts }: SimulatedRun, atUs: number): Promi
     outages: outages.map((outage) => ({ ...outage })),
     episodes: episodes.map((episode) => ({
       ...episode,
-      name: episodeName(episode),
+      name: formatMessage('episode', `name-${episode.kind}`),
       title: episodeTitle(episode),
       began: causeText({ ...episode, sustained_by: [] }),
     })),

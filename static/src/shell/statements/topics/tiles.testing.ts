@@ -47,9 +47,9 @@ export const tiles: Topic = {
       text: `${tile.value} ${tile.unit} | ${tile.line}`,
       data: tile,
     })),
-  covers: /^ui-(status-(?!no-proposer)|degraded-)/,
+  covers: /^ui-degraded-/,
   checks: TILE_CHECKS,
   families: [[/^ui-degraded-/, (code) => (_, log) => isDegradedBy(log, code.replace('ui-degraded-', ''))]],
-  labels: ['ui-tolerance-degraded', 'ui-health-degraded', 'ui-unit-clients-served'],
+  labels: ['ui-tolerance-degraded', 'ui-health-degraded'],
   relations: TILE_RELATIONS,
 };
