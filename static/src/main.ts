@@ -8,6 +8,7 @@ import './components.css';
 import { deck } from './demos/deck.svelte';
 import { isSlideFrame } from './demos/printing';
 import { preferences } from './page/address';
+import { keepFocusOnButtons } from './page/keep_focus';
 import Root from './shell/Root.svelte';
 import { hooks } from './wire/rest';
 import { languageOf, loadLanguage } from './i18n';
@@ -18,6 +19,7 @@ function start(): void {
   hooks.onQuota = async (error) => (await import('./classroom/quota')).offerToMakeRoom(error);
   if (routePath().startsWith('/embed/')) answerImageRequests();
   watchPage();
+  keepFocusOnButtons();
   mount(Root, { target: document.getElementById('app') ?? document.body });
 }
 

@@ -17,6 +17,9 @@ import type { RunSession } from './run_session.svelte';
 import { stallText } from './stall';
 import { RunReport } from './run_report.svelte';
 import { Toasts, type SendOptions } from './toasts.svelte';
+import { localStore } from '../wire/storage';
+
+const ACTED_KEY = 'synod.acted';
 export { appContext, provideApp, useApp } from './context';
 
 export interface Selection {
@@ -263,8 +266,13 @@ export class AppState {
     this.navigator.dispatch({ type: 'lost', problem });
   }
 
+  /** This browser has sent a command, in this visit or an earlier one. */
+  hasActed = $state(localStore.get(ACTED_KEY) !== null);
+
   /** Send a command to the run, and show a toast for the result. */
   send(command: Command, options: SendOptions = {}): Promise<CommandResponse> {
+    if (!this.hasActed) localStore.set(ACTED_KEY, '1');
+    this.hasActed = true;
     return this.toasts.track(
       this.preview === null ? this.#send(command, options) : this.#keep(this.preview, command, options),
     );

@@ -113,6 +113,7 @@ Details opens one or two panels beside the stage, and shows a challenge's goal b
           {#if !following.active}
             {#if app.isNeutral || guideOf(app) !== undefined}<Caption />{:else}<Status
                 shared={hasActivity ? current : undefined}
+                introduces={attempt.challenge === null && !app.stored && !app.lesson}
               />{/if}
           {/if}
           <FollowStrip />

@@ -23,14 +23,17 @@ The main actions: switch traffic on, kill the leader, partition or heal the netw
   /** Without `submits`, the stage itself has the button that submits a task. */
   let { submits = false }: { submits?: boolean } = $props();
   const app = useApp();
+  let root = $state<HTMLElement>();
   const hasCompute = $derived(hasComputeNodes(app.state));
   const actions = $derived(allowedActions(quickActions(app.state), attempt.challenge?.may));
   const manual = $derived(isManual(app.state));
   const hasTraffic = $derived(isTrafficOn(app.state));
   const hasSwitch = $derived(attempt.challenge === null && (hasTraffic || canRunTraffic(app.state)));
 
-  function perform({ command }: QuickAction): void {
+  function perform({ id, command }: QuickAction): void {
     if (command === undefined) return;
+    // Restart is about to disappear.
+    if (id === 'restart' && document.activeElement?.matches(':focus-visible')) root?.querySelector<HTMLElement>('button:enabled:not(.restart, .switch)')?.focus();
     void app.send(command);
     if (!manual) reveal('[data-replica]');
   }
@@ -42,7 +45,7 @@ The main actions: switch traffic on, kill the leader, partition or heal the netw
   }
 </script>
 
-<div class="actions" class:submits>
+<div class="actions" class:submits bind:this={root}>
   {#if hasSwitch}
     <button
       class="button quiet switch"

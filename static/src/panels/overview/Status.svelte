@@ -12,19 +12,31 @@ One sentence about an outage, or else about the effect of the latest action. Its
   import Popover from '../../widgets/Popover.svelte';
   import { CurrentStatus } from './current.svelte';
   import Problems from './Problems.svelte';
+  import { introductionOf } from './status';
   import Stream from './Stream.svelte';
 
   /** With `shared`, the problems are in the card beside the stage. Otherwise they open in a popover, with the events. */
-  let { shared }: { shared?: CurrentStatus | undefined } = $props();
+  let { shared, introduces = false }: { shared?: CurrentStatus | undefined; introduces?: boolean } = $props();
   /** A longer sentence may need a third line beside the buttons. */
   const LONG_EM = 48;
   const app = useApp();
   const own = untrack(() => new CurrentStatus(app));
   const current = $derived(shared ?? own);
-  const { headline, detail, alarming } = $derived(current.status);
+  const { alarming, topic } = $derived(current.status);
+  const mayKill = $derived(app.canAct && (app.allowedCommands?.includes('kill-node') ?? true));
+  const introduction = $derived(introduces && !app.hasActed && introductionOf(app.state, current.status, mayKill));
+  const { headline, detail } = $derived(introduction || current.status);
   const count = $derived(current.causes.length);
   const label = $derived(count > 0 ? formatMessage('episode', 'problems', { count }) : ui('why-short'));
   const paused = $derived(app.live && !app.playing && !isRecorded(app));
+
+  let announcedTopic = untrack(() => topic);
+  let announcement = $state('');
+  $effect(() => {
+    if (topic === '' || topic === announcedTopic) return;
+    announcedTopic = topic;
+    announcement = untrack(() => current.status.headline + current.status.detail);
+  });
 
   function showProblems(): void {
     current.tab = 'problems';
@@ -45,6 +57,7 @@ One sentence about an outage, or else about the effect of the latest action. Its
     </Popover>
   {/if}
 </div>
+<span class="sr" aria-live="polite" data-status-announcement>{announcement}</span>
 
 <style>
   .status {

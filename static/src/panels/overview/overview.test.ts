@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { episode, machine, reportWith, stateOf, storage } from '../../model/fixture';
 import type { Fields } from '../../model/state';
 import { quickActions } from './actions';
-import { statusOf } from './status';
+import { introductionOf, statusOf } from './status';
 
 const NODES = ['s1', 's2', 's3', 's4', 's5'];
 
@@ -65,6 +65,22 @@ describe('the status sentence', () => {
     const node = { ...storage(...NODES.map((one): [string] => [one])), api1: { role: 'api', state: api } };
     const fault = statusOf(cluster('s1', [], { node, ...kinds }), reportWith(), 0).problems.at(-1)!;
     expect(fault.note).toBe(expected);
+  });
+
+  it.each([
+    [[], 150_000, true, '5 simulated machines keep one log. s1 is the leader. Kill it, and see what happens. The network is slowed so that you can see its messages.'],
+    [[], 200, false, '5 simulated machines keep one log. s1 is the leader.'],
+    [['s2'], 150_000, true, ''],
+  ])('introduces a cluster with %j down and a delay of %i µs (may kill: %s)', (down, within_us_min, mayKill, expected) => {
+    const state = cluster('s1', down, { run: { run: { constants: { heartbeat_us: 1, within_us_min } } } });
+    const { headline = '', detail = '' } = introductionOf(state, statusOf(state, reportWith(), 0), mayKill) ?? {};
+    expect(headline + detail).toBe(expected);
+  });
+
+  it('changes its topic with the news, but not with a counter', () => {
+    const outage = reportWith([episode('no-leader', 1e6, { down_since_us: 1e6 })]);
+    const topics = [statusOf(cluster('s1'), reportWith(), 0), statusOf(cluster('', ['s1']), outage, 2e6), statusOf(cluster('', ['s1'], prevote), outage, 4e6), statusOf(cluster('s3', ['s1']), reportWith(), 5e6)].map(({ topic }) => topic);
+    expect(topics.map((topic) => topics.indexOf(topic))).toEqual([0, 1, 1, 3]);
   });
 
   it('explains a lost quorum', () => {

@@ -8,7 +8,7 @@ const isOngoing = ({ episode }: Problem): boolean => episode?.to_us === null;
 const hasKind = (problem: Problem, ...kinds: string[]): boolean =>
   isOngoing(problem) && kinds.includes(problem.episode!.kind);
 
-const isAboutTraffic = ({ episode }: Problem): boolean =>
+export const isAboutTraffic = ({ episode }: Problem): boolean =>
   isBackgroundName(episode?.affected[0]?.replace('Job/', ''));
 
 /** New work that cannot start harms nothing that runs. It can stay for ever, and would hide every later action. */

@@ -27,6 +27,7 @@ import {
   hasLeaders,
   isKubernetesStopped,
   isManual,
+  isSlowed,
   isUp,
   list,
   number,
@@ -38,7 +39,7 @@ import { waitText } from '../cluster/task_retries';
 import { activeFaults } from '../faults/scene';
 import { addNode } from '../tasks/commands';
 import { hasTargetPort, selectingServices } from '../tasks/workload_facts';
-import { latestSeq, ranked } from './ranking';
+import { isAboutTraffic, latestSeq, ranked } from './ranking';
 
 export type Repair = Required<ProblemEntity>['repairs'][number];
 
@@ -65,6 +66,8 @@ export interface Status {
   /** The rest of the line, which is not bold. */
   detail: string;
   explanation: string;
+  /** It changes with what the line tells, but not with its counters. It is "" if that is the traffic. */
+  topic: string;
   alarming: boolean;
   /** There may be problems that are not listed. */
   isUnknown: boolean;
@@ -360,7 +363,28 @@ function fullTitle(worst: Problem, problems: readonly Problem[]): string {
   return formatMessage('episode', 'fault-down', { affected, count: all.length });
 }
 
-/** Describe the state in one sentence. hidesFaults: finding them is the task of a challenge. */
+function topicOf(state: Entities, worst: Problem): string {
+  const { status, leader } = healthOf(state);
+  return isAboutTraffic(worst) ? '' : worst.isReplicaOutage ? status : `${worst.key} ${leader}`;
+}
+
+/** Say what a healthy cluster is, for a visitor who has not acted yet. Return undefined if there is other news. */
+export function introductionOf(
+  state: Entities,
+  { problems, isUnknown }: Status,
+  mayKill: boolean,
+): Pick<Status, 'headline' | 'detail'> | undefined {
+  const { status, leader, members } = healthOf(state);
+  if (status !== 'healthy' || leader === '' || problems.length > 0 || isUnknown) return undefined;
+  const detail = sentences(
+    ui('overview-leader', { node: leader }),
+    mayKill && ui('overview-invitation'),
+    isSlowed(state) && ui('overview-slowed'),
+  );
+  return { headline: ui('overview-introduction', { count: members.length }), detail: ` ${detail}` };
+}
+
+ hidesFaults: finding them is the task of a challenge. */
 export function statusOf(
   state: Entities,
   report: Report,
@@ -400,6 +424,7 @@ export function statusOf(
       headline: usual,
       detail: ` ${unknown || how}`,
       explanation,
+      topic: usual,
       alarming: false,
       isUnknown,
       problems,
@@ -413,6 +438,7 @@ export function statusOf(
     headline: clause(fullTitle(worst, problems)),
     detail: continued + punctuation('stop'),
     explanation,
+    topic: topicOf(state, worst),
     alarming,
     isUnknown,
     problems,

@@ -152,6 +152,10 @@ const areIn =
 const isWithin = (count: number, most: number): boolean => count >= 1 && count <= most;
 
 export const PROBLEM_CHECKS: Checks = {
+  'ui-overview-introduction': ({ count }, log) =>
+    count === log.members.length && activeFaults(log).size === 0,
+  'ui-overview-invitation': (_, log) => log.leader !== '',
+  'ui-overview-slowed': (_, log) => log.constants.within_us_min > 10_000,
   'episode-fault-down': areIn('down'),
   'episode-fault-paused': areIn('paused'),
   'episode-fault-blank': ({ affected }, log) => activeFaults(log).has(`blank/${affected}`),

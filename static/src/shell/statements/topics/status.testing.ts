@@ -5,7 +5,7 @@ import { nodeFailures } from '../../../model/evictions';
 import { reportOf } from '../../../model/report';
 import { servicesOf } from '../../../model/services';
 import { causesOf, effectOf } from '../../../panels/overview/causes';
-import { statusOf } from '../../../panels/overview/status';
+import { introductionOf, statusOf } from '../../../panels/overview/status';
 import { barScene, spansOf, withSuccessors } from '../../../panels/playback/scene';
 import { TIMELINE_CHECKS, TIMELINE_RELATIONS } from '../checks/downtime.testing';
 import { PROBLEM_CHECKS, PROBLEM_RELATIONS } from '../checks/problems.testing';
@@ -62,6 +62,9 @@ export const status: Topic = {
       { place: 'status', text: shown.headline + shown.detail, data: { ...lead, alarming: shown.alarming } },
       { place: 'explanation', text: shown.explanation },
     ];
+    const introduction = introductionOf(state, shown, true);
+    if (introduction)
+      items.push({ place: 'introduction', text: introduction.headline + introduction.detail });
     for (const row of causesOf(shown.problems)) {
       for (const problem of row.problems) {
         const text = [problem.title, problem.facts, problem.note].filter(Boolean).join(' | ');
