@@ -19,7 +19,7 @@ import { RunReport } from './run_report.svelte';
 import { Toasts, type SendOptions } from './toasts.svelte';
 import { localStore } from '../wire/storage';
 
-const ACTED_KEY = 'synod.acted';
+const ACTED_KEY = 'synod-acted';
 export { appContext, provideApp, useApp } from './context';
 
 export interface Selection {

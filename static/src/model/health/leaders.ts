@@ -1,6 +1,6 @@
 /** Who leads, who claims to, and whose campaign can succeed. See app/checking/health/leaders.py. */
 import { compareBallots, isBallot, type Ballot } from '../../i18n';
-import { isUp, memoizeByKinds, record, text, type Entities } from '../state';
+import { isUp, memoizeByKinds, record, number, text, type Entities } from '../state';
 import { isTest } from '../test_run';
 import { Replicas } from './replicas';
 
@@ -70,6 +70,9 @@ export const leaderOf = memoizeByKinds([...QUORUM_KINDS, 'tally'], (state): stri
 });
 
 export const hasHadLeader = (state: Entities): boolean => state.get('tally', 'leadership') !== undefined;
+
+/** Return when the present leader began to lead, or 0 if there is none. */
+export const leaderSinceUs = (state: Entities): number => number(state.get('tally', 'leadership')?.since_us);
 
 /** Return the voters that reach enough others to be elected. */
 export function viableCandidates(state: Entities): string[] {

@@ -5,7 +5,7 @@ import { punctuation } from '../../i18n/language';
 import { failureSentence } from '../../model/eviction_text';
 import { NO_FAILURES, type NodeFailures } from '../../model/evictions';
 import { healthOf } from '../../model/health';
-import { rejects, viableCampaign, viableCandidates } from '../../model/health/leaders';
+import { leaderSinceUs, rejects, viableCampaign, viableCandidates } from '../../model/health/leaders';
 import { statusLine } from '../../model/health/text';
 import { loadOf } from '../../model/load';
 import { podsOf } from '../../model/objects';
@@ -130,7 +130,7 @@ function isHarmless(
   { kind, affected = [], details = {}, cause }: Partial<ProblemEntity>,
 ): boolean {
   // A change of leader since the fault began may be its effect.
-  if (number(state.get('tally', 'leadership')?.since_us) > (cause?.at_us ?? Infinity)) return false;
+  if (leaderSinceUs(state) > (cause?.at_us ?? Infinity)) return false;
   const { problems, degradedBy } = healthOf(state);
   const isInQuorum = (node: string): boolean =>
     state.get('node', node)?.role === 'storage' && !problems[node]?.endsWith('cut-off');
@@ -384,7 +384,7 @@ export function introductionOf(
   return { headline: ui('overview-introduction', { count: members.length }), detail: ` ${detail}` };
 }
 
- hidesFaults: finding them is the task of a challenge. */
+/** Describe the state in one sentence. hidesFaults: finding them is the task of a challenge. */
 export function statusOf(
   state: Entities,
   report: Report,

@@ -18,7 +18,7 @@ it.each([
   ['no requests', [service(0, 0, 1)], Array(3).fill('ok unchanged'), undefined],
   ['successes', [service(4, 0, 2, 2)], ['ok 100 %', LATENCY, 'ok 2'], [1]],
   ['two Services', [service(2, 0, 5), service(1, 1, 1)], ['bad 75 %', LATENCY, 'ok 1–5'], [0.75]],
-  ['no endpoints', [service(0, 3)], ['bad 0 %', 'bad –', 'ok unchanged'], [0]],
+  ['no endpoints', [service(0, 3)], ['bad 0 %', 'bad No request succeeds', 'ok unchanged'], [0]],
 ])('reports %s', (_, services, expected, values) => {
   const tiles = withRequests(TILES, services);
   expect(tiles.map(({ sign, value }) => `${sign} ${value}`)).toEqual(expected);

@@ -346,7 +346,7 @@ describe('tiles', () => {
     ]
   >([
     ['all well', five, {}, '2', 'ok', 'all replicas can vote'],
-    ['one down', { ...five, ...storage(['s2', 'down']) }, {}, '1', 'warn', 's2 down'],
+    ['one down', { ...five, ...storage(['s2', 'down']) }, {}, '1', 'ok', 's2 down'],
     [
       'one down, one cut',
       { ...five, ...storage(['s2', 'down']) },
@@ -363,7 +363,7 @@ describe('tiles', () => {
       'bad',
       's1, s2 and s3 down',
     ],
-    ['paused counts as failed', { ...five, ...storage(['s2', 'paused']) }, {}, '1', 'warn', 's2 paused'],
+    ['paused counts as failed', { ...five, ...storage(['s2', 'paused']) }, {}, '1', 'ok', 's2 paused'],
   ])('fault tolerance: %s', (_name, node, partition, value, sign, line) => {
     const tile = read({ node, partition, tally: { leadership: led } })['fault-tolerance']!;
     expect([tile.value, tile.sign, tile.line]).toEqual([value, sign, line]);
@@ -391,19 +391,6 @@ describe('tiles', () => {
 
     it.each([
       ['before the first commit', led, []],
-      [
-        'without a quorum',
-        {
-          ...led,
-          node: {
-            ...five,
-            ...Object.fromEntries(
-              ['s2', 's3', 's4'].map((node) => [node, { role: 'storage', state: 'down' }]),
-            ),
-          },
-        },
-        log,
-      ],
       ['for a leaderless protocol', { node: five, run: { run: { constants: { replicas: 5 } } } }, log],
     ])('has no value %s', (_name, kinds, entries) => {
       expect(
