@@ -54,7 +54,6 @@ The toolbar of Details: notices, the tabs, and buttons for charts and shortcuts.
     min-height: calc(38px * var(--zoom));
     padding: 0 var(--s-3);
     border-bottom: 1px solid var(--line);
-    font-size: var(--t-13);
   }
   .notices {
     flex: 1 1 0;

@@ -52,6 +52,7 @@ The tabs of Details. One wide and one narrow panel can be open together. A tab's
   {#each panels as panel (panel.id)}
     {@const selected = opened.includes(panel)}
     <button
+      class="button quiet"
       role="tab"
       id="tab-{panel.id}"
       class:marked={panel.id === 'inspector' && app.selection !== null && !selected}
@@ -75,29 +76,11 @@ The tabs of Details. One wide and one narrow panel can be open together. A tab's
   .tabs {
     display: flex;
     flex-wrap: wrap;
-    align-self: stretch;
     min-width: 0;
   }
   button {
-    position: relative;
-    display: flex;
-    align-items: center;
-    min-height: 36px;
-    padding-left: 8px;
-    border-block: 2px solid transparent;
-    color: var(--ink-3);
-    font-weight: 600;
-    white-space: nowrap;
-  }
-  button:hover {
-    color: var(--ink);
-  }
-  [aria-selected='true'] {
-    color: var(--ink);
-    border-bottom-color: var(--ink);
-  }
-  button:focus-visible {
-    outline-offset: -3px;
+    gap: 0;
+    padding-right: 0;
   }
   /* Its place is always reserved, so that no tab moves. */
   .close {

@@ -91,7 +91,7 @@ The key events and the users' reads and writes, newest first, each with its caus
 <h2 class="sr">{ui('view-events')}</h2>
 <div class="sub">
   <label class="raw"><input type="checkbox" bind:checked={raw} />{ui('raw')}</label>
-  <label class="filter"><Icon name="search" size={14} /><input type="text" bind:this={field} bind:value={filter} onkeydown={onFilterKeydown} aria-label={ui('filter-events')} placeholder={ui('filter')} /><kbd>/</kbd></label>
+  <label class="filter"><Icon name="search" size={14} /><input class="field" type="text" bind:this={field} bind:value={filter} onkeydown={onFilterKeydown} aria-label={ui('filter-events')} placeholder={ui('filter')} /><kbd>/</kbd></label>
 </div>
 <p class="sr" aria-live="polite">{announcement}</p>
 {#if raw}
@@ -103,7 +103,7 @@ The key events and the users' reads and writes, newest first, each with its caus
       {#each rows as { row, highRate, key }, at (key)}
         <li class:cur={at === 0 && !app.live} class:lit={row.node !== '' && app.hover === row.node}
           onpointerenter={() => (app.hover = row.node || null)} onpointerleave={() => (app.hover = null)}>
-          <button class="when" aria-label={ui('go-to-moment', { at: instantText(row.atUs) })} onclick={() => go(row)}><time>{instantText(row.atUs)}</time></button>
+          <button class="when link" aria-label={ui('go-to-moment', { at: instantText(row.atUs) })} onclick={() => go(row)}><time>{instantText(row.atUs)}</time></button>
           <EventGlyph name={row.glyph} />
           <div>
             <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_noninteractive_element_interactions -->
@@ -124,13 +124,10 @@ The key events and the users' reads and writes, newest first, each with its caus
   .raw { display: flex; gap: 4px; align-items: center; color: var(--ink-3); font-size: var(--t-12); cursor: pointer; white-space: nowrap; }
   .raw input { accent-color: var(--ink-2); }
   .filter { flex: 1; display: flex; gap: 6px; align-items: center; color: var(--ink-3); font-size: var(--t-12); min-width: 0; }
-  .filter input { flex: 1; width: 84px; min-width: 0; height: 24px; background: none; border: 0; border-bottom: 1px solid transparent; padding: 0 2px; }
-  .filter input::placeholder { color: var(--ink-3); }
-  .filter input:focus { outline: none; border-bottom-color: var(--accent-ink); }
+  .filter input { flex: 1; width: 84px; }
   .scroll { padding-bottom: 8px; }
   li { display: grid; grid-template-columns: minmax(50px, auto) 18px minmax(0, 1fr); gap: 8px; padding: 4px var(--s-4) 5px; }
-  .when { align-self: start; text-align: left; border-radius: 2px; }
-  .when:hover { text-decoration: underline; }
+  .when { align-self: start; text-align: left; }
   time { font: 500 var(--t-12)/19px var(--font-data); color: var(--ink-3); }
   p { line-height: 18px; color: var(--ink-2); cursor: pointer; overflow-wrap: anywhere; }
   p :global(b) { color: var(--ink); font-weight: 600; }

@@ -213,7 +213,9 @@ The page at /runs, which lists and searches the recorded runs, with the viewer's
     </label>
   {/if}
   {#if app.canCreate}
-    <footer><button class="link" onclick={() => (showLinks = true)}>{compareText('links')}</button></footer>
+    <footer>
+      <button class="button quiet" onclick={() => (showLinks = true)}>{compareText('links')}</button>
+    </footer>
   {/if}
   {#if showLinks}<StoredLinks onclose={() => ((showLinks = false), void load())} />{/if}
   {#if creating}<NewRun from={creating} {scenarios} onclose={() => (creating = undefined)} />{/if}
