@@ -158,3 +158,26 @@ def test_layout_is_remembered_and_restored_by_back_and_forward(
     button(overview, "ui-nav-details").click()
     overview.goto(f"{server.url}/r/{run}")
     expect(panels).to_be_visible()
+
+
+def test_first_kill_by_keyboard_is_announced_and_keeps_the_focus(
+    overview: Page, server: ServerProcess
+) -> None:
+    status, announcement = overview.locator("[data-status] p"), overview.locator("[data-status-announcement]")
+    expect(status).to_contain_text(text("ui-overview-invitation"))
+    expect(announcement).not_to_contain_text(text("ui-overview-invitation"))
+
+    kill = button(overview, "ui-overview-kill-leader")
+    kill.press("Enter")
+    expect(announcement).to_contain_text("No working leader")
+    expect(kill).to_be_disabled()
+    expect(kill).to_be_focused()
+    overview.keyboard.press("Enter")
+
+    advance(overview, server, 10)
+    expect(announcement).to_have_text(re.compile(r"s\d is down; s\d is the leader"))
+    expect(kill).to_be_enabled()
+    button(overview, "ui-overview-restart-one", node=announcement.text_content()[:2]).press("Enter")
+    expect(kill).to_be_focused()
+    advance(overview, server, 5)
+    expect(status).to_contain_text(text("ui-overview-healthy", q2=3, members=5))

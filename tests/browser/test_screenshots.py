@@ -81,13 +81,13 @@ def words_in_svg(page: Page, part: str) -> set[str]:
 
 
 def test_svg_of_the_stage_and_of_a_panel_contains_text_and_paths(dashboard: Page) -> None:
-    on_stage = {text("ui-cluster-queue"), *text("ui-overview-leader", node="s1").split()}
+    on_stage = {*text("ui-cluster-compute").split(), *text("ui-overview-leader", node="s1").split()}
     expect(Dashboard(dashboard).open("spacetime").locator("canvas").first).to_be_visible()
     dashboard.get_by_role("button", name=text("ui-nav-share"), exact=True).click()
     assert on_stage <= words_in_svg(dashboard, "ui-keys-cluster")
     in_panel = words_in_svg(dashboard, "ui-view-spacetime")
     assert {"s1", "s5"} <= in_panel
-    assert text("ui-cluster-queue") not in in_panel
+    assert text("ui-cluster-compute").split()[0] not in in_panel
 
 
 def check_one_second_of_video(page: Page, extension: str) -> None:

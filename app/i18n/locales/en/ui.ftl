@@ -227,8 +227,8 @@ ui-overview-introduction = { $count ->
     [one] One simulated machine keeps a log.
    *[other] { $count } simulated machines keep one log.
   }
-ui-overview-invitation = Kill it, and see what happens.
-ui-overview-slowed = The network is slowed so that you can see its messages.
+ui-overview-invitation = Try killing it.
+ui-overview-slowed = The network is slowed to show messages.
 ui-overview-timers-running = The followers' election timers are running down.
 ui-overview-candidate = { $node } timed out and started an election.
 ui-overview-successor = { $node } is campaigning to take over.

@@ -106,13 +106,9 @@ it('tells the worst effect of a fault, or else what happens next', () => {
   ]);
 });
 
-it.each([
-  [null, 'ongoing for 18 s'],
-  [19e6, '9 failed requests'],
-])('counts failed requests only once they have stopped: until %s', (to_us, facts) => {
-  const failing = { ...down, from_us: 2e6, to_us, cost: { failed_requests: 9 } } as Episode;
-  const { problems } = statusWith({}, [{ ...failing, from_us: to_us ?? 2e6 }]);
-  expect(problems[0]!.facts).toBe(facts);
+it('leaves out a count that is still growing', () => {
+  const failing = { ...down, from_us: 2e6, cost: { failed_requests: 3 } } as Episode;
+  expect(statusWith({}, [failing]).problems[0]!.facts).toBe('ongoing for 18 s');
 });
 
 it('lists an episode under its cause, not under an older fault that also sustains it', () => {

@@ -60,8 +60,10 @@ function repairsOf(problems: readonly Problem[]): Repair[] {
 export function effectOf([lead, ...effects]: readonly Problem[]): string {
   const worst = effects.find((one) => !isFault(one));
   if (worst === undefined) return sentences(lead!.note);
-  const title = worst.title.replace(/[.。]$/, '');
-  return sentences(formatMessage('stream', 'effect', { title, facts: worst.facts ?? '' }));
+  const { title, facts } = worst;
+  return sentences(
+    facts ? formatMessage('stream', 'effect', { title: title.replace(/[.。]$/, ''), facts }) : title,
+  );
 }
 
 /** Return the rows in the order of their worst problems. */

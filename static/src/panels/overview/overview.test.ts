@@ -68,7 +68,7 @@ describe('the status sentence', () => {
   });
 
   it.each([
-    [[], 150_000, true, '5 simulated machines keep one log. s1 is the leader. Kill it, and see what happens. The network is slowed so that you can see its messages.'],
+    [[], 150_000, true, '5 simulated machines keep one log. s1 is the leader. Try killing it. The network is slowed to show messages.'],
     [[], 200, false, '5 simulated machines keep one log. s1 is the leader.'],
     [['s2'], 150_000, true, ''],
   ])('introduces a cluster with %j down and a delay of %i µs (may kill: %s)', (down, within_us_min, mayKill, expected) => {

@@ -26,7 +26,7 @@ function openingOf(state: Entities, landmarks: readonly Landmark[]): Set<Landmar
   );
 }
 
-/** Return whether a chosen entry writes only keys that the scenario writes, and that the user has not written yet. */
+/** Return whether a chosen entry has only the scenario's writes, to keys that the user has not written yet. */
 function isOwnWrite(state: Entities, { seq, fields }: Landmark, commands: readonly Landmark[]): boolean {
   const run = state.get('run', 'run');
   const hasLoad = Boolean(at(run, 'constants', 'per_1000_s'));
@@ -37,7 +37,7 @@ function isOwnWrite(state: Entities, { seq, fields }: Landmark, commands: readon
       return mark.seq < seq && mayWrite && requested === key;
     });
   return keyWrites(list(fields.value)).every(
-    ([, key]) => (hasLoad || list(run?.own_keys).includes(key)) && !isRequested(key),
+    ([, key, value]) => (hasLoad || list(run?.own_writes).includes(`${key}=${value}`)) && !isRequested(key),
   );
 }
 

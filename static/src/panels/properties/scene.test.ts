@@ -299,7 +299,7 @@ describe('tiles', () => {
         { costs: { ...costs, writeUs: undefined } },
         '500 ms per read',
       ],
-      ['has no value without a leader', { node: five }, { costs }, '– '],
+      ['says so without a leader', { node: five }, { costs }, 'No writes commit'],
     ])('%s', (_name, kinds, more, expected) => {
       const { value, unit } = read(kinds, [], more).performance!;
       expect(`${value} ${unit}`).toBe(expected);

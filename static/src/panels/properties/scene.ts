@@ -30,7 +30,7 @@ export interface Tile {
   chart: Chart;
   /** Replaces the usual definition. */
   definition?: string;
-  /** The outage of a workload that it times. */
+  /** The episode that it describes. */
   episode?: Episode;
 }
 
@@ -120,7 +120,7 @@ function availability({ state, nowUs, stats, report, outage: span = outageText(r
   const clients = usersOf(state);
   const reached = clients.filter((node) => !cutOffClients.includes(node)).length;
   if (reached < clients.length) return { ...tile, unit: ui('unit-some-clients', { count: reached, total: clients.length }) };
-  if (worst && worst.severity !== 'warning') return { ...tile, line: episodeTitle(worst, state) };
+  if (worst && worst.severity !== 'warning') return { ...tile, episode: worst, line: episodeTitle(worst, state) };
   const line =
     answered === undefined ? ui('no-ops-yet') : ui('ops-answered', { share: percentText(answered) });
   const recent = (counts: readonly number[]): number => counts.slice(-RECENT_BINS).reduce((sum, count) => sum + count, 0);

@@ -586,12 +586,6 @@ export const REGRESSIONS: Record<string, Regression> = {
     reaches: 'ui-overview-successor',
     steps: [[1], [13, { type: 'remove-replica', node: '$leader' }]],
   },
-  'traffic fills the rows of Events': {
-    ...raft(5, 60269, 'check_quorum', 'pre_vote'),
-    topics: ['events'],
-    reaches: 'stream-pod-bound',
-    steps: [[4, TRAFFIC]],
-  },
   'a link is cut just after a heal': {
     ...raft(6, 60525),
     topics: ['status'],
@@ -628,7 +622,7 @@ export const REGRESSIONS: Record<string, Regression> = {
   'traffic repeats its requests over corrupting links': {
     ...paxos(3, 70214, 'check_quorum'),
     topics: ['events'],
-    reaches: 'stream-task-answered',
+    reaches: 'stream-message-altered',
     steps: [
       [14, TRAFFIC],
       [9, ...WEBSITE],

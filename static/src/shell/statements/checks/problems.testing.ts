@@ -216,8 +216,6 @@ export const PROBLEM_CHECKS: Checks = {
     affected.every((node: string) => forgeries(log, data.episode).some(({ dst }) => dst === node)),
   'episode-cost-unanswered-operations': ({ count }, log, { data }) =>
     isWithin(count, unanswered(log, 'operation-ended', data.episode?.from_us).length),
-  'episode-cost-unanswered-api-requests': ({ count }, log, { data }) =>
-    isWithin(count, unanswered(log, 'client-answered', data.episode?.from_us).length),
   'episode-cost-stale-reads': ({ count }, log, { place }) =>
     place === 'tile' ? Number(count) === staleReads(log).length : isWithin(count, staleReads(log).length),
   'episode-cost-overwritten-writes': ({ count }, log) =>

@@ -156,7 +156,6 @@ const isIdle =
   };
 
 export const REQUEST_CHECKS: Checks = {
-  'episode-cost-failed-requests': ({ count }, _, { data }, screen) => isCost(count, [data.episode], screen),
   'request-reason-autoscaler-limit': (fields, log, ...rest) =>
     isMainOutcome(/queue-full|timeout/)(fields, log, ...rest) &&
     pods

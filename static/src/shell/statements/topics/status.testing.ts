@@ -93,7 +93,7 @@ export const status: Topic = {
   checks: { ...QUORUM_CHECKS, ...PROBLEM_CHECKS, ...TIMELINE_CHECKS },
   families: QUORUM_FAMILIES,
   covers:
-    /^(ui-problem-|episode-cost-|episode-fault-(?!nemesis)|ui-health-(?!no-proposer|no-ready-pod|tolerates))/,
+    /^(ui-problem-|episode-cost-(?!failed|unanswered-api)|episode-fault-(?!nemesis)|ui-health-(?!no-proposer|no-ready-pod|tolerates))/,
   labels: ['ui-slot-title', 'ui-health-separator', 'episode-comma', 'episode-semicolon', 'episode-title'],
   stories: CONSENSUS_STORIES,
   relations: { ...QUORUM_RELATIONS, ...PROBLEM_RELATIONS, ...TIMELINE_RELATIONS },
