@@ -611,7 +611,7 @@ export const REGRESSIONS: Record<string, Regression> = {
   'a failing disk crashes a replica that then restarts': {
     ...raft(9, 70013, 'pre_vote'),
     topics: ['status'],
-    reaches: 'episode-action-node-crashed',
+    reaches: 'fault-failing-disk-sentence',
     steps: [
       [4, TRAFFIC],
       [1, { type: 'put-key', client: 'w1', key: 'x', value: 'v1', via: '$follower' }],
