@@ -64,7 +64,8 @@ class Frames:
     def send(self) -> None:
         """Send the buffered entries to the sink. An empty frame reports that time has passed."""
         pace, tail, world = self._pace, self._run_state.tail, self._run_state.world
-        status = (tail.head_seq, world.now_us, pace.playing, pace.speed, self._sink.watched(self._run))
+        playback = (pace.playing, pace.speed, pace.slow_motion)
+        status = (tail.head_seq, world.now_us, playback, self._sink.watched(self._run))
         if status == self._last_sent:
             return
         self._last_sent = status
@@ -108,4 +109,5 @@ class Frames:
             digest=digest,
             entries=entries,
             pace_changes=pace.changes,
+            slow_motion=pace.slow_motion,
         )

@@ -295,6 +295,8 @@ class LiveRun:
             return
         pace, now_us = self.pace, self.run_state.world.now_us
         pace.changes += 1
+        if speed is not None or step is not None:
+            pace.slow_motion = 0.0
         if speed is not None:
             assert SPEED_MIN <= speed <= SPEED_MAX, f"speed {speed} is validated by the caller"
             pace.speed = 1.0 if self._feed is not None and self._feed.real_time else speed
@@ -312,6 +314,13 @@ class LiveRun:
             # Viewers have seen nothing later, so a paused run resumes exactly here after a restart.
             self._leased_us = now_us
         self._record(lambda: self._journal.pace(pace.playing, pace.speed, self._leased_us))
+
+    def set_slow_motion(self, speed: float) -> None:
+        """Limit the speed for a few seconds, or end that with 0. A run above 1x, or with a script or a feed, ignores it."""
+        self.lane.wait()
+        if self.pace.speed <= 1 and self.director is None and self._feed is None and not self._step:
+            self.pace.set_slow_motion(speed, self.run_state.world.now_us, self._clock())
+            self.frames.make_due()
 
     def flush(self) -> None:
         """Write all buffered entries to the database."""

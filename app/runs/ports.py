@@ -345,7 +345,7 @@ class Frame(Struct, frozen=True):
 
     first_seq: the seq of the first entry; `head_seq + 1` if there are none.
     digest: the log's digest at `head_seq`.
-    pace_changes: see `app.runs.pace`.
+    pace_changes, slow_motion: see `app.runs.pace`.
     """
 
     run: str
@@ -358,6 +358,7 @@ class Frame(Struct, frozen=True):
     digest: str
     entries: tuple[bytes, ...]
     pace_changes: int = 0
+    slow_motion: float = 0.0
 
 
 class Keyframe(Struct, frozen=True):

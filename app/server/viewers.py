@@ -174,6 +174,15 @@ class ViewerService:
         """Change playback and return the acknowledgement."""
         return self._respond(lambda: {"run": self._runs.set_pace(run, playing, speed, step)}, in_loop=False)
 
+    def set_slow_motion(self, run: str, speed: float) -> Response:
+        """Limit a live run's speed for a few seconds, and return the acknowledgement."""
+
+        def limit(live: LiveRun) -> Response:
+            live.set_slow_motion(speed)
+            return {}
+
+        return self._respond(lambda: self._runs.call_on_run(run, limit), in_loop=False)
+
     def _respond(self, work: Callable[[], Response], in_loop: bool = True) -> Response:
         try:
             return {"ok": True, **(self._runs.call_in_loop(work) if in_loop else work())}

@@ -29,6 +29,36 @@ def test_virtual_time_follows_real_time(harness: RegistryHarness) -> None:
     assert run.run_state.world.now_us == pytest.approx(14_000_000, abs=600_000)
 
 
+def test_slow_motion_changes_only_the_pacing(harness: RegistryHarness) -> None:
+    usual, slowed = harness.new(), harness.new()
+    slowed.set_slow_motion(0.1)
+    harness.advance(1.0)
+    assert slowed.run_state.now_us == pytest.approx(usual.run_state.now_us / 10, abs=10_000)
+    assert [frame.slow_motion for frame in harness.sink.frames if frame.run == slowed.run][-1] == 0.1
+    assert (slowed.meta()["speed"], harness.archive.get(slowed.run).speed) == (1, 1)
+    for run in (usual, slowed):
+        run.set_pace(step=parse_until("2s"))
+    harness.advance(2.5)
+    assert (slowed.run_state.now_us, slowed.run_state.digest) == (2_000_000, usual.run_state.digest)
+
+
+@pytest.mark.parametrize(
+    ("before", "after", "slow_motion"),
+    [
+        pytest.param({"speed": 2}, {}, 0, id="not above 1x"),
+        pytest.param({"speed": 0.5}, {}, 0.1, id="below 1x"),
+        pytest.param({}, {"speed": 1}, 0, id="a chosen speed ends it"),
+        pytest.param({}, {"playing": False}, 0.1, id="a pause does not"),
+    ],
+)
+def test_slow_motion_yields_to_the_playback_controls(harness, before, after, slow_motion):
+    run = harness.new()
+    run.set_pace(**before)
+    run.set_slow_motion(0.1)
+    run.set_pace(**after)
+    assert run.pace.slow_motion == slow_motion
+
+
 def test_frames_contain_every_entry_once_in_order(harness: RegistryHarness) -> None:
     run = harness.new()
     harness.advance(FOUR_S)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from app.runs.pace import LAG_S_MAX, Pace
+from app.runs.pace import LAG_S_MAX, SLOW_MOTION_S, Pace
 
 
 @pytest.mark.parametrize(
@@ -19,6 +19,27 @@ def test_target(speed: float, elapsed_s: float, target_us: int) -> None:
     pace = Pace(True, speed)
     pace.rebase(0, 0.0)
     assert pace.target_us(0, elapsed_s) == target_us
+
+
+@pytest.mark.parametrize(
+    ("speed", "slow_motion", "target_us"),
+    [(1.0, 0.1, 50_000), (0.05, 0.1, 25_000), (1.0, 0.0, 500_000)],
+)
+def test_slow_motion_only_lowers_the_speed(speed: float, slow_motion: float, target_us: int) -> None:
+    pace = Pace(True, speed)
+    pace.set_slow_motion(slow_motion, 0, 0.0)
+    assert (pace.target_us(0, 0.5), pace.speed) == (target_us, speed)
+
+
+def test_slow_motion_ends_unless_it_is_requested_again() -> None:
+    pace, world_us, slow_s = Pace(True, 1.0), 0, []
+    for tenths in range(100):
+        if tenths in (0, 20):
+            pace.set_slow_motion(0.1, world_us, tenths / 10)
+        world_us = pace.target_us(world_us, tenths / 10)
+        slow_s += [tenths / 10] if pace.slow_motion else []
+    assert slow_s[-1] == pytest.approx(2 + SLOW_MOTION_S, abs=0.2)
+    assert pace.rate == 1
 
 
 def test_paused_run_does_not_advance() -> None:

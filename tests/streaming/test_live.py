@@ -231,6 +231,7 @@ def test_step_advances_by_one_instant(server: ServerProcess, run: str, watch: An
         pytest.param("move", {"run": "{run}", "to": "none"}, "run-unknown", id="move to unknown run"),
         pytest.param("pace", {"run": "{run}", "speed": 1e9}, "speed-range", id="too fast"),
         pytest.param("pace", {"run": "{run}", "speed": float("nan")}, "speed-range", id="NaN speed"),
+        pytest.param("slow_motion", {"run": "{run}", "speed": 2}, "slow-motion-range", id="fast motion"),
         pytest.param("pace", {"run": "{run}", "step": "giant"}, "event-malformed", id="unknown step"),
         pytest.param("unicorn", {"run": "{run}"}, "event-unknown", id="unknown event"),
         pytest.param("garbage", b"\x00", "packet-malformed", id="garbage"),

@@ -113,6 +113,7 @@ EVENTS: dict[str, dict[str, tuple[tuple[str, ...], dict[str, Any]]]] = {
         "join": (READERS, {}),
         "command": (DRIVERS, {"id": "1", "command": {"type": "kill-node", "node": "s1"}}),
         "pace": (DRIVERS, {"speed": 2}),
+        "slow_motion": (DRIVERS, {"speed": 0}),
         "say": (DRIVERS, {"text": "Hello"}),
         "move": (DRIVERS, {}),
         "leave": ((*READERS, "other-run"), {}),

@@ -138,7 +138,7 @@ def test_every_route_with_a_student_token(room: Class, whose: str) -> None:
 def test_every_socket_event_with_a_student_token(room: Class) -> None:
     student = room.join()
     allowed = {
-        student.sandbox(): {"join", "command", "pace", "say", "leave"},
+        student.sandbox(): {"join", "command", "pace", "slow_motion", "say", "leave"},
         room.run: {"join", "leave"},
         room.join().sandbox(): {"leave"},
     }

@@ -93,8 +93,8 @@ class LiveCluster(StoredCluster):
 
     def __init__(self, runs: RunControl, live: LiveRun, anchors: list[Anchor]) -> None:
         world, pace = live.run_state.world, live.pace
-        clock = Clock(anchors or Clock.ending_at(world.now_us, _wall_us(), pace.speed).anchors)
-        clock.record_time(world.now_us, _wall_us(), pace.speed)
+        clock = Clock(anchors or Clock.ending_at(world.now_us, _wall_us(), pace.rate).anchors)
+        clock.record_time(world.now_us, _wall_us(), pace.rate)
         state = world.view()
         super().__init__(
             runs, live.run, live.lane.compute(lambda: ObjectCache(state, clock)), live.secrets.values, 0
@@ -104,7 +104,7 @@ class LiveCluster(StoredCluster):
 
     def _follow(self, entry: Entry) -> None:
         if self.cache.is_relevant(entry):
-            self.cache.clock.record_time(entry.at_us, _wall_us(), self.live.pace.speed)
+            self.cache.clock.record_time(entry.at_us, _wall_us(), self.live.pace.rate)
             self.cache.apply_entry(entry)
 
     @property

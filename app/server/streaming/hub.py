@@ -56,6 +56,8 @@ class Frame(Protocol):
     @property
     def pace_changes(self) -> int: ...
     @property
+    def slow_motion(self) -> float: ...
+    @property
     def digest(self) -> str: ...
     @property
     def entries(self) -> tuple[bytes, ...]: ...
@@ -212,6 +214,7 @@ class Hub:
             "playing": frame.playing,
             "true_speed": frame.true_speed,
             "pace_changes": frame.pace_changes,
+            "slow_motion": frame.slow_motion,
         }
         keeping_up, recovered = False, []
         joining = [viewer for viewer in room.values() if viewer.join is not None]
@@ -408,6 +411,7 @@ class Hub:
             "playing": frame.playing,
             "true_speed": frame.true_speed,
             "pace_changes": frame.pace_changes,
+            "slow_motion": frame.slow_motion,
             "viewers": self.watched(frame.run),
             "digest": frame.digest,
             "entries": b"".join(frame.entries),

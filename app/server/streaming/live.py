@@ -15,6 +15,7 @@ NAMESPACE = "/live"
 CAPTION_MAX = 500
 """The maximum length of a caption, and of its title, in characters."""
 SPEED_MIN, SPEED_MAX = 0.05, 100.0
+SLOW_MOTION_MIN = 0.01
 
 
 class Join(msgspec.Struct):
@@ -48,6 +49,13 @@ class SetPace(msgspec.Struct):
     playing: bool | None = None
     speed: float | None = None
     step: Literal["entry", "message", "landmark"] | int | None = None
+
+
+class SetSlowMotion(msgspec.Struct):
+    """Limit the speed for a few seconds, without changing the run's own. A speed of 0 ends the limit."""
+
+    run: str
+    speed: float
 
 
 class Say(msgspec.Struct):
@@ -124,6 +132,8 @@ class Backend(Protocol):
         self, run: str, playing: bool | None, speed: float | None, step: str | int | None
     ) -> Response: ...
 
+    def set_slow_motion(self, run: str, speed: float) -> Response: ...
+
     def send_caption(self, viewer: Viewer, title: str, text: str, holds: bool) -> Response: ...
 
     def move(
@@ -145,6 +155,7 @@ class LiveEvents:
             ("join", Join, self._on_join),
             ("command", SubmitCommand, self._driver_only(self._on_command)),
             ("pace", SetPace, self._driver_only(self._on_pace)),
+            ("slow_motion", SetSlowMotion, self._driver_only(self._on_slow_motion)),
             ("say", Say, self._driver_only(self._on_say)),
             ("move", Move, self._driver_only(self._on_move)),
             ("leave", None, self._on_leave),
@@ -222,6 +233,11 @@ class LiveEvents:
         if params.speed is not None and not SPEED_MIN <= params.speed <= SPEED_MAX:
             return self._backend.refusal("speed-range", speed=str(params.speed))
         return self._backend.set_pace(params.run, params.playing, params.speed, params.step)
+
+    def _on_slow_motion(self, viewer: Viewer, params: SetSlowMotion) -> Response:
+        if params.speed != 0 and not SLOW_MOTION_MIN <= params.speed <= 1:
+            return self._backend.refusal("slow-motion-range", speed=str(params.speed))
+        return self._backend.set_slow_motion(params.run, params.speed)
 
     def _on_say(self, viewer: Viewer, params: Say) -> Response:
         if max(len(params.text), len(params.title)) > CAPTION_MAX:

@@ -126,6 +126,7 @@ refused-student-not-removable = A student cannot be removed from the class’s p
 refused-lesson-no-question = Step { $step } of lesson "{ $lesson }" has no question
 refused-lesson-step = The last step of this lesson is step { $most }
 refused-id-length = A command ID must be 1 to { $most } printable ASCII characters without spaces
+refused-slow-motion-range = the speed of slow motion must be 0, or between 0.01 and 1 (got { $speed })
 refused-speed-range = speed must be between 0.05 and 100 (got { $speed })
 refused-too-fast = Too many requests: the limit is { $most } events per second
 refused-name-length = A name must have 1 to { $most } characters

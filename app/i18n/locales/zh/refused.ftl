@@ -129,6 +129,7 @@ refused-student-not-removable = 不能把学生移出班级的投票，请改用
 refused-lesson-no-question = 课程“{ $lesson }”的第 { $step } 步没有问题
 refused-lesson-step = 这节课的最后一步是第 { $most } 步
 refused-id-length = 命令的 id 须为 1 到 { $most } 个可打印的 ASCII 字符，不含空格
+refused-slow-motion-range = 慢动作的 speed 必须为 0，或在 0.01 到 1 之间（实际为 { $speed }）
 refused-speed-range = speed 必须在 0.05 到 100 之间（实际为 { $speed }）
 refused-too-fast = 每秒最多响应 { $most } 个事件；请慢一些
 refused-name-length = 名字要有 1 到 { $most } 个字符
