@@ -13,6 +13,9 @@ const MARGIN_MS = 40;
 /** If the clock lags by more than this, it jumps instead of speeding up. */
 const SNAP_MS = 700;
 
+/** Slow motion begins when the clock is already behind. It catches up only gently, so that the first step is not cut short. */
+const SLOW_CATCH_UP = 1.15;
+
 /** How long the clock takes to glide to the position of a paused run. */
 export const COAST_MS = 400;
 
@@ -23,6 +26,7 @@ export class PlayoutClock {
   #lastMs = 0;
   #usPerMs = 0;
   #coastMs = 0;
+  #isSlowed = false;
   /** A moving average of the time between frames. */
   #intervalMs = 0;
 
@@ -32,8 +36,10 @@ export class PlayoutClock {
   }
 
   /** Record a frame's report: the run is at `headUs` and, while playing, advances at `speed`. */
-  update(headUs: number, speed: number, playing: boolean, realMs: number): void {
-    if (this.#usPerMs > 0) this.#intervalMs += (Math.min(realMs - this.#headMs, INTERVAL_MAX_MS) - this.#intervalMs) / 8;
+  update(headUs: number, speed: number, playing: boolean, realMs: number, isSlowed = false): void {
+    this.#isSlowed = isSlowed;
+    if (this.#usPerMs > 0)
+      this.#intervalMs += (Math.min(realMs - this.#headMs, INTERVAL_MAX_MS) - this.#intervalMs) / 8;
     this.#headUs = headUs;
     this.#headMs = realMs;
     this.#usPerMs = playing ? speed * 1000 : 0;
@@ -58,10 +64,10 @@ export class PlayoutClock {
     const bufferMs = Math.max(BUFFER_MS, this.#intervalMs + MARGIN_MS);
     const target = this.#headUs + (realMs - this.#headMs - bufferMs) * this.#usPerMs;
     const lagMs = (target - this.shownUs) / this.#usPerMs;
-    if (lagMs > SNAP_MS) {
+    if (this.#isSlowed ? target - this.shownUs > SNAP_MS * 1000 : lagMs > SNAP_MS) {
       this.shownUs = target;
     } else {
-      const speedFactor = Math.min(2, Math.max(0.5, 1 + lagMs / 400));
+      const speedFactor = Math.min(this.#isSlowed ? SLOW_CATCH_UP : 2, Math.max(0.5, 1 + lagMs / 400));
       this.shownUs += elapsedMs * this.#usPerMs * speedFactor;
     }
     return (this.shownUs = Math.min(this.shownUs, this.#headUs));

@@ -3,10 +3,27 @@ import { PlayoutClock } from './clock';
 import { declareEventTypes } from './event_types';
 import { fetchRange, NO_SOURCE, PAGE_SIZE } from './fetch';
 import { EntryLog, type EntryRange } from './log';
-import { endsMessage, appendNewer, collectMarks, leaderChangesFromKeyframe, leaderChangesInGap, LOOKAHEAD, pendingLeadership } from './marks';
+import {
+  endsMessage,
+  appendNewer,
+  collectMarks,
+  leaderChangesFromKeyframe,
+  leaderChangesInGap,
+  LOOKAHEAD,
+  pendingLeadership,
+} from './marks';
 import { ClusterState } from './state';
 export { UNKNOWN_LEADER } from './marks';
-import type { Frame, HistorySource, Keyframe, Landmark, LeaderChange, RunMeta, WireEntry, PlaybackRequest } from './types';
+import type {
+  Frame,
+  HistorySource,
+  Keyframe,
+  Landmark,
+  LeaderChange,
+  RunMeta,
+  WireEntry,
+  PlaybackRequest,
+} from './types';
 
 export type StepUnit = 'entry' | 'message' | 'landmark';
 
@@ -36,6 +53,8 @@ export class Timeline {
   playing = false;
   speed = 1;
   trueSpeed = 1;
+  /** A speed that temporarily limits `speed` for all viewers, or 0. */
+  slowMotion = 0;
   viewers = 0;
   state = new ClusterState();
   /** Part of the log is being fetched. The cursor moves when it arrives. */
@@ -64,6 +83,7 @@ export class Timeline {
   #serverPlayback: Required<PlaybackRequest> = { playing: false, speed: 1 };
   /** The run's time at the last acknowledged change while it played. Frames up to then can arrive later, with the old speed. */
   #acknowledgedUs = -1;
+  #expectedSlowMotion = 0;
   #listeners = new Set<() => void>();
   #seekToken = 0;
   #lastMs = 0;
@@ -99,11 +119,16 @@ export class Timeline {
    * Load a keyframe from the server, either on joining or after frames were skipped (then `gap` is set). Without a gap, the known history
    * no longer applies and is discarded.
    */
-  reset(keyframe: Keyframe & { gap?: readonly [number, number] | null; head_seq?: number }, meta: RunMeta | null, realMs: number): void {
+  reset(
+    keyframe: Keyframe & { gap?: readonly [number, number] | null; head_seq?: number },
+    meta: RunMeta | null,
+    realMs: number,
+  ): void {
     if (!keyframe.gap || keyframe.seq < this.headSeq) this.#clear();
     if (meta !== null) this.#applyMeta(meta);
     if (keyframe.gap) this.gaps.push([Math.max(keyframe.gap[0], this.headSeq + 1), keyframe.seq]);
-    if (keyframe.gap && this.headSeq >= 0) this.leaderChanges.push(...leaderChangesInGap(this.headSeq, this.headUs, keyframe));
+    if (keyframe.gap && this.headSeq >= 0)
+      this.leaderChanges.push(...leaderChangesInGap(this.headSeq, this.headUs, keyframe));
     declareEventTypes(keyframe.view.run?.run);
     this.digest = keyframe.digest;
     this.headSeq = keyframe.seq;
@@ -120,8 +145,12 @@ export class Timeline {
   }
 
   receive(frame: Frame, realMs: number): void {
-    this.#applyPlayback({ playing: frame.playing, speed: frame.head_us > this.#acknowledgedUs ? frame.speed : this.#serverPlayback.speed });
+    this.#applyPlayback({
+      playing: frame.playing,
+      speed: frame.head_us > this.#acknowledgedUs ? frame.speed : this.#serverPlayback.speed,
+    });
     this.trueSpeed = frame.true_speed;
+    this.slowMotion = frame.slow_motion ?? 0;
     this.viewers = frame.viewers;
     if (frame.digest) this.digest = frame.digest;
     const newEntries = frame.entries.filter((entry) => entry[0] > this.headSeq);
@@ -129,6 +158,10 @@ export class Timeline {
       this.#log.add(newEntries);
       this.headSeq = newEntries.at(-1)![0];
       collectMarks(newEntries, this.landmarks, this.leaderChanges);
+      // In slow motion the clock can be a second behind, but a command must show at once.
+      const command =
+        this.slowMotion > 0 ? newEntries.findLast((entry) => entry[3][0] === 'command-taken') : undefined;
+      if (command !== undefined) this.#clock.jump(command[1], realMs);
     }
     this.headUs = Math.max(this.headUs, frame.head_us);
     this.#syncClock(realMs);
@@ -146,11 +179,23 @@ export class Timeline {
     this.#notify();
     return (reported = {}) => {
       this.#acknowledgedUs = reported.playing ? (reported.now_us ?? -1) : -1;
-      this.#applyPlayback({ playing: reported.playing ?? this.#serverPlayback.playing, speed: reported.speed ?? this.#serverPlayback.speed }, this.#pendingPlayback === params);
+      this.#applyPlayback(
+        {
+          playing: reported.playing ?? this.#serverPlayback.playing,
+          speed: reported.speed ?? this.#serverPlayback.speed,
+        },
+        this.#pendingPlayback === params,
+      );
       this.#syncClock(this.#lastMs);
       if (params.playing === false && !this.playing) this.#clock.coast(this.#liveUs, this.#lastMs);
       this.#notify();
     };
+  }
+
+  /** Slow this viewer's clock at once, because it has asked the server to. 0 leaves the speed to the server's frames. */
+  expectSlowMotion(speed: number): void {
+    this.#expectedSlowMotion = speed;
+    this.#syncClock(this.#lastMs);
   }
 
   /**
@@ -158,9 +203,13 @@ export class Timeline {
    * stream will deliver them.
    */
   mergeHistory(landmarks: readonly Landmark[], leaderChanges: readonly LeaderChange[]): void {
-    const upToHead = <T extends { seq: number }>(all: readonly T[]) => all.filter((item) => item.seq <= this.headSeq);
+    const upToHead = <T extends { seq: number }>(all: readonly T[]) =>
+      all.filter((item) => item.seq <= this.headSeq);
     this.landmarks = appendNewer(upToHead(landmarks), this.landmarks);
-    this.leaderChanges = appendNewer(upToHead(leaderChanges), this.leaderChanges.filter((change) => change.seq >= 0));
+    this.leaderChanges = appendNewer(
+      upToHead(leaderChanges),
+      this.leaderChanges.filter((change) => change.seq >= 0),
+    );
     this.#notify();
   }
 
@@ -172,7 +221,8 @@ export class Timeline {
     this.#resting = false;
     this.#lastMs = realMs;
     // Freeze while a pause request is pending.
-    const targetUs = this.#pendingPlayback?.playing === false ? this.#liveUs : Math.round(this.#clock.at(realMs));
+    const targetUs =
+      this.#pendingPlayback?.playing === false ? this.#liveUs : Math.round(this.#clock.at(realMs));
     const us = (this.#liveUs = this.#foldLive(targetUs, Math.max(FOLD_MAX, sinceMs * FOLD_MAX_PER_MS)));
     if (this.live && (us !== this.nowUs || this.cursorSeq !== this.#liveSeq)) this.#moveToLive(us);
     if (this.replaying && !this.loading && realMs >= this.#retryAtMs) this.#replay(elapsedMs);
@@ -225,7 +275,8 @@ export class Timeline {
     const target = Math.max(0, Math.round(us));
     if (target >= this.headUs) return this.goLive();
     const seq = this.#log.lastAtOrBefore(target);
-    if (seq !== undefined && (seq === this.headSeq || this.#log.at(seq + 1) !== undefined)) return this.#goTo(seq, target);
+    if (seq !== undefined && (seq === this.headSeq || this.#log.at(seq + 1) !== undefined))
+      return this.#goTo(seq, target);
     await this.#withLoading(async (isLatest) => {
       const keyframe = await this.loadTimeRange(target, target, isLatest);
       const found = this.#log.lastAtOrBefore(target) ?? keyframe.seq;
@@ -335,8 +386,16 @@ export class Timeline {
   }
 
   #syncClock(realMs: number): void {
-    const rate = this.trueSpeed > 0 ? Math.min(this.#serverPlayback.speed, this.trueSpeed) : this.#serverPlayback.speed;
-    this.#clock.update(this.headUs, rate, this.#serverPlayback.playing, realMs);
+    const rate =
+      this.trueSpeed > 0 ? Math.min(this.#serverPlayback.speed, this.trueSpeed) : this.#serverPlayback.speed;
+    const limit = this.#expectedSlowMotion || this.slowMotion;
+    this.#clock.update(
+      this.headUs,
+      Math.min(rate, limit || rate),
+      this.#serverPlayback.playing,
+      realMs,
+      limit > 0,
+    );
   }
 
   /** Fold the live state up to `us` and return the time reached. This runs wherever the cursor is, so going live is instant. */
@@ -399,7 +458,9 @@ export class Timeline {
   #nearestCheckpoint(seq: number): Checkpoint | undefined {
     const checkpoint = this.#checkpoints.atOrBeforeSeq(seq);
     const cursor = { seq: this.cursorSeq, atUs: this.nowUs, state: this.state };
-    return this.cursorSeq >= 0 && this.cursorSeq <= seq && cursor.seq >= (checkpoint?.seq ?? -1) ? cursor : checkpoint;
+    return this.cursorSeq >= 0 && this.cursorSeq <= seq && cursor.seq >= (checkpoint?.seq ?? -1)
+      ? cursor
+      : checkpoint;
   }
 
   async #withLoading(work: (isLatest: () => boolean) => Promise<void>): Promise<void> {
@@ -420,12 +481,19 @@ export class Timeline {
     const us = this.nowUs + elapsedMs * 1000 * this.replaySpeed;
     if (us >= this.#liveUs) return this.goLive();
     let seq = this.cursorSeq;
-    for (let next = this.#log.at(seq + 1); next !== undefined && next[1] <= us; next = this.#log.at(++seq + 1)) {
+    for (
+      let next = this.#log.at(seq + 1);
+      next !== undefined && next[1] <= us;
+      next = this.#log.at(++seq + 1)
+    ) {
       this.state.apply(next[4]);
     }
     const stalled = this.#log.at(seq + 1) === undefined && seq < this.headSeq;
     this.cursorSeq = seq;
-    if (stalled) void this.#withLoading((isLatest) => this.#fetchRange(seq + 1, seq + 1000, isLatest)).catch(() => (this.#retryAtMs = this.#lastMs + RETRY_MS));
+    if (stalled)
+      void this.#withLoading((isLatest) => this.#fetchRange(seq + 1, seq + 1000, isLatest)).catch(
+        () => (this.#retryAtMs = this.#lastMs + RETRY_MS),
+      );
     else this.nowUs = Math.round(us);
     this.#notify();
   }
@@ -435,4 +503,3 @@ export class Timeline {
     for (const listener of this.#listeners) listener();
   }
 }
-

@@ -33,7 +33,11 @@ export interface Keyframe {
 export type Condition = Pick<Reported, 'rebuilding' | 'waiting'>;
 
 /** A run's metadata, sent over the socket and by `GET /api/v1/runs/{run}`. */
-export type RunMeta = Pick<Reported, 'run' | 'scenario' | 'seed' | 'head_seq' | 'now_us' | 'playing' | 'speed' | 'true_speed' | 'state'> & Partial<Reported>;
+export type RunMeta = Pick<
+  Reported,
+  'run' | 'scenario' | 'seed' | 'head_seq' | 'now_us' | 'playing' | 'speed' | 'true_speed' | 'state'
+> &
+  Partial<Reported>;
 
 /** An update that the server sends about 20 times a second. It has no entries if only time advanced. */
 export interface Frame {
@@ -45,6 +49,8 @@ export interface Frame {
   playing: boolean;
   true_speed: number;
   pace_changes?: number;
+  /** A speed that temporarily limits `speed`, or 0. */
+  slow_motion?: number;
   viewers: number;
   gap?: readonly [from: number, to: number] | null;
   digest?: string;

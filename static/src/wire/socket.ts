@@ -17,9 +17,16 @@ export interface Refusal {
   fields: Fields;
   sentence?: string;
 }
-export type CommandResponse = { ok: true; seq: number; at_us: number; status?: 'ok' | 'pending' | 'submitted' } | { ok: false; refused: Refusal };
+export type CommandResponse =
+  | { ok: true; seq: number; at_us: number; status?: 'ok' | 'pending' | 'submitted' }
+  | { ok: false; refused: Refusal };
 export type Pace = { playing?: boolean; speed?: number; step?: 'entry' | 'message' | 'landmark' | number };
-export type Reset = Keyframe & { run: string; meta?: RunMeta; gap?: [number, number] | null; head_seq?: number };
+export type Reset = Keyframe & {
+  run: string;
+  meta?: RunMeta;
+  gap?: [number, number] | null;
+  head_seq?: number;
+};
 /** A presenter's caption, shown to all viewers of a run. Empty text clears it. */
 export interface CaptionMessage {
   title: string;
@@ -116,15 +123,36 @@ export class LiveSocket {
     this.#socket.on('connect', () => void this.#join());
     this.#socket.on('disconnect', () => this.#scheduleReconnect());
     this.#socket.on('connect_error', () => this.#scheduleReconnect());
-    this.#socket.on('reset', (reset: Reset) => this.#isCurrentRun(reset.run) && (this.#decodeAll(), handlers.reset(reset)));
+    this.#socket.on(
+      'reset',
+      (reset: Reset) => this.#isCurrentRun(reset.run) && (this.#decodeAll(), handlers.reset(reset)),
+    );
     this.#socket.on('frame', (frame: Frame) => this.#isCurrentRun(frame.run) && this.#enqueue(frame));
-    this.#socket.on('verdict', (message: { run: string }) => this.#isCurrentRun(message.run) && handlers.verdict());
-    this.#socket.on('caption', (message: CaptionMessage & { run: string }) => this.#isCurrentRun(message.run) && handlers.caption(message));
-    this.#socket.on('moved', (message: Moved & { run: string }) => this.#isCurrentRun(message.run) && handlers.moved(message));
+    this.#socket.on(
+      'verdict',
+      (message: { run: string }) => this.#isCurrentRun(message.run) && handlers.verdict(),
+    );
+    this.#socket.on(
+      'caption',
+      (message: CaptionMessage & { run: string }) =>
+        this.#isCurrentRun(message.run) && handlers.caption(message),
+    );
+    this.#socket.on(
+      'moved',
+      (message: Moved & { run: string }) => this.#isCurrentRun(message.run) && handlers.moved(message),
+    );
     this.#socket.on('projector', (change: ProjectorChange) => handlers.projector(change));
     this.#socket.on('dismissed', () => handlers.dismissed());
-    this.#socket.on('condition', (message: Condition & { run: string }) => this.#isCurrentRun(message.run) && handlers.condition(message));
-    this.#socket.on('stopped', (message: { run: string; error: unknown }) => this.#isCurrentRun(message.run) && handlers.stopped(message.run, message.error));
+    this.#socket.on(
+      'condition',
+      (message: Condition & { run: string }) =>
+        this.#isCurrentRun(message.run) && handlers.condition(message),
+    );
+    this.#socket.on(
+      'stopped',
+      (message: { run: string; error: unknown }) =>
+        this.#isCurrentRun(message.run) && handlers.stopped(message.run, message.error),
+    );
   }
 
   open(run: string): void {
@@ -164,15 +192,24 @@ export class LiveSocket {
     const latest = (this.#latest = pace);
     const request = { run: this.#run, ...pace };
     const isWanted = () => this.#latest === latest || !this.#isCurrentRun(request.run ?? '');
-    const pending = pace.step === undefined ? this.#requestWithRetry<PaceResponse>('pace', request, isWanted) : this.#request<PaceResponse>('pace', request, ATTEMPTS_MAX * RESPONSE_TIMEOUT_MS);
+    const pending =
+      pace.step === undefined
+        ? this.#requestWithRetry<PaceResponse>('pace', request, isWanted)
+        : this.#request<PaceResponse>('pace', request, ATTEMPTS_MAX * RESPONSE_TIMEOUT_MS);
     const response = await pending.catch((error: unknown) => {
       if (isWanted()) throw error;
       return { ok: true } as PaceResponse;
     });
     if (response.refused !== undefined && isTransient(response.refused) && !isWanted()) return { ok: true };
     // Ignore the response if the dashboard has switched to another run.
-    if (response.run !== undefined && this.#isCurrentRun(response.run.run)) return { ...response, run: this.queue.acknowledge(response.run) };
+    if (response.run !== undefined && this.#isCurrentRun(response.run.run))
+      return { ...response, run: this.queue.acknowledge(response.run) };
     return response;
+  }
+
+  /** Limit the speed for a few seconds, or end the limit with 0. It is not retried, because the next request replaces it. */
+  slowMotion(speed: number): void {
+    if (this.#socket.connected) this.#socket.emit('slow_motion', { run: this.#run, speed });
   }
 
   /** Notify the viewers of `run` that the presenter has moved to another run. */
@@ -180,8 +217,15 @@ export class LiveSocket {
     if (this.#socket.connected) this.#socket.emit('move', { run, to, title, demo });
   }
 
-  #requestWithRetry<T extends { ok: boolean; refused?: Refusal }>(event: string, payload: object, isWanted = () => true): Promise<T> {
-    return retryEvent(() => this.#request<T>(event, payload, RESPONSE_TIMEOUT_MS), (attempts) => attempts < ATTEMPTS_MAX && isWanted());
+  #requestWithRetry<T extends { ok: boolean; refused?: Refusal }>(
+    event: string,
+    payload: object,
+    isWanted = () => true,
+  ): Promise<T> {
+    return retryEvent(
+      () => this.#request<T>(event, payload, RESPONSE_TIMEOUT_MS),
+      (attempts) => attempts < ATTEMPTS_MAX && isWanted(),
+    );
   }
 
   async #request<T>(event: string, payload: object, timeoutMs: number): Promise<T> {
@@ -231,7 +275,11 @@ export class LiveSocket {
     this.#attempt++;
     const waitMs = Math.min(RETRY_MAX_MS, 500 * 2 ** (this.#attempt - 1));
     // One slow join, as while a lesson is prepared, is not a lost connection.
-    this.handlers.connection(this.#isRejoining && this.#attempt === 1 ? 'connecting' : 'lost', this.#attempt, waitMs);
+    this.handlers.connection(
+      this.#isRejoining && this.#attempt === 1 ? 'connecting' : 'lost',
+      this.#attempt,
+      waitMs,
+    );
     this.#retry = setTimeout(() => this.#socket.connect(), waitMs);
   }
 
@@ -249,6 +297,7 @@ export class LiveSocket {
   /** Acknowledge frames once they are decoded, so that the server throttles a lagging client. */
   #onFrame(frame: Frame, complete: boolean): void {
     this.handlers.frame(frame);
-    if (complete && ++this.#frames % ACK_INTERVAL === 0) this.#socket.emit('ack', { run: frame.run, head_seq: frame.head_seq });
+    if (complete && ++this.#frames % ACK_INTERVAL === 0)
+      this.#socket.emit('ack', { run: frame.run, head_seq: frame.head_seq });
   }
 }
