@@ -1,58 +1,81 @@
 <!--
 @component
-The last line of a card: the steps of one write, election or task, or an invitation to start one. `line/layout.ts` has its widths.
+The foot of a card: the steps of one write, election or task with a sentence about the current one, or an invitation to start one.
+`line/layout.ts` has its widths.
 -->
 <script lang="ts">
-  import { canRunTraffic, isTrafficOn } from '../model/background';
+  import { onDestroy, untrack } from 'svelte';
   import { stable } from '../model/stable.svelte';
   import { nodesOf } from '../model/state';
+  import { usesTerms } from '../model/test_run';
   import { useApp } from '../page/app.svelte';
   import { useStage } from '../page/stage.svelte';
   import { hasEnclosedRun } from '../wire/offline';
+  import { backfill } from './backfill.svelte';
   import { following } from './following.svelte';
   import { consensusLine } from './line/consensus';
-  import { invitationOf, layOut, roomOf } from './line/layout';
-  import { lineText } from './line/line';
+  import { layOut, roomOf, sentenceBox } from './line/layout';
+  import { lineText, type Line } from './line/line';
   import { taskLine } from './line/task';
+  import { slowMotion } from './slow_motion.svelte';
 
   let { of }: { of: 'consensus' | 'task' } = $props();
-  const HEIGHT_EM = 2.86;
+  const ROW_EM = 2.4;
+  /** A screen reader is not told of a sentence that passes more quickly. */
+  const ANNOUNCE_MS = 700;
   const app = useApp();
   const stage = useStage();
-  const history = stage.throttled();
-  const latest = stable(() => (of === 'task' ? taskLine(history) : consensusLine(history)));
+  const throttled = stage.throttled();
+
+  let previous: Line | null = null;
+  const latest = stable(() => {
+    void (slowMotion.isAlert ? stage.history : throttled).nowUs;
+    if (backfill.isPending(app)) return previous;
+    return (previous = (of === 'task' ? taskLine : consensusLine)(app.timeline));
+  });
   const line = $derived(latest.current);
+  const family = $derived(of === 'task' ? 'kubernetes' : usesTerms(stage.state) ? 'raft' : 'paxos');
 
   let size = $state<readonly ResizeObserverSize[]>();
-  const { inlineSize, blockSize } = $derived(size?.[0] ?? { inlineSize: 512, blockSize: 40 });
-  const room = $derived(roomOf(inlineSize, blockSize / HEIGHT_EM));
+  const { inlineSize, blockSize } = $derived(size?.[0] ?? { inlineSize: 512, blockSize: 14 * ROW_EM });
+  const room = $derived(roomOf(inlineSize, blockSize / ROW_EM));
+  const { title, badges } = $derived(layOut(line ?? { title: '', family, done: 0, status: 'skipped' }, room));
+  const box = $derived(sentenceBox(room));
 
   const hasClients = $derived(nodesOf(stage.state, 'client').length > 0);
-  const mayAct = $derived(
-    app.canAct && !stage.isStored && app.allowedCommands === undefined && (hasClients || of === 'task'),
-  );
-  const offer = $derived(
-    mayAct && canRunTraffic(stage.state) && !isTrafficOn(stage.state) ? lineText('start-traffic') : '',
-  );
+  const mayAct = $derived(app.canAct && app.allowedCommands === undefined && (hasClients || of === 'task'));
+  const sentence = $derived(line?.sentence ?? lineText(`${mayAct ? 'invite' : 'empty'}-${of}`));
+  const words = $derived(sentence.split(/([\w.-]*\w)/));
+
+  let announced = $state('');
+  const news = $derived(line === null || line.isSecondary ? '' : line.sentence);
+  $effect(() => {
+    const text = news;
+    const timer = setTimeout(() => (announced = text), ANNOUNCE_MS);
+    return () => clearTimeout(timer);
+  });
+  $effect(() => {
+    void [app.tick, app.accepted, app.loaded, line];
+    untrack(() => (backfill.request(app), slowMotion.show(app, of, line)));
+  });
+  onDestroy(() => slowMotion.show(app, of, null));
 </script>
 
-<div class="step-line" style:height="{HEIGHT_EM}em" data-step-line={of} bind:borderBoxSize={size}>
-  {#if line}
-    {@const { title, badges, note } = layOut(line, room)}
-    <b class:sr={title === ''}>{line.title}</b>
-    <ol style:--colour="var(--{line.colour})">
-      {#each badges as { state, mark, name, text }, index (name)}
+<div class="step-line" data-step-line={of}>
+  <div class="row" style:height="{ROW_EM}em" bind:borderBoxSize={size}>
+    {#if line}<b class:sr={title === ''}>{line.title}</b>{/if}
+    <ol style:--colour="var(--{line?.colour ?? 'ink'})">
+      {#each badges as { state, mark, name, text } (name)}
         <li
           class={text === '' ? 'sr' : `badge ${state}`}
           aria-current={state === 'current' || state === 'stuck' ? 'step' : undefined}
-          title={index === line.done && line.note ? line.note : name}
+          title={name}
         >
           {text || mark}{#if !text.endsWith(name)}<span class="sr">&nbsp;{name}</span>{/if}
         </li>
       {/each}
     </ol>
-    {#if line.note}<small class={note === '' ? 'sr' : line.status}>{line.note}</small>{/if}
-    {#if !stage.isStored && !hasEnclosedRun()}
+    {#if line && !hasEnclosedRun()}
       <button
         class="button small"
         title={lineText('step-about', { subject: line.title })}
@@ -61,36 +84,41 @@ The last line of a card: the steps of one write, election or task, or an invitat
         {lineText('step')}
       </button>
     {/if}
-  {:else}
-    <p>{invitationOf(of, mayAct, offer, room)}</p>
-    {#if offer}
-      <button class="button small" onclick={() => app.send({ type: 'set-background', on: true })}>
-        {offer}
-      </button>
-    {/if}
-  {/if}
+  </div>
+  <p class:quiet={news === ''} style:font-size="{box.size}em" style:--rows={box.rows}>
+    {#each words as word, index (index)}{#if index % 2 === 1 && stage.state.get('node', word)}<strong>
+          {word}
+        </strong>{:else}{word}{/if}{/each}
+  </p>
+  <span class="sr" role="status" data-off-slides>{announced}</span>
 </div>
 
 <style>
-  .step-line,
-  ol {
-    display: flex;
-    flex: none;
-    align-items: center;
-    gap: 0.25em;
-  }
   .step-line {
     position: relative;
+    flex: none;
     contain: inline-size;
     margin: auto -0.86em -0.57em;
-    padding: 0 0.57em 0 0.86em;
+    padding: 0.2em 0 0.35em;
     border-top: 1px solid var(--line);
+  }
+  .row,
+  ol {
+    display: flex;
+    align-items: center;
+    gap: 0.25em;
     white-space: nowrap;
+  }
+  .row {
+    padding: 0 0.57em 0 0.86em;
   }
   b {
     margin-right: 0.25em;
-    font-weight: 600;
     font-variant-numeric: tabular-nums;
+  }
+  b,
+  strong {
+    font-weight: 600;
   }
   .badge {
     padding-inline: 0.45em;
@@ -103,19 +131,19 @@ The last line of a card: the steps of one write, election or task, or an invitat
     background: var(--colour);
     color: var(--surface);
   }
-  p,
-  small {
-    color: var(--ink-3);
-  }
-  small {
-    font-size: var(--t-minor);
-  }
   .stuck,
   .failed {
+    background: var(--bad-soft);
     color: var(--bad);
   }
-  .badge:is(.stuck, .failed) {
-    background: var(--bad-soft);
+  p {
+    min-height: calc(var(--rows) * 1.35em);
+    padding: 0 0.57em 0 0.86em;
+    line-height: 1.35;
+    overflow-wrap: anywhere;
+  }
+  p.quiet {
+    color: var(--ink-3);
   }
   button {
     margin-left: auto;

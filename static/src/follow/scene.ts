@@ -18,6 +18,7 @@ import { hasLeaders, list, type Entities } from '../model/state';
 import { jobLabel, taskName } from '../model/task_names';
 import { serviceText } from '../model/services';
 import { phaseNames } from './phases';
+import { capitalize, follow, worded } from './wording';
 
 export interface Phase {
   name: string;
@@ -49,14 +50,7 @@ const short = (value: unknown): string => shorten(String(value), TEXT_MAX);
 const listed = (names: readonly unknown[]): string =>
   names.slice(0, NODES_MAX).join(', ') + (names.length > NODES_MAX ? ' …' : '');
 
-/** Chinese messages put spaces around a value, which a Chinese phrase does not need. */
-const follow = (code: string, fields: FieldsOf = {}): string =>
-  formatMessage('follow', code, fields).replace(/(\p{Script=Han}) (?=\p{Script=Han})/gu, '$1');
 const rule = (code: string, fields: FieldsOf = {}): string => formatMessage('rule', code, fields);
-
-/** Format a message in the algorithm's own terms, if it has any. */
-const worded = (algorithm: string, code: string, fields: FieldsOf): string =>
-  follow(has('follow', `${algorithm}-${code}`) ? `${algorithm}-${code}` : code, fields);
 
 const isValue = (value: unknown): value is { commands: readonly unknown[] } =>
   typeof value === 'object' && value !== null && 'commands' in value;
@@ -182,9 +176,6 @@ export function sentenceOf(
   if (isRequest && fields.pod) shown.pod = podsName(state, [String(fields.pod)]);
   if ('answer' in fields) shown.answer = formatValue(fields.answer);
   if (typeof fields.kind === 'string' && code !== 'object-stored') shown.kind = termName(fields.kind);
-  // Names such as `s1` and `x=7` keep their case.
-  const capitalize = (text: string): string =>
-    text.replace(/^(a|the|tasks?|pods?) /, (word) => word[0]!.toUpperCase() + word.slice(1));
   if (code === 'event') {
     const tag = String(fields.tag);
     const all = isRequest ? shown : { ...shown, pod: value };
@@ -195,7 +186,7 @@ export function sentenceOf(
     : fieldText(state, fields.other ?? '');
   // Single-decree Paxos has neither slots nor a leader.
   const log = hasLeaders(state);
-  return capitalize(worded(story.algorithm, code, { ...shown, log, value, other }));
+  return capitalize(worded(story.algorithm, code, { count: 1, ...shown, log, value, other }));
 }
 
 function valuesOf(state: Entities, { values }: RuleLineModel): FieldsOf {

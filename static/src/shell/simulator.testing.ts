@@ -63,6 +63,8 @@ export class SimulatedRun {
   readonly commands: Command[] = [];
   verdicts: VerdictRow[] = [];
   allowsViolations = false;
+  /** The time between two moments at which the statement checker reads the page. */
+  intervalUs = 1_700_000;
   readonly #toy = new ToyRun();
   #realMs = 0;
 

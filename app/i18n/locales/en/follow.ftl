@@ -104,12 +104,18 @@ follow-prevote-lost = Too many replicas refused { $node }'s pre-vote, so it star
 follow-prevote-ended = { $node } hears from the leader { $leader }, and abandons its pre-vote.
 follow-paxos-campaign = { $node } chooses the new ballot { $ballot }, and starts saving it to its disk.
 follow-raft-campaign = { $node } becomes a candidate, and starts saving the new term { ROUND($ballot) } to its disk.
-follow-paxos-asked = { $node } has saved ballot { $ballot }, and sends prepare to the acceptors.
-follow-raft-asked = { $node } has voted for itself, and sends RequestVote to the others.
+follow-paxos-asked = { $node } wants to lead. It sends prepare to the others, with its new ballot { $ballot } (round { ROUND($ballot) }, by { $node }).
+follow-raft-asked = { $node } wants to lead in the new term { ROUND($ballot) }. It votes for itself, and asks the others for their votes.
 follow-paxos-asked-again = { $node } sends prepare again to those that have not promised.
 follow-raft-asked-again = { $node } sends RequestVote again to those that have not voted for it.
-follow-paxos-granted = { $node } promises ballot { $ballot } to { $to }.
-follow-raft-granted = { $node } votes for { $to } in term { ROUND($ballot) }.
+follow-paxos-granted = { $node } { $count ->
+    [one] promises
+   *[other] promise
+  } to ignore ballots older than { $ballot }.
+follow-raft-granted = { $node } { $count ->
+    [one] votes
+   *[other] vote
+  } for { $to } in term { ROUND($ballot) }.
 follow-paxos-refused = { $node } rejects ballot { $ballot } of { $to }.
 follow-raft-refused = { $node } refuses to vote for { $to }.
 follow-paxos-vote-arrived = { $node } receives { $sender }'s promise.
@@ -152,10 +158,10 @@ follow-raft-adopted = { $node }, the leader of term { ROUND($ballot) }, has { $v
 follow-paxos-adopted-other = { $node } has enough promises, but must propose { $other } instead of { $value }.
 follow-resent = { $node } has no confirmation from { $to }, and sends { $value } again.
 follow-paxos-stored = { $log ->
-    [yes] { $node } accepts { $value } in slot { $slot }, and stores it on disk.
+    [yes] { $value } is accepted by { $node }, and stored on disk in slot { $slot }.
    *[no] { $node } accepts the proposal, and stores it on disk.
   }
-follow-raft-stored = { $node } stores { $value } at index { $slot }.
+follow-raft-stored = { $value } is stored by { $node } at index { $slot }.
 follow-program-requested = A client sends { $value } to { $to }.
 follow-program-sent = { $node } sends { $type } to { $to }.
 follow-stored-already = { $node } already has { $value }, and confirms it again.
@@ -180,10 +186,16 @@ follow-raft-overwritten = { $node } overwrites { $value } at index { $slot } wit
 follow-removed = { $node } removes { $value }, because its log conflicts with the leader's.
 follow-superseded = { $node } learns of the value that was decided instead, and ignores its copy of { $value }.
 follow-paxos-learned = { $log ->
-    [yes] { $node } learns that { $value } is chosen, and applies it.
+    [yes] { $node } { $count ->
+        [one] learns that { $value } is chosen, and applies it.
+       *[other] learn that { $value } is chosen, and apply it.
+      }
    *[no] { $node } learns the chosen value, and saves it.
   }
-follow-raft-learned = { $node } learns that { $value } is committed, and applies it.
+follow-raft-learned = { $node } { $count ->
+    [one] learns that { $value } is committed, and applies it.
+   *[other] learn that { $value } is committed, and apply it.
+  }
 follow-learned-while-writing = { $node } learns that { $value } is committed, and applies it while its own copy is still being written to disk.
 follow-learned-snapshot = { $node } receives a snapshot that includes { $value }.
 
@@ -322,40 +334,46 @@ follow-pods-removed = The control plane removes { $is_task ->
 
 follow-line-step = Step
 follow-line-step-about = Pause, and go through each step: { $subject }
-follow-line-start-traffic = Start traffic
 follow-line-invite-consensus = Write a value to see its five steps.
-follow-line-invite-consensus-short = Try a write.
 follow-line-invite-task = Submit a task to see its four steps.
-follow-line-invite-task-short = Try a task.
 follow-line-empty-consensus = The steps of the next write appear here.
 follow-line-empty-task = The steps of the next task appear here.
-follow-line-empty = Steps appear here.
 follow-line-election = Elect { $node }
 follow-line-write = Write
 follow-line-read = Read
 follow-line-read-key = Read { $key }
-follow-line-task = Task { $name }
-follow-line-tasks = Tasks { $name }
 follow-line-task-count = { $count } { $count ->
     [one] task
    *[other] tasks
   }
 follow-line-unnamed-task = Task
-follow-line-learned = { $count }/{ $of }
-follow-line-pre-vote = pre-vote
-follow-line-not-elected = not elected
-follow-line-deposed = no longer leads
-follow-line-local = needs no log entry
-follow-line-lost = lost
-follow-line-rejected = rejected
-follow-line-unknown = outcome unknown
-follow-line-no-leader = no leader
-follow-line-cannot-commit = cannot commit
-follow-line-waiting = waiting
-follow-line-unschedulable = no node fits
-follow-line-node-down = { $node } is down
-follow-line-evicted = evicted
-follow-line-deleted = deleted
-follow-line-failed = failed
-follow-line-client-crashed = { $node } crashed
-follow-line-attempt = attempt { $attempt }
+follow-line-placement = { $task } on { $node }
+follow-line-the-write = the write
+follow-line-the-read = the read
+follow-line-needs = { $node } needs { $needed } of { $of }, counting itself.
+follow-line-paxos-won = { $node } wins with the promises of { $voters }. It asks the others to accept its first log entry.
+follow-line-raft-won = { $node } wins with the votes of { $voters }. It asks the others to append its first entry, a no-op.
+follow-line-covered = The election covered the first two steps.
+follow-line-placement-is-write = The placement is a write. The election covered its first two steps.
+follow-line-counts = { $node } decides once it has { $needed } of { $of } votes.
+follow-line-telling = The leader now tells the others.
+follow-line-behind = { $missing } will have to catch up.
+follow-line-misdirected = Client { $node } has sent { $value } to { $to }, which is not the leader now.
+follow-line-unreachable = The network is cut between { $node } and { $to }.
+follow-line-no-leader = { $value } waits for a leader.
+follow-line-no-quorum = { $node } needs { $needed } of { $of } replicas, but { $missing } cannot answer.
+follow-line-not-elected = { $node } was not elected.
+follow-line-deposed = { $node } won, but stopped leading before its first entry was decided.
+follow-line-local = This read needs no log entry.
+follow-line-lost = Another entry took the place of { $value }, so it is lost.
+follow-line-rejected = { $value } was rejected.
+follow-line-unknown = { $node } has stopped waiting, so the outcome of { $value } is unknown.
+follow-line-recording = The storage nodes must record it in their log.
+follow-line-picked = The scheduler scores the nodes, and picks { $node } for { $value }. The task starts once the log records that.
+follow-line-running = The log records that { $value } belongs to { $node }, so { $node } runs it.
+follow-line-exited = { $value } has finished, which is reported to the log.
+follow-line-returning = Then the API server sends the result to { $client }.
+follow-line-node-down = { $value } cannot continue, because { $node } is down.
+follow-line-evicted = The pod of { $value } is evicted.
+follow-line-deleted = The pod of { $value } is deleted.
+follow-line-failed = The pod of { $value } has failed.

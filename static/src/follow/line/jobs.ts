@@ -1,6 +1,5 @@
 /** Finds the Jobs that were submitted, and how they ended. Pure. */
-import { landmarkOf } from '../../history/entry';
-import type { Landmark, WireEntry } from '../../history/types';
+import type { Landmark } from '../../history/types';
 import { isBackgroundName } from '../../model/background';
 import type { History } from '../../model/evictions';
 import { at, number, text, type Entities, type Fields } from '../../model/state';
@@ -16,10 +15,10 @@ export interface Submission extends Span {
   count: number;
   /** The Job's outcome, such as "Complete", or "crashed" if whoever submitted it has forgotten it. */
   outcome: string;
+  answer: unknown;
 }
 
 const REQUESTS = ['task-requested', 'tasks-submitted', 'computation-submitted'];
-export const TRAFFIC_TAGS: ReadonlySet<string> = new Set(['task-requested', 'task-answered', 'node-killed']);
 const KEY_EVENTS_MAX = 5_000;
 
 function uidOf(state: Entities, key: string): string {
@@ -71,6 +70,7 @@ function submissionOf(state: Entities, request: Landmark, later: readonly Landma
     uid,
     count: number(fields.count ?? fields.pieces),
     outcome: end === undefined ? '' : outcomeIn(state, end, request, uid),
+    answer: end?.fields.answer,
   };
 }
 
@@ -84,12 +84,9 @@ export function usersSubmission({ state, landmarks, cursorSeq }: History): Submi
   return index < 0 ? undefined : submissionOf(state, events[index]!, events.slice(index + 1));
 }
 
-/** Return the traffic's submissions, oldest first. They are not key events, so this reads the recent entries. */
-export function trafficSubmissions(state: Entities, recent: readonly WireEntry[]): Submission[] {
-  const events = recent.filter((entry) => TRAFFIC_TAGS.has(entry[3][0])).map(landmarkOf);
-  return events.flatMap((event, index) =>
-    event.tag === 'task-requested' && isBackgroundName(event.fields.job)
-      ? submissionOf(state, event, events.slice(index + 1))
-      : [],
-  );
+/** Return the pod of each task's latest attempt. */
+export function podsOf(state: Entities, uid: string): string[] {
+  const attempts = [...state.kind('task-number')].filter(([, { job }]) => uid !== '' && job === uid);
+  attempts.sort(([, a], [, b]) => number(a.attempt) - number(b.attempt));
+  return [...new Map(attempts.map(([pod, { index }]) => [index, pod])).values()];
 }

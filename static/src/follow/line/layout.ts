@@ -15,8 +15,10 @@ export interface Badge {
 export interface LineScene {
   title: string;
   badges: Badge[];
-  note: string;
 }
+
+/** An idle line has no title, and the status `skipped`. */
+type Steps = Pick<Line, 'title' | 'family' | 'done' | 'status'>;
 
 /** The width inside the line's padding, and the size of secondary text. */
 export interface Room {
@@ -25,23 +27,26 @@ export interface Room {
 }
 
 const GAP = 0.25;
+/** In a narrower line, the sentence has the size of secondary text, and in a still narrower one also a third row. */
+const [WIDE_EM, NARROW_EM] = [28, 24];
 
 export function roomOf(widthPx: number, fontPx: number): Room {
   return { width: widthPx / fontPx - 1.43, minor: Math.max(0.857, 12 / fontPx) };
 }
 
-const buttonWidth = (label: string, { minor }: Room): number => textWidth(label, minor) + 1.34 * minor + 0.2;
-
-function fits({ title, badges, note }: LineScene, room: Room): boolean {
-  let width = buttonWidth(lineText('step'), room) + GAP;
-  if (title !== '') width += textWidth(title, 1) + 2 * GAP;
-  if (note !== '') width += textWidth(note, room.minor) + GAP;
-  for (const { text } of badges)
-    if (text !== '') width += textWidth(text, room.minor) + 0.9 * room.minor + GAP;
-  return width <= room.width;
+/** Return the font size of the sentence, and the rows that are kept for it. */
+export function sentenceBox({ width, minor }: Room): { size: number; rows: number } {
+  return { size: width < WIDE_EM ? minor : 1, rows: width < NARROW_EM ? 3 : 2 };
 }
 
-export function badgesOf({ family, done, status }: Line): Badge[] {
+function fits({ title, badges }: LineScene, { width, minor }: Room, hasButton: boolean): boolean {
+  let used = hasButton ? textWidth(lineText('step'), minor) + 1.34 * minor + 0.2 + GAP : 0;
+  if (title !== '') used += textWidth(title, 1) + 2 * GAP;
+  for (const { text } of badges) if (text !== '') used += textWidth(text, minor) + 0.9 * minor + GAP;
+  return used <= width;
+}
+
+export function badgesOf({ family, done, status }: Steps): Badge[] {
   return phaseNames(family).map((name, index) => {
     let state: Badge['state'] = index < done ? 'done' : 'ahead';
     if (index === done && status !== 'skipped') state = status === 'normal' ? 'current' : status;
@@ -51,24 +56,14 @@ export function badgesOf({ family, done, status }: Line): Badge[] {
   });
 }
 
-/** Return the fullest form of a line that fits. The steps' names come first, then a problem, then the other steps' marks. */
-export function layOut(line: Line, room: Room): LineScene {
-  const { title, note } = line;
+/** Return the fullest form of a line that fits. The current step's name comes first, then the title, then the other steps. */
+export function layOut(line: Steps, room: Room): LineScene {
+  const { title } = line;
   const named = badgesOf(line);
   const main = line.status === 'skipped' ? undefined : (named[line.done] ?? named.at(-1));
-  const marks = named.map((badge) => (badge === main ? badge : { ...badge, text: badge.mark }));
-  const single = named.map((badge) => (badge === main ? badge : { ...badge, text: '' }));
-  const notes = line.status === 'normal' ? [note, ''] : [note];
-  const scenes = [named, marks, single].flatMap((badges) => notes.map((note) => ({ title, badges, note })));
-  if (line.status === 'stuck') scenes.splice(1, 0, { title, badges: named, note: '' });
-  scenes.push({ title, badges: single, note: '' }, { title: '', badges: single, note: '' });
-  const empty = { title: '', badges: named.map((badge) => ({ ...badge, text: '' })), note: '' };
-  return scenes.find((scene) => fits(scene, room)) ?? empty;
-}
-
-/** Return the longest invitation that fits beside a button with this label, which may be "". */
-export function invitationOf(of: 'consensus' | 'task', mayAct: boolean, button: string, room: Room): string {
-  const width = room.width - (button === '' ? 0 : buttonWidth(button, room) + GAP);
-  const codes = mayAct ? [`invite-${of}`, `invite-${of}-short`] : [`empty-${of}`, 'empty'];
-  return codes.map((code) => lineText(code)).find((sentence) => textWidth(sentence, 1) <= width) ?? '';
+  const others = (textOf: (badge: Badge) => string): Badge[] =>
+    named.map((badge) => (badge === main ? badge : { ...badge, text: textOf(badge) }));
+  const forms = [named, others(({ name }) => name), others(({ mark }) => mark), others(() => '')];
+  const bare = { title: '', badges: forms.at(-1)! };
+  return forms.map((badges) => ({ title, badges })).find((scene) => fits(scene, room, title !== '')) ?? bare;
 }

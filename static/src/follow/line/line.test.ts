@@ -1,55 +1,53 @@
 import { expect, it } from 'vitest';
+import { emptyKeyframe, ToyRun } from '../../history/testing';
+import { Timeline } from '../../history/timeline';
 import type { WireEntry } from '../../history/types';
 import { layOut, roomOf } from './layout';
-import { normal, sampleOf, stuck, type Line, type Progress } from './line';
-import { recentEntries } from './recent';
-
-const SECOND = 1_000_000;
-
-function drawn(progress: Progress, widthPx: number): string {
-  const line = { ...progress, title: 'x=4', family: 'paxos' } as Line;
-  const { title, badges, note } = layOut(line, roomOf(widthPx, 14));
-  return [title, ...badges.map(({ text }) => text), note].filter((part) => part !== '').join(', ');
-}
+import { missingEntries, recentReader } from './recent';
 
 it.each([
   [512, 'x=4, ✓ Prepare, ✓ Promise, 3 Accept, 4 Decide, 5 Learn'],
+  [440, 'x=4, Prepare, Promise, 3 Accept, Decide, Learn'],
   [298, 'x=4, ✓, ✓, 3 Accept, 4, 5'],
   [200, 'x=4, 3 Accept'],
   [150, '3 Accept'],
 ])('drops whole parts in %d px', (widthPx, text) => {
-  expect(drawn(normal(2), widthPx)).toBe(text);
+  const { title, badges } = layOut(
+    { title: 'x=4', family: 'paxos', done: 2, status: 'normal' },
+    roomOf(widthPx, 14),
+  );
+  expect([title, ...badges.map((badge) => badge.text)].filter(Boolean).join(', ')).toBe(text);
 });
 
-it('prefers the reason for a delay to bare marks, but not to the names of the steps', () => {
-  expect(drawn(stuck(0, 'unknown'), 512)).toBe('x=4, ! Prepare, 2 Promise, 3 Accept, 4 Decide, 5 Learn');
-  expect(drawn(stuck(0, 'no-leader'), 298)).toBe('x=4, ! Prepare, no leader');
-});
-
-it('reads recent entries up to the cursor, and not across a gap until it is filled', () => {
-  const log = Array.from({ length: 12 }, (_, seq): WireEntry => [seq, seq * 300_000, null, ['any'], []]);
-  const read = recentEntries(() => true);
-  const seqsIn = (entries: WireEntry[]): number[] => {
-    const between = (fromUs: number, toUs: number) =>
-      entries.filter(([, atUs]) => fromUs < atUs && atUs <= toUs);
-    return read({ nowUs: 2_400_000, cursorSeq: 8, between } as never).map(([seq]) => seq);
+it('reads each entry once, and across a gap only after it is filled', async () => {
+  const toy = new ToyRun();
+  const log = Array.from({ length: 12 }, (_, seq): WireEntry => [seq, seq * 1_000, null, ['any'], []]);
+  const timeline = new Timeline({
+    keyframe: async () => emptyKeyframe(),
+    entries: async (from, to) => log.slice(from, to + 1),
+  });
+  let realMs = 0;
+  const receive = (from: number, to: number) => {
+    const entries = log.slice(from, to + 1);
+    timeline.receive({ ...toy.frame(0, { playing: false }), entries, head_us: to * 1_000 }, realMs);
+    timeline.advance((realMs += 1_000));
   };
-  expect(seqsIn(log.toSpliced(5, 1))).toEqual([6, 7, 8]);
-  expect(seqsIn(log)).toEqual([0, 1, 2, 3, 4, 5, 6, 7, 8]);
-});
-
-it('stays on a sample until its end, however much of the past is known', () => {
-  const traffic = Array.from({ length: 100 }, (_, index) => ({
-    startUs: 4 * index * SECOND,
-    endUs: (4 * index + 30 + (index % 7)) * SECOND,
+  const recent = recentReader(() => ({
+    seqs: [] as number[],
+    read([seq]: WireEntry) {
+      this.seqs.push(seq);
+    },
   }));
-  const pace = { periodUs: 36 * SECOND, lingerUs: 2 * SECOND };
-  let previous = traffic[0]!;
-  for (let nowUs = 0; nowUs < 400 * SECOND; nowUs += SECOND) {
-    const known = traffic.filter(({ startUs }) => nowUs - 60 * SECOND < startUs && startUs <= nowUs);
-    const sample = sampleOf(known, nowUs, pace)!;
-    if (sample !== previous) expect(nowUs).toBeGreaterThan(previous.endUs);
-    previous = sample;
-  }
-  expect(previous.startUs).toBeGreaterThanOrEqual(360 * SECOND);
+  timeline.reset(emptyKeyframe(), toy.meta(), 0);
+  receive(0, 1);
+  const reader = recent(timeline);
+  receive(2, 3);
+  expect([recent(timeline) === reader, reader.seqs]).toEqual([true, [0, 1, 2, 3]]);
+  timeline.reset({ ...emptyKeyframe(), seq: 5, at_us: 5_000, gap: [4, 5] }, null, realMs);
+  receive(6, 7);
+  expect(recent(timeline).seqs).toEqual([6, 7]);
+  await timeline.loadRange(...missingEntries(timeline)!);
+  expect([recent(timeline).seqs, missingEntries(timeline)]).toEqual([[0, 1, 2, 3, 4, 5, 6, 7], undefined]);
+  await timeline.seekSeq(2);
+  expect(recent(timeline).seqs).toEqual([0, 1, 2]);
 });

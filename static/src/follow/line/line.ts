@@ -1,13 +1,19 @@
-/** What a step line says, and the rules for choosing its subject that both cards share. Pure. */
-import { formatMessage, type FieldsOf } from '../../i18n';
+/** What a step line says, and the sentences that both cards share. Pure. */
+import { listText, moreText, type FieldsOf } from '../../i18n';
+import { membersOf, viableCandidates } from '../../model/health/leaders';
+import type { Entities } from '../../model/state';
 import type { Subject } from '../following.svelte';
+import { capitalize, follow } from '../wording';
+import type { Motion } from './pacing';
 
 export interface Progress {
   /** The number of steps that are over. The next one is the current step. */
   done: number;
   /** A stuck subject may still continue. A skipped one needs none of the steps. */
   status: 'normal' | 'stuck' | 'failed' | 'skipped';
-  note: string;
+  sentence: string;
+  /** What there is to watch in slow motion, if anything. */
+  motion?: Motion;
 }
 
 export interface Line extends Progress {
@@ -17,6 +23,10 @@ export interface Line extends Progress {
   family: 'paxos' | 'raft' | 'kubernetes';
   /** The colour token of the current step. */
   colour: string;
+  /** The position of the command that led to it, if any. */
+  command: number | undefined;
+  /** It is a part of the other card's subject. */
+  isSecondary?: boolean;
 }
 
 export interface Span {
@@ -25,42 +35,47 @@ export interface Span {
   endUs: number;
 }
 
-/** How far a line looks back. Without traffic, a finished subject stays for about this long. */
-export const WINDOW_US = 60_000_000;
-/** How long the user's finished subject stays before it yields to traffic. */
-export const LINGER_US = 6_000_000;
+/** How long a finished subject stays. */
+export const LINGER_US = 60_000_000;
+const NAMES_MAX = 5;
 
-export const lineText = (code: string, fields?: FieldsOf): string =>
-  formatMessage('follow', `line-${code}`, fields);
+export const lineText = (code: string, fields?: FieldsOf): string => follow(`line-${code}`, fields);
 
-export const normal = (done: number, note = ''): Progress => ({ done, status: 'normal', note });
+export const namesText = (nodes: readonly string[]): string =>
+  listText(nodes.length > NAMES_MAX ? [...nodes.slice(0, 3), moreText(nodes.length - 3)] : nodes);
 
-export function stuck(done: number, code: string, fields?: FieldsOf): Progress {
-  return { done, status: 'stuck', note: lineText(code, fields) };
+const withStatus =
+  (status: Progress['status']) =>
+  (done: number, ...sentences: string[]): Progress => ({
+    done,
+    status,
+    sentence: sentences.filter(Boolean).map(capitalize).join(' ').replaceAll('。 ', '。'),
+  });
+
+export const normal = withStatus('normal');
+export const stuck = withStatus('stuck');
+export const failed = withStatus('failed');
+export const skipped = withStatus('skipped');
+
+export function moving(done: number, motion: Motion, ...sentences: string[]): Progress {
+  return { ...normal(done, ...sentences), motion };
 }
 
-export const failed = (done: number, code: string): Progress => ({ ...stuck(done, code), status: 'failed' });
+/** Say which replicas keep a candidate or a leader from its quorum, or return "" if it reaches one. */
+export function missingQuorum(state: Entities, node: string, quorum: 'q1' | 'q2'): string {
+  const replicas = membersOf(state);
+  const reached = replicas.reachedBy(node);
+  if (reached.length >= replicas[quorum]) return '';
+  const missing = namesText(replicas.members.filter((member) => !reached.includes(member)));
+  return lineText('no-quorum', { node, needed: replicas[quorum], of: replicas.members.length, missing });
+}
 
-/**
- * Choose a subject from the traffic, which is in order of time, and stay on it until `lingerUs` after its end.
- *
- * Each fixed period has one sample, and another if that ends early. So the choice does not depend on when the page was opened.
- */
-export function sampleOf<T extends Span>(
-  traffic: readonly T[],
-  nowUs: number,
-  { periodUs, lingerUs }: { periodUs: number; lingerUs: number },
-): T | undefined {
-  const samples: T[] = [];
-  for (const span of traffic) {
-    const previous = samples.at(-1);
-    const offsetUs = span.startUs % periodUs;
-    const isFirst = previous === undefined || previous.startUs < span.startUs - offsetUs;
-    if (isFirst || (span.startUs > previous.endUs + lingerUs / 2 && offsetUs < 0.6 * periodUs))
-      samples.push(span);
-  }
-  return (
-    samples.find(({ endUs }) => nowUs < endUs + lingerUs) ??
-    samples.findLast(({ endUs }) => nowUs < endUs + Math.max(periodUs, LINGER_US))
+/** Say that something waits for a leader, and why if none can be elected. */
+export function withoutLeader(state: Entities, done: number, value: string): Progress {
+  const replicas = membersOf(state);
+  const [best] = replicas.voters.toSorted(
+    (a, b) => replicas.reachedBy(b).length - replicas.reachedBy(a).length,
   );
+  const isHopeless = best !== undefined && viableCandidates(state).length === 0;
+  return stuck(done, lineText('no-leader', { value }), isHopeless ? missingQuorum(state, best, 'q1') : '');
 }

@@ -1,28 +1,39 @@
 /** Reads clients' operations and elections from a stretch of the event log, with the slots in which they were proposed. Pure. */
 import { fieldsOf } from '../../history/entry';
-import type { WireEntry, WireEvent } from '../../history/types';
+import type { WireEntry } from '../../history/types';
 import { compareBallots, type Ballot } from '../../i18n';
+import { isBackgroundName } from '../../model/background';
 import { isKeyCommand } from '../../model/key_commands';
-import { at, list, number, text, type Fields } from '../../model/state';
+import { at, byName, list, number, text, type Fields } from '../../model/state';
+import { podId } from '../../model/task_names';
 import { fieldAt } from '../../model/window';
 import type { Span } from './line';
+import { recentReader } from './recent';
 
-/** A client's operation, or an election and its winner's first entry. */
+/** A client's operation, the binding of a pod, or an election and its winner's first entry. */
 export interface Proposal extends Span {
-  kind: 'operation' | 'election' | 'pre-vote';
+  kind: 'operation' | 'placement' | 'election' | 'pre-vote';
   seq: number;
-  /** The client or the candidate. */
+  /** The client, the scheduler's replica or the candidate. */
   node: string;
-  /** The position of the user's command that started it. */
-  command: number | undefined;
+  /** The position of the command that led to it. */
+  command?: number | undefined;
+  /** A command made the candidate time out. */
+  isRequested?: boolean;
+  /** The election is part of the cluster's start: no command has been given, and no replica has led. */
+  isFirst?: boolean;
   operation: readonly unknown[];
   /** The ballot of an election, or the last in which an operation was proposed. */
   ballot?: Ballot;
-  /** The replicas that have received the client's or the candidate's request. */
+  /** The replica to which the client last sent its request, or "", and those that have received it. */
+  target: string;
   receivers: Set<string>;
+  /** The others that have promised a candidate's ballot. Once it has won, its quorum. */
+  promisers: string[];
   /** slot -> the highest ballot that proposed it there. A retried operation can be in several. */
   slots: Map<number, Ballot>;
   chosenSlot?: number;
+  decision?: { node: string; voters: string[] } | undefined;
   isElected?: boolean;
   /** "local" is a read without a log entry. With "abandoned", the client or candidate gave up or crashed. */
   outcome?: 'answered' | 'rejected' | 'local' | 'abandoned';
@@ -32,24 +43,29 @@ const KIND_AT = fieldAt('message-sent', 'kind');
 const LABEL_AT = fieldAt('message-sent', 'label');
 const VALUE_AT = fieldAt('vote-cast', 'value');
 const ID_AT = fieldAt('message-delivered', 'id');
-const REQUESTS: ReadonlySet<unknown> = new Set(['client-request', 'prepare', 'request-vote']);
+/** Commands that only give the cluster work, and so cause no election. */
+const WORK = /^(submit-|set-background|api-request)/;
+/** An election that begins later than this after a command is not put down to it. */
+export const CAUSE_US = 20_000_000;
 
 /** The ballots of a replica that has rejoined also have its incarnation. */
-const ownerOf = (ballot: Ballot): string => ballot[1].replace(/\W.*/, '');
+export const ownerOf = (ballot: Ballot): string => ballot[1].replace(/\W.*/, '');
 
-/** Return false for the timers, messages and lease renewals that make up most of the log. */
-export function mayConcernProposals(event: WireEvent): boolean {
-  const tag = event[0];
-  if (tag === 'message-sent' || tag === 'message-delivered')
-    return REQUESTS.has(event[KIND_AT]) && list(event[LABEL_AT])[1] !== 'lease';
-  return tag !== 'timer-fired' && tag !== 'lease-renewed';
-}
+const isUsersBinding = (label: unknown): boolean =>
+  list(label)[0] === 'bind' && !isBackgroundName(list(label)[1]);
 
 export class Proposals {
-  readonly all: Proposal[] = [];
+  readonly elections: Proposal[] = [];
+  /** The latest placement of each pod, except the traffic's. */
+  readonly placements = new Map<string, Proposal>();
+  /** The latest operation that a command started. */
+  usersOperation: Proposal | undefined;
   /** replica -> the highest slot that it has applied. */
   readonly applied = new Map<string, number>();
-  readonly #commands = new Map<number | null, unknown>();
+  /** The types of each command, by its position. */
+  readonly #commands = new Map<number | null, string[]>();
+  #lastFault: WireEntry | undefined;
+  #isStarting = false;
   readonly #bySession = new Map<string, Proposal>();
   readonly #byLabel = new Map<string, Proposal[]>();
   readonly #byMessage = new Map<unknown, Proposal[]>();
@@ -58,15 +74,19 @@ export class Proposals {
   /** The latest of each replica. */
   readonly #elections = new Map<unknown, Proposal>();
   readonly #verbs = new Set<unknown>(['leader-started']);
+  #lastDecision: Fields = {};
   #highestChosen = 0;
   #nowUs = 0;
 
   readonly #handlers = new Map<string, (fields: Fields, entry: WireEntry) => unknown>([
-    ['command-taken', ({ command }, [seq]) => this.#commands.set(seq, command)],
+    ['run-started', () => (this.#isStarting = true)],
+    ['leader-ready', () => (this.#isStarting = false)],
+    ['command-taken', this.#onCommand],
     ['operation-invoked', this.#onInvoked],
     ['operation-ended', this.#onEnded],
     ['prevote-started', this.#onPreVote],
     ['campaign-started', this.#onCampaign],
+    ['ballot-promised', this.#onPromised],
     ['leader-elected', this.#onElected],
     ['campaign-failed', this.#endElection],
     ['leader-stepped-down', this.#endElection],
@@ -84,44 +104,65 @@ export class Proposals {
     ['state-received', this.#onApplied],
   ]);
 
-  /** The entries must have passed `mayConcernProposals`. */
-  constructor(entries: readonly WireEntry[]) {
-    for (const entry of entries) {
-      const event = entry[3];
-      if (event[0] === 'message-delivered' && !this.#byMessage.has(event[ID_AT])) continue;
-      if (event[0] === 'vote-cast' && !this.#isAwaited(event[VALUE_AT])) continue;
-      this.#nowUs = entry[1];
-      this.#handlers.get(event[0])?.call(this, fieldsOf(event), entry);
-    }
+  read(entry: WireEntry): void {
+    const event = entry[3];
+    const [tag] = event;
+    const handler = this.#handlers.get(tag);
+    // Most messages and votes belong to Kubernetes, and are not worth decoding.
+    if (handler === undefined || (tag === 'message-delivered' && !this.#byMessage.has(event[ID_AT]))) return;
+    if (tag === 'message-sent' && !this.#isRequest(event[KIND_AT], event[LABEL_AT])) return;
+    if (tag === 'vote-cast' && !this.#isAwaited(event[VALUE_AT])) return;
+    this.#nowUs = entry[1];
+    handler.call(this, fieldsOf(event), entry);
   }
 
-  /** Return whether the user acted before a proposal began. */
-  followsCommand({ seq }: Proposal): boolean {
-    return (this.#commands.keys().next().value ?? Infinity) < seq;
+  #isRequest(kind: unknown, label: unknown): boolean {
+    return kind === 'client-request' && this.#verbs.has(list(label)[1]);
   }
 
-  /** Return whether a value may hold a proposal. Most belong to Kubernetes, and are not worth decoding. */
+  /** Return whether a value may hold a proposal. */
   #isAwaited(value: unknown): boolean {
-    return list(value).some((label) => this.#verbs.has(list(label)[0]));
+    return list(value).some((label) => this.#verbs.has(list(label)[0]) || isUsersBinding(label));
   }
 
-  #begin(kind: Proposal['kind'], node: unknown, [seq, startUs, cause]: WireEntry): Proposal {
-    const command = this.#commands.get(cause);
-    const types = [command, ...list(at(command, 'commands'))].map((part) => at(part, 'type'));
-    const isUsers = types.some((type) => isKeyCommand(type) || type === 'time-out-node');
-    const proposal: Proposal = {
+  #onCommand({ command }: Fields, entry: WireEntry): void {
+    const types = [command, ...list(at(command, 'commands'))].map((part) => text(at(part, 'type')));
+    this.#commands.set(entry[0], types);
+    if (types.some((type) => isKeyCommand(type) || WORK.test(type))) return;
+    [this.#lastFault, this.#isStarting] = [entry, false];
+  }
+
+  #begin(kind: Proposal['kind'], node: unknown, [seq, startUs]: WireEntry): Proposal {
+    return {
       kind,
       seq,
       startUs,
       endUs: Infinity,
       node: text(node),
-      command: isUsers ? cause! : undefined,
       operation: [],
+      target: '',
       receivers: new Set(),
+      promisers: [],
       slots: new Map(),
     };
-    this.all.push(proposal);
-    return proposal;
+  }
+
+  #beginElection(kind: Proposal['kind'], fields: Fields, entry: WireEntry): Proposal {
+    const previous = this.#elections.get(fields.node);
+    const continues = previous?.kind === 'pre-vote' && previous.outcome === undefined && kind === 'election';
+    const [command, commandUs = -Infinity] = this.#lastFault ?? [];
+    const election: Proposal = {
+      ...this.#begin(kind, fields.node, entry),
+      command: entry[1] < commandUs + CAUSE_US ? command : undefined,
+      isRequested: Boolean(
+        continues ? previous.isRequested : this.#commands.get(entry[2])?.includes('time-out-node'),
+      ),
+      isFirst: this.#isStarting,
+    };
+    this.#endElection(fields);
+    this.#elections.set(fields.node, election);
+    this.elections.push(election);
+    return election;
   }
 
   #end(proposal: Proposal | undefined, outcome: NonNullable<Proposal['outcome']>): void {
@@ -134,11 +175,16 @@ export class Proposals {
     if (proposal === undefined || proposal.chosenSlot !== undefined) return;
     proposal.chosenSlot = slot;
     proposal.endUs = this.#nowUs;
+    const { slot: lastSlot, node, voters } = this.#lastDecision;
+    if (lastSlot === slot)
+      proposal.decision = { node: text(node), voters: list(voters).map(text).sort(byName) };
   }
 
   #onInvoked(fields: Fields, entry: WireEntry): void {
     const proposal = this.#begin('operation', fields.client, entry);
     proposal.operation = list(fields.op);
+    if (this.#commands.get(entry[2])?.some(isKeyCommand))
+      [this.usersOperation, proposal.command] = [proposal, entry[2]!];
     this.#verbs.add(proposal.operation[0]);
     this.#bySession.set(`${fields.session}/${fields.number}`, proposal);
     this.#byLabel.set(String(fields.op), [...this.#undecided(fields.op), proposal]);
@@ -166,23 +212,24 @@ export class Proposals {
   }
 
   #onPreVote(fields: Fields, entry: WireEntry): void {
-    this.#endElection(fields);
-    this.#elections.set(fields.node, this.#begin('pre-vote', fields.node, entry));
+    this.#beginElection('pre-vote', fields, entry);
   }
 
   #onCampaign(fields: Fields, entry: WireEntry): void {
-    const previous = this.#elections.get(fields.node);
-    const election = this.#begin('election', fields.node, entry);
-    election.ballot = fields.ballot as Ballot;
-    if (previous?.kind === 'pre-vote' && previous.outcome === undefined)
-      election.command ??= previous.command;
-    this.#endElection(fields);
-    this.#elections.set(fields.node, election);
+    this.#beginElection('election', fields, entry).ballot = fields.ballot as Ballot;
   }
 
-  #onElected({ node }: Fields): void {
-    const election = this.#elections.get(node);
-    if (election !== undefined) election.isElected = true;
+  #onPromised({ node, ballot }: Fields): void {
+    const election = this.#elections.get(ownerOf(ballot as Ballot));
+    if (election === undefined || election.isElected || election.outcome !== undefined) return;
+    const isNew = node !== election.node && !election.promisers.includes(text(node));
+    if (isNew && String(election.ballot) === String(ballot)) election.promisers.push(text(node));
+  }
+
+  #onElected(fields: Fields): void {
+    const election = this.#elections.get(fields.node);
+    if (election !== undefined)
+      [election.isElected, election.promisers] = [true, list(fields.promised_by).map(text)];
   }
 
   #endElection({ node }: Fields): void {
@@ -194,15 +241,15 @@ export class Proposals {
   }
 
   #onKilled({ node }: Fields): void {
-    for (const proposal of this.all) if (proposal.node === node) this.#end(proposal, 'abandoned');
+    this.#endElection({ node });
+    for (const proposal of this.#bySession.values())
+      if (proposal.node === node) this.#end(proposal, 'abandoned');
   }
 
-  #onSent({ id, kind, src, label }: Fields): void {
-    const candidates =
-      kind === 'client-request'
-        ? this.#undecided(list(label).slice(1))
-        : [this.#elections.get(src) ?? []].flat();
+  #onSent({ id, src, dst, label }: Fields): void {
+    const candidates = this.#undecided(list(label).slice(1));
     const senders = candidates.filter(({ node, outcome }) => node === src && outcome === undefined);
+    for (const proposal of senders) proposal.target = text(dst);
     if (senders.length > 0) this.#byMessage.set(id, senders);
   }
 
@@ -211,21 +258,24 @@ export class Proposals {
   }
 
   /** Record the value of a vote or a decision in its slot, and return the proposals in it. */
-  #place(fields: Fields): Proposal[] {
+  #place(fields: Fields, entry: WireEntry): Proposal[] {
     const [slot, ballot] = [number(fields.slot), fields.ballot as Ballot];
     const key = `${slot}/${fields.mark}`;
-    const proposals = this.#byValue.get(key) ?? this.#proposalsIn(list(fields.value), ballot);
+    const proposals = this.#byValue.get(key) ?? this.#proposalsIn(list(fields.value), ballot, entry);
     this.#byValue.set(key, proposals);
     for (const proposal of proposals) {
       if (compareBallots(ballot, proposal.slots.get(slot) ?? ballot) >= 0) proposal.slots.set(slot, ballot);
-      if (proposal.kind === 'operation' && proposal.chosenSlot === undefined) proposal.ballot = ballot;
+      if (proposal.kind !== 'election' && proposal.chosenSlot === undefined) proposal.ballot = ballot;
+      if (proposal.kind === 'placement') proposal.node = proposal.target = ownerOf(proposal.slots.get(slot)!);
     }
     return proposals;
   }
 
   /** Equal operations have equal labels, so a label stands for the oldest that its leader has received and not proposed. */
-  #proposalsIn(labels: readonly unknown[], ballot: Ballot): Proposal[] {
-    const found: Proposal[] = [];
+  #proposalsIn(labels: readonly unknown[], ballot: Ballot, entry: WireEntry): Proposal[] {
+    const found = labels
+      .filter(isUsersBinding)
+      .map((label) => this.#beginPlacement(list(label), ballot, entry));
     const leader = ownerOf(ballot);
     const isInBallot = (proposal: Proposal) => String(proposal.ballot) === String(ballot);
     for (const label of labels) {
@@ -234,17 +284,24 @@ export class Proposals {
       );
       const proposal =
         String(label) === `leader-started,${ballot.join('.')}`
-          ? this.all.find((other) => other.kind === 'election' && isInBallot(other))
+          ? this.elections.find(isInBallot)
           : (received.find(({ outcome }) => outcome === undefined) ?? received.at(-1));
       if (proposal !== undefined) found.push(proposal);
     }
     return found;
   }
 
-  #onChosen(fields: Fields): void {
+  #beginPlacement(operation: readonly unknown[], ballot: Ballot, entry: WireEntry): Proposal {
+    const placement = { ...this.#begin('placement', ownerOf(ballot), entry), operation };
+    this.placements.set(podId(text(operation[1])), placement);
+    return placement;
+  }
+
+  #onChosen(fields: Fields, entry: WireEntry): void {
+    this.#lastDecision = fields;
     this.#highestChosen = Math.max(this.#highestChosen, number(fields.slot));
     if (!this.#isAwaited(fields.value)) return;
-    for (const proposal of this.#place(fields)) this.#choose(proposal, number(fields.slot));
+    for (const proposal of this.#place(fields, entry)) this.#choose(proposal, number(fields.slot));
   }
 
   #onApplied(fields: Fields): void {
@@ -252,3 +309,5 @@ export class Proposals {
     this.applied.set(node, Math.max(this.applied.get(node) ?? 0, number(fields.slot_to ?? fields.slot)));
   }
 }
+
+export const recentProposals = recentReader(() => new Proposals());

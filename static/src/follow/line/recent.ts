@@ -1,43 +1,37 @@
-/** Selects entries from the last minute of the event log, without reading all of it again in every frame. */
-import type { WireEntry, WireEvent } from '../../history/types';
-import type { History } from '../../model/evictions';
-import { WINDOW_US } from './line';
+/** Reads the latest entries of the event log, each only once while the cursor moves forward. */
+import type { Timeline } from '../../history/timeline';
+import type { WireEntry } from '../../history/types';
 
-const ENTRIES_MAX = 12_000;
-const CHUNK_US = 1_000_000;
+/** The start moves in strides, so that it rarely changes and does not depend on when the page was opened. */
+const STRIDE = 4_000;
+const STRIDES = 3;
 
-/** Return the entries of a chunk that lead up to `lastSeq` without a gap, from `firstSeq` at the earliest. */
-function unbrokenPart(chunk: readonly WireEntry[], firstSeq: number, lastSeq: number): readonly WireEntry[] {
-  const end = chunk.findLastIndex((entry) => entry[0] <= lastSeq) + 1;
-  const start = chunk.findIndex(
-    (entry, index) => entry[0] >= firstSeq && lastSeq - entry[0] === end - 1 - index,
-  );
-  return start < 0 ? [] : chunk.slice(start, end);
+/** Return the first of the entries in memory that lead up to the cursor without a gap. */
+function unbrokenFrom(timeline: Timeline): number {
+  const { cursorSeq } = timeline;
+  const range = timeline.ranges().find(({ first, last }) => first <= cursorSeq && cursorSeq <= last);
+  return range?.first ?? cursorSeq + 1;
 }
 
-/** Create a function that returns the wanted entries up to the cursor, oldest first. It stops at any gap in memory. */
-export function recentEntries(isWanted: (event: WireEvent) => boolean): (history: History) => WireEntry[] {
-  /** Each second of the log, by its last entry. */
-  const cache = new WeakMap<WireEntry, { length: number; wanted: WireEntry[] }>();
+/** Return the entries just before the cursor that are not in memory, because the page joined late or skipped frames. */
+export function missingEntries(timeline: Timeline): [from: number, to: number] | undefined {
+  const [from, to] = [Math.max(0, timeline.cursorSeq - STRIDE), unbrokenFrom(timeline) - 1];
+  return from <= to ? [from, to] : undefined;
+}
 
-  function wantedIn(chunk: readonly WireEntry[]): WireEntry[] {
-    const last = chunk.at(-1)!;
-    if (cache.get(last)?.length !== chunk.length)
-      cache.set(last, { length: chunk.length, wanted: chunk.filter((entry) => isWanted(entry[3])) });
-    return cache.get(last)!.wanted;
-  }
-
-  return (history) => {
-    const { nowUs, cursorSeq } = history;
-    const firstSeq = Math.max(0, cursorSeq - ENTRIES_MAX + 1);
-    const endUs = Math.ceil(nowUs / CHUNK_US) * CHUNK_US;
-    const parts: WireEntry[][] = [];
-    let lastSeq = cursorSeq;
-    for (let toUs = endUs; toUs > endUs - WINDOW_US && lastSeq >= firstSeq; toUs -= CHUNK_US) {
-      const chunk = unbrokenPart(history.between(toUs - CHUNK_US, toUs), firstSeq, lastSeq);
-      if (chunk.length > 0) parts.unshift(wantedIn(chunk));
-      lastSeq -= chunk.length;
-    }
-    return ([] as WireEntry[]).concat(...parts);
+/** Create a function that returns a reader which has been given the recent entries up to the cursor. */
+export function recentReader<T extends { read(entry: WireEntry): void }>(
+  create: () => T,
+): (timeline: Timeline) => T {
+  const cache = new WeakMap<Timeline, { first: WireEntry | undefined; nextSeq: number; reader: T }>();
+  return (timeline) => {
+    const { cursorSeq } = timeline;
+    const firstSeq = Math.max(unbrokenFrom(timeline), (Math.floor(cursorSeq / STRIDE) - STRIDES) * STRIDE);
+    const first = timeline.entry(firstSeq);
+    let known = cache.get(timeline);
+    if (first === undefined || known?.first !== first || known.nextSeq > cursorSeq + 1)
+      cache.set(timeline, (known = { first, nextSeq: firstSeq, reader: create() }));
+    while (known.nextSeq <= cursorSeq) known.reader.read(timeline.entry(known.nextSeq++)!);
+    return known.reader;
   };
 }

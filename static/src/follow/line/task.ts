@@ -1,37 +1,32 @@
 /** The step line of the compute nodes: one task, or the slowest of a Job's tasks. Pure. */
 import { fieldsOf } from '../../history/entry';
+import type { Timeline } from '../../history/timeline';
 import type { WireEntry } from '../../history/types';
-import type { History } from '../../model/evictions';
 import { leaderOf } from '../../model/health/leaders';
+import { linksOf } from '../../model/health/links';
 import { at, list, nodesOf, number, text, type Entities, type Fields } from '../../model/state';
-import { jobName } from '../../model/submissions';
-import { jobLabel } from '../../model/task_names';
-import { TRAFFIC_TAGS, trafficSubmissions, usersSubmission, type Submission } from './jobs';
-import { failed, lineText, LINGER_US, normal, sampleOf, stuck, WINDOW_US } from './line';
+import { briefAnswer, jobName } from '../../model/submissions';
+import { jobLabel, taskName } from '../../model/task_names';
+import { capitalize, follow } from '../wording';
+import { podsOf, usersSubmission, type Submission } from './jobs';
+import { failed, lineText, LINGER_US, moving, normal, stuck, withoutLeader } from './line';
 import type { Line, Progress } from './line';
-import { recentEntries } from './recent';
+import { recentProposals } from './proposals';
+import { recentReader } from './recent';
 
 const [SUBMIT, SCHEDULE, RUN, RESULT, FINISHED] = [0, 1, 2, 3, 4];
-/** A period is a little longer than one of the traffic's tasks, so that each is seen from its first step. */
-const TRAFFIC = { periodUs: 36_000_000, lingerUs: 2_000_000 };
 /** A task that has no pod after this long is waiting for something. */
 const SLOW_US = 6_000_000;
-const POD_TAGS: ReadonlySet<string> = new Set([
-  'pod-bound',
-  'container-started',
-  'container-finished',
-  'container-killed',
-  'container-lost',
-]);
-const FAILURES: Readonly<Record<string, string>> = { Failed: 'failed', Deleted: 'deleted' };
+const POD_TAGS = /^(pod-bound|container-(started|finished|killed|lost))$/;
+const ENDINGS = ['Complete', 'Failed', 'Deleted'];
 
-const taskEntries = recentEntries((event) => POD_TAGS.has(event[0]) || TRAFFIC_TAGS.has(event[0]));
-
-/** Return the latest event of each pod's containers. A kubelet reports an exit only later. */
-function latestPodEvents(recent: readonly WireEntry[]): Map<unknown, Fields> {
-  const events = recent.filter((entry) => POD_TAGS.has(entry[3][0])).map((entry) => fieldsOf(entry[3]));
-  return new Map(events.map((fields) => [fields.pod, fields]));
-}
+/** The latest event of each pod's containers. A kubelet reports an exit only later. */
+const recentPodEvents = recentReader(() => ({
+  latest: new Map<unknown, Fields>(),
+  read([, , , event]: WireEntry): void {
+    if (POD_TAGS.test(event[0])) this.latest.set(fieldsOf(event).pod, fieldsOf(event));
+  },
+}));
 
 function hasCondition(pod: Fields, type: string, status: string): boolean {
   return list(at(pod, 'status', 'conditions')).some(
@@ -41,97 +36,106 @@ function hasCondition(pod: Fields, type: string, status: string): boolean {
 
 const isDown = (state: Entities, node: string): boolean => state.get('node', node)?.state === 'down';
 
-function podProgress(state: Entities, id: string, event: Fields | undefined): Progress {
-  const pod = state.get('Pod', id);
-  // Its replacement will have to be scheduled again.
-  if (pod === undefined) return stuck(SCHEDULE, 'deleted');
-  const [node, phase] = [text(at(pod, 'spec', 'nodeName')), at(pod, 'status', 'phase')];
-  const done = node === '' ? SCHEDULE : RUN;
-  if (phase === 'Succeeded') return normal(RESULT);
-  if (hasCondition(pod, 'DisruptionTarget', 'True')) return stuck(done, 'evicted');
-  if (at(pod, 'metadata', 'deletionTimestamp')) return stuck(done, 'deleted');
-  if (phase === 'Failed') return stuck(done, 'failed');
-  if (node === '' && hasCondition(pod, 'PodScheduled', 'False')) return stuck(done, 'unschedulable');
-  if (isDown(state, node)) return stuck(done, 'node-down', { node });
-  if (node !== '' && event?.exit_code === 0) return normal(RESULT);
-  const attempt = number(state.get('task-number', id)?.attempt);
-  return normal(done, attempt > 1 ? lineText('attempt', { attempt }) : '');
+function schedulingProgress(timeline: Timeline, id: string, value: string): Progress {
+  const placement = recentProposals(timeline).placements.get(id);
+  const isPicked = placement?.node === leaderOf(timeline.state) && placement.chosenSlot === undefined;
+  const sentence = isPicked
+    ? lineText('picked', { value, node: placement.operation[2] })
+    : follow('queued', { value });
+  return moving(SCHEDULE, 'picked', sentence);
 }
 
-/** Return the pod of each task's latest attempt. */
-function podsOf(state: Entities, uid: string): string[] {
-  const attempts = [...state.kind('task-number')].filter(([, { job }]) => job === uid);
-  attempts.sort(([, a], [, b]) => number(a.attempt) - number(b.attempt));
-  return [...new Map(attempts.map(([pod, { index }]) => [index, pod])).values()];
+/** Return the progress of one pod. The sentence of its last step is left to the Job. */
+function podProgress(timeline: Timeline, id: string): Progress {
+  const { state } = timeline;
+  const [pod, name] = [state.get('Pod', id), follow('task', { name: taskName(state, id) })];
+  // Its replacement will have to be scheduled again.
+  if (pod === undefined) return stuck(SCHEDULE, lineText('deleted', { value: name }));
+  const attempt = number(state.get('task-number', id)?.attempt);
+  const value = attempt > 1 ? follow('attempt', { value: name, attempt }) : name;
+  const [node, phase] = [text(at(pod, 'spec', 'nodeName')), at(pod, 'status', 'phase')];
+  const trouble = (code: string) => stuck(node === '' ? SCHEDULE : RUN, lineText(code, { value, node }));
+  if (phase === 'Succeeded') return normal(RESULT);
+  if (hasCondition(pod, 'DisruptionTarget', 'True')) return trouble('evicted');
+  if (at(pod, 'metadata', 'deletionTimestamp')) return trouble('deleted');
+  if (phase === 'Failed') return trouble('failed');
+  if (node === '' && hasCondition(pod, 'PodScheduled', 'False'))
+    return stuck(SCHEDULE, follow('unschedulable', { value }));
+  if (node === '') return schedulingProgress(timeline, id, value);
+  if (isDown(state, node)) return trouble('node-down');
+  if (recentPodEvents(timeline).latest.get(id)?.exit_code === 0) return normal(RESULT);
+  return normal(RUN, lineText('running', { value, node }));
 }
 
 const jobOf = (state: Entities, uid: string): Fields | undefined =>
   state.get('Job', `default/${jobName(state, uid)}`);
 
-function slowestProgress(
-  state: Entities,
-  { uid, count }: Submission,
-  recent: readonly WireEntry[],
-): Progress {
+function slowestProgress(timeline: Timeline, { uid, count, client }: Submission, value: string): Progress {
+  const { state } = timeline;
+  const returning = (): Progress =>
+    moving(RESULT, 'returned', lineText('exited', { value }), client && lineText('returning', { client }));
   const succeeded = number(at(jobOf(state, uid), 'status', 'succeeded'));
-  if (succeeded >= count) return normal(RESULT);
+  if (succeeded >= count) return returning();
   const pods = podsOf(state, uid);
+  if (pods.length + succeeded < count) {
+    const sent = client === '' ? '' : follow('task-sent', { node: client, value });
+    return moving(SUBMIT, 'submitted', sent, lineText('recording'));
+  }
   // The pods of finished tasks may have been removed.
   const remaining = succeeded > 0 ? pods.filter((pod) => state.get('Pod', pod)) : pods;
-  const events = latestPodEvents(recent);
-  const tasks = remaining.map((pod) => podProgress(state, pod, events.get(pod)));
-  if (pods.length + succeeded < count) return normal(SUBMIT);
   const rank = ({ done, status }: Progress): number => 2 * done + Number(status === 'normal');
-  const [slowest = normal(SCHEDULE)] = tasks.sort((a, b) => rank(a) - rank(b));
-  return slowest.done === RESULT && tasks.length < count ? normal(RUN) : slowest;
+  const tasks = remaining.map((pod) => podProgress(timeline, pod)).sort((a, b) => rank(a) - rank(b));
+  const [slowest = normal(SCHEDULE)] = tasks;
+  if (slowest.done < RESULT) return slowest;
+  return tasks.length < count ? normal(RUN) : returning();
 }
 
-function progressOf(
-  { state, nowUs }: History,
-  submission: Submission,
-  recent: readonly WireEntry[],
-): Progress {
-  const { outcome, client, startUs } = submission;
-  if (outcome === 'Complete') return normal(FINISHED);
-  const progress = slowestProgress(state, submission, recent);
-  const { done } = progress;
+function endingOf({ outcome, client, answer }: Submission, api: string, done: number, value: string) {
   if (outcome === 'crashed')
-    return client ? stuck(done, 'client-crashed', { node: client }) : stuck(done, 'unknown');
-  if (outcome !== '') return failed(done, FAILURES[outcome] ?? 'rejected');
+    return stuck(done, follow(client ? 'task-abandoned' : 'line-unknown', { node: client || api, value }));
+  const fields = { node: client, value, outcome, answer: answer ? briefAnswer(answer) : '' };
+  const ended = ENDINGS.includes(outcome) ? 'job-ended' : 'line-rejected';
+  const sentence = follow(client === '' ? ended : 'task-answered', fields);
+  return outcome === 'Complete' ? normal(FINISHED, sentence) : failed(done, sentence);
+}
+
+function progressOf(timeline: Timeline, submission: Submission, value: string): Progress {
+  const { state, nowUs } = timeline;
+  const { outcome, client, startUs } = submission;
+  const [[api = ''], leader] = [nodesOf(state, 'api'), leaderOf(state)];
+  const progress = outcome === 'Complete' ? normal(FINISHED) : slowestProgress(timeline, submission, value);
+  const { done } = progress;
+  if (outcome !== '') return endingOf(submission, api, done, value);
   // Only running needs no control plane.
   if (progress.status !== 'normal' || done === RUN) return progress;
-  const [api = ''] = nodesOf(state, 'api');
-  if (isDown(state, api)) return stuck(done, 'node-down', { node: api });
-  if (leaderOf(state) === '') return stuck(done, 'cannot-commit');
-  return done === SUBMIT && nowUs > startUs + SLOW_US ? stuck(done, 'waiting') : progress;
+  if (isDown(state, api)) return stuck(done, lineText('node-down', { value, node: api }));
+  if (leader === '') return withoutLeader(state, done, value);
+  const path = done === SCHEDULE ? [] : [client || api, leader];
+  const node = path.find((end) => !linksOf(state).connected(end, api));
+  if (node !== undefined) return stuck(done, lineText('unreachable', { node, to: api }));
+  return done === SUBMIT && nowUs > startUs + SLOW_US ? stuck(done, progress.sentence) : progress;
 }
 
-function choose(history: History, recent: readonly WireEntry[]): Submission | undefined {
-  const { state, nowUs } = history;
-  const users = usersSubmission(history);
-  const sample = () => sampleOf(trafficSubmissions(state, recent), nowUs, TRAFFIC);
-  if (users === undefined || nowUs >= users.endUs + WINDOW_US) return sample();
-  // No event ends a deleted Job that has no client.
-  const isGone = users.client === '' && users.uid !== '' && jobOf(state, users.uid) === undefined;
-  return nowUs < users.endUs + LINGER_US && !isGone ? users : (sample() ?? users);
-}
-
-function titleOf(state: Entities, { uid, count }: Submission): string {
+/** Return the title of a submission, and what its sentences call it. */
+function namesOf(state: Entities, { uid, count }: Submission): [title: string, value: string] {
   const name = jobLabel(state, uid);
   const hasLetters = name !== '' && name !== jobName(state, uid);
-  if (count > 1) return hasLetters ? lineText('tasks', { name }) : lineText('task-count', { count });
-  return hasLetters ? lineText('task', { name }) : lineText('unnamed-task');
+  if (count > 1 && hasLetters) return [capitalize(follow('tasks', { name })), follow('job', { name })];
+  if (count > 1) return [lineText('task-count', { count }), follow('new-job')];
+  if (hasLetters) return [capitalize(follow('task', { name })), follow('task', { name })];
+  return [lineText('unnamed-task'), follow('new-task')];
 }
 
-export function taskLine(history: History): Line | null {
-  const recent = taskEntries(history);
-  const submission = choose(history, recent);
-  if (submission === undefined) return null;
+export function taskLine(timeline: Timeline): Line | null {
+  const submission = usersSubmission(timeline);
+  if (submission === undefined || timeline.nowUs >= submission.endUs + LINGER_US) return null;
+  const [title, value] = namesOf(timeline.state, submission);
   return {
-    ...progressOf(history, submission, recent),
+    ...progressOf(timeline, submission, value),
     subject: { kind: 'entry', seq: submission.seq, atUs: submission.startUs },
-    title: titleOf(history.state, submission),
+    title,
     family: 'kubernetes',
     colour: 'task',
+    command: timeline.entry(submission.seq)?.[2] ?? undefined,
   };
 }

@@ -1,5 +1,4 @@
 /** Moves through a run, and checks all that is said at each key event and between them. */
-import type { Timeline } from '../../history/timeline';
 import { hasLeaders } from '../../model/state';
 import type { SimulatedRun } from '../simulator.testing';
 import type { Check, Checks, Screen, Shown } from './checks/check.testing';
@@ -48,7 +47,6 @@ export function checkOf(code: string): Check | undefined {
   return CHECKS[code] ?? FAMILIES.find(([pattern]) => pattern.test(code))?.[1](code);
 }
 
-const INTERVAL_US = 1_700_000;
 /** Every story begins alike, so its first seconds are only sampled. */
 const OPENING_US = 12_000_000;
 
@@ -64,10 +62,13 @@ export interface Failure {
 }
 
 /** Return the last key event of each instant, the instants at which an episode begins or ends, and regular times. */
-function momentsOf(timeline: Timeline, timesUs: number[]): { atUs: number; seq?: number }[] {
+function momentsOf(
+  { timeline, intervalUs }: SimulatedRun,
+  timesUs: number[],
+): { atUs: number; seq?: number }[] {
   const keyEvents = new Map(timeline.landmarks.map(({ atUs, seq }) => [atUs, { atUs, seq }]));
   const times = new Set([...timesUs, 500_000, 6_500_000, timeline.headUs]);
-  for (let atUs = OPENING_US + 250_000; atUs < timeline.headUs; atUs += INTERVAL_US) times.add(atUs);
+  for (let atUs = OPENING_US + 250_000; atUs < timeline.headUs; atUs += intervalUs) times.add(atUs);
   for (const [, atUs, , , changes] of timeline.between(OPENING_US, timeline.headUs))
     if (
       !keyEvents.has(atUs) &&
@@ -88,7 +89,7 @@ export async function* screensOf(run: SimulatedRun, topics = SELECTED): AsyncGen
     if (readAtEnd) retold.push(...(await withStatements(() => readAtEnd(run))));
   const log = new LogReading();
   for (const { atUs, seq } of momentsOf(
-    timeline,
+    run,
     retold.map((item) => item.atUs),
   )) {
     await (seq === undefined ? timeline.seekUs(atUs) : timeline.seekSeq(seq));

@@ -683,7 +683,7 @@ export const REGRESSIONS: Record<string, Regression> = {
   'a replica is removed during a partition': {
     ...paxos(4, 90938),
     topics: ['steps'],
-    reaches: 'follow-line-learned',
+    reaches: 'follow-paxos-learned',
     steps: [
       [12, split('$leader', 'w2')],
       [12, { type: 'remove-replica', node: '$follower(1)' }],

@@ -11,6 +11,8 @@ export interface Story {
   scenario?: string;
   seed?: number;
   settings?: object;
+  /** Read the page more often than usual, to see statements that pass quickly. */
+  intervalUs?: number;
   steps: Step[];
 }
 
@@ -58,12 +60,13 @@ async function resolve(command: Command, run: SimulatedRun): Promise<Command> {
 
 /** Play a story. With `isStrict`, a rejected action is an error. */
 export async function play(
-  { scenario = 'explore', seed, settings, steps }: Story,
+  { scenario = 'explore', seed, settings, intervalUs, steps }: Story,
   isStrict = false,
 ): Promise<SimulatedRun> {
   const run = new SimulatedRun();
   // Some faults are outside the protocols' fault model.
   run.allowsViolations = true;
+  run.intervalUs = intervalUs ?? run.intervalUs;
   await run.open(scenario, seed, settings);
   for (const [seconds, ...commands] of steps) {
     const resolved: Command[] = [];

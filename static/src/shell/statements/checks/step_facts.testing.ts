@@ -40,7 +40,7 @@ export function surrenderOf(log: LogReading, start: LogEvent): LogEvent | undefi
 }
 
 export function holds({ value }: Loose, start: LogEvent): boolean {
-  const label = isOperation(start) ? String(start.op) : `leader-started,${start.ballot?.join('.')}`;
+  const label = start.op ? String(start.op) : `leader-started,${start.ballot?.join('.')}`;
   return value.some((command: unknown) => String(command) === label);
 }
 
@@ -75,7 +75,7 @@ export const hasWinner = (log: LogReading): boolean =>
 const isDecided = (log: LogReading, slot: number): boolean =>
   log.events('value-chosen').some((event) => event.slot === slot);
 
-const votesFor = (log: LogReading, start: LogEvent): LogEvent[] =>
+export const votesFor = (log: LogReading, start: LogEvent): LogEvent[] =>
   since(log, start, 'vote-cast').filter((vote) => holds(vote, start));
 
 export function isLost(log: LogReading, start: LogEvent): boolean {
@@ -104,15 +104,19 @@ function isOnQuorum(log: LogReading, start: LogEvent): boolean {
 
 function undecidedSteps(log: LogReading, start: LogEvent): number {
   if (isOnQuorum(log, start)) return 3;
+  if (start.tag === 'placement') return 2;
   if (isOperation(start)) return hasWinner(log) || isLost(log, start) ? 2 : 0;
   if (isElected(log, start)) return 2;
+  return Number(promisersOf(log, start).length > 0);
+}
+
+/** Return the other replicas that promised a candidate's ballot while it campaigned. */
+export function promisersOf(log: LogReading, start: LogEvent): string[] {
   const endSeq = surrenderOf(log, start)?.seq ?? Infinity;
-  const requests = since(log, start, 'message-sent').filter(
-    ({ src, kind, seq }) => src === start.node && ['prepare', 'request-vote'].includes(kind) && seq < endSeq,
+  const promises = since(log, start, 'ballot-promised').filter(
+    ({ node, ballot, seq }) => node !== start.node && String(ballot) === String(start.ballot) && seq < endSeq,
   );
-  return Number(
-    since(log, start, 'message-delivered').some(({ id }) => requests.some((sent) => sent.id === id)),
-  );
+  return [...new Set(promises.map(({ node }) => node))];
 }
 
 export const isLocalRead = (log: LogReading, start: LogEvent): boolean =>
@@ -120,7 +124,9 @@ export const isLocalRead = (log: LogReading, start: LogEvent): boolean =>
 
 export function consensusSteps(log: LogReading, start: LogEvent): Bounds {
   if (isLocalRead(log, start)) return [0, 0];
-  const stepsAfter = ({ slot }: LogEvent) => (learnersOf(log, slot).length === log.members.length ? 5 : 4);
+  const reachable = log.leader === '' ? log.members.filter(log.canVote) : log.votersOf(log.leader);
+  const stepsAfter = ({ slot }: LogEvent) =>
+    reachable.every((node) => learnersOf(log, slot).includes(node)) ? 5 : 4;
   const decision = decisionOf(log, start);
   const steps = decision ? stepsAfter(decision) : undecidedSteps(log, start);
   if (decision || !isAmbiguous(log, start)) return [steps, steps];

@@ -1,12 +1,41 @@
-/** The step lines: their subjects, ticks and notes. */
-import { says, shownAt, type Checks, type Relations, type Screen, type Shown } from './check.testing';
+/** The step lines: their subjects, ticks and sentences. */
+import {
+  namesIn,
+  says,
+  shownAt,
+  type Checks,
+  type Relations,
+  type Screen,
+  type Shown,
+} from './check.testing';
 import type { LogEvent, LogReading, Loose } from './log.testing';
 import * as facts from './step_facts.testing';
 
-const LINGER_US = 6_000_000;
+/** The election with which every story begins is not shown. */
+const OPENING_US = 12_000_000;
 const LETTERS = 'ABCDEFGHJKLMNPQRSTUVWXYZ';
 
-const startOf = (log: LogReading, { data }: Shown): LogEvent => log.all[data.subject.seq]!;
+/** Return the event with which a line's subject began. A placement begins just before the first vote for it. */
+function startOf(log: LogReading, { data: { subject, title } }: Shown): LogEvent {
+  if (subject.kind !== 'slot') return log.all[subject.seq]!;
+  const isOwn = ([code, pod, node]: string[]) =>
+    code === 'bind' && title === `${lettersOf(log, pod!)} on ${node}`;
+  const vote = log.events('vote-cast').find(({ slot, value }) => slot === subject.slot && value.some(isOwn))!;
+  return { ...vote, tag: 'placement', seq: vote.seq - 1, node: subject.node, op: vote.value.find(isOwn) };
+}
+
+function lettersOf(log: LogReading, pod: string): string {
+  const spell = (index: number): string =>
+    index < 0 ? '' : spell(Math.floor(index / LETTERS.length) - 1) + LETTERS[index % LETTERS.length];
+  return spell(log.get('task-number', pod.includes('/') ? pod : `default/${pod}`).number);
+}
+
+/** Return whether a list such as "s1, s2, s3 and 4 more" stands for exactly these machines. */
+function lists(text: string, nodes: readonly string[]): boolean {
+  const [named, more] = [namesIn(text), Number(/(\d+) more/.exec(text)?.[1] ?? 0)];
+  return named.every((node) => nodes.includes(node)) && named.length + more === nodes.length;
+}
+
 const isRead = ({ op }: LogEvent): boolean => /^(get|range)/.test(op[0]);
 const isTraffic = ({ session, job }: LogEvent): boolean => /\.bg@|^synod-bg-/.test(session ?? job ?? '');
 const countOf = (start: LogEvent): number => start.count ?? start.pieces;
@@ -21,64 +50,158 @@ function namesTasks(log: LogReading, start: LogEvent, { name }: Loose): boolean 
   return last - first + 1 === numbers.length && numbers.every((number) => first <= number && number <= last);
 }
 
-const CLAIMS: Record<string, (log: LogReading, start: LogEvent, fields: Loose) => unknown> = {
-  election: (_, start, { node }) => /^(campaign|prevote)-started/.test(start.tag) && start.node === node,
-  write: (_, start) => !isRead(start),
-  read: (_, start) => isRead(start),
-  'read-key': (_, start, { key }) => isRead(start) && start.op[1] === key,
-  task: namesTasks,
-  tasks: namesTasks,
-  'task-count': (_, start, { count }) => countOf(start) === count,
-  'unnamed-task': (log, start) => countOf(start) === 1 && !facts.podsOf(log, start)[0]?.exists,
-  learned(log, start, { count, of }) {
-    const decision = facts.decisionOf(log, start);
-    const decisions = decision ? [decision] : facts.since(log, start, 'value-chosen');
-    return (
-      of === log.members.length && decisions.some(({ slot }) => facts.learnersOf(log, slot).length === count)
-    );
+type Claims = Record<string, (log: LogReading, start: LogEvent, fields: Loose) => unknown>;
+
+/** Return the decisions that may be the subject's: its own or, where the log is ambiguous, any later one. */
+function decisionsOf(log: LogReading, start: LogEvent): LogEvent[] {
+  const decisions = facts.since(log, start, 'value-chosen');
+  const slot = facts.decisionOf(log, start)?.slot;
+  return slot === undefined ? decisions : decisions.filter((event) => event.slot === slot);
+}
+
+const isCandidate = (start: LogEvent, node: string, ballot: unknown): boolean =>
+  start.tag === 'campaign-started' && start.node === node && String(start.ballot) === String(ballot);
+const isQuorum = (log: LogReading, { needed, of }: Loose): boolean =>
+  needed === log.majority && of === log.members.length;
+const isWinner = (log: LogReading, node: string): boolean =>
+  log.isUp(node) && log.get('memory', node).role === 'leader';
+const hasSent = (log: LogReading, start: LogEvent, { node, to }: Loose): boolean =>
+  node === start.client &&
+  facts
+    .since(log, start, 'message-sent')
+    .some(({ src, dst, label }) => src === node && dst === to && String(label.slice(1)) === String(start.op));
+/** Return the subject's pod that a text such as "task M (attempt 2)" names. */
+const podOf = (log: LogReading, start: LogEvent, { value }: Loose): Loose =>
+  facts.podsOf(log, start).find(({ id }) => value.split(' ')[1] === lettersOf(log, id))!;
+const hasEnded = (log: LogReading, start: LogEvent, { outcome }: Loose): boolean =>
+  outcomeOf(log, start) === outcome;
+
+/** The sentences that each protocol words in its own terms. */
+const PROTOCOL_CLAIMS: Claims = {
+  'first-entry': (_, start) => start.op === undefined,
+  asked: (_, start, { node, ballot }) => isCandidate(start, node, ballot),
+  granted: (log, start, { node, to, ballot }) =>
+    isCandidate(start, to, ballot) && lists(node, facts.promisersOf(log, start)),
+  proposed: (log, start, { node, slot }) =>
+    isWinner(log, node) &&
+    facts.votesFor(log, start).some((vote) => vote.slot === slot && namesIn(vote.ballot)[0] === node),
+  stored(log, start, { node, slot }) {
+    const holders = log.members.filter((member) => {
+      const vote = log.get('vote', `${slot}/${member}`);
+      return vote.value && facts.holds(vote, start);
+    });
+    return namesIn(node).every((member) => holders.includes(member)) && holders.length >= log.majority;
   },
-  'pre-vote': (log, start) => start.tag === 'prevote-started' && !facts.surrenderOf(log, start),
-  'not-elected': (log, start) => !facts.isElected(log, start) && facts.surrenderOf(log, start),
-  deposed: (log, start) => facts.isElected(log, start) && facts.surrenderOf(log, start),
-  local: facts.isLocalRead,
-  lost: (log, start) =>
+  chosen: (log, start, { node, slot, voters }) =>
+    decisionsOf(log, start).some(
+      (event) => event.slot === slot && event.node === node && lists(voters, event.voters),
+    ),
+  learned: (log, start, { node }) =>
+    decisionsOf(log, start).some(({ slot }) => lists(node, facts.learnersOf(log, slot))),
+};
+
+const hasWon: Claims[string] = (log, start, { node, voters }) =>
+  facts
+    .since(log, start, 'leader-elected')
+    .some((event) => isCandidate(start, node, event.ballot) && lists(voters, event.promised_by));
+
+const CONSENSUS_CLAIMS: Claims = {
+  'line-election': (_, start, { node }) =>
+    /^(campaign|prevote)-started/.test(start.tag) && start.node === node,
+  'line-write': (_, start) => !isRead(start),
+  'line-the-write': (_, start) => !isRead(start),
+  'line-read': (_, start) => isRead(start),
+  'line-the-read': (_, start) => isRead(start),
+  'line-read-key': (_, start, { key }) => isRead(start) && start.op[1] === key,
+  'line-placement': (_, start) => start.tag === 'placement' && !isTraffic({ ...start, job: start.op[1] }),
+  'line-placement-is-write': (_, start) => start.tag === 'placement',
+  prevote: (log, start, { node }) =>
+    start.tag === 'prevote-started' && start.node === node && !facts.surrenderOf(log, start),
+  'line-needs': (log, start, fields) => isQuorum(log, fields) && start.node === fields.node,
+  'line-paxos-won': hasWon,
+  'line-raft-won': hasWon,
+  sent: (log, start, fields) => hasSent(log, start, fields) && isWinner(log, fields.to),
+  'line-misdirected': (log, start, fields) => hasSent(log, start, fields) && !isWinner(log, fields.to),
+  'line-covered': (log, start) => facts.isOperation(start) && facts.hasWinner(log),
+  'line-counts': (log, _, fields) => isQuorum(log, fields) && isWinner(log, fields.node),
+  'line-telling': (log) => log.leader !== '',
+  'line-behind': (log, start, { missing }) =>
+    decisionsOf(log, start).some(({ slot }) =>
+      lists(
+        missing,
+        log.members.filter((node) => !facts.learnersOf(log, slot).includes(node)),
+      ),
+    ),
+  'line-not-elected': (log, start) => !facts.isElected(log, start) && facts.surrenderOf(log, start),
+  'line-deposed': (log, start) => facts.isElected(log, start) && facts.surrenderOf(log, start),
+  'line-local': facts.isLocalRead,
+  'line-lost': (log, start) =>
     facts.isAmbiguous(log, start)
       ? facts.surrenderOf(log, start) && !facts.decisionOf(log, start)
       : facts.isLost(log, start),
-  rejected: (log, start) =>
+};
+
+const TROUBLE_CLAIMS: Claims = {
+  'line-rejected': (log, start) =>
     facts.isOperation(start)
       ? !['ok', 'unknown'].includes(facts.eventOf(log, start, 'operation-ended')!.status)
       : outcomeOf(log, start) && !facts.jobOf(log, start),
-  unknown: (log, start) => facts.surrenderOf(log, start),
-  'no-leader': (log) => !facts.hasWinner(log),
-  'cannot-commit': (log) => log.leader === '',
-  waiting: (log, start) => log.nowUs - start.atUs > 4_000_000 && endUsOf(log, start) === Infinity,
-  unschedulable: (log, start) =>
-    facts
-      .podsOf(log, start)
-      .some(
-        (pod) => !pod.spec.nodeName && log.events('pod-unschedulable').some((event) => event.pod === pod.id),
-      ),
-  'node-down': (log, start, { node }) =>
+  'line-unknown': (log, start) => facts.surrenderOf(log, start),
+  'line-no-leader': (log) => log.leader === '',
+  'line-no-quorum': (log, _, fields) =>
+    isQuorum(log, fields) &&
+    log.votersOf(fields.node).length < log.majority &&
+    lists(
+      fields.missing,
+      log.members.filter((node) => !log.votersOf(fields.node).includes(node)),
+    ),
+  'line-unreachable': (log, _, { node, to }) => !log.connected(node, to),
+};
+
+const TASK_CLAIMS: Claims = {
+  tasks: namesTasks,
+  job: namesTasks,
+  task: (log, start, { name }) => podOf(log, start, { value: `task ${name}` }),
+  'line-task-count': (_, start, { count }) => countOf(start) === count,
+  'new-job': (_, start) => countOf(start) > 1,
+  'line-unnamed-task': (log, start) => countOf(start) === 1 && !facts.podsOf(log, start)[0]?.exists,
+  'new-task': (_, start) => countOf(start) === 1,
+  attempt: (log, start, { attempt }) => facts.attemptsOf(log, start).some(({ length }) => length === attempt),
+  'task-sent': (_, start, { node }) => start.client === node,
+  'line-recording': (log, start) => facts.podsOf(log, start).length < countOf(start),
+  queued: (log, start, fields) => !podOf(log, start, fields).spec.nodeName,
+  'line-picked'(log, start, fields) {
+    const { metadata, spec } = podOf(log, start, fields);
+    const op = ['bind', metadata.name, fields.node];
+    return !spec.nodeName && facts.votesFor(log, { ...start, op }).length > 0;
+  },
+  'line-running': (log, start, fields) => podOf(log, start, fields).spec.nodeName === fields.node,
+  'line-exited': (log, start) => facts.taskSteps(log, start)[1] === 3,
+  'line-returning': (_, start, { client }) => start.client === client,
+  'task-answered': (log, start, fields) => hasEnded(log, start, fields) && start.client === fields.node,
+  'job-ended': hasEnded,
+  unschedulable: (log, start, fields) =>
+    !podOf(log, start, fields).spec.nodeName &&
+    log.events('pod-unschedulable').some(({ pod }) => pod === podOf(log, start, fields).id),
+  'line-node-down': (log, start, { node }) =>
     log.get('node', node).state === 'down' &&
     [...log.nodes('api'), ...facts.podsOf(log, start).map((pod) => pod.spec.nodeName)].includes(node),
-  evicted: (log, start) =>
-    facts.podsOf(log, start).some((pod) => facts.hasCondition(pod, 'DisruptionTarget', 'True')),
-  deleted: (log, start) =>
-    outcomeOf(log, start) === 'Deleted' ||
-    facts.podsOf(log, start).some((pod) => !pod.exists || pod.metadata.deletionTimestamp),
-  failed: (log, start) =>
-    outcomeOf(log, start) === 'Failed' ||
-    facts.podsOf(log, start).some((pod) => pod.status?.phase === 'Failed'),
-  'client-crashed': (log, start, { node }) =>
+  'line-evicted': (log, start, fields) =>
+    facts.hasCondition(podOf(log, start, fields), 'DisruptionTarget', 'True'),
+  'line-deleted': (log, start, fields) =>
+    !podOf(log, start, fields).exists || podOf(log, start, fields).metadata.deletionTimestamp,
+  'line-failed': (log, start, fields) => podOf(log, start, fields).status?.phase === 'Failed',
+  'task-abandoned': (log, start, { node }) =>
     facts.crashOf(log, start)?.node === node && !outcomeOf(log, start),
-  attempt: (log, start, { attempt }) => facts.attemptsOf(log, start).some(({ length }) => length === attempt),
 };
+
+const CLAIMS: Claims = { ...CONSENSUS_CLAIMS, ...TROUBLE_CLAIMS, ...TASK_CLAIMS };
+for (const [code, claim] of Object.entries(PROTOCOL_CLAIMS))
+  CLAIMS[`paxos-${code}`] = CLAIMS[`raft-${code}`] = claim;
 
 export const STEP_CHECKS: Checks = {};
 for (const [code, claim] of Object.entries(CLAIMS))
-  STEP_CHECKS[`follow-line-${code}`] = (fields, log, shown) =>
-    Boolean(claim(log, startOf(log, shown), fields));
+  STEP_CHECKS[`follow-${code}`] = (fields, log, shown) => Boolean(claim(log, startOf(log, shown), fields));
 
 /** Return when a subject first had an outcome, or Infinity. */
 function endUsOf(log: LogReading, start: LogEvent): number {
@@ -106,7 +229,7 @@ function startsIn(log: LogReading, of: string): LogEvent[] {
 function isUsers(log: LogReading, start: LogEvent): boolean {
   if (countOf(start)) return !isTraffic(start);
   const command = JSON.stringify(log.all[start.cause ?? -1]?.command ?? '');
-  return /"(\w+-key|compare-and-set|transact|time-out-node)"/.test(command);
+  return /"(\w+-key|compare-and-set|transact)"/.test(command);
 }
 
 /** Return a relation that holds for both cards. `line` is missing while a card shows its invitation. */
@@ -132,34 +255,52 @@ export const STEP_RELATIONS: Relations = {
   'a step line names what Step opens': inBothCards((log, line, of) => {
     if (line === undefined) return true;
     const [start, { title, subject }] = [startOf(log, line), line.data];
+    if (start.tag === 'placement') return true;
     const isNamed = !title.includes('=') || title === start.op.slice(1).join('=');
     return isNamed && subject.atUs === start.atUs && startsIn(log, of).includes(start);
   }),
   'a step line shows the trouble of its subject': inBothCards((log, line, of) => {
     if (line === undefined || line.data.status !== 'normal' || line.data.done >= 4) return true;
     const start = startOf(log, line);
+    if (start.tag === 'placement') return start.node === log.leader;
     if (endUsOf(log, start) < Infinity) return false;
     if (of === 'consensus') return !facts.isOperation(start) || facts.hasWinner(log);
     return countOf(start) > 1 || !facts.podsOf(log, start).some((pod) => facts.isTroubled(log, pod));
   }),
-  "the user's latest subject has the step line until it has lingered": inBothCards((log, line, of) => {
-    const latest = startsIn(log, of).findLast((start) => isUsers(log, start));
-    const shown = line && startOf(log, line);
-    if (shown === latest || latest === undefined || !facts.isRecent(log, latest)) return true;
-    if (shown === undefined) return false;
-    const twinsDecision = facts
-      .since(log, latest, 'value-chosen')
-      .find((event) => facts.holds(event, latest));
-    const endUs = Math.min(endUsOf(log, latest), twinsDecision?.atUs ?? Infinity);
-    if (log.events('campaign-started').some(({ atUs }) => atUs >= endUs) && of === 'consensus') return true;
-    return !isUsers(log, shown) && log.nowUs >= endUs + LINGER_US;
+  'a step line has a sentence, and never follows the traffic': inBothCards(
+    (log, line) => line === undefined || (line.data.sentence !== '' && !isTraffic(startOf(log, line))),
+  ),
+  "only an election or a newer placement takes the line from the user's latest subject": inBothCards(
+    (log, line, of) => {
+      const latest = startsIn(log, of).findLast((start) => isUsers(log, start));
+      if (latest === undefined || !facts.isRecent(log, latest)) return true;
+      const shown = line && startOf(log, line);
+      if (shown === undefined || of === 'task' || facts.isOperation(shown)) return shown === latest;
+      if (shown.tag === 'placement') return shown.seq > latest.seq;
+      const shownEndUs = endUsOf(log, shown);
+      return shown.atUs >= latest.atUs || shownEndUs > latest.atUs;
+    },
+  ),
+  'a step line follows a candidate that can win, if there is one': inBothCards((log, line, of) => {
+    const canWin = (start: LogEvent): boolean =>
+      log.votersOf(start.node).filter((node) => !log.rejects(node, start.ballot)).length >= log.majority;
+    const open = log.events('campaign-started').filter((start) => endUsOf(log, start) === Infinity);
+    const viable = open.filter(
+      (start) => start.atUs > OPENING_US && log.canVote(start.node) && canWin(start),
+    );
+    const hasWinner = (start: LogEvent) =>
+      log.constants.terms &&
+      log
+        .events('leader-elected')
+        .some(({ ballot, node }) => ballot[0] === start.ballot[0] && node !== start.node);
+    const hopefuls = viable.filter((start) => !hasWinner(start));
+    return (
+      of === 'task' || hopefuls.length === 0 || (line !== undefined && hopefuls.includes(startOf(log, line)))
+    );
   }),
-  'a step line is not idle during traffic': inBothCards((log, line, of) => {
-    const isBusy = startsIn(log, of).some((start) => isTraffic(start) && log.nowUs - start.atUs < 2_000_000);
-    if (!isBusy) return true;
-    if (line === undefined) return false;
-    const start = startOf(log, line);
-    if (isTraffic(start) || facts.isAmbiguous(log, start)) return true;
-    return log.nowUs < Math.max(endUsOf(log, start), facts.decisionOf(log, start)?.atUs ?? 0) + LINGER_US;
-  }),
+  'only a step that is under way is played in slow motion': inBothCards(
+    (_, line) =>
+      line?.data.motion === undefined ||
+      (line.data.status === 'normal' && line.data.states.includes('current')),
+  ),
 };

@@ -4,7 +4,7 @@ import { badgesOf } from '../../../follow/line/layout';
 import { taskLine } from '../../../follow/line/task';
 import { ONE_TASK } from '../../../panels/tasks/commands';
 import { STEP_CHECKS, STEP_RELATIONS } from '../checks/steps.testing';
-import { on, type Story } from '../story.testing';
+import { on, split, type Story } from '../story.testing';
 import type { Topic } from '../topic.testing';
 
 const TRAFFIC = { type: 'set-background', on: true };
@@ -19,6 +19,33 @@ const stories: Record<string, Story> = {
       [20, TRAFFIC],
       [10, WRITE, TASK],
       [45, ...on('kill', 's1')],
+    ],
+  },
+  ...Object.fromEntries(
+    ['explore', 'explore:raft'].map((scenario) => [
+      `every step of an election and a write in ${scenario}`,
+      {
+        scenario,
+        intervalUs: 200_000,
+        steps: [
+          [2.6, ...on('time-out', 's3')],
+          [2.4, WRITE],
+        ],
+      },
+    ]),
+  ),
+  'steps of a placement, and of a client that is cut off': {
+    intervalUs: 300_000,
+    steps: [
+      [2.7, TASK],
+      [0.6, split('w1'), WRITE, { ...WRITE, value: '8' }],
+    ],
+  },
+  'steps of a hopeless campaign beside one that wins': {
+    steps: [
+      [4, split('s1', 's2')],
+      [3, ...on('time-out', 's2')],
+      [3, ...on('time-out', 's2')],
     ],
   },
   'steps of a lost write, and of the same write again': {
@@ -66,6 +93,13 @@ const stories: Record<string, Story> = {
       [2, ...on('kill', 'w1')],
     ],
   },
+  'steps of a task whose pod is deleted': {
+    steps: [
+      [6, { ...TASK, name: 'one' }],
+      [4, { type: 'delete-object', kind: 'Pod', name: 'one-0' }],
+    ],
+    intervalUs: 500_000,
+  },
   'steps of tasks without a client, and of a deleted one': {
     steps: [
       [10, { ...ONE_TASK, name: 'twice', count: 3, duration_ms: 1000 }],
@@ -76,11 +110,7 @@ const stories: Record<string, Story> = {
   },
 };
 
-const INVITATIONS = ['consensus', 'task'].flatMap((of) => [
-  `invite-${of}`,
-  `invite-${of}-short`,
-  `empty-${of}`,
-]);
+const INVITATIONS = ['consensus', 'task'].flatMap((of) => [`invite-${of}`, `empty-${of}`]);
 
 export const steps: Topic = {
   read({ timeline }) {
@@ -88,15 +118,16 @@ export const steps: Topic = {
     return Object.entries(lines).flatMap(([subject, line]) => {
       if (line === null) return [];
       const states = badgesOf(line).map(({ state }) => state);
-      const text = `${line.title} | ${line.note} | ${line.done}`;
+      const text = `${line.title} | ${line.sentence} | ${line.done}`;
       return { place: 'steps', subject, text, data: { ...line, states } };
     });
   },
   covers: /^follow-line-/,
   checks: STEP_CHECKS,
-  labels: ['step', 'step-about', 'start-traffic', 'empty', ...INVITATIONS].map(
-    (code) => `follow-line-${code}`,
-  ),
+  labels: [
+    'follow-requested',
+    ...['step', 'step-about', ...INVITATIONS].map((code) => `follow-line-${code}`),
+  ],
   relations: STEP_RELATIONS,
   stories,
 };

@@ -1,0 +1,93 @@
+/**
+ * Slows the run while a step line tells what this viewer has done.
+ *
+ * The server limits the speed for all viewers, for a few seconds at a time. So this page keeps asking, and stops as soon as anybody has
+ * ended the limit.
+ */
+import type { AppState } from '../page/app.svelte';
+import { localStore } from '../wire/storage';
+import type { Line } from './line/line';
+import { slowSpeed } from './line/pacing';
+import { CAUSE_US } from './line/proposals';
+
+const SETTING_KEY = 'synod-slow-motion';
+/** The request is repeated after this much playing time. */
+const RENEW_US = 1_000_000;
+
+export class SlowMotion {
+  /** The viewer's setting. */
+  isEnabled = $state(localStore.get(SETTING_KEY) !== 'off');
+  /** One of the viewer's commands may need slow motion at any moment, so the lines must not be throttled. */
+  isAlert = $state(false);
+
+  #run: string | undefined;
+  #accepted: AppState['accepted'] = null;
+  /** The positions of the viewer's commands that may be slowed, and the time of the last one. */
+  readonly #commands = new Set<number>();
+  #commandUs = -Infinity;
+  /** For each card, the part of a step that it shows, and the speed that it needs. */
+  readonly #parts = new Map<string, { key: string; startUs: number; speed: number }>();
+  #requested = { speed: 0, atUs: 0, isConfirmed: false };
+
+  /** Note what a card shows. Called whenever the page has changed, and with null when the card goes. */
+  show(app: AppState, card: string, line: Line | null): void {
+    const { state, nowUs } = app.timeline;
+    this.#noteCommands(app);
+    if (line?.motion === undefined || !this.#commands.has(line.command ?? -1)) this.#parts.delete(card);
+    else {
+      const [key, known] = [JSON.stringify([line.subject, line.motion]), this.#parts.get(card)];
+      const startUs = known?.key === key ? known.startUs : nowUs;
+      this.#parts.set(card, { key, startUs, speed: slowSpeed(state, line.motion, nowUs - startUs) });
+    }
+    const speeds = [...this.#parts.values()].flatMap(({ speed }) => speed || []);
+    this.#request(app, speeds.length > 0 && app.live ? Math.min(...speeds) : 0);
+    this.isAlert = this.#commands.size > 0 && (speeds.length > 0 || nowUs < this.#commandUs + CAUSE_US);
+  }
+
+  /** End slow motion for all viewers, whoever began it. */
+  skip(app: AppState): void {
+    this.#forget();
+    this.#send(app, 0);
+  }
+
+  toggle(app: AppState): void {
+    this.isEnabled = !this.isEnabled;
+    localStore.set(SETTING_KEY, this.isEnabled ? 'on' : 'off');
+    if (!this.isEnabled && this.#requested.speed > 0) this.skip(app);
+  }
+
+  #forget(): void {
+    this.#commands.clear();
+    this.#parts.clear();
+  }
+
+  #noteCommands(app: AppState): void {
+    const { accepted, meta, timeline } = app;
+    const isAllowed = this.isEnabled && app.driver && app.speed <= 1 && !app.lesson && !app.session.demo;
+    const hasEnded = this.#requested.isConfirmed && timeline.slowMotion === 0;
+    if (!isAllowed || hasEnded || meta?.run !== this.#run) this.#forget();
+    this.#run = meta?.run;
+    if (accepted && accepted !== this.#accepted && accepted.run === this.#run && isAllowed) {
+      this.#commands.add(accepted.seq);
+      this.#commandUs = timeline.headUs;
+    }
+    this.#accepted = accepted;
+  }
+
+  #request(app: AppState, speed: number): void {
+    const { nowUs, slowMotion } = app.timeline;
+    const last = this.#requested;
+    if (speed !== last.speed || (speed > 0 && nowUs > last.atUs + RENEW_US * Math.min(speed, app.speed)))
+      this.#send(app, speed);
+    else if (speed > 0 && slowMotion === speed) last.isConfirmed = true;
+  }
+
+  #send({ link, timeline }: AppState, speed: number): void {
+    const isConfirmed = this.#requested.isConfirmed && speed > 0;
+    this.#requested = { speed, atUs: timeline.nowUs, isConfirmed };
+    timeline.expectSlowMotion(speed);
+    link.socket?.slowMotion(speed);
+  }
+}
+
+export const slowMotion = new SlowMotion();
