@@ -34,10 +34,10 @@ class User(Stage):
 
     def act(self, message_id: str, node: str) -> None:
         """Choose an action in a node's menu, and wait for its effect on the node."""
-        before = self.node(node).evaluate("(button) => button.nextElementSibling.textContent")
+        before = self.node(node).text_content() or ""
         self.node(node).click()
         self.item(message_id).click()
-        expect(self.node(node)).not_to_have_accessible_description(before)
+        expect(self.node(node)).not_to_have_text(before)
 
     @contextmanager
     def one_step(self) -> Iterator[None]:
@@ -102,14 +102,22 @@ def test_write_is_followed_through_the_five_steps(page: Page, server: ServerProc
     assert axe_violations(page) == []
 
 
-def test_lines_show_the_traffic_after_a_reload_without_a_replay(page: Page, server: ServerProcess) -> None:
+def test_lines_keep_the_users_subjects_among_traffic_and_after_a_reload(
+    page: Page, server: ServerProcess
+) -> None:
     urls: list[str] = []
     page.on("request", lambda request: urls.append(request.url))
     user = User(page, server)
-    user.line("task").get_by_role("button", name=text("follow-line-start-traffic")).click()
-    expect(user.line()).to_contain_text("bg1=1")
-    user.advance(6)
+    page.get_by_role("switch", name=text("ui-traffic")).click()
+    user.advance(3)
+    expect(user.line()).to_contain_text(text("follow-line-invite-consensus"))
+    page.get_by_role("button", name=text("ui-cluster-add-task")).first.click()
+    user.advance(4)
+    user.write()
+    user.advance(3)
     page.reload()
+    learned = text("follow-paxos-learned", node="s1, s2, s3, s4 and s5", count=5, value="x=7", log="yes")
+    expect(user.line().get_by_role("status")).to_have_text(learned)
     expect(user.line("task").locator("[aria-current]")).to_contain_text(text("follow-kubernetes-phase-3"))
     for width in (320, 1024, 1366):
         resize(page, width, 650)
@@ -118,6 +126,26 @@ def test_lines_show_the_traffic_after_a_reload_without_a_replay(page: Page, serv
     assert [url for url in urls if "/follow?" in url] == []
     user.step_through(TASK, "task")
     expect(user.sentence).to_have_attribute("data-step", "task-sent")
+
+
+def test_slow_motion_is_shared_can_be_skipped_and_stays_off(page: Page, server: ServerProcess) -> None:
+    user = User(page, server)
+    other = page.context.new_page()
+    other.goto(page.url)
+    skip, other_skip = (tab.get_by_role("button", name=text("ui-slow-motion-skip")) for tab in (page, other))
+    user.write()
+    expect(skip).to_be_visible()
+    expect(other.locator("[data-step-line=consensus] p")).to_contain_text(text("follow-line-covered"))
+    other_skip.click()
+    expect(skip).to_have_count(0)
+    user.advance(3)
+    user.write("x=8")
+    page.get_by_role("button", name=text("ui-slow-motion")).click()
+    user.item("ui-slow-motion-off").click()
+    expect(other_skip).to_have_count(0)
+    page.reload()
+    page.get_by_role("button", name=text("ui-transport-speed")).click()
+    expect(user.item("ui-slow-motion-on")).to_be_visible()
 
 
 def test_replica_loses_an_election_because_of_its_log(page: Page, server: ServerProcess, shot: Shot) -> None:

@@ -1,8 +1,9 @@
 <!--
 @component
-The timeline's menus: the speeds, and the steps and other playback commands.
+The timeline's menus: the speeds and slow motion, and the steps and other playback commands.
 -->
 <script lang="ts">
+  import { slowMotion } from '../../follow/slow_motion.svelte';
   import { speedText } from '../../geometry/time_text';
   import { useApp } from '../../page/app.svelte';
   import { dialogs } from '../../page/dialogs.svelte';
@@ -16,19 +17,36 @@ The timeline's menus: the speeds, and the steps and other playback commands.
   const app = useApp();
   let menu = $state.raw<{ name: 'speed' | 'more'; anchor: Element }>();
   const speed = $derived((void app.tick, shownSpeed(app)));
-  const speeds = $derived(
-    SPEED_STEPS.map((step) => ({
+  const isSlowed = $derived((void app.tick, app.live && app.timeline.slowMotion > 0));
+  const label = $derived(isSlowed ? ui('slow-motion') : speedText(speed));
+  const speeds = $derived([
+    ...SPEED_STEPS.map((step) => ({
       label: speedText(step),
       chosen: step === speed,
       run: () => setSpeed(app, step),
     })),
-  );
+    ...(app.driver && !app.isNeutral
+      ? [
+          {
+            label: ui(`slow-motion-${slowMotion.isEnabled ? 'off' : 'on'}`),
+            run: () => slowMotion.toggle(app),
+          },
+        ]
+      : []),
+  ]);
+  let speedButton = $state<HTMLElement>();
   const commands = $derived([
     ...transportMenuItems(app),
     ...(app.isTest ? [] : [{ label: ui('until-title'), run: () => dialogs.open('until') }]),
     { label: ui('share'), run: () => dialogs.open('share') },
     ...extraItems,
   ]);
+
+  function skip({ detail: clicks }: MouseEvent): void {
+    slowMotion.skip(app);
+    // The button is about to go, and the keyboard must not lose its place.
+    if (clicks === 0) speedButton?.focus();
+  }
 
   function toggle(name: 'speed' | 'more', anchor: Element): void {
     menu = menu?.name === name ? undefined : { name, anchor };
@@ -38,11 +56,15 @@ The timeline's menus: the speeds, and the steps and other playback commands.
 <button
   class="button quiet speed"
   aria-haspopup="menu"
-  aria-label="{speedText(speed)}: {ui('transport-speed')}"
+  aria-label="{label}: {ui('transport-speed')}"
+  bind:this={speedButton}
   onclick={({ currentTarget }) => toggle('speed', currentTarget)}
 >
-  {speedText(speed)}
+  {label}
 </button>
+{#if isSlowed && app.driver}
+  <button class="button" title={ui('slow-motion-skip-about')} onclick={skip}>{ui('slow-motion-skip')}</button>
+{/if}
 <button
   class="button quiet icon"
   aria-haspopup="menu"

@@ -51,8 +51,8 @@ The timeline: play or pause, a menu with speeds and steps, the time bar and a bu
   });
   /** The actual speed, if the server cannot keep up. */
   const actualSpeed = $derived.by(() => {
-    const { live, playing, speed, trueSpeed } = (void app.beat, app.timeline);
-    return live && playing && trueSpeed < speed * 0.9 ? trueSpeed : 0;
+    const { live, playing, speed, trueSpeed, slowMotion } = (void app.beat, app.timeline);
+    return live && playing && slowMotion === 0 && trueSpeed < speed * 0.9 ? trueSpeed : 0;
   });
   let whole = $state(false);
   const fit = $derived({
