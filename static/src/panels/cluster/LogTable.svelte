@@ -320,6 +320,9 @@ The drawing of the log grid: one row per replica and one column per slot. The ca
   td > :global(.empty) {
     border: 0;
   }
+  td > :global(.bar.empty) {
+    border-color: var(--line);
+  }
   td > :global(.entry.slot) {
     outline: 2px solid var(--highlight);
   }

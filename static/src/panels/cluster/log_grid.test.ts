@@ -4,7 +4,7 @@ import { stateOf } from '../../model/fixture';
 import { stageStyle } from '../../model/routine_messages';
 import type { Entities, Fields } from '../../model/state';
 import { entryLabel } from '../../model/entry_label';
-import { BAR, CELL, GAP, logGrid, nextCell, NOTE, type GridOptions } from './log_grid';
+import { BAR, CELL, GAP, logGrid, nextCell, type GridOptions } from './log_grid';
 import { factsOf, lossOf, progressOf } from './log_summary';
 
 const MARKS = { committed: '', stored: '?', lost: '!', learned: '*', snapshot: '', hole: '_', empty: '' };
@@ -83,6 +83,11 @@ describe.each(['raft', 'multipaxos'] as const)('%s', (protocol) => {
     expect(drawn(cluster(protocol, ['no-op lease |']), options)[1]).toBe(row);
   });
 
+  it('draws the first slots of an empty log for a lesson', () => {
+    const state = cluster(protocol, ['|']);
+    expect([false, true].map((isGuided) => drawn(state, { isGuided })[0])).toEqual(['', '1 2 3']);
+  });
+
   it('counts a lag that is more than entries on their way', () => {
     const full = 'a=1 lease lease lease lease |';
     expect(drawn(cluster(protocol, [full, full, 'a=1 |'])).at(-1)).toBe('a=1 | (4 behind)');
@@ -144,7 +149,7 @@ describe.each(['raft', 'multipaxos'] as const)('%s', (protocol) => {
   ])('keeps %s in view if it will be overwritten', (entry, row, caption) => {
     const majority = 'a=1 b=2@2 c=3@2 d=4@2 e=5@2 f=6@2 |';
     const state = cluster(protocol, [`a=1 | ${entry}`, majority, majority], [2, 's2']);
-    expect(drawn(state, { room: 4 * CELL + GAP + NOTE }).slice(0, 2)).toEqual(['2 … 4 5 6', row]);
+    expect(drawn(state, { room: 4 * CELL + GAP }).slice(0, 2)).toEqual(['2 … 4 5 6', row]);
     expect(lossOf(state, logGrid(state, { room: ROOM }))).toMatch(caption);
   });
 

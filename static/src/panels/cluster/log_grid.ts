@@ -92,14 +92,17 @@ export function isUnnamed(slot: number, { ballot: [term], value }: Copy): boolea
   return isSameValue({ value }, { value: [['command', `${letter}${slot}`]] });
 }
 
-/** The widths of a bar's column, of a labelled one by default, of a gap and of a row's note. */
-export const [BAR, CELL, GAP, NOTE] = [7, 54, 12, 68];
+/** The widths of a bar's column, of a labelled one by default, and of a gap. */
+export const [BAR, CELL, GAP] = [7, 54, 12];
+const NOTE_WIDTH = 68;
 /** A full grid drops this many bars at a time, so that it stands still in between. */
 const SCROLL_STEP = 8;
 /** Older entries may take this share of the room, so that the end of the log is always in view. */
 const PINNED_SHARE = 0.7;
 /** A healthy replica lacks fewer entries than this only because they are on their way. */
 const LAG_MIN = 4;
+/** A lesson draws this many slots of a log that is still empty. */
+const UNUSED_SLOTS = 3;
 
 /** Choose the latest slots up to `last` that fit, after the `pinned` ones, which are in order of importance. */
 function chooseSlots(
@@ -201,22 +204,28 @@ function firstLosses(state: Entities, log: ReplicatedLog, lost: ReadonlyMap<stri
   );
 }
 
+/** Choose the columns. The note of a row that lacks only `lag` entries needs room after them. */
 function columnsOf(
   log: ReplicatedLog,
   cellsAt: (slot: number) => Cell[],
   pinned: readonly number[],
+  lag: number,
   { room, widthOf = () => CELL, isGuided }: GridOptions,
 ): Column[] {
-  const isLabelled = (slot: number): boolean => cellsAt(slot).some(({ label }) => label !== '');
-  const widthAt = (slot: number): number => (isLabelled(slot) ? widthOf(cellsAt(slot), slot) : BAR);
   const stored = [...log.slots.keys()];
+  const end = Math.max(log.commitIndex, stored.at(-1) ?? 0);
+  const last = end === 0 && isGuided ? UNUSED_SLOTS : end;
+  const isLabelled = (slot: number): boolean => end === 0 || cellsAt(slot).some(({ label }) => label !== '');
+  const widthAt = (slot: number): number => (isLabelled(slot) ? widthOf(cellsAt(slot), slot) : BAR);
+  let noteWidth = lag === Infinity ? 0 : NOTE_WIDTH;
+  for (let slot = last; slot > Math.max(0, last - lag) && noteWidth > 0; slot--) noteWidth -= widthAt(slot);
   const labelled = isGuided ? stored.filter(isLabelled).reverse() : [];
-  const last = Math.max(log.commitIndex, stored.at(-1) ?? 0);
-  return chooseSlots(last, [...pinned, ...labelled], room, widthAt).map((slot, index, all) => ({
+  const slots = chooseSlots(last, [...pinned, ...labelled], room - Math.max(0, noteWidth), widthAt);
+  return slots.map((slot, index) => ({
     slot,
     width: widthAt(slot),
     isLabelled: isLabelled(slot),
-    afterGap: index > 0 && slot > all[index - 1]! + 1,
+    afterGap: index > 0 && slot > slots[index - 1]! + 1,
   }));
 }
 
@@ -236,16 +245,16 @@ export function logGrid(state: Entities, options: GridOptions): LogGrid {
     known.set(slot, cellsOf(state, log, slot, lostSlots, { ...options, slots })).get(slot)!;
   const lags = log.nodes.map((node) => log.lagOf(node));
   const notes = log.nodes.map((node, index) => noteOf(state, node, lags[index]!));
-  // A note takes the room of the entries that its row lacks. A textbook situation needs all of it for whole logs.
-  const hasNotes = !isManual(state) && notes.some((note, index) => note !== '' && lags[index]! * BAR < NOTE);
-  const room = options.room - (hasNotes ? NOTE : 0);
-  const columns = columnsOf(log, cellsAt, [...slots, ...lost.values()], { ...options, room });
+  // A textbook situation needs all the room for whole logs.
+  const lag = Math.min(...lags.filter((_, index) => notes[index] !== '' && !isManual(state)));
+  const columns = columnsOf(log, cellsAt, [...slots, ...lost.values()], lag, options);
   const rows = log.nodes.map((node, index): GridRow => {
     const [commitIndex, above] = [log.commitIndexOf(node), log.nodes[index - 1] ?? node];
+    const cells = columns.map(({ slot }) => cellsAt(slot)[index]!);
     return {
       node,
       down: state.get('node', node)?.state === 'down',
-      cells: trimmed(columns.map(({ slot }) => cellsAt(slot)[index]!)),
+      cells: log.slots.size === 0 ? cells : trimmed(cells),
       committed:
         commitIndex === undefined ? undefined : columns.filter(({ slot }) => slot <= commitIndex).length,
       note: notes[index]!,

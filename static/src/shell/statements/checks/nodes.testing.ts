@@ -326,5 +326,5 @@ export const NODE_RELATIONS: Relations = {
     );
   },
   'the caption shows no progress without a quorum': (screen) =>
-    screen.log.hasQuorum || !says(shownAt(screen, 'log')[0]!, /is-committed/),
+    screen.log.hasQuorum || !says(shownAt(screen, 'log')[0]!, /is-committed|committed-through/),
 };

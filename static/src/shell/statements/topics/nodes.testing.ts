@@ -74,6 +74,7 @@ export const nodes: Topic = {
       ...readDetails(timeline),
       ...grid.rows.map(({ node, note }) => ({ place: 'log row', subject: node, text: note })),
       { place: 'log', text: `${progressOf(state, grid, 0, true)?.text ?? ''} | ${lossOf(state, grid)}` },
+      { place: 'selected slot', text: progressOf(state, grid, grid.log.commitIndex)?.text ?? '' },
       { place: 'log cells', text: '', data: grid },
       { place: 'consensus header', text: agreedText(state) },
     ];
