@@ -2,11 +2,6 @@ import { expect, it } from 'vitest';
 import { entryLabel, isUserCommand } from './entry_label';
 import { stateOf } from './fixture';
 
-it.each(['evict', 'delete'])('does not call the operation %s on a pod an eviction', (code) => {
-  const state = stateOf({ 'task-number': { 'default/web-1': { number: 2 } } });
-  expect(entryLabel(state, [[code, 'Pod', 'web-1']])).toBe('stop C');
-});
-
 const TRAFFIC = stateOf({
   background: { background: { on: true, keys: ['bg1'] } },
   'task-number': { 'default/task-1-0': { number: 0 }, 'default/synod-bg-4-0': { number: 1 } },

@@ -2,7 +2,7 @@
 import { formatLabel, formatMessage, has, type FieldsOf } from '../i18n';
 import { isBackgroundKey } from './background';
 import { isBackgroundPod } from './pod_colours';
-import { at, list, number, text, type Entities } from './state';
+import { list, number, text, type Entities } from './state';
 import { podId, taskName } from './task_names';
 
 /** The room for a cell's label, in widths of an average letter. */
@@ -13,8 +13,6 @@ const countOf = (text: string, pattern: RegExp): number => text.match(pattern)?.
 const fits = (text: string): boolean =>
   text.length - 0.45 * countOf(text, NARROW) + 0.3 * countOf(text, WIDE) + 0.85 * countOf(text, DOUBLE) <=
   WIDTH;
-
-const WORKLOADS: ReadonlySet<string> = new Set(['Deployment', 'ReplicaSet', 'StatefulSet', 'DaemonSet']);
 
 const WRITES: ReadonlySet<unknown> = new Set(['put', 'cas', 'del', 'append']);
 /** The other commands that only a user gives. */
@@ -58,21 +56,13 @@ export function unappliedCommands(
 export const bindsPod = (value: readonly unknown[], pod: string): boolean =>
   value.some((label) => list(label)[0] === 'bind' && podId(String(list(label)[1])) === podId(pod));
 
-/** Return whether a pod's containers have never failed. A crash-looping pod is in the phase Running too. */
-function runsWell(state: Entities, pod: string): boolean {
-  const object = state.get('Pod', podId(pod));
-  return (
-    object !== undefined &&
-    list(at(object, 'status', 'containerStatuses')).every(
-      (status) => number(at(status, 'restartCount')) === 0 && !at(status, 'state', 'waiting'),
-    )
-  );
-}
-
 /** Return the names of a command, most specific first. */
-function namesOf(state: Entities, [code = 'no-op', a = '', b = '', c = '']: readonly string[]): string[] {
+function namesOf(state: Entities, command: readonly unknown[]): string[] {
+  const [code = 'no-op', a = '', b = '', c = ''] = command.map(String);
   const word = (id: string, fields: FieldsOf = { name: '' }): string =>
-    has('grid', `entry-${id}`) ? formatMessage('grid', `entry-${id}`, fields).trim() : id;
+    has('grid', `entry-${id}`)
+      ? formatMessage('grid', `entry-${id}`, fields).trim()
+      : formatLabel(command).verb;
   const named = (id: string, name: string): string[] => [word(id, { name }), word(id)];
   const ofTask = (id: string, pod: string): string[] => named(id, taskName(state, podId(pod)));
   switch (code) {
@@ -86,33 +76,16 @@ function namesOf(state: Entities, [code = 'no-op', a = '', b = '', c = '']: read
     case 'get':
     case 'del':
     case 'append':
-    case 'register':
       return named(code, a);
     case 'bind':
       return [word('placed', { name: taskName(state, podId(a)), node: b }), ...ofTask(code, a)];
-    case 'status': {
-      const phase = b.toLowerCase();
-      const isPlain = phase === 'running' ? runsWell(state, a) : has('grid', `entry-${phase}`);
-      return ofTask(isPlain ? phase : code, a);
-    }
+    // A pod in the phase Running may be in a crash loop, so only its end is named.
+    case 'status':
     case 'unschedulable':
-    case 'release':
-      return ofTask(code, a);
-    // Any deletion by a controller is labelled "evict", including those of a rollout or of scaling down.
-    case 'evict':
-    case 'delete':
-      return a === 'Pod' ? ofTask('delete', b) : [word('del')];
-    case 'create':
-    case 'apply':
-      // A pod gets its letter only when this entry is applied.
-      if (a === 'Pod') return state.get('task-number', podId(b)) ? ofTask('new', b) : [word('new')];
-      return [word(a === 'Job' ? 'submit' : WORKLOADS.has(a) ? 'deploy' : code)];
+      return ofTask(b === 'Succeeded' ? 'succeeded' : 'status', a);
     case 'node':
-      return named(b === 'KubeletReady' ? 'ready' : 'lost', a);
-    case 'job':
-    case 'set-status':
     case 'report-node':
-      return [word('status')];
+      return named('status', a);
     case 'reconfigure':
       return named(b === 'remove' ? 'forget-node' : 'add', c);
     default:
@@ -128,7 +101,7 @@ export function entryLabel(state: Entities, value: readonly unknown[], pod = '')
       value.find((label) => list(label)[0] === 'bind') ??
       value[0],
   );
-  const names = namesOf(state, command.map(String));
+  const names = namesOf(state, command);
   return names.find(fits) ?? names.at(-1)!;
 }
 

@@ -3,9 +3,10 @@ import type { MessageEntity } from '../contract/entities.gen';
 import { isTrafficOn } from './background';
 import { isNoOp, isUserCommand, isUserEntry } from './entry_label';
 import type { History } from './evictions';
+import { standingOf } from './health/leaders';
 import { messageStyle, stepOf, type MessageStyle } from './message_styles';
 import type { Commit } from './replicated_log';
-import { canReach, hasLeaders, list, number, text, type Entities } from './state';
+import { canReach, hasLeaders, isUp, list, number, text, type Entities } from './state';
 import { isTest } from './test_run';
 
 const roleOf = (state: Entities, node: string): string => text(state.get('node', node)?.role);
@@ -56,20 +57,19 @@ function isNotable(
   const [code, slot, last = slot] = label;
   if (kind === 'client-request') {
     // A request to another replica is part of the search for the leader.
-    const isServed = state.get('memory', dst)?.role === 'leader' || slot === 'get-as-is';
+    const isServed = standingOf(state, dst) !== '' || slot === 'get-as-is';
     return isServed && isUserCommand(state, label.slice(1));
   }
   if (kind === 'client-reply') return slot !== 'redirect' && answersUser(state, message);
+  const isHeard = isUp(state, dst) && canReach(state, src, dst);
   // The leader's commit index tells a replica of the entries that it does not yet know to be committed.
-  if (kind === 'commit' || kind === 'heartbeat') {
-    const known = canReach(state, src, dst) ? state.get('memory', dst)?.chosen : undefined;
-    return known !== undefined && holdsNotable(state, src, number(known) + 1, number(slot)) === true;
-  }
+  if (kind === 'commit' || kind === 'heartbeat')
+    return isHeard && !!holdsNotable(state, src, number(state.get('memory', dst)?.chosen) + 1, number(slot));
   if (family === 'kube') return !faint && carriesUserTask(history, message);
-  if (kind.startsWith('catchup')) return false;
-  return stepOf(kind)?.startsWith('accept') && code === kind
-    ? holdsNotable(state, src, number(slot), number(last))
-    : !faint;
+  if (!stepOf(kind)?.startsWith('accept') || code !== kind) return !faint;
+  // A leader keeps resending committed entries to a replica that cannot answer.
+  const first = isHeard ? number(slot) : Math.max(number(slot), number(state.get('memory', src)?.chosen) + 1);
+  return holdsNotable(state, src, first, number(last));
 }
 
 /** Return a message's style on the stage: a grey dot if it is in the background. `moving` is false while time stands still. */

@@ -148,9 +148,6 @@ the list.
 
 {#snippet consensusSteps()}<StepLine of="consensus" />{/snippet}
 {#snippet taskSteps()}<StepLine of="task" />{/snippet}
-{#snippet logGrid()}
-  <LogGrid {unit} {violations} wideCells={focused || (stage.look !== null && kubernetes && !consensus)} />
-{/snippet}
 
 <div
   class="cluster"
@@ -209,8 +206,10 @@ the list.
             violated={violations.nodes}
             footer={hasSteps ? consensusSteps : undefined}
           />{/if}
-        {#if log && activity}<div class="layer column history">{@render logGrid()}{@render activity()}</div>
-        {:else if log}{@render logGrid()}{/if}
+        {#if log && activity}<div class="layer column history">
+            <LogGrid {unit} {violations} />{@render activity()}
+          </div>
+        {:else if log}<LogGrid {unit} {violations} />{/if}
         {#if stage.look?.chart}<Chart chart={stage.look.chart} {compact} />{/if}
         {#if kubernetes}<Scheduling
             {unit}

@@ -3,7 +3,7 @@
 The key to every mark on the stage: the replicas and their messages, the log, and the compute nodes.
 -->
 <script lang="ts">
-  import { formatMessage, ui } from '../../i18n';
+  import { formatMessage, has, ui } from '../../i18n';
   import { usesTerms } from '../../model/test_run';
   import { useApp } from '../../page/app.svelte';
   import TaskMark from './TaskMark.svelte';
@@ -15,8 +15,40 @@ The key to every mark on the stage: the replicas and their messages, the log, an
   }
 
   let { detailed }: Props = $props();
-  const RING = 'leader ballot timer votes stale request response background dropped cut side'.split(' ');
-  const CELLS = ['committed', 'stored', 'lost', 'learned', 'snapshot', 'hole'];
+  const DISC = 'width: 18px; height: 18px; margin-inline: 5px; border-radius: 50%;';
+  const BAR = 'width: 6px; margin-inline: 11px;';
+  /** The style of each mark's sample, by card. */
+  const RING = {
+    leader: `${DISC} background: var(--accent)`,
+    ballot: '',
+    timer: `${DISC} border: 2px solid var(--link); border-left-color: transparent`,
+    votes: '',
+    stale: `${DISC} border: 3px dashed var(--accent)`,
+    request: 'border-radius: 7px; background: currentColor',
+    response: 'border-radius: 7px; border: 1px solid',
+    background: 'background: radial-gradient(circle, var(--link) 2.5px, transparent 3px)',
+    dropped: 'color: var(--bad)',
+    cut: 'height: 0; border-top: 2px dotted var(--bad)',
+    side: 'border: 1px dashed var(--bad); background: var(--bad-soft)',
+  };
+  const LOG = {
+    bar: `${BAR} background: color-mix(in srgb, currentColor 45%, var(--surface))`,
+    'open-bar': `${BAR} border: 1px solid`,
+    committed: 'background: color-mix(in srgb, currentColor 13%, var(--surface))',
+    stored: 'border: 1px dashed',
+    lost: RING.side,
+    learned: 'border: 1px solid',
+    snapshot: 'background: var(--surface-3)',
+    hole: 'border: 1.5px dotted var(--line-strong)',
+    gap: 'color: var(--ink-3)',
+    violated: 'border: 2px solid var(--bad)',
+  };
+  const MARKER = 'background: linear-gradient(var(--ink) 0 0) center / 2px 100% no-repeat';
+  const COMPUTE = {
+    cpu: 'border: 1px solid var(--zone-line)',
+    'other-task': 'border: 1px solid var(--zone-line); background: var(--surface-3)',
+    score: 'color: var(--ink-3)',
+  };
   const TASKS = ['running', 'pending', 'picked', 'terminating', 'failing', 'guarded'] as const;
   const app = useApp();
   const samples: Record<string, string> = $derived({
@@ -28,30 +60,29 @@ The key to every mark on the stage: the replicas and their messages, the log, an
   });
 </script>
 
-{#snippet mark(name: string, text = formatMessage('grid', `key-${name}`))}
-  <li><i class={name} aria-hidden="true">{samples[name]}</i>{text}</li>
+{#snippet marks(styles: Record<string, string>)}
+  {#each Object.entries(styles) as [name, style] (name)}
+    <li>
+      <i {style} aria-hidden="true">{samples[name]}</i>
+      {has('grid', `key-${name}`) ? formatMessage('grid', `key-${name}`) : ui(`grid-${name}`)}
+    </li>
+  {/each}
 {/snippet}
 
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 <div role="group" tabindex="0" aria-label={ui('cluster-key')}>
   <section>
     <h3>{ui('cluster-storage')}</h3>
-    <ul>
-      {#each RING.filter((name) => name !== 'timer' || !app.isTest) as name (name)}{@render mark(name)}{/each}
-    </ul>
+    <ul>{@render marks(RING)}</ul>
   </section>
   <section>
     <h3>{ui('cluster-log')}</h3>
-    <ul>
-      {#each ['bar', 'open-bar'] as name (name)}{@render mark(name)}{/each}
-      {#each CELLS as name (name)}{@render mark(name, ui(`grid-${name}`))}{/each}
-      {#each ['gap', 'violated', ...(detailed ? ['marker'] : [])] as name (name)}{@render mark(name)}{/each}
-    </ul>
+    <ul>{@render marks(detailed ? { ...LOG, marker: MARKER } : LOG)}</ul>
   </section>
   {#if hasComputeNodes(app.state)}<section>
       <h3>{ui('cluster-compute')}</h3>
       <ul>
-        {#each ['cpu', 'other-task', 'score'] as name (name)}{@render mark(name)}{/each}
+        {@render marks(COMPUTE)}
         {#each TASKS as shape (shape)}
           <li>
             <i class="sample"><TaskMark {shape} /></i>
@@ -99,86 +130,5 @@ The key to every mark on the stage: the replicas and their messages, the log, an
   }
   .sample {
     place-content: stretch;
-  }
-  .leader,
-  .stale,
-  .timer {
-    width: 18px;
-    height: 18px;
-    margin-inline: 5px;
-    border-radius: 50%;
-  }
-  .leader {
-    background: var(--accent);
-  }
-  .stale {
-    border: 3px dashed var(--accent);
-  }
-  .timer {
-    border: 2px solid var(--link);
-    border-left-color: transparent;
-  }
-  .request,
-  .response,
-  .learned,
-  .open-bar {
-    border: 1px solid;
-  }
-  .request,
-  .response {
-    border-radius: 7px;
-  }
-  .request {
-    background: currentColor;
-  }
-  .background {
-    background: radial-gradient(circle, var(--link) 2.5px, transparent 3px);
-  }
-  .dropped {
-    color: var(--bad);
-  }
-  .cut {
-    height: 0;
-    border-top: 2px dotted var(--bad);
-  }
-  .side,
-  .lost {
-    border: 1px dashed var(--bad);
-    background: var(--bad-soft);
-  }
-  .bar,
-  .open-bar {
-    width: 6px;
-    margin-inline: 11px;
-  }
-  .bar {
-    background: color-mix(in srgb, currentColor 45%, var(--surface));
-  }
-  .committed {
-    background: color-mix(in srgb, currentColor 13%, var(--surface));
-  }
-  .stored {
-    border: 1px dashed;
-  }
-  .snapshot,
-  .other-task {
-    background: var(--surface-3);
-  }
-  .cpu,
-  .other-task {
-    border: 1px solid var(--zone-line);
-  }
-  .hole {
-    border: 1.5px dotted var(--line-strong);
-  }
-  .marker {
-    background: linear-gradient(var(--ink) 0 0) center / 2px 100% no-repeat;
-  }
-  .violated {
-    border: 2px solid var(--bad);
-  }
-  .gap,
-  .score {
-    color: var(--ink-3);
   }
 </style>

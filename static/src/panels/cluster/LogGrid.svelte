@@ -31,8 +31,6 @@ names it, and a click opens its history. The grid is one tab stop, within which 
     /** The scale of text and shapes. */
     unit: number;
     violations: Pick<Violations, 'slots' | 'claims'>;
-    /** Leave room for a task's name and a term on one line. */
-    wideCells?: boolean;
     /** Show only the cells. */
     small?: boolean;
   }
@@ -42,7 +40,7 @@ names it, and a click opens its history. The grid is one tab stop, within which 
     slot: number;
   }
 
-  let { unit, violations, wideCells = false, small = false }: Props = $props();
+  let { unit, violations, small = false }: Props = $props();
   const id = $props.id();
   const app = useApp();
   const stage = useStage();
@@ -73,7 +71,6 @@ names it, and a click opens its history. The grid is one tab stop, within which 
       state,
       { width, height, unit, mode },
       {
-        wideCells,
         plain,
         slots: [slot, menu?.slot ?? 0, followedSlot, selectedSlot],
         pod,

@@ -181,7 +181,7 @@ The consensus layer: the storage nodes with their roles, terms and election time
         <RequesterBox
           {requester}
           {box}
-          lines={boxLines(requester, box, fontPx, 14 * unit)}
+          lines={boxLines(requester, box, fontPx)}
           isClient={clients.includes(node)}
           apart={apart.includes(node)}
           highlighted={stage.highlighted.has(node)}

@@ -35,10 +35,7 @@ The box of a client or of the API server.
       data-client={isClient ? node : undefined}
       data-activity={state}
     >
-      {#each lines as line, index (index)}<svelte:element
-          this={TAGS[line.kind]}
-          style:font-size="{line.fontPx}px"
-        >
+      {#each lines as line, index (index)}<svelte:element this={TAGS[line.kind]}>
           {line.text}
         </svelte:element>{/each}
     </span>

@@ -256,27 +256,13 @@ it.each([
   ],
   [[['bind', 'job-1-3', 'gpu-worker-42']], 'place A'],
   [[['status', 'job-1-3', 'Succeeded']], 'A done'],
-  [[['create', 'Job', 'job-']], 'submit'],
+  [[['create', 'Job', 'job-']], 'create'],
   [[['reconfigure', 1, 'remove', 's2']], 'drop s2'],
-  [[['create', 'Pod', 'job-1-3']], 'new A'],
-  [[['create', 'Pod', 'job-9-3-r2']], 'new'],
-  [[['register', 'c1']], 'c1 joins'],
-  [[['node', 'c1', 'NodeStatusUnknown']], 'c1 lost'],
-  [[['open-session']], 'connect'],
-  [[['read-objects']], 'read'],
+  [[['status', 'job-1-3', 'Running']], 'A status'],
+  [[['node', 'c1', 'KubeletReady']], 'c1 status'],
   [[], 'no-op'],
 ])('labels %j as %s', (value, expected) => {
   expect(entryLabel(stateOf({ 'task-number': { 'default/job-1-3': { number: 0 } } }), value)).toBe(expected);
-});
-
-it.each([
-  [{ restartCount: 0, state: { running: {} } }, 'A runs'],
-  [{ restartCount: 0, state: { waiting: { reason: 'CrashLoopBackOff' } } }, 'A status'],
-  [{ restartCount: 3, state: { running: {} } }, 'A status'],
-])('labels the report of a pod with the container %j as %s', (container, expected) => {
-  const Pod = { 'default/web-1': { status: { containerStatuses: [container] } } };
-  const state = stateOf({ Pod, 'task-number': { 'default/web-1': { number: 0 } } });
-  expect(entryLabel(state, [['status', 'web-1', 'Running']])).toBe(expected);
 });
 
 it.each([

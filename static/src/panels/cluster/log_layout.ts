@@ -9,8 +9,6 @@ import type { Frame } from '../../page/stage.svelte';
 import { CELL, isUnnamed, logGrid, type Cell, type GridOptions, type LogGrid } from './log_grid';
 
 export interface LogOptions extends Omit<GridOptions, 'room' | 'widthOf' | 'isGuided'> {
-  /** Leave room for a task's name and a term on one line. */
-  wideCells?: boolean;
   /** The lesson has introduced neither slots nor ballots. */
   plain?: boolean;
 }
@@ -48,7 +46,7 @@ export function logLayout(state: Entities, frame: Frame, options: LogOptions): L
   const isDetailed = mode !== 'explore' || isManual(state) || isTest(state);
   const scale = mode === 'presenter' ? Math.min(unit, Math.max(UNIT_MAX, GROWTH * unit)) : unit;
   const [room, fontPx] = [width / scale - NAME_WIDTH, mode === 'explore' ? 12 : 14];
-  const usual = CELL * (options.wideCells ? 1.53 : mode !== 'explore' ? 1.18 : isDetailed ? 1 : 0.8);
+  const usual = CELL * (mode !== 'explore' ? 1.18 : isDetailed ? 1 : 0.8);
   // A textbook situation is about whole logs, so its cells shrink, as far as their labels allow, before any is left out.
   const share = isManual(state) ? Math.floor(room / slotsOf(state).size) : usual;
   const [least, isDense] = [Math.max(CELL_MIN, Math.min(usual, share)), share < usual];

@@ -30,7 +30,6 @@ export interface Requester extends Client {
 export interface BoxLine {
   kind: 'title' | 'text' | 'problem';
   text: string;
-  fontPx: number;
 }
 
 const PADDING = 0.4;
@@ -142,16 +141,11 @@ function twoLines(content: string, fontPx: number, width: number): string[] {
   return [lines[0]!, `…${rest.join('')}`];
 }
 
-/** Fit a requester's texts into its box. The main one has `largePx` if there is room. */
-export function boxLines(
-  { node, state, title, text, problem }: Requester,
-  box: Rect,
-  fontPx: number,
-  largePx: number,
-): BoxLine[] {
+/** Fit a requester's texts into its box. */
+export function boxLines({ node, title, text, problem }: Requester, box: Rect, fontPx: number): BoxLine[] {
   const width = box.w - PADDING * fontPx;
   const linesOf = (kind: BoxLine['kind'], content: string): BoxLine[] =>
-    twoLines(content, fontPx, width).map((line) => ({ kind, text: line, fontPx }));
+    twoLines(content, fontPx, width).map((line) => ({ kind, text: line }));
   const heading = linesOf('title', textWidth(title, fontPx) <= width ? title : node);
   const problems = linesOf('problem', problem);
   const layouts: BoxLine[][] = [
@@ -159,13 +153,5 @@ export function boxLines(
     [...linesOf('text', `${node} · ${text}`), ...problems],
     [...heading, ...problems],
   ];
-  if (box.h < 2 * LINE_HEIGHT * fontPx) return heading;
-  if (
-    state !== 'idle' &&
-    text !== '' &&
-    problem === '' &&
-    textWidth(text, largePx) <= width - PADDING * fontPx
-  )
-    return [...heading, { kind: 'text', text, fontPx: largePx }];
   return layouts.find((lines) => lines.length * LINE_HEIGHT * fontPx <= box.h) ?? heading;
 }

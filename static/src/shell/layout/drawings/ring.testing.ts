@@ -77,13 +77,12 @@ function* missingLabels({ replicas, intrusion }: RingContent, scene: RingScene, 
   if (intrusion && isRoomy && !scene.intruder?.labels.length) yield '[missing] the intruder';
 }
 
-function* wrongRequesters(requesters: Requester[], scene: RingScene, { unit }: RingFrame) {
+function* wrongRequesters(requesters: Requester[], scene: RingScene) {
   for (const requester of requesters) {
     const box = scene.boxes.get(requester.node)!;
-    const lines = boxLines(requester, box, scene.fontPx, 14 * unit);
-    for (const { text, fontPx } of lines) yield* cut(text.trimEnd(), fontPx, box.w - 2);
-    if (lines.reduce((sum, { fontPx }) => sum + LINE_HEIGHT * fontPx, 0) > box.h)
-      yield `[cut] the lines of ${requester.node}`;
+    const lines = boxLines(requester, box, scene.fontPx);
+    for (const { text } of lines) yield* cut(text.trimEnd(), scene.fontPx, box.w - 2);
+    if (lines.length * LINE_HEIGHT * scene.fontPx > box.h) yield `[cut] the lines of ${requester.node}`;
     const shown = lines.map(({ text }) => text).join('');
     for (const text of [requester.text, requester.problem])
       if (!shown.includes(text)) yield `[missing] "${text}" in "${shown}"`;
@@ -105,7 +104,7 @@ export function checkRing(
     ...collisions(scene, [...textsOf(scene), ...messages]),
     ...wrongAreas(content, scene),
     ...missingLabels(content, scene, frame),
-    ...wrongRequesters(requesters, scene, frame),
+    ...wrongRequesters(requesters, scene),
   ];
 }
 
