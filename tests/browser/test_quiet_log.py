@@ -28,7 +28,9 @@ def idle(page, server, new_run):
 
 
 def slots(page) -> list[int]:
-    return page.locator("[data-log=s1] [data-slot]").evaluate_all("all => all.map(cell => +cell.dataset.slot)")
+    return page.locator("[data-log=s1] [data-slot]").evaluate_all(
+        "all => all.map(cell => +cell.dataset.slot)"
+    )
 
 
 def expect_last_writes_and_their_cost(page):
@@ -64,6 +66,8 @@ def test_idle_log_is_readable_opens_by_keyboard_and_gets_traffic(page, server, i
     expect(switch).to_be_checked()
     advance(page, server, 20)
     assert slots(page)[-1] > last + 3
-    expect(page.locator(".entry, .requester, .message-label").filter(has_text=re.compile(r"bg\d="))).to_have_count(0)
+    expect(
+        page.locator(".entry, .requester, .message-label").filter(has_text=re.compile(r"bg\d="))
+    ).to_have_count(0)
     switch.click()
     expect(switch).not_to_be_checked()

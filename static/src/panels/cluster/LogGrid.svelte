@@ -157,6 +157,12 @@ names it, and a click opens its history. The grid is one tab stop, within which 
     if (!stage.isStored) menu = menu?.anchor === anchor ? undefined : { node, slot, anchor };
   }
 
+  /** The menu closes before its item runs, so the item keeps its own subject. */
+  const followItem = (subject: Place & { kind: 'slot' }) => ({
+    label: formatMessage('grid', 'follow'),
+    run: () => following.start(app, subject),
+  });
+
   function moveFocus(event: KeyboardEvent & { currentTarget: HTMLElement }, from: Place): void {
     if (!/^(Arrow|Home|End)/.test(event.key) || event.shiftKey || event.altKey) return;
     event.preventDefault();
@@ -263,9 +269,7 @@ names it, and a click opens its history. The grid is one tab stop, within which 
       <ContextMenu
         title={formatMessage('grid', 'menu-title', subject)}
         anchor={menu.anchor}
-        items={facts.hasEntry
-          ? [{ label: formatMessage('grid', 'follow'), run: () => following.start(app, subject) }]
-          : []}
+        items={facts.hasEntry ? [followItem(subject)] : []}
         onclose={() => (menu = undefined)}
       >
         <dl>

@@ -198,7 +198,7 @@ The consensus layer: the storage nodes with their roles, terms and election time
           highlighted={stage.highlighted.has(scene.intruder.node)}
         />{/if}
       {#each replicas as replica, index (replica.node)}
-        {@const { node, ballotLabel, region } = replica}
+        {@const { node, label, ballotLabel, region } = replica}
         {@const role = scene.roles.get(node)}
         <Replica
           {replica}
@@ -211,7 +211,7 @@ The consensus layer: the storage nodes with their roles, terms and election time
           violated={violated.includes(node)}
         >
           {#snippet control(disc)}
-            <NodeButton {node} description={`${ballotLabel} ${region}`.trimEnd()} children={disc} />
+            <NodeButton {node} description={`${label} ${ballotLabel} ${region}`.trimEnd()} children={disc} />
           {/snippet}
         </Replica>
       {/each}
