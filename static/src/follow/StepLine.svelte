@@ -47,6 +47,8 @@ The foot of a card: the steps of one write, election or task with a sentence abo
   const sentence = $derived(line?.sentence ?? lineText(`${mayAct ? 'invite' : 'empty'}-${of}`));
   const words = $derived(sentence.split(/([\w.-]*\w)/));
 
+  let root = $state<HTMLElement>();
+  let slowedCommand = $state<number>();
   let announced = $state('');
   const news = $derived(line === null || line.isSecondary ? '' : line.sentence);
   $effect(() => {
@@ -56,12 +58,19 @@ The foot of a card: the steps of one write, election or task with a sentence abo
   });
   $effect(() => {
     void [app.tick, app.accepted, app.loaded, line];
-    untrack(() => (backfill.request(app), slowMotion.show(app, of, line)));
+    untrack(() => {
+      backfill.request(app);
+      if (slowMotion.show(app, of, line)) slowedCommand = line?.command;
+    });
   });
-  onDestroy(() => slowMotion.show(app, of, null));
+  // On a phone, the card that the run is slowed for may be out of view.
+  $effect(() => {
+    if (slowedCommand !== undefined) root?.scrollIntoView({ block: 'nearest' });
+  });
+  onDestroy(() => void slowMotion.show(app, of, null));
 </script>
 
-<div class="step-line" data-step-line={of}>
+<div class="step-line" data-step-line={of} bind:this={root}>
   <div class="row" style:height="{ROW_EM}em" bind:borderBoxSize={size}>
     {#if line}<b class:sr={title === ''}>{line.title}</b>{/if}
     <ol style:--colour="var(--{line?.colour ?? 'ink'})">
@@ -71,7 +80,9 @@ The foot of a card: the steps of one write, election or task with a sentence abo
           aria-current={state === 'current' || state === 'stuck' ? 'step' : undefined}
           title={name}
         >
-          {text || mark}{#if !text.endsWith(name)}<span class="sr">&nbsp;{name}</span>{/if}
+          {#if !text.startsWith(mark)}<span class="sr">
+              {mark}&nbsp;
+            </span>{/if}{text}{#if !text.endsWith(name)}<span class="sr">&nbsp;{name}</span>{/if}
         </li>
       {/each}
     </ol>

@@ -29,8 +29,8 @@ export class SlowMotion {
   readonly #parts = new Map<string, { key: string; startUs: number; speed: number }>();
   #requested = { speed: 0, atUs: 0, isConfirmed: false };
 
-  /** Note what a card shows. Called whenever the page has changed, and with null when the card goes. */
-  show(app: AppState, card: string, line: Line | null): void {
+  /** Note what a card shows, and return whether it is slowed. Called whenever the page has changed, and with null when the card goes. */
+  show(app: AppState, card: string, line: Line | null): boolean {
     const { state, nowUs } = app.timeline;
     this.#noteCommands(app);
     if (line?.motion === undefined || !this.#commands.has(line.command ?? -1)) this.#parts.delete(card);
@@ -42,6 +42,7 @@ export class SlowMotion {
     const speeds = [...this.#parts.values()].flatMap(({ speed }) => speed || []);
     this.#request(app, speeds.length > 0 && app.live ? Math.min(...speeds) : 0);
     this.isAlert = this.#commands.size > 0 && (speeds.length > 0 || nowUs < this.#commandUs + CAUSE_US);
+    return Boolean(this.#parts.get(card)?.speed);
   }
 
   /** End slow motion for all viewers, whoever began it. */

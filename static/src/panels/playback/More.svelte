@@ -63,7 +63,9 @@ The timeline's menus: the speeds and slow motion, and the steps and other playba
   {label}
 </button>
 {#if isSlowed && app.driver}
-  <button class="button" title={ui('slow-motion-skip-about')} onclick={skip}>{ui('slow-motion-skip')}</button>
+  <button class="button skip" title={ui('slow-motion-skip-about')} onclick={skip}>
+    {ui('slow-motion-skip')}
+  </button>
 {/if}
 <button
   class="button quiet icon"
@@ -91,5 +93,12 @@ The timeline's menus: the speeds and slow motion, and the steps and other playba
   }
   .icon {
     min-width: 2em;
+  }
+  @media (max-width: 700px) {
+    .speed:has(+ .skip):not(:focus) {
+      position: absolute;
+      opacity: 0;
+      pointer-events: none;
+    }
   }
 </style>
