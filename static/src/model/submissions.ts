@@ -1,9 +1,8 @@
 /** The Jobs that clients have submitted, and what became of them. Pure. */
 import type { Landmark } from '../history/types';
 import { countText, formatMessage, formatValue, spanText, type FieldsOf } from '../i18n';
-import { healthOf } from './health';
 import { linksOf } from './health/links';
-import { at, isUp, list, nodesOf, number, text, type Entities, type Fields } from './state';
+import { at, isUp, nodesOf, number, text, type Entities, type Fields } from './state';
 import { jobLabel } from './task_names';
 
 export interface Submission {
@@ -44,23 +43,11 @@ const attemptsOf = (state: Entities, uid: unknown): Fields[] =>
 export const jobName = (state: Entities, uid: unknown): string =>
   text(at(jobOf(state, uid), 'metadata', 'name') ?? attemptsOf(state, uid)[0]?.job_name);
 
-function waitingText(state: Entities, { uid, client, count }: Fields): string {
+/** The step line says where a task is, and what holds it up. */
+function waitingText(state: Entities, { uid, count }: Fields): string {
   const job = jobOf(state, uid);
-  const [api = ''] = nodesOf(state, 'api');
-  const { leader, cutOffClients } = healthOf(state);
-  if (job === undefined && attemptsOf(state, uid).length > 0) return work('job-deleted');
-  if (!isUp(state, text(client))) return work('client-paused', { client });
-  if (!isUp(state, api) || !linksOf(state).connected(text(client), api)) return work('no-api', { client });
-  if (leader === '' || cutOffClients.includes(api))
-    return work(job ? 'result-needs-leader' : 'submission-needs-leader');
-  if (job === undefined) return work('submitting');
-  const hasEnded = list(at(job, 'status', 'conditions')).some((one) =>
-    ['Complete', 'Failed'].includes(text(at(one, 'type'))),
-  );
-  if (hasEnded) return work('ended-awaited', { client });
-  return count === 1
-    ? work('awaited', { client })
-    : work('progress', { done: number(at(job, 'status', 'succeeded')), count });
+  if (job === undefined || count === 1) return work('no-result-yet');
+  return work('progress', { done: number(at(job, 'status', 'succeeded')), count });
 }
 
 /** Format a computation's answer without its input, as in "1,229 primes". Return "" if there is none. */

@@ -129,7 +129,7 @@ it.each(PROTOCOLS.flatMap((protocol) => [3, 5, 7].map((replicas) => [protocol, r
     await stage.wait(11);
     expect(stage.says.client('w2')).toMatchObject({ text: 'x=9 unknown', problem: 'timed out' });
     expect(stage.says.loss).toMatch(/^x=9 on s1.* will be overwritten/);
-    expect(stage.says.tile.availability).toMatch(/^1 of 2 clients connected/);
+    expect(stage.says.tile.availability).toMatch(/^Up for 1 of 2 clients/);
     await stage.click('Heal');
     expect(stage.says.loss).toBe('');
     expect(stage.timeline.state.get('key', 'x')?.value).toBe('8');
@@ -158,7 +158,7 @@ it('shows an overload as an outage in the status, the tile and the timeline', as
   stage.send({ type: 'set-rate', per_1000_s: 20_000 });
   await stage.wait(50);
   expect(stage.says.status).toMatch(/^No request answered for [34]\d.* s1 is overloaded \(backlog: \d+/);
-  expect(stage.says.tile.availability).toMatch(/^Overloaded for .*; [34]\d\.\d % uptime/);
+  expect(stage.says.tile.availability).toMatch(/^Down for .*; [34]\d\.\d % uptime/);
   const { state, leaderChanges, headUs } = stage.timeline;
   expect(spansOf(leaderChanges, headUs, reportOf(state).outages).map(({ leader }) => leader)).toEqual([
     '',
@@ -190,7 +190,7 @@ it('leads with a stalled rollout and its cause, but not before that was known', 
   stage.send(rollOut(timeline.state, web.workload, true).command);
   await stage.wait(40);
   expect(stage.says.status).toMatch(/^The rollout of Deployment web has stalled: [^.]*\.$/);
-  expect(stage.says.tile.availability).toMatch(/^Stalled rollout/);
+  expect(stage.says.tile.availability).toMatch(/^Up .*The rollout of Deployment web has stalled/);
   await timeline.seekUs(28e6);
   expect(stage.says.status).toMatch(/^s1 is the leader/);
 });

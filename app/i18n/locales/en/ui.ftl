@@ -15,7 +15,6 @@ ui-cluster-storage = Storage nodes
 ui-cluster-consensus = agree by { $protocol }
 ui-cluster-agreed = chosen up to slot { $slot }
 ui-cluster-compute = Compute nodes
-ui-cluster-compute-cores = Kubernetes, { $cores } CPU each
 ui-cluster-crashed = crashed
 ui-cluster-stale-leader = leader without a quorum
 ui-cluster-elected = elected

@@ -15,7 +15,6 @@ ui-cluster-storage = 存储节点
 ui-cluster-consensus = 通过 { $protocol } 达成共识
 ui-cluster-agreed = 已就前 { $slot } 个槽位达成共识
 ui-cluster-compute = 计算节点
-ui-cluster-compute-cores = Kubernetes，每个节点 { $cores } 个 CPU
 ui-cluster-crashed = 已宕机
 ui-cluster-stale-leader = 失去法定人数的领导者
 ui-cluster-elected = 已当选

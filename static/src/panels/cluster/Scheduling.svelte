@@ -84,7 +84,7 @@ The Kubernetes layer: the task queue and the compute nodes. It draws the scene o
 </script>
 
 <section class="layer compute" aria-labelledby="cluster-kubernetes">
-  <CardHeader id="cluster-kubernetes" title={ui('cluster-compute')} note={scene.summary}>
+  <CardHeader id="cluster-kubernetes" title={ui('cluster-compute')} note="Kubernetes">
     {#if withWork && footer}<AddService />{/if}
     {#if isLive && offers(app, 'api-request') && stage.look === null}
       <button
@@ -192,7 +192,7 @@ The Kubernetes layer: the task queue and the compute nodes. It draws the scene o
   </div>
   {#if withWork}
     {#if services[0]}<ServiceCard service={services[0]} brief />{/if}
-    <Work brief hasSteps={footer !== undefined} widthEm={width / (14 * unit)} />
+    <Work brief hasSteps={footer !== undefined} />
   {/if}
   {@render footer?.()}
 </section>

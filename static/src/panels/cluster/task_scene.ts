@@ -18,7 +18,7 @@ import { GAP, type Marks } from './task_marks';
 import { proposedBindings, queueOf, type Queue } from './task_queue';
 import { placeQueue, queueHeight, type Endings, type PlacedQueue } from './task_queue_layout';
 import { unreportedExits } from './task_state';
-import { commonCores, requestOf, tilesOf, type Task, type Tile } from './tasks';
+import { requestOf, tilesOf, type Task, type Tile } from './tasks';
 
 export interface ComputeOptions {
   /** The selected pod, or that of a lesson or slide. */
@@ -36,8 +36,6 @@ export interface ComputeOptions {
 }
 
 export interface ComputeContent {
-  /** The note in the card's header. */
-  summary: string;
   queue: Queue;
   tiles: Tile[];
   services: Service[];
@@ -115,11 +113,6 @@ function markOwners(state: Entities, tasks: readonly Task[], followed: readonly 
   }
 }
 
-function summaryOf(state: Entities): string {
-  const cores = commonCores(state);
-  return cores ? ui('cluster-compute-cores', { cores }) : 'Kubernetes';
-}
-
 const spreadsOverZones = (state: Entities): boolean =>
   [...state.kind('Deployment').values()]
     .flatMap((deployment) => list(at(deployment, 'spec', 'template', 'spec', 'topologySpreadConstraints')))
@@ -168,7 +161,6 @@ export function computeContent(
   }
   const hasWinner = tiles.some(({ verdict }) => verdict?.score && verdict.kind !== 'filtered');
   return {
-    summary: isFree ? 'Kubernetes' : summaryOf(state),
     queue,
     tiles,
     services: servicesOf(state, nowUs, history),

@@ -398,13 +398,6 @@ export function tilesOf(
   );
 }
 
-/** Return the number of CPUs that every compute node has, or undefined if they differ or are unknown. */
-export function commonCores(state: Entities): string | undefined {
-  const sizes = new Set([...barsOf(state).values()].map(({ cpu }) => cpu.allocatable));
-  const [size] = sizes;
-  return sizes.size === 1 && size ? coresText(size) : undefined;
-}
-
 /** Return whether `name`, with or without its namespace, refers to the pod with this ID. */
 export const isPod = (id: string, name: string): boolean => id === podId(name);
 

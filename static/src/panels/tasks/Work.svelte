@@ -19,7 +19,6 @@ a column of the stage or, if `brief`, one line below the nodes.
   import { serviceText } from '../../model/services';
   import { useStage } from '../../page/stage.svelte';
   import CardHeader from '../../widgets/CardHeader.svelte';
-  import { briefRow } from './brief_row';
   import Results from './Results.svelte';
   import ServiceCard from './ServiceCard.svelte';
 
@@ -27,15 +26,12 @@ a column of the stage or, if `brief`, one line below the nodes.
     brief?: boolean;
     /** A step line tells the latest task. The brief line then appears only for the user's workloads. */
     hasSteps?: boolean;
-    /** The width of the brief line. */
-    widthEm?: number;
     /** Shown in the column until there is a result. */
     hint?: string;
   }
 
-  let { brief = false, hasSteps = false, widthEm = Infinity, hint = '' }: Props = $props();
+  let { brief = false, hasSteps = false, hint = '' }: Props = $props();
   const LISTED_MAX = 12;
-  const WIDE_EM = 28;
   const app = useApp();
   const stage = useStage();
   const history = stage.throttled();
@@ -49,7 +45,9 @@ a column of the stage or, if `brief`, one line below the nodes.
   });
   const services = $derived(stage.services);
   const results = $derived(
-    hasSteps ? [] : submissionsOf(history.state, history.landmarks, history.cursorSeq, LISTED_MAX),
+    hasSteps
+      ? []
+      : submissionsOf(history.state, history.landmarks, history.cursorSeq, brief ? 1 : LISTED_MAX),
   );
   /** A workload behind a Service is listed in the first such Service's card. */
   const serviceOf = ({ workload }: WorkloadFacts): string | undefined =>
@@ -65,22 +63,15 @@ a column of the stage or, if `brief`, one line below the nodes.
     !bad && workload.settled && !workload.autoscaler;
   /** Beside a Service, the other workloads are in its menu unless they need attention. */
   const others = $derived(behind().filter((facts) => services.length === 0 || !isQuiet(facts)));
-  /** Beside a result, "All" would seem to mean the results. */
-  const allLabel = $derived(
-    brief && results.length > 0 && widthEm >= WIDE_EM ? ui('workloads') : work('all', { count: total }),
-  );
-  const row = $derived.by(() => {
-    const last =
-      idle.length > 0 ? serviceText('send') : hasSteps || services.length > 0 ? '' : serviceText('add');
-    return briefRow(listed, results.length > 0, [allLabel, last], widthEm);
-  });
+  /** Beside a result, the brief line has only the workloads that need attention. */
+  const inRow = $derived(listed.filter((facts) => results.length === 0 || !isQuiet(facts)));
   const isOwn = ({ workload: { kind, name } }: WorkloadFacts): boolean =>
     !isScenarioObject(history.state, `${kind}/${name}`);
   const hasRow = $derived(!hasSteps || idle.length > 0 || listed.some(isOwn));
 </script>
 
 {#snippet rest(shown: number)}
-  {#if total > shown}<WorkloadButton>{allLabel}</WorkloadButton>{/if}
+  {#if total > shown}<WorkloadButton>{work('all', { count: total })}</WorkloadButton>{/if}
 {/snippet}
 
 <!-- `isSole`: it is the only workload of a Service, whose card has its menu. -->
@@ -109,9 +100,9 @@ a column of the stage or, if `brief`, one line below the nodes.
 {/snippet}
 
 {#if brief && hasRow}
-  <div class="work brief row" class:unmeasured={widthEm === Infinity}>
-    {#if results.length > 0}<Results {results} lineWidthEm={row.rest} />{/if}
-    {#each row.shown as { workload, serving, badge, lines, bad } (workload.id)}
+  <div class="work brief row">
+    {#if results.length > 0}<Results {results} />{/if}
+    {#each inRow as { workload, serving, badge, lines, bad } (workload.id)}
       <WorkloadButton {workload}>
         <span class="name">{workload.name}</span>
         <span
@@ -125,7 +116,7 @@ a column of the stage or, if `brief`, one line below the nodes.
       </WorkloadButton>
     {/each}
     <span class="row add">
-      {@render rest(row.shown.length)}
+      {@render rest(inRow.length)}
       {#if idle.length > 0}<IdleServices keys={idle} brief />{:else if !hasSteps}<AddService />{/if}
     </span>
   </div>
@@ -223,16 +214,15 @@ a column of the stage or, if `brief`, one line below the nodes.
   }
   .brief {
     flex: none;
+    flex-wrap: wrap;
+    row-gap: 0;
     min-height: 2.15em;
   }
   .brief > .add {
     gap: 0;
   }
-  .unmeasured {
-    flex-wrap: wrap;
-  }
-  .unmeasured > :global(.results) {
-    min-width: 15em;
+  .brief > :global(.results) {
+    flex: 1 1 13em;
   }
   .brief .name {
     display: inline-block;

@@ -4,7 +4,7 @@ import type { Check, Checks, Relations, Screen, Shown } from './check.testing';
 import type { LogEvent, LogReading, Loose } from './log.testing';
 import * as pods from './pods.testing';
 import { isNameOf } from './requests.testing';
-import { hasChangedClock, isApiStopped, isOpenJob, lacksAttempt } from './workload_episodes.testing';
+import { hasChangedClock, isApiStopped, lacksAttempt } from './workload_episodes.testing';
 
 const waitingPods = (log: LogReading): Loose[] =>
   pods.allPods(log).filter((pod) => pods.isActive(pod) && !pod.spec.nodeName);
@@ -87,8 +87,6 @@ const ofSubmission =
 
 const hasCrashed = (log: LogReading, { client, seq }: LogEvent): boolean =>
   log.events('node-killed').some((kill) => kill.node === client && kill.seq > seq);
-const hasPath = (log: LogReading, { client }: LogEvent): boolean =>
-  log.isUp(client) && apiReaches(log, client) && apiReaches(log, log.leader);
 
 const hasCounts: Check = ({ desired, serving }, log, { subject }) =>
   desired === (pods.objectOf(log, subject!).spec.replicas ?? 1) &&
@@ -174,36 +172,7 @@ export const WORK_CHECKS: Checks = {
   },
   'work-running': ({ count }, log, { subject }) =>
     count === pods.podsOf(log, subject!).filter((pod) => pods.isRunning(log, pod)).length,
-  'work-awaited': ofSubmission(
-    /waiting/,
-    (log, { request, job }) => job !== undefined && hasPath(log, request),
-  ),
-  'work-submitting': ofSubmission(/waiting/, (log, { request, job }) => !job && hasPath(log, request)),
-  'work-job-deleted': ofSubmission(
-    /waiting/,
-    (log, { job }) => log.get('Job', pods.keyOf(job!)).metadata?.uid !== job!.metadata.uid,
-  ),
-  'work-ended-awaited': ofSubmission(
-    /waiting/,
-    (log, { request, job }, { client }) =>
-      client === request.client && !isOpenJob(job!) && hasPath(log, request),
-  ),
-  'work-no-api': ofSubmission(
-    /waiting/,
-    (log, { request }) => log.isUp(request.client) && !apiReaches(log, request.client),
-  ),
-  'work-client-paused': ofSubmission(
-    /waiting/,
-    (log, { request }) => log.get('node', request.client).state === 'paused',
-  ),
-  'work-submission-needs-leader': ofSubmission(
-    /waiting/,
-    (log, { job }) => !job && !apiReaches(log, log.leader),
-  ),
-  'work-result-needs-leader': ofSubmission(
-    /waiting/,
-    (log, { job }) => job !== undefined && !apiReaches(log, log.leader),
-  ),
+  'work-no-result-yet': ofSubmission(/waiting/, (_, { answer }) => !answer.outcome),
   'work-client-crashed': ofSubmission(
     /failed/,
     (log, { request, answer }) => !answer.outcome && hasCrashed(log, request),

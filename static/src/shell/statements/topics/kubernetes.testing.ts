@@ -25,11 +25,11 @@ import { KUBERNETES_STORIES } from './kubernetes_stories.testing';
 const LISTED_MAX = 12;
 
 function readScheduling(timeline: Timeline): Reading[] {
-  const { queue, tiles, summary, scoresTitle } = computeContent(timeline, nodeFailures(timeline), 'explore');
+  const { queue, tiles, scoresTitle } = computeContent(timeline, nodeFailures(timeline), 'explore');
   const tasks = [...tiles.flatMap((tile) => tile.tasks), ...queue.tasks];
   return [
     { place: 'queue', text: [queue.reason, queue.fragmented].join(' | '), data: queue },
-    { place: 'compute-card', text: [summary, scoresTitle].join(' | '), data: { tiles } },
+    { place: 'compute-card', text: scoresTitle, data: { tiles } },
     ...tasks.map(({ id, description, version, details }) => ({
       place: 'pod',
       subject: id,
