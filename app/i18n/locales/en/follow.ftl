@@ -362,6 +362,7 @@ follow-line-misdirected = Client { $node } has sent { $value } to { $to }, which
 follow-line-unreachable = The network is cut between { $node } and { $to }.
 follow-line-no-leader = { $value } waits for a leader.
 follow-line-no-quorum = { $node } needs { $needed } of { $of } replicas, but { $missing } cannot answer.
+follow-line-refused = { $node } needs { $needed } of { $of } votes, but was refused by { $refusers }.
 follow-line-not-elected = { $node } was not elected.
 follow-line-deposed = { $node } won, but stopped leading before its first entry was decided.
 follow-line-local = This read needs no log entry.

@@ -347,6 +347,7 @@ follow-line-misdirected = 客户端 { $node } 把 { $value } 发给了 { $to }�
 follow-line-unreachable = { $node } 与 { $to } 之间的网络已断开。
 follow-line-no-leader = { $value } 正在等待领导者。
 follow-line-no-quorum = { $node } 需要 { $of } 个副本中的 { $needed } 个，但 { $missing } 无法应答。
+follow-line-refused = { $node } 需要 { $of } 票中的 { $needed } 票，但遭到了 { $refusers } 的拒绝。
 follow-line-not-elected = { $node } 未能当选。
 follow-line-deposed = { $node } 当选了，但在首个条目确定之前就不再是领导者。
 follow-line-local = 这次读取无需日志条目。

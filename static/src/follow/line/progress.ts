@@ -66,11 +66,29 @@ function deciding(context: Context, node: string, { slot, holders }: Copies): Pr
   return moving(DECIDE, 'stored', say(context, 'stored', holders, { slot }), counts);
 }
 
+/** Say who has refused a candidate, if the others that it reaches are too few. Otherwise return "". */
+function refusals(state: Entities, { node, promisers, refusers }: Proposal): string {
+  const replicas = membersOf(state);
+  const against = [...refusers].filter((voter) => !promisers.includes(voter)).sort(byName);
+  const possible = new Set([
+    ...promisers,
+    ...replicas.reachedBy(node).filter((voter) => !refusers.has(voter)),
+  ]);
+  if (against.length === 0 || possible.size >= replicas.q1) return '';
+  return lineText('refused', {
+    node,
+    refusers: namesText(against),
+    needed: replicas.q1,
+    of: replicas.members.length,
+  });
+}
+
 function campaignProgress(context: Context, election: Proposal): Progress {
   const { node, ballot, promisers } = election;
   const done = promisers.length > 0 ? PROMISE : PREPARE;
-  if (election.outcome !== undefined) return failed(done, lineText('not-elected', { node }));
-  const missing = missingQuorum(context.state, node, 'q1');
+  const refused = refusals(context.state, election);
+  if (election.outcome !== undefined) return failed(done, refused || lineText('not-elected', { node }));
+  const missing = refused || missingQuorum(context.state, node, 'q1');
   if (missing !== '') return stuck(done, missing);
   if (election.kind === 'pre-vote') return moving(done, 'prevote', follow('prevote', { node }));
   if (done === PREPARE) return moving(done, 'asked', say(context, 'asked', [node], { ballot }));

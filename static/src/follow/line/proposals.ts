@@ -30,6 +30,8 @@ export interface Proposal extends Span {
   receivers: Set<string>;
   /** The others that have promised a candidate's ballot. Once it has won, its quorum. */
   promisers: string[];
+  /** The replicas that have refused a Raft candidate their vote. */
+  refusers: Set<string>;
   /** slot -> the highest ballot that proposed it there. A retried operation can be in several. */
   slots: Map<number, Ballot>;
   chosenSlot?: number;
@@ -51,6 +53,7 @@ export const CAUSE_US = 20_000_000;
 /** The ballots of a replica that has rejoined also have its incarnation. */
 export const ownerOf = (ballot: Ballot): string => ballot[1].replace(/\W.*/, '');
 
+const isRefusal = (label: unknown): boolean => list(label)[0] === 'vote' && list(label)[1] === 'no';
 const isUsersBinding = (label: unknown): boolean =>
   list(label)[0] === 'bind' && !isBackgroundName(list(label)[1]);
 
@@ -110,14 +113,14 @@ export class Proposals {
     const handler = this.#handlers.get(tag);
     // Most messages and votes belong to Kubernetes, and are not worth decoding.
     if (handler === undefined || (tag === 'message-delivered' && !this.#byMessage.has(event[ID_AT]))) return;
-    if (tag === 'message-sent' && !this.#isRequest(event[KIND_AT], event[LABEL_AT])) return;
+    if (tag === 'message-sent' && !this.#isRelevant(event[KIND_AT], event[LABEL_AT])) return;
     if (tag === 'vote-cast' && !this.#isAwaited(event[VALUE_AT])) return;
     this.#nowUs = entry[1];
     handler.call(this, fieldsOf(event), entry);
   }
 
-  #isRequest(kind: unknown, label: unknown): boolean {
-    return kind === 'client-request' && this.#verbs.has(list(label)[1]);
+  #isRelevant(kind: unknown, label: unknown): boolean {
+    return kind === 'client-request' ? this.#verbs.has(list(label)[1]) : isRefusal(label);
   }
 
   /** Return whether a value may hold a proposal. */
@@ -143,6 +146,7 @@ export class Proposals {
       target: '',
       receivers: new Set(),
       promisers: [],
+      refusers: new Set(),
       slots: new Map(),
     };
   }
@@ -247,6 +251,7 @@ export class Proposals {
   }
 
   #onSent({ id, src, dst, label }: Fields): void {
+    if (isRefusal(label)) return void this.#elections.get(dst)?.refusers.add(text(src));
     const candidates = this.#undecided(list(label).slice(1));
     const senders = candidates.filter(({ node, outcome }) => node === src && outcome === undefined);
     for (const proposal of senders) proposal.target = text(dst);

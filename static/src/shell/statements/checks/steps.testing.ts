@@ -132,6 +132,15 @@ const CONSENSUS_CLAIMS: Claims = {
         log.members.filter((node) => !facts.learnersOf(log, slot).includes(node)),
       ),
     ),
+  'line-refused'(log, start, fields) {
+    const refusals = facts
+      .since(log, start, 'message-sent')
+      .filter(({ dst, label }) => dst === start.node && String(label) === 'vote,no');
+    const hasRefused = (node: string) => refusals.some(({ src }) => src === node);
+    return (
+      isQuorum(log, fields) && !facts.isElected(log, start) && namesIn(fields.refusers).every(hasRefused)
+    );
+  },
   'line-not-elected': (log, start) => !facts.isElected(log, start) && facts.surrenderOf(log, start),
   'line-deposed': (log, start) => facts.isElected(log, start) && facts.surrenderOf(log, start),
   'line-local': facts.isLocalRead,

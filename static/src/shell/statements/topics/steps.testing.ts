@@ -73,6 +73,14 @@ const stories: Record<string, Story> = {
       [14, ...on('kill', 's1', 's2', 's3'), WRITE],
     ],
   },
+  'steps of a Raft candidate whose log is too old': {
+    scenario: 'explore:raft',
+    steps: [
+      [2, ...on('kill', 's5'), WRITE],
+      [2, ...on('restart', 's5'), ...on('time-out', 's5')],
+    ],
+    intervalUs: 500_000,
+  },
   'steps of a refused pre-vote': {
     settings: { 'consensus.pre_vote': true },
     steps: [[4, ...on('time-out', 's3')]],
