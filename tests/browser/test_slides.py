@@ -91,7 +91,8 @@ def test_exports_match_a_screenshot_and_fill_the_slide(talk: Page) -> None:
 
     frame = save(talk, "ui-share-gif-save")
     ink = ImageChops.difference(frame, Image.new("RGB", frame.size, frame.getpixel((0, 0))))
-    assert ink.point(lambda level: level > 32).getbbox() == pytest.approx((51, 36, 1229, 706), abs=20)
+    # The first step has a short log, which ends before the right margin.
+    assert ink.point(lambda level: level > 32).getbbox() == pytest.approx((51, 46, 1042, 706), abs=20)
     talk.keyboard.press("Escape")
     expect(talk.get_by_role("dialog")).to_be_hidden()
 
