@@ -307,6 +307,19 @@ The drawing of the log grid: one row per replica and one column per slot. The ca
     border-width: 1px;
     border-radius: 2px;
   }
+  /* Hundreds of positioned elements would slow down every paint and hit test. */
+  td:not(.marker, .gap):has(> :global(.bar)),
+  td:not(.gap) > :global(.entry.bar) {
+    position: static;
+  }
+  td:not(.gap) > :global(.entry.bar) {
+    width: calc(100% - 2px);
+    height: calc(var(--row) - 2px);
+    margin: auto;
+  }
+  .tall td:not(.gap) > :global(.entry.bar) {
+    height: calc(var(--row) - 4px);
+  }
   td > :global(.bar:is(.committed, .learned):not(.dimmed)) {
     border-color: transparent;
     background: color-mix(in srgb, var(--term) 45%, var(--surface));
