@@ -11,7 +11,7 @@ import type { Report } from './report';
 import { servicesOf, type Service } from './services';
 import { SlidingWindow, windowStats } from './window';
 
-const INTERVAL_MS = 200;
+const INTERVAL_MS = 250;
 const RATES_WINDOW_US = 12_000_000;
 const RATES_ENTRIES_MAX = 20_000;
 

@@ -22,7 +22,7 @@ The key to every mark on the stage: the replicas and their messages, the log, an
     leader: `${DISC} background: var(--accent)`,
     ballot: '',
     timer: `${DISC} border: 2px solid var(--link); border-left-color: transparent`,
-    votes: '',
+    votes: 'font-size: 0.75em',
     stale: `${DISC} border: 3px dashed var(--accent)`,
     request: 'border-radius: 7px; background: currentColor',
     response: 'border-radius: 7px; border: 1px solid',
