@@ -34,10 +34,10 @@ class User(Stage):
 
     def act(self, message_id: str, node: str) -> None:
         """Choose an action in a node's menu, and wait for its effect on the node."""
-        before = self.node(node).text_content() or ""
+        before = self.node(node).get_by_role("img").get_attribute("aria-label") or ""
         self.node(node).click()
         self.item(message_id).click()
-        expect(self.node(node)).not_to_have_text(before)
+        expect(self.node(node)).not_to_have_accessible_name(before)
 
     @contextmanager
     def one_step(self) -> Iterator[None]:
