@@ -70,7 +70,7 @@ grid-entry-slots = { $count ->
     [one] Slot
    *[other] Slots
   } { $slots }
-grid-has-votes = { $entry } has { $votes } of { $members } { $members ->
-    [one] vote
-   *[other] votes
+grid-has-votes = { $entry } is on { $votes } of { $members } { $members ->
+    [one] replica
+   *[other] replicas
   }

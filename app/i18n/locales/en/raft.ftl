@@ -171,10 +171,6 @@ raft-ui-cluster-agreed = committed up to { $slot }
 raft-ui-grid-is-committed = Entry { $slot } is committed
 raft-grid-committed-through = Committed up to entry { $slot }
 raft-grid-key-ballot = current term. Each term has a colour
-raft-grid-has-votes = { $entry } is on { $votes } of { $members } { $members ->
-    [one] replica
-   *[other] replicas
-  }
 raft-grid-entry-slots = { $count ->
     [one] Entry
    *[other] Entries

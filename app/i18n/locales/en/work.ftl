@@ -83,6 +83,6 @@ work-crashed-unreported = crashed, not reported
 work-exited = exited
 work-exited-unreported = exited, not reported
 work-picked = picked
-work-score-for = Score for { $task }
+work-score-for = Score for { $task }: highest wins
 work-running = { $count } running
 work-all-workloads = All workloads

@@ -67,4 +67,4 @@ grid-entry-add = 添加{ $name }
 grid-entry-forget-node = 移除{ $name }
 grid-committed-through = 已选定至槽位 { $slot }
 grid-entry-slots = 槽位 { $slots }
-grid-has-votes = { $entry } 已获 { $votes }/{ $members } 票
+grid-has-votes = { $entry } 已存于 { $votes }/{ $members } 个副本

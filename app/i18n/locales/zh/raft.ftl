@@ -160,7 +160,6 @@ raft-ui-cluster-agreed = 已就前 { $slot } 个条目达成共识
 raft-ui-grid-is-committed = 条目 { $slot } 已提交
 raft-grid-committed-through = 已提交至条目 { $slot }
 raft-grid-key-ballot = 当前任期。每个任期一种颜色
-raft-grid-has-votes = { $entry } 已存于 { $votes }/{ $members } 个副本
 raft-grid-entry-slots = 条目 { $slots }
 raft-grid-is-unannounced = 条目 { $slot } 已提交，但运行中的副本都还不知道
 raft-grid-menu-title = { $node } 上的条目 { $slot }

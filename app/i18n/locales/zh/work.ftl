@@ -76,6 +76,6 @@ work-crashed-unreported = 已崩溃，尚未上报
 work-exited = 已退出
 work-exited-unreported = 已退出，尚未上报
 work-picked = 待绑定
-work-score-for = { $task } 的得分
+work-score-for = { $task } 的得分，高者胜出
 work-running = { $count } 个运行中
 work-all-workloads = 全部工作负载

@@ -1,6 +1,6 @@
 /** How far a write or an election has come, and the sentence about its current step. Pure. */
-import type { FieldsOf } from '../../i18n';
-import { leaderOf, membersOf, winnersOf } from '../../model/health/leaders';
+import { compareBallots, type FieldsOf } from '../../i18n';
+import { claimsOf, leaderOf, membersOf, winnersOf } from '../../model/health/leaders';
 import { commitOf, ReplicatedLog } from '../../model/replicated_log';
 import { byName, isUp, type Entities } from '../../model/state';
 import { follow, worded } from '../wording';
@@ -43,7 +43,7 @@ function learningProgress(context: Context, proposal: Proposal): Progress {
   const { node, voters } = proposal.decision ?? {};
   const chosen = node ? say(context, 'chosen', [node], { slot, voters: namesText(voters!) }) : '';
   if (leader === '') return stuck(done, chosen, behind);
-  if (nowUs >= proposal.endUs + LEARN_US) return normal(done, chosen, behind);
+  if (node !== leader || nowUs >= proposal.endUs + LEARN_US) return normal(done, chosen, behind);
   return moving(done, 'chosen', chosen, lineText('telling'));
 }
 
@@ -83,6 +83,19 @@ function refusals(state: Entities, { node, promisers, refusers }: Proposal): str
   });
 }
 
+/** Say that a candidate asks for promises and, in Paxos, which rival it has overtaken. */
+function askingText(context: Context, { node, ballot }: Proposal): string {
+  const rival = claimsOf(context.state).findLast(
+    (claim) =>
+      claim.stage === 'campaigning' && claim.node !== node && compareBallots(claim.ballot, ballot!) < 0,
+  );
+  const overtakes =
+    context.family === 'paxos' && rival && membersOf(context.state).links.connected(node, rival.node);
+  return overtakes
+    ? lineText('outbids', { node, ballot, other: rival.ballot })
+    : say(context, 'asked', [node], { ballot });
+}
+
 function campaignProgress(context: Context, election: Proposal): Progress {
   const { node, ballot, promisers } = election;
   const done = promisers.length > 0 ? PROMISE : PREPARE;
@@ -91,7 +104,7 @@ function campaignProgress(context: Context, election: Proposal): Progress {
   const missing = refused || missingQuorum(context.state, node, 'q1');
   if (missing !== '') return stuck(done, missing);
   if (election.kind === 'pre-vote') return moving(done, 'prevote', follow('prevote', { node }));
-  if (done === PREPARE) return moving(done, 'asked', say(context, 'asked', [node], { ballot }));
+  if (done === PREPARE) return moving(done, 'asked', askingText(context, election));
   const { q1: needed, members } = membersOf(context.state);
   const granted = say(context, 'granted', promisers.toSorted(byName), { ballot, to: node });
   return moving(done, 'granted', granted, lineText('needs', { node, needed, of: members.length }));

@@ -3,6 +3,7 @@ import type { MessageEntity } from '../../contract/entities.gen';
 import type { LessonLook, StepSubject } from '../../contract/rest.gen';
 import { labelWidth } from '../../geometry/label_width';
 import { inRect, type Point } from '../../geometry/plane';
+import { formatMessage, termName } from '../../i18n';
 import { shortMessageLabel } from '../../i18n/message_labels';
 import type { History } from '../../model/evictions';
 import { glyphPath } from '../../model/message_shapes';
@@ -78,6 +79,9 @@ function drawnStyle(
   const style = look || isWanted ? plain : stageStyle(history, message, moving);
   if (!isHeld(message) && ((plain.family === 'kube' && plain.faint) || hidden?.has(style.family)))
     return undefined;
+  // Clients and the API server have no lines, so their background messages would only drift across the card.
+  const hasLine = [message.src, message.dst].every((node) => roleOf(state, node) === 'storage');
+  if (style.isBackground && moving && !hasLine) return undefined;
   if (subject === undefined || isNamed)
     return style.family === 'kube' ? { ...style, hollow: isResponse(state, message) } : style;
   // A slide about some messages draws others only on the way to its moment.
@@ -98,6 +102,9 @@ function textsOf(history: History, { id, message, style }: Packet, options: Mess
   if (small || isMuted?.(id) || (!isNamed && (look || style.faint || !animated))) return [];
   if (describe) return [describe(message)];
   if (look) return [shortMessageLabel(message.label)];
+  // Only a heartbeat that announces a decision about the user's entry is in the foreground.
+  if (!subject && message.kind === 'heartbeat' && !isManual(history.state)) return [termName('chosen')];
+  if (!subject && message.kind === 'nack') return [formatMessage('stage', 'refusal')];
   const texts = messageTexts(history, message, isNamed && message.label[1] === subject?.slot);
   return isNamed ? texts.slice(0, 1) : texts;
 }
@@ -163,7 +170,7 @@ export function messageLabels(
 function glyphsOf(
   history: History,
   packets: Packet[],
-  { unit, isMuted }: MessageOptions,
+  { unit, isMuted, look, describe }: MessageOptions,
 ): MessageScene['glyphs'] {
   const glyphs = new Map<string, MessageScene['glyphs'][number]>();
   for (const packet of packets) {
@@ -173,10 +180,12 @@ function glyphsOf(
     const degrees = (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI;
     // A leader that is cut off resends many entries, which pile up at the border.
     const isMinor = style.faint || style.family === 'kube' || (packet.isBlocked && style.family === 'accept');
+    // Only lessons and single-decree Paxos explain the shapes.
+    const isDot = isMinor || !(look || describe);
     const key = `${!muted} ${colour} ${style.hollow}`;
     const glyph = glyphs.get(key) ?? { key, colour, hollow: style.hollow, muted, path: '' };
     glyph.path += glyphPath(
-      isMinor ? { ...style, shape: 'dot', size: 1 } : style,
+      isDot ? { ...style, shape: 'dot', size: 1 } : style,
       Math.round(x),
       Math.round(y),
       degrees,

@@ -45,7 +45,7 @@ function unreachableLeader(state: Entities, node: string): string {
   return isCutOff && isUp(state, node) && !isTest(state) ? leader : '';
 }
 
-/** Name the leader that a machine can reach. It uses that leader only if its latest message to a replica went there. */
+/** Name the leader that a machine uses, if its latest message to a replica went there. */
 function leaderText(state: Entities, node: string, recent: readonly WireEntry[]): string {
   const replica = reachedLeader(state, node);
   const latest = recent.findLast(
@@ -54,7 +54,7 @@ function leaderText(state: Entities, node: string, recent: readonly WireEntry[])
       event[3] === node &&
       state.get('node', text(event[4]))?.role === 'storage',
   );
-  return replica && formatMessage('stage', latest?.[3][4] === replica ? 'uses' : 'can-reach', { replica });
+  return latest?.[3][4] === replica ? formatMessage('stage', 'uses', { replica }) : '';
 }
 
 function apiServerOf(state: Entities, node: string, recent: readonly WireEntry[]): Requester {
@@ -66,7 +66,9 @@ function apiServerOf(state: Entities, node: string, recent: readonly WireEntry[]
   return {
     ...box,
     state: 'idle',
-    text: leaderText(state, node, recent) || formatMessage('stage', 'awaits-leader'),
+    text: reachedLeader(state, node)
+      ? leaderText(state, node, recent)
+      : formatMessage('stage', 'awaits-leader'),
   };
 }
 
@@ -107,11 +109,14 @@ export function requestersOf(
     const client = clientOf(state, node, own, nowUs, entryAt, report);
     const region = regionOf(state, node);
     const namesReplica = client.problem === '' && options.mode !== 'slide' && !isQuiet;
-    const activity = options.detailed?.has(node) ? withLatency(client) : client.text;
+    // The traffic has kept the client busy since then.
+    const isOld = client.state === 'answered' && isTrafficOn(state) && nowUs > client.endedUs! + RESPONSE_US;
+    const response = options.detailed?.has(node) ? withLatency(client) : client.text;
+    const activity = isOld && namesReplica ? '' : response;
     const awaited = namesReplica ? awaitedText(history, client) : '';
     const box = {
       ...client,
-      ...(awaited && { state: 'idle' as const }),
+      ...((awaited || activity !== response) && { state: 'idle' as const }),
       title: region ? `${node} · ${region}` : ui('cluster-client', { node }),
       text: awaited || activity || (namesReplica ? leaderText(state, node, recent) : ''),
       problem: isQuiet ? '' : client.problem,

@@ -34,8 +34,6 @@ export const LINK_CHECKS: Checks = {
   'stage-only-way': ({ src, dst }, log) => log.canSend(src, dst) && !log.canSend(dst, src),
   'stage-uses': ({ replica }, log, { subject }) =>
     isLeading(log, replica) && log.connected(subject!, replica) && lastContacted(log, subject!) === replica,
-  'stage-can-reach': ({ replica }, log, { subject }) =>
-    isLeading(log, replica) && log.connected(subject!, replica),
   'stage-claims-to-lead': (_, log, { subject }) => isLeading(log, subject!) && log.leader !== subject,
   'stage-side-cut-off': ({ count, all }, log, { data }) => {
     const voters = log.members.filter((node) => data.replicas.includes(node));

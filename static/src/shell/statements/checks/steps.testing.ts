@@ -117,6 +117,10 @@ const CONSENSUS_CLAIMS: Claims = {
   'line-placement-is-write': (_, start) => start.tag === 'placement',
   prevote: (log, start, { node }) =>
     start.tag === 'prevote-started' && start.node === node && !facts.surrenderOf(log, start),
+  'line-outbids': (log, start, { node, ballot, other }) =>
+    isCandidate(start, node, ballot) &&
+    log.get('memory', namesIn(other)[0]!).role === 'candidate' &&
+    (ballot[0] > other[0] || (ballot[0] === other[0] && ballot[1] > other[1])),
   'line-needs': (log, start, fields) => isQuorum(log, fields) && start.node === fields.node,
   'line-paxos-won': hasWon,
   'line-raft-won': hasWon,
@@ -124,7 +128,7 @@ const CONSENSUS_CLAIMS: Claims = {
   'line-misdirected': (log, start, fields) => hasSent(log, start, fields) && !isWinner(log, fields.to),
   'line-covered': (log, start) => facts.isOperation(start) && facts.hasWinner(log),
   'line-counts': (log, _, fields) => isQuorum(log, fields) && isWinner(log, fields.node),
-  'line-telling': (log) => log.leader !== '',
+  'line-telling': (log, start) => decisionsOf(log, start).some(({ node }) => node === log.leader),
   'line-behind': (log, start, { missing }) =>
     decisionsOf(log, start).some(({ slot }) =>
       lists(

@@ -81,6 +81,7 @@ const stories: Record<string, Story> = {
     ],
     intervalUs: 500_000,
   },
+  'steps of two candidates': { steps: [[2, ...on('time-out', 's3', 's5')]] },
   'steps of a refused pre-vote': {
     settings: { 'consensus.pre_vote': true },
     steps: [[4, ...on('time-out', 's3')]],
