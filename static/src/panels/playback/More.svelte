@@ -53,29 +53,31 @@ The timeline's menus: the speeds and slow motion, and the steps and other playba
   }
 </script>
 
-<button
-  class="button quiet speed"
-  aria-haspopup="menu"
-  aria-label="{label}: {ui('transport-speed')}"
-  bind:this={speedButton}
-  onclick={({ currentTarget }) => toggle('speed', currentTarget)}
->
-  {label}
-</button>
-{#if isSlowed && app.driver}
-  <button class="button skip" title={ui('slow-motion-skip-about')} onclick={skip}>
-    {ui('slow-motion-skip')}
+<div class="menus" class:steady={app.driver && app.layout === 'overview' && !app.lesson && !app.isNeutral}>
+  <button
+    class="button quiet speed"
+    aria-haspopup="menu"
+    aria-label="{label}: {ui('transport-speed')}"
+    bind:this={speedButton}
+    onclick={({ currentTarget }) => toggle('speed', currentTarget)}
+  >
+    {label}
   </button>
-{/if}
-<button
-  class="button quiet icon"
-  aria-haspopup="menu"
-  aria-label={ui('transport-more')}
-  title={ui('transport-more')}
-  onclick={({ currentTarget }) => toggle('more', currentTarget)}
->
-  <Icon name="more" />
-</button>
+  {#if isSlowed && app.driver}
+    <button class="button skip" title={ui('slow-motion-skip-about')} onclick={skip}>
+      {ui('slow-motion-skip')}
+    </button>
+  {/if}
+  <button
+    class="button quiet icon"
+    aria-haspopup="menu"
+    aria-label={ui('transport-more')}
+    title={ui('transport-more')}
+    onclick={({ currentTarget }) => toggle('more', currentTarget)}
+  >
+    <Icon name="more" />
+  </button>
+</div>
 {#if menu}
   <ContextMenu
     title={ui(menu.name === 'speed' ? 'transport-speed' : 'transport-more')}
@@ -87,6 +89,19 @@ The timeline's menus: the speeds and slow motion, and the steps and other playba
 {/if}
 
 <style>
+  .menus {
+    flex: none;
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
+    gap: var(--s-1);
+  }
+  /* Keep room for slow motion's controls, so that the time bar stays in place. */
+  @media (min-width: 1024px) {
+    .steady {
+      min-width: 13.2em;
+    }
+  }
   .speed {
     min-width: 2.4em;
     padding: 0 var(--s-1);
