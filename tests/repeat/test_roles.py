@@ -9,6 +9,7 @@ from msgspec.structs import replace
 import synod
 from app.experiments.repeat.change import Change, both_sides
 from app.experiments.repeat.inputs import meaning, recorded_text
+from app.experiments.repeat.plan import Role
 from app.experiments.repeat.trial import Trial, simulate, with_seed
 from tests.repeat.failures import TAINTS
 from tests.support.careless_run import careless_run
@@ -72,14 +73,14 @@ def down(run):
         (
             [kill(5, node) for node in ZONE_C],
             {"settings": {"replicas": 3}},
-            "kill a zone without the leader",
+            "kill zone c",
             "repeated",
             "c5 c6 s3",
         ),
         (
             [cut(5, *ZONE_C)],
             {"settings": {"compute_nodes": 3}},
-            "cut off a zone without the leader",
+            "cut off zone c",
             "repeated",
             "c3 s4 s5",
         ),
@@ -161,14 +162,20 @@ def test_restarting_a_zone_restarts_all_that_its_failure_stopped():
     assert down(scripted([*kills, *(restart(6, node) for node in ZONE_C)], 6).repeat(settings)) == set()
 
 
-@pytest.mark.parametrize(("zone", "is_cut_off"), [(ZONE_C, False), (["s1", "s2", "c1", "c2"], True)])
-@pytest.mark.parametrize("seed", [1, 2, 3])
-def test_zone_that_fails_during_a_partition_is_on_the_same_side(zone, is_cut_off, seed):
-    run = scripted([cut(5, "s1", "s2", "w2"), *(kill(15, node) for node in zone)], 15, seed=2)
-    assert meaning(plan(run).steps[1]) == "kill a zone without the leader"
-    results = outcome_of(with_seed(plan(run), seed)).results
-    killed = {node for node in results[2].names if node.startswith("s")}
-    assert (killed <= set(results[1].names)) == is_cut_off
+@pytest.mark.parametrize("seed", [1, 2, 3, 4])
+def test_same_zone_fails_whichever_replica_leads(seed):
+    run = scripted([kill(5), restart(12, "s1"), *(kill(14, node) for node in ZONE_C)], 14)
+    results = outcome_of(with_seed(changed(run, settings={"replicas": 4}), seed)).results
+    assert results[3].names == ["c5", "c6", "s4"]
+
+
+@pytest.mark.parametrize("kind", ["zone", "leader-zone", "largest-zone"])
+def test_last_zone_replaces_one_that_is_gone_even_in_a_plan_of_an_earlier_release(kind):
+    other = changed(scripted([kill(5, node) for node in ZONE_C], 5), settings={"zones": 2})
+    step = replace(other.steps[0], group=Role(kind, "c", ("leads",)))
+    lost = outcome_of(replace(other, steps=[step])).results[1].names
+    zones = {machine.zone for machine in other.scenario().machines if machine.node in lost}
+    assert (meaning(step), zones) == ("kill zone c", {"b"})
 
 
 @pytest.mark.parametrize("seed", [2, 3, 4])

@@ -314,7 +314,7 @@ def test_late_talk_keeps_the_roles_of_earlier_actions(api: Server, late: tuple[s
     steps = Record(api.runs, source).plan.steps
     assert [role.kind for one in steps for role in (one.group, *one.roles.values()) if role] == [
         "leader",
-        "leader-zone",
+        "zone",
         "earlier",
     ]
     api(f"DELETE /runs/{source}")

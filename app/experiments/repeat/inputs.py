@@ -102,8 +102,9 @@ def action_text(step: Step) -> str:
 
 
 def _role_text(role: Role) -> str:
+    kind = "zone" if role.kind.endswith("-zone") else role.kind
     return translate_code(
-        "repeat", f"role-{role.kind}", {"about": role.about.rpartition("/")[2], "step": role.step}
+        "repeat", f"role-{kind}", {"about": role.about.rpartition("/")[2], "step": role.step}
     )
 
 

@@ -111,7 +111,7 @@ def _replicas_role(nodes: Sequence[str], cluster: Cluster) -> Role | None:
     zone = cluster.zone_of(nodes[0])
     is_whole = sorted(nodes) == sorted(node for node in cluster.voters if cluster.zone_of(node) == zone)
     if zone and is_whole and len(cluster.zones) > 1 and 2 * len(nodes) >= len(cluster.voters):
-        return Role("zone-replicas", zone, ("leads",) if cluster.leader in nodes else ())
+        return Role("zone-replicas", zone)
     return Role("all-replicas") if sorted(nodes) == sorted(cluster.voters) else None
 
 
@@ -127,11 +127,7 @@ def _compute_role(nodes: Sequence[str], command: str, cluster: Cluster) -> Role 
 def _zone_role(nodes: Sequence[str], command: str, cluster: Cluster) -> Role | None:
     if len(nodes) < 2 or set(nodes) != set(cluster.zone_members(zone := cluster.zone_of(nodes[0]), command)):
         return None
-    if 2 * cluster.voters_in(zone) >= len(cluster.voters):
-        return Role("largest-zone", zone, ("leads",) * (cluster.leader in nodes))
-    if cluster.leader in nodes:
-        return Role("leader-zone", zone)
-    return Role("zone", zone, (cluster.zone_condition(zone),))
+    return Role("zone", zone)
 
 
 def _role(command: Plain, kind: str, name: str, cluster: Cluster, earlier: list[Step]) -> Role | None:

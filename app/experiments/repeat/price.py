@@ -6,7 +6,6 @@ also sends and uses less.
 
 from __future__ import annotations
 
-from collections import Counter
 from collections.abc import Iterator
 from statistics import median_low
 
@@ -15,6 +14,7 @@ import msgspec
 from app.experiments.repeat.effect import typical_usage
 from app.experiments.repeat.fairness import dropped_rollouts, unmatched
 from app.experiments.repeat.ideas.actions import ADMINISTRATION, DISK_FAULTS
+from app.experiments.repeat.ideas.consensus import replicas_by_zone
 from app.experiments.repeat.ideas.defaults import altered_settings
 from app.experiments.repeat.inputs import action_text
 from app.experiments.repeat.judgement import Judgement
@@ -164,16 +164,11 @@ def _cluster_amounts(plan: Plan) -> Amounts:
     }
 
 
-def replicas_by_zone(plan: Plan) -> Counter[str]:
-    machines = plan.scenario().machines
-    return Counter(machine.zone for machine in machines if machine.role == "storage" and not machine.spare)
-
-
 def _quorum_amounts(plan: Plan) -> Amounts:
     """The keys include the cluster's size, because a larger cluster has a price of its own."""
     scenario = plan.scenario()
     count = int(short_values(scenario)["replicas"])
-    by_zone = replicas_by_zone(plan)
+    by_zone = replicas_by_zone(scenario)
     return {
         f"election-quorum of {count}": getattr(scenario.consensus, "quorum1", 0) or count // 2 + 1,
         f"commit-quorum of {count}": getattr(scenario.consensus, "quorum2", 0) or count // 2 + 1,

@@ -15,8 +15,8 @@ from app.faults.partition import LABEL_MAX
 
 Binding = dict[str, list[str]]
 """The names that replace each recorded name. The key "" has the ID of the fault that the step began."""
-LARGEST_ZONES = ("largest-zone", "zone-replicas")
-ZONES = ("zone", "leader-zone", *LARGEST_ZONES)
+ZONES = ("zone", "zone-replicas", "leader-zone", "largest-zone")
+"""Only plans of earlier releases have the last two, which now mean the same as the first."""
 MINORITIES = ("minority", "leader-minority")
 
 
@@ -90,24 +90,14 @@ class Resolution:
         return [max(pool, key=similarity).rpartition("/")[2]] if pool else []
 
     def _choose_zone(self, role: Role) -> None:
-        cluster, command = self._cluster, self._step.type
-        leading = cluster.zone_of(cluster.leader)
-        zones = [zone for zone in cluster.zones if cluster.zone_members(zone, command)]
-
-        def similarity(zone: str) -> tuple[int, ...]:
-            voters, is_largest = cluster.voters_in(zone), role.kind in LARGEST_ZONES
-            size = voters if is_largest else 2 * voters < len(cluster.voters)
-            leads_alike = (zone == leading) == ("leads" in role.traits)
-            return size, leads_alike, cluster.zone_condition(zone) in role.traits, zone == role.about
-
-        self._zone = max(zones, key=similarity, default="")
-        if role.kind == "leader-zone":
-            self._zone = leading
-        members = cluster.zone_members(self._zone, command)
+        """Keep the zone's name, so that it holds the same replicas in every seed. The last replaces one that is gone."""
+        cluster = self._cluster
+        self._zone = role.about if role.about in cluster.zones else "".join(cluster.zones[-1:])
+        members = cluster.zone_members(self._zone, self._step.type)
         if role.kind == "zone-replicas":
             members = [node for node in members if node in cluster.voters]
         if not members:
-            self.missing.append("leader" if role.kind == "leader-zone" and not cluster.leader else "zone")
+            self.missing.append("zone")
         self._bind(members)
 
     def _choose_compute_zone(self, group: Role) -> None:

@@ -106,14 +106,6 @@ class Cluster:
     def zone_of(self, node: str) -> str:
         return str(self.nodes.get(node, {}).get("zone", ""))
 
-    def voters_in(self, zone: str) -> int:
-        return sum(self.zone_of(node) == zone for node in self.voters)
-
-    def zone_condition(self, zone: str) -> str:
-        """Return the trait that tells whether a zone still has a replica to lose, or all are down or cut off."""
-        working = set(self.running("storage")).intersection(self.voters) - self._cut_off
-        return f"votes {any(self.zone_of(node) == zone for node in working)}"
-
     def zone_members(self, zone: str, command: str, role: str = "") -> list[str]:
         """Return the nodes of a zone to which a command applies, or only those with a role."""
         excluded = {"kill-node": ("down",), "pause-node": ("down", "paused")}.get(command, ())

@@ -10,11 +10,12 @@ from statistics import mode
 from msgspec import Struct
 
 from app.experiments.repeat.fairness import Pairs, Problem, is_lasting, missed_action, problem_of
+from app.experiments.repeat.ideas.consensus import replicas_by_zone
 from app.experiments.repeat.inputs import action_text
 from app.experiments.repeat.judgement import SEEDS_MIN, SIMILAR, SLIGHT, Fate, Judgement
 from app.experiments.repeat.plan import Plan, Step
 from app.experiments.repeat.player import StepResult
-from app.experiments.repeat.price import added_costs, replicas_by_zone
+from app.experiments.repeat.price import added_costs
 from app.experiments.repeat.recovery import job_of, lasting_kinds
 from app.experiments.repeat.subject import is_routine
 from app.experiments.repeat.trial import Outcome
@@ -297,7 +298,7 @@ def _effects(judgement: Judgement) -> Iterator[str]:
 
 def _zone_risk(judgement: Judgement) -> Iterator[str]:
     """Warn that added replicas which survive these faults would not survive the loss of a zone."""
-    old, new = (replicas_by_zone(plan) for plan in judgement.plans)
+    old, new = (replicas_by_zone(plan.scenario()) for plan in judgement.plans)
     if judgement.verdict == "better" and new.total() > old.total() and len(new) > 1:
         zone, count = new.most_common(1)[0]
         if 2 * count >= new.total():

@@ -2,15 +2,17 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from math import ceil
 
 from app.experiments.repeat.change import Change
 from app.experiments.repeat.ideas.case import Case, Found, Suggestion
 from app.experiments.repeat.plan import OPERATIONS, Plain, election_us
-from app.experiments.repeat.resolve import LARGEST_ZONES, ZONES
+from app.experiments.repeat.resolve import ZONES
 from app.faults import commands_with
 from app.scenarios.topology import round_trips, voters
 from app.vocabulary.ids import MS, SECOND
+from app.world.scenario import Scenario
 
 
 def shorter_timeout(case: Case) -> Found:
@@ -109,9 +111,13 @@ def majority_quorums(case: Case) -> Found:
         yield from case.configure("majorities", {"quorum1": "majority", "quorum2": "majority"})
 
 
+def replicas_by_zone(scenario: Scenario) -> Counter[str]:
+    return Counter(one.zone for one in scenario.machines if one.role == "storage" and not one.spare)
+
+
 def zones(case: Case) -> Found:
     """Place the replicas so that no zone has half of them."""
-    lost = [step.group.kind for step in case.steps if step.group and step.group.kind in ZONES]
+    lost = [step.group.about for step in case.steps if step.group and step.group.kind in ZONES]
     if not lost:
         return
     kind = "regions" if case.scenario.network.regions else "zones"
@@ -120,7 +126,7 @@ def zones(case: Case) -> Found:
         yield from case.configure("odd-spread", {kind: 3, "replicas": count}, total=count, kind=kind)
     elif len(case.scenario.zones()) < 3:
         yield from case.configure(kind, {kind: 3})
-    elif any(role in LARGEST_ZONES for role in lost):
+    elif any(2 * replicas_by_zone(case.scenario)[zone] >= replicas for zone in lost):
         zone_count = len(case.scenario.zones())
         share, extra = divmod(replicas, zone_count)
         placement = "+".join(str(share + (index < extra)) for index in range(zone_count))

@@ -36,15 +36,13 @@ repeat-role-job = the Job of action { $step }
 repeat-role-message = { $about }
 repeat-role-earlier = the target of action { $step }
 repeat-role-fault = the fault of action { $step }
-repeat-role-zone = a zone without the leader
-repeat-role-leader-zone = the leader's zone
+repeat-role-zone = zone { $about }
 repeat-role-minority = a minority without the leader
 repeat-role-leader-minority = a minority with the leader
-repeat-role-largest-zone = the zone with the most replicas
 repeat-role-fallback = another node that { $about } could use
 repeat-role-all-replicas = all replicas
 repeat-role-zone-compute = all compute nodes of a zone
-repeat-role-zone-replicas = all replicas of the largest zone
+repeat-role-zone-replicas = all replicas of zone { $about }
 repeat-missing = { $role ->
     [leader] there was no leader
     [holder] no running node had such a pod

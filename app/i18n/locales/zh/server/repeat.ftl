@@ -36,15 +36,13 @@ repeat-role-job = 操作 { $step } 的 Job
 repeat-role-message = { $about }
 repeat-role-earlier = 操作 { $step } 的目标
 repeat-role-fault = 操作 { $step } 的故障
-repeat-role-zone = 领导者之外的一个可用区
-repeat-role-leader-zone = 领导者所在的可用区
+repeat-role-zone = 可用区 { $about }
 repeat-role-minority = 不含领导者的少数派
 repeat-role-leader-minority = 含领导者的少数派
-repeat-role-largest-zone = 副本最多的可用区
 repeat-role-fallback = { $about } 可用的另一个节点
 repeat-role-all-replicas = 所有副本
 repeat-role-zone-compute = 一个可用区的所有计算节点
-repeat-role-zone-replicas = 最大可用区的所有副本
+repeat-role-zone-replicas = 可用区 { $about } 的所有副本
 repeat-missing = { $role ->
     [leader] 当时没有领导者
     [holder] 没有节点在运行这样的 Pod
