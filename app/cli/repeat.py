@@ -58,17 +58,18 @@ def repeat(
     """Repeat a run with a change."""
     server.run, server.timeout_s = of or server.run, None
     request = {"until_us": until, "episode": change.pop("episode")}
+    is_default = click.get_current_context().get_parameter_source("seeds") is ParameterSource.DEFAULT
+    count = {} if is_default else {"seeds": seeds}
     if suggest:
         if change.pop("seed") is not None:
             raise click.UsageError(translate("repeat-error-suggest-seed"))
         path, request = (
             f"{server.run_path()}/remedies",
-            request | {"seeds": seeds, "changes": [change] * any(change.values())},
+            request | count | {"changes": [change] * any(change.values())},
         )
         result = server.request("POST", path, json=request)
         print_result(_finished(server, f"{path}/{result['id']}", result), _format_list)
         return
-    is_default = click.get_current_context().get_parameter_source("seeds") is ParameterSource.DEFAULT
     for settle in (False, True):
         one, other = server.request(
             "POST", f"{server.run_path()}/repeat", json=change | request | {"settle": settle}
@@ -77,9 +78,7 @@ def repeat(
         if not (result["is_pending"] and result["inputs"] and seeds > 1 and until is None):
             break
     if seeds:
-        result = _finished(
-            server, path, server.request("POST", path, json={"seeds": seeds, "add_seeds": is_default})
-        )
+        result = _finished(server, path, server.request("POST", path, json=count | {"add_seeds": is_default}))
     print_result(
         {"run": other, "runs": [one, other], "url": f"{server.url}/beside/{one}/{other}", **result}, _format
     )

@@ -22,7 +22,7 @@ from functools import partial
 from pathlib import Path
 
 from app import ROOT
-from tests.bench import applying, frames, importing
+from tests.bench import applying, frames, importing, what_if
 from tests.bench.classroom import SANDBOXES
 from tests.bench.measure import percentile
 from tests.bench.readers import watch_all
@@ -193,6 +193,33 @@ def stored_bytes(url: str) -> int:
 SIMULATE = "simulate {} --until {{size}}"
 WORKLOAD = "datacenter --commands {root}/app/scenarios/workloads/services.jsonl"
 TEST = "test -w broadcast --time-limit {size} --output {folder}/results --bin {python} -- {folder}/broadcast.py correct"
+
+
+def remedy_list(checkout: Path) -> dict[str, Cost]:
+    """Measure What if's list for a leader that is killed under traffic, once the worker has started."""
+    with idle_server(checkout) as server:
+        assert server.process is not None
+        for is_warm in (False, True):
+            run = server.create_run(scenario="explore", seed=1 + is_warm)
+            path = f"/api/v1/runs/{run}"
+            story = ((12, {"type": "set-background", "on": True}), (19, {"type": "kill-node", "node": "s1"}))
+            for length_s, command in story[not is_warm :]:
+                server.play_for(run, length_s)
+                server.request("POST", f"{path}/commands", {"id": str(length_s), "command": command})
+            server.play_for(run, 15)
+            what_if.summarise(server, run)
+            started_s, status = (
+                what_if.cpu_s(server.process.pid),
+                server.request("POST", f"{path}/remedies", {}),
+            )
+            while status["state"] == "running":
+                time.sleep(what_if.POLL_S)
+                status = server.request("GET", f"{path}/remedies/{status['id']}")
+            assert [row["verdict"] for row in status["rows"]] == ["better"], status
+        cpu_s = what_if.cpu_s(server.process.pid) - started_s
+    return {"What if for a killed leader, with traffic": Cost(cpu_s, "s CPU")}
+
+
 PROBES: dict[str, Probe] = {
     "help": help_time,
     "paxos": partial(command, "simulate classroom, 5 min", SIMULATE.format("classroom"), "1s", "5m"),
@@ -213,6 +240,7 @@ PROBES: dict[str, Probe] = {
     "recording-busy": partial(recorded, "etcd", 500, 6),
     "sandboxes": partial(sandboxes, False),
     "sandboxes-watched": partial(sandboxes, True),
+    "what-if": remedy_list,
     "applying": kubernetes,
     "importing": cluster_import,
     "frames": viewers,

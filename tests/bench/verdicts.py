@@ -8,7 +8,7 @@ from __future__ import annotations
 import time
 
 from app.experiments.repeat.change import Change
-from app.experiments.repeat.judgement import ADDED_SEEDS_FACTOR, Judgement
+from app.experiments.repeat.judgement import ADDED_SEEDS_FACTOR, SEEDS_MIN, Judgement
 from app.experiments.repeat.plan import SEEDS
 from tests.bench.measure import Row
 from tests.bench.servers import idle_server
@@ -85,11 +85,10 @@ def count_errors(trials: int) -> tuple[int, int]:
 
 
 def _compare(what_if: WhatIf, change: Change, first: int) -> Judgement:
-    """Add seeds while the evidence is one-sided, as a list does."""
-    for seeds in (SEEDS, 2 * SEEDS, ADDED_SEEDS_FACTOR * SEEDS):
-        judgement: Judgement = what_if.compare(change, seeds, first)
-        if not judgement.needs_more_seeds:
-            break
+    """Stop early or add seeds, as a list does."""
+    judgement: Judgement = what_if.compare(change, SEEDS_MIN, first)
+    while (count := judgement.next_count(SEEDS, ADDED_SEEDS_FACTOR * SEEDS)) > len(judgement.pairs):
+        judgement = what_if.compare(change, count, first)
     return judgement
 
 

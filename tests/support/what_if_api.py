@@ -37,7 +37,7 @@ def restart(app):
     app.extensions["synod"]._create_stored_services()
 
 
-def remedies(member, run, **body):
-    response = member.post(f"/runs/{run}/remedies", seeds=10, **body)
+def remedies(member, run, seeds=10, **body):
+    response = member.post(f"/runs/{run}/remedies", seeds=seeds, **body)
     assert response.status_code == 202, response.text
     return finish(member, f"/runs/{run}/remedies/{response.json['id']}")

@@ -260,3 +260,10 @@ def test_comparison_is_listed_with_its_source_and_change(user, two_kills):
     }
     assert listed[two_kills] == ["", None, "multipaxos", 5]
     assert listed[changed] == [two_kills, "7 replicas", "multipaxos", 7]
+
+
+def test_clear_answer_takes_seven_seeds_unless_more_are_requested(app, user):
+    run = record(app, 14, (8, kill("s1")))
+    for seeds, count in ((None, 7), (9, 9)):
+        [row] = remedies(user, run, seeds)["rows"]
+        assert (row["verdict"], row["done"], row["seeds"]) == ("better", count, count)

@@ -126,6 +126,29 @@ class Judgement:
         return is_unsolved or self.main.trend not in ("better", "worse")
 
     @property
+    def is_conclusive(self) -> bool:
+        """Whether the first seeds suffice: each value of one side beats all of the other's, and nothing points back.
+
+        With seven seeds, luck separates the sides 2 times in 3,432 (an exact rank-sum test).
+        """
+        sign = -1 if self.verdict == "better" else 1
+        if self.main.trend != self.verdict or set(self.main.signs) != {sign}:
+            return False
+        low, high = ([value or 0 for value in side] for side in self.main.values[::sign])
+        return max(low) < min(high) and not any(
+            -sign in one.endings or (one.is_promising and sign * sum(one.signs) < 0)
+            for one in self.findings
+            if one.measure.role == "failure"
+        )
+
+    def next_count(self, planned: int, most: int) -> int:
+        """Return how many seeds the verdict needs, which is their present number once it is final."""
+        count = len(self.pairs)
+        if count < planned:
+            return count if self.is_conclusive else planned
+        return max(count, min(2 * count, most)) if self.needs_more_seeds else count
+
+    @property
     def needs_more_seeds(self) -> bool:
         if self.is_void:
             return False

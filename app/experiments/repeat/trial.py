@@ -53,6 +53,9 @@ class Trial(Struct, frozen=True):
     skips_wait: bool = False
     awaits_outages: bool = False
 
+    def awaited_outages(self, episodes: list[Episode]) -> list[Episode]:
+        return [one for one in episodes if self.awaits_outages and one.severity == "outage"]
+
 
 class Outcome(Struct, omit_defaults=True):
     """All times are those of the plan, except in `commands`.
@@ -203,11 +206,7 @@ class _Simulation:
         while True:
             outcome, now_us = self._outcome(), self._now_us
             subject = trial.subject or worst_subject(unextended, outcome.episodes)
-            outages = [
-                episode
-                for episode in outcome.episodes
-                if trial.awaits_outages and episode.severity == "outage"
-            ]
+            outages = trial.awaited_outages(outcome.episodes)
             if self._must_continue(outcome, subject, outages):
                 due_us = now_us + 2 * step_us
             elif due_us is None:

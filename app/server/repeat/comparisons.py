@@ -87,12 +87,15 @@ class RunComparisons:
         )
 
     @writes
-    def begin(self, one: str, other: str, until_us: int | None, count: int, adds_seeds: bool = False) -> None:
+    def begin(
+        self, one: str, other: str, until_us: int | None, count: int | None, adds_seeds: bool = False
+    ) -> None:
         """Simulate the seeds that are still missing, in the background."""
         link, student = self._link(one, other, until_us), creator.get().student
         seeds, entries = self._results.seeds_of(link.plans), max(side.outcome.entries for side in link.sides)
         seeds.request(count, adds_seeds, entries)
-        if seeds.wanted <= seeds.stored.finished and not self._results.needs_more(seeds, link.subject):
+        finished = seeds.stored.finished
+        if seeds.wanted <= finished and self._results.needed(seeds, link.subject) <= finished:
             return
         with self._jobs.lock:
             if (job := self._job(seeds, student)) and job.active:

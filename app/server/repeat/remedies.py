@@ -11,6 +11,7 @@ import msgspec
 
 from app.experiments.repeat.change import Change, validated
 from app.experiments.repeat.ideas import Suggestion
+from app.experiments.repeat.judgement import SEEDS_MIN
 from app.experiments.repeat.plan import Plain, RepeatError
 from app.experiments.repeat.question import Baseline, Question
 from app.experiments.repeat.remedy_list import (
@@ -67,7 +68,7 @@ class _Inquiry:
     run: str
     student: str
     question: Question
-    seeds: int
+    seeds: int | None
     tried: Sequence[Change]
     baseline: Baseline | None = None
     rows: list[_Row] = field(default_factory=list)
@@ -86,7 +87,12 @@ class Remedies:
 
     @writes
     def begin(
-        self, run: str, until_us: int | None, episode: int | None, seeds: int, changes: Sequence[Change]
+        self,
+        run: str,
+        until_us: int | None,
+        episode: int | None,
+        seeds: int | None,
+        changes: Sequence[Change],
     ) -> Plain:
         """Start testing the suggestions, and then the user's own changes."""
         question, student = Record(self._runs, run, until_us).question(episode, True), creator.get().student
@@ -188,7 +194,7 @@ def _describe(inquiry: _Inquiry, baseline: Baseline, row: _Row) -> Plain:
             "subject": other_subject_text(baseline.subject, row.baseline.subject),
             "change": msgspec.to_builtins(row.change, str_keys=True),
             "done": len(pairs),
-            "seeds": max(len(pairs), seeds.wanted if seeds else inquiry.seeds),
+            "seeds": max(len(pairs), seeds.wanted if seeds else inquiry.seeds or SEEDS_MIN),
             "error": row.error,
         }
         if shown and row.suggestion and row.suggestion.code in FREE and not described["price"]:

@@ -14,7 +14,7 @@ from weakref import WeakValueDictionary
 import msgspec
 from msgspec.structs import replace
 
-from app.experiments.repeat.judgement import ADDED_SEEDS_FACTOR, Judgement
+from app.experiments.repeat.judgement import ADDED_SEEDS_FACTOR, SEEDS_MIN, Judgement
 from app.experiments.repeat.plan import ENTRIES_MAX, SEEDS, SEEDS_MAX, Plan, RepeatError
 from app.experiments.repeat.subject import Subject
 from app.experiments.repeat.trial import Outcome, Trial, seed_trial
@@ -46,7 +46,8 @@ class _Stored:
 class Seeds:
     """One user's view of a result, which both orders of its plans share.
 
-    wanted: how many seeds the user waits for. most: how many there may be while the evidence is one-sided.
+    wanted: how many seeds the user waits for. planned: how many there will be, unless the first are conclusive.
+    most: how many there may be while the evidence is one-sided.
     """
 
     id: str
@@ -54,17 +55,20 @@ class Seeds:
     stored: _Stored
     order: int
     wanted: int = 0
+    planned: int = 0
     most: int = 0
 
     def pairs(self, count: int | None = None) -> list[list[Outcome]]:
         return [pair[:: self.order] for pair in self.stored.pairs[:count]]
 
-    def request(self, count: int, adds_seeds: bool, entries: int) -> None:
-        """entries: the length of one trial's log. Raises RepeatError."""
-        if count > (limit := max(SEEDS, SEEDS * ENTRIES_MAX // max(1, entries))):
+    def request(self, count: int | None, adds_seeds: bool, entries: int) -> None:
+        """count: None to stop early if the answer is clear. entries: the length of one trial's log. Raises RepeatError."""
+        planned = count or SEEDS
+        if planned > (limit := max(SEEDS, SEEDS * ENTRIES_MAX // max(1, entries))):
             raise RepeatError("seeds", most=limit)
-        self.wanted = max(self.wanted, count, self.stored.finished)
-        self.most = max(self.most, min(ADDED_SEEDS_FACTOR * count * adds_seeds, limit, SEEDS_MAX))
+        self.wanted = max(self.wanted, count or SEEDS_MIN, self.stored.finished)
+        self.planned = max(self.planned, planned)
+        self.most = max(self.most, min(ADDED_SEEDS_FACTOR * planned * adds_seeds, limit, SEEDS_MAX))
 
 
 class Results:
@@ -121,9 +125,9 @@ class Results:
                 pair = [(yield from _awaited(futures[0])), (yield from _awaited(futures[1]))]
                 stored.pairs[count : count + 1] = [pair]
                 report_to_job(ALL_PPM * count // seeds.wanted)
-            if self.needs_more(seeds, subject):
-                seeds.wanted = min(2 * seeds.wanted, seeds.most)
-            elif len(stored.pairs) >= seeds.wanted:  # Another request may have raised it meanwhile.
+            needed = self.needed(seeds, subject)
+            seeds.wanted = max(seeds.wanted, needed)  # Another request may have raised it meanwhile.
+            if len(stored.pairs) >= seeds.wanted:
                 break
         if seeds.wanted > stored.finished:
             stored.finished = seeds.wanted
@@ -164,10 +168,13 @@ class Results:
         self._retrying.release()
         self._start_retries()
 
-    def needs_more(self, seeds: Seeds, subject: Subject | None) -> bool:
+    def needed(self, seeds: Seeds, subject: Subject | None) -> int:
+        """Return how many seeds the verdict needs, once the wanted ones are simulated."""
         pairs = seeds.pairs(seeds.wanted)
-        return seeds.wanted < seeds.most and call_in_thread(
-            lambda: Judgement(seeds.plans, subject, pairs).needs_more_seeds
+        if len(pairs) >= max(seeds.planned, seeds.most):
+            return len(pairs)
+        return call_in_thread(
+            lambda: Judgement(seeds.plans, subject, pairs).next_count(seeds.planned, seeds.most)
         )
 
     def _submit(self, plan: Plan, seed: int, pool: WorkerPool) -> Future[bytes]:

@@ -6,6 +6,7 @@ from typing import Any
 
 from flask import Response, jsonify, make_response
 
+from app.experiments.repeat.plan import SEEDS
 from app.server.service import Synod
 from app.web.access import driver_only, student, watchers
 from app.web.api import blueprint
@@ -113,7 +114,8 @@ def run_comparison_api(synod: Synod) -> Any:
     @driver_only
     def begin_seeds(path: RunsPath, query: UntilQuery, body: SeedCount) -> Response:
         """Simulate both sides with many seeds in worker processes. Poll the comparison for progress."""
-        synod.run_comparisons.begin(path.run, path.other, query.until_us, body.seeds, body.add_seeds)
+        seeds = body.seeds or (None if body.add_seeds else SEEDS)
+        synod.run_comparisons.begin(path.run, path.other, query.until_us, seeds, body.add_seeds)
         return make_response(jsonify(synod.run_comparisons.status(path.run, path.other, query.until_us)), 202)
 
     @api.delete("/runs/<run>/comparison/<other>", responses={200: RunComparison})

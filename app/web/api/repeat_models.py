@@ -8,7 +8,7 @@ from pydantic import BaseModel, Field
 
 from app.experiments.repeat.change import Change
 from app.experiments.repeat.judgement import SEEDS_MIN, Fate
-from app.experiments.repeat.plan import COMMANDS_MAX, SEEDS, SEEDS_MAX
+from app.experiments.repeat.plan import COMMANDS_MAX, SEEDS_MAX
 from app.experiments.repeat.text import Conclusion, Row
 from app.experiments.repeat.verdict import Verdict
 from app.web.api.models import RUN_ID, Query, RunPath, SeedField, SettingsField, Strict
@@ -66,9 +66,13 @@ class NewRepetition(RunChange):
 
 
 class SeedCount(Strict):
-    """seeds: compare at least seeds 1 to this. add_seeds: use up to four times as many while the evidence is one-sided."""
+    """seeds: compare at least seeds 1 to this, by default 20.
 
-    seeds: int = Field(SEEDS, ge=1, le=SEEDS_MAX)
+    add_seeds: use up to four times as many while the evidence is one-sided. Without `seeds`, also stop after seven
+    that are conclusive.
+    """
+
+    seeds: int | None = Field(None, ge=1, le=SEEDS_MAX)
     add_seeds: bool = False
 
 
@@ -213,11 +217,14 @@ class RemediesPath(RunPath):
 
 
 class NewRemedies(Strict):
-    """episode: the subject, by default the worst. changes: to test after the suggestions."""
+    """episode: the subject, by default the worst. changes: to test after the suggestions.
+
+    seeds: the least for each change. By default there are 20, or seven if those are conclusive.
+    """
 
     until_us: Time | None = None
     episode: EpisodeNumber | None = None
-    seeds: int = Field(SEEDS, ge=SEEDS_MIN, le=SEEDS_MAX)
+    seeds: int | None = Field(None, ge=SEEDS_MIN, le=SEEDS_MAX)
     changes: list[RunChange] = Field([], max_length=TRIED_MAX)
 
 

@@ -1052,11 +1052,15 @@ export interface NewProfile {
   yaml?: string | null;
 }
 
-/** episode: the subject, by default the worst. changes: to test after the suggestions. */
+/**
+ * episode: the subject, by default the worst. changes: to test after the suggestions.
+ *
+ * seeds: the least for each change. By default there are 20, or seven if those are conclusive.
+ */
 export interface NewRemedies {
   changes?: readonly RunChange[];
   episode?: number | null;
-  seeds?: number;
+  seeds?: number | null;
   until_us?: number | null;
 }
 
@@ -2088,10 +2092,15 @@ export interface SearchModel {
   virtual_h: number;
 }
 
-/** seeds: compare at least seeds 1 to this. add_seeds: use up to four times as many while the evidence is one-sided. */
+/**
+ * seeds: compare at least seeds 1 to this, by default 20.
+ *
+ * add_seeds: use up to four times as many while the evidence is one-sided. Without `seeds`, also stop after seven
+ * that are conclusive.
+ */
 export interface SeedCount {
   add_seeds?: boolean;
-  seeds?: number;
+  seeds?: number | null;
 }
 
 /** An object as it appears in the cluster state at some moment. */

@@ -9,8 +9,8 @@ import { sideBySideLink } from './address';
 import { rememberOwnRun } from './own_runs';
 
 export const SEEDS = 20;
-/** A browser simulates several times more slowly. Fewer than ten seeds would rarely support a verdict. */
-export const firstSeeds = (): number => (can('network') ? SEEDS : 10);
+/** A server decides by itself. A browser simulates several times more slowly, so it settles for ten. */
+export const firstSeeds = (): number | undefined => (can('network') ? undefined : 10);
 
 export const compareText = (code: string, fields?: FieldsOf): string =>
   formatMessage('compare', code, fields);

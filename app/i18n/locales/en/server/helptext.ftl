@@ -392,7 +392,7 @@ helptext-runs-repeat--remove = Leave out the action with this number. Can be rep
 helptext-runs-repeat--edit = Change a field of an action, as in 2.retries=1. Can be repeated.
 helptext-runs-repeat--pin = Keep the recorded names of the action with this number. Can be repeated.
 helptext-runs-repeat--seed = Seed of the new run. Defaults to that of the original.
-helptext-runs-repeat--seeds = Least number of seeds over which both sides are compared. By default, more are added while the evidence is one-sided. With 0, none are simulated.
+helptext-runs-repeat--seeds = Least number of seeds over which both sides are compared. By default, seven suffice if they are conclusive, and more are added while the evidence is one-sided. With 0, none are simulated.
 helptext-runs-repeat--until = Repeat only up to this virtual time.
 helptext-runs-repeat--episode = Number of the episode to ask about, as --suggest lists it. Defaults to the worst.
 helptext-runs-repeat--suggest = Test the usual remedies for the run's problem, and list their results.

@@ -392,7 +392,7 @@ helptext-runs-repeat--remove = 略去此编号的操作。可多次指定。
 helptext-runs-repeat--edit = 修改操作的一个字段，如 2.retries=1。可多次指定。
 helptext-runs-repeat--pin = 此编号的操作沿用记录中的名称。可多次指定。
 helptext-runs-repeat--seed = 新运行的种子。默认与原运行相同。
-helptext-runs-repeat--seeds = 用于比较两侧的最少种子数。默认在证据偏向一侧时增加种子。为 0 时不模拟种子。
+helptext-runs-repeat--seeds = 用于比较两侧的最少种子数。默认在结论明确时只用 7 个，在证据偏向一侧时增加种子。为 0 时不模拟种子。
 helptext-runs-repeat--until = 只重复到此虚拟时间。
 helptext-runs-repeat--episode = 所问问题的编号，见 --suggest 的输出。默认为最严重的问题。
 helptext-runs-repeat--suggest = 试验针对此运行问题的常见对策，并列出结果。
