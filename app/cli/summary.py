@@ -12,11 +12,20 @@ from app.i18n.columns import pad_left
 
 
 def format_summary(summary: dict[str, Any], label_width: int = 17) -> str:
-    """Format the downtime, each line with its time, and the requests to each Service."""
+    """Format the downtime, each line with its time, the incidents, and the requests to each Service."""
     rows = [(translate("summary-downtime"), seconds(summary["downtime_us"]))]
-    rows += [(seconds(line["at_us"]), printable(line["text"])) for line in summary["lines"]]
+    incidents = summary.get("incidents", [])  # Older servers report none.
+    lines = [line for line in summary["lines"] if not (incidents and line.get("episode"))]
+    rows += [(seconds(line["at_us"]), printable(line["text"])) for line in lines]
     if summary["omitted"]:
         rows.append(("", translate("summary-omitted", count=summary["omitted"])))
+    for incident in incidents:
+        rows.append(
+            (
+                translate("summary-incident-label"),
+                f"{seconds(incident['at_us'])}  {printable(incident['text'])}",
+            )
+        )
     for key, service in summary.get("services", {}).items():
         rows += [(label, printable(text)) for label, text in _service_rows(key, service)]
     return "\n".join(f"{pad_left(label, label_width)}  {text}" for label, text in rows)

@@ -41,6 +41,7 @@ def line_from(row: Any) -> Line:
 def episode_row(episode: Episode) -> dict[str, Any]:
     row, cause = asdict(episode), episode.cause
     row |= asdict(row.pop("cost"))
+    row["details"] = episode.details | {"origins": row.pop("origins")}  # They have no column of their own.
     row |= {name: msgspec.json.encode(row[name]).decode() for name in _JSON_FIELDS}
     return row | {"cause_seq": cause and cause.seq, "cause_code": cause and cause.code}
 
@@ -48,4 +49,5 @@ def episode_row(episode: Episode) -> dict[str, Any]:
 def episode_from(row: Any) -> Episode:
     fields = {str(name): value for name, value in row._asdict().items()}
     decoded = {name: msgspec.json.decode(fields[name]) for name in _JSON_FIELDS}
+    decoded["origins"] = decoded["details"].pop("origins", [decoded["cause"]] if decoded["cause"] else [])
     return msgspec.convert(fields | decoded | {"cost": fields}, Episode)

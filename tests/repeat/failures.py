@@ -9,12 +9,16 @@ from tests.support.web_service import LABELS, PROBE, deployment, pods, service
 
 
 class Failure(NamedTuple):
-    """remedies: the codes of the suggestions, or the fields that they set or remove, separated by spaces."""
+    """remedies: the codes of the suggestions, or the fields that they set or remove, separated by spaces.
+
+    asked: the kind of episode that they are for, if that is not in the worst incident.
+    """
 
     remedies: str
     actions: list
     until_s: int = 45
     settings: dict | None = None
+    asked: str = ""
 
 
 def resource(version, kind, name="web", **fields):
@@ -308,6 +312,7 @@ FAILURES = {
             apply(budget(minAvailable=1)),
             on(16, "drain", host("web")),
         ],
+        asked="drain-blocked",
     ),
     "overlapping-jobs": Failure(
         "no-overlap", [apply(resource("batch/v1", "CronJob", spec=SLOW_JOBS))], 140, ONE_NODE

@@ -141,7 +141,19 @@ def test_rollout_that_never_starts_is_not_simply_better():
     assert 'Only this side ends with "Stalled rollout"' in found.sentence
 
 
-def step_comparison(judgement, figure):
+SHOWN = {
+    "availability": (26_812_500, False),
+    "consistency": (25_312_500, False),
+    "fault-tolerance": (45_000_000, False),
+    "load-balance": (48_958_333, True),
+    "performance": (7_041_666, False),
+    "scalability": (20_000_000, True),
+    "security": (10_464_080, False),
+}
+"""By experiment, the moment that the tour shows, and whether it shows the pods."""
+
+
+def step_comparison(name, judgement, figure):
     """Return what a talk shows of a comparison by one figure, in every language."""
     names, found = {}, {}
     for language in LANGUAGES:
@@ -167,7 +179,7 @@ def step_comparison(judgement, figure):
     sentence = text(one.sentence for one in found.values())
     remarks = text(" ".join(one.notes) for one in found.values())
     price, verdict = text(one.price for one in found.values()), found["en"].verdict
-    states, seeds = sides_of(judgement, figure), len(judgement.pairs)
+    states, seeds = sides_of(judgement, figure, *SHOWN[name]), len(judgement.pairs)
     return StepComparison(sides, sentence, seeds, BEHAVIOUR, figures, remarks, price, verdict, states)
 
 
@@ -180,7 +192,7 @@ def test_experiment_shows_what_it_claims(name, pytestconfig):
     found = conclude(judgement, ["A", "B"], True)
     assert {row.name: row.trend for row in found.figures if row.name in preset.claims} == preset.claims
     assert "Not every action" not in found.sentence
-    shown = step_comparison(judgement, next(iter(preset.claims)))
+    shown = step_comparison(name, judgement, next(iter(preset.claims)))
     for side, values in zip(shown.sides.states, shown.figures[0].values, strict=True):
         if side.leaders:
             assert hatched_us(side.leaders, shown.sides.until_us) == pytest.approx(values[0], rel=0.02)

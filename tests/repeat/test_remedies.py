@@ -24,9 +24,10 @@ from tests.support.repetition import WhatIf, cached, described, kill, leader, na
 from tests.support.web_service import PROBE, deployment, service
 
 
-def suggested(run):
+def suggested(run, asked=""):
     episodes = run.report().episodes
-    found = suggestions.suggest(plan(run), worst_subject(plan(run), episodes), episodes)
+    chosen = (Subject(episode) for episode in episodes if episode.kind == asked)
+    found = suggestions.suggest(plan(run), next(chosen, worst_subject(plan(run), episodes)), episodes)
     return {key: row for row in found for key in (row.code, row.fields.get("field", row.code))}
 
 
@@ -52,7 +53,7 @@ def test_usual_remedy_is_offered_and_works(name, monkeypatch):
     monkeypatch.setattr(suggestions, "MALFORMED", ())  # No idea may raise for a valid manifest.
     failure = FAILURES[name]
     run = scripted(failure.actions, failure.until_s, failure.settings)
-    original, offered = plan(run), suggested(run)
+    original, offered = plan(run), suggested(run, failure.asked)
     for code in failure.remedies.split():
         suggestion = offered[code]
         assert i18n.has_message(f"repeat-idea-{suggestion.code}")

@@ -144,7 +144,7 @@ def test_last_action_is_repeated_by_role(actions, change, text, status, names):
 @pytest.mark.parametrize("actions", [[kill(5, "c3"), kill(5, "c4")], [cut(5, "c3", "c4")]])
 def test_added_compute_nodes_are_lost_with_their_zone(actions):
     larger = both_sides(plan(scripted(actions, 6)), Change({"compute_nodes": 12}))[1]
-    assert meaning(larger.steps[0]).endswith("all compute nodes of a zone")
+    assert meaning(larger.steps[0]).endswith("all compute nodes of zone b")
     lost = outcome_of(larger).results[1].names
     zones = [machine.zone for machine in larger.scenario().machines if machine.node in lost]
     assert (len(lost), len(set(zones))) == (4, 1)

@@ -121,6 +121,7 @@ def sections_of(name):
         "Summary",
         [summary["headline"], *(f"{one['at_us'] / 1e6:.1f} {one['text']}" for one in summary["lines"])],
     )
+    yield "Incidents", [f"{one['at_us'] / 1e6:.1f} {one['text']}" for one in summary["incidents"]]
     yield (
         "Figures",
         [

@@ -64,9 +64,9 @@ def _simulate(trial):
 class WhatIf:
     """A question about a run's episode of one kind, or else its worst."""
 
-    def __init__(self, run, kind="", settles=True):
+    def __init__(self, run, kind="", settles=True, number=None):
         episodes = run.report().episodes
-        number = next(one.number for one in episodes if one.kind == kind) if kind else None
+        number = next(one.number for one in episodes if one.kind == kind) if kind else number
         self.question = Question(plan(run), episodes, number, settles)
         self.baseline = complete(self.question.baseline(_simulate))
 

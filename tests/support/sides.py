@@ -3,7 +3,7 @@
 from itertools import pairwise
 
 from app.experiments.repeat.trial import Trial, simulate
-from app.teaching.drafts.sides import record_sides
+from app.teaching.drafts.sides import Opening, record_sides
 from app.vocabulary.cursor import StateCursor
 from app.world.registry import decode_command
 from app.world.runner import Runner, Timed
@@ -22,9 +22,9 @@ def log_of(plan, outcome):
     return lambda at_us: StateCursor(None, wires).advance(at_us=at_us)
 
 
-def sides_of(judgement, figure):
+def sides_of(judgement, figure, at_us, has_pods):
     logs = [log_of(plan, simulate(Trial(plan))) for plan in judgement.plans]
-    return record_sides(logs, figure, 0, judgement.plans[0].until_us)
+    return record_sides(logs, figure, 0, judgement.plans[0].until_us, Opening((at_us, at_us), has_pods))
 
 
 def hatched_us(leaders, until_us):

@@ -231,14 +231,31 @@ def test_each_kind_of_failure_is_told_once_and_skipped_faults_are_summarized():
     headings = [step.heading for step in talk.steps]
     for heading in (
         "A compute node crashes",
-        "The task starts over",
+        "2 tasks start over",
         "The leader crashes",
         "A network partition",
     ):
         assert headings.count(heading) == 1, heading
-    assert talk.title == "The leader crashes, and other failures"
+    assert talk.title == "No leader, and other failures"
     assert headings[-2] == "In the meantime"
     assert "is down" in talk.steps[-2].caption
+
+
+def test_traffic_is_introduced_and_a_failed_zone_is_told_once():
+    zone = (kill(18, node) for node in ("s4", "s5", "c5", "c6"))
+    run = scripted([(5, "set-background", {"on": True}), *zone], 45)
+    talk, restarted = drafted(run).talk, f"{run.summary['tasks_rerun']} tasks start over"
+    headings = [step.heading for step in talk.steps]
+    assert headings == [
+        "The cluster",
+        "The work",
+        "Zone c fails",
+        "Kubernetes notices",
+        restarted,
+        "The outcome",
+    ]
+    assert talk.title == "Zone c fails"
+    assert not any("was killed" in step.notes for step in talk.steps)
 
 
 def test_long_story_of_a_website_has_its_title_its_scaling_and_its_failing_pod():
@@ -251,7 +268,7 @@ def test_long_story_of_a_website_has_its_title_its_scaling_and_its_failing_pod()
         (73, "set-image", WEB | {"image": "web:3"}),
     ]
     talk = drafted(scripted(actions, 90)).talk
-    assert talk.title == "Failing requests, and other failures"
+    assert talk.title == "The leader crashes, and other failures"
     assert any("from 3" in step.caption for step in talk.steps)
     [stalled] = [step for step in talk.steps if "cannot be pulled" in step.caption]
     pods = scripted(actions, (stalled.at_us + 1) / 1e6).picture["Pod"]

@@ -401,7 +401,7 @@ def test_outage_without_a_cause_lists_the_faults_that_could_matter():
     act(run, 60, "set-network", loss_ppm=450_000)
     episode = next(one for one in run.summary["episodes"] if one["kind"] == "no-leader")
     assert (episode["cause"], [one["code"] for one in episode["sustained_by"]]) == (None, ["set-network"])
-    assert "caused it. Faults that were active during it: " in episode["text"]
+    assert episode["origins"] == episode["sustained_by"]
 
 
 def test_election_that_outlasts_its_cause_names_the_message_loss():
@@ -428,9 +428,8 @@ def test_ended_episode_names_what_began_it_and_what_sustained_it():
     act(run, 1, "partition", groups=[["w2"], ["s1", "s2", "s3", "s4", "s5"]])
     act(run, 1, "isolate-node", node="w2")
     act(run, 1, "heal-partition", partition="p1")
-    assert "partitioned" not in run.summary["episodes"][0]["text"]
     act(run, 1, "heal-everything")
-    assert "partitioned. Later sustained by: w2 was isolated" in run.summary["episodes"][0]["text"]
+    assert "partitioned. Contributing: w2 was isolated" in run.summary["episodes"][0]["text"]
 
 
 def test_elections_that_a_cut_link_keeps_causing_are_one_episode():

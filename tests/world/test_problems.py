@@ -51,7 +51,7 @@ def test_simultaneous_kills_are_one_cause(run):
 def test_episode_keeps_its_own_cause_among_simultaneous_pauses(run):
     for node in ("c6", "s2", "s3", "s4"):
         run.do("pause-node", node=node)
-    assert [one["cause"] for one in problems(run) if one["kind"] == "episode"] == [None]
+    assert [one["cause"]["message"] for one in problems(run)] == ["episode-action-nodes-paused"] * 2
     assert run.report().episodes[0].cause.arguments["node"] == "s4"
 
 

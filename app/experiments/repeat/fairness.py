@@ -7,10 +7,11 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 from app.experiments.repeat.plan import OPERATIONS, SUBMISSIONS, Figures, Plan, Step
-from app.experiments.repeat.subject import CONSENSUS, COSTS, Subject, group_of, is_routine
+from app.experiments.repeat.subject import CONSENSUS, Subject, group_of
 from app.experiments.repeat.trial import Outcome
 from app.experiments.repeat.workloads import at, behind, objects_of, workload_names
 from app.vocabulary.ids import SECOND
+from app.world.report.incidents import COSTS, is_routine
 from app.world.report.inventory import WORKLOADS
 from app.world.report.model import Episode
 

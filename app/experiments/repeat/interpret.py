@@ -78,7 +78,7 @@ def _with_roles(step: Step, following: Iterable[Recorded], cluster: Cluster, ear
     if step.type in _POWER:
         step = _with_other_nodes(step, following, cluster)
     roles = {}
-    for command in [] if step.group and step.group.kind != "zone-compute" else step.commands:
+    for command in [] if step.group else step.commands:
         for field, kind in targets(command).items():
             if role := _role(command, kind, str(command[field]), cluster, earlier):
                 roles[str(command[field])] = role
@@ -92,11 +92,11 @@ def _with_other_nodes(step: Step, following: Iterable[Recorded], cluster: Cluste
         if one.at_us != step.at_us or one.command["type"] != step.type:
             break
         alike.append(one)
-    for role, recognise in (("", _zone_role), ("compute", _compute_role)):
+    for role in ("", "compute"):
         members = cluster.zone_members(cluster.zone_of(step.commands[0]["node"]), step.type, role)
         commands = [recorded.command for recorded in alike[: len(members)]]
         nodes = [command["node"] for command in commands]
-        if step.type in _STOPS and (zone := recognise(nodes, step.type, cluster)):
+        if step.type in _STOPS and (zone := _zone_role(nodes, step.type, cluster, role)):
             return replace(step, commands=commands, group=zone)
     commands = [recorded.command for recorded in alike]
     if step.type in _STOPS and (zone := _replicas_role([command["node"] for command in commands], cluster)):
@@ -115,19 +115,13 @@ def _replicas_role(nodes: Sequence[str], cluster: Cluster) -> Role | None:
     return Role("all-replicas") if sorted(nodes) == sorted(cluster.voters) else None
 
 
-def _compute_role(nodes: Sequence[str], command: str, cluster: Cluster) -> Role | None:
-    """Recognise the compute nodes of one of several zones. Each keeps its own role too, which selects the zone."""
-    if len(nodes) < 2 or len(cluster.zones) < 2:
+def _zone_role(nodes: Sequence[str], command: str, cluster: Cluster, role: str = "") -> Role | None:
+    """Recognise all nodes of a zone, or those with a role in one of several zones."""
+    if len(nodes) < 2 or (role and len(cluster.zones) < 2):
         return None
     zone = cluster.zone_of(nodes[0])
-    is_whole = set(nodes) == set(cluster.zone_members(zone, command, "compute"))
-    return Role("zone-compute", zone) if is_whole else None
-
-
-def _zone_role(nodes: Sequence[str], command: str, cluster: Cluster) -> Role | None:
-    if len(nodes) < 2 or set(nodes) != set(cluster.zone_members(zone := cluster.zone_of(nodes[0]), command)):
-        return None
-    return Role("zone", zone)
+    is_whole = set(nodes) == set(cluster.zone_members(zone, command, role))
+    return Role(f"zone-{role}" if role else "zone", zone) if is_whole else None
 
 
 def _role(command: Plain, kind: str, name: str, cluster: Cluster, earlier: list[Step]) -> Role | None:
@@ -176,7 +170,7 @@ def _partition(step: Step, cluster: Cluster, earlier: list[Step]) -> Step:
         zone = _replicas_role(largest, cluster)
         if len(largest) == len(voters) and zone and zone.kind == "zone-replicas":
             return replace(step, group=zone, others=sides[0])
-        step = replace(step, group=_compute_role(sides[0], step.type, cluster))
+        step = replace(step, group=_zone_role(sides[0], step.type, cluster, "compute"))
         count = len(voters & set(sides[0]))
         has_client = any(cluster.nodes.get(name, {}).get("role") not in SIZED_ROLES for name in sides[0])
         if count and count == (len(voters) - 1) // 2 and (count > 1 or has_client):

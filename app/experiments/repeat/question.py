@@ -62,11 +62,7 @@ class Question(Struct, frozen=True):
 
     def baseline(self, simulate: Simulate) -> Task[Baseline]:
         plan, is_long = self.plan, self.is_long(self.plan, BASELINE_ENTRIES_MAX)
-        selected = (
-            subject_of(plan, episode, self.episodes)
-            for episode in self.episodes
-            if episode.number == self.number
-        )
+        selected = (subject_of(one, self.episodes) for one in self.episodes if one.number == self.number)
         subject = next(selected, worst_subject(plan, self.episodes) if is_long else None)
         outcome = yield from simulate(
             Trial(plan, is_long, self.settles, subject, settle_us(plan.scenario()) // 2)
@@ -76,7 +72,7 @@ class Question(Struct, frozen=True):
         if subject and not is_long:  # The original may have continued with other actions.
             known = subject.episode.kind, subject.episode.from_us
             subject = next(
-                (subject_of(plan, one, episodes) for one in episodes if (one.kind, one.from_us) == known),
+                (subject_of(one, episodes) for one in episodes if (one.kind, one.from_us) == known),
                 subject,
             )
         unextended = replace(plan, until_us=min(plan.until_us, self._settled_us(self.plan)))
@@ -104,9 +100,7 @@ class Question(Struct, frozen=True):
         if episode == baseline.subject.episode or baseline.subject.among([episode]):
             return baseline._replace(subject=replace(baseline.subject, is_addressed=True))
         plan, outcome = baseline.plan, baseline.outcome
-        subject = replace(
-            subject_of(plan, episode, baseline.episodes), is_addressed=True, asked=baseline.subject
-        )
+        subject = replace(subject_of(episode, baseline.episodes), is_addressed=True, asked=baseline.subject)
         if outcome.is_pending(subject):
             is_long = self.is_long(plan, BASELINE_ENTRIES_MAX)
             outcome = yield from simulate(Trial(plan, is_long, self.settles, subject))

@@ -6,18 +6,17 @@ from collections import Counter
 
 from app.experiments.repeat.fairness import Pairs, is_lasting
 from app.experiments.repeat.plan import Plan
-from app.experiments.repeat.subject import Subject, is_routine
+from app.experiments.repeat.subject import Subject
 from app.experiments.repeat.trial import Outcome
 from app.experiments.repeat.workloads import behind
+from app.world.report.incidents import is_routine
 from app.world.report.inventory import WORKLOADS
 from app.world.report.model import Episode
 
 
 def ends_broken(plan: Plan, subject: Subject, outcome: Outcome) -> bool:
-    """Return whether the object ends down or failed, other than through a later action."""
-    episodes = [
-        episode for episode in outcome.episodes if subject.to_us is None or episode.from_us < subject.to_us
-    ]
+    """Return whether the object ends down or failed, other than through another incident."""
+    episodes = list(filter(subject.may_own, outcome.episodes))
     if job := job_of(subject.episode):
         return any(episode.kind == "job-failed" and job in episode.affected for episode in episodes)
     outages = [episode for episode in episodes if episode.to_us is None and episode.down_since_us is not None]

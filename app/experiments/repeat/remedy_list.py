@@ -8,17 +8,18 @@ from statistics import mode
 from app.experiments.repeat.change import Change, both_sides
 from app.experiments.repeat.fairness import Pairs
 from app.experiments.repeat.ideas import Suggestion
-from app.experiments.repeat.inputs import differing_inputs, distinct_changes, recorded_text, side_names
+from app.experiments.repeat.inputs import differing_inputs, distinct_changes, side_names
 from app.experiments.repeat.judgement import SLIGHT, Judgement
 from app.experiments.repeat.plan import Plain, Plan
 from app.experiments.repeat.question import Baseline, Question
-from app.experiments.repeat.subject import Subject, ranked
+from app.experiments.repeat.subject import Subject
 from app.experiments.repeat.suggestions import unsimulated
 from app.experiments.repeat.text import capitalized, conclude, figure_label, row_of
-from app.i18n import translate, translate_code, without_full_stop
-from app.world.report.text import action_text, episode_title
+from app.i18n import translate, translate_code
+from app.world.report.incidents import incidents_of
+from app.world.report.text import episode_title, origin_text
 
-CHOICES_MAX, NAMED_MAX = 20, 3
+CHOICES_MAX = 20
 _VERDICT_ORDER = ("better", "mixed", "unclear", "not-exercised", "worse", None)
 _INTERNAL_FIELDS = ("is_broken", "gain")
 
@@ -93,17 +94,9 @@ def _rank(row: Plain) -> tuple[bool, int, bool, float]:
 
 def describe_list(question: Question, baseline: Baseline | None, rows: list[Plain]) -> Plain:
     """baseline: None until it has been simulated."""
-    worst = ranked(question.episodes, question.plan.until_us)[:CHOICES_MAX]
-    selected = [episode for episode in question.episodes if episode.number == question.number]
-    choices = {
-        translate(
-            "repeat-list-choice", kind=translate_code("episode", f"name-{one.kind}"), time_us=one.from_us
-        ): one.number
-        for one in sorted(worst + selected, key=lambda one: one.from_us)
-    }
     described = {
         "until_us": question.plan.until_us,
-        "episodes": [{"number": number, "text": text} for text, number in choices.items()],
+        "episodes": _choices(question),
         "rows": [{name: row[name] for name in row if name not in _INTERNAL_FIELDS} for row in rows],
     }
     if baseline is None:
@@ -135,43 +128,29 @@ def describe_list(question: Question, baseline: Baseline | None, rows: list[Plai
 
 
 def _heading(baseline: Baseline) -> str:
-    subject = _subject_text(baseline)
-    if baseline.plan.lacks_roles:
-        return translate("repeat-list-trimmed", subject=subject, note=translate("repeat-note-trimmed"))
-    return subject
-
-
-def _subject_text(baseline: Baseline) -> str:
-    if baseline.subject is None:
-        return translate("repeat-list-work")
-    episode, plan = baseline.subject.episode, baseline.plan
-    actions = [episode.cause] if episode.cause else episode.sustained_by[:1]
-    cause = "".join(action_text(one.message, one.arguments, plan.scenario().protocol) for one in actions)
-    together = [
-        step
-        for step in plan.actions
-        if episode.cause and step.at_us == episode.cause.at_us and step.type == episode.cause.code
-    ]
-    if sum(len(step.commands) for step in together) > 1:
-        texts = _first_few([recorded_text(step) for step in together])
-        cause = capitalized(translate("episode-comma").join(texts))
-    sustaining = [
-        without_full_stop(action_text(action.message, action.arguments, plan.scenario().protocol))
-        for action in episode.sustained_by
-        if episode.cause and action.at_us != episode.cause.at_us
-    ]
-    if sustaining:
-        cause = translate(
-            "episode-sustained",
-            role="also" if episode.cause in episode.sustained_by else "later",
-            began=without_full_stop(cause),
-            faults=translate("episode-semicolon").join(_first_few(sustaining)),
+    text, plan = translate("repeat-list-work"), baseline.plan
+    if baseline.subject:
+        episode = baseline.subject.episode
+        cause = origin_text(episode.origins, plan.scenario().protocol) if episode.origins else ""
+        text = translate(
+            "repeat-list-episode", title=episode_title(episode), time_us=episode.from_us, cause=cause
         )
-    fields = {"title": episode_title(episode), "time_us": episode.from_us, "cause": "", "fault": ""}
-    return translate_code(
-        "repeat", "list-episode", fields | {"cause" if episode.cause else "fault": without_full_stop(cause)}
-    )
+    if plan.lacks_roles:
+        return translate("repeat-list-trimmed", subject=text, note=translate("repeat-note-trimmed"))
+    return text
 
 
-def _first_few(texts: list[str]) -> list[str]:
-    return texts if len(texts) <= NAMED_MAX else [*texts[:NAMED_MAX], "…"]
+def _choices(question: Question) -> list[Plain]:
+    """List the worst incidents in order of time, each by its worst episode or the one that was asked about."""
+    choices, episodes = [], {episode.number: episode for episode in question.episodes}
+    for rank, incident in enumerate(incidents_of(question.episodes, question.plan.until_us)):
+        numbers = [number for like in incident.effects for number in like]
+        number = question.number if question.number in numbers else numbers[0]
+        text = translate_code("episode", f"name-{episodes[number].kind}")
+        if incident.cause:
+            text = origin_text([incident.cause], question.plan.scenario().protocol)
+        if rank < CHOICES_MAX or number == question.number:
+            choices.append(
+                (incident.at_us, number, translate("repeat-list-choice", kind=text, time_us=incident.at_us))
+            )
+    return [{"number": number, "text": text} for _, number, text in sorted(choices)]

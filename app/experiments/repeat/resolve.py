@@ -32,17 +32,14 @@ class Resolution:
     ) -> None:
         self._step, self._cluster, self._earlier = step, cluster, earlier
         self._concurrent = concurrent
-        self._zone = ""
         self.missing: list[str] = []
         self.binding: Binding = {name: [name] for name in names_of(step) if name not in step.roles}
         group = step.group
-        if group and group.kind == "zone-compute":
-            self._choose_compute_zone(group)
-            return
         if group and group.kind == "all-replicas":
             self._bind([node for node in cluster.running("storage") if node in cluster.voters])
-        if group and group.kind in ZONES:
+        if group and group.kind in (*ZONES, "zone-compute"):
             self._choose_zone(group)
+            return
         for name, role in sorted(step.roles.items(), key=lambda item: item[1].kind != "earlier"):
             self.binding[name] = self._choose(name, role)
         if group and group.kind in MINORITIES:
@@ -92,35 +89,13 @@ class Resolution:
     def _choose_zone(self, role: Role) -> None:
         """Keep the zone's name, so that it holds the same replicas in every seed. The last replaces one that is gone."""
         cluster = self._cluster
-        self._zone = role.about if role.about in cluster.zones else "".join(cluster.zones[-1:])
-        members = cluster.zone_members(self._zone, self._step.type)
+        zone = role.about if role.about in cluster.zones else "".join(cluster.zones[-1:])
+        members = cluster.zone_members(zone, self._step.type, "compute" * (role.kind == "zone-compute"))
         if role.kind == "zone-replicas":
             members = [node for node in members if node in cluster.voters]
         if not members:
             self.missing.append("zone")
         self._bind(members)
-
-    def _choose_compute_zone(self, group: Role) -> None:
-        """Choose all compute nodes of the zone that has the same workloads, or that is also idle."""
-        cluster = self._cluster
-        roles = [role for role in self._step.roles.values() if role.kind in ("holder", "fallback")]
-        members = {zone: cluster.zone_members(zone, self._step.type, "compute") for zone in cluster.zones}
-        idle = set(cluster.candidates(Role("idle")))
-        affected = _chosen_for_others("", [self._concurrent])
-
-        def similarity(zone: str) -> tuple[int, ...]:
-            nodes = set(members[zone])
-            shared = sum(not nodes.isdisjoint(cluster.candidates(role)) for role in roles)
-            return (
-                bool(nodes),
-                bool(nodes - affected),
-                shared if roles else nodes <= idle,
-                zone == group.about,
-            )
-
-        self._bind(members[max(members, key=similarity)] if members else [])
-        if not self.chosen:
-            self.missing.append("zone")
 
     def _bind(self, members: list[str]) -> None:
         """A later restart of one recorded node should restart a node of the same kind."""
@@ -173,9 +148,7 @@ class Resolution:
                 min(groups, key=lambda group: len(voters.intersection(group))).append(own[-1])
 
     def _label(self) -> str:
-        label, group = self._step.commands[0].get("label", ""), self._step.group
-        if group and group.kind in ZONES and label == f"zone {group.about}":
-            return f"zone {self._zone}"
+        label = self._step.commands[0].get("label", "")
         is_changed = any(nodes != [name] for name, nodes in self.binding.items())
         has_names = not self.binding.keys().isdisjoint(re.findall(r"[\w.-]+", label))
         return ", ".join(self.chosen)[:LABEL_MAX] if is_changed and has_names else str(label)

@@ -107,9 +107,12 @@ class Skips:
                 grown[mean] = (_total_us(figures, mean) + self._added[0, mean]) // count
         return figures | grown | {"job_us": max(jobs_us, default=None)}
 
-    def episode(self, one: Episode) -> Episode:
+    def episode(self, one: Episode, planned_us: dict[int, int]) -> Episode:
+        """planned_us: by when each step was applied, its time in the plan, which identifies a cause in any seed."""
+        origins = [replace(it, at_us=planned_us.get(it.at_us, self.plan_us(it.at_us))) for it in one.origins]
         return replace(
             one,
+            origins=origins,
             from_us=self.plan_us(one.from_us),
             to_us=one.to_us and self.plan_us(one.to_us),
             cause=one.cause and replace(one.cause, at_us=self.plan_us(one.cause.at_us)),

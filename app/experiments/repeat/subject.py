@@ -7,10 +7,10 @@ from itertools import pairwise
 
 from msgspec import Struct
 
-from app.experiments.repeat.plan import OPERATIONS, Period, Plan
-from app.vocabulary.background import is_background_name
+from app.experiments.repeat.plan import Period, Plan
 from app.vocabulary.ids import SECOND
 from app.world.report.detectors.sustaining import is_about_kubernetes
+from app.world.report.incidents import COSTS, is_routine, ranked
 from app.world.report.model import Episode
 
 CONSENSUS = "consensus"
@@ -20,33 +20,20 @@ GROUPS = {
     **dict.fromkeys(("task-unschedulable", "task-interrupted", "task-backoff"), "tasks"),
 }
 """Kinds that are forms of one problem, so that turning one into another cures nothing."""
-COSTS = {
-    "requests-failing": "failed_requests",
-    "unanswered": "unanswered_operations",
-    "stale-read": "stale_reads",
-    "write-overwritten": "overwritten_writes",
-    "forgery-accepted": "accepted_forgeries",
-    "task-failed": "failed_tasks",
-    "job-failed": "unfinished_jobs",
-    "task-rerun": "rerun_tasks",
-}
-"""The kinds that are measured by a cost. The others are measured by their length."""
-_SEVERITIES = ("warning", "error", "outage")
 
 
 class Subject(Struct, frozen=True):
     """The episode by which a comparison is judged.
 
-    from_us, to_us: similar episodes outside this period belong to other actions.
+    others_us: when the causes of the run's other incidents occurred. Their episodes do not count.
     is_addressed: the change is a suggested remedy for it.
     asked: the subject of the question, if the remedy addresses another.
     """
 
     episode: Episode
-    from_us: int = 0
-    to_us: int | None = None
     is_addressed: bool = False
     asked: Subject | None = None
+    others_us: list[int] = []
 
     @property
     def cost(self) -> str:
@@ -59,13 +46,13 @@ class Subject(Struct, frozen=True):
 
     def among(self, episodes: Iterable[Episode]) -> list[Episode]:
         """Return the episodes that correspond to it."""
-        return [
-            one
-            for one in episodes
-            if _is_similar(self.episode, one)
-            and (self.to_us is None or one.from_us < self.to_us)
-            and (one.to_us is None or one.to_us > self.from_us)
-        ]
+        return [one for one in episodes if _is_similar(self.episode, one) and self.may_own(one)]
+
+    def may_own(self, episode: Episode) -> bool:
+        """Return False for an episode of another incident. In another design, a contributing fault may suffice."""
+        cause_us = episode.origins[0].at_us if episode.origins else None
+        has_part = not self.cost and any(one.at_us == cause_us for one in self.episode.origins)
+        return cause_us not in self.others_us or (has_part and episode.kind == self.episode.kind)
 
     def size(self, episodes: Iterable[Episode], until_us: int) -> int:
         """Return its cost or its length in a run."""
@@ -85,32 +72,6 @@ def group_of(episode: Episode) -> str:
     return GROUPS.get(episode.kind, episode.kind)
 
 
-def is_routine(episode: Episode) -> bool:
-    """Return whether an episode concerns only tasks of the background traffic, which differ from seed to seed."""
-    names = [name.partition("/")[2] for name in episode.affected if name.startswith(("Job/", "Pod/"))]
-    return bool(names) and all(map(is_background_name, names))
-
-
-def ranked(episodes: Iterable[Episode], until_us: int) -> list[Episode]:
-    """Sort episodes, the worst first. A cause comes before its effects, which last a little longer."""
-
-    def weight(one: Episode) -> tuple[int, ...]:
-        length_us = (until_us if one.to_us is None else one.to_us) - one.from_us
-        is_cause = one.kind not in COSTS if one.severity == "outage" else one.kind in COSTS
-        severity = _SEVERITIES.index(one.severity)
-        return (
-            one.kind == "forgery-accepted",
-            not is_routine(one),
-            severity,
-            one.to_us is None,
-            is_cause,
-            one.kind == "job-failed",
-            length_us * (2 if one.kind == "no-quorum" else 1),
-        )
-
-    return sorted((one for one in episodes if one.from_us <= until_us), key=weight, reverse=True)
-
-
 def worst_subject(plan: Plan, episodes: Sequence[Episode]) -> Subject | None:
     """Return the worst episode, or None for the user's work. A Job that only queues or retries is work."""
     for one in ranked(episodes, plan.until_us):
@@ -119,27 +80,13 @@ def worst_subject(plan: Plan, episodes: Sequence[Episode]) -> Subject | None:
         )
         is_delay = one.kind != "task-interrupted" and one.severity == "warning" and not is_shut_out
         if not (is_delay and any(name.startswith("Job/") for name in one.affected)):
-            return subject_of(plan, one, episodes)
+            return subject_of(one, episodes)
     return None
 
 
-def subject_of(plan: Plan, episode: Episode, episodes: Sequence[Episode]) -> Subject:
-    """An episode without a cause belongs to the last action before it, other than a client's operation."""
-    times_us = [step.at_us for step in plan.actions if step.type not in OPERATIONS]
-
-    def action_us(one: Episode) -> int:
-        if one.cause and one.cause.command:
-            return one.cause.at_us
-        return max((at_us for at_us in times_us if at_us <= one.from_us), default=0)
-
-    own_us = action_us(episode)
-    others_us = [
-        action_us(one) for one in episodes if _is_similar(episode, one) and one.from_us <= plan.until_us
-    ]
-    later_us = (one for one in others_us if episode.to_us is not None and one > episode.to_us)
-    return Subject(
-        episode, own_us if min(others_us, default=own_us) < own_us else 0, min(later_us, default=None)
-    )
+def subject_of(episode: Episode, episodes: Sequence[Episode]) -> Subject:
+    others_us = {cause.at_us for one in episodes for cause in one.origins[:1]}
+    return Subject(episode, others_us=sorted(others_us - {cause.at_us for cause in episode.origins[:1]}))
 
 
 def opening(

@@ -10,12 +10,13 @@ from msgspec.structs import replace
 from app.experiments.repeat import remedy_table as table
 from app.experiments.repeat.ideas import Case, Idea, Suggestion
 from app.experiments.repeat.plan import Plan
-from app.experiments.repeat.subject import COSTS, Subject, ranked
-from app.experiments.repeat.workloads import MALFORMED, behind
+from app.experiments.repeat.subject import Subject
+from app.experiments.repeat.workloads import MALFORMED
 from app.faults import FAULTS
 from app.i18n import translate
 from app.vocabulary.fault_effects import FaultEffect
 from app.world.report.detectors.sustaining import is_about_kubernetes
+from app.world.report.incidents import COSTS, cause_key, ranked
 from app.world.report.inventory import WORKLOADS
 from app.world.report.model import Action, Episode
 
@@ -24,7 +25,7 @@ ADDRESSED_MAX = 12
 
 
 def suggest(plan: Plan, subject: Subject | None, episodes: Sequence[Episode]) -> list[Suggestion]:
-    """Return the changes for a subject and the episodes related to it, or else for the user's work."""
+    """Return the changes for a subject and the other episodes of its incident, or else for the user's work."""
     lists = []
     for episode in _addressed(plan, subject, episodes):
         case = Case(plan, episode, episodes)
@@ -72,14 +73,14 @@ def effect_of(action: Action) -> FaultEffect:
 
 
 def _addressed(plan: Plan, subject: Subject | None, episodes: Sequence[Episode]) -> list[Episode]:
-    """Return the subject, and the worst related episode of each other problem.
+    """Return the subject, and the worst episode of each other problem in its incident.
 
     Those that last come before those that are counted, because they show a remedy at work.
     """
     found = {_problem(subject.episode): subject.episode} if subject else {}
     for episode in sorted(ranked(episodes, plan.until_us), key=lambda episode: episode.kind in COSTS):
         key = _problem(episode)
-        if key not in found and (subject is None or _is_related(plan, subject.episode, episode)):
+        if key not in found and (subject is None or cause_key(episode) == cause_key(subject.episode)):
             found[key] = episode
         if len(found) == ADDRESSED_MAX:
             break
@@ -89,19 +90,6 @@ def _addressed(plan: Plan, subject: Subject | None, episodes: Sequence[Episode])
 def _problem(episode: Episode) -> tuple[str, ...]:
     """Return what episodes with the same remedies have in common."""
     return episode.kind, episode.reason, *(name for name in episode.affected if name.startswith(WORKLOADS))
-
-
-def _is_related(plan: Plan, episode: Episode, other: Episode) -> bool:
-    """Return whether two episodes have one cause, concern one Job, or concern one workload at the same time."""
-    if episode.cause and other.cause and episode.cause.at_us == other.cause.at_us:
-        return True
-    if not (is_about_kubernetes(episode) and is_about_kubernetes(other)):
-        return False
-    if episode.affected[0].startswith("Job/") or other.affected[0].startswith("Job/"):
-        return episode.affected[0] == other.affected[0]
-    if not (episode.overlaps(other.from_us) or other.overlaps(episode.from_us)):
-        return False
-    return not set(behind(plan.actions, episode.affected)).isdisjoint(behind(plan.actions, other.affected))
 
 
 def _fitted(case: Case, ideas: Iterable[Idea]) -> list[Suggestion]:

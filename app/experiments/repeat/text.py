@@ -17,11 +17,11 @@ from app.experiments.repeat.plan import Plan, Step
 from app.experiments.repeat.player import StepResult
 from app.experiments.repeat.price import added_costs
 from app.experiments.repeat.recovery import job_of, lasting_kinds
-from app.experiments.repeat.subject import is_routine
 from app.experiments.repeat.trial import Outcome
 from app.experiments.repeat.verdict import Finding, Trend, Verdict, agreeing_seeds, deciding
 from app.i18n import format_rejection, show, span_text, translate, translate_code, without_full_stop
 from app.vocabulary.ids import SECOND
+from app.world.report.incidents import is_routine
 
 LISTED_MAX = 5
 _CLEAR = ("better", "worse", "open", "higher", "lower")

@@ -39,7 +39,7 @@ class Trial(Struct, frozen=True):
     settles: it continues past the plan's end until the subject, by default the worst, has ended or cannot end.
         Work that is progressing may finish too.
     slack_us: it then continues this much longer, because other seeds may be slower.
-    is_brief: the outcome has no commands, and no causes.
+    is_brief: the outcome has no commands, and no causes but the `origins`.
     skips_wait: most of a long wait before the first action is counted, even without `skips`.
     awaits_outages: it settles for every outage as for the subject, because one can take the place of another.
     """
@@ -230,14 +230,15 @@ class _Simulation:
         figures = skips.figures(counted_figures(report), runner.now_us) | {
             "healthy_operation_us": self._healthy_us
         }
+        results = self._player.results
+        planned_us = {
+            results[one.number].at_us: one.at_us for one in self._plan.steps if one.number in results
+        }
         return Outcome(
             {} if runner.stopped else figures,
-            {
-                number: replace(one, at_us=skips.plan_us(one.at_us))
-                for number, one in self._player.results.items()
-            },
+            {number: replace(one, at_us=skips.plan_us(one.at_us)) for number, one in results.items()},
             self._now_us,
-            [skips.episode(one) for one in report.episodes],
+            [skips.episode(one, planned_us) for one in report.episodes],
             ["consensus"] * outlook.consensus_may_change() + ["pods"] * outlook.pods_may_change(),
             self._entries,
             skips.gaps,

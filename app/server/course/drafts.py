@@ -6,6 +6,7 @@ from functools import partial
 
 import msgspec
 
+from app.experiments.repeat import subject
 from app.formats.talk import StepSides
 from app.history.report_progress import StoredScenario
 from app.server.control import RunControl
@@ -39,7 +40,11 @@ def sides_from(
     from_us = max(_oldest_us(runs, run) for run in pair)
     end_us = min(runs.report(run).to_us for run in pair)
     end_us = end_us if until_us is None else min(until_us, end_us)
-    return record_sides(_logs(runs, *pair), figure, from_us, max(from_us, end_us), opening)
+    end_us = max(from_us, end_us)
+    if opening is None:
+        at_us, has_pods = subject.opening(None, [runs.report(run).episodes for run in pair], end_us)
+        opening = Opening((max(from_us, at_us),) * 2, bool(has_pods))
+    return record_sides(_logs(runs, *pair), figure, from_us, end_us, opening)
 
 
 def _oldest_us(runs: RunControl, run: str) -> int:

@@ -170,7 +170,7 @@ def _options(plan: Plan, episodes: list[Episode], number: int | None) -> Plain:
         }
         for step in plan.actions
     ]
-    selected = (subject_of(plan, episode, episodes) for episode in episodes if episode.number == number)
+    selected = (subject_of(episode, episodes) for episode in episodes if episode.number == number)
     suggestions = [
         {"text": translate("repeat-question", title=one.title), "change": one.change}
         for one in suggest(plan, next(selected, None) or worst_subject(plan, episodes), episodes)

@@ -1,4 +1,4 @@
-"""Find and word the steps about elections, membership and the user's reads and writes."""
+"""Find and word the steps about elections and the user's reads and writes."""
 
 from __future__ import annotations
 
@@ -33,7 +33,6 @@ class ConsensusReader(Reader):
             "command-taken": lambda event: self._commands.update({event["seq"]: event["command"]}),
             "campaign-started": lambda event: self._campaigns_us.update({event["node"]: self.now_us}),
             "leader-ready": self._on_leader,
-            "configuration-in-force": self._on_configuration,
             "operation-invoked": self._on_invoked,
             "operation-ended": self._on_ended,
             "node-killed": self._on_killed,
@@ -51,12 +50,6 @@ class ConsensusReader(Reader):
         if began_us := self._campaigns_us.pop(event["node"], None):
             describe = partial(_describe_campaign, event["node"])
             self.add("detection", "campaign", {LEADERSHIP}, describe, settle_us=IN_FLIGHT_US).at_us = began_us
-
-    def _on_configuration(self, event: Fields) -> None:
-        if event["number"]:
-            self.add(
-                "action", "members", set(), _describe_members, commands=("add-replica", "remove-replica")
-            )
 
     def _on_invoked(self, event: Fields) -> None:
         command = self._commands.get(event["cause"])
@@ -130,10 +123,6 @@ def _describe_campaign(node: str, state: ClusterState) -> Slide | None:
     if not requests or lacks_quorum or not picture.is_up(state, node):
         return None
     return slide_of("campaign", replace(CONSENSUS, parts=["replicas"], messages=requests), node=node)
-
-
-def _describe_members(state: ClusterState) -> Slide:
-    return slide_of("members", CONSENSUS, **state["configuration"]["current"])
 
 
 def _slot_of(command: Fields, state: ClusterState) -> int:

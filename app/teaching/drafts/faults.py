@@ -139,7 +139,18 @@ class FaultChange:
             )
         return texts
 
+    def _zone(self, fault: Fault) -> str:
+        """Return the zone whose failure is all that has stopped these nodes, or ""."""
+        causes = (
+            one["cause"] for one in self.state["problem"].values() if sorted(one["affected"]) == fault.nodes
+        )
+        return next(
+            (cause["arguments"].get("zone", "") for cause in causes if cause and fault.name == "down"), ""
+        )
+
     def _onset_text(self, fault: Fault) -> str:
+        if zone := self._zone(fault):
+            return sentence("zone", zone=zone, nodes=fault.nodes)
         if fault.name in ("down", "paused"):
             return sentence(f"onset-{fault.name}", nodes=fault.nodes, role=self._role(fault.nodes))
         if has_message(f"draft-onset-{fault.name}") and fault.details.get("loss_ppm") != 0:
@@ -160,6 +171,8 @@ class FaultChange:
         fault = self.begun[0]
         if "no-quorum" in self.now.episode_kinds - self.before.episode_kinds:
             return "quorum-lost", {}
+        if zone := self._zone(fault):
+            return "zone", {"zone": zone}
         if fault.name in ("down", "paused", "isolate"):
             return fault.name, {"role": self._role(fault.nodes)}
         if fault.name in _PARTITIONS:

@@ -2,29 +2,28 @@
 
 from __future__ import annotations
 
-from collections import Counter
+from msgspec.structs import replace
 
-from msgspec.structs import asdict, replace
-
+from app.faults import commands_with
 from app.formats.talk import StepSubject, TalkStep
 from app.i18n import translate_code
 from app.teaching.drafts import picture
+from app.teaching.drafts.actions import SETTLE_US
 from app.teaching.drafts.faults import Condition, fault_text, joined, merged
 from app.teaching.drafts.harms import as_shown, is_notable
-from app.teaching.drafts.model import Candidate, Slide, as_clause, explanation, sentence, slide_of
-from app.teaching.drafts.selection import rank
+from app.teaching.drafts.model import Slide, as_clause, explanation, sentence, slide_of
 from app.teaching.drafts.services import describe_healthy
 from app.vocabulary.base import ClusterState
-from app.world.report.model import Cost, Episode, Report
+from app.vocabulary.fault_effects import DISABLING_NODES
+from app.world.report.incidents import cost_of
+from app.world.report.model import Episode, Incident, Report
 from app.world.report.text import cost_texts, episode_title
 
 WEBSITES_MAX, COSTS_MAX = 2, 2
-ASIDE_SHARE = 0.3
-"""A layer with a smaller share of the steps is not the main story."""
 
 
 def opening(state: ClusterState, is_about_consensus: bool) -> list[Slide]:
-    """Introduce the healthy websites, the cluster if the story needs it, and any faults that it begins with."""
+    """Introduce the healthy websites, the cluster if the story needs it, the traffic, and any faults that it begins with."""
     websites = filter(None, (describe_healthy("website", key, state) for key in state.get("traffic", {})))
     slides, condition = list(websites)[:WEBSITES_MAX], Condition.of(state)
     configuration = state.get("configuration", {}).get("current", {})
@@ -36,6 +35,8 @@ def opening(state: ClusterState, is_about_consensus: bool) -> list[Slide]:
         if condition.leader:
             slide.text = joined([slide.text, sentence("leader", node=condition.leader)])
         slides.append(slide)
+    if state.get("background", {}).get("background", {}).get("on"):
+        slides.append(slide_of("traffic", picture.whole_cluster(state), count=len(compute)))
     elif not slides:
         slides.append(slide_of("compute", StepSubject(["compute"]), count=len(compute)))
     if faults := merged(condition.faults):
@@ -79,7 +80,6 @@ def totals(report: Report, from_us: int, end_us: int) -> list[str]:
     began_earlier = any(episode.from_us < from_us for episode in episodes)
     if continues or is_partial or began_earlier or report.figures.availability.uptime_ppm is None:
         return [sentence("end")]
-    costs = sum((Counter(asdict(episode.cost)) for episode in episodes), Counter[str]())
     outages = (line for line in report.lines if line.kind == "outage" and line.at_us >= from_us)
     parts = []
     if downtime_us := sum(line.length_us(report.to_us) for line in outages):
@@ -87,7 +87,7 @@ def totals(report: Report, from_us: int, end_us: int) -> list[str]:
     stops = [episode for episode in episodes if episode.kind == "kubernetes-stopped"]
     if stopped_us := sum((stop.to_us or report.to_us) - stop.from_us for stop in stops):
         parts.append(sentence("without-kubernetes", length_us=stopped_us))
-    parts += cost_texts({name: costs[name] for name in Cost.__struct_fields__ if name != "downtime_us"})
+    parts += cost_texts(cost_of(episodes))
     if count := report.figures.consistency.violated_checks:
         parts.insert(0, translate_code("summary", "headline-violated", {"count": count}))
     if parts:
@@ -95,20 +95,14 @@ def totals(report: Report, from_us: int, end_us: int) -> list[str]:
     return [sentence("no-failed-request" if report.figures.availability.successful_requests else "no-outage")]
 
 
-def title(told_in: list[tuple[Candidate, TalkStep]], steps: list[TalkStep]) -> str:
-    """Name a talk after the step that tells the worst harm of its main story, or else after its first action."""
-    emphases = Counter(step.emphasis for step in steps)
-
-    def order(pair: tuple[Candidate, TalkStep]) -> tuple[int, ...]:
-        candidate, step = pair
-        is_rare = step.emphasis != "both" and emphases[step.emphasis] < ASIDE_SHARE * len(steps)
-        is_aside = is_rare and candidate.kind != "violation"
-        return candidate.role != "harm", is_aside, rank(candidate), candidate.role != "action"
-
-    ranked = [(candidate, str(step.heading)) for candidate, step in sorted(told_in, key=order)]
-    if not ranked:
-        return sentence("untitled")
-    failures = {candidate.cause_us: heading for candidate, heading in ranked if candidate.role == "harm"}
-    return (
-        sentence("title-several", heading=ranked[0][1]) if len(set(failures.values())) > 2 else ranked[0][1]
-    )
+def title(report: Report, incidents: list[Incident], steps: list[TalkStep]) -> str:
+    """Name a talk after its worst incident: the step that tells its fault, or else its worst effect."""
+    if not incidents:
+        return str(steps[0].heading) if steps else sentence("untitled")
+    worst = incidents[0]
+    heading = translate_code("episode", f"name-{report.effects_of(worst)[0][0].kind}")
+    if worst.cause and worst.cause.code in commands_with(*DISABLING_NODES):
+        heading = next(
+            (str(one.heading) for one in steps if 0 <= one.at_us - worst.at_us <= SETTLE_US), heading
+        )
+    return sentence("title-several", heading=heading) if len(incidents) > 2 else heading

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator
 from functools import partial
+from itertools import chain
 
 import msgspec
 
@@ -12,10 +12,10 @@ from app.formats.talk import StepSubject
 from app.i18n import has_message, translate_code
 from app.teaching.drafts import picture
 from app.teaching.drafts.consensus import describe_sole_leader
-from app.teaching.drafts.model import LEADERSHIP, Candidate, Slide, explanation, sentence
-from app.vocabulary.background import KEY_PREFIX, is_background_name
+from app.teaching.drafts.model import LEADERSHIP, Candidate, Slide, explanation, sentence, slide_of
 from app.vocabulary.base import ClusterState, Fields
 from app.vocabulary.ids import MS, SECOND
+from app.world.report.incidents import is_routine, restarted_tasks
 from app.world.report.lines import Line
 from app.world.report.model import Cost, Episode, Report
 from app.world.report.publisher import is_current
@@ -34,10 +34,8 @@ _OCCURRENCES = frozenset(
 
 
 def is_notable(episode: Episode) -> bool:
-    if episode.affected and all(is_background_name(name.partition("/")[2]) for name in episode.affected):
+    if is_routine(episode):
         return episode.kind == "task-interrupted"
-    if re.match(rf"{KEY_PREFIX}\d+=", episode.details.get("write", "")):
-        return False
     if episode.kind == "task-backoff" or (episode.kind == "task-rerun" and episode.reason != "still-running"):
         return False  # The step in which the task starts again tells these.
     is_brief = episode.to_us is not None and episode.to_us - episode.from_us < BRIEF_US
@@ -45,31 +43,48 @@ def is_notable(episode: Episode) -> bool:
 
 
 def harm_candidates(report: Report, times_us: dict[int, int], protocol: str) -> Iterator[Candidate]:
-    """Yield each kind of harm that an action did. times_us: by an episode's entry, when it became visible."""
-    seen = set()
-    for episode in filter(is_notable, report.episodes):
-        kind, at_us = episode.kind, times_us.get(episode.seq, episode.from_us)
-        cause_us = episode.cause.at_us if episode.cause else None
-        about = {LEADERSHIP} if kind in _OF_LEADERSHIP else {kind, *episode.affected}
-        harm = Candidate(at_us, "harm", kind, about, settle_us=0, episode=episode, cause_us=cause_us)
-        if (kind, cause_us) not in seen and not _is_told_by_another_step(episode, at_us, report):
-            harm.describe = partial(describe_episode, episode)
-        seen.add((kind, cause_us))
-        if kind in ("requests-failing", "task-unschedulable"):
-            harm.settle_us = FAILURES_US
-        if kind == "requests-failing" or kind.startswith(("workload-not", "crash", "rollout")):
-            harm.kind = f"{kind} {episode.reason}"
-        if kind == "two-leaders":
-            harm.about = {kind, LEADERSHIP}
-            if episode.to_us is not None:
-                describe = partial(describe_sole_leader, episode.details["leaders"])
-                yield Candidate(episode.to_us, "recovery", "sole-leader", {kind}, describe)
-        yield harm
+    """Yield each kind of harm in each incident once. times_us: by an episode's entry, when it became visible."""
+    for incident in report.incidents:
+        episodes = sorted(chain(*report.effects_of(incident)), key=lambda episode: episode.from_us)
+        for episode in {one.kind: one for one in reversed(episodes) if is_notable(one)}.values():
+            yield from _harms(episode, times_us.get(episode.seq, episode.from_us), report)
+        if count := restarted_tasks(episodes):
+            reruns = [episode for episode in episodes if episode.kind == "task-rerun"]
+            jobs, at_us = {one.affected[0] for one in reruns}, max(one.to_us or 0 for one in reruns)
+            nodes = {one.cause.arguments.get("node", "") for one in reruns if one.cause}
+            describe = partial(_describe_restart, count, jobs)
+            yield Candidate(at_us + 1, "repair", "task-restarted", jobs | nodes, describe, BRIEF_US)
     for line in report.lines:
         if line.kind == "violation":
             yield Candidate(
                 line.at_us, "harm", "violation", set(), partial(_describe_violation, line, protocol)
             )
+
+
+def _harms(episode: Episode, at_us: int, report: Report) -> Iterator[Candidate]:
+    kind, cause_us = episode.kind, episode.origins[0].at_us if episode.origins else None
+    about = {LEADERSHIP} if kind in _OF_LEADERSHIP else {kind, *episode.affected}
+    harm = Candidate(at_us, "harm", kind, about, settle_us=0, episode=episode, cause_us=cause_us)
+    if not _is_told_by_another_step(episode, at_us, report):
+        harm.describe = partial(describe_episode, episode)
+    if kind in ("requests-failing", "task-unschedulable"):
+        harm.settle_us = FAILURES_US
+    if kind == "requests-failing" or kind.startswith(("workload-not", "crash", "rollout")):
+        harm.kind = f"{kind} {episode.reason}"
+    if kind == "two-leaders":
+        harm.about = {kind, LEADERSHIP}
+        if episode.to_us is not None:
+            describe = partial(describe_sole_leader, episode.details["leaders"])
+            yield Candidate(episode.to_us, "recovery", "sole-leader", {kind}, describe)
+    yield harm
+
+
+def _describe_restart(count: int, jobs: set[str], state: ClusterState) -> Slide | None:
+    attempts = (pod for pod, fields in state.get("task-number", {}).items() if fields.get("attempt", 1) > 1)
+    if not (pods := [pod for pod in attempts if picture.owner_of(state, pod) in jobs]):
+        return None
+    subject = picture.compute_subject(state, pod=pods[-1] if count == 1 else "")
+    return slide_of("task-restarted", subject, count=count, letter=picture.letter_of(state, pods[-1]))
 
 
 def _is_told_by_another_step(episode: Episode, at_us: int, report: Report) -> bool:

@@ -76,7 +76,9 @@ def explanation(code: str) -> list[str]:
 
 def slide_of(code: str, subject: StepSubject, highlight: Sequence[str] = (), /, **fields: Any) -> Slide:
     """Make a slide from the messages `draft-heading-CODE`, `draft-CODE` and `draft-note-CODE`."""
-    return Slide(sentence(f"heading-{code}"), sentence(code, **fields), subject, highlight, explanation(code))
+    return Slide(
+        sentence(f"heading-{code}", **fields), sentence(code, **fields), subject, highlight, explanation(code)
+    )
 
 
 def as_clause(text: str) -> str:

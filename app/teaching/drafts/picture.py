@@ -6,6 +6,7 @@ from collections.abc import Collection
 from typing import Literal
 
 from app.formats.talk import StepSubject
+from app.teaching.script.queries import kubernetes_object
 from app.vocabulary.base import ClusterState, Fields
 from app.world.task_numbers import letters_of
 
@@ -31,17 +32,11 @@ def is_single_decree(state: ClusterState) -> bool:
     return bool(state["run"]["run"]["constants"].get("protocol") == "singledecree")
 
 
-def object_of(state: ClusterState, name: str) -> Fields:
-    """Return the object `Kind/namespace/name`, which is empty if it does not exist."""
-    kind, _, key = name.partition("/")
-    return state.get(kind, {}).get(key, {})
-
-
 def owner_of(state: ClusterState, pod: str) -> str:
     """Return a pod's Job or workload as `Kind/namespace/name`, or else the pod itself."""
     name = f"Pod/{pod}"
     while name.startswith(("Pod/", "ReplicaSet/")):
-        owners = object_of(state, name).get("metadata", {}).get("ownerReferences")
+        owners = kubernetes_object(state, name).get("metadata", {}).get("ownerReferences")
         if not owners or name.startswith(owners[0]["kind"]):
             break
         name = f"{owners[0]['kind']}/{pod.partition('/')[0]}/{owners[0]['name']}"

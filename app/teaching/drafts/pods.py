@@ -8,6 +8,7 @@ from app.formats.talk import StepSubject
 from app.teaching.drafts import picture
 from app.teaching.drafts.model import Slide, slide_of
 from app.teaching.drafts.reader import Reader
+from app.teaching.script.queries import kubernetes_object
 from app.vocabulary.background import JOB_PREFIX, is_background_name
 from app.vocabulary.base import ClusterState, Fields
 from app.vocabulary.ids import SECOND
@@ -19,7 +20,6 @@ class PodReader(Reader):
     def __init__(self, state: ClusterState) -> None:
         super().__init__(state)
         self._started = set(state.get("Pod", {}))
-        self._letters: dict[str, set[str]] = {}  # By Job, its tasks that have started.
         self._left: dict[str, str] = {}  # By owner, the node from which its pod was evicted.
         self._evicted: set[str] = set()
         self._covered: set[str] = set()  # Nodes whose loss needs no step about routine pods.
@@ -27,7 +27,6 @@ class PodReader(Reader):
         self.on_change = {"Pod": self._on_pod}
         self.on_event = {
             **dict.fromkeys(("result-missing", "submission-failed"), self._on_no_result),
-            **dict.fromkeys(("machine-added", "machine-removed"), self._on_machine),
             "command-taken": self._on_command,
             "node-unreachable": self._on_unreachable,
             "pod-evicted": lambda event: self._note_eviction(event["pod"], event["node"]),
@@ -40,7 +39,7 @@ class PodReader(Reader):
         if not isinstance(command, dict) or command["type"] != "delete-pod":
             return
         pod = f"{command.get('namespace') or 'default'}/{command['name']}"
-        if node := picture.object_of(self.state, f"Pod/{pod}").get("spec", {}).get("nodeName"):
+        if node := kubernetes_object(self.state, f"Pod/{pod}").get("spec", {}).get("nodeName"):
             self._note_eviction(pod, node)
             owner = picture.owner_of(self.state, pod)
             fields = {"letter": picture.letter_of(self.state, pod), "is_task": owner.startswith("Job/")}
@@ -55,14 +54,6 @@ class PodReader(Reader):
         if JOB_PREFIX not in str(event):
             self.quote("no-result", event)
 
-    def _on_machine(self, event: Fields) -> None:
-        node, code = event["node"], event["type"]
-        subject = picture.subject_of_nodes(self.state, [node])
-        if code == "machine-removed":
-            subject = picture.whole_cluster(self.state)
-        slide = slide_of(code, subject, [node], node=node)
-        self.add("action", code, set(), lambda _: slide, commands=("add-node", "remove-node"))
-
     def _on_unreachable(self, event: Fields) -> None:
         self.add("detection", "unreachable", {event["node"]}, partial(_describe_unreachable, event["node"]))
 
@@ -70,7 +61,7 @@ class PodReader(Reader):
         pod = self.state[kind].get(key)
         if pod and pod["metadata"].get("deletionTimestamp"):
             node = pod["spec"].get("nodeName", "")
-            if picture.object_of(self.state, f"Node/{node}").get("spec", {}).get("unschedulable"):
+            if kubernetes_object(self.state, f"Node/{node}").get("spec", {}).get("unschedulable"):
                 self._note_eviction(key, node)
 
     def _note_eviction(self, pod: str, node: str) -> None:
@@ -86,28 +77,16 @@ class PodReader(Reader):
         if pod in self._started:
             return
         self._started.add(pod)
-        owner, letter = picture.owner_of(self.state, pod), picture.letter_of(self.state, pod)
+        owner = picture.owner_of(self.state, pod)
         left = self._left.get(owner, "")
         if _is_routine(owner) and (not left or left in self._covered):
             return
         self._covered.add(left)
-        self._last_pods[owner] = pod
         if owner.startswith("Job/"):
-            letters = self._letters.setdefault(owner, set())
-            if (letter in letters or _is_routine(owner)) and self._left.pop(owner, ""):
-                describe = partial(_describe_pod, "task-restarted", pod, node, left)
-                self.add("repair", "task-restarted", {owner, left}, describe, settle_us=SECOND)
-            elif letter in letters and len(letters) == 1:
-                self.add(
-                    "repair",
-                    "task-restarted",
-                    {owner},
-                    partial(_describe_pod, "task-restarted", pod, node, ""),
-                )
-            elif not letters:
+            if owner not in self._last_pods and not _is_routine(owner):
                 describe = partial(_describe_job, owner)
                 self.add("setup", "task", {owner}, describe, settle_us=SECOND, commands=_SUBMISSIONS)
-            letters.add(letter)
+            self._last_pods[owner] = pod
         elif self._left.pop(owner, ""):
             describe = partial(_describe_pod, "replaced", pod, node, left)
             self.add("recovery", "replaced", {left}, describe, settle_us=SECOND)
@@ -129,7 +108,7 @@ def _is_routine(owner: str) -> bool:
 
 
 def _describe_unreachable(node: str, state: ClusterState) -> Slide | None:
-    taints = picture.object_of(state, f"Node/{node}").get("spec", {}).get("taints", ())
+    taints = kubernetes_object(state, f"Node/{node}").get("spec", {}).get("taints", ())
     if not any(taint["key"].endswith("/unreachable") for taint in taints):
         return None
     return slide_of("unreachable", picture.compute_subject(state), [node], node=node)

@@ -11,7 +11,7 @@ STEPS_MAX, HARMLESS_STEPS, SHORT_STEPS = 18, 14, 10
 SPARE_STEPS = 2
 """Beyond `STEPS_MAX`, for a failure without its recovery, or else for a detection."""
 _SEVERITIES = ("outage", "error", "warning")
-_FIXES = ("manifest-submitted", "machine-added")
+_FIXES = ("manifest-submitted", "api-request", "add-node")
 Incident = list[Candidate]
 
 
@@ -20,14 +20,14 @@ def select(candidates: list[Candidate]) -> list[Candidate]:
     if _length(candidates) <= SHORT_STEPS:
         return candidates
     selection = _Selection(candidates)
-    incidents = sorted(_incidents(candidates), key=lambda incident: min(map(rank, incident)))
+    incidents = sorted(_incidents(candidates), key=lambda incident: min(map(_rank, incident)))
     failures = [incident for incident in incidents if incident[-1].role == "harm"]
     for incident in failures:
         if selection.has_new_kind(member for member in incident if member.role == "harm"):
             if not selection.add_thread(incident, STEPS_MAX):
                 selection.add(incident, STEPS_MAX + SPARE_STEPS)
     for incident in failures:
-        if selection.has_new_cause(incident):
+        if selection.has_new_kind(incident):
             selection.add_thread(incident, STEPS_MAX)
     selection.add_detections()
     for incident in incidents:
@@ -45,14 +45,9 @@ class _Selection:
         self.chosen = {candidate for candidate in candidates if candidate.kind == "website"}
         self._candidates = candidates
         self._detections: list[Candidate] = []
-        self._pairs: set[tuple[str, str]] = set()
 
     def has_new_kind(self, more: Iterable[Candidate]) -> bool:
         return not {candidate.kind for candidate in more} <= {candidate.kind for candidate in self.chosen}
-
-    def has_new_cause(self, incident: Incident) -> bool:
-        """Return whether no action of this kind has been told to do such harm."""
-        return any((incident[0].kind, member.kind) not in self._pairs for member in incident)
 
     def add(self, more: Iterable[Candidate], most: int) -> bool:
         """Add all or none, and return whether they fit."""
@@ -69,7 +64,6 @@ class _Selection:
         if not self.add((member for member in thread if member.role != "detection"), most):
             return False
         self._detections += [member for member in thread if member.role == "detection"]
-        self._pairs.update((incident[0].kind, member.kind) for member in incident)
         return True
 
     def add_detections(self) -> None:
@@ -88,7 +82,7 @@ class _Selection:
                 self.chosen.update(latest[name] for name in candidate.about & latest.keys())
 
 
-def rank(candidate: Candidate) -> int:
+def _rank(candidate: Candidate) -> int:
     """Return a key that sorts the worst harm first."""
     if candidate.kind in ("violation", "no-quorum"):
         return -1
@@ -100,18 +94,11 @@ def _length(candidates: Iterable[Candidate]) -> int:
 
 
 def _incidents(candidates: list[Candidate]) -> list[Incident]:
-    """Group each action with the harm that it did. A harm without a known cause stands alone."""
-    actions: dict[int | None, Candidate] = {}
-    for candidate in sorted(candidates, key=lambda candidate: candidate.describe is None):
-        actions.update((line.at_us, candidate) for line in candidate.lines)
-    incidents = {
-        candidate: [candidate]
-        for candidate in candidates
-        if candidate.role in ("setup", "action") or candidate.lines
-    }
-    for candidate in candidates:
-        if candidate.role == "harm":
-            incidents.setdefault(actions.get(candidate.cause_us, candidate), []).append(candidate)
+    """Add the harm of each incident to the step of its cause. A harm without one stands alone."""
+    actions = {line.at_us: candidate for candidate in candidates for line in candidate.lines}
+    incidents = {one: [one] for one in candidates if one.role in ("setup", "action") or one.lines}
+    for harm in (candidate for candidate in candidates if candidate.role == "harm"):
+        incidents.setdefault(actions.get(harm.cause_us or -1, harm), []).append(harm)
     return list(incidents.values())
 
 

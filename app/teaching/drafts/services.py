@@ -21,21 +21,6 @@ class ServiceReader(Reader):
         self._settings = {key: dict(traffic) for key, traffic in state.get("traffic", {}).items()}
         self._raised_us: dict[str, int] = {}
         self.on_event = {"requests-set": self._on_load, "requests-tallied": self._on_second}
-        self._routes = {key: _route(service) for key, service in state.get("Service", {}).items()}
-        self.on_change = {"Service": self._on_service}
-
-    def _on_service(self, kind: str, key: str) -> None:
-        old, new = self._routes.get(key), _route(self.state[kind].get(key))
-        self._routes[key] = new
-        if old is None or old == new:
-            return
-        what = "deleted" if not new else "created" if not old else "selector" if old[0] != new[0] else "ports"
-        name = f"Service/{key}"
-        slide = slide_of("service", picture.compute_subject(self.state, name), service=key, what=what)
-        commands = ("manifest-submitted", "api-request", "delete-object")
-        change = self.add("action", f"service-{what}", {name}, lambda _: slide, commands=commands)
-        if self._statuses.get(key) == "failing":
-            change.role = "repair"
 
     def _on_load(self, event: Fields) -> None:
         key = event["service"]
@@ -72,10 +57,6 @@ class ServiceReader(Reader):
         elif status == "slow" and before != "failing":
             cause_us = self._raised_us.pop(key, None)
             self.add("harm", "slow", about, partial(_describe_slow, key), settle_us=0, cause_us=cause_us)
-
-
-def _route(service: Fields | None) -> list[object]:
-    return [service["spec"].get("selector"), service["spec"].get("ports")] if service else []
 
 
 def _is_rolling_out(state: ClusterState, key: str) -> bool:

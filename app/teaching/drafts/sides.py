@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Sequence
 from itertools import takewhile
 from typing import Any, NamedTuple
 
@@ -12,13 +12,11 @@ from app.checking.health import leader_of
 from app.formats.talk import PERIODS_MAX, SIDES_BYTES_MAX, Part, SideState, StepSides
 from app.teaching.drafts.side_values import with_values
 from app.teaching.drafts.story import Log
-from app.teaching.script import queries
 from app.vocabulary.base import ClusterState
 from app.vocabulary.ids import SECOND
 from app.vocabulary.state import fold
 
-SAMPLES, RESPONSE_US, OPERATIONS_MAX = 240, 15 * SECOND, 40
-STORING_US = SECOND // 5
+RESPONSE_US, OPERATIONS_MAX = 15 * SECOND, 40
 _UNDRAWN = {"Event", "placement", "message", "Namespace", "PriorityClass", "StorageClass", "EndpointSlice"}
 _OMITTED: dict[Part, set[str]] = {
     "replicas": {"vote", "commit", "Pod", "Node", "Lease", "ReplicaSet", "Job"},
@@ -27,7 +25,6 @@ _OMITTED: dict[Part, set[str]] = {
 """The large kinds of entities that a part does not draw."""
 _MESSAGE_TAGS = ("message-sent", "message-delivered", "message-refused", "message-dropped")
 _OUTAGE_FIGURES = ("downtime_us", "leaderless_us", "episode_us")
-_POD_WORDS = {"request", "requests", "job", "jobs", "tasks", "pods", "workloads", "nodes", "jain", "failing"}
 
 
 class Opening(NamedTuple):
@@ -38,26 +35,14 @@ class Opening(NamedTuple):
 
 
 def record_sides(
-    logs: Sequence[Log], figure: str, from_us: int, until_us: int, opening: Opening | None = None
+    logs: Sequence[Log], figure: str, from_us: int, until_us: int, opening: Opening
 ) -> StepSides | None:
-    """Return the states of two runs, or None if they are too large for a talk.
-
-    figure: the name of the main figure. Without an opening, the states are those in which its subject differs most.
-    """
-    if opening is None:
-        has_pods = not _POD_WORDS.isdisjoint(figure.split("_"))
-        moment_us = _forgery_moment(logs, from_us, until_us) if figure == "accepted_forgeries" else None
-        if moment_us is None:
-            moment_us = _moment(logs, _pod_trouble if has_pods else _log_trouble, from_us, until_us)
-        opening = Opening((moment_us, moment_us), has_pods)
+    """Return the states of two runs, or None if they are too large for a talk. figure: the name of the main figure."""
     part: Part = "compute" if opening.has_pods else "replicas"
     has_strip = figure in _OUTAGE_FIGURES and not opening.has_pods and len(set(opening.moments_us)) == 1
     strips = [_leaders(log, figure, from_us, until_us) if has_strip else [] for log in logs]
     if figure == "episode_us" and any(sum(not leader for _, leader, _ in strip) > 1 for strip in strips):
-        strips = [
-            [],
-            [],
-        ]  # The figure is the length of one outage, which a bar with several would contradict.
+        strips = [[], []]  # A bar with several outages would contradict the length of one.
     states, recorded = [], []
     for log, at_us, strip in zip(logs, opening.moments_us, strips, strict=True):
         states.append(log(at_us).state)
@@ -66,32 +51,6 @@ def record_sides(
     first, second = with_values(recorded, states)
     sides = StepSides(part, opening.moments_us[0], until_us, (first, second))
     return sides if len(msgspec.json.encode(sides)) <= SIDES_BYTES_MAX else None
-
-
-def _forgery_moment(logs: Sequence[Log], from_us: int, until_us: int) -> int | None:
-    """Return a moment just after a forgery was accepted, when its victim has stored it and nothing else has changed."""
-    episodes = [episode for log in logs for episode in log(until_us).state.get("episode", {}).values()]
-    starts_us = [int(episode["from_us"]) for episode in episodes if episode["kind"] == "forgery-accepted"]
-    return min((min(at_us + STORING_US, until_us) for at_us in starts_us if at_us >= from_us), default=None)
-
-
-def _moment(
-    logs: Sequence[Log], trouble: Callable[[ClusterState], list[int]], from_us: int, until_us: int
-) -> int:
-    """Return the middle one of the moments with the largest difference."""
-    cursors, gaps = [log(from_us) for log in logs], {}
-    for sample in range(1, SAMPLES + 1):
-        at_us = from_us + (until_us - from_us) * sample // SAMPLES
-        states = [cursor.advance(at_us=at_us).state for cursor in cursors]
-        # Clusters also differ while they start, which no action has caused.
-        has_acted = any(state.get("run", {}).get("run", {}).get("commands") for state in states)
-        gaps[at_us] = [
-            has_acted,
-            *(abs(one - other) for one, other in zip(*map(trouble, states), strict=True)),
-        ]
-    largest = max(gaps.values())
-    moments = [at_us for at_us, gap in gaps.items() if gap == largest]
-    return moments[len(moments) // 2]
 
 
 def _is_down(state: ClusterState) -> bool:
@@ -106,19 +65,6 @@ def _is_log_down(state: ClusterState) -> bool:
         and not any("/" in name for name in episode["affected"][:1])
         for episode in state.get("episode", {}).values()
     )
-
-
-def _log_trouble(state: ClusterState) -> list[int]:
-    """Measure what is wrong with consensus, the most important first."""
-    waiting = sum(bool(one.get("busy")) for one in state.get("memory", {}).values())
-    return [_is_down(state), waiting]
-
-
-def _pod_trouble(state: ClusterState) -> list[int]:
-    """Measure what is wrong with the workloads, the most important first."""
-    queues = [size for one in state.get("traffic", {}).values() for size in one.get("queues", {}).values()]
-    phases = [queries.phase(pod) for pod in queries.pods(state)]
-    return [len(state.get("not-serving", {})), max(queues, default=0), phases.count("Pending")]
 
 
 def _drawn(state: ClusterState, part: Part) -> ClusterState:

@@ -37,15 +37,16 @@ class StepWriter:
         self._now_us = max(self._now_us, at_us)
         return self._cursor.advance(at_us=self._now_us).state
 
-    def tell(self, candidate: Candidate, stop_us: int, details: list[str]) -> bool:
-        """Add a candidate's step, with details for its notes. Return False if the stage does not show it."""
+    def tell(self, candidate: Candidate, stop_us: int) -> None:
+        """Add a candidate's step, unless the stage does not show it."""
         if candidate.describe:
             slide = candidate.describe(self.advance(stop_us))
             if slide is None and candidate.kind == "task" and candidate.lines:  # It has already ended.
                 state = self._cursor.state
                 slide = describe_actions(candidate.lines, Condition.of(state), state, self._protocol)
-            if slide and slide.text in self._since_recovery and not candidate.lines:
-                return False
+            told = slide and (slide.heading if candidate.role == "detection" else slide.text)
+            if told in self._since_recovery and not candidate.lines:
+                return
             if slide:
                 self.catch_up("replicas" in slide.subject.parts and candidate.kind != "leader")
         else:
@@ -54,12 +55,10 @@ class StepWriter:
             before = Condition.of(self._cursor.state)
             slide = describe_actions(candidate.lines, before, self.advance(stop_us), self._protocol)
         if slide:
-            slide.notes += details
             self.append(slide)
-            self._since_recovery.add(slide.text)
+            self._since_recovery.update((slide.heading, slide.text))
             if candidate.role == "recovery":
                 self._since_recovery.clear()
-        return slide is not None
 
     def catch_up(self, with_leader: bool) -> None:
         """Tell what has changed since the last step."""
@@ -82,7 +81,7 @@ class StepWriter:
             play_us,
             nodes[:HIGHLIGHTS_MAX],
             emphasis,
-            _paragraph(slide.notes)[:NOTES_MAX],
+            _paragraph(slide.notes or [sentence("note-next")])[:NOTES_MAX],
             heading=slide.heading,
             subject=slide.subject,
         )

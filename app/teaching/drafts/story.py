@@ -8,7 +8,7 @@ from itertools import islice, takewhile
 
 from msgspec import Struct
 
-from app.formats.talk import Talk, TalkStep
+from app.formats.talk import Talk
 from app.teaching.drafts import frame
 from app.teaching.drafts.actions import action_candidates, is_action
 from app.teaching.drafts.consensus import ConsensusReader, leader_candidates
@@ -23,7 +23,6 @@ from app.teaching.drafts.workloads import WorkloadReader
 from app.vocabulary.ids import SECOND
 from app.vocabulary.state import fold
 from app.world.report.model import Report
-from app.world.report.text import episode_text, line_text
 from app.world.wire import entry_as_dict
 
 QUIET_US = 600 * SECOND
@@ -72,8 +71,11 @@ def draft_talk(report: Report, protocol: str, log: Log, from_us: int, until_us: 
         del candidates[0]
     start_us = max(from_us, min(map(_start_us, candidates), default=end_us) - 1)
     selected = select(candidates)
-    writer = StepWriter(log, protocol, start_us)
-    told_in = _tell(writer, selected, _stops_us(candidates, end_us), report, protocol)
+    writer, stops_us = StepWriter(log, protocol, start_us), _stops_us(candidates, end_us)
+    for candidate in (candidate for candidate in selected if candidate.is_step):
+        writer.tell(candidate, stops_us[candidate])
+    incidents = [incident for incident in report.incidents if from_us <= incident.at_us <= end_us]
+    title = frame.title(report, incidents, writer.steps)
 
     introduction = StepWriter(log, protocol, start_us)
     is_about_consensus = {step.emphasis for step in writer.steps} != {"kubernetes"}
@@ -86,7 +88,7 @@ def draft_talk(report: Report, protocol: str, log: Log, from_us: int, until_us: 
         writer.append(frame.closing(state, introduction.steps + writer.steps, ongoing, outcome))
     omitted = set(candidates) - set(selected)
     is_shortened = is_cut or any(candidate.lines or candidate.role == "harm" for candidate in omitted)
-    return Draft(Talk(frame.title(told_in, writer.steps), introduction.steps + writer.steps), is_shortened)
+    return Draft(Talk(title, introduction.steps + writer.steps), is_shortened)
 
 
 def _start_us(candidate: Candidate) -> int:
@@ -166,23 +168,3 @@ def _stops_us(candidates: list[Candidate], end_us: int) -> dict[Candidate, int]:
         limit_us = limits_us[bisect_right(limits_us, last_us)]
         stops_us[candidate] = min(candidate.at_us + candidate.settle_us, limit_us - 1)
     return stops_us
-
-
-def _tell(
-    writer: StepWriter,
-    selected: list[Candidate],
-    stops_us: dict[Candidate, int],
-    report: Report,
-    protocol: str,
-) -> list[tuple[Candidate, TalkStep]]:
-    """Write the steps, and return the step in which each candidate is told."""
-    told_in = []
-    for candidate in selected:
-        times_us = {candidate.at_us, *(line.at_us for line in candidate.lines)}
-        told = [candidate, *(other for other in selected if not other.is_step and other.at_us in times_us)]
-        details = [line_text(line, protocol) for line in candidate.lines]
-        for episode in filter(None, (member.episode for member in told)):
-            details.append(sentence("episode", text=episode_text(episode, report.to_us, protocol)))
-        if candidate.is_step and writer.tell(candidate, stops_us[candidate], details):
-            told_in += [(member, writer.steps[-1]) for member in told]
-    return told_in

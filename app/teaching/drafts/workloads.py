@@ -7,6 +7,7 @@ from functools import partial
 from app.teaching.drafts import picture
 from app.teaching.drafts.model import Slide, sentence, slide_of
 from app.teaching.drafts.reader import Reader
+from app.teaching.script.queries import kubernetes_object
 from app.vocabulary.background import JOB_PREFIX
 from app.vocabulary.base import ClusterState, Fields
 from app.vocabulary.ids import MS
@@ -15,11 +16,6 @@ from app.world.report.detectors.objects import is_rolled_out
 PODS_US = 1_800 * MS
 """After this long, the stage shows the pods that a change creates."""
 _EDITS = ("manifest-submitted", "api-request")
-_CONTAINER_FIELDS = {
-    "resources": ("resources",),
-    "probes": ("livenessProbe", "readinessProbe", "startupProbe"),
-    "environment": ("env", "envFrom"),
-}
 _COMMANDS = {
     "created": _EDITS,
     "deleted": ("delete-object", "api-request"),
@@ -56,7 +52,7 @@ class WorkloadReader(Reader):
 
     def _on_workload(self, kind: str, key: str) -> None:
         name = f"{kind}/{key}"
-        spec, earlier = picture.object_of(self.state, name).get("spec"), self._specs.setdefault(name, [])
+        spec, earlier = kubernetes_object(self.state, name).get("spec"), self._specs.setdefault(name, [])
         if change := _change(earlier, spec):
             code, fields = change
             about = {name, *picture.services_of(self.state, name)}
@@ -105,21 +101,12 @@ def _difference(old: Fields, new: Fields) -> str:
     """Name the main difference between the pods of two specs."""
     if _images(old) != _images(new):
         return "image"
-    if "preStop" in str(new) and "preStop" not in str(old):
-        return "hook"
-    for what, names in _CONTAINER_FIELDS.items():
-        if any(_of_containers(old, name) != _of_containers(new, name) for name in names):
-            return what
-    return "other"
-
-
-def _of_containers(spec: Fields, name: str) -> list[object]:
-    containers = spec.get("template", {}).get("spec", {}).get("containers", ())
-    return [container.get(name, "") for container in containers]
+    return "hook" if "preStop" in str(new) and "preStop" not in str(old) else "other"
 
 
 def _images(spec: Fields) -> list[object]:
-    return _of_containers(spec, "image")
+    containers = spec.get("template", {}).get("spec", {}).get("containers", ())
+    return [container.get("image", "") for container in containers]
 
 
 def _describe_change(code: str, name: str, fields: Fields, state: ClusterState) -> Slide:
@@ -131,7 +118,7 @@ def _describe_change(code: str, name: str, fields: Fields, state: ClusterState) 
 
 def _ready_pods(state: ClusterState, name: str) -> int:
     """Count a workload's pods if all are up to date and serve, and otherwise return 0."""
-    workload = picture.object_of(state, name)
+    workload = kubernetes_object(state, name)
     if not workload or not is_rolled_out(name.partition("/")[0], workload):
         return 0
     has_dead_pod = any(picture.owner_of(state, pod) == name for pod in state.get("not-serving", {}))

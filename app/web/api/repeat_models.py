@@ -254,7 +254,7 @@ class Remedy(BaseModel):
 
 
 class EpisodeChoice(BaseModel):
-    """An episode that a list can be about."""
+    """An incident that a list can be about. number: that of its worst episode, or of the one that was asked about."""
 
     number: int
     text: str

@@ -25,11 +25,25 @@ def _model_of(struct: type[Struct], **overrides: Any) -> Any:
 if TYPE_CHECKING:
     ReportFigures = BaseModel
     ReportEpisode = BaseModel
+    ReportIncident = BaseModel
 else:
     ReportFigures = _model_of(model.Figures)
     ReportAction = _model_of(model.Action, text=str)
     ReportEpisode = _model_of(
-        model.Episode, cause=ReportAction | None, sustained_by=list[ReportAction], ongoing=bool, text=str
+        model.Episode,
+        cause=ReportAction | None,
+        sustained_by=list[ReportAction],
+        origins=list[ReportAction],
+        ongoing=bool,
+        text=str,
+    )
+    ReportRepair = _model_of(model.Repair)
+    ReportIncident = _model_of(
+        model.Incident,
+        cause=ReportAction | None,
+        contributing=list[ReportAction],
+        repair=ReportRepair | None,
+        text=str,
     )
 
 
@@ -110,6 +124,7 @@ class RunSummary(BaseModel):
     figures: ReportFigures
     episodes: list[ReportEpisode]
     omitted_episodes: int
+    incidents: list[ReportIncident]
     suggested_loads: dict[str, dict[str, int]]
     complete: bool
 

@@ -34,7 +34,7 @@ class TalkDraft(BaseModel):
 class SidesQuery(BaseModel):
     """figure: the name of the comparison's main figure. until_us: the end of the compared part.
 
-    at_us, other_us, has_pods: the moment in each run, and the view. By default, where the figure's subject differs most.
+    at_us, other_us, has_pods: the moment in each run, and the view. By default, where the runs' problems differ most.
     """
 
     figure: str = Field("downtime_us", max_length=60)

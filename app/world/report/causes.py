@@ -55,6 +55,7 @@ class Causes(Struct):
     active: by `kind/ID` of a stopped node, a network fault, or a drained or tainted `Node`.
     writes: by object, the writes that are not committed yet, each with the total time with a leader at its start.
     repaired: the entries of the actions whose faults have ended.
+    merged: by the entry of each of several simultaneous commands, the one action that they are.
     latest: the entry and time of the latest action or fault.
     """
 
@@ -62,7 +63,12 @@ class Causes(Struct):
     active: dict[str, Action] = {}
     writes: dict[str, list[tuple[Action, int]]] = {}
     repaired: dict[int, None] = {}
+    merged: dict[int, Action] = {}
     latest: tuple[int, int] | None = None
+
+    def origin(self, action: Action) -> Action:
+        """Return an action as the user did it."""
+        return self.merged.get(action.seq, action)
 
     def of_entry(self, seq: int | None) -> Action | None:
         return None if seq is None else self.by_seq.get(seq)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from typing import Any
 
 from msgspec import Struct, field
@@ -180,6 +181,7 @@ class Context(Struct):
             earlier = [action for action in episode.sustained_by if action.at_us <= episode.to_us]
             if earlier != episode.sustained_by:
                 episode.sustained_by = [] if earlier == [episode.cause] else earlier
+                self.set_origins(episode)
             self.end_outage(episode, episode.to_us)
             self.episodes.close(f"{kind} {subject}", is_instant)
 
@@ -196,6 +198,13 @@ class Context(Struct):
         episode = self.begin(kind, subject, severity, cause)
         self.end(kind, subject, is_instant=True)
         return episode
+
+    def set_origins(self, episode: Episode, explaining: Sequence[Action] = ()) -> None:
+        """Bring an episode's `origins` up to date. explaining: they stand in for a cause that it lacks."""
+        actions = [episode.cause, *episode.sustained_by] if episode.cause else explaining or episode.origins
+        origins = list({origin.seq: origin for origin in map(self.causes.origin, actions)}.values())
+        if origins != episode.origins and self.episodes.changed.get(episode.number, episode):
+            episode.origins, self.episodes.changed[episode.number] = origins, episode
 
     def charge(self, episode: Episode, cost: str) -> None:
         """Add one to a field of an episode's `Cost`, and to the figure of the same name."""

@@ -60,6 +60,8 @@ class Episode(Struct):
         lacks `cause` once that fault is repaired. Without a cause, these are the faults that were active.
     is_recovering: no fault keeps it going any longer, so `sustained_by` describes the past.
     down_since_us: set while it is an outage.
+    origins: the cause of its incident as the user did it, then the other faults that contributed. It is empty if
+        nothing explains it.
     """
 
     number: int
@@ -77,6 +79,7 @@ class Episode(Struct):
     down_since_us: int | None = None
     sustained_by: list[Action] = []
     is_recovering: bool = False
+    origins: list[Action] = []
 
     @property
     def actions(self) -> list[Action]:
@@ -98,6 +101,24 @@ class Repair(Struct, frozen=True):
     def of(cls, name: str, command: str, /, **fields: object) -> Repair:
         """Return a repair that consists of one command."""
         return cls(name, [{"type": command, **fields}])
+
+
+class Incident(Struct, frozen=True):
+    """The episodes that have one cause. seq, at_us: those of the cause, or else of the first episode.
+
+    cause: None if nothing explains them. contributing: the other faults without which it would have done less harm.
+    effects: the numbers of its episodes, grouped by like effect, the worst first.
+    cost: the failures of its `Cost`, each of which counts in one incident.
+    repair: ends its fault, while that is active.
+    """
+
+    seq: int
+    at_us: int
+    cause: Action | None
+    contributing: list[Action]
+    effects: list[list[int]]
+    cost: dict[str, int]
+    repair: Repair | None = None
 
 
 class Problem(Struct):
@@ -237,7 +258,7 @@ class Figures(Struct, frozen=True):
 class Report(Struct, frozen=True):
     """What happened in a time range, as it was known at its end.
 
-    episodes: those that overlap the range, with their cost within it.
+    episodes: those that overlap the range, with their cost within it. incidents: the same, grouped by cause.
     partial: the figures and episodes are incomplete, because of retention or an internal error.
     lines: the actions, faults, leaders, outages, totals and violations, in order of time.
     omitted_lines, omitted_episodes: how many the lists leave out.
@@ -254,3 +275,8 @@ class Report(Struct, frozen=True):
     omitted_lines: int
     omitted_episodes: int
     doubts: dict[str, dict[str, list[str]]]
+    incidents: list[Incident] = []
+
+    def effects_of(self, incident: Incident) -> list[list[Episode]]:
+        episodes = {episode.number: episode for episode in self.episodes}
+        return [[episodes[number] for number in like] for like in incident.effects]

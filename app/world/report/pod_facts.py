@@ -10,6 +10,7 @@ from app.checking.health.effects_gen import EFFECTS
 from app.orchestration.objects.hashing import public_uid
 from app.orchestration.objects.quantity import parse_quantity
 from app.vocabulary.base import Fields
+from app.vocabulary.fault_effects import DEGRADING_LINKS
 from app.world.report.causes import latest
 from app.world.report.context import Context
 from app.world.report.inventory import KUBELET_EVICTION, Pod
@@ -71,6 +72,8 @@ def start_cause(context: Context, pod: Pod) -> Action | None:
     for key, fault in context.cluster.get("fault", {}).items() if pod.problem == "image" else ():
         if EFFECTS.get(fault["fault"]) == "blocks-images":
             return context.causes.active.get(f"fault/{key}")
+    if pod.crash and (loop := context.ongoing("crash-loop", pod.owner)):
+        return loop.cause
     if cause := context.inventory.removed.get(pod.missing_object):
         return cause
     if pod.node and not pod.problem and (cause := context.separation(pod.node, context.leader)):
@@ -91,6 +94,14 @@ def _last_node_lost(context: Context) -> Action | None:
                 return None
             causes.append(min(filter(None, found), key=lambda action: action.seq))
     return latest(*causes)
+
+
+def lossy_link(context: Context, node: str) -> Action | None:
+    """Return the latest fault that loses or delays some messages of a node."""
+    faults = (one for one in context.faults.values() if node in one.affected or not one.affected)
+    return latest(
+        *(one.cause for one in faults if EFFECTS.get(one.details.get("fault", "")) in DEGRADING_LINKS)
+    )
 
 
 def preemption_cause(context: Context, message: str) -> Action | None:
@@ -128,4 +139,5 @@ def stop_cause(context: Context, pod: Pod) -> Action | None:
         )
     if pod.container == "stopped" or pod.problem:
         return start_cause(context, pod)  # Its own program has ended.
-    return context.separation(pod.node, context.leader) or (start_cause(context, pod) if pod.crash else None)
+    cause = context.separation(pod.node, context.leader) or (start_cause(context, pod) if pod.crash else None)
+    return cause or (pod.unreachable_by if pod.containers_ready and not pod.ready else None)

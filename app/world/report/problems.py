@@ -4,15 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 
-from msgspec.structs import replace
-
 from app.vocabulary.base import Fields
 from app.world.report.context import Context, FaultsChanged
 from app.world.report.detectors.sustaining import is_about_kubernetes
 from app.world.report.episodes import AFFECTED_MAX
 from app.world.report.inventory import PodChanged, SubjectChanged
-from app.world.report.model import Action, Episode, Problem, Repair
-from app.world.report.repairs import combined, repairs_of, through_api
+from app.world.report.model import Episode, Problem
+from app.world.report.repairs import combined, faults_of, repairs_of, through_api
 
 _NODE_KINDS = ("down", "paused", "cordoned")
 Change = tuple[str, Problem | None]
@@ -23,7 +21,6 @@ class Problems:
 
     def __init__(self) -> None:
         self._groups: dict[str, list[Problem]] = {}
-        self._group_of: dict[int, str] = {}  # By the entry of a fault's cause.
         self._affecting: dict[str, set[int]] = {}
         self._open: dict[int, Episode] = {}
 
@@ -54,42 +51,35 @@ class Problems:
 
     def _regroup(self, context: Context) -> Iterator[Change]:
         """Nodes that fail in the same way at the same instant, such as a zone, are one problem."""
-        before, self._groups, self._group_of = self._groups, {}, {}
+        before, self._groups = self._groups, {}
         for entity, fault in context.faults.items():
             cause = fault.cause
             key = f"{fault.kind}/{cause.at_us if cause else ''}" if fault.kind in _NODE_KINDS else entity
             if fault.kind == "cut":
                 key = f"cut/{' '.join(sorted(fault.affected))}"
             self._groups.setdefault(key, []).append(fault)
-            if cause:
-                self._group_of[cause.seq] = key
         for key in before | self._groups:
             faults = self._groups.get(key)
             if faults != before.get(key) or key.startswith("cordoned/"):
-                yield key, _merge(faults, through_api(context, combined(faults))) if faults else None
+                yield key, _merge(context, faults) if faults else None
 
     def _describe(self, context: Context, episode: Episode, backends: Fields) -> Problem:
-        began = self._faults_of([episode.cause] if episode.cause else [])
-        cause = _merge(began, []).cause if _are_kills(began) else None
+        cause = context.causes.merged.get(episode.cause.seq) if episode.cause else None
         # Without a cause, a workload's active faults may be unrelated to it.
-        faults = self._faults_of(episode.actions) if episode.cause or not is_about_kubernetes(episode) else []
+        faults = faults_of(
+            context, episode.actions if episode.cause or not is_about_kubernetes(episode) else []
+        )
         repairs = through_api(context, repairs_of(context, episode, faults, backends))
         return Problem("episode", repairs=repairs, cause=cause)
 
-    def _faults_of(self, actions: Iterable[Action]) -> list[Problem]:
-        keys = dict.fromkeys(self._group_of.get(action.seq, "") for action in actions)
-        return [fault for key in keys for fault in self._groups.get(key, ())]
 
-
-def _are_kills(faults: list[Problem]) -> bool:
-    return len(faults) > 1 and all(one.cause and one.cause.code == "kill-node" for one in faults)
-
-
-def _merge(faults: list[Problem], repairs: list[Repair]) -> Problem:
+def _merge(context: Context, faults: list[Problem]) -> Problem:
     first, nodes = faults[0], list(dict.fromkeys(node for fault in faults for node in fault.affected))
-    affected, cause = nodes[:AFFECTED_MAX] + ["…"] * (len(nodes) > AFFECTED_MAX), first.cause
-    if cause and _are_kills(faults):
-        cause = replace(cause, message="episode-action-nodes-killed", arguments={"nodes": affected})
+    affected = nodes[:AFFECTED_MAX] + ["…"] * (len(nodes) > AFFECTED_MAX)
+    repairs, cause = (
+        through_api(context, combined(faults)),
+        first.cause and context.causes.origin(first.cause),
+    )
     return Problem(first.kind, affected, {"count": len(faults), **first.details}, repairs, cause)
 
 

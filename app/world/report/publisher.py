@@ -92,6 +92,7 @@ class Publisher:
             and shown
             and (shown["to_us"] is None) == (episode.to_us is None)
             and (shown["down_since_us"], shown["reason"]) == (episode.down_since_us, episode.reason)
+            and shown["origins"] == to_builtins(episode.origins)
             and (shown["details"], shown["is_recovering"]) == (episode.details, episode.is_recovering)
             and [one["seq"] for one in shown["sustained_by"]] == [one.seq for one in episode.sustained_by]
         ):

@@ -5,12 +5,14 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from itertools import count
 
+from msgspec.structs import replace
+
 from app.vocabulary.base import Fields
 from app.world.registry import TOGETHER_MAX
 from app.world.report.context import Context
 from app.world.report.detectors.sustaining import is_about_kubernetes, quorum_faults
 from app.world.report.inventory import Subject
-from app.world.report.model import Episode, Problem, Repair
+from app.world.report.model import Action, Episode, Incident, Problem, Repair
 from app.world.services.protocol import RequestSettings
 
 BUSY_PERCENT = 60
@@ -26,6 +28,17 @@ def combined(faults: Iterable[Problem]) -> list[Repair]:
     repairs = [repair for fault in faults for repair in fault.repairs]
     names, commands = {one.name for one in repairs}, [command for one in repairs for command in one.commands]
     return [Repair("end-faults" if len(names) > 1 else names.pop(), commands[:TOGETHER_MAX])] if names else []
+
+
+def faults_of(context: Context, actions: Iterable[Action]) -> list[Problem]:
+    """Return the active faults that these actions began, with those that the user began in the same click."""
+    keys = {(action.at_us, action.code) for action in actions}
+    return [one for one in context.faults.values() if one.cause and (one.cause.at_us, one.cause.code) in keys]
+
+
+def with_repair(context: Context, incident: Incident) -> Incident:
+    repairs = combined(faults_of(context, [incident.cause] if incident.cause else []))
+    return replace(incident, repair=next(iter(through_api(context, repairs)), None))
 
 
 def repairs_of(

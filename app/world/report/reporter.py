@@ -24,10 +24,12 @@ from app.world.report.context import NEVER, Context
 from app.world.report.detector import Detector, subscriptions
 from app.world.report.detectors import DETECTORS
 from app.world.report.figures import figures_of
+from app.world.report.incidents import incidents_of
 from app.world.report.inventory import Inventory
 from app.world.report.lines import Line
 from app.world.report.model import VERSION, Cost, Episode, Report
 from app.world.report.publisher import Publisher
+from app.world.report.repairs import with_repair
 
 _STORED: Any = tuple[Context, list[reduce(or_, DETECTORS)]]  # type: ignore[misc]
 
@@ -186,6 +188,7 @@ class Reporter:
             omitted_lines,
             max(0, sum(context.episodes.counts.values()) - len(listed)),
             {key: deepcopy(context.doubts.get(key, {})) for key in context.services},
+            [with_repair(context, incident) for incident in incidents_of(listed, now_us)],
         )
 
     def _end_episodes(self, at_us: int) -> None:

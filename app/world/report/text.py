@@ -4,18 +4,18 @@ from __future__ import annotations
 
 import re
 from collections import Counter
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
 from msgspec import to_builtins
-from msgspec.structs import asdict
 
 from app.i18n import translate, translate_code, without_full_stop
 from app.orchestration.settings import DATACENTER
 from app.world.report.context import Context
+from app.world.report.incidents import cost_of, restarted_tasks
 from app.world.report.latencies import Latencies
 from app.world.report.lines import Line, message_of
-from app.world.report.model import Action, Cost, Episode, Report
+from app.world.report.model import Action, Cost, Episode, Incident, Report
 from app.world.report.reporter import Reporter
 from app.world.services.tally import to_ms
 
@@ -76,6 +76,7 @@ def summary_report(
     """Return the summary. report: by default, the `limited_report` of all that the reporter has kept."""
     context, report = reporter.context, report or limited_report(reporter, now_us)
     described, figures = _describe_lines(report, protocol), report.figures
+    incidents = sorted(report.incidents, key=lambda incident: incident.at_us)
     return {
         "headline": _headline(context, report),
         "lines": described,
@@ -97,6 +98,7 @@ def summary_report(
         "figures": to_builtins(figures),
         "episodes": [describe_episode(episode, now_us, protocol) for episode in report.episodes],
         "omitted_episodes": report.omitted_episodes,
+        "incidents": [_describe_incident(incident, report, protocol) for incident in incidents],
     }
 
 
@@ -114,12 +116,7 @@ def _describe_lines(report: Report, protocol: str) -> list[dict[str, Any]]:
     added, covered = [], Counter[str]()
     for episode in report.episodes:
         has_earlier_cause = episode.cause is not None and episode.cause.at_us < episode.from_us
-        if (
-            has_earlier_cause
-            or _has_other_cause(episode)
-            or episode.kind not in _LISTED_AS_OUTAGES
-            or episode.severity != "outage"
-        ):
+        if has_earlier_cause or episode.kind not in _LISTED_AS_OUTAGES or episode.severity != "outage":
             kind, code, cost = _TOTALS.get(episode.kind, ("episode", episode.kind, ""))
             covered[code] += getattr(episode.cost, cost, 0)
             where = {"seq": episode.seq, "at_us": episode.from_us, "kind": kind, "code": code, "node": ""}
@@ -129,11 +126,6 @@ def _describe_lines(report: Report, protocol: str) -> list[dict[str, Any]]:
     kept = [line for line in report.lines if line.fields.get("count", -1) != covered[line.code]]
     described = [describe_line(line, report.to_us, protocol) for line in kept] + added
     return sorted(described, key=lambda line: (line["at_us"], line["seq"]))
-
-
-def _has_other_cause(episode: Episode) -> bool:
-    """Return whether the action at an episode's start is not among those to blame."""
-    return bool(episode.sustained_by) and episode.cause not in episode.sustained_by
 
 
 def _assumptions(context: Context) -> str:
@@ -199,9 +191,43 @@ def _headline(context: Context, report: Report) -> str:
 def describe_episode(episode: Episode, now_us: int, protocol: str) -> dict[str, Any]:
     """Return an episode's fields, with its text."""
     fields: dict[str, Any] = to_builtins(episode)
-    for action in filter(None, (fields["cause"], *fields["sustained_by"])):
-        action["text"] = action_text(action["message"], action["arguments"], protocol)
+    _add_texts([fields["cause"], *fields["sustained_by"], *fields["origins"]], protocol)
     return fields | {"ongoing": episode.to_us is None, "text": episode_text(episode, now_us, protocol)}
+
+
+def _add_texts(actions: list[dict[str, Any] | None], protocol: str) -> None:
+    for action in filter(None, actions):
+        action["text"] = action_text(action["message"], action["arguments"], protocol)
+
+
+def _describe_incident(incident: Incident, report: Report, protocol: str) -> dict[str, Any]:
+    fields: dict[str, Any] = to_builtins(incident)
+    _add_texts([fields["cause"], *fields["contributing"]], protocol)
+    effects = report.effects_of(incident)
+    restarted = restarted_tasks([episode for like in effects for episode in like])
+    text = translate("episode-semicolon").join(
+        _effect_text(like, restarted, report.to_us) for like in effects
+    )
+    cause = origin_text([incident.cause, *incident.contributing] if incident.cause else [], protocol)
+    return fields | {"text": translate("summary-incident", cause=cause, effects=text)}
+
+
+def origin_text(origins: Sequence[Action], protocol: str) -> str:
+    """Name an incident's cause, and the faults that contributed."""
+    if not origins:
+        return translate("summary-incident-unexplained")
+    cause, *others = (action_text(one.message, one.arguments, protocol) for one in origins)
+    named = others[:NAMED_MAX] + ["…"] * (len(others) > NAMED_MAX)
+    return translate("episode-origins", cause=cause, others=translate("episode-semicolon").join(named))
+
+
+def _effect_text(episodes: list[Episode], restarted: int, now_us: int) -> str:
+    """Describe like episodes by the worst, with the cost of all."""
+    cost = cost_of(episodes)
+    if restarted and "rerun_tasks" in cost:
+        return translate("summary-incident-reruns", count=restarted)
+    title, facts = episode_title(episodes[0]), _facts_text(episodes[0], cost, now_us)
+    return translate("summary-incident-effect", title=title, facts=facts, more=len(episodes) - 1)
 
 
 def episode_arguments(episode: Episode) -> dict[str, Any]:
@@ -226,44 +252,22 @@ def episode_title(episode: Episode) -> str:
 
 def episode_text(episode: Episode, now_us: int, protocol: str) -> str:
     """Describe an episode with its length, cost and cause, without a full stop."""
+    facts, cause = _facts_text(episode, cost_of([episode]), now_us), translate("episode-cause-unknown")
+    if origins := episode.origins:
+        cause = translate("episode-cause", action=origin_text(origins, protocol), at_us=origins[0].at_us)
+    return translate("episode-text", title=episode_title(episode), facts=facts, cause=cause)
+
+
+def _facts_text(episode: Episode, cost: dict[str, int], now_us: int) -> str:
     ongoing = episode.to_us is None
     length_us = (now_us if episode.to_us is None else episode.to_us) - episode.from_us
     facts = (
         [translate("episode-length", length_us=length_us, ongoing=ongoing)] if length_us or ongoing else []
     )
-    facts += cost_texts(asdict(episode.cost) | {"downtime_us": 0})
-    return translate(
-        "episode-text",
-        title=episode_title(episode),
-        facts=translate("episode-comma").join(facts),
-        cause=_cause_text(episode, protocol),
-    )
+    return translate("episode-comma").join(facts + cost_texts(cost))
 
 
-def _cause_text(episode: Episode, protocol: str) -> str:
-    """Name the cause, unless it has been repaired and other faults still sustain the episode."""
-
-    def describe(code: str, action: Action) -> str:
-        return translate(
-            code, action=action_text(action.message, action.arguments, protocol), at_us=action.at_us
-        )
-
-    cause, others = episode.cause, [one for one in episode.sustained_by if one != episode.cause]
-    began = describe("episode-cause", cause) if cause else translate("episode-cause-unknown")
-    if not others or (cause and episode.is_recovering and episode.to_us is None):
-        return began
-    named = [describe("episode-action-at", action) for action in others[-NAMED_MAX:]]
-    if more := len(others) - len(named):
-        named.append(translate("episode-more-faults", count=more))
-    role = "active" if cause is None else "also"
-    if _has_other_cause(episode) and cause:
-        role = "instead" if episode.to_us is None else "later"
-    return translate(
-        "episode-sustained", role=role, began=began, faults=translate("episode-semicolon").join(named)
-    )
-
-
-def cost_texts(counts: dict[str, int | None]) -> list[str]:
+def cost_texts(counts: Mapping[str, int | None]) -> list[str]:
     return [
         translate_code("episode", f"cost-{name.replace('_', '-')}", {"count": count})
         for name, count in counts.items()

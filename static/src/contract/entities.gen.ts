@@ -137,6 +137,7 @@ export interface Episode {
   down_since_us?: number | null;
   sustained_by?: readonly ({ seq: number; at_us: number; code: string; command: number | null; message: string; arguments: Readonly<Record<string, unknown>> })[];
   is_recovering?: boolean;
+  origins?: readonly ({ seq: number; at_us: number; code: string; command: number | null; message: string; arguments: Readonly<Record<string, unknown>> })[];
 }
 
 /** An active fault, or what can be done about an ongoing episode. */

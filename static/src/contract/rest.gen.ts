@@ -429,7 +429,7 @@ export interface EmbedLink {
   url: string;
 }
 
-/** An episode that a list can be about. */
+/** An incident that a list can be about. number: that of its worst episode, or of the one that was asked about. */
 export interface EpisodeChoice {
   number: number;
   text: string;
@@ -1637,6 +1637,8 @@ export interface ReportCost {
  *     lacks `cause` once that fault is repaired. Without a cause, these are the faults that were active.
  * is_recovering: no fault keeps it going any longer, so `sustained_by` describes the past.
  * down_since_us: set while it is an outage.
+ * origins: the cause of its incident as the user did it, then the other faults that contributed. It is empty if
+ *     nothing explains it.
  */
 export interface ReportEpisode {
   affected: readonly string[];
@@ -1650,6 +1652,7 @@ export interface ReportEpisode {
   kind: string;
   number: number;
   ongoing: boolean;
+  origins: readonly ReportAction[];
   reason: string;
   seq: number;
   severity: 'outage' | 'error' | 'warning';
@@ -1679,6 +1682,25 @@ export interface ReportFigures {
 }
 
 /**
+ * The episodes that have one cause. seq, at_us: those of the cause, or else of the first episode.
+ *
+ * cause: None if nothing explains them. contributing: the other faults without which it would have done less harm.
+ * effects: the numbers of its episodes, grouped by like effect, the worst first.
+ * cost: the failures of its `Cost`, each of which counts in one incident.
+ * repair: ends its fault, while that is active.
+ */
+export interface ReportIncident {
+  at_us: number;
+  cause: ReportAction | null;
+  contributing: readonly ReportAction[];
+  cost: Readonly<Record<string, number>>;
+  effects: readonly (readonly number[])[];
+  repair: ReportRepair | null;
+  seq: number;
+  text: string;
+}
+
+/**
  * The running pods of the running compute nodes at the end. jain_milli: Jain's fairness index.
  *
  * nodes_used: the most compute nodes that ran a pod at the same time.
@@ -1704,6 +1726,12 @@ export interface ReportPerformance {
   request_mean_us: number | null;
   request_p99_us: number | null;
   unfinished_jobs: number;
+}
+
+/** Commands to apply together. name: selects the message `episode-repair-NAME`. */
+export interface ReportRepair {
+  commands: readonly (Readonly<Record<string, unknown>>)[];
+  name: string;
 }
 
 /** The cluster's size at the end, and its work. commits: log entries. */
@@ -1952,6 +1980,7 @@ export interface RunSummary {
   figures: ReportFigures;
   from_us: number;
   headline: string;
+  incidents: readonly ReportIncident[];
   leaders: readonly string[];
   leaders_killed: number;
   lines: readonly SummaryLine[];

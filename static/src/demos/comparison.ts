@@ -32,10 +32,7 @@ type Seen = StepComparison & { source?: string; sidesPath?: string };
 function seenOf(result: RunComparison, runs: readonly string[]): Seen {
   const figure = result.figures[0]?.name ?? '';
   const [atUs, otherUs] = [0, 1].map((side) => runUs(result.gaps[side] ?? [], result.parts_us));
-  // The opening moment suits an episode. For any other figure, the server looks for one.
-  const opening = figure.startsWith('episode_')
-    ? `&at_us=${atUs}&other_us=${otherUs}&has_pods=${result.has_pods}`
-    : '';
+  const opening = `&at_us=${atUs}&other_us=${otherUs}&has_pods=${result.has_pods}`;
   const query = `until_us=${result.until_us}&figure=${figure}${opening}`;
   return {
     ...copyOf(result),

@@ -5,14 +5,7 @@ episode-text = { $title }{ OPTIONAL($facts, before: " (", after: ")") }. { $caus
 episode-comma = ,{ " " }
 episode-cause = Cause, at { $at_us }: { $action }
 episode-cause-unknown = The log does not establish which action, if any, caused it
-episode-sustained = { $role ->
-    [active] { $began }. Faults that were active during it: { $faults }
-    [also] { $began }. Also sustained by: { $faults }
-    [later] { $began }. Later sustained by: { $faults }
-   *[instead] Sustained by: { $faults }
-  }
-episode-action-at = { $action } (at { $at_us })
-episode-more-faults = { $count } more
+episode-origins = { $cause }{ OPTIONAL($others, before: ". Contributing: ") }
 episode-semicolon = ;{ " " }
 episode-length = { $ongoing ->
     [yes] ongoing for { $length_us }
@@ -221,6 +214,9 @@ episode-action-api-request = { $verb ->
    *[other] A change to
   } { $kind }{ OPTIONAL($name, before: " ") } was requested{ OPTIONAL($requester, before: " by ") }
 episode-action-nodes-killed = { $nodes } were killed together
+episode-action-nodes-paused = { $nodes } were paused together
+episode-action-links-cut = Several links between { $nodes } were cut together
+episode-action-zone-failed = Zone { $zone } failed
 episode-action-cut-link = The link{ LINK(OPTIONAL($src), OPTIONAL($dst), OPTIONAL($both)) } was cut
 episode-action-heal-link = The link{ LINK(OPTIONAL($src), OPTIONAL($dst), OPTIONAL($both)) } was healed
 episode-action-set-network = The network was set to { $loss_ppm } loss, { $duplicate_ppm } duplication and { $reorder_ppm } reordering
@@ -318,6 +314,7 @@ episode-problems = { $count } { $count ->
     [one] problem
    *[other] problems
   }
+episode-problem-details = More about this
 episode-problems-omitted = { $count } more will be listed as these end.
 episode-election-due = The next election timer expires in { $seconds } s
 episode-missing-port = Service { $name } has no working endpoint: no pod has its target port “{ $port }”

@@ -3,14 +3,7 @@ episode-text = { $title }{ OPTIONAL($facts, before: "（", after: "）") }。{ $
 episode-comma = ，
 episode-cause = 起因（{ $at_us }）：{ $action }
 episode-cause-unknown = 无法从日志确定是否由某个操作引起
-episode-sustained = { $role ->
-    [active] { $began }。期间存在过的故障：{ $faults }
-    [also] { $began }。使其持续的还有：{ $faults }
-    [later] { $began }。后来使其持续的是：{ $faults }
-   *[instead] 持续的原因：{ $faults }
-  }
-episode-action-at = { $action }（{ $at_us }）
-episode-more-faults = 另有 { $count } 项
+episode-origins = { $cause }{ OPTIONAL($others, before: "。共同起作用的还有：") }
 episode-semicolon = ；
 episode-length = { $ongoing ->
     [yes] 已持续 { $length_us }
@@ -180,6 +173,9 @@ episode-action-api-request = { OPTIONAL($requester, after: " ") }已请求{ $ver
    *[other] 修改
   } { $kind }{ OPTIONAL($name, before: " ") }
 episode-action-nodes-killed = { $nodes } 同时宕机
+episode-action-nodes-paused = { $nodes } 同时被暂停
+episode-action-links-cut = { $nodes } 之间的多条链路同时被切断
+episode-action-zone-failed = 可用区 { $zone } 宕机
 episode-action-cut-link = { LINK(OPTIONAL($src), OPTIONAL($dst), OPTIONAL($both)) }链路被切断
 episode-action-heal-link = { LINK(OPTIONAL($src), OPTIONAL($dst), OPTIONAL($both)) }链路已恢复
 episode-action-set-network = 已把丢包设为 { $loss_ppm }，重复设为 { $duplicate_ppm }，乱序设为 { $reorder_ppm }
@@ -266,6 +262,7 @@ episode-action-restart-rollout = 已请求重启 { NAME($kind) } { $name }
 episode-action-set-image = 已请求把 { NAME($kind) } { $name } 的镜像设为 { $image }
 
 episode-problems = { $count } 个问题
+episode-problem-details = 更多信息
 episode-problems-omitted = 另有 { $count } 个，将在以上问题结束后列出。
 episode-election-due = 下一个选举计时器将在 { $seconds } 秒后超时
 episode-missing-port = Service { $name } 没有可用端点：没有 Pod 具有其目标端口“{ $port }”

@@ -11,6 +11,7 @@ from app.world.report.detectors.faults import Faults
 from app.world.report.detectors.forgeries import Forgeries
 from app.world.report.detectors.leadership import Leadership
 from app.world.report.detectors.objects import Objects
+from app.world.report.detectors.origins import Origins
 from app.world.report.detectors.overwrites import Overwrites
 from app.world.report.detectors.requests import Requests
 from app.world.report.detectors.services import Services
@@ -45,6 +46,7 @@ DETECTORS: tuple[type[Detector], ...] = (
     ApiServer,
     Drains,
     Sustaining,
+    Origins,
 )
 
 KINDS = tuple(kind for detector in DETECTORS for kind in detector.KINDS)

@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from app.vocabulary.ids import SECOND
-from app.world.report.context import NEVER, Context
+from app.world.report.context import NEVER, Context, EpisodeBegan
 from app.world.report.crashes import PROBE_REASONS
 from app.world.report.detector import Detector, on
-from app.world.report.detectors.requests import exceeds_capacity, overload_cause
+from app.world.report.detectors.requests import GAP_US, probe_cause
 from app.world.report.inventory import Crash, Pod, PodChanged, Subject, SubjectChanged
 from app.world.report.losses import loss_of_workload
 from app.world.report.model import Action, Episode
@@ -124,27 +124,26 @@ def _report_crash(context: Context, pod: Pod, crash: Crash) -> None:
     """Begin the episode. The replacement of a deleted pod continues it."""
     episode = context.ongoing(KIND, pod.owner)
     if episode is None:
-        cause = _cause(context, pod, crash)
+        overload = probe_cause(context, pod) if crash.reason in PROBE_REASONS else None
+        cause = overload or start_cause(context, pod)
         if (last := _last_ended(context, pod.owner)) and last.cause == cause:
             context.resume(KIND, pod.owner, STABLE_US)
         episode = context.begin(KIND, pod.owner, "error", cause)
+        _adopt_failures(context, pod.owner, cause)
     context.episodes.update(episode, [pod.owner], crash.reason, **crash.details)
+
+
+def _adopt_failures(context: Context, name: str, cause: Action | None) -> None:
+    """Requests fail as soon as a container ends, but why it ended is reported a moment later."""
+    workload = context.inventory.subjects.get(name, Subject())
+    for episode in context.episodes.open.values():
+        is_recent = episode.reason in ("reset", "not-listening") and context.now_us - episode.from_us < GAP_US
+        if is_recent and episode.cause in (None, workload.changed_by):
+            if episode.affected[0] in _services(context, name, workload):
+                episode.cause, context.episodes.changed[episode.number] = cause, episode
+                context.signals.append(EpisodeBegan(episode))
 
 
 def _last_ended(context: Context, name: str) -> Episode | None:
     ended = context.episodes.ended_since(context.now_us - STABLE_US)
     return next((episode for key, episode in ended if key == f"{KIND} {name}"), None)
-
-
-def _cause(context: Context, pod: Pod, crash: Crash) -> Action | None:
-    """Return the action behind a crash. Probes wait in the same queue as requests, so an overload fails them."""
-    workload = context.inventory.subjects.get(pod.owner)
-    if workload and crash.reason in PROBE_REASONS:
-        for name in _services(context, pod.owner, workload):
-            service = name.partition("/")[2]
-            if overload := context.ongoing("requests-failing", f"{service} overload"):
-                return overload.cause
-            # A probe may time out before any request does. Pods that have never answered have another problem.
-            if exceeds_capacity(context, service) and context.services[service]["ok"]:
-                return overload_cause(context, service, pod.key)
-    return start_cause(context, pod)

@@ -29,6 +29,7 @@ from app.world.report.pod_facts import (
     CONFIGURATION_KINDS,
     are_containers_ready,
     condition,
+    lossy_link,
     missing_object_of,
     preemption_cause,
     pressure_cause,
@@ -200,7 +201,7 @@ class Objects(Detector):
 
     @on("node-unreachable")
     def on_unreachable(self, context: Context, event: Any) -> None:
-        fault = context.separation(event.node, context.leader)
+        fault = context.separation(event.node, context.leader) or lossy_link(context, event.node)
         for pod in context.inventory.pods_on(event.node):
             pod.unreachable_by = fault
 

@@ -11,6 +11,7 @@ from app.vocabulary.ids import SECOND
 from app.world.report.causes import latest, remember
 from app.world.report.context import Context
 from app.world.report.detector import Detector, on
+from app.world.report.inventory import Pod
 from app.world.report.model import Action, Episode
 from app.world.report.pod_facts import condition, start_cause, stop_cause
 from app.world.services.protocol import RequestEnded, RequestSettings, RequestsSet, RequestsTallied
@@ -174,6 +175,20 @@ def overload_cause(context: Context, service: str, pod_key: str) -> Action | Non
     return latest(context.load_causes.get(service), owner.shrunk_by if owner else None)
 
 
+def probe_cause(context: Context, pod: Pod) -> Action | None:
+    """Return the action behind an overload that fails a pod's probes, which wait in the same queue as requests."""
+    for service, totals in context.services.items():
+        subject = context.inventory.subjects.get(f"Service/{service}")
+        is_near = service.partition("/")[0] == pod.key.partition("/")[0]
+        if is_near and subject and subject.selector and subject.selector.items() <= pod.labels.items():
+            if overload := context.ongoing(KIND, f"{service} overload"):
+                return overload.cause
+            # A probe may time out before any request does. Pods that have never answered have another problem.
+            if exceeds_capacity(context, service) and totals["ok"]:
+                return overload_cause(context, service, pod.key)
+    return None
+
+
 def _subject_of(context: Context, event: RequestEnded, stream: Stream) -> tuple[str, Action | None]:
     """Return a failure's burst and cause. Simultaneous actions of one type, such as a zone's loss, share a burst."""
     if event.outcome in _OVERLOAD and not context.causes.of_entry(context.cause):
@@ -183,7 +198,7 @@ def _subject_of(context: Context, event: RequestEnded, stream: Stream) -> tuple[
     for subject, burst in stream.bursts.items() if event.outcome in _LASTING else ():
         if event.outcome in burst.reasons:
             return subject, None
-    cause = _cause(context, event)
+    cause = _loop_cause(context, event) or _cause(context, event)
     subject = f"{event.service} {cause.at_us} {cause.code}" if cause else event.service
     if cause is None or cause == context.load_causes.get(event.service):
         subject = next(
@@ -244,6 +259,14 @@ def _unstarted_cause(context: Context, service: str) -> Action | None:
         if (pod.problem or pod.crash) and is_in_namespace and selector.items() <= pod.labels.items():
             return start_cause(context, pod)
     return None
+
+
+def _loop_cause(context: Context, event: RequestEnded) -> Action | None:
+    """Return the cause of the crash loop in which a request's pod has restarted."""
+    pod = context.inventory.pods.get(event.pod) if event.outcome in _LIFECYCLE else None
+    is_own_exit = pod and pod.has_been_ready and not (pod.has_ended or pod.stopped_by)
+    loop = context.ongoing("crash-loop", pod.owner) if pod and is_own_exit else None
+    return loop.cause if loop else None
 
 
 def _cause(context: Context, event: RequestEnded) -> Action | None:

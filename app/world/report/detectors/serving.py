@@ -13,6 +13,7 @@ from app.vocabulary.balancer import BALANCER
 from app.vocabulary.base import ClusterState, Event
 from app.world.report.context import Context
 from app.world.report.detector import Detector, on
+from app.world.report.detectors.requests import probe_cause
 from app.world.report.inventory import Pod, PodChanged, SubjectChanged
 from app.world.report.losses import loss_of_pod
 from app.world.report.model import Action
@@ -109,11 +110,13 @@ class Serving(Detector):
                 if change < 0:
                     subject.loss = loss_of_pod(pod, context.inventory.subjects.get(pod.owner))
                     is_cut_off, subject.reduced_us = obstacle == "no-route", context.now_us
-                    subject.reduced_by = (
+                    cause = (
                         self._separation(context, pod.node, services)
                         if is_cut_off
                         else stop_cause(context, pod)
                     )
+                    is_unready = cause is None and subject.loss.reason == "last-unready"
+                    subject.reduced_by = probe_cause(context, pod) if is_unready else cause
                 context.signals.append(SubjectChanged(name))
 
     def _obstacle(self, context: Context, pod: Pod, services: list[str]) -> str:

@@ -144,6 +144,16 @@ def quorum_faults(context: Context, all_links: bool = False) -> list[Problem]:
     return _active(context, keys)
 
 
+def explaining_faults(context: Context, episode: Episode) -> list[Problem]:
+    """Return the faults that explain an episode although no entry links them to it, the latest last."""
+    if episode.reason == "no-room":
+        return [fault for fault, _ in islice(_failed_nodes(context), NODES_MAX)][::-1]
+    is_unrelated = (
+        is_about_kubernetes(episode) or episode.kind == "forgery-accepted" or episode.reason == "redirected"
+    )
+    return [] if is_unrelated else _slowing_faults(context, episode)
+
+
 def _links_of_uncut_quorums(context: Context) -> list[tuple[str, str]]:
     """Return the links that a quorum could use if none were cut. Restoring any other link would not help."""
     replicas = Replicas({**context.cluster, "cut": {}})
@@ -186,6 +196,7 @@ def _attribute(context: Context, episode: Episode, faults: list[Problem]) -> Non
         episode.sustained_by = sustained_by
         if episode.to_us is None:
             context.episodes.changed[episode.number] = episode
+            context.set_origins(episode)
 
 
 def _faults_of(context: Context, episode: Episode) -> list[Problem]:

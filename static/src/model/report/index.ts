@@ -2,13 +2,16 @@
 import type { Episode as EpisodeEntity, OutageEntity, ReportEntity } from '../../contract/entities.gen';
 import { memoizeByKinds, type Entities } from '../state';
 
-export type Episode = Omit<Required<EpisodeEntity>, 'cost' | 'sustained_by' | 'is_recovering'> & {
+export type Episode = Omit<Required<EpisodeEntity>, 'cost' | 'sustained_by' | 'is_recovering' | 'origins'> & {
   /** Report version 2 lacks this. */
   sustained_by?: EpisodeEntity['sustained_by'];
   /** Report version 3 lacks this. */
   is_recovering?: boolean;
+  /** Report version 4 lacks this. */
+  origins?: EpisodeEntity['origins'];
   cost: Partial<Required<EpisodeEntity>['cost']>;
 };
+export type Action = NonNullable<Episode['cause']>;
 export type Outage = Pick<OutageEntity, 'from_us' | 'to_us'>;
 
 export interface Report {
@@ -41,6 +44,10 @@ export const reportOf = memoizeByKinds(['figures', 'episode', 'outage'], (state)
 });
 
 export const isOngoing = ({ to_us }: Outage): boolean => to_us === null;
+
+/** Return the cause of an episode's incident, followed by the faults that contributed. */
+export const originsOf = ({ origins, cause }: Episode): readonly Action[] =>
+  origins ?? (cause ? [cause] : []);
 
 /** Return whether the quorum model describes this episode, in more detail. */
 export const isAboutQuorum = ({ kind }: Episode): boolean => QUORUM_KINDS.includes(kind);

@@ -1,7 +1,7 @@
 /** Takes from a run's summary what its entries lack: a report of the current version, and old episodes. Pure. */
 import type { RunSummary } from '../../contract/rest.gen';
 import { number, record, type Entities } from '../state';
-import { hasReport, UNKNOWN_REPORT, type Episode, type Outage, type Report } from '.';
+import { hasReport, originsOf, UNKNOWN_REPORT, type Episode, type Outage, type Report } from '.';
 
 export interface Summary extends Pick<RunSummary, 'complete' | 'lines' | 'outages'> {
   episodes: readonly Episode[];
@@ -31,7 +31,9 @@ function asOngoing(episode: Episode, state: Entities, seq: number, downUs: numbe
   const sustained_by = episode.sustained_by?.every((action) => action.seq <= seq) ? episode.sustained_by : [];
   const activeUs = [...state.kind('problem').values()].map(({ cause }) => record(cause).at_us);
   const is_recovering = hasReport(state) && !sustained_by.some(({ at_us }) => activeUs.includes(at_us));
-  return { ...episode, sustained_by, is_recovering, down_since_us, to_us: null, end_seq: null, cost: {} };
+  const origins = originsOf(episode).filter((action) => action.seq <= seq);
+  const ongoing = { down_since_us, to_us: null, end_seq: null, cost: {} };
+  return { ...episode, ...ongoing, sustained_by, is_recovering, origins };
 }
 
 /** Return the election in progress, if a loop has since taken over its episode. */

@@ -11,16 +11,13 @@ const kill = (seq: number) => ({
   arguments: { node: `c${seq}`, role: 'compute' },
 });
 
-it.each<[number | null, number[], string]>([
-  [1, [], 'Cause, at 1.000 s: c1 was killed'],
-  [1, [1, 2], 'Cause, at 1.000 s: c1 was killed. Also sustained by: c2 was killed (at 2.000 s)'],
-  [1, [2], 'Sustained by: c2 was killed (at 2.000 s)'],
-  [null, [2], 'caused it. Faults that were active during it: c2 was killed (at 2.000 s)'],
-  [1, [2, 3, 4, 5], '; c5 was killed (at 5.000 s); 1 more'],
-])('describes the cause %s with the faults %j', (cause, faults, ending) => {
-  const text = causeText({ cause: cause === null ? null : kill(cause), sustained_by: faults.map(kill) });
-  expect(text.replaceAll('\u00a0', ' ').slice(-ending.length)).toBe(ending);
-  expect(text.includes('c1')).toBe(ending.includes('c1'));
+it.each<[number[], string]>([
+  [[], 'The log does not establish which action, if any, caused it'],
+  [[1], 'Cause, at 1.000 s: c1 was killed'],
+  [[2, 1], 'Cause, at 2.000 s: c2 was killed. Contributing: c1 was killed'],
+  [[5, 1, 2, 3, 4], 'Contributing: c1 was killed; c2 was killed; c3 was killed; …'],
+])('describes the origins %j', (origins, ending) => {
+  expect(causeText(origins.map(kill)).replaceAll('\u00a0', ' ').slice(-ending.length)).toBe(ending);
 });
 
 it.each([

@@ -2,9 +2,8 @@
 import { formatMessage, type FieldsOf, type Section } from '../../i18n';
 import { list, type Entities } from '../state';
 import { taskName } from '../task_names';
-import { isOngoing, type Episode } from '.';
+import { isOngoing, originsOf, type Action, type Episode } from '.';
 
-type Action = NonNullable<Episode['cause']>;
 export type Blame = Pick<Episode, 'sustained_by' | 'is_recovering'> & {
   /** Null if it is unknown. Undefined if only the sustaining faults are to be named. */
   cause?: Episode['cause'] | undefined;
@@ -32,28 +31,19 @@ export function episodeTitle({ kind, reason, details, affected }: Episode, state
   return message('title', { what, how });
 }
 
-function actionText(code: string, { message: id, arguments: fields, at_us }: Action): string {
+export function actionText({ message: id, arguments: fields }: Action): string {
   const [section, ...rest] = id.split('-');
   const text = formatMessage(section as Section, rest.join('-'), fields).replace(/[.。]+$/, '');
-  const action = section === 'command' ? text.charAt(0).toUpperCase() + text.slice(1) : text;
-  return message(code, { action, at_us });
+  return section === 'command' ? text.charAt(0).toUpperCase() + text.slice(1) : text;
 }
 
-/** Name the cause, unless it has been repaired and other faults still sustain the episode. */
-export function causeText({
-  cause,
-  sustained_by = [],
-  is_recovering,
-  to_us,
-}: Blame & { to_us?: number | null }): string {
-  const others = sustained_by.filter(({ seq }) => seq !== cause?.seq);
-  const began = cause ? actionText('cause', cause) : message('cause-unknown');
-  if (others.length === 0 || (cause && is_recovering && !to_us)) return began;
-  const named = others.slice(-NAMED_MAX).map((action) => actionText('action-at', action));
-  if (others.length > NAMED_MAX) named.push(message('more-faults', { count: others.length - NAMED_MAX }));
-  const role =
-    cause === null ? 'active' : others.length < sustained_by.length ? 'also' : to_us ? 'later' : 'instead';
-  return message('sustained', { role, began, faults: named.join(message('semicolon')) });
+/** Name an incident's cause, and the faults that contributed. */
+export function causeText([first, ...rest]: readonly (Action | null)[]): string {
+  if (!first) return message('cause-unknown');
+  const named = rest.flatMap((action) => (action ? actionText(action) : []));
+  const others = [...named.slice(0, NAMED_MAX), ...(named.length > NAMED_MAX ? ['…'] : [])];
+  const action = message('origins', { cause: actionText(first), others: others.join(message('semicolon')) });
+  return message('cause', { action, at_us: first.at_us });
 }
 
 /** Return an episode's length and cost. */
@@ -69,5 +59,5 @@ export function episodeFacts(episode: Episode, nowUs: number): string {
 /** Describe an episode with its length, cost and cause. */
 export function episodeText(episode: Episode, nowUs: number): string {
   const facts = episodeFacts(episode, nowUs);
-  return message('text', { title: episodeTitle(episode), facts, cause: causeText(episode) });
+  return message('text', { title: episodeTitle(episode), facts, cause: causeText(originsOf(episode)) });
 }

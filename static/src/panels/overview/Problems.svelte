@@ -1,6 +1,6 @@
 <!--
 @component
-What is wrong at the cursor: one row for each cause, with its worst effect and one repair that this viewer may make. An explanation follows.
+What is wrong at the cursor: one row for each incident, with its worst effect and one repair that this viewer may make. An explanation follows.
 -->
 <script lang="ts">
   import { seconds } from '../../geometry/time_text';
@@ -36,7 +36,7 @@ What is wrong at the cursor: one row for each cause, with its worst effect and o
 
 <div tabindex="-1" bind:this={root}>
   <ul>
-    {#each current.causes.slice(0, ROWS_MAX) as { key, title, atUs, problems, blame, repairs, alarming } (key)}
+    {#each current.causes.slice(0, ROWS_MAX) as { key, title, atUs, problems, blame, details, repairs, alarming } (key)}
       {@const [lead] = problems}
       {@const offered = repairs.find(isOffered)}
       {@const episode = problems.find((one) => one.episode)?.episode}
@@ -57,6 +57,12 @@ What is wrong at the cursor: one row for each cause, with its worst effect and o
           </small>
         </p>
         <p class="effect">{effectOf(problems)} <small>{blame}</small></p>
+        {#if details.length > 0}
+          <details class="effect">
+            <summary>{formatMessage('episode', 'problem-details')}</summary>
+            {#each details as text (text)}<p>{text}</p>{/each}
+          </details>
+        {/if}
         <div class="buttons">
           {#if offered}
             <button class="button small" data-repair onclick={singleClick(() => repair(offered))}>
@@ -110,6 +116,12 @@ What is wrong at the cursor: one row for each cause, with its worst effect and o
   .effect {
     grid-column: 2 / -1;
     color: var(--ink-2);
+  }
+  summary {
+    width: fit-content;
+    color: var(--ink-3);
+    font-size: var(--t-minor);
+    cursor: pointer;
   }
   .effect small {
     display: block;

@@ -111,8 +111,16 @@ it('leaves out a count that is still growing', () => {
   expect(statusWith({}, [failing]).problems[0]!.facts).toBe('ongoing for 18 s');
 });
 
-it('lists an episode under its cause, not under an older fault that also sustains it', () => {
-  const [older, cause] = [action(1, 'node-killed'), action(2, 'node-killed')];
-  const [row] = causesOf([{ key: '1', title: 'A', repairs: [], cause, sustained_by: [older, cause] }]);
-  expect(row!.key).toBe('2000000 node-killed');
+it('lists the episodes of an incident under its cause, and the rest behind a click', () => {
+  const zone = { ...kill, message: 'episode-action-zone-failed', arguments: { zone: 'c', nodes: ['c1'] } };
+  const episodes = [
+    { ...waiting, cause: null, origins: [zone] },
+    { ...down, cause: action(6, 'kill-node', 5e6), origins: [zone, action(1, 'partition')] },
+  ];
+  const rows = causesOf(statusWith({ 'down/5': fault('down', zone, 'restart', RESTART) }, episodes).problems);
+  expect(rows.map(({ title, problems }) => [title, problems.length])).toEqual([['Zone c failed', 3]]);
+  expect(rows[0]!.details).toEqual([
+    'Job big waits for a node.',
+    expect.stringContaining('Zone c failed. Contributing: The network was partitioned'),
+  ]);
 });

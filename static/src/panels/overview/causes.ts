@@ -1,6 +1,7 @@
-/** Groups the problems into one row for each cause. Pure. */
+/** Gives each of the report's incidents, and each fault that has done no harm, one row. Pure. */
 import { formatMessage } from '../../i18n';
-import { causeText } from '../../model/report/text';
+import { originsOf, type Action } from '../../model/report';
+import { actionText, causeText } from '../../model/report/text';
 import { sentences, type Problem, type Repair } from './status';
 
 export interface Cause {
@@ -12,6 +13,8 @@ export interface Cause {
   problems: Problem[];
   /** The action that began it, if the title names no fault. */
   blame: string;
+  /** The other effects and the contributing faults, which a click reveals. */
+  details: string[];
   repairs: Repair[];
   alarming: boolean;
 }
@@ -19,15 +22,32 @@ export interface Cause {
 /** The most commands in a batch. */
 const REPAIRED_MAX = 100;
 const NAMED_MAX = 3;
+const DETAILS_MAX = 6;
 const isFault = ({ nodes }: Problem): boolean => nodes !== undefined;
 const commandsOf = ({ commands }: Repair): string[] => commands.map((one) => JSON.stringify(one));
 
-/** One action can begin several faults, as a drag across links does. An episode belongs to its cause while that sustains it, and then to the first action that does. */
-function keyOf({ key, cause, sustained_by }: Problem): string {
-  const action =
-    cause !== null &&
-    (sustained_by?.find(({ at_us }) => at_us === cause?.at_us) ?? sustained_by?.[0] ?? cause);
-  return action ? `${action.at_us} ${action.code}` : key;
+/** Return the cause of a problem's incident. The report names a fault's cause in the same way. */
+const originOf = ({ episode, cause }: Problem): Action | null | undefined =>
+  (episode && originsOf(episode)[0]) ?? cause;
+
+function keyOf(problem: Problem): string {
+  const origin = originOf(problem);
+  return origin ? `${origin.at_us} ${origin.code}` : problem.key;
+}
+
+/** Name a failed zone as such, until one of its nodes returns. */
+function titleOf({ title, nodes, cause }: Problem): string {
+  const isZone =
+    cause?.message === 'episode-action-zone-failed' && String(nodes) === String(cause.arguments.nodes);
+  return isZone ? actionText(cause) : title;
+}
+
+function detailsOf([lead, ...others]: readonly Problem[]): string[] {
+  const worst = others.find((one) => !isFault(one));
+  const titles = others.flatMap((one) => (one === worst ? [] : sentences(one.title)));
+  const origins = [lead!, ...others].map(({ episode }) => (episode ? originsOf(episode) : []));
+  const shared = origins.find(({ length }) => length > 1);
+  return [...[...new Set(titles)].slice(0, DETAILS_MAX), ...(shared ? [sentences(causeText(shared))] : [])];
 }
 
 export function labelOf({ name, commands }: Repair): string {
@@ -73,13 +93,14 @@ export function causesOf(problems: readonly Problem[]): Cause[] {
     groups.set(keyOf(problem), [...(groups.get(keyOf(problem)) ?? []), problem]);
   return [...groups].map(([key, group]) => {
     const lead = group.find(isFault) ?? group[0]!;
-    const { cause } = lead;
+    const [problems, origin] = [[lead, ...group.filter((one) => one !== lead)], originOf(lead)];
     return {
       key,
-      title: lead.title,
+      title: titleOf(lead),
       atUs: isFault(lead) ? lead.cause?.at_us : undefined,
-      problems: [lead, ...group.filter((one) => one !== lead)],
-      blame: isFault(lead) || cause === undefined ? '' : causeText({ cause }),
+      problems,
+      blame: isFault(lead) || origin === undefined ? '' : causeText([origin]),
+      details: detailsOf(problems),
       repairs: repairsOf(group),
       alarming: group.some(({ alarming }) => alarming),
     };

@@ -1,12 +1,13 @@
 <!--
 @component
-The lines of a run's summary. Each is a link to its moment.
+The incidents and the other lines of a run's summary, in order of time. Each is a link to its moment.
 -->
 <script lang="ts">
   import type { RunSummary } from '../../contract/rest.gen';
   import { instantText, ui } from '../../i18n';
   import WhatIfButton from '../../widgets/WhatIfButton.svelte';
   import { runUrl } from '../../wire/root';
+  import { rowsOf } from './outline';
 
   interface Props {
     run: string;
@@ -16,18 +17,16 @@ The lines of a run's summary. Each is a link to its moment.
 
   let { run, summary, onopen }: Props = $props();
   const omitted = $derived(summary.omitted + summary.omitted_episodes);
+  const rows = $derived(rowsOf(summary));
 </script>
 
 <ol aria-label={ui('runs-summary')}>
-  {#each summary.lines as { seq, at_us, kind, text, episode: number }, at (at)}
-    {@const episode = summary.episodes.find(
-      (one) => one.number === number || (kind === 'outage' && one.from_us === at_us),
-    )}
+  {#each rows as { seq, at_us, kind, text, episode }, at (at)}
     <li data-kind={kind}>
       <a href={runUrl(run, `?at=${seq}`)} onclick={(event) => onopen(event, run, seq)}>
         <time>{instantText(at_us)} s</time><i></i><span>{text}</span>
       </a>
-      {#if episode}<WhatIfButton {run} episode={episode.number} small />{/if}
+      {#if episode}<WhatIfButton {run} {episode} small />{/if}
     </li>
   {:else}
     <li>{ui('runs-summary-empty')}</li>
@@ -78,7 +77,7 @@ The lines of a run's summary. Each is a link to its moment.
   [data-kind='leader'] i {
     background: var(--accent);
   }
-  [data-kind='episode'] i {
+  [data-kind='incident'] i {
     border-radius: 0;
     background: var(--bad);
     rotate: 45deg;

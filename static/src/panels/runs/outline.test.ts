@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { ListedRun, RunSummary } from '../../contract/rest.gen';
-import { outcomeOf, titleOf } from './outline';
+import { outcomeOf, rowsOf, titleOf } from './outline';
 
 const RUN = { name: '', default_name: 'Explore', scenario: 'explore', origin_code: '' } as ListedRun;
 const episode = (kind: string, severity: string, fields = {}) => ({
@@ -59,3 +59,10 @@ it.each([
 ])('states the outcome "%s"', (text, tone, summary) =>
   expect(outcomeOf(summary, false)).toEqual({ text, tone }),
 );
+
+it('lists an incident in place of its episodes, after the action that caused it', () => {
+  const line = (at_us: number, text: string, episode?: number) => ({ at_us, text, episode });
+  const lines = [line(1, 'kill'), line(2, 'interrupted', 7), line(3, 'leader'), line(4, 'retried', 8)];
+  const rows = rowsOf(summaryOf({ lines, incidents: [{ ...line(1, 'incident'), effects: [[8, 7]] }] }));
+  expect(rows.map(({ text, episode }) => episode ?? text)).toEqual(['kill', 8, 'leader']);
+});

@@ -25,6 +25,19 @@ const worstOf = (episodes: readonly Episode[]): Episode | undefined =>
     (a, b) => SEVERITIES.indexOf(b.severity) - SEVERITIES.indexOf(a.severity) || costOf(b) - costOf(a),
   )[0];
 
+export interface Row extends Pick<RunSummary['lines'][number], 'seq' | 'at_us' | 'text'> {
+  kind: string;
+  /** The worst episode of an incident. */
+  episode?: number | undefined;
+}
+
+/** Return a summary's lines, with each incident in place of its episodes. It follows the lines of its instant. */
+export function rowsOf({ lines, incidents }: Pick<RunSummary, 'lines' | 'incidents'>): Row[] {
+  const others = lines.filter(({ episode }) => !episode).map((line) => ({ ...line, episode: undefined }));
+  const rows = incidents.map((one) => ({ ...one, kind: 'incident', episode: one.effects[0]?.[0] }));
+  return [...others, ...rows].sort((a, b) => a.at_us - b.at_us);
+}
+
 /** Return the name that the user gave a run, or else one after its worst episode or its tasks. */
 export function titleOf(run: ListedRun, summary: RunSummary | undefined): string {
   if (run.change && !run.name) return ui('runs-title-change', { change: run.change });

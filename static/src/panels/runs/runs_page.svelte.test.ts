@@ -187,12 +187,12 @@ it('links each line of a summary to its moment', async () => {
   const onopen = vi.fn((event: Event) => event.preventDefault());
   const { rerender } = await (
     await openPage()
-  ).show(SummaryLines, { run: 'a', onopen, summary: { lines: [], omitted: 0 } });
+  ).show(SummaryLines, { run: 'a', onopen, summary: { lines: [], incidents: [], omitted: 0 } });
   expect(shown()).toBe('Nothing has happened yet.');
   await rerender({
     summary: {
       lines: [{ seq: 4, at_us: 1_234_000, text: 's1 crashed' }],
-      episodes: [],
+      incidents: [],
       omitted: 1,
       omitted_episodes: 1,
     },

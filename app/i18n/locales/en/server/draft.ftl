@@ -4,7 +4,6 @@ draft-sentence = { $text }.{ " " }
 draft-and = { $first }, and { $last }
 draft-untitled = My talk
 draft-title-several = { $heading }, and other failures
-draft-episode = From the report: { $text }
 
 ## The opening and the closing
 
@@ -26,10 +25,18 @@ draft-compute = Kubernetes runs programs in pods, and has { $count } compute { $
    *[other] nodes
   } for them
 draft-note-compute = Each bar is one machine's capacity, and each block in it is a pod
+draft-heading-traffic = The work
+draft-traffic = Clients keep writing keys such as bg1{ $count ->
+    [0] { "" }
+    [one] , and submitting short tasks to the compute node
+   *[other] , and submitting short tasks to the { $count } compute nodes
+  }
+draft-note-traffic = This background work shows what each failure does to the cluster's users
 draft-leader = { $node } is the leader
 draft-heading-earlier = Earlier faults
 draft-heading-end = The outcome
 draft-end = This is where the story ends
+draft-note-next = Ask the audience what they expect to happen next
 draft-note-end = Ask the audience what they would change in this design
 draft-continues = The run continues after this step
 draft-totals = In all, this run had { $costs }
@@ -53,6 +60,9 @@ draft-heading-down = { $role ->
    *[other] A node crashes
   }
 draft-note-down = A crashed node loses its memory and keeps its disk. Nobody tells the others: they can only notice its silence
+draft-heading-zone = Zone { $zone } fails
+draft-zone = Zone { $zone } fails, and { $nodes } crash with it
+draft-note-zone = The machines of a zone share power and a network, so they can fail together
 draft-heading-paused = { $role ->
     [leader] The leader freezes
     [storage] A replica freezes
@@ -189,12 +199,6 @@ draft-pod-deleted = We ask Kubernetes to delete { $is_task ->
    *[no] pod
   } { $letter }, on { $node }
 draft-note-pod-deleted = Deleting a pod does not change how many its owner wants
-draft-heading-machine-added = One more machine
-draft-machine-added = The new node { $node } joins the cluster
-draft-note-machine-added = Running pods do not move to a new node by themselves
-draft-heading-machine-removed = One machine fewer
-draft-machine-removed = The node { $node } has been taken out of the cluster
-draft-note-machine-removed = The remaining nodes must do its work
 draft-heading-event-no-result = No result
 draft-note-event-no-result = A client knows only what the cluster has answered
 
@@ -221,9 +225,6 @@ draft-sole-leader = { $former } { $count ->
    *[other] have
   } stepped down, which leaves { $node } as the only leader
 draft-note-sole-leader = A former leader takes over its successor's log, in place of any entries that it could not commit
-draft-heading-members = New membership
-draft-members = The members are now { $members }, and a write needs { $q2 }
-draft-note-members = A change of the members is itself an entry in the log
 draft-heading-chosen = A value is chosen
 draft-chosen = A quorum accepted “{ $value }” in ballot { $ballot }, so it is chosen
 draft-note-chosen = Every later proposal must carry the same value
@@ -271,14 +272,6 @@ draft-served = With { $count } { $count ->
    *[other] pods
   } serving, every request to { $service } now succeeds
 draft-note-served = The figures cover the last five seconds, and the chart shows what came before
-draft-heading-service = The Service changes
-draft-service = We { $what ->
-    [deleted] delete
-    [created] recreate
-    [selector] change the selector of
-   *[ports] change the ports of
-  } Service { $service }
-draft-note-service = A Service finds its pods by their labels, and sends requests to their target port
 draft-heading-slow = Users wait
 draft-slow = Requests to { $service } pile up in the queues, so answers take longer
 draft-note-slow = A pod answers one request at a time. An overload shows first as delay, and only later as errors
@@ -328,9 +321,6 @@ draft-heading-rollout = A rollout begins
 draft-rollout = We ask { $kind } { $name } to replace its pods with { $what ->
     [image] ones that run { $images }
     [hook] ones that have a preStop hook
-    [resources] ones that have different resources
-    [probes] ones that have different probes
-    [environment] ones that have a different environment
    *[other] a new revision
   }
 draft-note-rollout = A rolling update replaces a few pods at a time, and goes on only as the new ones become ready
@@ -359,8 +349,14 @@ draft-note-task-started = A task says how much CPU it needs, and the scheduler c
 draft-heading-job-started = Tasks run
 draft-job-started = We have submitted a batch of tasks, and work is under way on { $nodes }
 draft-note-job-started = The scheduler places each task on a node with room for it. Any others wait in the queue
-draft-heading-task-restarted = The task starts over
-draft-task-restarted = Kubernetes runs task { $letter } again from the beginning, on { $node }
+draft-heading-task-restarted = { $count ->
+    [one] The task starts
+   *[other] { $count } tasks start
+  } over
+draft-task-restarted = Kubernetes schedules { $count ->
+    [one] task { $letter }
+   *[other] { $count } tasks
+  } again, to run from the beginning
 draft-note-task-restarted = A new attempt keeps nothing of the earlier one, so a task must be safe to run twice
 draft-heading-task-complete = The task is done
 draft-task-complete = Task { $task } finishes, and Kubernetes records its success

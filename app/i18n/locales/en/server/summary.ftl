@@ -191,3 +191,17 @@ summary-topic-overloaded = Overloaded leader
 summary-topic-leader = Leader
 summary-topic-follower = Follower
 summary-topic-compute = Compute node
+
+## Incidents
+
+summary-incident-label = Incident
+summary-incident = { $cause }. Effect: { $effects }
+summary-incident-unexplained = No known cause
+summary-incident-effect = { $title }{ OPTIONAL($facts, before: " (", after: ")") }{ $more ->
+    [0] { "" }
+   *[other] , and { $more } more like it
+  }
+summary-incident-reruns = { $count } { $count ->
+    [one] task
+   *[other] tasks
+  } started over

@@ -4,7 +4,6 @@ draft-sentence = { $text }。
 draft-and = { $first }，{ $last }
 draft-untitled = 我的演示
 draft-title-several = { $heading }及其他故障
-draft-episode = 报告记录：{ $text }
 
 ## The opening and the closing
 
@@ -20,10 +19,17 @@ draft-note-acceptors = 目标是就一个值达成一致
 draft-heading-compute = 计算节点
 draft-compute = Kubernetes 用 Pod 运行程序，共有 { $count } 个计算节点可用
 draft-note-compute = 每个长条代表一台机器的容量，里面的方块是 Pod
+draft-heading-traffic = 负载
+draft-traffic = 客户端不断写入 bg1 等键{ $count ->
+    [0] { "" }
+   *[other] ，并向 { $count } 个计算节点提交短任务
+  }
+draft-note-traffic = 这些后台负载能显示每次故障对集群用户的影响
 draft-leader = { $node } 是领导者
 draft-heading-earlier = 已有的故障
 draft-heading-end = 结果
 draft-end = 演示到此结束
+draft-note-next = 请听众猜一猜接下来会发生什么
 draft-note-end = 可以请听众想一想：这个设计还能怎样改进
 draft-continues = 这一步之后，运行仍在继续
 draft-totals = 这次运行总计：{ $costs }
@@ -47,6 +53,9 @@ draft-heading-down = { $role ->
    *[other] 节点
   }宕机
 draft-note-down = 宕机的节点会丢失内存，但磁盘还在。没有人通知其他节点，它们只能发现它不再响应
+draft-heading-zone = 可用区 { $zone } 宕机
+draft-zone = 可用区 { $zone } 宕机，{ $nodes } 随之停止
+draft-note-zone = 同一可用区的机器共用电源和网络，因此可能同时故障
 draft-heading-paused = { $role ->
     [leader] 领导者
     [storage] 副本
@@ -169,12 +178,6 @@ draft-pod-deleted = 我们请 Kubernetes 删除 { $node } 上{ $is_task ->
    *[no] 的 Pod { $letter }
   }
 draft-note-pod-deleted = 删除 Pod 不会改变其所有者期望的数量
-draft-heading-machine-added = 增加机器
-draft-machine-added = 新节点 { $node } 加入集群
-draft-note-machine-added = 运行中的 Pod 不会自行迁移到新节点
-draft-heading-machine-removed = 减少机器
-draft-machine-removed = 节点 { $node } 已从集群中移除
-draft-note-machine-removed = 它的工作要由其余节点承担
 draft-heading-event-no-result = 没有结果
 draft-note-event-no-result = 客户端只知道集群答复过的内容
 
@@ -195,9 +198,6 @@ draft-note-rival = 只有得到法定人数支持的领导者才能提交，另�
 draft-heading-sole-leader = 恢复为一个领导者
 draft-sole-leader = { $former } 已卸任，{ $node } 成为唯一的领导者
 draft-note-sole-leader = 旧领导者会采用继任者的日志，替换掉自己未能提交的条目
-draft-heading-members = 成员变更
-draft-members = 现在的成员是 { $members }，写入需要其中 { $q2 } 个接受
-draft-note-members = 成员变更本身也是日志里的一个条目
 draft-heading-chosen = 值被选定
 draft-chosen = 法定人数以提案编号 { $ballot } 接受了“{ $value }”，该值已被选定
 draft-note-chosen = 此后的提案都必须使用同一个值
@@ -236,14 +236,6 @@ draft-note-website = 每个长条是一台机器，里面的方块是 Pod。负�
 draft-heading-served = 网站恢复
 draft-served = 现在有 { $count } 个 Pod 提供服务，发往 { $service } 的请求全部成功
 draft-note-served = 数字统计的是最近五秒，图表里还能看到此前的情况
-draft-heading-service = Service 变更
-draft-service = 我们{ $what ->
-    [deleted] 删除 Service { $service }
-    [created] 重新创建 Service { $service }
-    [selector] 修改 Service { $service } 的选择算符
-   *[ports] 修改 Service { $service } 的端口
-  }
-draft-note-service = Service 按标签找到 Pod，再把请求发往它们的目标端口
 draft-heading-slow = 用户在等待
 draft-slow = 发往 { $service } 的请求在队列里积压，应答越来越慢
 draft-note-slow = Pod 一次只处理一个请求。过载首先表现为延迟，之后才是错误
@@ -281,9 +273,6 @@ draft-heading-rollout = 开始滚动更新
 draft-rollout = 我们让 { $kind } { $name } 把 Pod 换成{ $what ->
     [image] 运行 { $images } 的新版本
     [hook] 带有 preStop 钩子的新版本
-    [resources] 调整了资源的新版本
-    [probes] 调整了探针的新版本
-    [environment] 调整了环境变量的新版本
    *[other] 新的修订版本
   }
 draft-note-rollout = 滚动更新每次只替换少量 Pod，新的 Pod 就绪后才会继续
@@ -309,8 +298,14 @@ draft-note-task-started = 任务只说明需要多少 CPU，由调度器选择�
 draft-heading-job-started = 多个任务运行
 draft-job-started = 我们提交了一批任务，已有任务在 { $nodes } 上运行
 draft-note-job-started = 调度器把每个任务放到放得下的节点上，其余的在队列里等待
-draft-heading-task-restarted = 任务重新开始
-draft-task-restarted = Kubernetes 在 { $node } 上从头重新运行任务 { $letter }
+draft-heading-task-restarted = { $count ->
+    [1] 任务
+   *[other] { $count } 个任务
+  }重新开始
+draft-task-restarted = Kubernetes 重新调度{ $count ->
+    [1] 任务 { $letter }
+   *[other] { " " }{ $count } 个任务
+  }，从头运行
 draft-note-task-restarted = 新的尝试不会保留上一次的进度，所以任务必须能安全地重复运行
 draft-heading-task-complete = 任务完成
 draft-task-complete = 任务 { $task } 运行结束，Kubernetes 记录了它的成功

@@ -152,3 +152,14 @@ summary-topic-overloaded = 领导者过载
 summary-topic-leader = 领导者
 summary-topic-follower = 跟随者
 summary-topic-compute = 计算节点
+
+## Incidents
+
+summary-incident-label = 事故
+summary-incident = { $cause }。影响：{ $effects }
+summary-incident-unexplained = 原因未知
+summary-incident-effect = { $title }{ OPTIONAL($facts, before: "（", after: "）") }{ $more ->
+    [0] { "" }
+   *[other] ，另有 { $more } 个同类问题
+  }
+summary-incident-reruns = { $count } 个任务重新开始

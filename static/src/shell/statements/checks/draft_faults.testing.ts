@@ -86,6 +86,11 @@ export const DRAFT_FAULT_CHECKS: Checks = {
   'draft-heading-repair': (_, _log, shown) => ended(shown).length > 0,
 
   'draft-onset-down': stoppedAs('down'),
+  'draft-zone': ({ zone, nodes }, log) =>
+    nodes.every((node: string) => log.get('node', node).zone === zone) &&
+    [...log.nodes('storage'), ...log.nodes('compute')].every(
+      (node) => log.get('node', node).zone !== zone || log.get('node', node).state === 'down',
+    ),
   'draft-onset-paused': stoppedAs('paused'),
   'draft-onset-majority': ({ leader }, log) =>
     log.faults('majority').some(({ detail }) => detail.leader === leader),

@@ -35,6 +35,10 @@ const podsOn = (log: LogReading, node: string): string[] =>
 const recently = (events: LogEvent[], log: LogReading, service: string, spanUs: number): LogEvent[] =>
   events.filter((event) => event.service === service && event.atUs > log.nowUs - spanUs);
 
+/** Return the pods that a Job has created in place of another. */
+const laterAttempts = (log: LogReading): string[] =>
+  [...log.kind('task-number')].flatMap(([pod, { attempt }]) => (attempt > 1 ? pod : []));
+
 const isServed: Check = ({ service, count }, log) =>
   count === log.get('traffic', service).endpoints.length &&
   recently(failedRequests(log), log, service, 5e6).length === 0 &&
@@ -45,22 +49,9 @@ const hasLoad: Check = ({ service, ...fields }, log) =>
     (name) => !(name in fields) || fields[name] === log.get('traffic', service)[name],
   );
 
-const DIFFERENCES: Record<string, RegExp> = {
-  image: /^image$/,
-  resources: /^resources$/,
-  probes: /Probe$/,
-  environment: /^env/,
-};
-
 /** Return the part of a workload's template that a rollout is said to change. */
 const partOf = ({ spec: { template } }: Loose, what: string): string =>
-  JSON.stringify(
-    what === 'other' || what === 'hook'
-      ? template
-      : template.spec.containers
-          .flatMap(Object.entries)
-          .filter(([name]: [string]) => DIFFERENCES[what]!.test(name)),
-  );
+  JSON.stringify(what === 'image' ? template.spec.containers.map(({ image }: Loose) => image) : template);
 
 const isUsersTask = (log: LogReading, job: string, task: string): boolean =>
   !job.includes('synod-bg-') && sameSet(tasksOf(log, job), [task]);
@@ -68,6 +59,8 @@ const isUsersTask = (log: LogReading, job: string, task: string): boolean =>
 const hasHook = ({ spec }: Loose): boolean => JSON.stringify(spec.template).includes('preStop');
 
 export const DRAFT_WORKLOAD_CHECKS: Checks = {
+  'draft-traffic': ({ count }, log) =>
+    count === log.nodes('compute').length && log.get('background', 'background').on === true,
   'draft-compute': ({ count }, log) => count === log.nodes('compute').length,
   'draft-pod-deleted': ({ node }, log, shown) =>
     inStep(log, shown, 'command-taken').some(
@@ -79,8 +72,6 @@ export const DRAFT_WORKLOAD_CHECKS: Checks = {
     log
       .events('manifest-submitted')
       .some((event) => String(event.objects).replaceAll('/', ' ') === String(objects)),
-  'draft-machine-added': happened('machine-added'),
-  'draft-machine-removed': happened('machine-removed'),
   'draft-rejected': ({ why }, log, shown) =>
     ['client-answered', 'object-applied']
       .flatMap((tag) => inStep(log, shown, tag))
@@ -90,7 +81,10 @@ export const DRAFT_WORKLOAD_CHECKS: Checks = {
   'draft-job-started': ({ nodes }, log) =>
     nodes.every((node: string) => podsOn(log, node).some((pod) => ownerOf(log, pod).kind === 'Job')),
   'draft-task-started': (fields, log) => !runningPod(log, fields)!.includes('synod-bg-'),
-  'draft-task-restarted': (fields, log) => log.get('task-number', runningPod(log, fields)!).attempt > 1,
+  'draft-heading-task-restarted': ({ count }, log, shown) =>
+    shown.data.captionCodes.includes('draft-task-restarted') && count <= laterAttempts(log).length,
+  'draft-task-restarted': ({ count, letter }, log) =>
+    count <= laterAttempts(log).length && laterAttempts(log).some((pod) => letterOf(log, pod) === letter),
   'draft-replaced': (fields, log) =>
     runningPod(log, fields) !== undefined &&
     log
@@ -145,8 +139,6 @@ export const DRAFT_WORKLOAD_CHECKS: Checks = {
   'draft-served': isServed,
   'draft-slow': ({ service }, log) =>
     Object.values<number>(log.get('traffic', service).queues).some((size) => size >= 10),
-  'draft-service': ({ service, what }, log) =>
-    what === 'deleted' ? !log.kind('Service').has(service) : versionsOf(log, 'Service', service).length > 1,
   'draft-load-started': hasLoad,
   'draft-load-raised': hasLoad,
   'draft-load-lowered': hasLoad,

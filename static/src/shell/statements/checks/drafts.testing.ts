@@ -83,7 +83,6 @@ const hadNoOutage = ({ data }: Shown): boolean => data.page.outages.length === 0
 export const DRAFT_CHECKS: Checks = {
   'draft-storage': ({ count, q2 }, log) => count === log.members.length && q2 === log.majority,
   'draft-leader': ({ node }, log) => node === log.leader,
-  'draft-members': ({ members, q2 }, log) => sameSet(members, log.members) && q2 === log.majority,
   'draft-campaign': ({ node }, log, { data }) =>
     log.isUp(node) &&
     [...log.kind('message').values()].some(
@@ -110,9 +109,6 @@ export const DRAFT_CHECKS: Checks = {
   'draft-operation-absent': ended('ok', (event) => valueRead(event) === null),
 
   'draft-leaderless': ({ has_quorum }, log) => log.leader === '' && has_quorum === log.hasQuorum,
-  'draft-episode': ({ text }, _, { data }) =>
-    data.final.episodes.some((episode: Loose) => episode.text === text),
-
   'draft-end': (_, log, { data }) => data.final.lastCommandUs <= log.nowUs,
   'draft-remaining': (_, _log, shown) => ongoingEpisodes(shown).length + shown.data.page.faults.length > 0,
   'draft-remaining-faults': (_, _log, { data }) => data.page.faults.length > 1,
@@ -172,7 +168,9 @@ export const DRAFT_RELATIONS: Relations = {
   }),
   'a draft does not tell routine traffic': forEach(
     'draft',
-    ({ text }) => !/Traffic was turned|\bbg\d|synod-bg/.test(text),
+    (shown) =>
+      says(shown, /draft-traffic/) ||
+      !/Traffic was turned|\bbg\d(?!=\S+ was overwritten)|synod-bg/.test(shown.text),
   ),
   'the last step says if a fault or an outage remains': forEach('draft', (shown) => {
     const isWrong =
@@ -180,9 +178,13 @@ export const DRAFT_RELATIONS: Relations = {
       ongoingEpisodes(shown).some(({ severity }) => severity === 'outage');
     return !shown.data.isClosing || !isWrong || says(shown, /draft-remaining/);
   }),
-  "a draft's title is a step's heading, unless nothing was harmed": forEach('title', (shown) =>
-    says(shown, /untitled/)
-      ? episodesOf(shown).every(({ severity }) => severity === 'warning')
-      : shown.data.headings.some((heading: string) => shown.text.startsWith(heading)),
+  "a draft's title is a step's heading or an episode's name, unless nothing was harmed": forEach(
+    'title',
+    (shown) =>
+      says(shown, /untitled/)
+        ? episodesOf(shown).every(({ severity }) => severity === 'warning')
+        : [...shown.data.headings, ...episodesOf(shown).map(({ name }) => name)].some((heading: string) =>
+            shown.text.startsWith(heading),
+          ),
   ),
 };

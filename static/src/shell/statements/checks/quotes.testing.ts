@@ -80,6 +80,17 @@ const isOnItsLink: Condition = ({ src, dst }, { message }, log) =>
   !src ||
   log.events('message-sent').some((sent) => sent.id === message && sent.src === src && sent.dst === dst);
 
+/** Return the check that commands of one type named all these nodes at one instant. */
+const cameTogether =
+  (type: string): Check =>
+  ({ nodes }, log, shown) => {
+    const commands = commandsFor(type, log, shown);
+    const names = (at: LogEvent): string[] =>
+      commands.flatMap(({ atUs, node, src, dst }) => (atUs === at.atUs ? [node, src, dst] : []));
+    const named = namesIn(nodes);
+    return named.length > 1 && commands.some((at) => named.every((node) => names(at).includes(node)));
+  };
+
 const DERIVED_ACTIONS: Checks = {
   'node-crashed': isCrash,
   'selected-messages': ({ type }, log, shown) =>
@@ -91,11 +102,15 @@ const DERIVED_ACTIONS: Checks = {
     tasks.every((task: string) => (kind === 'Pod' ? [letterOf(log, key)] : tasksOf(log, key)).includes(task)),
   ),
   'api-request': quotesEvent('write-requested', ({ name }, { key }) => key.endsWith(name)),
-  'nodes-killed': ({ nodes }, log) => {
-    const kills = log.events('node-killed');
-    const wereKilledAt = ({ atUs }: LogEvent) =>
-      namesIn(nodes).every((node) => kills.some((kill) => kill.node === node && kill.atUs === atUs));
-    return namesIn(nodes).length > 1 && kills.some(wereKilledAt);
+  'nodes-killed': cameTogether('kill-node'),
+  'nodes-paused': cameTogether('pause-node'),
+  'links-cut': cameTogether('cut-link'),
+  'zone-failed': ({ zone }, log, shown) => {
+    const kills = commandsFor('kill-node', log, shown);
+    const inZone = [...log.kind('node')].filter(
+      ([, node]) => node.zone === zone && ['storage', 'compute'].includes(node.role),
+    );
+    return inZone.every(([name]) => kills.some(({ node }) => node === name));
   },
   'work-raised': ({ work_ms, rate }, log, shown) =>
     commandsFor('set-requests', log, shown).some((command, index, commands) => {

@@ -54,7 +54,7 @@ export const NARRATIVE_STORIES: Record<string, Story> = {
       [8, HEAL],
     ],
   },
-  'a draft tells failed operations and a new membership': {
+  'a draft tells failed operations and a removed replica': {
     steps: [
       [2, { type: 'get-key', client: 'w1', key: 'absent' }],
       [2, { type: 'compare-and-set', client: 'w1', key: 'x', expected: '5', value: '6' }],
@@ -111,6 +111,12 @@ export const NARRATIVE_STORIES: Record<string, Story> = {
       [8, { ...TASK, count: 2, duration_ms: 2000 }],
       [3, ...on('kill', 'api1'), ...on('pause', 's4'), { type: 'isolate-node', node: 's5' }],
       [2, HEAL],
+    ],
+  },
+  'a failed zone is one incident': {
+    steps: [
+      [10, { type: 'set-background', on: true }],
+      [30, ...on('kill', 's4', 's5', 'c5', 'c6')],
     ],
   },
   'a draft tells a deleted pod': {

@@ -1,5 +1,5 @@
 /** What the server says about a finished run: its summary, its default name and the draft of a talk. */
-import { reportOf, type Episode } from '../../../model/report';
+import { originsOf, reportOf, type Episode } from '../../../model/report';
 import { formatMessage } from '../../../i18n';
 import { causeText, episodeText, episodeTitle } from '../../../model/report/text';
 import type { SimulatedRun } from '../../simulator.testing';
@@ -7,6 +7,7 @@ import type { Statement } from '../checks/check.testing';
 import { DRAFT_FAULT_CHECKS, DRAFT_FAULT_RELATIONS } from '../checks/draft_faults.testing';
 import { DRAFT_WORKLOAD_CHECKS } from '../checks/draft_workloads.testing';
 import { belongsToCaption, DRAFT_CHECKS, DRAFT_RELATIONS, wasCommanded } from '../checks/drafts.testing';
+import { INCIDENT_CHECKS, INCIDENT_RELATIONS } from '../checks/incidents.testing';
 import type { Loose } from '../checks/log.testing';
 import { namesFirstCommand, SUMMARY_CHECKS, SUMMARY_RELATIONS } from '../checks/summary.testing';
 import { statementsIn } from '../recorder.testing';
@@ -20,7 +21,7 @@ interface Traced<T> {
 
 /** See tests/support/narratives.py. */
 interface Narration {
-  summary: Traced<{ headline: string; lines: Loose[]; episodes: Episode[] }>;
+  summary: Traced<{ headline: string; lines: Loose[]; episodes: Episode[]; incidents: Loose[] }>;
   talk: Traced<{
     title: string;
     steps: { at_us: number; caption: string; heading: string; notes: string }[];
@@ -42,7 +43,7 @@ const OVERLAP_US = 4e6;
 const TOPIC_HEADINGS = `end earlier violation event-decree event-no-result action-request action-other action-tasks
   action-computation action-key action-forge action-message action-rate action-leadership action-disk action-clock
   action-requests`;
-const GENERAL_NOTES = `end violation event-decree event-no-result action-request down paused isolate partition cut cordoned
+const GENERAL_NOTES = `next end violation event-decree event-no-result action-request down paused isolate partition cut cordoned
   quorum-lost healed back repair episode-requests-failing episode-crash-loop episode-rollout-stalled
   episode-task-unschedulable episode-write-overwritten`;
 
@@ -56,7 +57,7 @@ async function pageAt({ timeline, verdicts }: SimulatedRun, atUs: number): Promi
       ...episode,
       name: formatMessage('episode', `name-${episode.kind}`),
       title: episodeTitle(episode),
-      began: causeText({ ...episode, sustained_by: [] }),
+      began: causeText(originsOf(episode).slice(0, 1)),
     })),
     faults: [...timeline.state.kind('problem').values()].flatMap((problem) =>
       problem.kind === 'episode' ? [] : { ...problem },
@@ -95,7 +96,7 @@ function itemsOfStep(talk: Traced<unknown>, data: Loose): Reading[] {
 
 async function readAtEnd(run: SimulatedRun): Promise<(Reading & { atUs: number })[]> {
   const { summary, talk, name } = await run.call<Narration>('narratives.narrate');
-  const [{ headUs }, { steps, title }, { headline, lines, episodes }] = [
+  const [{ headUs }, { steps, title }, { headline, lines, episodes, incidents }] = [
     run.timeline,
     talk.result,
     summary.result,
@@ -121,6 +122,7 @@ async function readAtEnd(run: SimulatedRun): Promise<(Reading & { atUs: number }
     itemOf('name', name.result, name, {}),
     itemOf('title', title, talk, { page, headings: steps.map(({ heading }) => heading) }),
     itemOf('headline', headline, summary, { page, final, summary: summary.result, wordings }),
+    ...incidents.map((incident) => itemOf('incident', incident.text, summary, { incident, final })),
     ...lines.flatMap((line) =>
       'episode' in line ? [] : itemOf('summary', line.text, summary, { page, line }),
     ),
@@ -131,7 +133,13 @@ async function readAtEnd(run: SimulatedRun): Promise<(Reading & { atUs: number }
 export const narratives: Topic = {
   readAtEnd,
   covers: RegExp(`^(?!${NOT_IN_STORIES.join('|')})${OWN.source}`),
-  checks: { ...SUMMARY_CHECKS, ...DRAFT_CHECKS, ...DRAFT_FAULT_CHECKS, ...DRAFT_WORKLOAD_CHECKS },
+  checks: {
+    ...SUMMARY_CHECKS,
+    ...INCIDENT_CHECKS,
+    ...DRAFT_CHECKS,
+    ...DRAFT_FAULT_CHECKS,
+    ...DRAFT_WORKLOAD_CHECKS,
+  },
   families: [
     [/^runname-command-/, namesFirstCommand],
     [/^draft-(heading|note)-/, belongsToCaption],
@@ -139,6 +147,8 @@ export const narratives: Topic = {
   ],
   labels: [
     'summary-then',
+    'summary-incident',
+    'summary-incident-label',
     'summary-downtime',
     'draft-sentence',
     'draft-untitled',
@@ -152,6 +162,6 @@ export const narratives: Topic = {
     'runname-with-id',
     'runname-quoted',
   ],
-  relations: { ...SUMMARY_RELATIONS, ...DRAFT_RELATIONS, ...DRAFT_FAULT_RELATIONS },
+  relations: { ...SUMMARY_RELATIONS, ...INCIDENT_RELATIONS, ...DRAFT_RELATIONS, ...DRAFT_FAULT_RELATIONS },
   stories: NARRATIVE_STORIES,
 };

@@ -70,6 +70,11 @@ export const status: Topic = {
         const text = [problem.title, problem.facts, problem.note].filter(Boolean).join(' | ');
         items.push({ place: 'problem', subject: row.key, text, data: problem });
       }
+      // The other titles of a row are those of its problems.
+      const origins = [row.title, ...row.details].filter((text) =>
+        row.problems.every(({ title }) => !text.startsWith(title.replace(/\.$/, ''))),
+      );
+      items.push(...origins.map((text) => ({ place: 'origins', subject: row.key, text, data: row })));
       items.push({
         place: 'blame',
         subject: row.key,
@@ -94,7 +99,14 @@ export const status: Topic = {
   families: QUORUM_FAMILIES,
   covers:
     /^(ui-problem-|episode-cost-(?!failed|unanswered-api)|episode-fault-(?!nemesis)|ui-health-(?!no-proposer|no-ready-pod|tolerates))/,
-  labels: ['ui-slot-title', 'ui-health-separator', 'episode-comma', 'episode-semicolon', 'episode-title'],
+  labels: [
+    'ui-slot-title',
+    'ui-health-separator',
+    'episode-comma',
+    'episode-semicolon',
+    'episode-title',
+    'episode-origins',
+  ],
   stories: CONSENSUS_STORIES,
   relations: { ...QUORUM_RELATIONS, ...PROBLEM_RELATIONS, ...TIMELINE_RELATIONS },
 };

@@ -1,0 +1,92 @@
+"""Group episodes into incidents: one for each cause, with its effects."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+
+from app.vocabulary.background import is_background_name
+from app.world.report.model import Cost, Episode, Incident
+
+COSTS = {
+    "requests-failing": "failed_requests",
+    "unanswered": "unanswered_operations",
+    "stale-read": "stale_reads",
+    "write-overwritten": "overwritten_writes",
+    "forgery-accepted": "accepted_forgeries",
+    "task-failed": "failed_tasks",
+    "job-failed": "unfinished_jobs",
+    "task-rerun": "rerun_tasks",
+}
+"""The kinds that are measured by a cost. The others are measured by their length."""
+_SEVERITIES = ("warning", "error", "outage")
+
+
+def is_routine(episode: Episode) -> bool:
+    """Return whether an episode concerns only tasks of the background traffic, which differ from seed to seed."""
+    names = [name.partition("/")[2] for name in episode.affected if name.startswith(("Job/", "Pod/"))]
+    return bool(names) and all(map(is_background_name, names))
+
+
+def ranked(episodes: Iterable[Episode], until_us: int) -> list[Episode]:
+    """Sort episodes, the worst first. A cause comes before its effects, which last a little longer."""
+
+    def weight(one: Episode) -> tuple[int, ...]:
+        length_us = (until_us if one.to_us is None else one.to_us) - one.from_us
+        is_cause = one.kind not in COSTS if one.severity == "outage" else one.kind in COSTS
+        severity = _SEVERITIES.index(one.severity)
+        return (
+            one.kind == "forgery-accepted",
+            not is_routine(one),
+            severity,
+            one.to_us is None,
+            is_cause,
+            one.kind == "job-failed",
+            length_us * (2 if one.kind == "no-quorum" else 1),
+        )
+
+    return sorted((one for one in episodes if one.from_us <= until_us), key=weight, reverse=True)
+
+
+def cause_key(episode: Episode) -> int | str:
+    """Return what the episodes of one incident share. Without a cause, that is their object, or being about tasks."""
+    if cause := next(iter(episode.origins), None):
+        return f"{cause.code} {cause.at_us}" if "node" in cause.arguments else cause.seq
+    name = next((name for name in episode.affected if "/" in name), "")
+    return "tasks" if name.startswith(("Job/", "Pod/")) else name.partition("/")[2]
+
+
+def incidents_of(episodes: Iterable[Episode], until_us: int) -> list[Incident]:
+    """Return the incidents, the worst first."""
+    groups: dict[int | str, list[Episode]] = {}
+    for episode in ranked(episodes, until_us):
+        groups.setdefault(cause_key(episode), []).append(episode)
+    return [_incident(group) for group in groups.values()]
+
+
+def cost_of(episodes: list[Episode]) -> dict[str, int]:
+    """Add up the failures. Downtimes can overlap, so they are left out."""
+    totals = {name: sum(getattr(one.cost, name) for one in episodes) for name in Cost.__struct_fields__}
+    return {name: count for name, count in totals.items() if count and name != "downtime_us"}
+
+
+def restarted_tasks(episodes: list[Episode]) -> int:
+    """Count the tasks that an incident made start over. A task that fails by itself does so again and again."""
+    fails_by_itself = any(
+        one.kind == "task-failed" and one.reason in ("exit-code", "status") for one in episodes
+    )
+    return 0 if fails_by_itself else sum(one.cost.rerun_tasks for one in episodes)
+
+
+def _incident(episodes: list[Episode]) -> Incident:
+    """A task that starts over was also interrupted, and waited. Those episodes are part of that one effect."""
+    has_reruns = restarted_tasks(episodes) > 0
+    effects: dict[str, list[int]] = {}
+    for one in episodes:
+        is_retry = has_reruns and one.kind.startswith("task-") and one.to_us is not None
+        effects.setdefault("task-rerun" if is_retry else one.kind, []).append(one.number)
+    cause, first = next(iter(episodes[0].origins), None), min(episodes, key=lambda one: one.from_us)
+    others = {action.seq: action for one in episodes for action in one.origins[1:]}
+    seq, at_us = (cause.seq, cause.at_us) if cause else (first.seq, first.from_us)
+    return Incident(
+        seq, at_us, cause, [others[key] for key in sorted(others)], [*effects.values()], cost_of(episodes)
+    )

@@ -1,0 +1,145 @@
+"""An incident has one cause. Repeating a run without that action removes its harm, or some of it."""
+
+from collections import Counter
+
+import pytest
+
+from app.experiments.repeat.remedy_list import describe_list
+from app.i18n.language import use_locale
+from tests.support.overlapping_faults import replayed, story
+from tests.support.repetition import WhatIf, kill, scripted
+from tests.support.seeds import wide
+from tests.support.web_service import deployment, manifest, service
+
+ZONE_C = ["s4", "s5", "c5", "c6"]
+TRAFFIC = 5, "set-background", {"on": True}
+ONE_CORE = {"resources": {"limits": {"cpu": "1"}}}
+COSTS = ("failed_requests", "unanswered_operations", "failed_tasks", "rerun_tasks", "overwritten_writes")
+
+
+def requests(at_s, **settings):
+    return at_s, "set-requests", {"service": "web", **settings}
+
+
+def web_node(run):
+    return next(pod["spec"]["nodeName"] for key, pod in run.picture["Pod"].items() if "/web-" in key)
+
+
+def texts(run):
+    return [incident["text"] for incident in run.summary["incidents"]]
+
+
+def listed(what_if):
+    return describe_list(what_if.question, what_if.baseline, [])
+
+
+def test_failed_zone_is_one_incident_with_one_repair():
+    run = scripted([TRAFFIC, *(kill(18, node) for node in ZONE_C)], 45)
+    [incident], reruns = run.report().incidents, run.summary["tasks_rerun"]
+    assert len(run.report().episodes) > reruns > 1
+    assert texts(run) == [f"Zone c failed. Effect: {reruns} tasks started over"]
+    assert incident.repair.commands == [{"type": "restart-node", "node": node} for node in ZONE_C]
+    what_if = listed(WhatIf(run))
+    assert [one["text"] for one in what_if["episodes"]] == ["Zone c failed (at 18 s)"]
+    assert what_if["subject"].endswith("Cause: Zone c failed.")
+    with use_locale("zh"):
+        assert texts(run) == [f"可用区 c 宕机。影响：{reruns} 个任务重新开始"]
+
+
+@pytest.mark.parametrize(
+    ("command", "nodes", "cause"),
+    [
+        ("kill-node", ["s1"], "The leader s1 was killed"),
+        ("kill-node", ["s1", "s2", "c1", "c2"], "Zone a failed"),
+        ("kill-node", ["c2", "c1", "s2", "s1"], "Zone a failed"),
+        ("kill-node", ["s1", "s2", "c1"], "s1, s2 and c1 were killed together"),
+        ("kill-node", ["s1", "s2", "c1", "c2", "c3"], "s1, s2, c1, c2 and c3 were killed together"),
+        ("pause-node", ["s1", "s2", "c1", "c2"], "s1, s2, c1 and c2 were paused together"),
+    ],
+)
+def test_cause_is_named_as_the_user_did_it(command, nodes, cause):
+    run = scripted([(6, command, {"node": node}) for node in nodes], 7)
+    assert [one["cause"]["text"] for one in run.summary["incidents"]] == [cause]
+
+
+def test_faults_that_were_both_necessary_are_named_once():
+    run = scripted(
+        [*(kill(6, node) for node in ZONE_C), kill(8, "s3"), (10, "restart-node", {"node": "s3"})], 20
+    )
+    [incident] = (one for one in run.summary["incidents"] if one["at_us"] == 8_000_000)
+    assert incident["text"].startswith(
+        "The follower s3 was killed. Contributing: Zone c failed. Effect: No quorum"
+    )
+    assert incident["repair"] is None
+
+
+def test_failures_of_a_crash_loop_inherit_its_cause():
+    probe = {"httpGet": {"port": 80}, "periodSeconds": 3, "timeoutSeconds": 1}
+    pods = deployment(2, {"sim/listen-after": "3s"}, livenessProbe=probe, **ONE_CORE)
+    actions = [
+        (9, "submit-manifest", {"manifest": manifest(service(), pods)}),
+        requests(18, rate=12, work_ms=100, queue=100, timeout_ms=10_000),
+        requests(24, rate=26),
+        requests(38, rate=12),
+    ]
+    report = scripted(actions, 70, {"replicas": 3, "compute_nodes": 4}).report()
+    assert {"crash-loop", "requests-failing"} <= {episode.kind for episode in report.episodes}
+    assert [incident.at_us for incident in report.incidents] == [24_000_000]
+
+
+def test_pod_that_an_overload_makes_unready_inherits_its_cause():
+    probe = {"httpGet": {"port": 80}, "periodSeconds": 2}
+    website = (
+        5,
+        "submit-manifest",
+        {"manifest": manifest(service(), deployment(1, readinessProbe=probe, **ONE_CORE))},
+    )
+    report = scripted([website, requests(12, rate=5), requests(16, rate=30)], 40).report()
+    assert "last-unready" in {episode.reason for episode in report.episodes}
+    assert [incident.at_us for incident in report.incidents] == [16_000_000]
+
+
+def test_what_if_counts_and_remedies_only_the_incident_that_it_names():
+    website = 5, "submit-manifest", {"manifest": manifest(service(), deployment(**ONE_CORE))}
+    actions = [website, requests(12, rate=30, queue=3), kill(20, web_node)]
+    run = scripted(actions, 34, {"replicas": 3, "compute_nodes": 3})
+    episodes = [one for one in run.report().episodes if one.kind == "requests-failing"]
+    [asked] = (one for one in episodes if one.cause.code == "kill-node")
+    assert sum(one.cost.failed_requests for one in episodes) > 2 * asked.cost.failed_requests
+    what_if = WhatIf(run, number=asked.number)
+    assert listed(what_if)["mean"] == asked.cost.failed_requests
+    assert listed(what_if)["subject"].endswith(" was killed.")
+    assert not any("queue" in suggestion.title for suggestion in what_if.suggestions)
+
+
+def harm(report, kinds):
+    """Return the failures and the time in episodes of some kinds."""
+    episodes = [one for one in report.episodes if one.kind in kinds]
+    failures = sum(getattr(one.cost, name) for one in episodes for name in COSTS)
+    return failures, sum((one.to_us or report.to_us) - one.from_us for one in episodes)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("seed", wide(range(1, 101), in_ci=12))
+def test_each_incident_is_the_harm_of_one_action(seed):
+    run, clicks = story(seed)
+    report, by_us = run.report(), {round(click.at_s * 1e6): click for click in clicks}
+    causes_us = [incident.cause and incident.cause.at_us for incident in report.incidents]
+    assert set(causes_us) <= by_us.keys()
+    assert len(set(causes_us)) == len(causes_us)
+    numbers = [number for incident in report.incidents for like in incident.effects for number in like]
+    assert sorted(numbers) == sorted(episode.number for episode in report.episodes)
+    totals = sum((Counter(incident.cost) for incident in report.incidents), Counter())
+    assert [totals[name] for name in COSTS] == [report.figures.flat()[name] for name in COSTS]
+
+    for incident in report.incidents:
+        others = [click for click in clicks if click != by_us[incident.at_us]]
+        without = replayed(seed, others, run.now_s).report()
+        kinds = {episode.kind for episode in report.episodes if episode.number in incident.effects[0]}
+        before, after = harm(report, kinds), harm(without, kinds)
+        assert after[0] < before[0] or after[1] < before[1], (
+            by_us[incident.at_us].name,
+            kinds,
+            before,
+            after,
+        )
