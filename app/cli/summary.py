@@ -19,7 +19,7 @@ def format_summary(summary: dict[str, Any], label_width: int = 17) -> str:
     rows += [(seconds(line["at_us"]), printable(line["text"])) for line in lines]
     if summary["omitted"]:
         rows.append(("", translate("summary-omitted", count=summary["omitted"])))
-    for incident in incidents:
+    for incident in sorted(incidents, key=lambda incident: incident["at_us"]):
         rows.append(
             (
                 translate("summary-incident-label"),

@@ -121,7 +121,8 @@ def sections_of(name):
         "Summary",
         [summary["headline"], *(f"{one['at_us'] / 1e6:.1f} {one['text']}" for one in summary["lines"])],
     )
-    yield "Incidents", [f"{one['at_us'] / 1e6:.1f} {one['text']}" for one in summary["incidents"]]
+    incidents = sorted(summary["incidents"], key=lambda one: one["at_us"])
+    yield "Incidents", [f"{one['at_us'] / 1e6:.1f} {one['text']}" for one in incidents]
     yield (
         "Figures",
         [

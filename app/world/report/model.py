@@ -258,7 +258,7 @@ class Figures(Struct, frozen=True):
 class Report(Struct, frozen=True):
     """What happened in a time range, as it was known at its end.
 
-    episodes: those that overlap the range, with their cost within it. incidents: the same, grouped by cause.
+    episodes: those that overlap the range, with their cost within it. incidents: the same by cause, the worst first.
     partial: the figures and episodes are incomplete, because of retention or an internal error.
     lines: the actions, faults, leaders, outages, totals and violations, in order of time.
     omitted_lines, omitted_episodes: how many the lists leave out.

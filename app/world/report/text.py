@@ -76,7 +76,6 @@ def summary_report(
     """Return the summary. report: by default, the `limited_report` of all that the reporter has kept."""
     context, report = reporter.context, report or limited_report(reporter, now_us)
     described, figures = _describe_lines(report, protocol), report.figures
-    incidents = sorted(report.incidents, key=lambda incident: incident.at_us)
     return {
         "headline": _headline(context, report),
         "lines": described,
@@ -98,7 +97,7 @@ def summary_report(
         "figures": to_builtins(figures),
         "episodes": [describe_episode(episode, now_us, protocol) for episode in report.episodes],
         "omitted_episodes": report.omitted_episodes,
-        "incidents": [_describe_incident(incident, report, protocol) for incident in incidents],
+        "incidents": [_describe_incident(incident, report, protocol) for incident in report.incidents],
     }
 
 
