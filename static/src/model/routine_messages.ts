@@ -87,5 +87,5 @@ export function stageStyle(history: History, message: MessageEntity, moving: boo
   // A slot is unknown until the leader's disk has stored it. Until then, only a still and quiet stage labels it.
   return (verdict ?? (!moving && !isTrafficOn(state)))
     ? { ...style, faint: false }
-    : { ...style, faint: true, isBackground: true };
+    : { ...style, faint: true, hollow: false, isBackground: true };
 }
