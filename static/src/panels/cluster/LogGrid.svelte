@@ -6,6 +6,7 @@ names it, and a click opens its history. The grid is one tab stop, within which 
 <script lang="ts">
   import { following } from '../../follow/following.svelte';
   import RuleCard from '../../follow/RuleCard.svelte';
+  import { textWidth } from '../../geometry/label_width';
   import { formatMessage, ui } from '../../i18n';
   import { leaderOf } from '../../model/health/leaders';
   import { replicaMarksOf } from '../../model/health';
@@ -111,6 +112,8 @@ names it, and a click opens its history. The grid is one tab stop, within which 
     return pointed && cell ? describeCell(scene.log, pointed.slot, cell) : '';
   });
   const hasBars = $derived(scene.columns.some(({ isLabelled }) => !isLabelled));
+  const barsText = $derived(formatMessage('grid', 'bars'));
+  const barsTextFits = $derived(textWidth(barsText, 11.5 * unit) <= width);
 
   /** Return what is drawn for a cell. A bar is described only while it is pointed at. */
   function drawn(cell: Cell, row: number, index: number) {
@@ -261,7 +264,7 @@ names it, and a click opens its history. The grid is one tab stop, within which 
     <div class="input" tabindex="0"><InputDetails node={following.step?.nodes[0] ?? ''} /></div>
   {:else if showsRule}<RuleCard />
   {:else if explores && hasHeader && !isDetailed}
-    <p class="pointed" data-pointed>{pointedText || (hasBars ? formatMessage('grid', 'bars') : '')}</p>
+    <p class="pointed" data-pointed>{pointedText || (hasBars && barsTextFits ? barsText : '')}</p>
   {:else if !plain && !small && !(explores && hasHeader)}{@render summary(false)}{/if}
   {#if menu && facts}
     {@const subject = { kind: 'slot', slot: menu.slot, node: menu.node } as const}

@@ -204,12 +204,12 @@ function firstLosses(state: Entities, log: ReplicatedLog, lost: ReadonlyMap<stri
   );
 }
 
-/** Choose the columns. The note of a row that lacks only `lag` entries needs room after them. */
+/** Choose the columns. The note of a row that ends at `notedSlot` needs room after it. */
 function columnsOf(
   log: ReplicatedLog,
   cellsAt: (slot: number) => Cell[],
   pinned: readonly number[],
-  lag: number,
+  notedSlot: number,
   { room, widthOf = () => CELL, isGuided }: GridOptions,
 ): Column[] {
   const stored = [...log.slots.keys()];
@@ -217,8 +217,8 @@ function columnsOf(
   const last = end === 0 && isGuided ? UNUSED_SLOTS : end;
   const isLabelled = (slot: number): boolean => end === 0 || cellsAt(slot).some(({ label }) => label !== '');
   const widthAt = (slot: number): number => (isLabelled(slot) ? widthOf(cellsAt(slot), slot) : BAR);
-  let noteWidth = lag === Infinity ? 0 : NOTE_WIDTH;
-  for (let slot = last; slot > Math.max(0, last - lag) && noteWidth > 0; slot--) noteWidth -= widthAt(slot);
+  let noteWidth = notedSlot < 0 ? 0 : NOTE_WIDTH;
+  for (let slot = last; slot > notedSlot && noteWidth > 0; slot--) noteWidth -= widthAt(slot);
   const labelled = isGuided ? stored.filter(isLabelled).reverse() : [];
   const slots = chooseSlots(last, [...pinned, ...labelled], room - Math.max(0, noteWidth), widthAt);
   return slots.map((slot, index) => ({
@@ -243,11 +243,11 @@ export function logGrid(state: Entities, options: GridOptions): LogGrid {
   const cellsAt = (slot: number): Cell[] =>
     known.get(slot) ??
     known.set(slot, cellsOf(state, log, slot, lostSlots, { ...options, slots })).get(slot)!;
-  const lags = log.nodes.map((node) => log.lagOf(node));
-  const notes = log.nodes.map((node, index) => noteOf(state, node, lags[index]!));
+  const notes = log.nodes.map((node) => noteOf(state, node, log.lagOf(node)));
   // A textbook situation needs all the room for whole logs.
-  const lag = Math.min(...lags.filter((_, index) => notes[index] !== '' && !isManual(state)));
-  const columns = columnsOf(log, cellsAt, [...slots, ...lost.values()], lag, options);
+  const noted = log.nodes.filter((_, index) => notes[index] !== '' && !isManual(state));
+  const ends = noted.map((node) => [...log.slots.keys()].findLast((slot) => log.copyOf(node, slot)) ?? 0);
+  const columns = columnsOf(log, cellsAt, [...slots, ...lost.values()], Math.max(-1, ...ends), options);
   const rows = log.nodes.map((node, index): GridRow => {
     const [commitIndex, above] = [log.commitIndexOf(node), log.nodes[index - 1] ?? node];
     const cells = columns.map(({ slot }) => cellsAt(slot)[index]!);
