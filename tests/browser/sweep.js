@@ -20,8 +20,8 @@
         .map((one) => one.dataset.replica)
         .join();
     }
-    for (const { textContent } of all('[data-status] b')) {
-      const name = new RegExp(leads).exec(textContent)?.[1];
+    for (const { textContent, parentElement } of all('[data-status] > p > b')) {
+      const name = new RegExp(leads).exec(parentElement.textContent)?.[1];
       if (name !== undefined || new RegExp(leaderless).test(textContent)) claims.status = name ?? '';
     }
     return claims;

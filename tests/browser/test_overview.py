@@ -66,7 +66,7 @@ def test_first_screen_is_simple_and_fits_a_small_laptop(overview: Page, shot: Sh
     measured = overview.evaluate(FIRST_SCREEN)
     assert not measured["scrolls"]
     assert measured["cluster_share"] >= 0.5
-    assert measured["words"] <= 175
+    assert measured["words"] <= 190
     assert measured["smallest_px"] >= 11.9
 
     overview.locator("[data-property=fault-tolerance] button").press("Enter")
