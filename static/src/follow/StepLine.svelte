@@ -40,7 +40,7 @@ The foot of a card: the steps of one write, election or task with a sentence abo
   const { inlineSize, blockSize } = $derived(size?.[0] ?? { inlineSize: 512, blockSize: 14 * ROW_EM });
   const room = $derived(roomOf(inlineSize, blockSize / ROW_EM));
   const { title, badges } = $derived(layOut(line ?? { title: '', family, done: 0, status: 'skipped' }, room));
-  const box = $derived(sentenceBox(room));
+  const box = $derived(sentenceBox(room, stage.mode === 'presenter'));
 
   const hasClients = $derived(nodesOf(stage.state, 'client').length > 0);
   const mayAct = $derived(app.canAct && app.allowedCommands === undefined && (hasClients || of === 'task'));

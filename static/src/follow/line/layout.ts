@@ -34,8 +34,9 @@ export function roomOf(widthPx: number, fontPx: number): Room {
   return { width: widthPx / fontPx - 1.43, minor: Math.max(0.857, 12 / fontPx) };
 }
 
-/** Return the font size of the sentence, and the rows that are kept for it. */
-export function sentenceBox({ width, minor }: Room): { size: number; rows: number } {
+/** Return the font size of the sentence, and the rows that are kept for it. On a projector, it never shrinks. */
+export function sentenceBox({ width, minor }: Room, isProjected = false): { size: number; rows: number } {
+  if (isProjected) return { size: 1, rows: width < WIDE_EM ? 3 : 2 };
   return { size: width < WIDE_EM ? minor : 1, rows: width < NARROW_EM ? 3 : 2 };
 }
 
