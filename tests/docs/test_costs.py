@@ -34,7 +34,7 @@ ROWS = {
     "Uploads and imports": """
         open_saved begin_opening begin_database begin_cluster bring_cluster read_text recognise_text replay_trace
     """,
-    "Joining and controlling a run": "get_run set_pace get_demo steer_demo /live:join /live:pace",
+    "Joining and controlling a run": "get_run set_pace get_demo steer_demo /live:join /live:pace /live:slow_motion",
     "Log reads and exports": """
         list_entries get_keyframe list_landmarks list_verdicts get_command_result export_run save_run get_difference
         get_score get_exercise list_leaders get_summary create_talk put_talk get_draft

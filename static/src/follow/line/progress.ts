@@ -92,7 +92,7 @@ function askingText(context: Context, { node, ballot }: Proposal): string {
   const overtakes =
     context.family === 'paxos' && rival && membersOf(context.state).links.connected(node, rival.node);
   return overtakes
-    ? lineText('outbids', { node, ballot, other: rival.ballot })
+    ? lineText('paxos-outbids', { node, ballot, other: rival.ballot })
     : say(context, 'asked', [node], { ballot });
 }
 

@@ -131,8 +131,8 @@ export class Proposals {
   #onCommand({ command }: Fields, entry: WireEntry): void {
     const types = [command, ...list(at(command, 'commands'))].map((part) => text(at(part, 'type')));
     this.#commands.set(entry[0], types);
-    if (types.some((type) => isKeyCommand(type) || WORK.test(type))) return;
-    [this.#lastFault, this.#isStarting] = [entry, false];
+    this.#isStarting = false;
+    if (!types.some((type) => isKeyCommand(type) || WORK.test(type))) this.#lastFault = entry;
   }
 
   #begin(kind: Proposal['kind'], node: unknown, [seq, startUs]: WireEntry): Proposal {

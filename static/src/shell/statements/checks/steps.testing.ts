@@ -11,8 +11,6 @@ import {
 import type { LogEvent, LogReading, Loose } from './log.testing';
 import * as facts from './step_facts.testing';
 
-/** The election with which every story begins is not shown. */
-const OPENING_US = 12_000_000;
 const LETTERS = 'ABCDEFGHJKLMNPQRSTUVWXYZ';
 
 /** Return the event with which a line's subject began. A placement begins just before the first vote for it. */
@@ -117,7 +115,7 @@ const CONSENSUS_CLAIMS: Claims = {
   'line-placement-is-write': (_, start) => start.tag === 'placement',
   prevote: (log, start, { node }) =>
     start.tag === 'prevote-started' && start.node === node && !facts.surrenderOf(log, start),
-  'line-outbids': (log, start, { node, ballot, other }) =>
+  'line-paxos-outbids': (log, start, { node, ballot, other }) =>
     isCandidate(start, node, ballot) &&
     log.get('memory', namesIn(other)[0]!).role === 'candidate' &&
     (ballot[0] > other[0] || (ballot[0] === other[0] && ballot[1] > other[1])),
@@ -231,6 +229,10 @@ function endUsOf(log: LogReading, start: LogEvent): number {
   return Math.min(...ends.map((event) => event?.atUs ?? Infinity));
 }
 
+/** The cluster's first election is not shown, unless somebody has interfered with it. */
+const isFirstElection = (log: LogReading, { seq }: LogEvent): boolean =>
+  ![...log.events('leader-ready'), ...log.events('command-taken')].some((event) => event.seq < seq);
+
 function startsIn(log: LogReading, of: string): LogEvent[] {
   const tags =
     of === 'task'
@@ -299,7 +301,7 @@ export const STEP_RELATIONS: Relations = {
       log.votersOf(start.node).filter((node) => !log.rejects(node, start.ballot)).length >= log.majority;
     const open = log.events('campaign-started').filter((start) => endUsOf(log, start) === Infinity);
     const viable = open.filter(
-      (start) => start.atUs > OPENING_US && log.canVote(start.node) && canWin(start),
+      (start) => !isFirstElection(log, start) && log.canVote(start.node) && canWin(start),
     );
     const hasWinner = (start: LogEvent) =>
       log.constants.terms &&
