@@ -107,5 +107,5 @@ The presenter console: joining instructions, the participants and the session co
   h3 { font-size: var(--t-14); margin: 20px 0 8px; }
   .asks { display: flex; flex-wrap: wrap; gap: 8px; }
   .asks .button { flex: initial; white-space: normal; min-height: var(--hit); padding: 4px 10px; text-align: left; }
-  summary { margin-top: 12px; padding-block: 8px; cursor: pointer; }
+  summary { margin-top: 12px; padding-block: 8px; }
 </style>

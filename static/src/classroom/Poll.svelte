@@ -40,7 +40,7 @@ The lecturer's poll on a student's page, and the machine that the student may co
             onvote={member.vote}
             compact
           />{/if}
-        <button class="toggle" onclick={() => (hiddenPhase = hidden ? '' : phase)}>
+        <button class="toggle link" onclick={() => (hiddenPhase = hidden ? '' : phase)}>
           {formatMessage('audience', hidden ? 'poll-show' : 'poll-hide')}
         </button>
       </div>
@@ -86,7 +86,6 @@ The lecturer's poll on a student's page, and the machine that the student may co
     right: 0;
     min-height: var(--hit);
     padding: var(--s-2) var(--s-3);
-    text-decoration: underline;
   }
   .hidden .toggle {
     position: static;

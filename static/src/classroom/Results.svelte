@@ -122,5 +122,5 @@ The most missed questions, and a table of the students: who is online, their les
   .online, .won { color: var(--accent-ink); font-weight: 600; }
   .action { padding-right: 0; text-align: right; white-space: nowrap; }
   @media (min-width: 701px) { .action { position: sticky; right: 0; padding-left: var(--s-2); background: var(--raise); } }
-  summary { padding-block: 4px; white-space: nowrap; cursor: pointer; }
+  summary { padding-block: 4px; white-space: nowrap; }
 </style>

@@ -107,6 +107,7 @@ The fields of a design, with the server's verdict on it. The parent supplies the
 {#snippet toggle(part: 'more' | 'yaml')}
   <button
     type="button"
+    class="button small quiet opens"
     aria-expanded={shown === part}
     onclick={() => (shown = shown === part ? undefined : part)}
   >
@@ -183,19 +184,7 @@ The fields of a design, with the server's verdict on it. The parent supplies the
     border-color: var(--bad);
   }
   button {
-    min-height: var(--hit);
-    color: var(--ink-2);
-    font-size: var(--t-14);
-    text-align: left;
-  }
-  button::after {
-    content: ' ▸' / '';
-  }
-  button[aria-expanded='true']::after {
-    content: ' ▾' / '';
-  }
-  button:hover {
-    color: var(--ink);
+    justify-self: start;
   }
   pre {
     margin: 0;

@@ -125,7 +125,6 @@ Chooses what to change in a repetition: an action or the cluster.
     align-content: center;
     min-height: var(--hit);
     font-weight: 600;
-    cursor: pointer;
   }
   ul {
     margin: 0;

@@ -93,7 +93,7 @@ Takes a dump of a real cluster, and predicts a drain or the loss of a zone, or s
   details { border-left: 3px solid var(--client); padding: 4px 0 4px 10px; margin-bottom: 6px; overflow-wrap: anywhere; }
   details.unsafe { border-color: var(--bad); }
   details.unknown { border-color: var(--accent); }
-  summary { font-weight: 600; cursor: pointer; }
+  summary { font-weight: 600; }
   h3 { font-size: var(--t-13); margin: 8px 0 2px; }
   ul { list-style: disc; padding-left: 18px; color: var(--ink-2); line-height: 19px; }
 </style>

@@ -32,6 +32,6 @@ The progress of importing a saved run or a cluster, with a cancel button.
   .inline { position: static; translate: none; width: auto; margin-top: 8px; box-shadow: none; }
   :global(body:has(.opening.inline)) .opening:not(.inline) { display: none; }
   p { flex: 1 0 100%; }
-  progress { flex: 1; min-width: 0; accent-color: var(--accent-ink); }
+  progress { flex: 1; min-width: 0; }
   span { min-width: 4ch; text-align: right; font-variant-numeric: tabular-nums; }
 </style>

@@ -58,5 +58,4 @@ Help: links to the manual, and all shortcuts by group, with a toggle to disable 
   dd { color: var(--ink-2); }
   .foot { display: flex; justify-content: space-between; align-items: center; border-top: 1px solid var(--line); padding-top: 12px; }
   label { display: flex; gap: 8px; align-items: center; color: var(--ink-2); cursor: pointer; }
-  input { accent-color: var(--ink-2); }
 </style>

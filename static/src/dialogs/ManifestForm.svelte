@@ -111,6 +111,7 @@ An editor for manifests of any kind that the API server supports, with errors ma
 >
   {#if !isEditing}<div class="examples">
       {ui('examples')}{#each Object.entries(EXAMPLES) as [name, example] (name)}<button
+          class="link"
           type="button"
           onclick={() => editor?.setText(example)}
         >
@@ -151,12 +152,6 @@ An editor for manifests of any kind that the API server supports, with errors ma
     gap: 8px;
     color: var(--ink-3);
     font-size: var(--t-12);
-  }
-  .examples button {
-    text-decoration: underline;
-    text-decoration-color: var(--line-strong);
-    text-underline-offset: 2px;
-    color: var(--ink-2);
   }
   .end {
     gap: 8px;

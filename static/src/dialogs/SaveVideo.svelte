@@ -70,5 +70,5 @@ Exports a whole demo, or a few seconds of a panel, as a video or GIF. The replay
 <style>
   label { color: var(--ink-2); }
   input { width: 64px; }
-  progress { flex: 1; accent-color: var(--accent-ink); }
+  progress { flex: 1; }
 </style>

@@ -95,5 +95,5 @@ Ways to share the side-by-side view: its link, an image or animation of both sid
 <style>
   label { color: var(--ink-2); }
   input { width: 64px; }
-  progress { flex: 1; accent-color: var(--accent-ink); }
+  progress { flex: 1; }
 </style>

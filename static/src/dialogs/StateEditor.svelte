@@ -199,7 +199,6 @@ The dialog in which a state is typed into the log grid, checked, played and shar
   }
   summary {
     color: var(--ink-2);
-    cursor: pointer;
   }
   .broken {
     color: var(--bad);

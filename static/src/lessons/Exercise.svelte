@@ -89,11 +89,11 @@ reader's attempt or the recorded solution. `big` is for presenter mode and has n
 {#if acts}
   <div class="help">
     {#if localize(check.hint)}
-      <button aria-expanded={hintShown} onclick={() => (hintShown = !hintShown)}>
+      <button class="link" aria-expanded={hintShown} onclick={() => (hintShown = !hintShown)}>
         {ui('challenge-hint')}
       </button>
     {/if}
-    <button onclick={() => course.showSolution(app)}>{ui('exercise-show')}</button>
+    <button class="link" onclick={() => course.showSolution(app)}>{ui('exercise-show')}</button>
   </div>
   {#if hintShown}<p class="note" {@attach reveal}><RichText text={check.hint} /></p>{/if}
 {:else if !big && !app.canCreate}
@@ -163,7 +163,6 @@ reader's attempt or the recorded solution. `big` is for presenter mode and has n
     min-width: var(--hit);
     min-height: var(--hit);
     font-weight: 600;
-    text-decoration: underline;
   }
   .note {
     color: var(--ink-2);

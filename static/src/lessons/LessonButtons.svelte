@@ -91,7 +91,7 @@ The buttons below a lesson's text: Back, "Try it yourself" and Next, those of an
   {@const { unfinished, nextLesson } = course}
   <p class="finished" role="status">
     {#if unfinished !== undefined}
-      <button onclick={() => course.goToStep(app, unfinished)}>
+      <button class="link" onclick={() => course.goToStep(app, unfinished)}>
         {ui('exercise-unfinished', { step: unfinished + 1 })}
       </button>
     {:else}
@@ -130,8 +130,6 @@ The buttons below a lesson's text: Back, "Try it yourself" and Next, those of an
   }
   .finished button {
     min-height: var(--hit);
-    text-align: left;
-    text-decoration: underline;
     text-wrap: balance;
   }
   .below {

@@ -87,6 +87,6 @@ Keeps the open lesson in step with the timeline in every view, binds its shortcu
   .blank { position: fixed; z-index: 1000; inset: 0; width: 100%; height: 100%; background: black; cursor: none; }
   .opening { position: fixed; z-index: 61; left: 50%; top: 96px; font-size: var(--t-14); translate: -50%; width: min(420px, calc(100vw - 24px)); padding: 12px 16px; background: var(--raise); border: 1px solid var(--line); border-radius: var(--r-3); box-shadow: var(--shadow); }
   .problem { margin: 4px 0 8px; color: var(--bad); overflow-wrap: anywhere; }
-  .inspect { margin-bottom: 8px; text-decoration: underline; }
-  progress { width: 100%; accent-color: var(--accent-ink); }
+  .inspect { margin-bottom: 8px; }
+  progress { width: 100%; }
 </style>

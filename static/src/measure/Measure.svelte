@@ -237,7 +237,6 @@ scalability curve of a protocol.
   }
   progress {
     flex: 0 1 24em;
-    accent-color: var(--ink);
   }
   h3 {
     margin-top: var(--s-4);
@@ -248,7 +247,6 @@ scalability curve of a protocol.
   }
   .link {
     min-height: var(--hit);
-    text-align: left;
   }
   @media (max-width: 860px) {
     .columns {

@@ -96,7 +96,9 @@ The fields of a question: what to measure, its own settings, what to vary, and t
       </label>
     {/each}
   {:else}
-    <button class="wide" type="button" onclick={() => (expanded = true)}>{ui('measure-more')}</button>
+    <button class="button small quiet opens wide" type="button" onclick={() => (expanded = true)}>
+      {ui('measure-more')}
+    </button>
   {/if}
 </div>
 
@@ -110,11 +112,6 @@ The fields of a question: what to measure, its own settings, what to vary, and t
     grid-column: 1 / -1;
   }
   button {
-    min-height: var(--hit);
-    color: var(--ink-2);
-    text-align: left;
-  }
-  button::after {
-    content: ' ▸' / '';
+    justify-self: start;
   }
 </style>

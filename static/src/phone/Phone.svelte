@@ -34,7 +34,7 @@ The phone's page: the join form, then the presenter's caption, the machines and 
   <JoinForm {phone} />
 {:else}
   <main>
-    <header><b>{participant.name}</b>{#if participant.asked > 0}<span>{formatMessage('audience', 'score', { right: participant.right, asked: participant.asked })}</span>{/if}<button onclick={() => phone.leave()}>{formatMessage('audience', 'leave')}</button></header>
+    <header><b>{participant.name}</b>{#if participant.asked > 0}<span>{formatMessage('audience', 'score', { right: participant.right, asked: participant.asked })}</span>{/if}<button class="link" onclick={() => phone.leave()}>{formatMessage('audience', 'leave')}</button></header>
     {#if disabled}<p class="note" role="status">{phone.notice}</p>{/if}
     <p class="said" aria-live="polite">{caption}</p>
     {#if snapshot.asked !== null}<Question question={snapshot.asked} vote={participant.vote} {disabled} onvote={phone.vote} />{/if}
@@ -49,7 +49,7 @@ The phone's page: the join form, then the presenter's caption, the machines and 
   header { display: flex; align-items: center; gap: 12px; min-height: 48px; border-bottom: 1px solid var(--line); font-size: var(--t-14); }
   header b { overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
   header span { color: var(--ink-2); white-space: nowrap; }
-  header button { margin-left: auto; min-height: 44px; padding: 0 8px; text-decoration: underline; color: var(--ink-2); white-space: nowrap; }
+  header button { margin-left: auto; min-height: 44px; padding: 0 8px; color: var(--ink-2); white-space: nowrap; }
   .said { font-size: var(--t-20); line-height: 1.3; font-weight: 700; min-height: 2.6em; overflow-wrap: anywhere; }
   .note { padding: 8px 12px; border-radius: var(--r-2); background: var(--surface-3); font-size: var(--t-14); }
   .problem { color: var(--bad); font-size: var(--t-14); line-height: 1.4; }

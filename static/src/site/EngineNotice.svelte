@@ -51,6 +51,5 @@ The progress of the simulator's start, and whether an action waits for it.
   progress {
     flex: none;
     width: 80px;
-    accent-color: var(--ink-2);
   }
 </style>

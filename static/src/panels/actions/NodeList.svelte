@@ -56,7 +56,7 @@ The text equivalent of the stage: tables of machines, cuts and messages, with th
 <div class="list">
   {#if ids.length > NODES_MAX}
     <label class="filter">
-      {ui('filter')} <input type="search" bind:value={filter} />
+      {ui('filter')} <input class="field" type="search" bind:value={filter} />
       {ui('some-of', { some: Math.min(NODES_MAX, found.length), all: found.length })}
     </label>
   {/if}
@@ -72,7 +72,7 @@ The text equivalent of the stage: tables of machines, cuts and messages, with th
         <tr class:on={app.group.has(node.id)}>
           <th scope="row">
             <button
-              class="name"
+              class="name link"
               aria-pressed={app.group.has(node.id)}
               onclick={(event) =>
                 event.shiftKey ? app.toggleSelected(node.id) : app.select('node', node.id)}
@@ -124,13 +124,13 @@ The text equivalent of the stage: tables of machines, cuts and messages, with th
     >
       <label>
         {termName('from')}
-        <select bind:value={src}>
+        <select class="field" bind:value={src}>
           {#each ids as id (id)}<option>{id}</option>{/each}
         </select>
       </label>
       <label>
         {termName('to')}
-        <select bind:value={dst}>
+        <select class="field" bind:value={dst}>
           {#each ids as id (id)}<option>{id}</option>{/each}
         </select>
       </label>
@@ -186,7 +186,7 @@ The text equivalent of the stage: tables of machines, cuts and messages, with th
         <tr>
           <td>{message.src}</td><td>{message.dst}</td><td>{message.kind}</td>
           <td>
-            <button class="name" onclick={() => app.select('message', id)}>
+            <button class="name link" onclick={() => app.select('message', id)}>
               {messageLabel(message.label)}
             </button>
           </td><td class="m">{!isHeld(message) ? duration(leftUs) : ui('held')}</td>
@@ -250,9 +250,6 @@ The text equivalent of the stage: tables of machines, cuts and messages, with th
   .name {
     font-weight: 600;
     min-height: 24px;
-    text-decoration: underline;
-    text-decoration-color: var(--line-strong);
-    text-underline-offset: 2px;
   }
   .on {
     background: var(--surface-2);
@@ -274,12 +271,6 @@ The text equivalent of the stage: tables of machines, cuts and messages, with th
   .filter {
     padding-top: 6px;
     color: var(--ink-3);
-  }
-  input[type='search'] {
-    height: 24px;
-  }
-  select {
-    height: 24px;
   }
   li {
     padding: 3px 0;

@@ -55,7 +55,13 @@ offers what-if runs.
     <section aria-label={ui('bugs')}>
       <div class="top">
         <h3>{ui('bugs')} <small>{shown.length}</small></h3>
-        <input type="search" bind:value={filter} placeholder={ui('filter')} aria-label={ui('filter-bugs')} />
+        <input
+          class="field"
+          type="search"
+          bind:value={filter}
+          placeholder={ui('filter')}
+          aria-label={ui('filter-bugs')}
+        />
       </div>
       <p class="about">{ui('bugs-about')}</p>
       <ul>
@@ -82,7 +88,7 @@ offers what-if runs.
                 <form onsubmit={(event) => (event.preventDefault(), search(bug.id))}>
                   <label>
                     {ui('search-seeds')}
-                    <select bind:value={seeds}>
+                    <select class="field" bind:value={seeds}>
                       {#each SEEDS as count (count)}<option value={count}>
                           {count.toLocaleString('en-US')}
                         </option>{/each}
@@ -91,7 +97,7 @@ offers what-if runs.
                   {#if bugs.workersMax > 1}
                     <label>
                       {ui('search-workers')}
-                      <select bind:value={workers}>
+                      <select class="field" bind:value={workers}>
                         <option value={null}>
                           {ui('search-workers-auto')}
                         </option>{#each { length: bugs.workersMax }, n (n)}<option value={n + 1}>
@@ -153,7 +159,6 @@ offers what-if runs.
   }
   input[type='search'] {
     width: 110px;
-    height: 24px;
     font-size: var(--t-12);
   }
   .about {
@@ -183,12 +188,6 @@ offers what-if runs.
     align-items: center;
     min-height: 26px;
     color: var(--ink-3);
-  }
-  select {
-    height: 24px;
-  }
-  input[type='checkbox'] {
-    accent-color: var(--ink-2);
   }
   .wide {
     align-self: flex-start;

@@ -61,7 +61,11 @@ One search: its progress, its findings and a Stop button.
     <ul>
       {#each search.findings.slice(0, FINDINGS_MAX) as finding (finding.finding)}
         <li>
-          <button disabled={bugs.opening !== null} onclick={() => bugs.openFinding(app, finding.finding)}>
+          <button
+            class="link"
+            disabled={bugs.opening !== null}
+            onclick={() => bugs.openFinding(app, finding.finding)}
+          >
             <span>{finding.story}</span><small>
               {ui('finding-of', {
                 seed: finding.seed,
@@ -105,24 +109,7 @@ One search: its progress, its findings and a Stop button.
     flex: none;
   }
   progress {
-    display: block;
     width: 100%;
-    height: 4px;
-    margin: 4px 0;
-    appearance: none;
-    border: 0;
-    background: var(--surface-3);
-    border-radius: 2px;
-    overflow: hidden;
-  }
-  progress::-webkit-progress-bar {
-    background: var(--surface-3);
-  }
-  progress::-webkit-progress-value {
-    background: var(--ink-2);
-  }
-  progress::-moz-progress-bar {
-    background: var(--ink-2);
   }
   p {
     font-variant-numeric: tabular-nums;
@@ -144,23 +131,9 @@ One search: its progress, its findings and a Stop button.
     color: var(--ink-2);
   }
   li button {
-    display: flex;
-    flex-direction: column;
-    width: 100%;
-    text-align: left;
-    padding: 4px 8px;
-    margin: 2px -8px;
-    width: calc(100% + 16px);
-    border-radius: var(--r-1);
+    display: grid;
+    padding-block: 4px;
     color: var(--ink);
-  }
-  li button:hover:not(:disabled) {
-    background: var(--surface-2);
-  }
-  li span {
-    text-decoration: underline;
-    text-decoration-color: var(--line-strong);
-    text-underline-offset: 2px;
   }
   small {
     color: var(--ink-3);

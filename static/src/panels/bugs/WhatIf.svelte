@@ -53,13 +53,13 @@ What-if runs: random continuations from the cursor and their outcomes. Each can 
   <form onsubmit={start}>
     <label>
       {ui('what-if-count')}
-      <select bind:value={count}>
+      <select class="field" bind:value={count}>
         {#each [20, 100, 500] as option (option)}<option value={option}>{option}</option>{/each}
       </select>
     </label>
     <label>
       {ui('what-if-horizon')}
-      <select bind:value={horizonS}>
+      <select class="field" bind:value={horizonS}>
         {#each [20, 60, 300] as seconds (seconds)}<option value={seconds}>{seconds} s</option>{/each}
       </select>
     </label>
@@ -167,28 +167,8 @@ What-if runs: random continuations from the cursor and their outcomes. Each can 
     min-height: 28px;
     color: var(--ink-3);
   }
-  select {
-    height: 24px;
-  }
   progress {
-    display: block;
     width: 100%;
-    height: 4px;
-    margin: 4px 0;
-    appearance: none;
-    border: 0;
-    background: var(--surface-3);
-    border-radius: 2px;
-    overflow: hidden;
-  }
-  progress::-webkit-progress-bar {
-    background: var(--surface-3);
-  }
-  progress::-webkit-progress-value {
-    background: var(--ink-2);
-  }
-  progress::-moz-progress-bar {
-    background: var(--ink-2);
   }
   .strip {
     display: flex;

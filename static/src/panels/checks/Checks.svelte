@@ -91,7 +91,7 @@ each invariant from the literature is covered.
         {#if isOpen(row)}
           <div class="body">
             {#each row.verdicts.slice(0, 3) as verdict (verdict.seq)}
-              <button class="said" onclick={() => goTo(app, verdict.seq)}>{#if verdict.assumption}<b>{assumptionText(verdict.assumption)}</b> {/if}{verdict.sentence}</button>
+              <button class="said link" onclick={() => goTo(app, verdict.seq)}>{#if verdict.assumption}<b>{assumptionText(verdict.assumption)}</b> {/if}{verdict.sentence}</button>
               <Proof seqs={verdict.proof.length > 0 ? verdict.proof : [verdict.seq]} opened={verdict === row.verdicts[0]} />
             {/each}
             {#if row.sentence !== ''}<p>{row.sentence}</p>{/if}
@@ -140,7 +140,7 @@ each invariant from the literature is covered.
   .violated > .row .sign, .violated > .row .st { color: var(--on-bad); }
   .assumption > .row .sign, .assumption > .row .st { color: var(--bad); font-weight: 600; }
   .body { padding-left: calc(var(--s-4) + 24px); gap: 2px; }
-  .said { display: block; margin-top: 4px; text-align: left; color: var(--ink); line-height: 18px; text-decoration: underline; text-decoration-color: var(--line-strong); text-underline-offset: 2px; }
+  .said { display: block; margin-top: 4px; color: var(--ink); line-height: 18px; }
   h3 { padding: 12px var(--s-4) 4px; border-top: 1px solid var(--line); margin-top: 8px; font-size: var(--t-13); }
   .block { padding: 0 var(--s-4) 4px; font-size: var(--t-12); color: var(--ink-2); line-height: 17px; display: flex; flex-direction: column; gap: 6px; align-items: flex-start; }
   table { width: 100%; border-collapse: collapse; }

@@ -44,10 +44,9 @@ Shows the two commands that connect kubectl to this cluster, and each client's r
 <style>
   section, details { padding: 8px var(--s-4); }
   section { border-top: 1px solid var(--line); }
-  summary { line-height: 18px; color: var(--ink-2); cursor: pointer; }
+  summary { line-height: 18px; color: var(--ink-2); }
   p { line-height: 18px; color: var(--ink-2); }
   label { display: flex; gap: 6px; align-items: center; color: var(--ink-3); font-size: var(--t-12); cursor: pointer; }
-  label input { accent-color: var(--ink-2); }
   ol { font: 500 var(--t-12)/18px var(--font-data); padding-top: 4px; }
   li { display: grid; grid-template-columns: minmax(50px, auto) minmax(0, 1fr); gap: 8px; padding: 3px 0; overflow-wrap: anywhere; }
   li button { align-self: start; text-align: left; }

@@ -28,12 +28,12 @@ The form that adds a chart of a metric, for the cluster or one machine.
 </script>
 
 <form data-off-slides onsubmit={add}>
-  <select aria-label={ui('chart-figure')} bind:value={name}>{#each Object.keys(METRICS) as one (one)}<option value={one}>{ui(`chart-${one}`)}</option>{/each}</select>
-  <select aria-label={ui('chart-of')} value={node} onchange={(event) => (chosenNode = event.currentTarget.value)}>{#each scopes as one (one)}<option value={one}>{one || ui('chart-of-all')}</option>{/each}</select>
+  <select class="field" aria-label={ui('chart-figure')} bind:value={name}>{#each Object.keys(METRICS) as one (one)}<option value={one}>{ui(`chart-${one}`)}</option>{/each}</select>
+  <select class="field" aria-label={ui('chart-of')} value={node} onchange={(event) => (chosenNode = event.currentTarget.value)}>{#each scopes as one (one)}<option value={one}>{one || ui('chart-of-all')}</option>{/each}</select>
   <button class="button small">{ui('chart-add')}</button>
 </form>
 
 <style>
   form { grid-column: 1 / -1; display: flex; flex-wrap: wrap; gap: 8px; align-items: center; }
-  select { height: 28px; max-width: 220px; background: var(--surface-3); border: 0; border-radius: var(--r-1); padding: 0 6px; }
+  select { max-width: 220px; }
 </style>

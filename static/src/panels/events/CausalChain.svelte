@@ -67,7 +67,7 @@ An entry's cause on one line ("because ..."). It expands to the whole causal cha
 </script>
 
 {#if cause !== null && !(cause?.tag === 'command-taken' && isTestCommand(cause.fields.command))}
-  <button class="bc" aria-expanded={open} onclick={toggle} onpointerenter={() => cause === undefined && causes.fetch(seq)} onfocus={() => cause === undefined && causes.fetch(seq)}>
+  <button class="bc link" aria-expanded={open} onclick={toggle} onpointerenter={() => cause === undefined && causes.fetch(seq)} onfocus={() => cause === undefined && causes.fetch(seq)}>
     <svg class="i" width="13" height="13" viewBox="0 0 16 16" fill="none" stroke="currentColor" stroke-width="1.6" stroke-linecap="round" stroke-linejoin="round" aria-hidden="true"><path d="M12.5 12.5V9a3 3 0 00-3-3H3.5M6.5 3L3.5 6l3 3" /></svg>
     <span>{ui('because-cause', { cause: cause === undefined ? ui('because-of') : causeText(withMessageType(cause, causes.of(cause.seq))) })}</span>
   </button>
@@ -81,7 +81,7 @@ An entry's cause on one line ("because ..."). It expands to the whole causal cha
     {/each}
     {#if chain.next !== null}
       {@const next = chain.next}
-      <li><button class="on" disabled={loading} onclick={() => loadMore(next)}>{ui('chain-on')}</button></li>
+      <li><button class="on link" disabled={loading} onclick={() => loadMore(next)}>{ui('chain-on')}</button></li>
     {:else}
       <li class="end">{chain.links.at(-1)?.tag === 'command-taken' ? ui('chain-command') : ui('chain-start')}</li>
     {/if}
@@ -89,8 +89,7 @@ An entry's cause on one line ("because ..."). It expands to the whole causal cha
 {/if}
 
 <style>
-  .bc { display: flex; gap: 4px; align-items: flex-start; text-align: left; color: var(--ink-3); font-size: var(--t-12); line-height: 17px; border-radius: 2px; }
-  .bc span { text-decoration: underline; text-decoration-color: var(--line-strong); text-underline-offset: 2px; }
+  .bc { display: flex; gap: 4px; align-items: flex-start; color: var(--ink-3); font-size: var(--t-12); line-height: 17px; }
   .bc:hover { color: var(--ink); }
   .bc .i { margin-top: 2px; }
   .chain { border-left: 2px solid var(--line-strong); margin: 4px 0 4px 5px; font-size: var(--t-12); line-height: 17px; }
@@ -98,6 +97,6 @@ An entry's cause on one line ("because ..."). It expands to the whole causal cha
   .chain button:hover { background: var(--surface-3); }
   .chain time { font: 500 var(--t-12)/17px var(--font-data); color: var(--ink-3); }
   .chain small { color: var(--ink-3); font-family: var(--font-data); }
-  .chain .on { display: block; text-decoration: underline; }
+  .chain .on { display: block; }
   .end { padding: 2px 8px; color: var(--ink-3); }
 </style>

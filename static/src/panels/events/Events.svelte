@@ -122,12 +122,11 @@ The key events and the users' reads and writes, newest first, each with its caus
 <style>
   .sub { flex: none; height: 30px; display: flex; align-items: center; gap: var(--s-3); padding: 0 var(--s-4); flex-direction: row-reverse; }
   .raw { display: flex; gap: 4px; align-items: center; color: var(--ink-3); font-size: var(--t-12); cursor: pointer; white-space: nowrap; }
-  .raw input { accent-color: var(--ink-2); }
   .filter { flex: 1; display: flex; gap: 6px; align-items: center; color: var(--ink-3); font-size: var(--t-12); min-width: 0; }
   .filter input { flex: 1; width: 84px; }
   .scroll { padding-bottom: 8px; }
   li { display: grid; grid-template-columns: minmax(50px, auto) 18px minmax(0, 1fr); gap: 8px; padding: 4px var(--s-4) 5px; }
-  .when { align-self: start; text-align: left; }
+  .when { align-self: start; font-size: var(--t-12); }
   time { font: 500 var(--t-12)/19px var(--font-data); color: var(--ink-3); }
   p { line-height: 18px; color: var(--ink-2); cursor: pointer; overflow-wrap: anywhere; }
   p :global(b) { color: var(--ink); font-weight: 600; }

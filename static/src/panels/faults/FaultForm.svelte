@@ -114,6 +114,5 @@ A fault's form, built from the fields that the server declares. Its values becom
   .check, .chip { display: flex; gap: 6px; align-items: center; color: var(--ink-2); cursor: pointer; min-height: 24px; }
   fieldset { border: 0; display: flex; flex-wrap: wrap; gap: 0 12px; min-width: 0; }
   legend { color: var(--ink-3); padding-bottom: 2px; }
-  input[type=checkbox] { accent-color: var(--ink-2); }
   .send { display: flex; gap: 10px; align-items: center; color: var(--ink-3); min-height: 28px; }
 </style>

@@ -48,7 +48,7 @@ The fault palette: active faults with buttons to end them, available faults with
     <ul>
       {#each active as one (one.key)}
         <li class="acting" onpointerenter={() => highlight(one, true)} onpointerleave={() => highlight(one, false)}>
-          <div>{#if one.about}{@const { kind, id } = one.about}<button class="about" onclick={() => (app.select(kind, id), showView(app, 'side', 'inspector'))}><b>{one.title}</b></button>{:else}<b>{one.title}</b>{/if}{#if one.outside && !app.isNeutral}{' '}<span class="tag out">{ui('fault-outside')}</span>{/if}
+          <div>{#if one.about}{@const { kind, id } = one.about}<button class="link" onclick={() => (app.select(kind, id), showView(app, 'side', 'inspector'))}><b>{one.title}</b></button>{:else}<b>{one.title}</b>{/if}{#if one.outside && !app.isNeutral}{' '}<span class="tag out">{ui('fault-outside')}</span>{/if}
             <p>{[one.detail, one.sinceUs > 0 ? ui('since', { at: instantText(one.sinceUs) }) : ''].filter(Boolean).join(', ')}</p></div>
           <button class="button small" disabled={!app.canAct} aria-label={ui('end-of', { title: one.title })} onclick={() => end(one)}>{ui('fault-end')}</button>
         </li>
@@ -91,7 +91,6 @@ The fault palette: active faults with buttons to end them, available faults with
   .acting:hover { background: var(--surface-2); }
   .acting b { font-weight: 600; overflow-wrap: anywhere; }
   .acting p { font-size: var(--t-12); color: var(--ink-3); line-height: 16px; overflow-wrap: anywhere; font-variant-numeric: tabular-nums; }
-  .about { text-align: left; text-decoration: underline; text-decoration-color: var(--line-strong); text-underline-offset: 2px; }
   .row i { width: 8px; height: 8px; border-radius: 2px; flex: none; }
   .row span:nth-of-type(1) { flex: 1; }
   .acting .tag { margin-left: 8px; }

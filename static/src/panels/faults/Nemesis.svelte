@@ -55,7 +55,7 @@ The nemesis: injects a chosen mix of random faults, from a seed and at a chosen 
   p { line-height: 16px; color: var(--ink-3); }
   .button[aria-checked=true] { background: var(--bad); color: var(--on-bad); }
   .rate { display: grid; grid-template-columns: max-content minmax(0, 1fr) 32px; gap: 10px; align-items: center; min-height: 28px; color: var(--ink-3); }
-  input { accent-color: var(--ink-2); min-width: 0; }
+  input { min-width: 0; }
   output { text-align: right; font-family: var(--font-data); color: var(--ink); }
   .link { min-height: 24px; }
   ul { columns: 2; column-gap: 12px; padding-top: 4px; }

@@ -169,7 +169,7 @@ Shows the selected entity's state at the cursor. Changed fields are highlighted,
   .peers td { height: 20px; color: var(--ink-2); }
   .peers tbody th { font-weight: 600; padding-right: 8px; overflow-wrap: anywhere; }
   .peers button { font-weight: 600; text-align: left; }
-  .peers button:hover, .link:hover { text-decoration: underline; }
+  .peers button:hover { text-decoration: underline; }
   .peers .r { text-align: right; padding-right: 14px; width: 74px; font-family: var(--font-data); }
   .peers thead .r { font-family: var(--font-ui); }
   .peers .bad :global(.gl) { margin-right: 4px; }

@@ -106,7 +106,7 @@ Reads and writes keys through a client machine, and shows each response when it 
 
 <style>
   .kv { scroll-margin-bottom: 52px; border-top: 1px solid var(--line); margin-top: 8px; padding: 6px 0 2px; font-size: var(--t-12); }
-  summary { color: var(--ink-3); cursor: pointer; line-height: 20px; font-weight: 500; }
+  summary { color: var(--ink-3); line-height: 20px; font-weight: 500; }
   summary:hover { color: var(--ink); }
   form { display: flex; flex-wrap: wrap; gap: 4px; padding: 4px 0; }
   select, input { height: 26px; max-width: 118px; }

@@ -60,7 +60,7 @@ a node, and a click selects it.
 </script>
 
 <div class="heat" bind:this={frame} bind:clientWidth={width}>
-  <label>{ui('heat-by')} <select bind:value={() => measure, (one) => storeUrlOption('heat', (measure = one), MEASURES[0])}>{#each MEASURES as one (one)}<option value={one}>{ui(`heat-by-${one}`)}</option>{/each}</select></label>
+  <label>{ui('heat-by')} <select class="field" bind:value={() => measure, (one) => storeUrlOption('heat', (measure = one), MEASURES[0])}>{#each MEASURES as one (one)}<option value={one}>{ui(`heat-by-${one}`)}</option>{/each}</select></label>
   <!-- svelte-ignore a11y_no_noninteractive_tabindex, a11y_no_noninteractive_element_interactions -->
   <div class="paper" tabindex="0" role="group" aria-label={ui('heat-summary', { nodes: countText(scene.nodes.length), zones: scene.zones.length })} style:height="{plan.height}px" onkeydown={move}>
     <canvas bind:this={canvas} aria-hidden="true" style:height="{plan.height}px"
@@ -75,7 +75,6 @@ a node, and a click selects it.
 
 <style>
   .heat { position: relative; flex: none; margin-bottom: var(--s-2); }
-  select { min-height: 24px; }
   .paper { position: relative; }
   .paper:focus-visible { outline-offset: 2px; }
   canvas { display: block; width: 100%; cursor: crosshair; }

@@ -34,13 +34,13 @@ One operation: its request, its response, why it is not linearizable (if so), an
     {#if illegal}<p class="bad">{ui('op-illegal')}</p>{/if}
     {#if sources?.length === 0}<p>{ui('op-source-none', { value: responseText(operation) })}</p>{/if}
     {#each (sources ?? []).slice(0, SOURCES_MAX) as source (source.seq)}
-      <p class="links">{ui('op-source', { value: responseText(operation), op: requestText(source), session: source.session, answer: responseText(source) })} <button onclick={() => go(source.seq)}>#{countText(source.seq)}</button></p>
+      <p class="links">{ui('op-source', { value: responseText(operation), op: requestText(source), session: source.session, answer: responseText(source) })} <button class="link" onclick={() => go(source.seq)}>#{countText(source.seq)}</button></p>
     {/each}
     {#if outcomeOf(operation) === 'unknown'}<p>{ui('op-unknown-why')}</p>{/if}
     <p class="links">{ui('op-entries')}
-      <button onclick={() => go(operation.seq)}>{ui('op-invoked')} #{countText(operation.seq)}</button>
-      {#if operation.endedSeq >= 0}<button onclick={() => go(operation.endedSeq)}>{ui('op-ended')} #{countText(operation.endedSeq)}</button>{/if}
-      {#each others as seq (seq)}<button onclick={() => go(seq)}>{ui('op-against')} #{countText(seq)}</button>{/each}
+      <button class="link" onclick={() => go(operation.seq)}>{ui('op-invoked')} #{countText(operation.seq)}</button>
+      {#if operation.endedSeq >= 0}<button class="link" onclick={() => go(operation.endedSeq)}>{ui('op-ended')} #{countText(operation.endedSeq)}</button>{/if}
+      {#each others as seq (seq)}<button class="link" onclick={() => go(seq)}>{ui('op-against')} #{countText(seq)}</button>{/each}
     </p>
   </div>
   <button class="button quiet icon" aria-label={ui('close')} onclick={onclose}><Icon name="cross" size={14} /></button>
@@ -53,5 +53,5 @@ One operation: its request, its response, why it is not linearizable (if so), an
   .quiet { color: var(--ink-3); margin-left: 8px; }
   .bad { color: var(--bad); font-weight: 600; }
   .links { display: flex; flex-wrap: wrap; gap: 2px 10px; color: var(--ink-3); }
-  .links button { text-decoration: underline; text-decoration-color: var(--line-strong); text-underline-offset: 2px; color: var(--ink-2); }
+  .links button { color: var(--ink-2); }
 </style>

@@ -80,7 +80,7 @@ that cannot be linearized.
 </div>
 <div class="bar">
   <label>{ui('operations-key')}
-    <select bind:value={key} aria-label={ui('operations-key')}><option value="">{ui('operations-all')}</option>{#each keyCounts as one (one.key)}<option value={one.key}>{one.key} ({countText(one.count)})</option>{/each}</select></label>
+    <select class="field" bind:value={key} aria-label={ui('operations-key')}><option value="">{ui('operations-all')}</option>{#each keyCounts as one (one.key)}<option value={one.key}>{one.key} ({countText(one.count)})</option>{/each}</select></label>
   <p class:bad={checked?.verdict === 'invalid'} role="status">{statusText}</p>
   {#if stuck !== null}<button class="button small" onclick={() => ((selected = stuck), axis.reveal(stuck.invokedUs))}>{ui('operations-why')}</button>{/if}
 </div>
@@ -93,7 +93,7 @@ that cannot be linearized.
 <style>
   .bar { flex: none; min-height: 32px; padding: 2px 16px; display: flex; gap: 12px; align-items: center; color: var(--ink-2); font-size: var(--t-12); }
   label { display: flex; gap: 6px; align-items: center; color: var(--ink-3); white-space: nowrap; }
-  select { height: 26px; max-width: 150px; }
+  select { max-width: 150px; }
   p { min-width: 0; line-height: 16px; }
   .bad { color: var(--bad); font-weight: 600; }
   .stage { flex: 1; min-height: 0; display: flex; flex-direction: column; position: relative; }

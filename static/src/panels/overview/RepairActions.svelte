@@ -24,6 +24,5 @@ The tools of a troubleshooting challenge: the manifests of its objects, and kube
 <style>
   summary {
     line-height: var(--hit);
-    cursor: pointer;
   }
 </style>

@@ -99,6 +99,7 @@ The timeline: play or pause, a menu with speeds and steps, the time bar and a bu
       </small>
     {:else if detailed}<small class="extra">{position}</small>{/if}
     {#if !app.live && excerpt === undefined && !(app.talkStep && app.onLessonRecording)}<button
+        class="link"
         onclick={() => app.seek(() => app.timeline.goLive())}
       >
         {ui(isRecorded(app) ? 'overview-to-end' : 'overview-to-live')}
@@ -134,13 +135,10 @@ The timeline: play or pause, a menu with speeds and steps, the time bar and a bu
   .now small {
     color: var(--ink-2);
   }
-  .now button {
+  .link {
     min-height: 24px;
-    color: var(--ink);
     font-size: var(--t-12);
     font-weight: 600;
-    text-decoration: underline;
-    text-underline-offset: 3px;
   }
   .hours {
     width: 10.5em;

@@ -37,11 +37,11 @@ Buttons that step through the run, the choice of what one step is, and "Run unti
     {/each}
   </div>
   <div class="row">
-    <select aria-label={ui('step-by')} bind:value={app.stepUnit}>
+    <select class="field" aria-label={ui('step-by')} bind:value={app.stepUnit}>
       {#each UNITS as unit (unit)}<option value={unit}>{ui(`step-by-${unit}`)}</option>{/each}
     </select>
     {#if !app.isTest}<button
-        class="until"
+        class="button small quiet"
         disabled={!app.canAct}
         title="{ui('until-title')} (U)"
         onclick={() => dialogs.open('until')}
@@ -57,18 +57,8 @@ Buttons that step through the run, the choice of what one step is, and "Run unti
     align-items: center;
     justify-content: space-between;
     gap: var(--s-2);
-    color: var(--ink-3);
+  }
+  select {
     font-size: var(--t-12);
-  }
-  select,
-  .until {
-    min-height: 24px;
-    border: 0;
-    background: var(--bg);
-    white-space: nowrap;
-  }
-  .until:hover:enabled {
-    color: var(--ink);
-    text-decoration: underline;
   }
 </style>

@@ -53,7 +53,7 @@ The messages that a test's programs received up to the cursor, each with the std
 <div class="ph">
   <h2>{programText('inputs')}</h2>
   <label><input type="checkbox" bind:checked={withStderr} />{programText('with-stderr')}</label>
-  <select aria-label={programText('node-filter')} bind:value={node}>
+  <select class="field" aria-label={programText('node-filter')} bind:value={node}>
     <option value="">{programText('all-nodes')}</option>
     {#each nodes as name (name)}<option>{name}</option>{/each}
   </select>
@@ -61,7 +61,7 @@ The messages that a test's programs received up to the cursor, each with the std
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 <div class="scroll" tabindex="0" role="group" aria-label={programText('inputs')} bind:this={box} onscroll={onScroll}>
   <ol>
-    {#if scene.earlier}<li class="note"><button onclick={() => (limit += PAGE)}>{programText('earlier')}</button></li>{/if}
+    {#if scene.earlier}<li class="note"><button class="link" onclick={() => (limit += PAGE)}>{programText('earlier')}</button></li>{/if}
     {#each rows as row (row.seq)}
       <li class="row" class:current={!app.live && row.seq === scene.seq}>
         <button aria-label={ui('go-to-moment', { at: instantText(row.atUs) })} onclick={() => goTo(app, row.seq, row.node)}><time>{instantText(row.atUs)}</time></button>
@@ -79,8 +79,7 @@ The messages that a test's programs received up to the cursor, each with the std
 
 <style>
   label { display: flex; align-items: center; gap: 4px; margin-left: auto; color: var(--ink-3); font-size: var(--t-12); white-space: nowrap; cursor: pointer; }
-  input { accent-color: var(--ink-2); }
-  select { height: 24px; font-size: var(--t-12); }
+  select { font-size: var(--t-12); }
   .scroll { display: flex; flex-direction: column-reverse; border-top: 1px solid var(--line); }
   ol { flex: none; margin-bottom: auto; }
   .row { position: relative; display: grid; grid-template-columns: minmax(7ch, auto) 13ch minmax(0, 1fr); gap: 8px; align-items: start; padding: 3px var(--s-4); font: 400 var(--t-12)/1.5 var(--font-data); }
@@ -96,7 +95,6 @@ The messages that a test's programs received up to the cursor, each with the std
   code { color: var(--ink-2); }
   samp { padding-left: 6px; border-left: 2px solid var(--accent); color: var(--ink); white-space: pre-wrap; }
   .note { padding: 6px var(--s-4); color: var(--ink-3); font-size: var(--t-12); text-align: center; }
-  .note button { color: var(--ink-2); text-decoration: underline; text-underline-offset: 2px; }
   @media (max-width: 700px) {
     .row { grid-template-columns: minmax(7ch, auto) minmax(0, 1fr); gap: 0 8px; padding-inline: 8px; }
     .row div { grid-column: 1 / -1; }

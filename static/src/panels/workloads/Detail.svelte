@@ -73,7 +73,7 @@ A workload in the inspector: its actions, load, conditions, autoscaler, pods, de
   .detail { padding: var(--s-2) 0; font-size: var(--t-12); line-height: 18px; color: var(--ink-2); display: flex; flex-direction: column; gap: 5px; }
   .acts { display: flex; flex-wrap: wrap; gap: 6px; align-items: center; }
   .load { display: grid; grid-template-columns: auto minmax(80px, 320px) 1fr; gap: 10px; align-items: center; }
-  input[type='range'] { accent-color: var(--ink-2); width: 100%; }
+  input[type='range'] { width: 100%; }
   p { overflow-wrap: anywhere; }
   b { color: var(--ink); overflow-wrap: anywhere; }
   .quiet { color: var(--ink-3); }
