@@ -1,4 +1,5 @@
 import type { Landmark } from '../history/types';
+import { countLeading } from './bisect';
 import { type Part } from '../i18n';
 import { eventParts } from '../i18n/faults';
 import { moreText } from '../i18n/format';
@@ -8,14 +9,8 @@ const UNCAPTIONED_TAGS = new Set(['command-taken', 'leader-elected', 'run-starte
 
 /** Return the last key event at or before a time that deserves a caption, or else the start of the run. */
 export function latestLandmark(landmarks: readonly Landmark[], nowUs: number): Landmark | undefined {
-  let low = 0;
-  let high = landmarks.length;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (landmarks[middle]!.atUs <= nowUs) low = middle + 1;
-    else high = middle;
-  }
-  for (let i = low - 1; i >= 0; i--) if (!UNCAPTIONED_TAGS.has(landmarks[i]!.tag)) return landmarks[i];
+  const count = countLeading(landmarks, ({ atUs }) => atUs <= nowUs);
+  for (let i = count - 1; i >= 0; i--) if (!UNCAPTIONED_TAGS.has(landmarks[i]!.tag)) return landmarks[i];
   return landmarks[0] !== undefined && landmarks[0].atUs <= nowUs ? landmarks[0] : undefined;
 }
 

@@ -1,5 +1,6 @@
 /** An index of a test's log: what each program received and logged, and the clients' operations. Entries are added in order. */
 import type { WireEntry } from '../history/types';
+import { countLeading } from './bisect';
 import { StableLatencies } from './stable_latency';
 
 /** A message that a program received, with the stderr that followed it. */
@@ -37,17 +38,6 @@ const STALE_MAX = 3;
 /** Shorten a text to `limit` characters by replacing its middle. */
 export function shorten(text: string, limit: number): string {
   return text.length <= limit ? text : `${text.slice(0, Math.ceil(limit * 0.7))} … ${text.slice(-Math.floor(limit * 0.3))}`;
-}
-
-/** Return how many items of an ascending list are at or before `seq`. */
-export function countUpTo<T>(items: readonly T[], seqOf: (item: T) => number, seq: number): number {
-  let [low, high] = [0, items.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (seqOf(items[middle]!) <= seq) low = middle + 1;
-    else high = middle;
-  }
-  return low;
 }
 
 export class ProgramLog {
@@ -114,7 +104,7 @@ export class ProgramLog {
   inputAt(node: string, seq: number): ProgramInput | undefined {
     const own = this.#byEntry.get(seq);
     if (own?.node === node) return own;
-    for (let at = countUpTo(this.inputs, (input) => input.seq, seq) - 1; at >= 0; at--) if (this.inputs[at]!.node === node) return this.inputs[at];
+    for (let at = countLeading(this.inputs, (input) => input.seq <= seq) - 1; at >= 0; at--) if (this.inputs[at]!.node === node) return this.inputs[at];
     return undefined;
   }
 

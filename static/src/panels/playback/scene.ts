@@ -3,6 +3,7 @@ import { roundStep, tickText, TimeScale } from '../../geometry/time_scale';
 import { UNKNOWN_LEADER } from '../../history/timeline';
 import type { Landmark, LeaderChange } from '../../history/types';
 import { compareBallots, firstNames, isBallot, spanText, ui, type Ballot } from '../../i18n';
+import { countLeading } from '../../model/bisect';
 import { termColour } from '../../model/terms';
 import { isAboutQuorum, type Episode, type Outage, type Report } from '../../model/report';
 import { serviceText } from '../../model/services';
@@ -286,14 +287,7 @@ function ranked(inView: readonly Landmark[], changes: BarInput['leaderChanges'])
 }
 
 function firstAtOrAfter(landmarks: readonly Landmark[], us: number): number {
-  let low = 0;
-  let high = landmarks.length;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (landmarks[middle]!.atUs < us) low = middle + 1;
-    else high = middle;
-  }
-  return low;
+  return countLeading(landmarks, ({ atUs }) => atUs < us);
 }
 
 function visible(landmarks: readonly Landmark[], scale: TimeScale): Landmark[] {

@@ -1,6 +1,7 @@
 /** Selects the received messages to show, and computes a test's statistics at the cursor. */
 import { countText, formatMessage, type FieldsOf } from '../../i18n';
-import { countUpTo, shorten, type ProgramInput, type ProgramLog } from '../../model/program_log';
+import { countLeading } from '../../model/bisect';
+import { shorten, type ProgramInput, type ProgramLog } from '../../model/program_log';
 import { number, type Entities } from '../../model/state';
 import { testStatus } from '../../model/test_run';
 import { percentile } from '../../model/window';
@@ -20,7 +21,7 @@ export interface InputFilter {
 /** Return the last `limit` matching inputs up to an entry, oldest first and shortened, and whether there are earlier ones. */
 export function inputRows({ inputs }: ProgramLog, seq: number, filter: InputFilter, limit: number): { rows: ProgramInput[]; earlier: boolean } {
   const found: ProgramInput[] = [];
-  for (let at = countUpTo(inputs, (input) => input.seq, seq) - 1; at >= 0 && found.length <= limit; at--) {
+  for (let at = countLeading(inputs, (input) => input.seq <= seq) - 1; at >= 0 && found.length <= limit; at--) {
     const input = inputs[at]!;
     if ((filter.node === '' || input.node === filter.node) && (!filter.withStderr || input.stderr !== '')) found.push(input);
   }
@@ -54,9 +55,9 @@ export function statistics(state: Entities, log: ProgramLog, cursorSeq: number):
   const [ok, failed, unknown] = [number(clients?.ok), number(clients?.failed), number(clients?.unknown)];
   const count = ok + failed + unknown;
   const complete = !log.partial && log.nextSeq > cursorSeq;
-  const successes = complete ? log.successes.slice(0, countUpTo(log.successes, ({ seq }) => seq, cursorSeq)) : [];
+  const successes = complete ? log.successes.slice(0, countLeading(log.successes, ({ seq }) => seq <= cursorSeq)) : [];
   const latencies = successes.map(({ latencyUs }) => latencyUs).sort((a, b) => a - b);
-  const messages = countUpTo(log.messageSeqs, (seq) => seq, cursorSeq);
+  const messages = countLeading(log.messageSeqs, (seq) => seq <= cursorSeq);
   // Round down, so that a single failure never shows as 100 %.
   const availability = count === 0 ? NONE : `${Math.floor((ok * 10_000) / count) / 100} %`;
   const latency = latencies.length === 0 ? NONE : `${milliseconds(percentile(latencies, 0.5))} / ${milliseconds(percentile(latencies, 0.99))} ms`;

@@ -1,4 +1,6 @@
 /** The diagram's visible time range, with zooming and panning. */
+import { countLeading } from '../../model/bisect';
+
 export interface Span {
   fromUs: number;
   toUs: number;
@@ -98,15 +100,9 @@ export function planFetch(
 
 /** Estimate the seq at a time by interpolating between known entries. */
 export function seqAt(known: readonly KnownTime[], us: number): number {
-  let low = 0;
-  let high = known.length;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (known[middle]!.us <= us) low = middle + 1;
-    else high = middle;
-  }
-  const before = known[low - 1] ?? { seq: 0, us: 0 };
-  const after = known[low];
+  const count = countLeading(known, (time) => time.us <= us);
+  const before = known[count - 1] ?? { seq: 0, us: 0 };
+  const after = known[count];
   if (after === undefined) return before.seq;
   const share = after.us <= before.us ? 0 : (us - before.us) / (after.us - before.us);
   return before.seq + Math.max(0, share) * (after.seq - before.seq);
