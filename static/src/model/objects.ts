@@ -45,8 +45,6 @@ export interface Job {
   running: number;
   waiting: number;
   state: 'open' | 'complete' | 'failed';
-  createdUs: number;
-  doneUs: number | undefined;
   result: unknown;
 }
 
@@ -258,8 +256,6 @@ function familyOf(id: string, all: readonly Pod[]): Job {
     running: phases.Running ?? 0,
     waiting: phases.Pending ?? 0,
     state: 'open',
-    createdUs: all.reduce((earliest, pod) => Math.min(earliest, pod.sinceUs), Infinity),
-    doneUs: undefined,
     result: undefined,
   };
 }

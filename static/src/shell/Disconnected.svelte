@@ -34,9 +34,8 @@ The disconnection banner: when the display froze or what a proxy does wrong, the
 </div>
 
 <style>
-  .lost { position: absolute; left: 0; right: 0; top: calc(52px * var(--zoom) + 1px); height: 36px; z-index: 5; background: var(--bad); color: var(--on-bad); display: flex; align-items: center; justify-content: center; gap: 8px; font-size: var(--t-14); }
+  .lost { height: 36px; background: var(--bad); color: var(--on-bad); display: flex; align-items: center; justify-content: center; gap: 8px; font-size: var(--t-14); }
   button:focus-visible { outline-color: currentColor; }
-  @media (max-width: 1279px), (max-height: 779px) { .lost { top: 49px; } }
   .lost.explained { flex-wrap: wrap; height: auto; padding: 6px 12px; }
   .cause { min-width: 0; overflow-wrap: anywhere; }
 </style>

@@ -77,9 +77,6 @@ The layout of lessons and challenges: the stage beside a column of text. It fits
     background: var(--surface);
     font-size: var(--t-14);
   }
-  .banner > :global(*) {
-    position: static !important;
-  }
   .banner > p {
     padding: var(--s-2);
     background: var(--raise);

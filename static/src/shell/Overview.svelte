@@ -156,9 +156,6 @@ Details opens one or two panels beside the stage, and shows a challenge's goal b
     background: var(--bg);
     font-size: var(--t-14);
   }
-  .banner > :global(*) {
-    position: static !important;
-  }
   .banner > p {
     padding: var(--s-2);
     background: var(--raise);

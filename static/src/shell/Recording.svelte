@@ -43,6 +43,5 @@ The banner for a recorded run, with the available actions.
 </div>
 
 <style>
-  .recording { position: absolute; left: 0; right: 0; top: calc(52px * var(--zoom) + 1px); height: 36px; z-index: 5; display: flex; align-items: center; justify-content: center; gap: 8px; font-size: var(--t-14); background: var(--raise); border-bottom: 1px solid var(--line); }
-  @media (max-width: 1279px), (max-height: 779px) { .recording { top: 49px; } }
+  .recording { height: 36px; display: flex; align-items: center; justify-content: center; gap: 8px; font-size: var(--t-14); background: var(--raise); border-bottom: 1px solid var(--line); }
 </style>

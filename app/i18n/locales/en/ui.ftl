@@ -900,7 +900,6 @@ ui-mark-test-phase-changed = { $phase ->
     [ended] end
    *[aborted] aborted
   }
-ui-mark-job-completed = { $name } done
 ui-band-node-killed = { $node } down
 ui-band-node-paused = { $node } paused
 ui-band-network-partitioned = { $name } cut off

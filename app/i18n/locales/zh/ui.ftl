@@ -828,7 +828,6 @@ ui-mark-test-phase-changed = { $phase ->
     [ended] 结束
    *[aborted] 中止
   }
-ui-mark-job-completed = { $name } 完成
 ui-band-node-killed = { $node } 宕机
 ui-band-node-paused = { $node } 暂停
 ui-band-network-partitioned = { $name } 被隔离

@@ -28,7 +28,6 @@ export interface NodeBar {
   mark: Mark;
   cordoned: boolean;
   ready: boolean;
-  memoryPressure: boolean;
   /** User-defined taints, as `key=value:effect`. */
   taints: string[];
   tasks: number;
@@ -91,7 +90,6 @@ export function barOf(state: Entities, node: string, mark: Mark, pods: readonly 
     mark,
     cordoned: record(object?.spec).unschedulable === true,
     ready: isReady(object),
-    memoryPressure: volatile.pressed === true,
     taints: taints.filter(isUserTaint).map(taintText),
     // A down or paused node runs no tasks.
     tasks: mark === 'down' || mark === 'paused' ? 0 : list(volatile.running).length,

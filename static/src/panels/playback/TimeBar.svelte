@@ -32,8 +32,6 @@ actions, and acts as a slider for keyboards and screen readers.
   import { episodeText } from '../../model/report/text';
 
   interface Props {
-    /** The scale relative to 12 px text. Defaults to the page's zoom. */
-    unit?: number;
     /** Fit the whole run into the bar. */
     whole?: boolean;
     /** Show the zoom buttons. */
@@ -44,7 +42,7 @@ actions, and acts as a slider for keyboards and screen readers.
     range?: Window;
   }
 
-  let { unit: unitOverride, whole = false, zoomable = false, faults = true, range }: Props = $props();
+  let { whole = false, zoomable = false, faults = true, range }: Props = $props();
   const ZOOMS = [
     { icon: 'zoomOut', label: 'time-zoom-out', factor: 0.5 },
     { icon: 'zoomIn', label: 'time-zoom-in', factor: 2 },
@@ -60,7 +58,7 @@ actions, and acts as a slider for keyboards and screen readers.
     () => root,
     () => app.theme,
   );
-  const unit = $derived(unitOverride ?? theme.unit);
+  const unit = $derived(theme.unit);
   let window: Window = { fromUs: 0, toUs: 40_000_000 };
   const removed = new RemovedHistory(app);
   let removedWidth = $state(0);
