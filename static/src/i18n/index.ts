@@ -25,11 +25,6 @@ function toArgument(name: string, field: unknown): string | NumberArgument | Bal
   return isBallot(value) && value[0] !== 0 ? new BallotArgument(value, formatValue(value)) : formatValue(value);
 }
 
-/** Replaces each `{name}` in the text of a demo. Unknown names are left as they are. */
-export function fill(text: string, fields: FieldsOf = {}): string {
-  return text.replace(/\{(\w+)\}/g, (placeholder, name: string) => (name in fields ? formatValue(fields[name]) : placeholder));
-}
-
 /** Formats a message. A code without a message is shown as it is, with its fields. */
 export function formatMessage(section: Section, code: string, fields: FieldsOf = {}): string {
   return catalog.text(resolveId(`${section}-${code}`), fields, toArgument) ?? fallback(code, fields).map((part) => part.text).join('');

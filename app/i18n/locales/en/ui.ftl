@@ -1865,7 +1865,6 @@ ui-node-waits = { $count } { $count ->
     [one] message
    *[other] messages
   } queued
-ui-flight = { $label }: { $src } to { $dst }, arrives in { $span }
 ui-speed-behind = The simulator cannot keep up with this speed; no events are skipped
 ui-step-by = Step by
 ui-ago = { $span } ago

@@ -1658,7 +1658,6 @@ ui-messages-flying = 传输中的消息：{ $count }
 ui-node-log = 日志 { $chosen }{ OPTIONAL($open, before: "，另有 ", after: " 个未决") }
 ui-node-runs = { $running } 个运行中，CPU { $cpu }，内存 { $memory }
 ui-node-waits = { $count } 条消息排队中
-ui-flight = { ZONE($label) }：{ $src } 到 { $dst }，{ $span } 后到达
 ui-speed-behind = 模拟器达不到此速度，但不会跳过任何事件
 ui-step-by = 步进单位
 ui-ago = { $span } 前
