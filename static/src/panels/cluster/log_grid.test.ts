@@ -234,7 +234,7 @@ describe('Multi-Paxos', () => {
 
   it('counts the votes of a chosen slot before any replica has learned that', () => {
     const state = cluster('multipaxos', ['| x=1', '| x=1', '|']);
-    expect(progressOf(state, logGrid(state, { room: ROOM }))?.text).toBe('Slot 1 has 2 of 3 votes');
+    expect(progressOf(state, logGrid(state, { room: ROOM }))?.text).toBe('Slot 1 is on 2 of 3 replicas');
   });
 
   it('does not call a vote lost if a later ballot chose the same value', () => {
