@@ -33,7 +33,7 @@ FRAME_MS = 600
 FRAME_VIRTUAL_MS = 700
 HIDDEN = "[data-paused], .toasts { display: none !important } :focus-visible { outline: none !important }"
 STAGE_PARTS = {
-    ".layer.replicas": "left: 16px; bottom: 56px",
+    ".layer.replicas": "left: 16px; bottom: 96px",
     ".layer.log": "right: 72px; top: 6px",
     ".layer.compute": "right: 16px; top: 40px",
     "[data-status]": "right: -13px; top: -16px",

@@ -158,10 +158,16 @@ follow-raft-adopted = { $node }, the leader of term { ROUND($ballot) }, has { $v
 follow-paxos-adopted-other = { $node } has enough promises, but must propose { $other } instead of { $value }.
 follow-resent = { $node } has no confirmation from { $to }, and sends { $value } again.
 follow-paxos-stored = { $log ->
-    [yes] { $value } is accepted by { $node }, and stored on disk in slot { $slot }.
+    [yes] { $node } { $count ->
+        [one] accepts { $value } in slot { $slot }, and stores it on disk.
+       *[other] accept { $value } in slot { $slot }, and store it on disk.
+      }
    *[no] { $node } accepts the proposal, and stores it on disk.
   }
-follow-raft-stored = { $value } is stored by { $node } at index { $slot }.
+follow-raft-stored = { $node } { $count ->
+    [one] stores
+   *[other] store
+  } { $value } at index { $slot }.
 follow-program-requested = A client sends { $value } to { $to }.
 follow-program-sent = { $node } sends { $type } to { $to }.
 follow-stored-already = { $node } already has { $value }, and confirms it again.
