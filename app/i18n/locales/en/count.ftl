@@ -6,6 +6,10 @@ count-pod = { $count } { $count ->
     [one] pod
    *[other] pods
   }
+count-more-of-its-like = { $count } more similar { $count ->
+    [one] action
+   *[other] actions
+  }
 count-task = { $count } { $count ->
     [one] task
    *[other] tasks

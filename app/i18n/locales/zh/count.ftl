@@ -3,6 +3,7 @@ count-word = { $count } 个词
 count-pod = { $count } 个 Pod
 count-link = { $count } 条链路
 count-task = { $count } 个任务
+count-more-of-its-like = 另外 { $count } 次类似操作
 count-message = { $count } 条消息
 count-command = { $count } 条命令
 count-problem = { $count } 个问题
