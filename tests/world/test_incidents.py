@@ -73,6 +73,16 @@ def test_faults_that_were_both_necessary_are_named_once():
     assert incident["repair"] is None
 
 
+def test_two_incidents_never_name_each_other():
+    zone = [kill(18, node) for node in ZONE_C]
+    run = scripted([(5, "set-background", {"on": True}), *zone, kill(25, "s1")], 35)
+    contributing = {
+        one["cause"]["text"]: [other["text"] for other in one["contributing"]]
+        for one in run.summary["incidents"]
+    }
+    assert contributing == {"The leader s1 was killed": ["Zone c failed"], "Zone c failed": []}
+
+
 def test_failures_of_a_crash_loop_inherit_its_cause():
     probe = {"httpGet": {"port": 80}, "periodSeconds": 3, "timeoutSeconds": 1}
     pods = deployment(2, {"sim/listen-after": "3s"}, livenessProbe=probe, **ONE_CORE)

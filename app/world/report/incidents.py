@@ -56,11 +56,13 @@ def cause_key(episode: Episode) -> int | str:
 
 
 def incidents_of(episodes: Iterable[Episode], until_us: int) -> list[Incident]:
-    """Return the incidents, the worst first."""
+    """Return the incidents, the worst first. Of two that contribute to each other, only the later says so."""
     groups: dict[int | str, list[Episode]] = {}
     for episode in ranked(episodes, until_us):
         groups.setdefault(cause_key(episode), []).append(episode)
-    return [_incident(group) for group in groups.values()]
+    origins = [one.origins for group in groups.values() for one in group]
+    told = {(other.seq, one[0].seq) for one in origins for other in one[1:] if other.seq < one[0].seq}
+    return [_incident(group, told) for group in groups.values()]
 
 
 def cost_of(episodes: list[Episode]) -> dict[str, int]:
@@ -77,7 +79,7 @@ def restarted_tasks(episodes: list[Episode]) -> int:
     return 0 if fails_by_itself else sum(one.cost.rerun_tasks for one in episodes)
 
 
-def _incident(episodes: list[Episode]) -> Incident:
+def _incident(episodes: list[Episode], told: set[tuple[int, int]]) -> Incident:
     """A task that starts over was also interrupted, and waited. Those episodes are part of that one effect."""
     has_reruns = restarted_tasks(episodes) > 0
     effects: dict[str, list[int]] = {}
@@ -85,8 +87,8 @@ def _incident(episodes: list[Episode]) -> Incident:
         is_retry = has_reruns and one.kind.startswith("task-") and one.to_us is not None
         effects.setdefault("task-rerun" if is_retry else one.kind, []).append(one.number)
     cause, first = next(iter(episodes[0].origins), None), min(episodes, key=lambda one: one.from_us)
-    others = {action.seq: action for one in episodes for action in one.origins[1:]}
     seq, at_us = (cause.seq, cause.at_us) if cause else (first.seq, first.from_us)
+    others = {each.seq: each for one in episodes for each in one.origins[1:] if (seq, each.seq) not in told}
     return Incident(
         seq, at_us, cause, [others[key] for key in sorted(others)], [*effects.values()], cost_of(episodes)
     )
