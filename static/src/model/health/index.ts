@@ -26,6 +26,7 @@ export interface Health {
   fatal: readonly string[];
   degradedBy: readonly string[];
   cutOffClients: readonly string[];
+  unavailableWorkloads: readonly string[];
   claimants: readonly string[];
 }
 
@@ -80,7 +81,7 @@ function statusOf(state: Entities, health: Omit<Health, 'status'>, { members, q1
 }
 
 /** A neutral run has no members, because its protocol and its quorums are unknown. */
-const NO_MEMBERS: Health = { status: 'healthy', leader: '', members: [], voters: [], needed: 0, problems: {}, tolerates: 0, toleratesAtMost: 0, fatal: [], degradedBy: [], cutOffClients: [], claimants: [] };
+const NO_MEMBERS: Health = { status: 'healthy', leader: '', members: [], voters: [], needed: 0, problems: {}, tolerates: 0, toleratesAtMost: 0, fatal: [], degradedBy: [], cutOffClients: [], unavailableWorkloads: [], claimants: [] };
 
 export const healthOf: (state: Entities) => Health = memoizeByKinds(HEALTH_KINDS, (state) => {
   if (isNeutral(state)) return NO_MEMBERS;
@@ -98,6 +99,7 @@ export const healthOf: (state: Entities) => Health = memoizeByKinds(HEALTH_KINDS
   if (tolerates < toleratesAtMost && degradedBy.length === 0) degradedBy.push(reconfiguring ? 'reconfiguration' : 'partial-connectivity');
   const health = {
     leader, members, voters, needed, tolerates, toleratesAtMost, degradedBy,
+    unavailableWorkloads: [...state.kind('unavailable').keys()].sort(),
     claimants: claimantsOf(state),
     problems: problemsOf(replicas, voters),
     fatal: members.filter((node) => (replicas.mask([node]) & fatal) !== 0),
