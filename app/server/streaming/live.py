@@ -7,6 +7,7 @@ from typing import Annotated, Any, Literal, NamedTuple, Protocol
 
 import msgspec
 
+from app.i18n import translate
 from app.server.common.errors import with_operator_hint
 from app.server.streaming.hub import Viewer
 from app.server.streaming.validation import ID_MAX, EventDispatcher, Response, Server, is_id, token_of
@@ -239,9 +240,20 @@ class LiveEvents:
             return self._backend.refusal("slow-motion-range", speed=str(params.speed))
         return self._backend.set_slow_motion(params.run, params.speed)
 
-    def _on_say(self, viewer: Viewer, params: Say) -> Response:
-        if max(len(params.text), len(params.title)) > CAPTION_MAX:
+    def _check_captions(self, event: str, *texts: str) -> Response | None:
+        """Return a rejection if a text is too long, or cannot be encoded for the other viewers."""
+        if max(map(len, texts)) > CAPTION_MAX:
             return self._backend.refusal("caption-length", most=CAPTION_MAX)
+        try:
+            "".join(texts).encode()
+        except UnicodeEncodeError as error:
+            problem = translate("error-surrogate", character=ascii(error.object[error.start]))
+            return self._backend.refusal("event-malformed", event=event, problem=problem)
+        return None
+
+    def _on_say(self, viewer: Viewer, params: Say) -> Response:
+        if rejection := self._check_captions("say", params.text, params.title):
+            return rejection
         if viewer.run != params.run:
             return self._backend.refusal("not-joined", run=params.run[:ID_MAX])
         return self._backend.send_caption(viewer, params.title, params.text, params.holds)
@@ -250,8 +262,8 @@ class LiveEvents:
         # Viewers follow a move, and a student must not steer the lecturer's screen.
         if viewer.student:
             return self._backend.refusal("lecturer-only")
-        if len(params.title) > CAPTION_MAX:
-            return self._backend.refusal("caption-length", most=CAPTION_MAX)
+        if rejection := self._check_captions("move", params.title):
+            return rejection
         return self._backend.move(
             viewer, params.run, params.to, params.title, msgspec.to_builtins(params.demo)
         )
