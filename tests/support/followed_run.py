@@ -139,7 +139,7 @@ def check_messages(followed):
     messages = entries("follow")
     for step in (step for step in followed.steps if step.code != "event"):
         text = messages.get(f"follow-{followed.algorithm}-{step.code}") or messages[f"follow-{step.code}"]
-        added_by_page = {"value", "other", "log"} | ({"is_task"} if "pods" in step.fields else set())
+        added_by_page = {"count", "value", "other", "log"} | ({"is_task"} if "pods" in step.fields else set())
         assert set(re.findall(r"\$(\w+)", text)) <= {*step.fields, *added_by_page}, step
 
 
