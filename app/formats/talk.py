@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from itertools import pairwise
 from typing import Annotated, Any, Literal
 
 import msgspec
@@ -112,6 +111,7 @@ class TalkStep(Struct, frozen=True, forbid_unknown_fields=True):
     highlight: node IDs. comparison: shown in place of the stage.
     changed: the parts of the stage that differ from when the caption was written; see `app.history.fingerprints`.
     chapter: the one that begins here. phase: its name in a sequence, which consecutive steps with a phase form.
+    text_only: the slide shows only its heading and caption, while the run rests at `at_us`.
     """
 
     at_us: Microseconds
@@ -126,10 +126,11 @@ class TalkStep(Struct, frozen=True, forbid_unknown_fields=True):
     chapter: Text | UnsetType = UNSET
     phase: Text | UnsetType = UNSET
     subject: StepSubject | UnsetType = UNSET
+    text_only: bool | UnsetType = UNSET
 
 
 class Talk(Struct, frozen=True, forbid_unknown_fields=True):
-    """Steps in time order. source: a publication to cite. speed: the lowest playback speed.
+    """Steps in the order of their slides, whatever their times. source: a publication to cite. speed: the lowest playback speed.
 
     outdated: its run may have replayed differently, and its steps could not be checked.
     """
@@ -141,9 +142,19 @@ class Talk(Struct, frozen=True, forbid_unknown_fields=True):
     outdated: bool = False
 
     @property
+    def first_us(self) -> int:
+        """The time of the earliest step."""
+        return min(step.at_us for step in self.steps)
+
+    @property
+    def last_us(self) -> int:
+        """The time of the latest step."""
+        return max(step.at_us for step in self.steps)
+
+    @property
     def end_us(self) -> int:
-        """The time just after the last step."""
-        return self.steps[-1].at_us + 1
+        """The time just after the latest step."""
+        return self.last_us + 1
 
     def as_written(self) -> Talk:
         """Return it without the results of checking its steps."""
@@ -165,8 +176,8 @@ def parse_talk(plain: Any, until_us: int) -> Talk:
         raise ValueError(translate("error-talk-unicode")) from None
     if not 1 <= len(talk.steps) <= STEPS_MAX:
         raise ValueError(translate("error-talk-steps", most=STEPS_MAX))
-    if any(one > other for one, other in pairwise([*(step.at_us for step in talk.steps), until_us])):
-        raise ValueError(translate("error-talk-order"))
+    if talk.last_us > until_us:
+        raise ValueError(translate("error-talk-after-end"))
     _check_length("title", talk.title, TITLE_MAX)
     _check_length("source", talk.source, TITLE_MAX)
     for index, step in enumerate(talk.steps):

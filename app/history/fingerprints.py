@@ -86,6 +86,9 @@ def with_changes(talk: Talk, before: Fingerprints, after: Fingerprints, is_ident
     """Flag the steps that show something else after a replay. Earlier flags stay until the author clears them."""
     steps, is_unchecked = [], False
     for step in talk.steps:
+        if step.text_only:
+            steps.append(step)
+            continue
         old, new = before.get(step.at_us, {}), after.get(step.at_us, {})
         is_unchecked |= not (is_identical or old.keys() & new.keys())
         if old and not is_identical:

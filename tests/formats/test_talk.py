@@ -46,7 +46,8 @@ def test_text_may_reach_its_limit_in_each_language(field, most, is_translated):
         ([step()] * 200, [step()] * 201, "between 1 and 200"),
         ([step(at_us=10)], [step(at_us=11)], "end of the run"),
         ([step(at_us=0)], [step(at_us=-1)], "at_us"),
-        ([step(), step()], [step(), step(at_us=4)], "time order"),
+        ([step(at_us=10), step()], [step(at_us=11), step()], "end of the run"),
+        ([step(text_only=True)], [step(text_only="yes")], "text_only"),
         ([step(highlight=["s1"] * 50)], [step(highlight=["s1"] * 51)], "highlight is too long"),
         ([step(heading="x" * 600)], [step(heading="x" * 601)], "heading is too long"),
         ([step(subject={"parts": ["log"]})], [step(subject={"parts": ["map"]})], "parts"),
@@ -64,3 +65,9 @@ def test_viewers_get_everything_but_the_notes():
     assert parse(source="s", steps=[step(notes="n", play_us=2)]).without_notes() == parse(
         source="s", steps=[step(play_us=2)]
     )
+
+
+def test_steps_keep_their_order_and_span_the_earliest_to_the_latest():
+    talk = parse(steps=[step(at_us=at_us) for at_us in (5, 9, 2, 7)])
+    assert [one.at_us for one in talk.steps] == [5, 9, 2, 7]
+    assert (talk.first_us, talk.last_us, talk.end_us) == (2, 9, 10)

@@ -1,4 +1,4 @@
-"""Make and edit talks. Each is a recording of its own: a read-only run that ends at its last step."""
+"""Make and edit talks. Each is a recording of its own: a read-only run that ends at its latest step."""
 
 from __future__ import annotations
 
@@ -35,7 +35,7 @@ from app.world.wire import is_same_entry
 T = TypeVar("T")
 
 CONTEXT_US = 120 * SECOND
-"""A recording begins at least this long before its first step, because the stage also shows recent history."""
+"""A recording begins at least this long before its earliest step, because the stage also shows recent history."""
 SPACE_PERCENT, STUDENT_SPACE_PERCENT = 50, 1
 """The space for the server's talks, and for each student's, relative to `SYNOD_RETAIN_BYTES` and in addition to it."""
 SNAPSHOT_ENTRIES, SNAPSHOTS_MAX = 10_000, 20
@@ -128,7 +128,7 @@ class TalkService:
         return self._reader.starting_keyframe(run, -1).at_us
 
     def _first_seq(self, run: str, talk: Talk) -> int:
-        return max(0, self._reader.starting_keyframe(run, at_us=talk.steps[0].at_us - CONTEXT_US).seq)
+        return max(0, self._reader.starting_keyframe(run, at_us=talk.first_us - CONTEXT_US).seq)
 
     def _record(
         self,
@@ -150,7 +150,7 @@ class TalkService:
             self._require_room(size, 0 if replaces else 1)
             self._replays.expire_detours()
         try:
-            if talk.steps[0].at_us < self.start_us(source.run):
+            if talk.first_us < self.start_us(source.run):
                 talk = yield from self._rebuild(source, run, origin, talk)
             else:
                 inputs = source.scenario, source.scenario_text, source.seed, source.core_version
@@ -206,7 +206,7 @@ class TalkService:
         return with_changes(talk, before, after, is_identical)
 
     def _close(self, run: str, talk: Talk) -> None:
-        """End the replay of a recording, and drop its events from long before the first step."""
+        """End the replay of a recording, and drop its events from long before the earliest step."""
         registry = self._runs.registry
         self._runs.call_in_loop(lambda: registry.close(run) if run in registry.live else None, run=run)
         self.store.set_end(run, talk.end_us)
@@ -234,9 +234,9 @@ class TalkService:
 
     def _extend(self, recording: StoredRun, talk: Talk, source: str) -> Task[bool]:
         """Add events to a recording if its talk has become longer. Return whether it has every step."""
-        if talk.steps[0].at_us < self.start_us(recording.run):
+        if talk.first_us < self.start_us(recording.run):
             return False
-        if talk.steps[-1].at_us <= recording.reached_us:
+        if talk.last_us <= recording.reached_us:
             return True
         self._runs.flush_run(source)
         if (other := self.continuation(recording, source)) is None:
@@ -301,7 +301,7 @@ class TalkService:
 
     def prepare(self, stored: StoredTalk) -> None:
         """Take the snapshots that detours start from, in the background. An upgrade invalidates the earlier ones."""
-        times = [step.at_us for step in stored.talk.steps] if stored.talk else []
+        times = sorted({step.at_us for step in stored.talk.steps}) if stored.talk else []
         if times and self._prepared.get(stored.run) != times:
             self._prepared[stored.run] = times
             self._start(self._in_turn("", self._take_snapshots(stored.run, times)))
@@ -312,7 +312,7 @@ class TalkService:
         return max(sorted(seq for seq in self._archive.digests(run) if seq < step_seq)[:-1], default=-1)
 
     def _copy_snapshot(self, source: str, run: str, talk: Talk) -> None:
-        last_seq = self._snapshot_seq(source, talk.steps[0].at_us)
+        last_seq = self._snapshot_seq(source, talk.first_us)
         seq = max((seq for seq in self._archive.snapshot_seqs(source) if seq <= last_seq), default=-1)
         if snapshot := self._archive.snapshot(source, seq):
             self._archive.add_snapshot(run, seq, snapshot, call_in_thread)

@@ -45,7 +45,7 @@ def export_chunks(
         return write(map(entry_as_dict, reader.entries_between(run, from_us, to_us, budget)))
     held = Talks(reader.database).get(run)
     talk = held.shared(include_notes)
-    if talk and from_us <= talk.steps[0].at_us < reader.starting_keyframe(run, -1).at_us:
+    if talk and from_us <= talk.first_us < reader.starting_keyframe(run, -1).at_us:
         # The source has lost these events, but the talk's recording has them.
         stored = Archive(reader.database, 1 << 62).get(held.run) or stored
     if talk and is_talk(stored.origin):
@@ -80,10 +80,10 @@ def _segment(
         "/checks": checks(),
     }
     if talk and (steps := [step for step in talk.steps if from_us <= step.at_us <= until_us]):
-        in_range = msgspec.to_builtins(msgspec.structs.replace(talk, steps=steps))
+        in_range = msgspec.structs.replace(talk, steps=steps)
         metadata["answers"][f"/runs/{run}/talk"] = {
             "revision": 0,
-            "talk": in_range,
-            "trimmed": steps[0].at_us < cursor.at_us,
+            "talk": msgspec.to_builtins(in_range),
+            "trimmed": in_range.first_us < cursor.at_us,
         }
     return RunSegment(metadata, cursor.state, cursor.seq, max(from_us, cursor.at_us), entries)

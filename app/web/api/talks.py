@@ -87,6 +87,7 @@ class TalkStep(BaseModel):
     comparison: shown in place of the stage. Other steps omit the field.
     changed: what differs since a replay, if anything: leaders, nodes, keys, pods or episodes.
     chapter: the one that begins here. phase: its name in a sequence, which consecutive steps with a phase form.
+    text_only: the slide shows only its heading and caption, while the run rests at at_us.
     """
 
     at_us: int
@@ -101,10 +102,11 @@ class TalkStep(BaseModel):
     chapter: Text = ""
     phase: Text = ""
     subject: StepSubject | None = None
+    text_only: bool = False
 
 
 class Talk(BaseModel):
-    """The steps that make a run a demo, in time order. source: a publication to cite.
+    """The steps that make a run a demo, in the order of their slides. source: a publication to cite.
 
     outdated: their run may have replayed differently, and they could not be checked.
     """
@@ -175,7 +177,7 @@ def _describe(synod: Synod, stored: StoredTalk, notes: bool = True) -> dict[str,
     if role_on(stored.run) == "drive":
         synod.talks.prepare(stored)
     start_us = synod.talks.start_us(stored.run)
-    trimmed = {"trimmed": True} if stored.talk.steps[0].at_us < start_us else {}
+    trimmed = {"trimmed": True} if stored.talk.first_us < start_us else {}
     return body | trimmed | {"recording": stored.run, "start_us": start_us}
 
 
@@ -215,7 +217,7 @@ def talks_api(synod: Synod) -> Any:
     @api.post("/runs/<run>/talks", responses={201: RunTalk})
     @driver_only
     def create_talk(path: RunPath, body: NewTalk) -> Response:
-        """Make a new talk from a run. Its recording ends at the last step, and does not depend on that run."""
+        """Make a new talk from a run. Its recording ends at the latest step, and does not depend on that run."""
         run, talk = path.run, body.talk
         if talk is None:
             own = synod.talks.store.get(run)

@@ -2448,7 +2448,7 @@ export interface TakenModel {
 }
 
 /**
- * The steps that make a run a demo, in time order. source: a publication to cite.
+ * The steps that make a run a demo, in the order of their slides. source: a publication to cite.
  *
  * outdated: their run may have replayed differently, and they could not be checked.
  */
@@ -2478,6 +2478,7 @@ export interface TalkList {
  * comparison: shown in place of the stage. Other steps omit the field.
  * changed: what differs since a replay, if anything: leaders, nodes, keys, pods or episodes.
  * chapter: the one that begins here. phase: its name in a sequence, which consecutive steps with a phase form.
+ * text_only: the slide shows only its heading and caption, while the run rests at at_us.
  */
 export interface TalkStep {
   at_us: number;
@@ -2492,6 +2493,7 @@ export interface TalkStep {
   phase?: string | Readonly<Record<string, string>>;
   play_us: number | null;
   subject?: StepSubject | null;
+  text_only?: boolean;
 }
 
 /** What a file is meant to be. Its content has not been validated. */

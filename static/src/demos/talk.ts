@@ -25,10 +25,16 @@ export const withText = (text: Text, value: string): Text =>
 
 const translations = (text: Text) => ({ en: textOf(text, 'en'), zh: textOf(text, 'zh') });
 
+/** Return the earliest and the latest moment of a talk, whose steps come in any order. */
+export function spanOf({ steps }: Pick<Talk, 'steps'>): { firstUs: number; lastUs: number } {
+  const times = steps.map(({ at_us }) => at_us);
+  return { firstUs: Math.min(...times), lastUs: Math.max(...times) };
+}
+
 /** Return the time from which a step plays. The time between the previous step and this is skipped. */
 export function startOf({ steps }: Talk, index: number): number {
   const { at_us, play_us } = steps[index]!;
-  return Math.max(steps[index - 1]?.at_us ?? at_us, at_us - (play_us ?? Infinity));
+  return Math.max(Math.min(steps[index - 1]?.at_us ?? at_us, at_us), at_us - (play_us ?? Infinity));
 }
 
 export function modelOf(talk: Talk, run: string): LessonModel {

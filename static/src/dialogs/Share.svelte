@@ -5,7 +5,7 @@ they share that.
 -->
 <script lang="ts">
   import { useApp } from '../page/app.svelte';
-  import { fetchTalk, demoIdOf } from '../demos/talk';
+  import { fetchTalk, demoIdOf, spanOf } from '../demos/talk';
   import { editor } from '../demos/editor.svelte';
   import { course } from '../lessons/course.svelte';
   import { momentLink, withLesson } from '../page/address';
@@ -42,7 +42,7 @@ they share that.
   const file = fetchText(savedLink(run, cursorUs));
   const hasNotes = app.driver && fetchTalk(run, true).then((stored) => stored.talk?.steps.some(({ notes }) => notes !== ''), () => false);
   let includeNotes = $state(false);
-  const range = talk && { from_us: String(Math.max(0, talk.steps[0]!.at_us - CONTEXT_US)), to_us: String(talk.steps.at(-1)!.at_us + 1) };
+  const range = talk && { from_us: String(Math.max(0, spanOf(talk).firstUs - CONTEXT_US)), to_us: String(spanOf(talk).lastUs + 1) };
   const pageQuery = $derived(String(new URLSearchParams({ ...range, ...(includeNotes ? { include_notes: 'true' } : {}) })));
 
   /** Make a link open the panels that are on screen. */
