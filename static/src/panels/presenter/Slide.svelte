@@ -14,6 +14,8 @@ A talk's step, as the presenter, the editor, an embed, a video and a printout sh
   import Chapters from './Chapters.svelte';
   import ComparisonSlide from '../cluster/slide/ComparisonSlide.svelte';
   import Figure from '../cluster/slide/Figure.svelte';
+  import { shrinkToFit } from './shrink';
+  import TextSlide from './TextSlide.svelte';
 
   interface Props {
     talk: Talk;
@@ -36,6 +38,7 @@ A talk's step, as the presenter, the editor, an embed, a video and a printout sh
   const step = $derived(talk.steps[at]!);
   const heading = $derived(textOf(step.heading ?? ''));
   const caption = $derived(textOf(step.caption));
+  const hasLines = $derived(caption.includes('\n'));
   const sequence = $derived(sequenceOf(talk, at));
   /** A caption describes its step's moment, so it is not true yet while the lead-in plays. */
   const isEarly = $derived(!step.comparison && !app.live && app.nowUs < step.at_us);
@@ -48,34 +51,39 @@ A talk's step, as the presenter, the editor, an embed, a video and a printout sh
   aria-label={ui('demo-plays', { title: textOf(talk.title) })}
   style:font-size="{fontPx}px"
   style:--least="{Math.max(FONT_MIN_PX, Math.min(fontPx, width / 80))}px"
+  style:--height="{height}px"
   bind:offsetWidth={width}
   bind:offsetHeight={height}
   data-stage
   data-slide={at + 1}
 >
-  <div class="words" class:headed={heading}>
-    {#if heading}<h2 dir="auto">{heading}</h2>{/if}
-    {#if sequence.length > 1}
-      <ol>
-        {#each sequence as index, number (index)}
-          <li aria-current={index === at && 'step'}>{number + 1} {textOf(talk.steps[index]!.phase!)}</li>
-        {/each}
-      </ol>
-    {/if}
-    <p
-      class="caption"
-      class:early={isEarly}
-      class:long={caption.length > LONG_CAPTION}
-      aria-live="polite"
-      dir="auto"
-    >
-      {caption}
-    </p>
-    {#if warning}<p class="warning" role="note">{warning}</p>{/if}
-  </div>
-  {#if step.comparison}<ComparisonSlide comparison={step.comparison} />
-  {:else if app.isNeutral}<Cluster />
-  {:else}<Figure parts={parts.current} subject={step.subject} /><Violation />{/if}
+  {#if step.text_only}<TextSlide {heading} text={caption} />{:else}
+    <div class="words" class:headed={heading}>
+      {#if heading}<h2 dir="auto">{heading}</h2>{/if}
+      {#if sequence.length > 1}
+        <ol>
+          {#each sequence as index, number (index)}
+            <li aria-current={index === at && 'step'}>{number + 1} {textOf(talk.steps[index]!.phase!)}</li>
+          {/each}
+        </ol>
+      {/if}
+      <p
+        class="caption"
+        class:early={isEarly}
+        class:long={caption.length > LONG_CAPTION}
+        class:lines={hasLines}
+        {@attach hasLines && shrinkToFit(caption)}
+        aria-live="polite"
+        dir="auto"
+      >
+        {caption}
+      </p>
+      {#if warning}<p class="warning" role="note">{warning}</p>{/if}
+    </div>
+    {#if step.comparison}<ComparisonSlide comparison={step.comparison} />
+    {:else if app.isNeutral}<Cluster />
+    {:else}<Figure parts={parts.current} subject={step.subject} /><Violation />{/if}
+  {/if}
   <Chapters {talk} {at} {onselect} />
 </section>
 
@@ -126,14 +134,21 @@ A talk's step, as the presenter, the editor, an embed, a video and a printout sh
     flex-basis: 100%;
   }
   .caption {
-    font-size: 1.75em;
+    --size: 1.75em;
+    font-size: var(--size);
     font-weight: 600;
     letter-spacing: -0.01em;
     line-height: 1.25;
   }
   .long,
   .headed .caption {
-    font-size: 1.4em;
+    --size: 1.4em;
+  }
+  /* However many lines it has, it leaves room for the picture. */
+  .lines {
+    max-height: calc(0.3 * var(--height));
+    font-size: calc(var(--scale, 1) * var(--size));
+    white-space: pre-line;
   }
   .headed .caption {
     color: var(--ink-2);
@@ -164,7 +179,7 @@ A talk's step, as the presenter, the editor, an embed, a video and a printout sh
       padding-inline: 0.5em;
     }
     .words .caption {
-      font-size: 1.25em;
+      --size: 1.25em;
     }
   }
 </style>

@@ -40,6 +40,16 @@ it('shows the heading at once, and the caption at its moment', async () => {
   }
 });
 
+it('shows a text slide as text, with its lists and without the stage', async () => {
+  await showStep({ text_only: true, heading: 'Agenda', caption: '<b>Today</b>\n- **one**\n2. two' });
+  expect([shown('h2'), shown('.caption p'), shown('.caption li')]).toEqual([
+    'Agenda',
+    '<b>Today</b>',
+    '• **one** 2. two',
+  ]);
+  expect(document.querySelector('.parts, .caption b')).toBeNull();
+});
+
 it('shows only the main figure of a comparison without states', async () => {
   await showStep({ comparison });
   expect([shown('.card.bad'), shown('.card.good')]).toEqual(['three downtime 9 s', 'five downtime 1 s']);

@@ -1,0 +1,23 @@
+import { expect, it } from 'vitest';
+import { blocksOf, isSubtitle } from './slide_text';
+
+it.each([
+  ['', []],
+  ['One\n\nTwo\n', [['One'], [''], ['Two']]],
+  ['Agenda\n- a\n* b\n  - c\nEnd', [['Agenda'], ['•a', '•b', ' •c'], ['End']]],
+  ['1. a\r\n7) b\n3、丙', [['1.a', '7.b', '3.丙']]],
+  ['-5 degrees\n1.5 s later\n*bold*', [['-5 degrees'], ['1.5 s later'], ['*bold*']]],
+])('finds the lines and lists of %j', (text, blocks) => {
+  const found = blocksOf(text).map((lines) =>
+    lines.map((one) => ' '.repeat(one.depth) + one.marker + one.text),
+  );
+  expect(found).toEqual(blocks);
+});
+
+it.each([
+  ['', true],
+  ['Platform team\n4 January', true],
+  ['- one item', false],
+  ['a\nb\nc\nd', false],
+  ['long '.repeat(40), false],
+])('decides whether %j is a subtitle', (text, expected) => expect(isSubtitle(text)).toBe(expected));

@@ -1,0 +1,38 @@
+/** The lines and lists of a text slide. Pure. */
+
+/** `marker` is "•" or a number such as "2.", or "" outside a list. `depth` is 1 for an indented item. */
+export interface Line {
+  marker: string;
+  depth: number;
+  text: string;
+}
+
+/** Chinese text has no space after its enumeration comma. */
+const ITEM = /^(\s*)(?:[-*•]\s+|(\d{1,3})(?:[.)]\s+|、\s*))(.*)$/;
+const TITLE_MAX = { lines: 3, characters: 160 };
+
+function lineOf(text: string): Line {
+  const [, indent, number, item] = ITEM.exec(text) ?? [];
+  if (item === undefined) return { marker: '', depth: 0, text };
+  return { marker: number ? `${number}.` : '•', depth: indent ? 1 : 0, text: item };
+}
+
+/** Split a text into lists and other lines. Each block is one line, or the consecutive items of a list. */
+export function blocksOf(text: string): Line[][] {
+  const blocks: Line[][] = [];
+  for (const line of text.trim() ? text.trimEnd().split(/\r?\n/).map(lineOf) : []) {
+    if (line.marker && blocks.at(-1)?.[0]!.marker) blocks.at(-1)!.push(line);
+    else blocks.push([line]);
+  }
+  return blocks;
+}
+
+/** Return whether a text is short and plain enough to be the subtitle of a title slide. */
+export function isSubtitle(text: string): boolean {
+  const lines = blocksOf(text).flat();
+  return (
+    lines.length <= TITLE_MAX.lines &&
+    text.length <= TITLE_MAX.characters &&
+    lines.every(({ marker }) => !marker)
+  );
+}
