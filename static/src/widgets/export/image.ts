@@ -103,15 +103,19 @@ export function layOut(panel: HTMLElement, text?: string, reservedLines?: number
   const fontPx = Math.max(CAPTION.minPx, Math.round(width / CAPTION.emsPerLine));
   const lineHeight = Math.round(fontPx * CAPTION.lineHeight);
   const captionFont = (ruler.font = `600 ${fontPx}px ${colours['font-ui']}`);
-  const source = isSlide ? undefined : (text ?? captionOf(panel)?.innerText);
+  const source = isSlide ? undefined : (text ?? captionOf(panel));
   const caption = wrapText(source?.replace(/\s+/g, ' ').trim() ?? '', width - 2 * MARGIN, (line) => ruler.measureText(line).width).slice(0, reservedLines);
   const lines = source === undefined ? 0 : (reservedLines ?? caption.length);
   return { width, height: Math.max(1, top) + (lines === 0 ? 0 : lines * lineHeight + 2 * MARGIN), blocks, caption, captionTop: top, captionFont, lineHeight, colours };
 }
 
-/** Return the panel's own caption, or else the sentence that the page shows below the stage. */
-const captionOf = (panel: HTMLElement): HTMLElement | null =>
-  panel.querySelector('.caption') ?? panel.ownerDocument.querySelector('[data-narration] :is(.caption, [data-status] > p, .story > p)');
+/** Return the panel's own caption, or else the sentence below the stage. `data-exported` replaces words that address the visitor. */
+function captionOf(panel: HTMLElement): string | undefined {
+  const element =
+    panel.querySelector<HTMLElement>('.caption') ??
+    panel.ownerDocument.querySelector<HTMLElement>('[data-narration] :is(.caption, [data-status] > p, .story > p)');
+  return element?.dataset.exported ?? element?.innerText;
+}
 
 /** Return an element's height, or its content's height for a partly filled list. */
 function heightOf(element: Element): number {
