@@ -92,10 +92,11 @@ class Dashboard:
         self.page.wait_for_function(condition, arg=arg)
 
     def set_speed(self, speed: int) -> None:
-        """Set the playback speed with the keyboard, to 1, 2, 5, 10, 20, 50 or 100."""
-        while (now := float(self.speed.inner_text().strip()[:-1])) != speed:
-            self.page.keyboard.press("]" if now < speed else "[")
-            expect(self.speed).not_to_have_text(f"{now:g}\N{MULTIPLICATION SIGN}")
+        """Set the playback speed to 1, 2, 5, 10, 20, 50 or 100."""
+        label = f"{speed}\N{MULTIPLICATION SIGN}"
+        self.speed.click()
+        self.page.get_by_role("menuitem", name=label, exact=True).click()
+        expect(self.speed).to_have_text(label)
 
     # Cluster
 

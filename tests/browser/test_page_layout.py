@@ -42,11 +42,14 @@ def test_buttons_keep_their_places_through_a_kill_and_a_partition(dashboard, ser
         assert places() == pytest.approx(before, abs=1)
 
 
-def test_the_speed_menu_sets_a_speed(dashboard):
+def test_the_menu_and_the_keyboard_set_the_speed(dashboard):
     speed, half = Dashboard(dashboard).speed, "0.5\N{MULTIPLICATION SIGN}"
     speed.click()
     dashboard.get_by_role("menuitem", name=half).click()
     expect(speed).to_have_text(half)
+    for key, label in (("]", "1\N{MULTIPLICATION SIGN}"), ("[", half)):
+        dashboard.keyboard.press(key)
+        expect(speed).to_have_text(label)
 
 
 @pytest.mark.details
