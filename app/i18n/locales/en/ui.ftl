@@ -1827,6 +1827,7 @@ ui-scale-to = { $count } { $count ->
     [one] replica
    *[other] replicas
   }
+ui-scale-pending = Requested, but not committed yet
 ui-scale-up = Add a replica to { $name }
 ui-scale-down = Remove a replica from { $name }
 ui-rollout-restart = Restart

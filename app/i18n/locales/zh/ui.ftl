@@ -1629,6 +1629,7 @@ ui-workload-owns = 附属对象
 ui-workload-events = 工作负载事件
 ui-workload-no-events = 没有保留的事件。
 ui-scale-to = { $count } 个副本
+ui-scale-pending = 已请求，尚未提交
 ui-scale-up = 给 { $name } 增加一个副本
 ui-scale-down = 给 { $name } 减少一个副本
 ui-rollout-restart = 重启

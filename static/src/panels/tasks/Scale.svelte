@@ -2,6 +2,21 @@
 @component
 The buttons that add and remove a workload's replicas. Quick clicks add up, although each takes a commit to appear.
 -->
+<script lang="ts" module>
+  import { SvelteMap } from 'svelte/reactivity';
+
+  /** A replica count that is not in the cluster state yet. It is shown until the generation reaches `until`. */
+  interface Request {
+    replicas: number;
+    until: number;
+    /** The run that accepted it. Until then, the page may still be opening a branch for it. */
+    run?: string | undefined;
+  }
+
+  /** For each page, the requests by workload. They outlive the buttons, which a branch replaces. */
+  const pages = new WeakMap<object, SvelteMap<string, Request>>();
+</script>
+
 <script lang="ts">
   import { ui } from '../../i18n';
   import { kubectlOf } from '../../model/kubectl';
@@ -10,9 +25,10 @@ The buttons that add and remove a workload's replicas. Quick clicks add up, alth
 
   let { workload, withHint = false }: { workload: Workload; withHint?: boolean } = $props();
   const app = useApp();
-  const { kind, name, namespace } = $derived(workload);
-  /** A requested replica count that is not yet in the cluster state. It is shown until the generation reaches `until`. */
-  let pending = $state.raw<{ replicas: number; until: number } | null>(null);
+  const { id, kind, name, namespace } = $derived(workload);
+  const requests = pages.get(app) ?? new SvelteMap<string, Request>();
+  pages.set(app, requests);
+  const pending = $derived(requests.get(id));
   const replicas = $derived(pending?.replicas ?? workload.desired);
   const commandOf = (by: number) => ({
     type: 'scale-object',
@@ -23,17 +39,21 @@ The buttons that add and remove a workload's replicas. Quick clicks add up, alth
   });
 
   $effect(() => {
-    if (
-      pending !== null &&
-      (pending.replicas === workload.desired || workload.generation >= pending.until || !app.canAct)
-    )
-      pending = null;
+    if (pending === undefined) return;
+    const isApplied = pending.replicas === workload.desired || workload.generation >= pending.until;
+    const hasLeft = 'run' in pending && (pending.run !== app.meta?.run || !app.live);
+    if (isApplied || hasLeft) requests.delete(id);
   });
 
   async function scale(by: number): Promise<void> {
-    const [before, command] = [pending, commandOf(by)];
-    pending = { replicas: command.replicas, until: (before?.until ?? workload.generation) + 1 };
-    if (!(await app.send(command, { text: kubectlOf(command)! })).ok) pending = before;
+    const [key, before, command] = [id, pending, commandOf(by)];
+    const request = { replicas: command.replicas, until: (before?.until ?? workload.generation) + 1 };
+    requests.set(key, request);
+    const { ok } = await app.send(command, { text: kubectlOf(command)! });
+    if (requests.get(key) !== request) return;
+    const kept = ok ? request : before;
+    if (kept) requests.set(key, { ...kept, run: app.meta?.run });
+    else requests.delete(key);
   }
 </script>
 
@@ -46,7 +66,9 @@ The buttons that add and remove a workload's replicas. Quick clicks add up, alth
   >
     −
   </button>
-  <output>{withHint ? ui('scale-to', { count: replicas }) : replicas}</output>
+  <output class:pending title={pending && ui('scale-pending')}>
+    {withHint ? ui('scale-to', { count: replicas }) : replicas}
+  </output>
   <button
     class="button small"
     disabled={!app.canAct}
@@ -69,5 +91,10 @@ The buttons that add and remove a workload's replicas. Quick clicks add up, alth
     min-width: 1em;
     font-weight: 600;
     text-align: center;
+  }
+  .pending {
+    color: var(--ink-3);
+    text-decoration: underline dashed;
+    text-underline-offset: 0.25em;
   }
 </style>

@@ -37,6 +37,19 @@ describe('scaling', () => {
     expect(shown('output')).toBe(text);
   });
 
+  it('shows a click as pending while a branch opens, which replaces the buttons', async () => {
+    const { app, show } = await openPage();
+    vi.spyOn(app, 'send').mockReturnValue(new Promise(() => undefined));
+    const { unmount } = await show(Scale, { workload });
+    await click('+');
+    app.driver = false;
+    unmount();
+    const { rerender } = await show(Scale, { workload });
+    expect(shown('output.pending')).toBe('3');
+    await rerender({ workload: { ...workload, generation: 2, desired: 3 } });
+    expect(shown('output:not(.pending)')).toBe('3');
+  });
+
   it.each([
     [2, 3, '4 replicas'],
     [3, 9, '9 replicas'],
