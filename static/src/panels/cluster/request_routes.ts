@@ -74,6 +74,7 @@ export function placeBalancer(
   services: readonly Service[],
   gutter: number,
   { width, unit, minorPx }: Canvas,
+  saysSample: boolean,
 ): Flow['balancer'] {
   const every = Math.max(...services.map(({ sample }) => sample));
   const isStale = services.some(({ stale }) => stale);
@@ -81,7 +82,7 @@ export function placeBalancer(
   const lines = [
     serviceText('balancer'),
     isStale ? serviceText('stale') : serviceText('believed', { count: believedPods(services).size }),
-    ...(every > 1 ? [serviceText('sample', { every })] : []),
+    ...(saysSample && every > 1 ? [serviceText('sample', { every })] : []),
   ].filter((line) => textWidth(line, minorPx) <= w - 2);
   return { x: width + 4 * unit, y: 0, w, h: (1.15 * lines.length + 0.5) * minorPx, lines };
 }

@@ -144,7 +144,8 @@ export function computeContent(
   const tiles = tilesOf(state, failures, scored, { ...facts, decision, hideCountdowns: isAsking });
   const isFree = mode === 'explore' || mode === 'presenter';
   if (isFree) quietQueue(queue, followed);
-  else if (queue.pending + queue.uncommitted === 0) queue.reason ||= ui('cluster-queue-empty');
+  else if (mode !== 'slide' && queue.pending + queue.uncommitted === 0)
+    queue.reason ||= ui('cluster-queue-empty');
   // Lessons and slides teach that a task has no node until its binding commits.
   if (mode === 'explore' && !hidesScores) movePicked(state, queue, tiles);
   const tasks = [...queue.tasks, ...tiles.flatMap((tile) => tile.tasks)];
@@ -153,9 +154,10 @@ export function computeContent(
     Object.keys(subject).length === 0 ||
     tiles.some((tile) => tile.state === 'down') ||
     spreadsOverZones(state);
+  const isExplained = mode === 'slide' ? followed !== '' : isSubject;
   for (const tile of tiles) {
     // An outline already shows a lack of room.
-    const explainsVerdict = isSubject || (queue.unschedulable !== undefined && !tile.wanted);
+    const explainsVerdict = isExplained || (queue.unschedulable !== undefined && !tile.wanted);
     if (explainsVerdict && tile.verdict?.lines.length) tile.note ??= tile.verdict;
     if (!hasZones) tile.zone = '';
   }
@@ -191,7 +193,7 @@ export function computeScene(
   const gutter =
     services.length > 0 ? GUTTER.width * minorPx + (options.subject?.service ? QUEUES_SHARE * width : 0) : 0;
   const canvas = { width: width - gutter, height, unit, minorPx, followed };
-  const balancer = gutter > 0 ? placeBalancer(services, gutter, canvas) : undefined;
+  const balancer = gutter > 0 ? placeBalancer(services, gutter, canvas, !isSlide) : undefined;
   const top = Math.max(queueHeight(submits, canvas), balancer?.h ?? 0) + GAP * unit;
   const hasRoomForScores = !isSlide && (gutter === 0 || canvas.width >= SCORES_BESIDE_FLOW_MIN * unit);
   const rows = placeRows(tiles, top, canvas, {

@@ -32,7 +32,7 @@ export interface WorkloadFacts {
 const isStalled = ({ conditions }: Workload): boolean =>
   conditions.some(({ reason }) => reason === 'ProgressDeadlineExceeded');
 
-function rolloutText(state: Entities, workload: Workload): string {
+function rolloutText(state: Entities, workload: Workload, isBrief: boolean): string {
   const { kind, key, owned, desired, updated = 0 } = workload;
   if (kind !== 'Deployment' || owned.length < 2) return '';
   const image = text(
@@ -44,7 +44,7 @@ function rolloutText(state: Entities, workload: Workload): string {
   const active = owned.filter((one) => one.desired + one.ready > 0);
   if (isStalled(workload)) return ui('fact-rollout-stalled', { image, updated, desired });
   if (active.length <= 1 && active.every((one) => one.images === images))
-    return ui('fact-rollout-complete', { image });
+    return isBrief ? '' : ui('fact-rollout-complete', { image });
   // Until the controller has seen the change, its count is about the previous version.
   const isObserved = at(state.get(kind, key), 'status', 'observedGeneration') === workload.generation;
   return ui('fact-rollout', { image, updated: isObserved ? updated : '…', desired });
@@ -88,7 +88,8 @@ function summaryOf(state: Entities, { kind, key, ready, desired, summary }: Work
   return kind === 'Job' ? [formatMessage('work', 'progress', { done: ready, count: desired })] : [summary];
 }
 
-export function factsOf(state: Entities, workload: Workload): WorkloadFacts {
+/** Describe a workload. `isBrief` leaves out the version once its rollout is complete. */
+export function factsOf(state: Entities, workload: Workload, isBrief = false): WorkloadFacts {
   const { id, desired, ready } = workload;
   const pods = podsOfWorkload(state, workload);
   const serving = pods.filter((pod) => isServing(state, pod)).length;
@@ -111,7 +112,7 @@ export function factsOf(state: Entities, workload: Workload): WorkloadFacts {
     workload,
     serving,
     badge: `${serving}/${desired}`,
-    lines: [counts, rolloutText(state, workload), utilisation(state, workload)].filter(Boolean),
+    lines: [counts, rolloutText(state, workload, isBrief), utilisation(state, workload)].filter(Boolean),
     bad:
       isStalled(workload) || serving < Math.min(ready, desired) || state.get('unavailable', id) !== undefined,
   };
@@ -170,11 +171,12 @@ function serviceText(state: Entities, { key, selects }: ReturnType<typeof select
 
 /**
  * Describe up to `limit` active workloads, except clients' Jobs, which have results. Those behind a Service come first. If there are more
- * than `limit`, those in trouble precede them.
+ * than `limit`, those in trouble precede them. `isBrief` leaves out settled versions and Services that have figures.
  */
 export function workloadFacts(
   state: Entities,
   limit: number,
+  isBrief = false,
 ): { listed: WorkloadFacts[]; total: number; notes: string[] } {
   const all = userWorkloads(state);
   const serving = all.filter(
@@ -191,14 +193,17 @@ export function workloadFacts(
   serving.sort((a, b) => Number(exposed.has(b)) - Number(exposed.has(a)));
   if (serving.length > limit) serving.sort((a, b) => Number(a.settled) - Number(b.settled));
   return {
-    listed: serving.slice(0, limit).map((workload) => factsOf(state, workload)),
+    listed: serving.slice(0, limit).map((workload) => factsOf(state, workload, isBrief)),
     total: all.length + state.kind('Service').size,
     notes: [
       ...all
         .filter(({ kind }) => kind === 'PodDisruptionBudget')
         .slice(-limit)
         .map(({ name, rule }) => ui('fact-budget', { name, rule })),
-      ...services.slice(0, limit).map((one) => serviceText(state, one)),
+      ...services
+        .filter(({ key }) => !isBrief || !state.get('traffic', key))
+        .slice(0, limit)
+        .map((one) => serviceText(state, one)),
     ],
   };
 }

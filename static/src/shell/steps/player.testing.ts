@@ -14,6 +14,7 @@ import { noServer } from '../../wire/offline';
 import { serverBackend } from '../../wire/server';
 import Lesson from '../Lesson.svelte';
 import { controlProblems } from './controls.testing';
+import { detailProblems } from './details.testing';
 import { figureProblems, hasFigure, shownFigures } from './figures.testing';
 import { layoutProblems } from './scenes.testing';
 import { resizeTo, SCREENS, stubScreen } from './screens.testing';
@@ -72,6 +73,7 @@ async function* problemsInLanguage(script: Script) {
           ...figureProblems(step, script.source, figures[screen]),
           ...layoutProblems(),
           ...controlProblems(step),
+          ...(talk ? detailProblems(step) : []),
         ];
         for (const problem of new Set(problems)) yield { problem: `step ${index + 1}: ${problem}`, screen };
       }

@@ -37,7 +37,7 @@ export function workloadsScene(
   if (named) return { ...empty, service: named };
   const submission = submissionOf(history, subject.pod);
   if (submission) return { ...empty, results: [submission] };
-  const { listed, notes } = workloadFacts(state, WORKLOADS_MAX);
+  const { listed, notes } = workloadFacts(state, WORKLOADS_MAX, true);
   const workloads = listed.map((facts) => withErrors(facts, report));
   const service = services.find(({ recent }) => recent.failed > 0) ?? services[0];
   if (service === undefined)
