@@ -16,8 +16,6 @@ PROGRESSING, AVAILABLE, REPLICA_FAILURE = "Progressing", "Available", "ReplicaFa
 REVISION = "deployment.kubernetes.io/revision"
 RESTARTED_AT = "kubectl.kubernetes.io/restartedAt"
 """Template annotation that `kubectl rollout restart` sets to trigger a new revision."""
-ROLLBACK_TO = "deprecated.deployment.rollback.to"
-"""Annotation with the revision to roll back to ("0" for the previous one)."""
 
 IntOrPercent = int | str
 """A count, or a percentage such as "25%"."""

@@ -20,9 +20,6 @@ from app.orchestration.objects.stateful_set import ControllerRevision
 if TYPE_CHECKING:
     from app.orchestration.store import ObjectStore
 
-ROLLOUT_KINDS = ("Deployment", "StatefulSet", "DaemonSet")
-"""Kinds that support rollouts."""
-
 
 PAUSED = "rollout-paused"
 

@@ -16,7 +16,6 @@ from app.scenarios import Scenario, scenario_from
 from app.server.common.scenario_text import text_of
 
 Plain = dict[str, Any]
-ProgressCallback = Callable[[StoredSearch, Campaign], None]
 
 
 def begin(

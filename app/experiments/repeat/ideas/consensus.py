@@ -26,7 +26,8 @@ def longer_timeout(case: Case) -> Found:
     """Leave time for two round trips and two disk syncs, and at least triple the timeout."""
     delays_us = [step.commands[0].get("delay_us", 0) for step in case.of_type(*commands_with("slows-links"))]
     round_trip_us = max(round_trips(case.scenario).values(), default=0) + 2 * max(delays_us, default=0)
-    slowdown = max((step.commands[0].get("times", 1) for step in case.of_type("slow-disk")), default=1)
+    slow_disks = case.of_type(*commands_with("slows-disk"))
+    slowdown = max((step.commands[0].get("times", 1) for step in slow_disks), default=1)
     needed_us = 2 * (round_trip_us + slowdown * max(case.scenario.disk.fsync_us))
     factor = max(3, ceil(needed_us / case.consensus.get("election_us_min", SECOND)))
     settings = _scaled_timeout(case, factor) | _first_leader(case, factor)
