@@ -61,8 +61,8 @@ def incidents_of(episodes: Iterable[Episode], until_us: int) -> list[Incident]:
     for episode in ranked(episodes, until_us):
         groups.setdefault(cause_key(episode), []).append(episode)
     origins = [one.origins for group in groups.values() for one in group]
-    told = {(other.seq, one[0].seq) for one in origins for other in one[1:] if other.seq < one[0].seq}
-    return [_incident(group, told) for group in groups.values()]
+    named_pairs = {(other.seq, one[0].seq) for one in origins for other in one[1:] if other.seq < one[0].seq}
+    return [_incident(group, named_pairs) for group in groups.values()]
 
 
 def cost_of(episodes: list[Episode]) -> dict[str, int]:
@@ -73,13 +73,13 @@ def cost_of(episodes: list[Episode]) -> dict[str, int]:
 
 def restarted_tasks(episodes: list[Episode]) -> int:
     """Count the tasks that an incident made start over. A task that fails by itself does so again and again."""
-    fails_by_itself = any(
+    has_own_failure = any(
         one.kind == "task-failed" and one.reason in ("exit-code", "status") for one in episodes
     )
-    return 0 if fails_by_itself else sum(one.cost.rerun_tasks for one in episodes)
+    return 0 if has_own_failure else sum(one.cost.rerun_tasks for one in episodes)
 
 
-def _incident(episodes: list[Episode], told: set[tuple[int, int]]) -> Incident:
+def _incident(episodes: list[Episode], named_pairs: set[tuple[int, int]]) -> Incident:
     """A task that starts over was also interrupted, and waited. Those episodes are part of that one effect."""
     has_reruns = restarted_tasks(episodes) > 0
     effects: dict[str, list[int]] = {}
@@ -88,7 +88,9 @@ def _incident(episodes: list[Episode], told: set[tuple[int, int]]) -> Incident:
         effects.setdefault("task-rerun" if is_retry else one.kind, []).append(one.number)
     cause, first = next(iter(episodes[0].origins), None), min(episodes, key=lambda one: one.from_us)
     seq, at_us = (cause.seq, cause.at_us) if cause else (first.seq, first.from_us)
-    others = {each.seq: each for one in episodes for each in one.origins[1:] if (seq, each.seq) not in told}
+    others = {
+        each.seq: each for one in episodes for each in one.origins[1:] if (seq, each.seq) not in named_pairs
+    }
     return Incident(
         seq, at_us, cause, [others[key] for key in sorted(others)], [*effects.values()], cost_of(episodes)
     )
