@@ -24,6 +24,7 @@ from app.vocabulary.background import JOB_PREFIX
 from app.vocabulary.fault_effects import FaultEffect
 from app.world.entities import ENTITIES
 from app.world.registry import COMMANDS, EVENTS, LANDMARKS
+from app.world.report.detectors.requests import NO_ENDPOINTS
 from app.world.report.model import VERSION as REPORT_VERSION
 
 ROOT = Path(__file__).parents[2]
@@ -198,6 +199,7 @@ def entities_ts() -> str:
     """Return the text of entities.gen.ts."""
     lines = [_HEADER.format(source="app/world/entities.py"), ""]
     lines += [f"export const REPORT_VERSION = {REPORT_VERSION};", ""]
+    lines += [f"export const NO_ENDPOINTS: readonly string[] = {json.dumps(NO_ENDPOINTS)};", ""]
     for kind in ENTITIES.values():
         interface = _interface(kind.__name__, kind, _OPTIONAL, _summary(kind))
         lines += [*(line for line in interface if line != _OPTIONAL), ""]

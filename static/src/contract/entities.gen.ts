@@ -2,6 +2,8 @@
 
 export const REPORT_VERSION = 5;
 
+export const NO_ENDPOINTS: readonly string[] = ["no-service", "no-match", "no-port", "no-ready"];
+
 /** A node. */
 export interface NodeEntity {
   role: 'storage' | 'compute' | 'client' | 'api' | 'intruder';

@@ -1,5 +1,5 @@
 /** The Services that receive requests: what their balancer believes, and what their users get. Pure. */
-import type { TrafficEntity } from '../contract/entities.gen';
+import { NO_ENDPOINTS, type TrafficEntity } from '../contract/entities.gen';
 import { firstNames, formatMessage, spanText, type FieldsOf } from '../i18n';
 import type { History } from './evictions';
 import { canReach, isUp, list, nodesOf, number, record, text, type Entities } from './state';
@@ -9,7 +9,6 @@ export const POLICIES = ['random', 'round-robin', 'least-requests', 'two-choices
 export const CHART_S = 30;
 const RECENT_S = 5;
 const BACKLOG_PER_POD = 10;
-const NO_ENDPOINTS = ['no-service', 'no-match', 'no-port', 'no-ready'];
 export const BALANCER = 'balancer';
 /** Kubernetes' time until a silent node is unreachable. */
 const GRACE_US = 40e6;

@@ -23,8 +23,8 @@ OUTAGE_US, OUTAGE_REQUESTS = 2 * SECOND, 10
 KIND = "requests-failing"
 _AUTOSCALER = "HorizontalPodAutoscaler"
 _OVERLOAD = ("queue-full", "timeout")
-_NO_ENDPOINTS = ("no-service", "no-match", "no-port", "no-ready")
-_LASTING = ("queue-full", "wrong-port", *_NO_ENDPOINTS)
+NO_ENDPOINTS = ("no-service", "no-match", "no-port", "no-ready")
+_LASTING = ("queue-full", "wrong-port", *NO_ENDPOINTS)
 """These keep their first cause. They continue for a moment after the action that repairs them."""
 _LIFECYCLE, ROLLOUT_GAP_US = ("pod-stopped", "reset", "not-listening"), 120 * SECOND
 """A rollout or drain fails a few requests for each pod. Those of one action are one episode."""
@@ -246,7 +246,7 @@ def _on_failure(context: Context, event: RequestEnded, stream: Stream, limit: Fi
 
 def _is_outage(stream: Stream, outcome: str, now_us: int) -> bool:
     span_us = now_us - stream.first_us
-    if outcome in _NO_ENDPOINTS or stream.failures == stream.ended >= 5:
+    if outcome in NO_ENDPOINTS or stream.failures == stream.ended >= 5:
         return span_us >= SECOND
     return stream.failures >= OUTAGE_REQUESTS and span_us >= OUTAGE_US
 
@@ -279,7 +279,7 @@ def _cause(context: Context, event: RequestEnded) -> Action | None:
         return stop_cause(context, pod) if pod else inventory.removed.get(event.pod)
     if outcome == "unreachable" and context.cluster.get("network", {}).get("network", {}).get("loss_ppm"):
         return context.causes.active.get("network/network")
-    if service is None and outcome in _NO_ENDPOINTS:
+    if service is None and outcome in NO_ENDPOINTS:
         return inventory.removed.get(name)
     if service is None:
         return None
