@@ -21,7 +21,7 @@ BENCHES = (
     "search", "checking", "scheduling", "trace", "page", "watchers", "protocols", "room", "applying",
     "classroom", "importing", "programs", "etcd_raft", "limits", "failover", "following", "what_if", "verdicts",
     "old_run", "site",
-    "history", "measuring", "services", "deleting", "traffic", "first_start",
+    "history", "measuring", "services", "deleting", "traffic", "first_start", "editing",
 )  # fmt: skip
 
 

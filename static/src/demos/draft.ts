@@ -49,13 +49,3 @@ export async function draftTalk(app: AppState, run: string): Promise<Talk> {
   if (shortened) app.toasts.info(ui('demo-draft-shortened'));
   return withRemedy({ ...talk, title: app.meta?.name?.slice(0, LIMITS.title) || talk.title }, run);
 }
-
-/** Move sorted positions apart until they are `gap` apart, or evenly spread, within `0..width`. */
-export function spread(positions: readonly number[], width: number, gap: number): number[] {
-  const step = Math.min(gap, width / positions.length);
-  let previous = -step / 2;
-  return positions.map(
-    (x, index) =>
-      (previous = Math.min(Math.max(x, previous + step), width - (positions.length - index - 0.5) * step)),
-  );
-}

@@ -17,7 +17,7 @@ const RUN_KEY = 'synod-edited-demo';
 const EXTENSION_S = 30;
 const EXTENSION_SPEED = 100;
 const POLL_INTERVAL_MS = 150;
-/** The editor's timeline goes at most this far beyond the last step. */
+/** The editor's timeline goes at most this far beyond the earliest and the latest slide. */
 export const AHEAD_US = 120_000_000;
 
 /** Return whether this viewer may make the open run a demo. All readers of a lesson or demo file share its run. */
@@ -104,7 +104,7 @@ class Editor {
     if (!talk || !recording || stored.trimmed) throw new Error(ui(talk ? 'demo-trimmed' : 'talk-gone'));
     const unsaved = this.#draft?.run === recording && this.#draft.state !== 'saved' ? this.#draft : undefined;
     const draft = unsaved ?? new DraftTalk(recording, stored, talk);
-    draft.at = Math.min(stepIndex, draft.talk.steps.length - 1);
+    draft.select(stepIndex);
     setPresenterMode(app, false);
     if (app.layout !== 'overview') setLayout(app, 'overview');
     app.toasts.clearActions();
@@ -124,6 +124,7 @@ class Editor {
   }
 
   close(): void {
+    this.#draft?.discard();
     this.#draft = undefined;
     sessionStore.remove(RUN_KEY);
   }

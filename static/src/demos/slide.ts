@@ -1,6 +1,6 @@
 /** What a talk's step shows: its parts of the stage, its place in a sequence, and its chapter. Pure. */
 import type { StepSides, StepSubject, Talk, TalkStep } from '../contract/rest.gen';
-import { formatMessage, termName, type FieldsOf } from '../i18n';
+import { formatMessage, listText, termName, type FieldsOf } from '../i18n';
 import { isOngoing, type Episode } from '../model/report';
 import { nodesOf, type Entities } from '../model/state';
 import { textOf } from './talk';
@@ -8,9 +8,20 @@ import { textOf } from './talk';
 export type Part = StepSides['part'];
 
 const OFFERED = { slots: 8, pods: 30 };
+const NEAR_US = 1_500_000;
 const WORKLOADS = ['Deployment', 'StatefulSet', 'DaemonSet', 'Job', 'traffic'];
 
 export const slideText = (code: string, fields?: FieldsOf): string => formatMessage('slide', code, fields);
+
+/** Return whether a step shows its moment of the run, rather than text or a comparison. */
+export const hasMoment = ({ text_only, comparison }: TalkStep): boolean => !text_only && !comparison;
+
+/** Return the step that is about nearly the same moment, if there is one. */
+export function stepNear(steps: readonly TalkStep[], us: number): TalkStep | undefined {
+  const distance = ({ at_us }: TalkStep): number => Math.abs(at_us - us);
+  const near = steps.filter((step) => hasMoment(step) && distance(step) <= NEAR_US);
+  return near.sort((a, b) => distance(a) - distance(b))[0];
+}
 
 /** Return the parts that a step names, or else those that its subject or its emphasis needs. Idle ones are left out. */
 export function partsOf({ subject, emphasis, highlight }: TalkStep, state: Entities): Part[] {
@@ -83,15 +94,16 @@ export function subjectsOf(state: Entities): StepSubject[] {
 }
 
 export const subjectText = (subject: StepSubject): string =>
-  Object.entries(subject)
-    .flatMap(([field, names]) =>
+  listText(
+    Object.entries(subject).flatMap(([field, names]) =>
       [names]
         .flat()
+        .filter(Boolean)
         .map((name) =>
           slideText(`subject-${field}`, { name: field === 'messages' ? termName(String(name)) : name }),
         ),
-    )
-    .join(' · ') || slideText('subject-none');
+    ),
+  );
 
 /** Name a step in a list. */
 export const stepName = ({ steps }: Talk, index: number): string =>

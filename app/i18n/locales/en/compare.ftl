@@ -51,7 +51,6 @@ compare-experiment-scalability = Experiment: more compute nodes
 compare-experiment-security = Experiment: a forgery, with and without authentication
 compare-experiment-load-balance = Experiment: two balancing policies
 compare-emphasis = What the stages show
-compare-add-step = Add a What if step
 compare-add-about = For another change, use What if on a run first. Its result then appears here.
 compare-remedy-heading = The remedy
 compare-remedy-question = Would a change help?

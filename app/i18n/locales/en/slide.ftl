@@ -12,29 +12,78 @@ slide-price = The price: { $price }.
 slide-undrawable = This state cannot be drawn.
 slide-entry-intact = intact
 slide-entry-changed = changed
+slide-slides = Slides
+slide-number = Slide { $number } of { $total }
+slide-list-keys = Alt and an arrow key move the selected slides. Delete removes them.
+slide-add = Add a slide
+slide-add-title = After the selected slide
+slide-new-moment = This moment of the run ({ $at } s)
+slide-new-text = Text: a title, an agenda or a list
+slide-new-comparison = A What if comparison…
+slide-finding-changes = Finding changes…
+slide-caption = Caption
+slide-text = Text
+slide-add-heading = Add a heading
+slide-add-caption = Add a caption
+slide-add-text = Add text
+slide-text-hint = This slide has only text. Start a line with “- ” or “1. ” to make a list.
+slide-comparison-hint = This slide shows a comparison, which has its own moment.
+slide-shows = This slide shows { $at } s of the run
+slide-extend-title = Make room for later moments
+slide-written-for = This caption was written for { $at } s.
+slide-moved-away = Its caption was written for another moment.
+slide-offer = The draft says at { $at } s: “{ $caption }”
+slide-adopt = Use this caption
+slide-move-back = Move back
+slide-keep = Dismiss
+slide-show = Show: { $shown }
+slide-show-title = What the slide is about
+slide-emphasis = Emphasis: { $name }
+slide-highlight = Highlight
+slide-highlighted = Highlight: { $nodes }
+slide-highlight-title = Choose nodes, or click them on the slide
+slide-play-title = What plays before the slide's moment
+slide-play-none = Jump to the moment
+slide-play-last = Play the last { $seconds } s
+slide-play-all = Play from the previous moment
+slide-chapter = Chapter
+slide-chapter-named = Chapter: { $chapter }
+slide-chapter-title = Start a chapter at this slide
+slide-chapter-name = Chapter name
+slide-move = Move
+slide-move-title = Change the order, or drag in the list
+slide-move-up = Move earlier
+slide-move-down = Move later
+slide-move-first = Move to the start
+slide-move-last = Move to the end
+slide-duplicate = Duplicate
+slide-delete = Delete
+slide-delete-several = Delete { $count } { $count ->
+    [one] slide
+   *[other] slides
+  }
+slide-redo = Redo
+slide-more = More
+slide-close = Back to the cluster
+slide-moved = Moved. { $place }.
+slide-duplicated = Duplicated. { $place }.
+slide-deleted = Deleted { $count } { $count ->
+    [one] slide
+   *[other] slides
+  }. { $place }.
+slide-undone = Undone. { $place }.
+slide-redone = Redone. { $place }.
+slide-subject-parts = { $name ->
+    [replicas] storage nodes
+    [log] log
+    [compute] compute nodes
+   *[workloads] workloads
+  }
 slide-heading = Heading
-slide-chapter = New chapter
-slide-subject = Subject
-slide-subject-none = The highlighted nodes
-slide-subject-messages = Messages: { $name }
-slide-subject-slot = Log entry { $name }
-slide-subject-pod = Pod { $name }
+slide-subject-messages = { $name } messages
+slide-subject-slot = log entry { $name }
+slide-subject-pod = pod { $name }
 slide-subject-service = Service { $name }
-slide-subject-parts = Part: { $name ->
-    [replicas] the storage nodes
-    [log] the log
-    [compute] the compute nodes
-   *[workloads] the workloads
-  }
-slide-remove-steps = Remove { $count } { $count ->
-    [one] step
-   *[other] steps
-  }
-slide-steps-removed = { $count } { $count ->
-    [one] step was
-   *[other] steps were
-  } removed.
-slide-select-hint = Shift-click or Ctrl-click the numbers to select several steps
 slide-rate = requests per second
 slide-latency = per response
 slide-failed = of requests fail

@@ -1067,10 +1067,10 @@ ui-demo-plays = Talk { $title }
 ui-demo-loading = Opening the talk ...
 ui-demo-not-opened = The talk could not be opened
 ui-demo-trimmed = This talk’s events are being rebuilt from its commands. Try again shortly. If this message stays, the server’s log says why.
-ui-demo-outdated = This talk was recorded by another version of Synod and may replay differently. Its steps could not be checked.
+ui-demo-outdated = This talk was recorded by another version of Synod and may replay differently. Its slides could not be checked.
 ui-demo-deleted = The talk was deleted.
 ui-talk-gone = This talk has been deleted, or is on another server.
-ui-talk-changed = This step has changed since its caption was written: { $parts }.
+ui-talk-changed = This slide has changed since its caption was written: { $parts }.
 ui-talk-part = { $part ->
     [leaders] the leader
     [nodes] node states
@@ -1080,7 +1080,7 @@ ui-talk-part = { $part ->
     [timing] the timing of elections and outages
    *[other] the stage
   }
-ui-talk-changed-steps = Steps to review: { $steps }.
+ui-talk-changed-steps = Slides to review: { $steps }.
 ui-talk-step-reviewed = This caption is correct
 ui-talk-copy = Edit a copy
 ui-talk-extend = Extend the timeline
@@ -1112,18 +1112,6 @@ ui-demo-keep-mine = Replace it with mine
 ui-demo-discard = Discard my changes
 ui-demo-done = Done
 ui-demo-delete = Delete talk
-ui-demo-caption = Caption of step { $step }
-ui-demo-highlight = Highlight
-ui-demo-highlight-none = Choose a node
-ui-demo-emphasis = Emphasis
-ui-demo-play = Lead-in
-ui-demo-play-none = Jump to the step
-ui-demo-play-last = Play the last { $seconds } s
-ui-demo-play-all = Play from the previous step
-ui-demo-add-step = Add a step at { $at } s
-ui-demo-move-step = Move step { $step } here
-ui-demo-remove-step = Remove step { $step }
-ui-demo-step-removed = Step { $step } was removed.
 ui-demo-notes = Speaker notes
 ui-demo-notes-hint = Shown in a second window while you present
 ui-demo-no-notes = This step has no notes.

@@ -50,7 +50,6 @@ compare-experiment-scalability = 实验：增加计算节点
 compare-experiment-security = 实验：有无消息认证时的伪造消息
 compare-experiment-load-balance = 实验：两种均衡策略
 compare-emphasis = 画面显示的内容
-compare-add-step = 添加“假如”步骤
 compare-add-about = 如需其他改动，请先对某次运行使用“假如”，其结果随后会出现在这里。
 compare-remedy-heading = 改进办法
 compare-remedy-question = 换个设计有用吗？

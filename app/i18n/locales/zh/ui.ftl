@@ -962,10 +962,10 @@ ui-demo-plays = 演示 { $title }
 ui-demo-loading = 正在打开演示……
 ui-demo-not-opened = 无法打开演示
 ui-demo-trimmed = 正在根据命令重建此演示的事件，请稍后重试。如果此消息一直存在，请查看服务器日志中的原因。
-ui-demo-outdated = 此演示由另一版本的 Synod 录制，重放结果可能不同。无法核对各个步骤。
+ui-demo-outdated = 此演示由另一版本的 Synod 录制，重放结果可能不同。无法核对各张幻灯片。
 ui-demo-deleted = 演示已删除。
 ui-talk-gone = 此演示已被删除，或位于另一台服务器上。
-ui-talk-changed = 编写字幕之后，此步骤发生了变化：{ $parts }。
+ui-talk-changed = 编写字幕之后，此幻灯片发生了变化：{ $parts }。
 ui-talk-part = { $part ->
     [leaders] 领导者
     [nodes] 节点状态
@@ -975,7 +975,7 @@ ui-talk-part = { $part ->
     [timing] 选举和中断的时间
    *[other] 画面
   }
-ui-talk-changed-steps = 需要核对的步骤：{ $steps }。
+ui-talk-changed-steps = 需要核对的幻灯片：{ $steps }。
 ui-talk-step-reviewed = 此字幕正确
 ui-talk-copy = 复制并编辑
 ui-talk-extend = 延长时间线
@@ -1001,18 +1001,6 @@ ui-demo-keep-mine = 用我的版本替换
 ui-demo-discard = 放弃我的修改
 ui-demo-done = 完成
 ui-demo-delete = 删除演示
-ui-demo-caption = 第 { $step } 步的字幕
-ui-demo-highlight = 高亮
-ui-demo-highlight-none = 点击或选择节点
-ui-demo-emphasis = 侧重
-ui-demo-play = 过渡
-ui-demo-play-none = 直接跳到此步
-ui-demo-play-last = 播放最后 { $seconds } s
-ui-demo-play-all = 从上一步开始播放
-ui-demo-add-step = 在 { $at } s 添加步骤
-ui-demo-move-step = 将第 { $step } 步移到此处
-ui-demo-remove-step = 移除第 { $step } 步
-ui-demo-step-removed = 已移除第 { $step } 步。
 ui-demo-notes = 演讲者备注
 ui-demo-notes-hint = 演示时显示在另一个窗口中
 ui-demo-no-notes = 此步骤没有备注。

@@ -40,9 +40,11 @@ actions, and acts as a slider for keyboards and screen readers.
     faults?: boolean;
     /** Show exactly this part of the run, and keep the cursor inside it. */
     range?: Window;
+    /** Called with the time at which a drag ends, or to which a key moves within `range`. */
+    onchoose?: (us: number, byKey: boolean) => void;
   }
 
-  let { whole = false, zoomable = false, faults = true, range }: Props = $props();
+  let { whole = false, zoomable = false, faults = true, range, onchoose }: Props = $props();
   const ZOOMS = [
     { icon: 'zoomOut', label: 'time-zoom-out', factor: 0.5 },
     { icon: 'zoomIn', label: 'time-zoom-in', factor: 2 },
@@ -63,6 +65,7 @@ actions, and acts as a slider for keyboards and screen readers.
   const removed = new RemovedHistory(app);
   let removedWidth = $state(0);
   let dragging = $state(false);
+  let draggedUs = 0;
   let tooltip = $state('');
   let valueText = $state('');
   let valueMs = $state(0);
@@ -235,20 +238,23 @@ actions, and acts as a slider for keyboards and screen readers.
 
   /** Seek to the pointer. The window is fixed during a drag, so that the cursor stays under the pointer. */
   function seek(event: PointerEvent): void {
-    seekTo(usAt(event));
+    draggedUs = seekTo(usAt(event));
   }
 
-  function seekTo(us: number): void {
+  function seekTo(us: number): number {
     const clamped = Math.min(range?.toUs ?? Infinity, Math.max(range?.fromUs ?? 0, us));
     void app.seek(
       () => app.timeline.seekUs(clamped),
       () => dragging,
     );
+    return clamped;
   }
 
   function drop(): void {
-    if (dragging) app.jumps++;
+    if (!dragging) return;
+    app.jumps++;
     dragging = false;
+    onchoose?.(draggedUs, false);
   }
 
   function onWheel(event: WheelEvent): void {
@@ -284,8 +290,11 @@ actions, and acts as a slider for keyboards and screen readers.
       Home: -Infinity,
       End: Infinity,
     }[event.key];
-    const found =
-      range !== undefined && byUs !== undefined ? () => seekTo(app.nowUs + byUs) : moves[event.key];
+    const nudge = (): void => {
+      const us = seekTo(app.nowUs + byUs!);
+      onchoose?.(us, true);
+    };
+    const found = range !== undefined && byUs !== undefined ? nudge : moves[event.key];
     if (found === undefined) return;
     event.preventDefault();
     event.stopPropagation();

@@ -1,84 +1,85 @@
 <!--
 @component
-The demo editor: the selected step's slide, that step's fields, and all steps on the timeline.
+The editor of a talk: its list of slides, and the selected slide with its settings, its notes and its moment.
 -->
 <script lang="ts">
-  import { onMount, type Snippet } from 'svelte';
-  import { LIMITS, newStep } from '../../demos/draft';
-  import { AHEAD_US, editor, lastMomentUs } from '../../demos/editor.svelte';
+  import { onMount, untrack, type Snippet } from 'svelte';
+  import { LIMITS } from '../../demos/draft';
+  import { editor } from '../../demos/editor.svelte';
   import { previousRun } from '../../demos/previous_run';
-  import { slideText } from '../../demos/slide';
-  import { changeText, demoIdOf, textOf, withText } from '../../demos/talk';
-  import { seconds } from '../../geometry/time_text';
-  import { listText, ui } from '../../i18n';
+  import { hasMoment, slideText } from '../../demos/slide';
+  import { textOf } from '../../demos/talk';
+  import { ui } from '../../i18n';
   import { speaker } from '../../lessons/speaker.svelte';
   import { useApp } from '../../page/app.svelte';
   import { keys } from '../../page/keys.svelte';
   import { slideKeys, type SlideAction } from '../../page/slide_keys';
+  import AddSlide from './AddSlide.svelte';
+  import CaptionOffer from './CaptionOffer.svelte';
+  import EditorHeader from './EditorHeader.svelte';
+  import EditorNotices from './EditorNotices.svelte';
   import Slide from './Slide.svelte';
-  import StepForm from './StepForm.svelte';
-  import StepPins from './StepPins.svelte';
-  import { dialogs } from '../../page/dialogs.svelte';
+  import { SlideActions } from './slide_actions.svelte';
+  import SlideField from './SlideField.svelte';
+  import SlideList from './SlideList.svelte';
+  import SlideMoment from './SlideMoment.svelte';
+  import SlideTools from './SlideTools.svelte';
 
   /** `children` are the page's notices. */
   let { children }: { children?: Snippet } = $props();
+  /** The dashboard's other shortcuts would move the cursor away from the slide, or act on the run. */
+  const PAGE_KEYS = ['?', 't'];
+
   const app = useApp();
   const draft = editor.draftOn(app)!;
-  const count = $derived(draft.talk.steps.length);
-  const cursorUs = $derived(
-    Math.max(draft.startUs, Math.min(Math.round(app.targetUs ?? app.nowUs), lastMomentUs(app))),
-  );
-  const changed = $derived(
-    draft.talk.steps.flatMap((step, index) => (step.changed?.length ? [String(index + 1)] : [])),
-  );
-  const mayExtend = $derived(
-    (void app.beat, !app.isTest && lastMomentUs(app) < draft.talk.steps.at(-1)!.at_us + AHEAD_US),
-  );
-  let form = $state<StepForm>();
+  const actions = new SlideActions(draft);
+  const atUs = $derived(draft.step.at_us);
+  let stage: HTMLElement;
 
   $effect(() => {
     app.draftStep = draft.step;
     return () => (app.draftStep = undefined);
   });
 
-  /** The other keys move the cursor, from which steps are added. B must not branch the run here. */
-  const STEP_KEYS = ['PageDown', 'PageUp', 'ArrowDown', 'ArrowUp', 'Home', 'End', 'b'];
-  const move = (action: SlideAction): void =>
-    select({ next: draft.at + 1, back: draft.at - 1, first: 0, last: count, blank: draft.at }[action]);
-  onMount(() => keys.add(slideKeys(move, (key) => STEP_KEYS.includes(key))));
+  $effect(() => {
+    const us = atUs;
+    untrack(() => app.targetUs !== us && void app.moveTo({ us }));
+  });
 
-  function select(index = draft.at): void {
-    draft.at = Math.max(0, Math.min(index, count - 1));
-    draft.marked = [];
-    void app.moveTo({ us: draft.step.at_us });
+  onMount(() => {
+    const select = (action: SlideAction): void =>
+      draft.select({ next: draft.at + 1, back: draft.at - 1, first: 0, last: Infinity, blank: 0 }[action]);
+    const own = slideKeys(select).filter(({ key, label }) => key !== ' ' && !label.endsWith('blank'));
+    const stops = [keys.add(own), keys.restrict((one) => own.includes(one) || PAGE_KEYS.includes(one.key))];
+    return () => stops.forEach((stop) => stop());
+  });
+
+  function saveNow(): void {
+    if (draft.state === 'saving') void draft.save();
   }
 
-  function highlightAt({ target, button, clientX: x, clientY: y }: PointerEvent): void {
-    const clicked = [...(target as Element).querySelectorAll<HTMLElement>('[data-node]')].find((node) => {
+  /** The browser asks before it closes the tab, which gives the last request time to arrive. */
+  function onbeforeunload(event: BeforeUnloadEvent): void {
+    saveNow();
+    if (draft.state !== 'saved') event.preventDefault();
+  }
+
+  /** A text field's own history would know neither the other edits nor the other slides. */
+  function onkeydown(event: KeyboardEvent): void {
+    const key = event.key.toLowerCase();
+    if (!(event.ctrlKey || event.metaKey) || event.altKey || event.isComposing) return;
+    if ((key !== 'z' && key !== 'y') || document.querySelector('dialog[open]')) return;
+    event.preventDefault();
+    if (key === 'y' || event.shiftKey) actions.redo();
+    else actions.undo();
+  }
+
+  function highlightAt({ button, clientX: x, clientY: y }: MouseEvent): void {
+    const clicked = [...stage.querySelectorAll<HTMLElement>('[data-node]')].find((node) => {
       const { left, right, top, bottom } = node.getBoundingClientRect();
       return left <= x && x <= right && top <= y && y <= bottom;
     });
-    if (clicked && button === 0) draft.toggleHighlight(clicked.dataset.node!);
-  }
-
-  function add(): void {
-    draft.add({ ...newStep(cursorUs), emphasis: draft.step.emphasis });
-    form?.focus();
-  }
-
-  function remove(): void {
-    const { selected, at, talk } = draft;
-    draft.removeSelected();
-    select();
-    app.toasts.add({
-      text:
-        selected.length > 1
-          ? slideText('steps-removed', { count: selected.length })
-          : ui('demo-step-removed', { step: at + 1 }),
-      tone: 'done',
-      action: true,
-      undo: async () => (draft.restore(selected, talk.steps), select()),
-    });
+    if (clicked && button === 0 && hasMoment(draft.step)) draft.toggleHighlight(clicked.dataset.node!);
   }
 
   async function close(): Promise<void> {
@@ -86,209 +87,154 @@ The demo editor: the selected step's slide, that step's fields, and all steps on
     app.toasts.clearActions();
     await (app.meta?.run === previousRun ? app.moveTo('live') : speaker.exit(app));
   }
-
-  async function present(): Promise<void> {
-    if (!(await draft.save())) return;
-    editor.close();
-    app.toasts.clearActions();
-    await speaker.present(app, demoIdOf(draft.run));
-  }
-
-  async function deleteDemo(): Promise<void> {
-    if (!(await draft.delete())) return;
-    await close();
-    const undo = async () =>
-      (await draft.save()) ? editor.edit(app, demoIdOf(draft.run)) : app.toasts.error(draft.problem);
-    app.toasts.add({ text: ui('demo-deleted'), tone: 'done', action: true, autoDismiss: false, undo });
-  }
-
-  async function resolve(keep: 'mine' | 'theirs'): Promise<void> {
-    await draft.resolve(keep);
-    if (draft.isDeleted) await close();
-    else select();
-  }
 </script>
 
-<svelte:window onbeforeunload={(event) => draft.state !== 'saved' && event.preventDefault()} />
+<svelte:window {onbeforeunload} {onkeydown} onblur={saveNow} />
+<svelte:document onvisibilitychange={saveNow} />
 
 <div class="editor">
-  <header>
-    <h1>{ui('demo-editor')}</h1>
-    <input
-      aria-label={ui('demo-title')}
-      placeholder={ui('demo-title')}
-      dir="auto"
-      maxlength={LIMITS.title}
-      bind:value={
-        () => textOf(draft.talk.title), (text) => draft.change({ title: withText(draft.talk.title, text) })
-      }
-    />
-    <span class="state">
-      {ui(draft.state === 'saved' ? 'demo-saved' : draft.state === 'saving' ? 'demo-saving' : 'demo-unsaved')}
-    </span>
-    <button class="button quiet" onclick={deleteDemo}>{ui('demo-delete')}</button>
-    <button class="button" onclick={async () => (await draft.save()) && close()}>
-      {ui('demo-done')}
-    </button>
-    <button class="button" onclick={async () => (await draft.save()) && dialogs.open('share')}>
-      {ui('nav-share')}
-    </button>
-    <button class="button primary" onclick={present}>{ui('present')}</button>
-  </header>
+  <EditorHeader {draft} {actions} onclose={close} />
   <main>
-    <!-- An action here would branch the run, so a click only highlights. -->
-    <section class="stage" aria-label={ui('keys-cluster')} onpointerup={highlightAt}>
-      <div inert><Slide talk={draft.talk} /></div>
-      {@render children?.()}
-    </section>
-    <div class="fields">
-      {#if draft.problem}
-        <div class="row problem" role="alert">
-          <p>{draft.problem}</p>
-          {#if draft.state === 'conflict'}
-            <button class="button" onclick={() => resolve('theirs')}>{ui('demo-keep-theirs')}</button>
-            <button class="button" onclick={() => resolve('mine')}>{ui('demo-keep-mine')}</button>
-          {:else}
-            <button class="button" onclick={() => draft.save()}>{ui('retry')}</button>
-            <button class="button" onclick={close}>{ui('demo-discard')}</button>
-          {/if}
+    <EditorNotices {draft} onclose={close} />
+    <div class="columns">
+      <div class="slides">
+        <AddSlide {draft} onadd={() => stage.querySelector('textarea')?.focus()} />
+        <SlideList {draft} {actions} />
+      </div>
+      <div class="selected">
+        <SlideTools {draft} {actions} />
+        <!-- An action here would branch the run, so a click only highlights. -->
+        <section
+          class="stage card"
+          aria-label={slideText('number', { number: draft.at + 1, total: draft.slides.length })}
+          bind:this={stage}
+          onpointerup={highlightAt}
+        >
+          <Slide talk={draft.talk} edited={draft.at}>
+            {#snippet field(name, formatted)}
+              {#key draft.slide.id}<SlideField {draft} {name} {formatted} />{/key}
+            {/snippet}
+          </Slide>
+          {@render children?.()}
+        </section>
+        <div class="below">
+          <label class="notes card">
+            <small>{ui('demo-notes')}</small>
+            <textarea
+              dir="auto"
+              maxlength={LIMITS.notes}
+              placeholder={ui('demo-notes-hint')}
+              bind:value={() => textOf(draft.step.notes), (text) => draft.type('notes', text)}></textarea>
+          </label>
+          <CaptionOffer {draft} />
         </div>
-      {/if}
-      {#if draft.talk.outdated}
-        <div class="row problem" role="alert">
-          <p>{ui('demo-outdated')}</p>
-          <button class="button" onclick={() => draft.change({ outdated: false })}>
-            {ui('demo-reviewed')}
-          </button>
-        </div>
-      {/if}
-      {#if changed.length > 0}
-        <div class="row problem" role="status">
-          <p>{ui('talk-changed-steps', { steps: listText(changed) })} {changeText(draft.step)}</p>
-          {#if draft.step.changed?.length}<button
-              class="button"
-              onclick={() => draft.changeStep({ changed: [] })}
-            >
-              {ui('talk-step-reviewed')}
-            </button>{/if}
-        </div>
-      {/if}
-      <StepForm {draft} bind:this={form} />
-      <div class="row timeline">
-        <StepPins {draft} onselect={select} />
-        <div class="buttons">
-          <button class="button" disabled={count >= LIMITS.steps} onclick={add}>
-            {ui('demo-add-step', { at: seconds(cursorUs, 1) })}
-          </button>
-          <button
-            class="button"
-            disabled={cursorUs === draft.step.at_us}
-            onclick={() => draft.changeStep({ at_us: cursorUs })}
-          >
-            {ui('demo-move-step', { step: draft.at + 1 })}
-          </button>
-          <button
-            class="button"
-            title={slideText('select-hint')}
-            disabled={count === draft.selected.length}
-            onclick={remove}
-          >
-            {draft.selected.length > 1
-              ? slideText('remove-steps', { count: draft.selected.length })
-              : ui('demo-remove-step', { step: draft.at + 1 })}
-          </button>
-          <button
-            class="button"
-            disabled={!mayExtend || editor.busy}
-            onclick={() => editor.extend(app, draft)}
-          >
-            {ui('talk-extend')}
-          </button>
-        </div>
+        <SlideMoment {draft} />
       </div>
     </div>
+    <p class="sr" role="status">{actions.announcement}</p>
   </main>
 </div>
 
 <style>
   .editor,
   main,
+  .slides,
+  .selected,
   .stage,
-  .stage > div {
+  .notes {
     flex: 1;
     display: flex;
     flex-direction: column;
+    min-width: 0;
     min-height: 0;
   }
   .editor {
     height: 100dvh;
-    min-height: 600px;
-    background: var(--surface);
+    min-height: 560px;
     font-size: var(--t-14);
   }
-  header,
-  .row {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: var(--s-2) var(--s-3);
-  }
-  header {
-    padding: var(--s-2) var(--s-4);
-    border-bottom: 1px solid var(--line);
-  }
-  h1 {
-    font-size: var(--t-16);
-  }
-  input {
-    flex: 2 1 14em;
-    height: 2.5em;
-    font-weight: 600;
-  }
-  .state {
-    flex: 1 0 4.5em;
-    color: var(--ink-2);
-  }
+  main,
   .stage {
     position: relative;
   }
-  .fields {
+  .columns {
+    flex: 1;
     display: flex;
-    flex-direction: column;
-    gap: var(--s-2);
-    padding: var(--s-2) var(--s-4) var(--s-1);
-    border-top: 1px solid var(--line);
-    font-size: var(--t-13);
-  }
-  .problem p {
-    color: var(--bad);
-    font-weight: 600;
-  }
-  .buttons {
-    display: grid;
-    grid-template-columns: 1fr 1fr;
     gap: var(--s-1);
-    min-width: 13em;
+    min-height: 0;
+    padding: var(--s-3) var(--s-4) 0 var(--s-1);
   }
-  @media (max-width: 860px) {
+  .slides {
+    flex: none;
+    gap: var(--s-1);
+  }
+  .slides > :global(.button) {
+    width: calc(198px * var(--zoom));
+    margin-left: var(--s-3);
+  }
+  .selected {
+    gap: var(--s-2);
+  }
+  .stage {
+    overflow: hidden;
+  }
+  .below {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--s-2);
+    margin-bottom: calc(-1 * var(--s-1));
+  }
+  .notes {
+    flex-basis: 16em;
+    padding: var(--s-1) var(--s-3);
+  }
+  .notes:focus-within {
+    border-color: var(--line-strong);
+    outline: 1px solid var(--line-strong);
+  }
+  small {
+    color: var(--ink-3);
+  }
+  textarea {
+    height: 2.8em;
+    padding: 0;
+    border: 0;
+    border-radius: 0;
+    outline: none;
+    resize: none;
+  }
+  @supports (field-sizing: content) {
+    textarea:focus {
+      height: auto;
+      min-height: 2.8em;
+      max-height: 8.4em;
+      field-sizing: content;
+    }
+  }
+  @media (max-width: 700px) {
     .editor {
       height: auto;
       min-height: 100dvh;
     }
-    header {
-      column-gap: var(--s-2);
-      font-size: var(--t-13);
+    .columns {
+      flex-direction: column;
+      padding: var(--s-2);
+    }
+    .slides > :global(.button) {
+      width: auto;
+      margin: 0;
     }
     .stage {
-      min-height: 460px;
+      flex: 1 0 auto;
+      order: -2;
+      height: 440px;
     }
-    .fields,
-    .timeline {
+    .selected > :global(.moment) {
       order: -1;
     }
-    .buttons {
-      display: flex;
-      flex-wrap: wrap;
+    .below {
+      order: -1;
+      margin: 0;
     }
   }
 </style>

@@ -15,15 +15,18 @@ A talk's step, as the presenter, the editor, an embed, a video and a printout sh
   import ComparisonSlide from '../cluster/slide/ComparisonSlide.svelte';
   import Figure from '../cluster/slide/Figure.svelte';
   import { shrinkToFit } from './shrink';
-  import TextSlide from './TextSlide.svelte';
+  import TextSlide, { type Field } from './TextSlide.svelte';
 
   interface Props {
     talk: Talk;
     /** Called when the viewer chooses a step in the footer. */
     onselect?: ((index: number) => void) | undefined;
+    /** The step that the editor shows, without a footer and with fields for its text. */
+    edited?: number;
+    field?: Field;
   }
 
-  let { talk, onselect }: Props = $props();
+  let { talk, onselect, edited, field }: Props = $props();
   /** The slide's size in em. Its smallest text has 24 px at 1920 x 1080. */
   const [WIDTH, HEIGHT, FONT_MIN_PX] = [68, 45, 12];
   const LONG_CAPTION = 110;
@@ -33,7 +36,7 @@ A talk's step, as the presenter, the editor, an embed, a video and a printout sh
   let height = $state(0);
   const fontPx = $derived(Math.max(FONT_MIN_PX, Math.min(width / WIDTH, height / HEIGHT)));
   const at = $derived(
-    Math.max(0, app.draftStep ? talk.steps.indexOf(app.draftStep) : (app.lesson?.step ?? 0)),
+    edited ?? Math.max(0, app.draftStep ? talk.steps.indexOf(app.draftStep) : (app.lesson?.step ?? 0)),
   );
   const step = $derived(talk.steps[at]!);
   const heading = $derived(textOf(step.heading ?? ''));
@@ -41,10 +44,16 @@ A talk's step, as the presenter, the editor, an embed, a video and a printout sh
   const hasLines = $derived(caption.includes('\n'));
   const sequence = $derived(sequenceOf(talk, at));
   /** A caption describes its step's moment, so it is not true yet while the lead-in plays. */
-  const isEarly = $derived(!step.comparison && !app.live && app.nowUs < step.at_us);
+  const isEarly = $derived(!field && !step.comparison && !app.live && app.nowUs < step.at_us);
   const parts = stable(() => (void app.tick, partsOf(step, app.timeline.state)));
   const warning = $derived(changeText(step) || (talk.outdated ? ui('demo-outdated') : ''));
 </script>
+
+{#snippet picture()}
+  {#if step.comparison}<ComparisonSlide comparison={step.comparison} />
+  {:else if app.isNeutral}<Cluster />
+  {:else}<Figure parts={parts.current} subject={step.subject} /><Violation />{/if}
+{/snippet}
 
 <section
   class="slide demo"
@@ -57,9 +66,10 @@ A talk's step, as the presenter, the editor, an embed, a video and a printout sh
   data-stage
   data-slide={at + 1}
 >
-  {#if step.text_only}<TextSlide {heading} text={caption} />{:else}
+  {#if step.text_only}<TextSlide {heading} text={caption} {field} />{:else}
     <div class="words" class:headed={heading}>
-      {#if heading}<h2 dir="auto">{heading}</h2>{/if}
+      {#if field}<div class="heading">{@render field('heading')}</div>
+      {:else if heading}<h2 class="heading" dir="auto">{heading}</h2>{/if}
       {#if sequence.length > 1}
         <ol>
           {#each sequence as index, number (index)}
@@ -67,24 +77,23 @@ A talk's step, as the presenter, the editor, an embed, a video and a printout sh
           {/each}
         </ol>
       {/if}
-      <p
+      <svelte:element
+        this={field ? 'div' : 'p'}
         class="caption"
         class:early={isEarly}
         class:long={caption.length > LONG_CAPTION}
         class:lines={hasLines}
         {@attach hasLines && shrinkToFit(caption)}
-        aria-live="polite"
+        aria-live={field ? undefined : 'polite'}
         dir="auto"
       >
-        {caption}
-      </p>
+        {#if field}{@render field('caption')}{:else}{caption}{/if}
+      </svelte:element>
       {#if warning}<p class="warning" role="note">{warning}</p>{/if}
     </div>
-    {#if step.comparison}<ComparisonSlide comparison={step.comparison} />
-    {:else if app.isNeutral}<Cluster />
-    {:else}<Figure parts={parts.current} subject={step.subject} /><Violation />{/if}
+    {#if field}<div class="picture" inert>{@render picture()}</div>{:else}{@render picture()}{/if}
   {/if}
-  <Chapters {talk} {at} {onselect} />
+  {#if !field}<Chapters {talk} {at} {onselect} />{/if}
 </section>
 
 <style>
@@ -108,7 +117,7 @@ A talk's step, as the presenter, the editor, an embed, a video and a printout sh
     min-height: 4.4em;
     overflow-wrap: anywhere;
   }
-  h2 {
+  .heading {
     font-size: 2.35em;
     font-weight: 650;
     letter-spacing: -0.025em;
@@ -130,7 +139,14 @@ A talk's step, as the presenter, the editor, an embed, a video and a printout sh
     background: var(--ink);
     color: var(--surface);
   }
-  p {
+  div.heading {
+    flex: 1 1 8em;
+  }
+  .picture {
+    display: contents;
+  }
+  .caption,
+  .warning {
     flex-basis: 100%;
   }
   .caption {
@@ -169,7 +185,7 @@ A talk's step, as the presenter, the editor, an embed, a video and a printout sh
       padding-inline: 16px;
       padding-top: 0.6em;
     }
-    h2 {
+    .heading {
       font-size: 1.7em;
     }
     ol {

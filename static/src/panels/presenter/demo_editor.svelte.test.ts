@@ -1,24 +1,11 @@
 import { fireEvent, screen } from '@testing-library/svelte';
-import { afterEach, describe, expect, it, vi } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { newStep } from '../../demos/draft';
 import { canMakeDemo, editor } from '../../demos/editor.svelte';
-import {
-  attributes,
-  choose,
-  click,
-  deferred,
-  fill,
-  openPage,
-  refusal,
-  settle,
-  shown,
-} from '../../page/component.testing';
+import { click, deferred, fill, openPage, refusal, settle, shown } from '../../page/component.testing';
 import { keys } from '../../page/keys.svelte';
 import { speaker } from '../../lessons/speaker.svelte';
 import DemoEditor from './DemoEditor.svelte';
-import StepForm from './StepForm.svelte';
-import StepPins from './StepPins.svelte';
-import { stubSize } from '../../page/testing';
 
 vi.mock('../../demos/draft', async (original) => ({
   ...(await original<object>()),
@@ -37,7 +24,22 @@ const RESPONSES: Record<string, object> = {
   [CREATE]: { revision: 1, talk, recording: 'made', continued_in: 'home' },
 };
 
+/** Scrolls each thumbnail into view or out of it. */
+let scrolls: ((isIntersecting: boolean) => void)[];
+
+beforeEach(() => {
+  scrolls = [];
+  vi.stubGlobal('IntersectionObserver', function (notify: (entries: object[]) => void) {
+    return { observe: () => scrolls.push((isIntersecting) => notify([{ isIntersecting }])), disconnect() {} };
+  });
+});
+
 afterEach(() => editor.close());
+
+const slides = (names: string) => ({
+  steps: [...names].map((name, index) => newStep((index + 1) * 5e5, name)),
+});
+const option = (index: number): HTMLElement => screen.getAllByRole('option')[index]!;
 
 async function edit(fields = {}, step = 0) {
   const page = await openPage({
@@ -74,8 +76,8 @@ describe('opening the editor', () => {
     const { app, server, writes } = await openPage({ ...RESPONSES, 'PUT /runs/made/talk': { revision: 2 } });
     void [editor.open(app), editor.open(app)];
     await server.frame();
-    editor.draftOn(app)!.changeStep({ at_us: 4e6 });
-    await settle();
+    editor.draftOn(app)!.setMoment(4e6);
+    await editor.draftOn(app)!.save();
     expect(writes).toMatchObject([
       [CREATE, { talk }],
       ['PUT /runs/made/talk', { continued_in: 'home' }],
@@ -123,28 +125,98 @@ describe('opening the editor', () => {
 });
 
 describe('the editor', () => {
-  it('adds, moves, removes and restores steps', async () => {
+  it('adds, duplicates, moves and deletes slides, and undoes each', async () => {
     const { app, server, show, captions } = await edit();
     await show(DemoEditor);
-    expect(shown('.editor > header')).toBe('Edit talk Saved [Delete talk] [Done] [Share] [Present]');
-    expect(shown('.timeline > .buttons')).toBe(
-      '[Add a step at 1.0 s] [Move step 1 here: disabled] [Remove step 1] [Extend the timeline]',
-    );
-    await click('Remove step 1');
-    expect(shown('.timeline > .buttons')).toBe(
-      '[Add a step at 3.0 s] [Move step 1 here: disabled] [Remove step 1: disabled] [Extend the timeline]',
-    );
-    await app.toasts.undo();
-    expect(captions()).toEqual(['One', 'Two']);
-    void app.moveTo({ us: 4e6 });
+    const edits = [
+      [['Duplicate'], 'One,One,Two'],
+      [['Move', 'Move to the end'], 'One,Two,One'],
+      [['Move', 'Move earlier', 'Delete'], 'One,Two'],
+      [['Add a slide', 'This moment of the run (3.0 s)'], 'One,Two,'],
+      [['Undo', 'Undo', 'Undo'], 'One,Two,One'],
+      [['Redo'], 'One,One,Two'],
+    ] as const;
+    for (const [buttons, order] of edits) {
+      for (const button of buttons) await click(button);
+      expect(captions().join()).toBe(order);
+    }
+    keys.handle(new KeyboardEvent('keydown', { key: 'PageDown' }));
     await server.frame();
-    await click('Move step 1 here');
-    await click('Add a step at 4.0 s');
-    expect(captions()).toEqual(['Two', 'One', '']);
-    for (const key of ['PageDown', 'PageUp']) keys.handle(new KeyboardEvent('keydown', { key }));
-    await server.frame();
-    expect(app.draftStep?.caption).toBe('One');
+    expect([app.draftStep?.caption, app.nowUs]).toEqual(['Two', 3e6]);
   });
+
+  it.each([
+    [[{ key: 'ArrowDown', altKey: true }], 'acbd', 'Moved. Slide 3 of 4.'],
+    [[{ key: 'Home', ctrlKey: true }], 'bacd', 'Moved. Slide 1 of 4.'],
+    [[{ key: 'ArrowDown', shiftKey: true }, { key: 'Delete' }], 'ad', 'Deleted 2 slides. Slide 2 of 2.'],
+    [[{ key: 'End' }, { key: 'd', metaKey: true }], 'abcdd', 'Duplicated. Slide 5 of 5.'],
+    [[{ key: 'Delete' }, { key: 'z', ctrlKey: true }], 'abcd', 'Undone. Slide 2 of 4.'],
+    [
+      [{ key: 'Delete' }, { key: 'z', metaKey: true }, { key: 'y', ctrlKey: true }],
+      'acd',
+      'Redone. Slide 2 of 3.',
+    ],
+  ])('follows the keys %j in the list', async (pressed, order, announcement) => {
+    const { draft, show, captions } = await edit(slides('abcd'), 1);
+    await show(DemoEditor);
+    option(1).focus();
+    for (const key of pressed) await fireEvent.keyDown(document.activeElement!, key).then(settle);
+    expect([captions().join(''), shown('main > [role=status]')]).toEqual([order, announcement]);
+    expect(document.activeElement).toBe(option(draft.at));
+  });
+
+  it('deletes several slides at once', async () => {
+    const { show, captions } = await edit(slides('abcde'));
+    await show(DemoEditor);
+    await fireEvent.click(option(1), { shiftKey: true });
+    await fireEvent.click(option(3), { ctrlKey: true });
+    await click('Delete 3 slides');
+    expect(captions()).toEqual([...'ce']);
+  });
+
+  it('saves what was just typed before it presents', async () => {
+    vi.spyOn(speaker, 'present').mockResolvedValue();
+    const { show, writes } = await edit();
+    await show(DemoEditor);
+    await click('Add a slide');
+    await click('Text: a title, an agenda or a list');
+    expect(document.activeElement).toBe(screen.getByLabelText('Heading'));
+    await fill('Heading', 'An\nagenda');
+    await fill('Text', '- one\n- two');
+    await click('Present');
+    const added = { text_only: true, at_us: 1e6, heading: 'An agenda', caption: '- one\n- two' };
+    expect(writes).toMatchObject([[SAVE, { talk: { steps: [{}, added, {}] } }]]);
+  });
+
+  it('loads and draws a thumbnail only while it is visible, without moving the cursor', async () => {
+    const { app, server, show } = await edit();
+    await show(DemoEditor);
+    const drawn = () => [0, 1].map((index) => option(index).querySelector('.parts') !== null);
+    for (const isVisible of [false, true, false]) {
+      scrolls[1]!(isVisible);
+      await server.frame();
+      expect([drawn(), app.nowUs]).toEqual([[false, isVisible], 1e6]);
+    }
+  });
+
+  it.each([
+    [4e6, 'The draft says at 4.0 s: “Later” [Use this caption]', 'Use this caption', [4e6, 'Later']],
+    [1e6, '[Move back]', 'Move back', [3e6, 'Two']],
+    [1e6, '[Move back]', 'Dismiss', [3.1e6, 'Two']],
+  ])(
+    'after the timeline moves a slide, with a drafted step at %i us, shows "%s"',
+    async (us, offer, button, result) => {
+      const { draft, routes, server, show } = await edit({}, 1);
+      routes['GET /runs/home/draft'] = { talk: { steps: [newStep(us, 'Later')] } };
+      await show(DemoEditor);
+      await fireEvent.keyDown(screen.getByRole('slider'), { key: 'ArrowRight' });
+      await server.frame();
+      expect(shown('.offer')).toBe(`This caption was written for 3.0 s. ${offer} [Dismiss]`);
+      await click(button);
+      expect([draft.step.at_us, draft.step.caption]).toEqual(result);
+      expect([shown('.offer'), draft.talk.steps[0]]).toEqual(['', talk.steps[0]]);
+    },
+  );
 
   it.each([
     ['talk-changed', 'Load the other version', 'Failover'],
@@ -156,17 +228,17 @@ describe('the editor', () => {
     await show(DemoEditor);
     routes[SAVE] = refusal(code);
     await fill('Title', 'Mine');
-    await click('Done');
+    await click('Talks');
     await click('Present');
-    expect(shown('header > .state, .fields .problem > p')).toBe('Not saved Refused.');
+    expect(shown('header .state, .problem > p')).toBe('Not saved Refused.');
     routes[SAVE] = RESPONSES[SAVE];
     await click(button);
     expect(editor.draftOn(app)?.talk.title).toBe(title);
-    if (title) expect(shown('header > .state, .fields .problem')).toBe('Saved');
+    if (title) expect(shown('header .state, .problem')).toBe('Saved');
   });
 
   it.each([
-    ['Done', [], false],
+    ['Back to the cluster', [], false],
     ['Present', [], false],
     ['Delete talk', [{ talk: null }], false],
     ['The captions are correct', [{ talk: { outdated: false } }], true],
@@ -174,7 +246,9 @@ describe('the editor', () => {
     const present = vi.spyOn(speaker, 'present').mockResolvedValue();
     const { app, show, writes } = await edit({ outdated: true });
     await show(DemoEditor);
+    await click('More');
     await click(button);
+    await editor.draftOn(app)?.save();
     expect(writes.map(([, body]) => body)).toMatchObject(saved);
     expect(editor.draftOn(app) !== undefined).toBe(staysOpen);
     expect(present).toHaveBeenCalledTimes(button === 'Present' ? 1 : 0);
@@ -183,9 +257,9 @@ describe('the editor', () => {
   it('flags a changed step until its caption is confirmed', async () => {
     const { show } = await edit({ steps: [talk.steps[0], { ...talk.steps[1], changed: ['pods'] }] }, 1);
     await show(DemoEditor);
-    expect(shown('.problem > p')).toMatch(/^Steps to review: 2\..*: pods\.$/);
+    expect(shown('.problem > p')).toMatch(/^Slides to review: 2\..*: pods\.$/);
     await click('This caption is correct');
-    expect(shown('.problem, button.changed')).toBe('');
+    expect(shown('.problem')).toBe('');
   });
 
   it('changes each field of the selected step only', async () => {
@@ -193,51 +267,24 @@ describe('the editor', () => {
       { steps: [talk.steps[0], { ...talk.steps[1], highlight: ['s1', 's2'] }] },
       1,
     );
-    await show(StepForm, { draft });
-    await fill(/Caption/, 'Crash');
+    await show(DemoEditor);
+    await fill('Caption', 'Crash');
     await fill(/notes/, 'Ask');
-    for (const option of ['s1 ✓', 'Consensus', 'Play the last 5 s']) await choose(option);
-    expect(shown('.text > span')).toBe('Caption of step 2 5 / 300 Speaker notes 3 / 4000');
-    expect(draft.talk.steps).toEqual([
-      talk.steps[0],
-      { at_us: 3e6, caption: 'Crash', notes: 'Ask', highlight: ['s2'], emphasis: 'consensus', play_us: 5e6 },
-    ]);
-    expect(shown('select[disabled]')).toBe('');
-    draft.at = 0;
-    await settle();
-    expect(shown('select[disabled]')).toBe(
-      'Jump to the step Play the last 2 s Play the last 5 s Play the last 15 s Play from the previous step',
-    );
+    for (const button of ['Highlight: s1 and s2', 's1', 'Play the last 2 s', 'Play the last 5 s'])
+      await click(button);
+    await click(screen.getByText(/^Show: /).textContent!);
+    await click('Emphasis: Consensus');
+    await click('Chapter');
+    await fill('Chapter name', 'Faults');
+    const changed = {
+      caption: 'Crash',
+      notes: 'Ask',
+      highlight: ['s2'],
+      emphasis: 'consensus',
+      play_us: 5e6,
+    };
+    expect(draft.talk.steps).toEqual([talk.steps[0], { at_us: 3e6, chapter: 'Faults', ...changed }]);
+    await fireEvent.click(option(0));
+    expect(shown('.tools > button:disabled')).toBe('[Jump to the moment: disabled]');
   });
-
-  // The track shows 5 s in 1200 px.
-  it.each([
-    [0, 4, 1],
-    [0, 240, 2],
-    [0, -999, 0],
-    [0, 9999, 5],
-    [2, 240, 1],
-  ])('drags a pin with button %i by %i px to %i s', async (button, by, atS) => {
-    stubSize();
-    const { draft, show } = await edit();
-    await show(StepPins, { draft, onselect: vi.fn() });
-    const pin = Object.assign(screen.getByLabelText('Step 1 of 2'), { setPointerCapture() {} });
-    await fireEvent.pointerDown(pin, { button, clientX: 240 });
-    await fireEvent.pointerMove(pin, { clientX: 240 + by });
-    await fireEvent.lostPointerCapture(pin);
-    await settle();
-    expect(draft.step.at_us / 1e6).toBeCloseTo(atS);
-    expect(attributes('[aria-current=step]', 'title')).toEqual(['One']);
-  });
-});
-
-it('removes several steps at once, and restores their order', async () => {
-  const { app, show, captions } = await edit({ steps: [...'abcde'].map((name) => newStep(1e6, name)) });
-  await show(DemoEditor);
-  await fireEvent.click(screen.getByLabelText('Step 2 of 5'), { shiftKey: true });
-  await fireEvent.click(screen.getByLabelText('Step 4 of 5'), { ctrlKey: true });
-  await click('Remove 3 steps');
-  expect(captions()).toEqual([...'ce']);
-  await app.toasts.undo();
-  expect(captions()).toEqual([...'abcde']);
 });

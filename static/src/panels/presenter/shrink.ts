@@ -10,7 +10,7 @@ export function shrinkToFit(text: string): Attachment<HTMLElement> {
       return element.scrollHeight <= element.clientHeight + 1;
     };
     const shrink = (): void => {
-      if (text === '' || fits(1)) return;
+      if (fits(1) || text === '') return;
       let [low, high] = [SCALE_MIN, 1];
       for (let round = 0; round < HALVINGS; round++) {
         const middle = (low + high) / 2;

@@ -1,4 +1,4 @@
-/** The stage of one side of a comparison, from its recorded state. */
+/** A stage that shows one state: a side of a comparison, or the moment of a thumbnail. */
 import type { SideState } from '../../../contract/rest.gen';
 import { ClusterState } from '../../../history/state';
 import type { WireEntry } from '../../../history/types';
@@ -8,14 +8,17 @@ import { servicesOf } from '../../../model/services';
 import type { Stage } from '../../../page/stage.svelte';
 
 export function storedStage(side: SideState, nowUs: number): Stage {
-  const state = ClusterState.of(side.view);
-  const history: History = {
-    state,
+  return fixedStage({
+    state: ClusterState.of(side.view),
     nowUs,
     cursorSeq: Number.MAX_SAFE_INTEGER,
     landmarks: [],
     between: () => side.operations as readonly WireEntry[],
-  };
+  });
+}
+
+export function fixedStage(history: History): Stage {
+  const { state, nowUs } = history;
   const [service = ''] = state.kind('traffic').keys();
   return {
     mode: 'slide',

@@ -1,0 +1,56 @@
+/** The stage at any moment of the page's run, for thumbnails. A second cursor finds it, so the page's own stays where it is. */
+import { Timeline } from '../../history/timeline';
+import type { History } from '../../model/evictions';
+import { RECENT_US } from '../cluster/ring_content';
+
+const KEPT_MAX = 60;
+
+class Moments {
+  readonly #cursor: Timeline;
+  readonly #kept = new Map<number, History>();
+  #queue: Promise<unknown> = Promise.resolve();
+
+  constructor(private page: Timeline) {
+    this.#cursor = new Timeline(page.source);
+    // It never follows the live run.
+    this.#cursor.headUs = Infinity;
+  }
+
+  at(us: number, isWanted: () => boolean): Promise<History | undefined> {
+    const found = this.#queue.then(() => (isWanted() ? (this.#kept.get(us) ?? this.#load(us)) : undefined));
+    this.#queue = found.catch(() => undefined);
+    return found;
+  }
+
+  async #load(us: number): Promise<History> {
+    const { page } = this;
+    this.#cursor.headSeq = page.headSeq;
+    await this.#cursor.seekUs(us);
+    const { state, nowUs, cursorSeq } = this.#cursor;
+    const recent = [...this.#cursor.between(nowUs - RECENT_US, nowUs)];
+    const history: History = {
+      state: state.snapshot(),
+      nowUs,
+      cursorSeq,
+      get landmarks() {
+        return page.landmarks;
+      },
+      between: (fromUs, toUs) => recent.filter(([, atUs]) => fromUs < atUs && atUs <= toUs),
+    };
+    if (this.#kept.size >= KEPT_MAX) this.#kept.delete(this.#kept.keys().next().value!);
+    this.#kept.set(us, history);
+    return history;
+  }
+}
+
+const moments = new WeakMap<Timeline, Moments>();
+
+/** Load a moment after those that were requested earlier. Return undefined if it is no longer wanted by then. */
+export function loadMoment(
+  page: Timeline,
+  us: number,
+  isWanted: () => boolean,
+): Promise<History | undefined> {
+  if (!moments.has(page)) moments.set(page, new Moments(page));
+  return moments.get(page)!.at(us, isWanted);
+}
