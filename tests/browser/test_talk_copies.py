@@ -14,7 +14,7 @@ def test_built_in_talk_is_copied_edited_and_kept(new_page: NewPage, live_site: s
     page = new_page(layout="overview")
     page.goto(f"{live_site}?view=present&demo=kill-the-leader")
     page.get_by_role("button", name=text("ui-talk-copy")).click()
-    page.get_by_label(text("ui-demo-caption", step=1)).fill("My words")
+    page.get_by_label(text("slide-caption"), exact=True).fill("My words")
     page.get_by_role("button", name=text("ui-present"), exact=True).click()
     expect(page.locator(".present .caption")).to_have_text("My words")
     page.reload()
@@ -26,7 +26,7 @@ def test_site_loads_its_video_encoder_on_demand(new_page: NewPage, live_site: st
     page = new_page(layout="overview")
     page.goto(f"{live_site}?view=present&demo=kill-the-leader")
     page.get_by_role("button", name=text("ui-talk-copy")).click()
-    remove = page.get_by_role("button", name=text("ui-demo-remove-step", step=1))
+    remove = page.get_by_role("button", name=text("slide-delete"), exact=True)
     while remove.is_enabled():
         remove.click()
     page.get_by_role("button", name=text("ui-nav-share"), exact=True).click()

@@ -20,11 +20,14 @@ def test_comparison_step_is_shown_offline_and_printed(new_page, server, tmp_path
     advance(page, server, 10)
     click(page, "ui-overview-kill-leader")
     advance(page, server, 10)
-    for button in ("ui-present", "ui-demo-make-this", "compare-add-step"):
+    for button in ("ui-present", "ui-demo-make-this"):
         click(page, button)
+    page.get_by_role("option").last.click()
+    click(page, "slide-add")
+    page.get_by_role("menuitem", name=text("slide-new-comparison")).click()
     page.get_by_role("menuitem").first.click()
-    verdict = page.locator("[data-comparison] .verdict").text_content()
-    expect(page.locator("[data-comparison] .card:has([data-state=down])")).to_have_count(2)
+    verdict = page.locator(".stage [data-comparison] .verdict").text_content()
+    expect(page.locator(".stage [data-comparison] .card:has([data-state=down])")).to_have_count(2)
     assert axe_violations(settled(page)) == []
     click(page, "ui-nav-share")
     with page.expect_download() as saved:
