@@ -12,6 +12,7 @@ The editor of a talk: its list of slides, and the selected slide with its settin
   import { ui } from '../../i18n';
   import { speaker } from '../../lessons/speaker.svelte';
   import { useApp } from '../../page/app.svelte';
+  import { dialogs } from '../../page/dialogs.svelte';
   import { keys } from '../../page/keys.svelte';
   import { slideKeys, type SlideAction } from '../../page/slide_keys';
   import AddSlide from './AddSlide.svelte';
@@ -34,6 +35,8 @@ The editor of a talk: its list of slides, and the selected slide with its settin
   const draft = editor.draftOn(app)!;
   const actions = new SlideActions(draft);
   const atUs = $derived(draft.step.at_us);
+  /** An image or a video copies the slide on screen, which must then be the audience's. */
+  const isSharing = $derived(dialogs.opened?.name === 'share');
   let stage: HTMLElement;
 
   $effect(() => {
@@ -92,6 +95,10 @@ The editor of a talk: its list of slides, and the selected slide with its settin
 <svelte:window {onbeforeunload} {onkeydown} onblur={saveNow} />
 <svelte:document onvisibilitychange={saveNow} />
 
+{#snippet field(name: 'heading' | 'caption', formatted?: Snippet)}
+  {#key draft.slide.id}<SlideField {draft} {name} {formatted} />{/key}
+{/snippet}
+
 <div class="editor">
   <EditorHeader {draft} {actions} onclose={close} />
   <main>
@@ -110,11 +117,7 @@ The editor of a talk: its list of slides, and the selected slide with its settin
           bind:this={stage}
           onpointerup={highlightAt}
         >
-          <Slide talk={draft.talk} edited={draft.at}>
-            {#snippet field(name, formatted)}
-              {#key draft.slide.id}<SlideField {draft} {name} {formatted} />{/key}
-            {/snippet}
-          </Slide>
+          <Slide talk={draft.talk} {...isSharing ? {} : { edited: draft.at, field }} />
           {@render children?.()}
         </section>
         <div class="below">

@@ -86,7 +86,10 @@ The settings and actions of the editor's selected slide.
       disabled={!hasLeadIn}
     />
   {/if}
-  <MenuButton label={chapter ? slideText('chapter-named', { chapter }) : slideText('chapter')} title={slideText('chapter-title')}>
+  <MenuButton
+    label={chapter ? slideText('chapter-named', { chapter }) : slideText('chapter')}
+    title={slideText('chapter-title')}
+  >
     {#snippet content(close)}
       <form onsubmit={(event) => (event.preventDefault(), close())}>
         <input

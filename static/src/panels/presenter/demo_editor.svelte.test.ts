@@ -3,6 +3,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { newStep } from '../../demos/draft';
 import { canMakeDemo, editor } from '../../demos/editor.svelte';
 import { click, deferred, fill, openPage, refusal, settle, shown } from '../../page/component.testing';
+import { dialogs } from '../../page/dialogs.svelte';
 import { keys } from '../../page/keys.svelte';
 import { speaker } from '../../lessons/speaker.svelte';
 import DemoEditor from './DemoEditor.svelte';
@@ -186,6 +187,16 @@ describe('the editor', () => {
     await click('Present');
     const added = { text_only: true, at_us: 1e6, heading: 'An agenda', caption: '- one\n- two' };
     expect(writes).toMatchObject([[SAVE, { talk: { steps: [{}, added, {}] } }]]);
+  });
+
+  it("shows the audience's slide while it is shared, at the step that a video has reached", async () => {
+    const { app, draft, show } = await edit();
+    await show(DemoEditor);
+    await click('Share');
+    app.draftStep = draft.talk.steps[1];
+    await settle();
+    expect([shown('.stage .words'), document.querySelector('.stage textarea')]).toEqual(['Two', null]);
+    dialogs.close();
   });
 
   it('loads and draws a thumbnail only while it is visible, without moving the cursor', async () => {
