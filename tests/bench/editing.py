@@ -29,13 +29,17 @@ def run() -> list[Row]:
         for count, page in pages.items():
             open_editor(page, server, count)
         rows = [
-            Row("editing", f"thumbnails drawn of {MANY}", pages[MANY].locator(".thumbnail .parts").count(), ""),
+            Row(
+                "editing", f"thumbnails drawn of {MANY}", pages[MANY].locator(".thumbnail .parts").count(), ""
+            ),
             Row("editing", f"thumbnails visible of {MANY}", pages[MANY].evaluate(VISIBLE), ""),
         ]
         for what, edit in (("typing", type_caption), ("reordering", reorder)):
             rounds = [[cost_ms(page, edit) for page in pages.values()] for _ in range(ROUNDS)]
             few, many = (statistics.median(costs) for costs in zip(*rounds, strict=True))
-            rows.append(Row("editing", f"{what} with {MANY} slides", many, "ms/key", many / few, f"{FEW} slides"))
+            rows.append(
+                Row("editing", f"{what} with {MANY} slides", many, "ms/key", many / few, f"{FEW} slides")
+            )
         browser.close()
     return rows
 
