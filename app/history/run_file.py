@@ -18,7 +18,8 @@ from app.formats.text import normalize_text
 from app.i18n import translate
 from app.vocabulary.errors import SynodError
 
-FORMAT = 1
+FORMAT, SLIDES_FORMAT = 1, 2
+"""The second is only for a talk with text slides or steps out of time order, which 1.7.0 and earlier reject."""
 EXTENSION = ".synod"
 DIGEST_SAMPLES_MAX = 100
 """The number of digests to sample across the run. The final digest is always included."""
@@ -158,8 +159,8 @@ def read(text: str) -> RunFile:
 
 def _decode(text: str) -> RunFile:
     number = msgspec.json.decode(text, type=_Format).synod
-    if isinstance(number, int) and number > FORMAT:
-        raise RunFileError(translate("error-run-file-newer", format=number, supported=FORMAT))
+    if isinstance(number, int) and number > SLIDES_FORMAT:
+        raise RunFileError(translate("error-run-file-newer", format=number, supported=SLIDES_FORMAT))
     return msgspec.json.decode(text, type=RunFile)
 
 

@@ -71,7 +71,7 @@ def test_diverging_import_reports_the_range(client: FlaskClient, run: str) -> No
 @pytest.mark.parametrize(
     ("change", "message"),
     [
-        ({"synod": 2}, "This file was saved by a newer Synod (format 2; this release reads up to 1)."),
+        ({"synod": 3}, "This file was saved by a newer Synod (format 3; this release reads up to 2)."),
         ({"seed": -1}, "This is not a Synod run file: Expected `int` >= 0 - at `$.seed`."),
         (
             {"until_us": 10**17},

@@ -4,9 +4,11 @@ from __future__ import annotations
 
 import time
 from hashlib import blake2b
+from itertools import pairwise
 from typing import Any, NamedTuple
 
 import msgspec
+from msgspec import UNSET
 from msgspec.structs import replace
 
 from app.formats.talk import Talk, parse_talk
@@ -16,6 +18,7 @@ from app.history.fingerprints import step_fingerprints
 from app.history.reader import Reader
 from app.history.run_file import (
     FORMAT,
+    SLIDES_FORMAT,
     RunFile,
     RunFileError,
     TimedCommand,
@@ -81,7 +84,7 @@ def save(
     outcomes = stored_outcomes(reader, replace(stored, head_seq=last_seq), commands)
     anchors = ClockAnchors(archive.database).of(stored.run)
     file = RunFile(
-        synod=FORMAT,
+        synod=_format_of(talk),
         run=stored.run,
         name=stored.scenario,
         seed=stored.seed,
@@ -101,6 +104,13 @@ def save(
     return SavedRun(call_in_thread(lambda: encode(file)), file.omitted_secrets)
 
 
+def _format_of(talk: Talk | None) -> int:
+    """Return the oldest format that can hold a talk. Older releases reject `text_only` even if it is false."""
+    steps = talk.steps if talk else []
+    is_reordered = any(one.at_us > other.at_us for one, other in pairwise(steps))
+    return SLIDES_FORMAT if is_reordered or any(step.text_only is not UNSET for step in steps) else FORMAT
+
+
 def _is_recording(stored: StoredRun) -> bool:
     return is_talk(stored.origin) or bool(script_of(stored.origin))
 
@@ -108,7 +118,7 @@ def _is_recording(stored: StoredRun) -> bool:
 def _extent(
     archive: Archive, reader: Reader, stored: StoredRun, talk: Talk | None
 ) -> tuple[int, int, dict[int, str]]:
-    """Return a file's last entry, its end and its digests. A talk ends at its last step, and a run with its log."""
+    """Return a file's last entry, its end and its digests. A talk ends at its latest step, and a run with its log."""
     if _is_recording(stored):
         until_us = talk.end_us if talk else stored.reached_us
         last_seq = reader.seq_at(stored.run, until_us - 1)
