@@ -185,7 +185,7 @@ def test_tour_takes_ten_minutes_and_shows_every_experiment():
     file = known_demos()["tour"]
     steps = record_demo(file).talk.steps
     assert 9 <= sum(len(step.notes["en"].split()) for step in steps) / WORDS_PER_MINUTE <= 11
-    assert steps[0].emphasis == "both"
+    assert [index for index, step in enumerate(steps) if step.text_only] == [0]
     assert len({step.comparison.sentence["zh"] for step in steps if step.comparison}) == len(preset_names())
     play_and_check(SimulatedRun.dedicated_to(file), file)
 

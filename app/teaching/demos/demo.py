@@ -56,6 +56,7 @@ class Demo(Struct, frozen=True):
     source: the publication that it is based on, shown with the captions.
     then: the ID of the demo that continues it.
     subject, order: its group in the gallery, and its position there.
+    title_slide: the first step shows the title and `about` without the stage.
     needs_map: has no effect, because the stage shows everything that the former zone map did.
     """
 
@@ -75,6 +76,7 @@ class Demo(Struct, frozen=True):
     order: int = 0
     needs_map: bool = False
     quiet: bool = False
+    title_slide: bool = False
 
     @property
     def topic(self) -> str:

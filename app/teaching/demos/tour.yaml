@@ -1,6 +1,7 @@
 id: tour
 title: {en: A distributed system in ten minutes, zh: 十分钟看懂分布式系统}
 subject: tour
+title_slide: true
 about:
   en: "Many machines can act as one: Paxos, Kubernetes, seven design choices, and autoscaling."
   zh: "多台机器如何像一台那样工作：系统的组成、Paxos、Kubernetes、七个设计选择，以及能自动扩缩容的集群。"
@@ -35,8 +36,8 @@ steps:
     parts: [replicas, compute]
     chapter: {en: "The parts", zh: "组成"}
     notes:
-      en: "One computer can only do so much, and one day it will fail. So we use many, and make them act as one. This is a simulated cluster, slowed down so that we can see its messages. We will meet its parts, watch it agree and work, and then test its design."
-      zh: "一台计算机的能力有限，而且迟早会出故障。所以我们用很多台，让它们像一台那样工作。这是一个模拟的集群，速度放慢了，好让大家看清消息。我们先认识它的组成，再看它如何达成一致、如何执行任务，最后检验它的设计。"
+      en: "One computer can only do so much, and one day it will fail. So we use many, and make them act as one. We will use a simulated cluster, slowed down so that we can see its messages. We will meet its parts, watch it agree and work, and then test its design."
+      zh: "一台计算机的能力有限，而且迟早会出故障。所以我们用很多台，让它们像一台那样工作。我们用的是一个模拟的集群，速度放慢了，好让大家看清消息。我们先认识它的组成，再看它如何达成一致、如何执行任务，最后检验它的设计。"
 
   # The parts
   - title: {en: "Storage nodes", zh: "存储节点"}

@@ -161,7 +161,10 @@ class _Recorder:
                 nodes, subject = self._scene.nodes(look.machine), self._subject(self._demo.steps[self._index])
             shown = replace(shown, highlight=nodes, subject=subject if subject != StepSubject() else UNSET)
             look = replace(look, machine=nodes)
-        self.talk_steps.append(shown if self.talk_steps else replace(shown, heading=self._demo.title))
+        if not self.talk_steps:
+            shown = replace(shown, heading=self._demo.title)
+            shown = replace(shown, play_us=0, text_only=True) if self._demo.title_slide else shown
+        self.talk_steps.append(shown)
         return RecordedStep(at_us, seq, text, look, question=None, title=empty, watch=text, exercise=empty)
 
 

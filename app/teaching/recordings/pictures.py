@@ -58,10 +58,10 @@ def _states(script: RecordedScript) -> Iterator[ClusterState]:
 
 
 def _picture(script: RecordedScript, index: int) -> _Picture | None:
-    """Return a step's picture, or None if a comparison or another view replaces the stage."""
+    """Return a step's picture, or None if text, a comparison or another view replaces the stage."""
     if script.talk:
         slide = script.talk.steps[index]
-        if slide.comparison:
+        if slide.comparison or slide.text_only:
             return None
         return _Picture([slide.heading or "", slide.caption], slide.highlight, slide.subject or StepSubject())
     step = script.recording.steps[index]
