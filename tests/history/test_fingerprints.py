@@ -30,3 +30,9 @@ def test_timing_is_compared(before, after, is_identical, is_flagged):
     talk = Talk(title="Failover", steps=[TalkStep(at_us=1, caption="s4 starts an election.")])
     [step] = with_changes(talk, {1: before}, {1: after}, is_identical).steps
     assert (step.changed == ["timing"]) == is_flagged
+
+
+@pytest.mark.parametrize("before", [{}, {1: shown("s4")}])
+def test_text_slide_is_never_flagged(before):
+    talk = Talk(title="Failover", steps=[TalkStep(at_us=1, caption="Agenda", text_only=True)])
+    assert with_changes(talk, before, {1: shown("s2")}, False) == talk

@@ -73,6 +73,7 @@ A demo's title, controls and caption, below the stage. The caption is plain text
   }
   .caption {
     font-weight: 600;
+    white-space: pre-line;
   }
   .source {
     font-size: var(--t-12);

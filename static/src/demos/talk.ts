@@ -25,23 +25,33 @@ export const withText = (text: Text, value: string): Text =>
 
 const translations = (text: Text) => ({ en: textOf(text, 'en'), zh: textOf(text, 'zh') });
 
+/** Return a step's words for wherever its slide is not drawn. Those of a text slide include its heading. */
+export const wordsOf = ({ heading = '', caption, text_only }: TalkStep, language?: string): string =>
+  [text_only && textOf(heading, language), textOf(caption, language)].filter(Boolean).join('\n');
+
 /** Return the earliest and the latest moment of a talk, whose steps come in any order. */
 export function spanOf({ steps }: Pick<Talk, 'steps'>): { firstUs: number; lastUs: number } {
   const times = steps.map(({ at_us }) => at_us);
   return { firstUs: Math.min(...times), lastUs: Math.max(...times) };
 }
 
-/** Return the time from which a step plays. The time between the previous step and this is skipped. */
+/**
+ * Return the time from which a step plays. That is never before the step that precedes it in the run, wherever its slide is.
+ * Text slides do not count. Nothing plays towards them, the earliest step, or the moment that was just shown.
+ */
 export function startOf({ steps }: Talk, index: number): number {
-  const { at_us, play_us } = steps[index]!;
-  return Math.max(Math.min(steps[index - 1]?.at_us ?? at_us, at_us), at_us - (play_us ?? Infinity));
+  const { at_us, play_us, text_only } = steps[index]!;
+  const shown = steps.findLast((step, other) => other < index && !step.text_only);
+  const earlier = steps.filter((step) => step.at_us < at_us && !step.text_only);
+  if (text_only || shown?.at_us === at_us || earlier.length === 0) return at_us;
+  return Math.max(spanOf({ steps: earlier }).lastUs, at_us - (play_us ?? Infinity));
 }
 
 export function modelOf(talk: Talk, run: string): LessonModel {
-  const steps = talk.steps.map(({ at_us, caption }) => ({
-    at_us,
+  const steps = talk.steps.map((step) => ({
+    at_us: step.at_us,
     seq: -1,
-    say: translations(caption),
+    say: { en: wordsOf(step, 'en'), zh: wordsOf(step, 'zh') },
     look: NO_LOOK,
     question: null,
     check: null,
@@ -69,8 +79,8 @@ export const fetchTalk = (run: string, notes = false): Promise<RunTalk> =>
   getJson(`${runPath(run)}/talk${notes ? '?notes=true' : ''}`);
 
 /** Return why a step's caption may be wrong, or "". */
-export const changeText = ({ changed }: TalkStep): string =>
-  changed?.length
+export const changeText = ({ changed, text_only }: TalkStep): string =>
+  changed?.length && !text_only
     ? ui('talk-changed', { parts: listText(changed.map((part) => ui('talk-part', { part }))) })
     : '';
 

@@ -4,7 +4,7 @@ Exports a panel as a PNG or SVG image for slides.
 -->
 <script lang="ts">
   import type { Talk } from '../contract/rest.gen';
-  import { textOf } from '../demos/talk';
+  import { wordsOf } from '../demos/talk';
   import { course } from '../lessons/course.svelte';
   import { useApp } from '../page/app.svelte';
   import { saveAs } from '../page/download';
@@ -26,7 +26,7 @@ Exports a panel as a PNG or SVG image for slides.
     busy = true;
     try {
       const step = app.draftStep ?? (course.isAtStep(app) ? app.talkStep : undefined);
-      saveAs(await renderImage(panel!, step && textOf(step.caption)), `${fileName}.${extension}`);
+      saveAs(await renderImage(panel!, step && wordsOf(step)), `${fileName}.${extension}`);
     } catch (error) {
       app.toasts.failed(error);
     }

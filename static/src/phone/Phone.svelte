@@ -50,7 +50,7 @@ The phone's page: the join form, then the presenter's caption, the machines and 
   header b { overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
   header span { color: var(--ink-2); white-space: nowrap; }
   header button { margin-left: auto; min-height: 44px; padding: 0 8px; color: var(--ink-2); white-space: nowrap; }
-  .said { font-size: var(--t-20); line-height: 1.3; font-weight: 700; min-height: 2.6em; overflow-wrap: anywhere; }
+  .said { font-size: var(--t-20); line-height: 1.3; font-weight: 700; min-height: 2.6em; white-space: pre-line; overflow-wrap: anywhere; }
   .note { padding: 8px 12px; border-radius: var(--r-2); background: var(--surface-3); font-size: var(--t-14); }
   .problem { color: var(--bad); font-size: var(--t-14); line-height: 1.4; }
 </style>

@@ -162,7 +162,7 @@ the URL's fragment, or of the default cluster, with the usual actions. Either ca
 
 <main class="embed" class:own={isOwn}>
   {#if isSlide}
-    <Player>{#if isOwn}<QuickActions />{/if}</Player><Toasts inline />
+    <Player>{#if isOwn && !app.talkStep?.text_only}<QuickActions />{/if}</Player><Toasts inline />
   {:else}
   <section class="r-map" class:behind={behind && app.loaded && app.failure === null} aria-label={view?.label ?? ui('keys-cluster')} data-stage>
     {#if loaded && isOwn}

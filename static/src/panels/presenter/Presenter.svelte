@@ -54,6 +54,9 @@ the stage. No text is under 18 px at 1920 x 1080.
   const hasHeader = $derived(!isSlide || app.access?.in_class === true);
   const mayAct = $derived(app.canCreate && !follower.active && !following.stepping);
   const hasActions = $derived(mayAct && !isSlide && guideOf(app) !== 'lesson' && guideOf(app) !== 'caption');
+  const endsOnStage = $derived(
+    course.step === course.lesson?.steps.at(-1) && !app.talkStep?.comparison && !app.talkStep?.text_only,
+  );
   const polling = $derived(Boolean(host.session?.asked));
 
   function nextTopic(): void {
@@ -101,9 +104,7 @@ the stage. No text is under 18 px at 1920 x 1080.
       {#if isSlide}
         <Player controls={!follower.active}>
           {#snippet tools()}{#if !hasHeader}{@render invite()}<ViewMenu hasEmphasis={false} />{/if}{/snippet}
-          {#if mayAct && course.step === course.lesson?.steps.at(-1) && !app.talkStep?.comparison}<QuickActions
-              submits
-            />{/if}
+          {#if mayAct && endsOnStage}<QuickActions submits />{/if}
         </Player>
       {:else}
         <section class="stage" aria-label={view?.label ?? ui('keys-cluster')} data-stage>

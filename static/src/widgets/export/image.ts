@@ -103,8 +103,8 @@ export function layOut(panel: HTMLElement, text?: string, reservedLines?: number
   const fontPx = Math.max(CAPTION.minPx, Math.round(width / CAPTION.emsPerLine));
   const lineHeight = Math.round(fontPx * CAPTION.lineHeight);
   const captionFont = (ruler.font = `600 ${fontPx}px ${colours['font-ui']}`);
-  const source = isSlide ? undefined : (text ?? captionOf(panel));
-  const caption = wrapText(source?.replace(/\s+/g, ' ').trim() ?? '', width - 2 * MARGIN, (line) => ruler.measureText(line).width).slice(0, reservedLines);
+  const source = isSlide ? undefined : (text ?? captionOf(panel)?.replace(/\s+/g, ' '));
+  const caption = (source ?? '').split('\n').flatMap((part) => wrapText(part, width - 2 * MARGIN, (line) => ruler.measureText(line).width)).slice(0, reservedLines);
   const lines = source === undefined ? 0 : (reservedLines ?? caption.length);
   return { width, height: Math.max(1, top) + (lines === 0 ? 0 : lines * lineHeight + 2 * MARGIN), blocks, caption, captionTop: top, captionFont, lineHeight, colours };
 }

@@ -2,6 +2,8 @@
 import { OMITTED } from './snapshot';
 import type { SvgBrush } from './svg_brush';
 
+/** What stays on one line. Chinese may wrap after any character. */
+const WORDS = /(?:\p{Script=Han}|[^\s\p{Script=Han}]+)\s*/gu;
 const CLIPPING_OVERFLOW = new Set(['hidden', 'clip', 'auto', 'scroll']);
 
 /** `recordings` holds what each canvas has drawn. */
@@ -129,7 +131,7 @@ export class PagePainter {
     const rects = range.getClientRects();
     if (rects.length === 1) return this.#paintLine(content, rects[0]!, style);
     let line: { text: string; box: DOMRect } | undefined;
-    for (const { 0: word, index } of node.data.matchAll(/\S+\s*/g)) {
+    for (const { 0: word, index } of node.data.matchAll(WORDS)) {
       range.setStart(node, index);
       range.setEnd(node, index + word.trimEnd().length);
       const box = range.getBoundingClientRect();
@@ -146,7 +148,7 @@ export class PagePainter {
   #paintLine(text: string, { left, top, width, height }: DOMRect, style: CSSStyleDeclaration, colour = style.color): void {
     if (width === 0) return;
     const { g } = this;
-    const content = style.whiteSpace.startsWith('pre') ? text : text.replace(/\s+/g, ' ').trim();
+    const content = style.whiteSpace.startsWith('pre') ? text.trimEnd() : text.replace(/\s+/g, ' ').trim();
     Object.assign(g, { font: `${style.fontStyle} ${style.fontWeight} ${style.fontSize} ${style.fontFamily}`, fillStyle: colour, textAlign: 'left', textBaseline: 'alphabetic' });
     const displayText = style.textTransform === 'uppercase' ? content.toUpperCase() : style.textTransform === 'capitalize' ? content.replace(/\b\p{L}/gu, (letter) => letter.toUpperCase()) : content;
     const { fontBoundingBoxAscent: above, fontBoundingBoxDescent: below } = g.measureText(displayText);
