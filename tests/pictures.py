@@ -141,7 +141,8 @@ def getting_started(stage: Stage, locale: str = "en") -> None:
     page.get_by_label(text("ui-demo-title", locale=locale), exact=True).wait_for()
     button("ui-present").click()
     page.locator(".present .demo").wait_for()
-    press(stage, "ArrowRight")
+    for _ in range(2):
+        press(stage, "ArrowRight")
     save_png(screenshot(stage.page), f"start-present{suffix}")
 
 

@@ -43,6 +43,7 @@ from app.server.repeat.remedies import Remedies
 from app.server.repeat.repetitions import Repetitions
 from app.server.repeat.results import Results
 from app.server.repeat.side_runs import SideRuns
+from app.server.repeat.tested import TestedChanges
 from app.server.runs.background_cleanup import BackgroundCleanup
 from app.server.runs.replays import Replays
 from app.server.runs.summary_updates import update_summaries_forever
@@ -129,6 +130,7 @@ class Synod:
         results, links = Results(self.runs, processes), Links(self.runs)
         self.repetitions = Repetitions(self.runs, jobs, results, links, SideRuns(self.runs, replays))
         self.remedies = Remedies(self.runs, jobs, processes, results)
+        self.tested_changes = TestedChanges(self.runs, self.remedies, self.repetitions)
         self.run_comparisons = RunComparisons(self.runs, jobs, processes, self.repetitions)
         self.curve = Scalability(Measurements(database), version, jobs, processes)
 

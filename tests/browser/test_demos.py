@@ -83,6 +83,7 @@ def test_run_becomes_a_talk_with_notes_a_detour_and_a_viewer(
     expect(page.get_by_label(text("ui-demo-title"))).to_be_visible()
     click(page, "ui-present")
     expect(page.locator(".present .demo")).to_be_visible()
+    press(page, "PageDown")
     second = press(page, "PageDown")
     assert second[0] == "<b>**Gone**</b>"
     expect(page.locator(".disc.highlighted")).to_have_count(1)
@@ -96,7 +97,7 @@ def test_run_becomes_a_talk_with_notes_a_detour_and_a_viewer(
 
     page.locator("button[data-node=s3]").click()
     page.get_by_role("menuitem", name=text("ui-action-kill")).click()
-    expect(viewer.locator(".demo")).to_contain_text(text("ui-demo-detour", step=2))
+    expect(viewer.locator(".demo")).to_contain_text(text("ui-demo-detour", step=3))
     detour = pause(page, server)
     assert press(page, "PageDown") == second
     assert shown_run(page) == run

@@ -42,9 +42,9 @@ def test_comparison_step_is_shown_offline_and_printed(new_page, server, tmp_path
     assert shown_run(settled(page)) == run
 
     offline.goto((tmp_path / "talk.html").as_uri())
-    expect(offline.locator(".present .caption")).to_contain_text("s1 is the leader")
+    expect(offline.locator(".present .caption")).to_contain_text("step by step")
     settled(offline).evaluate("dispatchEvent(new Event('beforeprint'))")
     slides = offline.locator(".printout .slide")
-    expect(slides.nth(1)).to_contain_text("so writes must wait for a new leader")
+    expect(slides.nth(2)).to_contain_text("so writes must wait for a new leader")
     expect(slides.last.locator("[data-comparison] .verdict")).to_have_text(verdict)
     expect(slides.last.locator(".card:has([data-state=down])")).to_have_count(2)

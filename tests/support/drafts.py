@@ -10,7 +10,7 @@ from app.vocabulary.cursor import StateCursor
 from app.world.wire import encode_entry
 
 
-def drafted(run):
+def drafted(run, with_title=False):
     report, wires = run.report(), [encode_entry(entry) for entry in run.entries]
     from_us = story.story_start_us(
         [line.at_us for line in report.lines if line.kind == "action" and is_action(line)], report.to_us
@@ -21,5 +21,9 @@ def drafted(run):
     )
     parse_talk(msgspec.to_builtins(draft.talk), report.to_us)
     assert all(0 < len(step.caption) <= CAPTION_CHARS for step in draft.talk.steps)
-    assert all(step.heading and step.notes and step.subject.parts for step in draft.talk.steps)
+    title, *steps = draft.talk.steps
+    assert (title.text_only, title.heading, title.at_us) == (True, draft.talk.title, steps[0].at_us)
+    assert all(step.heading and step.notes and step.subject.parts for step in steps)
+    if not with_title:
+        del draft.talk.steps[0]
     return draft

@@ -22,7 +22,7 @@ _PUNCTUATION = ("draft-sentence", "episode-comma", "episode-semicolon")
 def narrate(run: Run) -> dict[str, Any]:
     return {
         "summary": _with_messages(lambda: dict(run.summary)),
-        "talk": _with_messages(lambda: drafted(run).talk),
+        "talk": _with_messages(lambda: drafted(run, with_title=True).talk),
         "name": _with_messages(lambda: _name(run)),
     }
 

@@ -112,6 +112,26 @@ def test_list_is_tested_without_creating_runs_and_its_row_opens_with_the_same_ve
     assert (opened["verdict"], opened["figures"][0]["texts"]) == ("better", first["texts"])
 
 
+def test_draft_ends_with_the_best_tested_remedy_and_reuses_its_seeds(app, user, monkeypatch):
+    run = record(app, 16, (10, kill("s1")))
+    assert user.get(f"/runs/{run}/draft").json["remedy"] is None
+    best, _ = remedies(user, run, None, until_us=11 * S, changes=[{"settings": {"compute_nodes": 7}}])["rows"]
+    draft = user.get(f"/runs/{run}/draft").json
+    remedy = draft["remedy"]
+    assert (remedy["change"], remedy["until_us"], remedy["label"]) == (best["change"], 11 * S, "Better")
+    assert user.get(f"/runs/{run}/draft?until_us={9 * S}").json["remedy"] is None, "The crash is not told"
+    recording = user.post(f"/runs/{run}/talks", talk=draft["talk"]).json["recording"]
+    tested = user.get(f"/runs/{recording}/repeat").json["tested"]
+    assert (tested[0], [one["label"] for one in tested]) == (remedy, ["Better", "No clear difference"])
+
+    monkeypatch.setattr("app.server.repeat.results.Results._submit", None)
+    path = repeat(user, run, **remedy["change"], until_us=remedy["until_us"], settle=True)[2]
+    shown = user.post(path, add_seeds=True).json
+    assert (shown["state"], shown["figures"][0]["texts"]) == ("done", best["texts"])
+    restart(app)
+    assert user.get(f"/runs/{run}/draft").json["remedy"]["change"] == best["change"]
+
+
 def test_list_says_when_nothing_helps(app, user):
     run = record(app, 12, (10, {"type": "isolate-node", "node": "w2"}))
     assert remedies(user, run)["summary"].startswith("None of these")

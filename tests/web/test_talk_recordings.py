@@ -103,6 +103,22 @@ def test_talk_ends_at_its_last_step_and_outlives_its_source(api: Server) -> None
 
 
 @pytest.mark.slow
+@pytest.mark.parametrize(
+    ("seconds", "first", "number"),
+    [((1, 2, 4), {}, 1), ((4, 1, 2), {}, 2), ((1, 2, 4), {"text_only": True}, 2)],
+)
+def test_file_keeps_the_slides_in_the_oldest_format_that_can(
+    api: Server, seconds: tuple[int, ...], first: dict[str, bool], number: int
+) -> None:
+    source, talk = api.source(3, "s1", 5), talk_at(*seconds)
+    talk["steps"][0] |= first
+    stored = api(f"POST /runs/{source}/talks", talk=talk)
+    assert api.log(stored["recording"]) == api.log(source, 4)
+    file = api(f"GET /runs/{stored['recording']}/file")
+    assert (file["synod"], api.opened(file)["talk"]) == (number, stored["talk"])
+
+
+@pytest.mark.slow
 def test_later_step_extends_the_recording_from_a_run_with_the_same_past(api: Server) -> None:
     source = api.source(8, "s1", 14, "s2", 20)
     run = api.talk(source, 7)
@@ -224,7 +240,7 @@ def test_students_detours_expire_and_do_not_use_the_quota(tmp_path: Path, monkey
 def test_draft_of_a_late_action_can_be_stored_unedited(api: Server) -> None:
     source = api.source(200, "s1", 215, "s2")
     talk = api(f"GET /runs/{source}/draft")["talk"]
-    assert talk["steps"][1]["caption"].startswith("The leader s1 crashes")
+    assert talk["steps"][2]["caption"].startswith("The leader s1 crashes")
     assert "s1 and s2 are down" in talk["steps"][-1]["caption"]
     recording = api(f"POST /runs/{source}/talks", talk=talk)["recording"]
     assert api.log(recording)[-1] == api.log(source)[-1]

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from statistics import mode
+from typing import NamedTuple
 
 from app.experiments.repeat.change import Change, both_sides
 from app.experiments.repeat.fairness import Pairs
@@ -22,6 +23,16 @@ from app.world.report.text import episode_title, origin_text
 CHOICES_MAX = 20
 _VERDICT_ORDER = ("better", "mixed", "unclear", "not-exercised", "worse", None)
 _INTERNAL_FIELDS = ("is_broken", "gain")
+
+
+class TestedChange(NamedTuple):
+    """until_us, episode: as they were asked. subject: what it is judged on. row: see `describe_row`."""
+
+    change: Change
+    until_us: int
+    episode: int | None
+    subject: Subject | None
+    row: Plain
 
 
 def title_of(plan: Plan, change: Change, suggestion: Suggestion | None) -> str:
@@ -82,11 +93,11 @@ def in_order(rows: list[Plain], suggested: int) -> list[Plain]:
     """
     suggestions = rows[:suggested]
     if all(row["verdict"] or row["error"] for row in suggestions):
-        suggestions.sort(key=_rank)
+        suggestions.sort(key=rank)
     return suggestions + rows[suggested:]
 
 
-def _rank(row: Plain) -> tuple[bool, int, bool, float]:
+def rank(row: Plain) -> tuple[bool, int, bool, float]:
     """A trade-off that solves the problem comes before a slight gain. Similar gains keep the usual order."""
     gain = row.get("gain", 0)
     return gain < SLIGHT, _VERDICT_ORDER.index(row["verdict"]), bool(row.get("is_broken")), -round(gain, 1)

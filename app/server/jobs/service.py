@@ -91,9 +91,13 @@ class Jobs:
         job = self._jobs.get(id)
         return job if job is not None and job.kind == kind and job.work is not None else None
 
+    def kept(self, kind: Kind) -> list[Job]:
+        """Return the running and recently finished jobs of a kind, the latest last."""
+        return [job for job in list(self._jobs.values()) if job.kind == kind]
+
     def active(self, kind: Kind) -> list[Job]:
         """Return the jobs of a kind that are in progress."""
-        return [job for job in list(self._jobs.values()) if job.kind == kind and job.active]
+        return [job for job in self.kept(kind) if job.active]
 
     def cancel(self, kind: Kind, id: str) -> None:
         """Stop a job, if it is running. A student who shares it with others only leaves it. Raises RefusedError."""

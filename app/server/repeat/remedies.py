@@ -15,6 +15,7 @@ from app.experiments.repeat.judgement import SEEDS_MIN
 from app.experiments.repeat.plan import Plain, RepeatError
 from app.experiments.repeat.question import Baseline, Question
 from app.experiments.repeat.remedy_list import (
+    TestedChange,
     describe_list,
     describe_row,
     in_order,
@@ -128,14 +129,14 @@ class Remedies:
         self._jobs.cancel(SEEDS, self._job(run, id).id)
         return self.status(run, id)
 
+    def judged(self, run: str) -> list[TestedChange]:
+        """Return the finished rows of the caller's lists about a run, those of the latest list first."""
+        inquiries = [job.work for job in reversed(self._jobs.kept(SEEDS)) if _may_read(job, run)]
+        return call_in_thread(lambda: [tested for one in inquiries for tested in _finished(one)])
+
     def _job(self, run: str, id: str) -> Job:
         job = self._jobs.get(SEEDS, id)
-        if not (
-            job
-            and isinstance(job.work, _Inquiry)
-            and job.work.run == run
-            and creator.get().student in ("", job.work.student)
-        ):
+        if not (job and _may_read(job, run)):
             raise RefusedError("job-unknown", 404)
         return job
 
@@ -167,6 +168,21 @@ class Remedies:
         assert row.seeds is not None
         yield from self._results.simulate(row.seeds, row.baseline.subject, pool, inquiry.require_interest)
         row.is_done = True
+
+
+def _may_read(job: Job, run: str) -> bool:
+    work = job.work
+    return isinstance(work, _Inquiry) and work.run == run and creator.get().student in ("", work.student)
+
+
+def _finished(inquiry: _Inquiry) -> list[TestedChange]:
+    question, baseline = inquiry.question, inquiry.baseline
+    asked = question.plan.until_us, question.number
+    return [
+        TestedChange(row.change, *asked, row.baseline.subject, _describe(inquiry, baseline, row))
+        for row in list(inquiry.rows)
+        if baseline and row.is_done
+    ]
 
 
 def _rows(question: Question, baseline: Baseline, tried: Sequence[Change]) -> list[_Row]:

@@ -106,3 +106,9 @@ def title(report: Report, incidents: list[Incident], steps: list[TalkStep]) -> s
             (str(one.heading) for one in steps if 0 <= one.at_us - worst.at_us <= SETTLE_US), heading
         )
     return sentence("title-several", heading=heading) if len(incidents) > 2 else heading
+
+
+def title_slide(heading: str, protocol: str, first: TalkStep) -> TalkStep:
+    """Open a talk at the moment of its first step."""
+    caption = sentence("subtitle", protocol=protocol)
+    return TalkStep(first.at_us, caption, 0, [], first.emphasis, heading=heading, text_only=True)

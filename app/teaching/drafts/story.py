@@ -22,6 +22,7 @@ from app.teaching.drafts.steps import StepWriter
 from app.teaching.drafts.workloads import WorkloadReader
 from app.vocabulary.ids import SECOND
 from app.vocabulary.state import fold
+from app.world.report.incidents import onset_us
 from app.world.report.model import Report
 from app.world.wire import entry_as_dict
 
@@ -40,10 +41,11 @@ _TOLD_BETTER_BY = {
 
 
 class Draft(Struct):
-    """shortened: the run has actions or episodes that the talk leaves out."""
+    """shortened: the run has actions or episodes that the talk leaves out. onsets_us: of the incidents that it tells."""
 
     talk: Talk
     shortened: bool
+    onsets_us: set[int]
 
 
 def story_start_us(actions_us: Sequence[int], until_us: int) -> int:
@@ -88,7 +90,13 @@ def draft_talk(report: Report, protocol: str, log: Log, from_us: int, until_us: 
         writer.append(frame.closing(state, introduction.steps + writer.steps, ongoing, outcome))
     omitted = set(candidates) - set(selected)
     is_shortened = is_cut or any(candidate.lines or candidate.role == "harm" for candidate in omitted)
-    return Draft(Talk(title, introduction.steps + writer.steps), is_shortened)
+    steps = [frame.title_slide(title, protocol, introduction.steps[0]), *introduction.steps, *writer.steps]
+    return Draft(Talk(title, steps), is_shortened, _onsets_us(selected))
+
+
+def _onsets_us(candidates: list[Candidate]) -> set[int]:
+    actions_us = {line.at_us for candidate in candidates for line in candidate.lines}
+    return actions_us | {onset_us(candidate.episode) for candidate in candidates if candidate.episode}
 
 
 def _start_us(candidate: Candidate) -> int:

@@ -39,7 +39,8 @@ def repeat_api(synod: Synod) -> Any:
     @watchers
     def get_repeat_options(path: RunPath, query: RepeatQuery) -> Response:
         """List a run's actions with their meaning, and up to five changes that suit what happened."""
-        return jsonify(synod.repetitions.options(path.run, query.until_us, query.episode))
+        options = synod.repetitions.options(path.run, query.until_us, query.episode)
+        return jsonify(options | {"tested": synod.tested_changes.of(path.run)})
 
     @api.post("/runs/<run>/repeat", responses={201: RunPair})
     @driver_only

@@ -99,12 +99,30 @@ class SuggestedChange(BaseModel):
     change: RunChange
 
 
+class TestedChange(BaseModel):
+    """A change that has a verdict. Repeating `run` with it, `until_us`, `episode` and `settle` reuses its seeds.
+
+    label: the verdict in a few words.
+    """
+
+    run: str
+    until_us: int
+    episode: int | None
+    change: RunChange
+    title: str
+    label: str
+
+
 class RepeatOptions(BaseModel):
-    """values: the run's short settings. profiles: the names that the setting `scheduler` accepts."""
+    """values: the run's short settings. profiles: the names that the setting `scheduler` accepts.
+
+    tested: on this run or, for a talk, on its source. The best is first.
+    """
 
     until_us: int
     actions: list[RecordedAction]
     suggestions: list[SuggestedChange]
+    tested: list[TestedChange]
     values: dict[str, str]
     profiles: list[str]
 

@@ -15,6 +15,7 @@ from app.web.access import watchers
 from app.web.api import blueprint
 from app.web.api.difference import RunsPath
 from app.web.api.models import RunPath
+from app.web.api.repeat_models import TestedChange
 from app.web.api.talks import StepSides, Talk
 
 
@@ -25,10 +26,14 @@ class DraftQuery(BaseModel):
 
 
 class TalkDraft(BaseModel):
-    """shortened: the run has actions or episodes that the talk leaves out."""
+    """shortened: the run has actions or episodes that the talk leaves out.
+
+    remedy: the best change that What if has tested against an incident that the talk tells, if any.
+    """
 
     talk: Talk
     shortened: bool
+    remedy: TestedChange | None
 
 
 class SidesQuery(BaseModel):
@@ -58,7 +63,9 @@ def talk_drafts_api(synod: Synod) -> Any:
     @watchers
     def get_draft(path: RunPath, query: DraftQuery) -> Response:
         """Draft a talk about a run's latest actions, without storing it. Ask again after `run-not-ready`."""
-        return jsonify(msgspec.to_builtins(draft_from(synod.runs, path.run, query.until_us)))
+        draft = draft_from(synod.runs, path.run, query.until_us)
+        remedy = next(iter(synod.tested_changes.of(path.run, draft.onsets_us)), None)
+        return jsonify(talk=msgspec.to_builtins(draft.talk), shortened=draft.shortened, remedy=remedy)
 
     @api.get("/runs/<run>/sides/<other>", responses={200: DraftSides})
     @watchers

@@ -55,6 +55,11 @@ def cause_key(episode: Episode) -> int | str:
     return "tasks" if name.startswith(("Job/", "Pod/")) else name.partition("/")[2]
 
 
+def onset_us(episode: Episode) -> int:
+    """Return when the cause of an episode's incident occurred or, without a cause, when the episode began."""
+    return episode.origins[0].at_us if episode.origins else episode.from_us
+
+
 def incidents_of(episodes: Iterable[Episode], until_us: int) -> list[Incident]:
     """Return the incidents, the worst first. Of two that contribute to each other, only the later says so."""
     groups: dict[int | str, list[Episode]] = {}

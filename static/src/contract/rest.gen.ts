@@ -1521,11 +1521,16 @@ export interface RemedyList {
   until_us: number;
 }
 
-/** values: the run's short settings. profiles: the names that the setting `scheduler` accepts. */
+/**
+ * values: the run's short settings. profiles: the names that the setting `scheduler` accepts.
+ *
+ * tested: on this run or, for a talk, on its source. The best is first.
+ */
 export interface RepeatOptions {
   actions: readonly RecordedAction[];
   profiles: readonly string[];
   suggestions: readonly SuggestedChange[];
+  tested: readonly TestedChange[];
   until_us: number;
   values: Readonly<Record<string, string>>;
 }
@@ -2460,8 +2465,13 @@ export interface Talk {
   title: string | Readonly<Record<string, string>>;
 }
 
-/** shortened: the run has actions or episodes that the talk leaves out. */
+/**
+ * shortened: the run has actions or episodes that the talk leaves out.
+ *
+ * remedy: the best change that What if has tested against an incident that the talk tells, if any.
+ */
 export interface TalkDraft {
+  remedy: TestedChange | null;
   shortened: boolean;
   talk: Talk;
 }
@@ -2494,6 +2504,20 @@ export interface TalkStep {
   play_us: number | null;
   subject?: StepSubject | null;
   text_only?: boolean;
+}
+
+/**
+ * A change that has a verdict. Repeating `run` with it, `until_us`, `episode` and `settle` reuses its seeds.
+ *
+ * label: the verdict in a few words.
+ */
+export interface TestedChange {
+  change: RunChange;
+  episode: number | null;
+  label: string;
+  run: string;
+  title: string;
+  until_us: number;
 }
 
 /** What a file is meant to be. Its content has not been validated. */

@@ -1,5 +1,13 @@
 /** Copies the result of a What if comparison into a talk's step. */
-import type { DraftSides, RunChange, RunComparison, RunPair, StepComparison } from '../contract/rest.gen';
+import type {
+  DraftSides,
+  NewRepetition,
+  RunChange,
+  RunComparison,
+  RunPair,
+  StepComparison,
+  TestedChange,
+} from '../contract/rest.gen';
 import { runUs } from '../geometry/gaps';
 import { firstSeeds } from '../page/repeat';
 import { deleteJson, getJson, postJson, runPath } from '../wire/rest';
@@ -52,23 +60,28 @@ export async function withSides({ sidesPath, ...comparison }: Seen): Promise<Ste
 /** Return the comparisons that this tab has seen, the latest first. */
 export const recentComparisons = (): Seen[] => JSON.parse(sessionStore.get(RECENT_KEY) ?? '[]');
 
-/** Return the latest change to a run that helped, or else the latest that was tested. */
-export function testedRemedy(run: string): Seen | undefined {
-  const tested = recentComparisons().filter(({ source }) => source === run);
-  return tested.find(({ verdict }) => verdict === 'better') ?? tested[0];
-}
-
 export function rememberComparison(result: RunComparison, runs: readonly string[]): void {
   const others = recentComparisons().filter(({ sentence }) => sentence !== result.sentence);
   sessionStore.set(RECENT_KEY, JSON.stringify([seenOf(result, runs), ...others].slice(0, RECENT_MAX)));
 }
 
+/** Return the request that reuses the seeds of a tested change. */
+export const asTested = ({
+  change,
+  until_us,
+  episode,
+}: TestedChange): RunChange & Partial<NewRepetition> => ({
+  ...change,
+  until_us,
+  episode,
+});
+
 /** Repeat a run with a change, and wait for the verdict. Return undefined once it is no longer wanted. */
 export async function compareChange(
   run: string,
   change: RunChange,
-  onProgress: (result: RunComparison) => void,
-  isWanted: () => boolean,
+  onProgress: (result: RunComparison) => void = () => undefined,
+  isWanted: () => boolean = () => true,
 ): Promise<StepComparison | undefined> {
   const { runs } = await postJson<RunPair>(`${runPath(run)}/repeat`, { ...change, settle: true });
   const path = `${runPath(runs[0]!)}/comparison/${encodeURIComponent(runs[1]!)}`;

@@ -1,8 +1,7 @@
-import { expect, it, vi } from 'vitest';
+import { afterEach, expect, it, vi } from 'vitest';
 import type { Talk } from '../contract/rest.gen';
-import { sessionStore } from '../wire/storage';
-import { newStep, withRemedy } from './draft';
-import { startOf } from './talk';
+import type { AppState } from '../page/app.svelte';
+import { draftTalk, newStep } from './draft';
 
 const TALK: Talk = {
   title: 'First',
@@ -11,20 +10,39 @@ const TALK: Talk = {
   steps: [newStep(1e6), newStep(2e6), newStep(60e6)],
 };
 
-it('skips idle time, but never plays from before the previous step', () => {
-  expect([0, 1, 2].map((index) => startOf(TALK, index))).toEqual([1e6, 1e6, 58e6]);
-});
+afterEach(() => void vi.unstubAllGlobals());
 
-it('ends a draft with the change that helped its own run', async () => {
-  const seen = [
-    ['other', 'better', '7 replicas'],
-    ['mine', 'worse', '1 pod'],
-    ['mine', 'better', '2 retries'],
-  ].map(([source, verdict, name]) => ({ source, verdict, names: ['before', name], sentence: '' }));
-  const stored = vi.spyOn(sessionStore, 'get').mockReturnValue(JSON.stringify(seen));
-  const last = (await withRemedy(TALK, 'mine')).steps.at(-1)!;
-  expect(last.comparison).toEqual({ verdict: 'better', names: ['before', '2 retries'], sentence: '' });
-  expect([last.at_us, last.heading]).toEqual([60e6, 'The remedy']);
-  expect(await withRemedy(TALK, 'untested')).toBe(TALK);
-  stored.mockRestore();
-});
+it.each([
+  ['better', 'The remedy'],
+  ['mixed', 'Would a change help?'],
+])(
+  'opens a draft with the name of its run, and ends it with a change that is %s',
+  async (verdict, heading) => {
+    const remedy = { run: 'r', until_us: 9, episode: 2, change: { remove: [1] } };
+    const result = {
+      state: 'done',
+      verdict,
+      names: ['', '2 retries'],
+      actions: [],
+      notes: [],
+      figures: [],
+      gaps: [],
+    };
+    const answers = {
+      draft: { talk: TALK, remedy },
+      repeat: { runs: ['a', 'b'] },
+      comparison: result,
+      sides: {},
+    };
+    const asked: unknown[] = [];
+    vi.stubGlobal('fetch', async (url: string, { body }: { body?: string }) => {
+      const [route, answer] = Object.entries(answers).find(([name]) => url.includes(`/${name}`))!;
+      if (route === 'repeat') asked.push(JSON.parse(body!));
+      return Response.json(answer);
+    });
+    const { title, steps } = await draftTalk({ meta: { name: 'Mine' } } as AppState, 'r');
+    expect([title, steps[0]!.heading]).toEqual(['Mine', 'Mine']);
+    expect(steps.slice(3)).toMatchObject([{ at_us: 60e6, heading, comparison: { verdict } }]);
+    expect(asked).toEqual([{ remove: [1], until_us: 9, episode: 2, settle: true }]);
+  },
+);

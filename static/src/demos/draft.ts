@@ -1,12 +1,12 @@
 /** New talks and steps for the editor. */
-import type { Talk, TalkDraft, TalkStep } from '../contract/rest.gen';
+import type { StepComparison, Talk, TalkDraft, TalkStep } from '../contract/rest.gen';
 import { ui } from '../i18n';
 import type { AppState } from '../page/app.svelte';
 import { compareText } from '../page/repeat';
 import { getJson, runPath } from '../wire/rest';
 import { retryWithBackoff } from '../wire/retry';
-import { testedRemedy, withSides } from './comparison';
-import { textOf } from './talk';
+import { asTested, compareChange } from './comparison';
+import { spanOf, textOf } from './talk';
 
 /** The editor's limits. A caption of this length still fits below the stage. */
 export const LIMITS = {
@@ -28,24 +28,29 @@ export const newStep = (at_us: number, caption = ''): TalkStep => ({
   notes: '',
 });
 
-/** End a talk with the change that the user has tested on its run, if any. */
-export async function withRemedy(talk: Talk, run: string): Promise<Talk> {
-  const remedy = testedRemedy(run);
-  if (remedy === undefined) return talk;
-  const caption = compareText('remedy-caption', { change: textOf(remedy.names[1]!) });
-  const step: TalkStep = {
-    ...newStep(talk.steps.at(-1)!.at_us, caption.slice(0, LIMITS.caption)),
+/** Return the step that ends a talk with a tested change. */
+function remedyStep(talk: Talk, comparison: StepComparison): TalkStep {
+  const caption = compareText('remedy-caption', { change: textOf(comparison.names[1]!) });
+  return {
+    ...newStep(spanOf(talk).lastUs, caption.slice(0, LIMITS.caption)),
     play_us: 0,
-    heading: compareText(remedy.verdict === 'better' ? 'remedy-heading' : 'remedy-question'),
-    notes: remedy.sentence,
-    comparison: await withSides(remedy),
+    heading: compareText(comparison.verdict === 'better' ? 'remedy-heading' : 'remedy-question'),
+    notes: comparison.sentence,
+    comparison,
   };
-  return { ...talk, steps: [...talk.steps, step] };
 }
 
-/** Have the server draft a talk about the open run's latest actions. */
+/** Have the server draft a talk about the open run's latest actions. A run's own name becomes its title. */
 export async function draftTalk(app: AppState, run: string): Promise<Talk> {
-  const { talk, shortened } = await retryWithBackoff(() => getJson<TalkDraft>(`${runPath(run)}/draft`));
+  const { talk, shortened, remedy } = await retryWithBackoff(() =>
+    getJson<TalkDraft>(`${runPath(run)}/draft`),
+  );
   if (shortened) app.toasts.info(ui('demo-draft-shortened'));
-  return withRemedy({ ...talk, title: app.meta?.name?.slice(0, LIMITS.title) || talk.title }, run);
+  const title = app.meta?.name?.slice(0, LIMITS.title) || talk.title;
+  const steps = talk.steps.with(0, { ...talk.steps[0]!, heading: title });
+  // The story is worth having even if the remedy cannot be recorded.
+  const comparison =
+    remedy &&
+    (await compareChange(remedy.run, asTested(remedy)).catch((error: unknown) => app.toasts.failed(error)));
+  return { ...talk, title, steps: comparison ? [...steps, remedyStep(talk, comparison)] : steps };
 }

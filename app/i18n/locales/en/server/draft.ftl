@@ -4,6 +4,11 @@ draft-sentence = { $text }.{ " " }
 draft-and = { $first }, and { $last }
 draft-untitled = My talk
 draft-title-several = { $heading }, and other failures
+draft-subtitle = A simulated { $protocol ->
+    [multipaxos] Multi-Paxos cluster
+    [raft] Raft cluster
+   *[other] cluster
+  }, step by step
 
 ## The opening and the closing
 

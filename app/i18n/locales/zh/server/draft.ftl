@@ -4,6 +4,11 @@ draft-sentence = { $text }。
 draft-and = { $first }，{ $last }
 draft-untitled = 我的演示
 draft-title-several = { $heading }及其他故障
+draft-subtitle = 逐步观察一个模拟的{ $protocol ->
+    [multipaxos] { " " }Multi-Paxos 集群
+    [raft] { " " }Raft 集群
+   *[other] 集群
+  }
 
 ## The opening and the closing
 

@@ -81,6 +81,7 @@ export const ongoingEpisodes = (shown: Shown, kind?: string): Loose[] =>
 const hadNoOutage = ({ data }: Shown): boolean => data.page.outages.length === 0;
 
 export const DRAFT_CHECKS: Checks = {
+  'draft-subtitle': ({ protocol }, log) => protocol === log.get('run', 'run').constants.protocol,
   'draft-storage': ({ count, q2 }, log) => count === log.members.length && q2 === log.majority,
   'draft-leader': ({ node }, log) => node === log.leader,
   'draft-campaign': ({ node }, log, { data }) =>

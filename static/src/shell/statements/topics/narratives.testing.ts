@@ -96,11 +96,8 @@ function itemsOfStep(talk: Traced<unknown>, data: Loose): Reading[] {
 
 async function readAtEnd(run: SimulatedRun): Promise<(Reading & { atUs: number })[]> {
   const { summary, talk, name } = await run.call<Narration>('narratives.narrate');
-  const [{ headUs }, { steps, title }, { headline, lines, episodes, incidents }] = [
-    run.timeline,
-    talk.result,
-    summary.result,
-  ];
+  const [{ headUs }, { headline, lines, episodes, incidents }] = [run.timeline, summary.result];
+  const [titleSlide, ...steps] = talk.result.steps;
   const pages: Loose[] = [];
   for (const { at_us } of steps) pages.push(await pageAt(run, at_us));
   const page = await pageAt(run, headUs);
@@ -120,7 +117,8 @@ async function readAtEnd(run: SimulatedRun): Promise<(Reading & { atUs: number }
   const wordings = episodes.map((episode) => episodeText(inWholeMs(episode), headUs));
   const whole = [
     itemOf('name', name.result, name, {}),
-    itemOf('title', title, talk, { page, headings: steps.map(({ heading }) => heading) }),
+    itemOf('subtitle', titleSlide!.caption, talk, {}),
+    itemOf('title', talk.result.title, talk, { page, headings: steps.map(({ heading }) => heading) }),
     itemOf('headline', headline, summary, { page, final, summary: summary.result, wordings }),
     ...incidents.map((incident) => itemOf('incident', incident.text, summary, { incident, final })),
     ...lines.flatMap((line) =>

@@ -1,0 +1,59 @@
+"""Find the changes that have a verdict for a run, so that a talk can show them without simulating them again."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator
+from functools import partial
+
+import msgspec
+
+from app.experiments.repeat.plan import Plain
+from app.experiments.repeat.remedy_list import TestedChange, describe_row, rank, title_of
+from app.history.ownership import creator
+from app.runs.info import field_of, is_talk, parent_of
+from app.server.common.offload import call_in_thread
+from app.server.control import RunControl
+from app.server.repeat.remedies import Remedies
+from app.server.repeat.repetitions import Repetitions
+from app.world.report.incidents import onset_us
+
+
+class TestedChanges:
+    """The rows of the lists that are still in memory, and the comparisons that were watched. Raises RefusedError."""
+
+    def __init__(self, runs: RunControl, remedies: Remedies, repetitions: Repetitions) -> None:
+        self._runs, self._remedies, self._repetitions = runs, remedies, repetitions
+
+    def of(self, run: str, onsets_us: Collection[int] | None = None) -> list[Plain]:
+        """List those of a run or of a talk's source, the best first. onsets_us: of the incidents to consider."""
+        origin = self._runs.stored(run).origin
+        run = field_of(origin, "source") if is_talk(origin) else run
+        if self._runs.archive.get(run) is None:
+            return []
+        found: dict[tuple[bytes, int | None], Plain] = {}
+        for one in sorted([*self._remedies.judged(run), *self._watched(run)], key=lambda one: rank(one.row)):
+            at_us = onset_us(one.subject.episode) if one.subject else None
+            if one.row["verdict"] and (onsets_us is None or at_us in onsets_us):
+                found.setdefault((msgspec.json.encode(one.change), at_us), _describe(run, one))
+        return list(found.values())
+
+    def _watched(self, run: str) -> Iterator[TestedChange]:
+        archive = self._runs.archive
+        for side in archive.get_many(archive.rebuildable(run, creator.get().student)):
+            link = self._repetitions.links.get(parent_of(side.origin), side.run)
+            if link and link.change and link.version == self._repetitions.results.version:
+                seeds = self._repetitions.results.seeds_of(link.plans)
+                title, pairs = title_of(link.plans[0], link.change, None), seeds.pairs(seeds.stored.finished)
+                row = call_in_thread(partial(describe_row, title, link.plans, link.subject, pairs, True))
+                yield TestedChange(link.change, link.source_until_us, link.episode, link.subject, row)
+
+
+def _describe(run: str, tested: TestedChange) -> Plain:
+    return {
+        "run": run,
+        "until_us": tested.until_us,
+        "episode": tested.episode,
+        "change": msgspec.to_builtins(tested.change, str_keys=True),
+        "title": tested.row["title"],
+        "label": tested.row["label"],
+    }
