@@ -254,7 +254,8 @@ export class DraftTalk {
   /** Store all changes so far. Return whether that succeeded. */
   save(): Promise<boolean> {
     const putChanges = async () => {
-      while (this.talk !== this.#stored) await this.#put(this.talk);
+      // What is typed during a request waits for its own turn.
+      while (this.talk !== this.#stored && !this.#cancelSave) await this.#put(this.talk);
     };
     this.#cancelSave?.();
     if (this.state === 'conflict') return Promise.resolve(false);
@@ -302,7 +303,7 @@ export class DraftTalk {
     this.state = 'saving';
     try {
       await request();
-      [this.state, this.problem] = ['saved', ''];
+      [this.state, this.problem] = [this.#cancelSave ? 'saving' : 'saved', ''];
     } catch (error) {
       this.state = error instanceof RequestError && error.code === 'talk-changed' ? 'conflict' : 'failed';
       this.problem = errorText(error);

@@ -107,6 +107,17 @@ it('saves a burst of typing in one request, and undoes it in one step', async ()
   expect([1, 2].map(() => (draft.undo(), draft.step.caption))).toEqual(['One', 'a']);
 });
 
+it('lets what is typed during a request wait, unless it is saved at once', async () => {
+  const draft = open();
+  draft.type('caption', 'O');
+  const first = draft.save();
+  draft.type('caption', 'On');
+  expect([await first, draft.state, puts]).toEqual([false, 'saving', 1]);
+  void draft.save();
+  draft.type('caption', 'One');
+  expect([await draft.save(), stored.talk?.steps[0]?.caption]).toEqual([true, 'One']);
+});
+
 it('keeps a title slide and the title equal', () => {
   const draft = open();
   draft.type('heading', 'Second');
