@@ -6,7 +6,7 @@ import { rememberOwnRun } from '../page/own_runs';
 import { setPresenterMode } from '../page/present';
 import { requestPersistence } from '../wire/progress_store';
 import { branchRun, fetchRun, getJson, postJson, runPath } from '../wire/rest';
-import { poll } from '../wire/retry';
+import { poll, retryWithBackoff } from '../wire/retry';
 import { sessionStore } from '../wire/storage';
 import { draftTalk } from './draft';
 import { DraftTalk } from './draft_talk.svelte';
@@ -69,12 +69,10 @@ class Editor {
       let run = shown === draft.run ? (await fetchTalk(draft.run, true)).continued_in : undefined;
       if (!run || (await fetchRun(run)).now_us <= headUs + 1) {
         ({ run } = await branchRun(shown!, headSeq, true));
-        await postJson(`${runPath(run)}/pace`, {
-          until: `${Math.ceil(headUs / 1e6) + EXTENSION_S}s`,
-          speed: EXTENSION_SPEED,
-          wait: true,
-        });
-        await postJson(`${runPath(run)}/pace`, { speed: 1 });
+        const [path, until] = [`${runPath(run)}/pace`, `${Math.ceil(headUs / 1e6) + EXTENSION_S}s`];
+        // A new branch refuses this until it has been rebuilt.
+        await retryWithBackoff(() => postJson(path, { until, speed: EXTENSION_SPEED, wait: true }), isWanted);
+        await postJson(path, { speed: 1 });
       }
       if (isWanted() && this.#draft === draft) await this.#show(app, draft, run);
     });
