@@ -38,7 +38,11 @@ slide-move-back = Move back
 slide-keep = Dismiss
 slide-show = Show: { $shown }
 slide-show-title = What the slide is about
-slide-emphasis = Emphasis: { $name }
+slide-emphasis = { $name ->
+    [consensus] Consensus
+    [kubernetes] Kubernetes
+   *[both] Consensus and Kubernetes
+  }
 slide-highlight = Highlight
 slide-highlighted = Highlight: { $nodes }
 slide-highlight-title = Choose nodes, or click them on the slide

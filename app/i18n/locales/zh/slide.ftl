@@ -35,7 +35,11 @@ slide-move-back = 移回原处
 slide-keep = 忽略
 slide-show = 显示：{ $shown }
 slide-show-title = 幻灯片的主题
-slide-emphasis = 侧重：{ $name }
+slide-emphasis = { $name ->
+    [consensus] 共识
+    [kubernetes] Kubernetes
+   *[both] 共识和 Kubernetes
+  }
 slide-highlight = 高亮
 slide-highlighted = 高亮：{ $nodes }
 slide-highlight-title = 选择节点，或在幻灯片上点击节点

@@ -229,11 +229,11 @@ The editor of a talk: its list of slides, and the selected slide with its settin
     }
     .stage {
       flex: 1 0 auto;
-      order: -2;
+      order: -3;
       height: 440px;
     }
     .selected > :global(.moment) {
-      order: -1;
+      order: -2;
     }
     .below {
       order: -1;

@@ -8,7 +8,7 @@ The settings and actions of the editor's selected slide.
   import type { DraftTalk } from '../../demos/draft_talk.svelte';
   import { hasMoment, partsOf, slideText, subjectsOf, subjectText } from '../../demos/slide';
   import { startOf, textOf } from '../../demos/talk';
-  import { formatMessage, listText, ui } from '../../i18n';
+  import { listText, ui } from '../../i18n';
   import { nodesOf } from '../../model/state';
   import { useApp } from '../../page/app.svelte';
   import { FOCUSES } from '../../page/focus.svelte';
@@ -31,20 +31,22 @@ The settings and actions of the editor's selected slide.
     return startOf({ ...draft.talk, steps }, draft.at) < step.at_us;
   });
 
-  function subjectItem(one: StepSubject): MenuItem {
-    const label = subjectText(one);
-    const chosen = label === subject;
+  function subjectItem([name, one]: [string, StepSubject]): MenuItem {
+    const [label, chosen] = [name[0]!.toUpperCase() + name.slice(1), name === subject];
     return { label, chosen, secondary: !one.parts && !chosen, run: () => draft.changeStep({ subject: one }) };
   }
 
-  const showItems = (): MenuItem[] => [
-    ...FOCUSES.map((emphasis) => ({
-      label: slideText('emphasis', { name: formatMessage('work', `focus-${emphasis}`) }),
-      chosen: !subject && emphasis === step.emphasis,
-      run: () => draft.changeStep({ emphasis, ...(step.subject && { subject: {} }) }),
-    })),
-    ...subjectsOf(app.state).map(subjectItem),
-  ];
+  function showItems(): MenuItem[] {
+    const subjects = [...subjectsOf(app.state), ...(subject ? [step.subject!] : [])];
+    return [
+      ...FOCUSES.map((emphasis) => ({
+        label: slideText('emphasis', { name: emphasis }),
+        chosen: !subject && emphasis === step.emphasis,
+        run: () => draft.changeStep({ emphasis, ...(step.subject && { subject: {} }) }),
+      })),
+      ...[...new Map(subjects.map((one) => [subjectText(one), one]))].map(subjectItem),
+    ];
+  }
 
   const highlightItems = (): MenuItem[] =>
     [...new Set([...ROLES.flatMap((role) => nodesOf(app.state, role)), ...step.highlight])].map((node) => ({

@@ -97,6 +97,16 @@ describe('opening the editor', () => {
     expect([app.meta?.run, editor.draftOn(app)]).toEqual(['other', undefined]);
   });
 
+  it('extends the timeline once the new branch has been rebuilt', async () => {
+    const { app, server, routes, draft, toasts } = await edit();
+    const branch = `home~${app.timeline.headSeq}`;
+    const responses = [refusal('run-not-ready')];
+    routes[`POST /runs/${branch}/pace`] = () => responses.pop() ?? {};
+    void editor.extend(app, draft);
+    await vi.waitUntil(async () => (await server.frame(), !editor.busy), 10_000);
+    expect([draft.shownRun, toasts()]).toEqual([branch, []]);
+  });
+
   it('reports a refusal', async () => {
     const { app, toasts } = await openPage({ [CREATE]: refusal() });
     await editor.open(app);
@@ -284,7 +294,7 @@ describe('the editor', () => {
     for (const button of ['Highlight: s1 and s2', 's1', 'Play the last 2 s', 'Play the last 5 s'])
       await click(button);
     await click(screen.getByText(/^Show: /).textContent!);
-    await click('Emphasis: Consensus');
+    await click('Consensus');
     await click('Chapter');
     await fill('Chapter name', 'Faults');
     const changed = {

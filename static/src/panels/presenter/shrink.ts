@@ -19,7 +19,7 @@ export function shrinkToFit(text: string): Attachment<HTMLElement> {
       fits(low);
     };
     const observer = new ResizeObserver(shrink);
-    observer.observe(element.parentElement!);
+    for (const box of [element, element.parentElement!]) observer.observe(box);
     void document.fonts?.ready.then(shrink);
     shrink();
     return () => observer.disconnect();
