@@ -54,7 +54,8 @@ class _Candidate(NamedTuple):
     """A run that may lose data.
 
     Attributes:
-        idle_entries: How many entries follow its last command.
+        entries: How many it still has.
+        entries_since_command: How many follow its last command, including removed ones.
         kept: It has a name or belongs to a current student, so it is trimmed last and never deleted.
         shares: It has a parent or a branch.
     """
@@ -65,7 +66,8 @@ class _Candidate(NamedTuple):
     playing: bool
     core_version: str
     entries: int
-    idle_entries: int
+    entries_since_command: int
+    commands: int
     kept: bool
     shares: bool
     is_rebuildable: bool
@@ -73,6 +75,11 @@ class _Candidate(NamedTuple):
     @property
     def is_playing(self) -> bool:
         return self.state in _LIVE_STATES and self.playing
+
+    @property
+    def idle_entries(self) -> int:
+        """How long it has run by itself. The average keeps one late command from protecting days of traffic."""
+        return max(self.entries_since_command, self.entries // (self.commands + 1))
 
     @property
     def label(self) -> str:
@@ -187,10 +194,10 @@ class Retention:
                 set(connection.scalars(with_several)) if self._snapshot_surplus(connection) > 0 else set()
             )
         stored = [run for run in runs if run.state not in _LIVE_STATES]
-        playing = [run for run in runs if run.is_playing]
-        playing.sort(key=lambda run: (run.kept, -run.idle_entries))
-        current = [run for run in runs if not run.is_playing and run.core_version == self._core_version]
         earlier = [run for run in runs if not run.is_playing and run.core_version != self._core_version]
+        current = [run for run in runs if run.is_playing or run.core_version == self._core_version]
+        sides = [run for run in current if run.is_rebuildable and not run.is_playing]
+        ordinary = [run for run in current if run.is_playing or not run.is_rebuildable]
 
         yield partial(_drop_results, linked=False), "No link uses them."
         for run in stored:
@@ -198,15 +205,13 @@ class Retention:
                 yield partial(_delete, run, IS_REBUILDABLE), "Its comparison can rebuild it."
         for run in (run for run in runs if run.run in to_thin):
             yield partial(self._thin_snapshots, run), f"Snapshots take over {SNAPSHOT_PERCENT}% of the limit."
-        for step in self._trims(playing, runs):
-            yield step, "Playing runs lose their oldest events first."
-        for step in self._trims([run for run in current if not run.is_rebuildable], runs):
-            yield step, "Trimming playing runs did not free enough."
+        for step in self._trims(ordinary, runs):
+            yield step, "Runs that went longest without a command lose their oldest events first."
         for run in stored:
-            yield partial(_drop_snapshots, run), "Trimming paused and stored runs did not free enough."
-        yield partial(_drop_results, linked=True), "Trimming paused and stored runs did not free enough."
+            yield partial(_drop_snapshots, run), "Trimming runs did not free enough."
+        yield partial(_drop_results, linked=True), "Trimming runs did not free enough."
         # These come late, because a comparison with a trimmed side shows two different moments.
-        for step in self._trims([run for run in current if run.is_rebuildable], runs):
+        for step in self._trims(sides, runs):
             yield step, "It is in use, but everything else that is left cannot be rebuilt."
         for step in self._trims(earlier, runs):
             yield step, "Only the events of other simulation versions are left to remove."
@@ -230,7 +235,7 @@ class Retention:
         ordinary = {run: reserve for run, reserve in everyone.items() if run not in valuable}
         skip_bytes = self._limit_bytes * SKIP_PERCENT // 100
         postponed = []
-        for run in chosen:
+        for run in sorted(chosen, key=_trimming_order):
             if run.entries <= KEYFRAME_ENTRIES:  # It has no later keyframe to be trimmed to.
                 continue
             yield partial(self._trim, run.run, labels, ordinary | {run.run: everyone[run.run]}, skip_bytes)
@@ -288,10 +293,24 @@ class Retention:
         return int(connection.scalar(query) or 0) - self._limit_bytes * SNAPSHOT_PERCENT // 100
 
 
+def _trimming_order(run: _Candidate) -> tuple[bool, int, bool]:
+    """Sort the most idle run first. A name does not protect a playing run, or its growth would empty all others."""
+    return run.kept and not run.is_playing, -run.idle_entries, not run.is_playing
+
+
 def _candidates(connection: Connection) -> list[_Candidate]:
     """List the runs, those that are kept last, and the least recently opened first."""
-    last_command = select(Command.seq).where(Command.run == Run.run).order_by(Command.n.desc()).limit(1)
-    idle_entries = Run.head_seq - func.coalesce(last_command.scalar_subquery(), 0)
+    last_seq, commands = (
+        func.coalesce(
+            select(column)
+            .where(Command.run == Run.run)
+            .order_by(Command.n.desc())
+            .limit(1)
+            .scalar_subquery(),
+            0,
+        )
+        for column in (Command.seq, Command.n)
+    )
     columns = (Run.run, Run.name, Run.state, Run.playing, Run.core_version, Run.head_seq - Run.first_seq)
     current_class = select(func.max(Classroom.number)).scalar_subquery()
     students = select(Student.student).where(Student.classroom == current_class)
@@ -299,7 +318,7 @@ def _candidates(connection: Connection) -> list[_Candidate]:
     parents = select(Run.parent).where(Run.parent.is_not(None)).correlate(None)
     shares = Run.parent.is_not(None) | Run.run.in_(parents)
     query = (
-        select(*columns, idle_entries, kept, shares, IS_REBUILDABLE)
+        select(*columns, Run.head_seq - last_seq, commands, kept, shares, IS_REBUILDABLE)
         .where(Run.state != GONE, ~_IS_SPARED)
         .order_by(kept, Run.opened_at)
     )
@@ -321,8 +340,9 @@ def _delete(
 ) -> _Removal:
     """Delete a run that frees space, unless it was named, continued or opened since the candidates were listed."""
     is_stored = Run.state.not_in((*_LIVE_STATES, GONE)) & (Run.bytes > 0) & ~_IS_SPARED
-    query = select(Run.run).where(Run.run == run.run, is_stored, is_unwanted)
-    if connection.execute(query.with_for_update()).first() is None:
+    # Only a write locks the run on SQLite, which ignores FOR UPDATE.
+    lock = update(Run).where(Run.run == run.run, is_stored, is_unwanted).values(bytes=Run.bytes)
+    if not connection.execute(lock).rowcount:
         return _Removal()
     mark_deleted(connection, run.run)
     return _Removal(f"all of run {run.label}", 0, (run.run,))

@@ -7,7 +7,8 @@ from random import Random
 
 import msgspec
 import pytest
-from sqlalchemy import func, select, update
+from sqlalchemy import Connection, NullPool, create_engine, func, select, update
+from sqlalchemy.exc import OperationalError
 
 from app.checking.linearizability import MODELS, Semantics, check
 from app.checking.linearizability.jsonl import read_events
@@ -18,6 +19,7 @@ from app.formats.talk import Talk, TalkStep
 from app.history.archive import Archive
 from app.history.classes import Classes, StoredClass, StoredStudent
 from app.history.database import Database
+from app.history.lineage import mark_deleted
 from app.history.models import Chunk, Command, Run, Snapshot
 from app.history.ownership import Creator, creator
 from app.history.reader import EntryFilter, Reader
@@ -31,12 +33,14 @@ from tests.support.lineage import record_branch, total_bytes
 SECOND = 1_000_000
 
 
-def record(archive: Archive, run: str, name: str = "", state: str = "stored", kill_s: int = 5) -> Recording:
-    """Record a minute, which has several keyframes, with one command."""
+def record(
+    archive: Archive, run: str, name: str = "", state: str = "stored", kill_s: int = 5, length_s: int = 60
+) -> Recording:
+    """Record a minute by default, which has several keyframes, with one command."""
     recording = Recording(archive, run)
     recording.advance(kill_s * SECOND)
     recording.kill("s2")
-    recording.advance(60 * SECOND)
+    recording.advance(length_s * SECOND)
     recording.recorder.end(state)
     archive.rename(run, name)
     return recording
@@ -93,9 +97,51 @@ def test_run_without_recent_commands_is_trimmed_first(database: Database, archiv
         (
             f"Stored runs exceed SYNOD_RETAIN_BYTES ({before - 1:,}): removed the events before entry "
             f"{archive.get('idle').first_seq:,} of run idle and freed {before - total_bytes(database):,} bytes. "
-            "Playing runs lose their oldest events first."
+            "Runs that went longest without a command lose their oldest events first."
         )
     ]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("state", "name", "kill_s", "short_state", "trimmed"),
+    [
+        ("stored", "", 5, "stored", "forgotten"),
+        ("stored", "", 5, "live", "forgotten"),
+        ("stored", "", 149, "stored", "forgotten"),
+        ("live", "lecture", 5, "stored", "forgotten"),
+        ("stored", "lecture", 5, "stored", "short"),
+    ],
+)
+@pytest.mark.parametrize("url", ["sqlite"], indirect=True)
+def test_forgotten_run_is_trimmed_before_an_older_short_one(
+    database: Database, archive: Archive, state, name, kill_s, short_state, trimmed
+) -> None:
+    record(archive, "short", state=short_state)
+    record(archive, "forgotten", name, state, kill_s, length_s=150)
+    retain(database, total_bytes(database) - 1)
+    assert [run.run for run in archive.runs() if run.first_seq] == [trimmed]
+
+
+def test_run_cannot_be_named_between_the_last_check_and_its_deletion(
+    database: Database, archive: Archive, monkeypatch
+) -> None:
+    recording = Recording(archive)
+    recording.advance(SECOND)
+    recording.recorder.end("stored")
+    is_sqlite = database.durable.dialect.name == "sqlite"
+
+    def name_then_delete(connection: Connection, run: str) -> None:
+        other = create_engine(connection.engine.url, poolclass=NullPool)
+        with other.connect() as naming:
+            naming.exec_driver_sql("PRAGMA busy_timeout = 0" if is_sqlite else "SET lock_timeout = 1")
+            with pytest.raises(OperationalError, match="lock"):
+                naming.execute(update(Run).values(name="lecture"))
+        mark_deleted(connection, run)
+
+    monkeypatch.setattr("app.history.retention.mark_deleted", name_then_delete)
+    retain(database, 1)
+    assert archive.runs() == []
 
 
 @pytest.mark.slow
@@ -214,7 +260,7 @@ def test_valuable_branch_keeps_a_small_shared_part(
 def test_named_branch_shields_only_a_source_that_it_mostly_shares(
     database: Database, archive: Archive, fork_s, trimmed
 ) -> None:
-    record(archive, "older", "lecture")
+    record(archive, "older", "lecture", length_s=80)
     source = Recording(archive, "source")
     source.advance(100 * SECOND)
     source.recorder.end("stored")
