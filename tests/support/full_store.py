@@ -135,9 +135,15 @@ class FullStore(RuleBasedStateMachine):
 
     @rule(position=RUNS, node=st.sampled_from(["s1", "s2", "s3"]))
     def kill(self, position, node):
+        self.command(position, {"type": "kill-node", "node": node})
+
+    @rule(position=RUNS)
+    def start_traffic(self, position):
+        self.command(position, {"type": "set-background", "on": True})
+
+    def command(self, position, command):
         self.resume(run := self.pick(position))
         self.requests += 1
-        command = {"type": "kill-node", "node": node}
         if self.user.post(f"/runs/{run}/commands", id=str(self.requests), command=command).status_code == 201:
             self.continued.add(run)
 
@@ -223,6 +229,10 @@ class FullStore(RuleBasedStateMachine):
     def store_is_sound(self):
         self.runs.summaries.update_all(self.runs.reader.throttle.begin())
         self.runs.call_in_loop(self.enforce_and_check, timeout_s=120)
+        for row in self.send("GET", "/runs")["runs"]:
+            if (stored := self.runs.archive.get(row["run"])) and not is_talk(stored):
+                assert row["is_trimmed"] == (stored.first_seq > stored.start_seq)
+                assert row["is_large"] == (row["bytes"] > LIMIT_BYTES / 20)
 
     def enforce_and_check(self):
         """This runs in the loop, so that no run advances meanwhile."""
@@ -238,6 +248,7 @@ class FullStore(RuleBasedStateMachine):
                 "stored bytes are not counted"
             )
             self.check_removals(before, after)
+            self.check_order(before, after)
             self.check_history(after)
 
     def stored(self) -> Stored:
@@ -312,6 +323,21 @@ class FullStore(RuleBasedStateMachine):
             assert longest <= before.step_bytes + RESERVE_BYTES, (
                 "events were left that could have been removed"
             )
+
+    def check_order(self, before: Stored, after: Stored) -> None:
+        """A run keeps its events while an unnamed one can lose some that has been idle for longer than its whole log."""
+        users = Counter(chunk for chunks in before.shown.values() for chunk in chunks)
+        separate = [
+            row for run, row in after.runs.items() if all(users[one] == 1 for one in before.shown[run])
+        ]
+        trimmed = [row.head_seq for row in separate if row.first_seq > before.runs[row.run].first_seq]
+        for row in separate:
+            idle_entries = row.head_seq - max(0, self.runs.archive.last_command_seq(row.run))
+            is_ordinary = not (row.name or is_talk(row) or '"expires"' in row.origin)
+            if is_ordinary and any(idle_entries > head_seq for head_seq in trimmed):
+                assert after.size(after.shown[row.run]) <= before.step_bytes + RESERVE_BYTES, (
+                    "a forgotten run outlasted a shorter one"
+                )
 
     def is_rebuildable(self, row) -> bool:
         is_side = '"expires"' in row.origin and not row.name and row.run not in self.continued

@@ -41,6 +41,17 @@ STORIES = {
         ("kill", NEWEST, "s1"),
         ("reset", SECOND_NEWEST),
     ],
+    "forget a run with traffic after a short run with a fault": [
+        ("reset", NEWEST),
+        ("play", NEWEST, 5, False),
+        ("kill", NEWEST, "s1"),
+        ("play", NEWEST, 20, False),
+        ("reset", NEWEST),
+        ("start_traffic", NEWEST),
+        ("play", NEWEST, 90, True),
+        ("reset", NEWEST),
+        ("play", NEWEST, 40, False),
+    ],
     "delete every run, and then the link": [
         ("reset", NEWEST),
         ("play", NEWEST, 5, False),

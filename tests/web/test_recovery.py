@@ -18,6 +18,7 @@ from app.runs.info import Origin
 from app.runs.rebuild import Rebuild
 from app.server.common.scenario_text import scenario_text
 from app.vocabulary.ids import SECOND
+from app.web.api.models import ListedRun, RunMeta
 from app.world.registry import COMMANDS
 from tests.cli.missing_targets import valid_command
 from tests.patience import eventually
@@ -229,7 +230,7 @@ def test_every_request_during_recovery(tmp_path: Path, servers: list[Server], ca
         else:
             synod.runs.call_in_loop(lambda: synod.runs.registry.close(run, "unloaded"))
             assert without(server.meta(), (*VOLATILE, "state")) == without(
-                before["GET /runs"], ("state", "default_name", "is_talk", "source", "protocol", "replicas")
+                before["GET /runs"], ("state", *ListedRun.model_fields.keys() - RunMeta.model_fields.keys())
             )
             synod.runs.call_in_loop(lambda: synod.runs.registry.load(run))
         during = observe_rebuild(server)

@@ -23,6 +23,8 @@ SHARED_RUNS_MAX = 100
 """How many of the lecturer's runs a student's list has."""
 BATCH_RUNS = 100
 """How many runs are described before the live runs get a turn."""
+LARGE_PERCENT = 5
+"""A run that takes more than this share of the storage limit is large."""
 UPDATE_S = 1.0
 """How long a search may spend on entries that no summary has read yet."""
 
@@ -93,10 +95,19 @@ def _described(runs: RunControl, stored: Sequence[Any]) -> list[dict[str, Any]]:
             meta
             | _cluster(run)
             | _change(run)
+            | _storage(run, runs.settings.retain_bytes)
             | {"default_name": name, "is_talk": run.run in talks, "source": field_of(run.origin, "source")}
             for run, meta, name in rows
         ]
     return described
+
+
+def _storage(run: StoredRun, retain_bytes: int) -> dict[str, int | bool]:
+    return {
+        "bytes": run.bytes,
+        "is_large": 100 * run.bytes > LARGE_PERCENT * retain_bytes,
+        "is_trimmed": run.missing_reason == "retention",
+    }
 
 
 def _change(run: StoredRun) -> dict[str, str]:

@@ -158,9 +158,14 @@ class ListedRun(RunMeta):
     is_talk: it is the recording of a talk, whose title is its `default_name`.
     source: the run that a talk or a side of a comparison was made from, or "". replicas: the voters at the start.
     change: on the changed side of a comparison, what differs from `parent`.
+    bytes: its stored size, without the events that its parent stores. is_large: that is over 5% of the storage limit.
+    is_trimmed: retention has removed its oldest events.
     """
 
     default_name: str
+    bytes: int = 0
+    is_large: bool = False
+    is_trimmed: bool = False
     is_talk: bool = False
     change: str = ""
     source: str = ""

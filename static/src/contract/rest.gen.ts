@@ -867,8 +867,11 @@ export interface LinkList {
  * is_talk: it is the recording of a talk, whose title is its `default_name`.
  * source: the run that a talk or a side of a comparison was made from, or "". replicas: the voters at the start.
  * change: on the changed side of a comparison, what differs from `parent`.
+ * bytes: its stored size, without the events that its parent stores. is_large: that is over 5% of the storage limit.
+ * is_trimmed: retention has removed its oldest events.
  */
 export interface ListedRun {
+  bytes?: number;
   change?: string;
   core_version: string;
   created_at: string;
@@ -877,7 +880,9 @@ export interface ListedRun {
   digest: string;
   error: string;
   head_seq: number;
+  is_large?: boolean;
   is_talk?: boolean;
+  is_trimmed?: boolean;
   name: string;
   now_us: number;
   origin: string;

@@ -1178,6 +1178,7 @@ ui-runs-link = Or a self-contained link
 ui-runs-link-invalid = This link does not contain a run. Copy the self-contained link from the Share dialog.
 ui-runs-run = Run
 ui-runs-live = Live
+ui-runs-trimmed = Oldest events removed
 ui-runs-open = Open a file
 ui-runs-menu = More about { $run }
 ui-runs-beside-parent = Compare with the original

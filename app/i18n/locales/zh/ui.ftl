@@ -1063,6 +1063,7 @@ ui-runs-link = 或自包含链接
 ui-runs-link-invalid = 此链接不包含运行。请从分享对话框复制自包含链接。
 ui-runs-run = 运行
 ui-runs-live = 运行中
+ui-runs-trimmed = 最早的事件已删除
 ui-runs-open = 打开文件
 ui-runs-menu = 更多：{ $run }
 ui-runs-beside-parent = 与原运行对比

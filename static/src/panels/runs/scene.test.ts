@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
+import type { ListedRun } from '../../contract/rest.gen';
 import type { RunMeta } from '../../history/types';
 import { displayName } from '../../model/run_name';
-import { asTree, byPurpose, detailsOf, startedText, verifiedText, withTitleMatches } from './scene';
+import { asTree, byPurpose, detailsOf, factsOf, startedText, verifiedText, withTitleMatches } from './scene';
 
 const META: RunMeta = {
   run: 'gvr43ezc', scenario: 'classroom', seed: 42, head_seq: 4811, now_us: 95_000_000, playing: false, speed: 1, true_speed: 1,
@@ -22,6 +23,12 @@ describe('run names', () => {
 });
 
 describe('a run in the list', () => {
+  it.each([
+    [{ bytes: 9_340_000 }, []],
+    [{ bytes: 9_340_000, is_large: true }, ['9.3\u00a0MB']],
+    [{ bytes: 1_870_000_000, is_large: true, is_trimmed: true }, ['1.9\u00a0GB', 'Oldest events removed']],
+  ])('with %o ends its facts with %o', (storage, facts) => expect(factsOf({ ...META, ...storage } as ListedRun).slice(1)).toEqual(facts));
+
   it('has its identity and origin in its menu', () =>
     expect(detailsOf({ ...META, origin: 'Trace replay' })).toEqual(['classroom · stored', 'ID gvr43ezc · seed 42 · entries: 4,812', 'Trace replay']));
 

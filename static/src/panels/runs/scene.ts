@@ -50,7 +50,14 @@ export function factsOf(meta: ListedRun): string[] {
     // The count of a single-decree run includes its proposers and learners.
     meta.replicas && meta.protocol !== 'singledecree' ? ui('runs-replicas', { count: meta.replicas }) : '',
     spanText(meta.now_us),
+    meta.is_large ? sizeText(meta.bytes ?? 0) : '',
+    meta.is_trimmed ? ui('runs-trimmed') : '',
   ].filter(Boolean);
+}
+
+function sizeText(bytes: number): string {
+  const [size, unit] = bytes >= 1e9 ? [bytes / 1e9, 'GB'] : [bytes / 1e6, 'MB'];
+  return `${size.toLocaleString('en', { maximumSignificantDigits: size < 100 ? 2 : 3 })}\u00a0${unit}`;
 }
 
 /** Return the lines of a run's menu that identify it. */
