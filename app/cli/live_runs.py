@@ -184,6 +184,8 @@ def playback(server: Server, until: str | None, until_event: str | None, **optio
 @command("runs log")
 @click.option("--from-seq", type=SEQ, default=0, show_default=True)
 @click.option("--to-seq", type=SEQ)
+@click.option("--from", "from_us", type=DURATION)
+@click.option("--to", "to_us", type=DURATION)
 @click.option("--type", "types")
 @click.option("--node")
 @click.option("--search", "text")
@@ -193,6 +195,8 @@ def playback(server: Server, until: str | None, until_event: str | None, **optio
 def log(server: Server, types: str | None, **filters: Any) -> None:
     """Print log entries."""
     query = {name: value for name, value in (filters | {"type": types}).items() if value is not None}
+    if "to_us" in query and query["to_us"] < query.get("from_us", 0):
+        raise CliError(translate("cli-export-reversed-range"))
     path = f"{server.run_path()}/entries"
     # The server scans a long log in batches, so a page can be shorter than its limit.
     while query["limit"] > 0 and query["from_seq"] is not None:

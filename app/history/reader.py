@@ -366,7 +366,7 @@ class Reader:
         yield from self.chunks(run, seq + 1)
 
     def _start_seq(self, run: str, entry_filter: EntryFilter) -> int:
-        """Return the seq at which to start reading."""
+        """Return the seq at which to start reading, or `MAX_SEQ` if the log ends before the filter's time."""
         with self._engine.connect() as connection:
             from_seq = max(entry_filter.from_seq, first_seq_of(connection, run))
             if entry_filter.from_us is None:
@@ -379,7 +379,7 @@ class Reader:
                 ).scalar_one_or_none()
                 if first is not None:
                     return max(first, from_seq)
-        return from_seq
+        return MAX_SEQ
 
 
 def _verdict(row: Any) -> dict[str, Any]:

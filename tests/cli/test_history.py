@@ -40,6 +40,11 @@ def test_a_scripted_run_has_the_summary_of_its_simulation(app: Flask, cli: Any) 
         assert "after its end" in runs("show", "--run", run, "--from", "1h").stderr
         assert "--from-seq 100" in runs("log", "--run", run).stderr
         assert json.loads(runs("log", "--run", run, "--search", "killed").stdout)["node"] == "s1"
+        kill = json.loads(runs("log", "--run", run, "--type", "node-killed").stdout)
+        instant = runs("log", "--run", run, "--from", f"{kill['at_us']}us", "--to", f"{kill['at_us']}us")
+        assert {json.loads(line)["at_us"] for line in instant.stdout.splitlines()} == {kill["at_us"]}
+        assert runs("log", "--run", run, "--from", "1h").output == ""
+        assert "earlier than --from" in runs("log", "--run", run, "--from", "2s", "--to", "1s").stderr
         assert "--yes" in runs("delete", run).stderr
         assert "missing" in runs("delete", run, "missing", "--yes").stderr
         assert found() == [run]
