@@ -15,7 +15,7 @@ from sqlalchemy import Connection, bindparam, delete, func, literal, select, upd
 
 from app.history import models
 from app.history.database import BATCH_BYTES, Database, DatabaseUnavailableError, query_timeout
-from app.history.lineage import IS_DELETED, LOG_ROWS, size_of, unused_ranges
+from app.history.lineage import IS_DELETED, SHARED_ROWS, size_of, unused_ranges
 from app.history.models import Chunk, Command, Episode, Keyframe, Landmark, Run, Snapshot, Verdict
 from app.i18n import translate
 
@@ -24,7 +24,7 @@ DISK_BYTES_PER_BYTE = 8
 """The free space that a batch needs, with a margin: SQLite logs the pages that it erases, moves and indexes."""
 ROW_BYTES_MIN = 3_000
 """A row counts as at least this much of a batch, which bounds the number of rows."""
-_COUNTED = (Chunk, Keyframe, Snapshot, Episode, *LOG_ROWS)
+_COUNTED = (Chunk, Keyframe, Snapshot, Episode, *SHARED_ROWS)
 """The tables that make up `Run.bytes`."""
 
 
@@ -136,7 +136,7 @@ def _unused_rows(
     ranges = unused_ranges(connection, run)
     for unused in ranges:
         yield Chunk, unused.chunks()
-        yield from ((table, unused.condition(table)) for table in (Landmark, *LOG_ROWS))
+        yield from ((table, unused.condition(table)) for table in (Landmark, *SHARED_ROWS))
         yield Keyframe, unused.keyframes()
     if is_deleted:
         yield Verdict, (Verdict.run == run) & (Verdict.seq > (-1 if shared_seq is None else shared_seq))

@@ -24,6 +24,7 @@ from app.history.models import (
     Operation,
     Placement,
     Replay,
+    ReportState,
     Run,
     RunTalk,
     Summary,
@@ -48,6 +49,8 @@ EXPIRES = (_IS_UNNAMED_DETOUR | IS_REBUILDABLE | _HAD_TALK) & ~HAS_TALK
 """An unnamed detour or side of a comparison, or the recording of a deleted talk, whose deletion can still be undone."""
 MAX_SEQ = (1 << 63) - 1
 LOG_ROWS = (Operation, Placement)
+SHARED_ROWS = (*LOG_ROWS, ReportState)
+"""The counted rows that are shared and trimmed with the entry `seq`."""
 ROW_BYTES = {"sqlite": 45, "postgresql": 140}
 """About what a `CountedRow` and its key take, apart from its text."""
 # Frequent statements are built once, because that costs several times as much as executing them.
@@ -232,7 +235,7 @@ def insert_rows(connection: Connection, run: str, table: type[CountedRow], rows:
     added, fixed = 0, ROW_BYTES[connection.dialect.name]
     for row in rows:
         row["run"] = run
-        row["size"] = fixed + len("".join([value for value in row.values() if type(value) is str]))
+        row["size"] = fixed + sum([len(value) for value in row.values() if type(value) in (str, bytes)])
         added += row["size"]
     if rows:
         connection.execute(insert_into(table), rows)

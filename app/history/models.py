@@ -334,6 +334,22 @@ class Placement(LogRow):
     deleted_us: Mapped[int | None] = mapped_column(BigInteger)
 
 
+class ReportState(CountedRow):
+    """A run's `Reporter` after the entry `seq`, as compressed JSON, from which the report of a time range starts.
+
+    It is shared and trimmed with that entry. version, partial: as in `Summary`.
+    """
+
+    __tablename__ = "report_state"
+    __table_args__ = ({"sqlite_with_rowid": True},)
+
+    seq: Mapped[int] = mapped_column(BigInteger, primary_key=True, autoincrement=False)
+    at_us: Mapped[int] = mapped_column(BigInteger)
+    version: Mapped[int] = mapped_column(BigInteger)
+    partial: Mapped[bool] = mapped_column()
+    state: Mapped[bytes] = mapped_column(LargeBinary)
+
+
 class RunTalk(Base):
     """data: an `app.formats.talk.Talk` as JSON, or "" once it has been deleted."""
 

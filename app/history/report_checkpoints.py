@@ -43,6 +43,10 @@ class Checkpoint(Struct):
     last_keys: list[int]
     old_rows: list[dict[int, dict[str, Any] | None]]
 
+    def is_usable(self, first_seq: int, start_seq: int, shared_seq: int) -> bool:
+        """Return whether a run can continue from here. One that has its whole log need not accept a partial report."""
+        return first_seq <= self.seq <= shared_seq and not (self.partial and first_seq == start_seq)
+
     def absorb(self, following: Checkpoint) -> None:
         """Take over the old rows of the next checkpoint, which is being dropped."""
         for own, later, last_key in zip(self.old_rows, following.old_rows, self.last_keys, strict=True):
@@ -107,16 +111,14 @@ def find_source(connection: Connection, run: str) -> Source | None:
     found: list[Source] = []
     for other, shared_seq in _related_runs(connection, run, first_seq, start_seq)[:SOURCES_MAX]:
         # The lock keeps the other run from being deleted until its rows have been copied.
+        # SQLite ignores it, but there the caller's earlier write has locked the whole database.
         query = select(Summary.totals).where(Summary.run == other).with_for_update(read=True)
         checkpoints = decode_checkpoints(connection.scalar(query) or "{}")
         while len(checkpoints) > 1 and checkpoints[-1].seq > shared_seq:
             checkpoints[-2].absorb(checkpoints[-1])
             checkpoints.pop()
-        # A run that has its whole log does not need to accept a partial report.
         found += [
-            Source(other, one)
-            for one in checkpoints[-1:]
-            if first_seq <= one.seq <= shared_seq and not (one.partial and first_seq == start_seq)
+            Source(other, one) for one in checkpoints[-1:] if one.is_usable(first_seq, start_seq, shared_seq)
         ]
     return max(found, key=lambda source: source.checkpoint.seq, default=None)
 

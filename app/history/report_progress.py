@@ -21,6 +21,7 @@ from app.history.batching import QueryBudget
 from app.history.lineage import segments
 from app.history.log_rows import LogRows
 from app.history.reader import Reader, StoredKeyframe
+from app.history.report_states import start_before
 from app.vocabulary.base import Entry, Event
 from app.world.registry import EVENTS
 from app.world.report.reporter import Reporter
@@ -165,8 +166,16 @@ class RangeProgress(Progress):
         super().__init__(reader, run)
         self._from_us, self._to_us = from_us, to_us
         self._from_seq: int | None = None
+        with reader.database.reading() as connection:
+            start = start_before(connection, run.run, from_us) if from_us else None
+        if start:
+            self.reporter, self.last_seq, self.last_us = (
+                Reporter.from_json(start.state),
+                start.seq,
+                start.at_us,
+            )
         self.reporter.keeps_history = False
-        if run.first_seq:
+        if run.first_seq and not start:
             self.skip_to(reader.starting_keyframe(run.run, 0))
 
     def advance(self, budget: QueryBudget) -> bool:

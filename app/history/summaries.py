@@ -31,7 +31,9 @@ from app.history.report_checkpoints import (
     keep_old_rows,
 )
 from app.history.report_progress import Progress, RangeProgress
+from app.history.report_states import due_states, store_states
 from app.history.summary_rows import episode_from, episode_row, line_from, line_row
+from app.vocabulary.base import Entry
 from app.world.report.lines import Line
 from app.world.report.model import VERSION, Episode, Report
 from app.world.report.reporter import Reporter
@@ -58,6 +60,16 @@ class _Update(Progress):
 
     stored: tuple[int, int] | None = None
     restarts = False
+
+    def __init__(self, reader: Reader, run: StoredRun) -> None:
+        super().__init__(reader, run)
+        self.states: list[dict[str, Any]] = []
+
+    def _add(self, entries: list[Entry]) -> None:
+        previous_seq = self.last_seq
+        super()._add(entries)
+        if self.last_seq >= self.kept_seq:
+            self.states += due_states(self.reporter, previous_seq, self.last_seq, self.last_us)
 
     @property
     def changed(self) -> list[dict[int, Any]]:
@@ -160,7 +172,7 @@ class Summaries:
     def report_range(
         self, run: StoredRun, now_us: int, budget: QueryBudget, from_us: int, to_us: int | None
     ) -> Reading:
-        """Like `report`, for `from_us <= time < to_us`. This reads the log from its start, and stores nothing."""
+        """Like `report`, for `from_us <= time < to_us`. This reads the log from shortly before, and stores nothing."""
         key = run.run, from_us, to_us
         progress = self._ranges.pop(key, None) or RangeProgress(self._reader, run, from_us, to_us)
         complete = progress.advance(budget)
@@ -246,8 +258,9 @@ class Summaries:
             _replace_summary(connection, progress, state, _continued_checkpoints(connection, progress))
             written = _replace_rows(connection, progress, lines)
             written += sum(table.store(connection) for table in progress.tables)
+            written += store_states(connection, run, progress.states)
         self._archive.retention.account(written)
-        reporter.lines, reporter.episodes = {}, {}
+        reporter.lines, reporter.episodes, progress.states = {}, {}, []
         progress.stored, progress.restarts = (VERSION, progress.last_seq), False
         return True
 

@@ -15,8 +15,8 @@ from typing import NamedTuple
 from sqlalchemy import Connection, func, select, update
 
 from app.history.lineage import (
-    LOG_ROWS,
     MAX_SEQ,
+    SHARED_ROWS,
     Relative,
     UnusedRange,
     delete_rows,
@@ -185,13 +185,13 @@ def _superseded_snapshots(connection: Connection, ranges: list[UnusedRange]) -> 
 
 
 def _log_row_bytes(connection: Connection, ranges: list[UnusedRange], start: int, end: int) -> int:
-    """Return the size of the operations and pods in these ranges with `start <= seq < end`."""
+    """Return the size of the operations, pods and report states in these ranges with `start <= seq < end`."""
     parts = [UnusedRange(one.run, max(one.start, start), min(one.end, end)) for one in ranges]
     return sum(
         connection.scalar(select(func.sum(table.size)).where(part.condition(table))) or 0
         for part in parts
         if part.start < part.end
-        for table in LOG_ROWS
+        for table in SHARED_ROWS
     )
 
 

@@ -1,8 +1,9 @@
-"""A branch starts its report from a related run's, and leader changes are found without reading quiet history."""
+"""Reports of branches and ranges start from a checkpoint, and leader changes are found without reading quiet history."""
 
 from __future__ import annotations
 
 from itertools import pairwise
+from random import Random
 from typing import Any
 from unittest.mock import patch
 
@@ -12,7 +13,7 @@ from sqlalchemy import update
 from app.formats.chunks import KEYFRAME_ENTRIES, filter_entries
 from app.history.archive import Archive
 from app.history.kept_summary import encode_totals
-from app.history.models import Run, Summary
+from app.history.models import ReportState, Run, Summary
 from app.history.reader import EntryFilter, Reader
 from app.history.report_checkpoints import (
     Checkpoint,
@@ -22,6 +23,7 @@ from app.history.report_checkpoints import (
     find_source,
 )
 from app.history.report_progress import Progress
+from app.history.summaries import Summaries
 from app.teaching.script import queries
 from app.vocabulary.ids import SECOND
 from app.world.registry import decode_command
@@ -29,7 +31,8 @@ from app.world.report.model import VERSION
 from app.world.report.reporter import Reporter
 from tests.history.conftest import Recording
 from tests.support.lineage import RecordingWithVerdicts, total_bytes
-from tests.support.summaries import report, sql
+from tests.support.seeds import wide
+from tests.support.summaries import budget, report, sql
 
 SPACING = 500
 sqlite_only = pytest.mark.parametrize("url", ["sqlite"], indirect=True)
@@ -49,6 +52,13 @@ def dense_checkpoints(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("app.history.report_checkpoints.SPACING_ENTRIES", SPACING)
     monkeypatch.setattr("app.history.summaries.SPACING_ENTRIES", SPACING)
     monkeypatch.setattr("app.history.reader.SCANNED_ENTRIES_MAX", SPACING)
+
+
+@pytest.fixture
+def dense_states(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Store a state every thousand entries, as if each were small."""
+    monkeypatch.setattr("app.history.report_states.SPACING_ENTRIES", 2 * SPACING)
+    monkeypatch.setattr("app.history.report_states.STATE_BYTES", 1 << 30)
 
 
 def play(recording: Recording, until_s: int, script: dict[int, dict[str, Any]]) -> Recording:
@@ -201,6 +211,73 @@ def test_leader_changes_equal_those_of_a_full_scan(archive: Archive, reader: Rea
         only = EntryFilter(everyone[index - 1][0] + 1 if index else 0, tags=("leadership-tallied",))
         assert reader.entries("r1", only, 100) == (everyone[index:], None)
         assert reader.entries("r1", only, 0) == ([], entry[0])
+
+
+def range_report(archive: Archive, run: str, from_us: int, to_us: int | None) -> tuple[dict[str, Any], int]:
+    """Return the report of a range, and the first entry that was read for it."""
+    stored, summaries = archive.get(run), Summaries(archive, Reader(archive.database))
+    with patch.object(Progress, "_add", autospec=True, side_effect=Progress._add) as add:
+        found = summaries.report_range(stored, stored.head_us, budget(), from_us, to_us).summary()
+    return found, add.call_args_list[0].args[1][0].seq
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("seed", wide(range(6), in_ci=2))
+@pytest.mark.usefixtures("dense_states")
+@sqlite_only
+def test_range_starts_shortly_before_and_equals_that_read_from_the_start(archive: Archive, seed: int) -> None:
+    random, source = Random(seed), (RecordingWithVerdicts if seed % 2 else Recording)(archive)
+    for until_s in (*sorted(random.sample(range(6, 32), 5)), 34):
+        report(archive, play(source, until_s, SCRIPT).run)
+    report(archive, branch(source, "b1", 24).run)
+    totals = sql(archive, "SELECT totals FROM summary WHERE run = 'r1'")[0].totals
+    stored = [*decode_checkpoints(totals), *sql(archive, "SELECT at_us FROM report_state")]
+    edges = [one.at_us + offset for one in stored for offset in (0, 1)]
+    for run, end_us in (("r1", 34 * SECOND), ("b1", 29 * SECOND)):
+        starts = [random.randrange(end_us) for _ in range(4)] + random.sample(edges, 3) + [end_us - SECOND]
+        for from_us in (one for one in starts if one <= end_us - SECOND):
+            to_us = random.choice([None, random.randrange(from_us + SECOND, end_us + 1)])
+            found, first_seq = range_report(archive, run, from_us, to_us)
+            with patch("app.history.report_progress.start_before", return_value=None):
+                assert range_report(archive, run, from_us, to_us) == (found, 0), (run, from_us, to_us)
+            assert Reader(archive.database).seq_at(run, from_us) - first_seq < 3 * SPACING
+    assert total_bytes(archive.database)
+
+
+@pytest.mark.slow
+@sqlite_only
+def test_late_range_of_a_trimmed_run_still_knows_earlier_causes(archive: Archive, reader: Reader) -> None:
+    report(archive, play(Recording(archive), 40, SCRIPT).run)
+    whole = range_report(archive, "r1", 38 * SECOND, None)
+    execute(archive, update(Run).values(first_seq=reader.keyframe("r1", at_us=30 * SECOND).seq))
+    archive.cleanup.resume()
+    assert range_report(archive, "r1", 38 * SECOND, None) == whole
+    assert range_report(archive, "r1", 6 * SECOND, None)[0]["partial"]
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("dense_states")
+def test_report_states_follow_versions_branches_retention_and_deletion(archive: Archive) -> None:
+    def stored() -> list[Any]:
+        assert total_bytes(archive.database)
+        return sql(archive, "SELECT run, seq, version FROM report_state ORDER BY seq")
+
+    report(archive, (source := play(Recording(archive), 34, SCRIPT)).run)
+    before, whole = stored(), range_report(archive, "r1", 12 * SECOND, 14 * SECOND)
+    for table in (Summary, ReportState):
+        execute(archive, update(table).values(version=VERSION + 1))
+    assert range_report(archive, "r1", 12 * SECOND, 14 * SECOND) == (whole[0], 0)
+    report(archive, "r1")
+    assert stored() == before
+    branch(source, "b1", 30).recorder.end("stored")
+    archive.delete("r1")
+    assert stored() == [row for row in before if row.seq <= archive.get("b1").forked_at_seq]
+    assert range_report(archive, "b1", 12 * SECOND, 14 * SECOND)[0] == whole[0]
+    archive.rename("b1", "kept")
+    Archive(archive.database, 100).enforce_retention()
+    assert all(row.seq >= archive.get("b1").first_seq > 0 for row in stored())
+    archive.delete("b1")
+    assert sql(archive, "SELECT * FROM report_state") == []
 
 
 def test_checkpoints_are_few_and_dense_near_the_end(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -19,7 +19,7 @@ from app.world.report.model import VERSION
 from app.world.wire import entry_as_dict
 from tests.history.conftest import Recording
 from tests.support.lineage import record_branch, total_bytes
-from tests.support.summaries import DOCUMENTED_QUERIES, budget, report, sql
+from tests.support.summaries import budget, report, sql
 
 TOTALS = ("leaders", "leaders_killed", "outages", "downtime_us", "unanswered", "tasks_finished", "services")
 
@@ -183,7 +183,7 @@ def test_range_continues_across_requests_and_starts_after_removed_entries(archiv
     assert (rest["partial"], rest["from_us"] > 20 * SECOND, rest["downtime_us"]) == (True, True, 0)
 
 
-def test_documented_queries_find_slow_writes_and_tasks(archive):
+def test_views_keep_the_rows_of_killed_clients_and_deleted_tasks(archive):
     recording = Recording(archive)
     recording.advance(10 * SECOND)
     recording.add(recording.world.take(decode_command({"type": "submit-tasks", "name": "words", "count": 1})))
@@ -192,8 +192,7 @@ def test_documented_queries_find_slow_writes_and_tasks(archive):
     recording.add(recording.world.take(decode_command({"type": "delete-job", "name": "words"})))
     recording.advance(30 * SECOND)
     assert_views_equal_exports(archive, recording)
-    writes, [task] = (sql(archive, query) for query in DOCUMENTED_QUERIES[2:])
-    assert min(write.latency_us for write in writes) > SECOND
+    [task] = sql(archive, "SELECT pod, node FROM synod_placements WHERE owner = 'Job/words'")
     assert (task.pod.startswith("default/words-"), task.node[0]) == (True, "c")
 
 

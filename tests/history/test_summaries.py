@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import re
-
 import pytest
 from sqlalchemy import text
 
@@ -18,7 +16,7 @@ from app.vocabulary.ids import SECOND
 from app.world.registry import decode_command
 from tests.history.conftest import Recording
 from tests.support.lineage import RecordingWithVerdicts, record_branch
-from tests.support.summaries import DOCUMENTED_QUERIES, GUIDE, budget, report, sql
+from tests.support.summaries import budget, report, sql
 
 RUNS = {"r0": "", "r1": "LF", "r2": "LL", "r3": "LLL", "r4": "FF", "r5": "PL"}
 """Each letter kills the Leader or a Follower, or Partitions a follower."""
@@ -94,12 +92,9 @@ def test_searches_and_documented_queries(archive: Archive, reader: Reader) -> No
     )
     assert [note[:15] for note in doubtful.notes] == ["Runs that match", "Runs whose log "]
 
-    views = re.findall(r"^\| `(synod_\w+)` \| `(.+)` \|", GUIDE, re.MULTILINE)
-    twice, downtimes = (sql(archive, query) for query in DOCUMENTED_QUERIES[:2])
-    columns = [", ".join(sql(archive, f"SELECT * FROM {view}")[0]._fields) for view, _ in views]
-    assert (len(views), columns) == (6, [documented for _, documented in views])
-    assert [row.run for row in twice] == ["r2"]
-    assert {run: us for run, _, us in downtimes} == {
+    twice = "SELECT run FROM synod_events WHERE code = 'node-killed' AND role = 'leader' GROUP BY run HAVING COUNT(*) = 2"
+    assert sql(archive, twice) == [("r2",)]
+    assert dict(sql(archive, "SELECT run, SUM(length_us) FROM synod_outages GROUP BY run")) == {
         run: report(archive, run)["downtime_us"] for run in RUNS if "L" in RUNS[run]
     }
 

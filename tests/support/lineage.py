@@ -8,7 +8,7 @@ from sqlalchemy import func, select
 from app.checking.verdict import Verdict
 from app.history.archive import Archive
 from app.history.database import Database
-from app.history.lineage import LOG_ROWS, size_of
+from app.history.lineage import SHARED_ROWS, size_of
 from app.history.models import Chunk, Episode, Keyframe, Run, Snapshot
 from app.vocabulary.background import is_key_event
 from app.vocabulary.base import Entry
@@ -54,7 +54,7 @@ def total_bytes(database: Database) -> int:
     """Return the size of all rows, and check that the runs account for it."""
     with database.reading() as connection:
         sizes = [
-            select(func.sum(size_of(table))) for table in (Chunk, Keyframe, Snapshot, Episode, *LOG_ROWS)
+            select(func.sum(size_of(table))) for table in (Chunk, Keyframe, Snapshot, Episode, *SHARED_ROWS)
         ]
         total = sum(connection.execute(size).scalar() or 0 for size in sizes)
         assert total == (connection.execute(select(func.sum(Run.bytes))).scalar() or 0)

@@ -14,7 +14,10 @@ from app.history.reader import Reader
 from app.history.summaries import Summaries
 
 GUIDE = (ROOT / "docs/reference/storage.md").read_text("utf-8")
-DOCUMENTED_QUERIES = re.findall("SELECT .*;", GUIDE)
+DOCUMENTED_QUERIES = dict(re.findall(r"^-- (.+)\n([^;]+);", GUIDE, re.MULTILINE))
+"""By question. `RUN` stands for a run's ID."""
+DOCUMENTED_VIEWS = dict(re.findall(r"^\| `(synod_\w+)` \| `(.+)` \|", GUIDE, re.MULTILINE))
+"""The columns of each view, separated by commas."""
 
 
 def budget(limit_s: float = float("inf")) -> QueryBudget:
