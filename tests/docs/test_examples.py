@@ -17,6 +17,7 @@ import json
 import os
 import re
 import shlex
+import shutil
 import subprocess
 import sys
 from collections.abc import Iterator
@@ -36,6 +37,7 @@ from tests.docs.names import find_command, options_of
 from tests.docs.parts import ROOT
 from tests.patience import eventually
 from tests.support.protocol_tutorial import blocks, write_tutorial_files
+from tests.support.required import missing
 from tests.support.server import ServerProcess
 
 STEP_S = 10
@@ -87,9 +89,21 @@ class Shell:
         elif program == "kubectl":
             command = [str(Path(sys.executable).parent / program), *arguments]
             self.printed = subprocess.check_output(command, env=self.environment, encoding="utf-8")
+        elif program == "python":
+            self.printed = subprocess.check_output([sys.executable, *arguments], encoding="utf-8")
+        elif program == "sqlite3":
+            self.printed = self.sqlite3(arguments)
         else:
             assert program == "synod", f"cannot run {line!r}; mark its block `sh manual`"
             self.synod(arguments, status=int("exits with status 1" in line))
+
+    def sqlite3(self, arguments: list[str]) -> str:
+        """Query this server's database, where the page names the default one as `$DB`."""
+        if shutil.which("sqlite3") is None:
+            missing("needs sqlite3")
+        file = self.environment["SYNOD_DATABASE_URL"].removeprefix("sqlite:///")
+        arguments = [file if one == "$DB" else one for one in arguments]
+        return subprocess.check_output(["sqlite3", *arguments], encoding="utf-8")
 
     def synod(self, arguments: list[str], status: int) -> None:
         output = arguments[-1] if arguments[-2:-1] == [">"] else None
