@@ -60,10 +60,12 @@ def start_before(connection: Connection, run: str, at_us: int) -> Start | None:
     """Return the latest state or checkpoint that precedes a time, and whose later entries remain."""
     bounds = connection.execute(select(Run.first_seq, Run.start_seq).where(Run.run == run)).first()
     first_seq, start_seq = bounds or (0, 0)
+    found: list[Start] = []
     for part in reversed(segments(connection, run)):
-        if found := _starts(connection, part, first_seq, start_seq, at_us):
-            return max(found)
-    return None
+        # A branch's first checkpoint can lie long before its fork.
+        if all(one.seq < part.last_seq for one in found):
+            found += _starts(connection, part, first_seq, start_seq, at_us)
+    return max(found, default=None)
 
 
 def _starts(connection: Connection, part: Segment, first_seq: int, start_seq: int, at_us: int) -> list[Start]:
