@@ -184,7 +184,7 @@ def _runs(sql: Sqlite) -> str:
 
 
 def _actions(sql: Sqlite) -> str:
-    """List each part of `together` by itself. Reads by kubectl and the inputs of node programs are no actions.
+    """List each part of `together` by itself. Reads by kubectl and the inputs of node programs are not actions.
 
     Only `together` is unpacked, because PostgreSQL expects 100 items in each list, and would compile the query.
     """

@@ -193,7 +193,7 @@ class VariedHistory:
         return self.runs[run]
 
     def _read_logs(self) -> None:
-        """Compute each report anew from the log, and bring the stored summaries up to date."""
+        """Compute each report again from the log, and bring the stored summaries up to date."""
         for run in self.runs:
             known, progress = self._read_log(run), Progress(self._runs.reader, self._runs.stored(run))
             list(progress.read(budget()))

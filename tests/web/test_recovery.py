@@ -65,7 +65,7 @@ WELL_FORMED: dict[str, Plain] = {
 CHANGING = [f"POST {API}/runs/<run>/{route}" for route in ("demo", "futures", "pace")]
 """These are sent only during the rebuild, and must be refused."""
 KUBERNETES_PATHS = ("api/v1/pods", "api/v1/namespaces/default/pods/web", "api/v1/nodes", "apis", "version")
-VOLATILE = ("recording", "rebuilding", "pace_changes", "true_speed", "viewers")
+VOLATILE = ("bytes", "recording", "rebuilding", "pace_changes", "true_speed", "viewers")
 OF_A_NEW_RUN = ("run", "created_at", "digest", "head_seq", "now_us", "reached_us")
 
 
