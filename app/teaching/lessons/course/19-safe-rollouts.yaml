@@ -133,7 +133,7 @@ steps:
       zh: "每个新 Pod 开始监听后才收到流量，每个旧 Pod 则一直服务到流量停止。"
   - title: {en: "The time limit", zh: "时间上限"}
     watch: {en: "The last old pod finishes its sleep.", zh: "最后一个旧 Pod 结束休眠。"}
-    rest_s: 5
+    rest_s: 4
     say:
       en: "The marked pod is the last old one. Its sleep counts towards its **termination grace period**, which is 30 seconds by default. After that, the kubelet stops the container even if the hook is still running."
       zh: "标出的是最后一个旧 Pod。它的休眠时间计入**终止宽限期**，默认为 30 秒。宽限期过后，即使钩子仍在运行，kubelet 也会停止容器。"
