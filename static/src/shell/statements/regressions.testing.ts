@@ -674,6 +674,16 @@ export const REGRESSIONS: Record<string, Regression> = {
       [6, { type: 'together', commands: on('kill', '$follower(2)', 'c5', 'c6') }],
     ],
   },
+  'the rest of a zone is killed after its replica': {
+    ...paxos(3, 90196),
+    topics: ['status'],
+    reaches: 'episode-action-zone-failed',
+    steps: [
+      [12, { type: 'kill-node', node: 's1' }],
+      [6, { type: 'together', commands: on('kill', 'c1', 'c2') }],
+      [6],
+    ],
+  },
   'an election is won just after a heal': {
     ...raft(3, 90651),
     topics: ['nodes'],

@@ -110,7 +110,12 @@ const DERIVED_ACTIONS: Checks = {
     const inZone = [...log.kind('node')].filter(
       ([, node]) => node.zone === zone && ['storage', 'compute'].includes(node.role),
     );
-    return inZone.every(([name]) => kills.some(({ node }) => node === name));
+    const wasDown = (name: string): boolean => {
+      const latest = (tag: string) =>
+        log.events(tag).findLast(({ node, seq }) => node === name && seq < (kills[0]?.seq ?? 0))?.seq ?? -1;
+      return latest('node-killed') > latest('node-restarted');
+    };
+    return inZone.every(([name]) => kills.some(({ node }) => node === name) || wasDown(name));
   },
   'work-raised': ({ work_ms, rate }, log, shown) =>
     commandsFor('set-requests', log, shown).some((command, index, commands) => {

@@ -35,6 +35,8 @@ export const WORDING_RELATIONS: Relations = {
   ),
   // A Job of several tasks, or one that never had a pod, has no letter of its own.
   'a task is called by its letter': noSentence(({ text }, log) => {
+    // An edited message is quoted as it was sent.
+    if (text.includes(' was modified: ')) return false;
     const tasks = [...log.kind('task-number')].flatMap(([key, { job }]) =>
       job && log.kind('Pod').has(key) ? letterOf(log, key) : [],
     );
