@@ -69,7 +69,7 @@ Says that the timeline has left a slide's caption behind, and offers the one tha
     border-color: var(--line-strong);
   }
   p {
-    flex: 1 1 16em;
+    flex: 1 1 20em;
     font-size: var(--t-13);
     line-height: 1.25;
   }
