@@ -84,7 +84,7 @@ slide-subject-parts = { $name ->
    *[workloads] workloads
   }
 slide-heading = Heading
-slide-subject-messages = { $name } messages
+slide-subject-messages = “{ $name }” messages
 slide-subject-slot = log entry { $name }
 slide-subject-pod = pod { $name }
 slide-subject-service = Service { $name }

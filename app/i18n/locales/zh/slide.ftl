@@ -75,7 +75,7 @@ slide-subject-parts = { $name ->
    *[workloads] 工作负载
   }
 slide-heading = 小标题
-slide-subject-messages = { $name } 消息
+slide-subject-messages = “{ $name }”消息
 slide-subject-slot = 日志条目 { $name }
 slide-subject-pod = Pod { $name }
 slide-subject-service = Service { $name }
