@@ -255,6 +255,7 @@ def test_traffic_is_introduced_and_a_failed_zone_is_told_once():
         "The outcome",
     ]
     assert talk.title == "Zone c fails"
+    assert talk.steps[2].caption.endswith("which stops the work that was running there."), "More tasks follow"
     assert not any("was killed" in step.notes for step in talk.steps)
 
 

@@ -195,6 +195,8 @@ class FaultChange:
         if 0 < len(pods) <= NAMED_MAX:
             # The stage marks pods as stopped by their reported phase, which lags behind a start or an end.
             are_marked = set(pods) == picture.reported_running_on(self.state, stopped)
+            # Traffic sends a silent node further tasks, so a later step would count more than are named here.
+            are_marked &= not picture.has_traffic(self.state)
             return sentence("so-pods", text=text, pods=list(map(self._pod_name, pods)), are_marked=are_marked)
         roles = {picture.role_of(self.state, node) for node in self.nodes}
         if stopped and not pods and roles == {"compute"}:

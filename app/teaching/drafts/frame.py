@@ -35,7 +35,7 @@ def opening(state: ClusterState, is_about_consensus: bool) -> list[Slide]:
         if condition.leader:
             slide.text = joined([slide.text, sentence("leader", node=condition.leader)])
         slides.append(slide)
-    if state.get("background", {}).get("background", {}).get("on"):
+    if picture.has_traffic(state):
         slides.append(slide_of("traffic", picture.whole_cluster(state), count=len(compute)))
     elif not slides:
         slides.append(slide_of("compute", StepSubject(["compute"]), count=len(compute)))

@@ -114,6 +114,8 @@ def describe_episode(final: Episode, state: ClusterState) -> Slide | None:
         text = sentence("leaderless", has_quorum=kind == "no-leader")
     elif has_message(f"draft-during-{kind}"):
         text = sentence(f"during-{kind}", **(fields | {"reason": episode.reason}))
+    elif kind == "write-overwritten":
+        text = sentence("overwritten", text=text, others=episode.cost.overwritten_writes - 1)
     nodes = [] if kind in _OF_LEADERSHIP else [name for name in episode.affected if "/" not in name]
     nodes += [episode.details[name] for name in ("node", "replica", "leader") if episode.details.get(name)]
     heading = translate_code("episode", f"name-{kind}")

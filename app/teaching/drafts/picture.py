@@ -119,3 +119,7 @@ def subject_of_nodes(state: ClusterState, nodes: Collection[str]) -> StepSubject
     if roles == {"compute"}:
         return compute_subject(state)
     return whole_cluster(state) if roles & {"compute", "api"} else CONSENSUS
+
+
+def has_traffic(state: ClusterState) -> bool:
+    return bool(state.get("background", {}).get("background", {}).get("on"))

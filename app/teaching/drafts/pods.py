@@ -6,6 +6,7 @@ from functools import partial
 
 from app.formats.talk import StepSubject
 from app.teaching.drafts import picture
+from app.teaching.drafts.faults import NAMED_MAX
 from app.teaching.drafts.model import Slide, slide_of
 from app.teaching.drafts.reader import Reader
 from app.teaching.script.queries import kubernetes_object
@@ -108,10 +109,16 @@ def _is_routine(owner: str) -> bool:
 
 
 def _describe_unreachable(node: str, state: ClusterState) -> Slide | None:
-    taints = kubernetes_object(state, f"Node/{node}").get("spec", {}).get("taints", ())
-    if not any(taint["key"].endswith("/unreachable") for taint in taints):
+    nodes = [name for name in picture.nodes_of(state, "compute") if _is_marked_unreachable(state, name)]
+    if node not in nodes:
         return None
-    return slide_of("unreachable", picture.compute_subject(state), [node], node=node)
+    named = nodes if len(nodes) <= NAMED_MAX else [node]
+    return slide_of("unreachable", picture.compute_subject(state), named, nodes=named, count=len(named))
+
+
+def _is_marked_unreachable(state: ClusterState, node: str) -> bool:
+    taints = kubernetes_object(state, f"Node/{node}").get("spec", {}).get("taints", ())
+    return any(taint["key"].endswith("/unreachable") for taint in taints)
 
 
 def _describe_pod(code: str, pod: str, node: str, left: str, state: ClusterState) -> Slide | None:

@@ -343,7 +343,10 @@ draft-heading-rejected = A request is rejected
 draft-rejected = The API server rejects a request: { $why }
 draft-note-rejected = A rejected request changes nothing
 draft-heading-unreachable = Kubernetes notices
-draft-unreachable = Kubernetes has not heard from { $node } for too long, and marks it as unreachable
+draft-unreachable = Kubernetes has not heard from { $nodes } for too long, and marks { $count ->
+    [one] it
+   *[other] them
+  } as unreachable
 draft-note-unreachable = Each node renews a lease to show that it is alive. When that expires, Kubernetes waits a little longer before it evicts any pods, in case the node returns
 draft-heading-replaced = A replacement starts
 draft-replaced = Kubernetes has given up the pod on { $left }, and starts pod { $letter } on { $node } in its place
@@ -355,7 +358,7 @@ draft-heading-job-started = Tasks run
 draft-job-started = We have submitted a batch of tasks, and work is under way on { $nodes }
 draft-note-job-started = The scheduler places each task on a node with room for it. Any others wait in the queue
 draft-heading-task-restarted = { $count ->
-    [one] The task starts
+    [one] A task starts
    *[other] { $count } tasks start
   } over
 draft-task-restarted = Kubernetes schedules { $count ->
@@ -379,6 +382,11 @@ draft-leaderless = { $has_quorum ->
     [yes] No leader can commit
    *[no] Too few working replicas can reach each other
   }, so writes must wait
+draft-overwritten = { $text }{ $others ->
+    [0] { "" }
+    [one] , and so was one more
+   *[other] , and so were { $others } more
+  }
 draft-during-task-unschedulable = Work waits in the queue, because { $reason ->
     [too-large] a task asks for more than any node has
    *[other] no node can take it at the moment

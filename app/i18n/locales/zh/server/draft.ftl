@@ -292,7 +292,10 @@ draft-heading-rejected = 请求被拒绝
 draft-rejected = API 服务器拒绝了请求：{ $why }
 draft-note-rejected = 被拒绝的请求不会改变任何东西
 draft-heading-unreachable = Kubernetes 发现异常
-draft-unreachable = Kubernetes 太久没有收到 { $node } 的心跳，把它标记为不可达
+draft-unreachable = Kubernetes 太久没有收到 { $nodes } 的心跳，把{ $count ->
+    [1] 它
+   *[other] 它们
+  }标记为不可达
 draft-note-unreachable = 每个节点靠续租表明自己还活着。租约过期后，Kubernetes 还会再等一会儿才驱逐 Pod，以防节点很快恢复
 draft-heading-replaced = 替补 Pod 启动
 draft-replaced = Kubernetes 放弃了 { $left } 上的 Pod，并在 { $node } 上启动 Pod { $letter } 来接替
@@ -325,6 +328,10 @@ draft-leaderless = { $has_quorum ->
     [yes] 没有能提交的领导者
    *[no] 彼此连通的可用副本太少
   }，写入只能等待
+draft-overwritten = { $text }{ $others ->
+    [0] { "" }
+   *[other] ，另有 { $others } 次写入也被覆盖
+  }
 draft-during-task-unschedulable = 有任务在队列里等待，因为{ $reason ->
     [too-large] 它请求的资源超过了任何节点的容量
    *[other] 目前没有节点能接收它

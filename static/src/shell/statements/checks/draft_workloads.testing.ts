@@ -76,7 +76,9 @@ export const DRAFT_WORKLOAD_CHECKS: Checks = {
     ['client-answered', 'object-applied']
       .flatMap((tag) => inStep(log, shown, tag))
       .some((event) => event.why && event.status !== 'unknown' && [event.why, event.message].includes(why)),
-  'draft-unreachable': happened('node-unreachable'),
+  'draft-unreachable': ({ nodes }, log, shown) =>
+    inStep(log, shown, 'node-unreachable').some(({ node }) => nodes.includes(node)) &&
+    nodes.every((name: string) => log.events('node-unreachable').some(({ node }) => node === name)),
   'draft-job-complete': happened('job-finished', { condition: 'Complete' }),
   'draft-job-started': ({ nodes }, log) =>
     nodes.every((node: string) => podsOn(log, node).some((pod) => ownerOf(log, pod).kind === 'Job')),

@@ -109,6 +109,8 @@ export const DRAFT_CHECKS: Checks = {
   'draft-operation-read': ended('ok', (event, { result }) => result !== null && valueRead(event) === result),
   'draft-operation-absent': ended('ok', (event) => valueRead(event) === null),
 
+  'draft-overwritten': ({ others }, _log, shown) =>
+    episodesOf(shown, 'write-overwritten').some(({ cost }) => cost.overwritten_writes === others + 1),
   'draft-leaderless': ({ has_quorum }, log) => log.leader === '' && has_quorum === log.hasQuorum,
   'draft-end': (_, log, { data }) => data.final.lastCommandUs <= log.nowUs,
   'draft-remaining': (_, _log, shown) => ongoingEpisodes(shown).length + shown.data.page.faults.length > 0,
