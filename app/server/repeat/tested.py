@@ -10,6 +10,7 @@ import msgspec
 from app.experiments.repeat.plan import Plain
 from app.experiments.repeat.remedy_list import TestedChange, describe_row, rank, title_of
 from app.history.ownership import creator
+from app.i18n import translate_code
 from app.runs.info import field_of, is_talk, parent_of
 from app.server.common.offload import call_in_thread
 from app.server.control import RunControl
@@ -55,5 +56,6 @@ def _describe(run: str, tested: TestedChange) -> Plain:
         "episode": tested.episode,
         "change": msgspec.to_builtins(tested.change, str_keys=True),
         "title": tested.row["title"],
+        "problem": translate_code("episode", f"name-{tested.subject.episode.kind}") if tested.subject else "",
         "label": tested.row["label"],
     }

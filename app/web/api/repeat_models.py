@@ -102,7 +102,7 @@ class SuggestedChange(BaseModel):
 class TestedChange(BaseModel):
     """A change that has a verdict. Repeating `run` with it, `until_us`, `episode` and `settle` reuses its seeds.
 
-    label: the verdict in a few words.
+    problem: the name of the episode that it is judged on, or "". label: the verdict in a few words.
     """
 
     run: str
@@ -110,6 +110,7 @@ class TestedChange(BaseModel):
     episode: int | None
     change: RunChange
     title: str
+    problem: str
     label: str
 
 

@@ -2514,12 +2514,13 @@ export interface TalkStep {
 /**
  * A change that has a verdict. Repeating `run` with it, `until_us`, `episode` and `settle` reuses its seeds.
  *
- * label: the verdict in a few words.
+ * problem: the name of the episode that it is judged on, or "". label: the verdict in a few words.
  */
 export interface TestedChange {
   change: RunChange;
   episode: number | null;
   label: string;
+  problem: string;
   run: string;
   title: string;
   until_us: number;

@@ -18,7 +18,14 @@ it.each([
 ])(
   'opens a draft with the name of its run, and ends it with a change that is %s',
   async (verdict, heading) => {
-    const remedy = { run: 'r', until_us: 9, episode: 2, change: { remove: [1] } };
+    const remedy = {
+      run: 'r',
+      title: 'Retry',
+      problem: 'No leader',
+      until_us: 9,
+      episode: 2,
+      change: { remove: [1] },
+    };
     const result = {
       state: 'done',
       verdict,

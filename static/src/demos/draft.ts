@@ -1,12 +1,12 @@
 /** New talks and steps for the editor. */
-import type { StepComparison, Talk, TalkDraft, TalkStep } from '../contract/rest.gen';
+import type { StepComparison, Talk, TalkDraft, TalkStep, TestedChange } from '../contract/rest.gen';
 import { ui } from '../i18n';
 import type { AppState } from '../page/app.svelte';
 import { compareText } from '../page/repeat';
 import { getJson, runPath } from '../wire/rest';
 import { retryWithBackoff } from '../wire/retry';
 import { asTested, compareChange } from './comparison';
-import { spanOf, textOf } from './talk';
+import { spanOf } from './talk';
 
 /** The editor's limits. A caption of this length still fits below the stage. */
 export const LIMITS = {
@@ -28,11 +28,13 @@ export const newStep = (at_us: number, caption = ''): TalkStep => ({
   notes: '',
 });
 
+export const remedyCaption = ({ title, problem }: TestedChange): string =>
+  compareText(problem ? 'remedy-problem' : 'remedy-caption', { change: title, problem });
+
 /** Return the step that ends a talk with a tested change. */
-function remedyStep(talk: Talk, comparison: StepComparison): TalkStep {
-  const caption = compareText('remedy-caption', { change: textOf(comparison.names[1]!) });
+function remedyStep(talk: Talk, remedy: TestedChange, comparison: StepComparison): TalkStep {
   return {
-    ...newStep(spanOf(talk).lastUs, caption.slice(0, LIMITS.caption)),
+    ...newStep(spanOf(talk).lastUs, remedyCaption(remedy).slice(0, LIMITS.caption)),
     play_us: 0,
     heading: compareText(comparison.verdict === 'better' ? 'remedy-heading' : 'remedy-question'),
     notes: comparison.sentence,
@@ -52,5 +54,5 @@ export async function draftTalk(app: AppState, run: string): Promise<Talk> {
   const comparison =
     remedy &&
     (await compareChange(remedy.run, asTested(remedy)).catch((error: unknown) => app.toasts.failed(error)));
-  return { ...talk, title, steps: comparison ? [...steps, remedyStep(talk, comparison)] : steps };
+  return { ...talk, title, steps: comparison ? [...steps, remedyStep(talk, remedy, comparison)] : steps };
 }

@@ -55,6 +55,7 @@ compare-add-about = For another change, use What if on a run first. Its result t
 compare-remedy-heading = The remedy
 compare-remedy-question = Would a change help?
 compare-remedy-caption = We repeat the same events with a change: { $change }.
+compare-remedy-problem = The problem: { $problem }. We repeat the same events with a change: { $change }.
 compare-sides = { $one } versus { $other }
 compare-recent = Recent { $number }: { $caption }
 compare-list-title = What would have helped?

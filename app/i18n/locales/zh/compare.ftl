@@ -54,6 +54,7 @@ compare-add-about = 如需其他改动，请先对某次运行使用“假如”
 compare-remedy-heading = 改进办法
 compare-remedy-question = 换个设计有用吗？
 compare-remedy-caption = 我们改动设计后重演同样的事件：{ $change }。
+compare-remedy-problem = 问题：{ $problem }。我们改动设计后重演同样的事件：{ $change }。
 compare-sides = { $one } 与 { $other } 的对比
 compare-recent = 最近的对比 { $number }：{ $caption }
 compare-list-title = 怎样做会更好？

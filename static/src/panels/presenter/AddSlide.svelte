@@ -1,12 +1,12 @@
 <!--
 @component
-Adds a slide after the selected one: its moment again, text, or a What if comparison, which is a suggested change or one that the user has just seen.
+Adds a slide after the selected one: its moment again, text, or a What if comparison, which is a tested or suggested change or one that the user has just seen.
 -->
 <script lang="ts">
   import { onMount, tick } from 'svelte';
   import type { RepeatOptions, RunChange, StepComparison, TalkStep } from '../../contract/rest.gen';
-  import { compareChange, recentComparisons, withSides } from '../../demos/comparison';
-  import { LIMITS, newStep } from '../../demos/draft';
+  import { asTested, compareChange, recentComparisons, withSides } from '../../demos/comparison';
+  import { LIMITS, newStep, remedyCaption } from '../../demos/draft';
   import type { DraftTalk } from '../../demos/draft_talk.svelte';
   import { slideText } from '../../demos/slide';
   import { textOf } from '../../demos/talk';
@@ -23,6 +23,7 @@ Adds a slide after the selected one: its moment again, text, or a What if compar
   let button = $state<HTMLElement>();
   let menu = $state<'kinds' | 'comparisons'>();
   let suggestions = $state.raw<RepeatOptions['suggestions']>([]);
+  let tested = $state.raw<RepeatOptions['tested']>([]);
   let progress = $state('');
   let isMounted = true;
   onMount(() => () => (isMounted = false));
@@ -32,7 +33,9 @@ Adds a slide after the selected one: its moment again, text, or a What if compar
   async function offerComparisons(): Promise<void> {
     progress = slideText('finding-changes');
     const options = await fetchRepeatOptions(draft.run).catch(showError);
-    [progress, suggestions] = ['', options?.suggestions ?? []];
+    [progress, tested] = ['', options?.tested ?? []];
+    const known = new Set(tested.map(({ change }) => JSON.stringify(change)));
+    suggestions = options?.suggestions.filter(({ change }) => !known.has(JSON.stringify(change))) ?? [];
     if (comparisons.length > 0) menu = 'comparisons';
     else if (options) app.toasts.info(slideText('no-comparison'));
   }
@@ -47,10 +50,10 @@ Adds a slide after the selected one: its moment again, text, or a What if compar
     add({ caption: caption.slice(0, LIMITS.caption), play_us: 0, comparison });
   }
 
-  async function compare(change: RunChange, caption: string): Promise<void> {
+  async function compare(run: string, change: RunChange, caption: string): Promise<void> {
     progress = compareText('repeating');
     const comparison = await compareChange(
-      draft.run,
+      run,
       change,
       ({ done, seeds }) => (progress = compareText('progress', { done, total: seeds })),
       () => isMounted,
@@ -60,17 +63,23 @@ Adds a slide after the selected one: its moment again, text, or a What if compar
   }
 
   const comparisons = $derived([
+    ...tested.map((one) => ({
+      label: `${one.title} · ${one.label}`,
+      run: () => void compare(one.run, asTested(one), remedyCaption(one)),
+    })),
     ...suggestions.map(({ text, change }) => {
       const label = compareText('question', { text });
-      return { label, run: () => void compare(change, label) };
+      return { label, run: () => void compare(draft.run, change, label) };
     }),
-    ...recentComparisons().map((one, index) => {
-      const caption = compareText('sides', { one: textOf(one.names[0]!), other: textOf(one.names[1]!) });
-      return {
-        label: compareText('recent', { caption, number: index + 1 }),
-        run: async () => addComparison(await withSides(one), caption),
-      };
-    }),
+    ...recentComparisons()
+      .filter(({ source }) => source !== tested[0]?.run)
+      .map((one, index) => {
+        const caption = compareText('sides', { one: textOf(one.names[0]!), other: textOf(one.names[1]!) });
+        return {
+          label: compareText('recent', { caption, number: index + 1 }),
+          run: async () => addComparison(await withSides(one), caption),
+        };
+      }),
   ]);
   const kinds = $derived([
     { label: slideText('new-moment', { at: seconds(draft.step.at_us, 1) }), run: () => add({}) },
