@@ -90,6 +90,10 @@ def test_run_becomes_a_talk_with_notes_a_detour_and_a_viewer(
     with page.expect_popup() as popup:
         click(page, "ui-demo-notes")
     expect(popup.value.get_by_text("Ask who wins.")).to_be_visible()
+    current, upcoming = popup.value.locator(".thumbnail").first, popup.value.locator(".thumbnail").last
+    expect(current.locator("[data-state=down]")).to_have_count(1)
+    expect(upcoming.locator("[data-state=candidate]").first).to_be_attached()
+    expect(current.locator("[data-state=candidate]")).to_have_count(0)
     run = shown_run(page)
     viewer.goto(f"{server.url}/r/{run}")
     viewer.get_by_role("button", name=text("ui-moved-there")).click()

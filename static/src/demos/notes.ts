@@ -1,4 +1,7 @@
 /** The channel between the speaker's tab and its notes window. It stays inside the browser, and survives a reload of either. */
+import type { TalkStep } from '../contract/rest.gen';
+import type { View, WireEntry } from '../history/types';
+import type { History } from '../model/evictions';
 import type { SlideAction } from '../page/slide_keys';
 import { hasEnclosedRun } from '../wire/offline';
 import { pageUrl } from '../wire/root';
@@ -6,6 +9,12 @@ import { newId } from '../wire/session';
 import { sessionStore } from '../wire/storage';
 
 const CHANNEL_KEY = 'synod-notes';
+
+/** What a slide's picture needs of its moment: the state, and the entries just before it. */
+export interface PostedMoment extends Pick<History, 'nowUs' | 'cursorSeq' | 'landmarks'> {
+  view: View;
+  recent: readonly WireEntry[];
+}
 
 /** What the notes window shows. `step` is one-based. `notice` says why the stage or the notes differ from the step's. */
 export interface NotesView {
@@ -16,6 +25,10 @@ export interface NotesView {
   notes: string;
   next: string;
   notice: string;
+  /** The current slide and the next, if there is one. */
+  slides: readonly TalkStep[];
+  /** Their moments by time, once they have been loaded. */
+  moments: Readonly<Record<number, PostedMoment>>;
 }
 
 /** The window asks for the view, or passes on a key. */
@@ -35,5 +48,5 @@ export function openNotesWindow(): string | null {
   sessionStore.set(CHANNEL_KEY, id);
   const search = `?speaker=${id}&lang=${document.documentElement.lang}`;
   const url = hasEnclosedRun() ? search : pageUrl('/', search);
-  return open(url, id, 'popup,width=760,height=560') && id;
+  return open(url, id, 'popup,width=860,height=680') && id;
 }

@@ -11,12 +11,22 @@ import DemoBand from '../lessons/DemoBand.svelte';
 import LiveCaption from './LiveCaption.svelte';
 import Narration from '../panels/presenter/Narration.svelte';
 import NotesSync from '../lessons/NotesSync.svelte';
-import NotesWindow from './NotesWindow.svelte';
+import NotesWindow from '../panels/presenter/NotesWindow.svelte';
 import { deck } from './deck.svelte';
 import { modelOf } from './talk';
 
 const talk = { title: 'Failover', source: '', speed: 1, steps: [newStep(1e6, 'One'), newStep(3e6, 'Two')] };
-const view = { title: 'Failover', step: 1, steps: 2, caption: 'One', notes: '', next: 'Two', notice: '' };
+const view = {
+  title: 'Failover',
+  step: 1,
+  steps: 2,
+  caption: 'One',
+  notes: '',
+  next: 'Two',
+  notice: '',
+  slides: talk.steps,
+  moments: {},
+};
 
 function stubChannel() {
   const channel = { postMessage: vi.fn(), close: vi.fn(), onmessage: vi.fn() };
@@ -138,7 +148,13 @@ describe('speaker notes', () => {
       1,
       'step',
       stored,
-      { step: 2, caption: 'Two', notes: 'On Two', next: 'This is the end of the talk.' },
+      {
+        step: 2,
+        caption: 'Two',
+        notes: 'On Two',
+        next: 'This is the end of the talk.',
+        slides: talk.steps.slice(1),
+      },
     ],
     ['a detour', 0, 'branch', stored, { notes: 'On One', notice: ui('demo-notes-away') }],
     [
@@ -173,7 +189,8 @@ describe('speaker notes', () => {
     });
     root.lang = 'en';
     const channel = stubChannel();
-    await (await openPage()).show(NotesWindow);
+    const { app, show } = await openPage();
+    await show(NotesWindow, { app });
     channel.onmessage({ data });
     await settle();
     return channel;
@@ -181,10 +198,10 @@ describe('speaker notes', () => {
 
   it.each([
     [null, 'Speaker notes Play a talk in the main window to see its notes here.'],
-    [view, 'Failover Step 1 of 2 One This step has no notes. Coming next Two [Back] [Next]'],
+    [view, 'Failover Step 1 of 2 One Coming next Two This step has no notes. [Back] [Next]'],
     [
       { ...view, notes: 'Ask', notice: 'Away' },
-      'Failover Step 1 of 2 One Away Ask Coming next Two [Back] [Next]',
+      'Failover Step 1 of 2 One Coming next Two Away Ask [Back] [Next]',
     ],
   ])('show %j', async (data, text) => {
     await showWindow(data);

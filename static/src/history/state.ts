@@ -68,7 +68,7 @@ export class ClusterState {
     return copy;
   }
 
-  /** Return the state in keyframe format, for tests that compare the fold with `world.view()`. */
+  /** Return the state in keyframe format, as `world.view()` does. */
   view(): View {
     const view: View = {};
     for (const [kind, entities] of this.#kinds) if (entities.size > 0) view[kind] = Object.fromEntries(entities);

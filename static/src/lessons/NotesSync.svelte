@@ -3,13 +3,15 @@
 Keeps the speaker's notes window current, and takes its clicks. Notes are loaded only once that window has been opened.
 -->
 <script lang="ts">
-  import { onMount } from 'svelte';
+  import { onMount, untrack } from 'svelte';
   import type { Talk } from '../contract/rest.gen';
   import { openChannel, type NotesRequest, type NotesView } from '../demos/notes';
   import { playlist } from '../demos/playlist.svelte';
+  import { hasMoment } from '../demos/slide';
   import { fetchTalk, textOf } from '../demos/talk';
   import { formatMessage, ui } from '../i18n';
   import { useApp } from '../page/app.svelte';
+  import { loadPosted } from '../panels/presenter/moments';
   import { can } from '../wire/backend';
   import { errorText } from '../wire/request_error';
   import { retryWithBackoff } from '../wire/retry';
@@ -21,7 +23,7 @@ Keeps the speaker's notes window current, and takes its clicks. Notes are loaded
   let withNotes = $state.raw<Talk | null>(null);
   let problem = $state('');
 
-  const moments = (talk: Talk | null | undefined) => talk?.steps.map(({ at_us }) => at_us).join();
+  const times = (talk: Talk | null | undefined) => talk?.steps.map(({ at_us }) => at_us).join();
 
   $effect(() => {
     const { lesson } = course;
@@ -31,10 +33,24 @@ Keeps the speaker's notes window current, and takes its clicks. Notes are loaded
     retryWithBackoff(() => fetchTalk(lesson.run, true), isWanted).then(
       (stored) => {
         if (!stored || !isWanted()) return;
-        if (moments(stored.talk) === moments(lesson.talk)) withNotes = stored.talk;
+        if (times(stored.talk) === times(lesson.talk)) withNotes = stored.talk;
         else problem = formatMessage('refused', 'talk-changed');
       },
       (error: unknown) => isWanted() && (problem = errorText(error)),
+    );
+  });
+
+  const slides = $derived(course.talk?.steps.slice(course.at, course.at + 2) ?? []);
+  let loaded = $state.raw<{ run?: string; moments: NotesView['moments'] }>({ moments: {} });
+
+  // A detour has other events, so it keeps the pictures that were loaded before it. Without a picture, the text remains.
+  $effect(() => {
+    const [run, wanted] = [course.lesson?.run, slides];
+    if (!app.loaded || !app.onLessonRecording || app.isNeutral) return;
+    const load = async (us: number) => [us, await loadPosted(app.timeline, us)] as const;
+    untrack(() => Promise.all(wanted.filter(hasMoment).map(({ at_us }) => load(at_us)))).then(
+      (moments) => slides === wanted && (loaded = { run, moments: Object.fromEntries(moments) }),
+      () => undefined,
     );
   });
 
@@ -53,6 +69,8 @@ Keeps the speaker's notes window current, and takes its clicks. Notes are loaded
       notes: textOf((withNotes ?? talk).steps[at]?.notes ?? ''),
       next: textOf(next ?? formatMessage('site', 'demo-complete')),
       notice: speaker.isBlank ? ui('talk-blank') : problem || (isAway ? ui('demo-notes-away') : ''),
+      slides,
+      moments: loaded.run === lesson?.run ? loaded.moments : {},
     };
   });
 

@@ -21,7 +21,7 @@ Chooses the page for the URL and the backend. The site changes between them with
     beside: () => import('../what_if/SideBySide.svelte'),
     'what-if': () => import('../what_if/Remedies.svelte'),
     class: () => import('../classroom/Start.svelte'),
-    notes: () => import('../demos/NotesWindow.svelte'),
+    notes: () => import('../panels/presenter/NotesWindow.svelte'),
     slides: () => import('./Slides.svelte'),
     contents: () => import('./Site.svelte'),
   };

@@ -1,17 +1,32 @@
 <!--
 @component
-The speaker's second window: the caption, its notes, the next step and a clock. The clicker also works here.
+The speaker's second window: the current and the next slide, the notes and a clock. The clicker also works here.
 -->
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { ui } from '../i18n';
-  import { preferences } from '../page/address';
-  import { blurClickedButton, keys } from '../page/keys.svelte';
-  import { slideKeys } from '../page/slide_keys';
-  import { sessionStore } from '../wire/storage';
-  import { openChannel, windowChannel, type NotesRequest, type NotesView } from './notes';
+  import { innerHeight, innerWidth } from 'svelte/reactivity/window';
+  import { ui, useProtocolTerms } from '../../i18n';
+  import type { History } from '../../model/evictions';
+  import { termsOf } from '../../model/neutral';
+  import { type AppState, provideApp } from '../../page/app.svelte';
+  import { preferences } from '../../page/address';
+  import { blurClickedButton, keys } from '../../page/keys.svelte';
+  import { slideKeys } from '../../page/slide_keys';
+  import { sessionStore } from '../../wire/storage';
+  import { openChannel, windowChannel, type NotesRequest, type NotesView } from '../../demos/notes';
+  import { historyOf } from './moments';
+  import Thumbnail from './Thumbnail.svelte';
 
   const START_KEY = 'synod-talk-start';
+  /** The window has this size for each unit of a thumbnail's zoom, so that two fit above the notes. */
+  const ROOM = { width: 420, height: 280 };
+
+  let { app }: { app: AppState } = $props();
+  // svelte-ignore state_referenced_locally
+  provideApp(app);
+  const zoom = $derived(
+    Math.min((innerWidth.current ?? 0) / ROOM.width, (innerHeight.current ?? 0) / ROOM.height),
+  );
 
   const channel = openChannel(windowChannel()!);
   const send = (request: NotesRequest): void => channel.postMessage(request);
@@ -20,6 +35,16 @@ The speaker's second window: the caption, its notes, the next step and a clock. 
   let startMs = $state(Number(sessionStore.get(START_KEY)) || Date.now());
   const elapsedS = $derived(Math.max(0, Math.floor((nowMs - startMs) / 1000)));
   const clock = new Intl.DateTimeFormat(document.documentElement.lang, { timeStyle: 'short' });
+
+  function load(us: number): Promise<History | undefined> {
+    const moment = view?.moments[us];
+    return Promise.resolve(moment && historyOf(moment));
+  }
+
+  $effect.pre(() => {
+    const [moment] = Object.values(view?.moments ?? {});
+    if (moment) useProtocolTerms(termsOf(historyOf(moment).state));
+  });
 
   $effect(() => sessionStore.set(START_KEY, String(startMs)));
 
@@ -42,6 +67,15 @@ The speaker's second window: the caption, its notes, the next step and a clock. 
 
 <svelte:window onkeydown={(event) => keys.handle(event)} onclick={blurClickedButton} />
 
+{#snippet slide(index: number, name: string, words: string)}
+  {@const step = view?.slides[index]}
+  <section>
+    <h2>{name}</h2>
+    {#if step}<div class="picture zoomed" style:--zoom={zoom}><Thumbnail {step} {load} /></div>{/if}
+    <p dir="auto">{words}</p>
+  </section>
+{/snippet}
+
 <main>
   <header>
     <h1>{view?.title ?? ui('demo-notes')}</h1>
@@ -54,17 +88,13 @@ The speaker's second window: the caption, its notes, the next step and a clock. 
   {#if view === null}
     <p class="notes empty">{ui('demo-notes-waiting')}</p>
   {:else}
-    <section>
-      <h2>{ui('lesson-step', { step: view.step, steps: view.steps })}</h2>
-      <p dir="auto">{view.caption}</p>
-      {#if view.notice}<p class="notice" role="status">{view.notice}</p>{/if}
-    </section>
+    <div class="slides">
+      {@render slide(0, ui('lesson-step', { step: view.step, steps: view.steps }), view.caption)}
+      {@render slide(1, ui('demo-next-step'), view.next)}
+    </div>
+    {#if view.notice}<p class="notice" role="status">{view.notice}</p>{/if}
     <p class="notes" class:empty={!view.notes} dir="auto">{view.notes || ui('demo-no-notes')}</p>
     <footer>
-      <section>
-        <h2>{ui('demo-next-step')}</h2>
-        <p dir="auto">{view.next}</p>
-      </section>
       <button class="button" onclick={() => send('back')}>{ui('lesson-back')}</button>
       <button class="button" onclick={() => send('next')}>{ui('lesson-next')}</button>
     </footer>
@@ -90,8 +120,26 @@ The speaker's second window: the caption, its notes, the next step and a clock. 
     align-items: center;
     gap: var(--s-3);
   }
-  h1,
-  footer section {
+  footer {
+    justify-content: end;
+  }
+  .slides {
+    display: grid;
+    grid-template-columns: repeat(2, minmax(0, 1fr));
+    gap: var(--s-4);
+  }
+  .picture {
+    width: fit-content;
+    margin-block: var(--s-1);
+    border: 1px solid var(--line-strong);
+    border-radius: var(--r-2);
+  }
+  section p {
+    max-height: 4.2em;
+    white-space: pre-line;
+    overflow-y: auto;
+  }
+  h1 {
     flex: 1 1 12em;
     font-size: inherit;
   }

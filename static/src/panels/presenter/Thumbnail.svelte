@@ -17,7 +17,8 @@ A small picture of a slide, drawn by the slide's own components. It loads and dr
   import { loadMoment } from './moments';
   import TextSlide from './TextSlide.svelte';
 
-  let { step }: { step: TalkStep } = $props();
+  /** `load` finds a moment for a window that has no run of its own. */
+  let { step, load }: { step: TalkStep; load?: (us: number) => Promise<History | undefined> } = $props();
   const app = useApp();
   let isVisible = $state(false);
   let history = $state.raw<History>();
@@ -44,7 +45,7 @@ A small picture of a slide, drawn by the slide's own components. It loads and dr
     [history, hasFailed] = [undefined, false];
     if (drawnUs === undefined) return;
     let isWanted = true;
-    loadMoment(app.timeline, drawnUs, () => isWanted).then(
+    (load?.(drawnUs) ?? loadMoment(app.timeline, drawnUs, () => isWanted)).then(
       (loaded) => isWanted && (history = loaded),
       () => isWanted && (hasFailed = true),
     );

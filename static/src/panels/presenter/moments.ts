@@ -1,4 +1,6 @@
 /** The stage at any moment of the page's run, for thumbnails. A second cursor finds it, so the page's own stays where it is. */
+import type { PostedMoment } from '../../demos/notes';
+import { ClusterState } from '../../history/state';
 import { Timeline } from '../../history/timeline';
 import type { History } from '../../model/evictions';
 import { RECENT_US } from '../cluster/ring_content';
@@ -54,3 +56,16 @@ export function loadMoment(
   if (!moments.has(page)) moments.set(page, new Moments(page));
   return moments.get(page)!.at(us, isWanted);
 }
+
+/** Load a moment as plain data, which can be posted to another window. */
+export async function loadPosted(page: Timeline, us: number): Promise<PostedMoment> {
+  const { state, nowUs, cursorSeq, landmarks, between } = (await loadMoment(page, us, () => true))!;
+  const view = (state as ClusterState).view();
+  return { view, nowUs, cursorSeq, landmarks, recent: [...between(nowUs - RECENT_US, nowUs)] };
+}
+
+export const historyOf = ({ view, recent, ...rest }: PostedMoment): History => ({
+  ...rest,
+  state: ClusterState.of(view),
+  between: (fromUs, toUs) => recent.filter(([, atUs]) => fromUs < atUs && atUs <= toUs),
+});
