@@ -130,7 +130,7 @@ class TalkStep(Struct, frozen=True, forbid_unknown_fields=True):
 
 
 class Talk(Struct, frozen=True, forbid_unknown_fields=True):
-    """Steps in the order of their slides, whatever their times. source: a publication to cite. speed: the lowest playback speed.
+    """Steps in the order of their slides. source: a publication to cite. speed: the lowest playback speed.
 
     outdated: its run may have replayed differently, and its steps could not be checked.
     """
