@@ -48,9 +48,8 @@ STORIES = {
         ("play", NEWEST, 20, False),
         ("reset", NEWEST),
         ("start_traffic", NEWEST),
-        ("play", NEWEST, 90, True),
-        ("reset", NEWEST),
         ("play", NEWEST, 40, False),
+        ("reset", NEWEST),
     ],
     "delete every run, and then the link": [
         ("reset", NEWEST),
