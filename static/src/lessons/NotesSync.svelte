@@ -5,13 +5,13 @@ Keeps the speaker's notes window current, and takes its clicks. Notes are loaded
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
   import type { Talk } from '../contract/rest.gen';
+  import { loadPosted } from '../demos/moments';
   import { openChannel, type NotesRequest, type NotesView } from '../demos/notes';
   import { playlist } from '../demos/playlist.svelte';
   import { hasMoment } from '../demos/slide';
   import { fetchTalk, textOf } from '../demos/talk';
   import { formatMessage, ui } from '../i18n';
   import { useApp } from '../page/app.svelte';
-  import { loadPosted } from '../panels/presenter/moments';
   import { can } from '../wire/backend';
   import { errorText } from '../wire/request_error';
   import { retryWithBackoff } from '../wire/retry';

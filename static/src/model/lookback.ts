@@ -4,6 +4,8 @@
  */
 import type { Timeline } from '../history/timeline';
 
+/** How far the stage looks back. A response or an intruder's message stays in view for this long. */
+export const RECENT_US = 15_000_000;
 const RANGE_SIZE = 5_000;
 
 export class Lookback {

@@ -6,6 +6,7 @@ The consensus layer: the storage nodes with their roles, terms and election time
   import type { Snippet } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
   import { formatMessage, ui } from '../../i18n';
+  import { RECENT_US } from '../../model/lookback';
   import { stable } from '../../model/stable.svelte';
   import { isUp, nodesOf, protocolOf } from '../../model/state';
   import { useApp } from '../../page/app.svelte';
@@ -25,7 +26,7 @@ The consensus layer: the storage nodes with their roles, terms and election time
   import RequesterBox from './RequesterBox.svelte';
   import { boxLines, feedsOf, requestersOf } from './requesters';
   import { pairsOf } from './ring';
-  import { RECENT_US, recentEntries, ringContent } from './ring_content';
+  import { recentEntries, ringContent } from './ring_content';
   import { MORE_CLIENTS } from './ring_plan';
   import { ringScene } from './ring_scene';
   import { discDetail } from './role_labels';

@@ -5,6 +5,7 @@ import { formatMessage, termName } from '../../i18n';
 import type { History } from '../../model/evictions';
 import { healthOf, mainSideOf, marksOf } from '../../model/health';
 import { sidesOf, type Side } from '../../model/health/sides';
+import { RECENT_US } from '../../model/lookback';
 import { canReach, isUp, nodesOf, type Entities } from '../../model/state';
 import type { StageMode } from '../../page/stage.svelte';
 import { cutsOf, type Cut } from '../actions/cuts';
@@ -49,9 +50,6 @@ export interface RingContent {
   /** The groups that a lesson outlines. */
   groups: (readonly string[])[];
 }
-
-/** A response or an intruder's message stays in view for this long. */
-export const RECENT_US = 15_000_000;
 
 export function recentEntries(history: History): WireEntry[] {
   const { nowUs, cursorSeq } = history;

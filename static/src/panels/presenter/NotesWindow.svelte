@@ -14,7 +14,7 @@ The speaker's second window: the current and the next slide, the notes and a clo
   import { slideKeys } from '../../page/slide_keys';
   import { sessionStore } from '../../wire/storage';
   import { openChannel, windowChannel, type NotesRequest, type NotesView } from '../../demos/notes';
-  import { historyOf } from './moments';
+  import { historyOf } from '../../demos/moments';
   import Thumbnail from './Thumbnail.svelte';
 
   const START_KEY = 'synod-talk-start';

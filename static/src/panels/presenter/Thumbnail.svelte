@@ -5,6 +5,7 @@ A small picture of a slide, drawn by the slide's own components. It loads and dr
 <script lang="ts">
   import type { TalkStep } from '../../contract/rest.gen';
   import { hasMoment, partsOf, slideText } from '../../demos/slide';
+  import { loadMoment } from '../../demos/moments';
   import { textOf } from '../../demos/talk';
   import type { History } from '../../model/evictions';
   import { servicesOf } from '../../model/services';
@@ -14,7 +15,6 @@ A small picture of a slide, drawn by the slide's own components. It loads and dr
   import Figure from '../cluster/slide/Figure.svelte';
   import Side from '../cluster/slide/Side.svelte';
   import { fixedStage } from '../cluster/slide/stored_stage';
-  import { loadMoment } from './moments';
   import TextSlide from './TextSlide.svelte';
 
   /** `load` finds a moment for a window that has no run of its own. */

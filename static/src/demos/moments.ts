@@ -1,9 +1,9 @@
 /** The stage at any moment of the page's run, for thumbnails. A second cursor finds it, so the page's own stays where it is. */
-import type { PostedMoment } from '../../demos/notes';
-import { ClusterState } from '../../history/state';
-import { Timeline } from '../../history/timeline';
-import type { History } from '../../model/evictions';
-import { RECENT_US } from '../cluster/ring_content';
+import { ClusterState } from '../history/state';
+import { Timeline } from '../history/timeline';
+import type { History } from '../model/evictions';
+import { RECENT_US } from '../model/lookback';
+import type { PostedMoment } from './notes';
 
 const KEPT_MAX = 60;
 
