@@ -1,4 +1,4 @@
-"""What only a browser shows of the editor: dragging, an input method, and the thumbnails' pictures."""
+"""What only a browser shows of the editor: dragging, an input method, lists and the thumbnails."""
 
 from __future__ import annotations
 
@@ -50,3 +50,8 @@ def test_slides_keep_their_pictures_when_dragged_and_their_places_when_retimed(
         session.send("Input.imeSetComposition", {"text": spelling, "selectionStart": 1, "selectionEnd": 1})
     session.send("Input.insertText", {"text": "崩"})
     assert stored() == [(6, "Crashed\nkt 崩"), (3, "Healthy")]
+
+    page.get_by_role("button", name=text("slide-add")).click()
+    page.get_by_role("menuitem", name=text("slide-new-text")).click()
+    page.get_by_label(text("slide-text"), exact=True).press_sequentially("1. Crash\nRemedy\n\nQuestions")
+    assert stored()[1][1] == "1. Crash\n2. Remedy\nQuestions"

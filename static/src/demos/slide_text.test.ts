@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { blocksOf, isSubtitle } from './slide_text';
+import { blocksOf, breakItem, isSubtitle } from './slide_text';
 
 it.each([
   ['', []],
@@ -21,3 +21,17 @@ it.each([
   ['a\nb\nc\nd', false],
   ['long '.repeat(40), false],
 ])('decides whether %j is a subtitle', (text, expected) => expect(isSubtitle(text)).toBe(expected));
+
+it.each([
+  ['- a|', '- a\n- |'],
+  ['Agenda\n9. a|b\nEnd', 'Agenda\n9. a\n10. |b\nEnd'],
+  ['1. a\n  * b|', '1. a\n  * b\n  * |'],
+  ['1、甲|', '1、甲\n2、|'],
+  ['- a\n- |\nEnd', '- a\n|\nEnd'],
+  ['- |a', '- \n- |a'],
+  ['|- a', undefined],
+  ['- a\nplain|', undefined],
+])('turns %j into %j on Enter', (before, after) => {
+  const broken = breakItem(before.replace('|', ''), before.indexOf('|'));
+  expect(broken && `${broken.text.slice(0, broken.caret)}|${broken.text.slice(broken.caret)}`).toBe(after);
+});

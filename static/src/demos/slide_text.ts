@@ -27,6 +27,21 @@ export function blocksOf(text: string): Line[][] {
   return blocks;
 }
 
+/**
+ * Return the text and the caret after Enter in a list item: the next item begins, or an empty item ends the list.
+ * Return undefined outside a list.
+ */
+export function breakItem(text: string, caret: number): { text: string; caret: number } | undefined {
+  const [before, after] = [text.slice(0, caret), text.slice(caret)];
+  const line = before.slice(before.lastIndexOf('\n') + 1);
+  const item = ITEM.exec(line)?.[3];
+  if (item === undefined) return undefined;
+  const marker = line.slice(0, line.length - item.length).replace(/\d+/, (number) => `${Number(number) + 1}`);
+  const isEmpty = !item && /^(\n|$)/.test(after);
+  const start = isEmpty ? before.slice(0, -line.length) : `${before}\n${marker}`;
+  return { text: start + after, caret: start.length };
+}
+
 /** Return whether a text is short and plain enough to be the subtitle of a title slide. */
 export function isSubtitle(text: string): boolean {
   const lines = blocksOf(text).flat();

@@ -7,6 +7,7 @@ The heading or the caption of the selected slide, typed in place. A text area li
   import { LIMITS } from '../../demos/draft';
   import type { DraftTalk } from '../../demos/draft_talk.svelte';
   import { slideText } from '../../demos/slide';
+  import { breakItem } from '../../demos/slide_text';
   import { textOf } from '../../demos/talk';
 
   interface Props {
@@ -29,11 +30,22 @@ The heading or the caption of the selected slide, typed in place. A text area li
     draft.type(name, name === 'heading' ? value.replace(/\s*\n\s*/g, ' ') : value);
   }
 
-  function onkeydown(event: KeyboardEvent & { currentTarget: HTMLElement }): void {
+  function continueList(event: KeyboardEvent, area: HTMLTextAreaElement): void {
+    const broken = area.selectionStart === area.selectionEnd && breakItem(area.value, area.selectionStart);
+    if (!broken || broken.text.length > limit) return;
+    event.preventDefault();
+    area.value = broken.text;
+    area.setSelectionRange(broken.caret, broken.caret);
+    type(broken.text);
+  }
+
+  function onkeydown(event: KeyboardEvent & { currentTarget: HTMLTextAreaElement }): void {
     // Safari ends a composition before it reports the key that did so.
     if (event.isComposing || event.keyCode === 229) return;
     if (event.key === 'Escape') event.currentTarget.blur();
-    if (event.key !== 'Enter' || name !== 'heading') return;
+    if (event.key !== 'Enter') return;
+    if (kind === 'text' && !event.shiftKey) continueList(event, event.currentTarget);
+    if (name !== 'heading') return;
     event.preventDefault();
     event.currentTarget.closest('.slide')!.querySelector<HTMLElement>('[name=caption]')!.focus();
   }
