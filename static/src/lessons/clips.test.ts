@@ -24,6 +24,11 @@ it('skips idle time, and rests on each step under its caption', () => {
   );
 });
 
+it('rests for at most 20 s on a long text', () => {
+  const steps = [{ ...newStep(0, '长'.repeat(500)), text_only: true }];
+  expect(clipsOf({ ...talkAt(), steps }).map(({ restMs }) => restMs)).toEqual([20_000]);
+});
+
 it('keeps every step of a long demo in a bounded number of frames', () => {
   const frames = framesOf(clipsOf(talkAt(...Array.from({ length: 100 }, (_, step) => 10 * step))), 'gif');
   expect(new Set(frames.map(({ index }) => index)).size).toBe(100);
