@@ -69,7 +69,10 @@ they share that.
   <SaveImage {talk} />
   {#await hasNotes then shown}
     {#if shown}
-      <ShareSection title={ui('demo-notes')}><label class="row"><input type="checkbox" bind:checked={includeNotes} />{ui('share-notes')}</label></ShareSection>
+      <ShareSection title={ui('demo-notes')}>
+        <label class="row"><input type="checkbox" bind:checked={includeNotes} />{ui('share-notes')}</label>
+        {#if can('network')}<p>{ui('share-notes-server')}</p>{/if}
+      </ShareSection>
     {/if}
   {/await}
   <ShareFiles runs={[run]} label={(name) => ui('share-download', { file: name })} embedUrl={withCurrentView} {cursorUs} {pageQuery}>
