@@ -83,7 +83,7 @@ const hasFinished = (pod: unknown): boolean =>
   ['Succeeded', 'Failed'].includes(String(at(pod, 'status', 'phase')));
 
 export function* subjectProblems(step: Step, state: Entities): Generator<string> {
-  if (!exists('.drawing, [data-comparison], .layer')) yield '[subject] the stage is empty';
+  if (!exists('.drawing, [data-comparison], .layer, .text-slide')) yield '[subject] the stage is empty';
   // A comparison draws other runs.
   if (step.isComparison) return;
   const subjects = subjectsOf(step, state);
