@@ -70,11 +70,10 @@ class Question(Struct, frozen=True):
         plan = replace(plan, until_us=outcome.until_us)
         episodes = self.episodes if is_long and subject else outcome.episodes
         if subject and not is_long:  # The original may have continued with other actions.
-            known = subject.episode.kind, subject.episode.from_us
-            subject = next(
-                (subject_of(one, episodes) for one in episodes if (one.kind, one.from_us) == known),
-                subject,
-            )
+            known = subject.episode
+            matches = [one for one in episodes if (one.kind, one.from_us) == (known.kind, known.from_us)]
+            matches.sort(key=lambda one: one.affected[:1] != known.affected[:1])
+            subject = subject_of(matches[0], episodes) if matches else subject
         unextended = replace(plan, until_us=min(plan.until_us, self._settled_us(self.plan)))
         return Baseline(
             plan,
