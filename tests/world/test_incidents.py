@@ -122,6 +122,24 @@ def test_what_if_counts_and_remedies_only_the_incident_that_it_names():
     assert not any("queue" in suggestion.title for suggestion in what_if.suggestions)
 
 
+def test_task_that_waits_for_the_first_nodes_is_no_incident():
+    run = scripted([(0, "set-background", {"on": True})], 10, seed=105)
+    assert any(type(entry.event).__name__ == "PodUnschedulable" for entry in run.entries)
+    assert texts(run) == []
+
+
+@pytest.mark.slow
+def test_tasks_without_room_name_the_message_loss_that_took_nodes_away():
+    loss = 30, "set-network", {"loss_ppm": 400_000, "duplicate_ppm": 0, "reorder_ppm": 0}
+    actions = [(0, "set-background", {"on": True}), loss, kill(40, "c6")]
+    run = scripted(actions, 59, {"protocol": "raft"}, seed=114)
+    waits = [one for one in run.report().episodes if one.kind == "task-unschedulable"]
+    assert len({one.from_us for one in waits}) < len(waits)
+    for wait in waits:
+        assert {origin.code for origin in wait.origins} == {"set-network", "kill-node"}
+        assert WhatIf(run, number=wait.number).baseline.subject.episode.affected == wait.affected
+
+
 def harm(report, kinds):
     """Return the failures and the time in episodes of some kinds."""
     episodes = [one for one in report.episodes if one.kind in kinds]

@@ -160,6 +160,7 @@ class Inventory(Struct):
     """on_node: the pods of each node. removed: the actions behind the latest removals, by pod key or subject.
 
     requested: by UID, the client, time and name of each requested Job that has not been created yet.
+    unreachable: by node that Kubernetes considers unreachable, the fault of its links.
     """
 
     pods: dict[str, Pod] = {}
@@ -167,6 +168,7 @@ class Inventory(Struct):
     on_node: dict[str, dict[str, None]] = {}
     removed: dict[str, Action | None] = {}
     requested: dict[str, tuple[str, int, str]] = {}
+    unreachable: dict[str, Action | None] = {}
 
     def job_periods(self) -> list[tuple[int, int | None]]:
         """Return when each existing or requested Job of the user was submitted, and when it completed."""

@@ -202,8 +202,15 @@ class Objects(Detector):
     @on("node-unreachable")
     def on_unreachable(self, context: Context, event: Any) -> None:
         fault = context.separation(event.node, context.leader) or lossy_link(context, event.node)
+        context.inventory.unreachable[event.node] = (
+            fault if context.node(event.node).get("state") == "up" else None
+        )
         for pod in context.inventory.pods_on(event.node):
             pod.unreachable_by = fault
+
+    @on("node-reachable", "machine-removed")
+    def on_reachable(self, context: Context, event: Any) -> None:
+        context.inventory.unreachable.pop(event.node, None)
 
     def restore(self, context: Context, state: ClusterState) -> None:
         self.numbers = None

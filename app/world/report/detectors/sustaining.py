@@ -147,7 +147,10 @@ def quorum_faults(context: Context, all_links: bool = False) -> list[Problem]:
 def explaining_faults(context: Context, episode: Episode) -> list[Problem]:
     """Return the faults that explain an episode although no entry links them to it, the latest last."""
     if episode.reason == "no-room":
-        return [fault for fault, _ in islice(_failed_nodes(context), NODES_MAX)][::-1]
+        causes = [fault.cause for fault, _ in islice(_failed_nodes(context), NODES_MAX)]
+        causes += islice(context.inventory.unreachable.values(), NODES_MAX)
+        seqs = {cause.seq for cause in causes if cause}
+        return [fault for fault in context.faults.values() if fault.cause and fault.cause.seq in seqs]
     is_unrelated = (
         is_about_kubernetes(episode) or episode.kind == "forgery-accepted" or episode.reason == "redirected"
     )

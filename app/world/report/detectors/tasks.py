@@ -7,6 +7,7 @@ from typing import Any
 
 from msgspec import Struct
 
+from app.orchestration.scheduler.decision import NO_NODES
 from app.vocabulary.background import is_background_name
 from app.vocabulary.base import ClusterState, Event, Fields
 from app.vocabulary.ids import SECOND
@@ -37,6 +38,7 @@ class Tasks(Detector):
     waits: by pod, the kind and subject of the episode that it waits in. waiting: the letter of each pod in each.
     lost: the attempts to replace, by Job.
     retried: by Job and task number, whether a task that lost an attempt has finished. That attempt may still succeed.
+    no_nodes_us: when the scheduler last knew of no node at all.
     """
 
     KINDS = (
@@ -53,6 +55,7 @@ class Tasks(Detector):
     waiting: dict[str, dict[str, str]] = {}
     lost: dict[str, list[Attempt]] = {}
     retried: dict[str, dict[int, bool]] = {}
+    no_nodes_us: int = -GAP_US
 
     @on(PodChanged)
     def on_pod(self, context: Context, signal: PodChanged) -> None:
@@ -98,6 +101,11 @@ class Tasks(Detector):
             # Some tasks of a larger Job may have succeeded.
             _name_tasks(context, episode, job.letters if job and len(job.letters) == 1 else [])
 
+    @on("pod-unschedulable")
+    def on_unschedulable(self, context: Context, event: Any) -> None:
+        if event.message == NO_NODES:
+            self.no_nodes_us = context.now_us
+
     @on("pod-evicted")
     def on_evicted(self, context: Context, event: Event) -> None:
         _increase(context, "pods-evicted")
@@ -127,7 +135,7 @@ class Tasks(Detector):
                 _name_tasks(context, context.ongoing(*before), self.waiting[key].values())
             else:
                 del self.waiting[key]
-                context.end(*before)
+                context.end(*before, 0 if self._is_startup(context, context.ongoing(*before)) else None)
         if wait:
             self.waits[pod.key] = wait
         if wait and before != wait:
@@ -143,6 +151,12 @@ class Tasks(Detector):
                 reason, details = explain(pod)
             context.episodes.update(context.begin(*wait, severity, cause), [_name(pod)], reason, **details)
             _name_tasks(context, context.ongoing(*wait), self.waiting[key].values())
+
+    def _is_startup(self, context: Context, wait: Episode | None) -> bool:
+        """Return whether a task has only waited a moment for the first nodes to register."""
+        if wait is None or wait.origins:
+            return False
+        return context.now_us - min(wait.from_us, self.no_nodes_us) < DECISION_US
 
     def _finish(self, context: Context, pod: Pod) -> None:
         retried = self.retried.get(pod.owner, {})
