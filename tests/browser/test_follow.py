@@ -14,6 +14,7 @@ from tests.browser.messages import pattern, text
 from tests.browser.stage import Stage, centre, choose_delivery
 from tests.support.accessibility import axe_violations
 from tests.support.server import ServerProcess
+from tests.support.web_service import deployment, manifest, service
 
 pytestmark = pytest.mark.look(width=1366, height=650)
 STEPS_MAX = 80
@@ -268,3 +269,15 @@ def test_delivering_a_request_by_hand_leads_to_its_proposal(page: Page, server: 
     expect(user.button("follow-play")).to_be_focused()
     page.locator("[data-deliver]").last.click()
     expect(user.sentence).to_have_attribute("data-step", "proposed")
+
+
+def test_failed_request_is_followed_without_the_schedulers_scores(page: Page, server: ServerProcess) -> None:
+    user = User(page, server)
+    user.send("submit-manifest", manifest=manifest(service(), deployment(1)))
+    user.advance(10)
+    user.send("set-requests", service="web", rate=60, queue=2)
+    user.advance(3)
+    user.emphasise("kubernetes")
+    page.get_by_title(text("service-follow")).click()
+    expect(user.sentence).to_have_attribute("data-step-number", "1")
+    expect(page.locator("[data-stage] .compute")).not_to_contain_text(pattern("work-score-for", task=...))

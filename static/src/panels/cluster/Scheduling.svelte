@@ -65,6 +65,7 @@ The Kubernetes layer: the task queue and the compute nodes. It draws the scene o
         followed,
         diagnosed,
         stepped: isLive && following.stepping ? (following.step?.pod ?? '') : '',
+        followsRequest: isLive && following.stepping && following.story?.subject.kind === 'request',
         subject: stage.subject,
         isAsking: asking,
         hidesScores: hidden,

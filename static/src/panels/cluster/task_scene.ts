@@ -25,6 +25,8 @@ export interface ComputeOptions {
   followed?: string;
   /** The pod of the step that Follow shows. */
   stepped?: string;
+  /** Beside a request's steps, the scheduler's scores would look like the balancer's. */
+  followsRequest?: boolean;
   /** The pod whose problem is being read. */
   diagnosed?: string;
   subject?: StepSubject | undefined;
@@ -138,7 +140,7 @@ export function computeContent(
   const past = landmarks.slice(0, landmarks.findLastIndex(({ seq }) => seq <= cursorSeq) + 1);
   const facts = { clockUs: clockTime(past, nowUs), exits: unreportedExits(history) };
   const queue = queueOf(state, past, followed, hidesScores, facts);
-  const scored = scoredPod(history, past, queue, mode, options);
+  const scored = options.followsRequest ? '' : scoredPod(history, past, queue, mode, options);
   const isSubject = mode === 'slide' || scored === followed || scored === options.stepped;
   const decision = isSubject ? decisionOf(history, scored, hidesScores) : undefined;
   const tiles = tilesOf(state, failures, scored, { ...facts, decision, hideCountdowns: isAsking });
