@@ -12,6 +12,7 @@ from pathlib import Path
 import pytest
 
 from tests.patience import eventually
+from tests.support.releases import releases_with
 from tests.support.server import ROOT, ServerProcess
 
 
@@ -26,15 +27,6 @@ def run_check(folder: Path, *command):
         [sys.executable, *map(str, command)], cwd=ROOT, env=environment, capture_output=True, text=True
     )
     assert done.returncode == 0, done.stdout + done.stderr
-
-
-def releases_with(file: str) -> list[str]:
-    """Return the names of the releases that have a file.
-
-    If there is none, return a placeholder, because pytest would skip a test without cases even in CI.
-    """
-    found = (ROOT.parent / "shared/compat").glob(f"*/{file}")
-    return sorted((path.parent.name for path in found), key=int) or ["missing"]
 
 
 @pytest.fixture

@@ -29,9 +29,9 @@ from app.world.report.model import Action, Incident
 from tests.history.conftest import Recording
 from tests.support.class_members import Class
 from tests.support.migrations import migrate
+from tests.support.releases import releases_with
 from tests.support.summaries import DOCUMENTED_QUERIES, DOCUMENTED_VIEWS, report, sql
 from tests.support.varied_history import SECRET, Entry, Known, VariedHistory
-from tests.test_earlier_releases import releases_with
 
 Rows = Iterable[tuple[Any, ...]]
 ROUTINE_TYPES = ("task-requested", "job-started", "pod-bound", "job-finished", "task-answered")
