@@ -5,7 +5,7 @@ The link that contains a run file, and so works without the run's server or brow
 <script lang="ts">
   import { ui } from '../i18n';
   import { publicUrl } from '../wire/root';
-  import { encodeRunLink } from '../wire/run_link';
+  import { encodeRunLink, SHORT_LINK_MAX } from '../wire/run_link';
   import CopyField from './CopyField.svelte';
 
   let { file, description }: { file: Promise<string>; description: string } = $props();
@@ -20,5 +20,8 @@ The link that contains a run file, and so works without the run's server or brow
 
 {#await encoded then link}
   {#if link === undefined}<p>{ui('share-too-long')}</p>
-  {:else if link !== null}<CopyField {description} value={link} />{/if}
+  {:else if link !== null}
+    <CopyField {description} value={link} />
+    {#if link.length > SHORT_LINK_MAX}<p>{ui('share-long', { count: link.length })}</p>{/if}
+  {/if}
 {:catch problem}<p role="alert">{problem.message}</p>{/await}

@@ -14,7 +14,10 @@ it('ignores a URL without a run, and reports a corrupt one', async () => {
   await expect(decodeRunLink('#synod=%%%')).rejects.toThrow('This link is incomplete and cannot be read.');
 });
 
-it('returns no link for a run that is too long', async () => {
-  const noise = Array.from({ length: 9_000 }, (_, at) => String.fromCharCode(33 + ((at * at * 31) % 997) % 90)).join('');
-  expect(await encodeRunLink('http://here/', JSON.stringify({ noise: noise + [...noise].reverse().join('') + crypto.getRandomValues(new Uint8Array(9_000)).join('') }))).toBeUndefined();
+it.each([
+  [9_000, true],
+  [30_000, false],
+])('fits %i bytes that do not compress in a link: %s', async (size, fits) => {
+  const noise = btoa(String.fromCharCode(...crypto.getRandomValues(new Uint8Array(size))));
+  expect((await encodeRunLink('http://here/', JSON.stringify({ noise }))) !== undefined).toBe(fits);
 });

@@ -2,8 +2,10 @@
 import { ui } from '../i18n';
 
 const [RUN_PREFIX, STATE_PREFIX] = ['#synod=', '#state='];
-/** Chat apps and browsers may truncate longer links. */
-export const LINK_MAX = 8_000;
+/** Chat apps may truncate longer links. */
+export const SHORT_LINK_MAX = 8_000;
+/** This leaves room for a talk with comparisons, which store the state of both sides. */
+const LINK_MAX = 32_000;
 
 async function pipe(data: BlobPart, transform: CompressionStream | DecompressionStream): Promise<ArrayBuffer> {
   return new Response(new Blob([data]).stream().pipeThrough(transform)).arrayBuffer();

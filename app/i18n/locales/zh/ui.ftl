@@ -397,7 +397,8 @@ ui-share-video-insecure = 浏览器仅在 HTTPS 或 localhost 下支持视频编
 ui-share-video-unsupported = 此浏览器无法编码视频。请改用支持 WebCodecs 的浏览器，或存为 GIF。
 ui-share-embed-reveal = 用于 reveal.js 幻灯片：
 ui-cancel = 取消
-ui-share-too-long = 本次运行的命令太多，无法放入链接，请改用文件。
+ui-share-too-long = 内容太多，无法放入链接，请改用文件。
+ui-share-long = 此链接有 { $count } 个字符，有些聊天和邮件程序会截断这么长的链接。
 ui-until = 运行到……
 ui-until-title = 运行到……
 ui-until-about = 播放到指定的时间或事件，然后暂停。
@@ -550,10 +551,10 @@ ui-uptime = 累计可用 { $share } %
 ui-recently-answered = 最近 { $share } % 得到响应
 ui-tile-unknown = 未知
 ui-tile-unmeasured = 未测量
-ui-tile-no-writes = 没有写入
+ui-tile-no-writes = 写入
 ui-unit-no-writes = { $commits ->
-    [yes] 得到响应
-   *[no] 能够提交
+    [yes] 得不到响应
+   *[no] 无法提交
   }
 ui-unit-storage-only = 仅限存储
 ui-unit-some-clients = 仅限 { $count }/{ $total } 个客户端
@@ -567,8 +568,8 @@ ui-no-tasks-run = 没有任务在运行
 ui-tasks-on-nodes = Jain { $jain }，{ $nodes } 个节点上运行着 { $tasks } 个 Pod
 ui-unit-violation = 次违反
 ui-unit-violations = 次违反
-ui-unit-may-fail = 个副本故障可容忍
-ui-unit-may-fail-at-best = 个副本故障或可容忍
+ui-unit-may-fail = 个副本可以故障
+ui-unit-may-fail-at-best = 个副本或许可以故障
 ui-unit-nodes-may-fail = 可容忍 { $count } 个计算节点故障
 ui-unit-messages-per-entry = 条消息/条目
 ui-scalability-counts = 复制消息：{ $messages }。已提交条目：{ $entries }

@@ -34,7 +34,7 @@ repeat-role-idle = 一个空闲的计算节点
 repeat-role-new = 一个新的计算节点
 repeat-role-job = 操作 { $step } 的 Job
 repeat-role-message = { $about }
-repeat-role-earlier = 操作 { $step } 的目标
+repeat-role-earlier = 第 { $step } 个操作针对的节点
 repeat-role-fault = 操作 { $step } 的故障
 repeat-role-zone = 可用区 { $about }
 repeat-role-minority = 不含领导者的少数派
@@ -391,7 +391,7 @@ repeat-fate-unclear = { $name }：{ $subject }没有明显差异，{ $change }�
 repeat-fate-absent = { $name }：换用其他种子后，两侧都没有出现{ $subject }。
 repeat-fate-too-early = { $name }：{ $subject }尚未结束，还无法判断。
 repeat-figure-length = { $outage ->
-    [yes] 本次中断时长
+    [yes] 中断时长
     [pods] 没有可用 Pod 的时长
    *[no] 持续时间
   }
