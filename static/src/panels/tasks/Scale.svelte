@@ -94,7 +94,8 @@ The buttons that add and remove a workload's replicas. Quick clicks add up, alth
   }
   .pending {
     color: var(--ink-3);
-    text-decoration: underline dashed;
+    text-decoration-line: underline;
+    text-decoration-style: dashed;
     text-underline-offset: 0.25em;
   }
 </style>
