@@ -21,6 +21,10 @@ def requests(at_s, **settings):
     return at_s, "set-requests", {"service": "web", **settings}
 
 
+def loss(at_s, percent):
+    return at_s, "set-network", {"loss_ppm": percent * 10_000, "duplicate_ppm": 0, "reorder_ppm": 0}
+
+
 def web_node(run):
     return next(pod["spec"]["nodeName"] for key, pod in run.picture["Pod"].items() if "/web-" in key)
 
@@ -128,10 +132,15 @@ def test_task_that_waits_for_the_first_nodes_is_no_incident():
     assert texts(run) == []
 
 
+def test_lease_that_expires_just_after_a_message_loss_belongs_to_it():
+    report = scripted([loss(10, 40), loss(15.5, 0)], 20, seed=4).report()
+    assert any(one.kind == "workload-down" and one.from_us > 15_500_000 for one in report.episodes)
+    assert [incident.at_us for incident in report.incidents] == [10_000_000]
+
+
 @pytest.mark.slow
 def test_tasks_without_room_name_the_message_loss_that_took_nodes_away():
-    loss = 30, "set-network", {"loss_ppm": 400_000, "duplicate_ppm": 0, "reorder_ppm": 0}
-    actions = [(0, "set-background", {"on": True}), loss, kill(40, "c6")]
+    actions = [(0, "set-background", {"on": True}), loss(30, 40), kill(40, "c6")]
     run = scripted(actions, 59, {"protocol": "raft"}, seed=114)
     waits = [one for one in run.report().episodes if one.kind == "task-unschedulable"]
     assert len({one.from_us for one in waits}) < len(waits)

@@ -13,7 +13,7 @@ from msgspec import Struct
 from app.checking.health.links import Links
 from app.vocabulary.base import ClusterState
 from app.vocabulary.ids import SECOND
-from app.world.report.model import Action
+from app.world.report.model import Action, Problem
 
 REMEMBERED_MAX = 256
 WRITE_US = 30 * SECOND
@@ -57,6 +57,7 @@ class Causes(Struct):
     repaired: the entries of the actions whose faults have ended.
     merged: by the entry of each of several simultaneous commands, the one action that they are.
     latest: the entry and time of the latest action or fault.
+    ended_loss: the last fault of the links to end that lost or delayed messages, and when it did.
     """
 
     by_seq: dict[int, Action] = {}
@@ -65,6 +66,7 @@ class Causes(Struct):
     repaired: dict[int, None] = {}
     merged: dict[int, Action] = {}
     latest: tuple[int, int] | None = None
+    ended_loss: tuple[Problem, int] | None = None
 
     def origin(self, action: Action) -> Action:
         """Return an action as the user did it."""

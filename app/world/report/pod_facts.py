@@ -14,7 +14,7 @@ from app.vocabulary.fault_effects import DEGRADING_LINKS
 from app.world.report.causes import latest
 from app.world.report.context import Context
 from app.world.report.inventory import KUBELET_EVICTION, Pod
-from app.world.report.model import Action
+from app.world.report.model import Action, Problem
 
 PREEMPTORS_MAX = 200
 """Only this many of the newest pods are searched for a preemptor."""
@@ -97,11 +97,16 @@ def _last_node_lost(context: Context) -> Action | None:
 
 
 def lossy_link(context: Context, node: str) -> Action | None:
-    """Return the latest fault that loses or delays some messages of a node."""
-    faults = (one for one in context.faults.values() if node in one.affected or not one.affected)
-    return latest(
-        *(one.cause for one in faults if EFFECTS.get(one.details.get("fault", "")) in DEGRADING_LINKS)
-    )
+    """Return the latest fault that has lost or delayed messages of a node while its lease ran out."""
+    faults = list(filter(degrades_links, context.faults.values()))
+    ended = context.causes.ended_loss
+    if ended and context.now_us - ended[1] <= context.constants.get("grace_us", 0):
+        faults.append(ended[0])
+    return latest(*(one.cause for one in faults if node in one.affected or not one.affected))
+
+
+def degrades_links(fault: Problem) -> bool:
+    return EFFECTS.get(fault.details.get("fault", "")) in DEGRADING_LINKS
 
 
 def preemption_cause(context: Context, message: str) -> Action | None:

@@ -13,6 +13,7 @@ from app.world.report.causes import CRASHING_FAULTS, remember
 from app.world.report.context import Context, FaultsChanged
 from app.world.report.detector import Detector, on
 from app.world.report.model import Action, Problem, Repair
+from app.world.report.pod_facts import degrades_links
 from app.world.wire import tag_of
 
 _KINDS = ("node", "partition", "cut", "network", "fault", "nemesis", "delivery")
@@ -106,6 +107,8 @@ def _set(context: Context, key: str, fault: Problem | None) -> None:
         context.signals.append(FaultsChanged())
     if before and before.cause:
         remember(context.causes.repaired, before.cause.seq, None)
+        if degrades_links(before):
+            context.causes.ended_loss = before, context.now_us
     if fault:
         causes = context.causes
         fault.cause = fault.cause or causes.of_entry(context.seq) or causes.of_entry(context.cause)
