@@ -210,7 +210,8 @@ export const TILE_RELATIONS: Relations = {
   },
   'a green or red availability comes with the uptime': (screen) => {
     const [{ log }, tile] = [screen, shownAt(screen, 'tile', 'availability')[0]!];
-    const isDue = ['ok', 'bad'].includes(tile.data.sign) && quorum.hasHadLeader(log) && !log.isManual;
+    const isMeasured = log.events('leader-ready').some(({ atUs }) => atUs < log.nowUs);
+    const isDue = ['ok', 'bad'].includes(tile.data.sign) && isMeasured && !log.isManual;
     return !isDue || says(tile, /^ui-uptime|^service-/);
   },
   'availability is green only without ongoing harm, and always without a problem': (screen) => {

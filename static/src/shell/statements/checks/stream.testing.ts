@@ -182,7 +182,8 @@ function isRoutine(log: LogReading, event: LogEvent): boolean {
       );
   if (event.tag === 'value-chosen')
     return writesOf(event).every((write) => /^bg\d/.test(write[1]!) || isOpeningWrite(write));
-  if (event.tag === 'pod-bound' && log.get('task-number', event.pod).number < 2 && /demo-/.test(event.pod))
+  const demoBindings = () => log.events('pod-bound').filter(({ pod }) => /demo-/.test(pod));
+  if (event.tag === 'pod-bound' && demoBindings().slice(0, 2).includes(event))
     return ['pod-evicted', 'deletion-requested', 'change-requested', 'write-requested'].every((tag) =>
       log.events(tag).every(({ seq }) => seq > event.seq),
     );
