@@ -12,7 +12,7 @@ from tests.bench.servers import idle_server
 from tests.browser.conftest import FLAGS, find_chromium
 from tests.browser.messages import text
 
-CONCURRENCY = 3_764
+CONCURRENCY = 2_823
 """What the default search tries first, and finds best."""
 
 

@@ -4,7 +4,13 @@ import msgspec
 import pytest
 
 from app.experiments.measure.plan import make_plan, row_setup
-from app.experiments.measure.questions.throughput import Probe, _probe, next_sessions
+from app.experiments.measure.questions.throughput import (
+    NEAR_CEILING,
+    Probe,
+    _probe,
+    next_sessions,
+    rate_ceiling,
+)
 from app.experiments.measure.trial import Trial
 from app.experiments.workers.jobs import collect_result, run_job
 from app.scenarios import load_scenario
@@ -35,6 +41,15 @@ def test_only_a_probe_that_cannot_win_is_abandoned(plan):
     rate, _ = probe(0)
     assert probe(rate) == (rate, 1)
     assert probe(3 * rate) < (0, 0.5)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("protocol", ["multipaxos", "raft"])
+def test_first_probe_does_not_overload_the_leader(protocol):
+    plan = make_plan("throughput", load_scenario("datacenter"), settings={"protocol": protocol}, seeds=1)
+    scenario = row_setup(plan, 0).scenario
+    first = collect_result(_probe(Trial(scenario, 1), S), lambda share: None)
+    assert first.rate > NEAR_CEILING * rate_ceiling(scenario)
 
 
 def test_search_ends_when_a_saturated_leader_has_nothing_to_gain():
