@@ -323,6 +323,8 @@ def _move(context: Context, pod: Pod, owner: str, node: str) -> None:
             del on_node[pod.node]
     if node:
         on_node.setdefault(node, {})[pod.key] = None
+        # A binding can commit after its node was marked unreachable.
+        pod.unreachable_by = context.inventory.unreachable.get(node, pod.unreachable_by)
 
 
 def _note_outcome(context: Context, pod: Pod, metadata: Fields) -> None:
