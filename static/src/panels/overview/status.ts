@@ -214,9 +214,10 @@ function noteOf(
 ): string {
   const failed = failures.filter(({ node }) => fault?.nodes?.includes(node));
   const affected = fault?.nodes?.filter((node) => state.get('node', node)?.role === 'compute') ?? [];
-  if (failed.length === 0 || affected.length < 2 || episode.kind === 'kubernetes-stopped')
-    return fault?.note ?? '';
-  const own = failed.find(({ node }) => node === (episode.details.node ?? episode.cause?.arguments.node));
+  const named = episode.details.node ?? episode.cause?.arguments.node;
+  const isOnlyNode = affected.length < 2 && (named ?? affected[0]) === affected[0];
+  if (failed.length === 0 || isOnlyNode || episode.kind === 'kubernetes-stopped') return fault?.note ?? '';
+  const own = failed.find(({ node }) => node === named);
   return own ? failureSentence(own, nowUs) : '';
 }
 

@@ -710,4 +710,25 @@ export const REGRESSIONS: Record<string, Regression> = {
       [7, { type: 'end-fault', fault: 'registry-down' }],
     ],
   },
+  'a task is bound to a node that has just been marked unreachable': {
+    ...raft(8, 90661),
+    topics: ['status', 'kubernetes'],
+    reaches: 'episode-task-backoff',
+    steps: [
+      [13.3, TRAFFIC],
+      [10, split('c2')],
+      [4, { type: 'heal-partition', partition: 'p1' }],
+    ],
+  },
+  'one of two killed nodes is restarted without a leader': {
+    ...paxos(1, 90980),
+    topics: ['status', 'kubernetes'],
+    reaches: 'ui-eviction-unnoticed',
+    steps: [
+      [13, TRAFFIC],
+      [3, { type: 'together', commands: on('kill', 'c5', 'c6') }],
+      [16, { type: 'kill-node', node: 's1' }],
+      [2, { type: 'restart-node', node: 'c5' }],
+    ],
+  },
 };

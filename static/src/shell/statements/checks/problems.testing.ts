@@ -231,7 +231,9 @@ const isOnLinks = ({ key }: Loose): boolean =>
   /^(cut|message|network)\/|^fault\/(link-|tamper|replay)/.test(key);
 const hasNewLeaderSince = (log: LogReading, { cause }: Loose): boolean =>
   log.leader !== '' &&
-  log.periods.some(({ leader, fromUs }) => leader !== log.leader && fromUs > cause?.at_us);
+  log.periods.some(
+    ({ leader, fromUs }, index) => leader !== log.periods[index - 1]?.leader && fromUs > cause?.at_us,
+  );
 const isOutage = ({ episode }: Loose): boolean => typeof episode?.down_since_us === 'number';
 const lastActionUs = ({ cause, sustained_by = [], episode }: Loose): number =>
   Math.max(cause?.at_us ?? episode?.from_us ?? 0, ...sustained_by.map((action: Loose) => action.at_us));
