@@ -39,19 +39,25 @@ def log_of(scenario_name, seed):
     return [entry for entries in execute(world, outcome.steps, outcome.until_us) for entry in entries]
 
 
+def verdicts_on(entries):
+    """Leave out the violations that a fault outside the fault model explains, since they accuse no protocol."""
+    verdicts = Checker(check_progress=False).on_entries(entries)
+    return [verdict for verdict in verdicts if not verdict.assumption]
+
+
 @pytest.mark.sweep
 @pytest.mark.parametrize("seeds", wide([3, 30], in_ci=1))
 @pytest.mark.parametrize("scenario", ["search", "search:raft"])
 def test_correct_protocol_is_never_accused(scenario, seeds, monkeypatch, format_verdict):
     unknown = set()
     for entries in [log_of(scenario, seed) for seed in range(seeds)]:
-        assert Checker(check_progress=False).on_entries(entries) == []
+        assert verdicts_on(entries) == []
         for limits in SETTINGS:
             for value in (1, 4):
                 with monkeypatch.context() as patch:
                     for module, name in limits:
                         patch.setattr(module, name, value)
-                    verdicts = Checker(check_progress=False).on_entries(entries)
+                    verdicts = verdicts_on(entries)
                 assert [verdict for verdict in verdicts if verdict.status != UNKNOWN] == [], (limits, value)
                 assert len({verdict.check for verdict in verdicts}) == len(verdicts)
                 assert not any("{" in format_verdict(verdict) for verdict in verdicts)

@@ -101,7 +101,8 @@ def test_heading_is_true_of_its_stage(seed):
     rng = Random(seed)
     others = [service(), autoscaler(rng.randint(2, 4))] if seed % 2 else [service()]
     old, new = (deployment(count, resources=ONE_CORE) for count in rng.sample(range(1, 10), 2))
-    run = scripted([apply(old, *others), requests(12)], 30, {"compute_nodes": 2}, seed=seed)
+    # End between two decisions of the autoscaler, when its pods have been placed.
+    run = scripted([apply(old, *others), requests(12)], 33, {"compute_nodes": 2}, seed=seed)
     settings = rng.choice([{}, {"replicas": 3}, {"compute_nodes": 1}, {"compute_nodes": 4}])
     plans = (
         WhatIf(run, settles=False)
