@@ -174,6 +174,8 @@ def watch_pair(folder: Path, old: str, number: int, checkout: Path) -> list[floa
         try:
             browser = playwright.chromium.launch(executable_path=find_chromium(), args=FLAGS)
             server.pause_all()
+            path = f"/api/v1/runs/{old}"
+            eventually(lambda: server.request("GET", path)["rebuilding"] is None, "the old run is ready")
             server.play_for(old, 1 + number * IDLE_S)
             # The first Watch starts the worker.
             names = [*(server.create_run(scenario="explore", seed=seed) for seed in (100, 1)), old]
