@@ -49,8 +49,8 @@ def kills(history: VariedHistory) -> Iterator[tuple[str, Entry, str]]:
 def failovers(history: VariedHistory) -> Rows:
     for run, kill, role in kills(history):
         later = [one for one in history.runs[run].events("leader-ready") if one["seq"] > kill["seq"]]
-        if role == "leader" and later:
-            yield run, kill["at_us"], later[0]["at_us"] - kill["at_us"]
+        if role == "leader":
+            yield run, kill["at_us"], later[0]["at_us"] - kill["at_us"] if later else None
 
 
 def task(main: Known) -> Rows:
@@ -118,7 +118,9 @@ def answers(history: VariedHistory, archive: Archive) -> dict[str, Rows]:
         "In which runs were two leaders killed?": [
             (run,) for run, count in leader_kills.items() if count >= 2
         ],
-        "Who led when?": [(one["at_us"], one["node"]) for one in main.events("leader-ready")],
+        "Who became the leader, and when?": [
+            (one["at_us"], one["node"]) for one in main.events("leader-ready")
+        ],
         "Who campaigned between 10 s and 30 s, and why?": [
             (one["at_us"], one["node"], one["because"])
             for one in main.events("campaign-started")
@@ -130,7 +132,7 @@ def answers(history: VariedHistory, archive: Archive) -> dict[str, Rows]:
             for one in known.events("leader-elected")
             if known.is_own(one["seq"])
         ),
-        "How long did each failover take?": failovers(history),
+        "How long did each failover take? (NULL: it has not ended.)": failovers(history),
         "Where did this task run, and what was its result?": task(main),
         "Which incidents did this action cause?": effects_of_first_kill(main),
         "What caused each outage?": outages(history),
