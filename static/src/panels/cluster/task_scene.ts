@@ -25,7 +25,7 @@ export interface ComputeOptions {
   followed?: string;
   /** The pod of the step that Follow shows. */
   stepped?: string;
-  /** Beside a request's steps, the scheduler's scores would look like the balancer's. */
+  /** Follow shows a request. The scheduler's scores are hidden, as they would look like the balancer's. */
   followsRequest?: boolean;
   /** The pod whose problem is being read. */
   diagnosed?: string;
