@@ -55,7 +55,7 @@ class Leadership(ABC):
     invitation: the request to add it, which heartbeats carry until the addition is chosen.
     transfer: the leadership transfer in progress.
     changing: the number of the last configuration it proposed.
-    beats: the number of heartbeats sent. Each heartbeat and its reply carry this number.
+    beats: the number of the last heartbeat, which its replies carry too.
     beat_us: when the last heartbeat was sent.
     notified_to: the last commit notice sent to all peers.
     contact: peer -> send time of the last heartbeat it answered.

@@ -38,16 +38,19 @@ def held_for_us(granted_us: int, drift_ppm_max: int) -> int:
 def agreed_by(
     held: Sequence[Configuration], marks: Mapping[NodeId, tuple[int, int]], own: tuple[NodeId, int]
 ) -> int:
-    """Return the highest mark reached by enough members to intersect every phase-1 quorum.
+    """Return the highest mark that a phase-2 quorum has reached.
 
-    held: every configuration that may govern an open slot. With n members, n - q1 + 1 are needed.
+    Fewer members would intersect every phase-1 quorum of an even-sized group. But a Raft server that has missed the
+    latest commit campaigns in the previous configuration, and only a majority intersects those majorities too.
+
+    held: every configuration that may govern an open slot.
     marks: node -> (incarnation, mark). A mark is the number or send time of the last heartbeat that it answered.
     own: the leader's node and incarnation. The leader counts as having reached every mark.
     A node counts only in the incarnation that is a member. It gets a new one when it rejoins after losing its disk.
     """
     minimum = FOREVER
     for configuration in held:
-        needed = len(configuration.members) - configuration.q1 + 1
+        needed = configuration.q2
         if configuration.has_member(*own):
             needed -= 1
         if needed <= 0:
@@ -69,7 +72,10 @@ class Grants:
     promises for one full lease. That costs nothing: no lease is longer than `election_us_min`, so a replica would
     not campaign sooner anyway, and it saves a disk write.
 
-    holder: the ballot whose heartbeats were answered, or ZERO if unknown.
+    One holder is enough, because only a leader that has outlasted the leases of all lower ballots gets a grant: an
+    elected one in Raft, and a ready one in Multi-Paxos, where a replica can be elected in an outdated configuration.
+
+    holder: the highest ballot that was granted a lease, or ZERO if unknown.
     unknown_until_us: until then a lease from before the start may run, whatever `holder` is.
     last_deferred: the last ballot reported as deferred.
     """

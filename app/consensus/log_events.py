@@ -173,8 +173,8 @@ class LeaderSteppedDown(Event, frozen=True, tag="leader-stepped-down"):
     """A leader stepped down.
 
     reason: "outbid", "no-quorum" (too few replies), "not-recovered" (it could not recover earlier slots in time),
-    "behind" (it found a configuration that it did not campaign in), "removed" (its removal took effect) or
-    "transferred" (a user requested another leader).
+    "behind" (it found a configuration that it did not campaign in), "overtaken" (it caught up on slots that it had
+    meant to decide), "removed" (its removal took effect) or "transferred" (a user requested another leader).
     """
 
     LANDMARK = True

@@ -22,6 +22,7 @@ from app.consensus.log_events import (
     ConfigurationProposed,
     LeaderSteppedDown,
     ReadAsIs,
+    ReplicaBlank,
     ReplicaInvited,
     TransferAbandoned,
 )
@@ -96,6 +97,10 @@ class Member(ABC, Generic[L]):
     @abstractmethod
     def is_caught_up(self, leader: L) -> bool:
         """Return whether everything that an earlier leader may have acknowledged is applied here."""
+
+    @abstractmethod
+    def follow_configurations(self, at: Moment) -> list[Effect]:
+        """React to a configuration being chosen or taking effect, which may complete a rejoin."""
 
     # Roles
 
@@ -335,7 +340,8 @@ class Member(ABC, Generic[L]):
 
     def beat(self, at: Moment, leader: L) -> list[Effect]:
         """Send a heartbeat to every peer, and grant the lease on the local acceptor too."""
-        self.grants.grant(at.now_us, leader.ballot)
+        if leader.ready:
+            self.grants.grant(at.now_us, leader.ballot)
         return leader.beat(at.now_us, self.learner.chosen_to, self.learner.applied)
 
     def may_bypass(self, leader: L, request: Request) -> bool:
@@ -398,6 +404,11 @@ class Member(ABC, Generic[L]):
         return self.flush(at, leader)
 
     # Membership
+
+    def start_blank(self, at: Moment) -> list[Effect]:
+        """Start with a blank disk. A crash may have interrupted the rejoin after the replica was readmitted."""
+        blank = Emit(ReplicaBlank(self.node), tuple(self.membership.remember_token()))
+        return [blank, *self.follow_configurations(at)]
 
     def ignores_candidate(self, at: Moment, node: NodeId) -> bool:
         """Return whether a candidate is not a member, and this replica has a working leader. (Dissertation, 4.2.3)

@@ -153,8 +153,8 @@ class Membership:
         self._become(self.incarnation)
 
     def identity_on(self, disk: Mapping[str, Any]) -> int | None:
-        """Return the incarnation stored on a disk, or None if it is missing or the disk is damaged."""
-        if DAMAGED in disk or IDENTITY not in disk:
+        """Return the incarnation stored on a disk, or None if it is missing, damaged or still being adopted."""
+        if DAMAGED in disk or TOKEN in disk or IDENTITY not in disk:
             return None if self.settings.rejoin_as_new else 0
         incarnation: int = disk[IDENTITY]
         return incarnation
@@ -203,7 +203,8 @@ class Membership:
     def complete_rejoin(self) -> list[Effect]:
         """Adopt the new incarnation once its configuration is in force and all earlier slots are applied.
 
-        Later promises and votes are ordered after the write of the identity.
+        The rejoin is durable once the token is deleted, so that comes last. The caller writes its promise before
+        these effects, and every later promise and vote follows them. A token therefore never outlives a vote.
         """
         if not self.blank:
             return []

@@ -3,9 +3,9 @@
 A read must see every write acknowledged before it began. A `ready` leader has applied everything that it or any
 earlier leader acknowledged. It still has to rule out a later leader, in one of two ways:
 
-- "read-index": enough acceptors to intersect every phase-1 quorum answer a heartbeat sent after the read arrived.
-  None of them had promised a higher ballot, so no later leader had been elected.
-- "lease": that many acceptors have granted a lease, during which they promise no higher ballot. See `leases`.
+- "read-index": a phase-2 quorum, which intersects every phase-1 quorum, answers a heartbeat sent after the read
+  arrived. None of them had promised a higher ballot, so no later leader had been elected.
+- "lease": such a quorum has granted a lease, during which its members promise no higher ballot. See `leases`.
 
 These reads do not touch the session table. A retried read runs again, and each result is correct for its own time.
 So a completed read says nothing about the session's earlier operations: a write that ended as "unknown" may still

@@ -88,7 +88,7 @@ class SessionTable:
     log, and a write in an unknown session is "expired". Until the table is full, a write can also open its own
     session. Reads are safe to repeat, so they need no session.
 
-    epoch: the ballot of the latest `LeaderStarted`. Stores that define `on_leader_started(ballot)` are notified.
+    epoch: the highest ballot of a `LeaderStarted`. Stores that define `on_leader_started(ballot)` are notified.
     sessions: ID -> record, least recently used first.
     sessions_max: above this, the least recently used session is evicted. Every replica evicts the same one.
     """
@@ -166,7 +166,7 @@ class SessionTable:
             return store.apply(slot, request)
         if type(op) is not LeaderStarted:
             return _UNKNOWN
-        self.epoch = op.ballot
+        self.epoch = max(self.epoch, op.ballot)
         for listener in self.stores:
             notify: Callable[[Ballot], None] | None = getattr(listener, "on_leader_started", None)
             if notify is not None:

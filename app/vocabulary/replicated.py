@@ -76,6 +76,11 @@ class Outcome(Struct, frozen=True, gc=False):
 class StateMachine(Protocol):
     """The deterministic state machine to which every replica applies the same log."""
 
+    @property
+    def epoch(self) -> Ballot:
+        """The highest ballot among the leaders' first entries."""
+        ...
+
     def apply(self, slot: int, request: Request) -> Outcome:
         """Apply one request. The result depends only on the state, slot and request; the proposer supplies any times."""
         ...

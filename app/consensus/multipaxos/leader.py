@@ -8,6 +8,7 @@ incarnation, which counts as a different voter. The empty value `()` is the no-o
 from __future__ import annotations
 
 from collections import deque
+from collections.abc import Mapping
 
 from app.consensus.configuration import Configuration, Configurations
 from app.consensus.leadership import Leadership
@@ -143,6 +144,10 @@ class Leader(Leadership):
             return False
         if self.elected and not self.awaits_promises():
             return False  # Not needed: its votes are older than the values already proposed.
+        if self.elected and message.chosen_to >= self.next_slot:
+            return (
+                False  # It omits votes that this leader would need. A higher ballot has chosen those slots.
+            )
         self.promised[sender] = message.incarnation
         self.reported_to = max([self.reported_to, message.chosen_to, *[vote.slot for vote in message.votes]])
         if sender != self.node:
@@ -167,9 +172,6 @@ class Leader(Leadership):
 
     def _adopt_late(self, promise: Promise) -> None:
         """Adopt the votes from a promise for a newer configuration. They bind this leader like any others."""
-        if promise.chosen_to >= self.next_slot:
-            self.fetch_to = max(self.fetch_to, promise.chosen_to)
-            self.next_slot = promise.chosen_to + 1
         for vote in promise.votes:
             if vote.slot >= self.next_slot and self.prefers(vote, self.late.get(vote.slot)):
                 self.late[vote.slot] = vote
@@ -246,6 +248,22 @@ class Leader(Leadership):
             effects += self.propose(now_us, tuple(value), chosen_to, None if because == cause else because)
         return effects
 
+    def reconcile(self, chosen: Mapping[int, Value], chosen_to: int) -> bool:
+        """Close the slots up to `chosen_to` that were learned by catch-up. Return False if the leadership must end.
+
+        A commit notice makes followers take their votes in this ballot as chosen. So the leader may pass a slot
+        that it has proposed in, or will propose in, only if it sees that its own value is the chosen one.
+        """
+        while (slot := next(iter(self.open), self.next_slot)) <= chosen_to:
+            if self.open and chosen.get(slot) == self.open[slot].accept.value:
+                del self.open[slot]
+            elif not self.open and self.backlog and chosen.get(slot) == self.backlog[0]:
+                self.backlog.popleft()
+                self.next_slot += 1
+            else:
+                return False
+        return True
+
     def may_propose(self, chosen_to: int) -> bool:
         """Return whether the next slot is within the window after `chosen_to` and its configuration has promised."""
         return self.next_slot <= chosen_to + self.settings.window and not self.next_slot_unprepared()
@@ -321,7 +339,7 @@ class Leader(Leadership):
 
     def beat(self, now_us: int, chosen_to: int, applied: int, but: tuple[NodeId, ...] = ()) -> list[Effect]:
         """Send a heartbeat to every peer not in `but`."""
-        self.beats += 1
+        self.beats += self.ready
         self.beat_us, self.notified_to = now_us, chosen_to
         message = Heartbeat(
             self.ballot, now_us, chosen_to, self.all_applied(applied), self.beats, self.invitation

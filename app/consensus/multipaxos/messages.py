@@ -135,7 +135,7 @@ class Heartbeat(Message, frozen=True, tag="heartbeat"):
     sent_us: the leader's clock, echoed in the reply.
     chosen_to: the commit notice.
     all_applied: the highest slot that every replica has applied, or 0 until all have reported.
-    number: counts from 1 in each leadership, echoed in the reply.
+    number: counts from 1 once the leader is ready, echoed in the reply. Until then it is 0, and asks for no lease.
     """
 
     KIND = "heartbeat"

@@ -19,7 +19,6 @@ from app.consensus.log_events import (
     LeaderBelieved,
     LeaderElected,
     LeaderReady,
-    ReplicaBlank,
     ReplicaStarted,
 )
 from app.consensus.member import BATCH, CAMPAIGN, HEARTBEAT, QUORUM, Member
@@ -119,8 +118,7 @@ class Replica(Member[Leader]):
         self.grants.begin(at.now_us)
         started = Emit(ReplicaStarted(self.node, learner.applied, self.acceptor.last, learner.checksum()))
         if self.membership.blank:
-            blank = Emit(ReplicaBlank(self.node), tuple(self.membership.remember_token()))
-            return [started, blank, self.election.wait(at)]
+            return [started, *self.start_blank(at), self.election.wait(at)]
         return [started, self.election.wait(at)]
 
     def on_message(self, at: Moment, sender: NodeId, message: Message) -> list[Effect]:
@@ -184,6 +182,9 @@ class Replica(Member[Leader]):
         proposals = leader.flush(at.now_us, learner.chosen_to, at.cause)
         leader.invitation = self.invitation
         self.election.follow(self.node, leader.ballot)
+        self.ballot = (
+            leader.ballot
+        )  # It may have followed an older leader while a lease deferred its own promise.
         gaps = sum(1 for value in values if not value)
         elected = LeaderElected(self.node, leader.ballot, promised_by, len(values) - gaps, gaps)
         effects: list[Effect] = [
@@ -215,11 +216,17 @@ class Replica(Member[Leader]):
 
     def advance(self, at: Moment) -> list[Effect]:
         """Apply the chosen slots, reply to waiting clients, and take a snapshot if one is due."""
-        effects = self.upkeep.apply(self.leader)
         leader, learner = self.leader, self.learner
+        if leader is not None and leader.elected and not leader.reconcile(learner.chosen, learner.chosen_to):
+            return self.step_down(at, "overtaken") + self.advance(at)
+        effects = self.upkeep.apply(leader)
         changed = self.held is not learner.configurations.held
         if leader is not None and leader.elected and not leader.ready:
-            if learner.applied >= leader.ready_slot:
+            if learner.machine.epoch > leader.ballot:
+                # A higher ballot has led an earlier configuration. Leases and fencing need ballots to rise with the log.
+                self.election.observe_ballot(learner.machine.epoch)
+                effects += self.step_down(at, "outbid")
+            elif learner.applied >= leader.ready_slot:
                 leader.ready = self.leading = changed = True
                 effects.append(Emit(LeaderReady(self.node, leader.ballot, leader.ready_slot)))
             else:
@@ -238,10 +245,8 @@ class Replica(Member[Leader]):
             # Persist it now. After a restart, the old members might be gone and unable to supply it.
             effects += self.upkeep.save_now()
         self.held = configurations.held
-        was_blank = self.membership.blank
-        effects += self.membership.complete_rejoin()
-        if was_blank and not self.membership.blank:
-            effects += self.acceptor.renew_promise()
+        if rejoined := self.membership.complete_rejoin():
+            effects += self.acceptor.renew_promise() + rejoined
         leader = self.leader
         if leader is None or not leader.elected:
             return effects
@@ -287,8 +292,8 @@ class Replica(Member[Leader]):
     # ReadIndex and lease reads: see `leases` and `reads`
 
     def must_defer(self, at: Moment, ballot: Ballot) -> bool:
-        """Return whether a new promise would violate a granted lease. An existing promise may always be repeated."""
-        return ballot > self.acceptor.promised and self.grants.defers(at.now_us, ballot)
+        """Return whether a promise would violate a granted lease. A vote raises `promised` too, without promising."""
+        return ballot >= self.acceptor.promised and self.grants.defers(at.now_us, ballot)
 
     def is_caught_up(self, leader: Leader) -> bool:
         held = self.election.configurations.held
@@ -355,7 +360,8 @@ class Replica(Member[Leader]):
         if message.all_applied > self.upkeep.all_applied:
             self.upkeep.all_applied = message.all_applied
         effects += self.learn(at, message.ballot, message.chosen_to)
-        self.grants.grant(at.now_us, message.ballot)
+        if message.number:
+            self.grants.grant(at.now_us, message.ballot)
         self.invitation = message.invitation
         applied, incarnation = self.learner.applied, self.acceptor.incarnation
         reply = HeartbeatReply(message.ballot, message.sent_us, applied, incarnation, message.number)
@@ -429,14 +435,7 @@ class Replica(Member[Leader]):
             return self.lead(at, leader)
         if sender == self.node and not leader.elected:
             return leader.prepare(at.now_us)
-        return self._on_late_promise(at, leader) if leader.ready else []
-
-    def _on_late_promise(self, at: Moment, leader: Leader) -> list[Effect]:
-        """Handle a promise from a pending configuration, and fetch any slots that it reports as chosen."""
-        learner, upkeep = self.learner, self.upkeep
-        effects = leader.clear()
-        learner.known_to = max(learner.known_to, leader.fetch_to)
-        return effects + upkeep.notice_gap() + self.flush(at, leader)
+        return leader.clear() + self.flush(at, leader) if leader.ready else []
 
     def _on_accepted(self, at: Moment, sender: NodeId, message: Accepted) -> list[Effect]:
         leader = self.leader
@@ -452,12 +451,11 @@ class Replica(Member[Leader]):
         before = learner.chosen_to
         learner.choose(accept.slot, accept.value)
         then = self.advance(at)
-        if learner.chosen_to > before:
+        if learner.chosen_to > before and self.leader is leader:
             if self.settings.eager_notices:
                 notice = Commit(leader.ballot, learner.chosen_to)
                 then += [Send(peer, notice) for peer in leader.peers]
-            if self.leader is leader:
-                then += self.flush(at, leader)
+            then += self.flush(at, leader)
         shown = label_of(accept.value)
         took_us = at.now_us - chosen.first_us
         voters = tuple(chosen.voters)

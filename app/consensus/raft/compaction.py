@@ -70,9 +70,16 @@ class Compaction:
         if saved.slot <= self.learner.applied:
             return [Persist((), then)]
         self.learner.install(saved)
+        # Entries that conflict with the snapshot go first, from the end: after a torn write they would pass for its
+        # continuation. The earlier ones may have been acknowledged, so they stay until the snapshot is on disk.
+        conflicting = [] if log.ballot_at(saved.slot) == saved.ballot else range(log.last, saved.slot - 1, -1)
         gone = log.restart_from(saved)
         received = Emit(StateReceived(self.node, saved.slot, sender, self.learner.checksum()))
-        writes = ((SNAPSHOT, saved), *((entry_key(index), None) for index in gone))
+        writes = (
+            *((entry_key(index), None) for index in conflicting),
+            (SNAPSHOT, saved),
+            *((entry_key(index), None) for index in gone if index not in conflicting),
+        )
         highest = log.last if log.entries else 0
         included = [index for index in gone if index <= saved.slot]
         emitted: list[Effect] = []

@@ -13,7 +13,7 @@ from app.consensus.configuration import Reconfigure
 from app.consensus.events import VoteCast
 from app.consensus.log_events import EntryStored, LogCut
 from app.consensus.raft.events import EntryBacked
-from app.consensus.raft.messages import Entry, LogEnd, RaftSnapshot
+from app.consensus.raft.messages import AppendEntries, Entry, LogEnd, RaftSnapshot
 from app.vocabulary.effects import Effect, Emit, Persist
 from app.vocabulary.ids import ZERO, Ballot, NodeId
 from app.vocabulary.replicated import label_of
@@ -120,6 +120,15 @@ class Log:
             return True
         ballot = self.ballot_at(index)
         return ballot is not None and ballot.round == term
+
+    def contradicts(self, message: AppendEntries, committed: int) -> bool:
+        """Return whether the sender's log differs at the last committed entry that the message names."""
+        shared = message.entries[: committed - message.prev_index]
+        index, term = (
+            (shared[-1].index, shared[-1].ballot.round) if shared else (message.prev_index, message.prev_term)
+        )
+        own = self.ballot_at(index)
+        return own is not None and own.round != term
 
     def conflict_index(self, index: int, committed: int) -> int:
         """Return the highest index at which the logs may match after a conflict at `index`. Skips a whole term."""

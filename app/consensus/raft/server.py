@@ -21,7 +21,6 @@ from app.consensus.log_events import (
     LeaderElected,
     LeaderReady,
     LogCut,
-    ReplicaBlank,
     ReplicaStarted,
 )
 from app.consensus.member import BATCH, CAMPAIGN, HEARTBEAT, QUORUM, Member
@@ -35,6 +34,7 @@ from app.consensus.raft.messages import (
     Heartbeat,
     HeartbeatReply,
     InstallSnapshot,
+    LogEnd,
     Outdated,
     PreVote,
     PreVoteReply,
@@ -113,10 +113,8 @@ class Server(Member[Leader]):
             cuts = tuple([Emit(LogCut(self.node, index, index, highest)) for index in log.stray])
             effects.append(Persist(tuple([(entry_key(index), None) for index in log.stray]), cuts))
         if self.membership.blank:
-            effects.append(Emit(ReplicaBlank(self.node), tuple(self.membership.remember_token())))
-        else:
-            effects += self.commit_to(at, log.settled_to())
-        return [*effects, self.election.wait(at)]
+            effects += self.start_blank(at)
+        return [*effects, *self.commit_to(at, log.settled_to()), self.election.wait(at)]
 
     # Terms
 
@@ -265,11 +263,9 @@ class Server(Member[Leader]):
         if self.held is not configurations.held:
             effects += self.compaction.save_now()
         self.held = configurations.held
-        was_blank = self.membership.blank
-        effects += self.membership.complete_rejoin()
-        if was_blank and not self.membership.blank:
+        if rejoined := self.membership.complete_rejoin():
             counted = self.log.back_all(self.election.leader_ballot, self.learner.chosen_to)
-            effects.append(self.voter.enter(self.voter.promised, counted))
+            effects += [self.voter.enter(self.voter.promised, counted), *rejoined]
         leader = self.leader
         if leader is None or not leader.elected:
             return effects
@@ -285,6 +281,17 @@ class Server(Member[Leader]):
         if gone:
             return effects + self.hand_over(at, leader.successor(), "removed")
         return effects + self.watch_quorum(at, leader)
+
+    def learn_change(self, at: Moment, committed: LogEnd) -> list[Effect]:
+        """Commit a pending membership change that a peer knows to be committed. The README says why this is safe."""
+        change = self.log.next_change(self.learner.chosen_to, self.log.last + 1)
+        if (
+            change > committed.index
+            or self.leader is not None
+            or not self.log.matches(committed.index, committed.term)
+        ):
+            return []
+        return self.commit_to(at, change)
 
     def transfer_message(self, leader: Leader) -> Message:
         return TimeoutNow(leader.ballot)
@@ -318,6 +325,9 @@ class Server(Member[Leader]):
         rest = election.remaining_timer(at)
         if rest is not None:
             return [rest]
+        if at.now_us < self.grants.until_us:
+            # A candidate votes for itself. A timeout that is counted in ticks can end before the lease does.
+            return [SetTimer(ELECTION, self.grants.until_us - at.now_us, election.leader or None)]
         effects = self.give_up(at, "no-quorum") if leader is not None else []
         if not election.eligible():
             return [*effects, election.rearm(at)]
@@ -334,10 +344,7 @@ class Server(Member[Leader]):
 
     def _on_prevote_reply(self, at: Moment, sender: NodeId, message: PreVoteReply) -> list[Effect]:
         self.election.on_prevote_reply(at, sender, message)
-        committed = message.committed
-        known = self.log.matches(committed.index, committed.term)
-        effects = self.commit_to(at, committed.index) if known and self.leader is None else []
-        return effects + self.campaign_if_prevoted(at)
+        return self.learn_change(at, message.committed) + self.campaign_if_prevoted(at)
 
     def _on_request_vote(self, at: Moment, sender: NodeId, message: RequestVote) -> list[Effect]:
         notice = self.notify_candidate(sender, self.log.place(self.learner.chosen_to).term)
@@ -352,7 +359,9 @@ class Server(Member[Leader]):
         if notice.number <= self.learner.configurations.current.number or self.role == "leader":
             return []
         if self.log.matches(notice.chosen_to, notice.term):
-            return self.apply_notice(at, notice) + self.commit_to(at, notice.chosen_to)
+            return self.apply_notice(at, notice) + self.learn_change(
+                at, LogEnd(notice.term, notice.chosen_to)
+            )
         return [] if notice.is_voter else self.apply_notice(at, notice)
 
     def _vote(self, at: Moment, sender: NodeId, message: RequestVote) -> list[Effect]:
@@ -392,9 +401,13 @@ class Server(Member[Leader]):
         late = message.ballot.round < self.voter.promised.round
         if late or self.leader is not None or not self.election.eligible():
             return []
+        self.grants.release(message.ballot)
+        # If it skips a term, that term may have a leader whose lease every voter must respect, including this one.
+        ballot = self.election.next_ballot(self.voter.promised)
+        is_next = ballot.round == message.ballot.round + 1
+        if not is_next and self.must_defer(at, ballot):
+            return []
         self.election.why = at.cause
-        # If it skips a term, that term may have a leader whose lease the voters must respect.
-        is_next = self.election.next_ballot(self.voter.promised).round == message.ballot.round + 1
         return self.campaign(at, "leader-went", called=is_next)
 
     # Following
@@ -403,8 +416,10 @@ class Server(Member[Leader]):
         ballot, before = message.ballot, message.prev_index
         if self.voter.is_late(ballot):
             return [Send(sender, Outdated(ballot, self.voter.promised))]
-        effects = self.on_leader_contact(at, ballot)
         log, committed, incarnation = self.log, self.learner.chosen_to, self.voter.incarnation
+        if before <= committed and log.contradicts(message, committed):
+            return []  # A later term has committed other entries, so the sender is no longer the leader.
+        effects = self.on_leader_contact(at, ballot)
         if not log.matches(before, message.prev_term):
             agrees_to = log.conflict_index(before, committed)
             return [*effects, Send(sender, AppendReply(ballot, False, agrees_to, before, incarnation))]
