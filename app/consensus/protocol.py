@@ -13,6 +13,7 @@ from typing import Any, Protocol
 from msgspec import Struct
 
 from app.consensus.candidacy import Candidacy
+from app.consensus.claims import Claims
 from app.consensus.client import ClientRecorder
 from app.consensus.configuration import Configuration, Configurations, first_of
 from app.consensus.given import Given
@@ -201,6 +202,7 @@ class ProtocolSpec(Struct, frozen=True):
     sessions_max: (settings) -> the number of client sessions kept.
     also_called: settings field -> the name of the equivalent field in earlier protocols.
     instance: (switches) -> the instance that `synod search --exhaustive` explores, or None.
+    claims: (the storage nodes) -> the checks that look inside the replicas during a search, or None.
     terms: ballot rounds work like Raft terms. Each has at most one leader, which servers follow even if they voted
     for another candidate, and a log entry keeps the term in which it was created.
     leadership: the events after which the leader may have changed.
@@ -244,6 +246,7 @@ class ProtocolSpec(Struct, frozen=True):
     companions: Companions | None = None
     plugin: str = ""
     initial_states: InitialStates | None = None
+    claims: Callable[[Mapping[NodeId, Any]], Claims[Any]] | None = None
 
     def tuned_like(self, other: ProtocolSpec, settings: Struct) -> Struct:
         """Convert another protocol's settings to this protocol's, keeping the fields that both have."""

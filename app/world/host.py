@@ -82,6 +82,14 @@ class HostObserver(Protocol):
     def set_requests(self, host: Host, command: SetRequests, cause: int) -> None: ...
 
 
+class HostInspector(Protocol):
+    """Looks inside a node that has just started or is sending a message. It changes nothing."""
+
+    def on_start(self, machine: Machine) -> None: ...
+
+    def on_send(self, machine: Machine, message: Message) -> None: ...
+
+
 class Host:
     """The nodes, their network and the log they write. Can be pickled between two instants.
 
@@ -97,6 +105,7 @@ class Host:
     logs_sends: if False, sent messages get a sequence number but no entry. That breaks causal chains, so timeouts
     are not traced back to faults either. Only for terse worlds.
     election_timers: publishes the replicas' election timers, or None if they are not shown.
+    inspector: set only by searches.
     manual: the state of manual delivery, or None while delivery is automatic.
     """
 
@@ -109,6 +118,7 @@ class Host:
         "election_timers",
         "entries",
         "firing",
+        "inspector",
         "logs_deliveries",
         "logs_sends",
         "loop",
@@ -153,6 +163,7 @@ class Host:
         self.election_timers: ElectionTimers | None = None
         self.manual: manual.ManualDelivery | None = None
         self.automatic_batches = False
+        self.inspector: HostInspector | None = None
 
     @property
     def now_us(self) -> int:
@@ -215,7 +226,10 @@ class Host:
         if self.manual is not None:
             machine.clock.set_stopped(self.loop.now_us, True)
         process = machine.process = self.programs.build(machine, self.loop.now_us)
-        self.run(machine, process.on_start(machine.moment(self.loop.now_us, cause)), cause)
+        effects = process.on_start(machine.moment(self.loop.now_us, cause))
+        if self.inspector is not None:
+            self.inspector.on_start(machine)
+        self.run(machine, effects, cause)
 
     def kill(self, machine: Machine, cause: int) -> None:
         """Crash a node that is up or paused."""

@@ -41,6 +41,8 @@ def send(host: Host, machine: Machine, effect: Send, cause: int) -> None:
     """Perform a `Send`. A message to the node itself is delivered after the handler's other effects."""
     if effect.because is not None:
         cause = seq_of(effect.because)
+    if host.inspector is not None:
+        host.inspector.on_send(machine, effect.message)
     src, dst = machine.node, effect.to
     if dst == src:
         host.self_messages.append((machine, effect.message, cause))

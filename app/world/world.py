@@ -30,7 +30,7 @@ from app.vocabulary.state import fold
 from app.world import initial
 from app.world.dispatch import api_process, perform, perform_if_valid, refusal
 from app.world.election_timers import ElectionTimers
-from app.world.host import CALL, Host
+from app.world.host import CALL, Host, HostInspector
 from app.world.manual import close_batches
 from app.world.observer import DryRunResult, Observer
 from app.world.plugin_protocols import event_types
@@ -124,6 +124,10 @@ class World:
     def log_deliveries(self) -> None:
         """Log `message-delivered` entries and the labels of messages, even if the world is terse."""
         self._host.logs_deliveries = True
+
+    def set_inspector(self, inspector: HostInspector | None) -> None:
+        """Let `inspector` look inside the nodes. Call this before `start`."""
+        self._host.inspector = inspector
 
     def fault_context(self) -> FaultContext:
         """Return the context that faults act on, for choosing targets. Do not modify it."""

@@ -264,6 +264,13 @@ class Leader(Leadership):
                 return False
         return True
 
+    def may_succeed(self, epoch: Ballot) -> bool:
+        """Return whether this leader may become ready after applying the first entry of the leader of `epoch`.
+
+        A lower ballot can win a later configuration, but leases and fencing need ballots to rise along the log.
+        """
+        return epoch <= self.ballot
+
     def may_propose(self, chosen_to: int) -> bool:
         """Return whether the next slot is within the window after `chosen_to` and its configuration has promised."""
         return self.next_slot <= chosen_to + self.settings.window and not self.next_slot_unprepared()

@@ -222,8 +222,7 @@ class Replica(Member[Leader]):
         effects = self.upkeep.apply(leader)
         changed = self.held is not learner.configurations.held
         if leader is not None and leader.elected and not leader.ready:
-            if learner.machine.epoch > leader.ballot:
-                # A higher ballot has led an earlier configuration. Leases and fencing need ballots to rise with the log.
+            if not leader.may_succeed(learner.machine.epoch):
                 self.election.observe_ballot(learner.machine.epoch)
                 effects += self.step_down(at, "outbid")
             elif learner.applied >= leader.ready_slot:

@@ -10,6 +10,7 @@ from app.consensus.log_events import LeaderReady, LeaderSteppedDown
 from app.consensus.membership import FORMATTED, Rejoin, seat_on
 from app.consensus.multipaxos import assembly, events, messages
 from app.consensus.multipaxos.broken import CONTROLS, SWITCHES
+from app.consensus.multipaxos.claims import PaxosClaims
 from app.consensus.multipaxos.forgeries import FORGERIES
 from app.consensus.multipaxos.initial import INITIAL_STATES
 from app.consensus.multipaxos.instance import small
@@ -41,4 +42,5 @@ SPEC = ProtocolSpec(
     controls=CONTROLS,
     instance=small,
     initial_states=INITIAL_STATES,
+    claims=PaxosClaims,
 )

@@ -11,6 +11,7 @@ from app.consensus.membership import FORMATTED, Rejoin, seat_on
 from app.consensus.protocol import ProtocolSpec
 from app.consensus.raft import assembly, events, instance, messages
 from app.consensus.raft.broken import CONTROLS, SWITCHES
+from app.consensus.raft.claims import RaftClaims
 from app.consensus.raft.compaction import number_on
 from app.consensus.raft.forgeries import FORGERIES
 from app.consensus.raft.initial import INITIAL_STATES
@@ -42,4 +43,5 @@ SPEC = ProtocolSpec(
     switches=SWITCHES,
     controls=CONTROLS,
     initial_states=INITIAL_STATES,
+    claims=RaftClaims,
 )

@@ -14,6 +14,7 @@ from app.checking.liveness import Liveness
 from app.checking.verdict import INVALID, UNKNOWN, Verdict
 from app.experiments.search.coverage import coverage_key
 from app.experiments.search.group import Group
+from app.experiments.search.inspector import Inspector, is_inspected
 from app.experiments.search.progress import Progress
 from app.faults.base import FaultContext
 from app.faults.memory import can_rejoin, is_intact
@@ -67,6 +68,7 @@ class Harness(Runner):
     idle_until_us: the workload sends nothing until then, so that the replicas' logs stay equal.
     coverage: how often each command met each machine state; see `coverage`.
     liveness: the checks that read every message, or None.
+    inspector: the checks that look inside the replicas, or None.
     skips_sends: log `message-sent` only while a watch waits for it, and no deliveries. This is faster, but a violation
     must then be confirmed with those entries, which can explain why a leader steps down late.
     """
@@ -86,6 +88,7 @@ class Harness(Runner):
         self.coverage: Counter[str] = Counter()
         self.idle_until_us = 0
         self.liveness: Liveness | None = None
+        self.inspector: Inspector | None = None
         self.skips_sends = False
 
     @classmethod
@@ -110,6 +113,9 @@ class Harness(Runner):
         if not skips_sends:
             harness.world.log_deliveries()
             harness.liveness = Liveness(scenario.clients.session.retry_us, scenario.clients.session.busy_us)
+        if is_inspected(scenario):
+            harness.inspector = Inspector(scenario.protocol, harness.fault_context)
+            harness.world.set_inspector(harness.inspector)
         harness.start()
         return harness
 
@@ -183,6 +189,9 @@ class Harness(Runner):
         self.checker.close()
         if self.liveness is not None:
             self.liveness.close()
+        if self.inspector is not None:
+            self.inspector.close()
+            self.world.set_inspector(None)
         vars(self).clear()
 
     def _waits_for_send(self) -> bool:
@@ -215,6 +224,9 @@ class Harness(Runner):
         self._check_entries(entries, 0)
 
     def _check_entries(self, entries: Sequence[Entry], after_us: int = 1) -> None:
+        if self.inspector is not None and self.inspector.broken is not None:
+            (claim, at_us), self.inspector.broken = self.inspector.broken, None
+            self._record_verdicts(self.checker.assumptions.explain([claim]), at_us + after_us)
         if not entries:
             return
         verdicts = self.checker.on_entries(entries)

@@ -5,6 +5,7 @@ from __future__ import annotations
 from app.consensus.broken.unconfirmed_reads import unconfirmed_reads
 from app.consensus.multipaxos.broken import (
     across_ballots,
+    announces_overtaken,
     any_notice,
     catchup_tells_votes,
     control_asks_nobody,
@@ -92,6 +93,7 @@ SWITCHES: tuple[PlantedBug, ...] = (
     two_values.SWITCH,
     never_steps_down.SWITCH,
     any_notice.SWITCH,
+    announces_overtaken.SWITCH,
     skips_holes.SWITCH,
     takes_vote_for_chosen.SWITCH,
     truncates_first.SWITCH,

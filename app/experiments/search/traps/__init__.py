@@ -17,12 +17,14 @@ from app.experiments.search.traps.late_proposal import LateProposal
 from app.experiments.search.traps.late_request import LateRequest
 from app.experiments.search.traps.lone_vote import LoneVote
 from app.experiments.search.traps.old_leader import OldLeader
+from app.experiments.search.traps.overtaken_leader import OvertakenLeader
 from app.experiments.search.traps.restart_after_reply import RestartAfterReply
 from app.experiments.search.traps.returning_leader import ReturningLeader
 from app.experiments.search.traps.rival_candidates import RivalCandidates
 from app.experiments.search.traps.stale_messages import StaleMessages
 from app.experiments.search.traps.succession import Succession
 from app.experiments.search.traps.tied_candidates import TiedCandidates
+from app.experiments.search.traps.torn_recovery import TornRecovery
 from app.simulation.randomness import Stream
 from app.world.scenario import Scenario
 
@@ -46,4 +48,6 @@ TRAPS: dict[str, Callable[[Harness, Scenario, Stream], Trap]] = {
     "bare_quorum": BareQuorum,
     "tied_candidates": TiedCandidates,
     "false_quorum": FalseQuorum,
+    "overtaken_leader": OvertakenLeader,
+    "torn_recovery": TornRecovery,
 }

@@ -23,6 +23,7 @@ bug-counts-a-vote-twice = 领导者把重复到达的投票计了两次。
 bug-counts-late-promises = 候选人把较早提案编号的迟到承诺计入当前编号。
 bug-two-values-in-a-ballot = 领导者收不到响应时，用同一提案编号在同一槽位提议另一个值。
 bug-never-steps-down = 其他副本已选出新领导者，被隔离的领导者仍不卸任。
+bug-announces-others-slots = 领导者追赶上继任者选定的槽位后，宣布这些槽位已在自己的提案编号下选定。
 bug-believes-notice-in-any-ballot = 副本收到提交通知后，不比较提案编号，就把自己投过的值当作选定的值。
 bug-applies-over-holes = 较早的槽位尚未选定，副本就应用后面的槽位。
 bug-takes-its-vote-for-chosen = 副本投票后立即应用该值，不等待法定人数。

@@ -1,0 +1,65 @@
+"""A trap for writes of several keys: the power fails again and again while a replica recovers."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from app.consensus.commands import AddLearner, AddReplica, RemoveReplica
+from app.experiments.search.harness import Watch
+from app.experiments.search.traps.base import RESTART_US, WAIT_ELECTIONS, Trap
+from app.faults import pairs
+from app.faults.bit_rot import RotDisk
+from app.faults.torn_write import TearWrite
+from app.vocabulary.base import Entry
+from app.vocabulary.commands import RestartNode
+from app.vocabulary.ids import NodeId
+
+
+class TornRecovery(Trap):
+    """Take a replica away, with or without its disk, while the others move on. Then tear some of its larger writes."""
+
+    def start(self, leader: NodeId) -> None:
+        node = self.rng.pick((leader, *self.followers(leader)[:1]))
+        away_us = self.rng.uniform_int(1, 2) * self.election_us + (node == leader) * self.election_us
+        if not self._take_away(node, away_us):
+            return
+        for client in self.clients * self.rng.uniform_int(0, 3):
+            self.write(client)
+        for _ in range(self.rng.pick((0, 0, 1, 2, 3))):
+            self.harness.schedule(self.rng.uniform_int(1, away_us), lambda: self._change_members(node))
+        self.harness.schedule(away_us, lambda: self._tear(node, self.rng.uniform_int(1, 4)))
+
+    def _take_away(self, node: NodeId, away_us: int) -> bool:
+        harness, loss = self.harness, self.rng.pick(("", "wipe", "rot"))
+        if not loss or not harness.may_wipe(node):
+            return harness.inject(self.partition([node], self.others(node)), away_us)
+        if loss == "rot":
+            harness.submit(RotDisk(node))
+        return harness.inject(pairs.kill(node) if loss == "rot" else pairs.wipe(node), away_us)
+
+    def _change_members(self, absent: NodeId) -> None:
+        group = self.harness.group
+        node = self.others(absent)[0]
+        if group.is_flexible:
+            return
+        if node not in group.configurations[-1].members:
+            self.harness.submit(self.rng.pick((AddReplica, AddLearner))(node))
+        elif self.harness.may_remove():
+            self.harness.submit(RemoveReplica(node))
+
+    def _tear(self, node: NodeId, count: int) -> None:
+        """Tear the next `count` syncs of more than one key, restarting the node after each."""
+        harness, disk = self.harness, self.harness.fault_context.machines[node].disk
+
+        def restart(event: object) -> None:
+            harness.submit_after(RESTART_US, RestartNode(node))
+            if count > 1:
+                harness.schedule(RESTART_US, lambda: self._tear(node, count - 1))
+
+        def on_step(entries: Sequence[Entry]) -> bool:
+            if disk.unsynced < 2 or not harness.submit(TearWrite(node)):
+                return False
+            self.when(("node-killed",), restart, lambda event: event.node == node)
+            return True
+
+        harness.watches.append(Watch(on_step, harness.now_us + WAIT_ELECTIONS * self.election_us))
