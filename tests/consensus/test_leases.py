@@ -74,7 +74,11 @@ def marks(**by_node: int) -> dict[str, tuple[int, int]]:
         pytest.param((NARROW,), marks(s2=9, s3=8), 0, id="q1 of 2: two peers leave two who might elect"),
         pytest.param((FIVE, WIDE), marks(s2=9), 0, id="every configuration of an open slot"),
         pytest.param((first_of(("s1",)),), {}, FOREVER, id="alone"),
-        pytest.param((first_of(("s1", "s2")),), {}, FOREVER, id="two nodes: every election needs the leader"),
+        pytest.param((first_of(("s1", "s2")),), {}, 0, id="two of three: the other two could still elect"),
+        pytest.param(
+            (first_of(FIVE.nodes[:4]),), marks(s2=9), 0, id="four of five: the other three could elect"
+        ),
+        pytest.param((first_of(FIVE.nodes[:4]),), marks(s2=9, s3=7), 7, id="four: a majority"),
         pytest.param((first_of(("s2", "s3", "s4")),), marks(s2=9, s3=8), 8, id="leader is not a member"),
         pytest.param((FIVE,), {"s2": (1, 9), "s3": (0, 7)}, 0, id="another acceptor on the same machine"),
         pytest.param((FIVE,), {"s2": (-1, 9), "s3": (0, 7)}, 0, id="a blank disk counts for nothing"),

@@ -11,7 +11,7 @@ from collections import Counter
 from types import CodeType
 from typing import NamedTuple
 
-from app.consensus.early_reply import reply_before_persist
+from app.consensus.broken.early_reply import reply_before_persist
 
 MODULES = {
     "multipaxos": ("acceptor", "election", "leader", "learner", "maintenance", "replica"),

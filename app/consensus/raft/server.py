@@ -325,9 +325,6 @@ class Server(Member[Leader]):
         rest = election.remaining_timer(at)
         if rest is not None:
             return [rest]
-        if at.now_us < self.grants.until_us:
-            # A candidate votes for itself. A timeout that is counted in ticks can end before the lease does.
-            return [SetTimer(ELECTION, self.grants.until_us - at.now_us, election.leader or None)]
         effects = self.give_up(at, "no-quorum") if leader is not None else []
         if not election.eligible():
             return [*effects, election.rearm(at)]

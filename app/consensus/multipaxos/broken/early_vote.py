@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from app.consensus.early_reply import reply_before_persist
+from app.consensus.broken.early_reply import reply_before_persist
 from app.consensus.multipaxos.acceptor import Acceptor
 from app.consensus.multipaxos.messages import Accept
 from app.consensus.planted_bug import PlantedBug

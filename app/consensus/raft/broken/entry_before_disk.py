@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from app.consensus.early_reply import reply_before_persist
+from app.consensus.broken.early_reply import reply_before_persist
 from app.consensus.planted_bug import PlantedBug
 from app.consensus.raft.messages import AppendEntries
 from app.consensus.raft.server import Server

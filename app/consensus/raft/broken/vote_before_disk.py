@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from app.consensus.early_reply import reply_before_persist
+from app.consensus.broken.early_reply import reply_before_persist
 from app.consensus.planted_bug import PlantedBug
 from app.consensus.raft.messages import RequestVote
 from app.consensus.raft.voter import Voter

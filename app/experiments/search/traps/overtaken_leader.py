@@ -25,7 +25,11 @@ class OvertakenLeader(Trap):
             return
         self.write()
         self.harness.submit_after(away_us, TransferLeadership(minority[0]))
-        self.when(("leader-elected",), lambda event: self._cut_off(minority), lambda event: event.node == minority[0])
+        self.when(
+            ("leader-elected",),
+            lambda event: self._cut_off(minority),
+            lambda event: event.node == minority[0],
+        )
 
     def _without_ballot(self, src: NodeId) -> list[Flight]:
         """Return a replica's messages in flight to other replicas that say nothing about who leads."""

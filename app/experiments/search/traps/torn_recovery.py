@@ -19,23 +19,30 @@ class TornRecovery(Trap):
     """Take a replica away, with or without its disk, while the others move on. Then tear some of its larger writes."""
 
     def start(self, leader: NodeId) -> None:
-        node = self.rng.pick((leader, *self.followers(leader)[:1]))
-        away_us = self.rng.uniform_int(1, 2) * self.election_us + (node == leader) * self.election_us
-        if not self._take_away(node, away_us):
+        loses_disk = self.rng.chance_ppm(500_000)
+        node = self.rng.pick((leader, *self.followers(leader)[:1])) if loses_disk else leader
+        away_us = self.rng.uniform_int(2, 3) * self.election_us
+        if not (self._damage(node, away_us) if loses_disk else self._isolate(node, away_us)):
             return
-        for client in self.clients * self.rng.uniform_int(0, 3):
-            self.write(client)
         for _ in range(self.rng.pick((0, 0, 1, 2, 3))):
             self.harness.schedule(self.rng.uniform_int(1, away_us), lambda: self._change_members(node))
-        self.harness.schedule(away_us, lambda: self._tear(node, self.rng.uniform_int(1, 4)))
+        self.harness.schedule(away_us, lambda: self._tear(node, self.rng.uniform_int(1, 5)))
 
-    def _take_away(self, node: NodeId, away_us: int) -> bool:
-        harness, loss = self.harness, self.rng.pick(("", "wipe", "rot"))
-        if not loss or not harness.may_wipe(node):
-            return harness.inject(self.partition([node], self.others(node)), away_us)
-        if loss == "rot":
-            harness.submit(RotDisk(node))
-        return harness.inject(pairs.kill(node) if loss == "rot" else pairs.wipe(node), away_us)
+    def _damage(self, node: NodeId, away_us: int) -> bool:
+        harness = self.harness
+        if not harness.may_wipe(node):
+            return False
+        is_rotten = self.rng.chance_ppm(500_000) and harness.submit(RotDisk(node))
+        return harness.inject(pairs.kill(node) if is_rotten else pairs.wipe(node), away_us)
+
+    def _isolate(self, leader: NodeId, away_us: int) -> bool:
+        """Leave the leader with entries that nobody else has. The others write little, so its log stays the longest."""
+        if not self.harness.inject(self.partition([leader], self.others(leader)), away_us):
+            return False
+        for client in self.clients * 3:
+            self.write(client)
+        self.harness.schedule(self.election_us // 10, lambda: self.pause_clients(away_us))
+        return True
 
     def _change_members(self, absent: NodeId) -> None:
         group = self.harness.group
@@ -48,7 +55,8 @@ class TornRecovery(Trap):
             self.harness.submit(RemoveReplica(node))
 
     def _tear(self, node: NodeId, count: int) -> None:
-        """Tear the next `count` syncs of more than one key, restarting the node after each."""
+        """Tear the next `count` syncs of several keys, restarting the node after each."""
+        keys_min = self.rng.uniform_int(2, 4)
         harness, disk = self.harness, self.harness.fault_context.machines[node].disk
 
         def restart(event: object) -> None:
@@ -57,7 +65,7 @@ class TornRecovery(Trap):
                 harness.schedule(RESTART_US, lambda: self._tear(node, count - 1))
 
         def on_step(entries: Sequence[Entry]) -> bool:
-            if disk.unsynced < 2 or not harness.submit(TearWrite(node)):
+            if disk.unsynced < keys_min or not harness.submit(TearWrite(node)):
                 return False
             self.when(("node-killed",), restart, lambda event: event.node == node)
             return True
