@@ -122,15 +122,15 @@ class Configurations:
     alpha: the number of slots between choosing a configuration and using it. Slot i is proposed only after slot i -
     alpha is applied, so the proposer always knows its configuration.
     held: the configurations in slot order. The first governs the slot after the last applied one.
-    incarnations: node -> its highest incarnation that has been a member.
+    admitted: node -> its latest identity that has been a member.
     """
 
-    __slots__ = ("alpha", "held", "incarnations")
+    __slots__ = ("admitted", "alpha", "held")
 
     def __init__(self, alpha: int, first: Configuration) -> None:
         self.alpha = alpha
         self.held: tuple[Configuration, ...] = (first,)
-        self.incarnations = {member.node: member.incarnation for member in first.members}
+        self.admitted = {member.node: member for member in first.members}
 
     @property
     def current(self) -> Configuration:
@@ -181,8 +181,7 @@ class Configurations:
         learners = learners_after(latest.learners, op)
         chosen = Configuration(op.number, op.members, op.quorum1, op.quorum2, from_slot, learners)
         self.held = (*self.held, chosen)
-        for member in op.members:
-            self.incarnations[member.node] = max(member.incarnation, self.incarnations.get(member.node, 0))
+        self.admitted |= {member.node: member for member in op.members}
         return Outcome("ok", op.number, (announcement(chosen, op, slot), *learners_changed(latest, chosen)))
 
     def settle(self, applied: int) -> bool:
@@ -195,11 +194,11 @@ class Configurations:
         return self.held is not before
 
     def snapshot(self) -> tuple[Any, ...]:
-        return (self.held, tuple(self.incarnations.items()))
+        return (self.held, tuple(self.admitted.values()))
 
     def restore(self, snapshot: tuple[Any, ...]) -> None:
-        self.held, incarnations = snapshot
-        self.incarnations = dict(incarnations)
+        self.held, admitted = snapshot
+        self.admitted = {member.node: member for member in admitted}
 
 
 def announcement(chosen: Configuration, op: Reconfigure, slot: int) -> ConfigurationChosen:

@@ -236,19 +236,15 @@ class Membership:
     ) -> Reconfigure:
         """Return the operation that applies a change to the latest configuration. A quorum size of 0 is kept as is."""
         latest = self.configurations.latest
-        highest = self.configurations.incarnations
+        new = self.configurations.admitted.get(node, VoterId(node))
+        if token not in (0, new.token):
+            # Each token gets one incarnation, so a replica that replays its admissions cannot adopt an outdated one.
+            new = VoterId(node, new.incarnation + 1, token)
         if change == "add":
-            # A token means that its disk is blank, so it needs a new incarnation.
-            new = (
-                VoterId(node, highest.get(node, 0) + 1, token)
-                if token
-                else VoterId(node, highest.get(node, 0))
-            )
             members = (*latest.members, new)
         elif change == "remove":
             members = tuple([member for member in latest.members if member.node != node])
         elif change == "rejoin":
-            new = VoterId(node, highest.get(node, 0) + 1, token)
             members = tuple([new if member.node == node else member for member in latest.members])
         else:
             members = latest.members

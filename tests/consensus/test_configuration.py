@@ -371,7 +371,7 @@ def test_late_join_request_does_not_replace_readded_member(
     join_requests.change(RemoveReplica(join_requests.wiped))
     join_requests.change(AddReplica(join_requests.wiped))
     member = join_requests.cluster.configurations.current.member_of(join_requests.wiped)
-    assert member == VoterId(join_requests.wiped, 1, 0)
+    assert member.incarnation == 1
     join_requests.deliver(join_requests.held[-1])
     join_requests.assert_recovered()
     assert join_requests.latest == 3

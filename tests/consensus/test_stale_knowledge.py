@@ -226,6 +226,8 @@ def disk_with(*entries):
 
 REPORTS = {
     "pre-vote reply": raft.PreVoteReply(OWN, False, Ballot(4, "s5"), 0, raft.LogEnd(1, 3)),
+    "pre-vote request": raft.PreVote(Ballot(2, "s4"), raft.LogEnd(1, 2), 0, raft.LogEnd(1, 2)),
+    "vote request": raft.RequestVote(Ballot(2, "s4"), raft.LogEnd(1, 2), False, raft.LogEnd(1, 2)),
     "notice": MembershipNotice(1, True, 3, 1),
 }
 
@@ -255,6 +257,43 @@ def test_leader_that_differs_at_a_committed_entry_is_ignored(report, prev_index)
 def test_starting_server_applies_all_changes_but_the_last(damage):
     node = Alone("raft", {**disk_with(*(entry(n, 1, removal(n)) for n in (1, 2, 3))), **damage})
     assert node.replica.learner.configurations.current.number == 2
+
+
+def test_candidate_names_the_commit_of_its_configuration():
+    node = Alone("raft", disk_with(entry(1, 1, removal(1)), entry(2, 1)))
+    node.receive("s2", raft.Heartbeat(Ballot(1, "s2"), 2, 1, 1, 1, 1))
+    [ask, *_] = node.fire("election")
+    for peer in ("s2", "s3"):
+        sent = node.receive(peer, raft.PreVoteReply(ask.ballot, True, ZERO, ask.asked_us, raft.LogEnd(0, 0)))
+    assert ask.committed == of_type(raft.RequestVote, sent)[0].committed == raft.LogEnd(1, 1)
+
+
+def test_server_that_learns_of_its_removal_from_a_granted_pre_vote_does_not_campaign():
+    only_s2 = Reconfigure(1, "remove", "s1", (VoterId("s2"),))
+    node = Alone("raft", disk_with(entry(1, 1, only_s2)))
+    [ask, *_] = node.fire("election")
+    node.receive("s2", raft.PreVoteReply(ask.ballot, True, ZERO, ask.asked_us, raft.LogEnd(1, 1)))
+    assert (node.replica.applied, node.replica.role) == (1, "follower")
+
+
+def test_leader_asks_a_rejoined_server_to_acknowledge_its_entries_again():
+    node = Alone("raft", pre_vote=False, retransmit_us=1)
+    node.fire("election")
+    for peer in ("s2", "s3"):
+        node.receive(peer, raft.VoteReply(OWN, True, OWN))
+    for peer in FIVE[1:]:
+        node.receive(peer, raft.AppendReply(OWN, True, 1, 0, -1 if peer == "s2" else 0))
+    assert of_type(raft.AppendEntries, node.fire("heartbeat")) == []
+    node.receive("s2", raft.HeartbeatReply(OWN, True, 1, 1, incarnation=1))
+    assert len(of_type(raft.AppendEntries, node.fire("heartbeat"))) == 1
+
+
+@pytest.mark.parametrize(("token", "incarnation"), [(7, 1), (0, 1), (8, 2)], ids=["same", "none", "another"])
+def test_token_keeps_its_incarnation_when_its_replica_is_added_again(token, incarnation):
+    membership = Alone("raft").replica.membership
+    for slot, change in enumerate([("rejoin", "s5", 7), ("remove", "s5"), ("add", "s5", token)], 1):
+        membership.configurations.apply(slot, membership.next(*change))
+    assert membership.configurations.latest.member_of("s5") == VoterId("s5", incarnation, token or 7)
 
 
 # Torn writes

@@ -66,7 +66,13 @@ def identity_despite_token(self, disk):
     ("protocol", "owner", "name", "fault", "code"),
     [
         ("multipaxos", Membership, "identity_on", identity_despite_token, "claim-identity"),
-        ("raft", Member, "start_blank", lambda self, at: self.membership.remember_token(), "claim-stays-blank"),
+        (
+            "raft",
+            Member,
+            "start_blank",
+            lambda self, at: self.membership.remember_token(),
+            "claim-stays-blank",
+        ),
         ("raft", Log, "settled_to", lambda self: 0, "claim-configuration"),
         ("raft", reads, "held_for_us", lambda granted_us, drift: 2 * granted_us, "claim-lease"),
     ],

@@ -44,10 +44,10 @@ class Election(Candidacy):
         most = max(fewest, (self.settings.election_us_max - 1) // self.tick_us)
         return self.rng.uniform_int(fewest, most) * self.tick_us
 
-    def ask(self, at: Moment, promised: Ballot, last: LogEnd) -> list[Effect]:
+    def ask(self, at: Moment, promised: Ballot, last: LogEnd, committed: LogEnd) -> list[Effect]:
         """Send a pre-vote request to all voters."""
         ballot = self.next_ballot(promised)
-        return self.start_prevote(at, ballot, PreVote(ballot, last, at.now_us))
+        return self.start_prevote(at, ballot, PreVote(ballot, last, at.now_us, committed))
 
     def on_prevote(
         self, at: Moment, message: PreVote, promised: Ballot, last: LogEnd, committed: LogEnd, leads: bool

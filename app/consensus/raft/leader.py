@@ -97,7 +97,7 @@ class Leader(Leadership):
 
     def ask_for_votes(self) -> list[Effect]:
         """Send RequestVote to the voters that have not replied."""
-        question = RequestVote(self.ballot, self.log.end, self.called)
+        question = RequestVote(self.ballot, self.log.end, self.called, self.log.place(self.log.base_index))
         return [
             Send(peer, question)
             for peer in self.voters()
@@ -258,6 +258,11 @@ class Leader(Leadership):
         ballot = self.log.ballot_at(match)
         prev = (0, 0) if ballot is None else (match, ballot.round)
         return Heartbeat(self.ballot, *prev, chosen_to, now_us, self.beats, self.invitation)
+
+    def has_outdated_match(self, node: NodeId, incarnation: int) -> bool:
+        """Return whether a server acknowledged its entries before it rejoined, so that it must do so again."""
+        follower = self.follower(node)
+        return follower.incarnation < incarnation and follower.match > 0
 
     def forget_match(self, node: NodeId) -> None:
         """Reset the progress of a server that has lost entries, and probe for the end of its log."""

@@ -41,12 +41,14 @@ class PreVote(Message, frozen=True, tag="raft-prevote"):
     """Asks whether the receiver would vote in this term. The reply is not binding. (Ongaro's dissertation, 9.6)
 
     asked_us: the sender's clock, echoed in the reply.
+    committed: see `RequestVote`.
     """
 
     KIND = "prevote"
     ballot: Ballot
     last: LogEnd
     asked_us: int
+    committed: LogEnd = LogEnd(0, 0)
 
     def label(self) -> Label:
         return ("prevote", self.ballot.round)
@@ -77,12 +79,14 @@ class RequestVote(Message, frozen=True, tag="request-vote"):
 
     last: the end of the candidate's log.
     called: this is a leadership transfer, so voters need not wait for the old leader's lease. (3.10)
+    committed: the end of its snapshot, which includes its configuration. A voter with a longer log may not know it.
     """
 
     KIND = "request-vote"
     ballot: Ballot
     last: LogEnd
     called: bool = False
+    committed: LogEnd = LogEnd(0, 0)
 
     def label(self) -> Label:
         return ("request-vote", self.ballot.round)

@@ -156,8 +156,8 @@ class Server(Member[Leader]):
         return [started, election.wait(at), SetTimer(CAMPAIGN, self.settings.retransmit_us)]
 
     def campaign_if_prevoted(self, at: Moment) -> list[Effect]:
-        """Start a campaign if the pre-vote has reached a majority."""
-        if not self.election.won():
+        """Start a campaign if the pre-vote has reached a majority, unless a reply has revealed this server's removal."""
+        if not (self.election.won() and self.election.eligible()):
             return []
         return self.campaign(at, "leader-silent" if self.ballot.round else "no-leader")
 
@@ -328,7 +328,7 @@ class Server(Member[Leader]):
         effects = self.give_up(at, "no-quorum") if leader is not None else []
         if not election.eligible():
             return [*effects, election.rearm(at)]
-        effects += election.ask(at, self.voter.promised, self.log.end)
+        effects += election.ask(at, self.voter.promised, self.log.end, self.log.place(self.log.base_index))
         return effects + self.campaign_if_prevoted(at)
 
     def _on_prevote(self, at: Moment, sender: NodeId, message: PreVote) -> list[Effect]:
@@ -337,7 +337,8 @@ class Server(Member[Leader]):
         waits = self.grants.defer(at, self.node, ballot) if self.must_defer(at, ballot) else []
         committed = self.log.place(self.learner.chosen_to)
         reply = self.election.on_prevote(at, message, self.voter.promised, self.log.end, committed, leads)
-        return [*waits, Send(sender, reply), *self.notify_candidate(sender, committed.term)]
+        notice = self.notify_candidate(sender, committed.term)
+        return [*waits, Send(sender, reply), *notice, *self.learn_change(at, message.committed)]
 
     def _on_prevote_reply(self, at: Moment, sender: NodeId, message: PreVoteReply) -> list[Effect]:
         self.election.on_prevote_reply(at, sender, message)
@@ -347,7 +348,7 @@ class Server(Member[Leader]):
         notice = self.notify_candidate(sender, self.log.place(self.learner.chosen_to).term)
         if self.membership.blank or (self.ignores_candidate(at, sender) and not message.called):
             return notice
-        effects = self._vote(at, sender, message)
+        effects = self._vote(at, sender, message) + self.learn_change(at, message.committed)
         # A member that gets this vote may well win, and will then learn of the configuration anyway.
         may_win = self.voter.promised == message.ballot and self.learner.configurations.is_member(sender)
         return effects if may_win else effects + notice
@@ -491,7 +492,7 @@ class Server(Member[Leader]):
             return []
         leader.on_heartbeat_reply(sender, message)
         leader.replies[sender] = (message.incarnation, at.now_us)
-        if not message.matches:
+        if not message.matches or leader.has_outdated_match(sender, message.incarnation):
             leader.forget_match(sender)
         effects = self.handle_heartbeat_reply(at, leader, sender, message)
         if leader.transfer:
