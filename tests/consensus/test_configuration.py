@@ -363,7 +363,7 @@ def test_winning_stale_join_request_only_delays_rejoin(
 def test_late_join_request_does_not_replace_readded_member(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    """The replica is added back with its existing incarnation, so its membership has no token."""
+    """The replica is added back with its existing incarnation."""
     join_requests = JoinRequests(monkeypatch)
     join_requests.wipe(and_hold=True)
     join_requests.holding = False

@@ -146,15 +146,30 @@ def test_leader_does_not_follow_a_higher_ballot_in_the_log():
     assert of_type(paxos.Prepare, node.fire("election"))[0].ballot == Ballot(8, "s1")
 
 
-@pytest.mark.parametrize(("chosen_to", "counts"), [(2, True), (50, False)])
-def test_late_promise_counts_only_if_it_lists_the_votes_in_open_slots(chosen_to, counts):
+@pytest.mark.parametrize(("chosen_to", "reasons"), [(2, []), (50, ["overtaken"])])
+def test_leader_steps_down_for_a_late_promise_that_hides_votes_in_open_slots(chosen_to, reasons):
     node = elected(chosen_to=0, window=4)
     choose(node, 1)
     members = tuple(VoterId(name) for name in (*FIVE, "s6"))
     node.perform(node.replica.propose(Moment(node.now_us, 0), Reconfigure(1, "add", "s6", members)))
     choose(node, 2)
     node.receive("s6", paxos.Promise(OWN, (), chosen_to))
-    assert (1 in node.replica.leader.prepared) is counts
+    assert node.reasons() == reasons
+    assert reasons or 1 in node.replica.leader.prepared
+
+
+@pytest.mark.parametrize(
+    "news",
+    [paxos.Heartbeat(Ballot(1, "s9"), 1, 5, 0), paxos.PreVote(Ballot(1, "s9"), 5)],
+    ids=["leader", "peer"],
+)
+def test_replica_keeps_asking_an_unknown_replica_that_has_the_missing_slots(news):
+    node, asked = Alone("multipaxos"), []
+    node.receive("s9", news)
+    for _ in range(2 * len(FIVE)):
+        node.fire("catchup")
+        asked.append(node.replica.upkeep.source)
+    assert asked.count("s9") == 2
 
 
 # Leases

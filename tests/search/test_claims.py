@@ -16,9 +16,14 @@ from app.experiments.search.overrides import draw_overrides
 from app.experiments.search.trial import replay, trial
 from app.scenarios import load_scenario
 from app.vocabulary.effects import DAMAGED
+from app.world.scenario import scenario_from, to_plain
 from app.world.variants import in_protocol
 
 SEARCH = load_scenario("search")
+INITIAL = {
+    "multipaxos": {"s1": {"promised": "1.s1", "leader": True}, "s2": {"promised": "1.s1"}},
+    "raft": {"s1": {"term": 1, "leader": True}, "s2": {"term": 1}},
+}
 
 
 def first_false_claim(scenario, code, seeds=2_000):
@@ -90,3 +95,9 @@ def test_false_claim_replays_and_ends_its_finding(monkeypatch):
     scenario = draw_overrides(SEARCH, found.seed).apply(SEARCH)
     assert replay(scenario, found.seed, found.steps, found.violated_us).violation == found.violation
     assert replay(scenario, found.seed, found.steps, found.violated_us - 1).violation is None
+
+
+@pytest.mark.parametrize("protocol", ["multipaxos", "raft"])
+def test_leader_of_an_initial_state_makes_no_false_claim(protocol):
+    scenario = scenario_from({**to_plain(in_protocol(SEARCH, protocol)), "initial": INITIAL[protocol]})
+    assert trial(scenario, 0).violations == ()

@@ -10,6 +10,7 @@ from app.consensus.multipaxos.leader import Leader
 from app.consensus.multipaxos.maintenance import SNAPSHOT
 from app.consensus.multipaxos.messages import Accept, Accepted, Commit, Heartbeat, Prepare, Promise
 from app.consensus.multipaxos.replica import Replica
+from app.vocabulary.base import Message
 from app.vocabulary.ids import ZERO, Ballot, NodeId
 
 
@@ -23,7 +24,7 @@ class PaxosClaims(Claims[Replica]):
         super().__init__(nodes)
         self._leaders: dict[Ballot, Leader] = {}
         self.on_send |= {
-            Prepare: self._on_prepare,
+            Prepare: self._record_leader,
             Promise: self._check_promise,
             Accept: self._check_notice,
             Accepted: self._check_vote,
@@ -35,7 +36,7 @@ class PaxosClaims(Claims[Replica]):
         incarnations = incarnations_of(voters)
         return any(held.promised_by(incarnations) for held in leader.learner.configurations.held)
 
-    def _on_prepare(self, node: Inspected[Replica], message: Prepare) -> str:
+    def _record_leader(self, node: Inspected[Replica], message: Message) -> str:
         if (leader := node.member.leader) is not None:
             self._leaders[leader.ballot] = leader
         return ""
@@ -62,10 +63,13 @@ class PaxosClaims(Claims[Replica]):
 
     def _check_notice(self, node: Inspected[Replica], message: Accept | Commit | Heartbeat) -> str:
         """Check that a commit notice ends below every slot that is open in its ballot, or still to be proposed."""
+        if message.ballot not in self._leaders:
+            self._record_leader(node, message)  # The leader of an initial state sends no prepare.
         leader = self._leaders[message.ballot]
         return "claim-notice" if message.chosen_to >= next(iter(leader.open), leader.next_slot) else ""
 
     def _check_heartbeat(self, node: Inspected[Replica], message: Heartbeat) -> str:
+        code = self._check_notice(node, message)
         if self._leaders[message.ballot].ready and message.ballot > self.newest:
             self.newest = message.ballot
-        return self._check_notice(node, message) or self.check_lease(node)
+        return code or self.check_lease(node)

@@ -144,10 +144,6 @@ class Leader(Leadership):
             return False
         if self.elected and not self.awaits_promises():
             return False  # Not needed: its votes are older than the values already proposed.
-        if self.elected and message.chosen_to >= self.next_slot:
-            return (
-                False  # It omits votes that this leader would need. A higher ballot has chosen those slots.
-            )
         self.promised[sender] = message.incarnation
         self.reported_to = max([self.reported_to, message.chosen_to, *[vote.slot for vote in message.votes]])
         if sender != self.node:

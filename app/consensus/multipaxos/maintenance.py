@@ -39,6 +39,7 @@ class LogMaintenance:
 
     all_applied: the highest slot that every replica has applied, as last reported by a leader.
     source: the replica to fetch missing values from. It rotates when a fetch makes no progress.
+    informant: the last replica that reported missing slots. The voters known here may all be gone.
     asked_at: `chosen_to` at the last fetch, or NEVER.
     saved_slot: the slot of the latest snapshot, including one still being written.
     """
@@ -47,6 +48,7 @@ class LogMaintenance:
         "acceptor",
         "all_applied",
         "asked_at",
+        "informant",
         "learner",
         "node",
         "saved_slot",
@@ -68,6 +70,7 @@ class LogMaintenance:
         self.learner = learner
         self.all_applied = 0
         self.source: NodeId = ""
+        self.informant: NodeId = ""
         self.saved_slot = learner.applied
         self.waiting = False
         self.asked_at = NEVER
@@ -131,8 +134,9 @@ class LogMaintenance:
         return self.fetch_now()
 
     def _peers(self) -> list[NodeId]:
-        """Return the other voters known to this replica."""
-        return [node for node in self.learner.configurations.nodes() if node != self.node]
+        """Return the other voters known to this replica, and its informant."""
+        nodes = dict.fromkeys([*self.learner.configurations.nodes(), self.informant])
+        return [node for node in nodes if node not in (self.node, "")]
 
     def fetch_now(self) -> list[Effect]:
         """Request the chosen values from the first missing slot on."""

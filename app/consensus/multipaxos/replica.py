@@ -182,9 +182,8 @@ class Replica(Member[Leader]):
         proposals = leader.flush(at.now_us, learner.chosen_to, at.cause)
         leader.invitation = self.invitation
         self.election.follow(self.node, leader.ballot)
-        self.ballot = (
-            leader.ballot
-        )  # It may have followed an older leader while a lease deferred its own promise.
+        # It may have followed an older leader while a lease deferred its own promise.
+        self.ballot = leader.ballot
         gaps = sum(1 for value in values if not value)
         elected = LeaderElected(self.node, leader.ballot, promised_by, len(values) - gaps, gaps)
         effects: list[Effect] = [
@@ -285,6 +284,7 @@ class Replica(Member[Leader]):
             learner.on_notice(ballot, chosen_to, self.acceptor.votes)
         effects = self.advance(at) if learner.chosen_to > learner.applied else []
         if learner.known_to > learner.chosen_to:
+            self.upkeep.informant = node_of(ballot)
             effects += self.upkeep.notice_gap()
         return effects
 
@@ -395,6 +395,8 @@ class Replica(Member[Leader]):
 
     def follow_log(self, sender: NodeId, chosen_to: int) -> list[Effect]:
         """Catch up from a peer whose log is ahead, for a replica that is cut off from the leader."""
+        if chosen_to > self.learner.chosen_to:
+            self.upkeep.informant = sender
         if chosen_to <= self.learner.known_to:
             return []
         self.learner.known_to = chosen_to
@@ -430,6 +432,9 @@ class Replica(Member[Leader]):
         leader = self.leader
         if leader is None:
             return []
+        if leader.ready and message.chosen_to >= leader.next_slot:
+            # The promise omits the votes in slots that this leader would propose in.
+            return self.step_down(at, "overtaken")
         if leader.on_promise(sender, message):
             return self.lead(at, leader)
         if sender == self.node and not leader.elected:

@@ -24,8 +24,9 @@ class TornRecovery(Trap):
         away_us = self.rng.uniform_int(2, 3) * self.election_us
         if not (self._damage(node, away_us) if loses_disk else self._isolate(node, away_us)):
             return
-        for _ in range(self.rng.pick((0, 0, 1, 2, 3))):
+        if self.rng.chance_ppm(300_000):
             self.harness.schedule(self.rng.uniform_int(1, away_us), lambda: self._change_members(node))
+        self._change_again(node, self.rng.uniform_int(0, 2))
         self.harness.schedule(away_us, lambda: self._tear(node, self.rng.uniform_int(1, 5)))
 
     def _damage(self, node: NodeId, away_us: int) -> bool:
@@ -45,14 +46,24 @@ class TornRecovery(Trap):
         return True
 
     def _change_members(self, absent: NodeId) -> None:
-        group = self.harness.group
-        node = self.others(absent)[0]
-        if group.is_flexible:
-            return
-        if node not in group.configurations[-1].members:
-            self.harness.submit(self.rng.pick((AddReplica, AddLearner))(node))
-        elif self.harness.may_remove():
-            self.harness.submit(RemoveReplica(node))
+        harness, group = self.harness, self.harness.group
+        for node in [] if group.is_flexible else self.others(absent):
+            if node not in group.configurations[-1].members and group.non_voters.get(node) != "learner":
+                is_changed = harness.submit(self.rng.pick((AddReplica, AddLearner, AddLearner))(node))
+            else:
+                is_changed = harness.may_remove() and harness.submit(RemoveReplica(node))
+            if is_changed:
+                return
+
+    def _change_again(self, absent: NodeId, count: int) -> None:
+        """Follow the next `count` changes, such as a rejoin, with another one before the followers hear of them."""
+
+        def change(event: object) -> None:
+            self._change_members(absent)
+            self._change_again(absent, count - 1)
+
+        if count:
+            self.when(("configuration-in-force",), change, lambda event: True)
 
     def _tear(self, node: NodeId, count: int) -> None:
         """Tear the next `count` syncs of several keys, restarting the node after each."""
