@@ -231,11 +231,13 @@ class SearchSetting(Struct, frozen=True, forbid_unknown_fields=True):
     session: replaces `clients.session`.
     reads: read mode -> weight. Each seed draws its mode from these, if `consensus.reads` is `log`.
     vary: the other settings that each seed draws.
+    tasks: also submit tasks, and break the API server and the compute nodes, if the scenario has both.
     """
 
     session: SessionSettings | None = None
     reads: dict[str, Annotated[int, Meta(ge=1, le=100)]] = {}
     vary: Variation | None = None
+    tasks: bool = False
 
     def __post_init__(self) -> None:
         for mode in self.reads:
@@ -609,6 +611,7 @@ def to_plain(scenario: Scenario) -> dict[str, Any]:
         (plain, ("instead", "search", "show_election_timers", "objects", "objects_at_us", "opening")),
         (plain, ("initial", "manual_delivery", "automatic_batches", "question")),
         (plain["clients"]["session"], ("implicit",)),
+        (plain["search"] or {}, ("tasks",)),
         ((plain["search"] or {}).get("session") or {}, ("implicit",)),
         (plain["kube"], ("unlogged_leases", "unreported_images", "renew_deadline_us")),
         (plain["clients"], ("key_names", "value_max", "closed_loop")),

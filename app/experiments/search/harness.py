@@ -8,9 +8,11 @@ from typing import Protocol
 
 from msgspec.structs import replace
 
+from app.checking.bindings import Bindings
 from app.checking.invariants import Checker, RuleGroup
 from app.checking.linearizability.live import LiveHistory
 from app.checking.liveness import Liveness
+from app.checking.results import Results
 from app.checking.verdict import INVALID, UNKNOWN, Verdict
 from app.experiments.search.coverage import coverage_key
 from app.experiments.search.group import Group
@@ -106,9 +108,11 @@ class Harness(Runner):
             skips_sends: Leave out the messages, and with them the checks of `Liveness`.
         """
         history_checker = history_checker or LiveHistory()
-        harness = cls(
-            World(scenario, seed, terse=True), Checker(history_checker, check_progress=False), history_checker
-        )
+        results = Results()
+        kube = (Bindings(not scenario.scheduler), results) if scenario.of_role("api") else ()
+        checker = Checker(history_checker, check_progress=False, extra=kube)
+        harness = cls(World(scenario, seed, terse=True), checker, history_checker)
+        harness.progress.results = results
         harness.skips_sends = skips_sends
         if not skips_sends:
             harness.world.log_deliveries()

@@ -107,6 +107,12 @@ def _draw_options(scenario: Scenario, vary: Variation, drawn: Overrides, rng: St
     return drawn
 
 
+def has_tasks(scenario: Scenario) -> bool:
+    """Return whether the trials of a scenario submit tasks."""
+    wanted = scenario.search is not None and scenario.search.tasks
+    return bool(wanted and scenario.of_role("api") and scenario.of_role("compute"))
+
+
 def has_quorum_sizes(scenario: Scenario) -> bool:
     """Return whether the scenario sets a quorum size instead of using majorities."""
     return bool(getattr(scenario.consensus, "quorum1", 0) or getattr(scenario.consensus, "quorum2", 0))

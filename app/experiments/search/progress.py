@@ -10,9 +10,10 @@ from collections.abc import Callable, Iterable
 from typing import Any
 
 from app.checking.liveness.faults import FAULT_TAGS, ActiveFaults
-from app.checking.verdict import INVALID, Verdict
+from app.checking.results import Results
+from app.checking.verdict import INVALID, UNKNOWN, Verdict
 from app.experiments.search.group import Group
-from app.experiments.search.overrides import has_quorum_sizes
+from app.experiments.search.overrides import has_quorum_sizes, has_tasks
 from app.experiments.search.slowness import excuse
 from app.faults.base import FaultContext
 from app.vocabulary.base import Entry, Event
@@ -21,6 +22,9 @@ from app.world.scenario import Scenario
 
 TIMEOUT_ELECTIONS = 8
 """The cluster is stuck after this many maximum election timeouts without faults and without any response."""
+TASK_TAGS = ("task-requested", "computation-submitted", "task-answered", "result-returned", "result-missing")
+SLOW_SYNC_ELECTIONS = 30
+"""The longest sync of a very slow disk in a trial with tasks, in maximum election timeouts."""
 
 
 class Progress:
@@ -31,6 +35,7 @@ class Progress:
     answered: the operations that began and completed in that period.
     decided: the number of slots chosen.
     group: the current membership.
+    results: the checker that knows which tasks are open.
     """
 
     def __init__(self, scenario: Scenario, context: FaultContext) -> None:
@@ -50,10 +55,13 @@ class Progress:
         rates = scenario.conditions().rates
         self._faults = ActiveFaults((rates.loss_ppm, rates.duplicate_ppm, rates.reorder_ppm))
         self.group = Group(has_quorum_sizes(scenario))
+        self.results = Results()
+        self._task_us = now_us
         handlers: dict[str, Callable[[int, Any], None]] = {
             "value-chosen": self._on_chosen,
             "operation-invoked": self._on_invoked,
             "operation-ended": self._on_ended,
+            **dict.fromkeys(TASK_TAGS, self._on_task),
             **dict.fromkeys(FAULT_TAGS, self._on_fault),
             **self.group.handlers,
         }
@@ -98,6 +106,7 @@ class Progress:
     def verdicts(self, now_us: int, context: FaultContext) -> list[Verdict]:
         """Return the liveness verdicts at the end of a run."""
         late = [*self._stuck_verdicts(now_us), *self._lag_verdicts(now_us, context)]
+        late = late or self._result_verdicts(now_us)
         return [
             *self._displaced_member_verdicts(context),
             *(excuse(verdict, self._scenario, context) for verdict in late),
@@ -109,6 +118,32 @@ class Progress:
         replicas = {node: getattr(context.machines[node].process, "replica", None) for node in members}
         applied = {node: replica.applied for node, replica in replicas.items() if replica is not None}
         return {node: slot for node, slot in applied.items() if slot < self._fault_free_slot}
+
+    def result_due_us(self) -> int | None:
+        """Return the time by which the next outcome of a task must arrive, or None if none is due."""
+        if self.fault_free_since_us is None or not has_tasks(self._scenario) or not self.results.owed():
+            return None
+        scenario, kube = self._scenario, self._scenario.kube
+        disks_us = 2 * SLOW_SYNC_ELECTIONS * scenario.consensus.election_us_max
+        eviction_us = kube.grace_us + kube.toleration_us + kube.orphan_us
+        retries_us = scenario.clients.session.timeout_us + kube.job_backoff_max_us + kube.queue_backoff_max_us
+        waits_us = self.timeout_us + disks_us + eviction_us + retries_us + 2 * kube.sync_us
+        return max(self.fault_free_since_us, self._task_us) + waits_us
+
+    def _result_verdicts(self, now_us: int) -> list[Verdict]:
+        due_us = self.result_due_us()
+        if due_us is None or now_us < due_us:
+            return []
+        owed, scenario = self.results.owed(), self._scenario
+        fields: dict[str, str | int] = {"waited_us": now_us - (self.fault_free_since_us or 0)}
+        seqs = tuple(sorted((owed[0], self._fault_free_seq)))
+        limited = any(machine.allocatable or machine.pressure for machine in scenario.machines)
+        if scenario.objects or scenario.scheduler or scenario.kube.images or limited:
+            return [Verdict("progress", UNKNOWN, self._seq, seqs, "task-may-be-blocked", fields)]
+        return [Verdict("progress", INVALID, self._seq, seqs, "result-never-arrived", fields)]
+
+    def _on_task(self, at_us: int, event: Any) -> None:
+        self._task_us = at_us
 
     def _lag_verdicts(self, now_us: int, context: FaultContext) -> list[Verdict]:
         since_us = self.fault_free_since_us

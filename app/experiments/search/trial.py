@@ -13,9 +13,11 @@ from app.checking.linearizability.batch import BatchHistory
 from app.checking.verdict import Verdict
 from app.experiments.search.adversary import Adversary
 from app.experiments.search.harness import Harness
-from app.experiments.search.overrides import draw_overrides
+from app.experiments.search.overrides import draw_overrides, has_tasks
 from app.experiments.search.progress import TIMEOUT_ELECTIONS
+from app.experiments.search.tasks import ClusterFaults, TaskWorkload, await_results
 from app.experiments.search.workload import Workload
+from app.faults.heal import HealEverything
 from app.scenarios.design import longest_round_trip_us
 from app.simulation.randomness import stream
 from app.vocabulary.commands import PutKey
@@ -24,6 +26,10 @@ from app.world.scenario import Scenario
 
 FAULT_PHASE_ELECTIONS = 9
 """The length of the fault injection phase, in maximum election timeouts."""
+TASK_PHASE_ELECTIONS = 16
+"""The same with tasks, which take several commits and outlast some faults."""
+ADVERSARY_PPM = 500_000
+"""The share of seeds with tasks that also attack consensus. In the others, more tasks reach their later steps."""
 RECOVERY_WRITES = 6
 LIVENESS_PPM = 100_000
 """The share of seeds that log every message for the liveness checks, which makes them about 1.5 times as costly."""
@@ -84,6 +90,9 @@ def _run_trial(harness: Harness, seed: int) -> Outcome:
     workload_rng, rare_rng = stream(seed, "search:workload"), stream(seed, "search:workload:rarely")
     round_trip_us = longest_round_trip_us(scenario)
     Workload(harness, clients, scenario.consensus.election_us_min, workload_rng, rare_rng, round_trip_us)
+    if has_tasks(scenario):
+        _run_with_tasks(harness, seed)
+        return _finish(harness, seed)
     adversary = Adversary(harness, scenario, stream(seed, "search:adversary"), turn=seed)
     harness.run(FAULT_PHASE_ELECTIONS * election_us)
     if not harness.stopped:
@@ -91,6 +100,23 @@ def _run_trial(harness: Harness, seed: int) -> Outcome:
         adversary.heal_all()
         _probe_recovery(harness, clients, election_us)
     return _finish(harness, seed)
+
+
+def _run_with_tasks(harness: Harness, seed: int) -> None:
+    """Submit tasks under faults of all machines, then repair those and require every outcome."""
+    scenario = harness.world.scenario
+    election_us = scenario.consensus.election_us_max
+    TaskWorkload(harness, stream(seed, "search:tasks"))
+    faults = ClusterFaults(harness, stream(seed, "search:tasks:faults"))
+    if stream(seed, "search:tasks:adversary").chance_ppm(ADVERSARY_PPM):
+        Adversary(harness, scenario, stream(seed, "search:adversary"), turn=seed)
+    harness.run(TASK_PHASE_ELECTIONS * election_us)
+    if not harness.stopped:
+        harness.clear()
+        harness.submit(HealEverything())
+        faults.await_disks()
+        _probe_recovery(harness, scenario.of_role("client"), election_us)
+        await_results(harness)
 
 
 def _probe_recovery(harness: Harness, clients: Sequence[str], election_us: int) -> None:

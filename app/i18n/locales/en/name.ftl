@@ -15,6 +15,7 @@ name-scenario-intro = Intro
 name-scenario-explore = Explore
 name-scenario-raft = Raft
 name-scenario-search = Search
+name-scenario-search-tasks = Search with tasks
 name-scenario-spares = Spares
 name-scenario-single-decree = Single-decree
 name-scenario-one-datacenter = One data centre

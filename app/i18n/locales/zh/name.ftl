@@ -171,6 +171,7 @@ name-scenario-intro = 入门
 name-scenario-explore = 探索
 name-scenario-raft = Raft
 name-scenario-search = 缺陷搜索
+name-scenario-search-tasks = 带任务的缺陷搜索
 name-scenario-spares = 备用节点
 name-scenario-single-decree = 单决议 Paxos
 name-scenario-one-datacenter = 单个数据中心
