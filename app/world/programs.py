@@ -173,7 +173,8 @@ class Programs:
     def _api(self, machine: Machine, now_us: int) -> ApiServer:
         leader = LeaderBelief(self.replicas, machine.rng.pick(self.replicas))
         open_session = self._session_factory(machine, now_us, leader)
-        return ApiServer(machine.node, self.scenario.kube, machine.disk.content, leader, open_session)
+        disk = machine.disk.content
+        return ApiServer(machine.node, self.scenario.kube, disk, leader, open_session, machine.generation)
 
     def _session_factory(
         self, machine: Machine, now_us: int, leader: LeaderBelief

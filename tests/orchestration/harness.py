@@ -164,7 +164,9 @@ class Cluster:
 
         disk = self.disks.setdefault(name, {})
         if name == "api1":
-            self.processes[name] = ApiServer(name, self.settings, disk, LeaderBelief(("s1",)), session)
+            self.processes[name] = ApiServer(
+                name, self.settings, disk, LeaderBelief(("s1",)), session, incarnation - 1
+            )
         else:
             images = Images(self.settings.pull_mib_per_s, self.registry, set())
             self.processes[name] = Kubelet(

@@ -1,7 +1,7 @@
 """The API server: accepts commands, writes them to the log through client sessions, and emits the responses.
 
-It holds no objects; those are in the replicated store. Only its boot count and the computations awaiting results
-are on disk. Requests that it has not forwarded are lost in a crash, as with a real API server.
+It holds no objects; those are in the replicated store. Only the computations awaiting results are on disk.
+Other requests that it has not forwarded are lost in a crash, as with a real API server.
 """
 
 from __future__ import annotations
@@ -53,6 +53,7 @@ _AWAITED = "awaited/"
 class ApiServer:
     """The API server process.
 
+    boot: the number of this start, which keeps UIDs unique. Like a kernel's boot ID, it comes from the machine.
     requests: the number of commands since it started.
     waiting: operations queued for a free session, with their cause.
     sent: the operation in flight in each session, with its cause.
@@ -71,13 +72,14 @@ class ApiServer:
         disk: Mapping[str, Any],
         leader: LeaderBelief,
         open_session: Callable[[str], Session],
+        generation: int = 0,
     ) -> None:
         self.node = node
         self.settings = settings
         self.leader = leader
         self.watch = JobWatch(leader)
         self.sessions = tuple(open_session(str(number)) for number in range(settings.api_sessions))
-        self.boot = int(disk.get("boot", 0)) + 1
+        self.boot = generation + 1
         self.requests = 0
         self.created = 0
         self.waiting: list[tuple[Operation, int]] = []
@@ -104,10 +106,9 @@ class ApiServer:
     # Process interface
 
     def on_start(self, at: Moment) -> list[Effect]:
-        """Persist the new boot count, which keeps UIDs unique across restarts."""
+        """Open the sessions."""
         return [
             Emit(ApiStarted(self.node, 0), tuple(self.sessions[0].open(at))),
-            Persist((("boot", self.boot),)),
             SetTimer(SYNC, self.settings.sync_us),
         ]
 
