@@ -51,3 +51,36 @@ class JobWatch:
             return True
         self._redirects += named == leader.target
         return named == leader.target and self._redirects <= len(leader.replicas)
+
+
+class Absences:
+    """Decides whether a stored Job that a leader lacks was deleted. A deposed leader may never have had it.
+
+    A linearizable read that starts after the Job's creation was confirmed returns a revision that includes it.
+    _stored_by: UID -> such a revision.
+    _reading: the UIDs for which a read is in flight.
+    """
+
+    def __init__(self) -> None:
+        self._stored_by: dict[str, int] = {}
+        self._reading: list[str] = []
+
+    def needs_read(self, absent: list[str]) -> bool:
+        """Return whether to start a read for these Jobs. While one is in flight, others wait for the next watch."""
+        if self._reading:
+            return False
+        self._reading = [uid for uid in absent if uid not in self._stored_by]
+        return bool(self._reading)
+
+    def on_read(self, revision: int) -> None:
+        """Record the result of the read."""
+        self._stored_by |= dict.fromkeys(self._reading, revision)
+        self._reading = []
+
+    def is_proven(self, uid: str, revision: int) -> bool:
+        """Return whether a store that lacks the Job at this revision must have deleted it."""
+        return uid in self._stored_by and revision >= self._stored_by[uid]
+
+    def forget(self, uid: str) -> None:
+        """Forget a Job whose outcome is known."""
+        self._stored_by.pop(uid, None)

@@ -14,7 +14,7 @@ from msgspec.structs import replace
 
 from app.orchestration.api.admission import admit
 from app.orchestration.api.application import ManifestApplication, steps_of
-from app.orchestration.api.job_watch import JobWatch
+from app.orchestration.api.job_watch import Absences, JobWatch
 from app.orchestration.api.jobs import NAMESPACE, create_job, size_of
 from app.orchestration.api.requests import translate
 from app.orchestration.api.traced import Arrival, traced_pod
@@ -35,7 +35,14 @@ from app.orchestration.protocol.api_events import (
 )
 from app.orchestration.protocol.client_operations import ApiWrite, ReadObjects, Restore
 from app.orchestration.protocol.commands import CREATE, READ, ApiRequest, RestoreObjects
-from app.orchestration.protocol.messages import JobsEnded, JobsWatched, TaskReply, TaskRequest
+from app.orchestration.protocol.messages import (
+    ABSENT,
+    DELETED,
+    JobsEnded,
+    JobsWatched,
+    TaskReply,
+    TaskRequest,
+)
 from app.orchestration.protocol.operations import CreateObject, DeleteObject
 from app.orchestration.protocol.wording import with_wording
 from app.orchestration.settings import KubeSettings
@@ -61,6 +68,7 @@ class ApiServer:
     restores: the parts of an import, with their causes. Only the first is in flight, so that they apply in order.
     client_requests: the log entries of client requests without a response.
     awaited: computations whose result has not been returned, uid -> key ("" until the store has named the Job).
+    unconfirmed: those that a restart found on disk without a key, with their commands and causes, to submit again.
     submitters: the client nodes that wait for some of those, by uid. They ask again after a crash, so these are not on disk.
     arrivals, arrival_cause: the remaining trace rows, earliest first, and the log entry of their command.
     """
@@ -78,6 +86,7 @@ class ApiServer:
         self.settings = settings
         self.leader = leader
         self.watch = JobWatch(leader)
+        self.absences = Absences()
         self.sessions = tuple(open_session(str(number)) for number in range(settings.api_sessions))
         self.boot = generation + 1
         self.requests = 0
@@ -87,9 +96,14 @@ class ApiServer:
         self.applications: list[ManifestApplication] = []
         self.restores: list[tuple[Operation, int]] = []
         self.client_requests: dict[int, None] = {}
-        self.awaited: dict[str, str] = {
-            uid.removeprefix(_AWAITED): key for uid, key in disk.items() if uid.startswith(_AWAITED)
-        }
+        self.awaited: dict[str, str] = {}
+        self.unconfirmed: list[tuple[str, SubmitComputation, int]] = []
+        for name, value in disk.items():
+            uid = name.removeprefix(_AWAITED)
+            if type(value) is str:
+                self.awaited[uid] = value
+            elif admit(value[0]) is None:  # Without checksums, a torn write can alter the command.
+                self.unconfirmed.append((uid, *value))
         self.submitters: dict[str, NodeId] = {}
         self.arrivals: list[Arrival] = []
         self.arrival_cause = 0
@@ -106,11 +120,12 @@ class ApiServer:
     # Process interface
 
     def on_start(self, at: Moment) -> list[Effect]:
-        """Open the sessions."""
-        return [
-            Emit(ApiStarted(self.node, 0), tuple(self.sessions[0].open(at))),
-            SetTimer(SYNC, self.settings.sync_us),
-        ]
+        """Open the sessions, and repeat the creations whose outcome is unknown. The store recognises their UIDs."""
+        effects = self.sessions[0].open(at)
+        for uid, command, cause in self.unconfirmed:
+            effects += self._create_awaited(Moment(at.now_us, cause, at.wall_us), uid, command)
+        self.unconfirmed.clear()
+        return [Emit(ApiStarted(self.node, 0), tuple(effects)), SetTimer(SYNC, self.settings.sync_us)]
 
     def on_message(self, at: Moment, sender: NodeId, message: Message) -> list[Effect]:
         """Handle a reply to a session, a notification of finished Jobs, or a client's request."""
@@ -122,7 +137,7 @@ class ApiServer:
             return []
         if type(message) is JobsEnded:
             self.leader.on_answer(at.now_us, sender, message.ballot)
-            effects, named = self._on_ended(message), ""
+            effects, named = self._on_ended(at, message), ""
         elif type(message) is ClientReply:
             self.leader.on_reply(at.now_us, sender, message)
             effects, named = self._on_reply(at, sender, message), message.leader
@@ -175,10 +190,12 @@ class ApiServer:
             return [Send(client, TaskReply(uid, self.awaited[uid]))] if self.awaited[uid] else []
         if refused := admit(request.command):  # A fault can alter a message.
             return [Send(client, TaskReply(uid, "", refused.code))]
-        self.awaited[uid], self.submitters[uid] = "", client
-        return self._submit(
-            at, create_job(request.command, uid, at.wall_us, self.settings.has_first_service_model)
-        )
+        self.submitters[uid] = client
+        return self._create_awaited(at, uid, request.command)
+
+    def _create_awaited(self, at: Moment, uid: str, command: SubmitTasks | SubmitComputation) -> list[Effect]:
+        self.awaited[uid] = ""
+        return self._submit(at, create_job(command, uid, at.wall_us, self.settings.has_first_service_model))
 
     def _manifest(self, at: Moment, command: SubmitManifest) -> list[Effect]:
         """Apply a manifest, creating or updating each object. Objects without a name are always created."""
@@ -226,14 +243,9 @@ class ApiServer:
         submitted = ComputationSubmitted(
             self.node, self.requests, command.name, command.what, size, command.pieces
         )
-        self.awaited[uid] = ""
-        # Persist the pending computation along with the request, so that a crash cannot lose its result.
-        remember = Persist(((_AWAITED + uid, ""),))
-        return [
-            Emit(submitted),
-            remember,
-            *self._submit(at, create_job(command, uid, at.wall_us, self.settings.has_first_service_model)),
-        ]
+        # Once this is on disk, a crash loses neither the request nor its result.
+        remember = Persist(((_AWAITED + uid, (command, at.cause)),))
+        return [Emit(submitted), remember, *self._create_awaited(at, uid, command)]
 
     def _trace(self, at: Moment, command: ReplayTrace) -> list[Effect]:
         started = TraceReplayStarted(
@@ -299,6 +311,9 @@ class ApiServer:
             label, errors = completion.op.label(), tuple(result.get("errors", ()))
             effects.append(Emit(SubmissionFailed(self.node, label, why, message, cause, errors)))
         effects += self._submit_next(at, session)
+        if type(completion.op) is ReadObjects and completion.status != "unknown":
+            self.absences.on_read(completion.result)
+            effects += self._watch(at)
         if application is not None and completion.status != "unknown":
             effects += self._apply(at, application)
         if type(completion.op) is Restore and completion.status != "unknown":
@@ -332,21 +347,21 @@ class ApiServer:
         return [Persist(((_AWAITED + uid, self.awaited[uid]),)), *self._watch(at)]
 
     def _watch(self, at: Moment) -> list[Effect]:
-        # A keyless Job from before a restart may or may not have been stored. The leader looks it up by UID.
-        life = f"{self.node}.{self.boot}."
-        jobs = tuple(
-            (key, uid)
-            for uid, key in self.awaited.items()
-            if key or not (uid.startswith(life) or uid in self.submitters)
-        )
-        return self.watch.send(at, jobs)
+        return self.watch.send(at, tuple((key, uid) for uid, key in self.awaited.items() if key))
 
-    def _on_ended(self, message: JobsEnded) -> list[Effect]:
+    def _on_ended(self, at: Moment, message: JobsEnded) -> list[Effect]:
         effects: list[Effect] = []
-        for key, uid, condition, result in message.jobs:
-            if uid not in self.awaited:
+        absent = [
+            uid for _, uid, condition, _ in message.jobs if condition == ABSENT and self.awaited.get(uid)
+        ]
+        if self.absences.needs_read(absent):
+            effects += self._submit(at, ReadObjects())
+        for key, uid, end, result in message.jobs:
+            if not self.awaited.get(uid) or (end == ABSENT and not self.absences.is_proven(uid, result)):
                 continue
+            condition, result = (DELETED, None) if end == ABSENT else (end, result)
             del self.awaited[uid]
+            self.absences.forget(uid)
             if client := self.submitters.pop(uid, ""):
                 effects.append(Send(client, TaskReply(uid, key, condition, result)))
                 continue

@@ -19,7 +19,7 @@ from app.orchestration.objects.persistent_volume_claim import PENDING as CLAIM_P
 from app.orchestration.objects.persistent_volume_claim import PersistentVolumeClaim
 from app.orchestration.objects.pod import COMPUTATION, FAIL_TIMES, PENDING, Pod
 from app.orchestration.objects.unstructured import Unstructured
-from app.orchestration.protocol.messages import JobsEnded, JobsWatched, PodsAssigned
+from app.orchestration.protocol.messages import ABSENT, DELETED, JobsEnded, JobsWatched, PodsAssigned
 from app.orchestration.store import ObjectStore
 from app.vocabulary.effects import Effect, Send
 from app.vocabulary.ids import Ballot, NodeId
@@ -170,12 +170,13 @@ class Notifications:
 
     def on_watch(self, sender: NodeId, message: JobsWatched) -> list[Effect]:
         """Handle a Job watch from api1. Reply now for finished Jobs, and later for the others."""
-        ended = []
-        for name, uid in message.jobs:
-            key = name or self._key_of(uid)
+        ended: list[tuple[str, str, str, Any]] = []
+        for key, uid in message.jobs:
             end = self._end_of(key, uid)
             if end is None:
                 self.watchers[(key, uid)] = sender
+            elif end[2] == DELETED:
+                ended.append((key, uid, ABSENT, self.store.revision))
             else:
                 ended.append(end)
         return [Send(sender, JobsEnded(tuple(ended), self.ballot))]
@@ -227,13 +228,10 @@ class Notifications:
         claims: dict[str, PersistentVolumeClaim] = self.store.objects[PersistentVolumeClaim.KIND]
         return any(key not in claims or claims[key].status.phase == CLAIM_PENDING for key in pod.claims)
 
-    def _key_of(self, uid: str) -> str:
-        return next((key for key, job in self.store.jobs.items() if job.metadata.uid == uid), "")
-
     def _end_of(self, key: str, uid: str) -> tuple[str, str, str, Any] | None:
         job = self.store.jobs.get(key)
         if job is None or job.metadata.uid != uid:
-            return (key, uid, "Deleted", None)
+            return (key, uid, DELETED, None)
         if not job.finished:
             return None
         return (key, uid, job.status.conditions[-1].type, job.status.result)

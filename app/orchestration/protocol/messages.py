@@ -11,6 +11,8 @@ from app.vocabulary.base import Label, Message
 from app.vocabulary.commands import SubmitComputation, SubmitTasks
 from app.vocabulary.ids import ZERO, Ballot, NodeId
 
+DELETED, ABSENT = "Deleted", "Absent"
+
 
 class PodsAssigned(Message, frozen=True, tag="pods-assigned"):
     """Leader to kubelet: all unfinished pods bound to its node.
@@ -57,7 +59,7 @@ class KubeletSync(Message, frozen=True, tag="kubelet-sync"):
 
 
 class JobsWatched(Message, frozen=True, tag="jobs-watched"):
-    """api1 to leader, or client to api1: a request for the outcomes of these Jobs (key, uid)."""
+    """api1 to leader, or client to api1: a request for the outcomes of these stored Jobs (key, uid)."""
 
     KIND = "kube"
     jobs: tuple[tuple[str, str], ...]
@@ -67,7 +69,11 @@ class JobsWatched(Message, frozen=True, tag="jobs-watched"):
 
 
 class JobsEnded(Message, frozen=True, tag="jobs-ended"):
-    """Leader to api1: finished Jobs as (key, uid, condition or "Deleted", result). Empty if none has finished."""
+    """Leader to api1: finished Jobs as (key, uid, condition, result). Empty if none has finished.
+
+    The condition is DELETED if this leader saw the deletion. It is ABSENT if the Job was not there when the watch
+    arrived, and the result is then the store's revision.
+    """
 
     KIND = "kube"
     jobs: tuple[tuple[str, str, str, Any], ...]
