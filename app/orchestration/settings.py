@@ -88,7 +88,7 @@ class KubeSettings(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True
     autoscaler_initialization_us, autoscaler_readiness_us: its CPU initialization period and initial readiness
     delay.
     autoscaler_downscale_us: its scale-down stabilisation window.
-    in_flight_us: time after which the leader's unapplied write is considered lost and retried.
+    in_flight_us: has no effect. It is accepted for scenarios of 1.8.0 or earlier.
     pods_per_node: each node's allocatable "pods".
     api_sessions: maximum number of api1's operations in flight.
     finished_pods, finished_jobs: how many finished objects the store keeps.

@@ -32,7 +32,6 @@ kube:
   job_backoff_us: 20ms
   job_backoff_max_us: 200ms
   renew_deadline_us: 500ms
-  in_flight_us: 600ms
   pull_mib_per_s: 0
   api_sessions: 2
 

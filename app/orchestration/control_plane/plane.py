@@ -144,7 +144,6 @@ class ControlPlane:
             effects += memory.nodes.monitor(at, memory.writes)
             for op in memory.nodes.collect_orphans(at):
                 effects += self._propose(at, memory, op)
-            self._expire_lost_writes(at, memory)
             memory.notifications.detach_volumes(at.now_us)
             effects.append(SetTimer(MONITOR, self.settings.monitor_us))
         elif name.startswith((SILENT, DUE)):
@@ -217,23 +216,11 @@ class ControlPlane:
         """Complete an in-flight write of this leader that has been applied."""
         if getattr(op, "ballot", None) != memory.ballot:
             return
-        sent, ok = memory.writes.complete(op), outcome.status == "ok"
+        item, ok = memory.writes.complete(op), outcome.status == "ok"
         if type(op) is BindPod:
             memory.driver.on_binding_applied(at, op, ok)
-        if sent is not None and sent.item is not None:
-            memory.work.on_write_done(sent.item, ok, bool(outcome.events), at.cause, at.now_us)
-
-    def _expire_lost_writes(self, at: Moment, memory: LeaderState) -> None:
-        """Expire in-flight writes that were never applied, so that they are retried if still needed."""
-        for sent in memory.writes.expire(at.now_us - self.settings.in_flight_us):
-            if type(sent.op) is BindPod:
-                memory.driver.on_binding_lost(at, sent.op.key)
-            elif sent.item is None:
-                memory.driver.recheck_bindings = True
-            if sent.item is not None:
-                memory.work.on_write_done(sent.item, True, True, at.cause, at.now_us)
-            for item in sent.others:
-                memory.work.dirty.setdefault(item, at.cause)
+        if item is not None:
+            memory.work.on_write_done(item, ok, bool(outcome.events), at.cause, at.now_us)
 
     # Processing
 
@@ -302,7 +289,7 @@ class ControlPlane:
         op = replace(op, ballot=memory.ballot)
         if type(op) is ForgetNode:
             op = replace(op, before=self.last_cause)
-        return [Propose(op, because)] if memory.writes.send(op, at.now_us, item) else []
+        return [Propose(op, because)] if memory.writes.send(op, item) else []
 
 
 __all__ = ["RESUME", "TIMERS", "Applied", "ControlPlane", "is_renewal"]

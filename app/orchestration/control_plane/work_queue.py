@@ -113,7 +113,7 @@ class WorkQueue:
             self.wake[item] = wake_us
 
     def on_write_done(self, item: Item, ok: bool, on_change: bool, cause: int, now_us: int) -> None:
-        """Record that one of an item's writes was applied or lost.
+        """Record that one of an item's writes was applied.
 
         After the last write, the item is requeued: with backoff if any failed, or immediately if any changed the
         store.

@@ -1,9 +1,12 @@
-"""The leader's in-flight writes. Tracking them prevents duplicate proposals and detects lost ones."""
+"""The leader's in-flight writes. Tracking them prevents duplicate proposals.
+
+They never expire. However long a commit takes, a proposal is applied unless its leader steps down, which discards this
+state. Kubernetes removed the expiry of assumed pods too (kubernetes/kubernetes, pull request 110925).
+"""
 
 from __future__ import annotations
 
-from msgspec import Struct
-
+from app.orchestration.control_plane.work_queue import Item
 from app.orchestration.protocol.operations import CreateObject, ForgetNode, UpdateNode, UpdateObject
 from app.vocabulary.base import Operation
 
@@ -11,42 +14,23 @@ WriteKey = tuple[str, str]
 """Deduplication key of a write: its tag and "kind/key". At most one write per key is in flight."""
 
 
-class InFlightWrite(Struct):
-    """An in-flight write, when it was proposed, and its work queue item, if any.
-
-    others: items whose equivalent write was deduplicated against this one.
-    """
-
-    op: Operation
-    since_us: int
-    item: tuple[str, str] | None = None
-    others: dict[tuple[str, str], None] = {}
-
-
 class InFlightWrites:
-    """All in-flight writes, oldest first."""
+    """The in-flight writes, each with its work queue item, if any."""
 
     def __init__(self) -> None:
-        self.in_flight: dict[WriteKey, InFlightWrite] = {}
+        self.in_flight: dict[WriteKey, Item | None] = {}
 
-    def send(self, op: Operation, now_us: int, item: tuple[str, str] | None = None) -> bool:
+    def send(self, op: Operation, item: Item | None = None) -> bool:
         """Register a write. Return False if an equivalent one is already in flight."""
         key = write_key(op)
         if key in self.in_flight:
-            if item is not None:
-                self.in_flight[key].others[item] = None
             return False
-        self.in_flight[key] = InFlightWrite(op, now_us, item)
+        self.in_flight[key] = item
         return True
 
-    def complete(self, op: Operation) -> InFlightWrite | None:
-        """Remove and return a write that has been applied."""
+    def complete(self, op: Operation) -> Item | None:
+        """Remove a write that has been applied, and return its item."""
         return self.in_flight.pop(write_key(op), None)
-
-    def expire(self, before_us: int) -> list[InFlightWrite]:
-        """Remove and return the writes proposed before `before_us`."""
-        found = [key for key, sent in self.in_flight.items() if sent.since_us < before_us]
-        return [self.in_flight.pop(key) for key in found]
 
 
 def write_key(op: Operation) -> WriteKey:

@@ -244,12 +244,6 @@ class SchedulerDriver:
         if binding is not None and not ok:
             self._release(at, binding.waiting)
 
-    def on_binding_lost(self, at: Moment, key: str) -> None:
-        """Handle a binding that was never committed."""
-        binding = self.bindings.finish(key, False)
-        if binding is not None:
-            self._release(at, binding.waiting)
-
     def _release(self, at: Moment, waiting: QueuedPod) -> None:
         """Forget an assumed pod, and requeue it if it still needs a node."""
         self.cache.remove(waiting.key)
