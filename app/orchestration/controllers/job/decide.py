@@ -76,8 +76,11 @@ def plan(job: Job, pods: list[Pod], now_us: int, settings: KubeSettings) -> Plan
         outcome = Condition(SUCCESS_CRITERIA_MET, "True", *COMPLETIONS_REACHED, now_us)
     status, counted = _count(view, outcome, adjustment)
     conditions, events = _conditions(view, outcome, adjustment, now_us)
+    if outcome is not None and outcome.type == SUCCESS_CRITERIA_MET and status.result is None:
+        # Pods may be deleted while the Job waits for others to terminate.
+        status = replace(status, result=_result(job, pods))
     if condition_of(conditions, COMPLETE) is not None:
-        status = replace(status, completion_time=now_us, result=_result(job, pods))
+        status = replace(status, completion_time=now_us)
     if any(reason == "Resumed" for _, reason, _ in events):
         status = replace(status, start_time=now_us)
     return Plan(

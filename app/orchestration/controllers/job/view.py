@@ -17,7 +17,7 @@ from app.orchestration.controllers.job.policies import (
 )
 from app.orchestration.objects.job import Job, parse_indexes
 from app.orchestration.objects.meta import JOB_TRACKING
-from app.orchestration.objects.pod import SUCCEEDED, Pod
+from app.orchestration.objects.pod import COMPUTATION, SUCCEEDED, Pod
 
 
 class JobView(Struct):
@@ -55,6 +55,8 @@ def classify(job: Job, pods: list[Pod]) -> JobView:
     policy = job.spec.pod_failure_policy
     counting = [pod for pod in failed if match_failure_policy(policy, pod).counts]
     done = [index for index in parse_indexes(status.completed_indexes) if index < (job.spec.completions or 0)]
+    if status.result is None and COMPUTATION in job.spec.template.metadata.annotations:
+        done = []  # Only its pod has a piece's result, so the piece runs again if that pod is deleted.
     if job.indexed:
         done = sorted({*done, *(pod.index for pod in succeeded if pod.index is not None)})
     view = JobView(
