@@ -357,7 +357,7 @@ class ApiServer:
         if self.absences.needs_read(absent):
             effects += self._submit(at, ReadObjects())
         for key, uid, end, result in message.jobs:
-            if not self.awaited.get(uid) or (end == ABSENT and not self.absences.is_proven(uid, result)):
+            if uid not in self.awaited or (end == ABSENT and not self.absences.is_proven(uid, result)):
                 continue
             condition, result = (DELETED, None) if end == ABSENT else (end, result)
             del self.awaited[uid]

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from typing import ClassVar
+
 from app.orchestration.objects.meta import KubeObject
 from app.orchestration.protocol.commands import ApiRequest
 from app.vocabulary.base import Label, Operation
@@ -45,3 +47,4 @@ class ReadObjects(Operation, frozen=True, tag="read-objects"):
     """Read the store's revision. A reader that has reached it sees every write acknowledged earlier."""
 
     READ_ONLY = True
+    key: ClassVar[str] = "objects"  # What the log calls a read that bypasses it.
