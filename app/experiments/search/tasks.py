@@ -18,7 +18,7 @@ from app.faults.full_disk import FillDisk
 from app.faults.heal import EndFault
 from app.faults.slow_disk import TIMES_MAX, SlowDisk
 from app.faults.torn_write import TearWrite
-from app.orchestration.protocol.commands import DeletePod, EvictPod, RemoveObject
+from app.orchestration.protocol.commands import AddNode, DeletePod, EvictPod, RemoveNode, RemoveObject
 from app.simulation.randomness import Stream
 from app.vocabulary.base import Command, Entry
 from app.vocabulary.commands import RestartNode, SubmitComputation, SubmitTasks
@@ -49,7 +49,7 @@ class TaskWorkload:
         self._harness, self._rng = harness, rng
         self._election_us = scenario.consensus.election_us_max
         self._clients = scenario.of_role("client")
-        nodes = [machine for machine in scenario.machines if machine.role == "compute"]
+        nodes = self._nodes = [machine for machine in scenario.machines if machine.role == "compute"]
         self._cpu_milli = min(node.cpu_milli for node in nodes)
         self._memory_mib = min(node.memory_mib for node in nodes)
         self._gap_us = self._election_us * rng.pick((2, 4, 8)) // 2
@@ -87,17 +87,24 @@ class TaskWorkload:
         self._harness.submit(SubmitComputation(what, count, size, text, *options))
 
     def _delete(self) -> None:
-        """Delete a Job, a Node or a pod, or evict a pod. A kubelet registers its Node again."""
-        rng, store = self._rng, self._harness.world.objects
+        """Delete a recent Job or pod, evict a pod, or replace a compute node with a new one of the same name."""
+        harness, rng = self._harness, self._rng
         kind = rng.pick(("Job", "Node", "Pod", "Pod"))
-        recent = list(store.objects[kind].values())[-4:]
-        if not recent:
-            return
-        metadata = rng.pick(recent).metadata
-        if kind == "Pod":
-            self._harness.submit(rng.pick((DeletePod, EvictPod))(metadata.name, metadata.namespace))
-        else:
-            self._harness.submit(RemoveObject(kind, metadata.name, metadata.namespace or "default"))
+        recent = [obj.metadata for obj in harness.world.objects.objects[kind].values()][-4:]
+        if kind == "Node":
+            self._replace_node()
+        elif recent:
+            obj = rng.pick(recent)
+            delete = partial(RemoveObject, kind) if kind == "Job" else rng.pick((DeletePod, EvictPod))
+            harness.submit(delete(obj.name, obj.namespace))
+
+    def _replace_node(self) -> None:
+        harness, old = self._harness, self._rng.pick(self._nodes)
+        # The liveness checks forget a machine's state and faults when it restarts, but not when it is removed.
+        for command in pairs.kill(old.node):
+            harness.submit(command)
+        if harness.submit(RemoveNode(old.node)):
+            harness.submit(AddNode(old.node, old.zone, old.cpu_milli, old.memory_mib))
 
 
 class ClusterFaults:

@@ -200,9 +200,10 @@ class ControlPlane:
         memory.nodes.on_change(at, new)
         if new is None and kind == Node.KIND:
             memory.nodes.lifecycle.forget(key)
-        if new is None:
+        # A pod can be deleted and created again by writes that are applied together.
+        if new is None or (type(old) is Pod and old.metadata.uid != new.metadata.uid):
             memory.driver.on_deleted(at, kind, key)
-        else:
+        if new is not None:
             memory.driver.on_stored(at, kind, key)
         memory.notifications.on_change(old, new)
         memory.pod_counts.on_change(old, new)

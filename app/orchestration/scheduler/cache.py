@@ -85,7 +85,7 @@ class SchedulerCache:
             self._touch(info.name, None, 0)
 
     def remove_node(self, name: str) -> None:
-        """Remove a node and its pods, which the store deletes too."""
+        """Remove a node and its pods. The driver adds those that still exist if the node returns."""
         info = self.nodes.pop(name, None)
         if info is not None:
             for key in list(info.pods):

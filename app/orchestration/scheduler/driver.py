@@ -168,6 +168,7 @@ class SchedulerDriver:
         old = None if info is None else info.node
         self.cache.set_node(node)
         if old is None:
+            self._add_pods_of(at, node.key)
             self.queue.on_cluster_event(
                 NODE, Action.ADD, None, self.cache.nodes[node.key], at.now_us, "NodeAdd"
             )
@@ -176,6 +177,15 @@ class SchedulerDriver:
         if actions:
             before, after = NodeInfo(old), self.cache.nodes[node.key]
             self.queue.on_cluster_event(NODE, actions, before, after, at.now_us, label_of("Node", actions))
+
+    def _add_pods_of(self, at: Moment, node: str) -> None:
+        """Count the pods that a new Node already has. They outlive a deleted Node, and a manifest may name any."""
+        for pod in self.store.pods_on(node):
+            if not pod.finished:
+                self.cache.confirm(self.gangs.info(pod), node)
+        for key, binding in self.bindings.pods.items():
+            if binding.decision.node == node and key not in self.cache.node_of:
+                self.cache.assume(binding.waiting.pod, node, at.now_us)
 
     def _on_pod_change(self, at: Moment, pod: Pod) -> None:
         key = pod.key
