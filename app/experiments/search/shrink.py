@@ -50,7 +50,7 @@ class Shrinker:
         self._scenario, self._finding = scenario, finding
         self._tests_left = tests_max
         self._slack_us: int = getattr(scenario.consensus, "election_us_max", 0)
-        self._tried: dict[tuple[Timed, ...], bool] = {}
+        self._tried: dict[str, bool] = {}  # By `repr`, since a command with a mapping has no hash.
         self.best: Finding = finding
 
     @property
@@ -73,7 +73,8 @@ class Shrinker:
 
     def _reproduces(self, steps: Sequence[Timed]) -> bool:
         """Check whether these steps violate the same check, and if so make them the best finding."""
-        key = tuple(steps)
+        steps = tuple(steps)
+        key = repr(steps)
         if key in self._tried or self._tests_left <= 0:
             return False
         if time.monotonic() >= self._deadline_s:
@@ -81,7 +82,7 @@ class Shrinker:
             return False
         self._on_progress(self)
         self._tests_left -= 1
-        outcome = self.outcome(key, self._until_us(key))
+        outcome = self.outcome(steps, self._until_us(steps))
         violation = outcome.violation
         found = violation is not None and violation.check == self._finding.verdict.check
         self._tried[key] = found
@@ -116,7 +117,7 @@ class Shrinker:
         best = self.best
         if overrides != best.overrides and self._tests_left > 0:
             self.best = replace(best, overrides=overrides)
-            self._tried.pop(best.steps, None)
+            self._tried.pop(repr(best.steps), None)
             if not self._reproduces(best.steps):
                 self.best = best
 
