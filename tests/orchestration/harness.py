@@ -110,8 +110,8 @@ def ordered(value: Any) -> Any:
 
 
 class Cluster:
-    """The test cluster. `events` holds every emitted event with its time. While `has_quorum` is false, writes are
-    dropped.
+    """The test cluster. `events` holds every emitted event with its time. While `has_quorum` is false, the
+    leader's proposals wait in `uncommitted`, and other writes are dropped.
     """
 
     def __init__(
@@ -133,6 +133,7 @@ class Cluster:
         self.slot = 0
         self.sessions: dict[str, tuple[int, Any]] = {}
         self.has_quorum = True
+        self.uncommitted: list[Request] = []
         self.cut: set[str] = set()
         self.incarnations: dict[str, int] = {}
         self.timers: dict[tuple[str, str], int] = {}
@@ -214,6 +215,8 @@ class Cluster:
     def run(self, seconds: float) -> None:
         """Advance simulated time."""
         until_us = self.now_us + int(seconds * SECOND)
+        while self.has_quorum and self.uncommitted:
+            self.decide(self.uncommitted.pop(0))
         while self.heap and self.heap[0][0] <= until_us:
             self.now_us, _, name, incarnation, action = heappop(self.heap)
             if self.incarnations.get(name) == incarnation or name == "":
@@ -284,6 +287,7 @@ class Cluster:
     def decide(self, request: Request, sender: str = "") -> None:
         """Apply a request in the next log slot."""
         if not self.has_quorum:
+            self.uncommitted += [] if sender else [request]
             return
         last = self.sessions.get(request.client) if request.client else None
         if last is not None and last[0] == request.number:

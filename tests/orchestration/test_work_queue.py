@@ -10,10 +10,13 @@ from msgspec.structs import replace
 from app.orchestration.control_plane.plane import ControlPlane
 from app.orchestration.control_plane.work_queue import GATHER_MAX_US, GATHER_US, MANY, RETRY_US, WorkQueue
 from app.orchestration.controllers.base import NOTHING, Plan, ReconcileContext
-from app.orchestration.objects.meta import KubeObject
+from app.orchestration.kubelet import Capacity
+from app.orchestration.objects.meta import KubeObject, ObjectMeta
+from app.orchestration.objects.pod import Container, Pod, PodSpec, Resources
 from app.orchestration.objects.replica_set import ReplicaSet
 from app.orchestration.protocol.effects import Propose
 from app.orchestration.protocol.operations import (
+    BindPod,
     CreateObject,
     DeleteObject,
     PatchObject,
@@ -26,6 +29,7 @@ from app.vocabulary.base import Moment, Operation
 from app.vocabulary.effects import Effect, SetTimer
 from app.vocabulary.ids import MS, SECOND, Ballot
 from app.vocabulary.replicated import Outcome, Request
+from tests.orchestration.harness import Cluster
 from tests.orchestration.store_log import replica_set
 
 LEADER = Ballot(1, "s1")
@@ -170,13 +174,27 @@ def test_no_op_write_does_not_loop():
     assert leader.sent == []
 
 
-def test_lost_write_times_out_and_is_retried():
+def test_slow_write_is_not_proposed_again():
     leader = Leader(annotate_once)
     leader.log(CreateObject(replica_set("a"), 0))
     leader.sent.clear()
-    leader.now_us = CLASSROOM.in_flight_us + 1 * SECOND
+    leader.now_us = 3_600 * SECOND
     leader.perform(leader.plane.on_timer(leader.at(), "cp:monitor"))
-    assert len(leader.sent) == 1
+    assert leader.sent == []
+
+
+def test_pod_replaced_within_one_batch_frees_its_room():
+    cluster = Cluster({"c1": Capacity(1_000, 1_024)})
+    cluster.run(1)
+    spec = PodSpec((Container("main", "task", Resources({"cpu": "1"})),))
+    create = CreateObject(Pod(ObjectMeta("p", "default"), spec), 0)
+    cluster.decide(Request("", 0, create))
+    cluster.run(1)
+    assert cluster.store.pods["default/p"].spec.node_name == "c1"
+    batch = (Request("", 0, DeleteObject("Pod", "default/p", 0, force=True)), Request("", 0, create))
+    outcomes = [cluster.store.apply(cluster.slot + 1, request) for request in batch]
+    effects = cluster.control.on_applied(cluster.at(), [(cluster.slot + 1, batch, outcomes)])
+    assert [type(effect.op) for effect in effects if type(effect) is Propose] == [BindPod]
 
 
 def test_wake_up_is_unaffected_by_wall_clock_jumps():

@@ -1,0 +1,192 @@
+"""The search with tasks, and the schedules in which the control plane once broke its claims."""
+
+import pytest
+
+from app.experiments.search.finding import from_plain, replay_finding, to_plain, try_seed
+from app.experiments.search.harness import Harness
+from app.experiments.search.overrides import has_tasks
+from app.experiments.search.shrink import shrink
+from app.experiments.search.tasks import await_results
+from app.experiments.search.trial import trial
+from app.faults.full_disk import FillDisk
+from app.faults.heal import HealEverything
+from app.orchestration.api.server import ApiServer
+from app.orchestration.api.task_client import TaskClient
+from app.orchestration.protocol.commands import AddNode, ApiRequest, DeletePod, RemoveNode, RemoveObject
+from app.scenarios import load_scenario
+from app.vocabulary.commands import (
+    HealPartition,
+    KillNode,
+    Partition,
+    RestartNode,
+    SubmitComputation,
+    SubmitTasks,
+)
+from app.vocabulary.ids import MS
+from tests.support.seeds import wide
+
+SCENARIOS = ("search-tasks", "search-tasks:raft")
+RESTART_API = (KillNode("api1"), RestartNode("api1"))
+WHOLE_NODE = SubmitTasks(1, cpu_milli=2_000, duration_ms=60_000)
+
+
+class Cluster:
+    """A cluster with a leader and registered nodes, under all checks of the search."""
+
+    def __init__(self, scenario="search-tasks", **settings):
+        self.harness = Harness.new(load_scenario(scenario, settings), 1)
+        self.events = []
+        check = self.harness.progress.on_entries
+        self.harness.progress.on_entries = lambda entries: (self.events.extend(entries), check(entries))
+        self.do(wait_ms=600)
+        self.leader = self.harness.leader()
+        self.followers = tuple(node for node in ("s1", "s2", "s3", "s4") if node != self.leader)
+
+    def do(self, *commands, wait_ms=0):
+        for command in commands:
+            assert self.harness.submit(command), command
+        self.harness.run(self.harness.now_us + wait_ms * MS)
+        assert self.harness.violations == []
+
+    def logged(self, tag):
+        return [entry.event for entry in self.events if entry.event.__struct_config__.tag == tag]
+
+    def answers(self):
+        return [event.answer for event in (*self.logged("result-returned"), *self.logged("task-answered"))]
+
+
+def primes(size, pieces=1, duration_ms=50, **options):
+    return SubmitComputation("primes", pieces, size, duration_ms=duration_ms, **options)
+
+
+def test_uids_differ_between_starts_that_wrote_nothing():
+    cluster = Cluster()
+    cluster.do(FillDisk("api1"))
+    for _ in range(2):
+        cluster.do(*RESTART_API, SubmitTasks(1), wait_ms=300)
+    assert len(cluster.logged("job-started")) == 2
+
+
+@pytest.mark.parametrize("scenario", SCENARIOS)
+def test_job_that_commits_after_the_api_server_restarts_returns_its_result(scenario):
+    cluster = Cluster(scenario)
+    cluster.do(*map(FillDisk, cluster.followers), primes(10), wait_ms=20)
+    cluster.do(*RESTART_API, wait_ms=400)
+    cluster.do(HealEverything(), wait_ms=600)
+    assert cluster.answers() == [{"primes": 4, "upto": 10}]
+    assert len(cluster.logged("job-started")) == 1
+
+
+def test_computation_on_disk_runs_even_if_its_request_was_lost():
+    cluster = Cluster()
+    cluster.do(Partition((("api1",), (cluster.leader, *cluster.followers))), primes(10), wait_ms=20)
+    cluster.do(KillNode("api1"), HealEverything(), wait_ms=600)
+    assert cluster.answers() == [{"primes": 4, "upto": 10}]
+
+
+@pytest.mark.parametrize("scenario", SCENARIOS)
+def test_deposed_leader_cannot_declare_a_newer_job_deleted(scenario):
+    cluster = Cluster(scenario, **{"kube.renew_deadline_us": 60_000_000})
+    cluster.do(Partition(((cluster.leader,), (*cluster.followers, "api1", "c1", "c2"))), wait_ms=600)
+    cluster.do(primes(10, duration_ms=1_500, client="w1"), wait_ms=400)
+    assert cluster.logged("job-started")
+    first = cluster.logged("network-partitioned")[0].partition
+    # The restarted API server reaches only the deposed leader, and learns of the Job from the client.
+    cluster.do(Partition(((cluster.leader, "api1"), cluster.followers)), HealPartition(first))
+    cluster.do(*RESTART_API, wait_ms=900)
+    assert cluster.logged("task-answered") == []
+    cluster.do(HealEverything(), wait_ms=1_500)
+    assert cluster.answers() == [{"primes": 4, "upto": 10}]
+
+
+@pytest.mark.parametrize("reads", ["log", "read-index", "lease"])
+def test_deletion_that_the_leader_did_not_watch_is_reported(reads):
+    cluster = Cluster(reads=reads)
+    cluster.do(primes(10, duration_ms=60_000, name="gone", client="w1"), wait_ms=50)
+    cluster.do(KillNode(cluster.leader), *RESTART_API, Partition((("api1",), ("w1",))), wait_ms=600)
+    cluster.do(RemoveObject("Job", "gone"), wait_ms=400)
+    cluster.do(HealEverything(), wait_ms=400)
+    assert [event.outcome for event in cluster.logged("task-answered")] == ["Deleted"]
+
+
+@pytest.mark.parametrize("reads", ["read-index", "lease"])
+def test_objects_can_be_read_without_the_log(reads):
+    cluster = Cluster(reads=reads)
+    cluster.do(ApiRequest("read", "Pod"), wait_ms=100)
+    assert [event.status for event in cluster.logged("client-answered")] == ["ok"]
+
+
+def test_binding_keeps_its_room_however_long_its_commit_takes():
+    cluster = Cluster(**{"kube.in_flight_us": 200 * MS})
+    cluster.do(SubmitTasks(3, cpu_milli=2_000, duration_ms=60_000))
+    driver = cluster.harness.fault_context.machines[cluster.leader].process.control.memory.driver
+    while not driver.cache.assumed:
+        cluster.harness.run(cluster.harness.now_us + 100)
+    assumed = dict(driver.cache.assumed)
+    cluster.do(*map(FillDisk, cluster.followers), wait_ms=1_000)
+    assert assumed.items() <= driver.cache.assumed.items()
+    cluster.do(HealEverything(), wait_ms=300)
+    assert len(cluster.logged("pod-bound")) == 2
+
+
+def test_node_that_registers_again_still_has_its_pods():
+    cluster = Cluster()
+    cluster.do(WHOLE_NODE, WHOLE_NODE, WHOLE_NODE, wait_ms=100)
+    cluster.do(RemoveNode("c1"), wait_ms=50)
+    cluster.do(AddNode("c1", "a", 2_000, 2_048), wait_ms=300)
+    assert [event.node for event in cluster.logged("node-registered")].count("c1") == 2
+    # The third pod gets the node only after the new kubelet has reported the first one lost.
+    tags = [entry.event.__struct_config__.tag for entry in cluster.events]
+    assert tags[: tags.index("container-lost")].count("pod-bound") == 2
+
+
+def test_piece_runs_again_if_its_finished_pod_is_deleted():
+    cluster = Cluster()
+    cluster.do(primes(100, pieces=3, duration_ms=300, name="p", cpu_milli=2_000), wait_ms=450)
+    assert cluster.harness.world.objects.pods["default/p-0"].finished
+    cluster.do(DeletePod("p-0"), wait_ms=800)
+    assert cluster.answers() == [{"primes": 25, "upto": 100}]
+
+
+# The search
+
+
+@pytest.mark.parametrize("scenario", SCENARIOS)
+@pytest.mark.parametrize("seed", wide(range(1, 40), in_ci=2))
+def test_search_with_tasks_finds_nothing(scenario, seed):
+    outcome = trial(load_scenario(scenario), seed)
+    assert (outcome.violations, outcome.unknown) == ((), ())
+    assert any(isinstance(step.command, SubmitTasks | SubmitComputation) for step in outcome.steps)
+
+
+def test_scenario_gets_tasks_only_on_request_and_with_compute_nodes():
+    wanted = {"search.tasks": True}
+    assert has_tasks(load_scenario("datacenter", wanted))
+    assert not has_tasks(load_scenario("datacenter"))
+    assert not has_tasks(load_scenario("search", wanted))
+
+
+@pytest.mark.parametrize(("settings", "status"), [({}, "invalid"), ({"kube.images": ["task"]}, "unknown")])
+def test_result_that_never_arrives_is_reported(monkeypatch, settings, status):
+    monkeypatch.setattr(TaskClient, "on_reply", lambda *args: [])
+    monkeypatch.setattr("app.experiments.search.progress.SLOW_SYNC_ELECTIONS", 0)
+    cluster = Cluster(**settings)
+    harness = cluster.harness
+    harness.liveness = None
+    cluster.do(SubmitTasks(1, duration_ms=10, client="w1"))
+    await_results(harness)
+    harness.end()
+    assert [(one.check, one.status) for one in (*harness.violations, *harness.unknown)] == [
+        ("progress", status)
+    ]
+
+
+@pytest.mark.slow
+def test_finding_with_tasks_replays_and_shrinks(monkeypatch):
+    monkeypatch.setattr(ApiServer, "_new_uid", lambda self: "api1.1.1")
+    scenario = load_scenario("search-tasks")
+    findings = (try_seed(scenario, seed, "search-tasks", "")[1] for seed in range(1, 30))
+    finding = next(one for one in findings if one is not None and one.verdict.check == "results")
+    short = from_plain(to_plain(shrink(scenario, finding, tests_max=60)))
+    assert len(short.steps) < len(finding.steps) // 2
+    assert replay_finding(scenario, short).violation == short.verdict
