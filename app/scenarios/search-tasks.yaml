@@ -1,7 +1,7 @@
 # The bug search with Kubernetes. Its timeouts are scaled down like those of the replicas.
 extends: search
 name: search-tasks
-about: The search cluster with an API server and two compute nodes, for searching with tasks.
+about: The search cluster with an API server and three compute nodes, for searching with tasks.
 
 machines:
   - {node: s1, role: storage, zone: a}
@@ -10,6 +10,7 @@ machines:
   - {node: s4, role: storage, zone: b, spare: true}
   - {node: c1, role: compute, zone: a, cpu_milli: 2000, memory_mib: 2048}
   - {node: c2, role: compute, zone: b, cpu_milli: 2000, memory_mib: 2048}
+  - {node: c3, role: compute, zone: b, cpu_milli: 2000, memory_mib: 2048}
   - {node: w1, role: client}
   - {node: w2, role: client}
   - {node: api1, role: api}
@@ -31,9 +32,11 @@ kube:
   queue_backoff_max_us: 200ms
   job_backoff_us: 20ms
   job_backoff_max_us: 200ms
-  renew_deadline_us: 500ms
+  renew_deadline_us: 1s
+  unlogged_leases: true # nodes stay ready while commits are slow
   pull_mib_per_s: 0
-  api_sessions: 2
+  api_sessions: 4
+  ties_by_chance: true
 
 search:
   tasks: true

@@ -20,7 +20,7 @@ from app.faults.slow_disk import TIMES_MAX, SlowDisk
 from app.faults.torn_write import TearWrite
 from app.orchestration.protocol.commands import AddNode, DeletePod, EvictPod, RemoveNode, RemoveObject
 from app.simulation.randomness import Stream
-from app.vocabulary.base import Command, Entry
+from app.vocabulary.base import Entry
 from app.vocabulary.commands import RestartNode, SubmitComputation, SubmitTasks
 from app.vocabulary.ids import MS, NodeId
 
@@ -34,8 +34,12 @@ TRIGGER_TAGS = (
     "job-finished",
     "leader-ready",
 )
-NODE_SHARES_PCT = (10, 30, 40, 60, 100)
-"""What a task requests of the smallest node's CPU or memory. Large shares make tasks compete for nodes."""
+NODE_SHARES_PCT = ((10, 30, 40, 60, 100), (60,))
+"""What a seed's tasks request of the smallest node's CPU or memory. Large shares make them compete for nodes."""
+SMALL_SHARE_PCT = 10
+MEMORY_PCT_MAX = 60  # A task that takes all memory is evicted under memory pressure.
+SLOW_SEEDS_PPM = 200_000
+"""The share of seeds in which commits become slow for the rest of the fault phase, so that a backlog builds up."""
 
 
 class TaskWorkload:
@@ -52,12 +56,13 @@ class TaskWorkload:
         nodes = self._nodes = [machine for machine in scenario.machines if machine.role == "compute"]
         self._cpu_milli = min(node.cpu_milli for node in nodes)
         self._memory_mib = min(node.memory_mib for node in nodes)
-        self._gap_us = self._election_us * rng.pick((2, 4, 8)) // 2
+        self._gap_us = self._election_us * rng.pick((3, 6, 10)) // 2
         self._direct_pct = rng.pick((0, 50, 100)) if self._clients else 100
         self._priorities = rng.pick(((0,), (0,), (0, 10)))
         self._names = rng.pick((("",), ("",), ("", "task-", "same")))
+        self._shares_pct = rng.pick(NODE_SHARES_PCT)
         self._count = 0
-        self._schedule(self._submit)
+        self._schedule(self._submit_burst)
         if rng.chance_ppm(400_000):
             self._schedule(self._delete)
 
@@ -68,14 +73,18 @@ class TaskWorkload:
 
         self._harness.schedule(self._rng.uniform_int(1, 2 * self._gap_us), repeat)
 
-    def _submit(self) -> None:
+    def _submit_burst(self) -> None:
+        for _ in range(self._rng.pick((1, 1, 3))):
+            self.submit()
+
+    def submit(self) -> None:
+        """Submit one Job."""
         rng = self._rng
         self._count += 1
         client = UNSET if rng.uniform_int(1, 100) <= self._direct_pct else rng.pick(self._clients)
-        cpu_pct, memory_pct = rng.shuffle((rng.pick(NODE_SHARES_PCT), NODE_SHARES_PCT[0]))
+        cpu_pct, memory_pct = rng.shuffle((rng.pick(self._shares_pct), SMALL_SHARE_PCT))
         cpu_milli = max(1, self._cpu_milli * cpu_pct // 100)
-        # Half of the memory is the limit, to stay clear of evictions under memory pressure.
-        memory_mib = max(1, self._memory_mib * memory_pct // 200)
+        memory_mib = max(1, self._memory_mib * min(memory_pct, MEMORY_PCT_MAX) // 100)
         duration_ms = rng.uniform_int(1, max(1, 2 * self._election_us // MS))
         count, name, priority = rng.uniform_int(1, 3), rng.pick(self._names), rng.pick(self._priorities)
         options = (name, cpu_milli, memory_mib, duration_ms, priority, client)
@@ -110,12 +119,14 @@ class TaskWorkload:
 class ClusterFaults:
     """Breaks the API server, compute nodes, clients and disks until the harness's agenda is cleared.
 
+    submit_task: called right after some restarts, while the machine is still recovering.
+    is_slow: see `SLOW_SEEDS_PPM`.
     _slowed: the machines whose disk has been slow.
     """
 
-    def __init__(self, harness: Harness, rng: Stream) -> None:
+    def __init__(self, harness: Harness, rng: Stream, submit_task: Callable[[], None]) -> None:
         scenario = harness.world.scenario
-        self._harness, self._rng = harness, rng
+        self._harness, self._rng, self._submit_task = harness, rng, submit_task
         self._election_us = scenario.consensus.election_us_max
         self._api = scenario.of_role("api")[0]
         self._storage, self._compute = scenario.of_role("storage"), scenario.of_role("compute")
@@ -125,7 +136,7 @@ class ClusterFaults:
         self._slowed: dict[NodeId, None] = {}
         strategies = (
             self._stop_api,
-            self._stop_api,
+            self._crash_loop,
             self._break_api_disk,
             self._stall_commits,
             self._stop_other,
@@ -135,6 +146,10 @@ class ClusterFaults:
         )
         self._strategies = rng.shuffle(strategies)[: rng.uniform_int(1, 4)]
         self._gap_us = self._election_us * rng.pick((1, 2, 4))
+        self.is_slow = rng.chance_ppm(SLOW_SEEDS_PPM)
+        if self.is_slow:
+            self._gap_us *= 8  # Other faults would keep ending the backlog.
+            harness.schedule(rng.uniform_int(2, 5) * self._election_us, self._slow_down)
         self._schedule_next()
 
     def await_disks(self) -> None:
@@ -167,7 +182,7 @@ class ClusterFaults:
 
     def _draw_duration_us(self) -> int:
         """Draw a duration from an instant to longer than the control plane's timeouts."""
-        longest_us = self._election_us * self._rng.pick((1, 10, 100, 400, 800)) // 100
+        longest_us = self._election_us * self._rng.pick((1, 10, 100, 400, 800, 1_600)) // 100
         return self._rng.uniform_int(longest_us // 4, longest_us)
 
     # Strategies
@@ -179,24 +194,38 @@ class ClusterFaults:
     def _stop_api(self) -> None:
         self._stop(self._api)
 
+    def _crash_loop(self) -> None:
+        """Restart a machine, usually the API server, several times in quick succession."""
+        node = self._rng.pick((self._api, self._api, self._rng.pick((*self._storage, *self._others))))
+        after_us = 0
+        for _ in range(self._rng.uniform_int(2, 4)):
+            self._harness.schedule(after_us, partial(self._reboot, node))
+            after_us += self._rng.uniform_int(1, self._election_us)
+
+    def _reboot(self, node: NodeId) -> None:
+        if all(map(self._harness.submit, pairs.kill(node))) and self._rng.chance_ppm(500_000):
+            self._submit_task()
+
     def _stop_other(self) -> None:
         self._stop(self._rng.pick((*self._compute, *self._others)))
 
-    def _stall_disk(self, node: NodeId, duration_us: int) -> None:
-        """Fill a disk, or make it very slow."""
-        command: Command = FillDisk(node)
-        fault = "full-disk"
-        if self._rng.chance_ppm(500_000):
-            times = max(2, self._times_max // self._rng.pick((1, 3, 10)))
-            command, fault = SlowDisk(node, times), "slow-disk"
-            self._slowed[node] = None
-        self._harness.inject(pairs.FaultPair(command, EndFault(f"{fault}:{node}")), duration_us)
+    def _stall_disks(self, nodes: Sequence[NodeId], duration_us: int) -> None:
+        """Fill these disks, or make them very slow."""
+        is_full = self._rng.chance_ppm(300_000)
+        times = max(2, self._times_max // self._rng.pick((1, 2, 4)))
+        for node in nodes:
+            if is_full:
+                pair = pairs.FaultPair(FillDisk(node), EndFault(f"full-disk:{node}"))
+            else:
+                pair = pairs.FaultPair(SlowDisk(node, times), EndFault(f"slow-disk:{node}"))
+                self._slowed[node] = None
+            self._harness.inject(pair, duration_us)
 
     def _break_api_disk(self) -> None:
         """Stall the API server's disk, or make its next sync crash it."""
         harness, api, duration_us = self._harness, self._api, self._draw_duration_us()
         if self._rng.chance_ppm(700_000):
-            self._stall_disk(api, duration_us)
+            self._stall_disks([api], duration_us)
             return
         command, fault = self._rng.pick(((TearWrite(api), "torn-write"), (FailDisk(api), "failing-disk")))
         if harness.inject(pairs.FaultPair(command, EndFault(f"{fault}:{api}")), duration_us):
@@ -205,10 +234,16 @@ class ClusterFaults:
     def _stall_commits(self) -> None:
         """Stall the disks of all replicas, or of all but the leader. They keep answering heartbeats."""
         spared = self._harness.leader() if self._rng.chance_ppm(500_000) else None
-        duration_us = self._draw_duration_us()
+        duration_us = max(self._draw_duration_us(), self._draw_duration_us())
+        self._stall_disks([node for node in self._storage if node != spared], duration_us)
+
+    def _slow_down(self) -> None:
+        """Make a sync take two to four election timeouts on every replica, until all faults are healed."""
+        sync_us = max(1, self._harness.world.scenario.disk_model().mean_fsync_us())
+        times = self._election_us * self._rng.pick((2, 3, 4)) // sync_us
         for node in self._storage:
-            if node != spared:
-                self._stall_disk(node, duration_us)
+            self._harness.submit(SlowDisk(node, max(2, min(times, self._times_max))))
+            self._slowed[node] = None
 
     def _isolate_leader(self) -> None:
         """Cut the leader off from the other replicas only, so that the other machines can reach two leaders."""

@@ -26,8 +26,8 @@ from app.world.scenario import Scenario
 
 FAULT_PHASE_ELECTIONS = 9
 """The length of the fault injection phase, in maximum election timeouts."""
-TASK_PHASE_ELECTIONS = 16
-"""The same with tasks, which take several commits and outlast some faults."""
+TASK_PHASE_ELECTIONS, SLOW_PHASE_ELECTIONS = 16, 36
+"""The same with tasks, which take several commits and outlast some faults, and with slow commits too."""
 ADVERSARY_PPM = 500_000
 """The share of seeds with tasks that also attack consensus. In the others, more tasks reach their later steps."""
 RECOVERY_WRITES = 6
@@ -106,11 +106,11 @@ def _run_with_tasks(harness: Harness, seed: int) -> None:
     """Submit tasks under faults of all machines, then repair those and require every outcome."""
     scenario = harness.world.scenario
     election_us = scenario.consensus.election_us_max
-    TaskWorkload(harness, stream(seed, "search:tasks"))
-    faults = ClusterFaults(harness, stream(seed, "search:tasks:faults"))
-    if stream(seed, "search:tasks:adversary").chance_ppm(ADVERSARY_PPM):
+    tasks = TaskWorkload(harness, stream(seed, "search:tasks"))
+    faults = ClusterFaults(harness, stream(seed, "search:tasks:faults"), tasks.submit)
+    if not faults.is_slow and stream(seed, "search:tasks:adversary").chance_ppm(ADVERSARY_PPM):
         Adversary(harness, scenario, stream(seed, "search:adversary"), turn=seed)
-    harness.run(TASK_PHASE_ELECTIONS * election_us)
+    harness.run((SLOW_PHASE_ELECTIONS if faults.is_slow else TASK_PHASE_ELECTIONS) * election_us)
     if not harness.stopped:
         harness.clear()
         harness.submit(HealEverything())
