@@ -56,7 +56,7 @@ class TaskWorkload:
         nodes = self._nodes = [machine for machine in scenario.machines if machine.role == "compute"]
         self._cpu_milli = min(node.cpu_milli for node in nodes)
         self._memory_mib = min(node.memory_mib for node in nodes)
-        self._gap_us = self._election_us * rng.pick((3, 6, 10)) // 2
+        self._gap_us = self._election_us * rng.pick((2, 4, 6))
         self._direct_pct = rng.pick((0, 50, 100)) if self._clients else 100
         self._priorities = rng.pick(((0,), (0,), (0, 10)))
         self._names = rng.pick((("",), ("",), ("", "task-", "same")))

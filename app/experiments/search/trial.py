@@ -16,7 +16,7 @@ from app.experiments.search.harness import Harness
 from app.experiments.search.overrides import draw_overrides, has_tasks
 from app.experiments.search.progress import TIMEOUT_ELECTIONS
 from app.experiments.search.tasks import ClusterFaults, TaskWorkload, await_results
-from app.experiments.search.workload import Workload
+from app.experiments.search.workload import GAPS, Workload
 from app.faults.heal import HealEverything
 from app.scenarios.design import longest_round_trip_us
 from app.simulation.randomness import stream
@@ -30,6 +30,8 @@ TASK_PHASE_ELECTIONS, SLOW_PHASE_ELECTIONS = 16, 36
 """The same with tasks, which take several commits and outlast some faults, and with slow commits too."""
 ADVERSARY_PPM = 500_000
 """The share of seeds with tasks that also attack consensus. In the others, more tasks reach their later steps."""
+GAPS_WITH_TASKS = (16, 64)
+"""Replaces `GAPS`, because Kubernetes already keeps the log busy."""
 RECOVERY_WRITES = 6
 LIVENESS_PPM = 100_000
 """The share of seeds that log every message for the liveness checks, which makes them about 1.5 times as costly."""
@@ -89,7 +91,10 @@ def _run_trial(harness: Harness, seed: int) -> Outcome:
     clients = scenario.of_role("client")
     workload_rng, rare_rng = stream(seed, "search:workload"), stream(seed, "search:workload:rarely")
     round_trip_us = longest_round_trip_us(scenario)
-    Workload(harness, clients, scenario.consensus.election_us_min, workload_rng, rare_rng, round_trip_us)
+    gaps = GAPS_WITH_TASKS if has_tasks(scenario) else GAPS
+    Workload(
+        harness, clients, scenario.consensus.election_us_min, workload_rng, rare_rng, round_trip_us, gaps
+    )
     if has_tasks(scenario):
         _run_with_tasks(harness, seed)
         return _finish(harness, seed)
