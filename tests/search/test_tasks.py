@@ -1,6 +1,7 @@
 """The search with tasks, and the schedules in which the control plane once broke its claims."""
 
 import pytest
+from msgspec.structs import replace
 
 from app.experiments.search.finding import from_plain, replay_finding, to_plain, try_seed
 from app.experiments.search.harness import Harness
@@ -23,6 +24,7 @@ from app.vocabulary.commands import (
     SubmitTasks,
 )
 from app.vocabulary.ids import MS
+from app.world.runner import Timed
 from tests.support.seeds import wide
 
 SCENARIOS = ("search-tasks", "search-tasks:raft")
@@ -87,7 +89,7 @@ def test_computation_on_disk_runs_even_if_its_request_was_lost():
 @pytest.mark.parametrize("scenario", SCENARIOS)
 def test_deposed_leader_cannot_declare_a_newer_job_deleted(scenario):
     cluster = Cluster(scenario, **{"kube.renew_deadline_us": 60_000_000})
-    cluster.do(Partition(((cluster.leader,), (*cluster.followers, "api1", "c1", "c2"))), wait_ms=600)
+    cluster.do(Partition(((cluster.leader,), (*cluster.followers, "api1", "c1", "c2", "c3"))), wait_ms=600)
     cluster.do(primes(10, duration_ms=1_500, client="w1"), wait_ms=400)
     assert cluster.logged("job-started")
     first = cluster.logged("network-partitioned")[0].partition
@@ -118,7 +120,7 @@ def test_objects_can_be_read_without_the_log(reads):
 
 def test_binding_keeps_its_room_however_long_its_commit_takes():
     cluster = Cluster(**{"kube.in_flight_us": 200 * MS})
-    cluster.do(SubmitTasks(3, cpu_milli=2_000, duration_ms=60_000))
+    cluster.do(SubmitTasks(4, cpu_milli=2_000, duration_ms=60_000))
     driver = cluster.harness.fault_context.machines[cluster.leader].process.control.memory.driver
     while not driver.cache.assumed:
         cluster.harness.run(cluster.harness.now_us + 100)
@@ -126,23 +128,23 @@ def test_binding_keeps_its_room_however_long_its_commit_takes():
     cluster.do(*map(FillDisk, cluster.followers), wait_ms=1_000)
     assert assumed.items() <= driver.cache.assumed.items()
     cluster.do(HealEverything(), wait_ms=300)
-    assert len(cluster.logged("pod-bound")) == 2
+    assert len(cluster.logged("pod-bound")) == 3
 
 
 def test_node_that_registers_again_still_has_its_pods():
     cluster = Cluster()
-    cluster.do(WHOLE_NODE, WHOLE_NODE, WHOLE_NODE, wait_ms=100)
+    cluster.do(*[WHOLE_NODE] * 4, wait_ms=100)
     cluster.do(RemoveNode("c1"), wait_ms=50)
     cluster.do(AddNode("c1", "a", 2_000, 2_048), wait_ms=300)
     assert [event.node for event in cluster.logged("node-registered")].count("c1") == 2
-    # The third pod gets the node only after the new kubelet has reported the first one lost.
+    # The fourth pod gets the node only after the new kubelet has reported the first one lost.
     tags = [entry.event.__struct_config__.tag for entry in cluster.events]
-    assert tags[: tags.index("container-lost")].count("pod-bound") == 2
+    assert tags[: tags.index("container-lost")].count("pod-bound") == 3
 
 
 def test_piece_runs_again_if_its_finished_pod_is_deleted():
     cluster = Cluster()
-    cluster.do(primes(100, pieces=3, duration_ms=300, name="p", cpu_milli=2_000), wait_ms=450)
+    cluster.do(primes(100, pieces=4, duration_ms=300, name="p", cpu_milli=2_000), wait_ms=450)
     assert cluster.harness.world.objects.pods["default/p-0"].finished
     cluster.do(DeletePod("p-0"), wait_ms=800)
     assert cluster.answers() == [{"primes": 25, "upto": 100}]
@@ -187,6 +189,8 @@ def test_finding_with_tasks_replays_and_shrinks(monkeypatch):
     scenario = load_scenario("search-tasks")
     findings = (try_seed(scenario, seed, "search-tasks", "")[1] for seed in range(1, 30))
     finding = next(one for one in findings if one is not None and one.verdict.check == "results")
+    added = Timed(finding.until_us, AddNode("c9"))  # Its labels make it unhashable.
+    finding = replace(finding, steps=(*finding.steps, added))
     short = from_plain(to_plain(shrink(scenario, finding, tests_max=60)))
     assert len(short.steps) < len(finding.steps) // 2
     assert replay_finding(scenario, short).violation == short.verdict
