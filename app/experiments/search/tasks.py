@@ -195,12 +195,15 @@ class ClusterFaults:
         self._stop(self._api)
 
     def _crash_loop(self) -> None:
-        """Restart a machine, usually the API server, several times in quick succession."""
+        """Restart a machine, usually the API server, several times in quick succession, maybe on a stalled disk."""
         node = self._rng.pick((self._api, self._api, self._rng.pick((*self._storage, *self._others))))
         after_us = 0
         for _ in range(self._rng.uniform_int(2, 4)):
             self._harness.schedule(after_us, partial(self._reboot, node))
             after_us += self._rng.uniform_int(1, self._election_us)
+        # A sync takes far less time than a restart, so otherwise every start would reach the disk.
+        if self._rng.chance_ppm(500_000):
+            self._stall_disks([node], after_us)
 
     def _reboot(self, node: NodeId) -> None:
         if all(map(self._harness.submit, pairs.kill(node))) and self._rng.chance_ppm(500_000):
