@@ -205,15 +205,12 @@ def test_vote_in_a_higher_ballot_does_not_let_its_prepare_pass_a_lease():
     assert of_type(paxos.Promise, node.receive("s3", paxos.Prepare(higher, 1)))
 
 
-def test_candidate_that_waited_for_a_lease_leads_in_its_own_ballot():
+def test_candidate_that_waits_for_a_lease_gives_up_for_a_working_leader():
     node = Alone("multipaxos", reads="lease")
     node.receive("s2", paxos.TakeOver(ZERO))
-    node.receive("s2", paxos.Heartbeat(Ballot(0, "s2"), 1, 0, 0))
-    node.now_us = node.timers["campaign"] = LEASE_US
-    node.fire("campaign")
-    for peer in ("s2", "s3"):
-        node.receive(peer, paxos.Promise(OWN, (), 0))
-    assert (node.replica.role, node.replica.ballot) == ("leader", OWN)
+    assert node.replica.role == "candidate"
+    node.receive("s3", paxos.Heartbeat(Ballot(0, "s3"), 1, 0, 0))
+    assert node.replica.role == "follower"
 
 
 def test_transfer_that_skips_a_term_waits_for_the_lease_from_before_a_restart():

@@ -139,6 +139,9 @@ class Replica(Member[Leader]):
             return []
         election.observe_ballot(ballot)
         effects = self.yield_to(at, ballot)
+        if self.role == "candidate":
+            # A lease has deferred its own promise, and this leader's heartbeats would keep the campaign from ending.
+            effects += self.give_up(at, "no-quorum")
         leader = node_of(ballot)
         election.follow(leader, ballot)
         self.ballot = ballot
@@ -182,8 +185,6 @@ class Replica(Member[Leader]):
         proposals = leader.flush(at.now_us, learner.chosen_to, at.cause)
         leader.invitation = self.invitation
         self.election.follow(self.node, leader.ballot)
-        # It may have followed an older leader while a lease deferred its own promise.
-        self.ballot = leader.ballot
         gaps = sum(1 for value in values if not value)
         elected = LeaderElected(self.node, leader.ballot, promised_by, len(values) - gaps, gaps)
         effects: list[Effect] = [
