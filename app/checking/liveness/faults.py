@@ -7,6 +7,7 @@ from typing import Any
 _CHANGES = {
     "node-killed": (True, ("node",)),
     "node-restarted": (False, ("node",)),
+    "machine-removed": (False, ("node",)),
     "node-paused": (True, ("node",)),
     "node-resumed": (False, ("node",)),
     "network-partitioned": (True, ("partition",)),

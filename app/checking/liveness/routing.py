@@ -29,7 +29,7 @@ class Routing:
             "message-sent": self._on_sent,
             "message-delivered": self._on_delivered,
             "read-as-is": self._on_stale_read,
-            "node-killed": self._on_killed,
+            **dict.fromkeys(("node-killed", "machine-removed"), self._on_killed),
         }
 
     def _on_sent(self, entry: Entry, event: Any) -> None:

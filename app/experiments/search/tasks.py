@@ -109,9 +109,6 @@ class TaskWorkload:
 
     def _replace_node(self) -> None:
         harness, old = self._harness, self._rng.pick(self._nodes)
-        # The liveness checks forget a machine's state and faults when it restarts, but not when it is removed.
-        for command in pairs.kill(old.node):
-            harness.submit(command)
         if harness.submit(RemoveNode(old.node)):
             harness.submit(AddNode(old.node, old.zone, old.cpu_milli, old.memory_mib))
 
