@@ -147,7 +147,8 @@ class Leadership(ABC):
         self.applied_of[sender] = message.applied
         member = self.configurations.current.member_of(sender)
         if message.incarnation < 0 or (member is not None and member.incarnation != message.incarnation):
-            return  # Its disk is blank or it is another incarnation, so its reply does not count.
+            self.contact.pop(sender, None)  # Its disk is blank or it is another incarnation.
+            return
         if message.sent_us > self.contact.get(sender, 0):
             self.contact[sender] = message.sent_us
 

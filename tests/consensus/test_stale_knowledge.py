@@ -28,20 +28,21 @@ TIMES = {"heartbeat_us": 300_000, "election_us_min": LEASE_US, "election_us_max"
 
 
 class Alone:
-    """The replica s1, with a disk that syncs at once. `writes` lists every key that it has written, in order."""
+    """One replica, with a disk that syncs at once. `writes` lists every key that it has written, in order."""
 
-    def __init__(self, protocol, disk=FORMATTED, seed=0, **settings):
+    def __init__(self, protocol, disk=FORMATTED, seed=0, name="s1", **settings):
         spec = PROTOCOLS[protocol]
         self.disk, self.writes, self.events, self.timers, self.now_us = dict(disk), [], [], {}, 0
         tuned = replace(spec.settings(), **TIMES, **settings)
-        self.replica = spec.build("s1", FIVE, tuned, self.disk, stream(seed, "s1"), new_machine(), ())
+        self.replica = spec.build(name, FIVE, tuned, self.disk, stream(seed, name), new_machine(), ())
         self.perform(self.replica.on_start(Moment(0, 0)))
 
     def perform(self, effects):
         sent = []
         for effect in effects:
             if type(effect) is Send:
-                sent += self.receive("s1", effect.message) if effect.to == "s1" else [effect.message]
+                is_own = effect.to == self.replica.node
+                sent += self.receive(effect.to, effect.message) if is_own else [effect.message]
             elif type(effect) is SetTimer:
                 self.timers[effect.name] = self.now_us + effect.after_us
             elif type(effect) is Persist:
@@ -308,6 +309,28 @@ def test_token_keeps_its_incarnation_when_its_replica_is_added_again(token, inca
     assert membership.configurations.latest.member_of("s5") == VoterId("s5", incarnation, token or 7)
 
 
+@pytest.mark.parametrize("pre_vote", [True, False])
+def test_blank_server_gets_its_admission_from_a_candidate(pre_vote):
+    blank = Alone("raft", {})
+    members = (VoterId("s1", 1, blank.disk[TOKEN]), VoterId("s2"))
+    change = entry(1, 1, Reconfigure(1, "add", "s1", members))
+    candidate = Alone("raft", disk_with(change), name="s2", pre_vote=pre_vote)
+    candidate.receive("s3", raft.Heartbeat(Ballot(1, "s3"), 1, 1, 1, 1, 1))
+    for _ in range(2):
+        requests, blank.now_us = candidate.fire("election"), candidate.now_us
+        while requests:
+            replies = [reply for request in requests for reply in blank.receive("s2", request)]
+            requests = [request for reply in replies for request in candidate.receive("s1", reply)]
+    assert (blank.replica.membership.incarnation, candidate.replica.leading) == (1, True)
+
+
+def test_leader_no_longer_counts_on_a_replica_that_replies_with_a_blank_disk():
+    node = elected(chosen_to=0)
+    for incarnation, heard in ((0, ["s2", "s3"]), (-1, ["s3"])):
+        node.receive("s2", paxos.HeartbeatReply(OWN, node.now_us, 0, incarnation))
+        assert node.replica.leader.heard_since(0) == heard
+
+
 # Torn writes
 
 
@@ -358,3 +381,9 @@ def test_damage_after_an_interrupted_rejoin_needs_a_new_incarnation(protocol):
             damaged = Alone(protocol, {**restarted.disk, DAMAGED: ("a vote",)}, seed=2)
             assert damaged.replica.role == "blank"
             assert damaged.disk[TOKEN] != damaged.replica.learner.configurations.current.member_of("s1").token
+
+
+def test_server_that_rejoins_at_its_start_reports_the_entries_that_now_count():
+    disk = next(disk for disk in readmitted("raft") if SNAPSHOT in disk)
+    node = Alone("raft", {**disk, entry_key(2): entry(2, 1)})
+    assert [event.slot for event in node.events if event.__struct_config__.tag == "entry-backed"] == [2]

@@ -9,7 +9,7 @@ from app.consensus.raft.log import SNAPSHOT, entry_key
 from app.consensus.raft.messages import AppendEntries, AppendReply, Heartbeat, RequestVote, VoteReply
 from app.consensus.raft.server import Server
 from app.consensus.raft.voter import TERM
-from app.vocabulary.ids import ZERO, NodeId
+from app.vocabulary.ids import ZERO, Ballot, NodeId
 
 
 class RaftClaims(Claims[Server]):
@@ -56,7 +56,8 @@ class RaftClaims(Claims[Server]):
         stored = node.disk.get(TERM, ZERO)
         if stored != message.ballot and stored.round <= message.ballot.round:
             return NOT_ON_DISK
-        return self.check_identity(node, message.incarnation) or self.check_grants(node, message.ballot)
+        term = Ballot(message.ballot.round, "")  # A rival in the leader's own term cannot win.
+        return self.check_identity(node, message.incarnation) or self.check_grants(node, term)
 
     def _on_append(self, node: Inspected[Server], message: AppendEntries) -> str:
         if message.ballot > self.newest:

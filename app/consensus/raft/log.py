@@ -208,9 +208,10 @@ class Log:
         older = [index for index in self._open(committed) if self.entries[index].ballot != leader]
         return self._backed(leader, older)
 
-    def back_all(self, leader: Ballot, committed: int) -> tuple[Emit, ...]:
-        """Emit `EntryBacked` for all uncommitted entries, after this server has rejoined as a voter."""
-        return self._backed(leader, self._open(committed)) if self.last_ballot == leader else ()
+    def back_all(self, term: int, committed: int) -> tuple[Emit, ...]:
+        """Emit `EntryBacked` for all uncommitted entries, after this server has rejoined as a voter in `term`."""
+        leader = self.last_ballot
+        return self._backed(leader, self._open(committed)) if leader.round == term else ()
 
     def _open(self, committed: int) -> Sequence[int]:
         return range(max(committed + 1, self.first), self.last + 1)

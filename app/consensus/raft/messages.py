@@ -193,7 +193,10 @@ class Outdated(Message, frozen=True, tag="term-outdated"):
 
 
 class InstallSnapshot(Message, frozen=True, tag="install-snapshot"):
-    """A snapshot, for a server whose missing entries have been compacted. (7)"""
+    """A snapshot, for a server whose missing entries have been compacted. (7)
+
+    ballot: the leader's. It names no node if a follower or candidate sends it to a blank server that it has admitted.
+    """
 
     KIND = "state"
     ballot: Ballot

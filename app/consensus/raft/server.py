@@ -264,7 +264,7 @@ class Server(Member[Leader]):
             effects += self.compaction.save_now()
         self.held = configurations.held
         if rejoined := self.membership.complete_rejoin():
-            counted = self.log.back_all(self.election.leader_ballot, self.learner.chosen_to)
+            counted = self.log.back_all(self.voter.promised.round, self.learner.chosen_to)
             effects += [self.voter.enter(self.voter.promised, counted), *rejoined]
         leader = self.leader
         if leader is None or not leader.elected:
@@ -338,7 +338,20 @@ class Server(Member[Leader]):
         committed = self.log.place(self.learner.chosen_to)
         reply = self.election.on_prevote(at, message, self.voter.promised, self.log.end, committed, leads)
         notice = self.notify_candidate(sender, committed.term)
-        return [*waits, Send(sender, reply), *notice, *self.learn_change(at, message.committed)]
+        return [*waits, Send(sender, reply), *notice, *self._learn_from(at, sender, message.committed)]
+
+    def _learn_from(self, at: Moment, candidate: NodeId, committed: LogEnd) -> list[Effect]:
+        """Learn a candidate's configuration. A blank server may lack the entry that admits it, and asks for it."""
+        effects = self.learn_change(at, committed)
+        return effects + (self.membership.request_rejoin(candidate) if committed.index > self.applied else [])
+
+    def _on_rejoin(self, at: Moment, sender: NodeId, message: Rejoin) -> list[Effect]:
+        seat = self.learner.configurations.current.member_of(sender)
+        if self.role == "leader" or seat is None or seat.token != message.token:
+            return super()._on_rejoin(at, sender, message)
+        # It is admitted but does not know it, and there may be no leader without its vote.
+        term = Ballot(self.voter.promised.round, "")
+        return [Send(sender, InstallSnapshot(term, self.compaction.state(), self.learner.chosen_to))]
 
     def _on_prevote_reply(self, at: Moment, sender: NodeId, message: PreVoteReply) -> list[Effect]:
         self.election.on_prevote_reply(at, sender, message)
@@ -346,7 +359,9 @@ class Server(Member[Leader]):
 
     def _on_request_vote(self, at: Moment, sender: NodeId, message: RequestVote) -> list[Effect]:
         notice = self.notify_candidate(sender, self.log.place(self.learner.chosen_to).term)
-        if self.membership.blank or (self.ignores_candidate(at, sender) and not message.called):
+        if self.membership.blank:
+            return notice + self._learn_from(at, sender, message.committed)
+        if self.ignores_candidate(at, sender) and not message.called:
             return notice
         effects = self._vote(at, sender, message) + self.learn_change(at, message.committed)
         # A member that gets this vote may well win, and will then learn of the configuration anyway.
@@ -455,9 +470,12 @@ class Server(Member[Leader]):
         ballot, index = message.ballot, message.snapshot.slot
         if self.voter.is_late(ballot):
             return [Send(sender, Outdated(ballot, self.voter.promised))]
-        effects = self.on_leader_contact(at, ballot)
+        if not ballot.node and not self.membership.blank:
+            return []
+        effects = self.on_leader_contact(at, ballot) if ballot.node else self.enter(at, ballot)
         answer = Send(sender, AppendReply(ballot, True, index, index, self.voter.incarnation))
-        return effects + self.compaction.install(sender, message, (answer,)) + self.advance(at)
+        then = (answer,) if ballot.node else ()
+        return effects + self.compaction.install(sender, message, then) + self.advance(at)
 
     # Leading
 
