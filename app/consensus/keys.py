@@ -3,13 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from functools import lru_cache
 from typing import Any
-from zlib import crc32
 
 import msgspec
 
 from app.vocabulary.base import Changes, Event, Label, Operation
+from app.vocabulary.checksum import Table, new_changes
 from app.vocabulary.ids import NodeId
 from app.vocabulary.replicated import Outcome, Request
 
@@ -164,7 +163,6 @@ OPERATIONS: tuple[type[Operation], ...] = (
 )
 EVENTS: tuple[type[Event], ...] = (KeyWritten, KeyDeleted)
 
-_encode = msgspec.msgpack.Encoder().encode
 _json = msgspec.json.Encoder().encode
 _DONE = Outcome("ok")
 
@@ -173,17 +171,20 @@ class KeyValueStore:
     """A versioned key-value state machine.
 
     entries: key -> (value, version, slot of the last write).
-    checksum: an order-independent checksum of all entries.
+    changed: see `StateChecksum`.
     listened: whether to return events for writes. False for the replicas' own copies.
     """
 
     operations: tuple[type[Operation], ...] = OPERATIONS
-    __slots__ = ("checksum", "entries", "listened")
+    __slots__ = ("changed", "entries", "listened")
 
     def __init__(self, listened: bool = True) -> None:
         self.entries: dict[str, tuple[str, int, int]] = {}
-        self.checksum = 0
+        self.changed = new_changes()
         self.listened = listened
+
+    def tables(self) -> dict[str, Table]:
+        return {"keys": self.entries}
 
     def apply(self, slot: int, request: Request) -> Outcome:
         """Apply a request.
@@ -204,10 +205,8 @@ class KeyValueStore:
             if found != op.expected:
                 return Outcome("failed", found)
         version = 1 if held is None else held[1] + 1
-        if held is not None:
-            self.checksum ^= _checksum(key, held)
-        entry = self.entries[key] = (op.value, version, slot)
-        self.checksum ^= _checksum(key, entry)
+        self.entries[key] = (op.value, version, slot)
+        self.changed.append(("keys", key))
         if not self.listened:
             return _DONE
         written = KeyWritten(key, op.value, version, slot, request.client, request.number)
@@ -222,7 +221,7 @@ class KeyValueStore:
         held = self.entries.pop(key, None)
         if held is None:
             return ()
-        self.checksum ^= _checksum(key, held)
+        self.changed.append(("keys", key))
         return (KeyDeleted(key, slot, request.client, request.number),) if self.listened else ()
 
     def _get(self, slot: int, request: Request) -> Outcome:
@@ -268,9 +267,6 @@ class KeyValueStore:
 
     def restore(self, snapshot: Any) -> None:
         self.entries = dict(snapshot)
-        self.checksum = 0
-        for key, entry in self.entries.items():
-            self.checksum ^= _checksum(key, entry)
 
 
 _OTHERS: dict[type[Operation], Callable[[KeyValueStore, int, Request], Outcome]] = {
@@ -280,8 +276,3 @@ _OTHERS: dict[type[Operation], Callable[[KeyValueStore, int, Request], Outcome]]
     Range: KeyValueStore._range,
     Transaction: KeyValueStore._transact,
 }
-
-
-@lru_cache(maxsize=1_024)  # Every replica needs each checksum twice: to add it, and later to remove it.
-def _checksum(key: str, entry: tuple[str, int, int]) -> int:
-    return crc32(_encode((key, entry)))

@@ -8,6 +8,7 @@ from typing import Any, Protocol
 from msgspec import Struct
 
 from app.vocabulary.base import Event, Label, Operation
+from app.vocabulary.checksum import StateChecksum, Table
 from app.vocabulary.ids import Ballot
 from app.vocabulary.replicated import IMPLICIT, OpenSession, Outcome, Request
 
@@ -90,14 +91,28 @@ class SessionTable:
 
     epoch: the highest ballot of a `LeaderStarted`. Stores that define `on_leader_started(ballot)` are notified.
     sessions: ID -> record, least recently used first.
+    changed: the entries that the checksum has yet to read, shared with the stores.
     sessions_max: above this, the least recently used session is evicted. Every replica evicts the same one.
     """
 
-    __slots__ = ("_checksummed", "epoch", "routes", "sessions", "sessions_max", "stores")
+    __slots__ = (
+        "_checksum",
+        "_checksummed",
+        "changed",
+        "epoch",
+        "routes",
+        "sessions",
+        "sessions_max",
+        "stores",
+    )
 
     def __init__(self, stores: Sequence[Store], sessions_max: int = SESSIONS_MAX) -> None:
         self.stores = tuple(stores)
-        self._checksummed: list[Any] = [store for store in stores if hasattr(store, "checksum")]
+        self._checksum = StateChecksum(unshared=("sessions", "keys"))
+        self.changed = self._checksum.changed
+        self._checksummed: list[Any] = [store for store in stores if hasattr(store, "tables")]
+        for checksummed in self._checksummed:
+            checksummed.changed = self.changed
         self.routes: dict[type[Operation], Store] = {
             op: store for store in self.stores for op in store.operations
         }
@@ -112,19 +127,22 @@ class SessionTable:
             return self._perform(slot, request) if store is None else store.apply(slot, request)
         number, opened = request.number, request.opened
         known = self.sessions.get(client)
-        opens = type(op) is OpenSession
-        if opens and (known is None or number > known.number):
-            return self._open(slot, request, op.beside)
-        if known is None and opened == IMPLICIT and len(self.sessions) < self.sessions_max:
+        if type(op) is OpenSession:
+            if known is None or number > known.number:
+                return self._open(slot, request, op.beside)
+        elif known is None and opened == IMPLICIT and len(self.sessions) < self.sessions_max:
             # The table never shrinks, so no session has been evicted and this write is not a duplicate.
             known = SessionRecord(IMPLICIT, 0, "ok", None)
-        if known is None or (opened != known.opened and not opens):
+        elif known is None or opened != known.opened:
             return self.expired(slot, request)
         if number <= known.number:
             self._store_session(client, known)
             return Outcome("stale") if number < known.number else Outcome(known.status, known.result)
         outcome = self._perform(slot, request) if store is None else store.apply(slot, request)
-        self._store_session(client, SessionRecord(opened, number, outcome.status, outcome.result))
+        # `_store_session`, inlined: this runs for every write, and evicts nothing.
+        self.sessions.pop(client, None)
+        self.sessions[client] = SessionRecord(opened, number, outcome.status, outcome.result)
+        self.changed.append(("sessions", client))
         return outcome
 
     def expired(self, slot: int, request: Request) -> Outcome:
@@ -144,10 +162,12 @@ class SessionTable:
         sessions = self.sessions
         sessions.pop(client, None)
         sessions[client] = known
+        self.changed.append(("sessions", client))
         if len(sessions) <= self.sessions_max:
             return ""
         forgotten = next(iter(sessions))
         del sessions[forgotten]
+        self.changed.append(("sessions", forgotten))
         return forgotten
 
     def read(self, request: Request) -> Outcome:
@@ -174,17 +194,22 @@ class SessionTable:
         return Outcome("ok")
 
     def checksum(self) -> int:
-        """Return the combined checksum of the stores that have one."""
-        found = 0
+        """Return a checksum of the sessions, and of the stores that have `tables` and `changed`."""
+        return self._checksum.compute(self)
+
+    def tables(self) -> dict[str, Table]:
+        tables: dict[str, Table] = {"sessions": self.sessions}
         for store in self._checksummed:
-            found ^= store.checksum
-        return found
+            tables |= store.tables()
+        return tables
 
     def snapshot(self) -> tuple[Any, ...]:
+        self._checksum.audit(self)
         return (self.epoch, dict(self.sessions), tuple([store.snapshot() for store in self.stores]))
 
     def restore(self, snapshot: Any) -> None:
         self.epoch, sessions, states = snapshot
         self.sessions = dict(sessions)
+        self._checksum.reset()
         for store, state in zip(self.stores, states, strict=True):
             store.restore(state)

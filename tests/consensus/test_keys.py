@@ -18,6 +18,7 @@ from app.consensus.keys import (
     Range,
     Transaction,
 )
+from app.consensus.state import SessionTable
 from app.vocabulary.base import Operation
 from app.vocabulary.commands import KEY_COMMANDS, Transact
 from app.vocabulary.replicated import Outcome, Request
@@ -55,12 +56,14 @@ def store(contents: dict[str, str] = INITIAL) -> KeyValueStore:
 )  # fmt: skip
 def test_operations(op: Operation, status: str, result: Any, after: dict[str, str]) -> None:
     subject = store()
+    table = SessionTable((subject,))
+    table.checksum()
     outcome = subject.apply(5, Request("w1.0@0", 1, op))
     assert (outcome.status, outcome.result) == (status, result)
     assert {key: value for key, (value, _, _) in subject.entries.items()} == after
     same = KeyValueStore()
     same.restore(subject.snapshot())
-    assert same.checksum == subject.checksum, "the checksum depends only on the contents"
+    assert SessionTable((same,)).checksum() == table.checksum(), "the checksum depends only on the contents"
 
 
 def test_value_length_is_limited() -> None:

@@ -20,6 +20,7 @@ from app.orchestration.settings import CLASSROOM, KubeSettings
 from app.orchestration.store import ObjectStore
 from app.orchestration.store.steps import Steps
 from app.vocabulary.base import Command, Event, Message, Moment, Operation
+from app.vocabulary.checksum import StateChecksum
 from app.vocabulary.effects import (
     AddMachine,
     CancelTimer,
@@ -95,7 +96,7 @@ class DirectSession:
         )
 
 
-BOOKKEEPING = ("mutations", "observed", "state", "steps", "_serialisation_cache", "_by_label")
+BOOKKEEPING = ("changed", "mutations", "observed", "state", "steps", "_serialisation_cache", "_by_label")
 """Store attributes that are bookkeeping rather than object state."""
 
 
@@ -130,6 +131,8 @@ class Cluster:
         self.store = ObjectStore(*limits, steps=Steps())
         self.replica = ObjectStore(*limits)
         self.follower = ObjectStore(*limits, observed=False, steps=self.store.steps)
+        self.checksum = StateChecksum()
+        self.follower.changed = self.checksum.changed
         self.slot = 0
         self.sessions: dict[str, tuple[int, Any]] = {}
         self.has_quorum = True
@@ -210,6 +213,8 @@ class Cluster:
 
     def replicas_agree(self) -> bool:
         """Return whether all store replicas have the same contents in the same order."""
+        whole = StateChecksum().compute(self.replica)
+        assert self.checksum.compute(self.follower) == whole, "a mutation did not report its change"
         return store_contents(self.store) == store_contents(self.replica) == store_contents(self.follower)
 
     def run(self, seconds: float) -> None:
@@ -297,6 +302,7 @@ class Cluster:
             outcome = self.store.apply(self.slot, request)
             assert self.replica.apply(self.slot, request) == outcome, "two replicas gave two outcomes"
             assert self.follower.apply(self.slot, request) is outcome, "the outcome was recomputed"
+            self.checksum.compute(self.follower)
             if request.client:
                 self.sessions[request.client] = (request.number, outcome)
             self.events += [(self.now_us, event) for event in outcome.events]

@@ -38,6 +38,7 @@ from app.orchestration.store.label_index import LabelIndex
 from app.orchestration.store.serialisation import SerialisationCache
 from app.orchestration.store.steps import Mutation, Steps
 from app.vocabulary.base import ClusterState, Fields
+from app.vocabulary.checksum import Table, new_changes
 from app.vocabulary.ids import ZERO, Ballot
 
 FINISHED_PODS = 500
@@ -67,6 +68,7 @@ class Tables:
     observed: whether this is the one replica whose events are observed; see `detailed`.
     event_keys: Event keys by identity, for aggregating repeats.
     pending_notes, mutations: the Events recorded and the mutations made by the current write.
+    changed: the entries of `tables` that the state checksum has yet to read.
     steps, state: the steps shared with other replicas, and this replica's state number.
     """
 
@@ -95,6 +97,7 @@ class Tables:
         self.steps = steps
         self.state = 0
         self._serialisation_cache = SerialisationCache()
+        self.changed = new_changes()
         self._set_objects({kind: {} for kind in KINDS})
 
     def _set_objects(self, objects: dict[str, dict[str, Any]]) -> None:
@@ -116,6 +119,18 @@ class Tables:
         self.orphans: dict[str, None] = {}
         self.loosened = self.revision
         self.event_keys: dict[tuple[str, ...], str] = {}
+
+    def tables(self) -> dict[str, Table]:
+        """Return the tables of objects by kind, and the other tables under names that no kind can have."""
+        return {
+            **self.objects,
+            "/attempts": self.attempts,
+            "/inputs": self.inputs,
+            "/finished": self.finished,
+            "/finished_jobs": self.finished_jobs,
+            "/removed_machines": self.removed_machines,
+            "/last_writes": self.last_writes,
+        }
 
     def snapshot(self) -> Any:
         """Return a value for `restore`. It shares the immutable objects."""
@@ -247,7 +262,7 @@ class Tables:
         version = str(self.revision)
         return ObjectDeleted(obj.KIND, metadata.namespace, metadata.name, version, placed, reason)
 
-    # Mutations
+    # Mutations. Each adds the entries that it writes or deletes to `changed`.
 
     def place(self, kind: str, key: str, obj: KubeObject, event_id: tuple[str, ...] | None) -> None:
         """Insert or replace an object. `event_id` is the identity of an Event."""
@@ -257,6 +272,7 @@ class Tables:
         if old is not None and old.metadata.owner_references != obj.metadata.owner_references:
             self._forget_owners(kind, key, old)
         table[key] = obj
+        self.changed.append((kind, key))
         self._index(kind, key, obj)
         if type(obj) is Lease:
             return  # Most writes renew a lease, which is in none of the other indexes.
@@ -268,26 +284,31 @@ class Tables:
             self._index_orphan(key, obj)
         if type(obj) is Pod and obj.finished and key not in self.finished:
             self.finished[key] = None
+            self.changed.append(("/finished", key))
 
     def delete(self, kind: str, key: str, obj: KubeObject) -> bool:
         """Delete an object. Return whether it was a pod with scheduling attempts."""
         self.revision += 1
         placed = False
         self._index_addresses(self.objects[kind].pop(key), None)
+        self.changed.append((kind, key))
         self._forget_owners(kind, key, obj)
         if type(obj) is Pod:
             self._by_label.discard()
             self.orphans.pop(key, None)
             placed = self.attempts.pop(key, None) is not None
             self.finished.pop(key, None)
+            self.changed += (("/attempts", key), ("/finished", key))
             _discard(self.on_node, obj.spec.node_name, key)
         elif type(obj) is Job:
             self.inputs.pop(key, None)
             self.finished_jobs.pop(key, None)
+            self.changed += (("/inputs", key), ("/finished_jobs", key))
         return placed
 
     def pop_event(self, key: str) -> KubeEvent:
         """Pop an Event that is about to be repeated, so that it is reinserted as the newest."""
+        self.changed.append((KubeEvent.KIND, key))
         return self.events.pop(key)
 
     def forget_event_id(self, what: tuple[str, ...]) -> None:
@@ -296,29 +317,36 @@ class Tables:
 
     def set_attempts(self, key: str, attempts: tuple[Attempt, ...]) -> None:
         self.attempts[key] = attempts
+        self.changed.append(("/attempts", key))
 
     def set_inputs(self, key: str, inputs: tuple[str, ...]) -> None:
         self.inputs[key] = inputs
+        self.changed.append(("/inputs", key))
 
     def end_job(self, key: str) -> None:
         self.inputs.pop(key, None)
         self.finished_jobs[key] = None
+        self.changed += (("/inputs", key), ("/finished_jobs", key))
 
     def record_removed_machine(self, node: str, before: int) -> None:
-        self.removed_machines.pop(node, None)
-        self.removed_machines[node] = before
-        if len(self.removed_machines) > REMOVED_MACHINES_MAX:
-            del self.removed_machines[next(iter(self.removed_machines))]
+        self._set_newest("/removed_machines", self.removed_machines, node, before, REMOVED_MACHINES_MAX)
 
     def next_job_number(self) -> int:
         self.job_number += 1
         return self.job_number
 
     def set_last_write(self, session: str, write: tuple[str, str, Any]) -> None:
-        self.last_writes.pop(session, None)
-        self.last_writes[session] = write
-        if len(self.last_writes) > LAST_WRITES_MAX:
-            del self.last_writes[next(iter(self.last_writes))]
+        self._set_newest("/last_writes", self.last_writes, session, write, LAST_WRITES_MAX)
+
+    def _set_newest(self, name: str, table: dict[str, T], key: str, value: T, limit: int) -> None:
+        """Store an entry as the newest of its table, and remove the oldest beyond the limit."""
+        table.pop(key, None)
+        table[key] = value
+        self.changed.append((name, key))
+        if len(table) > limit:
+            oldest = next(iter(table))
+            del table[oldest]
+            self.changed.append((name, oldest))
 
     def _index(self, kind: str, key: str, obj: KubeObject) -> None:
         for owner in obj.metadata.owner_references:
