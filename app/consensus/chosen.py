@@ -12,9 +12,20 @@ import msgspec
 from msgspec import Struct
 
 from app.consensus.configuration import Configurations, Reconfigure
+from app.consensus.values import mark_of
 from app.vocabulary.replicated import Outcome, StateMachine, Value
 
 _encode = msgspec.msgpack.Encoder().encode
+_marks: dict[int, tuple[Value, int]] = {}
+"""The marks of recent values, by identity, because all replicas apply the same object. An entry keeps its value alive."""
+MARKS_MAX = 256
+
+
+def _cache_mark(value: Value) -> tuple[Value, int]:
+    if len(_marks) >= MARKS_MAX:
+        _marks.clear()
+    known = _marks[id(value)] = (value, mark_of(value))
+    return known
 
 
 class Snapshot(Struct, frozen=True, array_like=True, gc=False):
@@ -38,6 +49,7 @@ class Chosen:
     applied: the last applied slot.
     known_to: the highest slot that another replica has reported as chosen.
     digest: checksum of all values and results up to `applied`.
+    marks: the checksums of the values that the last call of `apply` applied.
     configurations: the voters for the slots after `applied`.
     news: (slot, value, outcomes) of the slots applied since the consumer last cleared the list.
     """
@@ -51,6 +63,7 @@ class Chosen:
         "first",
         "known_to",
         "machine",
+        "marks",
         "news",
     )
 
@@ -62,6 +75,7 @@ class Chosen:
         self.chosen: dict[int, Value] = {}
         self.chosen_to = self.known_to = self.applied = 0
         self.digest = 0
+        self.marks: tuple[int, ...] = ()
         self.first = 1
         self.news: list[tuple[int, Value, tuple[Outcome, ...]]] = []
         if snapshot is not None:
@@ -83,7 +97,7 @@ class Chosen:
         """Apply the gapless prefix of chosen values. Return the newly applied slots with their outcomes."""
         applied: list[tuple[int, Value, tuple[Outcome, ...]]] = []
         machine, configurations = self.machine, self.configurations
-        slot = self.applied
+        slot, marks = self.applied, []
         while slot < self.chosen_to:
             slot += 1
             value = self.chosen[slot]
@@ -98,9 +112,11 @@ class Chosen:
                 answers.append((outcome.status, outcome.result))
             if len(configurations.held) > 1:
                 configurations.settle(slot)
-            self.digest = crc32(_encode((slot, value, answers)), self.digest)
+            _, mark = _marks.get(id(value)) or _cache_mark(value)
+            marks.append(mark)
+            self.digest = crc32(_encode(answers), self.digest ^ mark)
             applied.append((slot, value, tuple(outcomes)))
-        self.applied = self.chosen_to
+        self.applied, self.marks = self.chosen_to, tuple(marks)
         self.news += applied
         return applied
 

@@ -6,7 +6,7 @@
 
 from __future__ import annotations
 
-from app.vocabulary.base import Changes, Event, Fields
+from app.vocabulary.base import Changes, Event, Fields, Label
 from app.vocabulary.ids import Ballot, NodeId
 
 ValueLabels = list[list[str | int]]
@@ -161,6 +161,7 @@ class ValueChosen(Event, frozen=True, tag="value-chosen"):
 
     voters: in order of reply. The last one completed the quorum.
     took_us: time from the first accept request to that vote.
+    more: the labels that `value` omits, of the operations whose origin the checkers can verify.
     """
 
     node: NodeId
@@ -170,18 +171,22 @@ class ValueChosen(Event, frozen=True, tag="value-chosen"):
     value: ValueLabels
     mark: int
     took_us: int
+    more: tuple[Label, ...] = ()
 
 
 class ValueApplied(Event, frozen=True, tag="value-applied"):
     """A replica applied the slots from `slot_from` to `slot_to` to its state machine.
 
-    digest: checksum of all values and results up to `slot_to`. Replicas at the same slot must have the same digest.
+    digest: checksum of all values and results up to `slot_to`, and of the resulting state. Replicas at the same slot
+    must have the same digest.
+    marks: the checksum of the value that it applied in each slot. Empty if the protocol does not report them.
     """
 
     node: NodeId
     slot_from: int
     slot_to: int
     digest: int
+    marks: tuple[int, ...] = ()
 
     def changes(self) -> Changes:
         return [("memory", self.node, {"applied": self.slot_to, "chosen": self.slot_to})]

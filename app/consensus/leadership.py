@@ -234,4 +234,4 @@ def apply_chosen(node: NodeId, learner: Chosen, leader: Leadership | None) -> li
         then.append(Announce(slot, value))
         if leader is not None and leader.pending:
             then += leader.answers(value, outcomes)
-    return [Emit(ValueApplied(node, first, learner.applied, learner.checksum()), tuple(then))]
+    return [Emit(ValueApplied(node, first, learner.applied, learner.checksum(), learner.marks), tuple(then))]

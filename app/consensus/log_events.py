@@ -6,9 +6,40 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
+from typing import Any
+
+from app.consensus import keys
 from app.consensus.events import ValueLabels, ballot_fields
-from app.vocabulary.base import Change, Changes, Event
+from app.consensus.state import LeaderStarted
+from app.consensus.values import mark_of
+from app.vocabulary.base import Change, Changes, Event, Label
+from app.vocabulary.checksum import MASK
 from app.vocabulary.ids import Ballot, NodeId
+from app.vocabulary.replicated import Value
+
+VoteRun = tuple[int, int, Ballot, int]
+"""Votes of one ballot in consecutive slots: (first, last, ballot, the sum of slot * mark, modulo 2^32)."""
+_TRACEABLE = frozenset((*keys.OPERATIONS, LeaderStarted))
+"""The operations whose origin is in the event log: a client's invocation or an election."""
+
+
+def more_labels(value: Value) -> tuple[Label, ...]:
+    """Return the labels of the traceable operations after the first three, which `label_of` only counts."""
+    if len(value) <= 3:
+        return ()
+    return tuple([request.op.label() for request in value[3:] if type(request.op) in _TRACEABLE])
+
+
+def vote_runs(votes: Mapping[int, Any], after: int) -> tuple[VoteRun, ...]:
+    """Summarise the votes or log entries (slot -> one with a ballot and a value) in the slots above `after`."""
+    runs: list[VoteRun] = []
+    for slot in sorted(slot for slot in votes if slot > after):
+        ballot, first, checksum = votes[slot].ballot, slot, 0
+        if runs and runs[-1][1:3] == (slot - 1, ballot):
+            first, _, _, checksum = runs.pop()
+        runs.append((first, slot, ballot, (checksum + slot * mark_of(votes[slot].value)) & MASK))
+    return tuple(runs)
 
 
 class ReplicaStarted(Event, frozen=True, tag="replica-started"):
@@ -17,12 +48,18 @@ class ReplicaStarted(Event, frozen=True, tag="replica-started"):
     applied: the slot of its snapshot.
     last: the highest slot in which it has a vote.
     digest: as in `ValueApplied`.
+    promised: the promise, or Raft's term and vote, that it recovered. None if it does not report what it recovered.
+    votes: the votes or log entries after `applied` that it recovered.
+    base: in Raft, the ballot of the last entry in its snapshot.
     """
 
     node: NodeId
     applied: int
     last: int
     digest: int
+    promised: Ballot | None = None
+    votes: tuple[VoteRun, ...] = ()
+    base: Ballot | None = None
 
     def changes(self) -> Changes:
         memory = {

@@ -10,6 +10,7 @@ from app.consensus.chosen import Snapshot
 from app.consensus.commands import AddReplica, RemoveReplica
 from app.consensus.configuration import Configurations, first_of
 from app.consensus.keys import Get, Put
+from app.consensus.log_events import ReplicaStarted
 from app.consensus.membership import FORMATTED, IDENTITY
 from app.consensus.multipaxos import messages as m
 from app.consensus.multipaxos.acceptor import Acceptor
@@ -94,8 +95,10 @@ def message(words: list[str]) -> Any:
 # Formatting
 
 
-HIDDEN = ("mark", "digest", "because")
+HIDDEN = ("mark", "marks", "more", "digest", "because")
 """Checksums and fields that only the event log needs."""
+RECOVERED = ("promised", "votes", "base")
+"""The fields of `ReplicaStarted` that only the checkers need."""
 UNLESS_ZERO = ("incarnation",)
 
 
@@ -108,10 +111,11 @@ def show(obj: Any) -> str:
     if type(obj) is Snapshot:
         return f"Snapshot(slot={obj.slot})"
     if isinstance(obj, Struct):
+        hidden = HIDDEN + RECOVERED if type(obj) is ReplicaStarted else HIDDEN
         fields = {
             name: getattr(obj, name)
             for name in obj.__struct_fields__
-            if name not in HIDDEN and (name not in UNLESS_ZERO or getattr(obj, name))
+            if name not in hidden and (name not in UNLESS_ZERO or getattr(obj, name))
         }
         shown = [
             f"{name}={show_value(part) if name == 'value' else show(part)}" for name, part in fields.items()

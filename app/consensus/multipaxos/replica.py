@@ -20,6 +20,8 @@ from app.consensus.log_events import (
     LeaderElected,
     LeaderReady,
     ReplicaStarted,
+    more_labels,
+    vote_runs,
 )
 from app.consensus.member import BATCH, CAMPAIGN, HEARTBEAT, QUORUM, Member
 from app.consensus.membership import MembershipNotice, Rejoin
@@ -116,7 +118,10 @@ class Replica(Member[Leader]):
     def on_start(self, at: Moment) -> list[Effect]:
         learner = self.learner
         self.grants.begin(at.now_us)
-        started = Emit(ReplicaStarted(self.node, learner.applied, self.acceptor.last, learner.checksum()))
+        recovered = self.acceptor.promised, vote_runs(self.acceptor.votes, learner.applied)
+        started = Emit(
+            ReplicaStarted(self.node, learner.applied, self.acceptor.last, learner.checksum(), *recovered)
+        )
         if self.membership.blank:
             return [started, *self.start_blank(at), self.election.wait(at)]
         return [started, self.election.wait(at)]
@@ -464,7 +469,16 @@ class Replica(Member[Leader]):
         shown = label_of(accept.value)
         took_us = at.now_us - chosen.first_us
         voters = tuple(chosen.voters)
-        event = ValueChosen(self.node, accept.slot, accept.ballot, voters, shown, accept.mark, took_us)
+        event = ValueChosen(
+            self.node,
+            accept.slot,
+            accept.ballot,
+            voters,
+            shown,
+            accept.mark,
+            took_us,
+            more_labels(accept.value),
+        )
         return [Emit(event, tuple(then))]
 
     def _on_heartbeat_timer(self, at: Moment) -> list[Effect]:

@@ -22,6 +22,8 @@ from app.consensus.log_events import (
     LeaderReady,
     LogCut,
     ReplicaStarted,
+    more_labels,
+    vote_runs,
 )
 from app.consensus.member import BATCH, CAMPAIGN, HEARTBEAT, QUORUM, Member
 from app.consensus.membership import MembershipNotice, Rejoin
@@ -107,7 +109,9 @@ class Server(Member[Leader]):
         self.grants.begin(at.now_us)
         # Stray entries on the disk were never acknowledged, so they can be removed.
         last = max([log.last if log.entries else 0, *log.stray])
-        effects: list[Effect] = [Emit(ReplicaStarted(self.node, learner.applied, last, learner.checksum()))]
+        recovered = self.voter.promised, vote_runs(log.entries, learner.applied), log.base
+        started = ReplicaStarted(self.node, learner.applied, last, learner.checksum(), *recovered)
+        effects: list[Effect] = [Emit(started)]
         if log.stray:
             highest = log.last if log.entries else 0
             cuts = tuple([Emit(LogCut(self.node, index, index, highest)) for index in log.stray])
@@ -226,10 +230,9 @@ class Server(Member[Leader]):
             entry = log.entries[number]
             learner.choose(number, entry.value)
             holders, took_us = leader.holders(number, latest), leader.took_us(number, at.now_us)
+            shown, more = label_of(entry.value), more_labels(entry.value)
             events.append(
-                ValueChosen(
-                    self.node, number, leader.ballot, holders, label_of(entry.value), entry.mark, took_us
-                )
+                ValueChosen(self.node, number, leader.ballot, holders, shown, entry.mark, took_us, more)
             )
         then = self.advance(at)
         if self.leader is leader:

@@ -111,7 +111,7 @@ export const FIELDS: Record<string, readonly string[]> = {
   'replica-blank': ['node'],
   'replica-invited': ['node', 'guest'],
   'replica-rejoined': ['node', 'incarnation'],
-  'replica-started': ['node', 'applied', 'last', 'digest'],
+  'replica-started': ['node', 'applied', 'last', 'digest', 'promised', 'votes', 'base'],
   'report-ignored': ['pod', 'node', 'phase', 'why'],
   'request-ended': ['request', 'service', 'pod', 'outcome', 'latency_us', 'cause_us'],
   'request-expired': ['session', 'number', 'slot'],
@@ -141,8 +141,8 @@ export const FIELDS: Record<string, readonly string[]> = {
   'transfer-abandoned': ['node', 'target'],
   'uncordon-requested': ['node', 'requests', 'target'],
   'usage-measured': ['node', 'pods'],
-  'value-applied': ['node', 'slot_from', 'slot_to', 'digest'],
-  'value-chosen': ['node', 'slot', 'ballot', 'voters', 'value', 'mark', 'took_us'],
+  'value-applied': ['node', 'slot_from', 'slot_to', 'digest', 'marks'],
+  'value-chosen': ['node', 'slot', 'ballot', 'voters', 'value', 'mark', 'took_us', 'more'],
   'value-proposed': ['node', 'value'],
   'vote-abandoned': ['node', 'ballot', 'higher', 'retry_us'],
   'vote-cast': ['node', 'slot', 'ballot', 'value', 'mark', 'last'],
@@ -1088,6 +1088,9 @@ export interface ReplicaStartedEvent {
   applied: number;
   last: number;
   digest: number;
+  promised: readonly [round: number, node: string] | null;
+  votes: readonly (readonly [number, number, readonly [round: number, node: string], number])[];
+  base: readonly [round: number, node: string] | null;
 }
 
 /** A kubelet's pod report was ignored. `why` is "gone", "elsewhere" or "finished". */
@@ -1327,6 +1330,7 @@ export interface ValueAppliedEvent {
   slot_from: number;
   slot_to: number;
   digest: number;
+  marks: readonly number[];
 }
 
 /** A leader received a phase-2 quorum of votes in its ballot. */
@@ -1338,6 +1342,7 @@ export interface ValueChosenEvent {
   value: readonly (readonly (string | number)[])[];
   mark: number;
   took_us: number;
+  more: readonly (readonly (string | number)[])[];
 }
 
 /** A proposer was asked to get a value chosen. */
