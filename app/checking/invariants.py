@@ -19,6 +19,7 @@ from app.checking.logs import Logs
 from app.checking.progress import Progress
 from app.checking.reads import Reads
 from app.checking.recovery import Recovery
+from app.checking.restarts import Restarts
 from app.checking.safety import Safety
 from app.checking.sessions import Sessions
 from app.checking.slots import Slots
@@ -49,10 +50,10 @@ CHECKS: dict[str, str] = {
     "(Voting.tla, OneValuePerBallot)",
     "quorums": "Every election and every chosen value is backed by a quorum of promises or votes "
     "(Voting.tla, ChosenAt)",
-    "applied": "Slots are applied in order, without gaps, and only after they are chosen (etcdraft.tla, LogInv)",
+    "applied": "Slots are applied in order, without gaps, and only with their chosen values (etcdraft.tla, LogInv)",
     "equal-states": "Replicas that have applied the same slots have the same state "
     "(Schneider, State machine approach, 1990)",
-    "recovery": "A replica's recovered state includes every slot that it has trimmed "
+    "recovery": "A restarted replica recovers its stored votes, and a state that includes every trimmed slot "
     "(etcd-io/raft, the contract of Ready)",
     "one-leader": "Each ballot has at most one leader, and a superseded leader steps down in time "
     "(etcdraft.tla, ElectionSafetyInv)",
@@ -65,8 +66,8 @@ CHECKS: dict[str, str] = {
     "(Raft, figure 3)",
     "append-only": "A leader never removes entries from its log, and no server removes a committed one "
     "(Raft, figure 3)",
-    "configurations": "Quorums intersect, and a new configuration takes effect only after its window "
-    "(Paxos Made Simple, section 3)",
+    "configurations": "Quorums intersect, also across a change in Raft, and a new configuration takes effect "
+    "only after its window (Paxos Made Simple, section 3)",
     "reads": "A ReadIndex or lease read sees every write acknowledged before it began "
     "(Ongaro's dissertation, section 6.4)",
     "reads-as-is": "A stale read returns the state as of some slot, and a client's stale reads are monotonic "
@@ -102,10 +103,11 @@ class Checker:
             groups,
             Configurations(),
             terms,
+            Recovery(slots),
             slots,
             Safety(terms, slots),
         ]
-        parts += [Logs(slots), Recovery()]
+        parts += [Logs(slots), Restarts(slots)]
         self._replication = parts[3:]
         parts += [Sessions(), Reads(terms), StaleReads(), *extra]
         if check_progress:

@@ -100,9 +100,11 @@ class Logs:
         return [Verdict("log-matching", INVALID, seq, (entry.seq, seq), "logs-do-not-match", fields)]
 
     def _on_disk_changed(self, seq: int, event: Any) -> list[Verdict]:
-        """Record the entries that a torn write persisted before the server could report them."""
-        for kind, _, fields in event.shown if event.reason == TORN else ():
-            if kind == "vote" and fields is not None:
+        """Record the entries that a torn write stored or deleted before the server could report them."""
+        for kind, id_, fields in event.shown if event.reason == TORN else ():
+            if kind == "vote" and fields is None:
+                self._on_disk.get(event.node, {}).pop(int(id_.partition("/")[0]), None)
+            elif kind == "vote":
                 on_disk, index, term = (
                     self._on_disk.setdefault(event.node, {}),
                     fields["slot"],

@@ -8,28 +8,28 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any
 
+from app.checking.slots import Slots
 from app.checking.verdict import INVALID, Verdict
 from app.vocabulary.ids import NodeId
 
-_DATA_LOSS_FAULTS = ("wipe", "bit-rot", "torn-write", "lost-fsync", "failing-disk")
+_DATA_LOSS_FAULTS = ("wipe", "bit-rot", "lost-fsync")
 """Faults that destroy persisted data."""
 
 
 class Recovery:
-    """Tracks how far each replica has trimmed and applied.
+    """Tracks how far each replica has trimmed. It must see an event before `Slots` moves the replica's position.
 
     _trimmed: replica -> (highest trimmed slot, seq).
-    _reached: replica -> (slot of its state, seq).
+    _reached: see `Slots.reached`.
     """
 
-    def __init__(self) -> None:
+    def __init__(self, slots: Slots) -> None:
         self._trimmed: dict[NodeId, tuple[int, int]] = {}
-        self._reached: dict[NodeId, tuple[int, int]] = {}
+        self._reached = slots.reached
         self.handlers: dict[str, Callable[[int, Any], list[Verdict]]] = {
             "votes-trimmed": self._on_trimmed,
             "replica-started": self._on_started,
             "state-received": self._on_state,
-            "value-applied": self._on_applied,
             "fault-began": self._on_fault,
         }
 
@@ -44,19 +44,17 @@ class Recovery:
         return []
 
     def _on_started(self, seq: int, event: Any) -> list[Verdict]:
-        self._reached[event.node] = (event.applied, seq)
-        return self._check_recovered(seq, event.node, event.applied)
+        trimmed, trimmed_seq = self._trimmed.get(event.node, (0, 0))
+        if event.applied >= trimmed:
+            return []
+        fields: dict[str, str | int] = {"node": event.node, "slot": event.applied, "trimmed": trimmed}
+        return [Verdict("recovery", INVALID, seq, (trimmed_seq, seq), "trimmed-before-saved", fields)]
 
     def _on_state(self, seq: int, event: Any) -> list[Verdict]:
         reached, reached_seq = self._reached.get(event.node, (0, 0))
         if event.slot < reached:
             fields: dict[str, str | int] = {"node": event.node, "slot": event.slot, "before": reached}
             return [Verdict("recovery", INVALID, seq, (reached_seq, seq), "state-went-back", fields)]
-        self._reached[event.node] = (event.slot, seq)
-        return []
-
-    def _on_applied(self, seq: int, event: Any) -> list[Verdict]:
-        self._reached[event.node] = (event.slot_to, seq)
         return []
 
     def _on_fault(self, seq: int, event: Any) -> list[Verdict]:
@@ -64,10 +62,3 @@ class Recovery:
             for node in event.nodes:
                 self._trimmed.pop(node, None)
         return []
-
-    def _check_recovered(self, seq: int, node: NodeId, applied: int) -> list[Verdict]:
-        trimmed, trimmed_seq = self._trimmed.get(node, (0, 0))
-        if applied >= trimmed:
-            return []
-        fields: dict[str, str | int] = {"node": node, "slot": applied, "trimmed": trimmed}
-        return [Verdict("recovery", INVALID, seq, (trimmed_seq, seq), "trimmed-before-saved", fields)]

@@ -53,13 +53,13 @@ class Slots:
     """Recounts the votes. Values are compared by their marks (checksums).
 
     opened_by: the seq of the most recent vote that was the first to count in its ballot and slot.
+    reached: replica -> (its last applied slot, seq).
     _digests: slot -> (digest, node, seq) of the first report of the state after that slot.
     _digests_kept_near: the replicas' applied slots when `_digests` was last pruned. Digests near them were kept.
     _dropped_unchosen: whether a slot was dropped from `_slots` before a value was chosen in it.
     """
 
     __slots__ = (
-        "_applied",
         "_digests",
         "_digests_kept_near",
         "_digests_max",
@@ -72,6 +72,7 @@ class Slots:
         "_torn_votes",
         "handlers",
         "opened_by",
+        "reached",
     )
 
     def __init__(self, terms: Terms) -> None:
@@ -79,7 +80,7 @@ class Slots:
         self._slots: dict[int, Slot] = {}
         self._highest = 0
         self.opened_by = -1
-        self._applied: dict[NodeId, int] = {}
+        self.reached: dict[NodeId, tuple[int, int]] = {}
         self._torn_votes: dict[tuple[int, Ballot], list[tuple[int, TornVote]]] = {}
         self._digests: dict[int, tuple[int, NodeId, int]] = {}
         self._digests_kept_near: list[int] = []
@@ -135,7 +136,7 @@ class Slots:
 
     def applied_of(self, node: NodeId) -> int:
         """Return the replica's last applied slot."""
-        return self._applied.get(node, 0)
+        return self.reached.get(node, (0, 0))[0]
 
     # Votes
 
@@ -188,7 +189,7 @@ class Slots:
         count = slot.ballots.get(ballot)
         if count is None:
             count = slot.ballots[ballot] = (event.mark, [], [])
-            verdicts += self._check_validity(seq, event)
+            verdicts += self._check_validity(seq, node, event.slot, event.value)
         mark, voters, seqs = count
         if mark != event.mark:
             fields = {"slot": event.slot, "ballot": str(ballot)}
@@ -236,7 +237,8 @@ class Slots:
         number, groups = event.slot, self._terms.groups
         mark, voters, seqs = count
         group, single = groups.at(number), self._terms.uses_terms
-        if not single and not groups.may_vote(event.node, group):
+        # `groups.may_vote`, inlined: this runs for every vote.
+        if not single and group.members.get(event.node) != groups.incarnations.get(event.node, 0):
             return []
         voters.append(event.node)
         seqs.append(seq)
@@ -252,6 +254,13 @@ class Slots:
         return [Verdict("one-value-per-ballot", INVALID, seq, (seq,), "two-values-in-one-ballot", fields)]
 
     def _on_chosen(self, seq: int, event: Any) -> list[Verdict]:
+        verdicts = self._check_quorum(seq, event)
+        if event.more and not self._invoked.keys() >= {*event.more}:
+            voter = event.voters[0] if event.voters else event.node
+            verdicts += self._check_validity(seq, voter, event.slot, event.more)
+        return verdicts
+
+    def _check_quorum(self, seq: int, event: Any) -> list[Verdict]:
         slot = self._slots.get(event.slot) or self._slot(event.slot)
         if slot is None:
             return self.report_forgotten("quorums", seq, event.slot)
@@ -285,10 +294,10 @@ class Slots:
             self._has_all_invocations = False
         return []
 
-    def _check_validity(self, seq: int, event: Any) -> list[Verdict]:
-        """Check at a value's first vote that its operations were proposed."""
+    def _check_validity(self, seq: int, node: NodeId, slot: int, labels: Sequence[Any]) -> list[Verdict]:
+        """Check that operations were proposed. A vote shows the first three of a batch, and its choice the rest."""
         verdicts: list[Verdict] = []
-        for label in event.value:
+        for label in labels:
             code = label[0]
             if code in CLIENT_CODES:
                 proposed = tuple(label) in self._invoked
@@ -299,39 +308,48 @@ class Slots:
             else:
                 continue
             if not proposed:
-                fields = {"slot": event.slot, "node": event.node, "operation": " ".join(map(str, label))}
+                fields: dict[str, str | int] = {
+                    "slot": slot,
+                    "node": node,
+                    "operation": " ".join(map(str, label)),
+                }
                 verdicts += unknown or [Verdict("validity", INVALID, seq, (seq,), "never-proposed", fields)]
         return verdicts
 
     # Applying
 
     def _on_started(self, seq: int, event: Any) -> list[Verdict]:
-        self._applied[event.node] = event.applied
+        self.reached[event.node] = (event.applied, seq)
         return self._check_state(seq, event.node, event.applied, event.digest)
 
     def _on_state(self, seq: int, event: Any) -> list[Verdict]:
-        self._applied[event.node] = event.slot
+        self.reached[event.node] = (event.slot, seq)
         return self._check_state(seq, event.node, event.slot, event.digest)
 
     def _on_applied(self, seq: int, event: Any) -> list[Verdict]:
-        node = event.node
+        node, first, last, marks = event.node, event.slot_from, event.slot_to, event.marks
         verdicts: list[Verdict] = []
-        before = self._applied.get(node, 0)
-        if event.slot_from != before + 1:
-            fields = {"node": node, "slot": event.slot_from, "before": before}
+        before, _ = self.reached.get(node, (0, 0))
+        if first != before + 1:
+            fields = {"node": node, "slot": first, "before": before}
             verdicts.append(Verdict("applied", INVALID, seq, (seq,), "applied-with-a-gap", fields))
-        self._applied[node] = event.slot_to
+        self.reached[node] = (last, seq)
         if self._dropped_unchosen:
-            verdicts += self.report_forgotten("applied", seq, event.slot_from)
+            verdicts += self.report_forgotten("applied", seq, first)
         forgotten_to = self._highest - KEEP_SLOTS
-        number = event.slot_from if event.slot_from > forgotten_to else forgotten_to + 1
-        while number <= event.slot_to:
+        number = first if first > forgotten_to else forgotten_to + 1
+        while number <= last:
             slot = self._slots.get(number)
             if slot is None or slot.chosen is None:
                 fields = {"node": node, "slot": number}
                 verdicts.append(Verdict("applied", INVALID, seq, (seq,), "applied-before-chosen", fields))
+            elif number - first < len(marks) and marks[number - first] != slot.chosen[0]:
+                fields, proof = {"node": node, "slot": number}, (*slot.chosen[2], seq)
+                verdicts.append(Verdict("applied", INVALID, seq, proof, "applied-another-value", fields))
             number += 1
-        verdicts += self._check_state(seq, node, event.slot_to, event.digest)
+        other = self._digests.get(last)
+        if other is None or other[0] != event.digest:
+            verdicts += self._check_state(seq, node, last, event.digest)
         return verdicts
 
     def _check_state(self, seq: int, node: NodeId, slot: int, digest: int) -> list[Verdict]:
@@ -355,7 +373,7 @@ class Slots:
 
     def _prune_digests(self) -> None:
         """Keep the digests near each replica's position, so that one that returns after a long time is still compared."""
-        self._digests_kept_near = sorted(self._applied.values())
+        self._digests_kept_near = sorted(applied for applied, _ in self.reached.values())
         self._digests = {slot: first for slot, first in self._digests.items() if self._kept_digest(slot)}
         self._digests_max = len(self._digests) + KEEP_SLOTS
 

@@ -115,14 +115,15 @@ TABLE: tuple[Row, ...] = (
         "QuorumIntersection",
         ONLINE,
         ("configurations",),
-        "|Q1| + |Q2| > n in every configuration. Each slot has one configuration, and a new one waits for its window.",
+        "|Q1| + |Q2| > n in every configuration. Each slot has one configuration, and a new one waits for its window. "
+        "In Raft, the majorities of consecutive configurations intersect.",
     ),
     Row(
         "LogInv",
         TRANSLATED,
         ("applied", "equal-states"),
-        "Logs have gaps that are filled later, so this is checked on applied prefixes: in order, chosen, with "
-        "equal checksums.",
+        "Logs have gaps that are filled later, so this is checked on applied prefixes: in order, with the "
+        "chosen values and equal state checksums.",
     ),
     Row(
         "MoreThanOneLeaderInv, ElectionSafetyInv",
@@ -153,7 +154,7 @@ TABLE: tuple[Row, ...] = (
         "CommittedIsDurableInv",
         ONLINE,
         ("quorums", "recovery"),
-        "Only votes on disk count, and after a restart the snapshot includes every trimmed slot.",
+        "Only votes on disk count. A restart recovers them, and a snapshot that includes every trimmed slot.",
     ),
     Row(
         "slotValid",

@@ -35,14 +35,23 @@ class NewestLeader:
 
 
 class ActiveLeader:
-    """A current leadership. `successor` is the newer leader, if any, that requires it to step down by `due_us`."""
+    """A current leadership. `successor` is the newer leader, if any, that requires it to step down by `due_us`.
 
-    __slots__ = ("ballot", "due_us", "seq", "successor")
+    applied: a slot that it has applied. It is kept up to date only while the leadership is superseded.
+    recent_id: messages from this ID on were sent after it became ready, and after its successor did. None if unknown.
+    """
 
-    def __init__(self, ballot: Ballot, seq: int) -> None:
-        self.ballot, self.seq = ballot, seq
+    __slots__ = ("applied", "ballot", "due_us", "is_reported", "recent_id", "seq", "successor")
+
+    def __init__(self, ballot: Ballot, seq: int, applied: int) -> None:
+        self.ballot, self.seq, self.applied = ballot, seq, applied
+        self.is_reported = False
+        self.recent_id: int | None = None
         self.successor: NewestLeader | None = None
         self.due_us = NEVER_US
+
+    def is_recent(self, message_id: int) -> bool:
+        return self.recent_id is not None and message_id >= self.recent_id
 
 
 class Terms:
@@ -56,9 +65,10 @@ class Terms:
       from one of them lets the older leader pass a quorum check. (If that entry is in a later configuration, an
       earlier election must have reached the older leader's configuration. There is no other way to learn what was
       chosen there.) It therefore steps down within two periods of `election_us_min`, on a clock that may be slow by
-      `drift_ppm_max`. They count from the last of these: the newer leader became ready, such a member's message
-      arrived, the older leader applied a slot, or it resumed after a pause.
-      There is no deadline without `check_quorum`, or with `blocking_disk`, which suspends the check.
+      `drift_ppm_max`. They count from the last of these: the newer leader became ready, a message that such a
+      member had sent before then arrived, the configuration changed, or the older leader resumed after a pause.
+      Without `check_quorum`, or with `blocking_disk`, which suspends the check, they count from the first heartbeat
+      that it receives from a newer leader.
       Manual delivery stops the clocks, so the deadline restarts when it ends.
     - A lease is stronger: while it lasts, no other candidate can get a phase-1 quorum. So a lease read after a
       newer leader is ready is a violation, even if the value happens to be current.
@@ -73,6 +83,8 @@ class Terms:
     _votes: Raft only: server -> ballot -> seq, for its votes in the last term in which it voted.
     _proposed: Raft only: the proposed configurations, with their numbers. Raft allows a server to use one as
     soon as it is in its log (Ongaro's dissertation, 4.1), so their majorities count too.
+    _change_slots: the slots after which a replica learns of a configuration or starts to use it.
+    _copied_us: when a fault last duplicated a message. The copy is older than its ID suggests.
     now_us: the time of the current entry.
     has_deadline: a superseded leader has yet to step down, so `overdue` must see each entry.
     """
@@ -92,7 +104,9 @@ class Terms:
         self._leading: dict[NodeId, ActiveLeader] = {}
         self._newest = NewestLeader(ZERO, "", 0)
         self._step_down_us = NEVER_US
-        self._clocks_run = True
+        self._checks_quorum = self._clocks_run = True
+        self._change_slots: list[int] = []
+        self._copied_us = -1
         self.now_us = 0
         self.has_deadline = False
         self._paused: dict[NodeId, None] = {}
@@ -103,6 +117,9 @@ class Terms:
             "replica-rejoined": self._on_rejoined,
             "configuration-proposed": self._on_configuration_proposed,
             "configuration-chosen": self._on_configuration_chosen,
+            "configuration-in-force": self._extend_deadlines,
+            "command-taken": self._on_command,
+            "nemesis-acted": self._on_command,
             "ballot-promised": self._on_promised,
             "disk-changed": self._on_disk_changed,
             "leader-elected": self._on_elected,
@@ -118,11 +135,9 @@ class Terms:
 
     def _on_run_started(self, seq: int, event: Any) -> list[Verdict]:
         constants = event.constants
-        if constants.get("check_quorum", True) and not constants.get("blocking_disk"):
-            period_us = int(constants.get("election_us_min", NEVER_US))
-            self._step_down_us = 2 * (
-                period_us * PPM // (PPM - constants.get("drift_ppm_max", 0)) + ROUNDING_US
-            )
+        self._checks_quorum = bool(constants.get("check_quorum", True)) and not constants.get("blocking_disk")
+        period_us = int(constants.get("election_us_min", NEVER_US))
+        self._step_down_us = 2 * (period_us * PPM // (PPM - constants.get("drift_ppm_max", 0)) + ROUNDING_US)
         self.uses_terms = bool(event.constants.get("terms", False))
         return []
 
@@ -132,11 +147,8 @@ class Terms:
 
     def _on_delivery_set(self, seq: int, event: Any) -> list[Verdict]:
         self._clocks_run = not event.manual
-        for leadership in self._leading.values():
-            if leadership.successor is not None:
-                leadership.due_us = self.now_us + self._step_down_us
         self._update_deadline()
-        return []
+        return self._extend_deadlines(seq, event)
 
     def floor(self, ballot: Ballot) -> Ballot:
         """Return the lowest promise that rules out votes in ballots below `ballot`."""
@@ -163,7 +175,8 @@ class Terms:
 
     def _on_configuration_chosen(self, seq: int, event: Any) -> list[Verdict]:
         self._chosen_number = event.number
-        return []
+        self._change_slots += (event.slot, event.from_slot - 1)
+        return self._extend_deadlines(seq, event)
 
     def _incarnations(self, nodes: Iterable[NodeId]) -> dict[NodeId, int]:
         return {node: self.groups.incarnations.get(node, 0) for node in nodes}
@@ -304,40 +317,82 @@ class Terms:
         self._ready[ballot] = (node, seq)
         if len(self._ready) > KEEP_BALLOTS:
             del self._ready[next(iter(self._ready))]
-        self._leading[node] = ActiveLeader(ballot, seq)
+        self._leading[node] = ActiveLeader(ballot, seq, event.slot)
         if ballot > self._newest.ballot:
             self._newest = NewestLeader(ballot, node, seq)
         for leadership in self._leading.values():
             if leadership.successor is None and leadership.ballot < self._newest.ballot:
-                leadership.successor, leadership.due_us = self._newest, self.now_us + self._step_down_us
+                leadership.successor, leadership.recent_id = self._newest, None
+                if self._checks_quorum:
+                    leadership.due_us = self.now_us + self._step_down_us
         self._update_deadline()
         return verdicts
 
     def _update_deadline(self) -> None:
-        deadlines = [
-            leadership.due_us for node, leadership in self._leading.items() if node not in self._paused
-        ]
-        self.has_deadline = self._clocks_run and min(deadlines, default=NEVER_US) < NEVER_US
+        self.has_deadline = self._clocks_run and any(
+            leadership.successor is not None and not leadership.is_reported and node not in self._paused
+            for node, leadership in self._leading.items()
+        )
 
     def _extend_deadline(self, node: NodeId) -> None:
         leadership = self._leading.get(node)
         if leadership is not None and leadership.due_us < NEVER_US:
             leadership.due_us = self.now_us + self._step_down_us
 
+    def _extend_deadlines(self, seq: int, event: Any) -> list[Verdict]:
+        for node in self._leading:
+            self._extend_deadline(node)
+        return []
+
+    def _on_command(self, seq: int, event: Any) -> list[Verdict]:
+        if event.command.get("type") == "duplicate-message":
+            self._copied_us = self.now_us
+            for leadership in self._leading.values():
+                leadership.recent_id = None
+        return []
+
+    def _follow_delivery(self, event: Any, leadership: ActiveLeader) -> None:
+        """Restart a deadline at a late reply, or start one at a newer leader's heartbeat."""
+        if leadership.successor is None or event.src not in self.promised:
+            return
+        sender = self._leading.get(event.src)
+        if not leadership.is_recent(event.id):
+            if self.promised[event.src][0] != leadership.ballot:
+                self._extend_deadline(event.dst)
+        elif (
+            event.kind == "heartbeat"
+            and sender
+            and sender.ballot > leadership.ballot
+            and sender.is_recent(event.id)
+        ):
+            leadership.due_us = min(leadership.due_us, self.now_us + self._step_down_us)
+
+    def _follow_applied(self, node: NodeId, slot: int) -> None:
+        """Restart a leader's deadline if it has reached the choice or the start of a configuration."""
+        leadership = self._leading.get(node)
+        if leadership is not None:
+            if any(leadership.applied < change <= slot for change in self._change_slots):
+                self._extend_deadline(node)
+            leadership.applied = slot
+
     def overdue(self, seq: int, event: Any) -> list[Verdict]:
         """Report the leaders that have missed their step-down deadline, once each."""
         tag = event.__struct_config__.tag
         if tag in ("value-applied", "state-received"):
-            self._extend_deadline(event.node)
-        elif tag == "message-delivered" and event.dst in self._leading and event.src in self.promised:
-            if self.promised[event.src][0] != self._leading[event.dst].ballot:
-                self._extend_deadline(event.dst)
+            self._follow_applied(event.node, event.slot_to if tag == "value-applied" else event.slot)
+        elif tag == "message-delivered" and event.dst in self._leading:
+            self._follow_delivery(event, self._leading[event.dst])
+        elif tag == "message-sent" and self.now_us > self._copied_us:
+            for leadership in self._leading.values():
+                if leadership.recent_id is None:
+                    leadership.recent_id = event.id
         verdicts: list[Verdict] = []
         for node, leadership in self._leading.items():
-            if leadership.due_us < self.now_us and node not in self._paused:
-                leadership.due_us = NEVER_US
+            if leadership.due_us < self.now_us and node not in self._paused and not leadership.is_reported:
+                leadership.is_reported = True
                 verdicts += self._superseded_verdicts("two-leaders", seq, node, leadership)
-        self._update_deadline()
+        if verdicts:
+            self._update_deadline()
         return verdicts
 
     def _superseded_verdicts(

@@ -27,8 +27,10 @@ from app.consensus.log_events import (
 from app.faults.events import DiskChanged
 from app.vocabulary.base import Entry, Event
 from app.vocabulary.events import (
+    CommandTaken,
     MachineSpec,
     MessageDelivered,
+    MessageSent,
     NodeKilled,
     NodePaused,
     NodeResumed,
@@ -79,6 +81,8 @@ TORN_VOTE = DiskChanged(
 TORN_PROMISE = DiskChanged("s2", "torn", ("promised",), (("node", "s2", {"promised": [1, "s1"]}),))
 """A torn write: it reached the disk as power failed, so the acceptor never reported it."""
 
+SENT = MessageSent(5, "nack", "s3", "s1", 0, 0, ())
+
 WAIT: list[Event] = promises(THREE, *["s3"] * 12)
 """Filler entries that span two election timeouts and the margin for rounding, at one microsecond each."""
 
@@ -113,6 +117,10 @@ VALID_LOGS: dict[str, list[Event]] = {
     "a late reply prolongs a superseded leadership": [
         LeaderReady("s1", ONE, 1), LeaderReady("s2", TWO, 2), *WAIT[1:],
         MessageDelivered(1, "heartbeat-reply", "s3", "s1"), *WAIT,
+    ],
+    "a duplicate may be a late reply": [
+        LeaderReady("s1", ONE, 1), LeaderReady("s2", TWO, 2), SENT,
+        CommandTaken(1, {"type": "duplicate-message"}), *WAIT[3:], MessageDelivered(9, "accepted", "s3", "s1"), *WAIT,
     ],
     "a paused old leader is killed": [
         LeaderReady("s1", ONE, 1), NodePaused("s1", 1), LeaderReady("s2", TWO, 2), *WAIT, NodeKilled("s1", 1), *WAIT,
@@ -211,6 +219,16 @@ INVALID_LOGS: dict[str, tuple[str, str, list[Event]]] = {
     ),
     "a leader outlives a newer one's election": (
         "one-leader", "two-leaders", [LeaderReady("s1", ONE, 1), LeaderReady("s2", TWO, 2), *WAIT, *WAIT[:1]],
+    ),
+    "a recent message does not prolong a superseded leadership": (
+        "one-leader", "two-leaders",
+        [
+            LeaderReady("s1", ONE, 1), LeaderReady("s2", TWO, 2), SENT, *WAIT[2:],
+            MessageDelivered(SENT.id, "nack", "s3", "s1"), WAIT[0],
+        ],
+    ),
+    "another value is applied": (
+        "applied", "applied-another-value", [vote("s1", ONE), vote("s2", ONE), ValueApplied("s3", 1, 1, 9, (8,))],
     ),
     "a leader steps down too late": (
         "one-leader", "two-leaders",

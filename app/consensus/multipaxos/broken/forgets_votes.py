@@ -24,6 +24,14 @@ SWITCH = PlantedBug(
     id="forgets-votes-on-restart",
     sentence="An acceptor loses its votes on restart but keeps its promise.",
     source="Lamport, Paxos Made Simple (2001), section 2.5; Kirsch and Amir, Paxos for System Builders (2008), section 4.4",
-    caught_by=("votes-safe", "agreement", "votes", "one-value-per-ballot", "applied", "equal-states"),
+    caught_by=(
+        "recovery",
+        "votes-safe",
+        "agreement",
+        "votes",
+        "one-value-per-ballot",
+        "applied",
+        "equal-states",
+    ),
     plants={"acceptor": VotelessAcceptor},
 )

@@ -27,7 +27,7 @@ SWITCH = PlantedBug(
     sentence="A restarted server can vote a second time in the same term.",
     source="Ongaro and Ousterhout, In Search of an Understandable Consensus Algorithm (2014), figure 2: votedFor "
     "is persistent",
-    caught_by=("one-leader", "quorums", "log-matching", "append-only", "agreement"),
+    caught_by=("promises", "one-leader", "quorums", "log-matching", "append-only", "agreement"),
     # Pre-votes would prevent two campaigns in one term, and mask the bug.
     plants={"voter": ForgetfulVoter, "election": NoPreVoteElection},
 )
