@@ -18,6 +18,7 @@ class NoDeduplicationTable(SessionTable):
         known = self.sessions.get(request.client)
         if known is not None and type(request.op) is not OpenSession:
             self.sessions[request.client] = replace(known, number=0)
+            self.changed.append(("sessions", request.client))
         return super().apply(slot, request)
 
 
