@@ -1,7 +1,7 @@
 """Checks pod bindings: a pod is bound once, and the scheduler overcommits no node.
 
-Only pods that the built-in scheduler bound count towards a node's load. A pod that a user binds can be committed
-between the scheduler's decision and its binding, as in Kubernetes. Amounts are in thousandths of a unit.
+A user's binding or a change of the node can be committed between the scheduler's decision and its binding, as in
+Kubernetes. So these count only if they were committed before the pod was created. Amounts are in thousandths of a unit.
 """
 
 from __future__ import annotations
@@ -35,6 +35,7 @@ class _Pod(Struct):
     """An unfinished pod.
 
     requests: the lowest that its containers have requested, since a resize can overtake a binding.
+    created_seq, placed_seq: the entries in which it was first stored, and first stored with a node (or 0).
     bound_seq: its `pod-bound` entry, or 0.
     is_scheduled: the built-in scheduler bound it.
     """
@@ -42,6 +43,8 @@ class _Pod(Struct):
     uid: str
     node: str
     requests: dict[str, int]
+    created_seq: int
+    placed_seq: int = 0
     bound_seq: int = 0
     is_scheduled: bool = False
 
@@ -50,13 +53,13 @@ class Bindings:
     """Follows the stored pods and nodes.
 
     checks_capacity: false if the scheduler's configuration may let it ignore requests.
-    _allocatable: node -> the most that it has offered of each resource, since a change can overtake a binding.
+    _allocatable: node -> the entry and the amounts of each change in what it offers.
     """
 
     def __init__(self, checks_capacity: bool = True) -> None:
         self._checks_capacity = checks_capacity
         self._pods: dict[str, _Pod] = {}
-        self._allocatable: dict[str, dict[str, int]] = {}
+        self._allocatable: dict[str, list[tuple[int, dict[str, int]]]] = {}
         self.handlers: dict[str, Callable[[int, Any], list[Verdict]]] = {
             "object-stored": self._on_stored,
             "object-deleted": self._on_deleted,
@@ -68,9 +71,10 @@ class Bindings:
             return self._on_pod(seq, f"{event.namespace}/{event.name}", event.object)
         if event.kind == "Node":
             offered = event.object["status"].get("allocatable", {})
-            most = self._allocatable.setdefault(event.name, dict.fromkeys(RESOURCES, 0))
-            for resource in RESOURCES:
-                most[resource] = max(most[resource], amount_of(offered.get(resource, "")))
+            amounts = {resource: amount_of(offered.get(resource, "")) for resource in RESOURCES}
+            changes = self._allocatable.setdefault(event.name, [])
+            if not changes or changes[-1][1] != amounts:
+                changes.append((seq, amounts))
         return []
 
     def _on_pod(self, seq: int, key: str, fields: Any) -> list[Verdict]:
@@ -78,8 +82,9 @@ class Bindings:
         requests = _requests_of(fields["spec"])
         pod = self._pods.get(key)
         if pod is None or pod.uid != uid:
-            pod = self._pods[key] = _Pod(uid, node, requests)
+            pod = self._pods[key] = _Pod(uid, node, requests, seq)
         before, pod.node = pod.node, node
+        pod.placed_seq = pod.placed_seq or (seq if node else 0)
         pod.requests = {name: min(amount, pod.requests[name]) for name, amount in requests.items()}
         if fields["status"].get("phase") in ("Succeeded", "Failed"):
             del self._pods[key]
@@ -101,10 +106,17 @@ class Bindings:
         return self._check_capacity(seq, event, pod) if pod.is_scheduled and self._checks_capacity else []
 
     def _check_capacity(self, seq: int, event: Any, pod: _Pod) -> list[Verdict]:
-        placed = [other for other in self._pods.values() if other.is_scheduled and other.node == event.node]
-        for resource, offered in self._allocatable.get(event.node, {}).items():
+        placed = [
+            other
+            for other in self._pods.values()
+            if other.node == event.node and (other.is_scheduled or other.placed_seq < pod.created_seq)
+        ]
+        changes = self._allocatable.get(event.node, [])
+        first = max(0, sum(since < pod.created_seq for since, _ in changes) - 1)
+        for resource in RESOURCES:
+            offered = max([amounts[resource] for _, amounts in changes[first:]], default=0)
             if pod.requests[resource] and 0 < offered < sum(other.requests[resource] for other in placed):
-                proof = tuple(sorted(other.bound_seq for other in placed))
+                proof = tuple(sorted(other.bound_seq or other.placed_seq for other in placed))
                 fields = {"pod": event.pod, "node": event.node, "resource": resource}
                 return [Verdict("capacity", INVALID, seq, proof, "node-overcommitted", fields)]
         return []

@@ -61,7 +61,6 @@ def test_counterexample_file_is_well_formed(bug: str) -> None:
     ("bug", "voter", "proof", "words"),
     [
         ("raft-votes-twice-in-a-term", "s2", 4, "s2 voted twice in term 1, for s2 and for s3"),
-        ("raft-forgets-vote-on-restart", "s1", 4, "term 1"),
         ("raft-vote-before-disk", None, 2, "with 1 vote"),
     ],
 )

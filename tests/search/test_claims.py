@@ -20,15 +20,18 @@ from app.world.scenario import scenario_from, to_plain
 from app.world.variants import in_protocol
 
 SEARCH = load_scenario("search")
+LATE_SEEDS = ()
+"""The seeds that find the rarer faults are tried first. An outdated one only makes its test slower."""
 INITIAL = {
     "multipaxos": {"s1": {"promised": "1.s1", "leader": True}, "s2": {"promised": "1.s1"}},
     "raft": {"s1": {"term": 1, "leader": True}, "s2": {"term": 1}},
 }
 
 
-def first_false_claim(scenario, code, seeds=2_000):
+def first_false_claim(scenario, code):
     """Return the first outcome that ends with this claim."""
-    outcomes = (trial(scenario, seed) for seed in range(seeds))
+    seeds = sorted(range(5_000), key=lambda seed: seed not in LATE_SEEDS)
+    outcomes = (trial(scenario, seed) for seed in seeds)
     return next(one for one in outcomes if one.violation is not None and one.violation.code == code)
 
 

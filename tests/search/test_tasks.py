@@ -11,6 +11,7 @@ from app.experiments.search.tasks import await_results
 from app.experiments.search.trial import trial
 from app.faults.full_disk import FillDisk
 from app.faults.heal import HealEverything
+from app.faults.link_delay import DelayLink
 from app.orchestration.api.server import ApiServer
 from app.orchestration.api.task_client import TaskClient
 from app.orchestration.protocol.commands import AddNode, ApiRequest, DeletePod, RemoveNode, RemoveObject
@@ -47,7 +48,7 @@ class Cluster:
     def do(self, *commands, wait_ms=0):
         for command in commands:
             assert self.harness.submit(command), command
-        self.harness.run(self.harness.now_us + wait_ms * MS)
+        self.harness.run(self.harness.now_us + round(wait_ms * MS))
         assert self.harness.violations == []
 
     def logged(self, tag):
@@ -129,6 +130,32 @@ def test_binding_keeps_its_room_however_long_its_commit_takes():
     assert assumed.items() <= driver.cache.assumed.items()
     cluster.do(HealEverything(), wait_ms=300)
     assert len(cluster.logged("pod-bound")) == 3
+
+
+def test_rejected_binding_leaves_the_room_of_the_binding_that_won():
+    cluster = Cluster()
+    cluster.do(WHOLE_NODE, WHOLE_NODE, wait_ms=100)
+    [free] = {"c1", "c2", "c3"} - {event.node for event in cluster.logged("pod-bound")}
+    slow = {**dict.fromkeys(cluster.followers, 10 * MS), free: 300 * MS}
+    cluster.do(*[DelayLink(delay_us, cluster.leader, node) for node, delay_us in slow.items()])
+    cluster.do(replace(WHOLE_NODE, name="raced"))
+    while cluster.logged("object-stored")[-1].name != "raced":
+        cluster.do(wait_ms=0.2)
+    cluster.do(wait_ms=3)
+    cluster.do(ApiRequest("bind", "Pod", "raced-0", "default", node=free), wait_ms=80)
+    cluster.do(WHOLE_NODE, wait_ms=600)
+    on_free = [event for event in cluster.logged("pod-bound") if event.node == free]
+    assert [(event.pod, event.attempt["ballot"][0]) for event in on_free] == [("default/raced-0", 0)]
+
+
+def test_computation_is_not_reported_as_rejected_while_a_restart_would_repeat_it():
+    cluster = Cluster()
+    cluster.do(SubmitTasks(1, name="taken", duration_ms=60_000), wait_ms=100)
+    cluster.do(DelayLink(20 * MS, cluster.leader, "api1"), primes(10, name="taken"), wait_ms=10)
+    cluster.do(FillDisk("api1"), wait_ms=60)
+    assert cluster.logged("submission-failed") == []
+    cluster.do(HealEverything(), wait_ms=100)
+    assert [event.why for event in cluster.logged("submission-failed")] == ["AlreadyExists"]
 
 
 def test_node_that_registers_again_still_has_its_pods():

@@ -300,16 +300,14 @@ class ApiServer:
         application = next((it for it in self.applications if it.number(completion.op)), None)
         if application is not None:
             effects += application.on_response(self.node, completion)
+        failure = self._failure(completion, cause) if completion.status == "failed" else ()
         if completion.status == "unknown":
             # The same session retries at once. The store recognises a repeat by its id, or a Job or pod by its uid.
             self.waiting.insert(0, (completion.op, cause))
         elif type(completion.op) is CreateObject:
-            effects += self._job_created(at, completion)
-        if completion.status == "failed":
-            result = with_wording(completion.result)
-            why, message = str(result.get("why", "")), str(result.get("message", ""))
-            label, errors = completion.op.label(), tuple(result.get("errors", ()))
-            effects.append(Emit(SubmissionFailed(self.node, label, why, message, cause, errors)))
+            effects += self._job_created(at, completion, failure)
+        else:
+            effects += failure
         effects += self._submit_next(at, session)
         if type(completion.op) is ReadObjects and completion.status != "unknown":
             self.absences.on_read(completion.result)
@@ -321,6 +319,12 @@ class ApiServer:
             effects += self._submit_restore(at)
         return effects
 
+    def _failure(self, completion: Completion, cause: int) -> tuple[Effect, ...]:
+        result = with_wording(completion.result)
+        why, message = str(result.get("why", "")), str(result.get("message", ""))
+        label, errors = completion.op.label(), tuple(result.get("errors", ()))
+        return (Emit(SubmissionFailed(self.node, label, why, message, cause, errors)),)
+
     def _submit_next(self, at: Moment, session: Session) -> list[Effect]:
         """Submit the oldest queued operation on a session that became free."""
         if not self.waiting:
@@ -331,16 +335,20 @@ class ApiServer:
 
     # Computation results
 
-    def _job_created(self, at: Moment, completion: Completion) -> list[Effect]:
+    def _job_created(self, at: Moment, completion: Completion, failure: tuple[Effect, ...]) -> list[Effect]:
+        """Handle the response to a creation. A failure is reported only once a restart cannot repeat the request."""
         assert type(completion.op) is CreateObject
         uid = completion.op.object.metadata.uid
         if uid not in self.awaited:
-            return []
+            return [*failure]
         if completion.status != "ok":
             del self.awaited[uid]
             if client := self.submitters.pop(uid, ""):
-                return [Send(client, TaskReply(uid, "", (completion.result or {}).get("why", "Failed")))]
-            return [Persist(((_AWAITED + uid, None),))]
+                return [
+                    Send(client, TaskReply(uid, "", (completion.result or {}).get("why", "Failed"))),
+                    *failure,
+                ]
+            return [Persist(((_AWAITED + uid, None),), failure)]
         self.awaited[uid] = completion.result["key"]
         if uid in self.submitters:
             return [Send(self.submitters[uid], TaskReply(uid, self.awaited[uid])), *self._watch(at)]

@@ -116,6 +116,11 @@ class SchedulerCache:
             self.remove(pod.key)
         self._add(pod, node)
 
+    def forget(self, key: str) -> None:
+        """Remove a pod whose binding failed, unless somebody else's binding has confirmed it."""
+        if key in self.assumed:
+            self.remove(key)
+
     def remove(self, key: str) -> str | None:
         """Remove a finished, deleted or unbound pod. Return the node it was on, if any."""
         self.assumed.pop(key, None)

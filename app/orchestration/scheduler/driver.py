@@ -256,7 +256,7 @@ class SchedulerDriver:
 
     def _release(self, at: Moment, waiting: QueuedPod) -> None:
         """Forget an assumed pod, and requeue it if it still needs a node."""
-        self.cache.remove(waiting.key)
+        self.cache.forget(waiting.key)
         pod = self.store.pods.get(waiting.key)
         if pod is not None and not (pod.spec.node_name or pod.finished or pod.terminating):
             waiting.pod = self.gangs.info(pod)
@@ -412,7 +412,7 @@ class SchedulerDriver:
         """Undo the reservation and requeue a pod that Reserve, Permit or PreBind rejected."""
         waiting, status = binding.waiting, binding.refusal
         self.bindings.finish(waiting.key, False)
-        self.cache.remove(waiting.key)
+        self.cache.forget(waiting.key)
         pod = self.store.pods.get(waiting.key)
         if pod is None or pod.spec.node_name or pod.finished or pod.terminating:
             return []

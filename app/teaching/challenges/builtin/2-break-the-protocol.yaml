@@ -1,4 +1,4 @@
-# The replicas keep their votes only in memory, so they vote again after enough of them crash together.
+# The replicas keep their votes only in memory, which a restart reveals.
 id: break-the-protocol
 title: {en: Break a broken protocol, zh: 攻破一个有缺陷的协议}
 goal:
