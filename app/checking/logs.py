@@ -37,7 +37,7 @@ class Logs:
     _forgotten: server -> the highest index that was dropped from `_on_disk` for lack of space.
     _forgotten_index: the highest index that was dropped from `_entries`.
     _leading: server -> seq of its election.
-    _snapshots: server -> the last index in the snapshot it started from.
+    _removable_to: server -> the last index of the snapshot it started from, or of its log if it started blank.
     """
 
     def __init__(self, slots: Slots, bounded: bool = True) -> None:
@@ -47,7 +47,7 @@ class Logs:
         self._forgotten: dict[NodeId, int] = {}
         self._forgotten_index = 0
         self._leading: dict[NodeId, int] = {}
-        self._snapshots: dict[NodeId, int] = {}
+        self._removable_to: dict[NodeId, int] = {}
         self.handlers: dict[str, Callable[[int, Any], list[Verdict]]] = {"run-started": self._on_run_started}
 
     def _on_run_started(self, seq: int, event: Any) -> list[Verdict]:
@@ -100,11 +100,13 @@ class Logs:
         return [Verdict("log-matching", INVALID, seq, (entry.seq, seq), "logs-do-not-match", fields)]
 
     def _on_disk_changed(self, seq: int, event: Any) -> list[Verdict]:
-        """Record the entries that a torn write stored or deleted before the server could report them."""
-        for kind, id_, fields in event.shown if event.reason == TORN else ():
+        """Record the entries that a fault destroyed, or a torn write stored. A blank server keeps the others."""
+        if event.reason == "wiped":
+            self._forgotten.pop(event.node, None)
+        for kind, id_, fields in event.shown:
             if kind == "vote" and fields is None:
                 self._on_disk.get(event.node, {}).pop(int(id_.partition("/")[0]), None)
-            elif kind == "vote":
+            elif kind == "vote" and event.reason == TORN:
                 on_disk, index, term = (
                     self._on_disk.setdefault(event.node, {}),
                     fields["slot"],
@@ -135,7 +137,7 @@ class Logs:
             term, mark = on_disk.pop(index, (0, None))
             slot = self._slots.find(index)
             # A retried command can have the same index and mark in another term, but it is a different entry.
-            if slot is None or slot.chosen is None or index <= self._snapshots.get(event.node, 0):
+            if slot is None or slot.chosen is None or index <= self._removable_to.get(event.node, 0):
                 continue
             if slot.chosen[0] == mark and slot.chosen[1].round == term:
                 lost: dict[str, str | int] = {"node": event.node, "slot": index}
@@ -191,7 +193,7 @@ class Logs:
         return []
 
     def _on_started(self, seq: int, event: Any) -> list[Verdict]:
-        self._snapshots[event.node] = event.applied
+        self._removable_to[event.node] = event.applied
         return []
 
     def _on_leadership_ended(self, seq: int, event: Any) -> list[Verdict]:
@@ -199,6 +201,6 @@ class Logs:
         return []
 
     def _on_blank(self, seq: int, event: Any) -> list[Verdict]:
-        self._on_disk.pop(event.node, None)
-        self._forgotten.pop(event.node, None)
+        node = event.node
+        self._removable_to[node] = max([self._removable_to.get(node, 0), *self._on_disk.get(node, {})])
         return []

@@ -9,6 +9,8 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Iterator, Sequence
 from typing import Any, NamedTuple
 
+from msgspec.structs import replace
+
 from app.checking.terms import TORN, Terms
 from app.checking.verdict import INVALID, Verdict, not_checked
 from app.vocabulary.ids import ZERO, Ballot, NodeId
@@ -264,6 +266,12 @@ class Slots:
         slot = self._slots.get(event.slot) or self._slot(event.slot)
         if slot is None:
             return self.report_forgotten("quorums", seq, event.slot)
+        if self._torn_votes and (event.slot, event.ballot) in self._torn_votes:
+            # Every vote so far was torn. An acceptor confirms such a vote without reporting it again.
+            count = slot.ballots[event.ballot] = (event.mark, [], [])
+            for since, vote in self._torn_votes.pop((event.slot, event.ballot)):
+                if verdicts := self._count_torn_vote(since, vote, slot, count):
+                    return [replace(verdict, seq=seq) for verdict in verdicts]
         mark, voters, seqs = slot.ballots.get(event.ballot, (event.mark, [], []))
         confirmed = {*event.voters}.intersection(voters)
         needed = self._terms.groups.at(event.slot).q2

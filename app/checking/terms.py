@@ -79,6 +79,7 @@ class Terms:
     promised: acceptor -> (highest persisted promise, seq).
     elected: ballot -> seq of its election, for the last `KEEP_BALLOTS` ballots.
     _forgotten_round: the highest round among the ballots that were dropped from `elected`.
+    _replaced: node -> the highest promise of its earlier incarnations, which may still be on its way.
     _promisers: ballot -> node -> the incarnation that promised it.
     _votes: Raft only: server -> ballot -> seq, for its votes in the last term in which it voted.
     _proposed: Raft only: the proposed configurations, with their numbers. Raft allows a server to use one as
@@ -96,6 +97,7 @@ class Terms:
         self.promised: dict[NodeId, tuple[Ballot, int]] = {}
         self.elected: dict[Ballot, int] = {}
         self._forgotten_round = -1
+        self._replaced: dict[NodeId, Ballot] = {}
         self._promisers: dict[Ballot, dict[NodeId, int]] = {}
         self._votes: dict[NodeId, dict[Ballot, int]] = {}
         self._proposed: list[tuple[int, Group]] = []
@@ -183,7 +185,8 @@ class Terms:
 
     def _on_rejoined(self, seq: int, event: Any) -> list[Verdict]:
         # The new incarnation has made no promise.
-        self.promised.pop(event.node, None)
+        promise, _ = self.promised.pop(event.node, (ZERO, 0))
+        self._replaced[event.node] = max(promise, self._replaced.get(event.node, ZERO))
         self._votes.pop(event.node, None)
         return []
 
@@ -241,13 +244,23 @@ class Terms:
         groups = self.groups
         # A lagging candidate campaigns in an earlier configuration. It can be elected, although it gains nothing.
         known = [*reversed(groups.groups), *[group for _, group in self._proposed]]
-        if any(groups.count(confirmed, group) >= group.q1 for group in known):
+        if any(
+            groups.count(confirmed, group) + self._count_replaced(event, group) >= group.q1 for group in known
+        ):
             return verdicts
         needed = groups.groups[-1].q1
         fields = {"node": event.node, "ballot": str(ballot), "promises": len(confirmed), "majority": needed}
         proof = (*confirmed.values(), seq)
         verdict = Verdict("quorums", INVALID, seq, proof, "elected-without-majority", fields)
         return [*verdicts, self._with_double_vote(verdict, event)]
+
+    def _count_replaced(self, election: Any, group: Group) -> int:
+        """Count the winner's voters that promised as members of the group, and have rejoined since."""
+        return sum(
+            0 <= group.members.get(node, -1) < self.groups.incarnations.get(node, 0)
+            and self._may_have_promised(self._replaced.get(node, ZERO), election.ballot)
+            for node in election.promised_by
+        )
 
     def _with_double_vote(self, verdict: Verdict, election: Any) -> Verdict:
         """If one of the winner's voters voted twice in the term, add its votes to the proof."""

@@ -13,6 +13,8 @@ from app.consensus.log_events import (
     EntryStored,
     LeaderSteppedDown,
     LogCut,
+    ReplicaBlank,
+    ReplicaRejoined,
     ReplicaStarted,
     StateReceived,
     VotesTrimmed,
@@ -53,6 +55,10 @@ VALID_LOGS: dict[str, list[Event]] = {
     "a torn entry is in the next leader's log": [
         *STARTED, store("s3", ONE, 1), store("s1", ONE, 2, 8), torn(ONE), *elect(Ballot(2, "s3"), "s3", "s2"),
     ],
+    "a damaged server keeps its other entries": [
+        *STARTED, store("s3", ONE, 1), ReplicaBlank("s2"), ReplicaRejoined("s2", 0), *elect(TWO, "s2", "s3"),
+    ],
+    "a damaged server removes what no longer connects": [*STARTED, ReplicaBlank("s2"), LogCut("s2", 1, 1, 0)],
     "a torn entry replaces another": [
         *STARTED, store("s3", ONE, 1), store("s3", ONE, 2, 8), *elect(TWO, "s1", "s2"), store("s2", TWO, 2, 9),
         torn(TWO), *elect(Ballot(3, "s3"), "s3", "s1"),

@@ -10,6 +10,7 @@ from app.checking.invariants import Checker
 from app.checking.verdict import INVALID, Verdict
 from app.consensus.events import (
     ValueApplied,
+    ValueChosen,
 )
 from app.consensus.log_events import (
     ReadServed,
@@ -19,7 +20,7 @@ from app.consensus.log_events import (
     StateReceived,
     VotesTrimmed,
 )
-from app.faults.events import FaultBegan, FaultEnded
+from app.faults.events import DiskChanged, FaultBegan, FaultEnded
 from app.vocabulary.base import Entry, Event
 from app.vocabulary.events import MachineSpec, RunStarted
 from tests.support.safety_cases import (
@@ -48,7 +49,19 @@ def check_events(*events: Event) -> list[Verdict]:
     return found
 
 
+def torn_vote(node: str) -> DiskChanged:
+    fields = {"slot": 1, "node": node, "ballot": [ONE.round, ONE.node], "value": []}
+    return DiskChanged(node, "torn", ("vote/1",), (("vote", f"1/{node}", fields),))
+
+
 VALID_LOGS: dict[str, list[Event]] = {
+    "a promise of a replaced incarnation arrives late": [
+        *promises(ONE, "s1", "s2"), ReplicaBlank("s2"), ReplicaRejoined("s2", 1), elected(ONE, "s1", "s2")[-1],
+    ],
+    "every vote of a quorum was torn": [
+        *elected(ONE, "s1", "s2", "s3"), torn_vote("s2"), torn_vote("s3"),
+        ValueChosen("s1", 1, ONE, ("s2", "s3"), [], 7, 5), ValueApplied("s1", 1, 1, 9),
+    ],
     "votes after a quorum's promises": [*elected(ONE, "s1", "s2"), vote("s1", ONE), vote("s2", ONE)],
     "an adopted value is voted for again": [
         *elected(ONE, "s1", "s2"), vote("s1", ONE), vote("s2", ONE),
