@@ -200,15 +200,15 @@ class Membership:
         request = Rejoin(self.token, self.configurations.latest.number)
         return [self._persist_token(Send(leader, request))]
 
-    def complete_rejoin(self) -> list[Effect]:
-        """Adopt the new incarnation once its configuration is in force and all earlier slots are applied.
+    def complete_rejoin(self, configuration: Configuration) -> list[Effect]:
+        """Adopt the new incarnation, if this chosen configuration has one for the token.
 
         The rejoin is durable once the token is deleted, so that comes last. The caller writes its promise before
         these effects, and every later promise and vote follows them. A token therefore never outlives a vote.
         """
         if not self.blank:
             return []
-        member = self.configurations.current.member_of(self.node)
+        member = configuration.member_of(self.node)
         if member is None or member.token != self.token:
             return []
         self._become(member.incarnation)

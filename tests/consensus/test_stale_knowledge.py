@@ -173,6 +173,25 @@ def test_replica_keeps_asking_an_unknown_replica_that_has_the_missing_slots(news
     assert asked.count("s9") == 2
 
 
+def test_blank_replica_catches_up_from_a_candidate_and_adopts_a_pending_admission():
+    node = Alone("multipaxos", {})
+    node.receive("s2", paxos.Prepare(Ballot(2, "s2"), 2))
+    assert node.fire("catchup") == [paxos.CatchUp(1)]
+    members = (VoterId("s1", 1, node.disk[TOKEN]), VoterId("s2"))
+    node.receive("s2", paxos.CatchUpReply(1, (value(Reconfigure(1, "rejoin", "s1", members)),), 1))
+    assert node.replica.role == "blank"
+    node.fire("election")
+    assert of_type(paxos.Promise, node.receive("s2", paxos.Prepare(Ballot(2, "s2"), 2)))[0].incarnation == 1
+
+
+@pytest.mark.parametrize("has_voted", [False, True])
+def test_spare_that_has_voted_asks_whether_it_was_added(has_voted):
+    node = Alone("multipaxos", name="s6")
+    if has_voted:
+        node.receive("s2", paxos.Accept(Ballot(1, "s2"), 99, X, mark_of(X), 0))
+    assert node.fire("election") == [paxos.CatchUp(1)] * len(FIVE) * has_voted
+
+
 # Leases
 
 
@@ -296,6 +315,7 @@ def test_leader_asks_a_rejoined_server_to_acknowledge_its_entries_again():
         node.receive(peer, raft.VoteReply(OWN, True, OWN))
     for peer in FIVE[1:]:
         node.receive(peer, raft.AppendReply(OWN, True, 1, 0, -1 if peer == "s2" else 0))
+    assert "s2" not in node.replica.leader.heard_since(0)
     assert of_type(raft.AppendEntries, node.fire("heartbeat")) == []
     node.receive("s2", raft.HeartbeatReply(OWN, True, 1, 1, incarnation=1))
     assert len(of_type(raft.AppendEntries, node.fire("heartbeat"))) == 1

@@ -150,6 +150,10 @@ class LogMaintenance:
         self.waiting = True
         return [Send(self.source, request), SetTimer(CATCHUP, self.settings.catchup_us)]
 
+    def ask_all(self) -> list[Effect]:
+        """Ask every peer for the next chosen values, although none is known to have them."""
+        return [Send(peer, CatchUp(self.learner.chosen_to + 1)) for peer in self._peers()]
+
     def on_catchup(self, sender: NodeId, message: CatchUp) -> list[Effect]:
         """Reply with chosen values, or a snapshot if they are trimmed. Send nothing if this replica lacks them too."""
         learner = self.learner

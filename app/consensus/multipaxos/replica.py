@@ -249,8 +249,7 @@ class Replica(Member[Leader]):
             # Persist it now. After a restart, the old members might be gone and unable to supply it.
             effects += self.upkeep.save_now()
         self.held = configurations.held
-        if rejoined := self.membership.complete_rejoin():
-            effects += self.acceptor.renew_promise() + rejoined
+        effects += self.complete_rejoin(configurations.current)
         leader = self.leader
         if leader is None or not leader.elected:
             return effects
@@ -266,6 +265,17 @@ class Replica(Member[Leader]):
         if gone:
             return effects + self.hand_over(at, leader.successor(at.now_us), "removed")
         return effects + self.extend(at, leader)
+
+    def complete_rejoin(self, configuration: Configuration) -> list[Effect]:
+        """Adopt the incarnation that this configuration has for a blank replica, if it has one."""
+        rejoined = self.membership.complete_rejoin(configuration)
+        return [*self.upkeep.save_now(), *self.acceptor.renew_promise(), *rejoined] if rejoined else []
+
+    def look_for_seat(self) -> list[Effect]:
+        """Find out whether this replica has become a voter. There may be no leader until it knows."""
+        if rejoined := self.complete_rejoin(self.learner.configurations.latest):
+            return rejoined
+        return self.upkeep.ask_all() if self.acceptor.last > self.learner.chosen_to else []
 
     def extend(self, at: Moment, leader: Leader) -> list[Effect]:
         """Run phase 1 in a pending configuration, and propose no-ops up to its first slot."""
@@ -312,6 +322,8 @@ class Replica(Member[Leader]):
 
     def _on_prepare(self, at: Moment, sender: NodeId, message: Prepare) -> list[Effect]:
         notice = [] if self.learner.configurations.is_member(sender) else self.notify_candidate(sender)
+        if not self.election.eligible():
+            notice += self.follow_log(sender, message.first_slot - 1)  # It may have missed its admission.
         if message.released is not None:
             self.grants.release(message.released)
         elif self.ignores_candidate(at, sender):
@@ -384,7 +396,7 @@ class Replica(Member[Leader]):
             return [rest]
         effects = self.give_up(at, "no-quorum") if leader is not None else []
         if not self.election.eligible():
-            return [*effects, self.election.rearm(at)]
+            return [*effects, *self.look_for_seat(), self.election.rearm(at)]
         effects += self.election.ask(at, self.acceptor.promised, self.learner.chosen_to)
         return effects + self.campaign_if_prevoted(at)
 

@@ -214,6 +214,8 @@ class Leader(Leadership):
     def on_reply(self, sender: NodeId, message: AppendReply) -> bool:
         """Update a server's progress from its reply. Return whether to send it more now."""
         follower = self.follower(sender)
+        if message.incarnation < 0:
+            self.contact.pop(sender, None)
         if message.incarnation != follower.incarnation:
             follower.incarnation, follower.match = message.incarnation, 0
         if message.matches:

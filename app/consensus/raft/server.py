@@ -266,7 +266,7 @@ class Server(Member[Leader]):
         if self.held is not configurations.held:
             effects += self.compaction.save_now()
         self.held = configurations.held
-        if rejoined := self.membership.complete_rejoin():
+        if rejoined := self.membership.complete_rejoin(configurations.current):
             counted = self.log.back_all(self.voter.promised.round, self.learner.chosen_to)
             effects += [self.voter.enter(self.voter.promised, counted), *rejoined]
         leader = self.leader
