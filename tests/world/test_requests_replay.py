@@ -26,12 +26,12 @@ def with_init(workload, **container):
 HOOKS = {"postStart": script("sleep 3"), "preStop": script("nginx -s quit; sleep 3")}
 SIDECAR = {"restartPolicy": "Always", "ports": [{"containerPort": 80}]}
 RECORDED = {
-    "plain": (deployment(8), "1ee1419fe34e3157"),
-    "hooks": (deployment(lifecycle=HOOKS), "131f211628c56fb1"),
-    "default": (deployment(lifecycle={"preStop": script("sleep ${D:-4}")}), "abb2b9deb955a6da"),
-    "sidecar": (with_init(deployment(3, {"sim/stop": "4s"}), **SIDECAR), "eca03eeac6b247a7"),
-    "init": (with_init(deployment(), command=["sleep", "5"]), "7446dcb631adeb40"),
-    "probes": (deployment(2, livenessProbe=PROBE["readinessProbe"], **PROBE), "a9d1176ad9249ab9"),
+    "plain": (deployment(8), "c8dad16de0b0e372"),
+    "hooks": (deployment(lifecycle=HOOKS), "e4c10217a2eb46e3"),
+    "default": (deployment(lifecycle={"preStop": script("sleep ${D:-4}")}), "7b2c0d154bedeeb7"),
+    "sidecar": (with_init(deployment(3, {"sim/stop": "4s"}), **SIDECAR), "43a47c9dc3597988"),
+    "init": (with_init(deployment(), command=["sleep", "5"]), "69c19c2a0c8fa393"),
+    "probes": (deployment(2, livenessProbe=PROBE["readinessProbe"], **PROBE), "d96fb25ae3c7ec82"),
 }
 
 
