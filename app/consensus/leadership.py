@@ -14,7 +14,7 @@ from typing import Protocol
 from msgspec import Struct
 
 from app.consensus.chosen import Chosen
-from app.consensus.configuration import Configurations
+from app.consensus.configuration import Configurations, proposer_name
 from app.consensus.events import ValueApplied
 from app.consensus.membership import Invitation, Joiner
 from app.consensus.reads import HeartbeatReplyFields
@@ -180,12 +180,15 @@ class Leadership(ABC):
         }
         return max(self.confirmed_us, self._reached_by_quorum(times))
 
+    def is_voter(self) -> bool:
+        """Return whether this incarnation votes in the current configuration. It may have won in a pending one."""
+        member = self.configurations.current.member_of(self.node)
+        return member is not None and proposer_name(self.node, member.incarnation) == self.ballot.node
+
     def _reached_by_quorum(self, times: Mapping[NodeId, int]) -> int:
         """Return the latest time that a phase-2 quorum has reached. The leader itself has reached every time."""
-        current = self.configurations.current
-        reached = [
-            NEVER_US if node == self.node else times.get(node, self.began_us) for node in current.nodes
-        ]
+        current, own_us = self.configurations.current, NEVER_US if self.is_voter() else self.began_us
+        reached = [own_us if node == self.node else times.get(node, self.began_us) for node in current.nodes]
         return sorted(reached)[-current.q2]
 
     def voters(self) -> tuple[NodeId, ...]:

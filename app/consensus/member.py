@@ -295,7 +295,7 @@ class Member(ABC, Generic[L]):
 
     def _set_quorum_timer(self, at: Moment, leader: L) -> list[Effect]:
         """Set a timer for the next check, attributed to the peers that have not replied."""
-        needed = leader.configurations.current.q2 - 1
+        needed = leader.configurations.current.q2 - leader.is_voter()
         if self.settings.check_quorum is False or not needed:
             return []
         return [SetTimer(QUORUM, leader.check_us - at.now_us, Quorum(leader.voters(), needed))]

@@ -184,12 +184,32 @@ def test_blank_replica_catches_up_from_a_candidate_and_adopts_a_pending_admissio
     assert of_type(paxos.Promise, node.receive("s2", paxos.Prepare(Ballot(2, "s2"), 2)))[0].incarnation == 1
 
 
-@pytest.mark.parametrize("has_voted", [False, True])
-def test_spare_that_has_voted_asks_whether_it_was_added(has_voted):
+@pytest.mark.parametrize(
+    "message",
+    [None, paxos.Prepare(Ballot(1, "s2"), 1), paxos.Accept(Ballot(1, "s2"), 99, X, mark_of(X), 0)],
+    ids=["never asked", "promised", "voted"],
+)
+def test_spare_that_was_treated_as_a_voter_asks_whether_it_is_one(message):
     node = Alone("multipaxos", name="s6")
-    if has_voted:
-        node.receive("s2", paxos.Accept(Ballot(1, "s2"), 99, X, mark_of(X), 0))
-    assert node.fire("election") == [paxos.CatchUp(1)] * len(FIVE) * has_voted
+    if message:
+        node.receive("s2", message)
+    for asker in (node, Alone("multipaxos", node.disk, name="s6")):
+        assert asker.fire("election") == ([paxos.CatchUp(1)] * len(FIVE) if message else [])
+
+
+def test_leader_does_not_count_its_earlier_incarnation_in_its_quorum():
+    node = Alone("multipaxos", {}, pre_vote=False)
+    members = (VoterId("s1", 1, node.disk[TOKEN]), *(VoterId(name) for name in FIVE[1:]))
+    node.receive("s2", paxos.CatchUpReply(1, (value(Reconfigure(1, "rejoin", "s1", members)),), 1))
+    node.fire("election")
+    ballot = of_type(paxos.Prepare, node.fire("election"))[0].ballot
+    for peer in ("s2", "s3", "s4"):
+        node.receive(peer, paxos.Promise(ballot, (), 1))
+    node.now_us += 1
+    for peer in ("s2", "s3"):
+        node.receive(peer, paxos.HeartbeatReply(ballot, node.now_us, 1))
+    node.fire("quorum")
+    assert node.reasons() == ["no-quorum"]
 
 
 # Leases

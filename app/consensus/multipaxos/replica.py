@@ -69,11 +69,13 @@ class Replica(Member[Leader]):
     rng: the source of random election timeouts.
     machine: an empty state machine, to which the log is applied.
     parts: the classes to build it from.
+    may_be_added: it has promised although it is no voter as far as it knows, and has not caught up since.
     """
 
     __slots__ = (
         "acceptor",
         "held",
+        "may_be_added",
         "parts",
         "upkeep",
     )
@@ -112,6 +114,7 @@ class Replica(Member[Leader]):
         self.leading = False
         self.invitation = None
         self.ballot: Ballot = ZERO
+        self.may_be_added = self.acceptor.promised != ZERO and not self.election.eligible()
 
     # Process
 
@@ -275,7 +278,9 @@ class Replica(Member[Leader]):
         """Find out whether this replica has become a voter. There may be no leader until it knows."""
         if rejoined := self.complete_rejoin(self.learner.configurations.latest):
             return rejoined
-        return self.upkeep.ask_all() if self.acceptor.last > self.learner.chosen_to else []
+        return (
+            self.upkeep.ask_all() if self.may_be_added or self.acceptor.last > self.learner.chosen_to else []
+        )
 
     def extend(self, at: Moment, leader: Leader) -> list[Effect]:
         """Run phase 1 in a pending configuration, and propose no-ops up to its first slot."""
@@ -323,7 +328,8 @@ class Replica(Member[Leader]):
     def _on_prepare(self, at: Moment, sender: NodeId, message: Prepare) -> list[Effect]:
         notice = [] if self.learner.configurations.is_member(sender) else self.notify_candidate(sender)
         if not self.election.eligible():
-            notice += self.follow_log(sender, message.first_slot - 1)  # It may have missed its admission.
+            self.may_be_added = True
+            notice += self.follow_log(sender, message.first_slot - 1)
         if message.released is not None:
             self.grants.release(message.released)
         elif self.ignores_candidate(at, sender):
@@ -546,11 +552,12 @@ class Replica(Member[Leader]):
         for offset, value in enumerate(message.values):
             learner.choose(message.first_slot + offset, value)
         learner.known_to = max(learner.known_to, message.chosen_to)
-        self.upkeep.source = sender
+        self.upkeep.source, self.may_be_added = sender, False
         effects = self.advance(at)
         return effects + (self.upkeep.fetch_now() if learner.chosen_to > before else [])
 
     def _on_state(self, at: Moment, sender: NodeId, message: State) -> list[Effect]:
+        self.may_be_added = False
         return self.upkeep.on_state(sender, message) + self.advance(at) + self.upkeep.fetch_now()
 
     def _on_catchup_timer(self, at: Moment) -> list[Effect]:
