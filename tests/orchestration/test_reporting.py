@@ -9,9 +9,9 @@ from app.orchestration.kubelet.outbox import Outbox
 
 @pytest.mark.parametrize(
     ("status", "is_replaced", "notes"),
-    [("ok", False, "other"), ("unknown", False, "first"), ("ok", True, "newer")],
+    [("ok", False, ["other"]), ("unknown", False, ["first", "other"]), ("ok", True, ["other", "newer"])],
 )
-def test_report_waits_until_its_latest_version_has_an_outcome(status, is_replaced, notes):
+def test_report_waits_for_its_outcome_and_a_newer_one_for_its_turn(status, is_replaced, notes):
     outbox = Outbox(SimpleNamespace(busy=False, submit=lambda _, report: list(report.notes)))
     outbox.waiting = {
         "a": SimpleNamespace(key="a", notes=("first",)),
@@ -21,4 +21,7 @@ def test_report_waits_until_its_latest_version_has_an_outcome(status, is_replace
     assert [outbox.notes(key) for key in "abc"] == [(), ("other",), ()]
     if is_replaced:
         outbox.waiting["a"] = SimpleNamespace(key="a", notes=("newer",))
-    assert outbox.done(None, SimpleNamespace(status=status)) == [notes]
+    sent = outbox.done(None, SimpleNamespace(status=status))
+    while outbox.waiting:
+        sent += outbox.done(None, SimpleNamespace(status="ok"))
+    assert sent == notes

@@ -32,10 +32,14 @@ class Outbox:
         return self.session.submit(at, self.sending)
 
     def done(self, at: Moment, completion: Completion | None) -> list[Effect]:
-        """Handle a completed report. Reports are idempotent, so one with an unknown outcome is resent."""
+        """Handle a completed report. One with an unknown outcome is resent, which can only count its Events again."""
         if completion is None:
             return []
         sent, self.sending = self.sending, None
-        if sent is not None and self.waiting.get(sent.key) is sent and completion.status != "unknown":
-            del self.waiting[sent.key]
+        if sent is not None and sent.key in self.waiting and completion.status != "unknown":
+            latest = self.waiting.pop(sent.key)
+            if latest is not sent:
+                self.waiting[sent.key] = (
+                    latest  # It goes last, so that a busy pod does not starve the others.
+                )
         return self.send(at)
