@@ -17,6 +17,10 @@ import pytest
 
 import app.consensus
 from app.consensus.commands import AddLearner, AddReplica, RemoveReplica, TransferLeadership
+from app.consensus.member import Member
+from app.consensus.membership import IDENTITY, Membership
+from app.consensus.raft.compaction import Compaction
+from app.consensus.raft.log import Log
 from app.experiments.search.harness import Harness
 from app.experiments.search.overrides import Overrides
 from app.faults import pairs
@@ -27,7 +31,7 @@ from app.protocols import PROTOCOLS
 from app.scenarios import load_scenario
 from app.simulation.disk import Disk
 from app.vocabulary.commands import GetKey, PutKey, RestartNode
-from app.vocabulary.effects import Persist
+from app.vocabulary.effects import DAMAGED, Persist
 from app.world.variants import in_protocol
 from tests.support.seeds import wide
 
@@ -177,7 +181,8 @@ def tear_and_go_on(protocol, log, story, sync, kept, monkeypatch):
         harness.submit_after(sync.at_us + 10 * MS, RestartNode(sync.node))
         play(harness, story)
     assert torn == [len(sync.shape)]
-    further_faults(harness, sync.node)
+    if not harness.stopped:
+        further_faults(harness, sync.node)
     harness.end()
     return harness
 
@@ -190,7 +195,7 @@ def further_faults(harness, node):
     write(harness, 2)
     wait(harness, 300 * MS)
     if node in members(harness):
-        assert harness.may_wipe(node), "every member has its vote again"
+        assert harness.stopped or harness.may_wipe(node), "every member has its vote again"
         harness.submit(RotDisk(node))
         harness.inject(pairs.kill(node), 1 * MS)
         wait(harness, 700 * MS)
@@ -203,19 +208,60 @@ def further_faults(harness, node):
     assert harness.stopped or harness.progress.decided > decided
 
 
+def violations(protocol, log, story, repeats, monkeypatch):
+    """Yield what each tear causes. Tear only the first `repeats` syncs that write the same kinds of keys."""
+    syncs, _ = survey(protocol, log, story)
+    for index, sync in enumerate(syncs):
+        if [earlier.shape for earlier in syncs[:index]].count(sync.shape) < repeats:
+            for kept in range(1, len(sync.shape)):
+                for verdict in tear_and_go_on(protocol, log, story, sync, kept, monkeypatch).violations:
+                    yield sync, kept, verdict
+
+
 @pytest.mark.slow
 @pytest.mark.parametrize("repeats", wide([1, 20], in_ci=1))
 @pytest.mark.parametrize("story", STORIES)
 @pytest.mark.parametrize("log", LOGS)
 @pytest.mark.parametrize("protocol", ["multipaxos", "raft"])
 def test_every_prefix_of_every_sync_is_safe(protocol, log, story, repeats, monkeypatch):
-    """`repeats` limits the number of syncs that write the same kinds of keys in the same order."""
-    syncs, _ = survey(protocol, log, story)
-    for index, sync in enumerate(syncs):
-        if [earlier.shape for earlier in syncs[:index]].count(sync.shape) < repeats:
-            for kept in range(1, len(sync.shape)):
-                harness = tear_and_go_on(protocol, log, story, sync, kept, monkeypatch)
-                assert harness.violations == [], (sync, kept)
+    assert next(violations(protocol, log, story, repeats, monkeypatch), None) is None
+
+
+def identity_despite_token(self, disk):
+    return None if DAMAGED in disk else disk.get(IDENTITY)
+
+
+def snapshot_first(self, *arguments, install=Compaction.install):
+    *effects, persist = install(self, *arguments)
+    return [*effects, Persist(tuple(sorted(persist.writes, key=lambda one: one[1] is None)), persist.then)]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("protocol", "log", "story", "mutation", "code"),
+    [
+        (
+            "multipaxos",
+            "long",
+            "damaged_follower",
+            (Membership, "identity_on", identity_despite_token),
+            "claim-identity",
+        ),
+        (
+            "raft",
+            "long",
+            "damaged_follower",
+            (Member, "start_blank", lambda self, at: []),
+            "claim-stays-blank",
+        ),
+        ("raft", "long", "wiped_follower", (Log, "settled_to", lambda self: 0), "claim-configuration"),
+        ("raft", "short", "replaced_leader", (Compaction, "install", snapshot_first), "claim-recovered-log"),
+    ],
+)
+def test_wrong_recovery_is_noticed(protocol, log, story, mutation, code, monkeypatch):
+    survey(protocol, log, story)
+    monkeypatch.setattr(*mutation)
+    assert next(violations(protocol, log, story, 1, monkeypatch))[-1].code == code
 
 
 def may_write_several_keys(node):
