@@ -17,6 +17,7 @@ import pytest
 
 import app.consensus
 from app.consensus.commands import AddLearner, AddReplica, RemoveReplica, TransferLeadership
+from app.consensus.log_events import ReplicaBlank
 from app.consensus.member import Member
 from app.consensus.membership import IDENTITY, Membership
 from app.consensus.raft.compaction import Compaction
@@ -31,7 +32,7 @@ from app.protocols import PROTOCOLS
 from app.scenarios import load_scenario
 from app.simulation.disk import Disk
 from app.vocabulary.commands import GetKey, PutKey, RestartNode
-from app.vocabulary.effects import DAMAGED, Persist
+from app.vocabulary.effects import DAMAGED, Emit, Persist
 from app.world.variants import in_protocol
 from tests.support.seeds import wide
 
@@ -231,6 +232,10 @@ def identity_despite_token(self, disk):
     return None if DAMAGED in disk else disk.get(IDENTITY)
 
 
+def start_without_rejoining(self, at):
+    return [Emit(ReplicaBlank(self.node), tuple(self.membership.remember_token()))]
+
+
 def snapshot_first(self, *arguments, install=Compaction.install):
     *effects, persist = install(self, *arguments)
     return [*effects, Persist(tuple(sorted(persist.writes, key=lambda one: one[1] is None)), persist.then)]
@@ -251,7 +256,7 @@ def snapshot_first(self, *arguments, install=Compaction.install):
             "raft",
             "long",
             "damaged_follower",
-            (Member, "start_blank", lambda self, at: []),
+            (Member, "start_blank", start_without_rejoining),
             "claim-stays-blank",
         ),
         ("raft", "long", "wiped_follower", (Log, "settled_to", lambda self: 0), "claim-configuration"),

@@ -158,6 +158,19 @@ def test_computation_is_not_reported_as_rejected_while_a_restart_would_repeat_it
     assert [event.why for event in cluster.logged("submission-failed")] == ["AlreadyExists"]
 
 
+def test_finished_job_with_a_finalizer_does_not_stop_the_removal_of_later_ones():
+    cluster = Cluster(**{"kube.finished_jobs": 1})
+    cluster.do(SubmitTasks(1, name="kept", duration_ms=1), wait_ms=200)
+    patch = {
+        "object": '{"metadata": {"finalizers": ["example.com/keep"]}}',
+        "patch_type": "application/merge-patch+json",
+    }
+    cluster.do(ApiRequest("patch", "Job", "kept", "default", **patch), wait_ms=50)
+    for name in ("second", "third"):
+        cluster.do(SubmitTasks(1, name=name, duration_ms=1), wait_ms=200)
+    assert [event.name for event in cluster.logged("object-deleted") if event.kind == "Job"] == ["second"]
+
+
 def test_node_that_registers_again_still_has_its_pods():
     cluster = Cluster()
     cluster.do(*[WHOLE_NODE] * 4, wait_ms=100)

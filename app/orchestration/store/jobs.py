@@ -54,7 +54,8 @@ def _finish(store: ObjectStore, job: Job, at_us: int) -> list[Event]:
             events += start_deletion(store, pod, DeleteObject(Pod.KIND, pod.key, at_us))
         elif JOB_TRACKING in pod.metadata.finalizers:
             events += _untrack(store, pod, at_us)
-    while len(store.finished_jobs) > store.finished_jobs_max:
-        oldest = store.jobs[next(iter(store.finished_jobs))]
-        events += start_deletion(store, oldest, DeleteObject(Job.KIND, oldest.key, at_us, "Limit"))
+    surplus = len(store.finished_jobs) - store.finished_jobs_max
+    for key in list(store.finished_jobs)[:surplus] if surplus > 0 else ():
+        if key in store.finished_jobs:  # A cascade may have removed it. One with a finalizer stays.
+            events += start_deletion(store, store.jobs[key], DeleteObject(Job.KIND, key, at_us, "Limit"))
     return events
