@@ -1,4 +1,6 @@
-"""Leader election timing: timeouts, pre-vote and back-off. Safety never depends on this module.
+"""Leader election timing: timeouts, pre-vote and back-off.
+
+Only lease reads depend on this for safety: a Raft candidate votes for itself, so its timeout must outlast its grant.
 
 Pre-vote and check-quorum follow Ongaro's dissertation, sections 9.6 and 6.2.
 

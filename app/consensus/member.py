@@ -253,6 +253,7 @@ class Member(ABC, Generic[L]):
         """Return whether the leader may propose its own operations, including membership changes.
 
         It must first commit an entry of its own term. (Ongaro, "bug in single-server membership changes", raft-dev, 2015)
+        The leader of an initial state need not, because such a state has no earlier change.
         """
         return leader.ready
 
