@@ -171,6 +171,18 @@ def test_finished_job_with_a_finalizer_does_not_stop_the_removal_of_later_ones()
     assert [event.name for event in cluster.logged("object-deleted") if event.kind == "Job"] == ["second"]
 
 
+@pytest.mark.sweep
+@pytest.mark.parametrize("after_ms", [2.5, 1.5, 2, 3, 3.5])
+def test_computation_that_is_deleted_in_the_foreground_while_pieces_finish_disappears(after_ms):
+    cluster = Cluster()
+    cluster.do(primes(100, 4, 100, name="p", cpu_milli=2_000, client="w1"))
+    while not cluster.logged("container-finished"):
+        cluster.do(wait_ms=0.1)
+    cluster.do(wait_ms=after_ms)
+    cluster.do(RemoveObject("Job", "p", propagation="Foreground"), wait_ms=300)
+    assert [event.outcome for event in cluster.logged("task-answered")] == ["Deleted"]
+
+
 def test_node_that_registers_again_still_has_its_pods():
     cluster = Cluster()
     cluster.do(*[WHOLE_NODE] * 4, wait_ms=100)

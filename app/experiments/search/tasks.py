@@ -104,7 +104,8 @@ class TaskWorkload:
             self._replace_node()
         elif recent:
             obj = rng.pick(recent)
-            delete = partial(RemoveObject, kind) if kind == "Job" else rng.pick((DeletePod, EvictPod))
+            remove = partial(RemoveObject, kind, propagation=rng.pick(("Background", "Foreground")))
+            delete = remove if kind == "Job" else rng.pick((DeletePod, EvictPod))
             harness.submit(delete(obj.name, obj.namespace))
 
     def _replace_node(self) -> None:

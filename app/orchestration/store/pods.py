@@ -141,7 +141,8 @@ def trim(store: ObjectStore, at_us: int) -> list[Event]:
     """Remove the finished pods beyond the limit."""
     events: list[Event] = []
     for pod in store.surplus_finished():
-        events += remove_object(store, pod, "Limit", at_us)
+        if pod.key in store.pods:  # A cascade may have removed it.
+            events += remove_object(store, pod, "Limit", at_us)
     return events
 
 

@@ -184,7 +184,7 @@ def _count(
             continue
         if pod.status.phase == SUCCEEDED:
             succeeded += not job.indexed
-            if keep_results:
+            if keep_results and not job.terminating:
                 continue
         elif broken or (outcome is not None and outcome.type == FAILURE_TARGET):
             counts = match_failure_policy(job.spec.pod_failure_policy, pod).counts
