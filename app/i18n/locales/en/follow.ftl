@@ -127,7 +127,7 @@ follow-stepped-down = { $node } steps down, because { $reason ->
     [no-quorum] too few replicas have replied to it in time
     [not-recovered] it could not commit its first entry in time
     [behind] the membership has changed since its election
-    [overtaken] slots were decided without it
+    [overtaken] the log has moved on without it
     [removed] it was removed from the cluster
     [transferred] it was asked to hand over the leadership
    *[other] its program decided to

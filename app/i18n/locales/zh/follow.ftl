@@ -120,7 +120,7 @@ follow-stepped-down = { $node } 卸任，因为{ $reason ->
     [outbid] 它得知有更新的选举
     [no-quorum] 及时响应它的副本太少
     [not-recovered] 它没能及时提交首个条目
-    [overtaken] 有些槽位已在它之外决定
+    [overtaken] 日志已越过它继续推进
     [behind] 它当选后成员发生了变更
     [removed] 它已被移出集群
     [transferred] 它被要求移交领导权
