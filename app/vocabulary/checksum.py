@@ -59,6 +59,16 @@ class StateChecksum:
         self._is_stale = True
         self._total = self._audits = 0
 
+    def __getstate__(self) -> tuple[tuple[str, ...], ChangedEntries]:
+        """Leave out what was read. A copy reads every entry again."""
+        if self._is_stale:
+            self.changed.clear()
+        return self.unshared, self.changed
+
+    def __setstate__(self, state: tuple[tuple[str, ...], ChangedEntries]) -> None:
+        StateChecksum.__init__(self, state[0])
+        self.changed = state[1]
+
     def reset(self) -> None:
         """Make the next `compute` read every entry, because the tables were replaced."""
         self._is_stale = True
