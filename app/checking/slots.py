@@ -342,9 +342,9 @@ class Slots:
             fields = {"node": node, "slot": first, "before": before}
             verdicts.append(Verdict("applied", INVALID, seq, (seq,), "applied-with-a-gap", fields))
         self.reached[node] = (last, seq)
-        if self._dropped_unchosen:
+        forgotten_to, other = self._highest - KEEP_SLOTS, self._digests.get(last)
+        if first <= forgotten_to and (self._dropped_unchosen or other is None):
             verdicts += self.report_forgotten("applied", seq, first)
-        forgotten_to = self._highest - KEEP_SLOTS
         number = first if first > forgotten_to else forgotten_to + 1
         while number <= last:
             slot = self._slots.get(number)
@@ -355,7 +355,6 @@ class Slots:
                 fields, proof = {"node": node, "slot": number}, (*slot.chosen[2], seq)
                 verdicts.append(Verdict("applied", INVALID, seq, proof, "applied-another-value", fields))
             number += 1
-        other = self._digests.get(last)
         if other is None or other[0] != event.digest:
             verdicts += self._check_state(seq, node, last, event.digest)
         return verdicts

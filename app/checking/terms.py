@@ -112,7 +112,10 @@ class Terms:
         self.now_us = 0
         self.has_deadline = False
         self._paused: dict[NodeId, None] = {}
-        self.handlers: dict[str, Callable[[int, Any], list[Verdict]]] = {
+        self.handlers = self._handlers()
+
+    def _handlers(self) -> dict[str, Callable[[int, Any], list[Verdict]]]:
+        return {
             "run-started": self._on_run_started,
             "state-given": self._on_state_given,
             "delivery-set": self._on_delivery_set,
