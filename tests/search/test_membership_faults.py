@@ -14,7 +14,7 @@ from app.scenarios import load_scenario
 from app.vocabulary.commands import RestartNode
 
 SCENARIO = load_scenario("search")
-STALE_JOIN_SEEDS = range(485, 540)
+STALE_JOIN_SEEDS = range(590, 660)
 """Seeds in which the search delays a join request long enough to cause harm."""
 
 

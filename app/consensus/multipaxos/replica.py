@@ -226,8 +226,9 @@ class Replica(Member[Leader]):
         """Apply the chosen slots, reply to waiting clients, and take a snapshot if one is due."""
         leader, learner = self.leader, self.learner
         if leader is not None and leader.elected and not leader.reconcile(learner.chosen, learner.chosen_to):
-            return self.step_down(at, "overtaken") + self.advance(at)
-        effects = self.upkeep.apply(leader)
+            effects, leader = self.step_down(at, "overtaken") + self.upkeep.apply(None), None
+        else:
+            effects = self.upkeep.apply(leader)
         changed = self.held is not learner.configurations.held
         if leader is not None and leader.elected and not leader.ready:
             if not leader.may_succeed(learner.machine.epoch):
