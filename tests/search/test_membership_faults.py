@@ -134,3 +134,14 @@ def test_accepting_stale_join_request_is_detected(monkeypatch: pytest.MonkeyPatc
             assert (verdict.check, verdict.code) == ("progress", "seat-given-away")
             return
     raise AssertionError("no seed shows it")
+
+
+def test_replica_that_adopted_a_pending_admission_does_not_make_up_for_another_disk() -> None:
+    harness = new_harness()
+    wiped, other = [node for node in ("s1", "s2", "s3") if node != harness.leader()]
+    for command in (WipeDisk(wiped), RestartNode(wiped)):
+        assert harness.submit(command)
+    harness.run(harness.now_us + 1_000_000)
+    assert may_forget(harness, other)
+    del harness.fault_context.machines[wiped].disk.content["snapshot"]
+    assert not may_forget(harness, other)

@@ -33,6 +33,7 @@ class Group:
     incarnations, q1 and q2.
     proposed: the event of the latest proposed configuration, which may still be chosen.
     non_voters: node -> "learner", "joining" or "removed". Spares that were never invited are not included.
+    _admitted_in: (node, incarnation after a loss) -> the number of its first configuration.
     """
 
     def __init__(self, is_flexible: bool) -> None:
@@ -40,6 +41,7 @@ class Group:
         self.configurations: list[Any] = []
         self.proposed: list[Any] = []
         self.non_voters: dict[NodeId, str] = {}
+        self._admitted_in: dict[tuple[NodeId, int], int] = {}
         self.handlers: dict[str, Callable[[int, Any], None]] = {
             "replica-invited": self._on_invited,
             "configuration-proposed": self._on_proposed,
@@ -55,6 +57,9 @@ class Group:
 
     def _on_chosen(self, at_us: int, event: Any) -> None:
         self.configurations.append(event)
+        for node, incarnation in zip(event.members, event.incarnations, strict=True):
+            if incarnation:
+                self._admitted_in.setdefault((node, incarnation), event.number)
         if event.change in _ROLE_AFTER:
             self.non_voters[event.member] = _ROLE_AFTER[event.change]
 
@@ -117,9 +122,12 @@ class Group:
         return all(context.rules.spec.number_on(disk) >= current.number for disk in disks)
 
     def _has_state(self, context: FaultContext, node: NodeId, incarnation: int) -> bool:
+        """Check whether this incarnation has its disk, and knows that its admission is in force."""
+        spec, disk = context.rules.spec, context.machines[node].disk.content
         return (
             is_intact(context, node)
-            and context.rules.spec.seat_on(context.machines[node].disk.content) == incarnation
+            and spec.seat_on(disk) == incarnation
+            and spec.number_on(disk) >= self._admitted_in.get((node, incarnation), -1)
         )
 
     # Protocol violations
