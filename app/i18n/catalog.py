@@ -23,10 +23,10 @@ def entries(section: str, language: str = ENGLISH) -> dict[str, str]:
     """Return the Fluent source of each message in `SECTION.ftl`, by ID."""
     if not section.isalnum():
         return {}
-    for folder in (LOCALES / language, LOCALES / language / "server"):
-        if (path := folder / f"{section}.ftl").is_file():
-            return dict(_ENTRY.findall(path.read_text("utf-8")))
-    return {}
+    paths = [folder / f"{section}.ftl" for folder in (LOCALES / language, LOCALES / language / "server")]
+    return dict(
+        entry for path in paths if path.is_file() for entry in _ENTRY.findall(path.read_text("utf-8"))
+    )
 
 
 def source(message_id: str, language: str = ENGLISH) -> str | None:

@@ -55,7 +55,8 @@ def test_file_is_valid(path):
     body = [entry for entry in FluentParser().parse(text).body if not isinstance(entry, ftl.BaseComment)]
     assert [entry.to_json() for entry in body if not isinstance(entry, ftl.Message)] == []
     ids = [entry.id.name for entry in body]
-    assert ids == list(entries(path.stem, path.relative_to(LOCALES).parts[0])), "an ID is repeated"
+    section = entries(path.stem, path.relative_to(LOCALES).parts[0])  # It may have a file for the server too.
+    assert ids == [message_id for message_id in section if message_id in ids], "an ID is repeated"
     assert [name for name in ids if not name.startswith(f"{path.stem}-")] == []
     nodes = "".join(str(entry.value.to_json()) for entry in body)
     assert "MessageReference" not in nodes

@@ -54,7 +54,7 @@ def test_planted_bug_makes_a_claim_false(bug, code, monkeypatch):
     monkeypatch.setattr(harness, "is_inspected", lambda scenario: True)
     verdict = first_false_claim(plant_bug(SEARCH, bug), code).violation
     assert verdict.check == "claims"
-    assert verdict.fields["node"] in describe_verdict(verdict)
+    assert describe_verdict(verdict).startswith(verdict.fields["node"])
 
 
 @pytest.mark.slow

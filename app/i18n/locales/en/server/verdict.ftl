@@ -1,0 +1,9 @@
+verdict-claim-not-on-disk = { $node } sent “{ $kind }” before its disk held what the message confirms
+verdict-claim-identity = { $node } voted before its rejoin was complete on disk
+verdict-claim-stays-blank = { $node } restarted without a vote, although its own log has readmitted it
+verdict-claim-grant-broken = { $node } supported a candidate while a leader still relied on its lease
+verdict-claim-lease = { $node } holds a lease, but the replicas that it does not bind could elect another leader
+verdict-claim-vote-omitted = { $node } hid one of its votes from a candidate
+verdict-claim-notice = { $node } announced a commit that covers one of its own undecided proposals
+verdict-claim-recovered-log = { $node } recovered a log that contradicts its snapshot or its term
+verdict-claim-configuration = { $node } has two membership changes in its log that it has not applied

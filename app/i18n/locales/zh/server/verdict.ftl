@@ -1,0 +1,9 @@
+verdict-claim-not-on-disk = { $node } 在磁盘写入所确认的内容之前就发送了“{ $kind }”
+verdict-claim-identity = { $node } 的重新加入尚未完整写入磁盘，就已参与投票
+verdict-claim-stays-blank = { $node } 的日志已重新接纳它，但它重启后仍没有投票权
+verdict-claim-grant-broken = 领导者仍在依赖 { $node } 授予的租约，它却支持了另一个候选者
+verdict-claim-lease = { $node } 持有租约，但不受该租约约束的副本足以选出另一个领导者
+verdict-claim-vote-omitted = { $node } 向候选者隐瞒了自己的一次投票
+verdict-claim-notice = { $node } 发出的提交通知覆盖了它自己尚未决定的提议
+verdict-claim-recovered-log = { $node } 恢复出的日志与其快照或任期矛盾
+verdict-claim-configuration = { $node } 的日志中有两项尚未应用的成员变更
