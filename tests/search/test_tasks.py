@@ -1,5 +1,7 @@
 """The search with tasks, and the schedules in which the control plane once broke its claims."""
 
+import pickle
+
 import pytest
 from msgspec.structs import replace
 
@@ -15,6 +17,7 @@ from app.faults.link_delay import DelayLink
 from app.orchestration.api.server import ApiServer
 from app.orchestration.api.task_client import TaskClient
 from app.orchestration.protocol.commands import AddNode, ApiRequest, DeletePod, RemoveNode, RemoveObject
+from app.orchestration.protocol.operations import CreateObject
 from app.scenarios import load_scenario
 from app.vocabulary.commands import (
     HealPartition,
@@ -25,6 +28,7 @@ from app.vocabulary.commands import (
     SubmitTasks,
 )
 from app.vocabulary.ids import MS
+from app.vocabulary.replicated import Request
 from app.world.runner import Timed
 from tests.support.seeds import wide
 
@@ -181,6 +185,20 @@ def test_computation_that_is_deleted_in_the_foreground_while_pieces_finish_disap
     cluster.do(wait_ms=after_ms)
     cluster.do(RemoveObject("Job", "p", propagation="Foreground"), wait_ms=300)
     assert [event.outcome for event in cluster.logged("task-answered")] == ["Deleted"]
+
+
+def test_pod_that_is_created_during_a_foreground_deletion_does_not_block_it():
+    cluster = Cluster()
+    cluster.do(primes(100, 1, 60_000, name="p", client="w1"), wait_ms=100)
+    [pod] = cluster.harness.world.objects.pods.values()
+    cluster.do(
+        Partition(((pod.spec.node_name,), (cluster.leader,))),
+        RemoveObject("Job", "p", propagation="Foreground"),
+        wait_ms=20,
+    )
+    late = replace(pod, metadata=replace(pod.metadata, name="late", uid="late"))
+    store = pickle.loads(pickle.dumps(cluster.harness.world.objects))
+    assert store.apply(0, Request("", 0, CreateObject(late, 0))).result["why"] == "OwnerGone"
 
 
 def test_node_that_registers_again_still_has_its_pods():

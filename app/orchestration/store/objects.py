@@ -28,7 +28,7 @@ from app.orchestration.store.admission import (
     priority_class_error,
     resolve_priority,
 )
-from app.orchestration.store.collection import remove_if_finalized
+from app.orchestration.store.collection import FOREGROUND_FINALIZER, remove_if_finalized
 from app.orchestration.store.default_objects import stored_or_default
 from app.orchestration.store.definitions import generation_fields, resolve_scope
 from app.orchestration.store.events import record
@@ -172,13 +172,15 @@ def new_namespace(obj: Namespace) -> Namespace:
 
 
 def _orphan_error(store: ObjectStore, obj: KubeObject) -> Outcome | None:
-    """Return an error if all owners are gone or the pod's Job has finished, since it would be garbage-collected."""
+    """Return an error if it would be garbage-collected: each owner is gone, deleting its dependents, or a finished Job."""
     owners = obj.metadata.owner_references
     if not owners:
         return None
     for reference in owners:
         owner = store.owner(obj, reference)
-        if owner is not None and not (type(owner) is Job and type(obj) is Pod and owner.finished):
+        if owner is None or (FOREGROUND_FINALIZER in owner.metadata.finalizers and not obj.terminating):
+            continue
+        if not (type(owner) is Job and type(obj) is Pod and owner.finished):
             return None
     return failed("OwnerGone", f'the owners of {obj.KIND} "{obj.metadata.name}" do not exist')
 
