@@ -92,7 +92,9 @@ class Elections:
         if not cluster.is_quorum(voters | {node: leader.incarnation}, leader.applied, phase=2):
             return
         proof = tuple(reply.seq for _, reply in recent.values())
-        if event.reason == "no-quorum" or (event.reason == "not-recovered" and not self._must_fetch(node)):
+        # A blocking disk delays replies, which may then be for an earlier term than their sender is in.
+        is_answered = event.reason == "no-quorum" and not cluster.constants.get("blocking_disk")
+        if is_answered or (event.reason == "not-recovered" and not self._must_fetch(node)):
             cluster.report(entry, "answered-leader-stepped-down", proof, node=node)
         elif event.reason == "outbid" and (rival := self._removed_rival(leader.applied)):
             cluster.report(entry, "deposed-by-removed", proof, node=node, other=rival)
