@@ -180,6 +180,8 @@ def _print_report(report: dict[str, Any], as_json: bool) -> None:
     click.echo(
         translate("cli-search-summary", tried=tried, violations=violations, rate=f"{report['seeds_per_s']:,}")
     )
+    if "instance" in report:
+        click.echo(translate("cli-search-instance", instance=report["instance"].partition(":")[0]))
     if first := report.get("first_incomplete"):
         details = {"seed": str(first["seed"]), "message": first["message"]}
         click.echo(translate("ui-search-incomplete", count=report["incomplete"], **details))

@@ -101,6 +101,13 @@ def test_exhaustive(cli: Any) -> None:
 
 
 @pytest.mark.slow
+def test_clean_exhaustive_search_says_what_it_leaves_out(cli: Any) -> None:
+    output = cli("search", "--bug", "announces-others-slots", "--exhaustive").stdout
+    assert "0 violations" in output
+    assert "(3 acceptors, 2 ballots, 1 slot), whatever the settings. It has no catch-up" in output
+
+
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("arguments", "message"),
     [

@@ -298,6 +298,7 @@ cli-bug-not-found = not found in { $seeds }
 cli-search-progress = { $done } of { $seeds }, { $rate } seeds/s, { $hours } virtual hours, { $violations }
 cli-search-remaining = { $progress }, about { $time } left
 cli-search-summary = { $tried }, { $violations }, { $rate } a second
+cli-search-instance = This covers only a fixed instance ({ $instance }), whatever the settings. It has no catch-up, snapshots, membership changes, reads or tasks, so it cannot find their bugs.
 cli-search-coverage = { $pairs } pairs of node state and command were covered; least often: { $rarest }
 cli-seed-settings = Settings of this seed: { $settings }
 cli-shrink-timed-out = Shrinking stopped after { $seconds } s with the shortest schedule so far. --shrink-seconds gives it more time.

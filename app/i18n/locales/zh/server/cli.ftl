@@ -257,6 +257,7 @@ cli-bug-not-found = 在 { $seeds }中未发现
 cli-search-progress = 已完成 { $done }/{ $seeds }，每秒 { $rate } 个，虚拟时间 { $hours } 小时，{ $violations }
 cli-search-remaining = { $progress }，预计还需 { $time }
 cli-search-summary = { $tried }，{ $violations }，每秒 { $rate } 个
+cli-search-instance = 无论如何设置，此结果只涵盖一个固定的小实例（{ $instance }）。其中没有追赶、快照、成员变更、读取和任务，因此无法发现这些方面的缺陷。
 cli-search-coverage = 覆盖了 { $pairs } 种节点状态与命令的组合；出现最少的是：{ $rarest }
 cli-seed-settings = 该种子使用的设置：{ $settings }
 cli-shrink-timed-out = 缩减在 { $seconds } 秒后停止，结果是目前最短的调度。可用 --shrink-seconds 延长时间。
