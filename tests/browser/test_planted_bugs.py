@@ -42,7 +42,7 @@ def test_builtin_counterexample_is_shown_step_by_step(
         ui.wait_for(AT_THE_STEP)
         seen.append(ui.now_s())
     assert seen == sorted(seen)
-    expect(story).to_contain_text(pattern("verdict-promise-went-back", node=..., ballot=..., before=...))
+    expect(story).to_contain_text(pattern("verdict-promise-not-recovered", node=..., before=...))
     expect(ui.property("consistency", f"1 {text('ui-unit-violation')}")).to_be_visible()
     shot(dashboard, "story")
 
