@@ -424,4 +424,7 @@ class Network:
         flights = [f for f in self.flights.values() if self.link(f.src, f.dst).blocked is not None]
         for flight in flights:
             del self.flights[flight.id]
+            link = self.link(flight.src, flight.dst)
+            if link.free_us:  # The queue of a bandwidth limit is gone too, and must not delay later messages.
+                link.free_us = link.arrived_us = 0
         return flights

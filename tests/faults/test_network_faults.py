@@ -26,7 +26,7 @@ from app.faults.replay import ReplayOnLink
 from app.faults.replay_message import ReplayMessage
 from app.faults.ring import MakeRing
 from app.faults.tamper import TamperOnLink
-from app.vocabulary.commands import Partition
+from app.vocabulary.commands import CutLink, HealLink, Partition
 from app.vocabulary.effects import Send
 from app.vocabulary.events import MessageDropped, MessageRefused, MessageSent
 from tests.support.fault_commands import do, rejection_code, talkers
@@ -82,6 +82,17 @@ def test_messages_queue_on_limited_bandwidth():
     run(host, 10_000)
     took = 1_200
     assert received_by_b(host) == [(100 + took, "1"), (100 + 2 * took, "2"), (100 + 3 * took, "3")]
+
+
+def test_queue_that_a_cut_discards_delays_no_later_message():
+    host = toy_host({})
+    do(host, LimitBandwidth(10, "a", "b"))
+    host.send_message("a", "b", Note("queued"), 0)
+    for command in (EndFault("link-bandwidth:a>b"), CutLink("a", "b", False), HealLink("a", "b", False)):
+        assert do(host, command) is None
+    host.send_message("a", "b", Note("later"), 0)
+    run(host, 1_000)
+    assert received_by_b(host) == [(100, "later")]
 
 
 def test_link_faults_add_up_and_end_independently():
