@@ -56,6 +56,7 @@ class Logs:
                 "state-given": self._on_state_given,
                 "vote-cast": self.check_matching,
                 "entry-stored": self.check_matching,
+                "entry-backed": self._on_backed,
                 "log-cut": self._on_cut,
                 "votes-trimmed": self.forget,
                 "leader-elected": self._on_elected,
@@ -114,6 +115,13 @@ class Logs:
                 )
                 if on_disk.get(index, (0, None))[0] != term:
                     on_disk[index] = (term, None)
+        return []
+
+    def _on_backed(self, seq: int, event: Any) -> list[Verdict]:
+        """Learn the mark of an entry that a torn write stored. No other server may ever report it."""
+        on_disk = self._on_disk.get(event.node, {})
+        if event.slot in on_disk and on_disk[event.slot][1] is None:
+            on_disk[event.slot] = (on_disk[event.slot][0], event.mark)
         return []
 
     def _has(self, node: NodeId, index: int, mark: int) -> bool:

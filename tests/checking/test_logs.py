@@ -59,6 +59,11 @@ VALID_LOGS: dict[str, list[Event]] = {
         *STARTED, store("s3", ONE, 1), ReplicaBlank("s2"), ReplicaRejoined("s2", 0), *elect(TWO, "s2", "s3"),
     ],
     "a damaged server removes what no longer connects": [*STARTED, ReplicaBlank("s2"), LogCut("s2", 1, 1, 0)],
+    "a torn entry is known only from its commit in a later term": [
+        *STARTED, store("s3", ONE, 1), torn(ONE), *elect(THREE, "s3", "s2"),
+        store("s3", THREE, 3), EntryBacked("s3", 2, THREE, [], 8), EntryBacked("s2", 2, THREE, [], 8),
+        *elect(Ballot(4, "s3"), "s3", "s2"),
+    ],
     "a torn entry replaces another": [
         *STARTED, store("s3", ONE, 1), store("s3", ONE, 2, 8), *elect(TWO, "s1", "s2"), store("s2", TWO, 2, 9),
         torn(TWO), *elect(Ballot(3, "s3"), "s3", "s1"),
