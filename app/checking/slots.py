@@ -220,7 +220,7 @@ class Slots:
                 if count is None:
                     # Its value is unknown until another vote in this ballot is reported.
                     self._torn_votes.setdefault((vote.slot, vote.ballot), []).append((seq, vote))
-                elif vote.node not in count[1]:
+                else:
                     verdicts += self._count_torn_vote(seq, vote, slot, count)
         return verdicts
 
@@ -228,6 +228,8 @@ class Slots:
         self, seq: int, vote: TornVote, slot: Slot, count: tuple[int, list[NodeId], list[int]]
     ) -> list[Verdict]:
         """Count a torn vote, which its acceptor will report after a restart."""
+        if vote.node in count[1]:
+            return []
         if slot.latest.get(vote.node, NEVER)[0] < vote.ballot:
             slot.latest[vote.node] = (vote.ballot, seq)
         return self._count(seq, vote, slot, count)

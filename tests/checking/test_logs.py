@@ -55,6 +55,9 @@ VALID_LOGS: dict[str, list[Event]] = {
     "a torn entry is in the next leader's log": [
         *STARTED, store("s3", ONE, 1), store("s1", ONE, 2, 8), torn(ONE), *elect(Ballot(2, "s3"), "s3", "s2"),
     ],
+    "a torn entry that its server reports later counts once": [
+        *STARTED, store("s3", ONE, 1), torn(ONE), EntryBacked("s3", 2, ONE, [], 8), *elect(TWO, "s2", "s1"),
+    ],
     "a damaged server keeps its other entries": [
         *STARTED, store("s3", ONE, 1), ReplicaBlank("s2"), ReplicaRejoined("s2", 0), *elect(TWO, "s2", "s3"),
     ],
