@@ -24,6 +24,7 @@ from app.vocabulary.ids import Ballot, NodeId
 from app.vocabulary.replicated import ClientReply, Outcome, Request, Value
 
 NEVER_US = 1 << 62
+LONG_AGO_US = -NEVER_US
 
 
 class HeartbeatAnswer(HeartbeatReplyFields, Protocol):
@@ -169,6 +170,12 @@ class Leadership(ABC):
     def has_replied(self, node: NodeId, since_us: int) -> bool:
         """Return whether a reply from `node` has arrived at or after `since_us`."""
         return node in self.replies and self.replies[node][1] >= since_us
+
+    def is_overdue(self, node: NodeId, sent_us: int, now_us: int) -> bool:
+        """Return whether to resend an unanswered request. It is only waiting while the peer answers earlier ones."""
+        since_us = now_us - self.settings.retransmit_us
+        is_waiting = self.has_replied(node, since_us) and self.contact.get(node, NEVER_US) <= sent_us
+        return sent_us <= since_us and not is_waiting
 
     def replied_us(self) -> int:
         """Return the time since which every member of some phase-2 quorum has replied."""

@@ -11,7 +11,7 @@ from collections import deque
 from collections.abc import Mapping
 
 from app.consensus.configuration import Configuration, Configurations
-from app.consensus.leadership import Leadership
+from app.consensus.leadership import LONG_AGO_US, Leadership
 from app.consensus.multipaxos.events import LeaderExtended
 from app.consensus.multipaxos.messages import (
     Accept,
@@ -30,15 +30,20 @@ from app.vocabulary.rules import rule
 
 
 class OpenProposal:
-    """A proposed slot that is not yet known to be chosen. `voters` is in order of reply."""
+    """A proposed slot that is not yet known to be chosen.
 
-    __slots__ = ("accept", "configuration", "first_us", "sent_us", "voters")
+    voters: in order of reply.
+    resent_us: acceptor -> when it was last sent a copy.
+    """
+
+    __slots__ = ("accept", "configuration", "first_us", "resent_us", "voters")
 
     def __init__(self, accept: Accept, now_us: int, configuration: Configuration) -> None:
         self.accept = accept
         self.configuration = configuration
         self.voters: list[NodeId] = []
-        self.first_us = self.sent_us = now_us
+        self.first_us = now_us
+        self.resent_us: dict[NodeId, int] = {}
 
 
 class Leader(Leadership):
@@ -318,20 +323,30 @@ class Leader(Leadership):
     def expire(self, now_us: int) -> None:
         super().expire(now_us)
         for proposal in self.open.values():
-            proposal.sent_us = now_us - self.settings.retransmit_us
+            proposal.resent_us = dict.fromkeys(proposal.configuration.nodes, LONG_AGO_US)
 
     def retransmit(self, now_us: int) -> list[Effect]:
-        """Resend overdue accept requests to the acceptors that have not voted."""
+        """Resend overdue accept requests to the acceptors that have answered a later heartbeat but have not voted.
+
+        A silent acceptor gets only its first open slot again.
+        """
         effects: list[Effect] = []
+        seen = set[NodeId]()
         for proposal in self.open.values():
-            if now_us - proposal.sent_us >= self.settings.retransmit_us:
-                proposal.sent_us = now_us
+            missing = [
+                node for node in proposal.configuration.nodes if node not in (self.node, *proposal.voters)
+            ]
+            due = []
+            for peer in missing:
+                sent_us = proposal.resent_us.get(peer, proposal.first_us)
+                is_wanted = peer not in seen or self.contact.get(peer, 0) > sent_us
+                if is_wanted and self.is_overdue(peer, sent_us, now_us):
+                    proposal.resent_us[peer] = now_us
+                    due.append(peer)
+            seen.update(missing)
+            if due:
                 accept = self.again(proposal)
-                effects += [
-                    Send(peer, accept)
-                    for peer in proposal.configuration.nodes
-                    if peer != self.node and peer not in proposal.voters
-                ]
+                effects += [Send(peer, accept) for peer in due]
         return effects
 
     def again(self, proposal: OpenProposal) -> Accept:

@@ -10,7 +10,7 @@ from __future__ import annotations
 from collections.abc import Callable
 
 from app.consensus.configuration import Configurations
-from app.consensus.leadership import Leadership
+from app.consensus.leadership import LONG_AGO_US, Leadership
 from app.consensus.raft.log import Log
 from app.consensus.raft.messages import (
     AppendEntries,
@@ -37,16 +37,17 @@ class Follower:
     match: its log is known to match the leader's, on disk, up to this index.
     incarnation: the incarnation that reported `match`.
     probing: the match point is unknown, so only one message is sent at a time.
+    stale_to: the end of the leader's log when it last sent a snapshot. Earlier requests may still be rejected.
     """
 
-    __slots__ = ("incarnation", "match", "next", "probing", "sent_us")
+    __slots__ = ("incarnation", "match", "next", "probing", "sent_us", "stale_to")
 
     def __init__(self, after: int) -> None:
         self.next = after + 1
         self.match = 0
         self.incarnation = -1
         self.probing = False
-        self.sent_us = 0
+        self.sent_us = self.stale_to = 0
 
 
 class Leader(Leadership):
@@ -193,23 +194,27 @@ class Leader(Leadership):
     def send(
         self, peer: NodeId, now_us: int, chosen_to: int, save: Callable[[], RaftSnapshot]
     ) -> list[Effect]:
-        """Send a peer its next entries, or a snapshot if they have been compacted.
+        """Send a peer the entries that it lacks, after a snapshot if some have been compacted. A probe is one message.
 
         save: returns a snapshot of the current state.
         """
         follower, log = self.follower(peer), self.log
-        before = follower.next - 1
-        ballot = log.ballot_at(before)
-        if ballot is None and not self.has_replied(peer, follower.sent_us):
-            return []  # A snapshot is too large to send to a server that may be down.
+        effects: list[Effect] = []
+        if log.ballot_at(follower.next - 1) is None:
+            if not self.has_replied(peer, follower.sent_us):
+                return []  # A snapshot is too large to send to a server that may be down.
+            snapshot = save()
+            follower.probing, follower.stale_to, follower.next = False, log.last, snapshot.slot + 1
+            effects.append(Send(peer, InstallSnapshot(self.ballot, snapshot, chosen_to)))
         follower.sent_us = now_us
-        if ballot is None:
-            follower.probing = True
-            return [Send(peer, InstallSnapshot(self.ballot, save(), chosen_to))]
-        entries = log.after(before, self.settings.entries_max)
-        if not follower.probing:
-            follower.next += len(entries)
-        return [Send(peer, AppendEntries(self.ballot, before, ballot.round, entries, chosen_to))]
+        while not effects or (not follower.probing and follower.next <= log.last):
+            before = follower.next - 1
+            entries = log.after(before, self.settings.entries_max)
+            follower.next += 0 if follower.probing else len(entries)
+            effects.append(
+                Send(peer, AppendEntries(self.ballot, before, log.place(before).term, entries, chosen_to))
+            )
+        return effects
 
     def on_reply(self, sender: NodeId, message: AppendReply) -> bool:
         """Update a server's progress from its reply. Return whether to send it more now."""
@@ -223,24 +228,24 @@ class Leader(Leadership):
             if follower.probing or follower.next <= follower.match:
                 follower.probing, follower.next = False, follower.match + 1
             return follower.next <= self.log.last and sender != self.node
-        if message.prev_index <= follower.match or (
-            follower.probing and message.prev_index != follower.next - 1
-        ):
+        before = message.prev_index
+        is_current = before == follower.next - 1 if follower.probing else before >= follower.stale_to
+        if before <= follower.match or not is_current:
             return False  # An outdated reply to an earlier request.
-        follower.probing, follower.next = True, min(message.index, message.prev_index - 1) + 1
+        follower.probing, follower.next = True, min(message.index, before - 1) + 1
         return True
 
     def expire(self, now_us: int) -> None:
         super().expire(now_us)
         for peer in self.replication_targets():
-            self.follower(peer).sent_us = now_us - self.settings.retransmit_us
+            self.follower(peer).sent_us = LONG_AGO_US
 
     def silent(self, now_us: int) -> list[NodeId]:
         """Return the peers whose acknowledgement is overdue, and rewind their progress for retransmission."""
         found = []
         for peer in self.replication_targets():
             follower = self.follower(peer)
-            if follower.match < self.log.last and now_us - follower.sent_us >= self.settings.retransmit_us:
+            if follower.match < self.log.last and self.is_overdue(peer, follower.sent_us, now_us):
                 known, follower.probing = follower.match, True
                 follower.next = known + 1 if known else min(follower.next, self.log.last)
                 found.append(peer)
