@@ -107,3 +107,18 @@ def test_timings_that_etcd_rejects_get_a_warning(name, heartbeat, timeout, warns
 def test_flag_of_etcd_suggests_the_setting(flag, name):
     with pytest.raises(SettingError, match=rf"mean \W?{name}\W"):
         plan_of("failover", "etcd", **{flag: "1s"})
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("question", "settings"), [("availability", RARE | {"duration": "2s"}), ("failover", {"observe": "2s"})]
+)
+def test_a_load_is_sent_in_full_or_reported_as_too_high(question, settings):
+    shown = measured(
+        question, "etcd", 1, {"message_cost": ["20us", "1ms"]}, load=500, disk_sync="10ms", **settings
+    )
+    carried, overloaded = shown["rows"]
+    assert carried["load_sent"] == pytest.approx(500, rel=0.15)
+    assert (carried["censored"], overloaded["censored"], overloaded.get("availability")) == (0, 1, None)
+    assert shown["finding"].startswith("With message_cost=1ms, the cluster could not carry the load")
+    assert shown["table"]["columns"][-2:] == ["Load sent", "Backlog or no leader"]

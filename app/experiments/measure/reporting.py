@@ -83,11 +83,13 @@ def table(result: Result) -> Plain:
     """Return `{columns, lines}`, with one or more lines for each row. Columns without any value are left out."""
     plan, question = result.plan, QUESTIONS[result.plan.question]
     has_censored = any(row.summary.censored for row in result.rows)
-    lines, counts = [], [f"censored-{plan.question}"] * has_censored + ["trials"] * (not result.complete)
+    is_overloaded = any(row.summary.figures.get("overloaded_trials") for row in result.rows)
+    censored = f"censored-{'latency' if is_overloaded else plan.question}"
+    lines, counts = [], [censored] * has_censored + ["trials"] * (not result.complete)
     for index, (settings, row) in enumerate(zip(plan.rows, result.rows, strict=True)):
         for number, (region, cells, summary) in enumerate(question.lines(row)):
             names = ["" if number else shorten(value) for value in settings.values() or [plan.scenario]]
-            cells[f"censored-{plan.question}"] = f"{summary.censored:,}/{summary.trials:,}"
+            cells[censored] = f"{summary.censored:,}/{summary.trials:,}"
             cells["trials"] = f"{summary.trials:,}"
             lines.append((index, region, names, cells))
     known = {column for *_, cells in lines for column, text in cells.items() if text != UNKNOWN}

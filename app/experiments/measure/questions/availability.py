@@ -17,21 +17,22 @@ from app.experiments.measure.questions.base import (
     Estimate,
     Mark,
     Question,
+    load_cell,
     parse_choice,
     sentences,
     survives_a_crash,
     voting_zones,
     with_idle_clients,
-    with_load,
     without_kubernetes,
 )
+from app.experiments.measure.questions.load import load_figures, under_load, with_load
 from app.experiments.measure.questions.quorum_formula import elections_per_mtbf, quorum_loss
 from app.experiments.measure.results import Row, Summary
 from app.experiments.measure.tally import Tally
 from app.experiments.measure.trial import Outcome, Setup, Trial, election_us, patience_us
 from app.experiments.measure.units import percent_text, plain, span_text, value_text
 from app.faults import pairs
-from app.i18n import show, translate
+from app.i18n import show, translate, translate_code
 from app.i18n.values import with_unit
 from app.scenarios.setting_values import parse_count, parse_duration
 from app.scenarios.tolerance import tolerance
@@ -135,7 +136,8 @@ class Availability(Question):
         if not lost:
             values |= {"mtbf_us": mtbf_us, "mttr_us": mttr_us, "rare": is_rare}
         if load := parse_count("load", given["load"], 0, BACKGROUND_LOAD_MAX):
-            return Setup(with_load(scenario, load), values | {"load": load})
+            setup = with_load(scenario, load)
+            return replace(setup, values=values | setup.values)
         return Setup(with_idle_clients(without_kubernetes(scenario)), values)
 
     def ignored(self, setup: Setup) -> tuple[str, ...]:
@@ -147,18 +149,22 @@ class Availability(Question):
     def run(self, trial: Trial, values: Mapping[str, Any]) -> Outcome:
         lost, reporter = values["lost"], trial.start_report()
         region = lost[trial.seed % len(lost)] if lost else ""
+        outcome = under_load(trial, values, lambda: self._measure(trial, reporter, values, region))
+        if outcome.censored and "down_us" not in outcome.totals:
+            outcome = replace(outcome, totals=outcome.totals | _sums("down", values["duration_us"]))
+        return replace(outcome, regions={region: outcome}) if region else outcome
+
+    def _measure(self, trial: Trial, reporter: Reporter, values: Mapping[str, Any], region: str) -> Outcome:
         # Frequent crashes have their own warm-up.
         if not (trial.settle() if region or values["rare"] else trial.wait_for_leader()):
-            outcome = Outcome(NEVER, True, _sums("down", values["duration_us"]), cause=trial.cause())
-        elif region:
-            outcome = self._lose_region(trial, reporter, values, region)
-        elif values["rare"]:
-            outcome = self._crash_once(trial, reporter, values)
-        else:
-            _start_crashes(trial, values["mtbf_us"], values["mttr_us"])
-            down_us = _downtime_us(trial, reporter, values["duration_us"])
-            outcome = Outcome(down_us, False, _sums("down", down_us))
-        return replace(outcome, regions={region: outcome}) if region else outcome
+            return Outcome(NEVER, True, cause=trial.cause())
+        if region:
+            return self._lose_region(trial, reporter, values, region)
+        if values["rare"]:
+            return self._crash_once(trial, reporter, values)
+        _start_crashes(trial, values["mtbf_us"], values["mttr_us"])
+        down_us = _downtime_us(trial, reporter, values["duration_us"])
+        return Outcome(down_us, False, _sums("down", down_us))
 
     def _lose_region(
         self, trial: Trial, reporter: Reporter, values: Mapping[str, Any], region: str
@@ -193,7 +199,10 @@ class Availability(Question):
         model = (len(voters.nodes), voters.q1, voters.q2, values.get("mtbf_us", 1), values.get("mttr_us", 1))
         loss = None if values["lost"] else quorum_loss(*model)
         share = ends = election_us = None
-        if tally.totals["down_us"] or tally.totals["election_us"] or (values["lost"] and tally.values):
+        has_outage = (
+            tally.totals["down_us"] or tally.totals["election_us"] or (values["lost"] and tally.values)
+        )
+        if has_outage and not tally.totals["overloaded"]:
             down_us, ends_us = _mean_us(tally, "down")
             share = down_us / values["duration_us"]
             ends = ends_us and [end_us / values["duration_us"] for end_us in ends_us]
@@ -223,7 +232,7 @@ class Availability(Question):
             "downtime_interval": list(map(_per_year, ends)) if is_yearly and ends else None,
             "quorum_loss_per_year": _per_year(loss),
             "election": round(election_us) / SECOND if election_us else None,
-        }
+        } | load_figures(tally)
 
     def methods(self, row: Row) -> list[str]:
         method = REGION if row.conditions["lost"] else "rare" if row.conditions.get("rare") else CRASHES
@@ -235,7 +244,8 @@ class Availability(Question):
         share, ends = figures["availability"], figures["availability_interval"]
         span_s = figures.get("downtime_per_year") or (None if share is None else _per_year(1 - share))
         if not span_s:
-            return Estimate(None, None, translate("measure-not-observed"))
+            code = "overloaded" if figures.get("overloaded_trials") else "not-observed"
+            return Estimate(None, None, translate_code("measure", code))
         interval = figures.get("downtime_interval") or (
             ends and [(1 - end) * YEAR_S for end in reversed(ends)]
         )
@@ -248,7 +258,7 @@ class Availability(Question):
             "availability": percent_text(figures["availability"] if span_s else None),
             "quorum": span_text(figures.get("quorum_loss_per_year")),
             "election": span_text(figures.get("election")),
-        }
+        } | load_cell(summary)
 
     def lines(self, row: Row) -> list[tuple[str, dict[str, str], Summary]]:
         if not row.conditions["lost"]:
@@ -259,9 +269,8 @@ class Availability(Question):
                 value_text(part.median, interval=part.interval),
                 part.slowest and part.slowest[0],
             )
-            lines.append(
-                (region, {"region": region, "downtime": downtime, "longest": value_text(longest)}, part)
-            )
+            cells = {"region": region, "downtime": downtime, "longest": value_text(longest)}
+            lines.append((region, cells | load_cell(part), part))
         return lines
 
     def marks(self, row: Row) -> list[Mark]:
@@ -271,6 +280,14 @@ class Availability(Question):
         return [Mark(Estimate(plain(us), None, value_text(us)), region) for region, us in worst.items()]
 
     def finding(self, rows: Sequence[Row]) -> str:
+        if overloaded := [row for row in rows if row.summary.figures.get("overloaded_trials")]:
+            others, first = [row for row in rows if row not in overloaded], overloaded[0].summary
+            fields = {"label": overloaded[0].label, "count": first.figures["overloaded_trials"]}
+            text = translate("measure-failed-overloaded", trials=first.trials, **fields)
+            rest = self.finding(others) if others else ""
+            if len(others) == 1:
+                rest = translate("measure-warning-rows", labels=[others[0].label], text=rest)
+            return sentences(text, rest)
         regional, others = [row for row in rows if row.regions], [row for row in rows if not row.regions]
         if any(row.summary.cause.startswith("never") for row in regional):
             return super().finding([row for row in regional if row.summary.cause.startswith("never")])

@@ -14,7 +14,7 @@ from app.experiments.measure.estimates import NEVER
 from app.experiments.measure.results import Row, Summary
 from app.experiments.measure.tally import Tally
 from app.experiments.measure.trial import MeasureError, Outcome, Setup, Trial
-from app.experiments.measure.units import plain, value_text
+from app.experiments.measure.units import MILLION, plain, value_text
 from app.i18n import translate, translate_code
 from app.scenarios.setting_values import as_text, shorten
 from app.scenarios.topology import placement
@@ -108,7 +108,7 @@ class Question(ABC):
 
     def failure(self, summary: Summary) -> str:
         """Return why trials were censored, as the suffix of a message `measure-failed-NAME`."""
-        return self.name
+        return "overloaded" if summary.cause == "overloaded" else self.name
 
     def estimate(self, summary: Summary) -> Estimate:
         interval = summary.interval
@@ -177,6 +177,12 @@ def cause_text(summary: Summary) -> str:
     return translate_code("measure", f"cause-{summary.cause}") if summary.cause else ""
 
 
+def load_cell(summary: Summary) -> dict[str, str]:
+    """Return the column with the load that was sent, if there was one."""
+    sent = summary.figures.get("load_sent")
+    return {} if sent is None else {"sent": value_text(round(sent * MILLION), "ops/s")}
+
+
 def parse_choice(name: str, value: object, choices: Sequence[str]) -> str:
     """Return one of `choices`, given in any letter case. Raises MeasureError."""
     if (text := as_text(value).lower()) not in choices:
@@ -209,13 +215,6 @@ def with_clients(scenario: Scenario, per_region: int, **settings: Any) -> Scenar
     names = [name for n in range(len(zones) + len(taken)) if (name := f"w{n + 1}") not in taken]
     clients = [MachineSetting(name, "client", zone) for name, zone in zip(names, zones, strict=False)]
     return with_idle_clients(without_kubernetes(scenario, clients), **settings)
-
-
-def with_load(scenario: Scenario, per_s: int) -> Scenario:
-    """Return the replicas with clients that together send this many requests per second from the start."""
-    scenario = with_clients(scenario, 1, closed_loop=None)
-    per_1000_s = per_s * 1_000 // len(scenario.of_role("client"))
-    return replace(scenario, clients=replace(scenario.clients, per_1000_s=per_1000_s))
 
 
 def with_idle_clients(scenario: Scenario, **settings: Any) -> Scenario:

@@ -13,9 +13,11 @@ from app.experiments.measure.questions.base import (
     BACKGROUND_LOAD_MAX,
     DAY,
     Question,
+    load_cell,
     survives_a_crash,
-    with_load,
+    with_clients,
 )
+from app.experiments.measure.questions.load import load_figures, under_load, with_load
 from app.experiments.measure.results import Row, Summary
 from app.experiments.measure.tally import Tally
 from app.experiments.measure.trial import Outcome, Setup, Trial, election_us, patience_us
@@ -47,9 +49,13 @@ class Failover(Question):
         if given["observe"] != AUTO:
             observe_us = parse_duration("observe", given["observe"], 0, DAY)
         values = {"limit_us": limit_us, "load": load, "observe_us": observe_us, "observers": OBSERVERS}
-        return Setup(with_load(scenario, load), values)
+        setup = with_load(scenario, load) if load else Setup(with_clients(scenario, 1, closed_loop=None), {})
+        return replace(setup, values=setup.values | values)
 
     def run(self, trial: Trial, values: Mapping[str, Any]) -> Outcome:
+        return under_load(trial, values, lambda: self._measure(trial, values))
+
+    def _measure(self, trial: Trial, values: Mapping[str, Any]) -> Outcome:
         has_leader, totals = trial.settle(), {}
         if has_leader and values["observe_us"] and trial.seed - values["first_seed"] in range(OBSERVERS):
             losses = trial.losses
@@ -68,7 +74,7 @@ class Failover(Question):
             "needless_per_hour": round(needless / hours, 1) if hours else None,
             "needless_interval": [round(end / hours, 3) for end in ends] if hours else None,
             "observed_s": tally.totals["observed_us"] / SECOND,
-        }
+        } | load_figures(tally)
 
     def methods(self, row: Row) -> list[str]:
         return [self.name, "observe"] if row.conditions.get("observe_us") else [self.name]
@@ -91,7 +97,7 @@ class Failover(Question):
             "p99": value_text(summary.p99),
             "needless": needless,
             "needless-rate": rate,
-        }
+        } | load_cell(summary)
 
 
 def _crash_leader(trial: Trial, limit_us: int) -> Outcome:

@@ -9,7 +9,7 @@ from typing import Any, ClassVar
 
 from msgspec.structs import replace
 
-from app.consensus.client import RATE_MAX, OperationEnded, OperationInvoked
+from app.consensus.client import OperationEnded, OperationInvoked
 from app.experiments.measure.estimates import NEVER, Histogram, median, rounded
 from app.experiments.measure.questions.base import (
     AUTO,
@@ -19,10 +19,9 @@ from app.experiments.measure.questions.base import (
     parse_choice,
     sentences,
     voting_zones,
-    with_clients,
     write_us,
 )
-from app.experiments.measure.questions.load import SESSIONS_MAX, start_load
+from app.experiments.measure.questions.load import BACKLOG_MAX, Backlog, start_load, with_load
 from app.experiments.measure.results import Path, Row, Summary
 from app.experiments.measure.tally import Tally
 from app.experiments.measure.trial import Outcome, Setup, Trial
@@ -34,33 +33,21 @@ from app.world.scenario import Scenario
 
 WRITE, READ = "write", "read"
 LOAD_MAX = 50_000
-REQUESTS_MIN = 100
-"""The fewest requests per region in a window."""
-SPARE_SESSIONS, BACKLOG_MAX = 16, SESSIONS_MAX - 1_100
-WINDOWS_MAX = 8
-STEADY_GROWTH, HOPELESS_GROWTH = 0.01, 0.15
-"""The growth of the backlog in a window, as a share of its requests, below which it is steady, and above which it will
-never be.
-"""
 
 
-class Requests:
+class Requests(Backlog):
     """The latencies of the requests that start from now until `close`, by where the leader was when they ended.
 
     leader_zone: where the leader should be, or "" to ignore that.
-    throttled: a client ran out of sessions, so it sent less than its rate and its latencies would look too good.
-    backlog: the requests that have started, less all that have ended.
     """
 
     def __init__(self, trial: Trial, leader_zone: str) -> None:
-        self._trial, self._leader_zone = trial, leader_zone
+        super().__init__(trial)
+        self._leader_zone = leader_zone
         self._zones = {machine.node: machine.zone for machine in trial.scenario.machines}
         self._is_open = True
         self.pending: dict[str, str] = {}
         self.latencies: dict[Path, Histogram] = defaultdict(Counter)
-        self.backlog = 0
-        self.throttled = False
-        trial.watchers |= {OperationInvoked: self._on_invoked, OperationEnded: self._on_ended}
 
     def close(self) -> None:
         """Wait for the requests that are outstanding."""
@@ -68,14 +55,13 @@ class Requests:
         timeout_us = self._trial.scenario.clients.session.timeout_us
         self._trial.wait_for(OperationEnded, lambda: not self.pending, timeout_us + 1)
 
-    def _on_invoked(self, event: OperationInvoked, at_us: int) -> None:
+    def on_invoked(self, event: OperationInvoked, at_us: int) -> None:
+        super().on_invoked(event, at_us)
         if self._is_open:
             self.pending[event.session] = READ if event.op[0] == "get" else WRITE
-            self.backlog += 1
-            self.throttled |= event.busy == self._trial.scenario.clients.sessions
 
-    def _on_ended(self, event: OperationEnded, at_us: int) -> None:
-        self.backlog -= 1
+    def on_ended(self, event: OperationEnded, at_us: int) -> None:
+        super().on_ended(event, at_us)
         if operation := self.pending.pop(event.session, ""):
             leader = self._leader_zone and self._zones.get(self._trial.leader, self._leader_zone)
             latency_us = NEVER if event.status == "unknown" else rounded(event.latency_us)
@@ -85,22 +71,16 @@ class Requests:
 def _steady_latencies(
     trial: Trial, leader_zone: str, values: Mapping[str, Any]
 ) -> dict[Path, Histogram] | None:
-    """Measure one window after another until the backlog stops growing. Return None if it does not."""
+    """Measure until the backlog stops growing. Return None if it does not."""
     if not start_load(trial, values["per_1000_s"], leader_zone):
         return None
     trial.wait(values["warm_up_us"])
     trial.from_us = trial.now_us
-    requests, offered = Requests(trial, leader_zone), values["load"] * values["window_us"] / SECOND
-    for window in range(WINDOWS_MAX):
-        before = requests.backlog
-        trial.wait(values["window_us"])
-        growth = (requests.backlog - before - SPARE_SESSIONS) / offered
-        if requests.throttled or (window and growth > HOPELESS_GROWTH):
-            break
-        if growth <= STEADY_GROWTH:
-            requests.close()
-            return requests.latencies
-    return None
+    requests = Requests(trial, leader_zone)
+    if not requests.becomes_steady(values):
+        return None
+    requests.close()
+    return requests.latencies
 
 
 def _unanswered(scenario: Scenario, leader_zone: str, values: Mapping[str, Any]) -> dict[Path, Histogram]:
@@ -139,18 +119,8 @@ class Latency(Question):
         load = parse_count("load", given["load"], 1, load_max)
         leader = parse_choice("leader", given["leader"], [AUTO, *zones])
         leaders = [leader] if leader != AUTO else zones if regions > 1 or scenario.network.regions else []
-        per_region = ceil(load * 1_000 / regions / RATE_MAX)
-        backlog = min(BACKLOG_MAX, load * max(3 * idle_us, SECOND) // SECOND)
-        values = {
-            "load": load,
-            "leaders": leaders,
-            "per_1000_s": round(load * 1_000 / regions / per_region),
-            "reads": scenario.clients.get_pct,
-            "warm_up_us": max(2 * idle_us, 100 * MS),
-            "window_us": max(500 * MS, 4 * idle_us, REQUESTS_MIN * regions * SECOND // load),
-        }
-        sessions = backlog // (regions * per_region) + SPARE_SESSIONS
-        return Setup(with_clients(scenario, per_region, sessions=sessions, closed_loop=None), values)
+        setup = with_load(scenario, load)
+        return replace(setup, values=setup.values | {"leaders": leaders, "reads": scenario.clients.get_pct})
 
     def run(self, trial: Trial, values: Mapping[str, Any]) -> Outcome:
         scenario, cause, slowest_us = trial.scenario, "", 0

@@ -1,16 +1,112 @@
-"""Start the clients' load, for the questions that need one."""
+"""Offer the clients' load, for the questions that need one, and find out whether the cluster carries it."""
 
 from __future__ import annotations
 
-from app.consensus.client import OperationEnded
+from collections.abc import Callable, Mapping
+from math import ceil
+from typing import Any
+
+from msgspec.structs import replace
+
+from app.consensus.client import RATE_MAX, OperationEnded, OperationInvoked
 from app.consensus.commands import TransferLeadership
-from app.experiments.measure.trial import Trial, election_us, patience_us
+from app.experiments.measure.estimates import NEVER
+from app.experiments.measure.questions.base import client_regions, with_clients, write_us
+from app.experiments.measure.tally import Tally
+from app.experiments.measure.trial import Outcome, Setup, Trial, election_us, patience_us
 from app.vocabulary.commands import PutKey, SetRate
+from app.vocabulary.ids import MS, SECOND
 from app.world.events import LeadershipTallied
+from app.world.scenario import Scenario
 
 SESSIONS_MAX = 16_000
 """The most concurrent requests of all clients together. Replicas evict sessions beyond 16,384 by default."""
+SPARE_SESSIONS, BACKLOG_MAX = 16, SESSIONS_MAX - 1_100
 TRANSFERS_MAX = 5
+REQUESTS_MIN = 100
+"""The fewest requests per region in a window."""
+WINDOWS_MAX = 8
+STEADY_GROWTH, HOPELESS_GROWTH = 0.01, 0.15
+"""The growth of the backlog in a window, as a share of its requests, below which it is steady, and above which it will
+never be.
+"""
+
+
+def with_load(scenario: Scenario, load: int) -> Setup:
+    """Return the replicas with idle clients that can send this many requests per second, and how to offer them."""
+    regions, idle_us = len(client_regions(scenario)), write_us(scenario)
+    per_region = ceil(load * 1_000 / regions / RATE_MAX)
+    backlog = min(BACKLOG_MAX, load * max(3 * idle_us, SECOND) // SECOND)
+    values = {
+        "load": load,
+        "per_1000_s": round(load * 1_000 / regions / per_region),
+        "warm_up_us": max(2 * idle_us, 100 * MS),
+        "window_us": max(500 * MS, 4 * idle_us, REQUESTS_MIN * regions * SECOND // load),
+    }
+    sessions = backlog // (regions * per_region) + SPARE_SESSIONS
+    return Setup(with_clients(scenario, per_region, sessions=sessions, closed_loop=None), values)
+
+
+class Backlog:
+    """Counts the requests from now on.
+
+    size: those that have started, less all that have ended.
+    throttled: a client ran out of sessions in the last window, so it sent less than its rate.
+    """
+
+    def __init__(self, trial: Trial) -> None:
+        self._trial = trial
+        self.sent = self.size = 0
+        self.throttled = False
+        trial.watchers |= {OperationInvoked: self.on_invoked, OperationEnded: self.on_ended}
+
+    def on_invoked(self, event: OperationInvoked, at_us: int) -> None:
+        self.sent += 1
+        self.size += 1
+        self.throttled |= event.busy == self._trial.scenario.clients.sessions
+
+    def on_ended(self, event: OperationEnded, at_us: int) -> None:
+        self.size -= 1
+
+    def becomes_steady(self, values: Mapping[str, Any], outlasts_stalls: bool = False) -> bool:
+        """Run one window after another until the backlog stops growing. Return False if it does not."""
+        offered = values["load"] * values["window_us"] / SECOND
+        for window in range(WINDOWS_MAX):
+            before, self.throttled = self.size, False
+            self._trial.wait(values["window_us"])
+            growth = (self.size - before - SPARE_SESSIONS) / offered
+            if not self.throttled and growth <= STEADY_GROWTH:
+                return True
+            if not outlasts_stalls and (self.throttled or (window and growth > HOPELESS_GROWTH)):
+                break
+        return False
+
+
+def under_load(trial: Trial, values: Mapping[str, Any], measure: Callable[[], Outcome]) -> Outcome:
+    """Measure once the cluster carries the load of `with_load`, if there is one, and count the requests sent."""
+    if not values.get("load"):
+        return measure()
+    if not start_load(trial, values["per_1000_s"]):
+        return Outcome(NEVER, True, cause=trial.cause() or "overloaded")
+    backlog, from_us = Backlog(trial), trial.now_us
+    trial.wait(values["warm_up_us"])
+    if backlog.becomes_steady(values, outlasts_stalls=True):
+        outcome = measure()
+    else:
+        trial.from_us = from_us
+        outcome = Outcome(NEVER, True, {"overloaded": 1}, cause="overloaded")
+    return replace(
+        outcome, totals=outcome.totals | {"sent": backlog.sent, "loaded_us": trial.now_us - from_us}
+    )
+
+
+def load_figures(tally: Tally) -> dict[str, Any]:
+    """Return the requests per second that `under_load` counted, and the trials in which they piled up."""
+    totals = tally.totals
+    if not totals["loaded_us"]:
+        return {}
+    sent = round(totals["sent"] * SECOND / totals["loaded_us"], 1)
+    return {"load_sent": sent, "overloaded_trials": totals["overloaded"]}
 
 
 def start_load(trial: Trial, per_1000_s: int, leader_zone: str = "") -> bool:

@@ -137,15 +137,12 @@ def rate_ceiling(scenario: Scenario) -> float:
 
 
 def _first_concurrency(scenario: Scenario, limit_us: int) -> int:
-    """Guess the most requests that the leader can hold without exceeding the limit or a timeout.
-
-    Leave room for a retry of each, since otherwise the retries of the first burst keep the leader overloaded.
-    """
+    """Guess the most requests that the leader can hold without exceeding the limit or a timeout."""
     settings = scenario.consensus
     wait_us = min(limit_us, scenario.clients.session.retry_us, getattr(settings, "election_us_min", limit_us))
     held = getattr(settings, "window", SESSIONS_MAX) * getattr(settings, "batch_max", 1)
     held += getattr(settings, "queue_max", 0) // 2
-    return int(min(0.6 * rate_ceiling(scenario) * wait_us / SECOND, held / max(0.1, _logged_share(scenario))))
+    return int(min(0.8 * rate_ceiling(scenario) * wait_us / SECOND, held / max(0.1, _logged_share(scenario))))
 
 
 def _promised_gain(best: Probe, sessions: int, ceiling: float) -> float:
