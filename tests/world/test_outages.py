@@ -6,6 +6,7 @@ import pytest
 
 from app.scripting import Run
 from app.vocabulary.state import fold
+from tests.support.overload import SLOW_LEADER
 
 both_protocols = pytest.mark.parametrize("scenario", ["explore", "explore:raft"])
 REPLICAS = ["s1", "s2", "s3", "s4", "s5"]
@@ -25,16 +26,43 @@ def outages(run):
     return [(one["from_us"], one["to_us"]) for one in folded.get("outage", {}).values()]
 
 
+def incident_texts(run):
+    return [incident["text"] for incident in run.summary["incidents"]]
+
+
+@pytest.mark.slow
+def test_an_overloaded_leader_that_answers_some_requests_has_no_outage_but_an_incident():
+    run = started("etcd", replicas=3, message_cost="5ms", **{"clients.sessions": 64})
+    run.do("set-rate", per_1000_s=100_000)
+    run.advance(25)
+    run.do("set-rate", per_1000_s=500)
+    run.advance(120)
+    assert (run.health.status, outages(run)) == ("healthy", [])
+    [text] = incident_texts(run)
+    assert "100" in text
+    assert "work arrives faster than the replicas can handle it" in text
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "settings", [{"message_cost": "20ms"}, {"message_cost": "3ms", "compute_nodes": 300}]
+)
+def test_a_design_that_overloads_itself_is_the_cause_of_its_incident(settings):
+    texts = incident_texts(started("datacenter", **settings))
+    assert texts
+    assert all(text.startswith("The replicas were overloaded") for text in texts)
+
+
 @pytest.mark.slow
 def test_an_overload_is_an_outage_from_the_last_response_to_the_next():
-    run = started("etcd", replicas=3, message_cost="5ms", **{"clients.sessions": 64})
+    run = started("etcd", **SLOW_LEADER)
     run.do("set-rate", per_1000_s=100_000)
     run.advance(25)
     assert run.health.status == "overloaded"
     assert run.picture["tally"]["service"]["backlog"] > 100
     assert "stalled" in {verdict.status for verdict in run.verdicts}
-    run.do("set-rate", per_1000_s=500)
-    run.advance(180)
+    run.do("set-rate", per_1000_s=200)
+    run.advance(120)
     assert run.health.status == "healthy"
     answered = [entry.at_us for entry in run.entries_of("operation-ended") if entry.event.status != "unknown"]
     from_us, to_us = max(outages(run), key=lambda span: span[1] - span[0])

@@ -9,6 +9,7 @@ import synod
 from app.i18n.language import use_locale
 from app.world.report.downtime import Downtime
 from app.world.report.lines import Lines
+from tests.support.overload import SLOW_LEADER
 
 
 def timeline_outages(run: synod.Run) -> list[list[int]]:
@@ -68,13 +69,14 @@ def test_outages_match_the_timeline_under_random_faults(seed: int) -> None:
 
 
 def test_overload_is_an_outage() -> None:
-    run = synod.Run("etcd", settings={"replicas": 3, "message_cost": "5ms", "clients.sessions": 64})
-    run.advance(5)
+    run = synod.Run("etcd", settings=SLOW_LEADER)
+    run.advance(12)
     run.do("set-rate", per_1000_s=100_000)
     run.advance(25)
     assert checked_causes(run)[-1] == "overloaded"
-    [episode] = run.report().episodes
-    assert (episode.cause.code, episode.cost.unanswered_operations) == ("set-rate", run.summary["unanswered"])
+    [incident] = run.report().incidents
+    assert incident.cause.code == "set-rate"
+    assert incident.cost["unanswered_operations"] == run.summary["unanswered"]
 
 
 def test_tasks_of_a_dead_node_are_rerun() -> None:

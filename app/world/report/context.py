@@ -59,6 +59,7 @@ class Context(Struct):
     unschedulable_us: when the scheduler last found no node for a pod.
     stopped_api: the API server without which Kubernetes has stopped, or "".
     error: the internal error at which the report has stopped, or "".
+    is_overloaded, overload_cause: whether the last operation that timed out had waited behind other work, and why.
     balancer: the last that started, or None in service model 1.
     """
 
@@ -100,6 +101,8 @@ class Context(Struct):
     signals: list[Any] = []
     due_us: int = NEVER
     resubscribe: bool = False
+    is_overloaded: bool = False
+    overload_cause: Action | None = None
     balancer: BalancerStarted | None = None
 
     @property

@@ -203,11 +203,16 @@ def _describe_incident(incident: Incident, report: Report, protocol: str) -> dic
     fields: dict[str, Any] = to_builtins(incident)
     _add_texts([fields["cause"], *fields["contributing"]], protocol)
     effects = report.effects_of(incident)
-    restarted = restarted_tasks([episode for like in effects for episode in like])
+    episodes = [episode for like in effects for episode in like]
+    restarted = restarted_tasks(episodes)
     text = translate("episode-semicolon").join(
         _effect_text(like, restarted, report.to_us) for like in effects
     )
     cause = origin_text([incident.cause, *incident.contributing] if incident.cause else [], protocol)
+    if not incident.cause and any(
+        one.reason == "overloaded" or "overloaded" in one.details for one in episodes
+    ):
+        cause = translate("summary-incident-overload")
     return fields | {"text": translate("summary-incident", cause=cause, effects=text)}
 
 

@@ -6,6 +6,7 @@ and has a reliable link to it waits far longer than usual while nothing is commi
 
 from __future__ import annotations
 
+from collections import Counter
 from typing import Any
 
 from msgspec import Struct, field
@@ -14,8 +15,9 @@ from app.checking.health import TRACKED_TAGS
 from app.checking.health.effects_gen import EFFECTS
 from app.checking.health.links import Links
 from app.checking.health.model import can_commit, cut_off_clients, is_unreachable
-from app.consensus.client import OperationEnded, OperationInvoked
+from app.consensus.client import OperationEnded, OperationInvoked, RateChanged
 from app.consensus.events import ValueChosen
+from app.consensus.pacing import WINDOW_MIN
 from app.vocabulary.base import ClusterState, Event
 from app.vocabulary.events import (
     MessageDelivered,
@@ -29,7 +31,7 @@ from app.world.report.causes import latest
 from app.world.report.context import NEVER, Context
 from app.world.report.detector import Detector, on
 from app.world.report.detectors.cluster import BALLOT_TAGS
-from app.world.report.model import Action, Episode
+from app.world.report.model import Action
 
 STALL_US = 500 * MS
 STALL_FACTOR = 5
@@ -62,6 +64,8 @@ class Stalls(Detector):
     progress_us: the time of the last commit or answer.
     since_us: when the current stall began, if it was evident before a timeout.
     arrivals: the receiver and arrival time of each unhandled message, if handling takes time.
+    queued, counted_us: the most such messages at one replica, and when they were counted.
+    rate, load_set_by: the clients' rate, and the action that last raised it.
     """
 
     KINDS = ("leader-stalled", "clients-cut-off")
@@ -75,6 +79,9 @@ class Stalls(Detector):
     commits: UsualLatency = field(default_factory=UsualLatency)
     arrivals: dict[int, tuple[str, int]] = {}
     is_stalled: bool = False
+    queued: int = 0
+    counted_us: int = 0
+    rate: int = 0
     load_set_by: Action | None = None
 
     def listens_to(self, context: Context, event: type) -> bool:
@@ -88,8 +95,10 @@ class Stalls(Detector):
             self.arrivals.pop(event.id, None)
 
     @on("rate-changed")
-    def on_rate(self, context: Context, event: Event) -> None:
-        self.load_set_by = context.causes.of_entry(context.cause)
+    def on_rate(self, context: Context, event: RateChanged) -> None:
+        if event.per_1000_s > self.rate:
+            self.load_set_by = context.causes.of_entry(context.cause)
+        self.rate = event.per_1000_s
         self._update(context)
 
     @on("operation-invoked")
@@ -101,8 +110,9 @@ class Stalls(Detector):
 
     @on("operation-ended")
     def on_ended(self, context: Context, event: OperationEnded) -> None:
-        self.waiting.pop(event.session, None)
+        was_waiting = self.waiting.pop(event.session, None) is not None
         if event.status == "unknown":
+            self._check_overload(context, was_waiting, context.now_us - event.latency_us)
             self._update(context)
         elif context.responses.answered_us == context.now_us:
             self.answers.add(event.latency_us, context.now_us)
@@ -163,6 +173,17 @@ class Stalls(Detector):
                 self.since_us = since_us
                 self._update(context)
 
+    def _check_overload(self, context: Context, was_waiting: bool, began_us: int) -> None:
+        """Decide whether an operation timed out in a queue: of requests that a working leader has, or of messages."""
+        if context.now_us >= self.counted_us + STALL_US:
+            arrived = Counter(node for node, at_us in self.arrivals.values() if at_us < context.now_us)
+            self.queued, self.counted_us = max(arrived.values(), default=0), context.now_us
+        is_passed = (
+            was_waiting and len(self.waiting) >= WINDOW_MIN and context.responses.answered_us > began_us
+        )
+        context.is_overloaded = is_passed or _is_slow(context, self.queued)
+        context.overload_cause = self._cause(context, True, began_us) if context.is_overloaded else None
+
     def _check_deposed(self, context: Context) -> None:
         """Report the last wait for a leader that message loss has deposed. It had stopped serving before that."""
         if self.is_stalled or context.leader or context.responses.is_manual or not _has_loss(context):
@@ -207,7 +228,11 @@ class Stalls(Detector):
             context.episodes.update(episode, reason="overloaded")
         elif not episode.reason and context.responses.are_cut_off(episode.affected):
             context.episodes.update(episode, reason="cut-off")
-        if episode.cause is None and (cause := self._cause(context, episode)):
+        if episode.reason == "cut-off":
+            cause = context.separation(episode.affected[0], context.leader)
+        else:
+            cause = self._cause(context, episode.reason == "overloaded", episode.from_us)
+        if cause and episode.cause is None:
             episode.cause, episode.sustained_by = cause, []
             context.episodes.changed[episode.number] = episode
         code = "overloaded" if episode.reason == "overloaded" else "stalled"
@@ -215,20 +240,18 @@ class Stalls(Detector):
         _show(context, code, episode.from_us, backlog)
         self.wake_at(context, context.now_us + SECOND)
 
-    def _cause(self, context: Context, episode: Episode) -> Action | None:
+    def _cause(self, context: Context, is_overloaded: bool, from_us: int) -> Action | None:
         """Return the last action that can have slowed the cluster down, if all such are of one kind."""
-        if episode.reason == "cut-off":
-            return context.separation(episode.affected[0], context.leader)
         faults = context.cluster.get("fault", {}).items()
         keys = [f"fault/{key}" for key, fault in faults if EFFECTS.get(fault["fault"]) in SLOWING]
         if context.cluster.get("network", {}).get("network", {}).get("loss_ppm"):
             keys.append("network/network")
         found = [context.causes.active.get(key) for key in keys]
-        if not found and episode.reason == "overloaded":
+        if not found and is_overloaded:
             found = [self.load_set_by]
         cause = latest(*found)
         is_one = cause and all(action and action.code == cause.code for action in found)
-        return cause if cause and is_one and cause.at_us <= episode.from_us + STALL_US else None
+        return cause if cause and is_one and cause.at_us <= from_us + STALL_US else None
 
     def _backlog(self, context: Context) -> tuple[int, bool]:
         """Return how much waits at the leader, and whether that is enough to explain timeouts."""
@@ -237,9 +260,9 @@ class Stalls(Detector):
         timed_out_us = context.responses.since_us
         is_busy = timed_out_us is not None and self.progress_us > timed_out_us
         requests = len(self.waiting) if is_busy else 0
-        # A write waits for the processor twice, as a request and as the followers' replies, and most messages cause another.
-        is_slow = 4 * messages * constants.get("message_us", 0) >= context.responses.timeout_us > 0
-        return max(requests, messages), is_slow or requests > constants.get("batch_max", requests)
+        return max(requests, messages), _is_slow(context, messages) or requests > constants.get(
+            "batch_max", requests
+        )
 
     def _update_cut_off(self, context: Context) -> None:
         leader = context.leader
@@ -263,6 +286,15 @@ class Stalls(Detector):
             elif episode.down_since_us is not None or episode.number in context.suspended:
                 context.end_outage(episode, context.now_us)
                 _show(context, "", None)
+
+
+def _is_slow(context: Context, messages: int) -> bool:
+    """Return whether this many messages in a replica's queue are enough to explain timeouts."""
+    wait_us: int = messages * context.constants.get("message_us", 0)
+    if not context.leader:  # A request for votes and its reply must fit into an election timeout.
+        return 2 * wait_us >= context.constants.get("election_us_min", NEVER)
+    # A write waits for the processor twice, as a request and as the followers' replies, and most messages cause another.
+    return 4 * wait_us >= context.responses.timeout_us > 0
 
 
 def _resume_cut_off(context: Context, clients: list[str], cause: Action | None) -> None:

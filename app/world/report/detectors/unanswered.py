@@ -38,7 +38,12 @@ class Unanswered(Detector):
         context.lines.increase(context.seq, context.now_us, "requests", "unanswered")
         timeout_us = context.responses.timeout_us
         episode = None if target else _explanation(context, event.client, context.now_us - event.latency_us)
-        if episode is None:
+        if context.is_overloaded and episode:
+            context.episodes.update(episode, overloaded=True)
+        elif context.is_overloaded and not target:
+            episode = context.occur("unanswered", "overloaded", "error", context.overload_cause, timeout_us)
+            context.episodes.update(episode, [event.client], "overloaded", replica="")
+        elif episode is None:
             reason = "no-reply" if event.latency_us >= timeout_us else "redirected"
             episode = context.occur("unanswered", target and f"{target} {reason}", "error", cause, timeout_us)
             context.episodes.update(episode, [event.client], reason if target else "", replica=target)

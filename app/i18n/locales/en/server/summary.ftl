@@ -196,6 +196,7 @@ summary-topic-compute = Compute node
 
 summary-incident-label = Incident
 summary-incident = { $cause }. Effect: { $effects }
+summary-incident-overload = The replicas were overloaded
 summary-incident-unexplained = No known cause
 summary-incident-effect = { $title }{ OPTIONAL($facts, before: " (", after: ")") }{ $more ->
     [0] { "" }

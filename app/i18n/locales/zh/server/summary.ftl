@@ -157,6 +157,7 @@ summary-topic-compute = 计算节点
 
 summary-incident-label = 事故
 summary-incident = { $cause }。影响：{ $effects }
+summary-incident-overload = 副本过载
 summary-incident-unexplained = 原因未知
 summary-incident-effect = { $title }{ OPTIONAL($facts, before: "（", after: "）") }{ $more ->
     [0] { "" }

@@ -10,6 +10,8 @@ const episodesIn = ({ data: { incident, final } }: Shown): Loose[] =>
 
 export const INCIDENT_CHECKS: Checks = {
   'summary-incident-unexplained': (_, _log, shown) => episodesIn(shown).every(({ cause }) => cause === null),
+  'summary-incident-overload': (_, _log, shown) =>
+    episodesIn(shown).some(({ reason, details }) => reason === 'overloaded' || details.overloaded),
   'summary-incident-effect': ({ more }, _log, { data }) =>
     data.incident.effects.some((like: number[]) => like.length > more),
   'summary-incident-reruns': ({ count }, _log, shown) =>
