@@ -24,6 +24,7 @@ RATE_MAX = 1_000_000
 WAITING_MAX = 64
 BACKLOG_MAX = 3
 NO_TIMEOUT_US = 1 << 52
+_WRITES, _READS = (Put, CompareAndSet), (Get, CompareAndSet)
 
 
 class ClientSettings(Struct, frozen=True, forbid_unknown_fields=True):
@@ -216,7 +217,7 @@ class ClientMachine:
     def on_start(self, at: Moment) -> list[Effect]:
         # Include the generation, because a node may be killed and restarted at the same instant.
         self._boot = f"{at.now_us}.{self._generation}" if self._generation else str(at.now_us)
-        group = SessionGroup()
+        group = SessionGroup(self.settings.session)
         for number in range(self.settings.sessions):
             session_id = f"{self.node}.{number}@{self._boot}"
             self._sessions[session_id] = ClientSession(session_id, self.leader, self.settings.session, group)
@@ -274,7 +275,9 @@ class ClientMachine:
         if self._background is None:
             session_id = f"{self.node}.{background.SESSION}@{self._boot}"
             settings = structs.replace(self.settings.session, timeout_us=NO_TIMEOUT_US)
-            self._background = ClientSession(session_id, self.leader, settings)
+            self._background = ClientSession(
+                session_id, self.leader, settings, SessionGroup(self.settings.session)
+            )
             self._sessions[session_id] = self._background
         if not self._background.busy:
             return self._invoke(at, self._background, write, "", None)
@@ -318,7 +321,7 @@ class ClientMachine:
         else:
             effects = session.submit(at, op, via=via)
         event = OperationInvoked(
-            self.node, session.session_id, session.number, op.label(), self.invoked, self.busy
+            self.node, session.session_id, session.number, op.label(), self.invoked, len(self._begun_us)
         )
         return [Emit(event, tuple(effects), because)]
 
@@ -342,7 +345,7 @@ class ClientMachine:
             self.ok,
             self.failed,
             self.unknown,
-            self.busy,
+            len(self._begun_us),
         )
         return [Emit(ended), *self._begin_next(at, session)]
 
@@ -369,9 +372,9 @@ class ClientMachine:
         op = completion.op
         if type(op) is GetAsIs and completion.status == "ok":
             self._seen_to = max(self._seen_to, completion.result["slot"])
-        if completion.status == "ok" and isinstance(op, (Put, CompareAndSet)):
+        if completion.status == "ok" and isinstance(op, _WRITES):
             self._values[op.key] = op.value
-        elif isinstance(op, (Get, CompareAndSet)) and isinstance(completion.result, str):
+        elif isinstance(op, _READS) and isinstance(completion.result, str):
             self._values[op.key] = completion.result
 
 

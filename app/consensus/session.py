@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from msgspec import Struct
 
+from app.consensus.pacing import Pacing
 from app.i18n import translate
 from app.vocabulary.base import Moment, Operation
 from app.vocabulary.effects import CancelTimer, Effect, Send, SetTimer
@@ -16,6 +17,7 @@ class SessionSettings(Struct, frozen=True, forbid_unknown_fields=True):
     """Session timing, in microseconds of virtual time. The defaults match the classroom scenario.
 
     retry_us: how long to wait for a reply before trying again, at the next replica if the leader is silent.
+    The wait is longer while answers are slow: see `Pacing`.
     busy_us: the back-off when the leader is unknown or not ready.
     timeout_us: the overall deadline, after which the outcome is unknown.
     implicit: a session's first write opens it, without a log entry of its own, while the session table has room.
@@ -31,6 +33,11 @@ class SessionSettings(Struct, frozen=True, forbid_unknown_fields=True):
             if getattr(self, name) < 1:
                 raise ValueError(translate("error-minimum", field=name, value=getattr(self, name), low=1))
 
+    @property
+    def wait_max_us(self) -> int:
+        """The longest wait for a reply. Unless it is `retry_us`, it leaves time for five attempts."""
+        return max(self.retry_us, min(5 * self.retry_us, self.timeout_us // 5))
+
 
 class SessionGroup:
     """The sessions of one node since it last started.
@@ -39,11 +46,14 @@ class SessionGroup:
     opener: the session that is doing so.
     """
 
-    __slots__ = ("opener", "sessions")
+    __slots__ = ("opener", "pacing", "sessions")
 
-    def __init__(self) -> None:
+    def __init__(self, settings: SessionSettings) -> None:
         self.sessions: list[ClientSession] = []
         self.opener: ClientSession | None = None
+        self.pacing: Pacing[ClientSession] = Pacing(
+            settings.retry_us, settings.wait_max_us, settings.timeout_us
+        )
 
 
 class ClientSession:
@@ -62,6 +72,7 @@ class ClientSession:
 
     _opened: the slot in which it was opened, 0 or `IMPLICIT`.
     _opening: the request number for reopening it, or 0 until it first expires.
+    _from_us: when the operation began.
     _hops: the redirects followed in this attempt, or -1 during a back-off.
     _asked, _asked_us: the replica that got the last attempt, and when.
     _route: `leader`, or a separate belief for a request that must start at `_via`.
@@ -71,7 +82,7 @@ class ClientSession:
     __slots__ = (
         "_asked",
         "_asked_us",
-        "_deadline_us",
+        "_from_us",
         "_hops",
         "_message",
         "_number",
@@ -98,7 +109,7 @@ class ClientSession:
         self.session_id = session_id
         self.leader = self._route = leader
         self.settings = settings
-        self.group = group or SessionGroup()
+        self.group = group or SessionGroup(settings)
         self.group.sessions.append(self)
         self._timer = f"session:{session_id}"
         self._number = 0
@@ -108,7 +119,7 @@ class ClientSession:
         self._only: NodeId = ""
         self._via: NodeId = ""
         self._message: ClientRequest | None = None
-        self._deadline_us = 0
+        self._from_us = 0
         self._hops = 0
         self._asked: NodeId = ""
         self._asked_us = 0
@@ -126,7 +137,7 @@ class ClientSession:
         """Open all sessions of the group in advance, so that the first write does not have to wait."""
         if self._opened:
             return []
-        self._deadline_us = at.now_us + self.settings.timeout_us
+        self._from_us = at.now_us
         return self._open(at)
 
     def submit(self, at: Moment, op: Operation, only: NodeId = "", via: NodeId = "") -> list[Effect]:
@@ -137,7 +148,7 @@ class ClientSession:
         """
         assert self._op is None, f"session {self.session_id} is busy"
         self._op, self._only, self._via = op, only, via
-        self._deadline_us = at.now_us + self.settings.timeout_us
+        self._from_us = at.now_us
         self._number += 1
         return self._proceed(at)
 
@@ -148,11 +159,15 @@ class ClientSession:
         """Handle a timeout: give up, or try the next replica."""
         if self._op is None and self._message is None:
             return [], None
-        if at.now_us >= self._deadline_us:
-            return [], self._complete("unknown")
+        if at.now_us >= self._from_us + self.settings.timeout_us:
+            return self._give_up(at)
         if self._message is None:
             return self._proceed(at), None
         if self._hops >= 0 and not self._only:
+            pacing = self.group.pacing
+            is_queued = pacing.keeps_waiting(at.now_us, self._from_us)
+            if is_queued and self._asked == self._route.target:
+                return [self._wait(at, pacing.wait_us)], None
             self._route.on_timeout(self._asked, self._asked_us)
         return self._ask(at), None
 
@@ -166,14 +181,19 @@ class ClientSession:
         if reply.status in ("redirect", "busy") and sender != self._asked:
             return [], None
         if reply.status == "redirect":
-            if self._sends_once() and not reply.leader:
+            if self._via and self._sends_once() and not reply.leader:
                 # A leader that steps down replies like this too, and it may have proposed the request.
-                return [CancelTimer(self._timer)], self._complete("unknown")
+                effects, completion = self._give_up(at)
+                return [CancelTimer(self._timer), *effects], completion
             return self._redirected(at, sender, reply), None
         if reply.status == "busy":
             self._hops = -1
             return [self._wait(at, self.settings.busy_us)], None
+        pacing = self.group.pacing
+        pacing.on_answer(self, at.now_us, self._from_us)
         ended: list[Effect] = [CancelTimer(self._timer)]
+        if pacing.held:
+            ended += self._send_held(at)
         if type(message.request.op) is OpenSession:
             if type(reply.result) is int:
                 return ended + self._use(at, reply.result), None
@@ -228,20 +248,33 @@ class ClientSession:
         return self._ask(at)
 
     def _sends_once(self) -> bool:
-        """Return whether the current request must not be retried. Opening a session may always be."""
-        return bool(self._via) and self._message is not None and self._message.request.op is self._op
-
-    def _wait_for_reply(self, at: Moment) -> SetTimer:
-        return self._wait(at, self.settings.timeout_us if self._sends_once() else self.settings.retry_us)
+        """Return whether a request with `_via` must not be retried. Opening a session may always be."""
+        return self._message is not None and self._message.request.op is self._op
 
     def _ask(self, at: Moment, hops: int = 0) -> list[Effect]:
         assert self._message is not None, "no operation is in progress"
+        settings, pacing = self.settings, self.group.pacing
+        if not pacing.admit(self):
+            return [self._wait(at, settings.timeout_us)]
         self._hops, self._asked, self._asked_us = hops, self._only or self._route.target, at.now_us
-        return [Send(self._asked, self._message), self._wait_for_reply(at)]
+        wait_us = settings.timeout_us if self._via and self._sends_once() else pacing.wait_us
+        return [Send(self._asked, self._message), self._wait(at, wait_us)]
+
+    def _send_held(self, at: Moment) -> list[Effect]:
+        """Send the other sessions' requests for which the window now has room."""
+        effects: list[Effect] = []
+        while session := self.group.pacing.next_held():
+            effects += session._ask(at)
+        return effects
+
+    def _give_up(self, at: Moment) -> tuple[list[Effect], Completion | None]:
+        self.group.pacing.on_abandoned(self, self._from_us)
+        return self._send_held(at), self._complete("unknown")
 
     def _wait(self, at: Moment, for_us: int) -> SetTimer:
+        left_us = self._from_us + self.settings.timeout_us - at.now_us
         return SetTimer(
-            self._timer, min(for_us, self._deadline_us - at.now_us), self._only or self._route.target
+            self._timer, for_us if for_us < left_us else left_us, self._only or self._route.target
         )
 
     def _redirected(self, at: Moment, sender: NodeId, reply: ClientReply) -> list[Effect]:

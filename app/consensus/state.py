@@ -125,8 +125,8 @@ class SessionTable:
         store = self.routes.get(type(op))
         if not client or op.READ_ONLY:
             return self._perform(slot, request) if store is None else store.apply(slot, request)
-        number, opened = request.number, request.opened
-        known = self.sessions.get(client)
+        number, opened, sessions = request.number, request.opened, self.sessions
+        known = sessions.get(client)
         if type(op) is OpenSession:
             if known is None or number > known.number:
                 return self._open(slot, request, op.beside)
@@ -140,8 +140,8 @@ class SessionTable:
             return Outcome("stale") if number < known.number else Outcome(known.status, known.result)
         outcome = self._perform(slot, request) if store is None else store.apply(slot, request)
         # `_store_session`, inlined: this runs for every write, and evicts nothing.
-        self.sessions.pop(client, None)
-        self.sessions[client] = SessionRecord(opened, number, outcome.status, outcome.result)
+        sessions.pop(client, None)
+        sessions[client] = SessionRecord(opened, number, outcome.status, outcome.result)
         self.changed.append(("sessions", client))
         return outcome
 

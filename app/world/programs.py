@@ -180,10 +180,10 @@ class Programs:
         self, machine: Machine, now_us: int, leader: LeaderBelief
     ) -> Callable[[str], ClientSession]:
         """Return a function that creates named sessions. The boot time and generation make their IDs unique."""
-        group = SessionGroup()
+        settings = self.scenario.clients.session
+        group = SessionGroup(settings)
 
         def open_session(name: str) -> ClientSession:
-            settings = self.scenario.clients.session
             return ClientSession(
                 f"{machine.node}.{name}@{now_us}.{machine.generation}", leader, settings, group
             )

@@ -101,7 +101,7 @@ class ThreeSessions:
     """Sessions a, b and c of one client. b submits a write while a is opening all three."""
 
     def __init__(self) -> None:
-        group, leader = SessionGroup(), LeaderBelief(("s1", "s2"))
+        group, leader = SessionGroup(SETTINGS), LeaderBelief(("s1", "s2"))
         self.a, self.b, self.c = (
             ClientSession(name, leader, SETTINGS, group=group) for name in ("a", "b", "c")
         )

@@ -166,7 +166,7 @@ def survey(protocol, log, story):
     return syncs, sites
 
 
-def tear_and_go_on(protocol, log, story, sync, kept, monkeypatch):
+def tear_and_continue(protocol, log, story, sync, kept, monkeypatch):
     harness, tear, torn = start(protocol, log), Disk.tear, []
 
     def tear_after_kept(disk, damage):
@@ -215,7 +215,7 @@ def violations(protocol, log, story, repeats, monkeypatch):
     for index, sync in enumerate(syncs):
         if [earlier.shape for earlier in syncs[:index]].count(sync.shape) < repeats:
             for kept in range(1, len(sync.shape)):
-                for verdict in tear_and_go_on(protocol, log, story, sync, kept, monkeypatch).violations:
+                for verdict in tear_and_continue(protocol, log, story, sync, kept, monkeypatch).violations:
                     yield sync, kept, verdict
 
 
