@@ -1,7 +1,8 @@
 """Flow control for one machine's sessions: how long to wait for an answer, and how many requests to have in flight.
 
-A copy of a request that is only waiting costs the leader as much as a new one, and so keeps the others waiting. As in
-TCP, the wait follows the measured latency, and failed attempts narrow a window.
+A copy of a request that is only waiting costs the replica as much as a new one, and so keeps the others waiting.
+Silence does not tell a queue from a lost message or a slow disk. So, as with TCP's explicit congestion notification
+(RFC 3168), a machine holds back only when replies report a queue.
 """
 
 from __future__ import annotations
@@ -9,8 +10,11 @@ from __future__ import annotations
 from collections import OrderedDict
 from typing import Generic, TypeVar
 
-WINDOW_MIN = 16
-"""Only abandoned requests narrow the window beyond this, so that an ordinary failover holds nothing back."""
+from app.vocabulary.ids import NodeId
+from app.vocabulary.replicated import ClientReply
+
+QUEUE_PASSES = 4
+"""A request and the followers' replies both pass through the leader's queue, which may be growing."""
 UNLIMITED = 1 << 30
 
 S = TypeVar("S")
@@ -19,40 +23,50 @@ S = TypeVar("S")
 class Pacing(Generic[S]):
     """Decides which sessions may send, and when they send again.
 
-    window: the most requests in flight. Failed and slow attempts narrow it, and two prompt answers add one.
+    window: the most requests in flight. A reply from a long queue narrows it, and any other answer widens it.
     in_flight: the sessions that have sent their request and count against the window.
     held: the other sessions with a request. The last goes first, since under overload the oldest would time out anyway.
-    wait_us: how long to wait for an answer, from `retry_us` to `wait_max_us`.
-    slow_us: an operation that takes longer is at risk of its timeout.
-    _answered_us, _answered_from_us: when the last answer arrived, and when its operation began.
+    _busy_until_us: replica -> when the work that it has reported should be done.
+    _serving_us, _refusing_us: a long queue at a replica that serves the request, and at one that turns it away. The
+    latter is shorter, because such requests only delay an election.
     """
 
     __slots__ = (
-        "_answered_from_us",
-        "_answered_us",
+        "_busy_until_us",
+        "_refusing_us",
+        "_serving_us",
+        "_timeout_us",
         "held",
         "in_flight",
-        "retry_us",
-        "slow_us",
-        "wait_max_us",
-        "wait_us",
         "window",
     )
 
-    def __init__(self, retry_us: int, wait_max_us: int, timeout_us: int) -> None:
-        self.retry_us = self.wait_us = retry_us
-        self.wait_max_us, self.slow_us = wait_max_us, timeout_us * 3 // 10
+    def __init__(self, retry_us: int, timeout_us: int) -> None:
+        self._timeout_us, self._serving_us = timeout_us, timeout_us // 5
+        self._refusing_us = min(retry_us // 2, self._serving_us)
+        self._busy_until_us: dict[NodeId, int] = {}
         self.window = float(UNLIMITED)
         self.in_flight: dict[S, None] = {}
         self.held: OrderedDict[S, None] = OrderedDict()
-        self._answered_us = self._answered_from_us = 0
+
+    def on_reply(self, now_us: int, sender: NodeId, reply: ClientReply) -> None:
+        """Read the queue that a reply reports, even if its operation has ended."""
+        until_us = now_us + min(QUEUE_PASSES * reply.queued_us, self._timeout_us)
+        self._busy_until_us[sender] = max(until_us, self._busy_until_us.get(sender, 0))
+        is_refusal = reply.status == "redirect"
+        if reply.queued_us >= (self._refusing_us if is_refusal else self._serving_us):
+            self.window = max(1, min(self.window, len(self.in_flight)) - 0.5)
+        elif not is_refusal and reply.status != "busy":
+            self.window += 1
+
+    def is_queued(self, now_us: int, asked: NodeId, asked_us: int) -> bool:
+        """Return whether an unanswered request may only be waiting. A report counts for less as it gets older."""
+        return now_us - asked_us < self._busy_until_us.get(asked, 0) - now_us
 
     def admit(self, session: S) -> bool:
-        """Return whether a session may send its request now. If it is in flight already, its last attempt has failed."""
+        """Return whether a session may send its request now, for the first time or again."""
         in_flight, held = self.in_flight, self.held
-        has_failed = session in in_flight
-        if has_failed:
-            self._narrow()
+        if is_retry := session in in_flight:
             del in_flight[session]
         if len(in_flight) < self.window:
             in_flight[session] = None
@@ -60,53 +74,18 @@ class Pacing(Generic[S]):
                 held.pop(session, None)
             return True
         held[session] = None
-        if has_failed:
+        if is_retry:
             held.move_to_end(session, last=False)  # Its answer may yet come.
         return False
+
+    def remove(self, session: S) -> bool:
+        """Forget a request that has ended. Return whether others are held."""
+        if session in self.in_flight:
+            del self.in_flight[session]
+        else:
+            self.held.pop(session, None)
+        return bool(self.held)
 
     def next_held(self) -> S | None:
         """Return a held session for which there is room now, if any."""
         return next(reversed(self.held), None) if len(self.in_flight) < self.window else None
-
-    def keeps_waiting(self, now_us: int, from_us: int) -> bool:
-        """Handle an attempt that has no answer yet. Return whether the request is only queued, so that a copy would hurt.
-
-        It is queued if the last answer was slow and for an earlier request, and the silence since has been shorter.
-        """
-        if now_us - max(from_us, self._answered_us) > self.slow_us:
-            self.wait_us = self.wait_max_us  # The replicas may be busy with the retries of many machines.
-        is_silent = now_us - self._answered_us > min(
-            self._answered_us - self._answered_from_us, 2 * self.slow_us
-        )
-        if self.wait_us == self.retry_us or is_silent or self._answered_from_us > from_us:
-            return False
-        if now_us - from_us >= self.slow_us:
-            self._narrow()
-        return True
-
-    def on_answer(self, session: S, now_us: int, from_us: int) -> None:
-        """Wait twice as long as this answer took. The wait at most doubles, since a lost message also delays one."""
-        self._answered_us, self._answered_from_us = now_us, from_us
-        latency_us = now_us - from_us
-        if session not in self.in_flight:
-            self.held.pop(session, None)
-        else:
-            del self.in_flight[session]
-            if latency_us <= self.slow_us:
-                self.window += 0.5
-        if 2 * latency_us <= self.retry_us:
-            self.wait_us = self.retry_us
-        else:
-            self.wait_us = min(2 * latency_us, 2 * self.wait_us, self.wait_max_us)
-
-    def on_abandoned(self, session: S, from_us: int) -> None:
-        """Forget a request. If a slow leader answered others meanwhile, even the smallest window was too large."""
-        if session in self.in_flight and self.wait_us > self.retry_us and self._answered_us > from_us:
-            self.window = max(1, min(self.window, len(self.in_flight) - 1))
-        self.in_flight.pop(session, None)
-        self.held.pop(session, None)
-
-    def _narrow(self) -> None:
-        size = min(self.window, len(self.in_flight)) - 1
-        if size >= WINDOW_MIN:
-            self.window = size

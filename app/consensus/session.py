@@ -17,7 +17,7 @@ class SessionSettings(Struct, frozen=True, forbid_unknown_fields=True):
     """Session timing, in microseconds of virtual time. The defaults match the classroom scenario.
 
     retry_us: how long to wait for a reply before trying again, at the next replica if the leader is silent.
-    The wait is longer while answers are slow: see `Pacing`.
+    The wait is longer while that replica reports a queue: see `Pacing`.
     busy_us: the back-off when the leader is unknown or not ready.
     timeout_us: the overall deadline, after which the outcome is unknown.
     implicit: a session's first write opens it, without a log entry of its own, while the session table has room.
@@ -33,11 +33,6 @@ class SessionSettings(Struct, frozen=True, forbid_unknown_fields=True):
             if getattr(self, name) < 1:
                 raise ValueError(translate("error-minimum", field=name, value=getattr(self, name), low=1))
 
-    @property
-    def wait_max_us(self) -> int:
-        """The longest wait for a reply. Unless it is `retry_us`, it leaves time for five attempts."""
-        return max(self.retry_us, min(5 * self.retry_us, self.timeout_us // 5))
-
 
 class SessionGroup:
     """The sessions of one node since it last started.
@@ -51,9 +46,7 @@ class SessionGroup:
     def __init__(self, settings: SessionSettings) -> None:
         self.sessions: list[ClientSession] = []
         self.opener: ClientSession | None = None
-        self.pacing: Pacing[ClientSession] = Pacing(
-            settings.retry_us, settings.wait_max_us, settings.timeout_us
-        )
+        self.pacing: Pacing[ClientSession] = Pacing(settings.retry_us, settings.timeout_us)
 
 
 class ClientSession:
@@ -163,11 +156,9 @@ class ClientSession:
             return self._give_up(at)
         if self._message is None:
             return self._proceed(at), None
+        if self.group.pacing.is_queued(at.now_us, self._asked, self._asked_us):
+            return [self._wait(at, self.settings.retry_us)], None
         if self._hops >= 0 and not self._only:
-            pacing = self.group.pacing
-            is_queued = pacing.keeps_waiting(at.now_us, self._from_us)
-            if is_queued and self._asked == self._route.target:
-                return [self._wait(at, pacing.wait_us)], None
             self._route.on_timeout(self._asked, self._asked_us)
         return self._ask(at), None
 
@@ -175,7 +166,9 @@ class ClientSession:
         self, at: Moment, sender: NodeId, reply: ClientReply
     ) -> tuple[list[Effect], Completion | None]:
         """Handle a reply. Replies to earlier operations are ignored."""
-        message = self._message
+        message, pacing = self._message, self.group.pacing
+        if reply.queued_us:
+            pacing.on_reply(at.now_us, sender, reply)
         if message is None or reply.number != message.request.number or reply.client != self.session_id:
             return [], None
         if reply.status in ("redirect", "busy") and sender != self._asked:
@@ -189,10 +182,8 @@ class ClientSession:
         if reply.status == "busy":
             self._hops = -1
             return [self._wait(at, self.settings.busy_us)], None
-        pacing = self.group.pacing
-        pacing.on_answer(self, at.now_us, self._from_us)
         ended: list[Effect] = [CancelTimer(self._timer)]
-        if pacing.held:
+        if pacing.remove(self):
             ended += self._send_held(at)
         if type(message.request.op) is OpenSession:
             if type(reply.result) is int:
@@ -253,11 +244,11 @@ class ClientSession:
 
     def _ask(self, at: Moment, hops: int = 0) -> list[Effect]:
         assert self._message is not None, "no operation is in progress"
-        settings, pacing = self.settings, self.group.pacing
-        if not pacing.admit(self):
+        settings = self.settings
+        if not self.group.pacing.admit(self):
             return [self._wait(at, settings.timeout_us)]
         self._hops, self._asked, self._asked_us = hops, self._only or self._route.target, at.now_us
-        wait_us = settings.timeout_us if self._via and self._sends_once() else pacing.wait_us
+        wait_us = settings.timeout_us if self._via and self._sends_once() else settings.retry_us
         return [Send(self._asked, self._message), self._wait(at, wait_us)]
 
     def _send_held(self, at: Moment) -> list[Effect]:
@@ -268,7 +259,7 @@ class ClientSession:
         return effects
 
     def _give_up(self, at: Moment) -> tuple[list[Effect], Completion | None]:
-        self.group.pacing.on_abandoned(self, self._from_us)
+        self.group.pacing.remove(self)
         return self._send_held(at), self._complete("unknown")
 
     def _wait(self, at: Moment, for_us: int) -> SetTimer:

@@ -22,16 +22,27 @@ class Cpu:
     queue: the received messages with their causes, in the order of handling.
     scheduled: the loop has an item for the first message in the queue.
     free_us: when the work charged so far is done.
+    waited_us: how long the last handled message was queued.
     """
 
-    __slots__ = ("_ahead", "_charged_us", "_streak", "first", "free_us", "message_us", "queue", "scheduled")
+    __slots__ = (
+        "_ahead",
+        "_charged_us",
+        "_streak",
+        "first",
+        "free_us",
+        "message_us",
+        "queue",
+        "scheduled",
+        "waited_us",
+    )
 
     def __init__(self, message_us: int, first: type | None = None) -> None:
         self.message_us = message_us
         self.first = first
         self.queue: deque[tuple[Flight, int]] = deque()
         self.scheduled = False
-        self.free_us = 0
+        self.free_us = self.waited_us = 0
         self._charged_us = self._ahead = self._streak = 0
 
     def add(self, flight: Flight, cause: int) -> None:
@@ -59,6 +70,10 @@ class Cpu:
         self.free_us = free_us = (self.free_us if self.free_us > now_us else now_us) + self.message_us
         return free_us
 
+    def backlog_us(self, now_us: int) -> int:
+        """Return the time that the charged work and the queued messages still need."""
+        return max(0, self.free_us - now_us) + len(self.queue) * self.message_us
+
     def busy_us(self, now_us: int) -> int:
         """Return the total time that it has worked until now."""
         return self._charged_us - max(0, self.free_us - now_us)
@@ -69,7 +84,7 @@ class Cpu:
         self.scheduled = False
         lost = [flight for flight, _ in self.queue]
         self.queue.clear()
-        self._ahead = 0
+        self._ahead = self.waited_us = 0
         return lost
 
     def remove_from(self, node: str) -> list[Flight]:

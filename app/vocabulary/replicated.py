@@ -117,6 +117,7 @@ class ClientReply(Message, frozen=True, tag="client-reply"):
 
     status: an `Outcome.status`, "busy", or "redirect" (not the leader; `leader` is a hint, or "").
     ballot: the sender's ballot, if it served the request as leader.
+    queued_us: how long a message waits for the sender's CPU, or 0 if messages are free.
     """
 
     KIND = "client-reply"
@@ -126,6 +127,7 @@ class ClientReply(Message, frozen=True, tag="client-reply"):
     result: Any = None
     leader: NodeId = ""
     ballot: Ballot | None = None
+    queued_us: int = 0
 
     def label(self) -> Label:
         return ("reply", self.status)

@@ -28,6 +28,7 @@ from app.vocabulary.events import (
     MessageRefused,
     MessageSent,
 )
+from app.vocabulary.replicated import ClientReply
 from app.world.timers import seq_of
 
 DELIVER = 0
@@ -47,9 +48,12 @@ def send(host: Host, machine: Machine, effect: Send, cause: int) -> None:
     if dst == src:
         host.self_messages.append((machine, effect.message, cause))
     elif dst in host.machines:  # Otherwise the node has been removed.
-        network, now_us = host.network, host.loop.now_us
-        wait_us = 0 if machine.cpu is None else machine.cpu.charge(now_us) - now_us
-        flight = network.send(now_us, host.seq, src, dst, effect.message, src, wait_us)
+        network, now_us, message, wait_us = host.network, host.loop.now_us, effect.message, 0
+        if (cpu := machine.cpu) is not None:
+            wait_us = cpu.charge(now_us) - now_us
+            if type(message) is ClientReply:
+                message = replace(message, queued_us=max(cpu.waited_us, cpu.backlog_us(now_us)))
+        flight = network.send(now_us, host.seq, src, dst, message, src, wait_us)
         seq = launch(host, flight, cause)
         if network.may_duplicate:
             maybe_duplicate(host, flight, seq)
@@ -152,7 +156,9 @@ def handle_next(host: Host, item: Item) -> None:
         return  # The node crashed in the meantime.
     cpu.scheduled = False
     if cpu.queue and machine.state == UP:
-        deliver(host, machine, *cpu.take())
+        flight, cause = cpu.take()
+        cpu.waited_us = host.loop.now_us - flight.arrives_us
+        deliver(host, machine, flight, cause)
         wake_cpu(host, machine)
 
 

@@ -144,4 +144,4 @@ def test_bug_is_caught(name, monkeypatch):
 @pytest.mark.parametrize("name", ["single-decree", "textbook-raft", "textbook-multipaxos"])
 def test_other_protocols_and_manual_delivery_get_no_verdict(name):
     world = World(load_scenario(name), 1)
-    assert Liveness(1, 1, 1).on_entries([*world.start(), *world.advance(100_000_000)]) == []
+    assert Liveness(1, 1).on_entries([*world.start(), *world.advance(100_000_000)]) == []

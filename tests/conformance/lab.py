@@ -81,7 +81,9 @@ class KvCluster:
 
     def _check(self, entries: list[Entry]) -> None:
         for entry in entries:
-            violations = self.checker.on_entry(entry) + self.history.on_entry(entry)
+            verdicts = self.checker.on_entry(entry) + self.history.on_entry(entry)
+            # The checker forgets old slots, which a replica may apply after a long partition. `stop` compares the logs.
+            violations = [one for one in verdicts if (one.check, one.code) != ("applied", "not-checked")]
             assert not violations, f"{violations[0]} at {entry}"
         self.entries += entries
         assert self.world.failure is None, self.world.failure

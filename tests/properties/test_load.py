@@ -53,7 +53,8 @@ class Load:
     def __init__(self, scenario, seed, **settings):
         self.trial = Trial(with_clients(load_scenario(scenario, settings), 2, sessions=SESSIONS), seed)
         assert start_load(self.trial, 0)
-        self.outstanding, self.answered, self.snapshots, self.applied = 0, 0, 0, Counter()
+        self.outstanding = self.answered = self.unanswered = self.snapshots = 0
+        self.applied = Counter()
         self.trial.watchers |= {
             OperationInvoked: self._on_invoked,
             OperationEnded: self._on_ended,
@@ -67,6 +68,7 @@ class Load:
     def _on_ended(self, event, at_us):
         self.outstanding -= 1
         self.answered += event.status != "unknown"
+        self.unanswered += event.status == "unknown"
 
     def _on_snapshot(self, event, at_us):
         self.snapshots += 1
@@ -173,3 +175,25 @@ def test_a_distant_follower_catches_up_under_load_with_one_snapshot_at_most(scen
     trial.wait(300 * MS)
     assert load.applied[follower] >= applied
     assert load.snapshots <= 1
+
+
+@seeds
+@pytest.mark.parametrize("cost", ["0us", "20us"])
+@pytest.mark.parametrize(
+    ("scenario", "per_s", "settings", "kills"),
+    [
+        ("classroom", 60, {}, True),
+        ("datacenter", 200, {"replicas": 3, "network.loss_ppm": 100_000}, False),
+        ("datacenter:raft", 40, {"replicas": 3, "disk_sync": "1s", "election_timeout": "5s-10s"}, False),
+    ],
+    ids=["failover", "loss", "slow disk"],
+)
+def test_a_wait_that_is_no_queue_costs_hardly_any_operation(scenario, per_s, settings, kills, cost, seed):
+    load = Load(scenario, seed, message_cost=cost, **settings)
+    load.offer(per_s)
+    load.trial.wait(2 * SECOND)
+    if kills:
+        load.trial.runner.submit(KillNode(load.trial.leader))
+    load.trial.wait(20 * SECOND)
+    assert load.answered > 15 * per_s
+    assert load.unanswered <= load.answered / 100

@@ -27,7 +27,7 @@ class CheckedRun:
         session = scenario.clients.session
         self.entries, self.verdicts = [], []
         self._safety = Checker(LiveHistory(), check_progress=False)
-        self._liveness = Liveness(session.retry_us, session.busy_us, session.wait_max_us)
+        self._liveness = Liveness(session.retry_us, session.busy_us)
         self.world = World(scenario, seed, terse=True)
         self.world.log_deliveries()
         self.runner = Runner(self.world, self._check, skip_rejected)

@@ -168,3 +168,13 @@ def test_a_service_is_unavailable_while_its_selector_matches_nothing():
         )
         run.advance(5)
         assert run.health.unavailable_workloads == unavailable
+
+
+@pytest.mark.slow
+def test_an_action_that_lowers_the_rate_is_not_the_cause_of_an_overload():
+    settings = {"replicas": 3, "message_cost": "5ms", "clients.sessions": 200, "clients.per_1000_s": 80_000}
+    run = Run("etcd", settings=settings)
+    run.advance(1)
+    run.do("set-rate", per_1000_s=70_000)
+    run.advance(15)
+    assert {incident.cause for incident in run.report().incidents} == {None}

@@ -19,12 +19,11 @@ class Liveness:
     """Checks a log incrementally, from entry 0, and reports each kind of finding once.
 
     retry_us, busy_us: the clients' session settings, which are not logged.
-    wait_us: the longest that a client waits between two attempts.
     """
 
-    def __init__(self, retry_us: int, busy_us: int, wait_us: int) -> None:
+    def __init__(self, retry_us: int, busy_us: int) -> None:
         cluster = self._cluster = Cluster()
-        self._convergence = Convergence(cluster, retry_us, busy_us, wait_us)
+        self._convergence = Convergence(cluster, retry_us, busy_us)
         self._parts = (cluster, Elections(cluster), Routing(cluster, retry_us), self._convergence)
         self._by_type: dict[type, list[Handler]] = {}
 

@@ -36,8 +36,8 @@ class Convergence:
     _tasks: UID -> client, for the open tasks. `_uids` has the UID of each Job, and `_finished` when it finished.
     """
 
-    def __init__(self, cluster: Cluster, retry_us: int, busy_us: int, wait_us: int) -> None:
-        self._cluster, self._retry_us, self._busy_us, self._wait_us = cluster, retry_us, busy_us, wait_us
+    def __init__(self, cluster: Cluster, retry_us: int, busy_us: int) -> None:
+        self._cluster, self._retry_us, self._busy_us = cluster, retry_us, busy_us
         self._faults = ActiveFaults()
         self._slow_disks: dict[str, int] = {}
         self.due_us = self._calm_us = self._calm_seq = self._settled_us = self._one_way_us = 0
@@ -84,7 +84,7 @@ class Convergence:
             self._expect(entry, 0, TIMEOUTS_MAX * constants["election_us_max"], "leader-late")
             return
         stopped = len(self._cluster.replicas) - len(self._voters())
-        attempt_us = max(self._wait_us, self._busy_us + exchange_us)
+        attempt_us = max(self._retry_us, self._busy_us + exchange_us)
         # A replica that does not vote may be silent, or name a former leader that is.
         search_us = (1 + stopped) * (attempt_us + exchange_us)
         self._check_catch_up(entry, leaders[0], 2 * constants["election_us_max"] + 4 * exchange_us)

@@ -116,8 +116,7 @@ class Harness(Runner):
         harness.skips_sends = skips_sends
         if not skips_sends:
             harness.world.log_deliveries()
-            session = scenario.clients.session
-            harness.liveness = Liveness(session.retry_us, session.busy_us, session.wait_max_us)
+            harness.liveness = Liveness(scenario.clients.session.retry_us, scenario.clients.session.busy_us)
         if is_inspected(scenario):
             harness.inspector = Inspector(scenario.protocol, harness.fault_context)
             harness.world.set_inspector(harness.inspector)

@@ -63,7 +63,7 @@ def _overload(scenario: Scenario, context: FaultContext) -> dict[str, str | int]
     for node, machine in context.machines.items():
         if (cpu := machine.cpu) is None:
             continue
-        backlog_us = max(0, cpu.free_us - now_us) + len(cpu.queue) * cpu.message_us
+        backlog_us = cpu.backlog_us(now_us)
         saturated = 100 * cpu.busy_us(now_us) > BUSY_PCT_MAX * now_us
         if saturated or 2 * backlog_us > scenario.consensus.election_us_min:
             return {"node": node, "cost_us": cpu.message_us}

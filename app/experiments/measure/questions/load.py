@@ -52,11 +52,12 @@ class Backlog:
 
     size: those that have started, less all that have ended.
     throttled: a client ran out of sessions in the last window, so it sent less than its rate.
+    unanswered: those that timed out in the last window. They leave the backlog, but count as its growth.
     """
 
     def __init__(self, trial: Trial) -> None:
         self._trial = trial
-        self.sent = self.size = 0
+        self.sent = self.size = self.unanswered = 0
         self.throttled = False
         trial.watchers |= {OperationInvoked: self.on_invoked, OperationEnded: self.on_ended}
 
@@ -67,14 +68,15 @@ class Backlog:
 
     def on_ended(self, event: OperationEnded, at_us: int) -> None:
         self.size -= 1
+        self.unanswered += event.status == "unknown"
 
     def becomes_steady(self, values: Mapping[str, Any], outlasts_stalls: bool = False) -> bool:
         """Run one window after another until the backlog stops growing. Return False if it does not."""
         offered = values["load"] * values["window_us"] / SECOND
         for window in range(WINDOWS_MAX):
-            before, self.throttled = self.size, False
+            before, self.throttled, self.unanswered = self.size, False, 0
             self._trial.wait(values["window_us"])
-            growth = (self.size - before - SPARE_SESSIONS) / offered
+            growth = (self.size + self.unanswered - before - SPARE_SESSIONS) / offered
             if not self.throttled and growth <= STEADY_GROWTH:
                 return True
             if not outlasts_stalls and (self.throttled or (window and growth > HOPELESS_GROWTH)):

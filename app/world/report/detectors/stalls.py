@@ -15,9 +15,8 @@ from app.checking.health import TRACKED_TAGS
 from app.checking.health.effects_gen import EFFECTS
 from app.checking.health.links import Links
 from app.checking.health.model import can_commit, cut_off_clients, is_unreachable
-from app.consensus.client import OperationEnded, OperationInvoked, RateChanged
+from app.consensus.client import ClientStarted, OperationEnded, OperationInvoked, RateChanged
 from app.consensus.events import ValueChosen
-from app.consensus.pacing import WINDOW_MIN
 from app.vocabulary.base import ClusterState, Event
 from app.vocabulary.events import (
     MessageDelivered,
@@ -37,6 +36,8 @@ STALL_US = 500 * MS
 STALL_FACTOR = 5
 """A stall lasts at least `STALL_US`, and this many times the usual latency. Before an election, the factor suffices."""
 SAMPLES_MAX = 15
+QUEUE_MIN = 16
+"""A timeout is put down to a queue of requests if this many others wait."""
 _MESSAGES = (MessageSent, MessageDelivered, MessageDropped, MessageRefused)
 
 
@@ -65,7 +66,8 @@ class Stalls(Detector):
     since_us: when the current stall began, if it was evident before a timeout.
     arrivals: the receiver and arrival time of each unhandled message, if handling takes time.
     queued, counted_us: the most such messages at one replica, and when they were counted.
-    rate, load_set_by: the clients' rate, and the action that last raised it.
+    overloaded_us: when an operation last timed out in a queue. It also explains those that were waiting then.
+    rates, load_set_by: each client's rate, and the action that last raised the highest.
     """
 
     KINDS = ("leader-stalled", "clients-cut-off")
@@ -81,7 +83,8 @@ class Stalls(Detector):
     is_stalled: bool = False
     queued: int = 0
     counted_us: int = 0
-    rate: int = 0
+    overloaded_us: int = 0
+    rates: dict[str, int] = {}
     load_set_by: Action | None = None
 
     def listens_to(self, context: Context, event: type) -> bool:
@@ -94,11 +97,16 @@ class Stalls(Detector):
         else:
             self.arrivals.pop(event.id, None)
 
+    @on("client-started")
+    def on_client(self, context: Context, event: ClientStarted) -> None:
+        self.rates[event.client] = event.per_1000_s
+
     @on("rate-changed")
     def on_rate(self, context: Context, event: RateChanged) -> None:
-        if event.per_1000_s > self.rate:
+        others = [rate for client, rate in self.rates.items() if client != event.client]
+        if event.per_1000_s > self.rates.get(event.client, 0) and event.per_1000_s >= max(others, default=0):
             self.load_set_by = context.causes.of_entry(context.cause)
-        self.rate = event.per_1000_s
+        self.rates[event.client] = event.per_1000_s
         self._update(context)
 
     @on("operation-invoked")
@@ -179,9 +187,11 @@ class Stalls(Detector):
             arrived = Counter(node for node, at_us in self.arrivals.values() if at_us < context.now_us)
             self.queued, self.counted_us = max(arrived.values(), default=0), context.now_us
         is_passed = (
-            was_waiting and len(self.waiting) >= WINDOW_MIN and context.responses.answered_us > began_us
+            was_waiting and len(self.waiting) >= QUEUE_MIN and context.responses.answered_us > began_us
         )
-        context.is_overloaded = is_passed or _is_slow(context, self.queued)
+        if is_passed or _is_slow(context, self.queued):
+            self.overloaded_us = context.now_us
+        context.is_overloaded = self.overloaded_us > began_us
         context.overload_cause = self._cause(context, True, began_us) if context.is_overloaded else None
 
     def _check_deposed(self, context: Context) -> None:
@@ -224,7 +234,8 @@ class Stalls(Detector):
     def _describe(self, context: Context) -> None:
         episode = context.begin("leader-stalled", "", "outage", None)
         backlog, is_overloaded = self._backlog(context)
-        if is_overloaded:
+        queued_us = backlog * context.constants.get("message_us", 0)
+        if is_overloaded or 2 * queued_us >= context.now_us - episode.from_us > 0:
             context.episodes.update(episode, reason="overloaded")
         elif not episode.reason and context.responses.are_cut_off(episode.affected):
             context.episodes.update(episode, reason="cut-off")
@@ -292,7 +303,7 @@ def _is_slow(context: Context, messages: int) -> bool:
     """Return whether this many messages in a replica's queue are enough to explain timeouts."""
     wait_us: int = messages * context.constants.get("message_us", 0)
     if not context.leader:  # A request for votes and its reply must fit into an election timeout.
-        return 2 * wait_us >= context.constants.get("election_us_min", NEVER)
+        return bool(2 * wait_us >= context.constants.get("election_us_min", NEVER))
     # A write waits for the processor twice, as a request and as the followers' replies, and most messages cause another.
     return 4 * wait_us >= context.responses.timeout_us > 0
 
