@@ -96,7 +96,7 @@ class Safety:
     def _check_lower_ballots(self, seq: int, event: Any, slot: Slot, group: Group) -> list[Verdict]:
         """Check the lower ballots that have votes for a different value."""
         for lower, (mark, voters, seqs) in slot.ballots.items():
-            if lower >= event.ballot or mark == event.mark:
+            if lower >= event.ballot or mark == event.mark or self._predates(lower, group):
                 continue
             # An acceptor that promised a higher ballot without voting in this one can never vote in it.
             not_promised = [
@@ -106,6 +106,14 @@ class Safety:
             if cast + len(not_promised) >= group.q2:
                 return [self._unsafe_verdict(seq, event, (*seqs, seq), [*voters, *not_promised])]
         return []
+
+    def _predates(self, ballot: Ballot, group: Group) -> bool:
+        """Return whether a Raft leader lacked the entry that made this group, which therefore never counts its entries."""
+        change = self._slots.find(group.from_slot - 1) if self._terms.uses_terms else None
+        if change is None or change.chosen is None:
+            return False
+        mark = change.chosen[0]
+        return not any(one <= ballot and count[0] == mark for one, count in change.ballots.items())
 
     def _next_ballot(self, ballot: Ballot) -> Ballot:
         """Return the lowest ballot that compares greater than this one."""

@@ -8,7 +8,7 @@ import pytest
 
 from app.checking.invariants import Checker
 from app.checking.verdict import INVALID, Verdict
-from app.consensus.events import BallotPromised, ValueApplied
+from app.consensus.events import BallotPromised, ConfigurationChosen, ConfigurationInForce, ValueApplied
 from app.consensus.log_events import (
     EntryStored,
     LeaderSteppedDown,
@@ -123,3 +123,22 @@ def test_invalid_log_is_reported(
 
 def test_crashed_leader_may_truncate_its_log() -> None:
     assert check_events(*STARTED, store("s1", ONE, 2), NodeKilled("s1", 0), LogCut("s1", 2, 2, 1)) == []
+
+
+def test_a_configuration_does_not_count_the_entries_of_a_leader_that_lacked_it() -> None:
+    four, three = ("s1", "s2", "s3", "s4"), ("s1", "s2", "s3")
+    events = [
+        RunStarted("test", 1, tuple(MachineSpec(node, "storage") for node in four), {"terms": True}),
+        ConfigurationInForce(0, four, (0,) * 4, 3, 3, 1),
+        *elect(ONE, *three),
+        *(store(node, ONE, index) for index in (1, 2) for node in ("s1", "s2")),
+        *elect(THREE, "s3", "s4", "s2"),
+        LeaderSteppedDown("s1", ONE, "outbid"),
+        *(LogCut(node, 1, 2, 0) for node in ("s1", "s2")),
+        *(store(node, THREE, 1, 8) for node in three),
+        commit(THREE, 1, *three, mark=8),
+        ConfigurationChosen(1, "remove", "s4", three, (0,) * 3, 2, 2, 1, 2),
+        ConfigurationInForce(1, three, (0,) * 3, 2, 2, 2),
+        store("s3", THREE, 2, 9),
+    ]
+    assert Checker().on_entries([Entry(seq, seq, None, event) for seq, event in enumerate(events)]) == []
