@@ -24,6 +24,7 @@ class Pacing(Generic[S]):
     """Decides which sessions may send, and when they send again.
 
     window: the most requests in flight. A reply from a long queue narrows it, and any other answer widens it.
+    It ends one timeout after the last such reply. Requests for a replica that the user chose do not count.
     in_flight: the sessions that have sent their request and count against the window.
     held: the other sessions with a request. The last goes first, since under overload the oldest would time out anyway.
     _busy_until_us: replica -> when the work that it has reported should be done.
@@ -33,6 +34,7 @@ class Pacing(Generic[S]):
 
     __slots__ = (
         "_busy_until_us",
+        "_narrowed_us",
         "_refusing_us",
         "_serving_us",
         "_timeout_us",
@@ -46,6 +48,7 @@ class Pacing(Generic[S]):
         self._refusing_us = min(retry_us // 2, self._serving_us)
         self._busy_until_us: dict[NodeId, int] = {}
         self.window = float(UNLIMITED)
+        self._narrowed_us = 0
         self.in_flight: dict[S, None] = {}
         self.held: OrderedDict[S, None] = OrderedDict()
 
@@ -56,6 +59,9 @@ class Pacing(Generic[S]):
         is_refusal = reply.status == "redirect"
         if reply.queued_us >= (self._refusing_us if is_refusal else self._serving_us):
             self.window = max(1, min(self.window, len(self.in_flight)) - 0.5)
+            self._narrowed_us = now_us
+        elif now_us - self._narrowed_us > self._timeout_us:
+            self.window = UNLIMITED
         elif not is_refusal and reply.status != "busy":
             self.window += 1
 

@@ -17,7 +17,7 @@ class SessionSettings(Struct, frozen=True, forbid_unknown_fields=True):
     """Session timing, in microseconds of virtual time. The defaults match the classroom scenario.
 
     retry_us: how long to wait for a reply before trying again, at the next replica if the leader is silent.
-    The wait is longer while that replica reports a queue: see `Pacing`.
+    The wait is longer while that replica reports a queue.
     busy_us: the back-off when the leader is unknown or not ready.
     timeout_us: the overall deadline, after which the outcome is unknown.
     implicit: a session's first write opens it, without a log entry of its own, while the session table has room.
@@ -245,7 +245,7 @@ class ClientSession:
     def _ask(self, at: Moment, hops: int = 0) -> list[Effect]:
         assert self._message is not None, "no operation is in progress"
         settings = self.settings
-        if not self.group.pacing.admit(self):
+        if not (self._only or self._via or self.group.pacing.admit(self)):
             return [self._wait(at, settings.timeout_us)]
         self._hops, self._asked, self._asked_us = hops, self._only or self._route.target, at.now_us
         wait_us = settings.timeout_us if self._via and self._sends_once() else settings.retry_us

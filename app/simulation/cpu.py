@@ -22,13 +22,15 @@ class Cpu:
     queue: the received messages with their causes, in the order of handling.
     scheduled: the loop has an item for the first message in the queue.
     free_us: when the work charged so far is done.
-    waited_us: how long the last handled message was queued.
+    busy_since_us: when it was last idle or paused.
+    waited_us: how long the last handled message waited for other work.
     """
 
     __slots__ = (
         "_ahead",
         "_charged_us",
         "_streak",
+        "busy_since_us",
         "first",
         "free_us",
         "message_us",
@@ -42,7 +44,7 @@ class Cpu:
         self.first = first
         self.queue: deque[tuple[Flight, int]] = deque()
         self.scheduled = False
-        self.free_us = self.waited_us = 0
+        self.free_us = self.busy_since_us = self.waited_us = 0
         self._charged_us = self._ahead = self._streak = 0
 
     def add(self, flight: Flight, cause: int) -> None:
@@ -67,8 +69,10 @@ class Cpu:
     def charge(self, now_us: int) -> int:
         """Add the cost of one message, and return when it has been paid."""
         self._charged_us += self.message_us
-        self.free_us = free_us = (self.free_us if self.free_us > now_us else now_us) + self.message_us
-        return free_us
+        if self.free_us < now_us:
+            self.free_us = self.busy_since_us = now_us
+        self.free_us += self.message_us
+        return self.free_us
 
     def backlog_us(self, now_us: int) -> int:
         """Return the time that the charged work and the queued messages still need."""

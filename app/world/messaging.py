@@ -157,7 +157,7 @@ def handle_next(host: Host, item: Item) -> None:
     cpu.scheduled = False
     if cpu.queue and machine.state == UP:
         flight, cause = cpu.take()
-        cpu.waited_us = host.loop.now_us - flight.arrives_us
+        cpu.waited_us = host.loop.now_us - max(flight.arrives_us, cpu.busy_since_us)
         deliver(host, machine, flight, cause)
         wake_cpu(host, machine)
 

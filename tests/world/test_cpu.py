@@ -146,3 +146,11 @@ def test_folded_log_equals_the_state_under_random_faults(seed):
         follower.follow(entries)
         if count % 10 == 0:
             assert not difference(follower.state, plain(world.view()))
+
+
+def test_time_without_work_is_no_wait_for_the_cpu():
+    cpu = Cpu(COST_US)
+    cpu.charge(cpu.charge(100))
+    assert cpu.busy_since_us == 100
+    cpu.charge(SECOND)  # After a pause, with messages still queued.
+    assert cpu.busy_since_us == SECOND

@@ -178,3 +178,28 @@ def test_an_action_that_lowers_the_rate_is_not_the_cause_of_an_overload():
     run.do("set-rate", per_1000_s=70_000)
     run.advance(15)
     assert {incident.cause for incident in run.report().incidents} == {None}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("settings", "command", "is_overload"),
+    [
+        (
+            {"message_cost": "2ms", "compute_nodes": 20},
+            {"count": 200, "cpu_milli": 100, "memory_mib": 64},
+            True,
+        ),
+        (
+            {"consensus.sessions_max": 8, "clients.sessions": 200, "disk_sync": "50ms"},
+            {"per_1000_s": 500_000},
+            False,
+        ),
+    ],
+    ids=["a burst of tasks", "expired sessions"],
+)
+def test_only_timeouts_in_a_queue_are_called_an_overload(settings, command, is_overload):
+    run = started("datacenter", **settings)
+    run.do("submit-tasks" if is_overload else "set-rate", **command)
+    run.advance(20 if is_overload else 2)
+    episodes = [one for one in run.report().episodes if one.kind == "unanswered"]
+    assert {one.reason == "overloaded" for one in episodes} == {is_overload}

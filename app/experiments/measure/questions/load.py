@@ -36,7 +36,8 @@ def with_load(scenario: Scenario, load: int) -> Setup:
     """Return the replicas with idle clients that can send this many requests per second, and how to offer them."""
     regions, idle_us = len(client_regions(scenario)), write_us(scenario)
     per_region = ceil(load * 1_000 / regions / RATE_MAX)
-    backlog = min(BACKLOG_MAX, load * max(3 * idle_us, SECOND) // SECOND)
+    retries_us = 3 * scenario.clients.session.retry_us if scenario.network.loss_ppm else 0
+    backlog = min(BACKLOG_MAX, load * max(3 * idle_us, SECOND, retries_us) // SECOND)
     values = {
         "load": load,
         "per_1000_s": round(load * 1_000 / regions / per_region),
@@ -73,10 +74,12 @@ class Backlog:
     def becomes_steady(self, values: Mapping[str, Any], outlasts_stalls: bool = False) -> bool:
         """Run one window after another until the backlog stops growing. Return False if it does not."""
         offered = values["load"] * values["window_us"] / SECOND
+        # Any one window may pass if stalls are outlasted, so each must be stricter.
+        spare = 2 if outlasts_stalls else SPARE_SESSIONS
         for window in range(WINDOWS_MAX):
             before, self.throttled, self.unanswered = self.size, False, 0
             self._trial.wait(values["window_us"])
-            growth = (self.size + self.unanswered - before - SPARE_SESSIONS) / offered
+            growth = (self.size + self.unanswered - before - spare) / offered
             if not self.throttled and growth <= STEADY_GROWTH:
                 return True
             if not outlasts_stalls and (self.throttled or (window and growth > HOPELESS_GROWTH)):

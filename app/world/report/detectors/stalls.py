@@ -65,8 +65,8 @@ class Stalls(Detector):
     progress_us: the time of the last commit or answer.
     since_us: when the current stall began, if it was evident before a timeout.
     arrivals: the receiver and arrival time of each unhandled message, if handling takes time.
-    queued, counted_us: the most such messages at one replica, and when they were counted.
-    overloaded_us: when an operation last timed out in a queue. It also explains those that were waiting then.
+    counted_us: when those were last counted.
+    overloaded_us: when a long queue was last seen. It explains the timeouts of the operations that were waiting then.
     rates, load_set_by: each client's rate, and the action that last raised the highest.
     """
 
@@ -81,7 +81,6 @@ class Stalls(Detector):
     commits: UsualLatency = field(default_factory=UsualLatency)
     arrivals: dict[int, tuple[str, int]] = {}
     is_stalled: bool = False
-    queued: int = 0
     counted_us: int = 0
     overloaded_us: int = 0
     rates: dict[str, int] = {}
@@ -119,8 +118,10 @@ class Stalls(Detector):
     @on("operation-ended")
     def on_ended(self, context: Context, event: OperationEnded) -> None:
         was_waiting = self.waiting.pop(event.session, None) is not None
+        if self.arrivals:
+            self._sample_queues(context)
         if event.status == "unknown":
-            self._check_overload(context, was_waiting, context.now_us - event.latency_us)
+            self._check_overload(context, was_waiting, event.latency_us)
             self._update(context)
         elif context.responses.answered_us == context.now_us:
             self.answers.add(event.latency_us, context.now_us)
@@ -181,17 +182,23 @@ class Stalls(Detector):
                 self.since_us = since_us
                 self._update(context)
 
-    def _check_overload(self, context: Context, was_waiting: bool, began_us: int) -> None:
-        """Decide whether an operation timed out in a queue: of requests that a working leader has, or of messages."""
+    def _sample_queues(self, context: Context) -> None:
+        """Note a long queue of messages at any replica. Half of one that stalls it already makes some requests time out."""
         if context.now_us >= self.counted_us + STALL_US:
+            self.counted_us = context.now_us
             arrived = Counter(node for node, at_us in self.arrivals.values() if at_us < context.now_us)
-            self.queued, self.counted_us = max(arrived.values(), default=0), context.now_us
+            if _is_slow(context, 2 * max(arrived.values(), default=0)):
+                self.overloaded_us = context.now_us
+
+    def _check_overload(self, context: Context, was_waiting: bool, latency_us: int) -> None:
+        """Decide whether an operation timed out in a queue: of requests that a working leader has, or of messages."""
+        began_us, has_timed_out = context.now_us - latency_us, latency_us >= context.responses.timeout_us
         is_passed = (
             was_waiting and len(self.waiting) >= QUEUE_MIN and context.responses.answered_us > began_us
         )
-        if is_passed or _is_slow(context, self.queued):
+        if has_timed_out and is_passed:
             self.overloaded_us = context.now_us
-        context.is_overloaded = self.overloaded_us > began_us
+        context.is_overloaded = has_timed_out and self.overloaded_us > began_us
         context.overload_cause = self._cause(context, True, began_us) if context.is_overloaded else None
 
     def _check_deposed(self, context: Context) -> None:
