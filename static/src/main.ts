@@ -9,6 +9,7 @@ import { deck } from './demos/deck.svelte';
 import { isSlideFrame } from './demos/printing';
 import { preferences } from './page/address';
 import { keepFocusOnButtons } from './page/keep_focus';
+import { retryFailedStyles } from './page/lazy.svelte';
 import Root from './shell/Root.svelte';
 import { hooks } from './wire/rest';
 import { languageOf, loadLanguage } from './i18n';
@@ -20,6 +21,7 @@ function start(): void {
   if (routePath().startsWith('/embed/')) answerImageRequests();
   watchPage();
   keepFocusOnButtons();
+  retryFailedStyles();
   mount(Root, { target: document.getElementById('app') ?? document.body });
 }
 

@@ -28,6 +28,17 @@ export class Lazy {
   }
 }
 
+const STYLE_RETRY_MS = 2000;
+
+/** Request a failed style sheet again. Vite links each only once, even if its script is imported again. */
+export function retryFailedStyles(): void {
+  const retry = ({ target }: Event): void => {
+    if (target instanceof HTMLLinkElement && target.rel === 'stylesheet')
+      setTimeout(() => target.replaceWith(target.cloneNode()), STYLE_RETRY_MS);
+  };
+  document.addEventListener('error', retry, true);
+}
+
 const idle = (): Promise<unknown> => new Promise((resolve) => (globalThis.requestIdleCallback ?? setTimeout)(resolve));
 
 /** Preload all lazy components in turn, so that they still open if the server becomes unavailable. */
