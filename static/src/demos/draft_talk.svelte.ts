@@ -2,6 +2,7 @@ import { begin } from '../activity';
 import type { RunTalk, Talk, TalkStep } from '../contract/rest.gen';
 import { errorText } from '../wire/request_error';
 import { putJson, RequestError, runPath } from '../wire/rest';
+import { isTransient } from '../wire/transient';
 import { LIMITS } from './draft';
 import { hasMoment } from './slide';
 import { fetchTalk, textOf, withText } from './talk';
@@ -33,7 +34,7 @@ interface Edit {
   atMs: number;
 }
 
-export const [SAVE_DELAY_MS, BURST_PAUSE_MS] = [800, 2_000];
+export const [SAVE_DELAY_MS, BURST_PAUSE_MS, RETRY_MS] = [800, 2_000, 3_000];
 const UNDO_MAX = 500;
 let lastId = 0;
 
@@ -59,6 +60,10 @@ export class DraftTalk {
   #undone = $state.raw<readonly Edit[]>([]);
   #revision: number;
   #stored: Talk | null;
+  /** A version whose request got no response. It is sent again first, and if it had arrived, the server returns its revision. */
+  #unconfirmed: Talk | undefined;
+  #retry: ReturnType<typeof setTimeout> | undefined;
+  #isDiscarded = false;
   #saving: Promise<boolean> | undefined;
   #cancelSave: (() => void) | undefined;
 
@@ -251,27 +256,37 @@ export class DraftTalk {
     this.#cancelSave = () => (clearTimeout(timer), end(), (this.#cancelSave = undefined));
   }
 
-  /** Store all changes so far. Return whether that succeeded. */
+  /** Store all changes so far. Return whether that succeeded. If the server is unavailable, try again later. */
   save(): Promise<boolean> {
     const putChanges = async () => {
+      if (this.#unconfirmed) await this.#put(this.#unconfirmed);
       // What is typed during a request waits for its own turn.
       while (this.talk !== this.#stored && !this.#cancelSave) await this.#put(this.talk);
     };
-    this.#cancelSave?.();
+    this.discard();
+    this.#isDiscarded = false;
     if (this.state === 'conflict') return Promise.resolve(false);
-    return (this.#saving ??= this.#attempt(putChanges).finally(() => (this.#saving = undefined)));
+    return (this.#saving ??= this.#attempt(putChanges).finally(() => {
+      this.#saving = undefined;
+      if (this.#unconfirmed && !this.#isDiscarded) this.#retry = setTimeout(() => void this.save(), RETRY_MS);
+    }));
   }
 
   /** Stop saving the changes that are still waiting. */
   discard(): void {
     this.#cancelSave?.();
+    clearTimeout(this.#retry);
+    this.#isDiscarded = true;
   }
 
   /** Delete the stored talk. A later `save` restores it. */
   async delete(): Promise<boolean> {
     this.discard();
     await this.#saving;
-    return this.#attempt(() => this.#put(null));
+    return this.#attempt(async () => {
+      if (this.#unconfirmed) await this.#put(this.#unconfirmed);
+      await this.#put(null);
+    });
   }
 
   /** End a conflict by keeping this version or the stored one. Undo must not then overwrite the stored one. */
@@ -291,10 +306,14 @@ export class DraftTalk {
   }
 
   async #put(talk: Talk | null): Promise<void> {
+    this.#unconfirmed = undefined;
     const { revision } = await putJson<RunTalk>(`${runPath(this.run)}/talk`, {
       revision: this.#revision,
       talk,
       ...(this.shownRun !== this.run && { continued_in: this.shownRun }),
+    }).catch((error: unknown) => {
+      if (talk && error instanceof RequestError && isTransient(error)) this.#unconfirmed = talk;
+      throw error;
     });
     [this.#revision, this.#stored] = [revision, talk];
   }

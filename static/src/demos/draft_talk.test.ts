@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { RunTalk, Talk, TalkStep } from '../contract/rest.gen';
 import { newStep } from './draft';
-import { BURST_PAUSE_MS, DraftTalk, SAVE_DELAY_MS } from './draft_talk.svelte';
+import { BURST_PAUSE_MS, DraftTalk, RETRY_MS, SAVE_DELAY_MS } from './draft_talk.svelte';
 import { stepNear } from './slide';
 
 const TITLE: TalkStep = { ...newStep(1e6, 'a'), text_only: true, heading: 'First', play_us: 0 };
@@ -22,6 +22,7 @@ beforeEach(() => {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
   vi.stubGlobal('fetch', async (_: string, { body }: { body?: string }) => {
     const sent = body === undefined ? undefined : (JSON.parse(body) as RunTalk);
+    if (sent && JSON.stringify(sent.talk) === JSON.stringify(stored.talk)) return Response.json(stored);
     if (sent && sent.revision !== stored.revision)
       return Response.json({ error: { code: 'talk-changed', sentence: 'Changed.' } }, { status: 409 });
     if (sent) [stored, puts] = [{ ...sent, revision: sent.revision + 1 }, puts + 1];
@@ -140,6 +141,21 @@ it.each([
   [6e6, undefined],
 ])('finds the drafted step that is near %i us', (us, caption) => {
   expect(stepNear(TALK.steps, us)?.caption).toBe(caption);
+});
+
+it.each(['request', 'response'])('saves by itself, and without a conflict, after a lost %s', async (lost) => {
+  const [draft, server] = [open(), fetch];
+  vi.stubGlobal('fetch', async (...request: Parameters<typeof fetch>) => {
+    if (lost === 'response') await server(...request);
+    throw new TypeError('Failed to fetch');
+  });
+  for (const title of ['One', 'Two']) {
+    draft.typeTitle(title);
+    expect([await draft.save(), draft.state]).toEqual([false, 'failed']);
+  }
+  vi.stubGlobal('fetch', server);
+  await vi.advanceTimersByTimeAsync(RETRY_MS);
+  await vi.waitFor(() => expect([draft.state, stored.talk?.title]).toEqual(['saved', 'Two']));
 });
 
 it.each([

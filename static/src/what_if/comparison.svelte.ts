@@ -18,7 +18,8 @@ export class Comparison {
   problem = $state('');
   busy = $state(false);
   #polling: object | undefined;
-  #hasStarted = false;
+  /** This page's latest request for seeds. */
+  #request: { seeds: number | undefined; add_seeds: true } | undefined;
 
   constructor(readonly runs: readonly string[]) {}
 
@@ -40,10 +41,12 @@ export class Comparison {
   }
 
   startSeeds(seeds = firstSeeds()): Promise<void> {
-    this.#hasStarted = true;
-    return this.#attempt(
-      async () => void this.#follow(await postJson(this.#seedsPath(), { seeds, add_seeds: true })),
-    );
+    const request = (this.#request = { seeds, add_seeds: true });
+    return this.#attempt(async () => {
+      const start = () => postJson<RunComparison>(this.#seedsPath(), request);
+      const first = await retryWithBackoff(start, () => this.#request === request);
+      if (first) void this.#follow(first);
+    });
   }
 
   cancel(): Promise<void> {
@@ -60,8 +63,8 @@ export class Comparison {
 
   /** Stop the seeds that this page has started, so that they do not delay the next question. */
   close(): void {
-    this.#polling = undefined;
-    if (this.#hasStarted && this.result?.state === 'running') abandon(this.#seedsPath());
+    if (this.#request && this.result?.state === 'running') abandon(this.#seedsPath());
+    this.#polling = this.#request = undefined;
   }
 
   #path(route: string): string {
@@ -75,12 +78,16 @@ export class Comparison {
 
   async #follow(first: RunComparison): Promise<void> {
     const token = (this.#polling = {});
-    await poll(
+    const last = await poll(
       () => getJson<RunComparison>(this.#seedsPath()),
       (result) => (this.result = result).state !== 'running',
       POLL_MS,
       { first, isWanted: () => this.#polling === token },
-    ).catch((error: unknown) => (this.problem = errorText(error)));
+    ).catch((error: unknown) => void (this.problem = errorText(error)));
+    // A server that has restarted has only the seeds of earlier requests.
+    const isLost =
+      first.state === 'running' && last && ['none', 'done'].includes(last.state) && last.seeds < first.seeds;
+    if (isLost && this.#request) return this.startSeeds(this.#request.seeds);
     if (this.result?.verdict) rememberComparison(this.result, this.rebuilt?.runs ?? this.runs);
   }
 

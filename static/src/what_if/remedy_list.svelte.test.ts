@@ -1,12 +1,13 @@
-import { beforeEach, expect, it, vi } from 'vitest';
-import { abandon, postJson } from '../wire/rest';
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { RequestError } from '../wire/request_error';
+import { abandon, getJson, postJson } from '../wire/rest';
 import { Remedies } from './remedy_list.svelte';
 
 vi.mock('../wire/backend', () => ({ can: () => true }));
 vi.mock('../wire/rest', () => ({
   runPath: (run: string) => `/runs/${run}`,
   postJson: vi.fn(),
-  getJson: () => new Promise(() => {}),
+  getJson: vi.fn(() => new Promise(() => {})),
   abandon: vi.fn(),
 }));
 
@@ -22,6 +23,8 @@ const respond = (list: object) =>
     ...list,
   });
 let remedies: Remedies;
+
+afterEach(() => remedies.close());
 
 beforeEach(async () => {
   vi.resetAllMocks();
@@ -42,8 +45,16 @@ it('keeps its rows and its period while a change is added, and lists that change
   await remedies.add(...changes);
   expect(remedies.list?.rows).toEqual([ROW]);
   respond({});
-  await new Remedies(remedies.question).ask();
+  remedies.close();
+  remedies = new Remedies(remedies.question);
+  await remedies.ask();
   expect(vi.mocked(postJson).mock.lastCall![1]).toMatchObject({ until_us: 9, changes });
+});
+
+it('continues by itself after the server has restarted', async () => {
+  vi.mocked(getJson).mockRejectedValueOnce(new RequestError(404, 'job-unknown', 'No such job.'));
+  respond({ state: 'done' });
+  await vi.waitFor(() => expect([remedies.list?.state, remedies.problem]).toEqual(['done', '']), 60_000);
 });
 
 it('continues after an invalid change', async () => {

@@ -1,7 +1,7 @@
 /** The tested changes for one problem of a run. */
 import type { RemedyList, RunChange } from '../contract/rest.gen';
 import { firstSeeds, type Question } from '../page/repeat';
-import { errorText } from '../wire/request_error';
+import { errorText, RequestError } from '../wire/request_error';
 import { abandon, getJson, postJson, runPath } from '../wire/rest';
 import { poll, retryWithBackoff } from '../wire/retry';
 import { sessionStore } from '../wire/storage';
@@ -63,13 +63,22 @@ export class Remedies {
   async #follow(path: string, first: RemedyList): Promise<void> {
     this.#running = path;
     const isWanted = (): boolean => this.#running === path;
-    await poll(
+    const isLost = await poll(
       () => getJson<RemedyList>(path),
       (list) => this.#show(list),
       POLL_MS,
       { first, isWanted },
-    ).catch((error: unknown) => (this.problem = errorText(error)));
-    if (isWanted()) this.#running = '';
+    ).then(
+      () => false,
+      (error: unknown) => {
+        if (error instanceof RequestError && error.code === 'job-unknown') return true;
+        this.problem = errorText(error);
+      },
+    );
+    if (!isWanted()) return;
+    this.#running = '';
+    // A server that has restarted knows nothing of the work.
+    if (isLost) await this.ask();
   }
 
   /** Keep the finished rows while the server catches up with them. Return whether it has stopped. */
