@@ -81,7 +81,8 @@ class Connection:
         """Read the next packet. Store and acknowledge it if it is an update."""
         received = self.socket.recv()
         if isinstance(received, str):
-            self.socket.send("3")
+            if received == "2":
+                self.socket.send("3")
             return {}
         packet: dict[str, Any] = msgspec.msgpack.decode(received)
         if packet["type"] == 2 and packet["data"][0] == "show":

@@ -92,6 +92,20 @@ def test_session_code_grants_no_access_to_the_run(
     raised.value.close()
 
 
+def test_repeated_requests_do_not_reach_another_poll(
+    connect: Callable[..., AudienceClient], console: AudienceClient, code: str
+) -> None:
+    phone = connect()
+    phone.enter(code)
+    first = console.call("ask", question="decided", replaces="")["desk"]["asked"]["id"]
+    assert phone.call("vote", option="yes", poll=first)["ok"]
+    repeated = console.call("ask", question="decided", replaces="")["desk"]["asked"]
+    assert (repeated["id"], len(repeated["votes"])) == (first, 1)
+    second = console.call("ask", question="decided", replaces=first)["desk"]["asked"]
+    assert (second["id"] != first, second["votes"]) == (True, [])
+    assert phone.rejection_code("vote", option="yes", poll=first) == "vote-replaced"
+
+
 def test_prediction_is_graded_by_the_run(
     server: ServerProcess,
     connect: Callable[..., AudienceClient],

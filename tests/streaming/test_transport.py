@@ -6,14 +6,14 @@ from types import SimpleNamespace
 
 import gevent
 import pytest
-from engineio.packet import MESSAGE, Packet
+from engineio.packet import MESSAGE, NOOP, Packet
 from engineio.socket import Socket
 from gevent import socket
 from gevent.queue import JoinableQueue
 from socketio import Server
 
 from app.server.streaming.connection import FrameEncoder, WebSocket
-from app.server.streaming.transport import NAMESPACE, SocketTransport
+from app.server.streaming.transport import ANNOUNCED_BYTES_MIN, NAMESPACE, SocketTransport
 from app.server.streaming.websocket import CONNECTION, message_frame
 from tests.support.websocket import UPGRADE
 
@@ -44,6 +44,30 @@ def test_closing_viewer_is_skipped() -> None:
     closed = server.eio.sockets["connection"] = Socket(server.eio, "connection")
     closed.closed = True
     line.send("frame", {}, "a-run")
+
+
+def test_only_a_large_packet_is_announced() -> None:
+    server = Server(async_mode="threading")
+    line = SocketTransport(server)
+    sid = server.manager.connect("connection", NAMESPACE)
+    viewer = server.eio.sockets["connection"] = Socket(server.eio, "connection")
+    for size in (1_000, ANNOUNCED_BYTES_MIN):
+        line.send("reset", {"view": "x" * size}, sid)
+    small, notice, large = viewer.poll()
+    assert [one.packet_type for one in (small, notice, large)] == [MESSAGE, NOOP, MESSAGE]
+    assert int(notice.data) == len(large.data)
+
+
+def test_keepalives_do_not_pile_up_and_end_with_the_last_connection(monkeypatch: pytest.MonkeyPatch) -> None:
+    server = Server(async_mode="threading")
+    SocketTransport(server).install()
+    viewer = server.eio.sockets["connection"] = Socket(server.eio, "connection")
+    viewer.connected = True
+    pauses = [server.eio.sockets.clear, lambda: None, lambda: None]
+    monkeypatch.setattr(server.eio, "sleep", lambda seconds: pauses.pop()())
+    monkeypatch.setattr(server.eio, "start_background_task", lambda task: task())
+    server.eio.handlers["connect"]("connection", {})
+    assert [packet.packet_type for packet in viewer.poll()] == [NOOP]
 
 
 def test_slow_viewer_gets_complete_frames_in_order() -> None:

@@ -92,6 +92,7 @@ def _question_state(prediction: Prediction | None) -> Payload | None:
     for option in prediction.votes.values():
         counts[option] += 1
     return {
+        "id": prediction.opened_at,
         "number": prediction.number,
         "question": prediction.question.name,
         "options": list(prediction.options),

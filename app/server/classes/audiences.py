@@ -262,7 +262,7 @@ class AudienceService:
         if isinstance(params, Act):
             return self._act(guest, params)
         if isinstance(params, Vote):
-            return self._respond(lambda: self._vote(guest, params.option), in_loop=False)
+            return self._respond(lambda: self._vote(guest, params.option, params.poll), in_loop=False)
 
         def handle() -> Response | Refused:
             hosted, person = guest.hosted, guest.person
@@ -279,7 +279,7 @@ class AudienceService:
 
         return self._respond(handle)
 
-    def _vote(self, guest: Guest, option: str) -> Response | Refused:
+    def _vote(self, guest: Guest, option: str, poll_id: str | None) -> Response | Refused:
         """Count a vote and store it. If storing fails, the vote is withdrawn and the error is raised."""
         hosted, person, in_loop = guest.hosted, guest.person, self._runs.call_in_loop
 
@@ -289,6 +289,8 @@ class AudienceService:
             poll = hosted.session.prediction
             if poll is None:
                 return Refused("nothing-asked", {})
+            if poll_id not in (None, poll.opened_at):
+                return Refused("vote-replaced", {})
             earlier = poll.votes.get(person.id)
             return hosted.session.vote(person, option) or (poll, earlier)
 
@@ -355,7 +357,9 @@ class AudienceService:
                 return Refused("no-desk", {})
             refused: Any = None
             if isinstance(params, Ask):
-                refused = self._open_question(hosted, params.question)
+                refused = (
+                    None if _is_repeated(hosted, params) else self._open_question(hosted, params.question)
+                )
             elif isinstance(params, SetRules):
                 hosted.session.set_rules(params.paused, params.parts)
             elif isinstance(params, PresenterView):
@@ -512,6 +516,14 @@ class AudienceService:
 def new_code() -> str:
     """Generate a join code that is short enough to type from a projected slide."""
     return "".join(secrets.choice(ALPHABET.upper()) for _ in range(CODE_LENGTH))
+
+
+def _is_repeated(hosted: HostedSession, params: Ask) -> bool:
+    """Return whether the request has already opened the current poll, and only its response was lost."""
+    poll = hosted.session.prediction
+    if poll is None or params.replaces in (None, poll.opened_at):
+        return False
+    return poll.question.name == params.question
 
 
 def _note_opening(hosted: HostedSession) -> None:

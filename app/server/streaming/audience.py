@@ -20,9 +20,13 @@ class Enter(msgspec.Struct):
 
 
 class Vote(msgspec.Struct):
-    """Answer the current question. The latest vote counts."""
+    """Answer the current question. The latest vote counts.
+
+    poll: the question's `asked.id`. The vote is rejected if another question has replaced it.
+    """
 
     option: str
+    poll: str | None = None
 
 
 class ControlMachine(msgspec.Struct):
@@ -53,9 +57,13 @@ class Host(msgspec.Struct):
 
 
 class Ask(msgspec.Struct):
-    """Open a question by name. "" withdraws the current one."""
+    """Open a question by name. "" withdraws the current one.
+
+    replaces: the `asked.id` that the presenter sees, or "". With it, repeating the request keeps the poll's votes.
+    """
 
     question: str
+    replaces: str | None = None
 
 
 class SetRules(msgspec.Struct):

@@ -77,7 +77,7 @@ class WebSocket:
         if not self._receiver.accepted:
             self.socket.shutdown(2)
 
-    def push(self, data: bytes) -> bool:
+    def push(self, data: Message) -> bool:
         """Send a message without blocking if nothing is queued. Return False if the caller must queue it instead."""
         if self._writing or self._engine.queue.qsize() or not self._engine.upgraded:
             return False

@@ -15,7 +15,7 @@ from typing import Any
 from app.server.streaming import sender
 from app.server.streaming.connection import Connection, FrameEncoder, WebSocket
 from app.server.streaming.sender import ADOPT, END, SEND, encode_message
-from app.server.streaming.websocket import close_frame
+from app.server.streaming.websocket import Message, close_frame
 
 ROOT = Path(__file__).parents[3]
 FD_PASSING_SUPPORTED = hasattr(socket, "send_fds") and hasattr(select, "poll")
@@ -161,7 +161,7 @@ class DelegatedWebSocket(WebSocket):
         self._sender = sender
         self._number = sender.adopt(self.socket)
 
-    def push(self, data: bytes) -> bool:
+    def push(self, data: Message) -> bool:
         """Buffer a message until the sender is flushed. Return False if the caller must queue it instead."""
         if self._engine.queue.qsize() or not self._engine.upgraded:
             return False

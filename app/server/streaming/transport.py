@@ -6,17 +6,24 @@ from collections.abc import Callable
 from typing import Any
 from weakref import WeakValueDictionary
 
-from engineio.packet import MESSAGE, Packet
+from engineio.packet import MESSAGE, NOOP, Packet
 from socketio import Server
 from socketio.packet import EVENT
 
 from app.server.streaming.connection import FrameEncoder, WebSocket
 from app.server.streaming.handoff import FD_PASSING_SUPPORTED, DelegatedWebSocket, SenderProcess
 from app.server.streaming.live import NAMESPACE
-from app.server.streaming.websocket import CONNECTION
+from app.server.streaming.websocket import CONNECTION, Message
 
 DIRECT_CONNECTIONS_MAX = 50
 """Connections beyond this number are written by the sender process."""
+KEEPALIVE_S = 3
+"""The interval between Engine.IO noops. A page reconnects after 10 s without a packet (static/src/wire/network.ts).
+
+Unlike pings, they need no reply, so the server does not drop a busy or slow client any sooner.
+"""
+ANNOUNCED_BYTES_MIN = 64_000
+"""A noop states the size of a packet this large, so that a page on a slow link waits for it."""
 
 
 class SocketTransport:
@@ -29,6 +36,7 @@ class SocketTransport:
         self._sender: SenderProcess | None = None
         self._sockets: WeakValueDictionary[str, Any] = WeakValueDictionary()
         self._primary = self
+        self._is_keeping_alive = False
 
     def for_namespace(self, namespace: str) -> SocketTransport:
         """Return a transport for another namespace that shares these connections."""
@@ -37,9 +45,18 @@ class SocketTransport:
         return transport
 
     def install(self) -> None:
-        """Make Engine.IO use our WebSocket for requests from the built-in server, and its own for all others."""
+        """Make Engine.IO use our WebSocket for requests from the built-in server, and its own for all others.
+
+        Also send keepalives while there are connections.
+        """
         engine = self._server.eio
-        default = engine._async["websocket"]
+        default, on_connect = engine._async["websocket"], engine.handlers["connect"]
+
+        def connect(eio_sid: str, environ: dict[str, Any]) -> Any:
+            if not self._is_keeping_alive:
+                self._is_keeping_alive = True
+                engine.start_background_task(self._keep_alive)
+            return on_connect(eio_sid, environ)
 
         def websocket(handler: Callable[[Any], Any], server: Any) -> Callable[..., Any]:
             # The handler is a bound method of this connection's Engine.IO socket.
@@ -59,6 +76,17 @@ class SocketTransport:
             return serve
 
         engine._async = {**engine._async, "websocket": websocket}
+        engine.on("connect", connect)
+
+    def _keep_alive(self) -> None:
+        engine = self._server.eio
+        try:
+            while engine.sockets:
+                engine.sleep(KEEPALIVE_S)
+                sockets = [one for one in list(engine.sockets.values()) if one.connected and not one.closed]
+                self._send_packet([one.sid for one in sockets if one.queue.empty()], NOOP, None)
+        finally:
+            self._is_keeping_alive = False
 
     def _connect(self, environ: dict[str, Any], socket: Any, max_bytes: int) -> WebSocket:
         if len(self._direct) < DIRECT_CONNECTIONS_MAX or not FD_PASSING_SUPPORTED:
@@ -69,11 +97,18 @@ class SocketTransport:
 
     def send(self, event: str, data: dict[str, Any], to: str) -> None:
         encoded = self._server.packet_class(EVENT, namespace=self._namespace, data=[event, data]).encode()
-        for _, eio_sid in self._server.manager.get_participants(self._namespace, to):
+        eio_sids = [eio_sid for _, eio_sid in self._server.manager.get_participants(self._namespace, to)]
+        if len(encoded) >= ANNOUNCED_BYTES_MIN:
+            self._send_packet(eio_sids, NOOP, str(len(encoded)))
+        self._send_packet(eio_sids, MESSAGE, encoded)
+
+    def _send_packet(self, eio_sids: list[str], packet_type: int, data: Message | None) -> None:
+        encoded = Packet(packet_type, data).encode()
+        for eio_sid in eio_sids:
             direct = self._direct.get(eio_sid)
             if direct is None or not direct.push(encoded):
                 # A packet caches its encoding, which differs between polling and WebSockets.
-                self._server.eio.send_packet(eio_sid, Packet(MESSAGE, encoded))
+                self._server.eio.send_packet(eio_sid, Packet(packet_type, data))
         if self._primary._sender is not None:
             self._primary._sender.flush()
 

@@ -34,7 +34,7 @@ class Prediction:
 
     number: its sequence number in the session. votes: the option chosen by each person ID.
     result: the correct answer and its evidence. lesson: the lesson question, if it comes from one.
-    opened_at: the wall-clock time, which the server sets. It identifies the round in a class's results.
+    opened_at: the wall-clock time, which the server sets. It identifies the round in requests and a class's results.
     """
 
     def __init__(

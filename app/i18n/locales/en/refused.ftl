@@ -146,6 +146,7 @@ refused-person-unknown = Participant { $person } not found in this session
 refused-muted = The presenter has muted you; you can still watch
 refused-nothing-asked = No poll is open
 refused-vote-late = The poll has closed
+refused-vote-replaced = Your vote was for an earlier question
 refused-vote-unknown = { $option } is not a valid answer. Options: { $allowed }
 refused-question-unknown = Question { $question } not found. Available questions: { $allowed }
 refused-question-not-here = The question { $question } does not apply to this run

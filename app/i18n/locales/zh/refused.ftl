@@ -149,6 +149,7 @@ refused-person-unknown = 观众互动里没有编号为 { $person } 的人
 refused-muted = 演讲者已将你禁言：你仍可观看
 refused-nothing-asked = 现在没有提问
 refused-vote-late = 投票已结束
+refused-vote-replaced = 你刚才投的是之前的问题
 refused-vote-unknown = { $option } 不是这个问题的答案；可选 { $allowed }
 refused-question-unknown = 没有问题 { $question }；有 { $allowed }
 refused-question-not-here = 问题 { $question } 在这次运行里没有答案
