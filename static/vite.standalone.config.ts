@@ -27,6 +27,15 @@ const withoutVideoEncoder: Plugin = {
   load: (id) => (id.endsWith('/export/video_encoder.ts') ? "export * from '../../wire/site_video_encoder';" : null),
 };
 
+/** Neither the static site nor an exported run has a server, so they do not need Socket.IO. */
+const withoutSockets: Plugin = {
+  name: 'without-sockets',
+  load: (id) =>
+    id.endsWith('/wire/network.ts')
+      ? "export const createSocket = () => { throw new Error('no server'); }, findProxyProblem = async () => undefined;"
+      : null,
+};
+
 /** Builds the static site's workers and its video encoder, each as one file, and moves the finished build into place. */
 const withWorkers: Plugin = {
   name: 'with-workers',
@@ -56,7 +65,7 @@ const withWorkers: Plugin = {
 // Builds the dashboard as one script and one style sheet with inlined fonts, which `synod export --html` embeds
 // (app/history/exports/replay.py). It must run after the main build, which empties dist.
 export default defineConfig({
-  plugins: [svelte(), withoutFluentComments, withoutPictures, withoutGifWorker, withoutVideoEncoder, withWorkers],
+  plugins: [svelte(), withoutFluentComments, withoutPictures, withoutGifWorker, withoutVideoEncoder, withoutSockets, withWorkers],
   publicDir: false,
   css: { postcss: { plugins: [scaleOnLargeScreens] } },
   build: {

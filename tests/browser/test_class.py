@@ -94,6 +94,7 @@ def vote(student: Page, option: int) -> None:
     choice = poll(student).locator("button[aria-pressed]").nth(option)
     choice.click()
     expect(choice).to_have_attribute("aria-pressed", "true")
+    expect(choice).not_to_have_attribute("aria-busy", "true")
 
 
 def expect_step(page: Page, step: int) -> None:

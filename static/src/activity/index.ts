@@ -4,6 +4,7 @@
  * The root element's `data-page-state` is `settled`, `playing`, `drawing`, or the kinds of pending work. A settled page that shows a run
  * also has `data-page-shows`: the run, the entry at the cursor and the virtual time in microseconds.
  */
+import { watchButtons } from './waiting';
 
 export type Work = 'navigation' | 'request' | 'component' | 'refresh';
 
@@ -75,6 +76,7 @@ export function animate(next: Animation): () => void {
 /** Wake on input, resizes and fonts for the life of the page. */
 export function watchPage(): void {
   watching = true;
+  watchButtons();
   for (const type of [...INPUT_EVENTS, ...WINDOW_EVENTS])
     addEventListener(type, wake, { capture: true, passive: true });
   document.fonts.addEventListener('loading', () => void track('request', document.fonts.ready));

@@ -99,7 +99,7 @@ class Host {
   }
 
   /** Ask a question, or withdraw it with "". */
-  ask = (app: AppState, question: string): Promise<void> => this.#request(app, 'ask', { question });
+  ask = (app: AppState, question: string): Promise<void> => this.#request(app, 'ask', { question, replaces: this.session?.asked?.id ?? '' });
   configure = (app: AppState, params: { paused?: boolean; parts?: boolean }): Promise<void> => this.#request(app, 'rule', params);
   mute = (app: AppState, person: number, muted: boolean): Promise<void> => this.#request(app, 'mute', { person, muted });
   kick = (app: AppState, person: number): Promise<void> => this.#request(app, 'kick', { person });

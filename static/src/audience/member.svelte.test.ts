@@ -80,6 +80,29 @@ it('a late response does not overwrite a newer update', async () => {
   expect(phone.participant).toMatchObject({ vote: 's2', muted: true });
 });
 
+it('a vote is marked at once, names its poll, and is not shown in the next one', async () => {
+  const phone = await joinedPhone();
+  const show = (id: string) =>
+    server.handlers.snapshot!({ ...snapshot, asked: { id, state: 'open' } } as PhoneSnapshot);
+  show('first');
+  ask.mockReturnValue(new Promise(() => {}));
+  void phone.vote('s2');
+  expect([phone.choice, ask.mock.lastCall![1]]).toEqual(['s2', { option: 's2', poll: 'first' }]);
+  show('second');
+  expect(phone.choice).toBeNull();
+});
+
+it.each([
+  ['s2', ''],
+  [null, 'The poll has closed'],
+])('a repeated vote is late only if it had not arrived (%s)', async (vote, problem) => {
+  const phone = await joinedPhone();
+  server.handlers.participant!({ ...you, vote });
+  ask.mockResolvedValue(refused('vote-late'));
+  await phone.vote('s2');
+  expect([phone.choice, phone.problem]).toEqual([vote, problem]);
+});
+
 it('a phone whose session does not reopen returns to the join form with an error', async () => {
   const phone = await joinedPhone();
   ask.mockResolvedValue(refused('room-unknown'));

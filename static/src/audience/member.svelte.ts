@@ -1,3 +1,4 @@
+import { showWaiting } from '../activity/waiting';
 import { ClusterState } from '../history/state';
 import type { EndReason, PhoneSnapshot, ParticipantStatus } from '../wire/audience';
 import { SessionSocket } from '../wire/audience';
@@ -29,11 +30,21 @@ export class Member {
   problem = $state('');
   busy = $state(false);
   state = $derived(ClusterState.of(this.snapshot?.picture ?? {}));
-  /** Why the participant cannot vote or act, or "". */
-  notice = $derived.by(() => {
-    if (!this.connected) return formatMessage('audience', 'lost');
+  /** Why the presenter does not let the participant vote or act, or "". */
+  restriction = $derived.by(() => {
     if (this.participant?.muted) return formatMessage('audience', 'muted');
     return this.snapshot?.paused ? formatMessage('audience', 'paused') : '';
+  });
+  /** Why the participant cannot act, or "". A vote waits for the connection. */
+  notice = $derived(this.connected ? this.restriction : formatMessage('audience', 'lost'));
+  /** The latest vote, until the server has answered. */
+  #unconfirmed = $state.raw<{ option: string; poll: string | undefined }>();
+  /** The participant's option. While the poll is open, it need not have reached the server. */
+  choice = $derived.by(() => {
+    const [asked, vote] = [this.snapshot?.asked, this.#unconfirmed];
+    return vote && asked?.state === 'open' && vote.poll === asked.id
+      ? vote.option
+      : (this.participant?.vote ?? null);
   });
 
   #isStudent = false;
@@ -42,7 +53,6 @@ export class Member {
   #retries = 0;
   /** Counts pushed updates about the participant, so that an older response does not overwrite them. */
   #updateCount = 0;
-  #voteCount = 0;
 
   constructor(code: string) {
     this.code = code.toUpperCase();
@@ -149,20 +159,25 @@ export class Member {
 
   /** Vote. A server that has just restarted may still be recording the lesson, so repeat the latest vote while it is busy. */
   vote = async (option: string): Promise<void> => {
-    const [attempt, poll] = [++this.#voteCount, this.snapshot?.asked?.number];
-    const response = this.#socket!.ask('vote', { option });
-    await this.#request(response);
-    const result = await response;
-    if (result.ok || result.refused.code !== 'server-busy') return;
-    await sleep(RETRY_MS);
-    if (attempt === this.#voteCount && poll === this.snapshot?.asked?.number && this.#socket)
-      await this.vote(option);
+    const vote = (this.#unconfirmed = { option, poll: this.snapshot?.asked?.id });
+    const isLatest = () => this.#unconfirmed === vote && this.#socket !== undefined;
+    const isSamePoll = () => vote.poll === this.snapshot?.asked?.id;
+    while (isLatest()) {
+      const response = this.#socket!.ask('vote', vote, isLatest);
+      await this.#request(response);
+      const result = await response;
+      // The vote has been replaced, or it counted and only its first response was lost.
+      if (!isLatest() || (isSamePoll() && this.participant?.vote === option)) this.problem = '';
+      if (result.ok || result.refused.code !== 'server-busy' || !isSamePoll()) break;
+      await sleep(RETRY_MS);
+    }
+    if (this.#unconfirmed === vote) this.#unconfirmed = undefined;
   };
   claim = (machine: string): Promise<void> => this.#request(this.#socket!.ask('hold', { machine }));
   act = (act: string): Promise<void> => this.#request(this.#socket!.act(act));
 
   async leave(): Promise<void> {
-    await this.#socket!.ask('leave');
+    await showWaiting(this.#socket!.send('leave', {}));
     this.#end('left');
   }
 }

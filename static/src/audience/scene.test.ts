@@ -7,7 +7,7 @@ import { voteBars } from './scene';
 
 const people = [1, 2, 3].map((id) => ({ id, name: `p${id}`, student: false, here: true, muted: false, part: '', right: 0, asked: 0 }));
 const asked: PresenterState['asked'] = {
-  number: 1, question: 'next-leader', lesson: null, options: ['s1', 's2', 's3'], state: 'told', counts: [2, 1, 0], answer: 's2', proof: null,
+  id: 'first', number: 1, question: 'next-leader', lesson: null, options: ['s1', 's2', 's3'], state: 'told', counts: [2, 1, 0], answer: 's2', proof: null,
   votes: [[1, 's1'], [2, 's2'], [3, 's1'], [9, 's3']],
 };
 

@@ -35,8 +35,8 @@ The lecturer's poll on a student's page, and the machine that the student may co
       <div class="question" class:hidden>
         {#if !hidden}<Question
             question={asked}
-            vote={participant.vote}
-            disabled={member.notice !== ''}
+            vote={member.choice}
+            disabled={member.restriction !== ''}
             onvote={member.vote}
             compact
           />{/if}

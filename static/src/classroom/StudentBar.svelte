@@ -40,7 +40,7 @@ A student's connection to the class on every view: the lecturer's polls, and the
 
   /** The vote on an exercise's question is the student's prediction, so the exercise does not ask for it again. */
   function leave(): void {
-    const vote = member.participant?.vote;
+    const vote = member.choice;
     const isThisQuestion =
       course.view !== null && member.snapshot?.asked?.lesson?.key === questionKey(course.view);
     follower.stop(app);

@@ -12,11 +12,13 @@ import { continueInBranch } from './branch';
 import { LiveLink } from './live_link.svelte';
 import { isNavigating, type Destination, type Moment, type Outcome } from './navigation';
 import { Navigator, type Locate } from './navigator.svelte';
+import { isRepeatable, PendingCommands } from './pending_commands';
 import type { Preview } from './preview';
 import type { RunSession } from './run_session.svelte';
 import { stallText } from './stall';
 import { RunReport } from './run_report.svelte';
 import { Toasts, type SendOptions } from './toasts.svelte';
+import { newId } from '../wire/session';
 import { localStore } from '../wire/storage';
 
 const ACTED_KEY = 'synod-acted';
@@ -147,8 +149,7 @@ export class AppState {
   stepUnit = $state<StepUnit>('message');
   readonly toasts = new Toasts();
 
-  /** The commands that wait for the simulator, as JSON. */
-  #keptCommands = new Map<string, Promise<CommandResponse>>();
+  #pending = new PendingCommands();
   #versions = $state<Record<string, number>>({});
   #beatMs = 0;
 
@@ -269,30 +270,30 @@ export class AppState {
   /** This browser has sent a command, in this visit or an earlier one. */
   hasActed = $state(localStore.get(ACTED_KEY) !== null);
 
-  /** Send a command to the run, and show a toast for the result. */
+  /** Send a command to the run, and show a toast for the result. Sending it again while it is pending has no effect. */
   send(command: Command, options: SendOptions = {}): Promise<CommandResponse> {
     if (!this.hasActed) localStore.set(ACTED_KEY, '1');
     this.hasActed = true;
-    return this.toasts.track(
-      this.preview === null ? this.#send(command, options) : this.#keep(this.preview, command, options),
-    );
+    const { preview } = this;
+    const run = this.meta?.run ?? '';
+    const earlier = preview === null && isRepeatable(command) ? undefined : this.#pending.find(run, command);
+    if (earlier !== undefined) return earlier;
+    const response = preview === null ? this.#send(command, options) : this.#keep(preview, command, options);
+    this.#pending.add(run, command, response, (seq) => this.#received(seq));
+    return this.toasts.track(response);
   }
 
-  /** Send a command once the simulator has started. Repeating the click meanwhile does not repeat the command. */
-  #keep(preview: Preview, command: Command, options: SendOptions): Promise<CommandResponse> {
-    const key = JSON.stringify(command);
-    const notSent: CommandResponse = {
-      ok: false,
-      refused: { code: 'not-connected', fields: {}, sentence: ui('command-not-sent') },
-    };
-    const response =
-      this.#keptCommands.get(key) ??
-      preview
-        .hold(true)
-        .then((isReady) => (isReady ? this.#send(command, options) : notSent))
-        .finally(() => this.#keptCommands.delete(key));
-    this.#keptCommands.set(key, response);
-    return response;
+  /** Wait for the entry of this viewer's latest command. A lagging page gets it long after the response. */
+  async #received(seq: number): Promise<void> {
+    const { session, accepted } = this;
+    if (accepted?.seq === seq && accepted.run === this.meta?.run)
+      await session.until(() => session.timeline.headSeq >= seq);
+  }
+
+  /** Send a command once the simulator has started. */
+  async #keep(preview: Preview, command: Command, options: SendOptions): Promise<CommandResponse> {
+    if (await preview.hold(true)) return this.#send(command, options);
+    return { ok: false, refused: { code: 'not-connected', fields: {}, sentence: ui('command-not-sent') } };
   }
 
   async #send(command: Command, options: SendOptions): Promise<CommandResponse> {
@@ -325,21 +326,19 @@ export class AppState {
     if (this.link.socket === undefined || this.connection !== 'connected')
       return this.#refuse({ code: 'not-connected', fields: {} });
     const { timeline } = this;
-    try {
-      const response = await this.link.socket.command(command);
-      if (!response.ok)
-        return options.quietRefusal
-          ? response
-          : this.#refuse(response.refused, () => timeline === this.timeline && this.send(command, options));
-      // The viewer has switched runs, so there is nothing to show or undo.
-      if (timeline !== this.timeline) return response;
-      if (!options.quiet) this.toasts.accepted(this, command, response, options);
-      this.accepted = { run: this.meta!.run, commands: unbatch(command), seq: response.seq };
-      if (resumes) void this.pace({ playing: true });
-      return response;
-    } catch {
-      return this.#refuse({ code: 'no-answer', fields: {} });
+    const { id = newId() } = options;
+    const response = await this.link.socket.command(command, id);
+    if (!response.ok) {
+      const retry = () => timeline === this.timeline && this.send(command, { ...options, id });
+      const isQuiet = options.quietRefusal && response.refused.code !== 'no-answer';
+      return isQuiet ? response : this.#refuse(response.refused, retry);
     }
+    // The viewer has switched runs, so there is nothing to show or undo.
+    if (timeline !== this.timeline) return response;
+    if (!options.quiet) this.toasts.accepted(this, command, response, options);
+    this.accepted = { run: this.meta!.run, commands: unbatch(command), seq: response.seq };
+    if (resumes) void this.pace({ playing: true });
+    return response;
   }
 
   /** Send several commands atomically, with one toast and one Undo. */
@@ -357,18 +356,13 @@ export class AppState {
     const settle = timeline.requestPlayback(pace);
     this.jumps++;
     this.update(performance.now());
-    try {
-      const response =
-        preview === null
-          ? await this.link.socket?.pace(pace)
-          : { ok: true, run: preview.pace(pace), refused: undefined };
-      settle(response?.run);
-      if (response?.ok === false && response.refused !== undefined)
-        this.toasts.refused(response.refused, () => timeline === this.timeline && this.pace(pace));
-    } catch {
-      settle();
-      this.toasts.refused({ code: 'no-answer', fields: {} });
-    }
+    const response =
+      preview === null
+        ? await this.link.socket?.pace(pace)
+        : { ok: true, run: preview.pace(pace), refused: undefined };
+    settle(response?.run);
+    if (response?.ok === false && response.refused !== undefined)
+      this.toasts.refused(response.refused, () => timeline === this.timeline && this.pace(pace));
   }
 
   /** Move the cursor and refresh all panels at once. While the time bar is `dragged`, text panels stay throttled. */

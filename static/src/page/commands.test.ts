@@ -4,7 +4,7 @@ import { ToyRun } from '../history/testing';
 import type { CommandResponse, Command, LiveHandlers } from '../wire/socket';
 import { AppState } from './app.svelte';
 
-const socket = vi.hoisted(() => ({ handlers: undefined as LiveHandlers | undefined, sent: [] as [command: Command, respond: (response: CommandResponse) => void][] }));
+const socket = vi.hoisted(() => ({ handlers: undefined as LiveHandlers | undefined, sent: [] as [command: Command, respond: (response: CommandResponse) => void, id: string][] }));
 
 vi.mock('../wire/socket', () => ({
   LiveSocket: class {
@@ -17,7 +17,7 @@ vi.mock('../wire/socket', () => ({
         socket.handlers!.joined({ ...new ToyRun().meta(), run }, true);
       });
     }
-    command = (command: Command) => new Promise((respond) => socket.sent.push([command, respond as (respond: CommandResponse) => void]));
+    command = (command: Command, id: string) => new Promise((respond) => socket.sent.push([command, respond as (respond: CommandResponse) => void, id]));
   },
 }));
 vi.mock('../wire/rest', async (original) => ({ ...(await original<object>()), fetchRun: vi.fn(async (run: string) => ({ ...new ToyRun().meta(), run })), fetchLandmarks: async () => [], fetchLeaderChanges: async () => [] }));
@@ -61,6 +61,28 @@ it('an action in one run is not undone in another, however late its response', a
   await app.toasts.undo();
   expect(commands()).toEqual(['kill-node s1', 'kill-node s2']);
   expect(app.toasts.list.map(({ text }) => text)).toEqual([expect.stringContaining('Nothing')]);
+});
+
+it('a command is not repeated until its entry has arrived, but work and a setting that is changed back are', async () => {
+  const app = await connect();
+  const [cut, task] = [{ type: 'partition', node: 's1' }, { type: 'submit-tasks', node: 'c1' }];
+  const rate = (node: string) => ({ type: 'set-rate', node });
+  for (const command of [task, cut, task, cut, rate('1'), rate('2'), rate('1')]) void app.send(command);
+  expect(commands()).toEqual(['submit-tasks c1', 'partition s1', 'submit-tasks c1', 'set-rate 1', 'set-rate 2', 'set-rate 1']);
+  await response(1);
+  await vi.waitFor(() => expect(app.accepted?.seq).toBe(1));
+  await app.send(cut);
+  expect(socket.sent).toHaveLength(6);
+  socket.handlers!.reset({ run: 'here', seq: 1, at_us: 0, digest: '', view: {} });
+  await vi.waitFor(() => expect((void app.send(cut), socket.sent)).toHaveLength(7));
+});
+
+it('Retry keeps the ID of a command that may have been applied', async () => {
+  const app = await connect();
+  void app.send({ type: 'partition' });
+  socket.sent[0]![1]({ ok: false, refused: { code: 'no-answer', fields: {} } });
+  await vi.waitFor(() => expect((void app.toasts.list[0]!.retry!(), socket.sent)).toHaveLength(2));
+  expect(socket.sent[1]![2]).toBe(socket.sent[0]![2]);
 });
 
 it('catching up after skipped frames keeps the current speed and play state', async () => {

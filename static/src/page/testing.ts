@@ -79,7 +79,10 @@ export class FakeServer {
       connect() {},
       disconnect() {},
       emit() {},
-      on: (event, listener) => this.#listeners.set(event, listener),
+      on: (event, listener) => (
+        this.#listeners.set(event, listener),
+        event === 'connect' && this.emit(event)
+      ),
       timeout: () => ({
         emitWithAck: (event, payload) =>
           (this.#handled = this.#handled.then(() => this.#handle(event, payload))),

@@ -41,6 +41,8 @@ export interface SendOptions {
   quiet?: boolean;
   /** Show no rejection toast, because the caller displays the error. */
   quietRefusal?: boolean;
+  /** The ID of an earlier attempt, which may have been applied. */
+  id?: string;
 }
 
 const SHOWN_MAX = 2;

@@ -37,7 +37,7 @@ The phone's page: the join form, then the presenter's caption, the machines and 
     <header><b>{participant.name}</b>{#if participant.asked > 0}<span>{formatMessage('audience', 'score', { right: participant.right, asked: participant.asked })}</span>{/if}<button class="link" onclick={() => phone.leave()}>{formatMessage('audience', 'leave')}</button></header>
     {#if disabled}<p class="note" role="status">{phone.notice}</p>{/if}
     <p class="said" aria-live="polite">{caption}</p>
-    {#if snapshot.asked !== null}<Question question={snapshot.asked} vote={participant.vote} {disabled} onvote={phone.vote} />{/if}
+    {#if snapshot.asked !== null}<Question question={snapshot.asked} vote={phone.choice} disabled={phone.restriction !== ''} onvote={phone.vote} />{/if}
     {#if phone.problem !== ''}<p class="problem" role="alert">{phone.problem}</p>{/if}
     {#if snapshot.parts !== null}<OwnMachine cluster={phone.state} machine={participant.part} disabled={disabled || snapshot.past} onact={phone.act} onrelease={() => phone.claim('')} />{/if}
     <Machines cluster={phone.state} ownMachine={participant.part} owners={disabled || snapshot.past ? null : snapshot.parts} onclaim={phone.claim} />

@@ -3,7 +3,7 @@ import { vi } from 'vitest';
 import type { SessionHandlers } from './audience';
 
 export const ask = vi.fn();
-export const send = vi.fn();
+export const send = vi.fn(async () => true);
 export const server = { handlers: undefined as unknown as SessionHandlers };
 
 export class SessionSocket {

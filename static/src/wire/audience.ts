@@ -1,12 +1,10 @@
-import { io, type Socket } from 'socket.io-client';
-import * as msgpackParser from 'socket.io-msgpack-parser';
+import type { Socket } from 'socket.io-client';
 import type { Fields, View } from '../history/types';
-import { noteOpening, onNetworkLoss, TRANSPORTS } from './network';
-import { retryEvent } from './retry';
+import { createSocket } from './network';
+import { NO_ANSWER, Outbox, RESPONSE_TIMEOUT_MS } from './outbox';
 import { isTransient } from './transient';
 import { newId, token } from './session';
 import type { Refusal } from './socket';
-import { rooted } from './root';
 
 /** Text keyed by language, or a single untranslated string. */
 export type LocalizedText = string | Readonly<Record<string, string>>;
@@ -20,6 +18,8 @@ export interface Mark {
 }
 /** A question. open: accepting answers; going: waiting for the outcome; told: `answer` is correct, as `proof` shows. */
 export interface AudienceQuestion {
+  /** Unlike `number`, it differs between sessions. */
+  id: string;
   number: number;
   question: string;
   /** The text of a lesson's question. If set, the options are indexes into `answers`. */
@@ -112,30 +112,26 @@ export interface SessionHandlers {
   ended(why: EndReason): void;
 }
 
-const RESPONSE_TIMEOUT_MS = 6000;
-const ATTEMPTS_MAX = 5;
+const JOIN_EVENTS = ['enter', 'attend', 'host'];
 const ACK_INTERVAL = 4;
 
 /** The connection from a phone or presenter console to an audience session. It reconnects automatically. */
 export class SessionSocket {
   #socket: Socket;
   #number = 0;
+  #outbox = new Outbox();
 
   constructor(private handlers: SessionHandlers) {
-    this.#socket = io('/room', {
-      path: rooted('/socket.io'),
-      parser: msgpackParser,
-      ...TRANSPORTS,
+    this.#socket = createSocket('/room', {
       // Do not share the dashboard's connection, which opens and closes independently.
       forceNew: true,
       reconnectionDelay: 500,
       reconnectionDelayMax: 5000,
       auth: { token: token(), lang: document.documentElement.lang },
     });
-    noteOpening(this.#socket);
-    onNetworkLoss(this.#socket, () => this.#socket.disconnect().connect());
     this.#socket.on('connect', () => handlers.connected());
     this.#socket.on('disconnect', (reason) => {
+      this.#outbox.setOpen(false);
       handlers.lost();
       if (reason === 'io server disconnect') handlers.dismissed?.();
     });
@@ -146,11 +142,17 @@ export class SessionSocket {
     this.#socket.on('over', ({ why }: { why: EndReason }) => handlers.ended(why));
   }
 
-  /** Send a request, with retries. The server handles each event idempotently. */
-  async ask<T>(event: string, params: object = {}): Promise<SessionResponse<T>> {
-    const send = () => this.#socket.timeout(RESPONSE_TIMEOUT_MS).emitWithAck(event, params) as Promise<SessionResponse<T>>;
-    const mayRetry = (attempts: number) => attempts < ATTEMPTS_MAX && this.#socket.connected;
-    return retryEvent(send, mayRetry).catch(() => ({ ok: false, refused: { code: 'no-answer', fields: {} } }));
+  /** Send a request, which the server handles idempotently. The caller repeats a join, and other requests wait for one. */
+  async ask<T>(event: string, params: object = {}, isWanted?: () => boolean): Promise<SessionResponse<T>> {
+    if (!JOIN_EVENTS.includes(event)) return this.#outbox.send(() => this.#request<T>(event, params), isWanted);
+    const response = await this.#request<T>(event, params).catch(() => NO_ANSWER);
+    if (response.ok) this.#outbox.setOpen(true);
+    return response;
+  }
+
+  async #request<T>(event: string, params: object): Promise<SessionResponse<T>> {
+    if (!this.#socket.connected) return NO_ANSWER;
+    return this.#socket.timeout(RESPONSE_TIMEOUT_MS).emitWithAck(event, params) as Promise<SessionResponse<T>>;
   }
 
   /** Display a snapshot and acknowledge it. The server stops sending to a lagging phone until it catches up. */
@@ -163,13 +165,8 @@ export class SessionSocket {
 
   /** Send once, because a retry could overtake a later update. Return false if it was lost or met a busy server. */
   async send(event: string, params: object): Promise<boolean> {
-    if (!this.#socket.connected) return false;
-    try {
-      const response = (await this.#socket.timeout(RESPONSE_TIMEOUT_MS).emitWithAck(event, params)) as SessionResponse<object>;
-      return response.ok || !isTransient(response.refused);
-    } catch {
-      return false;
-    }
+    const response = await this.#request(event, params).catch(() => NO_ANSWER);
+    return response.ok || !isTransient(response.refused);
   }
 
   /** Request an action on the participant's machine. */
@@ -178,6 +175,7 @@ export class SessionSocket {
   }
 
   close(): void {
+    this.#outbox.abandon();
     this.#socket.disconnect();
   }
 }

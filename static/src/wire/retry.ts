@@ -4,7 +4,6 @@ import { RequestError } from './request_error';
 
 const INITIAL_DELAY_MS = 250;
 const MAX_DELAY_MS = 4000;
-const EVENT_DELAY_MS = 500;
 
 export const sleep = (ms = 0): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 
@@ -65,21 +64,4 @@ export function repeat(work: () => Promise<void>, intervalMs: number): () => voi
   let stopped = false;
   void poll(work, () => false, intervalMs, { isWanted: () => !stopped });
   return () => void (stopped = true);
-}
-
-/** Send an idempotent socket event again after a timeout or a transient rejection, for as long as `mayRetry` allows. */
-export async function retryEvent<T extends { ok: boolean; refused?: { code: string } }>(
-  send: () => Promise<T>,
-  mayRetry: (attempts: number) => boolean,
-): Promise<T> {
-  for (let attempts = 1; ; attempts++) {
-    try {
-      const response = await send();
-      if (!response.refused || !isTransient(response.refused) || !mayRetry(attempts)) return response;
-      await sleep(EVENT_DELAY_MS * attempts);
-      if (!mayRetry(attempts)) return response;
-    } catch (error) {
-      if (!mayRetry(attempts)) throw error;
-    }
-  }
 }

@@ -1,6 +1,7 @@
 import { encode } from '@msgpack/msgpack';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { Frame, RunMeta } from '../history/types';
+import { NO_ANSWER, WAIT_MAX_MS } from './outbox';
 
 type Listener = (...args: unknown[]) => void;
 
@@ -11,7 +12,6 @@ class FakeSocket {
   sent: [event: string, body: unknown][] = [];
   answers: (() => Promise<unknown>)[] = [];
   connects = 0;
-  io = { on: (): void => undefined };
   #on = new Map<string, Listener>();
 
   on(event: string, listener: Listener): void {
@@ -41,7 +41,7 @@ class FakeSocket {
 }
 
 let socket: FakeSocket;
-vi.mock('socket.io-client', () => ({ io: () => socket }));
+vi.mock('./network', () => ({ createSocket: () => socket }));
 const { LiveSocket } = await import('./socket');
 const { entriesOf } = await import('./frame_queue');
 
@@ -117,7 +117,7 @@ describe('the connection to a run', () => {
     socket.answers.push(late, late, async () => ({ ok: true, run: META }));
     expect(await live.pace({ playing: false })).toMatchObject({ ok: true });
     expect(requests()).toBe(3);
-    await expect(live.pace({ step: 'entry' })).rejects.toThrow('The server did not respond.');
+    expect(await live.pace({ step: 'entry' })).toEqual(NO_ANSWER);
     expect(requests()).toBe(4);
     socket.answers.push(() => new Promise((_, reject) => setTimeout(() => reject(new Error('timeout')), 10)), async () => ({ ok: true, run: META }));
     const paused = live.pace({ playing: false });
@@ -132,10 +132,40 @@ describe('the connection to a run', () => {
     socket.answers.push(async () => ({ ok: false, refused: { code: 'server-busy', fields: {} } }), async () => ({ ok: true, run: META }));
     const first = live.pace({ speed: 10 });
     await vi.advanceTimersByTimeAsync(0);
-    await live.pace({ speed: 20 });
+    void live.pace({ speed: 20 });
     await vi.advanceTimersByTimeAsync(60_000);
     expect(await first).toEqual({ ok: true });
     expect(socket.requests.filter(([event]) => event === 'pace').map(([, payload]) => payload)).toMatchObject([{ speed: 10 }, { speed: 20 }]);
+  });
+
+  it('after a reconnect, repeats requests in their order, and in the run that they were meant for', async () => {
+    const { live } = await joined();
+    void live.command({ type: 'kill-node' }, 'first');
+    void live.pace({ playing: false });
+    socket.disconnect();
+    await vi.advanceTimersByTimeAsync(0);
+    void live.pace({ speed: 2 });
+    void live.command({ type: 'restart-node' }, 'second');
+    await vi.advanceTimersByTimeAsync(60_000);
+    live.open('r2');
+    const ok = async () => ({ ok: true, run: META });
+    socket.requests = [];
+    socket.answers.push(ok, async () => ({ ok: false, refused: { code: 'run-not-ready' } }), ok, ok, ok, ok);
+    socket.fire('connect');
+    await vi.advanceTimersByTimeAsync(10_000);
+    const sent = socket.requests.map(([event, { run, id, playing, speed }]) => `${event} ${run} ${id ?? playing ?? speed ?? ''}`.trim());
+    expect(sent).toEqual(['join r2', 'command r1 first', 'command r1 first', 'pace r1 false', 'pace r1 2', 'command r1 second']);
+  });
+
+  it('reports a command instead of sending it after a long outage', async () => {
+    const { live } = await joined();
+    socket.disconnect();
+    const response = live.command({ type: 'kill-node' });
+    await vi.advanceTimersByTimeAsync(WAIT_MAX_MS);
+    expect(await response).toEqual(NO_ANSWER);
+    socket.fire('connect');
+    await vi.advanceTimersByTimeAsync(0);
+    expect(socket.requests.map(([event]) => event)).not.toContain('command');
   });
 
   it('a late playback response from one run does not affect the next', async () => {
@@ -153,7 +183,7 @@ describe('the connection to a run', () => {
 
   it('eventually gives up with an error', async () => {
     const { live } = await joined();
-    await expect(live.command({ type: 'kill-node', node: 's1' })).rejects.toThrow('The server did not respond.');
+    expect(await live.command({ type: 'kill-node', node: 's1' })).toEqual(NO_ANSWER);
   });
 
   it('reconnects with backoff and rejoins from its last position', async () => {
@@ -221,8 +251,7 @@ it.each([
   [1, false],
   [2, false],
 ])('after a paused frame of playback change %d, the response to change 1 says playing: %s', async (changes, playing) => {
-  const { live } = connect();
-  live.open('r1');
+  const { live } = await joined();
   socket.answers.push(async () => {
     socket.fire('frame', frame({ playing: false, pace_changes: changes }));
     return { ok: true, run: { ...META, playing: true, pace_changes: 1 } };

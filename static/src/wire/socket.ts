@@ -2,12 +2,11 @@ import { track } from '../activity';
 import type { DemoStatus } from '../contract/rest.gen';
 import type { Channel } from '../engine/types';
 import type { Condition, Fields, Frame, Keyframe, RunMeta } from '../history/types';
-import { ui } from '../i18n';
 import { backend } from './backend';
 import { FrameQueue } from './frame_queue';
 import { isTransient } from './transient';
 import { newId, token } from './session';
-import { retryEvent } from './retry';
+import { Outbox, RESPONSE_TIMEOUT_MS } from './outbox';
 
 /** The connection state. `none` means that the run is a recording that cannot be continued. */
 export type Connection = 'connecting' | 'connected' | 'lost' | 'refused' | 'none';
@@ -99,9 +98,8 @@ export interface LiveHandlers {
 }
 
 const ACK_INTERVAL = 16;
-const RESPONSE_TIMEOUT_MS = 4000;
+const JOIN_TIMEOUT_MS = 4000;
 const TIMEOUT_DOUBLINGS_MAX = 3;
-const ATTEMPTS_MAX = 8;
 const RETRY_MAX_MS = 8000;
 
 /** The socket to a live run: it receives frames and sends commands. After a reconnect, it rejoins from its last position. */
@@ -112,7 +110,9 @@ export class LiveSocket {
   #attempt = 0;
   /** The page itself is disconnecting, to repeat a join. */
   #isRejoining = false;
-  #latest: Pace | undefined;
+  /** The request that last set each playback field. */
+  #latest = new Map<string, Pace>();
+  #outbox = new Outbox();
   #retry: ReturnType<typeof setTimeout> | undefined;
 
   /** Frames waiting to be decoded. Call `decode` between animation frames. */
@@ -120,8 +120,8 @@ export class LiveSocket {
 
   constructor(private handlers: LiveHandlers) {
     this.#socket = backend().connect({ token: token(), lang: document.documentElement.lang });
-    this.#socket.on('connect', () => void this.#join());
-    this.#socket.on('disconnect', () => this.#scheduleReconnect());
+    this.#socket.on('connect', () => (void this.#join(), this.#outbox.setOpen(true)));
+    this.#socket.on('disconnect', () => (this.#outbox.setOpen(false), this.#scheduleReconnect()));
     this.#socket.on('connect_error', () => this.#scheduleReconnect());
     this.#socket.on(
       'reset',
@@ -173,6 +173,7 @@ export class LiveSocket {
   close(): void {
     this.#run = null;
     clearTimeout(this.#retry);
+    this.#outbox.abandon();
     this.#socket.disconnect();
   }
 
@@ -182,24 +183,23 @@ export class LiveSocket {
     this.#socket.connect();
   }
 
-  /** Send a command. Retries use the same ID, so it takes effect only once. */
-  async command(command: Command, id = newId()): Promise<CommandResponse> {
-    return this.#requestWithRetry('command', { run: this.#run, id, command });
+  /** Send a command to the current run. Every repetition has that run and the same ID, so it takes effect only once. */
+  command(command: Command, id = newId()): Promise<CommandResponse> {
+    const request = { run: this.#run, id, command };
+    return this.#outbox.send(() => this.#request<CommandResponse>('command', request));
   }
 
-  /** Change playback. Retried like a command, unless it is a step (not idempotent) or has been superseded. */
+  /** Change playback. Repeated like a command, unless it is a step (not idempotent) or has been superseded. */
   async pace(pace: Pace): Promise<PaceResponse> {
-    const latest = (this.#latest = pace);
-    const request = { run: this.#run, ...pace };
-    const isWanted = () => this.#latest === latest || !this.#isCurrentRun(request.run ?? '');
-    const pending =
-      pace.step === undefined
-        ? this.#requestWithRetry<PaceResponse>('pace', request, isWanted)
-        : this.#request<PaceResponse>('pace', request, ATTEMPTS_MAX * RESPONSE_TIMEOUT_MS);
-    const response = await pending.catch((error: unknown) => {
-      if (isWanted()) throw error;
-      return { ok: true } as PaceResponse;
-    });
+    const [fields, request] = [Object.keys(pace), { run: this.#run, ...pace }];
+    for (const field of fields) this.#latest.set(field, pace);
+    const isWanted = () =>
+      fields.some((field) => this.#latest.get(field) === pace) || !this.#isCurrentRun(request.run ?? '');
+    let isSent = false;
+    const response: PaceResponse = await this.#outbox.send(
+      () => ((isSent = true), this.#request<PaceResponse>('pace', request)),
+      () => (pace.step === undefined ? isWanted() : !isSent),
+    );
     if (response.refused !== undefined && isTransient(response.refused) && !isWanted()) return { ok: true };
     // Ignore the response if the dashboard has switched to another run.
     if (response.run !== undefined && this.#isCurrentRun(response.run.run))
@@ -217,23 +217,8 @@ export class LiveSocket {
     if (this.#socket.connected) this.#socket.emit('move', { run, to, title, demo });
   }
 
-  #requestWithRetry<T extends { ok: boolean; refused?: Refusal }>(
-    event: string,
-    payload: object,
-    isWanted = () => true,
-  ): Promise<T> {
-    return retryEvent(
-      () => this.#request<T>(event, payload, RESPONSE_TIMEOUT_MS),
-      (attempts) => attempts < ATTEMPTS_MAX && isWanted(),
-    );
-  }
-
-  async #request<T>(event: string, payload: object, timeoutMs: number): Promise<T> {
-    try {
-      return (await track('request', this.#socket.timeout(timeoutMs).emitWithAck(event, payload))) as T;
-    } catch {
-      throw new Error(ui('server-no-response'));
-    }
+  #request<T>(event: string, payload: object): Promise<T> {
+    return track('request', this.#socket.timeout(RESPONSE_TIMEOUT_MS).emitWithAck(event, payload) as Promise<T>);
   }
 
   #isCurrentRun(run: string): boolean {
@@ -247,7 +232,7 @@ export class LiveSocket {
     try {
       const request = { run, ...this.handlers.position(), token: token() };
       // Lengthen the timeout on each attempt: restarting the join does not help a slow client or server.
-      const timeoutMs = RESPONSE_TIMEOUT_MS * 2 ** Math.min(TIMEOUT_DOUBLINGS_MAX, this.#attempt);
+      const timeoutMs = JOIN_TIMEOUT_MS * 2 ** Math.min(TIMEOUT_DOUBLINGS_MAX, this.#attempt);
       const response = (await this.#socket.timeout(timeoutMs).emitWithAck('join', request)) as JoinResponse;
       if (run !== this.#run) return;
       if (response.ok && response.run !== undefined) {

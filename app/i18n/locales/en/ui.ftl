@@ -1,6 +1,5 @@
 ui-no-server = This is an offline page, so it cannot contact a server.
 ui-server-not-responding = The server is not responding.
-ui-server-no-response = The server did not respond.
 ui-server-status = The server responded with status { $status }.
 ui-link-broken = This link is incomplete and cannot be read.
 ui-image-too-large = This browser cannot create an image of that size.

@@ -1,6 +1,5 @@
 ui-no-server = 这是离线页面，无法连接服务器。
 ui-server-not-responding = 服务器没有响应。
-ui-server-no-response = 服务器未响应。
 ui-server-status = 服务器返回了状态码 { NAME($status) }。
 ui-link-broken = 链接不完整，无法读取。
 ui-image-too-large = 这个浏览器无法生成这么大的图片。

@@ -27,7 +27,9 @@ The stage's card of events and problems.
 <section class="card activity" aria-label={label} data-events-card>
   <div class="header">
     <Tabs {label} {tabs} panel={id} bind:selected={() => selected, (tab) => (current.tab = tab)} />
-    {#if app.live && app.playing && !isRecorded(app)}<span>{formatMessage('stream', 'live')}</span>{/if}
+    {#if app.live && app.playing && app.connection !== 'lost' && !isRecorded(app)}<span>
+        {formatMessage('stream', 'live')}
+      </span>{/if}
   </div>
   <div {id} role="tabpanel" aria-label={tabs.find((tab) => tab.id === selected)!.label} class={selected}>
     {#if selected === 'events'}<Stream />{:else}<Problems {current} />{/if}
