@@ -4,11 +4,20 @@ import type { Plugin } from 'vite';
 
 const ID = /^[\w-]+=/gm;
 
-/** Comments and the spaces around `=` are only for translators. */
+/** Comments and the spaces around `=` and variables are only for translators. */
 const compact = (path: string): string =>
   readFileSync(path, 'utf8')
     .replace(/^#.*/gm, '')
+    .replace(/\{ (\$\w+) \}/g, '{$1}')
     .replace(/^([\w-]+) = ?/gm, '$1=');
+
+/** Return an expression for a catalogue. If its IDs begin with the name of its file, that is written only once. */
+function withSharedPrefix(text: string, path: string): string {
+  const prefix = `${basename(path, '.ftl')}-`;
+  const short = text.replace(ID, (id) => id.slice(prefix.length));
+  if (short.replace(ID, `${prefix}$&`) !== text) return JSON.stringify(text);
+  return `${JSON.stringify(short)}.replace(${ID}, '${prefix}$&')`;
+}
 
 /** Return a translation's messages in the order of the English IDs, or undefined if it has other IDs. */
 function inEnglishOrder(text: string, english: string): string[] | undefined {
@@ -31,7 +40,7 @@ export const withoutFluentComments: Plugin = {
     this.addWatchFile(path);
     const text = compact(path);
     const messages = path !== englishPath && inEnglishOrder(text, compact(englishPath));
-    if (!messages) return `export default ${JSON.stringify(text)}`;
+    if (!messages) return `export default ${withSharedPrefix(text, path)}`;
     return `import files from '/src/i18n/en.ts';
       const [, english] = Object.entries(files).find(([name]) => name.endsWith('/${basename(path)}'));
       const messages = ${JSON.stringify(messages)};

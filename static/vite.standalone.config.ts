@@ -1,4 +1,5 @@
-import { renameSync, rmSync } from 'node:fs';
+import { readdirSync, renameSync, rmSync } from 'node:fs';
+import { resolve } from 'node:path';
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { build, defineConfig, type Plugin } from 'vite';
 import { withoutFluentComments } from './fluent_comments.ts';
@@ -7,6 +8,18 @@ import { scaleOnLargeScreens } from './large_screens.ts';
 const OUTPUT = 'dist/alone';
 /** A server may be running, so the files are moved into place only when all are complete. */
 const UNFINISHED = 'dist/alone.partial';
+
+const COMPONENTS = readdirSync('src', { recursive: true, encoding: 'utf8' })
+  .filter((file) => file.endsWith('.svelte'))
+  .sort()
+  .map((file) => resolve('src', file));
+
+/** Numbers the components' classes. Hashes do not compress, and would add 5 kB to the static site's first screen. */
+function cssHash({ filename }: { filename: string }): string {
+  const index = COMPONENTS.indexOf(resolve(filename));
+  if (index < 0) throw new Error(`${filename} is not a component in src`);
+  return `svelte-${index}`;
+}
 
 /** An exported run has no gallery, so the demos' pictures would only enlarge it. */
 const withoutPictures: Plugin = {
@@ -56,7 +69,7 @@ const withWorkers: Plugin = {
 // Builds the dashboard as one script and one style sheet with inlined fonts, which `synod export --html` embeds
 // (app/history/exports/replay.py). It must run after the main build, which empties dist.
 export default defineConfig({
-  plugins: [svelte(), withoutFluentComments, withoutPictures, withoutGifWorker, withoutVideoEncoder, withWorkers],
+  plugins: [svelte({ compilerOptions: { cssHash } }), withoutFluentComments, withoutPictures, withoutGifWorker, withoutVideoEncoder, withWorkers],
   publicDir: false,
   css: { postcss: { plugins: [scaleOnLargeScreens] } },
   build: {
