@@ -115,8 +115,8 @@ names it, and a click opens its history. The grid is one tab stop, within which 
   const barsText = $derived(formatMessage('grid', 'bars'));
   const barsTextFits = $derived(textWidth(barsText, 11.5 * unit) <= width);
 
-  /** Return what is drawn for a cell. A bar is described only while it is pointed at. */
-  function drawn(cell: Cell, row: number, index: number) {
+  /** Return what is drawn for a cell. Equal cells of a column share a description in `titles`. */
+  function drawn(cell: Cell, row: number, index: number, titles: Map<string, string>) {
     const [{ node }, { slot: column, afterGap }] = [scene.rows[row]!, scene.columns[index]!];
     const [marked, violated] = [isMarked(column), violations.slots.includes(column)];
     const { label, note } = cellText(scene, cell, index, {
@@ -126,14 +126,15 @@ names it, and a click opens its history. The grid is one tab stop, within which 
       plain,
       isMarked: marked || violated,
     });
-    const isPointed = pointed?.slot === column && pointed.node === node;
     const isAside = mode === 'slide' && slot > 0 && column !== slot && cell.state !== 'lost';
     const dimmed = isAside || following.dims('slot', column);
-    const title = label || isPointed ? describeCell(scene.log, column, cell) : undefined;
+    const key = `${column} ${cell.state} ${cell.copy?.ballot} ${cell.copy?.value}`;
+    const title = titles.get(key) ?? describeCell(scene.log, column, cell);
+    titles.set(key, title);
     const isTabStop = tabStop?.[0] === row && tabStop[1] === index;
     return {
       ...{ node, slot: column, afterGap, state: cell.state, label, note, title, isTabStop },
-      name: `${label} ${note}: ${node}, ${title ?? column}`,
+      name: `${label && `${label} ${note}: `}${node}, ${title}`,
       classes: ['entry', cell.state, { bar: label === '', dimmed, slot: marked, violated }],
       colour: `var(--${termColour(cell.copy?.ballot)})`,
     };
@@ -142,7 +143,10 @@ names it, and a click opens its history. The grid is one tab stop, within which 
   /** The grid has hundreds of cells, of which few change. */
   const unchanged = new RowCache<ReturnType<typeof drawn>>();
   const rows = $derived.by(() => {
-    const all = scene.rows.flatMap(({ cells }, row) => cells.map((cell, index) => drawn(cell, row, index)));
+    const titles = new Map<string, string>();
+    const all = scene.rows.flatMap(({ cells }, row) =>
+      cells.map((cell, index) => drawn(cell, row, index, titles)),
+    );
     const cells = unchanged.reuse(all, ({ node, slot }) => `${slot}/${node}`);
     return scene.rows.map((row) => ({
       ...row,
