@@ -2,12 +2,13 @@
 import { textWidth } from '../../geometry/label_width';
 import type { Timeline } from '../../history/timeline';
 import { leaderOf, viableCampaign, viableCandidates, winnersOf } from '../../model/health/leaders';
-import { text, type Entities } from '../../model/state';
+import { at, text, type Entities } from '../../model/state';
+import { isClientUid } from '../../model/submissions';
 import { podId, taskName } from '../../model/task_names';
 import { termColour } from '../../model/terms';
 import { usesTerms } from '../../model/test_run';
 import { follow } from '../wording';
-import { podsOf, usersSubmission } from './jobs';
+import { usersSubmission } from './jobs';
 import { lineText, LINGER_US, type Line } from './line';
 import { progressOf } from './progress';
 import { recentProposals, type Proposal, type Proposals } from './proposals';
@@ -32,19 +33,29 @@ function viableElection(state: Entities, elections: Proposal[]): Proposal | unde
 
 /** Return the last election that was won or, if there is no leader or the user has asked for one, the last attempt. */
 function lastElection(state: Entities, elections: Proposal[]): Proposal | undefined {
-  if (leaderOf(state) === '') return elections.findLast(({ outcome }) => !outcome) ?? elections.at(-1);
   const winner = elections.findLast(({ isElected }) => isElected);
+  if (leaderOf(state) === '') {
+    // The winner has replaced its rivals.
+    const attempts = elections.filter(
+      ({ startUs }) => !(winner && startUs <= winner.endUs && winner.endUs < Infinity),
+    );
+    return attempts.findLast(({ outcome }) => !outcome) ?? attempts.at(-1) ?? winner;
+  }
   const settledUs = (winner?.endUs ?? -Infinity) + RECENT_US;
   return elections.findLast(({ isRequested, startUs }) => isRequested && startUs > settledUs) ?? winner;
 }
 
-/** Return the placement of the user's latest task, unless it was lost with its leader. */
+/** Return the latest placement of a task that the user submitted alone, unless it was lost with its leader. */
 function usersPlacement(timeline: Timeline, { placements }: Proposals): Proposal | undefined {
-  const submission = usersSubmission(timeline);
-  if (submission?.count !== 1) return undefined;
-  const placement = placements.get(podsOf(timeline.state, submission.uid)[0] ?? '');
-  const isAlive = placement?.chosenSlot !== undefined || placement?.node === leaderOf(timeline.state);
-  return isAlive ? placement : undefined;
+  const [{ state }, submission] = [timeline, usersSubmission(timeline)];
+  const latestFirst = [...placements].sort(([, a], [, b]) => b.seq - a.seq);
+  return latestFirst.find(([pod, { chosenSlot, node }]) => {
+    const { job: uid, job_name: name } = state.get('task-number', pod) ?? {};
+    const count = at(state.get('Job', `default/${name}`), 'spec', 'completions');
+    const isAlone =
+      uid === submission?.uid ? submission?.count === 1 : isClientUid(state, uid) && count === 1;
+    return isAlone && (chosenSlot !== undefined || node === leaderOf(state));
+  })?.[1];
 }
 
 function choose(timeline: Timeline, proposals: Proposals): Proposal | undefined {
