@@ -185,7 +185,7 @@ def test_task_is_followed_to_its_node(page: Page, server: ServerProcess, shot: S
         text("follow-started", node=node, value=text("follow-task", name="C"))
     )
     user.next_until("reported")
-    expect(page.locator("[data-task]:not(.dimmed) b")).to_have_text([text("work-task-title", task="C")])
+    expect(page.locator("[data-task]:not(.dimmed) b")).to_have_text(["C"])
     resize(page, 390, 750)
     expect(user.button("ui-lesson-next")).to_be_in_viewport(ratio=1)
     assert page.evaluate("document.scrollingElement.scrollWidth <= innerWidth")

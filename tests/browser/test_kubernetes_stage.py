@@ -29,7 +29,7 @@ def test_a_prime_count_survives_a_crash_and_a_partition(stage, page):
     stage.advance(2)
     expect(page.locator("[data-compute=c2]")).to_contain_text(text("ui-eviction-unmarked"))
     stage.advance(20)
-    name = page.locator(".task.lingering b").first.inner_text().split()[-1]
+    name = page.locator(".task.lingering b").first.inner_text()
     expect(page.locator(".task.running b", has_text=re.compile(rf"\b{name}$"))).to_have_count(1)
     assert axe_violations(page) == []
     stage.advance(50)

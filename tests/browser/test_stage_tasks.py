@@ -45,7 +45,7 @@ def test_task_is_followed_from_the_queue_to_its_node(stage: Page, server: Server
     server.play_to(run, 21.9)
     task, queue = stage.locator("[data-task='default/report-0']"), stage.locator("[data-waiting]")
     task.click()
-    name = task.locator("b").inner_text().split()[-1]
+    name = task.locator("b").inner_text()
     binding = pattern("ui-cluster-queue-binding", task=name, node=re.compile(r"(c\d)"), slot=NUMBER)
     expect(queue).to_have_attribute("title", binding)
     node = binding.findall(" ".join(queue.inner_text().split()))[0][0]
@@ -58,6 +58,25 @@ def test_task_is_followed_from_the_queue_to_its_node(stage: Page, server: Server
     expect(stage.locator(f"[data-compute={node}] [data-note=chosen]")).to_be_visible()
     expect(stage.locator("[data-note=scored]")).to_have_count(5)
     assert axe_violations(stage) == []
+
+
+def test_scheduler_marks_its_replica_and_opens_its_menu(stage: Page, server: ServerProcess, run: str) -> None:
+    leader = stage.locator("[data-replica][data-state=leader]").get_attribute("data-replica")
+    scheduler = stage.locator("[data-actor=scheduler]")
+    expect(scheduler).to_contain_text(text("work-actor-on-leader", node=leader))
+    stage.locator(f"[data-node={leader}]").hover()
+    expect(scheduler.locator(".hovered")).to_be_visible()
+    scheduler.hover()
+    expect(stage.locator(f".hovered[data-node={leader}]")).to_be_visible()
+    scheduler.click()
+    stage.get_by_role("menuitem", name=text("ui-action-kill"), exact=True).click()
+    advance(stage, server, 0.5)
+    expect(scheduler).to_contain_text(text("work-actor-needs-leader"))
+
+    send(server, run, type="submit-tasks", count=1)
+    advance(stage, server, 0.5)
+    expect(stage.locator("[data-token]")).to_have_attribute("data-token", "api api")
+    expect(stage.locator(".compute .hovered")).to_have_count(0)
 
 
 def test_keyboard_reaches_every_task_and_deletes_one(stage: Page, server: ServerProcess) -> None:

@@ -45,7 +45,7 @@ STAGE_PROBLEMS = """() => {
         layers.querySelector('[data-region]:not(:has(text))') && 'a region has no name',
     ].filter(Boolean);
 }"""
-SCORES = "[data-note]:text-matches('[0-9]{3}')"
+CHOSEN, ROOMS = "[data-note=chosen]", "[data-note]:text-matches('[0-9] free')"
 READS, POD_STAGE = "[data-requests=w2] [data-outcome]", ".cluster [aria-current=step]"
 DRAWINGS = {
     "linearizability": {
@@ -55,13 +55,13 @@ DRAWINGS = {
     },
     "tasks-and-nodes": {
         "Schedule": {
-            f"{POD_STAGE}[data-pod-stage=filter]": 1,
-            "[data-note=filtered]": 2,
-            SCORES: 0,
+            f"{POD_STAGE}:has-text('Schedule')": 1,
+            "[data-note=filtered]:has-text('no room')": 2,
+            CHOSEN: 0,
         },
-        "Schedule: score": {f"{POD_STAGE}[data-pod-stage=score]": 1, SCORES: 4},
-        "Schedule: bind": {f"{POD_STAGE}[data-pod-stage=bind]": 1, ".task.highlighted.starting": 1},
-        "Run": {f"{POD_STAGE}[data-pod-stage=run]": 1, ".task.highlighted.running": 1},
+        "Schedule: score": {ROOMS: 4, CHOSEN: 1},
+        "Schedule: bind": {".cluster .log": 1, ".task.highlighted.starting": 1},
+        "Run": {f"{POD_STAGE}:has-text('Run')": 1, ".task.highlighted.running": 1},
     },
     # The stage must not answer the step's question.
     "raft-replication": {
@@ -175,8 +175,8 @@ def screen(page: Page, server: ServerProcess, shot: Shot) -> Screen:
 def expect_subjects(page: Page, look: dict) -> None:
     for node in look["machine"]:
         expect(page.locator(f".cluster [data-node={node}] .highlighted")).to_be_visible()
-    # On a phone, these two drawings take the place of the log.
-    if look["slot"] and look["panel"] not in ("operations", "pod"):
+    # On a phone, the operations take the place of the log.
+    if look["slot"] and look["panel"] != "operations":
         expect(page.locator(f".cluster [data-slot='{look['slot']}'] .slot").first).to_be_visible()
     if look["property"]:
         expect(page.locator(f".highlighted[data-property={look['property']}]")).to_be_in_viewport()

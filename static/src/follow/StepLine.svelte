@@ -19,7 +19,15 @@ The foot of a card: the steps of one write, election or task with a sentence abo
   import { taskLine } from './line/task';
   import { slowMotion } from './slow_motion.svelte';
 
-  let { of }: { of: 'consensus' | 'task' } = $props();
+  interface Props {
+    of: 'consensus' | 'task';
+    /** Show only the steps. A lesson has its own text and buttons. */
+    isBare?: boolean;
+    /** Follow nothing. */
+    isIdle?: boolean;
+  }
+
+  let { of, isBare = false, isIdle = false }: Props = $props();
   const ROW_EM = 2.4;
   /** A screen reader is not told of a sentence that passes more quickly. */
   const ANNOUNCE_MS = 700;
@@ -33,7 +41,7 @@ The foot of a card: the steps of one write, election or task with a sentence abo
     if (backfill.isPending(app)) return previous;
     return (previous = (of === 'task' ? taskLine : consensusLine)(app.timeline));
   });
-  const line = $derived(latest.current);
+  const line = $derived(isIdle ? null : latest.current);
   const family = $derived(of === 'task' ? 'kubernetes' : usesTerms(stage.state) ? 'raft' : 'paxos');
 
   let size = $state<readonly ResizeObserverSize[]>();
@@ -86,7 +94,7 @@ The foot of a card: the steps of one write, election or task with a sentence abo
         </li>
       {/each}
     </ol>
-    {#if line && !hasEnclosedRun()}
+    {#if line && !isBare && !hasEnclosedRun()}
       <button
         class="button small"
         title={lineText('step-about', { subject: line.title })}
@@ -96,12 +104,12 @@ The foot of a card: the steps of one write, election or task with a sentence abo
       </button>
     {/if}
   </div>
-  <p class:quiet={news === ''} style:font-size="{box.size}em" style:--rows={box.rows}>
-    {#each words as word, index (index)}{#if index % 2 === 1 && stage.state.get('node', word)}<strong>
-          {word}
-        </strong>{:else}{word}{/if}{/each}
-  </p>
-  <span class="sr" role="status" data-off-slides>{announced}</span>
+  {#if !isBare}<p class:quiet={news === ''} style:font-size="{box.size}em" style:--rows={box.rows}>
+      {#each words as word, index (index)}{#if index % 2 === 1 && stage.state.get('node', word)}<strong>
+            {word}
+          </strong>{:else}{word}{/if}{/each}
+    </p>
+    <span class="sr" role="status" data-off-slides>{announced}</span>{/if}
 </div>
 
 <style>

@@ -25,7 +25,9 @@ interface Watching {
 async function watch(story: Story, { page, onTick }: Watching = {}) {
   const { timeline } = await play(story);
   const slowMotion = new SlowMotion();
-  const socket = { slowMotion: (speed: number) => (timeline.slowMotion = speed) };
+  let requests = 0;
+  const socket = { slowMotion: (speed: number) => (requests++, (timeline.slowMotion = speed)) };
+  const limit = () => timeline.slowMotion || timeline.replayLimit;
   const viewer = {
     timeline,
     meta: { run: 'run' },
@@ -39,7 +41,7 @@ async function watch(story: Story, { page, onTick }: Watching = {}) {
   const commands = timeline.between(11_000_000, Infinity).filter((entry) => entry[3][0] === 'command-taken');
   const seconds: Record<string, number> = {};
   let lines: (Line | null)[] = [];
-  for (let nowUs = 12_000_000; nowUs < timeline.headUs; nowUs += TICK_S * 1e6 * (timeline.slowMotion || 1)) {
+  for (let nowUs = 12_000_000; nowUs < timeline.headUs; nowUs += TICK_S * 1e6 * (limit() || 1)) {
     await timeline.seekUs(nowUs);
     const seq = commands.findLast(([, atUs]) => atUs <= nowUs)![0];
     if (app.accepted?.seq !== seq) app.accepted = { run: 'run', commands: [], seq };
@@ -48,9 +50,9 @@ async function watch(story: Story, { page, onTick }: Watching = {}) {
     lines = [consensusLine(timeline), taskLine(timeline)];
     lines.forEach((line, card) => slowMotion.show(app, String(card), line));
     const motion = lines.find((line) => line?.motion && !line.isSecondary)?.motion;
-    if (motion && timeline.slowMotion > 0) seconds[motion] = (seconds[motion] ?? 0) + TICK_S;
+    if (motion && limit() > 0) seconds[motion] = (seconds[motion] ?? 0) + TICK_S;
   }
-  return { seconds, lines, isSlowAtEnd: timeline.slowMotion > 0 };
+  return { seconds, lines, requests, isSlowAtEnd: timeline.slowMotion > 0 };
 }
 
 useSimulator();
@@ -69,13 +71,22 @@ it.each<[string, Story, string]>([
     },
     'sent proposed stored chosen',
   ],
-  ['a task, except while it runs', { steps: [[10, TASK]] }, 'submitted picked returned'],
+  ['a task, except while it runs', { steps: [[10, TASK]] }, 'submitted picked assigned returned'],
 ])('gives each step of %s a few seconds', async (_, story, steps) => {
   const { seconds, lines, isSlowAtEnd } = await watch(story);
   expect(Object.keys(seconds).join(' ')).toBe(steps);
   expect(Object.entries(seconds).filter(([, length]) => length < 2 || length > 5.2)).toEqual([]);
   const line = lines.findLast(Boolean)!;
   expect([line.done, isSlowAtEnd]).toEqual([line.family === 'kubernetes' ? 4 : 5, false]);
+});
+
+it('gives a replay the same pace, without asking the server', async () => {
+  const onTick = ({ timeline }: AppState) => (timeline.replaying = true);
+  const [live, replay] = [
+    await watch(KILL),
+    await watch(KILL, { page: { live: false, accepted: null }, onTick }),
+  ];
+  expect([replay.seconds, replay.requests]).toEqual([live.seconds, 0]);
 });
 
 it('says what is missing without a quorum, at the usual speed', async () => {
@@ -96,7 +107,7 @@ it.each<[string, Partial<AppState>]>([
   ['above 1×', { speed: 2 }],
   ['for a viewer who may only watch', { driver: false }],
   ['in a lesson or a talk', { lesson: {} as AppState['lesson'] }],
-  ['in the past', { live: false }],
+  ['while the past stands still', { live: false }],
 ])('does not start %s', async (_, page) => {
   expect((await watch({ steps: [[1, WRITE]] }, { page })).seconds).toEqual({});
 });

@@ -55,6 +55,8 @@ export class Timeline {
   trueSpeed = 1;
   /** A speed that temporarily limits `speed` for all viewers, or 0. */
   slowMotion = 0;
+  /** A speed that temporarily limits this viewer's replay, or 0. */
+  replayLimit = 0;
   viewers = 0;
   state = new ClusterState();
   /** Part of the log is being fetched. The cursor moves when it arrives. */
@@ -478,7 +480,7 @@ export class Timeline {
   }
 
   #replay(elapsedMs: number): void {
-    const us = this.nowUs + elapsedMs * 1000 * this.replaySpeed;
+    const us = this.nowUs + elapsedMs * 1000 * Math.min(this.replaySpeed, this.replayLimit || Infinity);
     if (us >= this.#liveUs) return this.goLive();
     let seq = this.cursorSeq;
     for (

@@ -82,6 +82,8 @@ const SECOND_US = 1_000_000;
 
 const setting = (state: Entities, name: string): number =>
   number(at(state.get('run', 'run'), 'constants', name));
+const hasUnloggedLeases = (state: Entities): boolean =>
+  at(state.get('run', 'run'), 'constants', 'unlogged_leases') === true;
 const hasChangedClock = (state: Entities, node: string): boolean =>
   state.get('node', node)?.drift_ppm !== undefined;
 const zoneOf = (node: Fields | undefined): unknown =>
@@ -165,6 +167,21 @@ class Lifecycle {
     return { node, marked, stage };
   }
 
+  /** Return the share of a node's grace period that is left, or undefined if the entries that tell are not in memory. */
+  graceLeft(node: string): number | undefined {
+    const [{ state, nowUs }, lease] = [this.history, this.#state.get('Lease', node)];
+    if (lease === undefined) return undefined;
+    if (isMarked(state.get('Node', node))) return 0;
+    const [heardUs, graceUs] = [this.#heardTime(node, lease), setting(state, 'grace_us')];
+    const knownFromUs = this.#recentEntries()[0]?.[1] ?? Infinity;
+    if (heardUs === undefined && knownFromUs > Math.max(this.#graceFromUs, nowUs - graceUs)) return undefined;
+    return Math.max(0, 1 - (nowUs - Math.max(this.#graceFromUs, heardUs ?? 0)) / graceUs);
+  }
+
+  #heardTime(node: string, lease: Fields): number | undefined {
+    return hasUnloggedLeases(this.#state) ? this.#renewalTime(node) : this.#commitTime(node, lease);
+  }
+
   #isBeingMarked(node: string): boolean {
     return unappliedCommands(this.#state, this.leader).some(
       ({ command: [code, name, reason] }) =>
@@ -181,15 +198,14 @@ class Lifecycle {
     const [state, startUs] = [this.#state, this.#startUs];
     const lease = state.get('Lease', node);
     if (startUs === undefined || lease === undefined || !this.#isSilent(node)) return undefined;
-    const unlogged = at(state.get('run', 'run'), 'constants', 'unlogged_leases') === true;
-    const committedUs = unlogged ? this.#renewalTime(node) : this.#commitTime(node, lease);
+    const committedUs = this.#heardTime(node, lease);
     const sentUs = hasChangedClock(state, node) ? 0 : number(at(lease, 'spec', 'renewTime'));
     const expiresUs = Math.max(this.#graceFromUs, committedUs ?? sentUs) + setting(state, 'grace_us');
     // A pause shifts the leader's checks by an unknown amount.
     if (number(state.get('node', this.leader)?.since_us) > startUs) return { atUs: expiresUs, exact: false };
     const periodUs = setting(state, 'monitor_us');
     const atUs = startUs + (Math.floor((expiresUs - startUs) / periodUs) + 1) * periodUs;
-    return { atUs, exact: committedUs !== undefined && !this.#mayRenew(node, unlogged) };
+    return { atUs, exact: committedUs !== undefined && !this.#mayRenew(node) };
   }
 
   #recentEntries(): readonly WireEntry[] {
@@ -220,9 +236,9 @@ class Lifecycle {
   }
 
   /** Return whether a renewal that the node sent before it failed may still commit. */
-  #mayRenew(node: string, unlogged: boolean): boolean {
+  #mayRenew(node: string): boolean {
     for (const { src } of this.#state.kind('message').values()) if (src === node) return true;
-    if (unlogged) return false;
+    if (hasUnloggedLeases(this.#state)) return false;
     // A message that arrived after the last commit may be a renewal that is still being replicated.
     const { state, nowUs } = this.history;
     const arrived = this.history.between(nowUs - setting(state, 'lease_us'), nowUs);
@@ -263,6 +279,18 @@ class Lifecycle {
       silent > DISRUPTION.nodes && silent >= DISRUPTION.share * members.length && silent < members.length;
     return disrupted && members.length <= setting(this.#state, 'large_zone') ? 'zone-silent' : 'rate-limited';
   }
+}
+
+/** Return the share of each node's grace period that is left. No period runs while the controllers do not. */
+export function heartbeatsOf(history: History): Map<string, number> {
+  const { state } = history;
+  const [{ leader }, shares] = [healthOf(state), new Map<string, number>()];
+  const lifecycle = leader === '' || isKubernetesStopped(state) ? undefined : new Lifecycle(history, leader);
+  for (const node of state.kind('Node').keys()) {
+    const share = lifecycle?.graceLeft(node);
+    if (share !== undefined) shares.set(node, share);
+  }
+  return shares;
 }
 
 export interface NodeFailures {

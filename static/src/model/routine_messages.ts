@@ -23,17 +23,10 @@ function holdsNotable(state: Entities, node: string, first: number, last: number
   return false;
 }
 
-/** A task's messages do not name it. Only the user's tasks have key events, which show when one is sent or has finished. */
-function carriesUserTask(
-  { landmarks }: History,
-  { src, dst, label: [code], sent_us: sentUs }: MessageEntity,
-): boolean {
-  const latest = (...tags: string[]) =>
-    landmarks.findLast(({ tag, atUs }) => atUs <= sentUs && tags.includes(tag));
-  const request = latest('task-requested');
-  if (code === 'task') return request?.atUs === sentUs && request.fields.client === src;
-  const hasFinished = latest('job-finished', 'task-answered')?.tag === 'job-finished';
-  return hasFinished && request?.fields.client === dst && (code === 'task-result' || code === 'ended');
+/** A task's request does not name it, but only the user's tasks have a key event. The compute card draws the result. */
+function carriesUserTask({ landmarks }: History, { src, label, sent_us: sentUs }: MessageEntity): boolean {
+  const request = landmarks.findLast(({ tag, atUs }) => atUs <= sentUs && tag === 'task-requested');
+  return label[0] === 'task' && request?.atUs === sentUs && request.fields.client === src;
 }
 
 /** A response does not name its request, but it leaves when that is committed. */

@@ -378,11 +378,23 @@ follow-line-lost = Another entry took the place of { $value }, so it is lost.
 follow-line-rejected = { $value } was rejected.
 follow-line-unknown = { $node } has stopped waiting, so the outcome of { $value } is unknown.
 follow-line-recording = The storage nodes must record it in their log.
-follow-line-picked = The scheduler scores the nodes, and picks { $node } for { $value }. The task starts once the log records that.
-follow-line-running = The log records that { $value } belongs to { $node }, so { $node } runs it.
-follow-line-exited = { $value } has finished, which is reported to the log.
+follow-line-picked = The scheduler compares the nodes, and picks { $node } for { $value }. The task starts once the log records that.
+follow-line-assigned = The leader now sends { $value } to { $node }.
+follow-line-running = The scheduler gave { $value } to { $node }.
+follow-line-exited = { $value } has finished, which is reported to the leader.
+follow-line-evicted = The pod of { $value } is evicted. Another attempt must go through the queue.
+follow-line-no-room = No node had room for { $value }, so it waits in the queue.
+follow-line-preempts = To make room for { $value }, the scheduler preempts pods of lower priority on { $node }.
+follow-line-placing = The scheduler places the { $count } tasks one by one. { $waiting } still { $waiting ->
+    [one] waits
+   *[other] wait
+  } for the log to record a node.
+follow-line-all-placed = The scheduler has placed all { $count } tasks. The Job counts { $succeeded } as finished.
+follow-line-silent = The leader gets no heartbeats from { $node }.
+follow-line-expired = The heartbeats have been missing for too long.
+follow-line-requeued = { $value } was evicted from { $from }, and queued again. The scheduler now picks { $node }.
+follow-line-cannot-report = { $node } has finished { $value }, but cannot report it to the leader.
 follow-line-returning = Then the API server sends the result to { $client }.
 follow-line-node-down = { $value } cannot continue, because { $node } is down.
-follow-line-evicted = The pod of { $value } is evicted.
 follow-line-deleted = The pod of { $value } is deleted.
 follow-line-failed = The pod of { $value } has failed.

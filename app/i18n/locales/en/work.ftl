@@ -23,7 +23,6 @@ work-results = Results for clients
 work-results-none = Submit a task, and its result returns here.
 work-result-for = Job { $name }, submitted by { $client }
 work-unnamed = Task
-work-task-title = Task { $task }
 work-progress = { $done } of { $count } finished
 work-no-result-yet = no result yet
 work-done = done
@@ -51,6 +50,8 @@ work-refused-cpu = Insufficient cpu
 work-refused-memory = Insufficient memory
 work-refused-cordoned = node is cordoned
 work-refused-taint = untolerated taint
+work-refused-affinity = breaks a selector or an affinity rule
+work-refused-spread = breaks a spread constraint
 work-too-large = { $task } needs { $request }; the largest gap is { $most }
 work-fragmented = The scheduler counts { $total } free in total, but a pod cannot be split between nodes.
 work-no-nodes = No compute node is running.
@@ -83,6 +84,40 @@ work-crashed-unreported = crashed, not reported
 work-exited = exited
 work-exited-unreported = exited, not reported
 work-picked = picked
-work-score-for = Score for { $task }: highest wins
+work-actor-awaits = awaits { $task }
+work-actor-waits = waits
+work-actor-has-result = has result
+work-actor-cut-off = no route
+work-actor-scheduler = Scheduler
+work-actor-on-leader = on the leader, { $node }
+work-actor-on = on { $node }
+work-actor-needs-leader = awaits a leader
+work-actor-needs-api = awaits the API
+work-actor-stopped = halted
+work-verdict-free = { $cores } free
+work-verdict-fits = fits
+work-verdict-full = no room
+work-verdict-cordoned = cordon
+work-verdict-taint = taint
+work-verdict-affinity = affinity
+work-verdict-spread = spread
+work-verdict-other = ruled out
+work-reason-reserved = Preemption had reserved { $node } for it.
+work-reason-only-room = Only { $node } had room.
+work-reason-only = Only { $node } passed the filters.
+work-reason-nodes = { $count } nodes
+work-reason-best = { $among ->
+    [some] Of the eligible nodes, { $nodes }
+   *[all] { $nodes }
+  } { $rule ->
+    [emptiest] had the most room
+    [fullest] left the least room unused
+    [node-affinity] best matched its node affinity
+    [pod-affinity] best matched its pod affinity rules
+    [spread] gave its workload the most even spread
+    [taints] had the fewest untolerated taints
+    [equal] scored the same
+   *[score] scored highest
+  }{ OPTIONAL($winner, before: ", and ", after: " won the tie") }.
 work-running = { $count } running
 work-all-workloads = All workloads

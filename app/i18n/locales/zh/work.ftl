@@ -23,7 +23,6 @@ work-results = 返回客户端的结果
 work-results-none = 提交任务后，结果会返回到这里。
 work-result-for = { $client } 提交的 Job { $name }
 work-unnamed = 任务
-work-task-title = 任务 { $task }
 work-progress = 已完成 { $done }/{ $count }
 work-no-result-yet = 尚无结果
 work-done = 已完成
@@ -50,6 +49,8 @@ work-refused-cpu = CPU 不足
 work-refused-memory = 内存不足
 work-refused-cordoned = 节点已停止调度
 work-refused-taint = 不能容忍节点的污点
+work-refused-affinity = 不满足选择算符或亲和性规则
+work-refused-spread = 不满足拓扑分布约束
 work-too-large = { $task } 需要 { $request }，最大的空位是 { $most }
 work-fragmented = 按调度器的统计，各节点共空闲 { $total }，但一个 Pod 不能拆分到多个节点上。
 work-no-nodes = 没有运行中的计算节点。
@@ -76,6 +77,40 @@ work-crashed-unreported = 已崩溃，尚未上报
 work-exited = 已退出
 work-exited-unreported = 已退出，尚未上报
 work-picked = 待绑定
-work-score-for = { $task } 的得分，高者胜出
+work-actor-awaits = 等待 { $task }
+work-actor-waits = 等待中
+work-actor-has-result = 已收到结果
+work-actor-cut-off = 连接中断
+work-actor-scheduler = 调度器
+work-actor-on-leader = 在领导者 { $node } 上
+work-actor-on = 在 { $node } 上
+work-actor-needs-leader = 需要领导者
+work-actor-needs-api = 需要 API 服务器
+work-actor-stopped = 已停止
+work-verdict-free = 空闲 { $cores }
+work-verdict-fits = 可容纳
+work-verdict-full = 放不下
+work-verdict-cordoned = 停止调度
+work-verdict-taint = 有污点
+work-verdict-affinity = 亲和性
+work-verdict-spread = 分布约束
+work-verdict-other = 被排除
+work-reason-reserved = 抢占已为它预留了 { $node }。
+work-reason-only-room = 只有 { $node } 有足够的空间。
+work-reason-only = 只有 { $node } 通过了过滤。
+work-reason-nodes = { $count } 个节点
+work-reason-best = { $among ->
+    [some] 在通过过滤的节点中，{ $nodes }
+   *[all] { $nodes }
+  } { $rule ->
+    [emptiest] 空闲资源最多
+    [fullest] 放得下且最满
+    [node-affinity] 最符合它的节点亲和性
+    [pod-affinity] 最符合它的 Pod 亲和性规则
+    [spread] 能让它的工作负载分布最均匀
+    [taints] 未被容忍的污点最少
+    [equal] 得分相同
+   *[score] 得分最高
+  }{ OPTIONAL($winner, before: "，", after: " 在平局中胜出") }。
 work-running = { $count } 个运行中
 work-all-workloads = 全部工作负载

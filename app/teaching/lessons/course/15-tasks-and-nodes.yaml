@@ -22,7 +22,7 @@ steps:
     until: {pods_running_at_least: 5}
     rest_s: 2
     say:
-      en: "**Kubernetes** runs programs on a cluster, and decides which machine runs each one. Here it has six **compute nodes** with four CPU cores each, and most are already busy. We will follow one new task through the stages below."
+      en: "**Kubernetes** runs programs on a cluster, and decides which machine runs each one. Here it has six **compute nodes** with four CPU cores each, and most are already busy. We will follow one new task through the steps below."
       zh: "**Kubernetes** 负责在集群上运行程序，并决定每个程序由哪台机器运行。这里有六个**计算节点**，各有四个 CPU 核，多数已经有任务在运行。我们将跟随一个新任务，走完下方的各个阶段。"
     claim: {all_up: true, pods: 5}
     look: {panel: pod}
@@ -45,8 +45,8 @@ steps:
     look: {panel: pod, scores: false, pod: job-1-0}
   - title: {en: "Schedule: score", zh: "调度：打分"}
     say:
-      en: "The scheduler then **scores** each node that passed, on a scale from 300 to 500. All get 300 from a rule that they all satisfy. The rest rewards having CPU and memory left, in similar shares, which spreads the load. The highest score wins."
-      zh: "接着，调度器给每个通过过滤的节点**打分**，可能的范围是 300 到 500。其中 300 分来自一条所有节点都满足的规则；CPU 和内存剩得越多、越均衡，其余的分数就越高，这样可以分散负载。得分最高的节点胜出。"
+      en: "The scheduler then **scores** each node that passed. By default, it rewards having CPU and memory left, in similar shares, which spreads the load. The highest score wins, so the node with the most free cores gets the tick."
+      zh: "接着，调度器给每个通过过滤的节点**打分**。默认情况下，CPU 和内存剩得越多、越均衡，得分就越高，这样可以分散负载。得分最高的节点胜出，所以空闲核最多的节点被打上了勾。"
     claim: {pending_at_least: 1, job: job-1}
     look: {panel: pod, pod: job-1-0}
   - title: {en: "Schedule: bind", zh: "调度：绑定"}
@@ -57,7 +57,7 @@ steps:
       en: "{full} had no room, and {home} scored highest. The scheduler records its choice in the log as a **binding**. F now belongs to {home}, but it is still pending, and drawn hollow: the scheduler does not start pods."
       zh: "{full} 资源不足，而 {home} 得分最高。调度器把这个选择作为一次**绑定**写入日志。F 现在属于 {home}，但它仍处于等待状态，画成空心，因为调度器并不启动 Pod。"
     claim: {increasing: $scores(job-1-0), empty: $home}
-    look: {panel: pod, pod: job-1-0, machine: $home}
+    look: {panel: pod, pod: job-1-0, slot: $slot_of(bind), machine: $home}
   - title: {en: "Run", zh: "运行"}
     watch: {en: "Watch F on {home}.", zh: "注意 {home} 上的 F。"}
     until: {pods_running_at_least: 1, job: job-1}

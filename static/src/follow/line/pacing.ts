@@ -12,6 +12,7 @@ const TRIPS = {
   chosen: 1.4,
   submitted: 6.5,
   picked: 2.3,
+  assigned: 1.1,
   returned: 7,
 };
 export type Motion = keyof typeof TRIPS;

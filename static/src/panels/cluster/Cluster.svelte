@@ -21,9 +21,8 @@ the list.
   import Decree from './Decree.svelte';
   import Delivery from './Delivery.svelte';
   import Key from './Key.svelte';
-  import { layoutLook } from './lesson.svelte';
+  import { followedPod, layoutLook } from './lesson.svelte';
   import LogGrid from './LogGrid.svelte';
-  import PodProgress from './PodProgress.svelte';
   import type { Component, Snippet } from 'svelte';
   import Replicas from './Replicas.svelte';
   import Requests from './Requests.svelte';
@@ -147,7 +146,11 @@ the list.
 </script>
 
 {#snippet consensusSteps()}<StepLine of="consensus" />{/snippet}
-{#snippet taskSteps()}<StepLine of="task" />{/snippet}
+{#snippet taskSteps()}<StepLine
+    of="task"
+    isBare={!hasSteps}
+    isIdle={!hasSteps && followedPod(app) === ''}
+  />{/snippet}
 
 <div
   class="cluster"
@@ -215,7 +218,7 @@ the list.
             {unit}
             {submits}
             withWork={!workColumn}
-            footer={hasSteps ? taskSteps : undefined}
+            footer={hasSteps || stage.look?.panel === 'pod' ? taskSteps : undefined}
           />{/if}
         {#if workColumn}<div class="layer column outcomes">
             {#if following.stepping}<RuleCard fits />{/if}<Work
@@ -236,9 +239,7 @@ the list.
         />{/if}
     </div>
     {#if decree && stage.look?.chart}<div class="strip"><Chart chart={stage.look.chart} compact /></div>
-    {:else if strip === 'operations'}<Requests {unit} />{:else if strip === 'pod'}<PodProgress
-        {compact}
-      />{/if}
+    {:else if strip === 'operations'}<Requests {unit} />{/if}
   {/if}
   {#if shownDelivery === 'band'}<Delivery strip />{/if}
   {#if !app.isTest}<Violation />{/if}

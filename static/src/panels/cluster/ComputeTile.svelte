@@ -1,6 +1,6 @@
 <!--
 @component
-The row of a compute node: its name and real state, what the control plane says about it, and its cores.
+The row of a compute node: its name, heartbeat and real state, what the control plane says about it, and its cores.
 -->
 <script lang="ts">
   import { isFaulty, zoneText, type PlacedTile } from './task_layout';
@@ -22,6 +22,23 @@ The row of a compute node: its name and real state, what the control plane says 
     .filter(Boolean)
     .join(' · ')}
 >
+  {#if row.dial}
+    <svg
+      style={boxStyle(row.dial, row)}
+      viewBox="-16 -16 32 32"
+      aria-hidden="true"
+      class:small={row.dial.w < 20}
+    >
+      <circle r="14.5" />
+      {#if tile.heartbeat}<circle
+          class="arc"
+          r="14.5"
+          pathLength="1"
+          stroke-dasharray="{tile.heartbeat.toFixed(2)} 1"
+          data-heartbeat
+        />{/if}
+    </svg>
+  {/if}
   <TileLabel
     label={labels.name}
     origin={row}
@@ -33,7 +50,7 @@ The row of a compute node: its name and real state, what the control plane says 
   {#if row.wanted}<i class="wanted" style={boxStyle(row.wanted, row)}></i>{/if}
   <TileLabel label={labels.note} origin={row} tone={isBad ? 'bad' : 'muted'} note={note?.kind} />
   <TileLabel
-    label={labels.score}
+    label={labels.verdict}
     origin={row}
     tone={isChosen ? 'task' : 'muted'}
     isStrong={isChosen}
@@ -57,7 +74,7 @@ The row of a compute node: its name and real state, what the control plane says 
   .faulty {
     background: var(--bad-soft);
   }
-  .dense.chosen {
+  .face.chosen:not(.faulty) {
     outline-color: var(--task);
   }
   .cut,
@@ -68,6 +85,23 @@ The row of a compute node: its name and real state, what the control plane says 
   .cordoned,
   .tainted {
     outline: 1px dashed var(--line-strong);
+  }
+  svg {
+    rotate: -90deg;
+    overflow: visible;
+    fill: var(--surface);
+    stroke: var(--line);
+    stroke-width: 2.4;
+  }
+  .small {
+    stroke-width: 5;
+  }
+  .arc {
+    fill: none;
+    stroke: var(--link);
+  }
+  .faulty .arc {
+    stroke: var(--bad);
   }
   i {
     border-radius: min(0.36em, 25%);

@@ -47,16 +47,18 @@ The key to every mark on the stage: the replicas and their messages, the log, an
   const COMPUTE = {
     cpu: 'border: 1px solid var(--zone-line)',
     'other-task': 'border: 1px solid var(--zone-line); background: var(--surface-3)',
-    score: 'color: var(--ink-3)',
+    heartbeat: RING.timer,
+    token: 'background: var(--task)',
+    room: 'color: var(--task)',
   };
-  const TASKS = ['running', 'pending', 'picked', 'terminating', 'failing', 'guarded'] as const;
+  const TASKS = ['running', 'pending', 'picked', 'finished', 'terminating', 'failing', 'guarded'] as const;
   const app = useApp();
   const samples: Record<string, string> = $derived({
     ballot: usesTerms(app.state) ? '2' : '2.s4',
     votes: '●●○',
     dropped: '✕',
     gap: '⋯',
-    score: '474',
+    room: '✓ 3',
   });
 </script>
 

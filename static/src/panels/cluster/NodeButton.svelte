@@ -18,21 +18,31 @@ a fault that its drawing does not show, such as a slow disk.
     node: string;
     /** The node's state, for screen readers. */
     description: string;
+    /** The machine is also drawn in another card. */
+    isCopy?: boolean;
     children: Snippet;
   }
 
-  let { node, description, children }: Props = $props();
+  let { node, description, isCopy = false, children }: Props = $props();
   const id = $props.id();
   const app = useApp();
   const stage = useStage();
   let button = $state<HTMLButtonElement>();
   let open = $state(false);
+  let isPointed = $state(false);
   const faults = $derived(
     [...stage.state.kind('fault').values()]
       .filter(({ nodes, detail }) => list(nodes).includes(node) && !('src' in record(detail)))
       .map(({ fault }) => faultTitle(text(fault)))
       .join(', '),
   );
+
+  // Pointing at a machine marks it wherever else it is drawn.
+  $effect(() => {
+    if (!isPointed || stage.isStored) return;
+    app.hover = node;
+    return () => (app.hover = null);
+  });
 
   function onClick(event: MouseEvent): void {
     event.preventDefault();
@@ -50,8 +60,9 @@ a fault that its drawing does not show, such as a slow disk.
 <div class="anchor">
   <button
     class="node"
-    class:hovered={!stage.isStored && (app.hover === node || app.pointed.includes(node))}
-    class:dimmed={dimsNode(stage, node)}
+    class:hovered={!stage.isStored &&
+      ((app.hover === node && (isCopy || !isPointed)) || app.pointed.includes(node))}
+    class:dimmed={!isCopy && dimsNode(stage, node)}
     bind:this={button}
     aria-describedby={id}
     aria-pressed={!stage.isStored && app.group.has(node)}
@@ -59,10 +70,12 @@ a fault that its drawing does not show, such as a slow disk.
     disabled={stage.isStored || app.embedded}
     onclick={onClick}
     oncontextmenu={onClick}
-    data-node={node}
+    onpointerenter={({ pointerType }) => (isPointed = pointerType === 'mouse')}
+    onpointerleave={() => (isPointed = false)}
+    data-node={isCopy ? undefined : node}
   >
     {@render children()}
-    {#if faults}<span class="fault" title={faults} data-fault><Icon name="warning" /></span>{/if}
+    {#if faults && !isCopy}<span class="fault" title={faults} data-fault><Icon name="warning" /></span>{/if}
   </button>
   <span {id} hidden>{description} {faults}</span>
   {#if open}<NodeMenu {node} anchor={button} onclose={close} />{/if}

@@ -1,6 +1,6 @@
 <!--
 @component
-The Kubernetes layer: the task queue and the compute nodes. It draws the scene of `task_scene.ts`.
+The Kubernetes layer: the actors, the task queue and the compute nodes. It draws the scene of `task_scene.ts`.
 -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
@@ -14,6 +14,7 @@ The Kubernetes layer: the task queue and the compute nodes. It draws the scene o
   import { inspect } from '../../page/views.svelte';
   import CardHeader from '../../widgets/CardHeader.svelte';
   import Popover from '../../widgets/Popover.svelte';
+  import ActorBox from './ActorBox.svelte';
   import ComputeTile from './ComputeTile.svelte';
   import { followedPod, hidesScores, isAsking } from './lesson.svelte';
   import NodeButton from './NodeButton.svelte';
@@ -23,6 +24,7 @@ The Kubernetes layer: the task queue and the compute nodes. It draws the scene o
   import { computeScene } from './task_scene';
   import TileLabel, { boxStyle } from './TileLabel.svelte';
   import ZoneTile from './ZoneTile.svelte';
+  import TaskFlow from './TaskFlow.svelte';
   import Tasks from './Tasks.svelte';
   import ContextMenu from '../../widgets/ContextMenu.svelte';
   import { addNode, scoringOf } from '../tasks/commands';
@@ -69,6 +71,7 @@ The Kubernetes layer: the task queue and the compute nodes. It draws the scene o
         subject: stage.subject,
         isAsking: asking,
         hidesScores: hidden,
+        isStored: !isLive,
         submits: addsTasks,
       },
     ),
@@ -86,7 +89,7 @@ The Kubernetes layer: the task queue and the compute nodes. It draws the scene o
 
 <section class="layer compute" aria-labelledby="cluster-kubernetes">
   <CardHeader id="cluster-kubernetes" title={ui('cluster-compute')} note="Kubernetes">
-    {#if withWork && footer}<AddService />{/if}
+    {#if withWork && footer && stage.look === null}<AddService />{/if}
     {#if isLive && offers(app, 'api-request') && stage.look === null}
       <button
         class="button small quiet opens"
@@ -121,6 +124,7 @@ The Kubernetes layer: the task queue and the compute nodes. It draws the scene o
     bind:clientHeight={height}
   >
     {#if height > 0}
+      <TaskFlow {scene} />
       <div
         class="queue"
         class:blocked={queue.blocked}
@@ -128,7 +132,9 @@ The Kubernetes layer: the task queue and the compute nodes. It draws the scene o
         title={queue.reason}
         data-waiting={waiting}
       >
-        <TileLabel label={line.labels.title} />
+        {#each scene.actors as actor (actor.stop)}
+          <ActorBox {actor} isActive={actor.stop === 'scheduler' && scene.picked !== ''} />
+        {/each}
         {#if line.button}<div class="control" style={boxStyle(line.button)}><TaskButtons /></div>{/if}
         <TileLabel label={line.labels.reason} tone={queue.isRoutine ? 'muted' : 'plain'} />
         {#if !line.labels.reason}<span class="sr">{queue.reason}</span>{/if}
@@ -156,7 +162,6 @@ The Kubernetes layer: the task queue and the compute nodes. It draws the scene o
             <PodProblem problem={scene.problem} bind:diagnosed />
           </div>
         {/if}
-        <TileLabel label={line.labels.scores} />
       </div>
       {#each rows as row (row.tile.id)}
         {@const { tile } = row}
@@ -193,7 +198,7 @@ The Kubernetes layer: the task queue and the compute nodes. It draws the scene o
   </div>
   {#if withWork}
     {#if services[0]}<ServiceCard service={services[0]} brief />{/if}
-    <Work brief hasSteps={footer !== undefined} />
+    <Work brief hasSteps={footer !== undefined && stage.look === null} />
   {/if}
   {@render footer?.()}
 </section>

@@ -49,6 +49,7 @@ The shape of a task. It fills its parent and takes its colour from `--hue`.
   [data-shape='started'],
   [data-shape='starting'],
   [data-shape='unready'],
+  [data-shape='finished'],
   [data-shape='stopped'] {
     border-style: dashed;
   }

@@ -161,6 +161,10 @@ The tasks, above the queue and the tiles. They share one tab stop: arrow keys ch
     --border: var(--zone-line);
     --fill: var(--surface-3);
   }
+  /* It only waits for its end to be recorded. */
+  .finished {
+    --fill: var(--surface);
+  }
   .background b {
     font-weight: 450;
   }

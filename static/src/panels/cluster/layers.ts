@@ -8,7 +8,7 @@ export interface Layers {
   /** A lesson's chart takes the place of the log. */
   chart: boolean;
   /** The drawing below the layers. */
-  strip: 'operations' | 'pod' | undefined;
+  strip: 'operations' | undefined;
 }
 
 interface Situation {
@@ -27,14 +27,16 @@ export function layersOf({ look, topic, hasCompute, compact, crowded, focused }:
   const panel = look?.panel;
   const tasks = hasCompute && topic !== 'votes' && panel !== 'log' && panel !== 'operations';
   const replicas = !tasks || (topic !== 'pods' && panel !== 'tasks' && panel !== 'pod');
-  const strip = panel === 'operations' || (panel === 'pod' && tasks) ? panel : undefined;
+  const strip = panel === 'operations' ? panel : undefined;
   const chart = Boolean(look?.chart);
+  // A step about Kubernetes or the properties has the log only if it is about an entry.
+  const omitsLog = ['tasks', 'pod', 'properties'].includes(panel ?? '') && !look?.slot;
   const layers: Layers = {
     replicas,
     tasks,
     chart,
     strip,
-    log: !chart && !((focused || (panel === 'properties' && !look?.slot)) && tasks),
+    log: !chart && !((focused || omitsLog) && tasks),
   };
   if (!compact || Object.values(layers).filter(Boolean).length <= (crowded && replicas ? 1 : 2))
     return layers;

@@ -5,7 +5,7 @@ import { pod, stateOf } from '../../model/fixture';
 import type { Operation } from '../operations/history';
 import { chartBars } from './chart';
 import { layersOf } from './layers';
-import { decisionOf } from './pod_progress';
+import { decisionOf } from './verdicts';
 import { missedWrite, operationsAt, requestBars } from './requests';
 
 function operation(op: string[], from: number, to: number, result: unknown = null): Operation {
@@ -64,7 +64,14 @@ it("shows the scheduler's decision from when it was made", () => {
     decisionOf({ state, landmarks, cursorSeq: 1, nowUs }, 'default/a', hidden);
   expect(at(4)).toBeUndefined();
   expect(at(5)).toMatchObject({ node: 'c1', rows: [{ total: 400, won: true }] });
-  expect(at(5, true)).toMatchObject({ node: '', rows: [{ total: undefined, won: false }] });
+  expect(at(5, true)).toMatchObject({ node: '', rows: [{ won: false }] });
+});
+
+it('shows the log beside the compute nodes only in a step about a slot', () => {
+  const logs = [{}, { slot: 3 }].map(
+    (look) => layersOf({ hasCompute: true, compact: false, look: { panel: 'tasks', ...look } }).log,
+  );
+  expect(logs).toEqual([false, true]);
 });
 
 it('leaves out the log on a phone, unless the step is about a slot', () => {

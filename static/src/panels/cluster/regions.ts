@@ -1,6 +1,6 @@
 /** Marks the replicas of each distant region with an outline and a name. Pure. */
 import { distance, type Point } from '../../geometry/plane';
-import { at, canReach, text, type Entities } from '../../model/state';
+import { at, canReach, nodesOf, text, type Entities } from '../../model/state';
 import { freeLabel, type Label, type Space } from './labels';
 import { outlineOf, type Extent, type Outline } from './outlines';
 import { pointAlong } from './ring';
@@ -28,20 +28,24 @@ export function regionOf(state: Entities, node: string): string {
   return regions.includes(zone) ? zone : '';
 }
 
-/** Return each replica's zone while a whole zone is down or cut off from the `main` replicas. Regions are always named, so they are left out. */
-export function zonesOf(state: Entities, main: readonly string[]): Map<string, string> {
-  const zones = new Map<string, string>();
+/** Return whether a whole zone is down or cut off from the `main` replicas. */
+export function hasFailedZone(state: Entities, main: readonly string[]): boolean {
   const [sizes, working] = [new Map<string, number>(), new Set<string>()];
   for (const [node, { role, zone: name, state: power }] of state.kind('node')) {
     const zone = text(name);
     if (zone === '' || (role !== 'storage' && role !== 'compute')) continue;
-    if (role === 'storage' && regionOf(state, node) === '') zones.set(node, zone);
     sizes.set(zone, (sizes.get(zone) ?? 0) + 1);
     if (!working.has(zone) && power !== 'down' && (main.length === 0 || canReach(state, node, main[0]!)))
       working.add(zone);
   }
-  const hasFailed = [...sizes].some(([zone, size]) => size > 1 && !working.has(zone));
-  return hasFailed && sizes.size > 1 ? zones : new Map();
+  return sizes.size > 1 && [...sizes].some(([zone, size]) => size > 1 && !working.has(zone));
+}
+
+/** Return each replica's zone while a zone has failed. Regions are always named, so they are left out. */
+export function zonesOf(state: Entities, main: readonly string[]): Map<string, string> {
+  const replicas = hasFailedZone(state, main) ? nodesOf(state, 'storage') : [];
+  const zones = replicas.map((node) => [node, text(state.get('node', node)?.zone)] as const);
+  return new Map(zones.filter(([node, zone]) => zone !== '' && regionOf(state, node) === ''));
 }
 
 const middleOf = (points: readonly Point[]): Point => ({

@@ -46,7 +46,7 @@ function unreachableLeader(state: Entities, node: string): string {
 }
 
 /** Name the leader that a machine uses, if its latest message to a replica went there. */
-function leaderText(state: Entities, node: string, recent: readonly WireEntry[]): string {
+export function leaderText(state: Entities, node: string, recent: readonly WireEntry[]): string {
   const replica = reachedLeader(state, node);
   const latest = recent.findLast(
     ({ 3: event }) =>

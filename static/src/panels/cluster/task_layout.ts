@@ -1,4 +1,4 @@
-/** Lays out the rows of the compute nodes: name, zone, cores with their pods, a note, and the column of scores. Pure. */
+/** Lays out the rows of the compute nodes: heartbeat and name, zone, cores with their pods, a note, and the scheduler's verdict. Pure. */
 import { textWidth } from '../../geometry/label_width';
 import type { Rect } from '../../geometry/plane';
 import { formatMessage } from '../../i18n';
@@ -14,18 +14,18 @@ export interface PlacedTile extends Rect {
   form: Form;
   /** The node's capacity. A core is equally wide on all nodes. */
   bar: Rect;
+  /** The circle of its heartbeat arc, around its name or before it. */
+  dial?: Rect | undefined;
   cells: Rect[];
   /** The request of a waiting pod that does not fit. */
   wanted: Rect | undefined;
   marks: Marks;
-  labels: Partial<Record<'name' | 'zone' | 'note' | 'score', Label | undefined>>;
+  labels: Partial<Record<'name' | 'zone' | 'note' | 'verdict', Label | undefined>>;
 }
 
 export interface RowOptions {
-  /** Keep a column for scores, also while there are none. */
-  hasScores: boolean;
-  /** Say how much is free even if the cores show it. */
-  saysFree: boolean;
+  /** Keep a column for verdicts, also while there are none. */
+  hasVerdicts: boolean;
 }
 
 /** What all rows share. The widths are those of a row's columns. */
@@ -33,7 +33,10 @@ interface Grid extends RowOptions {
   form: Form;
   namePx: number;
   padding: number;
-  widths: Record<'name' | 'zone' | 'bar' | 'score', number>;
+  /** The diameter of the heartbeat arc, or 0. A large one has the name inside. */
+  dial: number;
+  isNameInDial: boolean;
+  widths: Record<'name' | 'zone' | 'bar' | 'verdict', number>;
   mostCores: number;
   podsMax: number;
 }
@@ -48,8 +51,9 @@ const ROW = {
   denseWidthMin: 120,
   noteWidth: 175,
 };
-/** A row leaves out its zone, and then its score, before its bar gets narrower than this. */
-const BAR = { withZoneMin: 250, withScoreMin: 110, widthMin: 10, coreMin: 9 };
+/** A row leaves out its zone, and then its verdict, before its bar gets narrower than this. */
+const BAR = { withZoneMin: 250, withVerdictMin: 110, widthMin: 10, coreMin: 9 };
+const DIAL = { large: 32, small: 12, rowMin: 150 };
 /** The number of pods that are drawn on all nodes together. */
 const PODS_MAX = 400;
 
@@ -66,6 +70,9 @@ function formOf(count: number, width: number, height: number): { form: Form; col
   return { form: 'dense', columns: width / beside >= ROW.denseWidthMin ? beside : columnsFor(ROW.denseMin) };
 }
 
+export const hasOneColumn = (count: number, top: number, { width, height, unit }: Canvas): boolean =>
+  formOf(count, width / unit, (height - top) / unit).columns === 1;
+
 function gridOf(
   tiles: readonly Tile[],
   form: Form,
@@ -73,26 +80,36 @@ function gridOf(
   { unit, minorPx }: Canvas,
   options: RowOptions,
 ): Grid {
-  const namePx = Math.min(form === 'dense' ? minorPx : 14 * unit, h / LINE_HEIGHT);
   const padding = (form === 'dense' ? 2 : 7) * unit;
-  const longestName = Math.max(...tiles.map(({ title }) => textWidth(title, namePx)));
-  const name = Math.min((form === 'dense' ? 0.7 : 0.4) * w, longestName + 2 * padding);
-  const scoreWidth = textWidth('✓ 000', minorPx) + padding;
-  const hasScores = options.hasScores && form !== 'dense' && w - name - scoreWidth >= BAR.withScoreMin * unit;
-  const score = hasScores ? scoreWidth : 0.6 * padding;
-  const rest = w - name - score;
+  const longestName = (fontPx: number) => Math.max(...tiles.map(({ title }) => textWidth(title, fontPx)));
+  const large = Math.min(Math.max(DIAL.large * unit, 0.6 * h), h - 3 * unit);
+  const insidePx = [14 * unit, minorPx].find((px) => form === 'roomy' && longestName(px) <= 0.72 * large);
+  const namePx = insidePx ?? Math.min(form === 'dense' ? minorPx : 14 * unit, h / LINE_HEIGHT);
+  const dial = insidePx ? large : w < DIAL.rowMin * unit ? 0 : Math.min(DIAL.small * unit, h - 2 * unit);
+  const name = insidePx
+    ? dial + 1.4 * padding
+    : Math.min((form === 'dense' ? 0.7 : 0.4) * w, longestName(namePx) + 2 * padding) +
+      (dial && dial + padding / 2);
+  const verdictWidth =
+    textWidth(`✓${formatMessage('work', 'verdict-free', { cores: '0.5' })}`, minorPx) + 4 * unit;
+  const hasVerdicts =
+    options.hasVerdicts && form !== 'dense' && w - name - verdictWidth >= BAR.withVerdictMin * unit;
+  const verdict = hasVerdicts ? verdictWidth : 0.6 * padding;
+  const rest = w - name - verdict;
   const longestZone = Math.max(...tiles.map((tile) => textWidth(zoneText(tile), minorPx)));
   let zone = 0;
-  if (form === 'beside') zone = Math.min(0.6 * rest, ROW.noteWidth * unit);
+  const hasTexts = tiles.some((tile) => tile.note ?? (tile.label || tile.zone));
+  if (form === 'beside' && hasTexts) zone = Math.min(0.6 * rest, ROW.noteWidth * unit);
   else if (form === 'roomy' && longestZone > 0 && rest - longestZone >= BAR.withZoneMin * unit)
     zone = longestZone + padding;
   return {
-    ...options,
-    hasScores,
+    hasVerdicts,
+    dial,
+    isNameInDial: insidePx !== undefined,
     form,
     namePx,
     padding,
-    widths: { name, zone, bar: rest - zone, score },
+    widths: { name, zone, bar: rest - zone, verdict },
     mostCores: Math.max(...tiles.map(({ cores }) => cores)),
     podsMax: Math.floor(PODS_MAX / tiles.length),
   };
@@ -130,8 +147,8 @@ function placeNote(
 ): { note: Label; place: 'inside' | 'above' | 'beside' } | undefined {
   if (grid.form === 'dense') return undefined;
   const { unit, minorPx } = canvas;
-  const texts = textsOf(tile, grid.saysFree || !showsCores(tile, bar, unit));
-  const right = box.x + box.w - (tile.verdict ? grid.widths.score : 0) - GAP * unit;
+  const texts = textsOf(tile, !showsCores(tile, bar, unit));
+  const right = box.x + box.w - (tile.verdict ? grid.widths.verdict : 0) - GAP * unit;
   const left = isFaulty(tile) ? placePods(tile.tasks, bar, grid.podsMax, canvas).right + 4 * unit : right;
   const rooms = {
     inside: { ...box, x: left, w: right - left },
@@ -166,8 +183,17 @@ function placeNode(tile: Tile, box: Rect, grid: Grid, canvas: Canvas): PlacedTil
   }
   const marks = placePods(tile.tasks, bar, grid.podsMax, canvas);
   const column = (x: number, w: number): Rect => ({ ...box, x: box.x + x, w });
-  const nameRoom = column(padding, widths.name - 2 * padding);
-  const score = grid.hasScores ? (tile.verdict?.score ?? '') : '';
+  const { dial: size, isNameInDial } = grid;
+  const dial = {
+    x: box.x + (isNameInDial ? 0.6 : 1) * padding,
+    y: box.y + (box.h - size) / 2,
+    w: size,
+    h: size,
+  };
+  const indent = size && size + padding / 2;
+  const nameRoom = isNameInDial ? dial : column(padding + indent, widths.name - 2 * padding - indent);
+  const verdicts = grid.hasVerdicts ? (tile.verdict?.labels ?? []) : [];
+  const verdictRoom = column(box.w - widths.verdict + unit, widths.verdict - 3 * unit);
   const freeWidth = bar.x + bar.w - marks.right;
   const showsWanted = tile.wanted && place !== 'inside' && freeWidth > GAP * unit;
   return {
@@ -176,16 +202,22 @@ function placeNode(tile: Tile, box: Rect, grid: Grid, canvas: Canvas): PlacedTil
     form,
     bar,
     marks,
+    dial: size > 0 ? dial : undefined,
     cells: place === 'inside' ? [] : cellsOf(tile, bar, grid, unit),
-    wanted: showsWanted ? { ...bar, x: marks.right, w: freeWidth + 0.4 * padding } : undefined,
+    wanted: showsWanted
+      ? { ...bar, x: marks.right, w: freeWidth + (grid.hasVerdicts ? -2 * unit : 0.4 * padding) }
+      : undefined,
     labels: {
-      name: labelIn(nameRoom, [shortName(tile.title, namePx, nameRoom.w)], namePx),
+      name: labelIn(
+        nameRoom,
+        [shortName(tile.title, namePx, nameRoom.w)],
+        namePx,
+        isNameInDial ? 'center' : 'left',
+      ),
       zone:
         place === 'beside' ? undefined : labelIn(column(widths.name, widths.zone), [zoneText(tile)], minorPx),
       note,
-      score:
-        labelIn(column(box.w - widths.score, widths.score - padding), [score], minorPx, 'right') ??
-        labelIn(column(box.w - widths.score, widths.score), [score.replace(' ', '')], minorPx, 'right'),
+      verdict: verdicts.map((text) => labelIn(verdictRoom, [text], minorPx)).find(Boolean),
     },
   };
 }

@@ -49,8 +49,7 @@ const sum = (values: number[]): number => values.reduce((total, value) => total 
 
 function placeTask(task: Task, box: Rect, { minorPx, unit }: Canvas): PlacedTask {
   const fontPx = Math.min(minorPx, box.h);
-  const hasTitle = task.title && nameWidth(task.title, fontPx) + TEXT_PADDING * fontPx <= box.w;
-  const name = hasTitle ? task.title! : task.name;
+  const { name } = task;
   const spare = box.w - nameWidth(name, fontPx);
   if (spare < -0.01 || box.h < 10 * unit)
     return { ...box, task, fontPx, name: '', text: '', hasShield: false };

@@ -37,6 +37,8 @@ export interface Queue {
   pending: number;
   /** The tasks that are only counted, such as those whose pods are not in the log yet. */
   uncommitted: number;
+  /** The traffic's pods among them. */
+  undrawn?: number;
   /** Why tasks wait. If none does, the followed task's state. */
   reason: string;
   /** `reason` describes the normal course of a task. */

@@ -1,28 +1,23 @@
-/** Lays out the line above the compute nodes: the waiting tasks, why they wait, and the heading of the scores. Pure. */
-import { textWidth } from '../../geometry/label_width';
+/** Lays out the waiting tasks in the queue's box, and the line below the actors that says why they wait. Pure. */
 import type { Rect } from '../../geometry/plane';
-import { ui } from '../../i18n';
+import { ACTOR_HEIGHT } from './actors';
 import { placeWaiting, type Canvas, type Marks } from './task_marks';
 import type { Queue } from './task_queue';
 import { labelIn, wrapped, type Label } from './tile_text';
 
-/** The texts at the end of the line, from right to left. Each may be "". `problem` and `why` are buttons. */
-const ENDINGS = ['scores', 'problem', 'why'] as const;
+/** The texts at the end of the line, from right to left. Each is a button, or "". */
+const ENDINGS = ['problem', 'why'] as const;
 export type Endings = Record<(typeof ENDINGS)[number], string>;
 
 export interface PlacedQueue extends Rect {
   marks: Marks;
   /** The room of **Submit a task**. */
   button: Rect | undefined;
-  labels: Partial<Record<keyof Endings | 'title' | 'reason', Label | undefined>>;
+  labels: Partial<Record<keyof Endings | 'reason', Label | undefined>>;
 }
 
-/** In em of secondary text. A narrower queue than `oneLineMin` has its text on a second line. */
-const SIZE = { line: 2.5, secondLine: 2.2, oneLineMin: 28, chip: 1.67, button: 11.5, gap: 0.6 };
-/** The share of a single line that the tasks may take. */
-const TASKS_SHARE = 0.4;
-/** A shorter queue can be counted at a glance. */
-const COUNTED_MIN = 5;
+/** In em of secondary text. A narrower card than `oneLineMin` has two lines of text. */
+const SIZE = { line: 1.6, twoLines: 2.6, oneLineMin: 28, chip: 1.3, button: 11.5, gap: 0.6, inset: 0.3 };
 
 function placeTexts(reason: string, endings: Endings, room: Rect, fontPx: number): PlacedQueue['labels'] {
   const labels: PlacedQueue['labels'] = {};
@@ -38,45 +33,36 @@ function placeTexts(reason: string, endings: Endings, room: Rect, fontPx: number
 /** Leave out the endings that are less important than the reason, until it fits. */
 function fitTexts(queue: Queue, endings: Endings, room: Rect, fontPx: number): PlacedQueue['labels'] {
   const choices = [endings];
-  if (!queue.isRoutine) choices.push({ ...endings, problem: '' }, { ...endings, problem: '', scores: '' });
+  if (!queue.isRoutine) choices.push({ ...endings, problem: '' });
   const placed = choices.map((choice) => placeTexts(queue.reason, choice, room, fontPx));
   return placed.find(({ reason }) => reason) ?? placed[0]!;
 }
 
-function titleOf({ pending, reason }: Queue): string {
-  if (pending === 0 && reason !== ui('cluster-queue-empty')) return '';
-  return pending >= COUNTED_MIN && pending < 100 ? `${ui('cluster-queue')} ${pending}` : ui('cluster-queue');
-}
-
 export const queueHeight = (hasButton: boolean, { width, minorPx: em }: Canvas): number =>
-  (SIZE.line + (hasButton || width < SIZE.oneLineMin * em ? SIZE.secondLine : 0)) * em;
+  (ACTOR_HEIGHT + (hasButton || width < SIZE.oneLineMin * em ? SIZE.twoLines : SIZE.line)) * em;
 
-export function placeQueue(queue: Queue, endings: Endings, hasButton: boolean, canvas: Canvas): PlacedQueue {
+/** `box` is the queue's. The text avoids `token`, the user's task while it waits below an actor, and ends at `right`. */
+export function placeQueue(
+  queue: Queue,
+  endings: Endings,
+  { box, token, right, hasButton }: { box: Rect; token: Rect | undefined; right: number; hasButton: boolean },
+  canvas: Canvas,
+): PlacedQueue {
   const { width, minorPx: em } = canvas;
-  const line = { x: 0, y: 0, w: width, h: SIZE.line * em };
-  const second = { ...line, y: line.h, h: queueHeight(hasButton, canvas) - line.h };
-  const hasTwoLines = second.h > 0;
-  const right = Math.max(0, width - (hasButton ? SIZE.button * em : 0));
-  const title = titleOf(queue);
-  const left = title === '' ? 0 : Math.min(right, textWidth(title, em) + SIZE.gap * em);
-  const room = {
-    x: left,
-    y: ((SIZE.line - SIZE.chip) / 2) * em,
-    w: (hasTwoLines ? 1 : TASKS_SHARE) * (right - left),
+  const [h, inset] = [queueHeight(hasButton, canvas), SIZE.inset * em];
+  const line = { x: 0, y: box.h, w: Math.max(0, right - (hasButton ? SIZE.button * em : 0)), h: h - box.h };
+  const [before, after] = token ? [token.x - inset, token.x + token.w + inset] : [line.w, line.w];
+  const room = before > line.w - after ? { w: Math.min(line.w, before) } : { x: after, w: line.w - after };
+  const chips = {
+    x: box.x + inset,
+    y: box.h - (SIZE.chip + 0.2) * em,
+    w: box.w - 2 * inset,
     h: SIZE.chip * em,
   };
-  const marks = placeWaiting(queue, room, canvas);
-  const textLeft = marks.right + (queue.pending > 0 ? (SIZE.gap / 2) * em : 0);
-  const beside = { ...line, x: textLeft, w: right - textLeft };
-  const short = hasTwoLines ? labelIn(beside, [queue.reason], em) : undefined;
-  const texts = short
-    ? { ...placeTexts('', endings, second, em), reason: short }
-    : fitTexts(queue, endings, hasTwoLines ? second : beside, em);
   return {
-    ...line,
-    h: line.h + second.h,
-    marks,
-    button: hasButton ? { ...line, x: right, w: width - right } : undefined,
-    labels: { ...texts, title: labelIn({ ...line, w: left }, [title], em) },
+    ...{ x: 0, y: 0, w: width, h },
+    marks: placeWaiting(queue, chips, canvas),
+    button: hasButton ? { ...line, x: line.w, w: right - line.w } : undefined,
+    labels: fitTexts(queue, endings, { ...line, ...room }, em),
   };
 }

@@ -1,31 +1,35 @@
 /** The compute card: `computeContent` decides what it says, and `computeScene` where everything goes. Pure. */
 import type { StepSubject } from '../../contract/rest.gen';
-import type { Landmark } from '../../history/types';
+import { journeyOf, type Journey } from '../../follow/line/journey';
 import { formatMessage, ui } from '../../i18n';
 import { isBackgroundName } from '../../model/background';
 import { isFailing, troubledPods, troubleOf } from '../../model/diagnosis';
-import type { History, NodeFailures } from '../../model/evictions';
+import { heartbeatsOf, type History, type NodeFailures } from '../../model/evictions';
+import { mainSideOf } from '../../model/health';
 import { podOf, type Pod } from '../../model/objects';
 import { isBackgroundPod } from '../../model/pod_colours';
 import { servicesOf, type Service } from '../../model/services';
 import { at, list, type Entities } from '../../model/state';
 import { taskName } from '../../model/task_names';
 import type { Frame, StageMode } from '../../page/stage.svelte';
-import { clockTime, decisionOf, justBound } from './pod_progress';
+import { actorsOf, placeActors, type Actor } from './actors';
+import { hasFailedZone } from './regions';
 import { GUTTER, placeBalancer, placeFlow, type Flow } from './request_routes';
-import { placeRows, type PlacedTile } from './task_layout';
+import { hasOneColumn, placeRows } from './task_layout';
 import { GAP, type Marks } from './task_marks';
 import { proposedBindings, queueOf, type Queue } from './task_queue';
 import { placeQueue, queueHeight, type Endings, type PlacedQueue } from './task_queue_layout';
-import { unreportedExits } from './task_state';
-import { requestOf, tilesOf, type Task, type Tile } from './tasks';
+import { clockTime, unreportedExits } from './task_state';
+import { BUS_WIDTH, placeToken, type Wiring } from './task_wires';
+import { requestOf, TILES_MAX, tilesOf, type Task, type Tile } from './tasks';
+import { verdictsOf } from './verdicts';
 
 export interface ComputeOptions {
   /** The selected pod, or that of a lesson or slide. */
   followed?: string;
   /** The pod of the step that Follow shows. */
   stepped?: string;
-  /** Follow shows a request. The scheduler's scores are hidden, as they would look like the balancer's. */
+  /** Follow shows a request. The scheduler's verdicts are hidden, as they would look like the balancer's. */
   followsRequest?: boolean;
   /** The pod whose problem is being read. */
   diagnosed?: string;
@@ -33,6 +37,8 @@ export interface ComputeOptions {
   /** A question is open, so leave out forecasts and diagnoses. */
   isAsking?: boolean;
   hidesScores?: boolean;
+  /** The state is stored without the entries before it. */
+  isStored?: boolean;
   /** The queue has a button that submits a task. */
   submits?: boolean;
 }
@@ -41,15 +47,15 @@ export interface ComputeContent {
   queue: Queue;
   tiles: Tile[];
   services: Service[];
-  /** The heading of the column of scores, or "". */
-  scoresTitle: string;
+  actors: Actor[];
+  journey: Journey | undefined;
+  /** The node that the scheduler has chosen for the user's task, until the task is there. Otherwise "". */
+  picked: string;
   problem: { pod: Pod; task: string; text: string; isFailing: boolean } | undefined;
 }
 
-export interface ComputeScene extends ComputeContent, Omit<Marks, 'right'> {
-  minorPx: number;
+export interface ComputeScene extends Omit<ComputeContent, 'actors'>, Omit<Marks, 'right'>, Wiring {
   line: PlacedQueue;
-  rows: PlacedTile[];
   flow: Flow | undefined;
 }
 
@@ -57,16 +63,16 @@ export interface ComputeScene extends ComputeContent, Omit<Marks, 'right'> {
 const MINOR_MIN_PX = { explore: 12, lesson: 12, presenter: 18, slide: 24 };
 /** A slide about a Service adds this share of its width to the pods' queues. */
 const QUEUES_SHARE = 0.25;
-/** In units. Beside a balancer, narrower rows have a column of scores only for a followed pod. */
-const SCORES_BESIDE_FLOW_MIN = 390;
+/** In units. Beside a balancer, narrower rows have a column of verdicts only for a followed pod. */
+const VERDICTS_BESIDE_FLOW_MIN = 390;
 
 /** So many tasks on their way to a node are worth a sentence, even if nothing is wrong. */
 const BACKLOG_MIN = 5;
 
-/** Return the pod whose filter results and scores the nodes show, or "". */
+/** Return the pod whose verdicts the nodes show, or "". */
 function scoredPod(
   history: History,
-  past: readonly Landmark[],
+  journey: Journey | undefined,
   queue: Queue,
   mode: StageMode,
   { followed = '', stepped = '' }: ComputeOptions,
@@ -78,12 +84,14 @@ function scoredPod(
   }
   if (followed || stepped || mode === 'lesson' || queue.blocked) return followed || stepped;
   const waiting = queue.unschedulable?.id;
-  return waiting && !isBackgroundName(waiting) ? waiting : justBound(history, past);
+  const isPlacing = journey?.from === 'scheduler' && !journey.isResult;
+  return isPlacing ? journey.pod : waiting && !isBackgroundName(waiting) ? waiting : '';
 }
 
-/** Move the tasks whose binding the leader has proposed from the queue to their nodes. */
-function movePicked(state: Entities, queue: Queue, tiles: readonly Tile[]): void {
+/** Reserve a place for each task whose binding is proposed, if it is the traffic's or `scored`. The others wait in the queue. */
+function movePicked(state: Entities, queue: Queue, tiles: readonly Tile[], scored: string): void {
   for (const [id, { node }] of proposedBindings(state)) {
+    if (id !== scored && !isBackgroundName(id)) continue;
     const task = queue.tasks.find((waiting) => waiting.id === id && waiting.state === 'pending');
     const tile = tiles.find((candidate) => candidate.id === node);
     if (task === undefined || tile === undefined) continue;
@@ -99,19 +107,18 @@ function quietQueue(queue: Queue, followed: string): void {
   const count = queue.pending + queue.uncommitted;
   if (!queue.isRoutine && !queue.blocked) return;
   const tasks = queue.tasks.filter(({ id }) => id === followed || !isBackgroundName(id));
-  queue.pending -= queue.tasks.length - tasks.length;
+  queue.undrawn = queue.tasks.length - tasks.length;
+  queue.pending -= queue.undrawn;
   Object.assign(queue, { tasks, uncommitted: count - queue.pending });
   if (queue.isRoutine && followed === '')
     queue.reason = count < BACKLOG_MIN ? '' : ui('cluster-queue-arriving', { count });
 }
 
-/** Turn the background's tasks grey unless they are followed, and give the user's tasks their full names. */
+/** Turn the background's tasks grey unless they are followed. */
 function markOwners(state: Entities, tasks: readonly Task[], followed: readonly string[]): void {
   for (const task of tasks) {
     task.isBackground = !followed.includes(task.id) && isBackgroundPod(state, task.id);
-    if (task.isBackground && ['starting', 'started', 'finished'].includes(task.state)) task.details = [];
-    if (!task.isBackground && task.workload === '' && task.version === '')
-      task.title = formatMessage('work', 'task-title', { task: task.name });
+    if (task.isBackground && ['starting', 'started'].includes(task.state)) task.details = [];
   }
 }
 
@@ -129,6 +136,17 @@ function problemOf(state: Entities, preferred: string): ComputeContent['problem'
   return { pod, task, text: ui(`diagnosis-${trouble}`, { task }), isFailing: trouble === 'failing' };
 }
 
+/** Return whether the rows name their zones. */
+function namesZones(state: Entities, tiles: readonly Tile[], mode: StageMode): boolean {
+  if (mode === 'slide' && tiles.some((tile) => tile.state === 'down')) return true;
+  return spreadsOverZones(state) || hasFailedZone(state, mainSideOf(state));
+}
+
+/** A slide has heartbeats only if a node has failed, as it has election timers only without a leader. */
+function showsHeartbeats({ state }: History, { count }: NodeFailures, mode: StageMode): boolean {
+  return state.kind('Node').size <= TILES_MAX && (mode !== 'slide' || count > 0);
+}
+
 export function computeContent(
   history: History,
   failures: NodeFailures,
@@ -136,46 +154,44 @@ export function computeContent(
   options: ComputeOptions = {},
 ): ComputeContent {
   const { state, landmarks, cursorSeq, nowUs } = history;
-  const { followed = '', isAsking = false, hidesScores = false, subject = {} } = options;
+  const { followed = '', isAsking = false, hidesScores = false, isStored = false } = options;
   const past = landmarks.slice(0, landmarks.findLastIndex(({ seq }) => seq <= cursorSeq) + 1);
   const facts = { clockUs: clockTime(past, nowUs), exits: unreportedExits(history) };
-  const queue = queueOf(state, past, followed, hidesScores, facts);
-  const scored = options.followsRequest ? '' : scoredPod(history, past, queue, mode, options);
-  const isSubject = mode === 'slide' || scored === followed || scored === options.stepped;
-  const decision = isSubject ? decisionOf(history, scored, hidesScores) : undefined;
-  const tiles = tilesOf(state, failures, scored, { ...facts, decision, hideCountdowns: isAsking });
+  const [queue, journey] = [queueOf(state, past, followed, hidesScores, facts), journeyOf(history)];
+  const scored = options.followsRequest ? '' : scoredPod(history, journey, queue, mode, options);
+  const tiles = tilesOf(state, failures, scored, {
+    ...facts,
+    verdicts: scored === '' ? new Map() : verdictsOf(history, scored, hidesScores),
+    heartbeats: !isStored && showsHeartbeats(history, failures, mode) ? heartbeatsOf(history) : undefined,
+    hideCountdowns: isAsking,
+  });
   const isFree = mode === 'explore' || mode === 'presenter';
   if (isFree) quietQueue(queue, followed);
-  else if (mode !== 'slide' && queue.pending + queue.uncommitted === 0)
-    queue.reason ||= ui('cluster-queue-empty');
   // Lessons and slides teach that a task has no node until its binding commits.
-  if (mode === 'explore' && !hidesScores) movePicked(state, queue, tiles);
+  if (isFree && !hidesScores) movePicked(state, queue, tiles, scored);
   const tasks = [...queue.tasks, ...tiles.flatMap((tile) => tile.tasks)];
   if (isFree) markOwners(state, tasks, [followed, options.stepped ?? '']);
-  const hasZones =
-    Object.keys(subject).length === 0 ||
-    tiles.some((tile) => tile.state === 'down') ||
-    spreadsOverZones(state);
-  const isExplained = mode === 'slide' ? followed !== '' : isSubject;
+  const hasZones = namesZones(state, tiles, mode);
+  const isExplained = mode === 'slide' ? followed !== '' : scored === followed || scored === options.stepped;
   for (const tile of tiles) {
     // An outline already shows a lack of room.
     const explainsVerdict = isExplained || (queue.unschedulable !== undefined && !tile.wanted);
     if (explainsVerdict && tile.verdict?.lines.length) tile.note ??= tile.verdict;
     if (!hasZones) tile.zone = '';
   }
-  const hasWinner = tiles.some(({ verdict }) => verdict?.score && verdict.kind !== 'filtered');
+  const isPlacing = journey?.from === 'scheduler' && !journey.isResult && !hidesScores;
+  // A slide has the client and the API server only if it is about a task.
+  const actors = actorsOf(history, queue, journey).slice(mode === 'slide' && followed === '' ? -2 : 0);
   return {
-    queue,
-    tiles,
+    ...{ queue, tiles, actors, journey },
+    picked: isPlacing ? journey.node || (proposedBindings(state).get(journey.pod)?.node ?? '') : '',
     services: servicesOf(state, nowUs, history),
-    scoresTitle: hasWinner ? formatMessage('work', 'score-for', { task: taskName(state, scored) }) : '',
     problem: isAsking || mode === 'slide' ? undefined : problemOf(state, options.diagnosed || followed),
   };
 }
 
-function endingsOf({ queue, problem, scoresTitle }: ComputeContent, mode: StageMode): Endings {
+function endingsOf({ queue, problem }: ComputeContent, mode: StageMode): Endings {
   return {
-    scores: scoresTitle,
     problem: problem ? `${problem.text} ${ui('why-short')}` : '',
     why: queue.unschedulable && mode !== 'slide' ? ui('why-short') : '',
   };
@@ -188,7 +204,7 @@ export function computeScene(
   options: ComputeOptions = {},
 ): ComputeScene {
   const content = computeContent(history, failures, mode, options);
-  const { queue, tiles, services } = content;
+  const { queue, tiles, services, journey } = content;
   const { followed = '', submits = false } = options;
   const isSlide = mode === 'slide';
   const minorPx = Math.min(14 * unit, Math.max(12 * unit, MINOR_MIN_PX[mode]));
@@ -197,21 +213,21 @@ export function computeScene(
   const canvas = { width: width - gutter, height, unit, minorPx, followed };
   const balancer = gutter > 0 ? placeBalancer(services, gutter, canvas, !isSlide) : undefined;
   const top = Math.max(queueHeight(submits, canvas), balancer?.h ?? 0) + GAP * unit;
-  const hasRoomForScores = !isSlide && (gutter === 0 || canvas.width >= SCORES_BESIDE_FLOW_MIN * unit);
-  const rows = placeRows(tiles, top, canvas, {
-    hasScores: Boolean(followed || options.stepped) || hasRoomForScores,
-    saysFree: mode === 'lesson' && followed !== '',
-  });
-  const endings = endingsOf(content, mode);
-  if (!rows.some(({ labels }) => labels.score)) endings.scores = '';
-  const line = placeQueue(queue, endings, submits, canvas);
-  if (!line.labels.scores) for (const { labels } of rows) delete labels.score;
+  const hasRoomForVerdicts = !isSlide && (gutter === 0 || canvas.width >= VERDICTS_BESIDE_FLOW_MIN * unit);
+  const hasBus = gutter === 0 && hasOneColumn(tiles.length, top, canvas);
+  const right = canvas.width - (hasBus ? BUS_WIDTH * minorPx : 0);
+  const hasVerdicts = Boolean(followed || options.stepped) || hasRoomForVerdicts;
+  const rows = placeRows(tiles, top, { ...canvas, width: right }, { hasVerdicts });
+  const wiring = { actors: placeActors(content.actors, canvas), rows, minorPx, hasBus };
+  const isWaiting = journey && !journey.message && !queue.tasks.some(({ id }) => id === journey.pod);
+  const token = isWaiting ? placeToken(wiring, journey, history.state, history.nowUs) : undefined;
+  const box = wiring.actors.at(-2)!;
+  const line = placeQueue(queue, endingsOf(content, mode), { box, token, right, hasButton: submits }, canvas);
   const marks = [line, ...rows].map((part) => part.marks);
   return {
     ...content,
-    minorPx,
+    ...wiring,
     line,
-    rows,
     flow: balancer && placeFlow(history.state, services, balancer, rows, canvas),
     tasks: marks.flatMap(({ tasks }) => tasks),
     overflows: marks.flatMap(({ overflows }) => overflows),

@@ -1,4 +1,5 @@
 /** What a pod really does. Its kubelet knows that before the control plane, which may not learn it for a long time. Pure. */
+import type { Landmark } from '../../history/types';
 import { formatMessage, ui } from '../../i18n';
 import { isFailing } from '../../model/diagnosis';
 import type { History } from '../../model/evictions';
@@ -106,4 +107,14 @@ export function stateOf(state: Entities, pod: Pod, exits?: Exits): TaskState {
     return { state: 'finished', words: [ui('task-state-finished'), ui('task-state-ended')] };
   if (pod.phase !== 'Running') return earlyState(state, pod, runs, exits);
   return plain(pod.ready || (pod.job !== '' && runs) ? 'running' : 'unready');
+}
+
+/** Return the time on the nodes' clocks, which stand still under manual delivery. `landmarks` end at the cursor. */
+export function clockTime(landmarks: readonly Landmark[], nowUs: number): number {
+  const switches = landmarks.filter(({ tag }) => tag === 'delivery-set');
+  return switches.reduce(
+    (us, { atUs, fields }, index) =>
+      fields.manual ? us - ((switches[index + 1]?.atUs ?? nowUs) - atUs) : us,
+    nowUs,
+  );
 }

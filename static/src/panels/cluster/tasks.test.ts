@@ -11,6 +11,7 @@ import { computeScene, type ComputeOptions } from './task_scene';
 import { queueOf } from './task_queue';
 import { tilesOf, type Note, type Tile } from './tasks';
 import { placeRows } from './task_layout';
+import { verdictsOf } from './verdicts';
 
 type Kinds = Record<string, Record<string, Fields>>;
 const REPLICAS = ['s1', 's2', 's3', 's4', 's5'];
@@ -141,19 +142,25 @@ describe('the task queue', () => {
 });
 
 describe('the tiles', () => {
-  it("show the followed pod's filter results and scores", () => {
+  const verdicts = (state: Entities, id = 'default/a') => [
+    ...verdictsOf({ state, landmarks: [], nowUs: 0, cursorSeq: 0, between: () => [] }, id).values(),
+  ];
+
+  it("show the followed pod's filter results and the nodes' room", () => {
     const rows = [
       ['c1', { NodeResourcesFit: ['Insufficient cpu'] }, {}, 0],
       ['c2', null, {}, 187],
       ['c3', null, {}, 90],
     ];
     const placement = { 'default/a': { 1: { attempt: 1, node: 'c2', rows } } };
-    const state = cluster({ placement, node: { c1: machine('a'), c2: machine('a'), c3: machine('a') } });
+    const Pod = { 'default/a': pod('a', '', 'Pending', '3') };
+    const state = cluster({ placement, Pod, node: { c1: machine('a'), c2: machine('a'), c3: machine('a') } });
     const lines = (followed: string) =>
-      tilesOf(state, NO_FAILURES, followed).flatMap(({ verdict }) =>
-        verdict ? [...verdict.lines, verdict.score] : [],
-      );
-    expect([lines('default/a'), lines('')]).toEqual([['a: Insufficient cpu', '×', '✓ 187', '90'], []]);
+      verdicts(state, followed).flatMap(({ lines, labels = [] }) => [...lines, labels[0]]);
+    expect([lines('default/a'), lines('')]).toEqual([
+      ['✓ 2 free', '2 free', 'a: Insufficient cpu', 'no room'],
+      [],
+    ]);
   });
 
   it.each([
@@ -165,7 +172,7 @@ describe('the tiles', () => {
       'default/a': { 1: { attempt: 1, node: 'c2', rows: [['c1', { Filter: [reason] }, {}, 0]] } },
     };
     const state = cluster({ placement, Pod: { 'default/a': pod('a', 'c2', phase, '1') } });
-    expect(tilesOf(state, NO_FAILURES, 'default/a')[0]!.verdict?.lines).toEqual([expected]);
+    expect(verdicts(state)[0]!.lines).toEqual([expected]);
   });
 
   it.each([
@@ -175,7 +182,7 @@ describe('the tiles', () => {
     const rows = [['c1', { NodeResourcesFit: ['Insufficient cpu'] }, {}, 0]];
     const placement = { 'default/a': { 1: { attempt: 1, node: '', rows } } };
     const state = cluster({ placement, Pod: { 'default/a': pod('a', '', 'Pending', cpu) } });
-    expect(tilesOf(state, NO_FAILURES, 'default/a')[0]!.verdict?.lines).toEqual([expected]);
+    expect(verdicts(state)[0]!.lines).toEqual([expected]);
   });
 
   it.each([
@@ -255,7 +262,7 @@ describe('the layout', () => {
     const note: Note = { kind: 'failure', lines: ['still “Ready”', 'noticed in 2 s'], description: '' };
     const tile: Tile = { ...tilesOf(cluster())[0]!, state: 'down', label: 'crashed', note };
     const canvas = { width, height: 48, unit: 1, minorPx: 12, followed: '' };
-    const [row] = placeRows([tile], 0, canvas, { hasScores: false, saysFree: false });
+    const [row] = placeRows([tile], 0, canvas, { hasVerdicts: false });
     expect(row!.labels.note?.lines).toEqual(lines);
   });
 
@@ -286,7 +293,7 @@ describe('the layout', () => {
     [24, '24 tasks are arriving'],
   ])('draws none of %i tasks without a pod, and says "%s"', (count, text) => {
     const { tasks, line } = layoutOf(cluster(), {}, events(['tasks-submitted', { job: 'a', count }]));
-    expect([tasks, line.labels.title, line.labels.reason?.lines[0] ?? '']).toEqual([[], undefined, text]);
+    expect([tasks, line.labels.reason?.lines.join(' ') ?? '']).toEqual([[], text]);
   });
 
   it.each([

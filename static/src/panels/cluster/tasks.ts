@@ -18,7 +18,6 @@ import {
 } from '../../model/state';
 import { podId, taskName } from '../../model/task_names';
 import { selectorOf } from '../../model/workloads';
-import { attemptsOf, type Attempt, type Verdict } from '../why/scene';
 import { coresText, memoryText } from '../../model/node_text';
 import { nodesScene, type Amount, type NodeBar } from '../nodes/scene';
 import { isPreempted, rowOf, stateOf, type Exits, type TaskState } from './task_state';
@@ -37,8 +36,6 @@ export interface Task {
   hue: number;
   /** It is drawn in grey, because it is not the user's. */
   isBackground?: boolean;
-  /** Replaces `name` where there is room, as in "Task M". */
-  title?: string;
   state: TaskState['state'];
   /** Its state unless it is running or just waiting, or the node that it is nominated for. The fullest text is first. */
   details: string[];
@@ -57,8 +54,8 @@ export interface Task {
 export interface Note {
   kind: 'failure' | 'trouble' | 'chosen' | 'scored' | 'filtered';
   lines: string[];
-  /** The scheduler's verdict, for the column of scores. */
-  score?: string;
+  /** The scheduler's verdict, for the end of the row. The fullest text is first. */
+  labels?: string[];
   /** Replaces lines that do not fit. */
   brief?: string;
   description: string;
@@ -86,8 +83,10 @@ export interface Tile {
   wanted?: number;
   /** Its failure, or the trouble of one of its pods. */
   note?: Note | undefined;
-  /** How the scheduler filtered or scored it. */
+  /** What the scheduler found on it. */
   verdict?: Note | undefined;
+  /** The share of its grace period that is left since its last heartbeat, if that is known. */
+  heartbeat?: number | undefined;
 }
 
 /** Larger clusters are drawn by zone. */
@@ -209,73 +208,18 @@ function capacityOf(bars: readonly NodeBar[], waiting?: Pod) {
   };
 }
 
-const aboutTask = (task: string, text: string): string => formatMessage('work', 'about-task', { task, text });
-
-/** The scheduler's common reasons, which are translated. Others are shown as Kubernetes words them. */
-const REFUSALS = Object.entries({
-  cpu: /^Insufficient cpu$/,
-  memory: /^Insufficient memory$/,
-  cordoned: /were unschedulable$/,
-  taint: /untolerated taint/,
-});
-
-function refusalText(reason: string): string {
-  const code = REFUSALS.find(([, pattern]) => pattern.test(reason))?.[0];
-  return code === undefined ? reason : formatMessage('work', `refused-${code}`);
-}
-
-/** Name a pod in a node's refusal, and say when that was if the node may have changed since. */
-function refusedName(state: Entities, id: string, { node, refusals }: Verdict): string {
-  const [task, object, bar] = [taskName(state, id), state.get('Pod', id), barsOf(state).get(node)];
-  if (object === undefined) return task;
-  const pod = podOf(id, object);
-  if (pod.phase !== 'Pending') return formatMessage('work', 'when-placed', { task });
-  const reason = refusals[0]?.[1][0];
-  const lacked = (['cpu', 'memory'] as const).find((one) => reason === `Insufficient ${one}`);
-  const hasRoom = pod.node === '' && lacked && bar && freeOf(bar[lacked]) >= requestOf(pod, lacked);
-  return hasRoom ? formatMessage('work', 'when-tried', { task }) : task;
-}
-
-/** Describe how the scheduler filtered or scored a node for a pod. */
-function verdictNote(state: Entities, pod: string, verdict: Verdict): Note {
-  const [task, { node, refusals, total, won }] = [taskName(state, pod), verdict];
-  const reasons = refusals.flatMap(([, texts]) => texts);
-  if (reasons.length > 0) {
-    const description = ui('task-filtered-about', { node, task, reasons });
-    const name = refusedName(state, pod, verdict);
-    const brief = name !== task && { brief: formatMessage('work', 'was-filtered', { task }) };
-    return {
-      kind: 'filtered',
-      lines: [aboutTask(name, refusalText(reasons[0]!))],
-      score: '×',
-      description,
-      ...brief,
-    };
-  }
-  // The scheduler skips scoring if only one node passes the filters.
-  const line = total === undefined ? ui('task-passed') : ui('task-score', { total });
-  const description = ui('task-score-about', { node, task, result: line });
-  return {
-    kind: won ? 'chosen' : 'scored',
-    lines: total === undefined ? [aboutTask(task, line)] : [],
-    score: `${won ? '✓' : ''} ${total ?? ''}`.trim(),
-    description,
-  };
-}
+export const aboutTask = (task: string, text: string): string =>
+  formatMessage('work', 'about-task', { task, text });
 
 export interface TileOptions {
-  /** The scheduler's decision about the followed pod. By default, the latest that is committed. */
-  decision?: Attempt | undefined;
+  /** By node. */
+  verdicts?: ReadonlyMap<string, Note>;
+  heartbeats?: ReadonlyMap<string, number> | undefined;
   /** Say what Kubernetes believes of a failed node, but not what it will do. */
   hideCountdowns?: boolean;
   /** The time on the nodes' clocks. */
   clockUs?: number;
   exits?: Exits;
-}
-
-function verdictNotes(state: Entities, pod: string, { decision }: TileOptions): Map<string, Note> {
-  const verdicts = (decision ?? attemptsOf(state.get('placement', pod) ?? {}).at(-1))?.rows ?? [];
-  return new Map(verdicts.map((verdict) => [verdict.node, verdictNote(state, pod, verdict)]));
 }
 
 function failureNotes({ nowUs, failures }: NodeFailures, { hideCountdowns }: TileOptions): Map<string, Note> {
@@ -310,9 +254,10 @@ function nodeTile(
   state: Entities,
   { node, state: condition }: NodeLoad,
   capacity: ReturnType<typeof capacityOf>,
-  { failure, verdict }: Record<'failure' | 'verdict', Note | undefined>,
+  failure: Note | undefined,
   options: TileOptions,
 ): Tile {
+  const verdict = options.verdicts?.get(node);
   const { resource, size, used, free, wanted } = capacity;
   const tasks = (boundPods(state).get(node) ?? [])
     .toSorted(byAge)
@@ -335,8 +280,9 @@ function nodeTile(
     wanted,
     free: condition === 'down' ? '' : free,
     note: isLeaving ? troubleNote(tasks) : (failure ?? troubleNote(tasks)),
-    // A failure needs the room of the score, unless the scheduler has chosen the failed node.
+    // A failure needs the room of the verdict, unless the scheduler has chosen the failed node.
     verdict: failure && verdict?.kind !== 'chosen' ? undefined : verdict,
+    heartbeat: options.heartbeats?.get(node),
   };
 }
 
@@ -375,7 +321,7 @@ function zoneTiles(state: Entities, loads: readonly NodeLoad[]): Tile[] {
   return [...zones].sort(([a], [b]) => byName(a, b)).map(([zone, members]) => zoneTile(state, zone, members));
 }
 
-/** Describe the compute nodes. `followed` is the ID of a pod whose filter results and scores they show, or "". */
+/** Describe the compute nodes. `followed` is the ID of a pod whose request they show if it does not fit, or "". */
 export function tilesOf(
   state: Entities,
   failures = NO_FAILURES,
@@ -384,7 +330,7 @@ export function tilesOf(
 ): Tile[] {
   const { nodes } = loadOf(state);
   if (nodes.length > TILES_MAX) return zoneTiles(state, nodes);
-  const [failed, verdicts] = [failureNotes(failures, options), verdictNotes(state, followed, options)];
+  const failed = failureNotes(failures, options);
   const pod = state.get('Pod', followed) && podOf(followed, state.get('Pod', followed)!);
   const waiting = pod?.reason === 'Unschedulable' ? pod : undefined;
   return nodes.map((load) =>
@@ -392,7 +338,7 @@ export function tilesOf(
       state,
       load,
       capacityOf([barsOf(state).get(load.node)!], waiting),
-      { failure: failed.get(load.node), verdict: verdicts.get(load.node) },
+      failed.get(load.node),
       options,
     ),
   );

@@ -17,7 +17,9 @@ The timeline's menus: the speeds and slow motion, and the steps and other playba
   const app = useApp();
   let menu = $state.raw<{ name: 'speed' | 'more'; anchor: Element }>();
   const speed = $derived((void app.tick, shownSpeed(app)));
-  const isSlowed = $derived((void app.tick, app.live && app.timeline.slowMotion > 0));
+  const isSlowed = $derived(
+    (void app.tick, (app.live ? app.timeline.slowMotion : app.timeline.replayLimit) > 0),
+  );
   const label = $derived(isSlowed ? ui('slow-motion') : speedText(speed));
   const speeds = $derived([
     ...SPEED_STEPS.map((step) => ({
@@ -63,7 +65,7 @@ The timeline's menus: the speeds and slow motion, and the steps and other playba
   >
     {label}
   </button>
-  {#if isSlowed && app.driver}
+  {#if isSlowed && (app.driver || !app.live)}
     <button class="button skip" title={ui('slow-motion-skip-about')} onclick={skip}>
       {ui('slow-motion-skip')}
     </button>

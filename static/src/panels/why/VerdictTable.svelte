@@ -6,7 +6,8 @@ A table of nodes by scheduler plugin: which were filtered out and why, the other
   import { useApp } from '../../page/app.svelte';
   import Icon from '../../widgets/Icon.svelte';
   import { countText, ui } from '../../i18n';
-  import { reasonsOf, sortRows, splitCamelCase, type Attempt } from './scene';
+  import { reasonsOf, sortRows, type Attempt } from '../../model/attempts';
+  import { splitCamelCase } from './scene';
 
   interface Props {
     attempt: Attempt;

@@ -16,7 +16,8 @@ pending, what would have to change.
   import EventTable from '../../widgets/EventTable.svelte';
   import { findEvents } from '../../model/workloads';
   import { firstSuccessAfter, remedyCommands, type Suggestion } from './remedy';
-  import { attemptsOf } from './scene';
+  import { attemptsOf } from '../../model/attempts';
+  import { placementReason } from '../../model/placement_reason';
   import VerdictTable from './VerdictTable.svelte';
 
   const EVENTS_MAX = 20;
@@ -76,7 +77,7 @@ pending, what would have to change.
         {/each}
       </div>
     {/if}
-    <p class="says">{#if attempt.node === ''}{attempt.message || ui('why-no-node')}{:else}{ui('why-bound', { node: attempt.node, at: instantText(attempt.atUs), ballot: attempt.ballot, attempt: attempt.attempt })} {ui(attempt.feasible > 1 ? 'why-highest' : attempt.nominatedOnly ? 'why-kept' : 'why-only', { node: attempt.node })}{/if}</p>
+    <p class="says">{#if attempt.node === ''}{attempt.message || ui('why-no-node')}{:else}{ui('why-bound', { node: attempt.node, at: instantText(attempt.atUs), ballot: attempt.ballot, attempt: attempt.attempt })} {placementReason(app.timeline.state, id, attempt)}{/if}</p>
     <p class="quiet">{#if attempt.evaluated !== undefined && !attempt.nominatedOnly}{ui('why-looked', { looked: attempt.evaluated, nodes: attempt.nodes })} {/if}{ui('why-summary', { feasible: attempt.feasible, nodes: attempt.nodes, profile: attempt.profile, waited: attempt.waitedUs > 0 ? spanText(attempt.waitedUs) : '' })}
       {#if attempt.tied > 1}{ui('why-ties', { count: attempt.tied, nodes: attempt.ties.join(', '), more: attempt.tied > attempt.ties.length ? countText(attempt.tied - attempt.ties.length) : '' })}{/if}
       {#if attempt.retryTriggers.length > 0}{ui('why-retried', { woke: attempt.retryTriggers.join(', ') })}{/if}

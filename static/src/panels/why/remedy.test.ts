@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { stateOf } from '../../model/fixture';
 import { firstSuccessAfter, remedyCommands } from './remedy';
-import type { Attempt } from './scene';
+import type { Attempt } from '../../model/attempts';
 
 const state = stateOf({
   node: { c1: { role: 'compute', zone: 'b', cpu_milli: 4000, memory_mib: 8192, gpu: 2 }, c3: { role: 'compute', zone: 'c', state: 'down' } },

@@ -2,7 +2,7 @@
 import type { Command } from '../../wire/socket';
 import { at, list, nodesOf, number, record, text, type Entities, type Fields } from '../../model/state';
 import { cpuMilli, memoryMib } from '../../model/objects';
-import type { Attempt } from './scene';
+import type { Attempt } from '../../model/attempts';
 
 export interface Suggestion {
   code: string;

@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { stateOf } from '../../model/fixture';
 import { podsOf } from '../../model/objects';
-import { attemptsOf, searchPods, reasonsOf, sortRows, splitCamelCase } from './scene';
+import { attemptsOf, reasonsOf, sortRows } from '../../model/attempts';
+import { searchPods, splitCamelCase } from './scene';
 
 const rows = [
   ['c1', { NodeResourcesFit: ['Insufficient cpu', 'Insufficient memory'], TaintToleration: ['node(s) had untolerated taint(s)'] }, {}, 0],

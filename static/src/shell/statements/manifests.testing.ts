@@ -71,3 +71,13 @@ export function applyShop({ replicas = 2, annotations, container, service, extra
   const manifest = JSON.stringify(objects.map((object) => ({ ...object, metadata: { name: NAME } })));
   return { type: 'submit-manifest', manifest };
 }
+
+export const taint = (node: string, effect: string): Command => ({
+  type: 'api-request',
+  verb: 'patch',
+  kind: 'Node',
+  namespace: '',
+  name: node,
+  patch_type: 'application/merge-patch+json',
+  object: JSON.stringify({ spec: { taints: [{ key: 'test', effect }] } }),
+});

@@ -14,7 +14,6 @@ export function* detailProblems({ pod }: Step): Generator<string> {
   const details = [
     formatMessage('service', 'sample', { every: ANY }),
     formatMessage('ui', 'fact-rollout-complete', { image: ANY }),
-    `${formatMessage('ui', 'cluster-queue')} ${formatMessage('ui', 'cluster-queue-empty')}`,
   ];
   if (pod === '')
     details.push(

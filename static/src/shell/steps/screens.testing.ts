@@ -21,7 +21,7 @@ const SIZES: [selector: string, laptop: Size, phone: Size][] = [
   ['.crowded .replicas > .drawing', [0, 418], [368, 345]],
   ['.replicas > .drawing', [0, 418], [368, 270]],
   ['.replicas ~ .compute > .drawing', [0, 401], [368, 186]],
-  ['.with-strip .compute > .drawing, .log ~ .compute > .drawing', [0, 335], [368, 283]],
+  ['.log ~ .compute > .drawing', [0, 335], [368, 283]],
   ['.compute > .drawing', [0, 429], [368, 386]],
   // A card's header, which a phone hides.
   ['.layer > div', [400, 36], [0, 0]],

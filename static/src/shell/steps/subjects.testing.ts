@@ -48,9 +48,9 @@ function subjectsOf(step: Step, state: Entities): Thing[] {
     subjects.push({ name, isDrawn: isShown, isMarked: isShown });
   if (step.slot) subjects.push(slot(step.slot));
   const pod = state.get('Pod', podId(step.pod));
-  // Before a pod exists and after it has finished, the strip of its stages stands for it.
-  const isInStrip = (!pod || hasFinished(pod)) && exists('[data-pod-stage][aria-current]');
-  if (step.pod && !isInStrip) subjects.push(task(podId(step.pod), state));
+  // Before a pod exists and after it has finished, its step line stands for it.
+  const isInLine = (!pod || hasFinished(pod)) && exists('[data-step-line=task] .row > b');
+  if (step.pod && !isInLine) subjects.push(task(podId(step.pod), state));
   if (step.service)
     add(
       `Service ${step.service}`,

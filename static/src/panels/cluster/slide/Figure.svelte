@@ -46,7 +46,7 @@ The picture of a slide: some parts of the stage, without their controls, scaled 
     const heights = {
       replicas: count('storage') > 5 ? HEIGHTS.crowdedRing : HEIGHTS.ring,
       log: HEIGHTS.row * (count('storage') + (subject?.pod ? 5 : 2)),
-      compute: HEIGHTS.row * (Math.min(8, count('compute')) + 1),
+      compute: HEIGHTS.row * (Math.min(8, count('compute')) + 2),
       workloads: HEIGHTS.ring,
     };
     const needed = isDecree
@@ -120,7 +120,7 @@ The picture of a slide: some parts of the stage, without their controls, scaled 
     min-height: 0;
   }
   .parts :global(.compute > .drawing) {
-    max-height: calc(2.5em + 6.4em * max(2, var(--rows)));
+    max-height: calc(5em + 6.4em * max(2, var(--rows)));
   }
   .parts :global(.replica.down .disc) {
     background: var(--bad-soft);
@@ -131,7 +131,6 @@ The picture of a slide: some parts of the stage, without their controls, scaled 
       0 0 0 0.4em var(--highlight);
   }
   .parts:not(.titled) :global(.layer:not(.log, .with-client) .card-header),
-  .parts:has(:global([data-balancer])) :global(.queue[data-waiting='0']:not(.blocked)),
   .parts :global(:is(.layer > h2, .popover, [data-off-slides]:not(.menu))) {
     display: none;
   }

@@ -50,7 +50,7 @@ function checkPart(
   ];
 }
 
-function checkRow(row: PlacedTile, { rows, line, minorPx }: ComputeScene): string[] {
+function checkRow(row: PlacedTile, { rows, minorPx }: ComputeScene): string[] {
   const { tile, labels, marks, bar, form } = row;
   const hasRoomForNames = form !== 'dense' && bar.w >= 2.2 * minorPx * tile.tasks.length;
   const coreWidth = rows[0]!.bar.w / rows[0]!.tile.cores;
@@ -61,14 +61,18 @@ function checkRow(row: PlacedTile, { rows, line, minorPx }: ComputeScene): strin
       `the state of ${tile.id}`,
       form !== 'dense' && tile.label && !labels.note?.lines[0]!.includes(tile.label),
     ),
-    ...missing(`the score of ${tile.id}`, line.labels.scores && tile.verdict?.score && !labels.score),
+    ...missing(
+      `the verdict on ${tile.id}`,
+      tile.verdict && !labels.verdict && rows.some((other) => other.labels.verdict),
+    ),
+    ...outside(named('a heartbeat', [row.dial]), row),
     ...missing(`a task's name on ${tile.id}`, hasRoomForNames && marks.tasks.some(({ name }) => name === '')),
     ...(Math.abs(bar.w / tile.cores - coreWidth) > 0.01 ? [`[scale] the cores of ${tile.id}`] : []),
   ];
 }
 
 export function checkScene(scene: ComputeScene, { width, height, mode }: Frame): string[] {
-  const { line, rows, flow, queue, minorPx } = scene;
+  const { line, rows, flow, queue, actors, minorPx } = scene;
   const parts = [
     ...named('the queue', [line]),
     ...named('a row', rows),
@@ -81,7 +85,11 @@ export function checkScene(scene: ComputeScene, { width, height, mode }: Frame):
     ...checkPart(line, queue.pending, named('the button', [line.button])),
     ...rows.flatMap((row) => checkRow(row, scene)),
     ...(flow?.endpoints ?? []).flatMap(({ name, count, w }) => cut(name + count, minorPx, w)),
-    ...missing("the queue's title", queue.pending > 0 && !line.labels.title),
+    ...overlapping(named('an actor', actors)),
+    ...outside(named('an actor', actors), line),
+    ...actors.flatMap(({ stop, title, text, fault }) =>
+      missing(`the text of the ${stop}`, !title || (fault && !text)),
+    ),
     ...missing(`"${queue.reason}"`, queue.blocked && !line.labels.reason),
     ...missing(
       'the button that explains a waiting task',

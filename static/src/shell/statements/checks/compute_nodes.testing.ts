@@ -226,15 +226,6 @@ export const COMPUTE_CHECKS: Checks = {
       !spec.nodeName && proposed.some((command) => String(command) === `bind,${metadata.name},${row.subject}`)
     );
   },
-  'work-score-for': ({ task }, log, { data }) => {
-    const { node, attempt, pod } = log.events('pod-bound').findLast(({ pod }) => isNameOf(log, task, pod))!;
-    if (pod.includes('synod-bg-')) return false;
-    return data.tiles.every(({ id, verdict }: Loose) => {
-      const row = attempt.rows.find(([name]: string[]) => name === id);
-      const total = verdict?.score.replace(/\D/g, '');
-      return (verdict?.kind === 'chosen') === (id === node) && (!total || Number(total) === row[3]);
-    });
-  },
   'work-not-running': ofPod((log, pod) => !pods.isRunning(log, pod)),
   'ui-task-state-unready': ofPod((_, pod) => !pods.isReady(pod)),
   'ui-task-state-running': ofPod(

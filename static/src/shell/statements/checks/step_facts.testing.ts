@@ -201,14 +201,19 @@ function podSteps(log: LogReading, start: LogEvent, pod: Loose): Bounds {
   const last = since(log, start, ...tags).findLast((event) => event.pod === pod.id);
   const hasSucceeded = pod.status?.phase === 'Succeeded';
   const steps = hasSucceeded || (last?.exit_code === 0 && !isTroubled(log, pod)) ? 3 : 2;
-  if (!pod.exists) return [1, steps];
+  // The message that tells the node is a part of Schedule.
+  const isOnItsWay = [...log.kind('message').values()].some(
+    ({ dst, sent_us }) => last?.tag === 'pod-bound' && dst === last.node && sent_us === last.atUs,
+  );
+  if (!pod.exists || isOnItsWay) return [1, steps];
   return [hasSucceeded || (last && isRecent(log, last)) ? steps : 2, steps];
 }
 
 export function taskSteps(log: LogReading, start: LogEvent): Bounds {
   if (answerOf(log, start)?.outcome === 'Complete') return [4, 4];
   const pods = podsOf(log, start);
-  if (pods.length < (start.count ?? start.pieces)) return [0, 0];
+  if (pods.length === 0) return [0, 0];
+  if (pods.length < (start.count ?? start.pieces)) return [1, 1];
   const bounds = pods.map((pod) => podSteps(log, start, pod));
   return [Math.min(...bounds.map(([least]) => least)), Math.min(...bounds.map(([, most]) => most))];
 }

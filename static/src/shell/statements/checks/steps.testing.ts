@@ -169,6 +169,46 @@ const TROUBLE_CLAIMS: Claims = {
   'line-unreachable': (log, _, { node, to }) => !log.connected(node, to),
 };
 
+function isPicked(log: LogReading, start: LogEvent, fields: Loose): boolean {
+  const { metadata, spec } = podOf(log, start, fields);
+  return (
+    !spec.nodeName && facts.votesFor(log, { ...start, op: ['bind', metadata.name, fields.node] }).length > 0
+  );
+}
+
+const isSilent = (log: LogReading, node: string): boolean =>
+  !log.isUp(node) || !log.canSend(node, log.leader);
+
+const lastAttempt = (log: LogReading, { id }: Loose): Loose =>
+  [...log.events('pod-bound'), ...log.events('pod-unschedulable')]
+    .sort((a, b) => a.seq - b.seq)
+    .findLast(({ pod }) => pod === id)!.attempt;
+
+/** Each is given the attempt that placed a single task. ../../scheduling.svelte.test.ts has the other rules. */
+const REASON_CLAIMS: Record<string, (attempt: Loose, fields: Loose) => boolean> = {
+  only: ({ node, feasible }, fields) => feasible === 1 && node === fields.node,
+  'only-room': ({ node, rows }, fields) =>
+    node === fields.node &&
+    rows.every(
+      ([name, rejections]: Loose[]) => (name === fields.node) !== Boolean(rejections?.NodeResourcesFit),
+    ),
+  reserved: ({ node, rows }, fields) => node === fields.node && rows.length === 1,
+  nodes: ({ tied }, { count }) => tied === Number(count),
+  best({ node, ties, tied, rows }, { nodes, winner, rule }) {
+    const best: string[] = tied > 1 ? ties : [node];
+    const fits: Loose[] = rows.flatMap(([name, , scores]: Loose[]) =>
+      scores!.NodeResourcesFit ? { name, fit: scores!.NodeResourcesFit[0] } : [],
+    );
+    const most = Math.max(...fits.map(({ fit }) => fit));
+    return (
+      winner === (tied > 1 ? node : '') &&
+      (/nodes/.test(nodes) || lists(nodes, best)) &&
+      (!/emptiest|fullest/.test(rule) ||
+        fits.every(({ name, fit }) => best.includes(name) === (fit === most)))
+    );
+  },
+};
+
 const TASK_CLAIMS: Claims = {
   tasks: namesTasks,
   job: namesTasks,
@@ -179,14 +219,41 @@ const TASK_CLAIMS: Claims = {
   'new-task': (_, start) => countOf(start) === 1,
   attempt: (log, start, { attempt }) => facts.attemptsOf(log, start).some(({ length }) => length === attempt),
   'task-sent': (_, start, { node }) => start.client === node,
-  'line-recording': (log, start) => facts.podsOf(log, start).length < countOf(start),
+  'line-recording': (log, start) => facts.podsOf(log, start).length === 0,
   queued: (log, start, fields) => !podOf(log, start, fields).spec.nodeName,
-  'line-picked'(log, start, fields) {
-    const { metadata, spec } = podOf(log, start, fields);
-    const op = ['bind', metadata.name, fields.node];
-    return !spec.nodeName && facts.votesFor(log, { ...start, op }).length > 0;
-  },
+  'line-picked': isPicked,
+  'line-requeued': (log, start, fields) =>
+    isPicked(log, start, fields) &&
+    facts.attemptsOf(log, start).some((attempts) => {
+      const previous = attempts.at(-2)!;
+      return (
+        previous?.spec.nodeName === fields.from && facts.hasCondition(previous, 'DisruptionTarget', 'True')
+      );
+    }),
+  'line-assigned': (log, start, fields) =>
+    podOf(log, start, fields).spec.nodeName === fields.node &&
+    [...log.kind('message').values()].some(({ dst, label }) => dst === fields.node && label[0] === 'pods'),
   'line-running': (log, start, fields) => podOf(log, start, fields).spec.nodeName === fields.node,
+  'line-placing': (log, start, { waiting, count }) =>
+    count === countOf(start) &&
+    waiting === count - facts.podsOf(log, start).filter(({ spec }) => spec.nodeName).length,
+  'line-all-placed': (log, start, { succeeded, count }) =>
+    count === facts.podsOf(log, start).filter(({ spec }) => spec.nodeName).length &&
+    succeeded === (log.get('Job', `default/${facts.jobOf(log, start)!.name}`).status.succeeded ?? 0),
+  'line-no-room': (log, start, fields) =>
+    /^0\/\d+ nodes are available:( \d+ Insufficient \w+[,.])+( |$)/.test(
+      lastAttempt(log, podOf(log, start, fields)).message,
+    ),
+  'line-preempts': (log, start, fields) =>
+    lastAttempt(log, podOf(log, start, fields)).nominated === fields.node,
+  'line-silent': (log, _, { node }) => isSilent(log, node),
+  'line-expired': (log, start) =>
+    facts
+      .podsOf(log, start)
+      .some(({ spec }) => facts.hasCondition(log.get('Node', spec.nodeName), 'Ready', 'Unknown')),
+  'line-cannot-report': (log, start, fields) =>
+    isSilent(log, fields.node) &&
+    log.events('container-finished').some(({ pod }) => pod === podOf(log, start, fields).id),
   'line-exited': (log, start) => facts.taskSteps(log, start)[1] === 3,
   'line-returning': (_, start, { client }) => start.client === client,
   'task-answered': (log, start, fields) => hasEnded(log, start, fields) && start.client === fields.node,
@@ -213,6 +280,10 @@ for (const [code, claim] of Object.entries(PROTOCOL_CLAIMS))
 export const STEP_CHECKS: Checks = {};
 for (const [code, claim] of Object.entries(CLAIMS))
   STEP_CHECKS[`follow-${code}`] = (fields, log, shown) => Boolean(claim(log, startOf(log, shown), fields));
+
+for (const [code, claim] of Object.entries(REASON_CLAIMS))
+  STEP_CHECKS[`work-reason-${code}`] = (fields, log, shown) =>
+    claim(lastAttempt(log, facts.podsOf(log, startOf(log, shown))[0]!), fields);
 
 /** Return when a subject first had an outcome, or Infinity. */
 function endUsOf(log: LogReading, start: LogEvent): number {

@@ -16,6 +16,7 @@ import { computeContent } from '../../../panels/cluster/task_scene';
 import { withErrors, workloadFacts } from '../../../panels/tasks/workload_facts';
 import { COMPUTE_CHECKS, COMPUTE_RELATIONS } from '../checks/compute_nodes.testing';
 import { REQUEST_CHECKS, REQUEST_REASONS, REQUEST_RELATIONS } from '../checks/requests.testing';
+import { SCHEDULING_CHECKS, SCHEDULING_RELATIONS } from '../checks/scheduling.testing';
 import { WORK_CHECKS, WORK_RELATIONS } from '../checks/work.testing';
 import { EXIT_REASONS, WORKLOAD_CHECKS } from '../checks/workload_episodes.testing';
 import { HARM_RELATIONS } from '../checks/workload_harm.testing';
@@ -25,11 +26,20 @@ import { KUBERNETES_STORIES } from './kubernetes_stories.testing';
 const LISTED_MAX = 12;
 
 function readScheduling(timeline: Timeline): Reading[] {
-  const { queue, tiles, scoresTitle } = computeContent(timeline, nodeFailures(timeline), 'explore');
+  const { queue, tiles, actors, journey } = computeContent(timeline, nodeFailures(timeline), 'explore');
   const tasks = [...tiles.flatMap((tile) => tile.tasks), ...queue.tasks];
   return [
     { place: 'queue', text: [queue.reason, queue.fragmented].join(' | '), data: queue },
-    { place: 'compute-card', text: scoresTitle, data: { tiles } },
+    { place: 'journey', text: '', data: { journey } },
+    ...actors.map((actor) => ({
+      place: 'actor',
+      subject: actor.node,
+      text: actor.texts.join(' | '),
+      data: actor,
+    })),
+    ...tiles.flatMap(({ id, verdict }) =>
+      verdict ? { place: 'verdict', subject: id, text: verdict.labels![0]!, data: { journey, queue } } : [],
+    ),
     ...tasks.map(({ id, description, version, details }) => ({
       place: 'pod',
       subject: id,
@@ -88,15 +98,24 @@ export const kubernetes: Topic = {
   read: ({ timeline }) => [...readScheduling(timeline), ...readWork(timeline), ...readServices(timeline)],
   covers:
     /^(ui-eviction-|ui-fact-rollout|request-reason-|service-(rollout|tile)-|work-counts|episode-(api|task|workload|reason-last)-)/,
-  checks: { ...WORKLOAD_CHECKS, ...REQUEST_CHECKS, ...COMPUTE_CHECKS, ...WORK_CHECKS },
+  checks: { ...WORKLOAD_CHECKS, ...REQUEST_CHECKS, ...COMPUTE_CHECKS, ...SCHEDULING_CHECKS, ...WORK_CHECKS },
   families: [EXIT_REASONS, REQUEST_REASONS],
   labels: [
     'work-cpu',
+    'ui-cluster-queue-empty',
+    // These only repeat the scheduler's record.
+    ...['fits', 'spread', 'other'].map((code) => `work-verdict-${code}`),
     'work-about-task',
     'service-unit-requests',
     'service-unit-latency',
     'service-unit-queue',
   ],
-  relations: { ...HARM_RELATIONS, ...REQUEST_RELATIONS, ...COMPUTE_RELATIONS, ...WORK_RELATIONS },
+  relations: {
+    ...HARM_RELATIONS,
+    ...REQUEST_RELATIONS,
+    ...COMPUTE_RELATIONS,
+    ...SCHEDULING_RELATIONS,
+    ...WORK_RELATIONS,
+  },
   stories: KUBERNETES_STORIES,
 };

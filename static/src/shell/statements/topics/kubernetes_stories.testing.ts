@@ -2,7 +2,7 @@
 import { ClusterState } from '../../../history/state';
 import { ONE_TASK, PRIME_TASK, startService } from '../../../panels/tasks/commands';
 import type { Command } from '../../../wire/socket';
-import { applyShop, MISTAKES, SHOP_REQUESTS } from '../manifests.testing';
+import { applyShop, MISTAKES, SHOP_REQUESTS, taint } from '../manifests.testing';
 import { on, type Step, type Story } from '../story.testing';
 
 const NODES = ['c1', 'c2', 'c3', 'c4', 'c5', 'c6'];
@@ -46,6 +46,10 @@ const LONG = { 'sim/duration': '100s' };
 const pinnedTo = (node: string) => ({ nodeSelector: { 'kubernetes.io/hostname': node } });
 
 export const KUBERNETES_STORIES: Record<string, Story> = {
+  'a task is rejected by a cordon and a taint': story(
+    [2, ...on('cordon', 'c2'), taint('c4', 'NoSchedule')],
+    [4, { ...TASK, cpu_milli: 8000 }],
+  ),
   'a paused leader shifts the check of the leases': {
     steps: [
       [1, ...on('kill', 'c1'), ...on('pause', 's1')],

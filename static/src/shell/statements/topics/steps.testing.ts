@@ -102,6 +102,31 @@ const stories: Record<string, Story> = {
       [2, ...on('kill', 'w1')],
     ],
   },
+  'steps of a task that is evicted from a node that is cut off': {
+    intervalUs: 400_000,
+    steps: [
+      [1, ...on('cordon', ...COMPUTE.slice(2))],
+      [4, { ...TASK, duration_ms: 30_000 }],
+      [16, split('c2')],
+    ],
+  },
+  'steps of a task whose node cannot report': {
+    steps: [
+      [1, ...on('cordon', ...COMPUTE.slice(1))],
+      [4, { ...TASK, duration_ms: 3000 }],
+      [4, split('c1')],
+    ],
+  },
+  'steps of a task for which one node has room': {
+    settings: { compute_nodes: 3 },
+    steps: [[4, { ...TASK, cpu_milli: 4000 }]],
+  },
+  'steps of a task that preempts others': {
+    steps: [
+      [6, { ...TASK, count: 22, duration_ms: 60_000 }],
+      [6, { ...TASK, cpu_milli: 3000, priority: 100 }],
+    ],
+  },
   'steps of a task whose pod is deleted': {
     steps: [
       [6, { ...TASK, name: 'one' }],
