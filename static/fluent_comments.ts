@@ -4,11 +4,13 @@ import type { Plugin } from 'vite';
 
 const ID = /^[\w-]+=/gm;
 
-/** Comments and the spaces around `=` and variables are only for translators. */
+/** Comments and most spaces of the syntax are only for translators. */
 const compact = (path: string): string =>
   readFileSync(path, 'utf8')
     .replace(/^#.*/gm, '')
     .replace(/\{ (\$\w+) \}/g, '{$1}')
+    .replace(/\{ (\$\w+) ->/g, '{$1 ->')
+    .replace(/^ +(?=\*?\[[\w-]+\]|\})/gm, ' ')
     .replace(/^([\w-]+) = ?/gm, '$1=');
 
 /** Return an expression for a catalogue. If its IDs begin with the name of its file, that is written only once. */

@@ -18,7 +18,7 @@ const COMPONENTS = readdirSync('src', { recursive: true, encoding: 'utf8' })
 function cssHash({ filename }: { filename: string }): string {
   const index = COMPONENTS.indexOf(resolve(filename));
   if (index < 0) throw new Error(`${filename} is not a component in src`);
-  return `svelte-${index}`;
+  return `_${index}`;
 }
 
 /** An exported run has no gallery, so the demos' pictures would only enlarge it. */

@@ -9,7 +9,8 @@ export const OMITTED = '.ph, .sr, .toasts, kbd, [role=tooltip], [role=menu], [da
 const STILL_STYLE = `${OMITTED} { opacity: 0 !important }
   *, ::before, ::after { animation: none !important; scrollbar-color: transparent transparent !important }`;
 
-const COMPONENT_CLASS = /svelte-\w+/g;
+/** The offline page and the static site number their components (vite.standalone.config.ts). */
+const COMPONENT_CLASS = /svelte-\w+|\b_\d+\b/g;
 
 const files = new Map<string, string>();
 
