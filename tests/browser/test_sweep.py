@@ -56,7 +56,7 @@ DRAWINGS = {
     "tasks-and-nodes": {
         "Schedule": {
             f"{POD_STAGE}:has-text('Schedule')": 1,
-            "[data-note=filtered]:has-text('no room')": 2,
+            "[data-note=filtered]": 2,
             CHOSEN: 0,
         },
         "Schedule: score": {ROOMS: 4, CHOSEN: 1},

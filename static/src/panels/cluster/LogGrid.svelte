@@ -128,7 +128,7 @@ names it, and a click opens its history. The grid is one tab stop, within which 
     });
     const isAside = mode === 'slide' && slot > 0 && column !== slot && cell.state !== 'lost';
     const dimmed = isAside || following.dims('slot', column);
-    const key = `${column} ${cell.state} ${cell.copy?.ballot} ${cell.copy?.value}`;
+    const key = `${column} ${cell.state} ${cell.copy?.ballot}`;
     const title = titles.get(key) ?? describeCell(scene.log, column, cell);
     titles.set(key, title);
     const isTabStop = tabStop?.[0] === row && tabStop[1] === index;

@@ -8,12 +8,12 @@ import type { History } from '../../model/evictions';
 import { healthOf, marksOf } from '../../model/health';
 import { reachedLeader } from '../../model/health/leaders';
 import { linksOf } from '../../model/health/links';
+import { RECENT_US } from '../../model/lookback';
 import { isKubernetesStopped, nodesOf, type Entities } from '../../model/state';
 import { submitterOf } from '../../model/submissions';
 import { taskLetters } from './client';
 import { markText } from './replicas';
 import { leaderText } from './requesters';
-import { recentEntries } from './ring_content';
 import type { Canvas } from './task_marks';
 import type { Queue } from './task_queue';
 
@@ -41,6 +41,8 @@ const WIDTHS = {
   queue: { least: 4.8, most: 8 },
   scheduler: { least: 5.6, most: 9.4 },
 };
+/** Each box and gap gets one share of the spare width, and the queue this many more. */
+const QUEUE_EXTRA_SHARES = 4;
 /** A shorter queue can be counted at a glance. */
 const COUNTED_MIN = 5;
 /** A client says for this long that it has a result. */
@@ -72,13 +74,13 @@ function clientOf(history: History, api: string): Actor[] {
 }
 
 function apiServerOf(history: History, node: string): Actor {
-  const { state } = history;
+  const { state, nowUs } = history;
   const [{ leader }, reached] = [healthOf(state), reachedLeader(state, node)];
   return {
     stop: 'api',
     node,
     titles: [ui('cluster-api-server')],
-    texts: [reached ? leaderText(state, node, recentEntries(history)) : say('waits')],
+    texts: [reached ? leaderText(state, node, history.between(nowUs - RECENT_US, nowUs)) : say('waits')],
     ...faultOf(state, node, leader !== '' && reached === ''),
   };
 }
@@ -112,7 +114,7 @@ export function actorsOf(history: History, queue: Queue, journey?: Journey): Act
   return [...senders, queueActor(queue, journey), schedulerOf(history.state)];
 }
 
-/** Fill a row. If it is too narrow, leave out the client, and then the API server. The queue takes what is spare. */
+/** Fill a row. If it is too narrow, leave out the client, and then the API server. The queue takes most of what is spare. */
 export function placeActors(all: readonly Actor[], { width, minorPx: em }: Canvas): PlacedActor[] {
   const total = (actors: readonly Actor[], size: 'least' | 'most'): number =>
     em * actors.reduce((sum, { stop }) => sum + WIDTHS[stop][size] + GAP[size], -GAP[size]);
@@ -120,10 +122,12 @@ export function placeActors(all: readonly Actor[], { width, minorPx: em }: Canva
   while (actors.length > 2 && total(actors, 'least') > width) actors = actors.slice(1);
   const [least, most] = [total(actors, 'least'), total(actors, 'most')];
   const share = Math.min(1, (width - least) / (most - least));
-  const sizeOf = (range: typeof GAP): number => em * (range.least + share * (range.most - range.least));
+  const spare = Math.max(0, width - most) / (2 * actors.length - 1 + QUEUE_EXTRA_SHARES);
+  const sizeOf = (range: typeof GAP): number =>
+    em * (range.least + share * (range.most - range.least)) + spare;
   let x = 0;
   return actors.map((actor) => {
-    const w = sizeOf(WIDTHS[actor.stop]) + (actor.stop === 'queue' ? Math.max(0, width - most) : 0);
+    const w = sizeOf(WIDTHS[actor.stop]) + (actor.stop === 'queue' ? QUEUE_EXTRA_SHARES * spare : 0);
     const fitting = (texts: string[]): string => texts.find((text) => textWidth(text, em) <= w - 4) ?? '';
     const box = { x, y: 0, w, h: ACTOR_HEIGHT * em };
     x += w + sizeOf(GAP);
