@@ -124,7 +124,7 @@ The Kubernetes layer: the actors, the task queue and the compute nodes. It draws
     bind:clientHeight={height}
   >
     {#if height > 0}
-      <TaskFlow {scene} />
+      {#if scene.hasActors}<TaskFlow {scene} />{/if}
       <div
         class="queue"
         class:blocked={queue.blocked}
@@ -132,7 +132,7 @@ The Kubernetes layer: the actors, the task queue and the compute nodes. It draws
         title={queue.reason}
         data-waiting={waiting}
       >
-        {#each scene.actors as actor (actor.stop)}
+        {#each scene.hasActors ? scene.actors : [] as actor (actor.stop)}
           <ActorBox {actor} isActive={actor.stop === 'scheduler' && scene.picked !== ''} />
         {/each}
         {#if line.button}<div class="control" style={boxStyle(line.button)}><TaskButtons /></div>{/if}

@@ -55,6 +55,8 @@ export interface ComputeContent {
 }
 
 export interface ComputeScene extends Omit<ComputeContent, 'actors'>, Omit<Marks, 'right'>, Wiring {
+  /** A slide that is about no task leaves the actors' room empty until one waits. */
+  hasActors: boolean;
   line: PlacedQueue;
   flow: Flow | undefined;
 }
@@ -227,6 +229,7 @@ export function computeScene(
   return {
     ...content,
     ...wiring,
+    hasActors: !isSlide || followed !== '' || queue.pending > 0 || queue.blocked,
     line,
     flow: balancer && placeFlow(history.state, services, balancer, rows, canvas),
     tasks: marks.flatMap(({ tasks }) => tasks),

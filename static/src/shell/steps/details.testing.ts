@@ -17,6 +17,7 @@ export function* detailProblems({ pod }: Step): Generator<string> {
   ];
   if (pod === '')
     details.push(
+      `${formatMessage('ui', 'cluster-queue')} ${formatMessage('ui', 'cluster-queue-empty')}`,
       formatMessage('work', 'about-task', { task: ANY, text: formatMessage('work', 'refused-cpu') }),
     );
   if (all('.service').length > 0) details.push(formatMessage('work', 'service', { name: ANY, count: ANY }));
