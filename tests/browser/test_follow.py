@@ -271,7 +271,7 @@ def test_delivering_a_request_by_hand_leads_to_its_proposal(page: Page, server: 
     expect(user.sentence).to_have_attribute("data-step", "proposed")
 
 
-def test_failed_request_is_followed_without_the_schedulers_scores(page: Page, server: ServerProcess) -> None:
+def test_failed_request_is_followed_without_the_schedulers_verdicts(page: Page, server: ServerProcess) -> None:
     user = User(page, server)
     user.send("submit-manifest", manifest=manifest(service(), deployment(1)))
     user.advance(10)
@@ -280,4 +280,4 @@ def test_failed_request_is_followed_without_the_schedulers_scores(page: Page, se
     user.emphasise("kubernetes")
     page.get_by_title(text("service-follow")).click()
     expect(user.sentence).to_have_attribute("data-step-number", "1")
-    expect(page.locator("[data-stage] .compute")).not_to_contain_text(pattern("work-score-for", task=...))
+    expect(page.locator("[data-stage] .compute [data-note=chosen]")).to_have_count(0)
