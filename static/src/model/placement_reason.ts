@@ -73,7 +73,7 @@ export function placementReason(state: Entities, pod: string, attempt: Attempt):
   return formatMessage('work', 'reason-best', {
     among: isComplete && lacksOnlyRoom(attempt) ? 'all' : 'some',
     nodes:
-      tied > NAMES_MAX ? formatMessage('work', 'reason-nodes', { count: countText(tied) }) : listText(names),
+      tied > NAMES_MAX ? formatMessage('work', 'reason-nodes', { total: countText(tied) }) : listText(names),
     rule: isComplete ? decidingRule(state, pod, attempt) : 'score',
     winner: tied > 1 ? node : '',
   });

@@ -385,11 +385,11 @@ follow-line-exited = { $value } has finished, which is reported to the leader.
 follow-line-evicted = The pod of { $value } is evicted. Another attempt must go through the queue.
 follow-line-no-room = No node had room for { $value }, so it waits in the queue.
 follow-line-preempts = To make room for { $value }, the scheduler preempts pods of lower priority on { $node }.
-follow-line-placing = The scheduler places the { $count } tasks one by one. { $waiting } still { $waiting ->
+follow-line-placing = The scheduler places the { $total } tasks one by one. { $waiting } still { $waiting ->
     [one] waits
    *[other] wait
   } for the log to record a node.
-follow-line-all-placed = The scheduler has placed all { $count } tasks. The Job counts { $succeeded } as finished.
+follow-line-all-placed = The scheduler has placed all { $total } tasks. The Job counts { $succeeded } as finished.
 follow-line-silent = The leader gets no heartbeats from { $node }.
 follow-line-expired = The heartbeats have been missing for too long.
 follow-line-requeued = { $value } was evicted from { $from }, and queued again. The scheduler now picks { $node }.

@@ -105,7 +105,7 @@ work-verdict-other = ruled out
 work-reason-reserved = Preemption had reserved { $node } for it.
 work-reason-only-room = Only { $node } had room.
 work-reason-only = Only { $node } passed the filters.
-work-reason-nodes = { $count } nodes
+work-reason-nodes = { $total } nodes
 work-reason-best = { $among ->
     [some] Of the eligible nodes, { $nodes }
    *[all] { $nodes }

@@ -98,7 +98,7 @@ work-verdict-other = 被排除
 work-reason-reserved = 抢占已为它预留了 { $node }。
 work-reason-only-room = 只有 { $node } 有足够的空间。
 work-reason-only = 只有 { $node } 通过了过滤。
-work-reason-nodes = { $count } 个节点
+work-reason-nodes = { $total } 个节点
 work-reason-best = { $among ->
     [some] 在通过过滤的节点中，{ $nodes }
    *[all] { $nodes }

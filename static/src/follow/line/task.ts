@@ -163,8 +163,8 @@ function slowestProgress(timeline: Timeline, { uid, count, client }: Submission,
   // The Job controller creates the pods in batches.
   const unbound = remaining.filter((pod) => !at(state.get('Pod', pod), 'spec', 'nodeName'));
   const waiting = unbound.length + Math.max(0, count - pods.length);
-  if (waiting > 0) return moving(SCHEDULE, 'picked', lineText('placing', { waiting, count }));
-  if (slowest.done < RESULT) return normal(RUN, lineText('all-placed', { succeeded, count }));
+  if (waiting > 0) return moving(SCHEDULE, 'picked', lineText('placing', { waiting, total: count }));
+  if (slowest.done < RESULT) return normal(RUN, lineText('all-placed', { succeeded, total: count }));
   return tasks.length < count ? normal(RUN) : returning();
 }
 

@@ -35,7 +35,7 @@ function fitTexts(queue: Queue, endings: Endings, room: Rect, fontPx: number): P
   const choices = [endings];
   if (!queue.isRoutine) choices.push({ ...endings, problem: '' });
   const placed = choices.map((choice) => placeTexts(queue.reason, choice, room, fontPx));
-  return placed.find(({ reason }) => reason) ?? placed[0]!;
+  return placed.find(({ reason }) => reason) ?? placed.find(({ why }) => why) ?? placed[0]!;
 }
 
 export const queueHeight = (hasButton: boolean, { width, minorPx: em }: Canvas): number =>

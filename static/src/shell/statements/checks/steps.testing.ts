@@ -193,7 +193,7 @@ const REASON_CLAIMS: Record<string, (attempt: Loose, fields: Loose) => boolean> 
       ([name, rejections]: Loose[]) => (name === fields.node) !== Boolean(rejections?.NodeResourcesFit),
     ),
   reserved: ({ node, rows }, fields) => node === fields.node && rows.length === 1,
-  nodes: ({ tied }, { count }) => tied === Number(count),
+  nodes: ({ tied }, { total }) => tied === Number(total),
   best({ node, ties, tied, rows }, { nodes, winner, rule }) {
     const best: string[] = tied > 1 ? ties : [node];
     const fits: Loose[] = rows.flatMap(([name, , scores]: Loose[]) =>
@@ -234,10 +234,10 @@ const TASK_CLAIMS: Claims = {
     podOf(log, start, fields).spec.nodeName === fields.node &&
     [...log.kind('message').values()].some(({ dst, label }) => dst === fields.node && label[0] === 'pods'),
   'line-running': (log, start, fields) => podOf(log, start, fields).spec.nodeName === fields.node,
-  'line-placing': (log, start, { waiting, count }) =>
+  'line-placing': (log, start, { waiting, total: count }) =>
     count === countOf(start) &&
     waiting === count - facts.podsOf(log, start).filter(({ spec }) => spec.nodeName).length,
-  'line-all-placed': (log, start, { succeeded, count }) =>
+  'line-all-placed': (log, start, { succeeded, total: count }) =>
     count === facts.podsOf(log, start).filter(({ spec }) => spec.nodeName).length &&
     succeeded === (log.get('Job', `default/${facts.jobOf(log, start)!.name}`).status.succeeded ?? 0),
   'line-no-room': (log, start, fields) =>
