@@ -271,7 +271,9 @@ def test_delivering_a_request_by_hand_leads_to_its_proposal(page: Page, server: 
     expect(user.sentence).to_have_attribute("data-step", "proposed")
 
 
-def test_failed_request_is_followed_without_the_schedulers_verdicts(page: Page, server: ServerProcess) -> None:
+def test_failed_request_is_followed_without_the_schedulers_verdicts(
+    page: Page, server: ServerProcess
+) -> None:
     user = User(page, server)
     user.send("submit-manifest", manifest=manifest(service(), deployment(1)))
     user.advance(10)
