@@ -185,7 +185,7 @@ def test_task_is_followed_to_its_node(page: Page, server: ServerProcess, shot: S
         text("follow-started", node=node, value=text("follow-task", name="C"))
     )
     user.next_until("reported")
-    expect(page.locator("[data-task]:not(.dimmed) b")).to_have_text([text("work-task-title", task="C")])
+    expect(page.locator("[data-task]:not(.dimmed) b")).to_have_text(["C"])
     resize(page, 390, 750)
     expect(user.button("ui-lesson-next")).to_be_in_viewport(ratio=1)
     assert page.evaluate("document.scrollingElement.scrollWidth <= innerWidth")
@@ -271,7 +271,9 @@ def test_delivering_a_request_by_hand_leads_to_its_proposal(page: Page, server: 
     expect(user.sentence).to_have_attribute("data-step", "proposed")
 
 
-def test_failed_request_is_followed_without_the_schedulers_scores(page: Page, server: ServerProcess) -> None:
+def test_failed_request_is_followed_without_the_schedulers_verdicts(
+    page: Page, server: ServerProcess
+) -> None:
     user = User(page, server)
     user.send("submit-manifest", manifest=manifest(service(), deployment(1)))
     user.advance(10)
@@ -280,4 +282,4 @@ def test_failed_request_is_followed_without_the_schedulers_scores(page: Page, se
     user.emphasise("kubernetes")
     page.get_by_title(text("service-follow")).click()
     expect(user.sentence).to_have_attribute("data-step-number", "1")
-    expect(page.locator("[data-stage] .compute")).not_to_contain_text(pattern("work-score-for", task=...))
+    expect(page.locator("[data-stage] .compute [data-note=chosen]")).to_have_count(0)

@@ -14,10 +14,10 @@ export function* detailProblems({ pod }: Step): Generator<string> {
   const details = [
     formatMessage('service', 'sample', { every: ANY }),
     formatMessage('ui', 'fact-rollout-complete', { image: ANY }),
-    `${formatMessage('ui', 'cluster-queue')} ${formatMessage('ui', 'cluster-queue-empty')}`,
   ];
   if (pod === '')
     details.push(
+      `${formatMessage('ui', 'cluster-queue')} ${formatMessage('ui', 'cluster-queue-empty')}`,
       formatMessage('work', 'about-task', { task: ANY, text: formatMessage('work', 'refused-cpu') }),
     );
   if (all('.service').length > 0) details.push(formatMessage('work', 'service', { name: ANY, count: ANY }));
