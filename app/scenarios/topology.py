@@ -26,7 +26,7 @@ ROUND_TRIPS_MS = dict(
 """Assumed round-trip times between the default regions: round figures for those distances, not measurements."""
 JITTER_PERCENT = 5
 """A delay between regions is uniform within this percentage of half the round-trip time."""
-ROUND_TRIPS_PER_TIMER = {"retransmit_us": 2, "catchup_us": 1, "retry_us": 4, "timeout_us": 20}
+ROUND_TRIPS_PER_TIMER = {"retransmit_us": 2, "catchup_us": 2, "retry_us": 4, "timeout_us": 20}
 """The least duration of each retry timer, in the longest round trip. Shorter ones would fire before any reply."""
 _WORKER = MachineSetting("c1", "compute", cpu_milli=4_000, memory_mib=8_192)
 

@@ -197,3 +197,9 @@ def test_a_wait_that_is_no_queue_costs_hardly_any_operation(scenario, per_s, set
     load.trial.wait(20 * SECOND)
     assert load.answered > 15 * per_s
     assert load.unanswered <= load.answered / 100
+
+
+def test_a_snapshot_that_takes_a_little_over_a_round_trip_is_fetched_once():
+    test_a_distant_follower_catches_up_under_load_with_one_snapshot_at_most(
+        "three-regions", 900, 1, 9_000_063
+    )
