@@ -2,7 +2,7 @@
 import { isSpan, namesIn, sameSet, says, shownAt } from './check.testing';
 import type { Check, Checks, Relations, Screen } from './check.testing';
 import type { LogEvent, LogReading, Loose } from './log.testing';
-import { cutOffFromLeader, hasHadLeader, invocationOf, leaderlessStartsUs } from './quorum.testing';
+import { cutOffFromLeader, hasHadLeader, invocationOf, isOverloaded, leaderlessStartsUs } from './quorum.testing';
 
 const BY_CHANCE =
   /on-link|(delay|corrupt|reorder)-link|bandwidth|set-network|clock|slow-disk|message|delivery/;
@@ -200,6 +200,10 @@ export const PROBLEM_CHECKS: Checks = {
     );
     return affected.every((name: string) => lost.some(({ client, node }) => (client ?? node) === name));
   },
+  'episode-reason-overloaded': (_, log, { data }) =>
+    unanswered(log, 'operation-ended', data.episode.from_us).some(
+      ({ latency_us }) => latency_us >= TIMEOUT_US,
+    ) || isOverloaded(log),
   'episode-reason-no-reply': ({ replica }, log, { data }) =>
     unansweredBy(log, replica, data.episode).some(({ latency_us }) => latency_us >= TIMEOUT_US),
   'episode-reason-redirected': ({ replica }, log, { data }) =>

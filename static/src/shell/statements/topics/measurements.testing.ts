@@ -26,7 +26,7 @@ export const measurements: Topic = {
       ],
     },
     'tampering violates checks': {
-      seed: 1,
+      seed: 3,
       steps: [
         [
           10,

@@ -161,5 +161,9 @@ export const NARRATIVE_STORIES: Record<string, Story> = {
     settings: { ...SMALL, 'consensus.batch_max': 1, 'consensus.window': 1 },
     steps: [[30, { type: 'slow-disk', node: 's1', times: 50 }, { type: 'set-rate', per_1000_s: 3000 }]],
   },
+  'a summary tells an overload that no action caused': {
+    settings: { replicas: 3, message_cost: '400ms' },
+    steps: [[14, { type: 'set-rate', per_1000_s: 500 }]],
+  },
   'a summary tells that no leader was elected': { settings: { 'network.loss_ppm': 950_000 }, steps: [[5]] },
 };
