@@ -26,23 +26,17 @@ SESSIONS = 1_000
 
 protocols = pytest.mark.parametrize("scenario", ["datacenter", "datacenter:raft", "etcd"])
 designs = pytest.mark.parametrize(
-    ("replicas", "cost"),
-    [
-        (3, "2ms"),
-        *(
-            pytest.param(*one, marks=pytest.mark.wide)
-            for one in [(5, "1ms"), (7, "500us"), (3, "500us"), (5, "5ms")]
-        ),
-    ],
+    "design", wide([(3, "2ms"), (5, "5ms"), (5, "1ms"), (7, "500us"), (3, "500us")], in_ci=2)
 )
+"""The number of replicas and the cost of a message."""
 seeds = pytest.mark.parametrize("seed", wide(range(1, 4), in_ci=1))
 pytestmark = pytest.mark.slow
 
 
 @cache
-def capacity(scenario, replicas, cost):
+def capacity(scenario, design):
     """Return Measure's throughput, in operations per second."""
-    [row] = measured("throughput", scenario, replicas=replicas, message_cost=cost)["rows"]
+    [row] = measured("throughput", scenario, replicas=design[0], message_cost=design[1])["rows"]
     assert row["median"] > 0
     return row["median"]
 
@@ -95,13 +89,11 @@ class Load:
 @seeds
 @designs
 @protocols
-@pytest.mark.parametrize("factor", [2, pytest.param(1.2, marks=pytest.mark.wide)])
-def test_an_overloaded_cluster_answers_half_of_its_capacity_and_then_recovers(
-    scenario, replicas, cost, factor, seed
-):
+@pytest.mark.parametrize("factor", wide([2, 1.2], in_ci=1))
+def test_an_overloaded_cluster_answers_half_of_its_capacity_and_then_recovers(scenario, design, factor, seed):
     most, load = (
-        capacity(scenario, replicas, cost),
-        Load(scenario, seed, replicas=replicas, message_cost=cost),
+        capacity(scenario, design),
+        Load(scenario, seed, replicas=design[0], message_cost=design[1]),
     )
     load.offer(factor * most)
     assert min(load.answered_per_s(5) for _ in range(4)) >= most / 2
@@ -113,10 +105,10 @@ def test_an_overloaded_cluster_answers_half_of_its_capacity_and_then_recovers(
 @seeds
 @designs
 @protocols
-def test_a_cluster_at_half_of_its_capacity_recovers_from_a_failover(scenario, replicas, cost, seed):
+def test_a_cluster_at_half_of_its_capacity_recovers_from_a_failover(scenario, design, seed):
     most, load = (
-        capacity(scenario, replicas, cost),
-        Load(scenario, seed, replicas=replicas, message_cost=cost),
+        capacity(scenario, design),
+        Load(scenario, seed, replicas=design[0], message_cost=design[1]),
     )
     load.offer(most / 2)
     load.trial.wait(2 * SECOND)
@@ -127,8 +119,8 @@ def test_a_cluster_at_half_of_its_capacity_recovers_from_a_failover(scenario, re
 
 
 @designs
-def test_both_protocols_have_the_same_capacity(replicas, cost):
-    low, high = sorted(capacity(scenario, replicas, cost) for scenario in ("datacenter", "datacenter:raft"))
+def test_both_protocols_have_the_same_capacity(design):
+    low, high = sorted(capacity(scenario, design) for scenario in ("datacenter", "datacenter:raft"))
     assert low >= 0.8 * high
 
 
@@ -157,11 +149,9 @@ def test_a_burst_of_tasks_or_registrations_drains_without_an_election(scenario, 
 
 @seeds
 @pytest.mark.parametrize("scenario", ["three-regions", "three-regions:raft"])
-@pytest.mark.parametrize(
-    ("per_s", "down_s"),
-    [(900, 1), pytest.param(900, 6, marks=pytest.mark.wide), pytest.param(2_500, 2, marks=pytest.mark.wide)],
-)
-def test_a_distant_follower_catches_up_under_load_with_one_snapshot_at_most(scenario, per_s, down_s, seed):
+@pytest.mark.parametrize("outage", wide([(900, 1), (900, 6), (2_500, 2)], in_ci=1))
+def test_a_distant_follower_catches_up_under_load_with_one_snapshot_at_most(scenario, outage, seed):
+    per_s, down_s = outage
     load = Load(scenario, seed)
     trial = load.trial
     follower = "s3" if trial.leader == "s5" else "s5"
@@ -201,5 +191,5 @@ def test_a_wait_that_is_no_queue_costs_hardly_any_operation(scenario, per_s, set
 
 def test_a_snapshot_that_takes_a_little_over_a_round_trip_is_fetched_once():
     test_a_distant_follower_catches_up_under_load_with_one_snapshot_at_most(
-        "three-regions", 900, 1, 9_000_063
+        "three-regions", (900, 1), 9_000_063
     )
