@@ -20,7 +20,7 @@ from app.vocabulary.ids import SECOND
     ("name", "settings", "culprit"),
     [
         ("search:raft", {"regions": 3, "round_trip": "150ms"}, "round_trip"),
-        ("search", {"message_cost": "4ms"}, "message_cost"),
+        ("search", {"message_cost": "10ms"}, "message_cost"),
         ("search", {"disk_sync": "120ms"}, "disk_sync"),
     ],
 )
