@@ -2,7 +2,13 @@
 import { isSpan, namesIn, sameSet, says, shownAt } from './check.testing';
 import type { Check, Checks, Relations, Screen } from './check.testing';
 import type { LogEvent, LogReading, Loose } from './log.testing';
-import { cutOffFromLeader, hasHadLeader, invocationOf, isOverloaded, leaderlessStartsUs } from './quorum.testing';
+import {
+  cutOffFromLeader,
+  hasHadLeader,
+  invocationOf,
+  isOverloaded,
+  leaderlessStartsUs,
+} from './quorum.testing';
 
 const BY_CHANCE =
   /on-link|(delay|corrupt|reorder)-link|bandwidth|set-network|clock|slow-disk|message|delivery/;
