@@ -107,7 +107,7 @@ it.each<[string, Partial<AppState>]>([
   ['above 1×', { speed: 2 }],
   ['for a viewer who may only watch', { driver: false }],
   ['in a lesson or a talk', { lesson: {} as AppState['lesson'] }],
-  ['while the past stands still', { live: false }],
+  ['while a replay is paused', { live: false }],
 ])('does not start %s', async (_, page) => {
   expect((await watch({ steps: [[1, WRITE]] }, { page })).seconds).toEqual({});
 });

@@ -16,7 +16,7 @@ const { opened } = vi.hoisted(() => {
   globalThis.WebSocket = FakeWebSocket as never;
   return { opened };
 });
-// Engine.IO reads the global once, so this file needs modules of its own.
+// Engine.IO reads the global once, so this file needs isolated modules.
 vi.mock('./root', () => ({ rooted: (path: string) => path }));
 
 const HANDSHAKE = `0${JSON.stringify({ sid: 'a', upgrades: [], pingInterval: 25_000, pingTimeout: 20_000 })}`;

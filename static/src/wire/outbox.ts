@@ -38,7 +38,7 @@ export class Outbox {
     if (isOpen) this.#wake?.();
   }
 
-  /** Stop waiting, because the socket is closed for good. */
+  /** Stop waiting, because the socket is closed and will not reconnect. */
   abandon(): void {
     this.#isAbandoned = true;
     this.#wake?.();

@@ -23,7 +23,7 @@ export interface Token extends Rect {
   text: string;
 }
 
-/** In em of secondary text: the room of the wires beside the rows, and the height of the token. */
+/** In em of secondary text: the width of the wires beside the rows, and the height of the token. */
 export const BUS_WIDTH = 1.7;
 const TOKEN_HEIGHT = 1.45;
 

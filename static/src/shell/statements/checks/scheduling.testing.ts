@@ -38,7 +38,7 @@ function rejectionsOf(log: LogReading, shown: Shown): string[] {
     .flat();
 }
 
-/** An attempt is recorded only when its binding commits. Until then, the node's `spec` must bear it out. */
+/** An attempt is recorded only when its binding commits. Until then, the node's `spec` must confirm it. */
 const rejected =
   (reason: RegExp, holds: (spec: Loose) => unknown = () => false): Check =>
   (_, log, shown) =>
