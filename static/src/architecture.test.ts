@@ -77,7 +77,7 @@ const ALLOWED_IMPORTS: Readonly<Record<string, readonly string[]>> = {
   measure: [...BASE_FOLDERS, 'design', 'panels/header'],
   phone: [...BASE_FOLDERS, 'audience', 'panels/caption', 'panels/cluster'],
   what_if: [...BASE_FOLDERS, 'demos', 'dialogs', 'panels/header', 'panels/playback'],
-  dialogs: [...BASE_FOLDERS, 'design', 'audience', 'classroom', 'demos', 'lessons', 'challenges', 'panels/cluster', 'panels/runs', 'panels/tasks'],
+  dialogs: [...BASE_FOLDERS, 'design', 'audience', 'classroom', 'demos', 'lessons', 'challenges', 'panels/cluster', 'panels/faults', 'panels/runs', 'panels/tasks'],
 };
 
 const allowed = (folder: string): readonly string[] =>

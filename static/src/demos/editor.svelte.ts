@@ -1,7 +1,7 @@
 import type { LessonModel, RunTalk, Talk } from '../contract/rest.gen';
 import { ui } from '../i18n';
 import type { AppState } from '../page/app.svelte';
-import { setLayout } from '../page/layout';
+import { closeView } from '../page/views.svelte';
 import { rememberOwnRun } from '../page/own_runs';
 import { setPresenterMode } from '../page/present';
 import { requestPersistence } from '../wire/progress_store';
@@ -104,7 +104,7 @@ class Editor {
     const draft = unsaved ?? new DraftTalk(recording, stored, talk);
     draft.select(stepIndex);
     setPresenterMode(app, false);
-    if (app.layout !== 'overview') setLayout(app, 'overview');
+    if (app.layout !== 'overview') closeView(app);
     app.toasts.clearActions();
     await this.#show(app, draft, shownRun ?? recording);
   }

@@ -10,6 +10,7 @@ Renders the open dialog and binds the shortcuts that open dialogs.
   const autoscalerForm = new Lazy(() => import('./AutoscalerForm.svelte'));
   const clusterReport = new Lazy(() => import('./ClusterReport.svelte'));
   const deschedulerForm = new Lazy(() => import('./DeschedulerForm.svelte'));
+  const faults = new Lazy(() => import('../panels/faults/Faults.svelte'));
   const invite = new Lazy(() => import('../audience/Invite.svelte'));
   const keysHelp = new Lazy(() => import('./KeysHelp.svelte'));
   const objectYaml = new Lazy(() => import('./ObjectYaml.svelte'));
@@ -59,6 +60,8 @@ Renders the open dialog and binds the shortcuts that open dialogs.
   <LazyView of={classDialog} onclose={close} />
 {:else if dialogs.opened?.name === 'until'}
   <LazyView of={until} onclose={close} />
+{:else if dialogs.opened?.name === 'faults'}
+  <LazyView of={faults} onclose={close} />
 {:else if dialogs.opened?.name === 'keys'}
   <LazyView of={keysHelp} onclose={close} />
 {:else if dialogs.opened?.name === 'taint' && dialogs.opened.subject !== undefined}

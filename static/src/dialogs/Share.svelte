@@ -8,8 +8,7 @@ they share that.
   import { fetchTalk, demoIdOf, spanOf } from '../demos/talk';
   import { editor } from '../demos/editor.svelte';
   import { course } from '../lessons/course.svelte';
-  import { momentLink, withLesson } from '../page/address';
-  import { openPanels } from '../page/layout';
+  import { momentLink, VIEW_PARAMETERS, withLesson } from '../page/address';
   import { openView } from '../page/views.svelte';
   import Dialog from '../widgets/Dialog.svelte';
   import SaveRun from '../panels/runs/SaveRun.svelte';
@@ -45,18 +44,19 @@ they share that.
   const range = talk && { from_us: String(Math.max(0, spanOf(talk).firstUs - CONTEXT_US)), to_us: String(spanOf(talk).lastUs + 1) };
   const pageQuery = $derived(String(new URLSearchParams({ ...range, ...(includeNotes ? { include_notes: 'true' } : {}) })));
 
-  /** Make a link open the panels that are on screen. */
+  /** Make a link open the view that is on screen. */
   function inCurrentLayout(link: string): string {
     const url = new URL(link);
-    for (const [name, value] of Object.entries({ view: app.layout, ...openPanels(app) })) if (value !== '') url.searchParams.set(name, value);
+    url.searchParams.set('view', app.layout);
+    for (const [name, value] of new URLSearchParams(location.search)) if (VIEW_PARAMETERS.includes(name)) url.searchParams.set(name, value);
     return url.href;
   }
 
-  /** Make an embed show the demo, the wide panel that is open, or else the stage. */
+  /** Make an embed show the demo, Messages if that is open, or else the stage. */
   function withCurrentView(link: string): string {
     const url = new URL(link);
     if (talk) url.searchParams.set('step', '1');
-    else url.searchParams.set('view', openView(app, 'panel')?.id ?? 'overview');
+    else url.searchParams.set('view', openView(app)?.id === 'messages' ? 'messages' : 'overview');
     return url.href;
   }
 </script>

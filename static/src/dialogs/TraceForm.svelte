@@ -7,7 +7,7 @@ reports each scaling factor applied to the trace. The clock is never scaled.
   import { onMount } from 'svelte';
   import { useApp } from '../page/app.svelte';
   import { dialogs } from '../page/dialogs.svelte';
-  import { inspect } from '../page/views.svelte';
+  import { showSection } from '../page/views.svelte';
   import { ui } from '../i18n';
   import { postForm } from '../wire/rest';
   import type { Command } from '../wire/socket';
@@ -80,7 +80,7 @@ reports each scaling factor applied to the trace. The clock is never scaled.
   async function start(replay: Replay): Promise<void> {
     if (replay.run !== undefined) {
       if ((await app.navigate({ run: replay.run, search: '' })) !== 'ready') return;
-      inspect(app);
+      showSection(app, 'nodes');
       return void app.pace({ playing: true, speed: PLAYBACK_SPEED });
     }
     const command = replay.command ?? {

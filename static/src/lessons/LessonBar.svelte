@@ -5,13 +5,13 @@ The line that leads back to an open lesson while Details is open.
 <script lang="ts">
   import { ui } from '../i18n';
   import { useApp } from '../page/app.svelte';
-  import { setLayout } from '../page/layout';
+  import { closeView } from '../page/views.svelte';
   import { course, localize } from './course.svelte';
 
   const app = useApp();
 
   function show(): void {
-    setLayout(app, 'overview');
+    closeView(app);
     if (app.onLessonRecording) void course.goToStep(app, course.at);
   }
 </script>

@@ -30,7 +30,7 @@ export function redirected(position: LessonPosition, lessons: readonly Pick<Less
 /** Return the query for entering or leaving a lesson. It stays in presenter mode, but names no position, layout or panel. */
 export function plainSearch(): string {
   const query = new URLSearchParams(location.search);
-  for (const name of ['panel', 'side']) query.delete(name);
+  for (const name of ['panel', 'side', 'section']) query.delete(name);
   if (query.get('view') !== 'present') query.delete('view');
   return withLesson(String(query));
 }

@@ -11,7 +11,7 @@ import { playlist } from '../demos/playlist.svelte';
 import { demoIdOf, fetchModel, fetchPlayable, modelOf, runOfDemo, startOf } from '../demos/talk';
 import { showsRun } from '../page/address';
 import type { AppState } from '../page/app.svelte';
-import { restoreLayout } from '../page/layout';
+import { restoreView } from '../page/views.svelte';
 import type { Destination, LessonPlace } from '../page/navigation';
 import { showPage } from '../page/pages';
 import { latestRun } from '../page/preview';
@@ -476,10 +476,10 @@ class Course implements Steps {
     if (!this.step.check) this.next(app);
   }
 
-  /** Close the lesson and open the default run (on the site, the visitor's latest) in the preferred layout, as a new history entry. */
+  /** Close the lesson and open the default run (on the site, the visitor's latest), as a new history entry. */
   async exit(app: AppState): Promise<void> {
     const opened = app.navigate({ run: latestRun(), lesson: null, history: 'push', search: plainSearch() });
-    restoreLayout(app);
+    restoreView(app);
     await opened;
   }
 

@@ -4,32 +4,18 @@ import { languageOf, type Language } from '../i18n';
 import { pageUrl, routePath, runUrl, setUrl } from '../wire/root';
 import { DEMO_PREFIX, isDemo } from '../wire/catalog';
 import type { Destination, LessonPlace, Moment } from './navigation';
+import { SECTIONS, type Section, type ViewId } from './view_names';
 
 export interface Route {
   run?: string;
   at?: Moment;
   view: PageView;
-  /** Undefined means the user's preference. */
-  layout?: Layout;
-  /** The panel in each region of Details. */
+  layout: Layout;
+  /** The view of Details, or a former panel. */
   panel?: string;
+  /** A former narrow panel. */
   side?: string;
-}
-
-/** The ID of the wide and of the narrow panel of Details, or "" if that region is closed. */
-export interface OpenPanels {
-  panel: string;
-  side: string;
-}
-
-/** Former panels, whose content is now on the stage and in the inspector. Released links and lessons name them. */
-export const KUBERNETES_PANELS: readonly string[] = ['nodes', 'workloads', 'why'];
-
-/** Replace the IDs of former panels. */
-export function withCurrentIds({ panel, side }: OpenPanels): OpenPanels {
-  const isFormer = KUBERNETES_PANELS.includes(panel);
-  const inspects = panel === 'why' || side === 'tasks' || (isFormer && side === '');
-  return { panel: isFormer || panel === 'map' ? '' : panel, side: inspects ? 'inspector' : side };
+  section?: Section;
 }
 
 const PAGES: Readonly<Record<string, PageView>> = { '/runs': 'runs', '/measure': 'measure', '/learn': 'learn', '/practice': 'practice' };
@@ -45,8 +31,9 @@ export function parseRoute(url: Pick<Location, 'pathname' | 'search'>): Route {
     at: seq !== undefined ? { seq } : us !== undefined ? { us } : undefined,
     view: PAGES[routePath(url)] ?? (['present', 'demos'] as const).find((view) => view === query.get('view')) ?? 'dash',
     layout: layoutOf(query),
-    panel: query.get('panel') ?? undefined,
-    side: query.get('side')?.replace(/^breakit$/, 'bugs'),
+    panel: query.get('panel') ?? (query.has('pod') ? 'why' : query.has('heat') ? 'nodes' : undefined),
+    side: query.get('side') ?? undefined,
+    section: SECTIONS.find((section) => section === query.get('section')),
   };
 }
 
@@ -76,22 +63,20 @@ export function storeDestination({ run, lesson, history, search }: Destination, 
   else if (query !== location.search && showsRun(parseRoute(location).view)) setUrl(Object.assign(new URL(location.href), { search: query }));
 }
 
-/** Parameters that refer to a panel, so that a link with one of them opens Details. */
-const PANEL_PARAMETERS = ['panel', 'side', 'pod', 'curve', 'heat'];
+/** Parameters that refer to a view, so that a link with one of them opens Details. */
+export const VIEW_PARAMETERS = ['panel', 'side', 'section', 'pod', 'heat'];
 
-function layoutOf(query: URLSearchParams): Layout | undefined {
+function layoutOf(query: URLSearchParams): Layout {
   const view = query.get('view');
   if (view === 'overview' || view === 'panels') return view;
   // The lesson view takes the overview's place.
   if (query.has('lesson') || query.has('demo')) return 'overview';
-  return query.get('tour') === 'on' || PANEL_PARAMETERS.some((name) => query.has(name)) ? 'panels' : undefined;
+  return view !== 'present' && VIEW_PARAMETERS.some((name) => query.has(name)) ? 'panels' : 'overview';
 }
 
-/** Add a history entry for another `view`. The current entry names its own first, because the user's preference may change. */
-export function pushView(from: Layout | 'present', to: Layout | 'present'): void {
+/** Add a history entry for another `view`. */
+export function pushView(to: Layout | 'present'): void {
   const url = new URL(location.href);
-  url.searchParams.set('view', from);
-  setUrl(url);
   url.searchParams.set('view', to);
   setUrl(url, 'pushState');
 }
@@ -100,19 +85,18 @@ function wholeNumber(text: string | null): number | undefined {
   return text !== null && /^\d{1,15}$/.test(text) ? Number(text) : undefined;
 }
 
-/** Record the open panels in the URL. */
-export function storeViews({ panel, side }: OpenPanels, method: 'replaceState' | 'pushState'): void {
-  const url = urlWithViews({ panel: [panel, ''], side: [side, ''] });
-  if (url.href !== location.href) setUrl(url, method);
-}
-
-function urlWithViews(views: Readonly<Record<string, readonly [id: string, first: string]>>): URL {
+/** Record the open view of Details in the URL, or that there is none. */
+export function storeView(id: ViewId | undefined, method: 'replaceState' | 'pushState'): void {
   const url = new URL(location.href);
-  for (const [region, [id, defaultValue]] of Object.entries(views)) {
-    if (id === defaultValue) url.searchParams.delete(region);
-    else url.searchParams.set(region, id);
+  const query = url.searchParams;
+  if (query.get('panel') === (id ?? null) && !query.has('side') && (id === undefined) === (layoutOf(query) === 'overview')) return;
+  for (const name of VIEW_PARAMETERS) query.delete(name);
+  if (query.get('view') !== 'present') {
+    if (id === undefined) query.delete('view');
+    else query.set('view', 'panels');
   }
-  return url;
+  if (id !== undefined) query.set('panel', id);
+  if (url.href !== location.href) setUrl(url, method);
 }
 
 /** Return a panel option from the URL, defaulting to the first allowed value. */
@@ -123,7 +107,7 @@ export function urlOption<Choice extends string>(name: string, allowed: readonly
 
 /** Store a panel option in the URL, unless it is the default. */
 export function storeUrlOption(name: string, choice: string, defaultValue: string): void {
-  setUrl(urlWithViews({ [name]: [choice, defaultValue] }));
+  storeUrlOptions(name, choice === defaultValue ? [] : [choice]);
 }
 
 /** Return a multi-valued option from the URL. */
@@ -157,8 +141,6 @@ export function switchLanguage(language: Language): void {
 }
 
 const THEME_KEY = 'synod-theme';
-const LAYOUT_KEY = 'synod-layout';
-const PANELS_KEY = 'synod-panels';
 const LANGUAGE_KEY = 'synod-lang';
 
 export const preferences = {
@@ -171,20 +153,6 @@ export const preferences = {
   },
   saveTheme(theme: Theme): void {
     localStore.set(THEME_KEY, theme);
-  },
-  layout(): Layout {
-    return localStore.get(LAYOUT_KEY) === 'panels' ? 'panels' : 'overview';
-  },
-  saveLayout(layout: Layout): void {
-    localStore.set(LAYOUT_KEY, layout);
-  },
-  panels(): OpenPanels | undefined {
-    const [, panel = '', side = ''] = /^(\w*),(\w*)$/.exec(localStore.get(PANELS_KEY) ?? '') ?? [];
-    const panels = withCurrentIds({ panel, side });
-    return panels.panel || panels.side ? panels : undefined;
-  },
-  savePanels({ panel, side }: OpenPanels): void {
-    localStore.set(PANELS_KEY, `${panel},${side}`);
   },
   /** Return the language: from the URL (remembered for this tab), else that of an offline talk's captions, else the last one chosen, else the browser's preference. */
   language(): Language {

@@ -114,9 +114,8 @@ export class AppState {
   theme = $state<Theme>('dark');
   view = $state<PageView>('dash');
   layout = $state<Layout>('overview');
-  /** The wide and the narrow panel of Details, or "" (see views.svelte.ts). */
+  /** What replaces the stage: a view of Details, a panel that a lesson or an embed names, or "" (see views.svelte.ts). */
   panel = $state('');
-  side = $state('');
   /** What the current lesson step shows and highlights, or null outside a lesson. */
   look = $state.raw<LessonLook | null>(null);
   /** The machines that act in the selected step of what the viewer follows, or null unless they are stepping through it. */

@@ -3,6 +3,7 @@ export type DialogName =
   | 'tasks'
   | 'submit'
   | 'keys'
+  | 'faults'
   | 'taint'
   | 'add-node'
   | 'node-pool'

@@ -1,6 +1,6 @@
 /** The stage's emphasis. The user's choice is in the URL, as `?focus=kubernetes`. */
 import { setUrl } from '../wire/root';
-import { KUBERNETES_PANELS } from './address';
+import { KUBERNETES_PANELS } from './view_names';
 
 export const FOCUSES = ['consensus', 'both', 'kubernetes'] as const;
 export type Focus = (typeof FOCUSES)[number];

@@ -4,7 +4,6 @@ import { preferences, pushView } from './address';
 import { leavePage, showPage } from './pages';
 import { closeView } from './views.svelte';
 import { can } from '../wire/backend';
-import { curves } from './curves.svelte';
 
 export function toggleTheme(app: AppState): void {
   app.theme = app.theme === 'dark' ? 'light' : 'dark';
@@ -15,14 +14,13 @@ export function setPresenterMode(app: AppState, on: boolean): void {
   leavePage(app);
   if (on === (app.view === 'present')) return;
   app.view = on ? 'present' : 'dash';
-  if (on) pushView(app.layout, 'present');
-  else pushView('present', app.layout);
+  pushView(on ? 'present' : app.layout);
 }
 
 /** Enter presenter mode on the stage, not on whichever panel was open before. */
 export function presentStage(app: AppState): void {
   setPresenterMode(app, true);
-  closeView(app, 'panel');
+  closeView(app);
 }
 
 /** Return the global shortcuts. Panels register their own. */
@@ -31,7 +29,6 @@ export function pageKeys(app: AppState): KeyBinding[] {
     { key: 'f', label: 'present', group: 'view', notInNeutral: true, run: () => setPresenterMode(app, app.view !== 'present') },
     { key: 'Escape', label: 'leave-present', group: 'view', run: () => setPresenterMode(app, false), when: () => app.view === 'present' },
     { key: 'g', label: 'key-runs', group: 'view', run: () => showPage(app, 'runs'), when: () => can('simulation') },
-    { key: 'y', label: 'charts-choose', group: 'view', notInNeutral: true, run: () => void (curves.pickerOpen = !curves.pickerOpen) },
     { key: 't', label: 'key-theme', group: 'view', run: () => toggleTheme(app) },
     { key: 'z', label: 'undo', group: 'cluster', run: () => void app.toasts.undo() },
   ];

@@ -1,123 +1,144 @@
-import { tick, type Component } from 'svelte';
-import type { AppState } from './app.svelte';
-import type { Lazy } from './lazy.svelte';
-import { KUBERNETES_PANELS, preferences } from './address';
-import { openPanels, showPanels } from './layout';
-import type { KeyBinding } from './keys.svelte';
+/** Opens and closes Details, which shows one view in place of the stage, and keeps the URL in step. */
+import { tick } from 'svelte';
 import { ui } from '../i18n';
+import { parseRoute, storeView, storeUrlOption } from './address';
+import type { AppState } from './app.svelte';
+import { dialogs } from './dialogs.svelte';
+import type { KeyBinding } from './keys.svelte';
+import type { Lazy } from './lazy.svelte';
+import { KUBERNETES_PANELS, placeOf, VIEW_IDS, type Section, type ViewId } from './view_names';
 
-/** The content of a panel. Only the visible one is mounted. */
 export interface View {
-  /** The ID used in the URL. */
-  id: string;
+  id: ViewId;
   label: string;
-  component: Component | Lazy;
-  /** The view says nothing about consensus or Kubernetes, so every run has it. */
-  neutral?: boolean;
-  /** The component that replaces this view in a test of node programs. */
-  inTests?: Component | Lazy;
-  onlyInTests?: boolean;
+  component: Lazy;
 }
 
-/** The wide or the narrow place beside the stage. Each shows one panel at a time. */
-export type Region = 'panel' | 'side';
+let components: Readonly<Record<ViewId, Lazy>>;
 
-/** A tab of Details. It answers one question, with one or more views. */
-export interface Panel {
-  id: string;
-  region: Region;
-  views: readonly View[];
+export function registerViews(all: typeof components): void {
+  components = all;
 }
 
-let registry: readonly Panel[] = [];
+/** What Details returns to: the last view, and the section of State. Without a section, the selection decides. */
+export const remembered = $state<{ view: ViewId; section: Section | undefined }>({
+  view: 'messages',
+  section: undefined,
+});
 
-export function registerPanels(panels: readonly Panel[]): void {
-  registry = panels;
-}
+const viewOf = (id: ViewId): View => ({ id, label: ui(`view-${id}`), component: components[id] });
 
-export const viewsOf = (region: Region): readonly View[] => registry.flatMap((panel) => (panel.region === region ? panel.views : []));
-
-const hasView = (app: AppState, view: View): boolean =>
-  view.onlyInTests ? app.isTest : !app.isNeutral || view.neutral === true || (app.isTest && view.inTests !== undefined);
-
-/** Return the panels that the open run has, each with only the views that it has. */
-export const availablePanels = (app: AppState): readonly Panel[] =>
-  registry.map((panel) => ({ ...panel, views: panel.views.filter((view) => hasView(app, view)) })).filter(({ views }) => views.length > 0);
-
-export const componentOf = (app: AppState, view: View): Component | Lazy => (app.isTest && view.inTests) || view.component;
-
-const findView = (app: AppState, region: Region, id: string): View | undefined => viewsOf(region).find((view) => view.id === id && hasView(app, view));
-
-/** Return the view that is open in a region, if the run has it. */
-export const openView = (app: AppState, region: Region): View | undefined => findView(app, region, openPanels(app)[region]);
+/** Return the views of the open run. Nothing checks a plugin's protocol. */
+export const availableViews = (app: AppState): View[] =>
+  VIEW_IDS.filter((id) => id !== 'checks' || app.isTest || !app.isNeutral).map(viewOf);
 
 /** Return the view that a lesson, an embed or presenter mode shows in place of the stage, if any. */
-export const viewOnStage = (app: AppState): View | undefined =>
-  app.panel === 'why' ? findView(app, 'side', 'inspector') : findView(app, 'panel', app.panel);
+export function viewOnStage(app: AppState): View | undefined {
+  const id = topicOnStage(app) === undefined ? placeOf(app.panel, app.isTest)?.view : undefined;
+  return availableViews(app).find((view) => view.id === id);
+}
 
 /** Return the stage's topic if a lesson or an embed names a panel that the stage has replaced. */
-export const topicOnStage = (app: AppState): 'pods' | 'votes' | undefined =>
-  KUBERNETES_PANELS.includes(app.panel) ? 'pods' : app.panel === 'log' ? 'votes' : undefined;
-
-/** Show a view, opening Details if necessary. */
-export function showView(app: AppState, region: Region, id: string): void {
-  showPanels(app, { ...openPanels(app), [region]: id });
+export function topicOnStage({ panel, isTest }: AppState): 'pods' | 'votes' | undefined {
+  if (panel !== 'why' && KUBERNETES_PANELS.includes(panel)) return 'pods';
+  return panel === 'log' && !isTest ? 'votes' : undefined;
 }
 
-/** Select something, or the whole cluster, and show it in the inspector. */
-export function inspect(app: AppState, kind: string | null = null, id = ''): void {
+/** Return the view that Details shows, if it is open. */
+export const openView = (app: AppState): View | undefined =>
+  app.layout === 'panels' ? (viewOnStage(app) ?? viewOf('messages')) : undefined;
+
+/** Show the view that the URL names, or else the stage. */
+export function restoreView(app: AppState): void {
+  const { layout, view, panel = '', side = '', section } = parseRoute(location);
+  // Presenter mode never had the narrow panel.
+  const place = placeOf(panel, app.isTest) ?? (view === 'present' ? undefined : placeOf(side, app.isTest));
+  const opensFirstView = layout === 'panels' && panel === '' && side === '';
+  app.layout = layout === 'panels' && (place !== undefined || opensFirstView) ? 'panels' : 'overview';
+  if (view === 'present') app.panel = KUBERNETES_PANELS.includes(panel) ? panel : (place?.view ?? '');
+  else app.panel = app.layout === 'panels' ? (place?.view ?? 'messages') : '';
+  remembered.section = section ?? place?.section;
+  if (app.layout === 'panels' && place) remembered.view = place.view;
+  if (side === 'faults' && view === 'dash') {
+    storeView(openView(app)?.id, 'replaceState');
+    dialogs.open('faults');
+  }
+}
+
+/** Show a view, as a new history entry. */
+export function showView(app: AppState, id: ViewId = remembered.view): void {
+  if (app.embedded) return;
+  if (app.view !== 'present') app.layout = 'panels';
+  app.panel = remembered.view = id;
+  storeView(id, 'pushState');
+}
+
+/** Return to the stage, or to the view that the lesson's step names. */
+export function closeView(app: AppState): void {
+  if (app.embedded || (app.layout === 'overview' && app.view !== 'present')) return;
+  app.layout = 'overview';
+  app.panel = app.view === 'present' ? '' : (app.look?.view ?? '');
+  storeView(undefined, 'pushState');
+}
+
+/** Show a section of State. Without one, show the section of whatever is selected. */
+export function showSection(app: AppState, section?: Section): void {
+  showView(app, 'state');
+  remembered.section = section;
+  if (!app.embedded) storeUrlOption('section', section ?? '', '');
+}
+
+/** Select something and show it in State. */
+export function inspect(app: AppState, kind: string, id: string): void {
   app.select(kind, id);
-  showView(app, 'side', 'inspector');
+  showSection(app);
 }
 
-/** Close a panel. Closing the last one closes Details. */
-export function closeView(app: AppState, region: Region): void {
-  const remaining = (of: Region) => (of === region ? '' : (openView(app, of)?.id ?? ''));
-  showPanels(app, { panel: remaining('panel'), side: remaining('side') });
-  if (app.layout === 'overview' && app.view === 'dash') preferences.saveLayout('overview');
-}
-
-const SHORTCUTS: readonly { key: string; id: string; takesFocus?: boolean }[] = [
-  { id: 'spacetime', key: '2' },
-  { id: 'operations', key: '3' },
-  { id: 'events', key: 'Shift+1' },
-  { id: 'checks', key: 'Shift+2' },
-  { id: 'bugs', key: 'Shift+3' },
-  { id: 'faults', key: 'Shift+4' },
-  { id: 'clients', key: 'Shift+5' },
-  { id: 'inspector', key: 'Shift+7', takesFocus: true },
-];
-
-/** Return the view shortcuts. 1 gives the wide panel's place back to the stage. */
-export function viewKeys(app: AppState): KeyBinding[] {
-  const bindings = SHORTCUTS.map(({ key, id, takesFocus }): KeyBinding => {
-    const { region, views } = registry.find((panel) => panel.views.some((view) => view.id === id))!;
-    const view = views.find((one) => one.id === id)!;
-    return {
-      key,
-      shown: key.replace('+', ' '),
-      get label() {
-        return ui('key-view', { view: view.label });
-      },
-      get notInNeutral() {
-        return !hasView(app, view);
-      },
-      group: 'view',
-      run: () => {
-        showView(app, region, id);
-        if (takesFocus) void focusView(region, componentOf(app, view));
-      },
-    };
-  });
-  return [{ key: '1', label: 'key-stage', group: 'view', run: () => closeView(app, 'panel') }, ...bindings];
-}
-
-async function focusView(region: Region, component: Component | Lazy): Promise<void> {
+/** Wait until a view has loaded and is mounted. */
+export async function viewMounted(id: ViewId): Promise<void> {
   // LazyView reports a failure to load.
-  if ('ensureLoaded' in component) await component.ensureLoaded().catch(() => undefined);
+  await components[id].ensureLoaded().catch(() => undefined);
   await tick();
-  document.querySelector<HTMLElement>(`#region-${region} :is([tabindex="0"], button:enabled):not(.views *)`)?.focus();
 }
 
-/** Return the display name of a view's shortcut. */
-export const viewShortcut = (view: View): string => SHORTCUTS.find(({ id }) => id === view.id)?.key.replace('+', ' ') ?? '';
+async function focusState(app: AppState): Promise<void> {
+  showSection(app);
+  await viewMounted('state');
+  document.querySelector<HTMLElement>('[data-panel=state] [data-selection]')?.focus();
+}
+
+export function viewKeys(app: AppState): KeyBinding[] {
+  const show = (key: string, name: string, run: () => unknown): KeyBinding => ({
+    key,
+    shown: key.replace('+', ' '),
+    get label() {
+      return ui('key-view', { view: ui(name) });
+    },
+    group: 'view',
+    run,
+  });
+  const checks = (key: string): KeyBinding =>
+    Object.assign(
+      show(key, 'view-checks', () => showView(app, 'checks')),
+      { when: () => app.isTest || !app.isNeutral },
+    );
+  return [
+    { key: '1', label: 'back-to-stage', group: 'view', run: () => closeView(app) },
+    ...['2', '3'].map((key) => show(key, 'view-messages', () => showView(app, 'messages'))),
+    show('Shift+7', 'view-state', () => focusState(app)),
+    show('Shift+1', 'view-events', () => showView(app, 'events')),
+    ...['Shift+2', 'Shift+3'].map(checks),
+    show('Shift+4', 'faults-title', () => dialogs.open('faults')),
+    Object.assign(
+      show('Shift+5', 'section-kubectl', () => showSection(app, 'kubectl')),
+      { notInNeutral: true },
+    ),
+    {
+      key: 'y',
+      label: 'charts-choose',
+      group: 'view',
+      notInNeutral: true,
+      run: () => showSection(app, 'charts'),
+    },
+  ];
+}

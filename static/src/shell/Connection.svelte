@@ -1,6 +1,6 @@
 <!--
 @component
-The state of the connection, and how many people are watching the run.
+The state of the connection, and how many people are watching the run if that is more than one.
 -->
 <script lang="ts">
   import { termName, ui } from '../i18n';
@@ -21,7 +21,7 @@ The state of the connection, and how many people are watching the run.
     title={ui(`connection-${app.connection}`)}
   >
     <span class:sr={connected}>{ui(`connection-${app.connection}`)}</span>
-    {#if connected && can('network')}<small title={ui('viewers')}>
+    {#if connected && can('network')}<small class:sr={viewers < 2} title={ui('viewers')}>
         <Icon name="people" />{viewers} <span class="sr">{termName('watching')}</span>
       </small>{/if}
   </span>
@@ -29,7 +29,6 @@ The state of the connection, and how many people are watching the run.
 
 <style>
   .connection {
-    margin-right: var(--s-1);
     color: var(--ink-3);
     white-space: nowrap;
   }

@@ -12,13 +12,14 @@ the URL's fragment, or of the default cluster, with the usual actions. Either ca
   import { spanColour, spansOf, withSuccessors } from '../panels/playback/scene';
   import { ui } from '../i18n';
   import { type AppState, provideApp } from '../page/app.svelte';
-  import { KUBERNETES_PANELS, preferences } from '../page/address';
+  import { preferences } from '../page/address';
+  import { KUBERNETES_PANELS } from '../page/view_names';
   import { curves } from '../page/curves.svelte';
   import { parseEmbedUrl } from '../page/embedded';
   import { SeekQueue } from '../page/lockstep';
   import { startAnimationLoop } from '../page/animation_loop.svelte';
   import { playOrPause } from '../page/steps';
-  import { componentOf, topicOnStage, viewOnStage, viewsOf } from '../page/views.svelte';
+  import { topicOnStage, viewOnStage } from '../page/views.svelte';
   import Icon from '../widgets/Icon.svelte';
   import LazyView from '../widgets/LazyView.svelte';
   import Toasts from './Toasts.svelte';
@@ -50,7 +51,7 @@ the URL's fragment, or of the default cluster, with the usual actions. Either ca
   const isOwn = routePath() === '/embed';
   /** A narrow stage has the tasks below the replicas, and a short frame with actions has no room for them. */
   const isCramped = new MediaQuery('(max-width: 1023px) and (max-height: 779px)');
-  const parsed = parseEmbedUrl(location, ['overview', 'map', ...KUBERNETES_PANELS, ...viewsOf('panel').map(({ id }) => id)]);
+  const parsed = parseEmbedUrl(location, ['overview', 'map', ...KUBERNETES_PANELS, 'messages', 'spacetime', 'log', 'operations']);
   const params = isOwn || typeof parsed === 'string' ? undefined : parsed;
   const fromUs = params?.fromUs ?? 0;
   const view = $derived(viewOnStage(app));
@@ -168,7 +169,7 @@ the URL's fragment, or of the default cluster, with the usual actions. Either ca
     {#if loaded && isOwn}
       <Cluster topic={isCramped.current ? 'votes' : undefined} />
     {:else if loaded && app.failure === null}
-      {#if view}<LazyView of={componentOf(app, view)} />{:else if params?.follows}<Cluster {topic} half />{:else}<Cluster topic={topicOnStage(app)} />{/if}
+      {#if view}<LazyView of={view.component} />{:else if params?.follows}<Cluster {topic} half />{:else}<Cluster topic={topicOnStage(app)} />{/if}
       {#if curves.visible && !app.isNeutral}<LazyView of={CURVES} fixed={!params?.follows} />{/if}
       <Caption />
       {#if params?.follows && !app.isNeutral}

@@ -14,9 +14,8 @@ The lesson view: the drawing, or the view that the step names, beside the step's
   import { dialogs } from '../page/dialogs.svelte';
   import { keys } from '../page/keys.svelte';
   import { topicOnStage, viewOnStage } from '../page/views.svelte';
+  import { EVENTS, INSPECTOR } from '../panels';
   import Cluster from '../panels/cluster/Cluster.svelte';
-  import Events from '../panels/events/Events.svelte';
-  import Inspector from '../panels/inspector/Inspector.svelte';
   import QuickActions from '../panels/overview/QuickActions.svelte';
   import Status from '../panels/overview/Status.svelte';
   import Properties from '../panels/properties/Properties.svelte';
@@ -82,11 +81,11 @@ The lesson view: the drawing, or the view that the step names, beside the step's
       </div>{/if}
   {/snippet}
   {#snippet footer()}
-    {#if app.loaded && panel === 'events'}<section class="panel" aria-label={ui('view-events')}>
-        <Events />
+    {#if app.loaded && panel === 'events'}<section class="panel" aria-label={ui('events-title')}>
+        <LazyView of={EVENTS} />
       </section>
     {:else if app.loaded && panel === 'inspector'}<section class="panel" aria-label={ui('inspector-title')}>
-        <Inspector />
+        <LazyView of={INSPECTOR} />
       </section>{/if}
     {#if course.lesson !== null}<div class="footer">
         <Toasts inline /><LessonPoll /><LessonButtons bind:this={buttons} />

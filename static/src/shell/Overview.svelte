@@ -1,10 +1,10 @@
 <!--
 @component
 Explore: one status sentence with the main actions, the stage with its events, the seven properties and the timeline. It fits 1366 x 650 without scrolling.
-Details opens one or two panels beside the stage, and shows a challenge's goal below them.
+Details takes the place of the stage, and shows a challenge's goal below it.
 -->
 <script lang="ts">
-  import { onMount, tick, untrack } from 'svelte';
+  import { onMount, untrack } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
   import { attempt } from '../challenges/attempt.svelte';
   import AttemptBand from '../challenges/AttemptBand.svelte';
@@ -13,11 +13,8 @@ Details opens one or two panels beside the stage, and shows a challenge's goal b
   import { ui } from '../i18n';
   import { useApp } from '../page/app.svelte';
   import { curves } from '../page/curves.svelte';
-  import { stageFocus } from '../page/focus.svelte';
   import { keys } from '../page/keys.svelte';
-  import { restoreLayout } from '../page/layout';
-  import { openView, showView } from '../page/views.svelte';
-  import { pageZoom } from '../page/zoom';
+  import { openView, restoreView } from '../page/views.svelte';
   import { CURVES } from '../panels';
   import Caption from '../panels/caption/Caption.svelte';
   import { guideOf } from '../panels/caption/guide';
@@ -32,10 +29,10 @@ Details opens one or two panels beside the stage, and shows a challenge's goal b
   import Statistics from '../panels/program/Statistics.svelte';
   import Verdict from '../panels/program/Verdict.svelte';
   import Properties from '../panels/properties/Properties.svelte';
+  import Details from '../widgets/Details.svelte';
   import LazyView from '../widgets/LazyView.svelte';
-  import DetailsBar from './DetailsBar.svelte';
+  import Connection from './Connection.svelte';
   import Disconnected from './Disconnected.svelte';
-  import Panel from './Panel.svelte';
   import QuestionBar from './QuestionBar.svelte';
   import Recording from './Recording.svelte';
   import { stageKeys } from './stage_keys';
@@ -44,59 +41,25 @@ Details opens one or two panels beside the stage, and shows a challenge's goal b
 
   const app = useApp();
   const lost = $derived(app.connection === 'lost');
-  const details = $derived(app.layout === 'panels');
-  const hasPanel = $derived(openView(app, 'panel') !== undefined);
-  const hasSide = $derived(openView(app, 'side') !== undefined);
-  const wide = new MediaQuery('min-width: 1024px');
-  const noticesInBar = $derived(details && wide.current);
+  const view = $derived(openView(app));
   const roomy = new MediaQuery('min-width: 1280px');
-  const noticesInHeader = $derived(!details && roomy.current);
+  const noticesInHeader = $derived(roomy.current);
   const current = new CurrentStatus(app);
-  let stagePx = $state(0);
-  const stageWidth = $derived(stagePx / pageZoom());
-  /** A step's rule and the panels of Details can need the room of the events. A test has its own panels. */
+  /** A step's rule can need the room of the events. */
   const hasActivity = $derived(
-    !app.isNeutral &&
-      !following.stepping &&
-      !app.talkStep?.comparison &&
-      !(details && wide.current && stageWidth < 950),
-  );
-  /** Where only two drawings fit beside History, it takes the place of the log. The replicas, nodes and results stay in view. */
-  const focused = $derived(hasPanel && wide.current && stageWidth >= 700 && stageWidth < 950);
-  const topic = $derived(
-    attempt.topic ?? (focused && stageFocus.chosen === 'consensus' ? 'votes' : undefined),
+    view === undefined && !app.isNeutral && !following.stepping && !app.talkStep?.comparison,
   );
 
   onMount(() => keys.add(stageKeys(app)));
 
-  // Only the inspector describes a message or a log entry.
+  // `panel=log` means another view in a test, and that the run is one is known only once it has loaded.
   $effect(() => {
-    const kind = app.selection?.kind;
-    if (kind === 'message' || kind === 'slot') untrack(() => details && showView(app, 'side', 'inspector'));
-  });
-
-  // A narrow window has the panels below the stage, so scroll to the one that was just opened.
-  let previous = untrack(() => ({ panel: app.panel, side: app.side }));
-  // A test has its own panels. That it is a test is known only once the run has loaded, and the stage stays in view.
-  $effect(() => {
-    void app.reportsRaft;
-    if (!app.isTest) return;
-    untrack(() => {
-      restoreLayout(app);
-      previous = { panel: app.panel, side: app.side };
-    });
-  });
-  $effect(() => {
-    const opened = (['panel', 'side'] as const).filter((region) => app[region] !== previous[region]);
-    previous = { panel: app.panel, side: app.side };
-    void tick().then(() =>
-      document.getElementById(`region-${opened[0]}`)?.scrollIntoView({ block: 'nearest' }),
-    );
+    if (app.isTest) untrack(() => restoreView(app));
   });
 </script>
 
 {#snippet notices()}<Toasts inline />{/snippet}
-{#snippet activity()}<Activity {current} hasEvents={openView(app, 'side')?.id !== 'events'} />{/snippet}
+{#snippet activity()}<Activity {current} />{/snippet}
 
 <div class="overview" class:lost>
   <Navigation notices={noticesInHeader ? notices : undefined} />
@@ -105,7 +68,7 @@ Details opens one or two panels beside the stage, and shows a challenge's goal b
         {app.stallReason}
       </p>{:else if app.stored && app.loaded && !app.talkStep}<Recording />{/if}
   </div>
-  <main class:details class:has-panel={hasPanel} class:has-side={hasSide}>
+  <main>
     <div class="controls" class:guided={guideOf(app) !== undefined} class:stepping={following.stepping}>
       {#if app.loaded}
         {#if app.isTest}<div class="verdict"><Verdict /></div>{/if}
@@ -120,22 +83,21 @@ Details opens one or two panels beside the stage, and shows a challenge's goal b
         </div>
         {#if !following.stepping}{#if app.isNeutral}<Summary />{:else}<QuickActions submits />{/if}{/if}
       {/if}
-      {#if !noticesInBar && !noticesInHeader}<Toasts inline />{/if}
+      {#if !noticesInHeader}<Toasts inline />{/if}
     </div>
-    <section class="stage" aria-label={ui('keys-cluster')} data-stage bind:clientWidth={stagePx}>
-      {#if !app.loaded}<Waiting />
-      {:else}<Cluster
-          {topic}
-          {focused}
-          {QuestionBar}
-          activity={hasActivity ? activity : undefined}
-          submits={app.isNeutral}
-        />{#if curves.visible}<LazyView of={CURVES} />{/if}{/if}
-    </section>
+    {#if view && app.failure === null}<Details {view}><Connection /></Details>
+    {:else}
+      <section class="stage" aria-label={ui('keys-cluster')} data-stage>
+        {#if !app.loaded}<Waiting />
+        {:else}<Cluster
+            topic={attempt.topic}
+            {QuestionBar}
+            activity={hasActivity ? activity : undefined}
+            submits={app.isNeutral}
+          />{#if curves.visible}<LazyView of={CURVES} />{/if}{/if}
+      </section>
+    {/if}
     {#if app.loaded && attempt.challenge !== null}<div class="goal"><AttemptBand /></div>{/if}
-    {#if details}<DetailsBar>
-        {#if noticesInBar}<Toasts inline />{/if}
-      </DetailsBar><Panel region="panel" /><Panel region="side" />{/if}
     {#if app.isTest || !app.isNeutral}
       <section class="card properties" aria-label={ui('properties-title')}>
         {#if app.loaded}{#if app.isTest}<Statistics />{:else}<Properties />{/if}{/if}
@@ -143,7 +105,7 @@ Details opens one or two panels beside the stage, and shows a challenge's goal b
     {/if}
   </main>
   <footer>
-    {#if app.loaded}<Playback detailed={details} />{/if}
+    {#if app.loaded}<Playback detailed={view !== undefined} />{/if}
   </footer>
 </div>
 
@@ -163,19 +125,8 @@ Details opens one or two panels beside the stage, and shows a challenge's goal b
     text-align: center;
   }
   main {
-    --panel: 0;
-    --side: 0;
     display: grid;
-    grid-template:
-      'controls controls controls' auto 'bar bar bar' auto 'stage panel side' minmax(0, 1fr)
-      'goal goal goal' auto 'properties properties properties' auto / minmax(0, 1fr)
-      var(--panel) var(--side);
-  }
-  .has-panel {
-    --panel: max(570px * var(--zoom), 44%);
-  }
-  .has-side {
-    --side: calc(350px * var(--zoom));
+    grid-template: 'controls' auto 'stage' minmax(0, 1fr) 'goal' auto 'properties' auto / minmax(0, 1fr);
   }
   .stage {
     grid-area: stage;
@@ -188,6 +139,7 @@ Details opens one or two panels beside the stage, and shows a challenge's goal b
   .goal {
     grid-area: goal;
     container-type: inline-size;
+    background: var(--surface);
     overflow-y: auto;
   }
   .controls {
@@ -215,12 +167,12 @@ Details opens one or two panels beside the stage, and shows a challenge's goal b
   .verdict {
     margin: 0 calc(-1 * var(--s-4));
   }
-  main:not(.details) > .stage :global(.layers) {
+  .stage :global(.layers) {
     padding-top: 0;
   }
-  .details > :global(:is(.bar, [id^='region-'])),
-  .goal {
-    background: var(--surface);
+  main > :global(.details) {
+    grid-area: stage;
+    margin-inline: var(--s-4);
   }
   .narration > :global(.band) {
     padding: 0;
@@ -256,7 +208,8 @@ Details opens one or two panels beside the stage, and shows a challenge's goal b
   }
   @media (min-width: 1024px) {
     /* A challenge's text has a fixed share of the page, so that the stage keeps its size when the text changes. */
-    .details > .goal {
+    .goal {
+      margin-top: var(--s-2);
       height: calc(96px * var(--zoom));
       border-bottom: 1px solid var(--line);
     }
@@ -276,17 +229,6 @@ Details opens one or two panels beside the stage, and shows a challenge's goal b
       padding-bottom: var(--s-2);
     }
   }
-  /* Three columns do not fit, so the narrow panel moves below the stage. */
-  @media (min-width: 1024px) and (max-width: 1279px) {
-    .has-panel.has-side > .stage {
-      border-bottom: 1px solid var(--line);
-    }
-    .has-panel.has-side {
-      grid-template:
-        'controls controls' auto 'bar bar' auto 'stage panel' minmax(0, 1fr) 'side panel' minmax(0, 1fr)
-        'goal goal' auto 'properties properties' auto / minmax(0, 1fr) var(--panel);
-    }
-  }
   /* Narrow windows scroll. The status, the buttons and the timeline stay in view. */
   @media (max-width: 1023px) {
     .overview {
@@ -303,6 +245,11 @@ Details opens one or two panels beside the stage, and shows a challenge's goal b
     }
     .stage {
       min-height: 460px;
+    }
+    main > :global(.details) {
+      flex: none;
+      height: max(460px, 100dvh - 290px);
+      margin-inline: 10px;
     }
     .goal {
       order: -1;

@@ -31,8 +31,7 @@ The dashboard. It opens the run in the URL, runs the animation loop and handles 
   import ImportProgress from '../dialogs/ImportProgress.svelte';
   import Lesson from './Lesson.svelte';
   import Overview from './Overview.svelte';
-  import { restoreLayout } from '../page/layout';
-  import { viewKeys } from '../page/views.svelte';
+  import { restoreView, viewKeys } from '../page/views.svelte';
   import LazyView from '../widgets/LazyView.svelte';
   import Toasts from './Toasts.svelte';
   import Waiting from './Waiting.svelte';
@@ -45,9 +44,9 @@ The dashboard. It opens the run in the URL, runs the animation loop and handles 
   let { app }: Props = $props();
   // svelte-ignore state_referenced_locally
   provideApp(app);
-  // Set before the first render, so that no other panel is ever mounted.
+  // Set before the first render, so that no other view is ever mounted.
   // svelte-ignore state_referenced_locally
-  restoreLayout(app);
+  restoreView(app);
 
   onMount(() => {
     app.theme = preferences.theme();
@@ -67,7 +66,7 @@ The dashboard. It opens the run in the URL, runs the animation loop and handles 
   function showViews(): Route {
     const route = parseRoute(location);
     app.view = route.view;
-    restoreLayout(app);
+    restoreView(app);
     curves.loadFromUrl();
     return route;
   }
@@ -84,7 +83,7 @@ The dashboard. It opens the run in the URL, runs the animation loop and handles 
     }
     if (!can('simulation')) return openEnclosed();
     const { run, at } = parseRoute(location);
-    // History entries of the same run differ only in their panels, so the cursor stays.
+    // History entries of the same run differ only in their views, so the cursor stays.
     const isShown = app.loaded && (run ?? app.meta?.run) === app.meta?.run;
     await app.navigate({ run, at: isShown ? undefined : at, lesson: null, history: 'keep' });
   }

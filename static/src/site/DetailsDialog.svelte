@@ -1,25 +1,19 @@
 <!--
 @component
-Shows a panel that the stage has opened, such as a node's details, above the lesson.
+Shows a view that the stage has opened, such as a node's details, above the lesson.
 -->
 <script lang="ts">
   import { useApp } from '../page/app.svelte';
-  import { setLayout } from '../page/layout';
-  import { openView } from '../page/views.svelte';
+  import { closeView, openView } from '../page/views.svelte';
   import Dialog from '../widgets/Dialog.svelte';
   import LazyView from '../widgets/LazyView.svelte';
 
   const app = useApp();
-  const view = $derived(openView(app, 'side') ?? openView(app, 'panel'));
-
-  function close(): void {
-    setLayout(app, 'overview');
-    app.panel = app.look?.view ?? '';
-  }
+  const view = $derived(openView(app));
 </script>
 
 {#if view !== undefined}
-  <Dialog title={view.label} onclose={close} wide={app.side === ''}>
+  <Dialog title={view.label} onclose={() => closeView(app)} wide>
     <div class="panel"><LazyView of={view.component} /></div>
   </Dialog>
 {/if}

@@ -9,7 +9,7 @@ import { linksOf } from '../../model/health/links';
 import { at, byName, canReach, hasLeaders, isManual, list, nodesOf, number, text } from '../../model/state';
 import type { AppState } from '../../page/app.svelte';
 import { dialogs } from '../../page/dialogs.svelte';
-import { showView } from '../../page/views.svelte';
+import { showSection } from '../../page/views.svelte';
 import type { Command } from '../../wire/socket';
 import type { MenuItem } from '../../widgets/ContextMenu.svelte';
 import { nodeItems } from '../../widgets/node_items';
@@ -98,7 +98,7 @@ function roleItems(app: AppState, node: string): MenuItem[] {
     acting(app, command.type, {
       label: ui('fault-form', { title: roleCommandTitle(command) }),
       run: async () => {
-        showView(app, 'side', 'inspector');
+        showSection(app);
         await tick();
         document.querySelector<HTMLElement>(`form[data-ask="${command.type}"] input`)?.focus();
       },
@@ -175,7 +175,7 @@ export function nodeMenu(app: AppState, node: string, openForm: OpenForm): MenuI
     hint: formatValue(victims),
     run: () => void perform(app, 'kill', victims),
   };
-  const details = { label: ui('cluster-details'), run: () => showView(app, 'side', 'inspector') };
+  const details = { label: ui('cluster-details'), run: () => showSection(app) };
   return [
     ...(canPropose(state, node) ? PROPOSED_VALUES : []).flatMap((value) =>
       sending(app, ui('decree-propose', { value: valueName(value) }), { type: 'propose-value', node, value }),
@@ -312,9 +312,7 @@ export function networkMenu(app: AppState, openForm: OpenForm): MenuItem[] {
         ? acting(app, 'forge-prepare', { label: ui('action-forge'), run: () => void forge(app) })
         : []),
       ...sending(app, ui('heal-everything'), { type: 'heal-everything' }, activeFaults(state).length === 0),
-      ...(app.view === 'dash'
-        ? [{ label: ui('fault-palette'), run: () => showView(app, 'side', 'faults') }]
-        : []),
+      ...(app.view === 'dash' ? [{ label: ui('fault-palette'), run: () => dialogs.open('faults') }] : []),
     ]),
   ];
 }

@@ -24,7 +24,7 @@ The banner for the first violation at or before the cursor, which names the rule
 
   async function showEvidence(): Promise<void> {
     if (violation === undefined) return;
-    showView(app, 'side', 'checks');
+    showView(app, 'checks');
     await goTo(app, violation.seq);
   }
 

@@ -5,7 +5,7 @@ Names a pod that has a problem, and explains it on request.
 <script lang="ts">
   import { ui } from '../../i18n';
   import { useApp } from '../../page/app.svelte';
-  import { explainPlacement } from '../../page/explained_pod.svelte';
+  import { inspect } from '../../page/views.svelte';
   import Popover from '../../widgets/Popover.svelte';
   import Diagnoses from '../why/Diagnoses.svelte';
   import type { ComputeContent } from './task_scene';
@@ -34,7 +34,7 @@ Names a pod that has a problem, and explains it on request.
           })}{/if}
         <Diagnoses {pod} />
         {#if !app.embedded}
-          <button class="button" onclick={() => explainPlacement(app, pod.id)}>
+          <button class="button" onclick={() => inspect(app, 'Pod', pod.id)}>
             {ui('diagnosis-events')}
           </button>
         {/if}

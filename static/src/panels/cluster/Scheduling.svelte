@@ -9,9 +9,8 @@ The Kubernetes layer: the actors, the task queue and the compute nodes. It draws
   import { ui } from '../../i18n';
   import { podId, taskName } from '../../model/task_names';
   import { useApp } from '../../page/app.svelte';
-  import { explainPlacement } from '../../page/explained_pod.svelte';
+  import { inspect, showSection } from '../../page/views.svelte';
   import { useStage } from '../../page/stage.svelte';
-  import { inspect } from '../../page/views.svelte';
   import CardHeader from '../../widgets/CardHeader.svelte';
   import Popover from '../../widgets/Popover.svelte';
   import ActorBox from './ActorBox.svelte';
@@ -111,7 +110,9 @@ The Kubernetes layer: the actors, the task queue and the compute nodes. It draws
               run: () => void app.send(addNode(stage.state)),
             },
             ...scoringMenu(app),
-            ...(app.view === 'dash' ? [{ label: ui('nodes-automation'), run: () => inspect(app) }] : []),
+            ...(app.view === 'dash'
+              ? [{ label: ui('nodes-automation'), run: () => showSection(app, 'autoscalers') }]
+              : []),
           ]}
           onclose={() => (scoringButton = undefined)}
         />{/if}
@@ -150,7 +151,7 @@ The Kubernetes layer: the actors, the task queue and the compute nodes. It draws
               <p>{ui('cluster-queue-explanation', { pod: taskName(stage.state, id), ...requests })}</p>
               <p class="message" lang="en">{message.split(' preemption:')[0]}</p>
               {#if !app.embedded}
-                <button class="button" onclick={() => explainPlacement(app, id)}>
+                <button class="button" onclick={() => inspect(app, 'Pod', id)}>
                   {ui('cluster-queue-details')}
                 </button>
               {/if}
@@ -174,7 +175,7 @@ The Kubernetes layer: the actors, the task queue and the compute nodes. It draws
           data-tasks={count}
         >
           {#if tile.isZone}
-            <button disabled={app.embedded || !isLive} onclick={() => inspect(app)}>
+            <button disabled={app.embedded || !isLive} onclick={() => showSection(app, 'autoscalers')}>
               <ZoneTile {row} />
             </button>
           {:else}

@@ -6,8 +6,7 @@ The tasks, above the queue and the tiles. They share one tab stop: arrow keys ch
   import { following } from '../../follow/following.svelte';
   import { formatValue, ui } from '../../i18n';
   import { useApp } from '../../page/app.svelte';
-  import { explainPlacement } from '../../page/explained_pod.svelte';
-  import { showView } from '../../page/views.svelte';
+  import { inspect } from '../../page/views.svelte';
   import ContextMenu, { type MenuItem } from '../../widgets/ContextMenu.svelte';
   import { kubectlOf } from '../../model/kubectl';
   import { ownerItems } from '../tasks/menus';
@@ -34,11 +33,7 @@ The tasks, above the queue and the tiles. They share one tab stop: arrow keys ch
     const items: MenuItem[] = [
       { label: ui('task-follow'), run: () => following.start(app, { kind: 'pod', id }) },
     ];
-    if (app.view === 'dash')
-      items.push(
-        { label: ui('why-here'), run: () => explainPlacement(app, id) },
-        { label: ui('cluster-details'), run: () => showView(app, 'side', 'inspector') },
-      );
+    if (app.view === 'dash') items.push({ label: ui('why-here'), run: () => inspect(app, 'Pod', id) });
     if (app.canCreate && (app.allowedCommands?.includes('delete-pod') ?? true))
       items.push({
         label: ui('task-delete'),

@@ -4,7 +4,8 @@ The fault palette: active faults with buttons to end them, available faults with
 -->
 <script lang="ts">
   import { useApp } from '../../page/app.svelte';
-  import { showView } from '../../page/views.svelte';
+  import { inspect } from '../../page/views.svelte';
+  import Dialog from '../../widgets/Dialog.svelte';
   import { instantText, ui } from '../../i18n';
   import { Throttle } from '../../model/throttle.svelte';
   import { faultsOf, groupFaults } from './catalogue';
@@ -16,6 +17,7 @@ The fault palette: active faults with buttons to end them, available faults with
   /** The menus of machines and of the network offer these first. */
   const ON_STAGE = ['kill', 'pause', 'partition', 'cut-link'];
 
+  let { onclose }: { onclose: () => void } = $props();
   const app = useApp();
   const throttle = new Throttle(app, 150);
   const groups = $derived((app.kind('run'), groupFaults(faultsOf(app.timeline.state).filter(({ name }) => !ON_STAGE.includes(name)))));
@@ -36,9 +38,8 @@ The fault palette: active faults with buttons to end them, available faults with
   }
 </script>
 
-<h2 class="sr">{ui('view-faults')}</h2>
-<!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-<div class="scroll side" tabindex="0" role="group" aria-label={ui('faults-title')}>
+<Dialog title={ui('faults-title')} {onclose} focusField={false}>
+<div class="side">
   <section aria-label={ui('faults-active')}>
     <div class="top">
       <h3>{ui('faults-active')}{#if active.length > 0} <small>{active.length}</small>{/if}</h3>
@@ -48,7 +49,7 @@ The fault palette: active faults with buttons to end them, available faults with
     <ul>
       {#each active as one (one.key)}
         <li class="acting" onpointerenter={() => highlight(one, true)} onpointerleave={() => highlight(one, false)}>
-          <div>{#if one.about}{@const { kind, id } = one.about}<button class="link" onclick={() => (app.select(kind, id), showView(app, 'side', 'inspector'))}><b>{one.title}</b></button>{:else}<b>{one.title}</b>{/if}{#if one.outside && !app.isNeutral}{' '}<span class="tag out">{ui('fault-outside')}</span>{/if}
+          <div>{#if one.about}{@const { kind, id } = one.about}<button class="link" onclick={() => (onclose(), inspect(app, kind, id))}><b>{one.title}</b></button>{:else}<b>{one.title}</b>{/if}{#if one.outside && !app.isNeutral}{' '}<span class="tag out">{ui('fault-outside')}</span>{/if}
             <p>{[one.detail, one.sinceUs > 0 ? ui('since', { at: instantText(one.sinceUs) }) : ''].filter(Boolean).join(', ')}</p></div>
           <button class="button small" disabled={!app.canAct} aria-label={ui('end-of', { title: one.title })} onclick={() => end(one)}>{ui('fault-end')}</button>
         </li>
@@ -80,6 +81,7 @@ The fault palette: active faults with buttons to end them, available faults with
   {/each}
   {#if !app.isTest}<Nemesis />{/if}
 </div>
+</Dialog>
 
 <style>
   section { padding-bottom: 6px; }

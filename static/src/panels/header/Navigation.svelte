@@ -14,8 +14,8 @@ The header of every view: the destinations, the current run, and the switches fo
   import { useApp } from '../../page/app.svelte';
   import { dialogs } from '../../page/dialogs.svelte';
   import { showPage } from '../../page/pages';
-  import { chooseLayout } from '../../page/layout';
   import { setPresenterMode } from '../../page/present';
+  import { closeView, showView } from '../../page/views.svelte';
   import RunMenu from './RunMenu.svelte';
   import { can } from '../../wire/backend';
   import { pageUrl, runUrl } from '../../wire/root';
@@ -140,7 +140,8 @@ The header of every view: the destinations, the current run, and the switches fo
     <button
       class="button quiet"
       aria-expanded={app.layout === 'panels'}
-      onclick={() => chooseLayout(app, app.layout === 'panels' ? 'overview' : 'panels')}
+      data-details
+      onclick={() => (app.layout === 'panels' ? closeView(app) : showView(app))}
     >
       {ui('nav-details')}
     </button>

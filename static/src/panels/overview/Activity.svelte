@@ -11,15 +11,14 @@ The stage's card of events and problems.
   import Problems from './Problems.svelte';
   import Stream from './Stream.svelte';
 
-  /** Without `hasEvents`, Details lists them. */
-  let { current, hasEvents }: { current: CurrentStatus; hasEvents: boolean } = $props();
+  let { current }: { current: CurrentStatus } = $props();
   const app = useApp();
   const id = $props.id();
   const label = formatMessage('stream', 'label');
   const count = $derived(current.causes.length);
-  const selected = $derived(hasEvents ? current.tab : 'problems');
+  const selected = $derived(current.tab);
   const tabs = $derived([
-    ...(hasEvents ? [{ id: 'events' as const, label: ui('view-events') }] : []),
+    { id: 'events' as const, label: ui('events-title') },
     { id: 'problems' as const, label: formatMessage('stream', 'problems'), count },
   ]);
 </script>

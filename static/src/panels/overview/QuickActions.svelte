@@ -9,9 +9,9 @@ The main actions: switch traffic on, kill the leader, partition or heal the netw
   import { course } from '../../lessons/course.svelte';
   import { isManual } from '../../model/state';
   import { useApp } from '../../page/app.svelte';
+  import { dialogs } from '../../page/dialogs.svelte';
   import { restart } from '../../page/new_run';
   import { singleClick } from '../../page/single_click';
-  import { showView } from '../../page/views.svelte';
   import Icon from '../../widgets/Icon.svelte';
   import { iconOf } from '../../widgets/icons';
   import WhatIfButton from '../../widgets/WhatIfButton.svelte';
@@ -78,7 +78,7 @@ The main actions: switch traffic on, kill the leader, partition or heal the netw
       <Icon name="undo" /><span>{ui('overview-reset')}</span>
     </button>
   {/if}
-  {#if attempt.topic === 'votes'}<button class="button" onclick={() => showView(app, 'side', 'faults')}>
+  {#if attempt.topic === 'votes'}<button class="button" onclick={() => dialogs.open('faults')}>
       {ui('challenge-faults')}
     </button>{/if}
   {#if app.disabledReason}<p>{app.disabledReason}</p>{/if}

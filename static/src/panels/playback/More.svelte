@@ -55,7 +55,7 @@ The timeline's menus: the speeds and slow motion, and the steps and other playba
   }
 </script>
 
-<div class="menus" class:steady={app.driver && app.layout === 'overview' && !app.lesson && !app.isNeutral}>
+<div class="menus" class:steady={app.driver && !app.lesson && !app.isNeutral}>
   <button
     class="button quiet speed"
     aria-haspopup="menu"

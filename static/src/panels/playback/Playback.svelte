@@ -17,16 +17,18 @@ The timeline: play or pause, a menu with speeds and steps, the time bar and a bu
   import { bugs } from '../bugs/state.svelte';
   import { transportKeys } from './keys';
   import More from './More.svelte';
-  import Steps from './Steps.svelte';
   import TimeBar from './TimeBar.svelte';
   import type { Window } from './window';
 
   interface Props {
-    /** Show the steps as controls, the faults on the bar, and the time in milliseconds. */
+    /** Show the faults on the bar, and the time in milliseconds. */
     detailed?: boolean;
     /** For an embed: the part of the run that can be played, and its own way to play or pause. */
     excerpt?: Window & { onplay: () => void };
   }
+
+  /** From 1,000 s, a time with milliseconds needs a wider clock. */
+  const FOUR_DIGITS_US = 1e9;
 
   let { detailed = false, excerpt }: Props = $props();
   const app = useApp();
@@ -34,7 +36,7 @@ The timeline: play or pause, a menu with speeds and steps, the time bar and a bu
   const playing = $derived(
     (void app.tick, app.timeline.live ? app.timeline.playing : app.timeline.replaying),
   );
-  const hours = $derived((void app.tick, app.timeline.headUs >= HOUR_US));
+  const isLong = $derived((void app.tick, app.timeline.headUs >= (detailed ? FOUR_DIGITS_US : HOUR_US)));
   const position = $derived.by(() => {
     if (app.live)
       return ui(
@@ -72,12 +74,12 @@ The timeline: play or pause, a menu with speeds and steps, the time bar and a bu
   onMount(() => keys.add(transportKeys(app)));
 
   function openWhatIf(): void {
-    showView(app, 'side', 'bugs');
+    showView(app, 'checks');
     bugs.focusRequested = true;
   }
 </script>
 
-<div class="playback" class:detailed>
+<div class="playback">
   <button
     class="button play"
     title={locked}
@@ -89,9 +91,8 @@ The timeline: play or pause, a menu with speeds and steps, the time bar and a bu
   {#if excerpt === undefined}<More
       extraItems={[fit, ...(app.connection === 'none' ? [] : branchCommands)]}
     />{/if}
-  {#if detailed}<div class="extra"><Steps /></div>{/if}
   <TimeBar faults={detailed} range={excerpt} {whole} zoomable={excerpt === undefined} />
-  <div class="now" class:hours>
+  <div class="now" class:long={isLong}>
     <b><span class="clock">{seconds(app.nowUs, detailed ? 3 : 1)}</span> s</b>
     {#if detailed && actualSpeed > 0}<small title={ui('speed-behind')}>
         {termName('really')}
@@ -118,12 +119,6 @@ The timeline: play or pause, a menu with speeds and steps, the time bar and a bu
   .play {
     min-width: 6.3em;
   }
-  .extra {
-    flex: none;
-    display: flex;
-    align-items: center;
-    gap: var(--s-4);
-  }
   .now {
     contain: layout style;
     flex: none;
@@ -140,16 +135,8 @@ The timeline: play or pause, a menu with speeds and steps, the time bar and a bu
     font-size: var(--t-12);
     font-weight: 600;
   }
-  .hours {
+  .long {
     width: 10.5em;
-  }
-  @media (min-width: 1024px) {
-    .detailed .now {
-      width: 7.4em;
-    }
-    .detailed .hours {
-      width: 12em;
-    }
   }
   @media (max-width: 1023px) {
     .extra {
@@ -169,7 +156,7 @@ The timeline: play or pause, a menu with speeds and steps, the time bar and a bu
       position: absolute;
       opacity: 0;
     }
-    .hours {
+    .long {
       width: 6.4em;
       text-align: right;
       white-space: normal;

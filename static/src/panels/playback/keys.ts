@@ -49,12 +49,19 @@ export function transportKeys(app: AppState): KeyBinding[] {
   ];
 }
 
-/** Return menu items for stepping, for touch devices. */
+const STEP_UNITS = ['entry', 'message', 'landmark'] as const;
+
+/** Return the menu items that step, and those that choose what one step is. */
 export function transportMenuItems(app: AppState): MenuItem[] {
   return [
     { label: ui('step'), run: () => step(app, 1, app.stepUnit) },
     { label: ui('step-back'), run: () => step(app, -1, app.stepUnit) },
     { label: ui('next-landmark'), run: () => step(app, 1, 'landmark') },
     { label: ui('previous-landmark'), run: () => step(app, -1, 'landmark') },
+    ...STEP_UNITS.map((unit) => ({
+      label: ui(`step-by-${unit}`),
+      chosen: unit === app.stepUnit,
+      run: () => (app.stepUnit = unit),
+    })),
   ];
 }

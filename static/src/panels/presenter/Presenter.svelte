@@ -21,6 +21,7 @@ the stage. No text is under 18 px at 1920 x 1080.
   import { keys } from '../../page/keys.svelte';
   import { showPage } from '../../page/pages';
   import { viewOnStage } from '../../page/views.svelte';
+  import Details from '../../widgets/Details.svelte';
   import LazyView from '../../widgets/LazyView.svelte';
   import StepBar from '../../widgets/StepBar.svelte';
   import { guideOf } from '../caption/guide';
@@ -108,7 +109,10 @@ the stage. No text is under 18 px at 1920 x 1080.
         </Player>
       {:else}
         <section class="stage" aria-label={view?.label ?? ui('keys-cluster')} data-stage>
-          {#if view}<div class="enlarged zoomed" style:zoom><LazyView of={view.component} /></div>
+          {#if view}<div class="enlarged zoomed" style:zoom>
+              {#if view.id === 'messages' || app.look?.view}<LazyView of={view.component} />
+              {:else}<Details {view} />{/if}
+            </div>
           {:else}<Cluster
               topic={attempt.topic}
               unitMin={Math.max(1, (12 / 14) * zoom)}

@@ -31,20 +31,19 @@ The banner with a test's verdict. It stays while the user rewinds.
     return seq;
   }
 
-  /** Show the result panel, and move the cursor to the moment at which the problem became visible. */
+  /** Show the result, and move the cursor to the moment at which the problem became visible. */
   async function showProblem({ seq, node, rule }: TestVerdict, withPanel = true): Promise<void> {
     if (seq === null) return;
-    if (withPanel) showView(app, 'side', 'checks');
+    if (withPanel) showView(app, 'checks');
     await goTo(app, rule === '' ? seq : await endOfTurn(seq), node || programLogOf(app).operations.get(seq)?.node);
   }
 
   // A test that is not playing opens at its broken rule, unless the link names another moment.
-  // A narrow window would scroll from the stage to the panel.
   let opened = parseRoute(location).at !== undefined;
   $effect(() => {
     if (opened || !verdict?.rule) return;
     opened = true;
-    untrack(() => app.live && (app.testEnded || !app.playing) && void showProblem(verdict, innerWidth >= 1024));
+    untrack(() => app.live && (app.testEnded || !app.playing) && void showProblem(verdict, false));
   });
 </script>
 

@@ -16,7 +16,7 @@ import {
   type Workload,
 } from '../../model/workloads';
 import type { AppState } from '../../page/app.svelte';
-import { showView } from '../../page/views.svelte';
+import { inspect } from '../../page/views.svelte';
 import type { MenuItem } from '../../widgets/ContextMenu.svelte';
 import type { Command } from '../../wire/socket';
 import { allows } from '../actions/commands';
@@ -151,7 +151,7 @@ export function rolloutItems(app: AppState, workload: Workload): MenuItem[] {
 export function workloadMenu(app: AppState, workload: Workload): MenuItem[] {
   const { state } = app.timeline;
   const { kind, name, namespace, paused } = workload;
-  const inspect = () => (app.select(kind, workload.key), showView(app, 'side', 'inspector'));
+  const showDetails = () => inspect(app, kind, workload.key);
   const subjects: Subject[] = WORKLOAD_KINDS.includes(kind)
     ? [{ kind: 'workload', id: `${kind}/${workload.key}` }]
     : podsOfWorkload(state, workload)
@@ -168,7 +168,7 @@ export function workloadMenu(app: AppState, workload: Workload): MenuItem[] {
         )
       : []),
     ...subjects.map((subject) => ({ label: ui('task-follow'), run: () => following.start(app, subject) })),
-    ...(app.view === 'dash' ? [{ label: ui('cluster-details'), run: inspect }] : []),
+    ...(app.view === 'dash' ? [{ label: ui('cluster-details'), run: showDetails }] : []),
     ...deleteItems(app, workload),
   ];
 }
