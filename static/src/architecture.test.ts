@@ -41,7 +41,7 @@ const NEIGHBOURS: Readonly<Record<string, readonly string[]>> = {
   caption: ['bugs', 'properties'],
   checks: ['bugs', 'events', 'properties'],
   cluster: ['actions', 'caption', 'checks', 'log', 'nodes', 'operations', 'program', 'properties', 'tasks', 'why'],
-  inspector: ['faults', 'log', 'nodes', 'program', 'why', 'workloads'],
+  inspector: ['nodes'],
   operations: ['spacetime'],
   overview: ['caption', 'clients', 'cluster', 'events', 'faults', 'log', 'tasks'],
   presenter: ['actions', 'bugs', 'caption', 'checks', 'cluster', 'header', 'overview', 'playback', 'properties'],
@@ -49,7 +49,7 @@ const NEIGHBOURS: Readonly<Record<string, readonly string[]>> = {
   properties: ['curves'],
   runs: ['header'],
   spacetime: ['actions', 'events', 'playback'],
-  playback: ['bugs', 'events'],
+  playback: ['events'],
   tasks: ['actions'],
 };
 
@@ -77,6 +77,7 @@ const ALLOWED_IMPORTS: Readonly<Record<string, readonly string[]>> = {
   measure: [...BASE_FOLDERS, 'design', 'panels/header'],
   phone: [...BASE_FOLDERS, 'audience', 'panels/caption', 'panels/cluster'],
   what_if: [...BASE_FOLDERS, 'demos', 'dialogs', 'panels/header', 'panels/playback'],
+  'panels/state': [...BASE_FOLDERS, 'dialogs', ...['actions', 'clients', 'cluster', 'curves', 'faults', 'inspector', 'log', 'nodes', 'program', 'why', 'workloads'].map((panel) => `panels/${panel}`)],
   dialogs: [...BASE_FOLDERS, 'design', 'audience', 'classroom', 'demos', 'lessons', 'challenges', 'panels/cluster', 'panels/faults', 'panels/runs', 'panels/tasks'],
 };
 

@@ -119,7 +119,7 @@ export function storeUrlOptions(name: string, choices: readonly string[]): void 
   const url = new URL(location.href);
   url.searchParams.delete(name);
   for (const choice of choices) url.searchParams.append(name, choice);
-  setUrl(url);
+  if (urlOptions(name, Infinity).join() !== choices.join()) setUrl(url);
 }
 
 /** A link to one moment of one run. */

@@ -7,9 +7,7 @@ export const CURVES_MAX = 8;
 /** The metrics being charted, named as in the URL: `tasks`, or `tasks.c3` for one machine. */
 class Curves {
   selected = $state.raw<readonly string[]>(urlOptions(URL_PARAMETER, CURVES_MAX));
-  /** The metric picker is open. */
-  pickerOpen = $state(false);
-  visible = $derived(this.pickerOpen || this.selected.length > 0);
+  visible = $derived(this.selected.length > 0);
 
   add(curve: string): void {
     this.select([...this.selected.filter((other) => other !== curve), curve].slice(-CURVES_MAX));

@@ -6,13 +6,13 @@ export type ViewId = (typeof VIEW_IDS)[number];
 
 export const SECTIONS = [
   'replicas',
-  'clients',
   'keys',
   'nodes',
   'pods',
   'workloads',
   'autoscalers',
   'objects',
+  'machines',
   'charts',
   'kubectl',
 ] as const;

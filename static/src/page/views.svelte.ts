@@ -1,8 +1,8 @@
 /** Opens and closes Details, which shows one view in place of the stage, and keeps the URL in step. */
 import { tick } from 'svelte';
 import { ui } from '../i18n';
-import { parseRoute, storeView, storeUrlOption } from './address';
-import type { AppState } from './app.svelte';
+import { parseRoute, storeView } from './address';
+import type { AppState, Selection } from './app.svelte';
 import { dialogs } from './dialogs.svelte';
 import type { KeyBinding } from './keys.svelte';
 import type { Lazy } from './lazy.svelte';
@@ -20,11 +20,19 @@ export function registerViews(all: typeof components): void {
   components = all;
 }
 
-/** What Details returns to: the last view, and the section of State. Without a section, the selection decides. */
-export const remembered = $state<{ view: ViewId; section: Section | undefined }>({
-  view: 'messages',
-  section: undefined,
-});
+/** What Details returns to. */
+class Remembered {
+  view: ViewId = 'messages';
+  /** The section of State, and what was selected when it was chosen. Without a section, the selection decides. */
+  section = $state<Section>();
+  selection = $state.raw<Selection | null>(null);
+
+  choose(app: AppState, section: Section | undefined): void {
+    [this.section, this.selection] = [section, app.selection];
+  }
+}
+
+export const remembered = new Remembered();
 
 const viewOf = (id: ViewId): View => ({ id, label: ui(`view-${id}`), component: components[id] });
 
@@ -57,7 +65,7 @@ export function restoreView(app: AppState): void {
   app.layout = layout === 'panels' && (place !== undefined || opensFirstView) ? 'panels' : 'overview';
   if (view === 'present') app.panel = KUBERNETES_PANELS.includes(panel) ? panel : (place?.view ?? '');
   else app.panel = app.layout === 'panels' ? (place?.view ?? 'messages') : '';
-  remembered.section = section ?? place?.section;
+  remembered.choose(app, section ?? place?.section);
   if (app.layout === 'panels' && place) remembered.view = place.view;
   if (side === 'faults' && view === 'dash') {
     storeView(openView(app)?.id, 'replaceState');
@@ -84,8 +92,7 @@ export function closeView(app: AppState): void {
 /** Show a section of State. Without one, show the section of whatever is selected. */
 export function showSection(app: AppState, section?: Section): void {
   showView(app, 'state');
-  remembered.section = section;
-  if (!app.embedded) storeUrlOption('section', section ?? '', '');
+  remembered.choose(app, section);
 }
 
 /** Select something and show it in State. */
@@ -104,7 +111,7 @@ export async function viewMounted(id: ViewId): Promise<void> {
 async function focusState(app: AppState): Promise<void> {
   showSection(app);
   await viewMounted('state');
-  document.querySelector<HTMLElement>('[data-panel=state] [data-selection]')?.focus();
+  document.querySelector<HTMLElement>(app.selection ? '[data-selection]' : '[data-rows]')?.focus();
 }
 
 export function viewKeys(app: AppState): KeyBinding[] {

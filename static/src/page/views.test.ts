@@ -9,7 +9,6 @@ import {
   openView,
   remembered,
   restoreView,
-  showSection,
   showView,
   viewKeys,
   viewOnStage,
@@ -78,11 +77,6 @@ describe('Details', () => {
     expect([shown(app), location.search]).toEqual(['stage', '']);
     showView(app);
     expect(shown(app)).toBe('checks');
-  });
-
-  it('names its section in the URL', () => {
-    showSection(visit('?side=events'), 'keys');
-    expect(shown(visit(location.search))).toBe('state keys');
   });
 
   it.each([

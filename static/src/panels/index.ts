@@ -12,12 +12,12 @@ import { registerViews } from '../page/views.svelte';
 export const CURVES = new Lazy(() => import('./curves/Curves.svelte'));
 
 /** The details of the selection, which a lesson can show below its text. */
-export const INSPECTOR = new Lazy(() => import('./inspector/Inspector.svelte'));
+export const INSPECTOR = new Lazy(() => import('./state/Selected.svelte'));
 export const EVENTS = new Lazy(() => import('../shell/LogView.svelte'));
 
 registerViews({
   messages: new Lazy(() => import('./spacetime/SpaceTime.svelte')),
-  state: INSPECTOR,
+  state: new Lazy(() => import('./state/State.svelte')),
   events: EVENTS,
   checks: new Lazy(() => import('../shell/ChecksView.svelte')),
 });

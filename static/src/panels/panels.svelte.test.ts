@@ -12,7 +12,7 @@ import { keys } from '../page/keys.svelte';
 import Term from '../i18n/Term.svelte';
 import Events from './events/Events.svelte';
 import './index';
-import Inspector from './inspector/Inspector.svelte';
+import Selected from './state/Selected.svelte';
 import Properties from './properties/Properties.svelte';
 
 const S = 1_000_000;
@@ -38,7 +38,7 @@ function page(script: (run: ToyRun) => void): AppState {
 
 const onPage = (app: AppState) => ({ context: appContext(app) });
 
-describe('the events panel', () => {
+describe('the Log view', () => {
   const story = (run: ToyRun) => (run.until(2 * S), run.kill('s2'), run.until(8 * S));
 
   it('lists the newest event first, with its cause', () => {
@@ -47,7 +47,7 @@ describe('the events panel', () => {
     const killed = items.findIndex((text) => text.includes('s2 was killed'));
     const elected = items.findIndex((text) => text.includes('s4'));
     expect(elected).toBeLessThan(killed);
-    expect(items[killed]).toContain('because command 1');
+    expect(items[killed]).toContain('because of the command “kill s2”');
   });
 
   it('is filtered by words', async () => {
@@ -76,18 +76,18 @@ describe('the events panel', () => {
   });
 });
 
-describe('the inspector', () => {
+describe('the selection', () => {
   it('shows the leader', () => {
     const app = page((run) => (run.kill('s2'), run.until(8 * S)));
     app.select('node', 's4');
-    render(Inspector, onPage(app));
+    render(Selected, onPage(app));
     expect(screen.getByRole('heading', { level: 3 }).textContent).toBe('s4 storage, zone c');
     expect(screen.getByText('Leader with ballot 7.s4')).toBeTruthy();
   });
 
   it('shows a hint while nothing is selected', () => {
-    render(Inspector, onPage(page((run) => run.until(S))));
-    expect(screen.getByText('Select a machine, a slot, a message or a pod.')).toBeTruthy();
+    render(Selected, onPage(page((run) => run.until(S))));
+    expect(screen.getByText('Select a row to see its details.')).toBeTruthy();
   });
 });
 

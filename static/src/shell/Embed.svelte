@@ -126,6 +126,7 @@ the URL's fragment, or of the default cluster, with the usual actions. Either ca
   let reportedUs = $state(-1);
   let topic = $state<'votes' | 'pods'>('votes');
   let targetUs = $state(-1);
+  let addsCharts = $state(false);
   /** While playing, the shared clock is always slightly ahead. A lag below this does not show the loading state. */
   const STEP_US = 500_000;
   const behind = $derived(params?.follows === true && (reportedUs < 0 || Math.abs(targetUs - reportedUs) > STEP_US));
@@ -170,10 +171,10 @@ the URL's fragment, or of the default cluster, with the usual actions. Either ca
       <Cluster topic={isCramped.current ? 'votes' : undefined} />
     {:else if loaded && app.failure === null}
       {#if view}<LazyView of={view.component} />{:else if params?.follows}<Cluster {topic} half />{:else}<Cluster topic={topicOnStage(app)} />{/if}
-      {#if curves.visible && !app.isNeutral}<LazyView of={CURVES} fixed={!params?.follows} />{/if}
+      {#if (curves.visible || addsCharts) && !app.isNeutral}<LazyView of={CURVES} fixed={!params?.follows} adds={addsCharts} />{/if}
       <Caption />
       {#if params?.follows && !app.isNeutral}
-        <button class="button quiet icon charts" aria-label={ui('charts-choose')} title={ui('charts-choose')} aria-pressed={curves.pickerOpen} onclick={() => (curves.pickerOpen = !curves.pickerOpen)}><Icon name="curve" /></button>
+        <button class="button quiet icon charts" aria-label={ui('charts-choose')} title={ui('charts-choose')} aria-pressed={addsCharts} onclick={() => (addsCharts = !addsCharts)}><Icon name="curve" /></button>
       {/if}
       {#if behind}<div class="loading"><Waiting /></div>{/if}
     {:else}

@@ -1,5 +1,4 @@
 /** The items in the menus of machines, links, messages and the network. */
-import { tick } from 'svelte';
 import { following } from '../../follow/following.svelte';
 import { formatMessage, formatValue, ui, type FieldsOf } from '../../i18n';
 import { faultTitle } from '../../i18n/faults';
@@ -9,7 +8,7 @@ import { linksOf } from '../../model/health/links';
 import { at, byName, canReach, hasLeaders, isManual, list, nodesOf, number, text } from '../../model/state';
 import type { AppState } from '../../page/app.svelte';
 import { dialogs } from '../../page/dialogs.svelte';
-import { showSection } from '../../page/views.svelte';
+import { showSection, viewMounted } from '../../page/views.svelte';
 import type { Command } from '../../wire/socket';
 import type { MenuItem } from '../../widgets/ContextMenu.svelte';
 import { nodeItems } from '../../widgets/node_items';
@@ -92,14 +91,14 @@ function healItems(app: AppState, isWanted: (groups: (readonly unknown[])[]) => 
     );
 }
 
-/** Return the items for the commands that a machine's roles accept. Each opens a form in the inspector. */
+/** Return the items for the commands that a machine's roles accept. Each opens a form in State. */
 function roleItems(app: AppState, node: string): MenuItem[] {
   return roleCommandsOf(app.timeline.state.get('memory', node)).flatMap((command) =>
     acting(app, command.type, {
       label: ui('fault-form', { title: roleCommandTitle(command) }),
       run: async () => {
         showSection(app);
-        await tick();
+        await viewMounted('state');
         document.querySelector<HTMLElement>(`form[data-ask="${command.type}"] input`)?.focus();
       },
     }),
@@ -206,7 +205,7 @@ export function nodeMenu(app: AppState, node: string, openForm: OpenForm): MenuI
     ...(elects && (leads || state.get('memory', node)?.role === 'candidate') ? [follow] : []),
     ...(hasProposed ? [{ ...follow, label: ui('task-follow') }] : []),
     ...(isTroubled ? [followNode] : []),
-    ...(hasDetails ? [details] : []),
+    ...(hasDetails && app.layout === 'overview' ? [details] : []),
     ...secondary([
       ...(stored !== undefined && !isTroubled ? [followNode] : []),
       ...(elects && !leads && state.get('memory', node)?.role !== 'candidate' ? [follow] : []),

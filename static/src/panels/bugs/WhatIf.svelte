@@ -11,20 +11,12 @@ What-if runs: random continuations from the cursor and their outcomes. Each can 
 
   const app = useApp();
   const CELLS_MAX = 600;
-  let box: HTMLElement | undefined = $state();
   let count = $state(100);
   let horizonS = $state(60);
   const whatIf = $derived(bugs.whatIfSourceRun === app.meta?.run ? bugs.whatIf : null);
   const cells = $derived(whatIf === null ? [] : sortOutcomes(whatIf).slice(0, CELLS_MAX));
   let selectedSeed = $state<number | null>(null);
   const selected = $derived(cells.find(({ outcome }) => outcome.seed === selectedSeed) ?? cells[0]);
-
-  $effect(() => {
-    if (!bugs.focusRequested || box === undefined) return;
-    bugs.focusRequested = false;
-    box.scrollIntoView({ block: 'nearest' });
-    box.querySelector('select')?.focus();
-  });
 
   function start(event: SubmitEvent): void {
     event.preventDefault();
@@ -47,7 +39,7 @@ What-if runs: random continuations from the cursor and their outcomes. Each can 
   }
 </script>
 
-<section aria-label={ui('what-if')} bind:this={box}>
+<section aria-label={ui('what-if')}>
   <h3>{ui('what-if')}</h3>
   <p class="about">{ui('what-if-about')}</p>
   <form onsubmit={start}>

@@ -17,8 +17,6 @@ class BugsState {
   whatIf = $state.raw<api.WhatIfRuns | null>(null);
   /** The run that the what-if runs branch from. */
   whatIfSourceRun = $state('');
-  /** Set by other panels to scroll the what-if form into view. */
-  focusRequested = $state(false);
   failure = $state<string | null>(null);
   /** The key of the item being opened. Only one opens at a time. */
   opening = $state<string | null>(null);

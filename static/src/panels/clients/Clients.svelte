@@ -20,9 +20,7 @@ Shows the two commands that connect kubectl to this cluster, and each client's r
   const rows = $derived((void throttle.stamp, requestLog.rows(app.timeline, reads, PAGE)));
 </script>
 
-<h2 class="sr">{ui('view-clients')}</h2>
-<!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-<div class="scroll side" tabindex="0" role="group" aria-label={ui('clients-title')}>
+<div role="group" aria-label={ui('clients-title')}>
   <details open={rows.length === 0}>
     <summary>{ui(can('network') ? 'clients-paste' : 'challenge-kubectl')}</summary>
     <ConnectKubectl />

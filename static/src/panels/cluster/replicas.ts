@@ -85,8 +85,7 @@ function roleOf(state: Entities, node: string, forecasts: boolean): Pick<Replica
 function tallyOf(state: Entities, node: string, drawnAsCandidate: boolean): Replica['tally'] {
   const { role, ballot } = state.get('memory', node) ?? {};
   if ((role !== 'candidate' && !drawnAsCandidate) || !isBallot(ballot)) return undefined;
-  const { promises, needed, promisers } = promisesOf(state, node, ballot, true);
-  return { votes: promises, needed, members: promisers.length };
+  return promisesOf(state, node, ballot);
 }
 
 /** Describe the replicas. Without `forecasts`, none is marked as unable to win an election. */

@@ -116,7 +116,7 @@ function versionOf(state: Entities, pod: Pod): string {
 const usesPriorities = (state: Entities): boolean =>
   [...state.kind('PriorityClass').keys()].some((name) => !name.startsWith('system-'));
 
-function progressOf(state: Entities, pod: Pod, clockUs: number): number | undefined {
+export function progressOf(state: Entities, pod: Pod, clockUs: number): number | undefined {
   const [, fromUs, toUs] = rowOf(state, pod) ?? [];
   // These times are on the node's own clock.
   if (typeof toUs !== 'number' || pod.restarts > 0 || state.get('node', pod.node)?.drift_ppm !== undefined)

@@ -1,6 +1,6 @@
 <!--
 @component
-Sparklines of the selected metrics over the last minute, shown beside the current view.
+Sparklines of the selected metrics over the last minute. They are chosen in State, and stay below the stage.
 -->
 <script lang="ts">
   import { wake } from '../../activity';
@@ -15,9 +15,11 @@ Sparklines of the selected metrics over the last minute, shown beside the curren
   interface Props {
     /** Disable changing the selection. */
     fixed?: boolean;
+    /** Show the form that adds a chart. */
+    adds?: boolean;
   }
 
-  let { fixed = false }: Props = $props();
+  let { fixed = false, adds = false }: Props = $props();
   const app = useApp();
   /** The time budget for sampling history in each 250 ms refresh. */
   const BUDGET_MS = 12;
@@ -38,8 +40,9 @@ Sparklines of the selected metrics over the last minute, shown beside the curren
   });
 </script>
 
-{#if shown.length > 0 || !fixed}
-  <div class="curves" role="group" aria-label={ui('charts')}>
+{#if shown.length > 0 || adds}
+  <div class="curves" class:adds role="group" aria-label={ui('charts')}>
+    {#if adds}<AddCurve onadd={(curve) => curves.add(curve)} />{/if}
     {#each shown as { curve, name, value, unit, path, high, top } (curve)}
       <figure aria-label="{name}: {value} {unit}">
         <figcaption><span title={name}>{name}</span>{#if !fixed}<button class="away" data-off-slides aria-label={ui('chart-hide', { name })} onclick={() => curves.remove(curve)}><Icon name="cross" size={12} /></button>{/if}<small aria-hidden="true">0–{valueText(high, top)}</small></figcaption>
@@ -47,12 +50,12 @@ Sparklines of the selected metrics over the last minute, shown beside the curren
         <p><b>{value}</b> {unit}</p>
       </figure>
     {/each}
-    {#if curves.pickerOpen && !fixed}<AddCurve onadd={(curve) => curves.add(curve)} />{/if}
   </div>
 {/if}
 
 <style>
   .curves { flex: none; display: grid; grid-template-columns: repeat(auto-fill, minmax(184px, 1fr)); gap: 4px 16px; padding: 6px var(--s-4); border-top: 1px solid var(--line); max-height: 40%; overflow-y: auto; }
+  .adds:not(:global([data-stage]) *) { grid-template-columns: repeat(auto-fill, minmax(18em, 1fr)); gap: var(--s-4); max-height: none; padding: var(--s-3); border: 0; }
   figure { display: grid; grid-template-columns: minmax(0, 1fr) 76px; column-gap: 10px; min-width: 0; }
   figcaption { grid-column: 1 / -1; display: flex; align-items: center; gap: 4px; font-size: var(--t-12); line-height: 18px; color: var(--ink-3); }
   figcaption span { overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
@@ -64,6 +67,6 @@ Sparklines of the selected metrics over the last minute, shown beside the curren
   /* The range of the y axis. */
   small { margin-left: auto; white-space: nowrap; font-variant-numeric: tabular-nums; }
   p { align-self: center; font-size: var(--t-12); color: var(--ink-2); white-space: nowrap; }
-  @media (max-width: 700px) { .curves { grid-template-columns: repeat(2, minmax(0, 1fr)); padding: 4px 8px; gap: 2px 12px; max-height: 132px; } figure { grid-template-columns: minmax(0, 1fr) 58px; column-gap: 6px; } .curves > :global(form) { order: -1; } }
+  @media (max-width: 700px) { .curves { grid-template-columns: repeat(2, minmax(0, 1fr)); padding: 4px 8px; gap: 2px 12px; max-height: 132px; } figure { grid-template-columns: minmax(0, 1fr) 58px; column-gap: 6px; } }
   b { font-size: var(--t-16); font-weight: 600; color: var(--ink); font-variant-numeric: tabular-nums; }
 </style>

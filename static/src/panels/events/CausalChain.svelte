@@ -7,7 +7,7 @@ An entry's cause on one line ("because ..."). It expands to the whole causal cha
   import type { NamedEntry } from '../../history/types';
   import { isTestCommand } from '../../model/test_run';
   import { useApp } from '../../page/app.svelte';
-  import { countText, instantText, ui } from '../../i18n';
+  import { instantText, ui } from '../../i18n';
   import Sentence from '../../i18n/Sentence.svelte';
   import { withMessageType } from './message_type';
   import type { Causes } from './causes.svelte';
@@ -76,7 +76,7 @@ An entry's cause on one line ("because ..."). It expands to the whole causal cha
   <ol class="chain">
     {#each chain.links.slice(1) as link, at (link.seq)}
       <li>
-        <button onclick={() => go(link)}><time>{instantText(link.atUs)}</time><span><Sentence of={entryParts(withMessageType(link, chain.links[at + 2]))} quiet /> <small>#{countText(link.seq)}</small></span></button>
+        <button onclick={() => go(link)}><time>{instantText(link.atUs)}</time><span><Sentence of={entryParts(withMessageType(link, chain.links[at + 2]))} quiet /></span></button>
       </li>
     {/each}
     {#if chain.next !== null}
@@ -96,7 +96,6 @@ An entry's cause on one line ("because ..."). It expands to the whole causal cha
   .chain button { display: grid; grid-template-columns: auto minmax(0, 1fr); gap: 8px; width: 100%; text-align: left; padding: 2px 4px 2px 8px; color: var(--ink-2); border-radius: 2px; }
   .chain button:hover { background: var(--surface-3); }
   .chain time { font: 500 var(--t-12)/17px var(--font-data); color: var(--ink-3); }
-  .chain small { color: var(--ink-3); font-family: var(--font-data); }
   .chain .on { display: block; }
   .end { padding: 2px 8px; color: var(--ink-3); }
 </style>

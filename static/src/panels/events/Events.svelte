@@ -5,7 +5,7 @@ The key events and the users' reads and writes, newest first, each with its caus
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
   import { useApp } from '../../page/app.svelte';
-  import Icon from '../../widgets/Icon.svelte';
+  import ViewTools from '../../widgets/ViewTools.svelte';
   import { keys } from '../../page/keys.svelte';
   import { instantText, ui } from '../../i18n';
   import Sentence from '../../i18n/Sentence.svelte';
@@ -88,11 +88,10 @@ The key events and the users' reads and writes, newest first, each with its caus
   }
 </script>
 
-<h2 class="sr">{ui('view-events')}</h2>
-<div class="sub">
-  <label class="raw"><input type="checkbox" bind:checked={raw} />{ui('raw')}</label>
-  <label class="filter"><Icon name="search" size={14} /><input class="field" type="text" bind:this={field} bind:value={filter} onkeydown={onFilterKeydown} aria-label={ui('filter-events')} placeholder={ui('filter')} /><kbd>/</kbd></label>
-</div>
+<ViewTools>
+  <input class="field" type="text" bind:this={field} bind:value={filter} onkeydown={onFilterKeydown} aria-label={ui('filter-events')} aria-keyshortcuts="/" placeholder={ui('filter')} />
+  <button class="button small" aria-pressed={raw} onclick={() => (raw = !raw)}>{ui('raw-entries')}</button>
+</ViewTools>
 <p class="sr" aria-live="polite">{announcement}</p>
 {#if raw}
   <RawEntries {filter} />
@@ -120,11 +119,13 @@ The key events and the users' reads and writes, newest first, each with its caus
 {/if}
 
 <style>
-  .sub { flex: none; height: 30px; display: flex; align-items: center; gap: var(--s-3); padding: 0 var(--s-4); flex-direction: row-reverse; }
-  .raw { display: flex; gap: 4px; align-items: center; color: var(--ink-3); font-size: var(--t-12); cursor: pointer; white-space: nowrap; }
-  .filter { flex: 1; display: flex; gap: 6px; align-items: center; color: var(--ink-3); font-size: var(--t-12); min-width: 0; }
-  .filter input { flex: 1; width: 84px; }
-  .scroll { padding-bottom: 8px; }
+  input { font-size: var(--t-12); }
+  .scroll { padding-block: var(--s-1); container-type: inline-size; }
+  /* Where there is room, the cause is beside its event. */
+  @container (min-width: 60em) {
+    li > div { display: grid; grid-template-columns: repeat(2, minmax(0, 1fr)); gap: 0 var(--s-4); justify-items: start; }
+    li > div > :global(ol) { grid-column: 2; }
+  }
   li { display: grid; grid-template-columns: minmax(50px, auto) 18px minmax(0, 1fr); gap: 8px; padding: 4px var(--s-4) 5px; }
   .when { align-self: start; font-size: var(--t-12); }
   time { font: 500 var(--t-12)/19px var(--font-data); color: var(--ink-3); }

@@ -75,12 +75,12 @@ describe('causes', () => {
   const cause = (tag: string, fields: NamedEntry['fields']): NamedEntry => ({ seq: 11845, atUs: 1, cause: null, tag, fields });
 
   it('are formatted on one line', () => {
-    expect(causeText(cause('node-killed', { node: 's2' }))).toBe('s2 was killed, #11,845');
+    expect(causeText(cause('node-killed', { node: 's2' }))).toBe('s2 was killed');
     expect(causeText(cause('run-started', { scenario: 'classroom', seed: 42 }))).toBe(
-      'run classroom started with seed 42, #11,845',
+      'run classroom started with seed 42',
     );
     expect(causeText(cause('value-chosen', { slot: 1, ballot: [1, 's4'], value: [] }))).toMatch(/^slot 1 /);
-    expect(causeText(cause('command-taken', { number: 18 }))).toBe('command 18, #11,845');
+    expect(causeText(cause('command-taken', { number: 18, command: { type: 'kill-node', node: 's2' } }))).toBe('of the command “kill s2”');
   });
 
   it('end in the command as it was given', () => {

@@ -1,9 +1,9 @@
 /** Formats a run's key events as rows, newest first. */
 import type { Fields, Landmark, NamedEntry } from '../../history/types';
-import { countText, messageParts, type Part } from '../../i18n';
+import { formatMessage, messageParts, ui, type Part } from '../../i18n';
 import { eventParts } from '../../i18n/faults';
 import { shorten } from '../../model/program_log';
-import { list, memoizeByKinds, text, type Entities } from '../../model/state';
+import { list, memoizeByKinds, record, text, type Entities } from '../../model/state';
 import { eventSentence } from './sentences';
 import { withCrash } from './crashes';
 
@@ -135,16 +135,14 @@ export function entryParts(entry: Landmark): readonly Part[] {
   return [...messageParts('event', 'command-taken', entry.fields), { text: ': ', strong: false }, ...commandParts];
 }
 
-/** `because s1 received a promise from s3, #11,845`. */
+/** Format what follows "because": `s1 received a promise from s3`. */
 export function causeText(cause: NamedEntry): string {
-  const parts =
-    cause.tag === 'command-taken'
-      ? messageParts('ui', 'because-command', { number: cause.fields.number })
-      : eventParts(cause.tag, readableFields(cause));
+  const command = record(cause.fields.command);
+  if (cause.tag === 'command-taken') return ui('because-command', { command: formatMessage('command', text(command.type), command) });
+  const parts = eventParts(cause.tag, readableFields(cause));
   const sentence = parts.map((part) => part.text).join('');
   // Lower-case the first word to continue the sentence, unless it is a name.
-  const joined = parts[0]?.strong === true ? sentence : sentence.charAt(0).toLowerCase() + sentence.slice(1);
-  return `${joined}, #${countText(cause.seq)}`;
+  return parts[0]?.strong === true ? sentence : sentence.charAt(0).toLowerCase() + sentence.slice(1);
 }
 
 /** Format an entry's fields as `name=value` pairs on one line. */

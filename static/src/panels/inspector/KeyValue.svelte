@@ -4,10 +4,10 @@ Reads and writes keys through a client machine, and shows each response when it 
 -->
 <script lang="ts">
   import { useApp } from '../../page/app.svelte';
-  import { refusalText, formatValue, spanText, ui } from '../../i18n';
+  import { refusalText, spanText, ui } from '../../i18n';
   import Term from '../../i18n/Term.svelte';
   import { resultText } from '../../model/responses';
-  import { nodesOf, text } from '../../model/state';
+  import { nodesOf } from '../../model/state';
   import { commandOf, FIELDS, LENGTHS, type Kind, type FormValues } from './keys';
   import { OperationWatch, type Outcome } from './operation';
 
@@ -30,12 +30,14 @@ Reads and writes keys through a client machine, and shows each response when it 
   const clients = $derived((void app.kind('node'), nodesOf(app.timeline.state, 'client')));
   const replicas = $derived((void app.kind('node'), nodesOf(app.timeline.state, 'storage')));
   const keyNames = $derived([...app.kind('key')].map(([name]) => name));
-  const stored = $derived(FIELDS[kind][0] === 'key' ? app.entity('key', inputs.key) : undefined);
 
   $effect(() => {
     const subject = app.selection;
     if (subject?.kind === 'node' && clients.includes(subject.id)) client = subject.id;
     else if (!clients.includes(client)) client = clients[0] ?? '';
+  });
+  $effect(() => {
+    if (app.selection?.kind === 'key') inputs.key = app.selection.id;
   });
 
   $effect(() => {
@@ -69,10 +71,10 @@ Reads and writes keys through a client machine, and shows each response when it 
 </script>
 
 {#if clients.length > 0}
-<details class="kv" ontoggle={(event) => event.currentTarget.open && event.currentTarget.scrollIntoView({ block: 'nearest' })}>
-  <summary>{ui('key-value')}</summary>
+<div class="scroll">
+  <h3>{ui('key-value')}</h3>
   <form onsubmit={submit}>
-    <select bind:value={kind} aria-label={ui('operation')}>
+    <select class="field" bind:value={kind} aria-label={ui('operation')}>
       <option value="get-key">{ui('operation-type-get-key')}</option>
       <option value="put-key">{ui('operation-type-put-key')}</option>
       <option value="compare-and-set">{ui('operation-type-compare-and-set')}</option>
@@ -81,19 +83,18 @@ Reads and writes keys through a client machine, and shows each response when it 
       <option value="read-range">{ui('operation-type-read-range')}</option>
       <option value="transact">{ui('operation-type-transact')}</option>
     </select>
-    <select bind:value={client} aria-label={ui('as-client')}>{#each clients as one (one)}<option>{one}</option>{/each}</select>
+    <select class="field" bind:value={client} aria-label={ui('as-client')}>{#each clients as one (one)}<option>{one}</option>{/each}</select>
     {#each FIELDS[kind] as field (field)}
       {#if field === 'replica'}
-        <select bind:value={inputs.replica} title={ui('keys-replica')} aria-label={ui('keys-replica')}><option value="">{ui('keys-leader')}</option>{#each replicas as one (one)}<option>{one}</option>{/each}</select>
+        <select class="field" bind:value={inputs.replica} title={ui('keys-replica')} aria-label={ui('keys-replica')}><option value="">{ui('keys-leader')}</option>{#each replicas as one (one)}<option>{one}</option>{/each}</select>
       {:else}
-      <input class={field} bind:value={inputs[field]} list={LENGTHS[field] === 64 ? 'known-keys' : undefined} required={field === 'key'}
+      <input class="field" bind:value={inputs[field]} list={LENGTHS[field] === 64 ? 'known-keys' : undefined} required={field === 'key'}
         maxlength={LENGTHS[field] ?? 2_000} placeholder={ui(`keys-${field}`)} title={ui(`keys-${field}`)} aria-label={ui(`keys-${field}`)} />
       {/if}
     {/each}
     <datalist id="known-keys">{#each keyNames as one (one)}<option value={one}></option>{/each}</datalist>
     <button class="button small" disabled={!app.canAct || client === ''}>{ui(`do-${kind}`)}</button>
   </form>
-  {#if stored !== undefined}<p class="held">{ui('key-holds', { key: inputs.key, value: text(stored.value) || formatValue(stored.value), version: stored.version, slot: stored.slot })}</p>{/if}
   {#if kind === 'compare-and-set'}<p class="held"><Term code="compare-and-set" /></p>{/if}
   {#if kind === 'transact'}<p class="held">{ui('keys-transact')}</p>{/if}
   <ul aria-live="polite">
@@ -101,19 +102,16 @@ Reads and writes keys through a client machine, and shows each response when it 
       <li class:bad={one.outcome.state === 'ended' && one.outcome.status === 'unknown'}><span>{one.description}</span> <b>{outcomeText(one.outcome)}</b></li>
     {/each}
   </ul>
-</details>
+</div>
 {/if}
 
 <style>
-  .kv { scroll-margin-bottom: 52px; border-top: 1px solid var(--line); margin-top: 8px; padding: 6px 0 2px; font-size: var(--t-12); }
-  summary { color: var(--ink-3); line-height: 20px; font-weight: 500; }
-  summary:hover { color: var(--ink); }
-  form { display: flex; flex-wrap: wrap; gap: 4px; padding: 4px 0; }
-  select, input { height: 26px; max-width: 118px; }
-  input { max-width: none; flex: 1 1 70px; width: 70px; font-family: var(--font-data); }
-  .key { flex: 0 1 54px; }
-  .held { color: var(--ink-3); line-height: 17px; }
-  li { line-height: 17px; color: var(--ink-2); padding: 2px 0; overflow-wrap: anywhere; }
+  .scroll { padding: var(--s-2) var(--s-3); }
+  h3 { font-size: var(--t-16); }
+  form { display: flex; flex-wrap: wrap; align-items: center; gap: var(--s-2); padding: var(--s-2) 0; }
+  input { flex: 1 1 7em; width: 7em; }
+  .held { color: var(--ink-3); }
+  li { color: var(--ink-2); padding: 2px 0; overflow-wrap: anywhere; }
   li b { color: var(--ink); font-weight: 600; }
   .bad b { color: var(--bad); }
 </style>

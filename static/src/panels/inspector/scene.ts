@@ -10,8 +10,7 @@ import { marksOf } from '../../model/health';
 import { podOf } from '../../model/objects';
 import { boundPods } from '../../model/load';
 import { taintText } from '../../model/node_text';
-import { taskName } from '../../model/task_names';
-import { WATCHED } from '../../model/workloads';
+import { jobLabel, taskName } from '../../model/task_names';
 import { barOf } from '../nodes/scene';
 import { isNeutral } from '../../model/neutral';
 import { isTest } from '../../model/test_run';
@@ -25,7 +24,6 @@ export interface Subject {
   /** "Leads since 12.512 s" */
   summary: string;
   rows: FieldRow[];
-  state: 'up' | 'down' | 'paused' | '';
 }
 
 /** The GPU count has its own row. */
@@ -33,28 +31,13 @@ const GPU = 'nvidia.com/gpu';
 
 const row = (name: string, value: unknown): FieldRow => ({ name: ui(`field-${name}`), value: formatValue(value) });
 
-function roleOf(memory: Fields | undefined): string {
-  if (memory === undefined) return ui('role-unknown');
-  return termName(text(memory.role));
-}
-
 function storageRows(state: Entities, node: string, machine: Fields): FieldRow[] {
-  if (isNeutral(state)) return replicaFacts(state, node).map(([name, value]) => ({ name, value }));
+  const facts = replicaFacts(state, node).map(([name, value]) => ({ name, value }));
   const memory = state.get('memory', node);
-  const promised = row('promised', ballotText(machine.promised) === 'none' ? ui('none') : ui('promised-ballot', { ballot: machine.promised }));
-  if (memory === undefined) return [promised];
-  const chosen = number(memory.chosen);
-  const last = number(memory.last);
-  if (!hasLeaders(state)) return roleRows(state, node, machine, memory);
-  return [
-    row('role', roleOf(memory)),
-    row('ballot', ballotText(memory.ballot) === 'none' ? ui('none') : ballotText(memory.ballot)),
-    promised,
-    row('believes', text(memory.leader) || ui('nobody')),
-    row('applied', number(memory.applied)),
-    row('chosen', chosen),
-    row('open', last > chosen ? (last === chosen + 1 ? `${last}` : `${chosen + 1}–${last}`) : ui('none')),
-  ];
+  if (isNeutral(state)) return facts;
+  if (!hasLeaders(state)) return memory ? roleRows(state, node, machine, memory) : [row('promised', ballotText(machine.promised))];
+  if (memory === undefined) return facts;
+  return [row('role', termName(text(memory.role))), row('believes', text(memory.leader) || ui('nobody')), ...facts, row('applied', number(memory.applied))];
 }
 
 /** Return the rows for each of a machine's roles in a leaderless protocol. */
@@ -130,7 +113,6 @@ function nodeSubject(state: Entities, node: string): Subject | undefined {
     kind: text(machine.zone) === '' ? ui(`role-${role}`) : ui('role-in-zone', { role: ui(`role-${role}`), zone: machine.zone }),
     summary: nodeSummary(state, node, machine),
     rows: [...rows, row('mailbox', number(machine.waiting)), ...(refused > 0 ? [row('refused', refused)] : [])],
-    state: text(machine.state) as Subject['state'],
   };
 }
 
@@ -145,7 +127,6 @@ function slotSubject(state: Entities, id: string): Subject | undefined {
     kind: plural(votes.length, 'vote'),
     summary: commands.length === 0 ? formatLabel(['no-op']).verb : commands.map(({ verb, rest }) => `${verb} ${rest}`).join('; '),
     rows: votes.map((vote) => ({ name: text(vote.node), value: isBallot(vote.ballot) ? ballotText(vote.ballot) : '' })),
-    state: '',
   };
 }
 
@@ -162,7 +143,6 @@ function messageSubject(state: Entities, id: string, nowUs: number): Subject | u
       row('sent', `${instantText(number(message.sent_us))} s`),
       row('delay', spanText(number(message.arrives_us) - number(message.sent_us))),
     ],
-    state: '',
   };
 }
 
@@ -171,19 +151,18 @@ function podSubject(state: Entities, id: string): Subject | undefined {
   if (object === undefined) return undefined;
   const pod = podOf(id, object);
   return {
-    title: state.get('task-number', id) ? `${taskName(state, id)} · ${pod.name}` : pod.name,
-    kind: pod.job !== '' ? ui('pod-of-job', { job: pod.job }) : pod.owner !== '' ? ui('pod-of-job', { job: pod.owner.replace('/', ' ') }) : 'Pod',
-    summary: pod.waitingMessage || pod.message || pod.reason || pod.status,
+    title: ui(pod.job === '' ? 'pod-title' : 'task-title', { name: taskName(state, id) }),
+    kind: '',
+    summary: '',
     rows: [
-      row('status', pod.status),
+      row('status', [pod.status, pod.waitingMessage].filter(Boolean).join(': ')),
+      ...(pod.owner === '' ? [] : [row('owner', pod.owner.replace('/', ' '))]),
       ...(pod.restarts === 0 ? [] : [row('restarts', pod.restarts)]),
-      row('node', pod.node || ui('none')),
       row('cpu', `${pod.cpuMilli}m`),
       row('memory', `${Math.round(pod.memoryMib)}Mi`),
       row('priority', pod.priority),
       ...(pod.index === undefined ? [] : [row('index', pod.index)]),
     ],
-    state: '',
   };
 }
 
@@ -191,7 +170,7 @@ function plainSubject(state: Entities, kind: string, id: string): Subject | unde
   const fields = state.get(kind, id);
   if (fields === undefined) return undefined;
   const rows = Object.entries(fields).map(([name, value]) => ({ name: name.replaceAll('_', ' '), value: formatValue(value) }));
-  return { title: id, kind, summary: '', rows, state: '' };
+  return { title: id, kind, summary: '', rows };
 }
 
 export function subjectOf(state: Entities, selection: Selection, nowUs: number): Subject | undefined {
@@ -200,7 +179,8 @@ export function subjectOf(state: Entities, selection: Selection, nowUs: number):
   if (kind === 'slot' || kind === 'vote') return slotSubject(state, id);
   if (kind === 'message') return messageSubject(state, id, nowUs);
   if (kind === 'Pod') return podSubject(state, id);
-  if (WATCHED.includes(kind) && kind !== 'Event' && state.get(kind, id)) return { title: formatValue(id), kind, summary: '', rows: [], state: '' };
+  const object = state.get(kind, id);
+  if (object?.metadata) return { title: (kind === 'Job' && jobLabel(state, id)) || formatValue(id), kind: text(object.kind) || kind, summary: '', rows: [] };
   return plainSubject(state, kind, id);
 }
 

@@ -12,9 +12,7 @@ The timeline: play or pause, a menu with speeds and steps, the time bar and a bu
   import { keys } from '../../page/keys.svelte';
   import { restart } from '../../page/new_run';
   import { isRecorded, paceLock, playOrPause } from '../../page/steps';
-  import { showView } from '../../page/views.svelte';
   import Icon from '../../widgets/Icon.svelte';
-  import { bugs } from '../bugs/state.svelte';
   import { transportKeys } from './keys';
   import More from './More.svelte';
   import TimeBar from './TimeBar.svelte';
@@ -68,15 +66,9 @@ The timeline: play or pause, a menu with speeds and steps, the time bar and a bu
           { label: ui('branch-here'), run: () => void branchHere(app) },
           { label: ui('restart-same-seed'), run: () => void restart(app) },
         ]),
-    ...(app.isNeutral || app.view === 'present' ? [] : [{ label: ui('what-if-open'), run: openWhatIf }]),
     ...(canMakeDemo(app) ? [{ label: ui('demo-make'), run: () => void editor.open(app) }] : []),
   ]);
   onMount(() => keys.add(transportKeys(app)));
-
-  function openWhatIf(): void {
-    showView(app, 'checks');
-    bugs.focusRequested = true;
-  }
 </script>
 
 <div class="playback">

@@ -1,28 +1,26 @@
 <!--
 @component
-A table of nodes by scheduler plugin: which were filtered out and why, the others' scores, and the winner.
+The scheduler's verdict on each node: why it was filtered out, or its scores. Scores that are equal on every node start hidden.
 -->
 <script lang="ts">
+  import { countText, has, ui } from '../../i18n';
+  import { reasonsOf, sortRows, type Attempt } from '../../model/attempts';
   import { useApp } from '../../page/app.svelte';
   import Icon from '../../widgets/Icon.svelte';
-  import { countText, ui } from '../../i18n';
-  import { reasonsOf, sortRows, type Attempt } from '../../model/attempts';
-  import { splitCamelCase } from './scene';
-
-  interface Props {
-    attempt: Attempt;
-  }
+  import { decidingPlugins, splitCamelCase } from './scene';
 
   const ROWS = 200;
 
-  let { attempt }: Props = $props();
+  let { attempt }: { attempt: Attempt } = $props();
   const app = useApp();
   let by = $state('total');
   let descending = $state(true);
+  let showsAll = $state(false);
   const rows = $derived(sortRows(attempt.rows, by, descending));
-  const shown = $derived(rows.slice(0, ROWS));
-  const reasons = $derived(reasonsOf(attempt));
-  const plugins = $derived(attempt.plugins);
+  const plugins = $derived(showsAll ? attempt.plugins : decidingPlugins(attempt));
+  const hidden = $derived(attempt.plugins.length - plugins.length);
+  const nameOf = (plugin: string): string =>
+    has('ui', `score-${plugin}`) && !showsAll ? ui(`score-${plugin}`) : splitCamelCase(plugin);
 
   function sortBy(next: string): void {
     descending = next === by ? !descending : next !== 'node';
@@ -30,72 +28,72 @@ A table of nodes by scheduler plugin: which were filtered out and why, the other
   }
 </script>
 
-{#snippet head(name: string, label: string, left = false)}
-  <th scope="col" class:l={left} aria-sort={by === name ? (descending ? 'descending' : 'ascending') : undefined}>
-    <button onclick={() => sortBy(name)} title={ui('sort-by', { column: label })}>{label}{#if by === name}<span aria-hidden="true">{descending ? ' ↓' : ' ↑'}</span>{/if}</button>
+{#snippet heading(name: string, label: string)}
+  <th scope="col" aria-sort={by === name ? (descending ? 'descending' : 'ascending') : undefined}>
+    <button onclick={() => sortBy(name)} title={ui('sort-by', { column: label })}>{label}</button>
   </th>
 {/snippet}
 
-{#if attempt.rows.length > 0}
-  <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-  <div class="wide" tabindex="0" role="group" aria-label={ui('why-table')}>
-    <table>
-      <caption class="sr">{ui('why-table')}</caption>
-      <thead><tr>{@render head('node', ui('field-node'), true)}{#if plugins.length > 0}{@render head('total', ui('total'))}{/if}<th scope="col" class="l">{ui('verdict')}</th>{#each plugins as plugin (plugin)}{@render head(plugin, splitCamelCase(plugin))}{/each}</tr></thead>
-      <tbody>
-        {#each shown as row (row.node)}
-          <tr class:won={row.won} class:out={row.refusals.length > 0}>
-            <th scope="row" class="l"><button class="node" title={row.node} onclick={() => app.select('node', row.node)}>{row.node}</button></th>
-            {#if row.refusals.length > 0}
-              <td class="l" colspan={plugins.length + 2}>{#each row.refusals as [plugin, messages] (plugin)}<span class="refusal"><b>{plugin}</b> {messages.join('; ')}</span>{/each}</td>
-            {:else}
-              <td class="total">{row.total === undefined ? '' : countText(row.total)}</td>
-              <td class="l verdict">{#if row.won}<Icon name="check" size={13} /> {ui('bound-here')}{:else if row.tied}{ui('score-tied')}{:else}{ui('fits')}{/if}</td>
-              {#each plugins as plugin (plugin)}
-                {@const score = row.scores[plugin]}
-                <td>{#if score}<span title={ui('score-parts', { ...score })}>{countText(score.weighted)}{#if score.raw !== score.weighted}<small>{countText(score.raw)}</small>{/if}</span>{/if}</td>
-              {/each}
-            {/if}
-          </tr>
-        {/each}
-      </tbody>
-    </table>
-  </div>
-  {#if plugins.length > 0}<p class="quiet">{ui('score-legend')}</p>{/if}
-  {#if rows.length > ROWS}<p class="quiet">{ui('why-more-rows', { count: countText(rows.length - ROWS) })}</p>{/if}
+{#if rows.length > 0}
+  <table class="table" aria-label={ui('why-table')}>
+    <thead>
+      <tr>
+        {@render heading('node', ui('column-node'))}
+        {#each plugins as plugin (plugin)}{@render heading(plugin, nameOf(plugin))}{/each}
+        {#if attempt.plugins.length > 0}{@render heading('total', ui('column-total'))}
+        {:else}<th scope="col">{ui('column-filters')}</th>{/if}
+      </tr>
+    </thead>
+    <tbody>
+      {#each rows.slice(0, ROWS) as { node, refusals, scores, total, won } (node)}
+        <tr class:selected={won}>
+          <th scope="row"><button onclick={() => app.select('node', node)}>{node}</button></th>
+          {#if refusals.length > 0}
+            <td class="quiet" colspan={plugins.length + 1}>
+              {refusals.map(([plugin, reasons]) => `${showsAll ? `${plugin}: ` : ''}${reasons.join('; ')}`).join('; ')}
+            </td>
+          {:else}
+            {#each plugins as plugin (plugin)}
+              {@const score = scores[plugin]}
+              <td title={score && ui('score-parts', { ...score })}>
+                {score?.weighted}
+                {#if showsAll && score && score.raw !== score.weighted}<small>({countText(score.raw)})</small>{/if}
+              </td>
+            {/each}
+            <td class="total">
+              {total === undefined ? ui('fits') : countText(total)}
+              {#if won}<Icon name="check" size={13} /><span class="sr">{ui('bound-here')}</span>{/if}
+            </td>
+          {/if}
+        </tr>
+      {/each}
+    </tbody>
+  </table>
+  {#if rows.length > ROWS}<p>{ui('why-more-rows', { count: countText(rows.length - ROWS) })}</p>{/if}
+  <p>
+    {#if showsAll && plugins.length > 0}{ui('score-legend')}{:else if hidden > 0}{ui('score-equal', { count: hidden })}{/if}
+    <button class="link" onclick={() => (showsAll = !showsAll)}>{ui(showsAll ? 'score-show-fewer' : 'score-show-all')}</button>
+  </p>
 {/if}
 {#if attempt.counts.length > 0}
-  <h3>{ui('why-counts', { nodes: countText(attempt.nodes - attempt.feasible) })}</h3>
-  <ul>{#each reasons as [reason, nodes] (reason)}<li><b>{countText(nodes)}</b> {reason}</li>{/each}</ul>
+  <p>{ui('why-counts', { nodes: countText(attempt.nodes - attempt.feasible) })}</p>
+  <ul>
+    {#each reasonsOf(attempt) as [reason, nodes] (reason)}<li><b>{countText(nodes)}</b> {reason}</li>{/each}
+  </ul>
 {/if}
 
 <style>
-  .wide { overflow-x: auto; scrollbar-width: thin; scrollbar-color: var(--line-strong) transparent; margin: 0 calc(-1 * var(--s-4)); padding: 0 var(--s-4); }
-  table { border-collapse: collapse; font-size: var(--t-12); font-variant-numeric: tabular-nums; width: 100%; line-height: 18px; }
-  th, td { text-align: right; padding: 2px 10px 2px 0; vertical-align: top; }
-  .l { text-align: left; }
-  thead th { color: var(--ink-3); font-weight: 500; border-bottom: 1px solid var(--line-strong); vertical-align: bottom; line-height: 14px; padding-bottom: 4px; }
-  thead button { text-align: inherit; font-weight: inherit; color: inherit; }
-  thead button:hover { color: var(--ink); }
-  thead th[aria-sort] button { color: var(--ink); font-weight: 600; }
-  tbody th { font-weight: 600; position: sticky; left: calc(-1 * var(--s-4)); background: var(--surface); }
-  .node { font-weight: 600; max-width: 190px; overflow: hidden; text-overflow: ellipsis; white-space: nowrap; display: block; text-align: left; }
-  .node:hover { text-decoration: underline; }
-  td { color: var(--ink-2); font-family: var(--font-data); }
-  td.l { font-family: var(--font-ui); white-space: nowrap; }
-  td small { color: var(--ink-3); margin-left: 4px; font-size: 11px; }
-  tbody tr { border-bottom: 1px solid var(--line); }
-  .out th .node, .out td { color: var(--ink-3); }
-  .out td.l { white-space: normal; overflow-wrap: anywhere; }
-  .refusal { margin-right: 14px; }
-  .refusal b { font-weight: 500; color: var(--ink-2); }
-  .won td, .won th { background: var(--surface-3); }
-  .won td { color: var(--ink); }
-  .won td small { color: var(--ink-2); }
-  .total { color: var(--ink); font-weight: 600; }
-  .verdict :global(svg) { display: inline-block; vertical-align: -2px; }
-  .quiet { color: var(--ink-3); font-size: var(--t-12); line-height: 18px; margin-top: 6px; }
-  h3 { font-size: var(--t-12); margin-top: 12px; color: var(--ink-2); }
-  ul { font-size: var(--t-12); line-height: 19px; color: var(--ink-2); }
-  li b { font-family: var(--font-data); display: inline-block; min-width: 4ch; text-align: right; margin-right: 6px; color: var(--ink); }
+  thead button {
+    text-align: left;
+  }
+  [aria-sort] {
+    color: var(--ink);
+  }
+  .total {
+    white-space: nowrap;
+  }
+  p {
+    color: var(--ink-3);
+    font-size: var(--t-12);
+  }
 </style>

@@ -13,14 +13,10 @@ pending, what would have to change.
   import { isKubernetesStopped } from '../../model/state';
   import { Advice } from './advice.svelte';
   import Diagnoses from './Diagnoses.svelte';
-  import EventTable from '../../widgets/EventTable.svelte';
-  import { findEvents } from '../../model/workloads';
   import { firstSuccessAfter, remedyCommands, type Suggestion } from './remedy';
   import { attemptsOf } from '../../model/attempts';
   import { placementReason } from '../../model/placement_reason';
   import VerdictTable from './VerdictTable.svelte';
-
-  const EVENTS_MAX = 20;
 
   let { id }: { id: string } = $props();
   const app = useApp();
@@ -37,10 +33,6 @@ pending, what would have to change.
   const isStopped = $derived.by(() => {
     app.kind('tally');
     return isKubernetesStopped(app.timeline.state);
-  });
-  const events = $derived.by(() => {
-    app.kind('Event');
-    return findEvents(app.timeline.state, (of) => of === `Pod/${id}`, EVENTS_MAX);
   });
   /** The suggestion that the user applied, and the last attempt before it. */
   let applied = $state.raw<{ pod: string; sentence: string; after: number } | null>(null);
@@ -77,11 +69,7 @@ pending, what would have to change.
         {/each}
       </div>
     {/if}
-    <p class="says">{#if attempt.node === ''}{attempt.message || ui('why-no-node')}{:else}{ui('why-bound', { node: attempt.node, at: instantText(attempt.atUs), ballot: attempt.ballot, attempt: attempt.attempt })} {placementReason(app.timeline.state, id, attempt)}{/if}</p>
-    <p class="quiet">{#if attempt.evaluated !== undefined && !attempt.nominatedOnly}{ui('why-looked', { looked: attempt.evaluated, nodes: attempt.nodes })} {/if}{ui('why-summary', { feasible: attempt.feasible, nodes: attempt.nodes, profile: attempt.profile, waited: attempt.waitedUs > 0 ? spanText(attempt.waitedUs) : '' })}
-      {#if attempt.tied > 1}{ui('why-ties', { count: attempt.tied, nodes: attempt.ties.join(', '), more: attempt.tied > attempt.ties.length ? countText(attempt.tied - attempt.ties.length) : '' })}{/if}
-      {#if attempt.retryTriggers.length > 0}{ui('why-retried', { woke: attempt.retryTriggers.join(', ') })}{/if}
-      {#if attempt.sameAs > 0}{ui('why-same', { attempt: attempt.sameAs })}{/if}</p>
+    <p class="says">{#if attempt.node === ''}{attempt.message || ui('why-no-node')}{:else}{placementReason(app.timeline.state, id, attempt)}{/if}</p>
     {#if attempt.nominated !== ''}<p><Icon name="power" size={12} /> {ui('why-nominated', { node: attempt.nominated })}</p>{/if}
     {#if attempt.victims.length > 0}
       <h3>{ui('why-victims', { pods: plural(attempt.victims.length, 'pod') })}</h3>
@@ -97,16 +85,20 @@ pending, what would have to change.
       </section>
     {/if}
     <VerdictTable {attempt} />
+    <p class="quiet">{#if attempt.node !== ''}{ui('why-bound', { node: attempt.node, at: instantText(attempt.atUs), ballot: attempt.ballot, attempt: attempt.attempt })}{/if}
+      {#if attempt.evaluated !== undefined && !attempt.nominatedOnly}{ui('why-looked', { looked: attempt.evaluated, nodes: attempt.nodes })} {/if}{ui('why-summary', { feasible: attempt.feasible, nodes: attempt.nodes, profile: attempt.profile, waited: attempt.waitedUs > 0 ? spanText(attempt.waitedUs) : '' })}
+      {#if attempt.tied > 1}{ui('why-ties', { count: attempt.tied, nodes: attempt.ties.join(', '), more: attempt.tied > attempt.ties.length ? countText(attempt.tied - attempt.ties.length) : '' })}{/if}
+      {#if attempt.retryTriggers.length > 0}{ui('why-retried', { woke: attempt.retryTriggers.join(', ') })}{/if}
+      {#if attempt.sameAs > 0}{ui('why-same', { attempt: attempt.sameAs })}{/if}</p>
   {/if}
-  {#if events.length > 0}<section class="said"><h3>{ui('why-events')}</h3><EventTable {events} caption={ui('why-events')} /></section>{/if}
 </div>
 
 <style>
-  .why { padding: var(--s-2) 0; line-height: 19px; }
+  .why { margin-bottom: var(--s-2); }
   h3 { font-size: var(--t-12); line-height: 18px; margin-top: 8px; }
   p { color: var(--ink-2); overflow-wrap: anywhere; }
   .says { color: var(--ink); }
-  .quiet { color: var(--ink-3); font-size: var(--t-12); margin-bottom: 6px; }
+  .quiet { color: var(--ink-3); font-size: var(--t-12); }
   .tries { display: flex; flex-wrap: wrap; gap: 4px; margin-bottom: 6px; }
   .tries small { font-weight: 400; color: var(--ink-2); font-family: var(--font-data); font-size: 11px; }
   .advice { border-left: 3px solid var(--ink-2); background: var(--surface-2); padding: 2px 12px 8px; margin: 8px 0 10px; }
@@ -114,7 +106,6 @@ pending, what would have to change.
   .advice small { color: var(--ink-3); font-weight: 400; margin-left: 8px; }
   .advice li .button { min-height: 20px; margin-left: 4px; }
   .proof { border-left: 3px solid var(--ink-2); padding: 2px 12px; background: var(--surface-2); color: var(--ink); margin: 4px 0 8px; }
-  .said { margin-top: 14px; }
   .advice ol { padding-left: 18px; list-style: decimal; }
   .victims { font-size: var(--t-12); color: var(--ink-2); margin-bottom: 8px; }
   .link { font-weight: 600; color: var(--ink); }

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { stateOf } from '../../model/fixture';
 import { podsOf } from '../../model/objects';
 import { attemptsOf, reasonsOf, sortRows } from '../../model/attempts';
-import { searchPods, splitCamelCase } from './scene';
+import { byUrgency, splitCamelCase } from './scene';
 
 const rows = [
   ['c1', { NodeResourcesFit: ['Insufficient cpu', 'Insufficient memory'], TaintToleration: ['node(s) had untolerated taint(s)'] }, {}, 0],
@@ -83,15 +83,7 @@ describe('reasons', () => {
 describe('the pod picker', () => {
   const pod = (name: string, phase: string, node: string, at: number) => ({ metadata: { name, creationTimestamp: at }, spec: node === '' ? {} : { nodeName: node }, status: { phase } });
   const state = stateOf({ Pod: { 'default/a': pod('a', 'Running', 'c1', 1), 'default/b': pod('b', 'Pending', '', 2), 'other/ab': pod('ab', 'Running', 'c1', 3) } });
-  it.each([
-    ['', 9, ['b', 'ab', 'a'], 0],
-    ['A', 9, ['b', 'ab', 'a'], 0],
-    ['other', 9, ['ab'], 0],
-    ['', 1, ['b'], 2],
-  ])('typed "%s", at most %i', (typed, limit, names, rest) => {
-    const found = searchPods(state, podsOf(state), typed, limit);
-    expect([found.pods.map((one) => one.name), found.rest]).toEqual([names, rest]);
-  });
+  it('pending pods come first, and then the newest', () => expect(byUrgency(state, podsOf(state)).map(({ name }) => name)).toEqual(['b', 'ab', 'a']));
 
   it('a long heading can wrap', () => expect(splitCamelCase('NodeResourcesBalancedAllocation')).toBe('Node Resources Balanced Allocation'));
 });

@@ -1,16 +1,20 @@
-/** Finds the pods whose scheduling can be explained, and formats the names of plugins. */
+/** Orders the pods whose scheduling can be explained, and selects and names the plugins to show. */
+import type { Attempt } from '../../model/attempts';
 import { troubledPods } from '../../model/diagnosis';
 import type { Pod } from '../../model/objects';
 import { byName, type Entities } from '../../model/state';
 
-/** Return the pods that match the typed text: pending ones first, then the most recently placed. */
-export function searchPods(state: Entities, pods: readonly Pod[], query: string, limit: number): { pods: Pod[]; rest: number } {
-  const needle = query.trim().toLowerCase();
-  const found = pods.filter((pod) => pod.id.toLowerCase().includes(needle));
+/** Sort pods: pending and troubled ones first, then the newest. */
+export function byUrgency(state: Entities, pods: readonly Pod[]): Pod[] {
   const troubled = new Set(troubledPods(state));
   const urgency = (pod: Pod): number => Number(pod.node === '' && pod.phase === 'Pending') + Number(troubled.has(pod));
-  found.sort((a, b) => urgency(b) - urgency(a) || b.sinceUs - a.sinceUs || byName(a.name, b.name));
-  return { pods: found.slice(0, limit), rest: Math.max(0, found.length - limit) };
+  return pods.toSorted((a, b) => urgency(b) - urgency(a) || b.sinceUs - a.sinceUs || byName(a.name, b.name));
+}
+
+/** Return the plugins whose score differs between the listed nodes. */
+export function decidingPlugins({ plugins, rows }: Attempt): string[] {
+  const scored = rows.filter(({ total }) => total !== undefined);
+  return plugins.filter((plugin) => new Set(scored.map(({ scores }) => scores[plugin]?.weighted)).size > 1);
 }
 
 /** `NodeResourcesFit` -> `Node Resources Fit`, so that headings can wrap. */

@@ -1,27 +1,23 @@
 <!--
 @component
-A workload in the inspector: its actions, load, conditions, autoscaler, pods, dependents and Events.
+A workload's load, conditions, autoscaler and dependents, and the button that deletes it.
 -->
 <script lang="ts">
   import { useApp } from '../../page/app.svelte';
-  import { dialogs } from '../../page/dialogs.svelte';
   import { plural, ui } from '../../i18n';
   import { coresText } from '../../model/node_text';
-  import PodList from './PodList.svelte';
   import type { Pod } from '../../model/objects';
   import Delete from './Delete.svelte';
-  import EventTable from '../../widgets/EventTable.svelte';
-  import { deletionText, OWNERS, type KubeEvent, type Workload } from '../../model/workloads';
+  import { deletionText, OWNERS, screenReaderText, type Workload } from '../../model/workloads';
 
   interface Props {
     workload: Workload;
     pods: readonly Pod[];
-    events: readonly KubeEvent[];
   }
 
   const LOAD_MAX = 8000;
 
-  let { workload, pods, events }: Props = $props();
+  let { workload, pods }: Props = $props();
   const app = useApp();
   const { kind, name, namespace } = $derived(workload);
   let dragged = $state<number | null>(null);
@@ -40,9 +36,9 @@ A workload in the inspector: its actions, load, conditions, autoscaler, pods, de
 </script>
 
 <div class="detail">
+  <p>{screenReaderText(workload)}</p>
   {#if app.disabledReason !== '' && app.connection === 'connected'}<p class="quiet">{app.disabledReason}</p>{/if}
   <div class="acts">
-    <button class="button small" disabled={app.connection === 'none'} onclick={() => dialogs.open('yaml', `${kind}/${namespace === '' ? name : `${namespace}/${name}`}`)}>YAML</button>
     <Delete {workload} description={deletionText(workload, pods)} hasDependents={OWNERS.has(kind) && (pods.length > 0 || workload.owned.length > 0)} />
   </div>
   {#if workload.loadMilli !== undefined}
@@ -62,15 +58,11 @@ A workload in the inspector: its actions, load, conditions, autoscaler, pods, de
   {#if workload.owned.length > 0}
     <ul class="owned" aria-label={ui('workload-owns')}>{#each workload.owned.slice(0, 6) as one (one.name)}<li>{one.kind} <b>{one.name}</b> {one.ready}/{one.desired}{#if one.revision !== ''}, {ui('workload-revision', { revision: one.revision, images: one.images })}{/if}</li>{/each}</ul>
   {/if}
-  {#if pods.length > 0}
-    <section aria-label={ui('workload-pods')}><h4>{kind === 'PodDisruptionBudget' ? ui('pdb-pods', { pods: plural(pods.length, 'pod') }) : plural(pods.length, 'pod')}</h4><PodList {pods} /></section>
-  {/if}
-  {#if events.length > 0}<EventTable {events} caption={ui('workload-events')} showObject />
-  {:else}<p class="quiet">{ui('workload-no-events')}</p>{/if}
+  {#if kind === 'PodDisruptionBudget' && pods.length > 0}<p>{ui('pdb-pods', { pods: plural(pods.length, 'pod') })}</p>{/if}
 </div>
 
 <style>
-  .detail { padding: var(--s-2) 0; font-size: var(--t-12); line-height: 18px; color: var(--ink-2); display: flex; flex-direction: column; gap: 5px; }
+  .detail { color: var(--ink-2); display: flex; flex-direction: column; gap: 5px; }
   .acts { display: flex; flex-wrap: wrap; gap: 6px; align-items: center; }
   .load { display: grid; grid-template-columns: auto minmax(80px, 320px) 1fr; gap: 10px; align-items: center; }
   input[type='range'] { width: 100%; }
@@ -80,5 +72,4 @@ A workload in the inspector: its actions, load, conditions, autoscaler, pods, de
   .quiet span { color: var(--ink-2); font-weight: 600; }
   .quiet .no { color: var(--ink-3); }
   .owned { display: flex; flex-direction: column; }
-  h4 { font-size: var(--t-12); color: var(--ink-2); }
 </style>
