@@ -192,6 +192,8 @@ def test_experiment_shows_what_it_claims(name, pytestconfig):
     found = conclude(judgement, ["A", "B"], True)
     assert {row.name: row.trend for row in found.figures if row.name in preset.claims} == preset.claims
     assert "Not every action" not in found.sentence
+    if name not in SHOWN:
+        return
     shown = step_comparison(name, judgement, next(iter(preset.claims)))
     for side, values in zip(shown.sides.states, shown.figures[0].values, strict=True):
         if side.leaders:

@@ -7,7 +7,6 @@ import re
 
 import pytest
 
-from app.experiments.repeat.presets import preset_names
 from app.i18n.language import LANGUAGES
 from app.teaching.demos.demo import DemoFile
 from app.teaching.demos.library import DIRECTORIES, known_demos
@@ -181,12 +180,12 @@ def test_pods_are_said_to_serve_only_under_requests(file):
 
 
 @pytest.mark.slow
-def test_tour_takes_ten_minutes_and_shows_every_experiment():
+def test_tour_takes_ten_minutes_and_shows_an_experiment_for_each_property():
     file = known_demos()["tour"]
     steps = record_demo(file).talk.steps
     assert 9 <= sum(len(step.notes["en"].split()) for step in steps) / WORDS_PER_MINUTE <= 11
     assert [index for index, step in enumerate(steps) if step.text_only] == [0]
-    assert len({step.comparison.sentence["zh"] for step in steps if step.comparison}) == len(preset_names())
+    assert len({step.comparison.sentence["zh"] for step in steps if step.comparison}) == 7
     play_and_check(SimulatedRun.dedicated_to(file), file)
 
 

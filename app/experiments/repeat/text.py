@@ -71,7 +71,12 @@ def conclude(judgement: Judgement, names: Sequence[str], is_final: bool) -> Conc
     qualified = [translate("repeat-verdict-qualified")] * bool(failures)
     price = translate("episode-semicolon").join(dict.fromkeys(_prices(judgement)))
     if not has_verdict:
-        sentence = _joined([translate("repeat-verdict-none", count=len(pairs), final=is_final), *qualified])
+        differing = (one for one in listed if _differs_widely(one))
+        change = _change(judgement, next(differing, _leading(judgement)))
+        opening = translate(
+            "repeat-verdict-none", name=names[1], change=change, count=len(pairs), final=is_final
+        )
+        sentence = _joined([opening, *qualified])
         return Conclusion(None, sentence, rows, notes, price=price)
     if judgement.subject and 0 < (count := sum(map(bool, judgement.main.values[0]))) < len(pairs):
         notes.append(translate("repeat-note-recurs", name=names[0], count=count, total=len(pairs)))
@@ -79,6 +84,11 @@ def conclude(judgement: Judgement, names: Sequence[str], is_final: bool) -> Conc
     sentence = _joined([_opening(judgement, names[1]), effects])
     rest, label = _rest(listed, pairs), _verdict_label(judgement)
     return Conclusion(judgement.verdict, sentence, rows, notes, rest, label, judgement.fate, effects, price)
+
+
+def _differs_widely(finding: Finding) -> bool:
+    old, new = finding.means
+    return old is not None and new is not None and abs(new - old) > max(old, new) / 4
 
 
 def names_as_run(judgement: Judgement, names: Sequence[str]) -> list[str]:

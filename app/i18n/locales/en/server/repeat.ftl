@@ -196,6 +196,11 @@ repeat-input-disk-sync = disk sync
 repeat-input-scheduler = scheduler
 repeat-input-policy = policy
 repeat-side-policy = policy { $value }
+repeat-side-scheduler = { $value ->
+    [default] spreading the pods
+    [binpack] packing the pods
+   *[other] { $label } { $value }
+  }
 repeat-input-initial = starting with a leader
 repeat-input-seed = seed
 repeat-input-time-us = time
@@ -279,7 +284,7 @@ repeat-name-original = the original
 repeat-name-unchanged = no change
 
 repeat-verdict-none = { $final ->
-    [no] No verdict yet. A difference in a few runs can be luck.
+    [no] { $name }: { $change } so far. A difference in a few runs can be luck.
    *[yes] No verdict: { $count } { $count ->
     [one] seed
    *[other] seeds

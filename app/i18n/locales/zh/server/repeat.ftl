@@ -199,6 +199,11 @@ repeat-side-policy = { $value ->
     [two-choices] 二选一
    *[other] { $value }
   }策略
+repeat-side-scheduler = { $value ->
+    [default] 分散放置 Pod
+    [binpack] 集中放置 Pod
+   *[other] { $label } { $value }
+  }
 repeat-input-initial = 启动时已有领导者
 repeat-input-seed = 种子
 repeat-input-time-us = 时间
@@ -266,7 +271,7 @@ repeat-name-original = 原运行
 repeat-name-unchanged = 未作修改
 
 repeat-verdict-none = { $final ->
-    [no] 尚无结论。少数几次运行中的差异可能只是运气。
+    [no] { $name }：目前{ $change }。少数几次运行中的差异可能只是运气。
    *[yes] 没有结论：{ $count } 个种子不足以区分设计与运气。
   }
 repeat-verdict-better = { $name }：更好{ OPTIONAL($change, before: "，") }。
