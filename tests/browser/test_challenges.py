@@ -82,3 +82,16 @@ def test_editor_opens_with_the_faulty_lines_in_view(page: Page, server: ServerPr
         expect(dialog.locator(".cm-line", has_text=line)).to_be_in_viewport()
     expect(dialog.get_by_role("button", name=text("ui-manifest-apply"))).to_be_in_viewport()
     shot(page, "challenge-editor")
+
+
+def test_challenge_is_never_shown_as_explore(page: Page, server: ServerProcess) -> None:
+    run = server.request("POST", "/api/v1/challenges/bad-image/open", {})["run"]
+    held = []
+    page.route("**/challenge", lambda route: held.append(route))
+    with page.expect_request("**/challenge"):
+        page.goto(f"{server.url}/r/{run}?view=overview")
+    expect(page.get_by_text(text("ui-run-loading"))).to_be_visible()
+    expect(page.locator("header")).to_have_count(0)
+    held[0].continue_()
+    page.unroute("**/challenge")
+    expect(page.locator("[data-note=trouble]").first).to_be_visible()

@@ -170,6 +170,9 @@ The dashboard. It opens the run in the URL, runs the animation loop and handles 
   {#key draft}<LazyView of={demoEditor}><Toasts /></LazyView>{/key}
 {:else if inLesson && app.layout === 'overview'}
   <Lesson />
+{:else if app.meta?.origin_code === 'challenge' && can('simulation') && attempt.checkedRun !== app.meta.run}
+  <!-- Explore's status line would give the answer away. -->
+  <Waiting />
 {:else if attempt.challenge !== null && app.layout === 'overview'}
   <Challenge />
 {:else}
