@@ -46,7 +46,7 @@ const NEIGHBOURS: Readonly<Record<string, readonly string[]>> = {
   overview: ['caption', 'clients', 'cluster', 'events', 'faults', 'log', 'tasks'],
   presenter: ['actions', 'bugs', 'caption', 'checks', 'cluster', 'header', 'overview', 'playback', 'properties'],
   program: ['checks', 'events', 'properties'],
-  properties: ['curves'],
+  properties: ['actions', 'curves', 'overview', 'tasks'],
   runs: ['header'],
   spacetime: ['actions', 'events', 'playback'],
   playback: ['events'],

@@ -1,19 +1,13 @@
 /** Metrics that several panels show, computed once per page. Panels refresh at different times and would otherwise disagree. */
 import type { AppState } from '../page/app.svelte';
 import { nodeFailures, type NodeFailures } from './evictions';
-import { healthOf } from './health';
 import { outageText, statusLine, type StatusLine } from './health/text';
-import { LastValidStats } from './last_valid_stats';
 import { loadOf, type Load } from './load';
 import { Throttle } from './throttle.svelte';
-import { ratesOf, type Rates } from './rates';
 import type { Report } from './report';
 import { servicesOf, type Service } from './services';
-import { SlidingWindow, windowStats } from './window';
 
 const INTERVAL_MS = 250;
-const RATES_WINDOW_US = 12_000_000;
-const RATES_ENTRIES_MAX = 20_000;
 
 const starters: ((app: AppState) => unknown)[] = [];
 
@@ -62,17 +56,3 @@ export const currentStatus: (app: AppState) => { report: Report; line: StatusLin
   const [{ state, nowUs }, report] = [app.timeline, app.report.atCursor];
   return { report, line: statusLine(state, report, nowUs), outage: outageText(report, nowUs) };
 }, true);
-
-/** Return the commit rate and latency. */
-export const currentRates: (app: AppState) => Rates = perPage((app) => {
-  const recent = new SlidingWindow(RATES_WINDOW_US, RATES_ENTRIES_MAX);
-  const lastValid = new LastValidStats();
-  return () => {
-    const { timeline } = app;
-    const fromUs = Math.max(0, timeline.nowUs - RATES_WINDOW_US);
-    const { entries, firstSeq, firstUs } = recent.read(timeline);
-    // Entries from before this page opened are not in memory, so no rate is claimed for that time.
-    const covered = firstSeq === 0 ? fromUs : Math.max(fromUs, Math.min(firstUs, timeline.nowUs));
-    return ratesOf(lastValid.update(timeline, windowStats(entries, covered, timeline.nowUs, 12)), healthOf(timeline.state).status === 'down');
-  };
-});

@@ -30,8 +30,6 @@ export interface WindowStats {
   equalAt: { slot: number; replicas: string[]; equal: boolean } | undefined;
   /** Seqs at which replicas at one slot had different state. */
   differences: number[];
-  /** The highest message ID. IDs are sequential, so this is the number of messages sent. */
-  messages: number;
 }
 
 /** What the window's requests and commits cost. Unlike a rate, this does not depend on the clients' pace. */
@@ -39,6 +37,8 @@ export interface Costs {
   /** How long clients waited for a response (the median), or undefined if there was none. */
   writeUs: number | undefined;
   readUs: number | undefined;
+  writes: number;
+  reads: number;
   commits: number;
   /** The requests to store an entry, and their responses, that led to these commits. */
   messages: number;
@@ -66,7 +66,6 @@ const AT = {
   slotTo: fieldAt('value-applied', 'slot_to'),
   applier: fieldAt('value-applied', 'node'),
   digest: fieldAt('value-applied', 'digest'),
-  id: fieldAt('message-sent', 'id'),
   kind: fieldAt('message-sent', 'kind'),
   src: fieldAt('message-sent', 'src'),
   dst: fieldAt('message-sent', 'dst'),
@@ -114,7 +113,6 @@ class StatsCollector {
       commitLatenciesUs: [],
       equalAt: undefined,
       differences: [],
-      messages: 0,
     };
   }
 
@@ -127,9 +125,6 @@ class StatsCollector {
         return this.#countCommit(entry, numberAt(event, AT.slot), numberAt(event, AT.tookUs));
       case 'value-applied':
         return this.#apply(entry[0], String(valueAt(event, AT.applier)), numberAt(event, AT.slotTo), numberAt(event, AT.digest));
-      case 'message-sent':
-        this.stats.messages = Math.max(this.stats.messages, numberAt(event, AT.id) ?? 0);
-        return;
       default:
     }
   }
@@ -247,7 +242,6 @@ export class SlidingWindow {
   #log: Log | undefined;
   #counted: WireEntry[] = [];
   #applied = new Map<number, WireEntry[]>();
-  #sent: WireEntry | undefined;
   /** The replication messages by leader and slot, for the newest slots and for each commit. The messages themselves are too many to keep. */
   #replications = new Map<string, Replication>();
   #replicationOf = new WeakMap<WireEntry, Replication>();
@@ -271,7 +265,7 @@ export class SlidingWindow {
     if (!this.#resume(log) || this.#hasOlderEntries(log, fromUs)) this.#rebuild(log, fromUs);
     this.#evict(fromUs);
     const applied = [...this.#applied.values()].flat();
-    const entries = [...this.#counted, ...applied, ...(this.#sent === undefined ? [] : [this.#sent])];
+    const entries = [...this.#counted, ...applied];
     return {
       entries,
       firstSeq: this.#first?.[0] ?? log.cursorSeq + 1,
@@ -299,7 +293,7 @@ export class SlidingWindow {
       ),
     );
     const messages = [...replications].reduce((sum, replication) => sum + (replication?.messages ?? 0), 0);
-    return { writeUs, readUs, commits: slots.size, messages };
+    return { writeUs, readUs, writes: writes.length, reads: reads.length, commits: slots.size, messages };
   }
 
   /** Return the latest samples in the window that was last read. */
@@ -335,7 +329,7 @@ export class SlidingWindow {
   }
 
   #rebuild(log: Log, fromUs: number): void {
-    [this.#log, this.#counted, this.#sent, this.#first] = [log, [], undefined, undefined];
+    [this.#log, this.#counted, this.#first] = [log, [], undefined];
     this.#applied.clear();
     this.#reading.clear();
     this.#replications.clear();
@@ -379,7 +373,6 @@ export class SlidingWindow {
   }
 
   #send(entry: WireEntry): void {
-    this.#sent = entry;
     const step = stepOf(String(valueAt(entry[3], AT.kind)));
     if (!step?.startsWith('accept')) return;
     const leader = valueAt(entry[3], step === 'accept' ? AT.src : AT.dst);

@@ -43,13 +43,14 @@ compare-figures = { $seeds ->
    *[other] Mean of { $seeds } seeds (reruns with other luck)
   }
 compare-two-runs = Compare the two
-compare-experiment-availability = Experiment: one zone against three
-compare-experiment-performance = Experiment: one region against three
-compare-experiment-consistency = Experiment: a stale answer against none
-compare-experiment-fault-tolerance = Experiment: three replicas against five
-compare-experiment-scalability = Experiment: more compute nodes
-compare-experiment-security = Experiment: a forgery, with and without authentication
-compare-experiment-load-balance = Experiment: two balancing policies
+compare-experiment-availability = One zone or three?
+compare-experiment-performance = One region or three?
+compare-experiment-consistency = A stale answer or none?
+compare-experiment-fault-tolerance = Three replicas or five?
+compare-experiment-scalability = Three compute nodes or eight?
+compare-experiment-security = With or without authentication?
+compare-experiment-load-balance = Any pod or the least busy?
+compare-experiment-placement = Pack or spread the pods?
 compare-emphasis = What the stages show
 compare-add-about = For another change, use What if on a run first. Its result then appears here.
 compare-remedy-heading = The remedy

@@ -47,8 +47,6 @@ grid-per-write = per write{ $slowed ->
    *[no] { "" }
   }
 grid-per-read = per read
-grid-latest-unanswered = the latest request got no result
-grid-throughput = { $rate } requests/s; { $commits }
 
 ## Cell labels, of at most eight letters. `name` is empty if it does not fit.
 

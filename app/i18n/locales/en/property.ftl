@@ -1,7 +1,59 @@
-property-availability = Availability: whether the cluster serves requests now. Uptime is the share of time since the first election without an outage, in which no leader can commit, no client is answered, a workload has lost all its serving pods or all requests to a Service fail. The share of requests answered counts all client requests that have finished in this run.
-property-performance = Performance: how long a client waited for a write (the median), in the last minute that had any. “Slowed” means that the network is slowed down so that messages can be seen. p50 and p99 are the median and the 99th percentile of the commit latency over the last 12 s, from the leader's first request to the vote that completes the quorum.
-property-consistency = Consistency: the number of invariant violations (agreement, validity, promises kept, equal state). Replicas are compared at the latest slot that several have applied. A read from one replica’s own state may be stale, which is no violation.
-property-fault-tolerance = Fault tolerance: how many more replicas may fail, whichever they are, without stopping commits. A replica counts if it is a voting member, can write to its disk and can reach the others. “At best” means that the outcome depends on chance, for example on which messages are lost. Compute nodes may fail as long as every workload keeps a ready pod.
-property-scalability = Scalability: the requests to store an entry, and their responses, for each entry committed in the last minute that had any. The leader handles all of them, so each added replica lowers the highest throughput.
-property-security = Security: the number of forged, altered or replayed messages that were rejected or accepted. While authentication is on, each message carries a code that only its real sender can produce.
-property-load-balance = Load balance: the fewest and the most pods on a compute node. A difference of one is as even as possible. Jain's index is 1 if all nodes have equally many.
+property-availability = Whether users get an answer when they ask.
+property-performance = How long users wait for an answer.
+property-consistency = Whether all replicas agree on what was written.
+property-fault-tolerance = How many more replicas can fail before the cluster stops.
+property-scalability = How the work grows with the cluster. Each added replica costs the leader more messages.
+property-security = Whether an intruder can make the replicas believe a forged message.
+property-load-balance = How evenly the work is shared between the machines.
+property-uptime = { $down } of downtime in { $span }, so the uptime is { $share } %.
+property-no-downtime = No downtime in { $span }.
+property-median = { $count ->
+    [one] The last { $reads ->
+        [yes] read
+       *[no] write
+      } took { $span }.
+   *[other] The median of the last { $count } { $reads ->
+        [yes] reads
+       *[no] writes
+      } is { $span }.
+  }
+property-slowed = The network is slowed down, so that you can see the messages.
+property-throughput = The cluster answers { $rate } requests a second.
+property-latest-unanswered = The latest request got no result.
+property-no-requests = No client has been answered in the last minute.
+property-stalled = Clients get no answers now, so there is no wait to measure.
+property-replicas-equal = { $replicas } had the same data at slot { $slot }.
+property-replicas-differ = The replicas had different data at slot { $slot }.
+property-quorum = { $voters } { $voters ->
+    [one] replica works
+   *[other] replicas work together
+  }, and a quorum is { $needed }.
+property-spare = So { $count } more may fail.
+property-fatal = Without { $nodes }, there would be no quorum.
+property-messages-per-entry = { $messages } { $messages ->
+    [one] message
+   *[other] messages
+  } ÷ { $entries } { $entries ->
+    [one] entry
+   *[other] entries
+  } = { $ratio }.
+property-authentication = { $on ->
+    [yes] Each message carries a code that only its real sender can produce.
+   *[no] Messages are not authenticated, so anybody can claim to be a replica.
+  }
+property-bad-messages = Bad messages: { $rejected } rejected, { $accepted } accepted.
+property-pods-per-node = { $pods } { $pods ->
+    [one] pod
+   *[other] pods
+  } ÷ { $nodes } { $nodes ->
+    [one] node
+   *[other] nodes
+  } = { $mean }.
+property-pod-range = The emptiest node runs { $fewest }, and the fullest { $most }.
+property-unit-pods = pods per node, { $fewest } to { $most }
+property-unit-pods-equal = on each node
+property-unit-problem = with a problem
+property-try-write = Write a value
+property-try-kill = Kill a replica
+property-try-forge = Forge a message
+property-try-tasks = Submit { $count } tasks

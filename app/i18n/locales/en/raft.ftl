@@ -41,7 +41,6 @@ raft-event-write-superseded = A write from the leader of term { ROUND($ballot) }
 raft-command-forge-prepare = forge a vote request from { $claims } to { $target }
 raft-fault-forge-sentence = The intruder impersonates { $claims } and sends { $target } a vote request with a very high term
 raft-fault-forge = Forge a vote request
-raft-property-consistency = Consistency: the number of invariant violations (agreement, validity, terms that never decrease, equal state). Below it is the latest index at which the replicas were compared and found equal.
 raft-question-decided-why = Entry { $slot } was committed: { $voters } stored it
 raft-question-next-leader-why = { OPTIONAL($promised_by, after: " voted for it: a majority") }
 raft-title-check-one-value-per-ballot = One entry per index and term
@@ -171,8 +170,6 @@ raft-ui-why-bound = Bound to { $node } at { $at } s by the leader of term { ROUN
 raft-value-leader-started = leader of term { ROUND($arg0) } starts
 raft-ui-stat-ballot = term { $ballot }
 raft-ui-promised-ballot = { ROUND($ballot) }{ OPTIONAL(PROPOSER($ballot), before: ", voted for ") }
-raft-ui-replicas-equal = { $replicas } equal at index { $slot }
-raft-ui-replicas-differ = replicas differ at index { $slot }
 raft-ui-chart-behind = Entries behind
 raft-ui-nothing-selected = Select a machine, an entry, a message or a pod.
 raft-ui-cluster-agreed = committed up to { $slot }
@@ -204,3 +201,5 @@ raft-stream-value-chosen = { $writes } was committed, with { $count } { $count -
     [one] acknowledgement
    *[other] acknowledgements
   }
+raft-property-replicas-equal = { $replicas } had the same data at index { $slot }.
+raft-property-replicas-differ = The replicas had different data at index { $slot }.

@@ -59,9 +59,18 @@ service-unit-requests = of requests
 service-unit-latency = per request
 service-tile-none = No request succeeds
 service-unit-queue = queued per pod
-service-tile-availability = Requests that succeeded in the last 5 s. Cluster: { $other }
-service-tile-performance = Mean latency of the successes in the last 5 s. Storage: { $other }
-service-tile-load-balance = Requests waiting or being served at each pod. Placement: { $other }
+service-tile-availability = { $ok } of { $total } { $total ->
+    [one] request
+   *[other] requests
+  } succeeded in the last 5 s.
+  Cluster: { $other }
+service-tile-performance = This is the mean wait of the requests that succeeded in the last 5 s.
+  Storage: { $other }
+service-tile-load-balance = Requests waiting or being served: { $queued } at { $pods } { $pods ->
+    [one] pod
+   *[other] pods
+  }.
+  Placement: { $other }
 service-stale = keeps old list
 service-band = { $count } { $count ->
     [one] request

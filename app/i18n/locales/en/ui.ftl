@@ -490,16 +490,7 @@ ui-field-priority = priority
 ui-field-index = index
 ui-votes-label = { $votes } of { $replicas } votes, { $needed } needed
 ui-no-leader-yet = no leader yet
-ui-ops-answered = { $share } % of requests answered
-ui-no-ops-yet = no requests completed yet
-ui-no-commits = no recent commits
-ui-commit-times = p50 / p99: { $p50 } / { $p99 } { $unit }
 ui-nothing-compared = no replicas compared recently
-ui-replicas-equal = { $replicas } equal at slot { $slot }
-ui-replicas-differ = replicas differ at slot { $slot }
-ui-recovered-in = recovered in { $span }
-ui-without-these = no quorum without { $nodes }
-ui-all-replicas-voting = all replicas can vote
 ui-health-down = Down{ OPTIONAL($span, before: " for ") }: { $quorum }
 ui-health-quorum = { $voters } of { $members } { $members ->
     [one] replica
@@ -568,16 +559,7 @@ ui-no-quorum = No quorum
 ui-mark-disk = disk fault
 ui-mark-blank = wiped
 ui-metric-loading = loading
-ui-no-messages = no messages yet
-ui-of-messages = of { $count } { $count ->
-    [one] message
-   *[other] messages
-  }
 ui-no-tasks-run = no running tasks
-ui-tasks-on-nodes = Jain { $jain }, { $tasks } on { $nodes } { $nodes ->
-    [one] node
-   *[other] nodes
-  }
 ui-unit-violation = violation
 ui-unit-violations = violations
 ui-unit-may-fail = { $count ->
@@ -585,12 +567,7 @@ ui-unit-may-fail = { $count ->
    *[other] more replicas may fail
   }
 ui-unit-may-fail-at-best = more may fail, at best
-ui-unit-nodes-may-fail = { $count ->
-    [one] 1 compute node may fail
-   *[other] { $count } compute nodes may fail
-  }
 ui-unit-messages-per-entry = messages per entry
-ui-scalability-counts = Replication messages: { $messages }. Committed entries: { $entries }
 ui-scalability-no-commits = nothing is being committed
 ui-scalability-curve = Measure throughput by number of replicas
 ui-unit-refused = { $count ->
@@ -609,7 +586,6 @@ ui-authentication = { $on ->
   }
 ui-security-off = Off
 ui-security-on = On
-ui-security-counts = bad messages: { $accepted } accepted, { $rejected } rejected
 ui-sign-warn = needs attention
 ui-sign-bad = bad
 ui-property-availability = Availability

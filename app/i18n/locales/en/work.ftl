@@ -55,10 +55,6 @@ work-refused-spread = breaks a spread constraint
 work-too-large = { $task } needs { $request }; the largest gap is { $most }
 work-fragmented = The scheduler counts { $total } free in total, but a pod cannot be split between nodes.
 work-no-nodes = No compute node is running.
-work-per-node = { $most ->
-    [one] pod
-   *[other] pods
-  } per node
 work-tile-no-pods = pods running
 work-action-unknown = “{ $action }” may be lost: the API server did not confirm it.
 work-cancel = Cancel { $name }

@@ -42,13 +42,14 @@ compare-figures = { $seeds ->
    *[other] { $seeds } 个种子（不同的随机情况）的均值
   }
 compare-two-runs = 比较这两次运行
-compare-experiment-availability = 实验：一个可用区与三个可用区
-compare-experiment-performance = 实验：一个区域与三个区域
-compare-experiment-consistency = 实验：过期的应答与没有应答
-compare-experiment-fault-tolerance = 实验：三个副本与五个副本
-compare-experiment-scalability = 实验：增加计算节点
-compare-experiment-security = 实验：有无消息认证时的伪造消息
-compare-experiment-load-balance = 实验：两种均衡策略
+compare-experiment-availability = 一个可用区还是三个？
+compare-experiment-performance = 一个区域还是三个？
+compare-experiment-consistency = 过期的应答还是没有应答？
+compare-experiment-fault-tolerance = 三个副本还是五个？
+compare-experiment-scalability = 三个计算节点还是八个？
+compare-experiment-security = 要不要消息认证？
+compare-experiment-load-balance = 随机分配还是选最空闲的？
+compare-experiment-placement = Pod 集中放还是分散放？
 compare-emphasis = 画面显示的内容
 compare-add-about = 如需其他改动，请先对某次运行使用“假如”，其结果随后会出现在这里。
 compare-remedy-heading = 改进办法

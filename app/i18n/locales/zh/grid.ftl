@@ -47,8 +47,6 @@ grid-per-write = / 次写入{ $slowed ->
    *[no] { "" }
   }
 grid-per-read = / 次读取
-grid-latest-unanswered = 最近一个请求没有得到结果
-grid-throughput = 每秒 { $rate } 个请求；{ $commits }
 
 ## Cell labels, of at most seven letters. `name` is empty if it does not fit.
 

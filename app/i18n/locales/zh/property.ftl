@@ -1,7 +1,38 @@
-property-availability = 可用性：集群当前能否处理请求。累计可用率是自首次选举以来没有服务中断的时间所占的比例；没有领导者能够提交、没有客户端得到响应、工作负载失去全部可提供服务的 Pod，或发往某个 Service 的请求全部失败，都算中断。请求响应率按本次运行中所有已结束的客户端请求计算。
-property-performance = 性能：客户端等待一次写入的时间（中位数），取最近有写入的一分钟。“已放慢”表示网络被放慢，以便看清消息。p50 和 p99 是最近 12 s 提交延迟的中位数和第 99 百分位数，提交延迟即从领导者首次发出请求到凑足法定人数的时间。
-property-consistency = 一致性：违反不变式（一致、有效、信守承诺、状态相同）的次数。副本在多个副本都已应用的最新槽位处比较。直接读取某个副本的状态可能得到过期的值，这不算违反。
-property-fault-tolerance = 容错：无论是哪些副本，还可容忍多少个副本故障而不中断提交。只有具有投票权、能写入磁盘并能与其他副本通信的副本才计入。“或可容忍”表示结果取决于随机因素，例如哪些消息会丢失。只要每个工作负载仍有就绪的 Pod，计算节点的故障就可以容忍。
-property-scalability = 可扩展性：在最近有提交的一分钟内，每提交一个条目所需的复制请求及其响应的数量。这些消息都由领导者处理，因此每增加一个副本，最高吞吐量都会下降。
-property-security = 安全性：被拒绝或被接受的伪造、篡改或重放消息数。开启认证时，每条消息都带有只有真正发送者才能生成的认证码。
-property-load-balance = 负载均衡：单个计算节点上最少和最多的 Pod 数。相差一个已是最均衡的情况。所有节点的任务数相同时，Jain 指数为 1。
+property-availability = 用户发出请求时，能否得到响应。
+property-performance = 用户要等多久才能得到响应。
+property-consistency = 所有副本对写入的内容是否一致。
+property-fault-tolerance = 还能有几个副本发生故障，集群才会停止。
+property-scalability = 工作量如何随集群规模增长。每增加一个副本，领导者都要处理更多消息。
+property-security = 入侵者能否让副本相信伪造的消息。
+property-load-balance = 工作在各台机器之间分得是否均匀。
+property-uptime = { $span } 中有 { $down } 中断，因此累计可用率为 { $share } %。
+property-no-downtime = { $span } 中没有中断。
+property-median = 最近 { $count } 次{ $reads ->
+    [yes] 读取
+   *[no] 写入
+  }的等待时间中位数为 { $span }。
+property-slowed = 网络已放慢，以便看清消息。
+property-throughput = 集群每秒响应 { $rate } 个请求。
+property-latest-unanswered = 最近一个请求没有得到结果。
+property-no-requests = 最近一分钟内没有客户端得到响应。
+property-stalled = 客户端目前得不到响应，因此无法测量等待时间。
+property-replicas-equal = { $replicas } 在槽位 { $slot } 处的数据相同。
+property-replicas-differ = 各副本在槽位 { $slot } 处的数据不同。
+property-quorum = { $voters } 个副本可以协同工作，法定人数为 { $needed }。
+property-spare = 因此还可容忍 { $count } 个副本故障。
+property-fatal = 如果没有 { $nodes }，就无法达到法定人数。
+property-messages-per-entry = { $messages } 条消息 ÷ { $entries } 个条目 = { $ratio }。
+property-authentication = { $on ->
+    [yes] 每条消息都带有只有真正的发送者才能生成的认证码。
+   *[no] 消息未经认证，任何人都可以冒充副本。
+  }
+property-bad-messages = 异常消息：拒绝 { $rejected } 条，接受 { $accepted } 条。
+property-pods-per-node = { $pods } 个 Pod ÷ { $nodes } 个节点 = { $mean }。
+property-pod-range = 最空的节点运行 { $fewest } 个，最满的运行 { $most } 个。
+property-unit-pods = 个 Pod/节点，{ $fewest } 至 { $most }
+property-unit-pods-equal = 个 Pod/节点
+property-unit-problem = 但有问题
+property-try-write = 写入一个值
+property-try-kill = 使一个副本宕机
+property-try-forge = 伪造一条消息
+property-try-tasks = 提交 { $count } 个任务

@@ -56,9 +56,12 @@ service-unit-requests = 请求成功
 service-unit-latency = 每个请求
 service-tile-none = 没有请求成功
 service-unit-queue = 个请求/Pod
-service-tile-availability = 最近 5 秒内成功的请求。集群：{ $other }
-service-tile-performance = 最近 5 秒内成功请求的平均延迟。存储：{ $other }
-service-tile-load-balance = 各 Pod 上等待或正在处理的请求。调度：{ $other }
+service-tile-availability = 最近 5 秒内，{ $total } 个请求中有 { $ok } 个成功。
+  集群：{ $other }
+service-tile-performance = 这是最近 5 秒内成功请求的平均等待时间。
+  存储：{ $other }
+service-tile-load-balance = 等待或正在处理的请求：{ $pods } 个 Pod 上共 { $queued } 个。
+  调度：{ $other }
 service-stale = 沿用旧列表
 service-band = { $count } 个请求失败
 service-backlog = 发往 Service { $name } 的请求在 Pod 处积压（积压量：{ $count }）

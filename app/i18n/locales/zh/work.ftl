@@ -54,7 +54,6 @@ work-refused-spread = 不满足拓扑分布约束
 work-too-large = { $task } 需要 { $request }，最大的空位是 { $most }
 work-fragmented = 按调度器的统计，各节点共空闲 { $total }，但一个 Pod 不能拆分到多个节点上。
 work-no-nodes = 没有运行中的计算节点。
-work-per-node = 个 Pod/节点
 work-tile-no-pods = 个 Pod 在运行
 work-action-unknown = “{ $action }”可能已丢失：API 服务器没有确认该操作。
 work-cancel = 取消 { $name }

@@ -100,22 +100,16 @@ export function replicaOutageOf({
   return { sinceUs, first };
 }
 
-/** Return how long the last time without a leader lasted, if it is over, was timed and was not part of a loop. */
-export function lastRecoveryUs({ episodes }: Report): number | undefined {
-  const endOf = ({ to_us }: Episode): number => to_us ?? Number.MAX_SAFE_INTEGER;
-  const last = episodes
-    .filter((episode) => isLeaderless(episode) || episode.kind === 'election-loop')
-    .sort((a, b) => endOf(b) - endOf(a))[0];
-  if (!last || !isLeaderless(last) || last.cost.downtime_us !== endOf(last) - last.from_us) return undefined;
-  return endOf(last) - firstOf(episodes, last).from_us;
-}
-
 /** Return the share of the time since the first leader that had no outage. Manual delivery does not count. */
-export function uptimeShare({ figures }: Report, nowUs: number): number | undefined {
-  const spanUs = nowUs - (figures?.measured_from_us ?? nowUs) - (figures?.manual_us ?? 0);
+export function uptimeShare(report: Report, nowUs: number): number | undefined {
+  const [{ figures }, spanUs] = [report, measuredUs(report, nowUs)];
   if (figures === undefined || spanUs <= 0) return undefined;
   return Math.max(0, 1 - (figures.downtime_us + nowUs - (figures.down_since_us ?? nowUs)) / spanUs);
 }
+
+/** Return the time that counts for the uptime. */
+export const measuredUs = ({ figures }: Report, nowUs: number): number =>
+  nowUs - (figures?.measured_from_us ?? nowUs) - (figures?.manual_us ?? 0);
 
 /** Split a range into equal parts, and return the share of each in which the cluster was up. */
 export function uptimeShares(report: Report, fromUs: number, toUs: number, parts: number): number[] {

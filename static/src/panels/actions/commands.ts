@@ -82,13 +82,17 @@ export function isolation(state: Entities, nodes: readonly string[]): Command {
   return { type: 'partition', groups: [[...nodes], otherSide(state.kind('node'), nodes)], label };
 }
 
-/** Have the intruder impersonate a replica and send a prepare with a huge ballot to the leader, or to any replica. */
-export async function forge(app: AppState): Promise<void> {
-  const { state } = app.timeline;
+/** Return the command by which the intruder impersonates a replica, and sends a prepare with a huge ballot to the leader or another replica. */
+export function forgery(state: Entities): Command | undefined {
   const storage = nodesOf(state, 'storage');
   const target = leaderOf(state) || storage[0];
   const claims = storage.find((node) => node !== target);
-  if (target !== undefined && claims !== undefined) await app.send({ type: 'forge-prepare', target, claims });
+  return claims === undefined ? undefined : { type: 'forge-prepare', target, claims };
+}
+
+export async function forge(app: AppState): Promise<void> {
+  const command = forgery(app.timeline.state);
+  if (command) await app.send(command);
 }
 
 /** Split what was typed into a client's menu: "x=7" has a key and a value, and "x" only a key. */

@@ -55,7 +55,7 @@ export interface ComputeContent {
 }
 
 export interface ComputeScene extends Omit<ComputeContent, 'actors'>, Omit<Marks, 'right'>, Wiring {
-  /** A slide that is about no task leaves the actors' room empty until one waits. */
+  /** Whether the row of actors is drawn. A slide that is not about a task draws it only while a task waits. */
   hasActors: boolean;
   line: PlacedQueue;
   flow: Flow | undefined;
@@ -68,7 +68,7 @@ const QUEUES_SHARE = 0.25;
 /** In units. Beside a balancer, narrower rows have a column of verdicts only for a followed pod. */
 const VERDICTS_BESIDE_FLOW_MIN = 390;
 
-/** So many tasks on their way to a node are worth a sentence, even if nothing is wrong. */
+/** A sentence counts the tasks on their way to a node if there are at least this many. */
 const BACKLOG_MIN = 5;
 
 /** Return the pod whose verdicts the nodes show, or "". */
@@ -104,7 +104,7 @@ function movePicked(state: Entities, queue: Queue, tiles: readonly Tile[], score
   }
 }
 
-/** Leave out what the step line tells, and the traffic's tasks unless they cannot be placed. */
+/** Omit the notes that repeat the step line, and the traffic's tasks unless they cannot be placed. */
 function quietQueue(queue: Queue, followed: string): void {
   const count = queue.pending + queue.uncommitted;
   if (!queue.isRoutine && !queue.blocked) return;

@@ -1,6 +1,6 @@
 <!--
 @component
-The seven properties as one strip. Each states its value at the cursor, and opens its definition.
+The seven properties as one strip. Each states its value at the cursor, and opens a card that teaches it.
 -->
 <script lang="ts">
   import { untrack } from 'svelte';
@@ -13,8 +13,9 @@ The seven properties as one strip. Each states its value at the cursor, and open
   import { ui, formatMessage } from '../../i18n';
   import { Lookback } from '../../model/lookback';
   import { Throttle } from '../../model/throttle.svelte';
-  import { currentLoad, currentRates, currentServices, currentStatus } from '../../model/shared.svelte';
+  import { currentLoad, currentServices, currentStatus } from '../../model/shared.svelte';
   import Popover from '../../widgets/Popover.svelte';
+  import { offers } from '../tasks/menus';
   import Chart from './Chart.svelte';
   import { EarlierCosts } from './earlier_costs.svelte';
   import { polledDataOf } from './polled_data.svelte';
@@ -24,6 +25,7 @@ The seven properties as one strip. Each states its value at the cursor, and open
   import { withRequests } from './request_tiles';
   import { Sampler } from '../curves/sampler';
   import { TREND_READERS, trendsOf } from './trends';
+  import { trialOf } from './trials';
   import { stable } from '../../model/stable.svelte';
 
   const WINDOW_US = 60_000_000;
@@ -93,7 +95,6 @@ The seven properties as one strip. Each states its value at the cursor, and open
         ...input,
         trends: trends.current,
         earlierCosts: earlier.costs,
-        rates: currentRates(app),
         outage,
       }),
       currentServices(app),
@@ -118,6 +119,7 @@ The seven properties as one strip. Each states its value at the cursor, and open
 
   const showCurve = (): void =>
     showPage(app, 'measure', `?curve=${encodeURIComponent(protocolOf(input.state))}`);
+  let opened = $state('');
   let isOpening = $state(false);
   async function experiment(property: string): Promise<void> {
     isOpening = true;
@@ -131,7 +133,15 @@ The seven properties as one strip. Each states its value at the cursor, and open
   {#each shown as tile (tile.code)}
     {@const name = ui(`property-${tile.code}`)}
     <li data-property={tile.code} class:highlighted={tile.code === app.look?.property}>
-      <Popover label={name} buttonLabel={tileAriaLabel(tile)} placement="top">
+      <Popover
+        bind:open={
+          () => opened === tile.code,
+          (open) => (opened = open ? tile.code : opened === tile.code ? '' : opened)
+        }
+        label={name}
+        buttonLabel={tileAriaLabel(tile)}
+        placement="top"
+      >
         {#snippet trigger()}
           <span class="item {tile.sign}">
             <span class="name">
@@ -142,31 +152,37 @@ The seven properties as one strip. Each states its value at the cursor, and open
           </span>
         {/snippet}
         <h2>{name}</h2>
-        <p class="summary">{tile.line}</p>
-        {#if tile.chart.kind !== 'none'}<div class="chart"><Chart chart={tile.chart} /></div>{/if}
-        <p>{tile.definition ?? formatMessage('property', tile.code)}</p>
-        {#if tile.code === 'consistency' && violationSeqs.length > 0}
-          <button class="button" onclick={showViolation}>{ui('property-first-violation')}</button>
-        {:else if tile.code === 'scalability' && hasLeaders(input.state) && app.connection !== 'none'}
-          <button class="button" onclick={showCurve}>{ui('scalability-curve')}</button>
-        {/if}
-        {#if app.canCreate}
-          <button class="button experiment" onclick={() => isOpening || experiment(tile.code)}>
-            {compareText(isOpening ? 'repeating' : `experiment-${tile.code}`)}
-          </button>
-        {/if}
+        <p class="summary">{formatMessage('property', tile.code)}</p>
+        <p class="arithmetic">{tile.line}</p>
+        {@const trial = trialOf(tile.code, input.state)}
+        {@const experimentName = tile.experiment ?? tile.code}
+        <div class="buttons">
+          {#if tile.code === 'consistency' && violationSeqs.length > 0}
+            <button class="button small" onclick={showViolation}>{ui('property-first-violation')}</button>
+          {:else if trial && app.canAct && offers(app, trial.command.type)}
+            <button class="button small" data-trial onclick={() => ((opened = ''), app.send(trial.command))}>
+              {trial.label}
+            </button>
+          {/if}
+          {#if app.canCreate}
+            <button
+              class="button small quiet"
+              data-experiment
+              onclick={() => isOpening || experiment(experimentName)}
+            >
+              {compareText(isOpening ? 'repeating' : `experiment-${experimentName}`)}
+            </button>
+          {/if}
+          {#if tile.code === 'scalability' && hasLeaders(input.state) && app.connection !== 'none'}
+            <button class="button small quiet" onclick={showCurve}>{ui('scalability-curve')}</button>
+          {/if}
+        </div>
       </Popover>
     </li>
   {/each}
 </ul>
 
 <style>
-  .experiment {
-    height: auto;
-    min-height: var(--hit);
-    text-align: left;
-    white-space: normal;
-  }
   .props {
     display: flex;
     flex-wrap: wrap;
@@ -222,21 +238,24 @@ The seven properties as one strip. Each states its value at the cursor, and open
     margin-left: auto;
     color: var(--link);
   }
-  .item:is(.warn, .bad) :is(b, .spark),
+  .item.bad :is(b, .spark),
   .item:is(.warn, .bad) :global(.i) {
     color: var(--bad);
   }
   .summary {
+    max-width: 24em;
+    margin: var(--s-1) 0 var(--s-2);
     color: var(--ink-2);
   }
-  .button {
-    margin-top: var(--s-2);
+  .arithmetic {
+    max-width: 24em;
+    white-space: pre-line;
   }
-  .chart {
-    width: 12em;
-    height: 3.5em;
-    margin: var(--s-2) 0;
-    color: var(--link);
+  .buttons {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--s-1);
+    margin-top: var(--s-2);
   }
   @media (max-width: 1023px) {
     .props {

@@ -1,5 +1,5 @@
 /** While requests flow, three tiles report what their users get instead of the control plane. Pure. */
-import { formatMessage, spanText } from '../../i18n';
+import { spanText } from '../../i18n';
 import { backlogOf, failedPercent, serviceText, sumOf, type Service } from '../../model/services';
 import { lineOf, type Tile } from './scene';
 
@@ -36,10 +36,12 @@ export function withRequests(
       chart: lineOf(longestQueues),
     },
   };
+  const queued = queues.reduce((sum, length) => sum + length, 0);
+  const counts = { ok: recent.ok, total: recent.ok + recent.failed, queued, pods: queues.length };
   return tiles.map((tile) => {
     const own = replaced[tile.code];
     if (!own) return tile;
-    const line = serviceText(`tile-${tile.code}`, { other: `${tile.value} ${tile.unit}`.trim() });
-    return { ...tile, ...own, line, definition: formatMessage('request', 'assumptions') };
+    const line = serviceText(`tile-${tile.code}`, { ...counts, other: `${tile.value} ${tile.unit}`.trim() });
+    return { ...tile, ...own, line, experiment: tile.code };
   });
 }

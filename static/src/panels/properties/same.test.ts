@@ -8,7 +8,6 @@ import { number } from '../../model/state';
 import { healthOf, mayFail } from '../../model/health';
 import { loadOf } from '../../model/load';
 import { reportOf, uptimeShare } from '../../model/report';
-import { responseShare } from './scene';
 import { windowStats } from '../../model/window';
 
 interface Sample {
@@ -38,12 +37,10 @@ it('the dashboard and properties.py compute the same metrics under faults', () =
     const leadership = state.get('tally', 'leadership');
     const page: Record<string, number> = {
       availability_leader_ppm: parts(uptimeShare(reportOf(state), nowUs), 1e6),
-      availability_ops_ppm: parts(responseShare(state), 1e6),
       fault_tolerance_may_fail: mayFail(healthOf(state)),
       fault_tolerance_recovered_us: number(leadership?.recovered_us, NONE),
       consistency_violations: windowStats(log, 0, nowUs, 1).differences.length,
       security_refused: [...state.kind('node').values()].reduce((sum, node) => sum + number(node.refused), 0),
-      security_messages: windowStats(log, 0, nowUs, 1).messages,
       load_balance_milli: parts(load.imbalance, 1000),
       load_balance_jain_milli: parts(load.jain, 1000),
       load_balance_tasks: load.tasks,

@@ -2,7 +2,6 @@ import { describe, expect, it, vi } from 'vitest';
 import type { WireEntry } from '../../history/types';
 import { episode, reportWith, stateOf, storage } from '../../model/fixture';
 import type { Fields } from '../../model/state';
-import { ratesOf } from '../../model/rates';
 
 vi.mock('../../contract/events.gen', () => ({
   LANDMARKS: [],
@@ -22,14 +21,14 @@ const { lastEntries, percentile, windowStats } = await import('../../model/windo
 let seq = 0;
 const entry = (atUs: number, ...event: [string, ...unknown[]]): WireEntry => [seq++, atUs, null, event, []];
 const S = 1_000_000;
-const NO_COSTS = { writeUs: undefined, readUs: undefined, commits: 0, messages: 0 };
+const FOUR_WORK = '4 replicas work together, and a quorum is 3.\nSo 1 more may fail.';
+const NO_COSTS = { writeUs: undefined, readUs: undefined, writes: 0, reads: 0, commits: 0, messages: 0 };
 
 function read(kinds: Record<string, Record<string, Fields>>, log: WireEntry[] = [], more = {}) {
   const all = tiles({
     state: stateOf(kinds),
     nowUs: 60 * S,
     stats: windowStats(log, 0, 60 * S, 30),
-    rates: ratesOf(windowStats(log, 0, 60 * S, 30)),
     verdicts: [],
     costs: NO_COSTS,
     report: reportWith([], { measured_from_us: null }),
@@ -54,7 +53,6 @@ describe('window statistics', () => {
     entry(3 * S, 'value-chosen', 7, 400_000),
     entry(4 * S, 'value-chosen', 7, 900_000),
     entry(5 * S, 'value-chosen', 8, 200_000),
-    entry(5 * S, 'message-sent', 812, 'accept'),
   ];
   const stats = windowStats(log, 0, 60 * S, 30);
 
@@ -68,8 +66,6 @@ describe('window statistics', () => {
     expect(stats.commits).toBe(2);
     expect(stats.commitLatenciesUs).toEqual([200_000, 400_000]);
   });
-
-  it('counts messages by their ids', () => expect(stats.messages).toBe(812));
 
   it.each<
     [
@@ -159,7 +155,7 @@ describe('tiles', () => {
     tile?.sign,
   ];
 
-  it('availability: the current state, then labelled averages', () => {
+  it('availability: the current state, and the arithmetic of the uptime', () => {
     const kinds = {
       node: five,
       tally: { ops: { invoked: 120, ok: 80, failed: 5, unknown: 15 }, leadership: led },
@@ -168,7 +164,7 @@ describe('tiles', () => {
     expect(shown(read(kinds, timedOut, { report: reportWith([], { downtime_us: 6 * S }) }).availability)).toEqual([
       'Up',
       '90.0 % uptime',
-      '85.0 % of requests answered',
+      '6.0 s of downtime in 60 s, so the uptime is 90.0 %.',
       'ok',
     ]);
     const { availability, security } = read(kinds, [], { report: { episodes: [], outages: [] } });
@@ -176,13 +172,11 @@ describe('tiles', () => {
   });
 
   it.each([
-    [{ ok: 9999, failed: 0, unknown: 1 }, '99.9 % of requests answered'],
-    [{ ok: 10, failed: 0, unknown: 0 }, '100 % of requests answered'],
-    [{ ok: 0, failed: 0, unknown: 0 }, 'no requests completed yet'],
-  ])('for operation results %j it shows %s', (ops, line) => {
-    expect(
-      read({ node: five, tally: { ops: { invoked: 1, ...ops }, leadership: led } }).availability!.line,
-    ).toBe(line);
+    [1, '99.9 % uptime'],
+    [0, '100 % uptime'],
+  ])('availability: with %i µs of downtime, it shows %s', (downtime_us, unit) => {
+    const report = reportWith([], { downtime_us });
+    expect(read({ node: five, tally: { leadership: led } }, [], { report }).availability!.unit).toBe(unit);
   });
 
   it.each([
@@ -194,7 +188,7 @@ describe('tiles', () => {
     expect(shown(read({ node, tally }, [], { report }).availability)).toEqual([
       'Down',
       'for 15 s',
-      '75.0 % uptime',
+      '15 s of downtime in 60 s, so the uptime is 75.0 %.',
       'bad',
     ]);
   });
@@ -205,7 +199,7 @@ describe('tiles', () => {
       run: { run: { constants: {} } },
       tally: { ops: { ok: 3, failed: 0, unknown: 1 } },
     });
-    expect(shown(availability)).toEqual(['Up', '', '75.0 % of requests answered', 'ok']);
+    expect(shown(availability)).toEqual(['Up', '', '', 'ok']);
   });
 
   it('availability: counts the clients that reach the leader', () => {
@@ -216,18 +210,6 @@ describe('tiles', () => {
 
   it('availability: is up only for storage while Kubernetes is stopped', () => {
     expect(read({ node: five, tally: { leadership: led, kubernetes: {} } }).availability).toMatchObject({ value: 'Up', unit: 'for storage only', sign: 'warn' });
-  });
-
-  it('fault tolerance: gives the length of the last election', () => {
-    const report = reportWith([episode('no-leader', 0, { to_us: 212_000, down_since_us: null, cost: { downtime_us: 212_000 } })]);
-    expect(read({ node: five, tally: { leadership: led } }, [], { report })['fault-tolerance']!.line).toBe('recovered in 212 ms');
-  });
-
-  it('fault tolerance: counts replicas, and has the compute nodes in its description', () => {
-    const node = { ...five, c1: { role: 'compute', state: 'up' } };
-    const metadata = { name: 'web-0', namespace: 'default', ownerReferences: [{ kind: 'ReplicaSet', name: 'web', controller: true }] };
-    const Pod = { 'default/web-0': { metadata, spec: { nodeName: 'c1' }, status: { phase: 'Running', conditions: [{ type: 'Ready', status: 'True' }] } } };
-    expect(shown(read({ node, Pod, tally: { leadership: led } })['fault-tolerance'])).toEqual(['2', 'more replicas may fail', '0 compute nodes may fail; all replicas can vote', 'ok']);
   });
 
   it('says that it is loading before the cluster is known', () => {
@@ -268,9 +250,9 @@ describe('tiles', () => {
       tally: { leadership: { leader: 's1', since_us: 0, led_us: 0 } },
       memory: { s1: { role: 'leader', leading: true } },
     };
-    const costs = { ...NO_COSTS, writeUs: 1_400_000, readUs: 500_000 };
+    const costs = { ...NO_COSTS, writeUs: 1_400_000, writes: 9, readUs: 500_000, reads: 7 };
 
-    it('is the time for a write, with the throughput and commit times below it', () => {
+    it('is the time for a write, with the throughput below it', () => {
       const log = [
         ...Array.from({ length: 16 }, () => entry(59 * S, 'operation-ended', 'w1', 'ok')),
         entry(59 * S, 'value-chosen', 1, 540_000),
@@ -279,7 +261,7 @@ describe('tiles', () => {
       expect(read(leading, log, { costs }).performance).toMatchObject({
         value: '1.4 s',
         unit: 'per write',
-        line: '4.0 requests/s; p50 / p99: 540 / 540 ms',
+        line: 'The median of the last 9 writes is 1.4 s.\nThe cluster answers 4.0 requests a second.',
         sign: 'ok',
       });
     });
@@ -327,7 +309,7 @@ describe('tiles', () => {
     expect([consistency!.value, consistency!.sign, consistency!.line]).toEqual([
       '1',
       'bad',
-      'replicas differ at slot 5',
+      'The replicas had different data at slot 5.',
     ]);
     expect(
       read({}, [], { verdicts: [verdict('invalid', 7), verdict('invalid', 9), verdict('valid', 11)] })
@@ -345,15 +327,15 @@ describe('tiles', () => {
       line: string,
     ]
   >([
-    ['all well', five, {}, '2', 'ok', 'all replicas can vote'],
-    ['one down', { ...five, ...storage(['s2', 'down']) }, {}, '1', 'ok', 's2 down'],
+    ['all well', five, {}, '2', 'ok', '5 replicas work together, and a quorum is 3.\nSo 2 more may fail.'],
+    ['one down', { ...five, ...storage(['s2', 'down']) }, {}, '1', 'ok', FOUR_WORK],
     [
       'one down, one cut',
       { ...five, ...storage(['s2', 'down']) },
       { p1: { groups: [['s3'], ['s1', 's2', 's4', 's5']] } },
       '0',
       'warn',
-      's2 down; s3 cut off',
+      '3 replicas work together, and a quorum is 3.\nSo 0 more may fail.',
     ],
     [
       'three down',
@@ -361,23 +343,24 @@ describe('tiles', () => {
       {},
       'No quorum',
       'bad',
-      's1, s2 and s3 down',
+      '2 replicas work together, and a quorum is 3.\ns1, s2 and s3 down',
     ],
-    ['paused counts as failed', { ...five, ...storage(['s2', 'paused']) }, {}, '1', 'ok', 's2 paused'],
+    ['paused counts as failed', { ...five, ...storage(['s2', 'paused']) }, {}, '1', 'ok', FOUR_WORK],
   ])('fault tolerance: %s', (_name, node, partition, value, sign, line) => {
     const tile = read({ node, partition, tally: { leadership: led } })['fault-tolerance']!;
     expect([tile.value, tile.sign, tile.line]).toEqual([value, sign, line]);
   });
 
   it.each([
-    [true, 0, ['On', '3 bad messages rejected', 'of 18,204 messages', 'ok', 'none']],
-    [false, 0, ['Off', 'forgery is possible', 'Authentication off; bad messages: 0 accepted, 3 rejected', 'warn', 'none']],
-    [false, 1, ['Off', '1 forgery accepted', 'Authentication off; bad messages: 1 accepted, 3 rejected', 'bad', 'none']],
-    [true, 1, ['On', '1 forgery accepted', 'Authentication on; bad messages: 1 accepted, 3 rejected', 'bad', 'none']],
+    [true, 0, ['On', '3 bad messages rejected', '0 accepted', 'ok', 'none']],
+    [false, 0, ['Off', 'forgery is possible', '0 accepted', 'warn', 'none']],
+    [false, 1, ['Off', '1 forgery accepted', '1 accepted', 'bad', 'none']],
+    [true, 1, ['On', '1 forgery accepted', '1 accepted', 'bad', 'none']],
   ])('security: authentication %s, %d accepted', (authentication, accepted_forgeries, expected) => {
     const report = reportWith([], { authentication, accepted_forgeries, rejected_messages: 3 });
-    const { security } = read({}, [entry(1, 'message-sent', 18204, 'accept')], { report });
-    expect([...shown(security), security!.chart.kind]).toEqual(expected);
+    const { security } = read({}, [], { report });
+    const line = /Bad messages: 3 rejected, (.*)\.$/.exec(security!.line)![1]!;
+    expect([...shown({ ...security!, line }), security!.chart.kind]).toEqual(expected);
   });
 
   describe('scalability', () => {
@@ -400,13 +383,13 @@ describe('tiles', () => {
     });
   });
 
-  it('load balance: the fewest and the most tasks on a node', () => {
+  it('load balance: pods divided by nodes, with the range', () => {
     const node = Object.fromEntries(['c1', 'c2'].map((name) => [name, { role: 'compute', state: 'up' }]));
     const tile = read({ node, memory: { c1: { running: [1, 2, 3] }, c2: { running: [1] } } })[
       'load-balance'
     ]!;
-    expect([tile.value, tile.line]).toEqual(['1–3', 'Jain 0.80, 4 on 2 nodes']);
-    expect(tileAriaLabel(tile)).toBe('Load balance: 1–3 pods per node, Jain 0.80, 4 on 2 nodes');
+    expect([tile.value, tile.line]).toEqual(['2.0', '4 pods ÷ 2 nodes = 2.0.\nThe emptiest node runs 1, and the fullest 3.']);
+    expect(tileAriaLabel(tile)).toBe('Load balance: 2.0 pods per node, 1 to 3');
   });
 
   it('load balance: an empty node counts while it is cut off', () => {
@@ -414,7 +397,7 @@ describe('tiles', () => {
     const node = { ...five, c1: compute, c2: compute };
     const partition = { p1: { groups: [['c1', 'c2'], Object.keys(five)] } };
     const tiles = read({ node, partition, memory: { c1: { running: [1] } }, tally: { leadership: led } });
-    expect(tiles['load-balance']!.value).toBe('0–1');
+    expect(tiles['load-balance']!.unit).toBe('pods per node, 0 to 1');
   });
 });
 

@@ -1,35 +1,50 @@
-/** The seven properties, each with a value, a status and a one-line description. Pure. */
+/** The seven properties, each with a value, a status and how the value comes about. Pure. */
 import type { RunVerdict } from '../../contract/rest.gen';
-import { countText, formatMessage, listText, spanText, ui } from '../../i18n';
-import { byName, hasLeaders, isKubernetesStopped, isManual, isSlowed, nodesOf, number, type Entities } from '../../model/state';
+import { countText, formatMessage, listText, spanText, ui, type FieldsOf } from '../../i18n';
+import {
+  byName,
+  hasLeaders,
+  isKubernetesStopped,
+  isManual,
+  isSlowed,
+  nodesOf,
+  number,
+  type Entities,
+} from '../../model/state';
 import { healthOf, usersOf, type Health, type Status } from '../../model/health';
 import { hasHadLeader } from '../../model/health/leaders';
 import { degradationText, outageText, problemsText } from '../../model/health/text';
-import type { Rates } from '../../model/rates';
-import { formatMetric } from '../../model/balance';
 import { loadOf, type Load } from '../../model/load';
 import { hasEnoughData } from '../../model/last_valid_stats';
 import type { Costs, Samples, WindowStats } from '../../model/window';
-import { currentEpisodes, isAboutQuorum, isOngoing, lastRecoveryUs, uptimeShare, uptimeShares, type Episode, type Report } from '../../model/report';
+import {
+  currentEpisodes,
+  isAboutQuorum,
+  isOngoing,
+  measuredUs,
+  uptimeShare,
+  uptimeShares,
+  type Episode,
+  type Report,
+} from '../../model/report';
 import { costText, episodeTitle } from '../../model/report/text';
-import { hasNoComputeNode, nodeTolerance } from '../../model/serving';
+import { hasNoComputeNode } from '../../model/serving';
 import type { Trends } from './trends';
 
 export type Sign = 'ok' | 'warn' | 'bad' | 'idle';
 
-export type Chart =
-  | { kind: 'line'; values: readonly number[]; low: number; high: number }
-  | { kind: 'none' };
+export type Chart = { kind: 'line'; values: readonly number[]; low: number; high: number } | { kind: 'none' };
 
 export interface Tile {
   code: string;
   sign: Sign;
   value: string;
   unit: string;
+  /** The arithmetic of the value on this cluster, and what qualifies it, on separate lines. */
   line: string;
   chart: Chart;
-  /** Replaces the usual definition. */
-  definition?: string;
+  /** The name of its experiment, if that is not its code. */
+  experiment?: string;
   /** The episode that it describes. */
   episode?: Episode;
 }
@@ -50,14 +65,11 @@ export interface TileInput {
   verdicts: readonly VerdictRow[];
   report: Report;
   load?: Load;
-  rates: Rates;
   /** The duration of the current outage, as the status line gives it. */
   outage?: string;
 }
 
 const NONE: Chart = { kind: 'none' };
-/** What `ratesOf` gives for a figure that it does not have. */
-const NO_RATE = '–';
 /** The length of the recent window, in virtual seconds. */
 const RECENT_S = 3;
 /** The window for an available cluster whose requests are so rare that the recent window has none. */
@@ -67,9 +79,20 @@ const LIGHT_TRAFFIC_S = 12;
 const RECENT_BINS = 5;
 
 const clauses = (...parts: string[]): string => parts.filter(Boolean).join(ui('health-separator'));
-export const lineOf = (values: readonly number[] = []): Chart => (values.length < 2 ? NONE : { kind: 'line', values, low: 0, high: Math.max(1, ...values) });
-const unknown = (code: string, line: string, value = 'tile-unknown'): Tile => ({ code, sign: 'idle', value: ui(value), unit: '', line: ui(line), chart: NONE });
-const reportedCount = ({ isLowerBound }: Report, count: number): string => (isLowerBound && count > 0 ? '≥' : '') + countText(count);
+const lines = (...parts: (string | false | undefined)[]): string => parts.filter(Boolean).join('\n');
+const property = (code: string, fields?: FieldsOf): string => formatMessage('property', code, fields);
+export const lineOf = (values: readonly number[] = []): Chart =>
+  values.length < 2 ? NONE : { kind: 'line', values, low: 0, high: Math.max(1, ...values) };
+const unknown = (code: string, line: string, value = 'tile-unknown'): Tile => ({
+  code,
+  sign: 'idle',
+  value: ui(value),
+  unit: '',
+  line: ui(line),
+  chart: NONE,
+});
+const reportedCount = ({ isLowerBound }: Report, count: number): string =>
+  (isLowerBound && count > 0 ? '≥' : '') + countText(count);
 
 function percentText(share: number): string {
   const percent = share * 100;
@@ -83,55 +106,98 @@ function rateText(perSecond: number): string {
   return perSecond < 10 ? perSecond.toFixed(1) : countText(Math.round(perSecond));
 }
 
-/** Return the fraction of completed client operations that got a response. */
-export function responseShare(state: Entities): number | undefined {
-  const ops = state.get('tally', 'ops');
-  const served = number(ops?.ok) + number(ops?.failed);
-  const ended = served + number(ops?.unknown);
-  return ended === 0 ? undefined : served / ended;
-}
-
 /** Count the client operations in progress. */
 function waitingOps(state: Entities): number {
   return nodesOf(state, 'client').reduce((sum, client) => sum + number(state.get('memory', client)?.busy), 0);
 }
 
 /** The statuses in which no client is served. */
-const OUTAGES: readonly Status[] = ['down', 'no-proposer', 'no-leader', 'unreachable', 'overloaded', 'stalled'];
+const OUTAGES: readonly Status[] = [
+  'down',
+  'no-proposer',
+  'no-leader',
+  'unreachable',
+  'overloaded',
+  'stalled',
+];
+
+function uptimeText(share: number, spanUs: number): string {
+  const span = spanText(spanUs);
+  return share === 1
+    ? property('no-downtime', { span })
+    : property('uptime', {
+        down: spanText(Math.round((1 - share) * spanUs)),
+        span,
+        share: percentText(share),
+      });
+}
 
 /** Up or down, with one figure. It is red only during downtime. */
-function availability({ state, nowUs, stats, report, outage: span = outageText(report, nowUs) }: TileInput): Tile {
+function availability({
+  state,
+  nowUs,
+  stats,
+  report,
+  outage: span = outageText(report, nowUs),
+}: TileInput): Tile {
   const { status, members, cutOffClients } = healthOf(state);
   const uptime = isManual(state) ? undefined : uptimeShare(report, nowUs);
   const values = uptimeShares(report, stats.fromUs, nowUs, stats.bins.served.length);
   const chart: Chart = uptime === undefined ? NONE : { kind: 'line', values, low: 0, high: 1 };
   if (members.length === 0) return unknown('availability', 'loading');
-  if (status === 'no-leader' && !hasHadLeader(state) && span === '') return { ...unknown('availability', 'no-leader-yet', 'status-starting'), chart };
-  const answered = responseShare(state);
+  if (status === 'no-leader' && !hasHadLeader(state) && span === '')
+    return { ...unknown('availability', 'no-leader-yet', 'status-starting'), chart };
   const average = uptime === undefined ? '' : ui('uptime', { share: percentText(uptime) });
+  const line = uptime === undefined ? '' : uptimeText(uptime, measuredUs(report, nowUs));
   const worst = currentEpisodes(report, nowUs).find((one) => isOngoing(one) && !isAboutQuorum(one));
-  const down = (length: string): Tile => ({ code: 'availability', sign: isManual(state) ? 'warn' : 'bad', value: ui('status-down'), unit: length && ui('outage-for', { span: length }), line: average, chart });
+  const down = (length: string): Tile => ({
+    code: 'availability',
+    sign: isManual(state) ? 'warn' : 'bad',
+    value: ui('status-down'),
+    unit: length && ui('outage-for', { span: length }),
+    line,
+    chart,
+  });
   if (OUTAGES.includes(status)) return down(span);
   if (worst && worst.down_since_us !== null)
-    return { ...down(spanText(nowUs - worst.down_since_us)), sign: 'bad', episode: worst, line: clauses(episodeTitle(worst, state), average) };
-  const tile: Tile = { code: 'availability', sign: 'warn', value: ui('status-healthy'), unit: average, line: average, chart };
-  if (isKubernetesStopped(state) || hasNoComputeNode(state)) return { ...tile, unit: ui('unit-storage-only') };
+    return {
+      ...down(spanText(nowUs - worst.down_since_us)),
+      sign: 'bad',
+      episode: worst,
+      line: lines(episodeTitle(worst, state), line),
+    };
+  const tile: Tile = {
+    code: 'availability',
+    sign: 'warn',
+    value: ui('status-healthy'),
+    unit: average,
+    line,
+    chart,
+  };
+  if (isKubernetesStopped(state) || hasNoComputeNode(state))
+    return { ...tile, unit: ui('unit-storage-only') };
   if (report.figures === undefined) return unknown('availability', 'report-unknown');
   const clients = usersOf(state);
   const reached = clients.filter((node) => !cutOffClients.includes(node)).length;
-  if (reached < clients.length) return { ...tile, unit: ui('unit-some-clients', { count: reached, total: clients.length }) };
-  if (worst && worst.severity !== 'warning') return { ...tile, episode: worst, line: episodeTitle(worst, state) };
-  const line =
-    answered === undefined ? ui('no-ops-yet') : ui('ops-answered', { share: percentText(answered) });
-  const recent = (counts: readonly number[]): number => counts.slice(-RECENT_BINS).reduce((sum, count) => sum + count, 0);
+  if (reached < clients.length)
+    return { ...tile, unit: ui('unit-some-clients', { count: reached, total: clients.length }) };
+  if (worst && worst.severity !== 'warning')
+    return {
+      ...tile,
+      unit: property('unit-problem'),
+      episode: worst,
+      line: lines(episodeTitle(worst, state), line),
+    };
+  const recent = (counts: readonly number[]): number =>
+    counts.slice(-RECENT_BINS).reduce((sum, count) => sum + count, 0);
   const [served, lost] = [recent(stats.bins.served), recent(stats.bins.unknown)];
   if (served > 0 && lost > served)
-    return { ...tile, unit: ui('recently-answered', { share: percentText(served / (served + lost)) }), line };
-  return { ...tile, sign: 'ok', line };
+    return { ...tile, unit: ui('recently-answered', { share: percentText(served / (served + lost)) }) };
+  return { ...tile, sign: 'ok' };
 }
 
 /** The time that a client waits. Throughput is only in the description, because it is the clients' pace unless they saturate the cluster. */
-function performance({ state, stats, rates, costs, earlierCosts, samples }: TileInput): Tile {
+function performance({ state, stats, costs, earlierCosts, samples }: TileInput): Tile {
   const seconds = Math.max(0.001, (stats.toUs - stats.fromUs) / 1_000_000);
   const binSeconds = seconds / Math.max(1, stats.bins.served.length);
   // Use the newest complete bins, for the current rate rather than the minute's average.
@@ -144,27 +210,49 @@ function performance({ state, stats, rates, costs, earlierCosts, samples }: Tile
   const { status, leader } = healthOf(state);
   const stalled = OUTAGES.includes(status);
   const rate = rateOver(RECENT_S) || (stalled ? 0 : rateOver(LIGHT_TRAFFIC_S));
-  const writeUs = costs.writeUs ?? (costs.readUs === undefined ? earlierCosts?.writeUs : undefined);
-  const waitUs = stalled ? undefined : (writeUs ?? costs.readUs);
-  const commits =
-    rates.p50 === NO_RATE
-      ? ui(rates.perSecond === NO_RATE ? 'metric-loading' : status === 'down' ? 'scalability-no-commits' : 'no-commits')
-      : ui('commit-times', { ...rates });
-  const tile: Tile = {
-    code: 'performance',
+  const { writeUs, readUs, writes, reads } =
+    (costs.writeUs ?? costs.readUs) === undefined && earlierCosts?.writeUs !== undefined
+      ? earlierCosts
+      : costs;
+  const waitUs = writeUs ?? readUs;
+  const throughput = rate > 0 && seconds >= RECENT_S && property('throughput', { rate: rateText(rate) });
+  if (stalled) {
     // An outage is not a failure of performance if there are no requests.
-    sign: waitUs !== undefined ? 'ok' : stalled && waitingOps(state) > 0 ? 'bad' : 'idle',
-    value: waitUs === undefined ? ui(stalled ? 'tile-no-writes' : 'tile-unmeasured') : spanText(waitUs),
-    unit: waitUs !== undefined ? formatMessage('grid', writeUs === undefined ? 'per-read' : 'per-write', { slowed: isSlowed(state) }) : stalled ? ui('unit-no-writes', { commits: leader !== '' }) : '',
-    line:
-      rate > 0 && seconds >= RECENT_S
-        ? formatMessage('grid', 'throughput', { rate: rateText(rate), commits })
-        : commits,
-    chart: waitUs === undefined ? NONE : lineOf(writeUs === undefined ? samples?.readUs : samples?.writeUs),
+    const sign = waitingOps(state) > 0 ? 'bad' : 'idle';
+    return {
+      code: 'performance',
+      sign,
+      value: ui('tile-no-writes'),
+      unit: ui('unit-no-writes', { commits: leader !== '' }),
+      line: throughput || property('stalled'),
+      chart: NONE,
+    };
+  }
+  if (waitUs === undefined)
+    return {
+      ...unknown('performance', 'metric-loading', 'tile-unmeasured'),
+      ...(hasEnoughData(stats) && { line: property('no-requests') }),
+    };
+  const [ofReads, slowed] = [writeUs === undefined, isSlowed(state)];
+  const median = property('median', {
+    count: ofReads ? reads : writes,
+    reads: ofReads,
+    span: spanText(waitUs),
+  });
+  return {
+    code: 'performance',
+    // The latency is that of the answered requests alone.
+    sign: stats.isLatestUnknown ? 'warn' : 'ok',
+    value: spanText(waitUs),
+    unit: formatMessage('grid', ofReads ? 'per-read' : 'per-write', { slowed }),
+    line: lines(
+      stats.isLatestUnknown && property('latest-unanswered'),
+      median,
+      throughput,
+      slowed && property('slowed'),
+    ),
+    chart: lineOf(ofReads ? samples?.readUs : samples?.writeUs),
   };
-  // The latency is that of the answered requests alone.
-  const isOutdated = tile.sign === 'ok' && stats.isLatestUnknown;
-  return isOutdated ? { ...tile, sign: 'warn', line: clauses(formatMessage('grid', 'latest-unanswered'), tile.line) } : tile;
 }
 
 /** Return the seqs of violations up to the cursor: the checkers' verdicts, and state mismatches that the dashboard found. */
@@ -185,7 +273,7 @@ function consistency({ stats, verdicts, report }: TileInput): Tile {
       ? worst.sentence
       : equal === undefined
         ? ui(hasEnoughData(stats) ? 'nothing-compared' : 'metric-loading')
-        : ui(equal.equal ? 'replicas-equal' : 'replicas-differ', {
+        : property(equal.equal ? 'replicas-equal' : 'replicas-differ', {
             slot: equal.slot,
             replicas: equal.replicas.toSorted(byName),
           });
@@ -198,35 +286,39 @@ function consistency({ stats, verdicts, report }: TileInput): Tile {
         ? ui('unit-violation')
         : broken === 0 && skipped
           ? ui('unit-violations-incomplete')
-          : clauses(ui('unit-violations'), stale > 0 ? costText('stale_reads', reportedCount(report, stale)) : ''),
-    line: clauses(line, read && worst === undefined ? episodeTitle(read) : ''),
+          : clauses(
+              ui('unit-violations'),
+              stale > 0 ? costText('stale_reads', reportedCount(report, stale)) : '',
+            ),
+    line: lines(line, read && worst === undefined && episodeTitle(read)),
     chart: NONE,
   };
 }
 
-function toleranceLine(report: Report, health: Health): string {
-  const { status, degradedBy, fatal, voters, needed } = health;
-  if (degradedBy.length > 0) return clauses(problemsText(health), ui('tolerance-degraded', { faults: degradationText(health) }));
-  if (status !== 'down' && fatal.length <= voters.length - needed)
-    return ui('without-these', { nodes: listText(fatal) });
-  if (Object.keys(health.problems).length > 0) return problemsText(health);
-  const recovered = lastRecoveryUs(report) ?? 0;
-  return recovered > 0 ? ui('recovered-in', { span: spanText(recovered) }) : ui('all-replicas-voting');
+function toleranceLine(health: Health): string {
+  const { status, degradedBy, fatal, voters, needed, toleratesAtMost: count } = health;
+  const problems = Object.keys(health.problems).length > 0 && problemsText(health);
+  if (degradedBy.length > 0)
+    return lines(problems, ui('tolerance-degraded', { faults: degradationText(health) }));
+  const quorum = property('quorum', { voters: voters.length, needed });
+  if (status === 'down') return lines(voters.length < needed && quorum, problems);
+  // Some replicas matter more than others if links are cut, or if only some can lead.
+  return count === voters.length - needed
+    ? lines(quorum, property('spare', { count }))
+    : property('fatal', { nodes: listText(fatal) });
 }
 
-function faultTolerance({ state, report, trends }: TileInput): Tile {
+function faultTolerance({ state, trends }: TileInput): Tile {
   const health = healthOf(state);
   const { status, members, needed, tolerates, toleratesAtMost: count, degradedBy } = health;
   if (members.length === 0) return unknown('fault-tolerance', 'loading');
-  const tile = { code: 'fault-tolerance', line: toleranceLine(report, health), chart: lineOf(trends?.replicas) };
+  const tile = { code: 'fault-tolerance', line: toleranceLine(health), chart: lineOf(trends?.replicas) };
   if (status === 'down') return { ...tile, sign: 'bad', value: ui('no-quorum'), unit: '' };
-  const nodes = nodeTolerance(state);
   return {
     ...tile,
     sign: degradedBy.length > 0 || (count === 0 && members.length > needed) ? 'warn' : 'ok',
     value: countText(count),
     unit: ui(count > Math.max(0, tolerates) ? 'unit-may-fail-at-best' : 'unit-may-fail', { count }),
-    line: clauses(nodes === undefined ? '' : ui('unit-nodes-may-fail', { count: Math.max(0, nodes) }), tile.line),
   };
 }
 
@@ -238,56 +330,74 @@ function scalability({ state, costs, earlierCosts = costs, samples }: TileInput)
   if (commits === 0) return unmeasured('scalability-no-commits');
   // A protocol from a plugin has its own message types.
   if (messages === 0 && healthOf(state).members.length > 1) return unmeasured('not-measured');
+  const ratio = String(Number((messages / commits).toFixed(1)));
   return {
     code: 'scalability',
     sign: 'ok',
-    value: String(Number((messages / commits).toFixed(1))),
+    value: ratio,
     unit: ui('unit-messages-per-entry'),
-    line: ui('scalability-counts', { messages: countText(messages), entries: countText(commits) }),
+    line: property('messages-per-entry', { messages, entries: commits, ratio }),
     chart: lineOf(samples?.messages),
   };
 }
 
-function security({ stats, report }: TileInput): Tile {
+function security({ report }: TileInput): Tile {
   if (report.figures === undefined) return unknown('security', 'report-unknown');
   const { authentication, accepted_forgeries: forgeries, rejected_messages } = report.figures;
   const [accepted, rejected] = [reportedCount(report, forgeries), countText(rejected_messages)];
-  const line =
-    stats.messages === 0
-      ? ui(hasEnoughData(stats) ? 'no-messages' : 'metric-loading')
-      : ui('of-messages', { count: countText(stats.messages) });
+  const line = lines(
+    property('authentication', { on: authentication }),
+    property('bad-messages', { accepted, rejected }),
+  );
   if (authentication && forgeries === 0)
-    return { code: 'security', sign: 'ok', value: ui('security-on'), unit: ui('unit-refused', { count: rejected_messages }), line, chart: NONE };
+    return {
+      code: 'security',
+      sign: 'ok',
+      value: ui('security-on'),
+      unit: ui('unit-refused', { count: rejected_messages }),
+      line,
+      chart: NONE,
+    };
   return {
     code: 'security',
     sign: forgeries > 0 ? 'bad' : 'warn',
     value: ui(authentication ? 'security-on' : 'security-off'),
     unit: forgeries === 0 ? ui('unit-forgeable') : `${accepted} ${ui('unit-accepted', { count: forgeries })}`,
-    line: clauses(ui('authentication', { on: authentication }), ui('security-counts', { accepted, rejected })),
+    line,
     chart: NONE,
   };
 }
 
 function loadBalance({ state, trends, load = loadOf(state) }: TileInput): Tile {
-  const counts = load.nodes.flatMap((node) => (node.state === 'up' || node.state === 'cut' || node.tasks > 0 ? node.tasks : []));
+  const counts = load.nodes.flatMap((node) =>
+    node.state === 'up' || node.state === 'cut' || node.tasks > 0 ? node.tasks : [],
+  );
   // An empty node that accepts no pods is in the range, but does not make the load uneven.
   const [fewest, most] = [counts.length < load.up ? 0 : Math.min(...counts), Math.max(...counts)];
   // Tasks cannot be split, so a small difference is as even as it gets.
   const uneven = most > 2 * Math.ceil(load.tasks / counts.length);
+  const tile = { code: 'load-balance', experiment: 'placement' };
+  if (load.nodes.length === 0) return { ...unknown(tile.code, 'no-tasks-run', 'tile-unmeasured'), ...tile };
+  if (load.tasks === 0)
+    return {
+      ...tile,
+      sign: 'idle',
+      value: '0',
+      unit: formatMessage('work', 'tile-no-pods'),
+      line: ui('no-tasks-run'),
+      chart: NONE,
+    };
+  const mean = (load.tasks / load.up).toFixed(fewest === most ? 0 : load.tasks < load.up / 10 ? 2 : 1);
   return {
-    code: 'load-balance',
-    sign: load.imbalance === undefined ? 'idle' : uneven ? 'warn' : 'ok',
-    value: load.nodes.length === 0 ? ui('tile-unmeasured') : load.tasks === 0 ? '0' : [...new Set([fewest, most])].join('–'),
-    unit: load.nodes.length === 0 ? '' : load.tasks === 0 ? formatMessage('work', 'tile-no-pods') : formatMessage('work', 'per-node', { most: fewest === most ? most : 0 }),
-    line:
-      load.tasks === 0
-        ? ui('no-tasks-run')
-        : ui('tasks-on-nodes', {
-            tasks: countText(load.tasks),
-            nodes: load.up,
-            jain: formatMetric(load.jain),
-          }),
-    chart: load.tasks === 0 ? NONE : lineOf(trends?.pods),
+    ...tile,
+    sign: uneven ? 'warn' : 'ok',
+    value: mean,
+    unit: property(fewest === most ? 'unit-pods-equal' : 'unit-pods', { fewest, most }),
+    line: lines(
+      property('pods-per-node', { pods: load.tasks, nodes: load.up, mean }),
+      fewest < most && property('pod-range', { fewest, most }),
+    ),
+    chart: lineOf(trends?.pods),
   };
 }
 
@@ -300,5 +410,5 @@ export function tiles(input: TileInput): Tile[] {
 /** Return a tile's screen reader text. */
 export function tileAriaLabel(tile: Tile): string {
   const sign = tile.sign === 'warn' || tile.sign === 'bad' ? `, ${ui(`sign-${tile.sign}`)}` : '';
-  return `${ui(`property-${tile.code}`)}: ${tile.value} ${tile.unit}, ${tile.line}${sign}`;
+  return `${ui(`property-${tile.code}`)}: ${tile.value} ${tile.unit}${sign}`;
 }

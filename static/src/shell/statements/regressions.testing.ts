@@ -223,7 +223,7 @@ export const REGRESSIONS: Record<string, Regression> = {
   'most nodes have no pod': {
     ...raft(1, 32013),
     topics: ['kubernetes', 'tiles'],
-    reaches: 'work-per-node',
+    reaches: 'property-unit-pods',
     steps: [[9.3], [6, split('$leader')], [0.3, { type: 'heal-partition', partition: 'p1' }]],
   },
   'requests are held until a pod is ready': {

@@ -3,7 +3,7 @@ import { namesIn, sameSet, says, shownAt } from './check.testing';
 import type { Check, Checks, Relations } from './check.testing';
 import type { LogReading, Loose } from './log.testing';
 import * as pods from './pods.testing';
-import { isNameOf, rangeOf } from './requests.testing';
+import { isNameOf } from './requests.testing';
 import { hasChangedClock, isApiStopped, waitsFor } from './workload_episodes.testing';
 
 type NodeCheck = (log: LogReading, node: string, fields: Loose) => boolean;
@@ -34,6 +34,8 @@ const controllersRun = (log: LogReading): boolean => log.leader !== '' && !isApi
 const runningNodes = (log: LogReading): string[] => log.nodes('compute').filter(log.isUp);
 const podCounts = (log: LogReading): number[] =>
   runningNodes(log).map((node) => pods.runningOn(log, node).length);
+const isPodRange: Check = ({ fewest, most }, log) =>
+  fewest === Math.min(...podCounts(log)) && most === Math.max(...podCounts(log));
 const runsNothing: Check = (_, log) => pods.sum(podCounts(log)) === 0;
 
 const lastUs = (log: LogReading, ...tags: string[]): number =>
@@ -107,15 +109,6 @@ const STAGES: Record<string, NodeCheck> = {
 };
 
 /** Return how many nodes may fail, whichever they are, so that one is left and every workload serves. */
-function nodesThatMayFail(log: LogReading): number {
-  if (pods.withoutServingPod(log).length > 0) return -1;
-  const owners = new Set(pods.allPods(log).flatMap((pod) => (pods.isTask(pod) ? [] : pods.ownerOf(pod))));
-  const spreads = [...owners].map(
-    (name) => new Set(pods.servingPods(log, name).map(({ spec }) => spec.nodeName)).size,
-  );
-  return Math.min(runningNodes(log).length, ...spreads.filter(Boolean)) - 1;
-}
-
 const gibibytesIn = (amount = '0'): number => parseFloat(amount) / (amount.includes('Mi') ? 1024 : 1);
 
 function freeGibibytes(log: LogReading, node: string): number {
@@ -246,21 +239,22 @@ export const COMPUTE_CHECKS: Checks = {
   'work-tile-no-pods': runsNothing,
   'ui-no-tasks-run': (fields, log, shown, screen) =>
     runsNothing(fields, log, shown, screen) && shown.data.sign === 'idle',
-  'work-per-node': (_, log, { text }) => rangeOf(podCounts(log)) === /(\S+) pods? per node/.exec(text)![1],
-  'ui-tasks-on-nodes': ({ tasks, nodes, jain }, log, { data }) => {
+  'property-unit-pods': isPodRange,
+  'property-unit-pods-equal': isPodRange,
+  'property-pod-range': isPodRange,
+  'property-pods-per-node': ({ pods: tasks, nodes, mean }, log, { data }) => {
     const [counts, total] = [podCounts(log), pods.sum(podCounts(log))];
-    const index = total ** 2 / counts.length / pods.sum(counts.map((count) => count ** 2));
     const isUneven = Math.max(...counts) > 2 * Math.ceil(total / counts.length);
     const hasClosedNode = runningNodes(log).some((node) => taintsOf(log, node).length > 0);
     const hasSign = data.sign === (isUneven ? 'warn' : 'ok') || (hasClosedNode && data.sign === 'ok');
     return (
       Number(tasks) === total &&
       nodes === counts.length &&
-      Math.abs(Number(jain) - index) <= 0.0051 &&
+      Math.abs(Number(mean) - total / nodes) <= 0.0501 &&
+      mean === data.value &&
       hasSign
     );
   },
-  'ui-unit-nodes-may-fail': ({ count }, log) => count === Math.max(0, nodesThatMayFail(log)),
 };
 
 export const COMPUTE_RELATIONS: Relations = {

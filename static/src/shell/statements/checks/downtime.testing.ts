@@ -158,6 +158,10 @@ export const TIMELINE_RELATIONS: Relations = {
     }),
 };
 
+const downtimeUs = (screen: Screen): number => overlapUs(outagesOf(screen), 0, screen.log.nowUs);
+const timedUs = (log: LogReading): number =>
+  measuredPeriods(log).reduce((sum, { fromUs, toUs, isManual }) => sum + (isManual ? 0 : toUs - fromUs), 0);
+
 export const TILE_CHECKS: Checks = {
   'ui-status-starting': (_, log) => !quorum.hasHadLeader(log),
   'ui-no-leader-yet': (_, log) => !quorum.hasHadLeader(log),
@@ -170,16 +174,21 @@ export const TILE_CHECKS: Checks = {
     const { down_since_us } = data.episode ?? shownAt(screen, 'status')[0]!.data.episode;
     return isSpan(span, log.nowUs - down_since_us);
   },
-  'ui-uptime': ({ share }, log, _, screen) => {
-    const timed = measuredPeriods(log).filter(({ isManual }) => !isManual);
-    const timedUs = timed.reduce((sum, { fromUs, toUs }) => sum + toUs - fromUs, 0);
-    return !log.isManual && isPercent(share, 1 - overlapUs(outagesOf(screen), 0, log.nowUs) / timedUs);
-  },
+  'ui-uptime': ({ share }, log, _, screen) =>
+    !log.isManual && isPercent(share, 1 - downtimeUs(screen) / timedUs(log)),
+  'property-uptime': ({ down, span, share }, log, _, screen) =>
+    isSpan(down, downtimeUs(screen)) &&
+    isSpan(span, timedUs(log)) &&
+    isPercent(share, 1 - downtimeUs(screen) / timedUs(log)),
+  'property-no-downtime': ({ span }, log, _, screen) =>
+    downtimeUs(screen) === 0 && isSpan(span, timedUs(log)),
+  'property-unit-problem': (_, __, ___, screen) =>
+    timelineOf(screen).episodes.some(
+      ({ to_us, severity }: Loose) => to_us === null && severity !== 'warning',
+    ),
   'ui-unit-some-clients': ({ count, total }, log) =>
     total === log.users.length &&
     count === log.users.filter((node) => log.connected(node, log.leader)).length,
-  'ui-no-ops-yet': (_, log) => log.events('operation-ended').length === 0,
-  'ui-ops-answered': ({ share }, log) => isPercent(share, answeredShare(log)),
   'ui-recently-answered': ({ share }, log) =>
     Number(share) < 50 &&
     log
@@ -190,16 +199,11 @@ export const TILE_CHECKS: Checks = {
   'ui-unit-may-fail': ({ count }, log, { data }) => count === tolerance(log) && Number(data.value) === count,
   'ui-unit-may-fail-at-best': (_, log, shown) =>
     Number(shown.data.value) === tolerance(log) && says(shown, /tolerance-degraded/),
-  'ui-without-these': ({ nodes }, log) =>
+  'property-fatal': ({ nodes }, log) =>
     namesIn(nodes).length === tolerance(log) + 1 && !survives(log, namesIn(nodes)),
-  'ui-all-replicas-voting': (_, log) => quorum.largestSides(log)[0]!.length === log.members.length,
-  'ui-recovered-in': ({ span }, log) => {
-    const ledUs = log.sinceUs(({ leader }) => leader !== '');
-    return (
-      ledUs !== undefined &&
-      quorum.leaderlessStartsUs(log, ledUs).some((fromUs) => isSpan(span, ledUs - fromUs))
-    );
-  },
+  'property-quorum': ({ voters, needed }, log) =>
+    voters === (quorum.largestSides(log)[0]?.length ?? 0) && needed === log.majority,
+  'property-spare': ({ count }, log) => count === tolerance(log),
 };
 
 export const TILE_RELATIONS: Relations = {
@@ -212,7 +216,7 @@ export const TILE_RELATIONS: Relations = {
     const [{ log }, tile] = [screen, shownAt(screen, 'tile', 'availability')[0]!];
     const isMeasured = log.events('leader-ready').some(({ atUs }) => atUs < log.nowUs);
     const isDue = ['ok', 'bad'].includes(tile.data.sign) && isMeasured && !log.isManual;
-    return !isDue || says(tile, /^ui-uptime|^service-/);
+    return !isDue || says(tile, /^ui-uptime|^property-(uptime|no-downtime)|^service-/);
   },
   'availability is green only without ongoing harm, and always without a problem': (screen) => {
     const { sign } = shownAt(screen, 'tile', 'availability')[0]!.data;

@@ -94,7 +94,7 @@ const isLatestUnanswered = (log: LogReading): boolean =>
   within(log, 60, log.events('operation-ended')).at(-1)?.status === 'unknown';
 
 export const MEASUREMENT_CHECKS: Checks = {
-  'grid-latest-unanswered': (_, log) => isLatestUnanswered(log),
+  'property-latest-unanswered': (_, log) => isLatestUnanswered(log),
   'grid-per-write': ({ slowed }, log, shown) =>
     isSpan(latencyIn(shown), percentile(latenciesUs(log, false), 50)) &&
     slowed === log.constants.within_us_min > 10_000,
@@ -107,21 +107,21 @@ export const MEASUREMENT_CHECKS: Checks = {
         0,
   'grid-per-read': (_, log, shown) =>
     latenciesUs(log, false).length === 0 && isSpan(latencyIn(shown), percentile(latenciesUs(log, true), 50)),
-  'grid-throughput': ({ rate }, log) =>
+  'property-throughput': ({ rate }, log) =>
     numberIn(rate) > 0 &&
     (isThroughput(rate, log, 3) ||
       (within(log, 3, answeredOperations(log)).length === 0 && isThroughput(rate, log, 12))),
-  'ui-commit-times': ({ p50, p99, unit }, log) => {
-    const times = commits(log, 12).map(({ took_us }) => took_us / (unit === 's' ? 1e6 : 1e3));
-    return isRounded(p50, percentile(times, 50)) && isRounded(p99, percentile(times, 99));
-  },
-  'ui-no-commits': (_, log) => commits(log, 12).length === 0,
+  'property-median': ({ count, reads, span }, log) =>
+    count === latenciesUs(log, reads).length && isSpan(span, percentile(latenciesUs(log, reads), 50)),
+  'property-stalled': (_, log, __, screen) => isStalled(screen) || !log.periods.at(-1)!.isServing,
+  'property-slowed': (_, log) => log.constants.within_us_min > 10_000,
+  'property-no-requests': (_, log) => within(log, 60, answeredOperations(log)).length === 0,
   'ui-metric-loading': (_, log) => log.nowUs < 1_000_000,
 
   'ui-unit-violation': countsViolations,
   'ui-unit-violations': countsViolations,
   'ui-nothing-compared': (_, log) => lastComparison(log).length === 0,
-  'ui-replicas-equal': ({ slot, replicas }, log) => {
+  'property-replicas-equal': ({ slot, replicas }, log) => {
     const events = lastComparison(log);
     const areEqual = events.every(({ slot_to, digest }) => slot_to === slot && digest === events[0]!.digest);
     return (
@@ -133,13 +133,15 @@ export const MEASUREMENT_CHECKS: Checks = {
     );
   },
 
-  'ui-scalability-no-commits': (_, log) => !log.hasQuorum || commits(log, 60).length === 0,
-  'ui-scalability-counts': ({ messages, entries }, log) =>
-    numberIn(entries) === commits(log, 60).length && numberIn(messages) === replicationMessages(log),
-  'ui-unit-messages-per-entry': (_, __, { data, statements }) => {
-    const { messages, entries } = statements.find(({ code }) => code === 'ui-scalability-counts')!.fields;
-    return Math.abs(data.value - numberIn(messages) / numberIn(entries)) <= 0.0501;
-  },
+  'ui-scalability-no-commits': (_, log) => commits(log, 60).length === 0,
+  'property-messages-per-entry': ({ messages, entries, ratio }, log) =>
+    entries === commits(log, 60).length &&
+    messages === replicationMessages(log) &&
+    Math.abs(ratio - messages / entries) <= 0.0501,
+  'ui-unit-messages-per-entry': (_, __, { data, statements }) =>
+    statements.some(
+      ({ code, fields }) => code === 'property-messages-per-entry' && fields.ratio === data.value,
+    ),
 
   'ui-security-on': (_, log) => isAuthenticated(log),
   'ui-security-off': (_, log) => !isAuthenticated(log),
@@ -147,9 +149,9 @@ export const MEASUREMENT_CHECKS: Checks = {
   'ui-unit-refused': ({ count }, log) => count === rejected(log) && accepted(log) === 0,
   'ui-unit-accepted': ({ count }, log, { data }) =>
     count > 0 && count === accepted(log) && numberIn(data.unit.split(' ')[0]) === count,
-  'ui-security-counts': (fields, log) =>
+  'property-bad-messages': (fields, log) =>
     numberIn(fields.accepted) === accepted(log) && numberIn(fields.rejected) === rejected(log),
-  'ui-of-messages': ({ count }, log) => numberIn(count) === log.events('message-sent').length,
+  'property-authentication': ({ on }, log) => on === isAuthenticated(log),
 };
 
 export const MEASUREMENT_RELATIONS: Relations = {
@@ -170,7 +172,7 @@ export const MEASUREMENT_RELATIONS: Relations = {
   'recent answers are shown as throughput': (screen) => {
     const [{ log }, tile] = [screen, tileOf(screen, 'performance')];
     const answered = within(log, says(tile, /^grid-per-/) ? 12 : 3, answeredOperations(log));
-    return answered.length === 0 || says(tile, /^(service-|grid-throughput)/);
+    return answered.length === 0 || says(tile, /^(service-|property-throughput)/);
   },
   'consistency is red after a violation, and amber after a stale read': (screen) => {
     const [{ log }, tile] = [screen, tileOf(screen, 'consistency')];

@@ -229,16 +229,24 @@ export const REQUEST_CHECKS: Checks = {
   },
   'service-why': (_, log) => log.events('request-ended').some(hasFailed),
 
-  'service-tile-availability': (_, log, { data: { value, sign } }) =>
-    isFailedPercent(100 - parseInt(value), log) && sign === (value === '100 %' ? 'ok' : 'bad'),
+  'service-tile-availability': ({ ok, total }, log, { data: { value, sign } }) =>
+    ok === recentRequests(log).ok.length &&
+    total === ok + recentRequests(log).failed &&
+    isFailedPercent(100 - parseInt(value), log) &&
+    sign === (value === '100 %' ? 'ok' : 'bad'),
   'service-tile-none': (_, log) => recentRequests(log).ok.length === 0,
   'service-tile-performance': (_, log, { data: { value, sign } }) =>
     isMeanLatency(value, log) && sign === (recentRequests(log).ok.length > 0 ? loadSign(log) : 'bad'),
-  'service-tile-load-balance': (_, log, { data: { value, sign } }) => {
+  'service-tile-load-balance': ({ queued, pods: count }, log, { data: { value, sign } }) => {
     const lengths = [...log.kind('traffic')].flatMap(([key, { queues }]) =>
       endpointsOf(log, key).map((pod) => queues?.[pod] ?? 0),
     );
-    return sign === loadSign(log) && value === rangeOf(lengths);
+    return (
+      sign === loadSign(log) &&
+      value === rangeOf(lengths) &&
+      queued === pods.sum(lengths) &&
+      count === lengths.length
+    );
   },
 };
 

@@ -14,7 +14,7 @@ const answerTo = (log: LogReading, client?: string): Loose | undefined =>
 const isScheduler: Check = ({ node }, log) => node === log.leader && !isApiStopped(log);
 
 /** Return the pod whose verdicts the rows show. */
-const judgedPod = ({ data: { journey, queue } }: Shown): string =>
+const explainedPod = ({ data: { journey, queue } }: Shown): string =>
   journey?.from === 'scheduler' && !journey.isResult ? journey.pod : queue.unschedulable.id;
 
 /** The traffic and the controllers may have changed a node since the scheduler looked at it. */
@@ -25,12 +25,12 @@ const isStill = (log: LogReading, pod: string): boolean =>
 
 /** Return the free cores of a node without the judged pod. */
 function roomFor(log: LogReading, shown: Shown): number {
-  const pod = log.get('Pod', judgedPod(shown));
+  const pod = log.get('Pod', explainedPod(shown));
   return pods.freeCores(log, shown.subject!) + (pod.spec.nodeName === shown.subject ? pods.coresOf(pod) : 0);
 }
 
 function rejectionsOf(log: LogReading, shown: Shown): string[] {
-  return Object.values(log.get('placement', judgedPod(shown)))
+  return Object.values(log.get('placement', explainedPod(shown)))
     .flatMap((attempt: Loose) => attempt?.rows ?? [])
     .flatMap(([node, rejections]) =>
       node === shown.subject ? Object.values<string[]>(rejections ?? {}) : [],
@@ -62,11 +62,11 @@ export const SCHEDULING_CHECKS: Checks = {
   'work-actor-needs-api': (_, log) => isApiStopped(log),
   'work-actor-stopped': (_, log) => log.leader === '' || isApiStopped(log),
   'work-verdict-free': ({ cores }, log, shown) =>
-    !isStill(log, judgedPod(shown)) || Math.abs(Number(cores) - roomFor(log, shown)) < 0.01,
+    !isStill(log, explainedPod(shown)) || Math.abs(Number(cores) - roomFor(log, shown)) < 0.01,
   'work-verdict-full': (fields, log, shown, screen) =>
     rejected(/^Insufficient/)(fields, log, shown, screen) ||
-    !isStill(log, judgedPod(shown)) ||
-    roomFor(log, shown) < pods.coresOf(log.get('Pod', judgedPod(shown))),
+    !isStill(log, explainedPod(shown)) ||
+    roomFor(log, shown) < pods.coresOf(log.get('Pod', explainedPod(shown))),
   'work-verdict-cordoned': rejected(/unschedulable/, ({ unschedulable }) => unschedulable),
   'work-verdict-taint': rejected(/taint/, ({ taints }) => taints?.length),
   'work-verdict-affinity': rejected(/affinity/),

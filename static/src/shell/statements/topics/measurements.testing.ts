@@ -11,7 +11,7 @@ export const measurements: Topic = {
       data: { verdicts: verdicts.filter(({ seq }) => seq <= timeline.cursorSeq) },
     },
   ],
-  covers: /^(grid-(per-|throughput)|ui-(security|scalability)-)/,
+  covers: /^(grid-per-|ui-(security|scalability)-)/,
   checks: MEASUREMENT_CHECKS,
   labels: ['ui-scalability-curve'],
   relations: MEASUREMENT_RELATIONS,

@@ -1,6 +1,4 @@
 /** The seven tiles. This topic checks those of availability and fault tolerance. */
-import { healthOf } from '../../../model/health';
-import { ratesOf } from '../../../model/rates';
 import { reportOf } from '../../../model/report';
 import { servicesOf } from '../../../model/services';
 import { SlidingWindow, windowStats } from '../../../model/window';
@@ -10,23 +8,16 @@ import type { SimulatedRun } from '../../simulator.testing';
 import { isDegradedBy, TILE_CHECKS, TILE_RELATIONS } from '../checks/downtime.testing';
 import type { Topic } from '../topic.testing';
 
-const [WINDOW_US, RATES_WINDOW_US, BIN_US] = [60_000_000, 12_000_000, 2_000_000];
-const windows = new WeakMap<SimulatedRun, [SlidingWindow, SlidingWindow]>();
+const [WINDOW_US, BIN_US] = [60_000_000, 2_000_000];
+const windows = new WeakMap<SimulatedRun, SlidingWindow>();
 
 export function tilesAt(run: SimulatedRun): Tile[] {
   const { timeline } = run;
   const { state, nowUs, cursorSeq } = timeline;
-  if (!windows.has(run))
-    windows.set(run, [new SlidingWindow(WINDOW_US, 30_000), new SlidingWindow(RATES_WINDOW_US, 20_000)]);
-  const [minute, recent] = windows.get(run)!;
+  if (!windows.has(run)) windows.set(run, new SlidingWindow(WINDOW_US, 30_000));
+  const minute = windows.get(run)!;
   const fromUs = Math.max(0, nowUs - WINDOW_US);
   const bins = Math.max(2, Math.floor((nowUs - fromUs) / BIN_US));
-  const recentStats = windowStats(
-    recent.read(timeline).entries,
-    Math.max(0, nowUs - RATES_WINDOW_US),
-    nowUs,
-    12,
-  );
   const shown = tilesOf({
     state,
     nowUs,
@@ -34,7 +25,6 @@ export function tilesAt(run: SimulatedRun): Tile[] {
     costs: minute.costs(),
     verdicts: run.verdicts.filter(({ seq }) => seq <= cursorSeq),
     report: reportOf(state),
-    rates: ratesOf(recentStats, healthOf(state).status === 'down'),
   });
   return withRequests(shown, servicesOf(state, nowUs, timeline));
 }
