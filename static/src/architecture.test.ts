@@ -49,7 +49,7 @@ const NEIGHBOURS: Readonly<Record<string, readonly string[]>> = {
   properties: ['actions', 'curves', 'overview', 'tasks'],
   runs: ['header'],
   spacetime: ['actions', 'events', 'playback'],
-  playback: ['events'],
+  playback: ['bugs', 'events'],
   tasks: ['actions'],
 };
 

@@ -28,8 +28,8 @@ MEMORY_HOURS = float(os.environ.get("HOURS", "0.5"))
 """Virtual hours, played at full speed, before memory is measured again. Set HOURS=24 for a day."""
 FULL_S = 1_000
 """The dashboard keeps the last 200,000 entries, which cover about 800 s."""
-MEMORY_KEYS = "2431"
-"""The shortcuts of Space-time, Nodes, Operations and the stage alone."""
+MEMORY_KEYS = ("2", "Shift+7", "Shift+1", "1")
+"""The shortcuts of Messages, State, Log and the stage."""
 
 VIEWS = {"nodes": "heat map", "map": "map"}
 SPEED = 5
@@ -84,7 +84,7 @@ def memory_use(browser: Browser, server: ServerProcess) -> list[Row]:
     name = server.request("POST", "/api/v1/runs", {"scenario": "classroom", "seed": 1})["run"]
     context = browser.new_context(viewport={"width": 1440, "height": 900})
     page = context.new_page()
-    page.goto(f"{server.url}/r/{name}?view=panels")
+    page.goto(f"{server.url}/r/{name}")
     page.wait_for_selector("[data-replica]", state="attached")
     devtools = context.new_cdp_session(page)
     server.request("POST", f"/api/v1/runs/{name}/pace", {"playing": True, "speed": 100})

@@ -7,8 +7,8 @@
 A console error or an uncaught exception in the page fails the test, unless it matches a marker such as
 `@pytest.mark.console_errors("ERR_CONNECTION_REFUSED")`. Runs are paused, and `settling.advance` moves their time.
 
-A test gets what a visitor gets: `explore`, with Details closed. `@pytest.mark.details` opens Details, and
-`@pytest.mark.run(scenario="classroom")` adds background traffic.
+A test gets what a visitor gets: `explore`, with Details closed. `@pytest.mark.run(scenario="classroom")` adds
+background traffic.
 """
 
 from __future__ import annotations
@@ -124,10 +124,6 @@ def run(request: pytest.FixtureRequest, new_run: NewRun) -> str:
     return new_run(**{name: value for marker in markers for name, value in marker.kwargs.items()})
 
 
-def layout_of(item: pytest.Item) -> str:
-    return "panels" if item.get_closest_marker("details") else "overview"
-
-
 def timeout_ms(item: pytest.Item) -> int:
     is_patient = item.get_closest_marker("patient") or item.get_closest_marker("real_time")
     return 1_000 * (PATIENT_TIMEOUT_S if is_patient else TIMEOUT_S)
@@ -157,12 +153,10 @@ def controlled_time(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPa
 class Tab:
     """A page in its own browser context, which records console errors and uncaught exceptions."""
 
-    def __init__(self, browser: Browser, layout: str = "overview", **options: Any) -> None:
-        """layout: the visitor's preference. `panels` opens Details with the events, and `overview` closes it."""
+    def __init__(self, browser: Browser, **options: Any) -> None:
         self.errors: list[str] = []
         self.context = browser.new_context(**options)
         self.context.set_default_timeout(1_000 * PATIENT_TIMEOUT_S)
-        self.context.add_init_script(f"try {{ localStorage['synod-layout'] ??= '{layout}'; }} catch {{}}")
         self.context.add_init_script(FEWER_FRAMES)
         self.context.on("console", self._on_console)
         self.context.on("weberror", lambda error: self.errors.append(f"uncaught: {error.error}"))
@@ -230,7 +224,6 @@ def new_page(browser: Browser, request: pytest.FixtureRequest) -> Iterator[NewPa
     with ExitStack() as contexts:
 
         def open_page(width: int = 1366, height: int = 650, **options: Any) -> Page:
-            options.setdefault("layout", layout_of(request.node))
             tab = Tab(browser, viewport={"width": width, "height": height}, **options)
             contexts.enter_context(tab.context)
             return tab.lend(request.node)
@@ -239,21 +232,20 @@ def new_page(browser: Browser, request: pytest.FixtureRequest) -> Iterator[NewPa
 
 
 @pytest.fixture(scope="session")
-def tabs(browser: Browser) -> dict[str, Tab]:
-    """Hold the tabs that tests reuse, by layout. Creating a browser context takes longer than most tests."""
-    return {}
+def tabs(browser: Browser) -> list[Tab]:
+    """Hold the tab that tests reuse. Creating a browser context takes longer than most tests."""
+    return []
 
 
 @pytest.fixture
 def page(
-    browser: Browser, tabs: dict[str, Tab], server: ServerProcess, request: pytest.FixtureRequest
+    browser: Browser, tabs: list[Tab], server: ServerProcess, request: pytest.FixtureRequest
 ) -> Iterator[Page]:
     """Provide a 1440 x 900 page with the dark theme and empty storage. Afterwards all runs are paused.
 
     `@pytest.mark.look(width=..., height=..., color_scheme=..., reduced_motion=...)` overrides the defaults.
     """
-    layout = layout_of(request.node)
-    tab = tabs.pop(layout, None) or Tab(browser, layout)
+    tab = tabs.pop() if tabs else Tab(browser)
     page = tab.page
     marker = request.node.get_closest_marker("look")
     appearance = {"width": 1440, "height": 900, "color_scheme": "dark", "reduced_motion": "no-preference"}
@@ -273,7 +265,7 @@ def page(
         tab.context.close()
     else:
         page.goto(empty)
-        tabs[layout] = tab
+        tabs.append(tab)
     server.pause_all()
 
 

@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Iterator
+from contextlib import contextmanager
 from typing import Any
 
 from playwright.sync_api import Locator, Page, expect
@@ -13,27 +15,16 @@ from tests.browser.stage import NODE_NAME
 NOW = "parseFloat(document.querySelector('.playback .clock').textContent.replaceAll(',', ''))"
 LEADER = "document.querySelector('[data-replica][data-state=leader]')?.dataset.replica"
 
-TABS = {
-    "history": ("spacetime", "operations"),
-    "events": ("events",),
-    "inspector": ("inspector",),
-    "faults": ("faults",),
-    "checks": ("checks", "bugs"),
-    "clients": ("clients",),
-}
-"""The views in each tab of Details."""
-
-OPEN_VIEW = """([tab, view, label]) => {
-    if (document.querySelector(`[data-panel=${view}]`) !== null) return true;
+OPEN_VIEW = """(view) => {
+    if (document.querySelector(`[data-panel=${view}] > *`) !== null) return true;
     if (document.querySelector('.playback') === null) return false;
-    document.getElementById(`tab-${tab}`)?.click();
-    [...document.querySelectorAll('[data-panel] > .views button')].find((one) => one.textContent.trim() === label)?.click();
+    (document.querySelector(`#details [data-tab=${view}]`) ?? document.querySelector('[data-details]'))?.click();
     return false;
 }"""
 
 
 class Dashboard:
-    """The dashboard, open on a run with Details. Reading `inspector` and so on opens that panel."""
+    """The dashboard, open on a run. Reading `map`, `inspector` and so on switches to the view that has it."""
 
     def __init__(self, page: Page) -> None:
         self.page = page
@@ -44,30 +35,42 @@ class Dashboard:
         self.speed = page.get_by_role("button", name=text("ui-transport-speed"))
         self.time = page.get_by_role("slider", name=text("ui-time"))
         self.clock = page.locator(".playback .clock")
-        self.crashed = page.locator("[data-replica][data-state=down]")
         self.table = page.get_by_role("table", name=text("ui-diagram-lanes"))
 
-    # Panels
+    # Views
 
     def panel(self, view: str) -> Locator:
-        """Locate a panel without opening it."""
+        """Locate a view without opening it."""
         return self.page.locator(f"[data-panel={view}]")
 
     def open(self, view: str) -> Locator:
-        """Open a panel and locate it. The pointer and the focus stay where they are."""
-        tab = next(tab for tab, views in TABS.items() if view in views)
-        self.wait_for(OPEN_VIEW, [tab, view, text(f"ui-view-{view}")])
+        """Open a view of Details and locate it. The pointer and the focus stay where they are."""
+        self.wait_for(OPEN_VIEW, view)
         return self.panel(view)
 
-    def open_named(self, label: str) -> Locator:
-        """Open the view with this label and locate it."""
-        return self.open(
-            next(one for views in TABS.values() for one in views if text(f"ui-view-{one}") == label)
-        )
+    def section(self, name: str) -> Locator:
+        """Open a section of State, and locate its rows."""
+        button = self.open("state").locator(f"[data-section={name}]")
+        button.dispatch_event("click")
+        expect(button).to_have_attribute("aria-pressed", "true")
+        return self.panel("state").locator("[data-rows]")
+
+    def show_stage(self) -> None:
+        for back in self.page.get_by_role("button", name=text("ui-back-to-stage")).all():
+            back.dispatch_event("click")
+
+    @contextmanager
+    def _visit(self) -> Iterator[None]:
+        """Afterwards, return to the stage if that was shown."""
+        was_open = self.page.locator("#details").count() > 0
+        yield
+        if not was_open:
+            self.show_stage()
 
     @property
     def map(self) -> Locator:
         """The stage."""
+        self.show_stage()
         return self.page.locator("[data-stage]")
 
     @property
@@ -76,7 +79,8 @@ class Dashboard:
 
     @property
     def inspector(self) -> Locator:
-        return self.open("inspector")
+        """The details of the selection."""
+        return self.open("state").locator("[data-selection]")
 
     # Time
 
@@ -100,12 +104,18 @@ class Dashboard:
 
     # Cluster
 
+    @property
+    def crashed(self) -> Locator:
+        return self.map.locator("[data-replica][data-state=down]")
+
     def leader(self) -> str:
         """Return the leader shown on the stage, or ""."""
+        self.show_stage()
         return str(self.page.evaluate(f"{LEADER} ?? ''"))
 
     def wait_leader(self, other_than: str = "") -> str:
         """Wait until the stage shows a leader that can commit."""
+        self.show_stage()
         self.wait_for(f"(other) => ({LEADER} ?? other) !== other", other_than)
         return self.leader()
 
@@ -133,6 +143,7 @@ class Dashboard:
     def open_list(self) -> None:
         """Show the node list instead of the drawing."""
         expect(self.clock).to_be_visible()
+        self.show_stage()
         if not self.table.is_visible():
             self.page.keyboard.press("m")
         expect(self.table).to_be_visible()
@@ -145,41 +156,43 @@ class Dashboard:
 
     def events(self, fragment: str = "") -> list[tuple[float, str]]:
         """Return (virtual time, text) for the events that match `fragment`, newest first."""
-        field = self._filter(fragment)
-        rows = self.events_panel.locator("ol > li:has(time)").evaluate_all(
-            "(rows) => rows.map((row) => [row.querySelector('time').textContent, row.querySelector('p').textContent])"
-        )
-        field.press("Escape")
+        with self._filter(fragment):
+            rows = self.events_panel.locator("[data-events] ol > li:has(time)").evaluate_all(
+                "(rows) => rows.map((row) => [row.querySelector('time').textContent, row.querySelector('p').textContent])"
+            )
         return [(float(at.replace(",", "")), content) for at, content in rows]
 
     def event(self, fragment: str) -> tuple[float, str]:
-        """Wait for an event that matches `fragment` and return the newest. This panel may update later than others."""
+        """Wait for an event that matches `fragment` and return the newest. The log may update later than the stage."""
         self.wait_event(fragment)
         return self.events(fragment)[0]
 
     def wait_event(self, fragment: str, after_s: float = -1.0) -> float:
         """Wait for an event after `after_s` that matches `fragment`, and return its virtual time."""
-        field = self._filter(fragment)
-        match = self.page.wait_for_function(
-            """(after) => [...document.querySelectorAll('[data-panel=events] ol > li time')]
+        with self._filter(fragment):
+            match = self.page.wait_for_function(
+                """(after) => [...document.querySelectorAll('[data-events] ol > li time')]
                 .map((time) => time.textContent.replaceAll(',', ''))
                 .findLast((at) => parseFloat(at) > after)""",
-            arg=after_s,
-        )
-        field.press("Escape")
+                arg=after_s,
+            )
         return float(match.json_value())
 
-    def _filter(self, fragment: str) -> Locator:
-        """Filter the events and return the field. Escape in the field clears it and re-enables shortcuts."""
-        field = self.events_panel.get_by_role("textbox", name=text("ui-filter-events"))
-        field.fill(fragment)
-        self.wait_for(
-            """(words) => [...document.querySelectorAll('[data-panel=events] ol > li:has(time) p')]
-                .map((said) => said.textContent.toLowerCase())
-                .every((said) => words.every((word) => said.includes(word)))""",
-            fragment.lower().split(),
-        )
-        return field
+    @contextmanager
+    def _filter(self, fragment: str) -> Iterator[None]:
+        """Filter the events. Afterwards, Escape in the field clears it and re-enables shortcuts."""
+        with self._visit():
+            self.open("events")
+            field = self.page.get_by_role("textbox", name=text("ui-filter-events"))
+            field.fill(fragment)
+            self.wait_for(
+                """(words) => [...document.querySelectorAll('[data-events] ol > li:has(time) p')]
+                    .map((said) => said.textContent.toLowerCase())
+                    .every((said) => words.every((word) => said.includes(word)))""",
+                fragment.lower().split(),
+            )
+            yield
+            field.press("Escape")
 
     def property(self, name: str, *expected: str | re.Pattern[str]) -> Locator:
         """Locate a scoreboard tile, such as `security`, once it shows all of `expected` in that order."""
@@ -203,26 +216,21 @@ class Dashboard:
         dialog.get_by_role("button", name=text("ui-submit-work")).click()
         expect(dialog).to_be_hidden()
 
-    def find(self, name: str) -> Locator:
-        """Search the inspector for Kubernetes objects, and locate the results."""
-        for back in self.inspector.get_by_role("button", name=text("ui-inspector-cluster")).all():
-            back.click()
-        found = self.inspector.locator("[data-objects]")
-        if found.get_attribute("open") is None:
-            found.locator("> summary").click()
-        found.get_by_role("searchbox").fill(name)
-        found.get_by_role("searchbox").blur()
-        return found
+    def find(self, section: str, name: str) -> Locator:
+        """Locate the rows of a section of State whose Kubernetes name starts with `name`."""
+        return self.section(section).locator(f"[data-row^='default/{name}']")
 
     def workload(self, name: str) -> Locator:
-        """Show a workload in the inspector."""
-        self.find(name).locator(f"[data-workload={name}]").click()
+        """Select a workload in State, and locate its details."""
+        self.find("workloads", name).first.click()
         return self.inspector
 
     def expect_running(self, job: str, count: int) -> None:
-        expect(self.find(job).locator(".phase.running")).to_have_count(count)
+        with self._visit():
+            running = re.compile(rf"\b{text('ui-task-state-running')}\b", re.IGNORECASE)
+            expect(self.find("pods", job).get_by_role("cell", name=running)).to_have_count(count)
 
     def pods(self, job: str) -> dict[str, str]:
-        """List a job's pods in the inspector, and return pod name -> node."""
-        rows = self.find(job).locator("li:has(> button.name)").all()
-        return {row.locator(".name").inner_text(): row.locator(".node").inner_text() for row in rows}
+        """List a job's pods in State, and return pod name -> node."""
+        rows = [row.get_by_role("cell").all_inner_texts() for row in self.find("pods", job).all()]
+        return {name: node for name, _, node, *_ in rows}

@@ -17,7 +17,7 @@ from tests.support.accessibility import REDUCED_MOTION, axe_violations, too_smal
 from tests.support.server import ServerProcess
 from tests.support.workload_views import send_command
 
-pytestmark = [pytest.mark.details, pytest.mark.run(scenario="classroom")]
+pytestmark = pytest.mark.run(scenario="classroom")
 
 
 @pytest.fixture(scope="module")
@@ -73,24 +73,23 @@ def test_dashboard_fits_the_screen_and_is_accessible_in_both_themes(ui: Dashboar
 @REDUCED_MOTION
 def test_axe_finds_nothing_in_the_views(ui: Dashboard) -> None:
     """The themes alternate."""
-    for wide, narrow in (
-        ("spacetime", "checks"),
-        ("operations", "bugs"),
-        ("operations", "faults"),
-        ("operations", "clients"),
-        ("operations", "inspector"),
-    ):
-        for view in (wide, narrow):
-            ui.open(view)
+
+    def check(name: str, within: str = "#details") -> None:
         settled(ui.page)
-        for row in ui.panel(narrow).locator("li button[aria-expanded]").all()[:1]:
-            row.click()
-        if narrow == "inspector":
-            found = ui.find("")
-            assert axe_violations(ui.page, "[data-panel]") == []
-            found.locator("button.name").first.click()
-        assert axe_violations(ui.page, "[data-panel]") == [], f"{wide}, {narrow}"
+        assert axe_violations(ui.page, within) == [], name
         ui.page.keyboard.press("t")
+
+    for view in ("messages", "events", "checks"):
+        for row in ui.open(view).locator("li button[aria-expanded]").all()[:1]:
+            row.click()
+        check(view)
+    for section in ("replicas", "keys", "nodes", "pods", "workloads", "autoscalers", "charts", "kubectl"):
+        for row in ui.section(section).locator("[data-row]").all()[:1]:
+            row.click()
+        check(section)
+    ui.page.keyboard.press("Shift+4")
+    ui.page.get_by_role("dialog").locator("li button[aria-expanded]").first.click()
+    check("faults", "dialog")
 
 
 @REDUCED_MOTION

@@ -14,7 +14,7 @@ from tests.browser.messages import text
 from tests.browser.settling import advance, settled
 from tests.support.server import ServerProcess
 
-pytestmark = [pytest.mark.details, pytest.mark.run(scenario="classroom")]
+pytestmark = pytest.mark.run(scenario="classroom")
 
 Phone = Callable[[str], Page]
 

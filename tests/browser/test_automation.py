@@ -12,12 +12,12 @@ from tests.browser.messages import pattern, text
 from tests.browser.settling import advance
 from tests.support.server import ServerProcess
 
-pytestmark = [pytest.mark.details, pytest.mark.run(scenario="classroom")]
+pytestmark = pytest.mark.run(scenario="classroom")
 
 
 def test_pools_flags_and_strategies(dashboard: Page, server: ServerProcess) -> None:
     ui = Dashboard(dashboard)
-    nodes = ui.inspector
+    nodes = ui.section("autoscalers")
     pools = nodes.get_by_role("region", name=text("ui-pools"))
     form = dashboard.get_by_role("dialog")
     pools.get_by_role("button", name=text("ui-pool-add")).click()

@@ -40,7 +40,7 @@ def open_page(new_page: NewPage) -> Open:
     """Return a function that opens a URL in a browser of its own."""
 
     def open_url(url: str) -> Page:
-        page = new_page(layout="overview", reduced_motion="reduce")
+        page = new_page(reduced_motion="reduce")
         page.goto(url)
         return page
 

@@ -10,7 +10,7 @@ from tests.browser.messages import keywords, pattern, text
 from tests.browser.settling import advance
 from tests.support.server import ServerProcess
 
-pytestmark = [pytest.mark.details, pytest.mark.run(scenario="classroom")]
+pytestmark = pytest.mark.run(scenario="classroom")
 
 
 def test_forged_prepare_is_rejected_and_counted(dashboard: Page, server: ServerProcess) -> None:

@@ -13,7 +13,7 @@ from tests.browser.settling import advance
 from tests.support.server import ServerProcess
 from tests.support.workload_views import WEB, send_command, web_is_ready
 
-pytestmark = [pytest.mark.details, pytest.mark.run(scenario="classroom")]
+pytestmark = pytest.mark.run(scenario="classroom")
 
 BUDGET = """
 apiVersion: policy/v1
@@ -34,7 +34,7 @@ def test_node_actions_need_confirmation_and_a_blocked_drain_names_its_budget(
     row = workloads.get_by_text(web_is_ready(2))
     expect(row).to_be_visible()
 
-    pods = workloads.locator("button.name")
+    pods = workloads.locator("[data-row] td:first-of-type")
     expect(pods).to_have_count(2)
     old = pods.all_inner_texts()
     ui.map.locator("[data-workload-menu=web]").click()
@@ -51,15 +51,16 @@ def test_node_actions_need_confirmation_and_a_blocked_drain_names_its_budget(
     # Digit shortcuts switch views even while a slider has focus; arrow keys go to the slider.
     load = workloads.get_by_role("slider", name=text("ui-load"))
     load.press("ArrowRight")
-    name = workloads.locator("li .node").first.inner_text()
     load.press("3")
-    expect(ui.panel("operations")).to_be_visible()
+    expect(ui.panel("messages")).to_be_visible()
+    name = min(ui.pods("web").values())
     dashboard.keyboard.press("1")
 
     ui.select(name)
     node_row = ui.inspector
     menu = dashboard.get_by_role("menu")
     node_row.get_by_role("button", name=text("ui-node-actions", node=name)).press("Enter")
+    menu.get_by_role("menuitem", name=text("stage-more")).press("Enter")
     menu.get_by_role("menuitem", name=text("ui-action-remove-node")).press("Enter")
     expect(menu).to_contain_text(text("ui-remove-node-confirm", node=name))
     expect(menu.get_by_role("menuitem", name=text("ui-menu-leave"))).to_be_focused()

@@ -10,7 +10,7 @@ from tests.browser.settling import advance
 from tests.support.server import ServerProcess
 
 
-def test_charts_are_shown_in_every_view_and_in_side_by_side_runs(
+def test_charts_are_chosen_in_state_and_shown_below_the_stage_and_in_side_by_side_runs(
     dashboard: Page, server: ServerProcess, run: str, shot: Shot
 ) -> None:
     advance(dashboard, server, 5)
@@ -21,7 +21,8 @@ def test_charts_are_shown_in_every_view_and_in_side_by_side_runs(
     curve = dashboard.get_by_role("figure", name=f"s2 · {text('ui-chart-sent')}: ")
     expect(curve.locator("b")).not_to_have_text("–")
     dashboard.reload()
-    dashboard.get_by_role("tab", name=text("ui-panel-history")).click()
+    dashboard.get_by_role("button", name=text("ui-back-to-stage")).click()
+    expect(dashboard.get_by_role("button", name=text("ui-chart-add"))).to_have_count(0)
     expect(curve).to_be_visible()
     shot(dashboard, "curves")
 

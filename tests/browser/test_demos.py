@@ -65,7 +65,7 @@ def test_run_becomes_a_talk_with_notes_a_detour_and_a_viewer(
     new_page: NewPage, dedicated_server: ServerProcess
 ) -> None:
     server = dedicated_server
-    page, viewer = (new_page(layout="overview", reduced_motion="reduce") for _ in range(2))
+    page, viewer = (new_page(reduced_motion="reduce") for _ in range(2))
     run = server.create_run(scenario="explore:raft", playing=False)
     page.goto(f"{server.url}/r/{run}")
     advance(page, server, 12)
@@ -129,7 +129,7 @@ def talk_run(server: ServerProcess) -> str:
 def test_shared_demo_keeps_its_captions(
     new_page: NewPage, server: ServerProcess, talk_run: str, tmp_path
 ) -> None:
-    page, offline = new_page(1366, 650, layout="overview"), new_page(offline=True)
+    page, offline = new_page(1366, 650), new_page(offline=True)
     page.goto(f"{server.url}/?view=present&demo=run.{talk_run}&step=2")
     click(settled(page), "ui-nav-share")
     link = page.get_by_role("textbox", name=text("ui-share-whole")).input_value()
@@ -155,7 +155,7 @@ def test_shared_demo_keeps_its_captions(
 def test_autoplay_advances_a_demo_until_it_is_switched_off(
     new_page: NewPage, server: ServerProcess, talk_run: str
 ) -> None:
-    page = new_page(layout="overview", reduced_motion="reduce")
+    page = new_page(reduced_motion="reduce")
     page.clock.install()
     page.goto(f"{server.url}/?view=present&demo=run.{talk_run}")
     caption = page.locator(".demo .caption")

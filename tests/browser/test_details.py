@@ -1,4 +1,4 @@
-"""Details, the panels beside the stage, and the menus and notices of Explore."""
+"""Details, which takes the stage's place, and the menus and notices of Explore."""
 
 from __future__ import annotations
 
@@ -12,7 +12,6 @@ from tests.browser.settling import settled
 from tests.support.server import ServerProcess
 
 pytestmark = [
-    pytest.mark.details,
     pytest.mark.run(scenario="classroom"),
     pytest.mark.look(width=1366, height=650),
 ]
@@ -26,23 +25,35 @@ def explore(page: Page, server: ServerProcess, run: str) -> Page:
     return page
 
 
-def test_two_panels_fit_beside_the_stage_on_a_small_laptop(explore: Page) -> None:
+def test_each_view_takes_the_stages_place_and_nothing_else_moves(explore: Page) -> None:
     ui, stage = Dashboard(explore), explore.locator("[data-stage]")
-    assert box_of(stage)["width"] == 1366
+    around = (ui.header.get_by_role("button", name=text("ui-nav-details")), ui.properties, ui.time)
+    ui.select("s3")
+    before = [box_of(part) for part in around]
     assert box_of(stage)["height"] >= 395
-    ui.header.get_by_role("button", name=text("ui-nav-details")).click()
-    ui.open("spacetime")
-    for part in ("[data-replica=s3] .disc", "[data-compute=c6]", ".work"):
-        expect(stage.locator(part)).to_be_in_viewport(ratio=0.99)
-    ui.open("faults")
-    expect(ui.panel("faults").locator("button.row").nth(4)).to_be_in_viewport(ratio=1)
-    assert box_of(stage)["width"] >= 380
-    assert explore.evaluate("document.documentElement.scrollHeight") == 650
-    assert explore.locator("#details").get_by_role("tab").count() <= 7
-    assert len({box_of(tab)["y"] for tab in explore.locator("#details").get_by_role("tab").all()}) == 1
-    explore.get_by_title(text("ui-close-panel", view=text("ui-panel-history"))).click()
-    explore.locator("#details").get_by_role("tab", selected=True).press("Delete")
-    expect(explore.locator("#details").get_by_role("tab")).to_have_count(0)
+    around[0].click()
+    expect(ui.panel("messages")).to_be_visible()
+    for view in ("state", "events", "checks", "messages"):
+        explore.locator("#details").get_by_role("tab", selected=True).first.press("ArrowRight")
+        expect(explore.locator("[data-panel], [data-stage]")).to_have_attribute("data-panel", view)
+        assert box_of(ui.panel(view))["width"] >= 1330
+        assert [box_of(part) for part in around] == before
+        assert explore.evaluate("document.documentElement.scrollHeight") == 650
+    explore.go_back()
+    expect(ui.panel("checks")).to_be_visible()
+
+    # The selection carries over in both directions.
+    expect(ui.inspector.get_by_role("heading")).to_contain_text("s3")
+    ui.section("nodes").get_by_role("button", name="c2").press("Enter")
+    explore.get_by_role("button", name=text("ui-back-to-stage")).press("Enter")
+    expect(around[0]).to_be_focused()
+    expect(ui.node("c2")).to_have_attribute("aria-pressed", "true")
+
+
+def test_reload_shows_the_same_section(explore: Page) -> None:
+    Dashboard(explore).section("keys")
+    explore.reload()
+    expect(explore.locator("[data-section=keys]")).to_have_attribute("aria-pressed", "true")
 
 
 def test_menu_shows_the_whole_of_a_long_run_and_opens_at_its_button(

@@ -2,7 +2,6 @@
 
 import json
 
-import pytest
 from playwright.sync_api import expect
 
 from tests.browser.dashboard import Dashboard
@@ -10,8 +9,6 @@ from tests.browser.messages import text
 from tests.browser.settling import advance
 from tests.kubeapi.conftest import APPS, config_map, container, deployment
 from tests.support.workload_views import send_command
-
-pytestmark = pytest.mark.details
 
 
 def test_field_deleted_in_the_editor_is_removed_from_the_object(page, server, new_run):
@@ -33,13 +30,11 @@ def test_field_deleted_in_the_editor_is_removed_from_the_object(page, server, ne
     del expected["workingDir"]
     page.goto(f"{server.url}/r/{run}")
     ui = Dashboard(page)
-    workloads = ui.find("")
-    workloads.locator("summary", has_text="notes").click()
-    expect(workloads.locator("pre")).to_contain_text("whole end")
+    ui.find("objects", "notes").click()
+    expect(ui.inspector.locator("pre")).to_contain_text("whole end")
 
-    workloads.locator("[data-workload]").click()
-    ui.inspector.get_by_role("button", name="YAML").click()
-    expect(page.get_by_role("dialog")).to_contain_text("value: test")
+    ui.workload("web").get_by_role("tab", name="YAML").click()
+    expect(ui.inspector).to_contain_text("value: test")
     page.get_by_role("button", name=text("ui-edit"), exact=True).click()
     line = page.locator(".cm-line", has_text="workingDir")
     line.click()  # The editor can scroll when it gets the focus.

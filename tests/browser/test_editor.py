@@ -23,7 +23,7 @@ def test_slides_keep_their_pictures_when_dragged_and_their_places_when_retimed(
     steps = [{"at_us": 3_000_000, "caption": "Healthy"}, {"at_us": 6_000_000, "caption": "Crashed"}]
     talk = {"title": "Order", "steps": steps}
     recording = server.request("POST", f"/api/v1/runs/{run}/talks", {"talk": talk})["recording"]
-    page = new_page(1366, 650, layout="overview")
+    page = new_page(1366, 650)
     page.goto(f"{server.url}/r/{run}?view=demos")
     page.get_by_role("button", name=f"{text('ui-demo-edit')}: Order").click()
     slides = page.get_by_role("option")

@@ -78,7 +78,7 @@ IS_CONTROLLED = (
 
 @pytest.fixture
 def visitor(new_page: NewPage) -> Page:
-    return new_page(layout="overview")
+    return new_page()
 
 
 def catalog_of(folder: Path) -> Any:

@@ -16,7 +16,7 @@ from tests.browser.messages import pattern, text
 from tests.support.saved_secrets import ENCODED, SUBMIT
 from tests.support.server import ServerProcess
 
-pytestmark = [pytest.mark.details, pytest.mark.run(scenario="classroom")]
+pytestmark = pytest.mark.run(scenario="classroom")
 
 DROP = """([data, name]) => {
     const brought = new DataTransfer();

@@ -10,7 +10,7 @@ from tests.browser.messages import keywords, pattern, text
 from tests.browser.settling import advance, settled
 from tests.support.server import ServerProcess
 
-pytestmark = [pytest.mark.details, pytest.mark.run(scenario="classroom")]
+pytestmark = pytest.mark.run(scenario="classroom")
 
 
 def test_keys_act_on_what_is_selected(dashboard: Page) -> None:
@@ -44,7 +44,7 @@ def test_keys_act_on_what_is_selected(dashboard: Page) -> None:
         expect(ui.playback.get_by_role("button", name=text(shown), exact=True)).to_be_visible()
     settled(dashboard)
     keys.press("Escape")
-    expect(ui.inspector).to_contain_text(text("ui-nothing-selected"))
+    expect(ui.open("state")).to_contain_text(text("ui-nothing-selected"))
 
 
 def test_view_and_playback_shortcuts(dashboard: Page, server: ServerProcess) -> None:
@@ -79,7 +79,7 @@ def test_view_and_playback_shortcuts(dashboard: Page, server: ServerProcess) -> 
     keys.press("Escape")
 
     keys.press("/")
-    field = ui.panel("events").get_by_role("textbox", name=text("ui-filter-events"))
+    field = dashboard.get_by_role("textbox", name=text("ui-filter-events"))
     expect(field).to_be_focused()
     field.press_sequentially("kpfinlrzm ?")
     expect(field).to_have_value("kpfinlrzm ?")

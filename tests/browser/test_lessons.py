@@ -23,7 +23,7 @@ from tests.support.server import ServerProcess
 from tests.support.valid_lesson import VALID_LESSON
 
 # The server records each lesson when it is first opened.
-pytestmark = [pytest.mark.details, pytest.mark.patient]
+pytestmark = [pytest.mark.patient]
 
 RECORD_PLAYING_TEXT = """() => new MutationObserver(() => {
     window.playingText ??= document.querySelector('.lesson[data-phase=playing]')?.textContent;
@@ -65,7 +65,7 @@ def node(page: Page, name: str) -> Locator:
 
 
 def test_lesson_is_taken_by_keyboard_alone(page: Page, server: ServerProcess) -> None:
-    page.goto(f"{server.url}/?view=panels")
+    page.goto(f"{server.url}/")
     expect(page.locator("[data-stage] [data-node=s1]")).to_be_visible()
     page.keyboard.press("e")
     page.get_by_role("main").get_by_role("link", name="Test quorums").press("Enter")
@@ -168,7 +168,7 @@ def test_each_step_shows_the_panel_or_view_that_it_names(page: Page, server: Ser
     shown = [
         page.locator(".cluster:not(:has(.replica)):has(.task.highlighted) [data-compute=c2] .highlighted"),
         page.get_by_role("region", name=text("ui-properties-title")),
-        page.get_by_role("region", name=text("ui-view-events")),
+        page.get_by_role("region", name=text("ui-events-title")),
         page.get_by_role("region", name=text("ui-inspector-title")),
         page.locator("body:not(:has(.insp)) [data-node=s1]"),
         page.locator("main:has([role=slider])").get_by_role("region", name=text("ui-workloads"), exact=True),

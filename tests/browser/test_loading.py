@@ -17,7 +17,7 @@ from tests.patience import eventually
 from tests.support.branches import branch_without_leader
 from tests.support.server import ServerProcess
 
-pytestmark = [pytest.mark.details, pytest.mark.run(scenario="classroom")]
+pytestmark = pytest.mark.run(scenario="classroom")
 
 LOADING = text("ui-run-loading")
 ACK = 3

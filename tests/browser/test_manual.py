@@ -29,7 +29,6 @@ def search_and_return(page: Page, manual: str, dashboard: str) -> None:
     assert [url for url in urls if not url.startswith(f"{dashboard}manual/")] == []
 
 
-@pytest.mark.details
 def test_help_opens_the_servers_manual(dashboard: Page, server: ServerProcess, new_page: NewPage) -> None:
     dashboard.get_by_role("button", name="Help", exact=True).click()
     link = dashboard.get_by_role("link", name="Contents and search").evaluate("link => link.href")

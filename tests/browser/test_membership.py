@@ -10,7 +10,7 @@ from tests.browser.messages import keywords, text
 from tests.browser.settling import advance
 from tests.support.server import ServerProcess
 
-pytestmark = [pytest.mark.details, pytest.mark.run(scenario="classroom")]
+pytestmark = pytest.mark.run(scenario="classroom")
 
 
 @pytest.mark.run(scenario="spares")

@@ -15,8 +15,6 @@ from tests.browser.messages import text
 from tests.nodes.rig import RAFT, install, synod_test
 from tests.support.server import ServerProcess
 
-pytestmark = pytest.mark.details
-
 NODE = Path(__file__).with_name("forgetful_node.py")
 
 
@@ -38,7 +36,7 @@ def test_user_kills_a_node_reads_its_stderr_and_follows_the_violation(
     page.goto(live_test.url)
     ui = Dashboard(page)
     expect(ui.summary.locator("[data-stat=mode] dd")).to_have_text(text("program-mode-deterministic"))
-    inputs = page.get_by_role("region", name=text("program-inputs"))
+    inputs = ui.open("events").get_by_role("region", name=text("program-inputs"))
     inputs.get_by_role("combobox", name=text("program-node-filter")).select_option("n1")
     stored = inputs.get_by_role("listitem").filter(has_text="<b>stored</b> 0").first
     expect(stored).to_contain_text(re.compile(r'→ n1.*"element": ?0'))
@@ -64,6 +62,7 @@ def test_user_kills_a_node_reads_its_stderr_and_follows_the_violation(
     page.goto((tmp_path / "test.html").as_uri())
     page.get_by_role("alert").get_by_role("button", name=text("program-show-invalid")).click()
     proof.get_by_role("button", name="add 0 → ok").click()
+    ui.open("events")
     expect(inputs).to_contain_text("<b>stored</b> 0")
 
 
@@ -76,11 +75,13 @@ def test_student_sees_a_broken_rule_of_their_raft_and_follows_a_write(page: Page
     try:
         page.goto(server.url)
         expect(page.get_by_role("alert")).to_contain_text(report["reason"])
-        expect(page.get_by_text(text("program-rule-one-vote"))).to_be_visible()
         expect(page.locator(".reports")).to_contain_text(re.compile(r"received a message of type \w+"))
         expect(page.locator("[data-replica].violated")).to_have_count(3)
         expect(page.locator(".message-label").first).to_contain_text("vote")
+        page.get_by_role("alert").get_by_role("button").click()
+        expect(page.get_by_text(text("program-rule-one-vote"))).to_be_visible()
 
+        page.keyboard.press("1")
         page.keyboard.press("l")
         expect(page.locator("[data-replica].violated")).to_have_count(0)
         page.locator("[data-log] .entry.committed", has_text="=").last.click()

@@ -16,7 +16,6 @@ from tests.support.accessibility import axe_violations
 from tests.support.server import ServerProcess
 
 pytestmark = [
-    pytest.mark.details,
     pytest.mark.run(scenario="intro"),
     pytest.mark.look(width=1366, height=650),
 ]
@@ -133,10 +132,10 @@ def test_partition_elects_a_new_leader_and_can_be_rewound(overview: Page, server
     expect(button(overview, "ui-overview-partition")).to_be_enabled()
 
 
-def test_layout_is_remembered_and_restored_by_back_and_forward(
+def test_details_is_restored_by_back_and_forward(
     overview: Page, server: ServerProcess, run: str
 ) -> None:
-    stage, panels = overview.locator("[data-stage]"), overview.locator("#region-side")
+    stage, panels = overview.locator("[data-stage]"), overview.locator("[data-panel=state]")
     too_large = {"type": "submit-tasks", "name": "big", "count": 1, "cpu_milli": 64_000}
     server.request("POST", f"/api/v1/runs/{run}/commands", {"id": "big", "command": too_large})
     advance(overview, server, 10)
@@ -150,14 +149,11 @@ def test_layout_is_remembered_and_restored_by_back_and_forward(
     expect(panels).to_be_visible()
 
     button(overview, "ui-nav-details").click()
-    expect(overview).not_to_have_url(re.compile("side=inspector"))
-    overview.goto(f"{server.url}/r/{run}")
+    expect(overview).not_to_have_url(re.compile("panel=|pod="))
     button(overview, "ui-present").click()
     expect(overview).to_have_url(re.compile("view=demos"))
     overview.go_back()
-    button(overview, "ui-nav-details").click()
-    overview.goto(f"{server.url}/r/{run}")
-    expect(panels).to_be_visible()
+    expect(stage).to_be_visible()
 
 
 def test_first_kill_by_keyboard_is_announced_and_keeps_the_focus(

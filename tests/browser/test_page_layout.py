@@ -5,7 +5,6 @@ from playwright.sync_api import expect
 
 from tests.browser.boxes import box_of, resize
 from tests.browser.dashboard import Dashboard
-from tests.browser.messages import text
 from tests.browser.settling import advance
 
 PARTS = (
@@ -50,12 +49,3 @@ def test_the_menu_and_the_keyboard_set_the_speed(dashboard):
     for key, label in (("]", "1\N{MULTIPLICATION SIGN}"), ("[", half)):
         dashboard.keyboard.press(key)
         expect(speed).to_have_text(label)
-
-
-@pytest.mark.details
-def test_details_takes_over_the_list_of_events(dashboard):
-    stream = dashboard.locator("[data-stream]")
-    expect(dashboard.get_by_role("group", name=text("ui-events-title"))).to_be_visible()
-    expect(stream).to_have_count(0)
-    Dashboard(dashboard).open("inspector")
-    expect(stream).to_be_visible()

@@ -1,4 +1,4 @@
-"""Pods, nodes and workloads in the inspector."""
+"""Pods, nodes and workloads in State."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from tests.browser.settling import advance
 from tests.support.server import ServerProcess
 from tests.support.workload_views import WEB, send_command, web_is_ready
 
-pytestmark = [pytest.mark.details, pytest.mark.run(scenario="classroom")]
+pytestmark = pytest.mark.run(scenario="classroom")
 
 
 def test_bound_pod_shows_its_scores(dashboard: Page, server: ServerProcess, shot: Shot) -> None:
@@ -26,22 +26,25 @@ def test_bound_pod_shows_its_scores(dashboard: Page, server: ServerProcess, shot
     ui.expect_running("words", 3)
     placed = ui.pods("words")
     pod = min(placed)
-    ui.inspector.get_by_role("button", name=pod).click()
+    row = ui.find("pods", pod)
+    row.click()
+    title = text("ui-task-title", name=row.get_by_role("rowheader").inner_text())
     explanation_panel = ui.inspector
-    expect(explanation_panel.get_by_role("heading", name=pod)).to_be_visible()
+    expect(explanation_panel.get_by_role("heading", name=title)).to_be_visible()
     expect(dashboard).to_have_url(re.compile(f"pod=default%2F{pod}"))
     table = explanation_panel.get_by_role("table", name=text("ui-why-table"))
     winner = table.get_by_role("row").filter(has_text=text("ui-bound-here"))
     expect(winner.get_by_role("rowheader")).to_have_text(placed[pod])
     # All six nodes are listed, with the score from each scoring plugin.
     expect(table.locator("tbody tr")).to_have_count(6)
+    explanation_panel.get_by_role("button", name=text("ui-score-show-all")).click()
     expect(table.get_by_role("columnheader", name="Node Resources Fit")).to_be_visible()
-    table.get_by_role("button", name=text("ui-field-node"), exact=True).click()
+    table.get_by_role("button", name=text("ui-column-node"), exact=True).click()
     expect(table.locator("tbody th")).to_have_text(["c1", "c2", "c3", "c4", "c5", "c6"])
     shot(dashboard, "why-placed")
     # A link to the former Scheduling view opens the same explanation.
-    dashboard.goto(dashboard.url.replace("side=inspector", "panel=why"))
-    expect(explanation_panel.get_by_role("heading", name=pod)).to_be_visible()
+    dashboard.goto(dashboard.url.replace("panel=state&section=pods", "panel=why"))
+    expect(explanation_panel.get_by_role("heading", name=title)).to_be_visible()
 
 
 @pytest.mark.patient
@@ -59,11 +62,12 @@ def test_pending_pod_shows_suggestions(dashboard: Page, server: ServerProcess, r
         duration_ms=600_000,
     )
     advance(dashboard, server, 10)
-    ui.find("big").locator("button.name").click()
+    ui.find("pods", "big").click()
     explanation_panel = ui.inspector
     expect(
         explanation_panel.get_by_text("0/6 nodes are available: 6 Insufficient cpu.").first
     ).to_be_visible()
+    explanation_panel.get_by_role("button", name=text("ui-score-show-all")).click()
     expect(explanation_panel.get_by_text("NodeResourcesFit")).to_have_count(6)
     advice = explanation_panel.get_by_role("region", name=text("ui-why-change"))
     expect(advice.get_by_role("listitem").first).to_contain_text("cpu")
@@ -77,8 +81,9 @@ def test_pending_pod_shows_suggestions(dashboard: Page, server: ServerProcess, r
     )
     expect(outcome).to_contain_text(pattern("ui-why-followed", sentence=re.compile(add_node.pattern + ".*")))
     expect(outcome).to_contain_text(pattern("ui-why-confirmed", attempt=..., node="c7"))
+    explanation_panel.get_by_role("tab", name=text("ui-events-title")).click()
     expect(
-        explanation_panel.get_by_role("table", name=text("ui-why-events")).get_by_text("FailedScheduling")
+        explanation_panel.get_by_role("table", name=text("ui-k8s-events")).get_by_text("FailedScheduling")
     ).to_be_visible()
 
 
@@ -90,6 +95,7 @@ def test_nodes_are_tainted_and_added(dashboard: Page, server: ServerProcess, sho
     row = ui.inspector
     expect(row).to_contain_text(re.compile(text("ui-field-requested") + " *1000m"))
     row.get_by_role("button", name=text("ui-node-actions", node="c3")).click()
+    dashboard.get_by_role("menuitem", name=text("stage-more")).click()
     dashboard.get_by_role("menuitem", name=text("ui-action-taint")).click()
     dialog = dashboard.get_by_role("dialog", name=text("ui-taint-title", node="c3"))
     dialog.get_by_label(text("ui-taint-key")).fill("disk")
@@ -98,8 +104,7 @@ def test_nodes_are_tainted_and_added(dashboard: Page, server: ServerProcess, sho
     expect(dialog).to_be_hidden()
     advance(dashboard, server, 4)
     expect(row.get_by_text("disk=old:NoSchedule")).to_be_visible()
-    for label in ("ui-inspector-cluster", "ui-add-node-custom"):
-        row.get_by_role("button", name=text(label)).click()
+    dashboard.get_by_role("button", name=text("ui-add-node-custom")).click()
     dialog = dashboard.get_by_role("dialog", name=text("ui-add-node"))
     expect(dialog.get_by_label(text("ui-add-node-name"))).to_have_value("c7")
     dialog.get_by_role("button", name=text("ui-add-node")).click()
@@ -108,7 +113,7 @@ def test_nodes_are_tainted_and_added(dashboard: Page, server: ServerProcess, sho
     expect(ui.node("c7")).to_be_visible()
     shot(dashboard, "nodes")
     dashboard.keyboard.press("Shift+7")
-    expect(row.locator(":focus")).to_have_count(1)
+    expect(row).to_be_focused()
 
 
 def test_load_scales_a_deployment_and_shows_why(
@@ -126,12 +131,14 @@ def test_load_scales_a_deployment_and_shows_why(
     # A load of eight cores on six pods that request 400m is far above the 50% target.
     row = workloads.get_by_text(web_is_ready(6))
     expect(row).to_be_visible()
+    workloads.get_by_role("tab", name=text("ui-events-title")).click()
     expect(workloads.get_by_text("SuccessfulRescale").first).to_be_visible()
     expect(workloads.get_by_text(re.compile("above target")).first).to_be_visible()
+    workloads.get_by_role("tab", name=text("ui-selection-overview")).click()
     shot(dashboard, "workloads")
     # Deleting first lists the dependent objects and can be cancelled.
-    pods = workloads.get_by_role("region", name=text("ui-workload-pods"), exact=True)
-    expect(pods.get_by_role("listitem")).to_have_count(6)
+    pods = workloads.get_by_role("table", name=text("ui-workload-pods"), exact=True)
+    expect(pods.get_by_role("rowheader")).to_have_count(6)
     delete = workloads.get_by_role("button", name=text("ui-workload-delete"), exact=True).first
     delete.click()
     confirmation = workloads.get_by_role(

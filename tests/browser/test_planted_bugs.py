@@ -12,9 +12,8 @@ from tests.browser.dashboard import NOW, Dashboard
 from tests.browser.messages import NUMBER, pattern, starting, text
 from tests.browser.settling import pause
 from tests.support.server import ServerProcess
-from tests.support.side_panels import side_panel
 
-pytestmark = [pytest.mark.details, pytest.mark.run(scenario="classroom")]
+pytestmark = pytest.mark.run(scenario="classroom")
 
 AT_THE_STEP = f"() => Math.abs({NOW} - parseFloat(document.querySelector('.story time').textContent)) < 0.002"
 
@@ -24,7 +23,7 @@ def test_builtin_counterexample_is_shown_step_by_step(
     dashboard: Page, server: ServerProcess, shot: Shot
 ) -> None:
     ui = Dashboard(dashboard)
-    panel = side_panel(dashboard, text("ui-view-bugs"))
+    panel = Dashboard(dashboard).open("checks")
     panel.get_by_role("searchbox", name=text("ui-filter-bugs")).fill("C01")
     panel.get_by_role("button", name=re.compile(text("ui-bug-has-story") + "$")).click()
     panel.get_by_role("button", name=text("ui-bug-story")).click()
@@ -50,7 +49,7 @@ def test_builtin_counterexample_is_shown_step_by_step(
     story.get_by_role("button", name=text("ui-counterexample-close")).click()
     banner = dashboard.get_by_role("alert").filter(has_text=pattern("ui-violation-of", check="Promises"))
     banner.get_by_role("button", name=text("ui-violation-evidence")).click()
-    checks = dashboard.locator("#region-side")
+    checks = ui.panel("checks")
     expect(
         checks.get_by_role(
             "button", name=re.compile("^Promises " + pattern("ui-check-violated", at=...).pattern)
@@ -66,7 +65,7 @@ def test_builtin_counterexample_is_shown_step_by_step(
 
 @pytest.mark.patient
 def test_a_search_finds_a_planted_bug_and_opens_it(dashboard: Page, shot: Shot) -> None:
-    panel = side_panel(dashboard, text("ui-view-bugs"))
+    panel = Dashboard(dashboard).open("checks")
     panel.get_by_role("searchbox", name=text("ui-filter-bugs")).fill("C06")
     panel.get_by_role("button", name=re.compile("promise but does not record it")).click()
     panel.get_by_role("button", name=text("ui-search-start"), exact=True).click()
@@ -80,7 +79,6 @@ def test_a_search_finds_a_planted_bug_and_opens_it(dashboard: Page, shot: Shot) 
     shot(dashboard, "search-found")
     finding.click()
     expect(dashboard.get_by_role("group", name=starting("ui-counterexample-of", title=...))).to_be_visible()
-    expect(dashboard).to_have_url(re.compile("side=bugs"))
 
 
 @pytest.mark.run(scenario="explore")
@@ -88,10 +86,7 @@ def test_a_search_finds_a_planted_bug_and_opens_it(dashboard: Page, shot: Shot) 
 def test_what_if_runs_are_stopped_summarised_and_opened(dashboard: Page, shot: Shot) -> None:
     ui = Dashboard(dashboard)
     original_url = dashboard.url
-    ui.playback.get_by_role("button", name=text("ui-transport-more")).click()
-    dashboard.get_by_role("menuitem", name=text("ui-what-if-open")).click()
-    futures = dashboard.get_by_role("region", name=text("ui-what-if"))
-    expect(futures.get_by_label(text("ui-what-if-count"))).to_be_focused()
+    futures = ui.open("checks").get_by_role("region", name=text("ui-what-if"))
     # The largest batch would take many minutes.
     futures.get_by_label(text("ui-what-if-count")).select_option("500")
     futures.get_by_label(text("ui-what-if-horizon")).select_option("300")

@@ -12,7 +12,7 @@ from tests.browser.messages import text
 from tests.support.proxy import Proxy
 from tests.support.server import ServerProcess
 
-pytestmark = [pytest.mark.details, pytest.mark.run(scenario="classroom")]
+pytestmark = pytest.mark.run(scenario="classroom")
 
 PREFIX = "/user/ana/proxy/5000"
 

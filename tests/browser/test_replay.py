@@ -16,8 +16,6 @@ from tests.browser.settling import settled
 from tests.support.replay_export import KILLED_S, count_key_events, time_range
 from tests.support.spacetime_diagram import DIAGRAM
 
-pytestmark = pytest.mark.details
-
 FROM_S, TO_S = 10, 30
 
 
@@ -30,7 +28,7 @@ def replay(new_page: NewPage, tmp_path: Path) -> Iterator[Page]:
     requests: list[str] = []
     page.on("request", lambda request: requests.append(request.url))
     page.on("websocket", lambda socket: requests.append(socket.url))
-    url = f"{file.as_uri()}?view=panels"
+    url = f"{file.as_uri()}?side=events"
     page.clock.install()
     page.goto(url)
     yield page
@@ -41,7 +39,8 @@ def test_exported_replay_plays_offline_and_is_read_only(replay: Page, shot: Shot
     ui = Dashboard(replay)
     expect(ui.clock).to_have_text(f"{FROM_S}.000")
     expect(replay.get_by_role("status").filter(has_text=text("ui-recording-enclosed"))).to_be_visible()
-    leader = ui.leader()
+    leader = ui.wait_leader()
+    ui.open("events")
 
     for _ in range(count_key_events(FROM_S, KILLED_S)):
         ui.time.press("PageDown")
@@ -51,6 +50,7 @@ def test_exported_replay_plays_offline_and_is_read_only(replay: Page, shot: Shot
     replay.keyboard.press("k")
     expect(ui.toast(text("ui-actions-disabled-in-recording"))).to_be_visible()
 
+    ui.open("events")
     replay.keyboard.press("Home")
     expect(ui.clock).to_have_text(f"{FROM_S}.000")
     replay.keyboard.press("ArrowLeft")
@@ -65,9 +65,9 @@ def test_exported_replay_plays_offline_and_is_read_only(replay: Page, shot: Shot
     shot(replay, "replay")
 
     expect(ui.map.get_by_role("row").last).to_be_visible()
-    ui.open("spacetime")
+    ui.open("messages")
     expect(replay.get_by_role("img", name=DIAGRAM)).to_be_visible()
     replay.keyboard.press("End")
     ui.wait_until(TO_S)
     settled(replay)
-    assert ui.leader() == leader
+    assert ui.wait_leader() == leader

@@ -14,7 +14,7 @@ from tests.browser.settling import pause
 from tests.support.accessibility import axe_violations
 from tests.support.server import ServerProcess
 
-pytestmark = [pytest.mark.details, pytest.mark.run(scenario="classroom")]
+pytestmark = pytest.mark.run(scenario="classroom")
 
 
 def row_of(page: Page, run: str) -> Locator:

@@ -16,7 +16,7 @@ from tests.browser.dashboard import Dashboard
 from tests.browser.messages import text
 from tests.support.server import ServerProcess
 
-pytestmark = [pytest.mark.details, pytest.mark.run(scenario="classroom")]
+pytestmark = pytest.mark.run(scenario="classroom")
 
 GIF_FRAME = re.compile(rb"\x21\xf9\x04.{4}\x00\x2c", re.DOTALL)
 """The header of a GIF frame. Its first three bytes alone also occur by chance in a megabyte of image data."""
@@ -53,9 +53,9 @@ def run(server: ServerProcess) -> str:
 
 def test_png_is_double_size_and_includes_the_caption(dashboard: Page, tmp_path: Path) -> None:
     ui = Dashboard(dashboard)
-    ui.open("spacetime")
+    ui.open("messages")
     dashboard.get_by_role("button", name=text("ui-nav-share"), exact=True).click()
-    dashboard.get_by_role("combobox", name=text("ui-share-part")).select_option(text("ui-view-spacetime"))
+    dashboard.get_by_role("combobox", name=text("ui-share-part")).select_option(text("ui-view-messages"))
     with dashboard.expect_download() as saved:
         dashboard.get_by_role("button", name=text("ui-share-image-save")).click()
     assert saved.value.suggested_filename.endswith("s.png")
@@ -63,7 +63,7 @@ def test_png_is_double_size_and_includes_the_caption(dashboard: Page, tmp_path: 
     data = (tmp_path / "slide.png").read_bytes()
     assert data.startswith(b"\x89PNG")
     width, height = struct.unpack(">II", data[16:24])
-    drawn = box_of(ui.panel("spacetime").locator("[data-drawn]"))
+    drawn = box_of(ui.panel("messages").locator("[data-drawn]"))
     assert width == round(2 * drawn["width"])
     assert height > 2 * drawn["height"] + 20
 
@@ -82,10 +82,13 @@ def words_in_svg(page: Page, part: str) -> set[str]:
 
 def test_svg_of_the_stage_and_of_a_panel_contains_text_and_paths(dashboard: Page) -> None:
     on_stage = {*text("ui-cluster-compute").split(), *text("ui-overview-leader", node="s1").split()}
-    expect(Dashboard(dashboard).open("spacetime").locator("canvas").first).to_be_visible()
-    dashboard.get_by_role("button", name=text("ui-nav-share"), exact=True).click()
+    share = dashboard.get_by_role("button", name=text("ui-nav-share"), exact=True)
+    share.click()
     assert on_stage <= words_in_svg(dashboard, "ui-keys-cluster")
-    in_panel = words_in_svg(dashboard, "ui-view-spacetime")
+    dashboard.keyboard.press("Escape")
+    expect(Dashboard(dashboard).open("messages").locator("canvas").first).to_be_visible()
+    share.click()
+    in_panel = words_in_svg(dashboard, "ui-view-messages")
     assert {"s1", "s5"} <= in_panel
     assert text("ui-cluster-compute").split()[0] not in in_panel
 

@@ -13,7 +13,7 @@ from tests.browser.settling import advance, settled
 from tests.patience import eventually
 from tests.support.server import ServerProcess
 
-pytestmark = [pytest.mark.details, pytest.mark.run(scenario="classroom")]
+pytestmark = pytest.mark.run(scenario="classroom")
 
 
 def test_settled_page_has_drawn_each_change(dashboard: Page, server: ServerProcess) -> None:

@@ -1,4 +1,4 @@
-"""Single-decree Paxos, which has no leader, in the standard panels."""
+"""Single-decree Paxos, which has no leader, in the standard views."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from tests.browser.messages import keywords, text
 from tests.browser.settling import advance
 from tests.support.server import ServerProcess
 
-pytestmark = [pytest.mark.details, pytest.mark.run(scenario="single-decree")]
+pytestmark = pytest.mark.run(scenario="single-decree")
 
 
 def test_a_value_is_proposed_and_followed(dashboard: Page, server: ServerProcess, shot: Shot) -> None:
@@ -24,7 +24,7 @@ def test_a_value_is_proposed_and_followed(dashboard: Page, server: ServerProcess
     form.get_by_role("button", name=text("ui-ask-propose-value")).click()
     advance(dashboard, server, 10)
     expect(ui.inspector).to_contain_text(text("ui-phase-done", count="2/2"))
-    expect(dashboard.locator("[data-replica=l1]")).to_have_attribute("data-value", "blue")
+    expect(ui.map.locator("[data-replica=l1]")).to_have_attribute("data-value", "blue")
     for step in (
         keywords("event-vote-opened", node="p1", ballot=..., of=5),
         keywords("event-answers-counted", phase="prepare", node="p1", count=3, of=5, ballot=...),

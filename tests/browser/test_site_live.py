@@ -43,7 +43,7 @@ def site(live_site: str) -> str:
 
 @pytest.fixture
 def visitor(new_page: NewPage) -> Page:
-    return new_page(layout="overview")
+    return new_page()
 
 
 @pytest.fixture(scope="module")

@@ -14,7 +14,7 @@ from tests.browser.dashboard import Dashboard
 from tests.support.seeds import wide
 from tests.support.server import ServerProcess
 
-pytestmark = [pytest.mark.details, pytest.mark.run(scenario="classroom")]
+pytestmark = pytest.mark.run(scenario="classroom")
 
 SOAK_S = int(os.environ.get("TEST_SOAK_S", "120"))
 MIB = 1 << 20

@@ -14,7 +14,7 @@ from tests.browser.messages import NUMBER, pattern, starting, text
 from tests.support.server import ServerProcess
 from tests.support.spacetime_diagram import DIAGRAM
 
-pytestmark = [pytest.mark.details, pytest.mark.run(scenario="classroom")]
+pytestmark = pytest.mark.run(scenario="classroom")
 
 GROUPS = f"document.querySelector('.paper')?.ariaLabel?.match(/{DIAGRAM.pattern}/)"
 MESSAGES = f"(arg) => parseInt({GROUPS}?.[3].replaceAll(',', '') ?? '0')"

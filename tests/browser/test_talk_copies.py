@@ -11,7 +11,7 @@ from tests.browser.messages import text
 
 @pytest.mark.patient
 def test_built_in_talk_is_copied_edited_and_kept(new_page: NewPage, live_site: str) -> None:
-    page = new_page(layout="overview")
+    page = new_page()
     page.goto(f"{live_site}?view=present&demo=kill-the-leader")
     page.get_by_role("button", name=text("ui-talk-copy")).click()
     page.get_by_label(text("slide-caption"), exact=True).fill("My words")
@@ -23,7 +23,7 @@ def test_built_in_talk_is_copied_edited_and_kept(new_page: NewPage, live_site: s
 
 @pytest.mark.patient
 def test_site_loads_its_video_encoder_on_demand(new_page: NewPage, live_site: str) -> None:
-    page = new_page(layout="overview")
+    page = new_page()
     page.goto(f"{live_site}?view=present&demo=kill-the-leader")
     page.get_by_role("button", name=text("ui-talk-copy")).click()
     remove = page.get_by_role("button", name=text("slide-delete"), exact=True)

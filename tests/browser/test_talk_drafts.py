@@ -14,7 +14,7 @@ def click(page, message):
 
 @pytest.mark.patient
 def test_comparison_step_is_shown_offline_and_printed(new_page, server, tmp_path):
-    page, offline = new_page(1366, 650, layout="overview"), new_page(offline=True)
+    page, offline = new_page(1366, 650), new_page(offline=True)
     run = server.create_run(scenario="explore", playing=False)
     page.goto(f"{server.url}/r/{run}")
     advance(page, server, 10)

@@ -13,7 +13,7 @@ from tests.browser.settling import advance, settled
 from tests.patience import eventually
 from tests.support.server import ServerProcess
 
-pytestmark = [pytest.mark.details, pytest.mark.run(scenario="classroom")]
+pytestmark = pytest.mark.run(scenario="classroom")
 
 HEAD_S = f"document.querySelector('[role=slider][aria-label=\"{text('ui-time')}\"]').ariaValueMax / 1000"
 # Chromium's errors while the server is down.
@@ -27,7 +27,7 @@ def head_s(ui: Dashboard) -> float:
     return float(ui.page.evaluate(HEAD_S))
 
 
-def test_every_panel_shows_the_past_while_the_run_continues(
+def test_every_view_shows_the_past_while_the_run_continues(
     dashboard: Page, server: ServerProcess, run: str, shot: Shot
 ) -> None:
     ui = Dashboard(dashboard)
@@ -44,13 +44,14 @@ def test_every_panel_shows_the_past_while_the_run_continues(
     dashboard.mouse.move(box["x"] + box["width"] * 0.3, box["y"] + box["height"] / 2, steps=4)
     dashboard.mouse.move(box["x"] - 5, box["y"] + box["height"] / 2, steps=4)
     dashboard.mouse.up()
-    expect(ui.playback).to_contain_text(pattern("ui-ago", span=...))
     # The drag passed later moments, and its last position may still be loading.
     expect(ui.map.locator("[data-state=leader]")).to_have_count(0)
+    expect(ui.map.locator(".task, button.entry")).to_have_count(0)
+    expect(ui.section("pods")).to_have_text(text("ui-no-rows"))
+    expect(ui.events_panel).to_be_visible()
+    expect(ui.playback).to_contain_text(pattern("ui-ago", span=...))
     expect(ui.clock).to_have_text("0.000")
     past_s = ui.now_s()
-    expect(ui.map.locator(".task, button.entry")).to_have_count(0)
-    expect(ui.events_panel).to_be_visible()
     ui.wait_for(
         "(then) => [...document.querySelectorAll('[data-panel=events] time')]"
         ".every((time) => parseFloat(time.textContent) <= then)",
@@ -66,14 +67,18 @@ def test_every_panel_shows_the_past_while_the_run_continues(
     shot(dashboard, "past")
 
     # Step through key events until the leader is elected; other nodes may have campaigned first.
+    leads = (
+        ui.section("replicas").locator(f"[data-row={leader}]").get_by_role("cell", name=text("name-leader"))
+    )
     for _ in range(30):
-        if ui.leader() == leader:
+        if settled(dashboard) and leads.count() > 0:
             break
         now = ui.now_s()
         dashboard.keyboard.press("PageDown")
         expect(ui.clock).not_to_contain_text(f"{now:.3f}")
-    assert ui.leader() == leader
     assert past_s < ui.now_s() < before
+    assert ui.wait_leader() == leader
+    ui.open("events")
 
     dashboard.keyboard.press("l")
     expect(ui.playback).to_contain_text(text("ui-live"))
@@ -83,6 +88,7 @@ def test_every_panel_shows_the_past_while_the_run_continues(
 
 def test_steps_move_by_entry_and_message(dashboard: Page) -> None:
     ui = Dashboard(dashboard)
+    ui.open("events")
     for _ in range(3):
         shown = ui.clock.inner_text()
         # Two messages can fall within the same displayed millisecond.
@@ -116,6 +122,7 @@ def test_the_run_survives_a_killed_server_and_a_reload(
     ui.expect_running("kept", 4)
     ui.select(leader)
     page.keyboard.press("k")
+    ui.open("events")
     killed_s = ui.wait_event(text("event-node-killed", node=leader))
     dedicated_server.set_playback(run, playing=True)
     ui.wait_until(killed_s + 1)
@@ -151,7 +158,7 @@ def test_the_run_survives_a_killed_server_and_a_reload(
     assert ui.events()[-len(events_before) :] == events_before
     ui.wait_until(frozen_s + 1)
     (entry,) = dedicated_server.request("GET", f"/api/v1/runs/{run}/entries?type=node-killed")["entries"]
-    page.goto(f"{dedicated_server.url}/r/{run}?at={entry['seq']}")
+    page.goto(f"{dedicated_server.url}/r/{run}?at={entry['seq']}&panel=events")
     expect(ui.playback).to_contain_text(pattern("ui-ago", span=...))
     expect(ui.clock).to_contain_text(f"{entry['at_us'] // 1_000 / 1_000:.3f}")
     newest = (pytest.approx(entry["at_us"] / 1e6, abs=0.001), text("event-node-killed", node=leader))

@@ -14,7 +14,7 @@ from tests.browser.messages import starting, text
 from tests.browser.settling import advance
 from tests.support.server import ServerProcess
 
-pytestmark = [pytest.mark.details, pytest.mark.run(scenario="classroom")]
+pytestmark = pytest.mark.run(scenario="classroom")
 
 MANIFEST = """\
 apiVersion: batch/v1
@@ -111,5 +111,5 @@ def test_the_production_trace_replays_on_all_its_nodes(
     expect(ui.speed).to_have_text(re.compile(r"^5\D$"))
     advance(dashboard, server, 5)
     ui.wait_event(text("event-trace-replay-started", pods=20, compress=60))
-    expect(ui.find("openb-pod").locator("button.name").first).to_be_visible()
+    expect(ui.section("pods").locator("[data-row*=openb-pod]").first).to_be_visible()
     shot(dashboard, "trace-on-1523-nodes")
