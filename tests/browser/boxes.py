@@ -15,16 +15,16 @@ MEASURE = Path(__file__).with_suffix(".js").read_text()
 
 # Shortcuts for each pair of main view and side panel.
 VIEWS = {
-    "Map, Events": "1 Shift+1",
-    "Space-time, Checks": "2 Shift+2",
-    "Operations, Bugs": "3 Shift+3",
-    "Faults": "1 Shift+4",
+    "Stage": "1",
+    "Messages": "2",
+    "Log": "Shift+1",
+    "Checks": "Shift+2",
     "kubectl": "Shift+5",
-    "Inspector": "Shift+7",
+    "Charts": "y",
 }
 # Presenter mode shows either the pods or the votes first; "v" switches to the other.
 PRESENTER_VIEWS = {"Presenter": "f", "Presenter, second view": "v"}
-OVERLAYS = {"Submit work": "n", "Recorded runs": "g", "All keys": "?"}
+OVERLAYS = {"Faults": "Shift+4", "Submit work": "n", "Recorded runs": "g", "All keys": "?"}
 
 LONG_NAME = "recommendations-for-the-spring-catalogue"
 DEPLOYMENT: dict[str, Any] = {
@@ -117,6 +117,12 @@ def find_text_problems(page: Page, *sizes: tuple[int, int]) -> list[str]:
         resize(page, width, height)
         for name, keys in VIEWS.items():
             check_view(f"{name}, {width} px", keys)
+        for section in page.locator("[data-section]").all():
+            section.click()
+            for row in page.locator("[data-rows] [data-row] button").all()[:1]:
+                row.click()
+            check_view(f"{section.get_attribute('data-section')}, {width} px", "")
+        page.keyboard.press("1")
         for name, key in PRESENTER_VIEWS.items():
             check_view(f"{name}, {width} px", key)
         page.keyboard.press("Escape")

@@ -132,9 +132,7 @@ def test_partition_elects_a_new_leader_and_can_be_rewound(overview: Page, server
     expect(button(overview, "ui-overview-partition")).to_be_enabled()
 
 
-def test_details_is_restored_by_back_and_forward(
-    overview: Page, server: ServerProcess, run: str
-) -> None:
+def test_details_is_restored_by_back_and_forward(overview: Page, server: ServerProcess, run: str) -> None:
     stage, panels = overview.locator("[data-stage]"), overview.locator("[data-panel=state]")
     too_large = {"type": "submit-tasks", "name": "big", "count": 1, "cpu_milli": 64_000}
     server.request("POST", f"/api/v1/runs/{run}/commands", {"id": "big", "command": too_large})

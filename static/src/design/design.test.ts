@@ -26,5 +26,5 @@ it('does not count a spare as a replica', () => {
     node: storage(['s1'], ['s2'], ['s3'], ['s4']),
     configuration: { current: { members } },
   });
-  expect(clusterTitle(state, false)).toBe('3 replicas');
+  expect(clusterTitle(state)).toBe('3 replicas');
 });

@@ -4,7 +4,7 @@ import type { DesignReport, RunDesign } from '../contract/rest.gen';
 import { formatMessage, has, ui } from '../i18n';
 import { configurationsOf } from '../model/quorums';
 import { nodesInRole } from '../model/roles';
-import { nodesOf, protocolOf, type Entities } from '../model/state';
+import { protocolOf, type Entities } from '../model/state';
 import { getJson, postJson } from '../wire/rest';
 
 export interface Design {
@@ -55,17 +55,11 @@ export function withScenario({ settings }: Design, scenario: string): Design {
 export const protocolName = (protocol: string): string =>
   has('ui', `protocol-${protocol}`) ? ui(`protocol-${protocol}`) : protocol;
 
-/** Name a cluster by its replicas and, if `detailed`, its protocol and compute nodes. Return "" while it is unknown. */
-export function clusterTitle(state: Entities, detailed: boolean): string {
-  const protocol = protocolOf(state);
-  if (protocol === '') return '';
+/** Name a cluster by its replicas. Return "" while it is unknown. */
+export function clusterTitle(state: Entities): string {
+  if (protocolOf(state) === '') return '';
   const acceptors = nodesInRole(state, 'acceptor').length;
-  const replicas =
-    acceptors > 0
-      ? formatMessage('stage', 'paxos-acceptor-count', { count: acceptors })
-      : ui('design-replica-count', { count: configurationsOf(state)[0]!.members.length });
-  if (!detailed) return replicas;
-  const count = nodesOf(state, 'compute').length;
-  const nodes = count > 0 ? [ui('design-node-count', { count })] : [];
-  return [protocolName(protocol), replicas, ...nodes].join(' · ');
+  return acceptors > 0
+    ? formatMessage('stage', 'paxos-acceptor-count', { count: acceptors })
+    : ui('design-replica-count', { count: configurationsOf(state)[0]!.members.length });
 }

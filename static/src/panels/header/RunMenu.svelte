@@ -3,7 +3,6 @@
 The cluster button, and the form that designs and runs a cluster.
 -->
 <script lang="ts">
-  import { MediaQuery } from 'svelte/reactivity';
   import { useApp } from '../../page/app.svelte';
   import Ownership from '../../classroom/Ownership.svelte';
   import { float } from '../../widgets/floating';
@@ -17,10 +16,7 @@ The cluster button, and the form that designs and runs a cluster.
   let open = $state(false);
   let root = $state<HTMLDivElement>();
   const throttle = new Throttle(app, 250);
-  const wide = new MediaQuery('min-width: 1280px');
-  /** The stage names the protocol and shows the nodes, so the first screen does not repeat them. */
-  const detailed = $derived(wide.current && app.layout === 'panels');
-  const cluster = $derived((void throttle.stamp, app.isTest ? '' : clusterTitle(app.timeline.state, detailed)));
+  const cluster = $derived((void throttle.stamp, app.isTest ? '' : clusterTitle(app.timeline.state)));
   const scenarioTitle = $derived(cluster || scenarioName(app.meta?.scenario ?? 'Synod'));
   const title = $derived(app.meta?.name || (app.meta?.parent && !app.isTest ? ui('run-branch-of', { scenario: scenarioTitle }) : scenarioTitle));
 
