@@ -75,7 +75,7 @@ def failover(stage: Stage) -> None:
     press(stage, "Shift+1")
     save_png(screenshot(stage.page), "dashboard-dark")
     press(stage, "2")
-    save_png(screenshot(stage.page), "space-time-dark")
+    save_png(screenshot(stage.page), "messages-dark")
 
 
 def nodes(stage: Stage) -> None:

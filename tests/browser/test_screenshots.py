@@ -86,7 +86,7 @@ def test_svg_of_the_stage_and_of_a_panel_contains_text_and_paths(dashboard: Page
     share.click()
     assert on_stage <= words_in_svg(dashboard, "ui-keys-cluster")
     dashboard.keyboard.press("Escape")
-    expect(Dashboard(dashboard).open("messages").locator("canvas").first).to_be_visible()
+    expect(Dashboard(dashboard).open("messages").locator(".paper svg")).to_be_visible()
     share.click()
     in_panel = words_in_svg(dashboard, "ui-view-messages")
     assert {"s1", "s5"} <= in_panel

@@ -1,4 +1,4 @@
-"""The accessible name of the space-time diagram."""
+"""The accessible name of the sequence diagram."""
 
 from __future__ import annotations
 

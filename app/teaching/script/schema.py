@@ -103,7 +103,7 @@ class Look(Struct, frozen=True, forbid_unknown_fields=True):
     panel: Literal[
         "", "map", "log", "events", "tasks", "inspector", "properties", "time", "operations", "pod"
     ] = ""
-    view: Literal["", "map", "spacetime", "operations", "nodes", "workloads", "why"] = ""
+    view: Literal["", "map", "messages", "spacetime", "operations", "nodes", "workloads", "why"] = ""
     groups: Annotated[list[Group], Meta(max_length=3)] = []
     messages: list[str] = []
     chart: Chart | None = None

@@ -22,7 +22,7 @@ export interface Lanes {
 export const LANE_MIN = 15;
 const LANE_MAX = 72;
 /** Lane order, top to bottom. */
-const ORDER = ['client', 'storage', 'service', 'api', 'compute', 'intruder'];
+const ORDER = ['client', 'api', 'storage', 'service', 'compute', 'intruder'];
 
 export function lanesOf(nodes: ReadonlyMap<string, Fields>, height: number): Lanes {
   const singleLanes = [...nodes].map(([id, fields]): Lane & { zone: string } => ({
@@ -43,7 +43,7 @@ export function lanesOf(nodes: ReadonlyMap<string, Fields>, height: number): Lan
   return { lanes, indexOf, laneHeight: Math.min(LANE_MAX, height / Math.max(1, lanes.length)) };
 }
 
-const rank = (role: string): number => (ORDER.includes(role) ? ORDER.indexOf(role) : 1.5);
+const rank = (role: string): number => (ORDER.includes(role) ? ORDER.indexOf(role) : 2.5);
 
 type Zoned = Lane & { zone: string };
 

@@ -867,16 +867,9 @@ ui-band-link-cut = { $src }→{ $dst } cut
 ui-band-network-changed = unreliable network
 ui-band-starting = no leader yet
 ui-band-no-leader = unavailable for { $span }
-ui-band-lasted = From { $from } s, { HAS($open) ->
-    [yes] ongoing for{ " " }
-   *[no] { "" }
-  }{ $span }
-ui-band-outside = Outside the protocol's fault model
 ui-diagram-axis = Time range
-ui-diagram-width = Diagram width
 ui-diagram-lanes = Machines
-ui-diagram-faults = faults
-ui-diagram-summary = Space-time diagram from { $from } s to { $to } s: { $messages } { $messages ->
+ui-diagram-summary = Sequence diagram from { $from } s to { $to } s: { $messages } { $messages ->
     [one] message
    *[other] messages
   } between { $lanes } { $lanes ->
@@ -892,23 +885,41 @@ ui-diagram-flying = In flight
 ui-diagram-delivered = Arrived after { $span }
 ui-diagram-dropped = Lost after { $span }{ OPTIONAL($reason, before: ": ") }
 ui-diagram-held = Arrived after { $span } and is queued
-ui-diagram-cone = Causal past: { $past } { $past ->
-    [one] entry
-   *[other] entries
-  }; causal future: { $future }
-ui-diagram-table = Diagram entries
-ui-diagram-table-of = { $entries } { $entries ->
-    [one] entry
-   *[other] entries
+ui-diagram-table = Messages in the diagram
+ui-diagram-table-of = { $messages } { $messages ->
+    [one] message
+   *[other] messages
   } from { $from } s to { $to } s{ OPTIONAL($shown, before: ", showing the last ") }
-ui-diagram-empty = No entries in this time range.
+ui-diagram-empty = No messages to show in this time range.
+ui-diagram-omitted = Too many messages: zoom in to see the other { $count }
+ui-diagram-range-subject = Latest action
+ui-diagram-range-election = Last election
+ui-diagram-range-cursor = Current time
+ui-diagram-range-run = Whole run
+ui-diagram-range-manual = Custom range
+ui-diagram-also = Also show
+ui-diagram-heartbeats = Heartbeats
+ui-diagram-traffic = Traffic
+ui-diagram-kubernetes = Kubernetes
+ui-diagram-timed-out = timed out
+ui-diagram-fields = Show in State
+ui-diagram-shortened = not to scale
+ui-diagram-chosen = chosen
+ui-diagram-committed = committed
+ui-diagram-since = { $fault } since { $at } s
+ui-diagram-answered = ✓ { $response } ({ $took })
+ui-diagram-message = { $src } sent { $dst } “{ $label }” at { $at } s. { $outcome }.
+ui-diagram-paxos-won = { $node } won ballot { $ballot } with the promises of { $voters }.
+ui-diagram-raft-won = { $node } won term { $ballot } with the votes of { $voters }.
+ui-diagram-step = Step
+ui-diagram-from = From
+ui-diagram-to = To
+ui-diagram-label = Message
+ui-diagram-outcome = Outcome
 ui-zoom-in = Zoom in
 ui-zoom-out = Zoom out
-ui-zoom-all = Fit
 ui-zoom-all-long = Show the whole run
-ui-follow-live = Follow
 ui-as-list = Show as a list
-ui-entry = entry
 ui-op-open = in progress
 ui-op-ok = done
 ui-op-nothing = nothing
@@ -923,11 +934,10 @@ ui-op-entries = Entries:
 ui-op-invoked = request
 ui-op-ended = response
 ui-op-against = conflicts with
-ui-op-answer = response
-ui-op-took = latency
-ui-operations-key = Key
-ui-operations-all = all keys
-ui-operations-choose = Choose a key to see the order in which its operations took effect.
+ui-op-answer = Response
+ui-op-took = Latency
+ui-operations-key = Key to check for linearizability
+ui-operations-choose = Check a key…
 ui-operations-checking = Checking linearizability
 ui-operations-no-order = This server cannot provide the order in which operations took effect.
 ui-operations-valid = Linearizable: an ordering of { $count } { $count ->
@@ -937,17 +947,8 @@ ui-operations-valid = Linearizable: an ordering of { $count } { $count ->
 ui-operations-invalid = Not linearizable: no ordering explains every response for { $key }.
 ui-operations-unknown = Linearizability is unknown: no operation succeeded, or the checker reached its step limit.
 ui-operations-why = Why?
-ui-operations-none = No operations in this range. Clients start automatically, or you can write a key in the inspector.
-ui-operations-clients = Clients
-ui-operations-summary = { $count } { $count ->
-    [one] operation
-   *[other] operations
-  } from { $clients } { $clients ->
-    [one] client
-   *[other] clients
-  }. The list view has the same data as text.
-ui-operations-session = session
-ui-operations-order = order
+ui-operations-session = Session
+ui-operations-order = Order
 ui-operations-table = Operations
 ui-connection-connecting = Connecting
 ui-connection-connected = Connected
@@ -1827,8 +1828,6 @@ ui-lost-proxy-websockets = The server answers, but WebSockets do not reach it. T
 ui-lost-try = Retry now
 ui-dismiss = Dismiss
 ui-undo = Undo
-ui-view-spacetime = Space-time
-ui-view-operations = Operations
 ui-view-nodes = Nodes
 ui-view-log = Log
 ui-view-inspector = Inspector

@@ -17,7 +17,8 @@ export function responseText(operation: Operation, outcome: Outcome = outcomeOf(
   if (outcome === 'open') return ui('op-open');
   if (outcome === 'unknown') return ui('op-unknown');
   const result = resultText(operation.result);
-  if (operation.status === 'refused' && typeof operation.result === 'object') return refusalText(operation.result ?? {});
+  if (operation.status === 'refused' && typeof operation.result === 'object')
+    return refusalText(operation.result ?? {});
   if (outcome === 'failed') return ui('op-failed', { result });
   if (READS.has(String(operation.op[0]))) return result === '' ? ui('op-nothing') : result;
   return ui('op-ok');

@@ -1,6 +1,6 @@
 /** Builds the clients' operation history from the entries in memory. */
 import type { WireEntry } from '../../history/types';
-import { RangeTracker, type Range } from '../spacetime/range_tracker';
+import { RangeTracker, type Range } from './range_tracker';
 
 export interface Operation {
   /** The seq of the invocation, which is also the operation's ID in the checker. */
@@ -56,10 +56,9 @@ export class OperationHistory {
   /** In invocation order. */
   operations: Operation[] = [];
   revision = 0;
-  /** session -> its client */
-  readonly sessions = new Map<string, string>();
   /** key -> how many operations on it */
   readonly keys = new Map<string, number>();
+  readonly #loads = new Map<string, boolean>();
   #open = new Map<string, Operation>();
   #unmatchedEnds = new Map<string, End>();
   #crashes: { client: string; us: number; seq: number }[] = [];
@@ -67,27 +66,54 @@ export class OperationHistory {
   #sorted = true;
 
   sync(ranges: readonly Range[], entryAt: (seq: number) => WireEntry | undefined, limit: number): boolean {
-    const more = this.#tracker.sync(ranges, entryAt, limit, (entry) => this.#apply(entry));
+    const more = this.#tracker.sync(ranges, entryAt, limit, (entry) => this.#apply(entry, entryAt));
     if (!this.#sorted) this.operations.sort((a, b) => a.seq - b.seq);
     this.#sorted = true;
-    if (this.operations.length > MAX_OPERATIONS) this.operations.splice(0, this.operations.length - MAX_OPERATIONS);
+    if (this.operations.length > MAX_OPERATIONS)
+      this.operations.splice(0, this.operations.length - MAX_OPERATIONS);
     return more;
   }
 
-  #apply([seq, us, , event]: WireEntry): void {
+  /** Return whether clients have run an operation only of their own accord, as a scenario's load. */
+  isLoad(op: readonly unknown[]): boolean {
+    return this.#loads.get(String(op)) ?? false;
+  }
+
+  #apply([seq, us, cause, event]: WireEntry, entryAt: (seq: number) => WireEntry | undefined): void {
     if (event[0] === 'operation-invoked') {
       const [, client, session, number, args] = event as [string, string, string, number, unknown[]];
       const op = Array.isArray(args) ? args : [];
+      const isLoad = cause !== null && (entryAt(cause)?.[3][0] ?? 'command-taken') !== 'command-taken';
+      if (this.#loads.size > MAX_OPERATIONS) this.#loads.clear();
+      this.#loads.set(String(op), isLoad && (this.#loads.get(String(op)) ?? true));
       this.#begin({
-        seq, client, session, number, op, key: op[0] === 'txn' || op[0] === 'range' ? '' : String(op[1] ?? ''),
-        invokedUs: us, endedSeq: -1, endedUs: null, status: '', result: null,
+        seq,
+        client,
+        session,
+        number,
+        op,
+        key: op[0] === 'txn' || op[0] === 'range' ? '' : String(op[1] ?? ''),
+        invokedUs: us,
+        endedSeq: -1,
+        endedUs: null,
+        status: '',
+        result: null,
       });
     } else if (event[0] === 'operation-ended') {
-      const [, , session, number, status, result] = event as [string, string, string, number, string, unknown];
+      const [, , session, number, status, result] = event as [
+        string,
+        string,
+        string,
+        number,
+        string,
+        unknown,
+      ];
       this.#end(`${session} ${number}`, { seq, us, status, result });
     } else if (event[0] === 'node-killed') {
       this.#crashes.push({ client: String(event[1]), us, seq });
-      for (const [name, operation] of this.#open) if (operation.client === event[1] && operation.seq < seq) this.#end(name, { seq, us, status: 'lost', result: null });
+      for (const [name, operation] of this.#open)
+        if (operation.client === event[1] && operation.seq < seq)
+          this.#end(name, { seq, us, status: 'lost', result: null });
     }
   }
 
@@ -96,12 +122,13 @@ export class OperationHistory {
     const last = this.operations.at(-1);
     if (last !== undefined && last.seq > operation.seq) this.#sorted = false;
     this.operations.push(operation);
-    this.sessions.set(operation.session, operation.client);
     for (const key of keysIn(operation.op)) this.keys.set(key, (this.keys.get(key) ?? 0) + 1);
     this.#open.set(name, operation);
     this.revision++;
     const crash = this.#crashes.find((one) => one.client === operation.client && one.seq > operation.seq);
-    const end = this.#unmatchedEnds.get(name) ?? (crash === undefined ? undefined : { seq: crash.seq, us: crash.us, status: 'lost', result: null });
+    const end =
+      this.#unmatchedEnds.get(name) ??
+      (crash === undefined ? undefined : { seq: crash.seq, us: crash.us, status: 'lost', result: null });
     if (end !== undefined) this.#end(name, end);
   }
 

@@ -1,17 +1,39 @@
 import { describe, expect, it } from 'vitest';
-import { TimeScale } from '../../geometry/time_scale';
 import type { WireEntry } from '../../history/types';
+import { joinRanges, missing } from './range_tracker';
 import { OperationHistory, outcomeOf, touches } from './history';
 import { responseText, requestText, latencyText } from './format';
-import { barAt, barsOf, checkResultOf, keysOf, pointsOf, labelLimits, rowsOf, sourcesOf, rangeQuery, type Bar } from './scene';
+import { checkResultOf, pointsOf, sourcesOf, rangeQuery } from './scene';
 
 const S = 1_000_000;
 
-const invoked = (seq: number, us: number, client: string, session: string, op: unknown[]): WireEntry => [seq, us, null, ['operation-invoked', client, session, 1, op, 1, 1], []];
-const ended = (seq: number, us: number, session: string, status: string, result: unknown = null): WireEntry => [
-  seq, us, null, ['operation-ended', session.slice(0, 2), session, 1, status, result, 0, 0, 0, 0, 0], [],
+const invoked = (seq: number, us: number, client: string, session: string, op: unknown[]): WireEntry => [
+  seq,
+  us,
+  null,
+  ['operation-invoked', client, session, 1, op, 1, 1],
+  [],
 ];
-const killed = (seq: number, us: number, node: string): WireEntry => [seq, us, null, ['node-killed', node, us, 0], []];
+const ended = (
+  seq: number,
+  us: number,
+  session: string,
+  status: string,
+  result: unknown = null,
+): WireEntry => [
+  seq,
+  us,
+  null,
+  ['operation-ended', session.slice(0, 2), session, 1, status, result, 0, 0, 0, 0, 0],
+  [],
+];
+const killed = (seq: number, us: number, node: string): WireEntry => [
+  seq,
+  us,
+  null,
+  ['node-killed', node, us, 0],
+  [],
+];
 
 const LOG: WireEntry[] = [
   invoked(0, 1 * S, 'w1', 'w1.0', ['put', 'k1', 'a']),
@@ -36,54 +58,47 @@ function historyOf(pieces: [number, number][] = [[0, LOG.length - 1]]): Operatio
 describe('the operation history', () => {
   it.each<[string, [number, number][]]>([
     ['in order', [[0, 10]]],
-    ['its end first', [[6, 10], [0, 10]]],
-    ['from its middle', [[3, 4], [9, 9], [0, 10]]],
+    [
+      'its end first',
+      [
+        [6, 10],
+        [0, 10],
+      ],
+    ],
+    [
+      'from its middle',
+      [
+        [3, 4],
+        [9, 9],
+        [0, 10],
+      ],
+    ],
   ])('pairs invocations with responses: %s', (_, pieces) => {
     const { operations } = historyOf(pieces);
     expect(operations.map((one) => [one.seq, one.endedSeq, outcomeOf(one)])).toEqual([
-      [0, 2, 'ok'], [1, 3, 'ok'], [4, 5, 'failed'], [6, 7, 'unknown'], [8, 9, 'unknown'], [10, -1, 'open'],
+      [0, 2, 'ok'],
+      [1, 3, 'ok'],
+      [4, 5, 'failed'],
+      [6, 7, 'unknown'],
+      [8, 9, 'unknown'],
+      [10, -1, 'open'],
     ]);
   });
 
-  it('tracks sessions and keys', () => {
-    const history = historyOf();
-    expect(rowsOf(history.sessions).map((row) => [row.session, row.first])).toEqual([
-      ['w1.0', true], ['w1.1', false], ['w1.2', false], ['w1.3', false], ['w2.0', true], ['w2.1', false],
-    ]);
-    expect(keysOf(history.keys)).toEqual([{ key: 'k1', count: 3 }, { key: 'k2', count: 3 }]);
+  it('counts the operations on each key', () => {
+    expect(Object.fromEntries(historyOf().keys)).toEqual({ k1: 3, k2: 3 });
   });
 
   it('formats requests and responses', () => {
     const [put, get, cas, lost] = historyOf().operations;
-    expect([requestText(put!), responseText(put!), latencyText(put!)]).toEqual(['put k1 = a', 'done', '2.00 s']);
+    expect([requestText(put!), responseText(put!), latencyText(put!)]).toEqual([
+      'put k1 = a',
+      'done',
+      '2.00 s',
+    ]);
     expect(responseText(get!)).toBe('a');
     expect(responseText(cas!)).toBe('failed, found a');
     expect(responseText(lost!)).toBe('unknown');
-  });
-});
-
-describe('bars', () => {
-  const history = historyOf();
-  const rows = rowsOf(history.sessions);
-  const scale = new TimeScale(0, 20 * S, 200);
-  const bars = (nowUs: number) => barsOf(history.operations, rows, scale, nowUs);
-
-  it('end at the response, at the current time while in progress, and never if the outcome is unknown', () => {
-    expect(bars(12 * S).map((bar) => [Math.round(bar.x0), Math.round(bar.x1)])).toEqual([[10, 30], [20, 40], [50, 60], [70, 240], [90, 240], [110, 120]]);
-  });
-
-  it('show nothing that had not happened yet', () => {
-    expect(bars(2.5 * S).map((bar) => [bar.operation.seq, bar.outcome, bar.x1])).toEqual([[0, 'open', 25], [1, 'open', 25]]);
-  });
-
-  it('limit their labels at the session\'s next operation, which overlaps an open-ended bar', () => {
-    const bar = (x0: number, row = 0) => ({ x0, row }) as Bar;
-    expect([...labelLimits([bar(-50), bar(-20), bar(60), bar(10, 1)], 200).entries()].map(([{ x0 }, to]) => [x0, to])).toEqual([[60, 200], [10, 200], [-20, 60], [-50, -20]]);
-  });
-
-  it('are found under the pointer', () => {
-    expect(barAt(bars(12 * S), 22, 0)?.operation.seq).toBe(0);
-    expect(barAt(bars(12 * S), 22, 1)).toBeNull();
   });
 });
 
@@ -110,10 +125,23 @@ describe('the linearization', () => {
   it.each([
     ['by number', { operations: [{ index: 0 }, { index: 4 }], order: [0, 4], stuck: 4, minimal: [0, 4] }],
     ['by place', { operations: [{ index: 100 }, { index: 104 }], order: [0, 1], stuck: 1, minimal: [0, 1] }],
-    ['in full', { operations: [], order: [{ index: 0 }, { index: 4 }], stuck: { index: 4 }, minimal: [{ index: 0 }, { index: 4 }] }],
+    [
+      'in full',
+      {
+        operations: [],
+        order: [{ index: 0 }, { index: 4 }],
+        stuck: { index: 4 },
+        minimal: [{ index: 0 }, { index: 4 }],
+      },
+    ],
   ])('is parsed from each response format: %s', (spelling, response) => {
     const [first, second] = spelling === 'by place' ? [100, 104] : [0, 4];
-    expect(checkResultOf({ verdict: 'invalid', ...response })).toEqual({ verdict: 'invalid', order: [first, second], stuck: second, minimal: [first, second] });
+    expect(checkResultOf({ verdict: 'invalid', ...response })).toEqual({
+      verdict: 'invalid',
+      order: [first, second],
+      stuck: second,
+      minimal: [first, second],
+    });
   });
 
   it('is requested for the visible range, with no query for the latest one', () => {
@@ -138,7 +166,9 @@ describe('the sources of a value that was read', () => {
     ['another key does not count', read('x'), []],
     ['nothing was read', read(null), null],
     ['a write reads nothing', { ...read('a'), op: ['put', 'k1', 'a'] }, null],
-  ])('%s', (_name, operation, seqs) => expect(sourcesOf(operation, operations)?.map((one) => one.seq) ?? null).toEqual(seqs));
+  ])('%s', (_name, operation, seqs) =>
+    expect(sourcesOf(operation, operations)?.map((one) => one.seq) ?? null).toEqual(seqs),
+  );
 });
 
 describe('operations on several keys', () => {
@@ -154,9 +184,11 @@ describe('operations on several keys', () => {
   while (history.sync([{ first: 0, last: 5 }], (seq) => log[seq], 9));
 
   it('belong to each key that they touch', () => {
-    const touching = ['k1', 'k2', 'k3', 'k4'].map((key) => history.operations.filter((one) => touches(one, key)).map((one) => one.seq));
+    const touching = ['k1', 'k2', 'k3', 'k4'].map((key) =>
+      history.operations.filter((one) => touches(one, key)).map((one) => one.seq),
+    );
     expect(touching).toEqual([[0, 4], [0, 2], [0], []]);
-    expect(keysOf(history.keys)).toEqual([{ key: 'k1', count: 2 }, { key: 'k2', count: 1 }, { key: 'k3', count: 1 }]);
+    expect(Object.fromEntries(history.keys)).toEqual({ k1: 2, k2: 1, k3: 1 });
   });
 
   it('are formatted as text', () => {
@@ -166,4 +198,23 @@ describe('operations on several keys', () => {
       ['append k1 + x', 'The value would have 5000 characters; the limit is 4096'],
     ]);
   });
+});
+
+describe('ranges of entries', () => {
+  it('are joined where they touch', () =>
+    expect(
+      joinRanges(
+        [
+          [0, 5],
+          [10, 12],
+        ],
+        6,
+        9,
+      ),
+    ).toEqual([[0, 12]]));
+  it('leave the rest missing', () =>
+    expect(missing([[2, 3]], 0, 5)).toEqual([
+      [0, 1],
+      [4, 5],
+    ]));
 });

@@ -1,49 +1,131 @@
 <!--
 @component
-The space-time diagram: machines as lanes, virtual time across, messages as arrows; or the same entries as a table.
+The Messages view: a sequence diagram or its tables, and below it the step line or what is selected.
 -->
 <script lang="ts">
   import { onMount } from 'svelte';
+  import StepLine from '../../follow/StepLine.svelte';
+  import { countText, ui } from '../../i18n';
   import { useApp } from '../../page/app.svelte';
   import { keys } from '../../page/keys.svelte';
-  import { ui } from '../../i18n';
-  import { familiesOf, type Family } from '../../model/message_styles';
-  import Legend from '../../widgets/MessageLegend.svelte';
-  import AxisControls from './AxisControls.svelte';
-  import { axisOf } from './axis.svelte';
+  import { showSection } from '../../page/views.svelte';
+  import Icon from '../../widgets/Icon.svelte';
+  import ViewTools from '../../widgets/ViewTools.svelte';
+  import Detail from '../operations/Detail.svelte';
+  import type { Operation } from '../operations/history';
+  import OperationTable from '../operations/OperationTable.svelte';
+  import Verdict from '../operations/Verdict.svelte';
   import Chart from './Chart.svelte';
-  import EntryTable from './EntryTable.svelte';
+  import Controls from './Controls.svelte';
+  import { Diagram } from './diagram.svelte';
   import { diagramKeys } from './keys';
+  import MessageTable from './MessageTable.svelte';
+  import { messageSentence } from './sentences';
 
   const app = useApp();
-  const axis = axisOf(app);
-  let hidden = $state.raw<ReadonlySet<Family>>(new Set());
-  const kinds = $derived.by(() => {
-    for (const kind of ['run', 'node']) app.kind(kind);
-    return familiesOf(app.timeline.state);
+  const diagram = new Diagram(app);
+  const { subject, content, missing, checked, operations, message } = $derived(diagram);
+  const visibleOperations = $derived(content.activities.flatMap(({ operation }) => operation ?? []));
+  const notice = $derived.by(() => {
+    if (missing.state === 'too-many') return ui('diagram-too-many', { entries: countText(missing.entries) });
+    if (missing.state === 'fetch') return ui('diagram-fetching');
+    if (content.omitted > 0) return ui('diagram-omitted', { count: countText(content.omitted) });
+    return content.messages.length + content.activities.length === 0 ? ui('diagram-empty') : '';
   });
-  let asList = $state(false);
-  onMount(() => keys.add(diagramKeys(app, axis, () => (asList = !asList))));
 
-  function toggle(family: Family): void {
-    const next = new Set(hidden);
-    if (!next.delete(family)) next.add(family);
-    hidden = next;
+  onMount(() => keys.add(diagramKeys(app, diagram.axis, () => (diagram.asList = !diagram.asList))));
+
+  /** Show an operation that cannot be linearized, together with those that it conflicts with. */
+  function explain(stuck: Operation): void {
+    const involved = [stuck, ...operations.filter(({ seq }) => checked?.minimal.includes(seq))];
+    const times = involved.flatMap(({ invokedUs, endedUs }) => [invokedUs, endedUs ?? invokedUs]);
+    diagram.axis.fit(Math.min(...times), Math.max(...times));
+    diagram.selectOperation(stuck);
   }
 </script>
 
-<div class="ph">
-  <h2>{ui('view-spacetime')}</h2>
-  <AxisControls {axis} bind:asList />
-</div>
-<div class="stage">
-  {#if asList}<EntryTable {axis} />{:else}<Chart {axis} {hidden} />{/if}
-  <div class="foot"><Legend {kinds} {hidden} ontoggle={toggle} /></div>
+<ViewTools><Controls {diagram} /></ViewTools>
+<div class="messages">
+  {#if diagram.asList}
+    <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+    <div class="scroll twin" tabindex="0" role="group" aria-label={ui('diagram-table')}>
+      {#if visibleOperations.length > 0}
+        <OperationTable
+          operations={visibleOperations}
+          {checked}
+          onchoose={(operation) => diagram.selectOperation(operation)}
+        />
+      {/if}
+      <MessageTable {diagram} />
+    </div>
+  {:else}
+    <Chart {diagram} />
+  {/if}
+  {#if notice}<p class="notice" data-off-slides>{notice}</p>{/if}
+  {#if diagram.key}<Verdict key={diagram.key} check={diagram.check} {operations} onexplain={explain} />{/if}
+  {#if diagram.operation}
+    <Detail
+      operation={diagram.operation}
+      {operations}
+      {checked}
+      onclose={() => (diagram.operation = undefined)}
+    />
+  {:else if message}
+    <div class="foot selection">
+      <p role="status">{messageSentence(message)}</p>
+      {#if app.layout === 'panels'}
+        <button class="button small" onclick={() => showSection(app)}>{ui('diagram-fields')}</button>
+      {/if}
+      <button class="button quiet icon" aria-label={ui('close')} onclick={() => app.select(null)}>
+        <Icon name="cross" size={14} />
+      </button>
+    </div>
+  {:else if subject?.line && !diagram.key}
+    <div class="line">
+      {#key subject.line}<StepLine of={subject.line} isBare={app.look !== null} />{/key}
+    </div>
+  {:else if subject?.sentence && !diagram.key && app.look === null}
+    <p class="foot"><b>{subject.title}</b> {subject.sentence}</p>
+  {/if}
 </div>
 
 <style>
-  .stage { flex: 1; min-height: 0; display: flex; flex-direction: column; position: relative; }
-  .foot { flex: none; min-height: 32px; padding: 0 8px; overflow: hidden; }
-  .foot :global(.legend) { justify-content: space-between; gap: 0; }
-  .foot :global(.legend button), .foot :global(.legend .dropped) { padding: 0 3px; }
+  .messages {
+    position: relative;
+    flex: 1;
+    display: flex;
+    flex-direction: column;
+    min-height: 0;
+  }
+  .notice {
+    position: absolute;
+    top: 0.5em;
+    right: 1.2em;
+    padding: 0 0.5em;
+    background: var(--surface);
+    color: var(--ink-3);
+    font-size: var(--t-minor);
+  }
+  .line {
+    padding: 0 0.86em 0.57em;
+  }
+  .foot {
+    min-height: 4.3em;
+    padding: 0.7em 0.86em;
+    border-top: 1px solid var(--line);
+    overflow-wrap: anywhere;
+  }
+  .selection {
+    display: flex;
+    align-items: start;
+    gap: 0.5em;
+  }
+  .selection p {
+    flex: 1;
+  }
+  b {
+    display: block;
+    margin-bottom: 0.3em;
+    font-weight: 600;
+  }
 </style>

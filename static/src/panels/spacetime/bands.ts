@@ -14,12 +14,9 @@ export interface Band {
   links: readonly (readonly [src: string, dst: string])[];
   /** The style on a lane: hatched if down, grey if paused, and otherwise outlined. */
   style: 'hatched' | 'grey' | 'outlined';
-  /** Outside the protocol's fault model. */
-  outside: boolean;
-  seq: number;
 }
 
-type BandStart = Omit<Band, 'fromUs' | 'toUs' | 'seq' | 'outside'> & { outside?: boolean };
+type BandStart = Omit<Band, 'fromUs' | 'toUs'>;
 
 export function bandsOf(landmarks: readonly Landmark[]): Band[] {
   const open = new Map<string, Band>();
@@ -34,7 +31,7 @@ export function bandsOf(landmarks: readonly Landmark[]): Band[] {
     for (const id of closedBy(landmark)) close(id, landmark.atUs);
     for (const opened of openedBy(landmark)) {
       close(opened.id, landmark.atUs);
-      const band: Band = { outside: false, ...opened, fromUs: landmark.atUs, toUs: Infinity, seq: landmark.seq };
+      const band: Band = { ...opened, fromUs: landmark.atUs, toUs: Infinity };
       open.set(band.id, band);
       bands.push(band);
     }
@@ -44,16 +41,37 @@ export function bandsOf(landmarks: readonly Landmark[]): Band[] {
 
 function openedBy({ tag, fields }: Landmark): BandStart[] {
   const node = text(fields.node);
-  const title = tag === 'network-partitioned' ? partitionTitle(fields) : has('ui', `band-${tag}`) ? ui(`band-${tag}`, fields) : '';
+  const title =
+    tag === 'network-partitioned'
+      ? partitionTitle(fields)
+      : has('ui', `band-${tag}`)
+        ? ui(`band-${tag}`, fields)
+        : '';
   switch (tag) {
     case 'node-killed':
       return [{ id: `down ${node}`, title, nodes: [node], links: [], style: 'hatched' }];
     case 'node-paused':
       return [{ id: `paused ${node}`, title, nodes: [node], links: [], style: 'grey' }];
     case 'network-partitioned':
-      return [{ id: `partition ${text(fields.partition)}`, title, nodes: minority(fields), links: [], style: 'outlined' }];
+      return [
+        {
+          id: `partition ${text(fields.partition)}`,
+          title,
+          nodes: minority(fields),
+          links: [],
+          style: 'outlined',
+        },
+      ];
     case 'link-cut':
-      return [{ id: `cut ${text(fields.src)} ${text(fields.dst)}`, title, nodes: [], links: [[text(fields.src), text(fields.dst)]], style: 'outlined' }];
+      return [
+        {
+          id: `cut ${text(fields.src)} ${text(fields.dst)}`,
+          title,
+          nodes: [],
+          links: [[text(fields.src), text(fields.dst)]],
+          style: 'outlined',
+        },
+      ];
     case 'network-changed':
       return isUnreliable(fields) ? [{ id: 'network', title, nodes: [], links: [], style: 'outlined' }] : [];
     case 'fault-began':
@@ -88,12 +106,26 @@ function closedBy({ tag, fields }: Landmark): string[] {
 /** Build the band of any other fault, whose event lists the affected nodes and links. */
 function genericBand(fields: Fields): BandStart {
   const nodes = list(fields.nodes).map(String);
-  const links = list(fields.links).flatMap((link) => (list(link).length === 2 ? [[String(list(link)[0]), String(list(link)[1])] as const] : []));
+  const links = list(fields.links).flatMap((link) =>
+    list(link).length === 2 ? [[String(list(link)[0]), String(list(link)[1])] as const] : [],
+  );
   const fault = text(fields.fault);
-  const name = has('fault' as Section, fault) ? formatMessage('fault' as Section, fault) : fault.replaceAll('-', ' ');
-  const where = nodes.length > 0 ? nodes.slice(0, 4).join(', ') : links.slice(0, 2).map(([src, dst]) => `${src}→${dst}`).join(', ');
+  const name = has('fault' as Section, fault)
+    ? formatMessage('fault' as Section, fault)
+    : fault.replaceAll('-', ' ');
+  const where =
+    nodes.length > 0
+      ? nodes.slice(0, 4).join(', ')
+      : links
+          .slice(0, 2)
+          .map(([src, dst]) => `${src}→${dst}`)
+          .join(', ');
   return {
-    id: `fault ${text(fields.id)}`, title: where === '' ? name : `${name} ${where}`, nodes, links, style: 'outlined', outside: fields.inside === false,
+    id: `fault ${text(fields.id)}`,
+    title: where === '' ? name : `${name} ${where}`,
+    nodes,
+    links,
+    style: 'outlined',
   };
 }
 
@@ -112,55 +144,4 @@ function partitionTitle(fields: Fields): string {
   const minor = minority(fields);
   const name = label !== '' ? label : firstNames(minor);
   return ui('band-network-partitioned', { name });
-}
-
-/** Return the bands that overlap a range. */
-export function bandsWithin(bands: readonly Band[], fromUs: number, toUs: number): Band[] {
-  return bands.filter((band) => band.fromUs <= toUs && band.toUs >= fromUs);
-}
-
-export interface Row<T> {
-  item: T;
-  row: number;
-}
-
-/** A bar's visible position and width, in pixels. */
-export interface VisibleBar<T> extends Row<T> {
-  x: number;
-  w: number;
-}
-
-/**
- * Place each title at the start of its bar, or after the previous title in the row. A title may extend past its bar but not over the next
- * one. Titles that do not fit are omitted.
- */
-export function titlesOf<T extends { title: string; outside: boolean }>(
-  bars: readonly VisibleBar<T>[], width: number, measure: (text: string) => number,
-): { bar: VisibleBar<T>; from: number }[] {
-  const taken = new Map<number, number>();
-  const titles: { bar: VisibleBar<T>; from: number }[] = [];
-  for (const bar of [...bars].sort((a, b) => a.x - b.x)) {
-    const own = Math.max(4, bar.x + 6);
-    const from = Math.max(own, (taken.get(bar.row) ?? -Infinity) + TITLE_GAP);
-    const to = from + measure(bar.item.title);
-    const next = Math.min(width, ...bars.filter((other) => other.row === bar.row && other.x > bar.x).map((other) => other.x));
-    const inside = to <= bar.x + bar.w - 2;
-    if (to > next - 4 || (!inside && (bar.item.outside || from > own))) continue;
-    taken.set(bar.row, to);
-    titles.push({ bar, from });
-  }
-  return titles;
-}
-
-const TITLE_GAP = 14;
-
-/** Pack ranges into as few rows as possible. Any overflow shares the last row. */
-export function packRows<T extends { fromUs: number; toUs: number }>(items: readonly T[], rows: number): Row<T>[] {
-  const ends: number[] = [];
-  return items.map((item) => {
-    const free = ends.findIndex((end) => end <= item.fromUs);
-    const row = Math.min(free >= 0 ? free : ends.length, rows - 1);
-    ends[row] = Math.max(ends[row] ?? 0, item.toUs);
-    return { item, row };
-  });
 }

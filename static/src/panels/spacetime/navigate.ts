@@ -8,10 +8,13 @@ export interface PointerHandlers {
   /** Reports the pointer's position in element pixels. `x` is null when it has left or is dragging. */
   hover(x: number | null, y: number): void;
   click(x: number, y: number): void;
-  doubleClick(x: number, y: number): void;
 }
 
-export function attachNavigation(element: HTMLElement, axis: TimeAxis, handlers: PointerHandlers): () => void {
+export function attachNavigation(
+  element: HTMLElement,
+  axis: TimeAxis,
+  handlers: PointerHandlers,
+): () => void {
   const pointers = new Map<number, { x: number; y: number }>();
   let from: { x: number; y: number } | null = null;
   let dragged = false;
@@ -71,16 +74,22 @@ export function attachNavigation(element: HTMLElement, axis: TimeAxis, handlers:
 
   function wheel(event: WheelEvent): void {
     event.preventDefault();
-    const sideways = event.shiftKey ? event.deltaY || event.deltaX : Math.abs(event.deltaX) > Math.abs(event.deltaY) ? event.deltaX : 0;
+    const sideways = event.shiftKey
+      ? event.deltaY || event.deltaX
+      : Math.abs(event.deltaX) > Math.abs(event.deltaY)
+        ? event.deltaX
+        : 0;
     if (sideways !== 0) return axis.pan((sideways / width()) * widthOf(axis.span));
     // A touchpad pinch arrives as Ctrl+wheel, with smaller deltas.
     axis.zoom((event.ctrlKey ? 1.01 : 1.0018) ** -event.deltaY, local(event).x / width());
   }
 
   const listeners: [keyof HTMLElementEventMap, (event: never) => void][] = [
-    ['pointerdown', down], ['pointermove', move], ['pointerup', up], ['pointercancel', cancel],
+    ['pointerdown', down],
+    ['pointermove', move],
+    ['pointerup', up],
+    ['pointercancel', cancel],
     ['pointerleave', () => pointers.size === 0 && handlers.hover(null, 0)],
-    ['dblclick', (event: MouseEvent) => handlers.doubleClick(local(event).x, local(event).y)],
   ];
   for (const [name, listener] of listeners) element.addEventListener(name, listener as EventListener);
   element.addEventListener('wheel', wheel, { passive: false });

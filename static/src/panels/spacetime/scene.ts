@@ -1,216 +1,242 @@
-/** Computes the diagram's contents for a time range: arrows while they are distinguishable, otherwise a heat map. */
-import type { TimeScale } from '../../geometry/time_scale';
-import { CHUNK, Kind, State, type Chunk, type EntryIndex } from './entry_index';
-import type { Lanes } from '../../model/lanes';
+/** Lays out the diagram. Lengths are in pixels of a drawing whose names have 14 px. Pure. */
+import { textWidth } from '../../geometry/label_width';
+import { distanceToSegment, inRect, interpolate, type Point, type Rect } from '../../geometry/plane';
+import { roundStep, tickText, type TimeScale } from '../../geometry/time_scale';
+import { seconds } from '../../geometry/time_text';
+import { ui } from '../../i18n';
+import { lanesOf, type Lane } from '../../model/lanes';
+import type { Point as OrderPoint } from '../operations/scene';
+import type { Band } from './bands';
+import type { Activity, Content, ShownMessage } from './content';
+import { LABEL_FONT, LabelPlacer, type Label } from './labels';
+import type { Mark } from './messages';
+import { scaleOf, ShortenedScale } from './scale';
+import { widthOf, type Span } from './window';
 
-/** Messages per pixel at which to switch to a heat map, and back to arrows. */
-const HEAT_ABOVE = 3.2;
-const ARROWS_BELOW = 2.5;
-/** This many messages are always drawn as arrows. */
-const FEW = 240;
-export const COLUMN_PX = 2;
-
-export interface View {
-  scale: TimeScale;
-  lanes: Lanes;
-  /** Each node's lane, by its number in the index, or -1. */
-  laneOf: Int16Array;
-  /** The hidden message styles, by their number in the index. */
-  hidden: Uint8Array;
+export interface Arrow extends ShownMessage {
+  from: Point;
+  /** Where it ended, or how far it has come. */
+  to: Point;
+  /** Where it is due. */
+  target: Point;
 }
 
-export function viewOf(index: EntryIndex, scale: TimeScale, lanes: Lanes, hiddenFamilies: ReadonlySet<string>): View {
-  const laneOf = Int16Array.from(index.names, (name) => lanes.indexOf.get(name) ?? -1);
-  const hidden = Uint8Array.from(index.styles, (style) => (hiddenFamilies.has(style.family) ? 1 : 0));
-  return { scale, lanes, laneOf, hidden };
+export interface Bar extends Rect {
+  activity: Activity;
+  /** The texts that fit at its left and right end. */
+  text: string;
+  result: string;
 }
 
-export const laneY = (lanes: Lanes, lane: number): number => (lane + 0.5) * lanes.laneHeight;
-
-/** Count the messages in flight at any time in a range. */
-export function countWithin(index: EntryIndex, fromUs: number, toUs: number): number {
-  let count = 0;
-  for (const chunk of index.within(fromUs, toUs)) {
-    if (chunk.fromUs >= fromUs && chunk.endMaxUs <= toUs) count += chunk.messages;
-    else for (let i = 0; i < chunk.messages; i++) if (chunk.sentUs[i]! <= toUs && chunk.endUs[i]! >= fromUs) count++;
-  }
-  return count;
-}
-
-/** Return whether to use a heat map. `px` is the width that the log occupies, and `before` is the previous result. */
-export function isDense(count: number, px: number, before: boolean): boolean {
-  return count > Math.max(FEW, px * (before ? ARROWS_BELOW : HEAT_ABOVE));
-}
-
-/** A message's arrow. `x1`, `y1` is its actual or expected end. */
-export interface Arrow {
-  position: number;
-  style: number;
-  state: State;
-  x0: number;
-  y0: number;
-  x1: number;
-  y1: number;
-}
-
-export function arrowOf(view: View, chunk: Chunk, i: number): Arrow | null {
-  const from = view.laneOf[chunk.src[i]!] ?? -1;
-  const to = view.laneOf[chunk.dst[i]!] ?? -1;
-  const style = chunk.style[i]!;
-  if (from < 0 || to < 0 || view.hidden[style] === 1) return null;
-  const [y0, yEnd] = [laneY(view.lanes, from), laneY(view.lanes, to)];
-  const [sentUs, endUs, state] = [chunk.sentUs[i]!, chunk.endUs[i]!, chunk.state[i]! as State];
-  // A dropped message ends where it was dropped.
-  const whole = chunk.scheduledUs[i]! - sentUs;
-  const share = state === State.Dropped && whole > 0 ? Math.min(1, Math.max(0, (endUs - sentUs) / whole)) : 1;
-  return {
-    position: chunk.no * CHUNK + i, style, state,
-    x0: view.scale.toX(sentUs), y0, x1: view.scale.toX(endUs), y1: y0 + (yEnd - y0) * share,
-  };
-}
-
-/** Return the arrows of finished messages that overlap a range. */
-export function arrowsWithin(index: EntryIndex, view: View, fromUs: number, toUs: number): Arrow[] {
-  const arrows: Arrow[] = [];
-  for (const chunk of index.within(fromUs, toUs)) {
-    for (let i = 0; i < chunk.messages; i++) {
-      if (chunk.sentUs[i]! > toUs || chunk.endUs[i]! < fromUs || chunk.state[i] === State.Flying) continue;
-      const arrow = arrowOf(view, chunk, i);
-      if (arrow !== null) arrows.push(arrow);
-    }
-  }
-  return arrows;
-}
-
-/**
- * Return the arrows of messages in flight, drawn up to their current positions. If entries between a message and `lastSeq` are not indexed,
- * it may have arrived among them, so its arrow ends where it was due.
- */
-export function flyingAt(index: EntryIndex, view: View, nowUs: number, lastSeq = -1): Arrow[] {
-  const arrows: Arrow[] = [];
-  const beforeGaps = index.covered().filter(({ last }) => last < lastSeq);
-  for (const position of index.open) {
-    const chunk = index.chunkOf(position);
-    if (chunk === undefined) continue;
-    const i = position % CHUNK;
-    if (chunk.state[i] !== State.Flying || chunk.sentUs[i]! > nowUs) continue;
-    const arrow = arrowOf(view, chunk, i);
-    if (arrow === null) continue;
-    const whole = chunk.scheduledUs[i]! - chunk.sentUs[i]!;
-    const share = whole <= 0 ? 1 : Math.min(1, (nowUs - chunk.sentUs[i]!) / whole);
-    arrow.y1 = arrow.y0 + (arrow.y1 - arrow.y0) * share;
-    const range = beforeGaps.find(({ first, last }) => first <= chunk.sentSeq[i]! && chunk.sentSeq[i]! <= last);
-    arrow.x1 = view.scale.toX(range === undefined ? nowUs : Math.min(nowUs, Math.max(range.toUs, chunk.scheduledUs[i]!)));
-    if (arrow.x1 >= 0) arrows.push(arrow);
-  }
-  return arrows;
-}
-
-export interface Mark {
-  seq: number;
+/** A stretch of one lane. */
+export interface Stretch {
   x: number;
-  /** -1 if the mark is not about one machine. */
-  lane: number;
-  kind: Kind.Minor | Kind.Mark | Kind.Decided;
-  shape: number;
+  y: number;
+  width: number;
 }
 
-/** Return the marks for events other than messages. Minor ones are included only if `minor` is set. */
-export function marksWithin(index: EntryIndex, view: View, fromUs: number, toUs: number, minor: boolean): Mark[] {
-  const marks: Mark[] = [];
-  for (const chunk of index.within(fromUs, toUs)) {
-    const count = minor ? CHUNK : chunk.marks.length;
-    for (let n = 0; n < count; n++) {
-      const at = minor ? n : chunk.marks[n]!;
-      const kind = chunk.kind[at]!;
-      if (kind < Kind.Minor) continue;
-      const us = chunk.atUs[at]!;
-      if (us < fromUs || us > toUs) continue;
-      const lane = chunk.place[at]! < 0 ? -1 : (view.laneOf[chunk.place[at]!] ?? -1);
-      marks.push({ seq: chunk.no * CHUNK + at, x: view.scale.toX(us), lane, kind: kind as Mark['kind'], shape: chunk.shape[at]! });
-    }
+export interface Scene {
+  scale: TimeScale;
+  /** The lanes lie between these heights. */
+  top: number;
+  bottom: number;
+  laneHeight: number;
+  lanes: (Lane & { y: number })[];
+  steps: { x: number; width: number; text: string }[];
+  faults: (Stretch & { style: Band['style'] })[];
+  leaders: Stretch[];
+  bars: Bar[];
+  /** The points at which the operations on the checked key took effect, in order. */
+  order: Point[];
+  arrows: Arrow[];
+  marks: (Point & { kind: Mark['kind'] })[];
+  labels: Label[];
+  ticks: { x: number; text: string }[];
+}
+
+const [HEADING, AXIS] = [30, 26];
+const BAR_MAX = 22;
+const TICK_GAP = 130;
+const HIT_DISTANCE = 7;
+
+/** Converts times and machines to positions. */
+interface Plane {
+  scale: TimeScale;
+  untilUs: number;
+  laneHeight: number;
+  yOf(node: string): number | undefined;
+}
+
+function visiblePart({ scale, untilUs }: Plane, { fromUs, toUs }: Span): { x: number; width: number } {
+  const x = Math.max(0, scale.toX(fromUs));
+  return { x, width: Math.min(scale.width, scale.toX(Math.min(toUs, untilUs))) - x };
+}
+
+function stretchesOf(plane: Plane, nodes: readonly string[], span: Span): Stretch[] {
+  const part = visiblePart(plane, span);
+  const heights = new Set(nodes.flatMap((node) => plane.yOf(node) ?? []));
+  return part.width < 0 ? [] : [...heights].map((y) => ({ ...part, y }));
+}
+
+/** Move an arrow's end from a lane to the edge of the bars there, where it does not cross their text. */
+function edgeOf(bars: readonly Bar[], point: Point, towardsY: number): Point {
+  const bar = bars.find((one) => inRect(point, one, 1));
+  if (bar === undefined || towardsY === point.y) return point;
+  return { x: point.x, y: towardsY > point.y ? bar.y + bar.h : bar.y };
+}
+
+function arrowOf(
+  { scale, untilUs, yOf, laneHeight }: Plane,
+  bars: readonly Bar[],
+  shown: ShownMessage,
+): Arrow[] {
+  const { src, dst, sentUs, dueUs, stoppedUs, end } = shown.message;
+  const [fromY, toY] = [yOf(src), yOf(dst)];
+  if (fromY === undefined || toY === undefined) return [];
+  const hasArrived = end !== undefined && end.outcome !== 'dropped';
+  const endUs = end?.atUs ?? (stoppedUs === undefined ? Math.min(untilUs, dueUs) : untilUs);
+  const flownUs = (stoppedUs ?? endUs) - sentUs;
+  // A message that is held as it leaves would be hidden by its sender's lane.
+  const least = stoppedUs === undefined ? 0 : 0.5;
+  const share = hasArrived || dueUs <= sentUs ? 1 : Math.max(least, Math.min(1, flownUs / (dueUs - sentUs)));
+  const from = edgeOf(bars, { x: scale.toX(sentUs), y: fromY }, toY);
+  const reached = { x: scale.toX(endUs), y: from.y + (toY - from.y) * share };
+  // A message that is lost on the way must not seem to end at a machine in between.
+  const isOnLane = Math.abs(((Math.abs(reached.y - fromY) / laneHeight + 0.5) % 1) - 0.5) < 0.2;
+  if (end && share > 0.2 && share < 0.9 && isOnLane) reached.y -= (Math.sign(toY - fromY) * laneHeight) / 2;
+  const to = hasArrived ? edgeOf(bars, reached, fromY) : reached;
+  const target = end || stoppedUs !== undefined ? to : { x: scale.toX(dueUs), y: toY };
+  return [Object.assign(shown, { from, to, target })];
+}
+
+/** Give each of a machine's activities a row in which it overlaps no other. */
+function rowsOf(activities: readonly Activity[]): number[] {
+  const endsUs: number[] = [];
+  return activities.map(({ fromUs, toUs }) => {
+    const free = endsUs.findIndex((endUs) => endUs <= fromUs);
+    const row = free < 0 ? endsUs.length : free;
+    endsUs[row] = toUs;
+    return row;
+  });
+}
+
+function barsOf(plane: Plane, all: readonly Activity[]): Bar[] {
+  const heights = new Set(all.flatMap(({ node }) => plane.yOf(node) ?? []));
+  return [...heights].flatMap((laneY) => {
+    const activities = all.filter(({ node }) => plane.yOf(node) === laneY);
+    const rows = rowsOf(activities);
+    const count = Math.max(...rows) + 1;
+    const height = Math.min(BAR_MAX, (0.9 * plane.laneHeight) / count);
+    return activities.map((activity, index) => {
+      const { x, width } = visiblePart(plane, activity);
+      const fits = (words: string): boolean =>
+        height > LABEL_FONT + 1 && textWidth(words, LABEL_FONT) + 20 <= width;
+      const [text, result] = [fits(activity.text), fits(`${activity.text}  ${activity.result}`)];
+      const y = laneY + (rows[index]! - count / 2) * height;
+      const texts = { text: text ? activity.text : '', result: result ? activity.result : '' };
+      return { activity, x, y, w: Math.max(3, width), h: height, ...texts };
+    });
+  });
+}
+
+function stepsOf(plane: Plane, { steps }: Content): Scene['steps'] {
+  return steps.flatMap((step) => {
+    const { x, width } = visiblePart(plane, step);
+    const texts = [`${step.number} ${step.name}`, String(step.number)];
+    const text = texts.find((words) => textWidth(words, LABEL_FONT) + 2 <= width) ?? '';
+    return width > 3 ? { x: x + 1.5, width: width - 3, text } : [];
+  });
+}
+
+/** A fault of links is drawn on their senders' lanes, and one of the whole network above all lanes. */
+function faultStretches(plane: Plane, fault: Band): Stretch[] {
+  const nodes = fault.nodes.length > 0 ? fault.nodes : fault.links.map(([src]) => src);
+  return nodes.length > 0 ? stretchesOf(plane, nodes, fault) : [{ ...visiblePart(plane, fault), y: HEADING }];
+}
+
+function ticksOf(scale: TimeScale): Scene['ticks'] {
+  const wait = scale instanceof ShortenedScale ? scale.wait : undefined;
+  const stepUs = roundStep(widthOf(scale) - (wait ? widthOf(wait) : 0), Math.max(5, scale.width / TICK_GAP));
+  const ticks: Scene['ticks'] = [];
+  for (let us = Math.max(0, Math.ceil(scale.fromUs / stepUs) * stepUs); us <= scale.toUs; us += stepUs)
+    ticks.push({ x: scale.toX(us), text: tickText(us, stepUs) });
+  const within = (left: number, right: number) =>
+    ticks.filter(({ x, text }) => Math.min(x - left, right - x) > textWidth(text, LABEL_FONT) / 2);
+  if (wait === undefined) return within(0, scale.width);
+  const [left, right] = [scale.toX(wait.fromUs), scale.toX(wait.toUs)];
+  const gap = { x: (left + right) / 2, text: `⋯ ${ui('diagram-shortened')} ⋯` };
+  const half = Math.max(right - left, textWidth(gap.text, LABEL_FONT)) / 2;
+  return [...within(0, gap.x - half), gap, ...within(gap.x + half, scale.width)];
+}
+
+function labelsOf(plane: Plane, content: Content, scene: Omit<Scene, 'labels'>): Label[] {
+  const { top, bottom, bars, arrows, marks } = scene;
+  const area = { x: 0, y: top - 8, w: plane.scale.width, h: bottom - top + 12 };
+  const placer = new LabelPlacer(area, bars, arrows);
+  for (const fault of content.faults) {
+    const [stretch] = faultStretches(plane, fault);
+    const since = ui('diagram-since', { fault: fault.title, at: seconds(fault.fromUs, 1) });
+    if (stretch) placer.note(stretch, stretch.x > 0 ? fault.title : since, 'bad', ['after']);
   }
-  return marks;
+  for (const mark of marks)
+    if (mark.kind === 'timed-out') placer.note(mark, ui('diagram-timed-out'), 'ink-2', ['before']);
+  placer.labelArrows();
+  for (const mark of marks)
+    if (mark.kind === 'chosen') placer.note(mark, content.chosenText, 'ink-2', ['after', 'before']);
+  return placer.labels;
 }
 
-/** The stacking order of hues, with failures on top. */
-export const HUES = ['beat', 'kube', 'client', 'p2', 'p1', 'bad'] as const;
-
-export interface Heat {
-  columns: number;
-  lanes: number;
-  /** Messages sent, indexed by [column][lane][hue]. Dropped ones count as `bad` at their destination. */
-  counts: Uint16Array;
-  /** The largest sum of one column of one lane. */
-  max: number;
+export function sceneOf(
+  content: Content,
+  order: readonly OrderPoint[],
+  { width, height }: { width: number; height: number },
+): Scene {
+  const { lanes, indexOf, laneHeight } = lanesOf(content.nodes, height - HEADING - AXIS);
+  const scale = scaleOf(content.span, width, content.wait);
+  const laneY = (index: number): number => Math.round(HEADING + (index + 0.5) * laneHeight) + 0.5;
+  const yOf = (node: string) => (indexOf.has(node) ? laneY(indexOf.get(node)!) : undefined);
+  const plane = { scale, untilUs: content.untilUs, laneHeight, yOf };
+  const bars = barsOf(plane, content.activities);
+  const labelledBars = bars.filter(({ text }) => text !== '');
+  const barOf = new Map(bars.map((bar) => [bar.activity.operation?.seq, bar]));
+  const scene = {
+    scale,
+    top: HEADING,
+    bottom: HEADING + lanes.length * laneHeight,
+    laneHeight,
+    lanes: lanes.map((lane, index) => ({ ...lane, y: laneY(index) })),
+    steps: stepsOf(plane, content),
+    faults: content.faults.flatMap((fault) =>
+      faultStretches(plane, fault).map((stretch) => ({ ...stretch, style: fault.style })),
+    ),
+    leaders: content.leaders.flatMap((period) => stretchesOf(plane, [period.node], period)),
+    bars,
+    order: order.flatMap(({ seq, us }) => {
+      const bar = barOf.get(seq);
+      return bar ? { x: scale.toX(us), y: bar.y + bar.h / 2 } : [];
+    }),
+    arrows: content.messages.flatMap((shown) => arrowOf(plane, labelledBars, shown)),
+    marks: content.marks.flatMap(({ kind, node, atUs }) =>
+      indexOf.has(node) ? { kind, x: scale.toX(atUs), y: yOf(node)! } : [],
+    ),
+    ticks: ticksOf(scale),
+  };
+  return { ...scene, labels: labelsOf(plane, content, scene) };
 }
 
-/** Compute the heat map in one pass. 100,000 messages take a few milliseconds. */
-export function heatOf(index: EntryIndex, view: View, fromUs: number, toUs: number): Heat {
-  const { scale, lanes } = view;
-  const columns = Math.ceil(scale.width / COLUMN_PX);
-  const count = lanes.lanes.length;
-  const counts = new Uint16Array(columns * count * HUES.length);
-  const hueOf = Uint8Array.from(index.styles, (style) => HUES.indexOf(style.hue));
-  const perUs = columns / (scale.toUs - scale.fromUs);
-  for (const chunk of index.within(fromUs, toUs)) {
-    const { src, dst, style, state, sentUs, endUs, messages } = chunk;
-    for (let i = 0; i < messages; i++) {
-      if (view.hidden[style[i]!] === 1) continue;
-      add(Math.floor((sentUs[i]! - scale.fromUs) * perUs), view.laneOf[src[i]!]!, hueOf[style[i]!]!);
-      if (state[i] === State.Dropped) add(Math.floor((endUs[i]! - scale.fromUs) * perUs), view.laneOf[dst[i]!]!, HUES.length - 1);
-    }
+/** Return the label's arrow, the nearest arrow or the bar at a point. */
+export function itemAt({ labels, arrows, bars }: Scene, point: Point): Arrow | Bar | undefined {
+  let nearest = labels.find((label) => label.arrow && inRect(point, label))?.arrow;
+  let least = nearest ? 0 : HIT_DISTANCE;
+  for (const arrow of arrows) {
+    const distance = distanceToSegment(point, arrow.from, arrow.to);
+    if (distance < least) [nearest, least] = [arrow, distance];
   }
-  return { columns, lanes: count, counts, max: maxSum(counts) };
-
-  function add(column: number, lane: number, hue: number): void {
-    if (column < 0 || column >= columns || lane < 0) return;
-    counts[(column * count + lane) * HUES.length + hue]!++;
-  }
+  return nearest ?? bars.findLast((bar) => inRect(point, bar, 2));
 }
 
-function maxSum(counts: Uint16Array): number {
-  let max = 0;
-  for (let at = 0; at < counts.length; at += HUES.length) {
-    let sum = 0;
-    for (let hue = 0; hue < HUES.length; hue++) sum += counts[at + hue]!;
-    if (sum > max) max = sum;
-  }
-  return max;
-}
-
-export type Hit = { message: number } | { seq: number } | null;
-
-/** Return the mark under the pointer, or else the nearest arrow. */
-export function hitAt(index: EntryIndex, view: View, x: number, y: number, nowUs: number, reach = 6): Hit {
-  const usReach = (reach / view.scale.width) * (view.scale.toUs - view.scale.fromUs);
-  const us = view.scale.usAt(x);
-  let best: Hit = null;
-  let bestDistance = reach;
-  for (const mark of marksWithin(index, view, us - usReach, us + usReach, true)) {
-    if (mark.lane < 0) continue;
-    const d = Math.hypot(mark.x - x, laneY(view.lanes, mark.lane) - y) + (mark.kind === Kind.Minor ? 1.5 : 0);
-    if (d < bestDistance) [best, bestDistance] = [{ seq: mark.seq }, d];
-  }
-  if (best !== null) return best;
-  const near = [...arrowsWithin(index, view, us - usReach, us + usReach), ...flyingAt(index, view, nowUs)];
-  for (const arrow of near) {
-    const d = toSegment(x, y, arrow);
-    if (d < bestDistance) [best, bestDistance] = [{ message: arrow.position }, d];
-  }
-  return best;
-}
-
-function toSegment(x: number, y: number, { x0, y0, x1, y1 }: Arrow): number {
-  const [dx, dy] = [x1 - x0, y1 - y0];
-  const length = dx * dx + dy * dy;
-  const share = length === 0 ? 0 : Math.min(1, Math.max(0, ((x - x0) * dx + (y - y0) * dy) / length));
-  return Math.hypot(x - x0 - share * dx, y - y0 - share * dy);
-}
-
-/** Clamp a time to a message's flight, so that a click seeks to a moment when it is in flight. */
-export function clampToFlight(index: EntryIndex, position: number, us: number): number {
-  const chunk = index.chunkOf(position)!;
-  const i = position % CHUNK;
-  return Math.round(Math.min(Math.max(us, chunk.sentUs[i]!), Math.max(chunk.sentUs[i]!, chunk.endUs[i]! - 1)));
+/** Return the part of an arrow that lies within the drawing's width. */
+export function clipped({ from, to }: Arrow, width: number): [Point, Point] {
+  const at = (x: number): Point => interpolate(from, to, (x - from.x) / (to.x - from.x));
+  return [from.x < 0 && to.x > from.x ? at(0) : from, to.x > width && to.x > from.x ? at(width) : to];
 }

@@ -12,6 +12,9 @@ export const SPAN_MAX_US = 172_800_000_000;
 /** The live edge's position, as a fraction of the width. */
 export const LIVE_AT = 0.92;
 
+export const ZOOM_STEP = 1.6;
+const GROWTH = 1.6;
+
 export const widthOf = (span: Span): number => span.toUs - span.fromUs;
 
 /** Clamp a width and round it to whole microseconds, so that it stays exact when the window moves. */
@@ -42,21 +45,20 @@ export function spanContaining(span: Span, us: number): Span {
 
 /** Return a range with a small margin on both sides. */
 export function fitSpan(fromUs: number, toUs: number): Span {
-  const width = clampWidth(Math.max(1, toUs - fromUs) * 1.08);
+  const width = clampWidth(Math.max(1, toUs - fromUs) * 1.12);
   return clampedSpan((fromUs + toUs - width) / 2, width);
+}
+
+/** Return a range for something that has not ended. It widens in a few large steps, so that the drawing mostly stands still. */
+export function growingSpan(fromUs: number, untilUs: number, leastUs: number): Span {
+  const steps = Math.ceil(Math.log(Math.max(1, (untilUs - fromUs) / leastUs)) / Math.log(GROWTH));
+  return fitSpan(fromUs, fromUs + leastUs * GROWTH ** steps);
 }
 
 /** Clamp a range to start at most slightly before zero, so that the first entries are visible. */
 function clampedSpan(fromUs: number, width: number): Span {
-  const from = Math.round(Math.max(-width * 0.04, fromUs));
+  const from = Math.round(Math.max(-width * 0.06, fromUs));
   return { fromUs: from, toUs: from + width };
-}
-
-/** Align a range to whole pixels, so that the image can be shifted instead of repainted. */
-export function alignToPixels(span: Span, widthPx: number): Span {
-  const usPerPx = widthOf(span) / Math.max(1, widthPx);
-  const fromUs = Math.round(span.fromUs / usPerPx) * usPerPx;
-  return { fromUs, toUs: fromUs + widthOf(span) };
 }
 
 export interface KnownTime {
@@ -68,7 +70,10 @@ export interface KnownTime {
 export const MAX_FETCH = 40_000;
 const PAGE = 5_000;
 
-export type FetchPlan = { state: 'complete' } | { state: 'fetch'; from: number; to: number } | { state: 'too-many'; entries: number };
+export type FetchPlan =
+  | { state: 'complete' }
+  | { state: 'fetch'; from: number; to: number }
+  | { state: 'too-many'; entries: number };
 
 /**
  * Return the next missing range to fetch for a window, latest first.
@@ -76,7 +81,9 @@ export type FetchPlan = { state: 'complete' } | { state: 'fetch'; from: number; 
  * `ranges` are the loaded ranges, oldest first. `known` are entries with known times, in order and ending with the head.
  */
 export function planFetch(
-  span: Span, ranges: readonly { first: number; last: number; fromUs: number; toUs: number }[], known: readonly KnownTime[],
+  span: Span,
+  ranges: readonly { first: number; last: number; fromUs: number; toUs: number }[],
+  known: readonly KnownTime[],
 ): FetchPlan {
   const head = known.at(-1);
   if (head === undefined || head.seq < 0) return { state: 'complete' };

@@ -10,7 +10,12 @@ export class RangeTracker {
   #processed: [first: number, last: number][] = [];
 
   /** Pass up to `limit` unprocessed entries to `process`, newest first because those are usually visible. Return whether more remain. */
-  sync(ranges: readonly Range[], entryAt: (seq: number) => WireEntry | undefined, limit: number, process: (entry: WireEntry) => void): boolean {
+  sync(
+    ranges: readonly Range[],
+    entryAt: (seq: number) => WireEntry | undefined,
+    limit: number,
+    process: (entry: WireEntry) => void,
+  ): boolean {
     let left = limit;
     for (let at = ranges.length - 1; at >= 0 && left > 0; at--) {
       const range = ranges[at]!;
@@ -43,7 +48,11 @@ export class RangeTracker {
 }
 
 /** The parts of `first` to `last` that no range covers, in order. */
-export function missing(ranges: readonly (readonly [number, number])[], first: number, last: number): [number, number][] {
+export function missing(
+  ranges: readonly (readonly [number, number])[],
+  first: number,
+  last: number,
+): [number, number][] {
   const found: [number, number][] = [];
   let next = first;
   for (const [from, to] of ranges) {
@@ -57,7 +66,11 @@ export function missing(ranges: readonly (readonly [number, number])[], first: n
 }
 
 /** Insert a range, merging it with any that it overlaps or touches. */
-export function joinRanges(ranges: readonly (readonly [number, number])[], first: number, last: number): [number, number][] {
+export function joinRanges(
+  ranges: readonly (readonly [number, number])[],
+  first: number,
+  last: number,
+): [number, number][] {
   const joined: [number, number][] = [];
   let [from, to] = [first, last];
   for (const range of ranges) {
