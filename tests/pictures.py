@@ -20,6 +20,7 @@ from playwright.sync_api import Page, ViewportSize, sync_playwright
 
 from app.consensus.multipaxos.broken import forgets_promise
 from tests.browser.conftest import FLAGS, find_chromium
+from tests.browser.dashboard import Dashboard
 from tests.browser.messages import text
 from tests.browser.settling import WORKING_MS, settled
 from tests.browser.stage import Stage
@@ -82,7 +83,7 @@ def nodes(stage: Stage) -> None:
     """Create more pods than fit, so that the cluster scales up."""
     deploy(stage, 14)
     stage.advance(90)
-    press(stage, "Shift+7")
+    Dashboard(stage.page).section("autoscalers")
     save_png(screenshot(stage.page), "nodes-dark")
 
 
@@ -91,9 +92,7 @@ def pending_pod(stage: Stage) -> None:
     for name, count, cpu_milli in (("work", 12, 1_500), ("big", 1, 3_500)):
         stage.send("submit-tasks", name=name, count=count, cpu_milli=cpu_milli, duration_ms=600_000)
         stage.advance(10)
-    press(stage, "Shift+7")
-    stage.page.get_by_text(text("ui-objects-find")).click()
-    stage.page.locator("[data-objects]").get_by_role("button", name="big-0").click()
+    Dashboard(stage.page).find("pods", "big").click()
     stage.page.get_by_role("table", name=text("ui-why-table")).wait_for()
     save_png(screenshot(stage.page), "why-dark")
 

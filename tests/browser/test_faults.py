@@ -18,10 +18,10 @@ def test_fault_is_injected_from_the_dialog_listed_and_healed(dashboard: Page, sh
     ui = Dashboard(dashboard)
     dialog = dashboard.get_by_role("dialog", name=text("ui-faults-title"))
 
-    def network(item: str) -> None:
+    def network(*items: str) -> None:
         ui.map.get_by_role("button", name=text("stage-network"), exact=True).click()
-        dashboard.get_by_role("menuitem", name=text("stage-more")).click()
-        dashboard.get_by_role("menuitem", name=item).click()
+        for item in items:
+            dashboard.get_by_role("menuitem", name=item).click()
 
     def slow_down_a_disk() -> None:
         network(text("ui-fault-palette"))
@@ -47,7 +47,7 @@ def test_fault_is_injected_from_the_dialog_listed_and_healed(dashboard: Page, sh
     shot(dashboard, "faults-in-force")
     problems.filter(has_text="s5").locator("[data-repair]").click()
     expect(ui.crashed).to_have_count(0)
-    network(text("ui-heal-everything"))
+    network(text("stage-more"), text("ui-heal-everything"))
     expect(problems.filter(has_text="s2")).to_have_count(0)
 
 

@@ -7,7 +7,7 @@ from playwright.sync_api import Page, expect
 
 from tests.browser.dashboard import Dashboard
 from tests.browser.messages import keywords, pattern, text
-from tests.browser.settling import advance, settled
+from tests.browser.settling import advance, settled, shown_run
 from tests.support.server import ServerProcess
 
 pytestmark = pytest.mark.run(scenario="classroom")
@@ -102,7 +102,7 @@ def test_view_and_playback_shortcuts(dashboard: Page, server: ServerProcess) -> 
     before = dashboard.url
     keys.press("Shift+R")
     dashboard.wait_for_url(lambda url: url != before)
-    expect(ui.header).to_contain_text(f"{text('name-seed')} 42")
+    assert server.request("GET", f"/api/v1/runs/{shown_run(dashboard)}")["seed"] == 42
     advance(dashboard, server, 10)
     ui.wait_event(keywords("event-leader-ready", node=..., ballot=...))
 

@@ -75,11 +75,11 @@ def test_student_sees_a_broken_rule_of_their_raft_and_follows_a_write(page: Page
     try:
         page.goto(server.url)
         expect(page.get_by_role("alert")).to_contain_text(report["reason"])
-        expect(page.locator(".reports")).to_contain_text(re.compile(r"received a message of type \w+"))
         expect(page.locator("[data-replica].violated")).to_have_count(3)
         expect(page.locator(".message-label").first).to_contain_text("vote")
         page.get_by_role("alert").get_by_role("button").click()
         expect(page.get_by_text(text("program-rule-one-vote"))).to_be_visible()
+        expect(page.locator(".reports")).to_contain_text(re.compile(r"received a message of type \w+"))
 
         page.keyboard.press("1")
         page.keyboard.press("l")

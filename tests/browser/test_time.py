@@ -57,7 +57,7 @@ def test_every_view_shows_the_past_while_the_run_continues(
         ".every((time) => parseFloat(time.textContent) <= then)",
         past_s,
     )
-    expect(ui.property("availability", text("ui-no-leader-yet"))).to_be_visible()
+    expect(ui.property("availability", text("ui-status-starting"))).to_be_visible()
 
     # The run continues while the cursor stays in place.
     before = head_s(ui)

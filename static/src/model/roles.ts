@@ -1,5 +1,5 @@
 /** Roles and proposal progress in leaderless protocols. */
-import { compareBallots, isBallot, formatLabel, has, ui, type Ballot } from '../i18n';
+import { isBallot, formatLabel, has, ui, type Ballot } from '../i18n';
 import { byName, hasLeaders, list, record, text, type Entities, type Fields } from './state';
 
 export const ROLES = ['proposer', 'acceptor', 'learner'] as const;
@@ -43,11 +43,6 @@ export function attemptsOf(state: Entities): Attempt[] {
   if (hasLeaders(state)) return [];
   const attempts = [...state.kind('memory')].flatMap(([node, memory]) => attemptOf(node, memory) ?? []);
   return attempts.sort((a, b) => byName(a.node, b.node));
-}
-
-/** Return the attempts in the prepare phase, highest ballot last. */
-export function preparingAttempts(state: Entities): Attempt[] {
-  return attemptsOf(state).filter((item) => item.phase === 'prepare').sort((a, b) => compareBallots(a.ballot, b.ballot));
 }
 
 /** "promises 2/5", "votes 3/5", "saved 1/2" */

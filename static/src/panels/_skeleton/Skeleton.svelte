@@ -1,6 +1,6 @@
 <!--
 @component
-A minimal view to use as a template: copy this folder, rename it, and register it in `panels/index.ts`. It is not shown on the page.
+A minimal component to use as a template: copy this folder, rename it, and mount it in a view of Details. It is not shown on the page.
 -->
 <script lang="ts">
   import { useApp } from '../../page/app.svelte';
@@ -12,7 +12,7 @@ A minimal view to use as a template: copy this folder, rename it, and register i
   const scene = $derived((void app.kind('node'), skeletonScene(app.timeline.state)));
 </script>
 
-<div class="ph"><h2>{ui('view-nodes')}</h2></div>
+<h2>{ui('view-nodes')}</h2>
 <ul>
   {#each scene.machines as machine (machine)}
     <li><button onclick={() => app.select('node', machine)}>{machine}</button></li>

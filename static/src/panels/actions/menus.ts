@@ -293,6 +293,9 @@ export function networkMenu(app: AppState, openForm: OpenForm): MenuItem[] {
     ...formItem(app, 'cut-link', openForm),
     ...(isBroken ? acting(app, 'heal-network', heal) : []),
     ...endItems(app, ({ nodes }) => nodes.length === 0),
+    ...(app.view === 'dash' && app.look === null && !app.allowedCommands
+      ? [{ label: ui('fault-palette'), run: () => dialogs.open('faults') }]
+      : []),
     ...(app.view === 'dash' && app.look === null && app.canCreate && !app.isNeutral && !app.embedded
       ? [{ label: stage('state-open'), run: () => dialogs.open('state') }]
       : []),
@@ -311,7 +314,6 @@ export function networkMenu(app: AppState, openForm: OpenForm): MenuItem[] {
         ? acting(app, 'forge-prepare', { label: ui('action-forge'), run: () => void forge(app) })
         : []),
       ...sending(app, ui('heal-everything'), { type: 'heal-everything' }, activeFaults(state).length === 0),
-      ...(app.view === 'dash' ? [{ label: ui('fault-palette'), run: () => dialogs.open('faults') }] : []),
     ]),
   ];
 }

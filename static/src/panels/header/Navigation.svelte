@@ -212,9 +212,6 @@ The header of every view: the destinations, the current run, and the switches fo
   .run-menu :global(p.ownership b) {
     font-weight: 550;
   }
-  header:has(> [aria-expanded='false']) :global(.run small) {
-    display: none;
-  }
   @media (max-width: 1023px) {
     header {
       flex-wrap: wrap;

@@ -10,7 +10,7 @@ The cluster button, and the form that designs and runs a cluster.
   import { clusterTitle } from '../../design/design';
   import NewCluster from '../../design/NewCluster.svelte';
   import { Throttle } from '../../model/throttle.svelte';
-  import { scenarioName, termName, ui } from '../../i18n';
+  import { scenarioName, ui } from '../../i18n';
 
   const app = useApp();
   let open = $state(false);
@@ -30,7 +30,7 @@ The cluster button, and the form that designs and runs a cluster.
 
 <div class="root" bind:this={root}>
   <button class="button quiet run" aria-expanded={open} aria-haspopup="dialog" title={ui('design-title')} disabled={app.connection === 'none'} onclick={() => (open = !open)}>
-    <span class="name" class:given={app.meta?.name}>{title}</span> <small>{app.meta ? `${termName('seed')} ${app.meta.seed}` : ''}</small><Icon name="chevron" size={12} /></button>
+    <span class="name" class:given={app.meta?.name}>{title}</span><Icon name="chevron" size={12} /></button>
   {#if open}
     <div class="menu panel" {@attach (panel) => float(panel, root!, 'bottom-end')} role="dialog" aria-label={ui('design-title')} data-own-keys>
       {#if !app.access?.in_class}<Ownership onaction={close} />{/if}
@@ -44,7 +44,5 @@ The cluster button, and the form that designs and runs a cluster.
   .name::first-letter { text-transform: uppercase; }
   .name { display: inline-block; max-width: min(44ch, 45vw); overflow: hidden; text-overflow: ellipsis; }
   .given { max-width: min(20ch, 26vw); }
-  .run small { color: var(--ink-3); font-weight: 400; }
   .panel { width: min(330px, 100vw - 16px); max-height: min(100dvh - 110px, 620px); padding: 12px 16px; }
-  @media (max-width: 1279px) { .run small { display: none; } }
 </style>

@@ -35,7 +35,7 @@ What only a machine has: its commands, and a replica's peers, a client's rate or
   <table class="table">
     <thead>
       <tr>
-        {#each ['peer', 'heard', 'state'] as column (column)}<th scope="col">{ui(column)}</th>{/each}
+        {#each ['peer', 'heard', 'column-status'] as column (column)}<th scope="col">{ui(column)}</th>{/each}
       </tr>
     </thead>
     <tbody>

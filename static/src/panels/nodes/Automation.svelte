@@ -50,8 +50,8 @@ The cluster's automation: node pools and their autoscaler, the descheduler, and 
 
 <section class="auto" aria-label={ui('pools')}>
   <h3><span>{ui('pools')}</span>
-    <button class="link" disabled={!app.canAct} onclick={() => dialogs.open('autoscaler')} title={ui('autoscaler-title')}>{ui('autoscaler-flags')}</button>
-    <button class="link" disabled={!app.canAct} onclick={() => dialogs.open('node-pool')}>{ui('pool-add')}</button></h3>
+    <button class="button small" disabled={!app.canAct} onclick={() => dialogs.open('autoscaler')} title={ui('autoscaler-title')}>{ui('autoscaler-flags')}</button>
+    <button class="button small" disabled={!app.canAct} onclick={() => dialogs.open('node-pool')}>{ui('pool-add')}</button></h3>
   {#if all.length === 0}<p class="quiet">{ui('pools-none')}</p>
   {:else}<p class="quiet">{ui(options.scaleDown ? 'autoscaler-summary' : 'autoscaler-summary-scale-up', { expander: options.expander, percent: options.percent, unneeded: spanText(options.unneededUs), delay: spanText(options.delayUs), scan: spanText(options.scanUs) })}</p>{/if}
   <ul>
@@ -59,8 +59,8 @@ The cluster's automation: node pools and their autoscaler, the descheduler, and 
       <li data-pool={pool.name}>
         <p class="head"><b title={pool.name}>{pool.name}</b> <span>{ui('pool-size', { now: pool.size, min: pool.min, max: pool.max })}</span>
           <span class="quiet">{ui('pool-shape', { cores: coresText(pool.cpuMilli), memory: memoryText(pool.memoryMib), gpu: pool.gpu === 0 ? '' : pool.gpu, zone: pool.zone, taints: pool.taints.join(', ') })}</span>
-          <button class="link" disabled={!app.canAct} aria-label={ui('pool-change', { pool: pool.name })} onclick={() => dialogs.open('node-pool', pool.name)}>{ui('pool-edit')}</button>
-          <button class="link" disabled={!app.canAct || busy} aria-label={ui('pool-remove', { pool: pool.name })} onclick={() => command({ type: 'remove-node-pool', pool: pool.name })}>{ui('pool-delete')}</button></p>
+          <button class="button small" disabled={!app.canAct} aria-label={ui('pool-change', { pool: pool.name })} onclick={() => dialogs.open('node-pool', pool.name)}>{ui('pool-edit')}</button>
+          <button class="button small" disabled={!app.canAct || busy} aria-label={ui('pool-remove', { pool: pool.name })} onclick={() => command({ type: 'remove-node-pool', pool: pool.name })}>{ui('pool-delete')}</button></p>
         {#if pool.nodes.length > 0}<ul class="nodes">{#each pool.nodes as node (node.name)}<li><button class="name" title={node.name} onclick={() => app.select('node', node.name)}>{node.name}</button> <span class:notable={!NORMAL_STATES.has(node.state)} title={stateOf(node)}>{node.state}</span> <span class="why">{node.why}</span></li>{/each}</ul>{/if}
         {#if pool.lastAction !== undefined}{@const lastAction = pool.lastAction}<p class="last"><button class="m link" onclick={() => goTo(lastAction)} title={ui('auto-action-go')}>{instantText(lastAction.atUs)}</button> {lastAction.message}</p>{/if}
       </li>
@@ -70,9 +70,9 @@ The cluster's automation: node pools and their autoscaler, the descheduler, and 
 
 <section class="auto" aria-label={ui('descheduler')}>
   <h3><span>{ui('descheduler')}</span>
-    <button class="link" disabled={!app.canAct} onclick={() => dialogs.open('descheduler')}>{ui('descheduler-change')}</button>
-    <button class="link" disabled={!app.canAct || busy} onclick={() => command(policyCommand({ ...policy, strategies: chosen, once: !on }))}>{ui('descheduler-run')}</button>
-    {#if on}<button class="link" disabled={!app.canAct || busy} onclick={() => command(policyCommand({ ...policy, strategies: [] }))}>{ui('descheduler-off')}</button>{/if}</h3>
+    <button class="button small" disabled={!app.canAct} onclick={() => dialogs.open('descheduler')}>{ui('descheduler-change')}</button>
+    <button class="button small" disabled={!app.canAct || busy} onclick={() => command(policyCommand({ ...policy, strategies: chosen, once: !on }))}>{ui('descheduler-run')}</button>
+    {#if on}<button class="button small" disabled={!app.canAct || busy} onclick={() => command(policyCommand({ ...policy, strategies: [] }))}>{ui('descheduler-off')}</button>{/if}</h3>
   <p>{#if on}<b>{policy.strategies.join(', ')}</b> <span class="quiet">{ui('descheduler-summary', { interval: spanText(policy.intervalUs), low: percentagesText(policy.low), high: percentagesText(policy.high) })}</span>{:else}<span class="quiet">{ui('descheduler-disabled')}</span>{/if}</p>
   {#if policy.last !== undefined}{@const { last } = policy}
     <p class="last"><span class="m">{instantText(last.atUs)}</span> {last.messages.join('; ')}.{#if last.maxMean !== undefined}{' '}<span class="before">{ui('descheduler-before', { maxMean: formatMetric(last.maxMean), jain: formatMetric(last.jain), nowMaxMean: formatMetric(load.imbalance), nowJain: formatMetric(load.jain) })}</span>{/if}</p>{/if}
@@ -89,26 +89,23 @@ The cluster's automation: node pools and their autoscaler, the descheduler, and 
 </section>
 
 <style>
-  .auto { font-size: var(--t-12); line-height: 18px; color: var(--ink-2); margin-top: 12px; }
-  h3 { display: flex; gap: 12px; font-size: var(--t-12); color: var(--ink-3); font-weight: 500; line-height: 20px; border-bottom: 1px solid var(--line); margin-bottom: 3px; }
+  .auto { color: var(--ink-2); margin-bottom: var(--s-4); }
+  h3 { display: flex; flex-wrap: wrap; align-items: center; gap: var(--s-2); color: var(--ink); }
   h3 span { flex: 1; min-width: 0; }
   b { color: var(--ink); }
   p { overflow-wrap: anywhere; }
   .quiet { color: var(--ink-3); }
-  .link { color: var(--ink-2); }
-  .link:hover { color: var(--ink); }
-  .link:disabled { color: var(--ink-3); text-decoration: none; }
-  .head { display: flex; flex-wrap: wrap; gap: 0 10px; align-items: baseline; }
-  .head b { max-width: 40%; overflow: hidden; text-overflow: ellipsis; white-space: nowrap; font-size: var(--t-13); }
+  .head { display: flex; flex-wrap: wrap; gap: 0 10px; align-items: baseline; margin-top: var(--s-2); }
+  .head b { max-width: 40%; overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
   .nodes li { display: flex; flex-wrap: wrap; gap: 0 10px; padding-left: 10px; }
   .name { text-align: left; overflow: hidden; text-overflow: ellipsis; white-space: nowrap; color: var(--ink); }
   .name:hover { text-decoration: underline; }
   .notable { color: var(--ink); font-weight: 600; }
   .why { color: var(--ink-3); overflow-wrap: anywhere; }
   .last { padding-left: 10px; }
-  .m { font: 500 11px/16px var(--font-data); color: var(--ink-3); white-space: nowrap; }
+  .m { color: var(--ink-3); white-space: nowrap; }
   .before { color: var(--ink); }
-  .action-row { display: grid; grid-template-columns: minmax(52px, auto) 82px minmax(0, 1fr); gap: 8px; width: 100%; text-align: left; padding: 1px 4px; margin: 0 -4px; border-radius: var(--r-1); }
+  .action-row { display: grid; grid-template-columns: 4em 7.5em minmax(0, 1fr); gap: 8px; width: 100%; text-align: left; padding: 1px 4px; margin: 0 -4px; border-radius: var(--r-1); }
   .action-row:hover { background: var(--surface-2); }
   .action-row:focus-visible { outline-offset: -2px; }
   .sort { font-weight: 600; color: var(--ink-2); }
@@ -117,6 +114,6 @@ The cluster's automation: node pools and their autoscaler, the descheduler, and 
   .sort.rebalanced::before { background: var(--p2); rotate: 45deg; scale: .85; }
   .sort.preempted::before { background: var(--bad); }
   .what { overflow-wrap: anywhere; }
-  small { color: var(--ink-3); font-size: 11px; }
+  small { color: var(--ink-3); }
   @media (forced-colors: active) { .sort::before { background: CanvasText; } }
 </style>

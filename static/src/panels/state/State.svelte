@@ -88,58 +88,63 @@ The State view: its sections, the table of the open one, and the details of the 
     />
   {/if}
 </ViewTools>
-<div class="state">
-  <div class="sections" role="group" aria-label={ui('sections')}>
-    {#each sections as one (one)}
-      {@const count = countOf(moment.current.state, one)}
-      <button
-        class="button quiet"
-        aria-pressed={one === section}
-        data-section={one}
-        onclick={() => remembered.choose(app, one)}
-      >
-        {labelOf(one)}{#if count !== undefined}<small>{countText(count)}</small>{/if}
-      </button>
-    {/each}
+<div class="frame">
+  <div class="state">
+    <div class="sections" role="group" aria-label={ui('sections')}>
+      {#each sections as one (one)}
+        {@const count = countOf(moment.current.state, one)}
+        <button
+          class="button quiet"
+          aria-pressed={one === section}
+          data-section={one}
+          onclick={() => remembered.choose(app, one)}
+        >
+          {labelOf(one)}{#if count !== undefined}<small>{countText(count)}</small>{/if}
+        </button>
+      {/each}
+    </div>
+    {#key section}
+      <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+      <div class="scroll" tabindex="0" role="group" aria-label={labelOf(section)} data-rows>
+        {#if section === 'nodes' && listed.length > FEW}<div class="padded"><Heat /></div>{/if}
+        {#if rows.length > 0}<Table
+            label={labelOf(section)}
+            {rows}
+            onselect={() => remembered.choose(app, section)}
+          />
+        {:else if table && section !== 'autoscalers'}<p class="padded">{ui('no-rows')}</p>{/if}
+        {#if found.length > limit}
+          <p class="padded">
+            {ui('some-of', { some: countText(limit), all: countText(found.length) })}
+            <button class="button small" onclick={() => (limit *= 2)}>{ui('more-rows')}</button>
+          </p>
+        {/if}
+        {#if section === 'replicas'}
+          {@const wait = leaseWaitOf(moment.current.state, app.timeline.landmarks, moment.current.nowUs)}
+          {#if wait}<p class="padded">{waitText(wait, moment.current.nowUs)}</p>{/if}
+        {:else if section === 'autoscalers'}<div class="padded"><Automation /></div>
+        {:else if section === 'charts'}<Curves adds />
+        {:else if section === 'kubectl'}<Clients />{/if}
+      </div>
+    {/key}
+    {#if hasAside}
+      <div class="aside">
+        {#if showsSelection && home !== 'keys'}<Selected />
+        {:else if section === 'keys'}<KeyValue />
+        {:else}<p class="padded">{ui('nothing-selected')}</p>{/if}
+      </div>
+    {/if}
   </div>
-  {#key section}
-    <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-    <div class="scroll" tabindex="0" role="group" aria-label={labelOf(section)} data-rows>
-      {#if section === 'nodes' && listed.length > FEW}<div class="padded"><Heat /></div>{/if}
-      {#if rows.length > 0}<Table
-          label={labelOf(section)}
-          {rows}
-          onselect={() => remembered.choose(app, section)}
-        />
-      {:else if table && section !== 'autoscalers'}<p class="padded">{ui('no-rows')}</p>{/if}
-      {#if found.length > limit}
-        <p class="padded">
-          {ui('some-of', { some: countText(limit), all: countText(found.length) })}
-          <button class="button small" onclick={() => (limit *= 2)}>{ui('more-rows')}</button>
-        </p>
-      {/if}
-      {#if section === 'replicas'}
-        {@const wait = leaseWaitOf(moment.current.state, app.timeline.landmarks, moment.current.nowUs)}
-        {#if wait}<p class="padded">{waitText(wait, moment.current.nowUs)}</p>{/if}
-      {:else if section === 'autoscalers'}<div class="padded"><Automation /></div>
-      {:else if section === 'charts'}<Curves adds />
-      {:else if section === 'kubectl'}<Clients />{/if}
-    </div>
-  {/key}
-  {#if hasAside}
-    <div class="aside">
-      {#if showsSelection && home !== 'keys'}<Selected />
-      {:else if section === 'keys'}<KeyValue />
-      {:else}<p class="padded">{ui('nothing-selected')}</p>{/if}
-    </div>
-  {/if}
 </div>
 
 <style>
-  .state {
+  .frame {
     flex: 1;
+    container-type: size;
+  }
+  .state {
+    height: 100%;
     display: flex;
-    min-height: 0;
     border-top: 1px solid var(--line);
   }
   .sections {
@@ -173,7 +178,7 @@ The State view: its sections, the table of the open one, and the details of the 
   input {
     font-size: var(--t-12);
   }
-  @media (max-width: 1023px) {
+  @container (max-width: 62em) {
     .state {
       flex-direction: column;
     }

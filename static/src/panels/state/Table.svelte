@@ -15,6 +15,9 @@ A table in which a click selects a row. It leaves out the columns that are empty
     onselect?: () => void;
   }
 
+  /** Longer text wraps. */
+  const SHORT = 20;
+
   let { label, rows, onselect }: Props = $props();
   const app = useApp();
   const cache = new RowCache<Row>();
@@ -50,9 +53,12 @@ A table in which a click selects a row. It leaves out the columns that are empty
           ? app.group.has(row.id)
           : app.selection?.kind === row.kind && app.selection.id === row.id}
       <tr class:selected={isSelected} data-row={row.id} onclick={(event) => select(row, event)}>
-        <th scope="row"><button aria-pressed={isSelected}>{row.cells[0]![1]}</button></th>
+        <th scope="row" class:long={row.cells[0]![1].length > SHORT}>
+          <button aria-pressed={isSelected}>{row.cells[0]![1]}</button>
+        </th>
         {#each headings.slice(1) as heading (heading)}
           <td
+            class:long={textOf(row, heading).length > SHORT}
             class:bad={row.isFaulty && heading === ui('column-status')}
             class:quiet={heading === ui('column-kubernetes-name')}
           >
@@ -71,12 +77,13 @@ A table in which a click selects a row. It leaves out the columns that are empty
   tbody tr:not(.selected):hover {
     background: var(--surface-2);
   }
-  td,
-  button {
-    max-width: 24em;
-    overflow: hidden;
-    text-overflow: ellipsis;
+  table {
     white-space: nowrap;
+  }
+  .long {
+    min-width: 10em;
+    white-space: normal;
+    overflow-wrap: anywhere;
   }
   button {
     display: block;

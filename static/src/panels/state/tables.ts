@@ -68,7 +68,7 @@ function machineRows({ state }: Moment, listed: readonly Selection[]): Row[] {
     id: view.id,
     cells: [
       cell('name', view.id),
-      cell('role', capitalised(roleOf(view))),
+      cell('role', view.role === 'storage' && view.health !== 'up' ? '' : capitalised(roleOf(view))),
       cell('status', healthText(state, view.id)),
       cell('zone', view.zone),
       ...replicaFacts(state, view.id),
