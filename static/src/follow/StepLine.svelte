@@ -14,13 +14,17 @@ The foot of a card: the steps of one write, election or task with a sentence abo
   import { backfill } from './backfill.svelte';
   import { following } from './following.svelte';
   import { consensusLine } from './line/consensus';
+  import { decreeLine } from './line/decree';
   import { layOut, roomOf, sentenceBox } from './line/layout';
   import { lineText, type Line } from './line/line';
   import { taskLine } from './line/task';
   import { slowMotion } from './slow_motion.svelte';
+  import { follow } from './wording';
+
+  const LINES = { consensus: consensusLine, task: taskLine, decree: decreeLine };
 
   interface Props {
-    of: 'consensus' | 'task';
+    of: keyof typeof LINES;
     /** Show only the steps. A lesson has its own text and buttons. */
     isBare?: boolean;
     /** Follow nothing. */
@@ -39,7 +43,7 @@ The foot of a card: the steps of one write, election or task with a sentence abo
   const latest = stable(() => {
     void (slowMotion.isAlert ? stage.history : throttled).nowUs;
     if (backfill.isPending(app)) return previous;
-    return (previous = (of === 'task' ? taskLine : consensusLine)(app.timeline));
+    return (previous = LINES[of](app.timeline));
   });
   const line = $derived(isIdle ? null : latest.current);
   const family = $derived(of === 'task' ? 'kubernetes' : usesTerms(stage.state) ? 'raft' : 'paxos');
@@ -51,8 +55,14 @@ The foot of a card: the steps of one write, election or task with a sentence abo
   const box = $derived(sentenceBox(room, stage.mode === 'presenter'));
 
   const hasClients = $derived(nodesOf(stage.state, 'client').length > 0);
-  const mayAct = $derived(app.canAct && app.allowedCommands === undefined && (hasClients || of === 'task'));
-  const sentence = $derived(line?.sentence ?? lineText(`${mayAct ? 'invite' : 'empty'}-${of}`));
+  const mayAct = $derived(
+    app.canAct && app.allowedCommands === undefined && (hasClients || of !== 'consensus'),
+  );
+  const invitation = $derived.by(() => {
+    const code = mayAct ? 'invite' : 'empty';
+    return of === 'decree' ? follow(`decree-${code}`) : lineText(`${code}-${of}`);
+  });
+  const sentence = $derived(line?.sentence ?? invitation);
   const words = $derived(sentence.split(/([\w.-]*\w)/));
 
   let root = $state<HTMLElement>();

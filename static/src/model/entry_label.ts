@@ -1,6 +1,6 @@
 /** Names a log entry in a few characters, such as `x=2` or `A on c1`, and tells the user's entries from the background. Pure. */
 import { formatLabel, formatMessage, has, type FieldsOf } from '../i18n';
-import { isBackgroundKey } from './background';
+import { isBackgroundKey, isLoadKey } from './background';
 import { isBackgroundPod } from './pod_colours';
 import { list, number, text, type Entities } from './state';
 import { podId, taskName } from './task_names';
@@ -24,7 +24,9 @@ const REQUESTS: ReadonlySet<unknown> = new Set(
 export function isUserCommand(state: Entities, label: unknown): boolean {
   const [code, subject] = list(label);
   if (code === 'bind') return !isBackgroundPod(state, podId(text(subject)));
-  return WRITES.has(code) ? !isBackgroundKey(state, subject) : REQUESTS.has(code);
+  return WRITES.has(code)
+    ? !isBackgroundKey(state, subject)
+    : REQUESTS.has(code) && !isLoadKey(state, subject);
 }
 
 /** Return whether an entry is known to hold a command of the user. A long batch does not list all of its commands. */

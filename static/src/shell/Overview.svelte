@@ -28,6 +28,7 @@ Details takes the place of the stage, and shows a challenge's goal below it.
   import Playback from '../panels/playback/Playback.svelte';
   import Statistics from '../panels/program/Statistics.svelte';
   import Verdict from '../panels/program/Verdict.svelte';
+  import TrialButton from '../panels/overview/TrialButton.svelte';
   import Properties from '../panels/properties/Properties.svelte';
   import Details from '../widgets/Details.svelte';
   import LazyView from '../widgets/LazyView.svelte';
@@ -105,7 +106,9 @@ Details takes the place of the stage, and shows a challenge's goal below it.
     {#if app.loaded && attempt.challenge !== null}<div class="goal"><AttemptBand /></div>{/if}
     {#if app.isTest || !app.isNeutral}
       <section class="card properties" aria-label={ui('properties-title')}>
-        {#if app.loaded}{#if app.isTest}<Statistics />{:else}<Properties />{/if}{/if}
+        {#if app.loaded}{#if app.isTest}<Statistics />{:else}<Properties>
+              {#snippet trial(property, onsent)}<TrialButton {property} {onsent} />{/snippet}
+            </Properties>{/if}{/if}
       </section>
     {/if}
   </main>

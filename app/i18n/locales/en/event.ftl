@@ -89,7 +89,7 @@ event-vote-opened = Step 1: { $node } sends a prepare with ballot { $ballot } to
 event-answers-counted = { $phase ->
     [prepare] Step 2:{ " " }
     [accept] Step 3:{ " " }
-    [decided] Step 4:{ " " }
+    [decided] Step 5:{ " " }
    *[other] { "" }
   }{ $node } has { $count } of { $of } { $phase ->
     [prepare] promises

@@ -385,16 +385,26 @@ follow-line-exited = { $value } has finished, which is reported to the leader.
 follow-line-evicted = The pod of { $value } is evicted. Another attempt must go through the queue.
 follow-line-no-room = No node had room for { $value }, so it waits in the queue.
 follow-line-preempts = To make room for { $value }, the scheduler preempts pods of lower priority on { $node }.
-follow-line-placing = The scheduler places the { $total } tasks one by one. { $waiting } still { $waiting ->
-    [one] waits
-   *[other] wait
-  } for the log to record a node.
+follow-line-placing = The { $total } tasks join the queue in batches, and the scheduler places each. { $waiting } still { $waiting ->
+    [one] has
+   *[other] have
+  } no node.
 follow-line-all-placed = The scheduler has placed all { $total } tasks. The Job counts { $succeeded } as finished.
 follow-line-silent = The leader gets no heartbeats from { $node }.
 follow-line-expired = The heartbeats have been missing for too long.
-follow-line-requeued = { $value } was evicted from { $from }, and queued again. The scheduler now picks { $node }.
+follow-line-requeued = { $value } was evicted from { $from }, and starts over in the queue. The scheduler now picks { $node }.
 follow-line-cannot-report = { $node } has finished { $value }, but cannot report it to the leader.
 follow-line-returning = Then the API server sends the result to { $client }.
 follow-line-node-down = { $value } cannot continue, because { $node } is down.
 follow-line-deleted = The pod of { $value } is deleted.
 follow-line-failed = The pod of { $value } has failed.
+follow-decree-title = Ballot { $ballot }
+follow-decree-invite = Propose a value to see its five steps.
+follow-decree-empty = The steps of the next proposal appear here.
+follow-decree-asked = { $node } sends prepare to the acceptors. It asks them to promise to ignore lower ballots.
+follow-decree-promised = { $node } needs the promises of a majority, and has { $count } of { $of }.
+follow-decree-voted = { $node } asks the acceptors to accept a value. It needs the votes of a majority, and has { $count } of { $of }.
+follow-decree-chosen = A majority has accepted the value, so it is chosen. { $node } tells the learners.
+follow-decree-learned = The value is chosen, and every learner has saved it.
+follow-decree-outbid = { $node } gives up this ballot, because an acceptor has promised a higher one.
+follow-decree-no-majority = { $node } needs a majority of the acceptors, but { $missing } cannot answer.

@@ -56,4 +56,7 @@ property-unit-problem = with a problem
 property-try-write = Write a value
 property-try-kill = Kill a replica
 property-try-forge = Forge a message
-property-try-tasks = Submit { $count } tasks
+property-try-tasks = Submit { $count } { $count ->
+    [one] task
+   *[other] tasks
+  }

@@ -114,6 +114,6 @@ work-reason-best = { $among ->
     [taints] had the fewest untolerated taints
     [equal] scored the same
    *[score] scored highest
-  }{ OPTIONAL($winner, before: ", and ", after: " won the tie") }.
+  }{ OPTIONAL($winner, before: ", and ", after: " won the tie by chance") }.
 work-running = { $count } running
 work-all-workloads = All workloads

@@ -80,7 +80,7 @@ event-vote-opened = 第 1 步：{ $node } 向 { $of } 个接受者发送提案�
 event-answers-counted = { $phase ->
     [prepare] 第 2 步：
     [accept] 第 3 步：
-    [decided] 第 4 步：
+    [decided] 第 5 步：
    *[other] { "" }
   }{ $node } 的提案编号 { NAME($ballot) } 已获得 { $count }/{ $of } { $phase ->
     [prepare] 个承诺

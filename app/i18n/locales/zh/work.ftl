@@ -110,6 +110,6 @@ work-reason-best = { $among ->
     [taints] 未被容忍的污点最少
     [equal] 得分相同
    *[score] 得分最高
-  }{ OPTIONAL($winner, before: "，", after: " 在平局中胜出") }。
+  }{ OPTIONAL($winner, before: "，", after: " 在平局中被随机选中") }。
 work-running = { $count } 个运行中
 work-all-workloads = 全部工作负载

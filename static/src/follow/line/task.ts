@@ -65,7 +65,7 @@ function evictedFrom(state: Entities, id: string): string {
   return pod && hasCondition(pod, 'DisruptionTarget', 'True') ? text(at(pod, 'spec', 'nodeName')) : '';
 }
 
-function schedulingProgress(timeline: Timeline, id: string, value: string): Progress {
+function schedulingProgress(timeline: Timeline, id: string, value: string, name: string): Progress {
   const placement = recentProposals(timeline).placements.get(id);
   const isPicked = placement?.node === leaderOf(timeline.state) && placement.chosenSlot === undefined;
   if (!isPicked) return moving(SCHEDULE, 'picked', follow('queued', { value }));
@@ -73,7 +73,11 @@ function schedulingProgress(timeline: Timeline, id: string, value: string): Prog
   return moving(
     SCHEDULE,
     'picked',
-    lineText(from ? 'requeued' : 'picked', { value, from, node: placement.operation[2] }),
+    lineText(from ? 'requeued' : 'picked', {
+      value: from ? name : value,
+      from,
+      node: placement.operation[2],
+    }),
   );
 }
 
@@ -136,7 +140,9 @@ function podProgress(timeline: Timeline, id: string): Progress {
   if (phase === 'Failed') return trouble('failed');
   if (node === '' && hasCondition(pod, 'PodScheduled', 'False'))
     return stuck(SCHEDULE, waitingText(state, id, value));
-  return node === '' ? schedulingProgress(timeline, id, value) : boundProgress(timeline, id, node, value);
+  return node === ''
+    ? schedulingProgress(timeline, id, value, name)
+    : boundProgress(timeline, id, node, value);
 }
 
 const jobOf = (state: Entities, uid: string): Fields | undefined =>

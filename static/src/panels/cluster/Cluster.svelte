@@ -189,7 +189,9 @@ the list.
       style:grid-template-columns={tracks}
       bind:this={root}
     >
-      {#if decree}<Decree {unit} />
+      {#if decree}<Decree {unit}>
+          {#if hasSteps}<StepLine of="decree" />{/if}
+        </Decree>
         {#if rule}<div class="beside"><RuleCard /></div>{/if}
         {@render activity?.()}
       {:else}

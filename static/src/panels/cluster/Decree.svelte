@@ -3,6 +3,7 @@
 The consensus layer of a single-decree run: proposers, acceptors and learners in rows, each filled with the colour of its value.
 -->
 <script lang="ts">
+  import type { Snippet } from 'svelte';
   import type { Rect } from '../../geometry/plane';
   import { ui } from '../../i18n';
   import { inLanguage } from '../../model/questions';
@@ -23,9 +24,11 @@ The consensus layer of a single-decree run: proposers, acceptors and learners in
 
   interface Props {
     unit: number;
+    /** The card's foot. */
+    children: Snippet;
   }
 
-  let { unit }: Props = $props();
+  let { unit, children }: Props = $props();
   const stage = useStage();
   const history = stage.throttled();
   let width = $state(0);
@@ -97,6 +100,7 @@ The consensus layer of a single-decree run: proposers, acceptors and learners in
     {/if}
   </div>
   {#if stage.look !== null}<Key drawn={['storage']} withGroups={placedLabels.length === 0} />{/if}
+  {@render children()}
 </section>
 
 <style>

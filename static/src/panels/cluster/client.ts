@@ -2,7 +2,7 @@
 import { fieldsOf } from '../../history/entry';
 import type { WireEntry } from '../../history/types';
 import { formatLabel, formatMessage, formatValue, ui } from '../../i18n';
-import { isBackgroundName, isBackgroundSession, isTrafficOn } from '../../model/background';
+import { isBackgroundName, isBackgroundSession, isLoadKey, isTrafficOn } from '../../model/background';
 import { reachedLeader } from '../../model/health/leaders';
 import { healthOf } from '../../model/health';
 import { list, number, record, text, type Entities } from '../../model/state';
@@ -84,8 +84,6 @@ function taskResultOf(
   return { state: 'failed', text: ui('cluster-response-failed', { operation }) };
 }
 
-const isTraffic = ([, , , [, , session]]: WireEntry): boolean => isBackgroundSession(text(session));
-
 const isResponse = ([, , , [tag, , , job]]: WireEntry): boolean =>
   tag === 'operation-ended' || (tag === 'task-answered' && !isBackgroundName(text(job)));
 
@@ -108,6 +106,8 @@ function activityOf(
       open.delete(key);
     }
   }
+  const isTraffic = (entry: WireEntry): boolean =>
+    isBackgroundSession(entry[3][2]) || isLoadKey(state, list((invocations.get(entry) ?? entry)[3][4])[1]);
   const waiting = [...open.values()].filter((entry) => !isTraffic(entry));
   const ended = own.findLast((entry) => isResponse(entry) && !isTraffic(entry));
   const isFresh =

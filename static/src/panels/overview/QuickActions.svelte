@@ -4,7 +4,7 @@ The main actions: switch traffic on, kill the leader, partition or heal the netw
 -->
 <script lang="ts">
   import { attempt } from '../../challenges/attempt.svelte';
-  import { canRunTraffic, isTrafficOn } from '../../model/background';
+  import { canRunTraffic, hasClientLoad, isBackgroundOn } from '../../model/background';
   import { ui } from '../../i18n';
   import { course } from '../../lessons/course.svelte';
   import { isManual } from '../../model/state';
@@ -18,7 +18,7 @@ The main actions: switch traffic on, kill the leader, partition or heal the netw
   import { hasComputeNodes } from '../cluster/tasks';
   import { offers } from '../tasks/menus';
   import TaskButtons from '../tasks/TaskButtons.svelte';
-  import { allowedActions, quickActions, type QuickAction } from './actions';
+  import { allowedActions, quickActions, trafficCommands, type QuickAction } from './actions';
 
   /** Without `submits`, the stage itself has the button that submits a task. */
   let { submits = false }: { submits?: boolean } = $props();
@@ -27,7 +27,7 @@ The main actions: switch traffic on, kill the leader, partition or heal the netw
   const hasCompute = $derived(hasComputeNodes(app.state));
   const actions = $derived(allowedActions(quickActions(app.state), attempt.challenge?.may));
   const manual = $derived(isManual(app.state));
-  const hasTraffic = $derived(isTrafficOn(app.state));
+  const hasTraffic = $derived(isBackgroundOn(app.state) || hasClientLoad(app.state));
   const hasSwitch = $derived(attempt.challenge === null && (hasTraffic || canRunTraffic(app.state)));
 
   function perform({ id, command }: QuickAction): void {
@@ -54,7 +54,7 @@ The main actions: switch traffic on, kill the leader, partition or heal the netw
       aria-checked={hasTraffic}
       title={ui('traffic-about')}
       disabled={!app.canAct}
-      onclick={() => app.send({ type: 'set-background', on: !hasTraffic })}
+      onclick={() => app.sendAll(trafficCommands(app.state))}
     >
       {ui('traffic')}
     </button>

@@ -1,5 +1,6 @@
 /** The overview's buttons, which depend on the state of the cluster. Pure. */
 import { ui } from '../../i18n';
+import { hasClientLoad, isBackgroundOn } from '../../model/background';
 import { healthOf } from '../../model/health';
 import { canPropose, nodesInRole, PROPOSED_VALUES, valueName } from '../../model/roles';
 import { hasLeaders, isFullyConnected, isUp, nodesOf, type Entities } from '../../model/state';
@@ -55,6 +56,12 @@ export function quickActions(state: Entities): QuickAction[] {
     },
   ];
   return actions.filter((action) => action !== false);
+}
+
+/** Return the commands of the Traffic switch. Switching off also stops the clients' own load. */
+export function trafficCommands(state: Entities): Command[] {
+  const stops = [...(isBackgroundOn(state) ? [{ type: 'set-background', on: false }] : []), ...(hasClientLoad(state) ? [{ type: 'set-rate', per_1000_s: 0 }] : [])];
+  return stops.length > 0 ? stops : [{ type: 'set-background', on: true }];
 }
 
 /** Leave out the actions that would lose a challenge, which allows only the command types in `allowed`. */

@@ -62,6 +62,9 @@ export type Decisions = WeakMap<Landmark, Decision | undefined>;
 
 const isOmitted = ({ tag, fields }: Landmark): boolean =>
   OMITTED.has(tag) ||
+  // The step line counts the answers. Only a majority is an event.
+  (tag === 'answers-counted' &&
+    (fields.phase === 'decided' || 2 * Number(fields.count) <= Number(fields.of))) ||
   (tag === 'configuration-in-force' && fields.number === 0) ||
   // The traffic deletes its finished Jobs. If a reply is lost, the retry finds nothing to delete.
   (tag === 'submission-failed' && fields.why === 'NotFound' && isBackgroundName(list(fields.operation)[2])) ||

@@ -3,7 +3,7 @@
 The seven properties as one strip. Each states its value at the cursor, and opens a card that teaches it.
 -->
 <script lang="ts">
-  import { untrack } from 'svelte';
+  import { untrack, type Snippet } from 'svelte';
   import { wake } from '../../activity';
   import { useApp } from '../../page/app.svelte';
   import { showPage } from '../../page/pages';
@@ -15,7 +15,6 @@ The seven properties as one strip. Each states its value at the cursor, and open
   import { Throttle } from '../../model/throttle.svelte';
   import { currentLoad, currentServices, currentStatus } from '../../model/shared.svelte';
   import Popover from '../../widgets/Popover.svelte';
-  import { offers } from '../tasks/menus';
   import Chart from './Chart.svelte';
   import { EarlierCosts } from './earlier_costs.svelte';
   import { polledDataOf } from './polled_data.svelte';
@@ -25,7 +24,6 @@ The seven properties as one strip. Each states its value at the cursor, and open
   import { withRequests } from './request_tiles';
   import { Sampler } from '../curves/sampler';
   import { TREND_READERS, trendsOf } from './trends';
-  import { trialOf } from './trials';
   import { stable } from '../../model/stable.svelte';
 
   const WINDOW_US = 60_000_000;
@@ -38,6 +36,8 @@ The seven properties as one strip. Each states its value at the cursor, and open
   /** Entries per virtual second. */
   const SAMPLED_RATE_MAX = 500;
 
+  /** `trial` renders the button that tries a property on this cluster. */
+  let { trial }: { trial?: Snippet<[property: string, close: () => void]> } = $props();
   const app = useApp();
   const throttle = new Throttle(app, 500);
   const polled = polledDataOf(app);
@@ -154,15 +154,12 @@ The seven properties as one strip. Each states its value at the cursor, and open
         <h2>{name}</h2>
         <p class="summary">{formatMessage('property', tile.code)}</p>
         <p class="arithmetic">{tile.line}</p>
-        {@const trial = trialOf(tile.code, input.state)}
         {@const experimentName = tile.experiment ?? tile.code}
         <div class="buttons">
           {#if tile.code === 'consistency' && violationSeqs.length > 0}
             <button class="button small" onclick={showViolation}>{ui('property-first-violation')}</button>
-          {:else if trial && app.canAct && offers(app, trial.command.type)}
-            <button class="button small" data-trial onclick={() => ((opened = ''), app.send(trial.command))}>
-              {trial.label}
-            </button>
+          {:else}
+            {@render trial?.(tile.code, () => (opened = ''))}
           {/if}
           {#if app.canCreate}
             <button

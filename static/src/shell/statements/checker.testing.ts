@@ -5,6 +5,7 @@ import type { Check, Checks, Screen, Shown } from './checks/check.testing';
 import { LogReading } from './checks/log.testing';
 import { withStatements } from './recorder.testing';
 import type { Topic } from './topic.testing';
+import { decree } from './topics/decree.testing';
 import { events } from './topics/events.testing';
 import { kubernetes } from './topics/kubernetes.testing';
 import { measurements } from './topics/measurements.testing';
@@ -23,6 +24,7 @@ export const TOPICS: Record<string, Topic> = {
   events,
   narratives,
   steps,
+  decree,
 };
 const CHECKS: Checks = Object.assign({}, ...Object.values(TOPICS).map((topic) => topic.checks));
 export const LABELS = new Set(Object.values(TOPICS).flatMap((topic) => topic.labels));
@@ -52,7 +54,7 @@ const OPENING_US = 12_000_000;
 
 /** The other topics assume a protocol with leaders. */
 const topicsOf = ({ timeline }: SimulatedRun, topics: Topic[]): Topic[] =>
-  topics.filter((topic) => topic === events || hasLeaders(timeline.state));
+  topics.filter((topic) => topic === events || hasLeaders(timeline.state) !== (topic === decree));
 
 export interface Failure {
   /** The code of a statement, or the name of a relation. */

@@ -116,7 +116,6 @@ export const MEASUREMENT_CHECKS: Checks = {
   'property-stalled': (_, log, __, screen) => isStalled(screen) || !log.periods.at(-1)!.isServing,
   'property-slowed': (_, log) => log.constants.within_us_min > 10_000,
   'property-no-requests': (_, log) => within(log, 60, answeredOperations(log)).length === 0,
-  'ui-metric-loading': (_, log) => log.nowUs < 1_000_000,
 
   'ui-unit-violation': countsViolations,
   'ui-unit-violations': countsViolations,

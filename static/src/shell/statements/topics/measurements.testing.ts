@@ -13,7 +13,7 @@ export const measurements: Topic = {
   ],
   covers: /^(grid-per-|ui-(security|scalability)-)/,
   checks: MEASUREMENT_CHECKS,
-  labels: ['ui-scalability-curve'],
+  labels: ['ui-scalability-curve', 'ui-metric-loading'],
   relations: MEASUREMENT_RELATIONS,
   stories: {
     'a restarted Raft leader commits its entries again': {

@@ -5,7 +5,7 @@ import { hasLeaders, isFullyConnected, isUp, nodesOf, type Entities } from '../.
 import { submitterOf } from '../../model/submissions';
 import type { Command } from '../../wire/socket';
 import { forgery } from '../actions/commands';
-import { partitionCommand } from '../overview/actions';
+import { partitionCommand } from './actions';
 import { ONE_TASK } from '../tasks/commands';
 
 export interface Trial {
