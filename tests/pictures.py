@@ -135,8 +135,8 @@ def getting_started(stage: Stage, locale: str = "en") -> None:
         side.locator("[data-page-state=settled] .disc").first.wait_for()
     save_png(screenshot(stage.page), f"start-what-if{suffix}")
     page.goto(explore)
-    for message in ("ui-present", "ui-demo-make-this"):
-        button(message).click()
+    page.get_by_role("link", name=text("ui-present", locale=locale), exact=True).click()
+    button("ui-demo-make-this").click()
     page.get_by_label(text("ui-demo-title", locale=locale), exact=True).wait_for()
     button("ui-present").click()
     page.locator(".present .demo").wait_for()

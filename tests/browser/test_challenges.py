@@ -8,6 +8,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import Shot
+from tests.browser.header import go_to
 from tests.browser.messages import pattern, text
 from tests.browser.settling import advance
 from tests.browser.stage import centre
@@ -18,7 +19,7 @@ from tests.support.server import ServerProcess
 @pytest.mark.patient
 def test_challenge_can_be_started_and_won(dashboard: Page, server: ServerProcess, shot: Shot) -> None:
     page = dashboard
-    page.get_by_role("button", name=text("ui-nav-learn"), exact=True).click()
+    go_to(page, "ui-nav-learn")
     page.get_by_role("button", name="Silence the cluster with two faults").click()
     band = page.get_by_role("region", name=text("ui-challenge", title="Silence the cluster with two faults"))
     expect(band).to_contain_text(text("ui-challenge-left", left="120 s", used=0, most=2))

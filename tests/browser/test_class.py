@@ -16,6 +16,7 @@ from playwright.sync_api import Locator, Page, expect
 
 from tests.browser.boxes import resize
 from tests.browser.conftest import PATIENT, NewPage, Shot
+from tests.browser.header import go_to
 from tests.browser.messages import pattern, text
 from tests.browser.settling import pause
 from tests.support.accessibility import axe_violations
@@ -151,10 +152,10 @@ class Lecture:
         expect_owner(self.ben, view_only(text("ui-owner-student", name="Ana")))
         button(self.lecturer, "ui-owner-action-unproject").click()
         expect_owner(self.ben, view_only(text("ui-owner-lecturer")))
-        button(self.lecturer, "ui-nav-explore").click()
+        go_to(self.lecturer, "ui-nav-explore")
 
     def ask_a_lesson_question_across_a_restart(self) -> None:
-        self.lecturer.get_by_role("button", name=text("ui-nav-learn"), exact=True).click()
+        go_to(self.lecturer, "ui-nav-learn")
         self.lecturer.get_by_role("main").get_by_role("link", name=FIRST_LESSON).click()
         for step in range(1, QUESTION_STEP):
             expect_step(self.ben, step)

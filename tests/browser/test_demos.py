@@ -11,6 +11,7 @@ from playwright.sync_api import Page, expect
 from app.teaching.demos.library import known_demos
 from app.teaching.script.schema import localize
 from tests.browser.conftest import NewPage, Shot
+from tests.browser.header import go_to
 from tests.browser.messages import text
 from tests.browser.settling import advance, pause, settled, shown_run
 from tests.support.accessibility import axe_violations, too_small
@@ -71,7 +72,7 @@ def test_run_becomes_a_talk_with_notes_a_detour_and_a_viewer(
     advance(page, server, 12)
     click(page, "ui-overview-kill-leader")
     advance(page, server, 15)
-    click(page, "ui-present")
+    go_to(page, "ui-present")
     click(page, "ui-demo-make-this")
     page.get_by_role("option", name="The leader crashes").last.click()
     caption = page.get_by_label(text("slide-caption"), exact=True)
@@ -81,7 +82,7 @@ def test_run_becomes_a_talk_with_notes_a_detour_and_a_viewer(
     assert axe_violations(settled(page)) == []
     page.reload()
     expect(page.get_by_label(text("ui-demo-title"))).to_be_visible()
-    click(page, "ui-present")
+    go_to(page, "ui-present")
     expect(page.locator(".present .demo")).to_be_visible()
     press(page, "PageDown")
     second = press(page, "PageDown")
@@ -186,10 +187,10 @@ def test_talk_that_cannot_be_checked_plays_with_a_warning(
     click(page, "ui-cluster-add-task")
     page.locator("[data-step-line=task]").get_by_role("button", name=text("follow-line-step")).click()
     expect(page.locator("[data-follow=stepping]")).to_be_visible()
-    click(page, "ui-present")
+    go_to(page, "ui-present")
     page.get_by_role("button", name=f"{text('ui-demo-edit')}: Mine").first.click()
     click(page, "ui-demo-reviewed")
-    click(page, "ui-present")
+    go_to(page, "ui-present")
     expect(page.locator(".present .caption")).to_have_text("One </script>")
     expect(page.locator(".follow"), "what was followed before stays out of the talk").to_have_count(0)
 
@@ -198,7 +199,7 @@ def test_gallery_shows_every_demo_and_presents_the_current_cluster(
     dashboard: Page, run: str, shot: Shot
 ) -> None:
     page, demos = dashboard, known_demos()
-    page.get_by_role("button", name=text("ui-present")).click()
+    go_to(page, "ui-present")
     page.reload()
     # Other tests may have made demos, which have no picture.
     cards = page.get_by_role("main").get_by_role("listitem").filter(has=page.locator("img"))

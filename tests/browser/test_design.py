@@ -1,12 +1,15 @@
-"""The header's form for designing a cluster."""
+"""The form that makes a cluster."""
 
 from __future__ import annotations
+
+import re
 
 import pytest
 from playwright.sync_api import Page, expect
 
+from tests.browser.header import go_to
 from tests.browser.messages import text
-from tests.browser.settling import pause
+from tests.browser.settling import advance, pause
 from tests.support.server import ServerProcess
 
 
@@ -31,3 +34,46 @@ def test_nine_replicas_in_three_regions(page: Page, server: ServerProcess, run: 
     expect(page.locator("[data-region]")).to_have_text(["us-east", "us-west", "europe"])
     created = pause(page, server)
     assert server.request("GET", f"/api/v1/runs/{created}")["speed"] == 0.2
+
+
+@pytest.mark.parametrize(
+    ("point", "protocol", "storage", "compute", "is_manual"),
+    [
+        ("paxos", "multipaxos", 5, 6, False),
+        ("raft", "raft", 5, 6, False),
+        ("decision", "singledecree", 9, 0, False),
+        ("manual", "multipaxos", 5, 0, True),
+        ("regions", "multipaxos", 5, 6, False),
+        ("large", "multipaxos", 7, 200, False),
+    ],
+)
+@pytest.mark.run(scenario="raft")
+def test_starting_point_runs_what_it_names(dashboard, server, point, protocol, storage, compute, is_manual):
+    page = dashboard
+    go_to(page, "ui-runs")
+    page.get_by_role("button", name=text("ui-new-run")).click()
+    page.get_by_role("button", name=text(f"ui-design-point-{point}"), exact=True).click()
+    page.get_by_role("button", name=text("ui-design-run")).click()
+    expect(page.locator("[data-replica]")).to_have_count(storage)
+    created = pause(page, server)
+    expect(page.locator("#cluster-consensus").locator("..")).to_contain_text(text(f"ui-protocol-{protocol}"))
+    expect(page.get_by_role("link", name=text("ui-nav-explore"))).to_have_attribute("href", f"/r/{created}")
+    values = server.request("POST", "/api/v1/designs", _design_of(server, created))["values"]
+    assert (values["protocol"], int(values.get("compute_nodes", 0))) == (protocol, compute)
+    expect(page.get_by_role("switch")).to_have_count(0 if is_manual or protocol == "singledecree" else 1)
+
+
+def _design_of(server, run):
+    design = server.request("GET", f"/api/v1/runs/{run}/design")
+    return {name: design[name] for name in ("scenario", "settings")}
+
+
+@pytest.mark.run(scenario="classroom")
+def test_traffic_switch_shows_and_stops_the_load_of_a_scenario(dashboard, server):
+    switch = dashboard.get_by_role("switch")
+    advance(dashboard, server, 5)
+    expect(switch).to_be_checked()
+    expect(dashboard.locator("[data-log=s1]")).not_to_contain_text(re.compile(r"k\d"))
+    switch.click()
+    expect(switch).not_to_be_checked()
+    pause(dashboard, server)

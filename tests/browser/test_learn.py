@@ -9,6 +9,7 @@ from playwright.sync_api import Page, expect
 
 from app.teaching.practice import generate
 from tests.browser.conftest import Shot
+from tests.browser.header import go_to
 from tests.browser.messages import pattern, text
 from tests.browser.settling import pause
 from tests.support.accessibility import axe_violations
@@ -27,7 +28,7 @@ def test_lesson_opens_from_its_track_and_is_resumed(page: Page, server: ServerPr
     lesson.click()
     expect(page).to_have_url(re.compile("lesson=raft-elections&step=1"))
     expect(page.locator(".lesson[data-phase=step]")).to_be_visible()
-    page.get_by_role("button", name=text("ui-nav-learn"), exact=True).click()
+    go_to(page, "ui-nav-learn")
     page.get_by_role("link", name=pattern("learn-continue", title="Raft: leader election")).click()
     expect(page.locator(".lesson[data-phase=step]")).to_be_visible()
 
@@ -64,5 +65,5 @@ def test_presented_lesson_has_a_next_button_and_does_not_hide_the_talks(
     page.locator(".present").get_by_role("button", name=text("ui-lesson-next"), exact=True).click()
     expect(page).to_have_url(re.compile("step=2"))
     for destination in ("ui-nav-learn", "ui-present"):
-        page.get_by_role("button", name=text(destination), exact=True).click()
+        go_to(page, destination)
     expect(page).to_have_url(re.compile("view=demos"))

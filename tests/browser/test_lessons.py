@@ -16,6 +16,7 @@ from playwright.sync_api import Locator, Page, expect
 from tests.browser.boxes import resize
 from tests.browser.conftest import PATIENT
 from tests.browser.dashboard import Dashboard
+from tests.browser.header import go_to
 from tests.browser.messages import NUMBER, pattern, text
 from tests.browser.settling import advance, settled
 from tests.support.accessibility import REDUCED_MOTION, axe_violations
@@ -149,7 +150,7 @@ def test_shortcut_branches_and_the_reader_can_leave_and_return(page: Page, serve
     Dashboard(page).menu_item("s3", text("ui-cluster-details")).click()
     button(page, "ui-lesson-show").click()
     at_step(page, 1)
-    button(page, "ui-nav-explore").click()
+    go_to(page, "ui-nav-explore")
     expect(page.locator("[data-stage] [data-replica=s1] .disc")).to_be_visible()
     expect(page).to_have_url(f"{server.url}/")
     page.go_back()

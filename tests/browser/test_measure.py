@@ -7,6 +7,7 @@ import re
 import pytest
 from playwright.sync_api import expect
 
+from tests.browser.header import go_to
 from tests.browser.messages import text
 from tests.browser.settling import pause
 from tests.support.accessibility import axe_violations
@@ -39,7 +40,7 @@ def test_page_starts_from_the_open_design_and_a_click_on_a_distribution_opens_th
     run = server.create_run(scenario="three-zones", settings={"replicas": 7})
     page.goto(f"{server.url}/r/{run}")
     expect(page.locator("[data-replica]")).to_have_count(7)
-    button(page.get_by_role("banner"), "ui-nav-measure").click()
+    go_to(page, "ui-nav-measure")
     expect(page.get_by_role("main").get_by_label(text("ui-design-replicas"), exact=True)).to_have_value("7")
     page.get_by_label(text("ui-measure-seeds")).fill("5")
     button(page.get_by_role("main"), "ui-measure-start").click()

@@ -9,6 +9,7 @@ from playwright.sync_api import Locator, Page, expect
 
 from tests.browser.boxes import box_of
 from tests.browser.conftest import Shot
+from tests.browser.header import go_to
 from tests.browser.messages import text
 from tests.browser.settling import advance
 from tests.browser.stage import Stage
@@ -148,7 +149,7 @@ def test_details_is_restored_by_back_and_forward(overview: Page, server: ServerP
 
     button(overview, "ui-nav-details").click()
     expect(overview).not_to_have_url(re.compile("panel=|pod="))
-    button(overview, "ui-present").click()
+    go_to(overview, "ui-present")
     expect(overview).to_have_url(re.compile("view=demos"))
     overview.go_back()
     expect(stage).to_be_visible()

@@ -8,6 +8,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser.dashboard import Dashboard
+from tests.browser.header import go_to
 from tests.browser.messages import text
 from tests.support.proxy import Proxy
 from tests.support.server import ServerProcess
@@ -27,9 +28,7 @@ def test_dashboard_stays_under_a_prefix_that_the_server_does_not_know(
         ui.select(leader)
         page.keyboard.press("k")
         expect(ui.toast(text("ui-toast-kill-node", node=leader))).to_be_visible()
-        page.get_by_role("link", name=text("ui-runs"), exact=True).or_(
-            page.get_by_role("button", name=text("ui-runs"), exact=True)
-        ).click()
+        go_to(page, "ui-runs")
         expect(page).to_have_url(f"{proxy.url}/runs")
         page.reload()
         expect(page.locator(f"a[href='{PREFIX}/r/{run}']").first).to_be_visible()

@@ -9,6 +9,7 @@ from playwright.sync_api import Locator, Page, expect
 
 from tests.browser.conftest import NewRun, Shot
 from tests.browser.dashboard import Dashboard
+from tests.browser.header import go_to
 from tests.browser.messages import pattern, text
 from tests.browser.settling import pause
 from tests.support.accessibility import axe_violations
@@ -110,7 +111,7 @@ def test_demo_recording_is_behind_the_filter_until_it_is_renamed(page: Page, ser
 def test_runs_is_a_page_with_the_shared_header(dashboard: Page, run: str) -> None:
     page, current = dashboard, dashboard.locator("nav [aria-current=page]")
     expect(page.locator("[data-replica] .disc").first).to_be_visible()
-    page.get_by_role("button", name=text("ui-runs"), exact=True).click()
+    go_to(page, "ui-runs")
     expect(current).to_have_text(text("ui-runs"))
     expect(page).to_have_url(re.compile("/runs$"))
     page.go_back()
@@ -118,7 +119,7 @@ def test_runs_is_a_page_with_the_shared_header(dashboard: Page, run: str) -> Non
     page.go_forward()
     expect(current).to_have_text(text("ui-runs"))
     for destination in ("ui-present", "ui-nav-explore"):
-        page.get_by_role("button", name=text(destination), exact=True).click()
+        go_to(page, destination)
         expect(current).to_have_text(text(destination))
         expect(page).to_have_url(re.compile(f"/r/{run}"))
         page.keyboard.press("g")

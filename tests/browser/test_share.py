@@ -9,6 +9,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser.boxes import box_of
+from tests.browser.header import go_to
 from tests.browser.messages import text
 from tests.browser.settling import pause
 from tests.support.accessibility import axe_violations
@@ -42,7 +43,7 @@ def test_overview_is_shared_in_every_format(page: Page, server: ServerProcess, r
     assert axe_violations(page) == []
 
     page.keyboard.press("Escape")
-    page.get_by_role("button", name=text("ui-runs"), exact=True).click()
+    go_to(page, "ui-runs")
     search = page.get_by_role("searchbox", name=text("ui-runs-search"))
     search.fill(run)
     expect(page.get_by_role("rowheader").get_by_role("link")).to_have_text(["Intro"])

@@ -16,6 +16,7 @@ from playwright.sync_api import Browser, FrameLocator, Locator, Page, Route, exp
 
 from app.teaching.lessons import builtin_lessons
 from tests.browser.conftest import NewPage, Tab
+from tests.browser.header import go_to
 from tests.browser.messages import text
 from tests.support.server import ServerProcess
 from tests.support.static_site import serve
@@ -68,10 +69,6 @@ def running(started: Tab, request: pytest.FixtureRequest) -> Iterator[Page]:
 
 def button(within: Page | Locator | FrameLocator, message: str) -> Locator:
     return within.get_by_role("button", name=text(message), exact=True)
-
-
-def go_to(page: Page, message: str) -> None:
-    page.locator("nav").get_by_text(text(message), exact=True).click()
 
 
 def route_worker(page: Page, site: str, handle: Callable[[Route], object]) -> None:

@@ -3,6 +3,7 @@
 import pytest
 from playwright.sync_api import expect
 
+from tests.browser.header import go_to
 from tests.browser.messages import text
 from tests.browser.settling import advance, settled, shown_run
 from tests.support.accessibility import axe_violations
@@ -20,8 +21,8 @@ def test_comparison_step_is_shown_offline_and_printed(new_page, server, tmp_path
     advance(page, server, 10)
     click(page, "ui-overview-kill-leader")
     advance(page, server, 10)
-    for button in ("ui-present", "ui-demo-make-this"):
-        click(page, button)
+    go_to(page, "ui-present")
+    click(page, "ui-demo-make-this")
     page.get_by_role("option").last.click()
     click(page, "slide-add")
     page.get_by_role("menuitem", name=text("slide-new-comparison")).click()
@@ -37,7 +38,7 @@ def test_comparison_step_is_shown_offline_and_printed(new_page, server, tmp_path
     click(page, "ui-present")
     expect(page.locator(".present .demo")).to_be_visible()
     click(settled(page), "ui-demo-leave")
-    click(settled(page), "ui-nav-explore")
+    go_to(settled(page), "ui-nav-explore")
     expect(page.get_by_role("button", name=text("ui-overview-reset"), exact=True)).to_be_enabled()
     assert shown_run(settled(page)) == run
 

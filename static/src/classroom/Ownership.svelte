@@ -6,6 +6,7 @@ Says whose run is open, with one action such as "Make a copy".
   import { ui } from '../i18n';
   import { useApp } from '../page/app.svelte';
   import { branchHere } from '../page/branch';
+  import { ownCluster } from '../page/own_cluster.svelte';
   import { wasCreatedHere } from '../page/own_runs';
   import { singleClick } from '../page/single_click';
   import { can } from '../wire/backend';
@@ -17,7 +18,7 @@ Says whose run is open, with one action such as "Make a copy".
   const run = $derived(app.meta?.run ?? '');
   const view = $derived(can('network') && app.loaded && !app.isTest && app.access !== null ? describeOwnership(app.access, run, wasCreatedHere(run)) : undefined);
   const ACTIONS = {
-    copy: () => branchHere(app, app.live && app.playing),
+    copy: async () => (await branchHere(app, app.live && app.playing)) && ownCluster.choose(app.requestedRun!),
     project: () => project(app, run),
     unproject: () => project(app, ''),
   };

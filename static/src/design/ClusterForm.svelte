@@ -46,9 +46,7 @@ The fields of a design, with the server's verdict on it. The parent supplies the
   let shown = $state<'more' | 'yaml'>();
   const values = $derived({ ...report?.values, ...design.settings });
   const name = $derived(design.scenario.split(':')[0]!);
-  const others = $derived(
-    [...new Set([...scenarios.map((row) => row.name), name])].filter((one) => !PRESETS.includes(one)),
-  );
+  const names = $derived([...new Set([...scenarios.map((row) => row.name), name])]);
   const protocols = $derived(
     scenarios.find((row) => row.name === name)?.protocols ?? [values.protocol ?? ''],
   );
@@ -137,17 +135,12 @@ The fields of a design, with the server's verdict on it. The parent supplies the
         value={name}
         onchange={({ currentTarget }) => (design = withScenario(design, currentTarget.value))}
       >
-        {#snippet option(one: string)}
-          <option value={one}>
+        {#if !PRESETS.includes(name)}<option value={name}>{ui('design-preset-own')}</option>{/if}
+        {#each PRESETS as one (one)}<option value={one}>
             {one === name && split
               ? ui('design-preset-split', { name: scenarioName(one), split })
               : scenarioName(one)}
-          </option>
-        {/snippet}
-        {#each PRESETS as one (one)}{@render option(one)}{/each}
-        <optgroup label={ui('design-other-scenarios')}>
-          {#each others as one (one)}{@render option(one)}{/each}
-        </optgroup>
+          </option>{/each}
       </select>
     </label>
   {/if}
@@ -155,6 +148,17 @@ The fields of a design, with the server's verdict on it. The parent supplies the
   {@render toggle('more')}
   {@render toggle('yaml')}
   {#if shown === 'more'}
+    {#if !keepsScenario}
+      <label class="wide">
+        {ui('scenario')}
+        <select
+          value={name}
+          onchange={({ currentTarget }) => (design = { scenario: currentTarget.value, settings: {} })}
+        >
+          {#each names as one (one)}<option value={one}>{scenarioName(one)}</option>{/each}
+        </select>
+      </label>
+    {/if}
     {#each MORE.filter((one) => !keepsScenario || one !== 'compute_nodes') as setting (setting)}{@render field(
         setting,
       )}{/each}

@@ -1,17 +1,19 @@
 <!--
 @component
-The form in the header's menu. It starts with the open run's design, and runs the edited one.
+The form that makes a cluster. It starts with the open run's design, and the edited one becomes the user's own cluster.
 -->
 <script lang="ts">
   import type { DesignReport } from '../contract/rest.gen';
   import { ui } from '../i18n';
   import { useApp } from '../page/app.svelte';
+  import { dialogs } from '../page/dialogs.svelte';
   import { openNewRun } from '../page/new_run';
+  import { ownCluster } from '../page/own_cluster.svelte';
   import ClusterForm from './ClusterForm.svelte';
-  import { DEFAULT_DESIGN, describeDesign, fetchRunDesign, type Design } from './design';
+  import { DEFAULT_DESIGN, describeDesign, fetchRunDesign, STARTING_POINTS, type Design } from './design';
   import './fields.css';
 
-  const { onstarted }: { onstarted: () => void } = $props();
+  const { onclose }: { onclose: () => void } = $props();
   const app = useApp();
   let design = $state.raw<Design>();
   /** The run's design, if it only approximates the run's scenario. */
@@ -36,14 +38,29 @@ The form in the header's menu. It starts with the open run's design, and runs th
     busy = true;
     // `report` may still describe the design before the last keystroke. The form itself shows a rejection.
     const latest = await describeDesign(design).catch(() => undefined);
-    if (latest && (await openNewRun(app, { ...request, speed: latest.speed }))) onstarted();
+    if (latest && (await openNewRun(app, { ...request, speed: latest.speed }))) {
+      ownCluster.choose(app.requestedRun!);
+      onclose();
+    }
     busy = false;
   }
 </script>
 
 <form aria-label={ui('design-title')} onsubmit={start}>
-  <h3>{ui('design-title')}</h3>
   {#if design}
+    <div class="points" role="group" aria-label={ui('design-points')}>
+      {#each Object.entries(STARTING_POINTS) as [name, point] (name)}
+        <button
+          type="button"
+          class="button"
+          aria-pressed={JSON.stringify(point) === JSON.stringify(design)}
+          title={ui(`design-point-${name}-about`)}
+          onclick={() => (design = point)}
+        >
+          {ui(`design-point-${name}`)}
+        </button>
+      {/each}
+    </div>
     <ClusterForm bind:design bind:valid bind:report />
     {#if approximate?.scenario === design.scenario}<p>{ui('design-approximate')}</p>{/if}
     <div class="start fields">
@@ -51,6 +68,9 @@ The form in the header's menu. It starts with the open run's design, and runs th
       <label>
         {ui('seed')}<input type="number" min="0" max={Number.MAX_SAFE_INTEGER} required bind:value={seed} />
       </label>
+      <button type="button" class="button quiet" onclick={() => (onclose(), dialogs.open('open-file'))}>
+        {ui('runs-open')}
+      </button>
     </div>
     {#if valid && report && report.speed < 1}<p>
         {ui('design-slowed', { speed: String(report.speed) })}
@@ -59,20 +79,24 @@ The form in the header's menu. It starts with the open run's design, and runs th
 </form>
 
 <style>
+  .points {
+    display: grid;
+    grid-template-columns: repeat(3, minmax(0, 1fr));
+    gap: var(--s-1);
+  }
+  .points > button {
+    padding-inline: 0;
+  }
   form {
     display: flex;
     flex-direction: column;
     gap: var(--s-2);
     min-height: 340px;
   }
-  h3 {
-    font-size: var(--t-14);
-    font-weight: 600;
-  }
   .start {
     display: grid;
     grid-template-columns: repeat(2, minmax(0, 1fr));
-    gap: var(--s-3);
+    gap: var(--s-1) var(--s-3);
   }
   label {
     flex-direction: row;

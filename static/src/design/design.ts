@@ -1,10 +1,12 @@
 /** A design is a built-in scenario with short settings. The server validates it; this module edits and names it. */
 import type { DesignReport, RunDesign } from '../contract/rest.gen';
 
-import { formatMessage, has, ui } from '../i18n';
+import { formatMessage, has, scenarioName, ui } from '../i18n';
+import type { RunMeta } from '../history/types';
 import { configurationsOf } from '../model/quorums';
 import { nodesInRole } from '../model/roles';
 import { protocolOf, type Entities } from '../model/state';
+import { isTest } from '../model/test_run';
 import { getJson, postJson } from '../wire/rest';
 
 export interface Design {
@@ -15,6 +17,15 @@ export interface Design {
 
 export const PRESETS: readonly string[] = ['one-datacenter', 'three-zones', 'three-regions'];
 export const DEFAULT_DESIGN: Design = { scenario: 'three-zones', settings: {} };
+/** The designs that the form offers by name. */
+export const STARTING_POINTS: Readonly<Record<string, Design>> = {
+  paxos: { scenario: 'explore', settings: {} },
+  raft: { scenario: 'explore', settings: { protocol: 'raft' } },
+  decision: { scenario: 'single-decree', settings: {} },
+  manual: { scenario: 'textbook-multipaxos', settings: {} },
+  regions: { scenario: 'three-regions', settings: {} },
+  large: { scenario: 'explore', settings: { replicas: '7', compute_nodes: '200' } },
+};
 const LOCATION = ['placement', 'zones', 'regions', 'round_trip'];
 /** The settings that a new value of another one would contradict. */
 const REPLACED_BY: Record<string, readonly string[]> = {
@@ -62,4 +73,10 @@ export function clusterTitle(state: Entities): string {
   return acceptors > 0
     ? formatMessage('stage', 'paxos-acceptor-count', { count: acceptors })
     : ui('design-replica-count', { count: configurationsOf(state)[0]!.members.length });
+}
+
+/** Return a run's given name, or else one made from its cluster. */
+export function runTitle(meta: RunMeta | null, state: Entities): string {
+  const scenario = (!isTest(state) && clusterTitle(state)) || scenarioName(meta?.scenario ?? 'Synod');
+  return meta?.name || (meta?.parent && !isTest(state) ? ui('run-branch-of', { scenario }) : scenario);
 }

@@ -13,6 +13,8 @@ Renders the open dialog and binds the shortcuts that open dialogs.
   const faults = new Lazy(() => import('../panels/faults/Faults.svelte'));
   const invite = new Lazy(() => import('../audience/Invite.svelte'));
   const keysHelp = new Lazy(() => import('./KeysHelp.svelte'));
+  const newRun = new Lazy(() => import('./NewRun.svelte'));
+  const openFile = new Lazy(() => import('./OpenFile.svelte'));
   const objectYaml = new Lazy(() => import('./ObjectYaml.svelte'));
   const poolForm = new Lazy(() => import('./PoolForm.svelte'));
   const replayReport = new Lazy(() => import('./ReplayReport.svelte'));
@@ -62,6 +64,10 @@ Renders the open dialog and binds the shortcuts that open dialogs.
   <LazyView of={until} onclose={close} />
 {:else if dialogs.opened?.name === 'faults'}
   <LazyView of={faults} onclose={close} />
+{:else if dialogs.opened?.name === 'new-run'}
+  <LazyView of={newRun} onclose={close} />
+{:else if dialogs.opened?.name === 'open-file'}
+  <LazyView of={openFile} onclose={close} />
 {:else if dialogs.opened?.name === 'keys'}
   <LazyView of={keysHelp} onclose={close} />
 {:else if dialogs.opened?.name === 'taint' && dialogs.opened.subject !== undefined}

@@ -14,7 +14,7 @@ import type { AppState } from '../page/app.svelte';
 import { restoreView } from '../page/views.svelte';
 import type { Destination, LessonPlace } from '../page/navigation';
 import { showPage } from '../page/pages';
-import { latestRun } from '../page/preview';
+import { ownCluster } from '../page/own_cluster.svelte';
 import { pollRun } from '../page/run_poller';
 import type { Steps } from '../page/steps';
 import { can } from '../wire/backend';
@@ -478,9 +478,13 @@ class Course implements Steps {
 
   /** Close the lesson and open the default run (on the site, the visitor's latest), as a new history entry. */
   async exit(app: AppState): Promise<void> {
-    const opened = app.navigate({ run: latestRun(), lesson: null, history: 'push', search: plainSearch() });
+    const run = ownCluster.destination;
+    const opened = app.navigate({ run, lesson: null, history: 'push', search: plainSearch() });
     restoreView(app);
-    await opened;
+    if ((await opened) !== 'failed' || run !== ownCluster.run) return;
+    // The cluster has been deleted.
+    ownCluster.choose('');
+    await app.navigate({ lesson: null, history: 'replace' });
   }
 
   #openNextDemo(app: AppState): void {

@@ -63,6 +63,14 @@ export function storeDestination({ run, lesson, history, search }: Destination, 
   else if (query !== location.search && showsRun(parseRoute(location).view)) setUrl(Object.assign(new URL(location.href), { search: query }));
 }
 
+/** Record the moment of a rewound run in the URL, or that the run is live. */
+export function storeMoment(run: string, moment: { seq: number } | { us: number } | undefined): void {
+  if (JSON.stringify(parseRoute(location).at) === JSON.stringify(moment)) return;
+  const query = new URLSearchParams(withLesson(location.search));
+  if (moment) query.set(...(('seq' in moment ? ['at', `${moment.seq}`] : ['at_us', `${moment.us}`]) as [string, string]));
+  setUrl(runUrl(run, `?${query}`.replace(/\?$/, '')));
+}
+
 /** Parameters that refer to a view, so that a link with one of them opens Details. */
 export const VIEW_PARAMETERS = ['panel', 'side', 'section', 'pod', 'heat'];
 

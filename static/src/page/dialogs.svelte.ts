@@ -3,6 +3,8 @@ export type DialogName =
   | 'tasks'
   | 'submit'
   | 'keys'
+  | 'new-run'
+  | 'open-file'
   | 'faults'
   | 'taint'
   | 'add-node'

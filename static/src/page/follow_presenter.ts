@@ -1,5 +1,6 @@
 /** When a presenter moves to a new run, the viewers of the old run follow. */
 import type { AppState } from './app.svelte';
+import { ownCluster } from './own_cluster.svelte';
 import type { Moved } from '../wire/socket';
 import { ui } from '../i18n';
 
@@ -10,6 +11,7 @@ import { ui } from '../i18n';
 export async function followPresenter(app: AppState, moved: Moved, isPlaying: boolean): Promise<void> {
   const from = app.meta?.run;
   if (from === undefined || from === moved.to) return;
+  ownCluster.move(from, moved.to);
   if (moved.late || isPlaying || !app.live) {
     app.toasts.add({
       text: ui('moved-elsewhere', { title: moved.title }),

@@ -5,6 +5,7 @@ import { createRun, postJson, restartRun } from '../wire/rest';
 import type { AppState } from './app.svelte';
 import { dialogs } from './dialogs.svelte';
 import { importer, type ImportResult } from './imports.svelte';
+import { ownCluster } from './own_cluster.svelte';
 import { rememberOwnRun } from './own_runs';
 import { moveHome } from './preview';
 
@@ -14,6 +15,7 @@ export async function restart(app: AppState): Promise<void> {
   const { run } = app.meta;
   if (!(await openNewRun(app, { like: run, replace: app.driver }))) return;
   moveHome(app.requestedRun);
+  ownCluster.move(run, app.requestedRun!);
   app.toasts.info(ui('overview-reset-done'));
 }
 
@@ -39,11 +41,6 @@ export function paramsOf(kind: TextKind['kind'], text: string): NewRunRequest | 
   if (kind === 'run') return { file: text };
   if (kind === 'cluster') return { cluster: text };
   return kind === 'scenario' ? { scenario_yaml: text } : undefined;
-}
-
-/** Return a scenario's name, with a `:protocol` suffix unless the protocol is its default. */
-export function scenarioWithProtocol(scenario: { name: string; protocols: readonly string[] } | undefined, name: string, protocol: string): string {
-  return scenario === undefined || protocol === '' || protocol === scenario.protocols[0] ? name : `${name}:${protocol}`;
 }
 
 const inFlight = new Map<string, Promise<boolean>>();

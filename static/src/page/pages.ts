@@ -3,20 +3,20 @@ import { parseRoute, showsRun, withLesson } from './address';
 import type { AppState, PageView } from './app.svelte';
 import { pageUrl, runUrl, setUrl } from '../wire/root';
 
-/** The address of the run from which a page was opened. */
-let previous: URL | undefined;
+/** The run from which a page was opened, and its address. */
+let previous: { run: string | undefined; url: URL } | undefined;
 
-const runPath = ({ meta }: AppState, search = ''): string =>
-  meta === null ? pageUrl('/', search) : runUrl(meta.run, search);
+export const runPath = (run: string | undefined, search = ''): string =>
+  run === undefined ? pageUrl('/', search) : runUrl(run, search);
 
 export function showPage(app: AppState, page: Exclude<PageView, 'dash' | 'present'>, query = ''): void {
   if (app.view === page) return;
   app.navigator.cancel();
-  if (showsRun(app.view)) previous = new URL(location.href);
+  if (showsRun(app.view)) previous = { run: app.meta?.run, url: new URL(location.href) };
   // A lesson that a presenter chooses opens in presenter mode.
   if (page === 'learn' && app.view === 'present') query = '?view=present';
   // The gallery can present the open run, so its address names it.
-  const path = page === 'demos' ? runPath(app, '?view=demos') : pageUrl(`/${page}`, query);
+  const path = page === 'demos' ? runPath(app.meta?.run, '?view=demos') : pageUrl(`/${page}`, query);
   setUrl(path, 'pushState');
   app.view = page;
 }
@@ -25,8 +25,7 @@ export function showPage(app: AppState, page: Exclude<PageView, 'dash' | 'presen
 export function leavePage(app: AppState): void {
   if (showsRun(app.view)) return;
   const run = app.meta?.run;
-  const isSameRun = previous !== undefined && [undefined, run].includes(parseRoute(previous).run);
-  const url = isSameRun ? previous! : new URL(runPath(app), location.href);
+  const url = previous && previous.run === run ? previous.url : new URL(runPath(run), location.href);
   // The lesson may have played on to its next step.
   if (app.lesson) url.search = withLesson(url.search, app.lesson);
   setUrl(url, 'pushState');

@@ -19,12 +19,14 @@ The dashboard. It opens the run in the URL, runs the animation loop and handles 
   import { following } from '../follow/following.svelte';
   import { startRun } from '../page/new_run';
   import { curves } from '../page/curves.svelte';
+  import { dialogs } from '../page/dialogs.svelte';
   import { leaveIfNavigated } from '../page/pages';
   import { pageKeys } from '../page/present';
   import { startAnimationLoop } from '../page/animation_loop.svelte';
   import { blurClickedButton, keys } from '../page/keys.svelte';
   import { Lazy, preloadAll } from '../page/lazy.svelte';
   import { attempt } from '../challenges/attempt.svelte';
+  import AddressSync from './AddressSync.svelte';
   import Challenge from './Challenge.svelte';
   import EngineSync from '../site/EngineSync.svelte';
   import Drop from './Drop.svelte';
@@ -100,6 +102,7 @@ The dashboard. It opens the run in the URL, runs the animation loop and handles 
 
   /** Handle the browser's back and forward buttons by restoring the views and the run. */
   function onPopState(): void {
+    dialogs.close();
     const route = showViews();
     if (showsRun(route.view) && !/^\/(beside|what-if)\//.test(routePath())) open().catch(showError);
     else app.navigator.cancel();
@@ -178,6 +181,7 @@ The dashboard. It opens the run in the URL, runs the animation loop and handles 
 {:else}
   <Overview />
 {/if}
+<AddressSync />
 <Drop />
 <ImportProgress />
 {#if siteCatalog()}<EngineSync />{/if}

@@ -100,7 +100,12 @@ const onNode = (nodeName: string, cpu: string): Command => pod(`on-${nodeName}`,
 // Of the three nodes, c1 and c2 have a small pod.
 it.each<[string, Command[], object, RegExp]>([
   ['Spread', [], {}, /^c3 had the most room\.$/],
-  ['Pack', [setScoring('pack')], {}, /^c1 and c2 left the least room unused, and c[12] won the tie\.$/],
+  [
+    'Pack',
+    [setScoring('pack')],
+    {},
+    /^c1 and c2 left the least room unused, and c[12] won the tie by chance\.$/,
+  ],
   ['an affinity', [], prefers('c1'), /^c1 best matched its node affinity\.$/],
   ['an affinity and room together', [], prefers('c3'), /^c3 scored highest\.$/],
   ['an affinity and then room', [], prefers('c1', 'c3'), /^c3 had the most room\.$/],

@@ -25,7 +25,7 @@ The consensus layer of a single-decree run: proposers, acceptors and learners in
   interface Props {
     unit: number;
     /** The card's foot. */
-    children: Snippet;
+    children?: Snippet;
   }
 
   let { unit, children }: Props = $props();
@@ -100,7 +100,7 @@ The consensus layer of a single-decree run: proposers, acceptors and learners in
     {/if}
   </div>
   {#if stage.look !== null}<Key drawn={['storage']} withGroups={placedLabels.length === 0} />{/if}
-  {@render children()}
+  {@render children?.()}
 </section>
 
 <style>

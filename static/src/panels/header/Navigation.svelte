@@ -9,16 +9,16 @@ The header of every view: the destinations, the current run, and the switches fo
   import Ownership from '../../classroom/Ownership.svelte';
   import { formatMessage, ui } from '../../i18n';
   import { course } from '../../lessons/course.svelte';
-  import { speaker } from '../../lessons/speaker.svelte';
   import { showsRun } from '../../page/address';
   import { useApp } from '../../page/app.svelte';
   import { dialogs } from '../../page/dialogs.svelte';
-  import { showPage } from '../../page/pages';
+  import { ownCluster } from '../../page/own_cluster.svelte';
+  import { leaveIfNavigated, runPath, showPage } from '../../page/pages';
   import { setPresenterMode } from '../../page/present';
   import { closeView, showView } from '../../page/views.svelte';
   import RunMenu from './RunMenu.svelte';
   import { can } from '../../wire/backend';
-  import { pageUrl, runUrl } from '../../wire/root';
+  import { pageUrl } from '../../wire/root';
   import { hasLeaders, nodesOf } from '../../model/state';
   import ViewMenu from './ViewMenu.svelte';
 
@@ -28,7 +28,7 @@ The header of every view: the destinations, the current run, and the switches fo
     children?: Snippet;
     /** Shown in the free middle of the header. */
     notices?: Snippet | undefined;
-    /** The run that the links open, on a page that shows no run. */
+    /** On a page outside the dashboard, the run from which the user came. Its links load their pages. */
     home?: string;
   }
 
@@ -54,12 +54,47 @@ The header of every view: the destinations, the current run, and the switches fo
       nodesOf(app.timeline.state, 'compute').length > 0),
   );
 
+  const isAway = $derived(current === 'explore' && home === undefined && !offline && ownCluster.isAway(app));
+  const destinations = $derived(
+    [
+      { id: 'explore', label: ui('nav-explore'), href: ownCluster.url, open: explore },
+      { id: 'learn', label: ui('nav-learn'), href: pageUrl('/learn'), open: () => showPage(app, 'learn') },
+      {
+        id: 'present',
+        label: ui('present'),
+        href: runPath(home ?? app.meta?.run, '?view=demos'),
+        open: present,
+      },
+      {
+        id: 'measure',
+        label: ui('nav-measure'),
+        href: pageUrl('/measure'),
+        open: () => showPage(app, 'measure'),
+      },
+      { id: 'runs', label: ui('runs'), href: pageUrl('/runs'), open: () => showPage(app, 'runs') },
+    ].filter(({ id }) => (id === 'present' ? !app.isNeutral : !offline || id === 'explore')),
+  );
+
+  /** Return a link's click handler. It changes the view without a page load, unless the click is meant for another tab. */
+  function inPlace(open: () => void): (event: MouseEvent) => void {
+    return (event) => {
+      if (home !== undefined || event.ctrlKey || event.metaKey || event.shiftKey || event.altKey) return;
+      event.preventDefault();
+      open();
+    };
+  }
+
   function explore(): void {
-    if (current === 'learn' && (showsRun(app.view) || course.lesson !== null)) void course.exit(app);
-    else {
+    const isShown = app.meta?.run === ownCluster.run && course.lesson === null;
+    if (isShown || (offline && current !== 'learn')) {
       setPresenterMode(app, false);
-      if (course.talk && !offline) void speaker.exit(app);
+      if (current === 'explore') closeView(app);
+      return;
     }
+    if (course.talk) course.pauseBranch(app);
+    if (app.view === 'present') setPresenterMode(app, false);
+    void course.exit(app);
+    leaveIfNavigated(app);
   }
 
   /** Open the demos, unless a lesson, a challenge or an exported run is what the user wants to show. */
@@ -76,58 +111,28 @@ The header of every view: the destinations, the current run, and the switches fo
     <svg viewBox="0 0 22 22" aria-hidden="true">
       {#each LOGO as [cx, cy], index (index)}<circle {cx} {cy} r="3.2" class:leader={index === 0} />{/each}
     </svg>
-    {#if app.layout === 'panels' && !offline}<a href={pageUrl('/')}>Synod</a>{:else}Synod{/if}
+    {#if offline}Synod{:else}<a href={ownCluster.url} onclick={inPlace(explore)}>Synod</a>{/if}
   </h1>
   <nav>
     {#if hasContents}
       {#if current === 'learn'}<button class="button quiet" onclick={explore}>
           {formatMessage('site', 'contents')}
         </button>{/if}
-    {:else if home !== undefined}
-      <a class="button quiet" href={runUrl(home)} aria-current={current === 'explore' && 'page'}>
-        {ui('nav-explore')}
-      </a>
-      <a class="button quiet" href={pageUrl('/learn')}>{ui('nav-learn')}</a>
-      <a class="button quiet" href={runUrl(home, '?view=demos')}>{ui('present')}</a>
-      <a class="button quiet" href={pageUrl('/measure')}>{ui('nav-measure')}</a>
-      <a class="button quiet" href={pageUrl('/runs')} aria-current={current === 'runs' && 'page'}>
-        {ui('runs')}
-      </a>
     {:else}
-      {#if current === 'explore'}<span class="button quiet" aria-current="page">{ui('nav-explore')}</span>
-      {:else}<button class="button quiet" onclick={explore}>{ui('nav-explore')}</button>{/if}
-      <button
-        class="button quiet"
-        aria-current={current === 'learn' && 'page'}
-        disabled={offline}
-        onclick={() => showPage(app, 'learn')}
-      >
-        {ui('nav-learn')}
-      </button>
-      {#if !app.isNeutral}<button
+      {#each destinations as { id, label, href, open } (id)}
+        <a
           class="button quiet"
-          aria-current={current === 'present' && 'page'}
-          onclick={present}
+          {href}
+          aria-current={id === current && !isAway && 'page'}
+          onclick={inPlace(open)}
         >
-          {ui('present')}
-        </button>{/if}
-      <button
-        class="button quiet"
-        aria-current={current === 'measure' && 'page'}
-        disabled={offline}
-        onclick={() => showPage(app, 'measure')}
-      >
-        {ui('nav-measure')}
-      </button>
-      <button
-        class="button quiet"
-        aria-current={current === 'runs' && 'page'}
-        disabled={offline}
-        onclick={() => showPage(app, 'runs')}
-      >
-        {ui('runs')}
-      </button>
-      {#if app.access?.in_class}<button class="button quiet" onclick={() => openClass(app)}>
+          {label}
+        </a>
+      {/each}
+      {#if app.access?.in_class && home === undefined}<button
+          class="button quiet"
+          onclick={() => openClass(app)}
+        >
           {ui('class')}
         </button>{/if}
     {/if}
@@ -135,7 +140,12 @@ The header of every view: the destinations, the current run, and the switches fo
   <div class="notices">{@render notices?.()}</div>
   {#if children}{@render children()}{:else if !hasContents}
     <div class="run-menu">
-      <Ownership acts={app.access?.in_class === true} /><RunMenu />
+      {#if isAway}<a class="button small" href={ownCluster.url} onclick={inPlace(explore)}>
+          {ui('nav-back')}
+        </a>{/if}
+      {#if !isAway || app.access?.in_class}<Ownership acts={app.access?.in_class === true} />{/if}<RunMenu
+        {isAway}
+      />
     </div>
     <button
       class="button quiet"
@@ -153,7 +163,10 @@ The header of every view: the destinations, the current run, and the switches fo
       {ui('nav-share')}
     </button>
   {/if}
-  <ViewMenu hasEmphasis={hasBothHalves && !children && !hasContents} />
+  <ViewMenu
+    hasEmphasis={hasBothHalves && !children && !hasContents}
+    hasHelp={home === undefined && !hasContents}
+  />
 </header>
 
 <style>

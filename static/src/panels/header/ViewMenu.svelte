@@ -1,18 +1,21 @@
 <!--
 @component
-Chooses how the page looks: the language, the theme and, if the stage has both halves, its emphasis.
+The language, and the menu with the theme, help and, if the stage has both halves, its emphasis.
 -->
 <script lang="ts">
   import { following } from '../../follow/following.svelte';
   import { formatMessage, LANGUAGES, ui } from '../../i18n';
   import { switchLanguage } from '../../page/address';
   import { useApp } from '../../page/app.svelte';
+  import { dialogs } from '../../page/dialogs.svelte';
   import { FOCUSES, stageFocus, type Focus } from '../../page/focus.svelte';
   import { toggleTheme } from '../../page/present';
   import ContextMenu from '../../widgets/ContextMenu.svelte';
   import Icon from '../../widgets/Icon.svelte';
+  import { manualUrl } from '../../wire/manual';
 
-  let { hasEmphasis }: { hasEmphasis: boolean } = $props();
+  /** Without `hasHelp`, the page has no shortcuts to list. */
+  let { hasEmphasis, hasHelp = false }: { hasEmphasis: boolean; hasHelp?: boolean } = $props();
   const app = useApp();
   let anchor = $state<HTMLElement>();
   const nameOf = (focus: Focus): string => formatMessage('work', `focus-${focus}`);
@@ -29,30 +32,26 @@ Chooses how the page looks: the language, the theme and, if the stage has both h
     label: ui(app.theme === 'dark' ? 'theme-light' : 'theme-dark'),
     run: () => toggleTheme(app),
   });
+  const items = $derived([
+    ...(hasEmphasis ? emphases : []),
+    theme,
+    ...(hasHelp ? [{ label: ui('nav-help'), key: '?', run: () => dialogs.open('keys') }] : []),
+    ...(manualUrl() ? [{ label: ui('manual'), run: () => void open(manualUrl(), '_blank') }] : []),
+  ]);
 </script>
 
 <button class="button quiet" lang={other} aria-label={language.label} onclick={language.run}>
   {other === 'en' ? 'EN' : language.label}
 </button>
-{#if hasEmphasis}
-  <button
-    class="button quiet"
-    aria-haspopup="menu"
-    aria-label={ui('nav-view')}
-    title={ui('nav-view-about')}
-    data-view-menu={stageFocus.current}
-    onclick={({ currentTarget }) => (anchor = anchor ? undefined : currentTarget)}
-  >
-    <Icon name="more" />
-  </button>
-  {#if anchor}
-    <ContextMenu
-      title={ui('nav-view-about')}
-      {anchor}
-      items={[...emphases, theme]}
-      onclose={() => (anchor = undefined)}
-    />
-  {/if}
-{:else}
-  <button class="button quiet" aria-label={theme.label} onclick={theme.run}><Icon name="theme" /></button>
+<button
+  class="button quiet"
+  aria-haspopup="menu"
+  aria-label={ui('nav-view')}
+  data-view-menu={stageFocus.current}
+  onclick={({ currentTarget }) => (anchor = anchor ? undefined : currentTarget)}
+>
+  <Icon name="more" />
+</button>
+{#if anchor}
+  <ContextMenu title={ui('nav-view')} {anchor} {items} onclose={() => (anchor = undefined)} />
 {/if}

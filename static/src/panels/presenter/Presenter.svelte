@@ -104,7 +104,10 @@ the stage. No text is under 18 px at 1920 x 1080.
     <div class="figure">
       {#if isSlide}
         <Player controls={!follower.active}>
-          {#snippet tools()}{#if !hasHeader}{@render invite()}<ViewMenu hasEmphasis={false} />{/if}{/snippet}
+          {#snippet tools()}{#if !hasHeader}{@render invite()}<ViewMenu
+                hasEmphasis={false}
+                hasHelp
+              />{/if}{/snippet}
           {#if mayAct && endsOnStage}<QuickActions submits />{/if}
         </Player>
       {:else}

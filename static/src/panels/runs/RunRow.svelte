@@ -10,6 +10,7 @@ A run in the list: its name, leaders, outcome and menu. The outcome opens its su
   import { speaker } from '../../lessons/speaker.svelte';
   import { sideBySideLink } from '../../page/address';
   import { useApp } from '../../page/app.svelte';
+  import { ownCluster } from '../../page/own_cluster.svelte';
   import { isOwnRun } from '../../page/own_runs';
   import { leaveIfNavigated } from '../../page/pages';
   import ContextMenu from '../../widgets/ContextMenu.svelte';
@@ -131,6 +132,7 @@ A run in the list: its name, leaders, outcome and menu. The outcome opens its su
           </a>
         {/if}
         <small>
+          {#if run === ownCluster.run}<b>{ui('runs-own-cluster')}</b> ·{/if}
           {#if isPlaying}<span class="live">● {ui('runs-live')}</span> ·{/if}
           {factsOf(meta).join(' · ')}
           {#if app.isStudent}· {ui(isOwnRun(meta, app.access) ? 'owner-you' : 'owner-lecturer')}{/if}

@@ -9,18 +9,18 @@ The page at /runs, which lists and searches the recorded runs, with the viewer's
   import { ui } from '../../i18n';
   import { sideBySideLink, urlOptions } from '../../page/address';
   import { useApp } from '../../page/app.svelte';
+  import { dialogs } from '../../page/dialogs.svelte';
   import { isOwnRun, isTeachingRun, splitByOwner } from '../../page/own_runs';
   import { leavePage } from '../../page/pages';
   import { compareText } from '../../page/repeat';
   import Icon from '../../widgets/Icon.svelte';
   import { requestPersistence } from '../../wire/progress_store';
   import { errorText } from '../../wire/request_error';
-  import { fetchRuns, fetchScenarios, getJson, renameRun, runPath, type ScenarioRow } from '../../wire/rest';
+  import { fetchRuns, getJson, renameRun, runPath } from '../../wire/rest';
   import { navigate } from '../../wire/root';
   import Frame from '../header/Frame.svelte';
   import DeleteRuns from './DeleteRuns.svelte';
   import { fold } from './folding';
-  import NewRun from './NewRun.svelte';
   import { titleOf } from './outline';
   import { RunSearch } from './run_search.svelte';
   import RunRow from './RunRow.svelte';
@@ -36,14 +36,12 @@ The page at /runs, which lists and searches the recorded runs, with the viewer's
   const summaries = new SvelteMap<string, RunSummary>();
   const [checked, unfolded] = [new SvelteSet<string>(), new SvelteSet<string>()];
   let runs = $state.raw<readonly ListedRun[] | null>(null);
-  let scenarios = $state.raw<readonly ScenarioRow[]>([]);
   let query = $state(urlOptions('q', 1)[0] ?? '');
   let filters = $state.raw<readonly string[]>([]);
   let showTeaching = $state(false);
   let showLinks = $state(false);
   let shownRows = $state(PAGE_ROWS);
   let problem = $state('');
-  let creating = $state<'scenario' | 'file'>();
   let deleting = $state.raw<readonly ListedRun[]>([]);
 
   const nameOf = (run: ListedRun): string => titleOf(run, summaries.get(run.run));
@@ -76,7 +74,7 @@ The page at /runs, which lists and searches the recorded runs, with the viewer's
 
   async function load(): Promise<void> {
     try {
-      [runs, scenarios] = await Promise.all([fetchRuns(), fetchScenarios()]);
+      runs = await fetchRuns();
     } catch (error) {
       problem = errorText(error);
     }
@@ -126,10 +124,10 @@ The page at /runs, which lists and searches the recorded runs, with the viewer's
         {ui('runs-delete-count', { count: selected.length })}
       </button>
     {/if}
-    <button class="button" disabled={!app.canCreate} onclick={() => (creating = 'file')}>
+    <button class="button" disabled={!app.canCreate} onclick={() => dialogs.open('open-file')}>
       {ui('runs-open')}
     </button>
-    <button class="button primary" disabled={!app.canCreate} onclick={() => (creating = 'scenario')}>
+    <button class="button primary" disabled={!app.canCreate} onclick={() => dialogs.open('new-run')}>
       <Icon name="plus" />{ui('new-run')}
     </button>
   </div>
@@ -218,7 +216,6 @@ The page at /runs, which lists and searches the recorded runs, with the viewer's
     </footer>
   {/if}
   {#if showLinks}<StoredLinks onclose={() => ((showLinks = false), void load())} />{/if}
-  {#if creating}<NewRun from={creating} {scenarios} onclose={() => (creating = undefined)} />{/if}
   {#if deleting.length > 0}<DeleteRuns
       runs={deleting}
       {nameOf}

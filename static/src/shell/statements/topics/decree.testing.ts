@@ -1,12 +1,14 @@
 /** The step line of single-decree Paxos, checked against the proposer's own events. */
 import { decreeLine } from '../../../follow/line/decree';
-import { namesIn, type Check } from '../checks/check.testing';
+import type { Check } from '../checks/check.testing';
 import type { LogEvent, LogReading, Loose } from '../checks/log.testing';
 import { on } from '../story.testing';
 import type { Topic } from '../topic.testing';
 
 const TAGS = ['vote-opened', 'answers-counted', 'vote-abandoned', 'decision-known'];
 const propose = (node: string, value: string) => ({ type: 'propose-value', node, value });
+
+const namesIn = (list: string): string[] => list.match(/a\d+/g) ?? [];
 
 const latestOf = (log: LogReading, { node, ballot }: Loose): LogEvent =>
   log.all.findLast(
