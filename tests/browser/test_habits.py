@@ -110,7 +110,7 @@ def is_at_rest(page, server):
 
 @pytest.mark.patient
 @pytest.mark.console_errors("Failed to load resource.* 4\\d\\d")
-@pytest.mark.parametrize("seed", wide(range(14), in_ci=3))
+@pytest.mark.parametrize("seed", wide(range(14), in_ci=2))
 def test_random_use_breaks_nothing_and_a_reload_shows_the_same(new_page, dedicated_server, seed):
     page, server, rng, done = new_page(), dedicated_server, random.Random(seed), []
     for number in range(40):

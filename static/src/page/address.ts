@@ -64,11 +64,12 @@ export function storeDestination({ run, lesson, history, search }: Destination, 
 }
 
 /** Record the moment of a rewound run in the URL, or that the run is live. */
-export function storeMoment(run: string, moment: { seq: number } | { us: number } | undefined): void {
+export function storeMoment(moment: { seq: number } | { us: number } | undefined): void {
   if (JSON.stringify(parseRoute(location).at) === JSON.stringify(moment)) return;
   const query = new URLSearchParams(withLesson(location.search));
-  if (moment) query.set(...(('seq' in moment ? ['at', `${moment.seq}`] : ['at_us', `${moment.us}`]) as [string, string]));
-  setUrl(runUrl(run, `?${query}`.replace(/\?$/, '')));
+  if (moment && 'seq' in moment) query.set('at', String(moment.seq));
+  else if (moment) query.set('at_us', String(moment.us));
+  setUrl(Object.assign(new URL(location.href), { search: String(query) }));
 }
 
 /** Parameters that refer to a view, so that a link with one of them opens Details. */

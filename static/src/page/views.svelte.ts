@@ -1,7 +1,7 @@
 /** Opens and closes Details, which shows one view in place of the stage, and keeps the URL in step. */
 import { tick } from 'svelte';
 import { ui } from '../i18n';
-import { parseRoute, storeView } from './address';
+import { parseRoute, showsRun, storeView } from './address';
 import type { AppState, Selection } from './app.svelte';
 import { dialogs } from './dialogs.svelte';
 import type { KeyBinding } from './keys.svelte';
@@ -75,7 +75,7 @@ export function restoreView(app: AppState): void {
 
 /** Show a view, as a new history entry. */
 export function showView(app: AppState, id: ViewId = remembered.view): void {
-  if (app.embedded) return;
+  if (app.embedded || !showsRun(app.view)) return;
   if (app.view !== 'present') app.layout = 'panels';
   app.panel = remembered.view = id;
   storeView(id, 'pushState');

@@ -9,7 +9,7 @@ Keeps the browser's address and title in step with what the page shows, so that 
   import { formatMessage, ui } from '../i18n';
   import { course, localize } from '../lessons/course.svelte';
   import { Throttle } from '../model/throttle.svelte';
-  import { showsRun, storeMoment } from '../page/address';
+  import { parseRoute, showsRun, storeMoment, storeView } from '../page/address';
   import { useApp } from '../page/app.svelte';
   import { ownCluster } from '../page/own_cluster.svelte';
   import { openView } from '../page/views.svelte';
@@ -48,14 +48,17 @@ Keeps the browser's address and title in step with what the page shows, so that 
 
   $effect(() => {
     void [throttle.stamp, app.view, app.layout];
-    if (isSettled && !app.lesson && !course.talk && can('simulation')) untrack(storeCursor);
+    if (isSettled && !app.lesson && !course.talk && can('simulation')) untrack(storePlace);
   });
 
-  function storeCursor(): void {
+  function storePlace(): void {
     const { live, cursorSeq: seq, nowUs: us } = app.timeline;
-    if (app.meta === null || app.preview !== null) return;
+    // Details stays open when another run opens.
+    if (app.view === 'dash' && app.layout !== parseRoute(location).layout)
+      storeView(openView(app)?.id, 'replaceState');
+    if (app.preview !== null) return;
     // Entries of one instant share their time, and most of the time has no entry.
     const moment = app.timeline.entry(seq)?.[1] === us ? { seq } : { us: Math.floor(us) };
-    storeMoment(app.meta.run, live ? undefined : moment);
+    storeMoment(live ? undefined : moment);
   }
 </script>
