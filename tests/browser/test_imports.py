@@ -38,14 +38,14 @@ def test_dropped_run_file_opens_at_its_cursor_and_a_database_imports_every_run(
     run = dedicated_server.request("GET", "/api/v1/runs")["default"]
     dedicated_server.play_for(run, 5)
     page.goto(f"{dedicated_server.url}/r/{run}?at_us=2500000")
-    expect(ui.clock).to_have_text("2.500")
+    expect(ui.clock).to_have_text("2.5")
     page.get_by_role("button", name=text("ui-nav-share"), exact=True).click()
     with page.expect_download() as saved:
         page.get_by_role("link", name=re.compile(r"\.synod$")).click()
     page.keyboard.press("Escape")
     drop(page, saved.value.path().read_bytes(), "lecture.synod")
     expect(ui.toast(pattern("ui-file-opened", sentence=re.compile("identical")))).to_be_visible()
-    expect(ui.clock).to_have_text("2.500")
+    expect(ui.clock).to_have_text("2.5")
     assert run not in page.url
 
     drop(page, b"SQLite format 3\0 and no more", "broken.sqlite")

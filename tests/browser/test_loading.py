@@ -133,7 +133,7 @@ def test_reconnecting_and_making_a_branch(delayed: DelayedPage, server: ServerPr
     delayed.wait_until_held()
     assert "token" not in delayed.page.locator("body").inner_text()
     delayed.expect_only_true_values()
-    expect(delayed.page.locator("[data-connection=connected]")).to_be_attached()
+    expect(delayed.page.get_by_role("button", name=text("ui-overview-partition"))).to_be_enabled()
     delayed.hold("frame", "ack")
     delayed.page.keyboard.press("b")
     expect(delayed.page).not_to_have_url(re.compile(paused))

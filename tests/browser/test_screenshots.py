@@ -125,7 +125,7 @@ def test_video_and_gif_export_and_cancellation(dashboard: Page, tmp_path: Path) 
     dashboard.get_by_role("button", name=text("ui-share-video-save")).click()
     ui.wait_for("() => window.cancelled")
     check_one_second_of_video(dashboard, ".mp4")
-    expect(ui.playback.get_by_text(text("ui-live"))).to_be_visible()
+    expect(ui.playback.get_by_role("button", name=text("ui-overview-to-live"))).to_have_count(0)
     with dashboard.expect_download() as saved:
         dashboard.get_by_role("button", name=text("ui-share-gif-save")).click()
     saved.value.save_as(tmp_path / "slide.gif")

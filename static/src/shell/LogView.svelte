@@ -3,7 +3,6 @@
 The Log view: the run's events. A test also has what its programs received.
 -->
 <script lang="ts">
-  import { ui } from '../i18n';
   import { useApp } from '../page/app.svelte';
   import Events from '../panels/events/Events.svelte';
   import Inputs from '../panels/program/Inputs.svelte';
@@ -14,7 +13,7 @@ The Log view: the run's events. A test also has what its programs received.
 
 <div class="columns">
   {#if app.isTest}<section aria-label={programText('inputs')} data-inputs><Inputs /></section>{/if}
-  <section aria-label={ui('events-title')} data-events><Events /></section>
+  <section data-events><Events /></section>
 </div>
 
 <style>

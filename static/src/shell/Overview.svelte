@@ -18,6 +18,7 @@ Details takes the place of the stage, and shows a challenge's goal below it.
   import { CURVES } from '../panels';
   import Caption from '../panels/caption/Caption.svelte';
   import { guideOf } from '../panels/caption/guide';
+  import Violation from '../panels/checks/Violation.svelte';
   import Cluster from '../panels/cluster/Cluster.svelte';
   import Navigation from '../panels/header/Navigation.svelte';
   import Summary from '../panels/header/Summary.svelte';
@@ -91,7 +92,10 @@ Details takes the place of the stage, and shows a challenge's goal below it.
       {/if}
       {#if !noticesInHeader}<Toasts inline />{/if}
     </div>
-    {#if view && app.failure === null}<Details {view}><Connection /></Details>
+    {#if view && app.failure === null}<div class="view">
+        <Details {view}><Connection /></Details>
+        {#if app.loaded && !app.isTest}<Violation />{/if}
+      </div>
     {:else}
       <section class="stage" aria-label={ui('keys-cluster')} data-stage>
         {#if !app.loaded}<Waiting />
@@ -178,8 +182,11 @@ Details takes the place of the stage, and shows a challenge's goal below it.
   .stage :global(.layers) {
     padding-top: 0;
   }
-  main > :global(.details) {
+  .view {
     grid-area: stage;
+    display: flex;
+    flex-direction: column;
+    min-height: 0;
     margin-inline: var(--s-4);
   }
   .narration > :global(.band) {
@@ -254,7 +261,7 @@ Details takes the place of the stage, and shows a challenge's goal below it.
     .stage {
       min-height: 460px;
     }
-    main > :global(.details) {
+    .view {
       flex: none;
       height: max(460px, 100dvh - 290px);
       margin-inline: 10px;

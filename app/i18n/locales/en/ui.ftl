@@ -1858,6 +1858,7 @@ ui-no-rows = Nothing to list at this moment.
 ui-more-rows = Show more
 ui-selection-overview = Overview
 ui-pod-title = Pod { $name }
+ui-pod-progress = { $words }, { $percent }%
 ui-task-title = Task { $name }
 ui-field-owner = owner
 ui-why-node = Why { $node }?

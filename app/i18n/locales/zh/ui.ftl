@@ -1672,6 +1672,7 @@ ui-no-rows = 此刻没有可列出的内容。
 ui-more-rows = 显示更多
 ui-selection-overview = 概览
 ui-pod-title = Pod { $name }
+ui-pod-progress = { $words }，{ $percent }%
 ui-task-title = 任务 { $name }
 ui-field-owner = 属主
 ui-why-node = 为何是 { $node }？

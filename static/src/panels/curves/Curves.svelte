@@ -55,7 +55,8 @@ Sparklines of the selected metrics over the last minute. They are chosen in Stat
 
 <style>
   .curves { flex: none; display: grid; grid-template-columns: repeat(auto-fill, minmax(184px, 1fr)); gap: 4px 16px; padding: 6px var(--s-4); border-top: 1px solid var(--line); max-height: 40%; overflow-y: auto; }
-  .adds:not(:global([data-stage]) *) { grid-template-columns: repeat(auto-fill, minmax(18em, 1fr)); gap: var(--s-4); max-height: none; padding: var(--s-3); border: 0; }
+  .adds:not(:global([data-stage]) *) { grid-template-columns: repeat(auto-fill, minmax(min(100%, 22em), 1fr)); gap: var(--s-4); max-height: none; padding: var(--s-3); border: 0; }
+  .adds:not(:global([data-stage]) *) svg { height: 6em; }
   figure { display: grid; grid-template-columns: minmax(0, 1fr) 76px; column-gap: 10px; min-width: 0; }
   figcaption { grid-column: 1 / -1; display: flex; align-items: center; gap: 4px; font-size: var(--t-12); line-height: 18px; color: var(--ink-3); }
   figcaption span { overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }

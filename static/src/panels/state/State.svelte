@@ -9,7 +9,7 @@ The State view: its sections, the table of the open one, and the details of the 
   import { storeUrlOption, urlOptions } from '../../page/address';
   import { useApp, type Selection } from '../../page/app.svelte';
   import { dialogs } from '../../page/dialogs.svelte';
-  import { SECTIONS, type Section } from '../../page/view_names';
+  import { placeOf, SECTIONS, type Section } from '../../page/view_names';
   import { remembered } from '../../page/views.svelte';
   import ViewTools from '../../widgets/ViewTools.svelte';
   import Clients from '../clients/Clients.svelte';
@@ -38,7 +38,7 @@ The State view: its sections, the table of the open one, and the details of the 
   const section = $derived.by(() => {
     const wanted =
       app.selection === remembered.selection ? (remembered.section ?? home) : (home ?? remembered.section);
-    return sections.find((one) => one === wanted) ?? 'replicas';
+    return sections.find((one) => one === (wanted ?? placeOf(app.panel, app.isTest)?.section)) ?? 'replicas';
   });
   let filter = $derived((void section, ''));
   let limit = $derived((void [section, filter], PAGE));
@@ -59,6 +59,11 @@ The State view: its sections, the table of the open one, and the details of the 
   const hasAside = $derived(table !== undefined && (showsSelection || section !== 'autoscalers'));
   const labelOf = (one: Section): string =>
     ui(one === 'replicas' && !hasKubernetes ? 'view-nodes' : `section-${one}`);
+
+  /** On a phone, the sections are a row that scrolls. */
+  function reveal(button: HTMLElement): void {
+    button.parentElement!.scrollLeft = button.offsetLeft - button.offsetWidth / 2;
+  }
 
   onMount(() => {
     const [pod] = urlOptions('pod', 1);
@@ -97,6 +102,7 @@ The State view: its sections, the table of the open one, and the details of the 
           class="button quiet"
           aria-pressed={one === section}
           data-section={one}
+          {@attach one === section && reveal}
           onclick={() => remembered.choose(app, one)}
         >
           {labelOf(one)}{#if count !== undefined}<small>{countText(count)}</small>{/if}

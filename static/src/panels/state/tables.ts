@@ -102,7 +102,7 @@ function podStatus({ state, clockUs }: Moment, pod: Pod): string {
   const task = stateOf(state, pod);
   const progress = task.state === 'running' ? progressOf(state, pod, clockUs) : undefined;
   const words = capitalised(task.words[0]!);
-  return progress === undefined ? words : `${words}, ${Math.round(100 * progress)}%`;
+  return progress === undefined ? words : ui('pod-progress', { words, percent: Math.round(100 * progress) });
 }
 
 export function podRow(moment: Moment, id: string): Row {

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { stateOf } from '../../model/fixture';
 import { podsOf } from '../../model/objects';
 import { attemptsOf, reasonsOf, sortRows } from '../../model/attempts';
-import { byUrgency, splitCamelCase } from './scene';
+import { byUrgency, decidingPlugins, splitCamelCase } from './scene';
 
 const rows = [
   ['c1', { NodeResourcesFit: ['Insufficient cpu', 'Insufficient memory'], TaintToleration: ['node(s) had untolerated taint(s)'] }, {}, 0],
@@ -84,6 +84,12 @@ describe('the pod picker', () => {
   const pod = (name: string, phase: string, node: string, at: number) => ({ metadata: { name, creationTimestamp: at }, spec: node === '' ? {} : { nodeName: node }, status: { phase } });
   const state = stateOf({ Pod: { 'default/a': pod('a', 'Running', 'c1', 1), 'default/b': pod('b', 'Pending', '', 2), 'other/ab': pod('ab', 'Running', 'c1', 3) } });
   it('pending pods come first, and then the newest', () => expect(byUrgency(state, podsOf(state)).map(({ name }) => name)).toEqual(['b', 'ab', 'a']));
+
+  it('only scores that differ between nodes that passed the filters are shown at first', () => {
+    const scored = (node: string, fit: number) => [node, {}, { Fit: [fit, fit, fit], Taints: [0, 100, 300] }, 300 + fit];
+    const [attempt] = attemptsOf({ 0: { rows: [scored('c1', 70), scored('c2', 50), ['c3', { Fit: ['Insufficient cpu'] }, {}]] } });
+    expect(decidingPlugins(attempt!)).toEqual(['Fit']);
+  });
 
   it('a long heading can wrap', () => expect(splitCamelCase('NodeResourcesBalancedAllocation')).toBe('Node Resources Balanced Allocation'));
 });
