@@ -26,11 +26,11 @@ describe('URLs', () => {
     ['/', '', { run: undefined, at: undefined, view: 'dash' }],
     ['/r/ab%20c', '?at=11871', { run: 'ab c', at: { seq: 11871 }, view: 'dash' }],
     ['/r/x', '?at_us=12540000&view=present', { run: 'x', at: { us: 12540000 }, view: 'present' }],
-    ['/r/x', '?panel=spacetime&side=breakit', { run: 'x', at: undefined, view: 'dash', layout: 'panels', panel: 'spacetime', side: 'bugs' }],
+    ['/r/x', '?panel=spacetime&side=breakit', { run: 'x', at: undefined, view: 'dash', layout: 'panels', panel: 'spacetime', side: 'breakit' }],
     ['/r/x', '?view=overview&panel=nodes', { run: 'x', view: 'dash', layout: 'overview', panel: 'nodes' }],
     ['/r/x', '?view=demos', { run: 'x', view: 'demos' }],
     ['/r/x', '?at=-3', { run: 'x', at: undefined, view: 'dash' }],
-  ])('%s%s', (pathname, search, expected) => expect(parseRoute({ pathname, search })).toEqual(expected));
+  ])('%s%s', (pathname, search, expected) => expect(parseRoute({ pathname, search })).toEqual({ layout: 'overview', ...expected }));
 
   it('a shared link leads back to its moment', () => {
     const link = new URL(momentLink('http://127.0.0.1:5000', 'a/b', 42));

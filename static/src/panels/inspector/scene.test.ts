@@ -36,14 +36,13 @@ describe('a subject', () => {
   it('is a storage node with its memory and its disk', () => {
     const subject = subjectOf(STATE, { kind: 'node', id: 's4' }, 0)!;
     expect([subject.title, subject.kind, subject.summary]).toEqual(['s4', 'storage, zone c', 'Leader without a quorum']);
-    expect(values('node', 's4')).toMatchObject({ role: 'leader', ballot: '7.s4', promised: '7.s4', 'open slots': '488–492', inbox: '2' });
-    expect(values('node', 's1')['open slots']).toBe('none');
+    expect(values('node', 's4')).toMatchObject({ role: 'leader', Ballot: '7.s4', 'Promised to': 's4', 'Chosen up to slot': '487', 'Last entry': '492', inbox: '2' });
   });
 
   it('is a node that is down: only its disk is known', () => {
     const subject = subjectOf(STATE, { kind: 'node', id: 's2' }, 0)!;
     expect(subject.summary).toBe('Down since 0.000 s');
-    expect(subject.rows.map((row) => row.name)).toEqual(['promised', 'inbox']);
+    expect(subject.rows.map((row) => row.name)).toEqual(['Ballot', 'Promised to', 'inbox']);
   });
 
   it('is a compute node, with both its stored and its local state', () => {
@@ -61,7 +60,7 @@ describe('a subject', () => {
     expect([subject.title, subject.kind, subject.summary]).toEqual(['promise', 's1 to s4', 'Arrives in 100 ms']);
   });
 
-  it('is a pod', () => expect(values('Pod', 'default/words-5')).toMatchObject({ status: 'Running', node: 'c1' }));
+  it('is a pod', () => expect(values('Pod', 'default/words-5')).toMatchObject({ status: 'Running', priority: '0' }));
 
   it('is nothing when it is gone', () => expect(subjectOf(STATE, { kind: 'message', id: '99' }, 0)).toBeUndefined());
 });
