@@ -98,11 +98,9 @@ def pending_pod(stage: Stage) -> None:
 
 
 def counterexample(stage: Stage) -> None:
-    press(stage, "Shift+3")
-    stage.page.get_by_role("button", name=forgets_promise.SWITCH.sentence.rstrip(".")).click()
-    stage.page.get_by_role("button", name=text("ui-bug-story")).click()
-    steps = int(stage.page.locator(".at", has_text="1/").inner_text().split("/")[1])
-    press(stage, *["Shift+ArrowRight"] * (steps - 1))
+    # A step beyond the last one opens the last.
+    stage.page.goto(f"{stage.server.url}/?lesson=bug:{forgets_promise.SWITCH.id}&step=99")
+    stage.page.get_by_text(text("learn-bug-last")).wait_for()
     save_png(screenshot(stage.page), "bugs-dark")
 
 

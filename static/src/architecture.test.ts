@@ -37,13 +37,13 @@ const BASE_FOLDERS = ['activity', 'geometry', 'i18n', 'contract', 'history', 'wi
 /** Allowed imports between panels. Keep this list short. */
 const NEIGHBOURS: Readonly<Record<string, readonly string[]>> = {
   actions: ['faults', 'inspector'],
-  bugs: ['events'],
-  caption: ['bugs', 'properties'],
-  checks: ['bugs', 'events', 'properties'],
+  bugs: ['caption', 'events'],
+  caption: ['properties'],
+  checks: ['events', 'properties'],
   cluster: ['actions', 'caption', 'checks', 'log', 'nodes', 'operations', 'program', 'properties', 'tasks', 'why'],
   inspector: ['nodes'],
   overview: ['actions', 'caption', 'clients', 'cluster', 'events', 'faults', 'log', 'tasks'],
-  presenter: ['actions', 'bugs', 'caption', 'checks', 'cluster', 'header', 'overview', 'playback', 'properties'],
+  presenter: ['actions', 'caption', 'checks', 'cluster', 'header', 'overview', 'playback', 'properties'],
   program: ['checks', 'events', 'properties'],
   properties: ['curves'],
   runs: ['header'],

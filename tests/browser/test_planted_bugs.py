@@ -1,4 +1,4 @@
-"""The Bugs panel: built-in counterexamples, searches for planted bugs and what-if runs."""
+"""Built-in counterexamples, searches for planted bugs and what-if runs."""
 
 from __future__ import annotations
 
@@ -7,47 +7,55 @@ import re
 import pytest
 from playwright.sync_api import Page, expect
 
+from app.consensus.multipaxos.broken import forgets_promise
+from app.experiments.search import counterexamples
 from tests.browser.conftest import Shot
-from tests.browser.dashboard import NOW, Dashboard
+from tests.browser.dashboard import Dashboard
 from tests.browser.messages import NUMBER, pattern, starting, text
-from tests.browser.settling import pause
+from tests.browser.settling import pause, shown_run
 from tests.support.server import ServerProcess
 
 pytestmark = pytest.mark.run(scenario="classroom")
 
-AT_THE_STEP = f"() => Math.abs({NOW} - parseFloat(document.querySelector('.story time').textContent)) < 0.002"
+BUG = "forgets-promise-on-restart"
 
 
 @pytest.mark.patient
-def test_builtin_counterexample_is_shown_step_by_step(
-    dashboard: Page, server: ServerProcess, shot: Shot
+def test_a_card_plays_a_counterexample_from_its_rule_to_its_violation(
+    page: Page, server: ServerProcess, shot: Shot
 ) -> None:
-    ui = Dashboard(dashboard)
-    panel = Dashboard(dashboard).open("checks")
-    panel.get_by_role("searchbox", name=text("ui-filter-bugs")).fill("C01")
-    panel.get_by_role("button", name=re.compile(text("ui-bug-has-story") + "$")).click()
-    panel.get_by_role("button", name=text("ui-bug-story")).click()
+    page.goto(f"{server.url}/learn")
+    page.get_by_role("button", name=text("ui-bugs")).click()
+    cards = page.locator("#bugs").get_by_role("link")
+    expect(cards).to_have_count(4)
+    page.get_by_role("button", name=pattern("learn-bugs-all", count=NUMBER)).click()
+    expect(cards).to_have_count(len(counterexamples.names()))
+    cards.filter(has_text=forgets_promise.SWITCH.sentence).click()
 
-    story = dashboard.get_by_role("group", name=starting("ui-counterexample-of", title=...))
-    expect(story).to_contain_text("1/")
-    steps = int(story.locator(".at").inner_text().split("/")[1])
-    assert 3 <= steps <= 40
-    # The cursor moves to each step once that part of the history has loaded.
-    ui.wait_for(AT_THE_STEP)
-    seen = [ui.now_s()]
+    lesson = page.locator(".lesson[data-phase=step]")
+    expect(lesson).to_contain_text(forgets_promise.SWITCH.sentence)
+    expect(lesson).to_contain_text(text("learn-rule-promises"))
+    steps = int(lesson.locator(".progress").inner_text().split()[-1])
     for step in range(2, steps + 1):
-        story.get_by_role("button", name=text("ui-lesson-next")).click()
-        expect(story).to_contain_text(f"{step}/{steps}")
-        ui.wait_for(AT_THE_STEP)
-        seen.append(ui.now_s())
-    assert seen == sorted(seen)
-    expect(story).to_contain_text(pattern("verdict-promise-not-recovered", node=..., before=...))
-    expect(ui.property("consistency", f"1 {text('ui-unit-violation')}")).to_be_visible()
-    shot(dashboard, "story")
+        page.get_by_role("button", name=text("ui-lesson-next"), exact=True).click()
+        expect(lesson).to_contain_text(text("ui-lesson-step", step=step, steps=steps))
+    expect(lesson).to_contain_text(pattern("verdict-promise-not-recovered", node=..., before=...))
+    shot(page, "counterexample")
 
-    # Closing the walkthrough shows the violation banner, which links to the evidence.
-    story.get_by_role("button", name=text("ui-counterexample-close")).click()
-    banner = dashboard.get_by_role("alert").filter(has_text=pattern("ui-violation-of", check="Promises"))
+    run = shown_run(page)
+    page.get_by_role("button", name="中文").click()
+    expect(lesson).to_contain_text("出了什么错")
+    assert shown_run(page) == run
+
+
+def test_the_run_of_a_counterexample_links_its_violation_to_the_evidence(
+    page: Page, server: ServerProcess
+) -> None:
+    run = server.request("POST", f"/api/v1/traces/{BUG}/open", {})["run"]
+    page.goto(f"{server.url}/r/{run}")
+    ui = Dashboard(page)
+    expect(ui.property("consistency", f"1 {text('ui-unit-violation')}")).to_be_visible()
+    banner = page.get_by_role("alert").filter(has_text=pattern("ui-violation-of", check="Promises"))
     banner.get_by_role("button", name=text("ui-violation-evidence")).click()
     checks = ui.panel("checks")
     expect(
@@ -60,14 +68,13 @@ def test_builtin_counterexample_is_shown_step_by_step(
     _, result, *_ = banner.locator("p").inner_text().split(". ")
     banner.get_by_role("button", name=text("ui-violation-resume")).click()
     expect(banner.filter(has_text=result)).to_be_visible()
-    pause(dashboard, server)
+    pause(page, server)
 
 
 @pytest.mark.patient
 def test_a_search_finds_a_planted_bug_and_opens_it(dashboard: Page, shot: Shot) -> None:
     panel = Dashboard(dashboard).open("checks")
-    panel.get_by_role("searchbox", name=text("ui-filter-bugs")).fill("C06")
-    panel.get_by_role("button", name=re.compile("promise but does not record it")).click()
+    panel.get_by_role("combobox", name=text("ui-search-bug")).select_option("promise-not-recorded")
     panel.get_by_role("button", name=text("ui-search-start"), exact=True).click()
     card = panel.get_by_role("article").first
     expect(card).to_be_in_viewport()
@@ -78,7 +85,7 @@ def test_a_search_finds_a_planted_bug_and_opens_it(dashboard: Page, shot: Shot) 
     )
     shot(dashboard, "search-found")
     finding.click()
-    expect(dashboard.get_by_role("group", name=starting("ui-counterexample-of", title=...))).to_be_visible()
+    expect(dashboard.locator(".lesson[data-phase=step]")).to_contain_text("promise but does not record it")
 
 
 @pytest.mark.run(scenario="explore")

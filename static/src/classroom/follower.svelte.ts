@@ -72,7 +72,7 @@ async function showLesson(
   // While the lecturer's lesson plays, its next step would give the outcome away.
   const stepIndex = Math.max(0, step - (moving ? 2 : 1));
   if (course.lesson?.id !== lesson || app.meta?.run !== run)
-    await course.restore(app, { id: lesson, stepIndex, branch: branch ? run : undefined });
+    await course.restore(app, { id: lesson, stepIndex, run, branch: branch ? run : undefined });
   else if (!branch && !(moving && course.at === stepIndex)) await course.goToStep(app, stepIndex);
   if (solution) return course.showSolution(app);
   const canPlay =

@@ -13,7 +13,7 @@ A lesson, demo, challenge or kind of question in a list. With `href` it is a lin
     note?: string;
     picture?: string | undefined;
     done?: boolean;
-    href?: string;
+    href?: string | undefined;
     disabled?: boolean;
     onopen: () => void;
   }

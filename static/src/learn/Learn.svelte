@@ -1,6 +1,6 @@
 <!--
 @component
-The page at /learn: the lessons by track, practice questions and challenges.
+The page at /learn: the lessons by track, practice questions, challenges and planted bugs.
 -->
 <script lang="ts">
   import { onMount, tick, type Snippet } from 'svelte';
@@ -13,6 +13,7 @@ The page at /learn: the lessons by track, practice questions and challenges.
   import { pageUrl } from '../wire/root';
   import Card from './Card.svelte';
   import Challenges from './Challenges.svelte';
+  import Counterexamples from './Counterexamples.svelte';
   import Lessons from './Lessons.svelte';
   import Licenses from './Licenses.svelte';
   import { KINDS, queryOf, scoreOf } from './practice';
@@ -37,6 +38,7 @@ The page at /learn: the lessons by track, practice questions and challenges.
       {formatMessage('learn', 'practice')}
     </button>
     <button class="button" onclick={() => scrollToSection('challenges')}>{ui('challenges')}</button>
+    <button class="button" onclick={() => scrollToSection('bugs')}>{ui('bugs')}</button>
   </Lessons>
   {#each [problem, ...course.problems].filter(Boolean) as message (message)}
     <p class="problem" role="alert">{message}</p>
@@ -65,6 +67,7 @@ The page at /learn: the lessons by track, practice questions and challenges.
       />
     </Section>
     <Challenges onloaded={() => tick().then(() => scrollToSection(location.hash.slice(1)))} />
+    <Counterexamples />
     <Licenses />
   {/if}
 </Frame>

@@ -2,12 +2,15 @@
 import type { LessonModel } from '../contract/rest.gen';
 import { parseRoute, withLesson } from '../page/address';
 import { DEMO_PREFIX, siteCatalog } from '../wire/catalog';
+import { isCounterexample } from './counterexamples';
 
 export interface LessonPosition {
   id: string;
   stepIndex: number;
   /** The reader's own branch of the lesson's run: `/r/<branch>?lesson=a-vote&step=3&try=on`. */
   branch?: string;
+  /** The run that the address names. A counterexample has no shared recording, so it is found by this. */
+  run?: string | undefined;
 }
 
 export function parseLessonPosition(url: Pick<Location, 'pathname' | 'search'>): LessonPosition | undefined {
@@ -16,7 +19,7 @@ export function parseLessonPosition(url: Pick<Location, 'pathname' | 'search'>):
   const step = query.get('step') ?? '';
   const branch = query.get('try') === 'on' ? parseRoute(url).run : undefined;
   const stepIndex = /^[1-9]\d{0,2}$/.test(step) ? Number(step) - 1 : 0;
-  return id === null ? undefined : redirected({ id, stepIndex, branch }, siteCatalog()?.lessons ?? []);
+  return id === null ? undefined : redirected({ id, stepIndex, branch, ...(isCounterexample(id) && { run: parseRoute(url).run }) }, siteCatalog()?.lessons ?? []);
 }
 
 /** Return the corresponding position if the lesson has been merged into one of `lessons`. A branch of its old run is left behind. */

@@ -24,6 +24,7 @@ import { poll, retryWithBackoff } from '../wire/retry';
 import { getJson, postJson, RequestError } from '../wire/rest';
 import { requestPersistence } from '../wire/progress_store';
 import { plainSearch, redirected, type LessonPosition } from './address';
+import { counterexamples, isCounterexample } from './counterexamples';
 import { leadInSpeed, speedFor, type Pace } from './pace';
 import { addCompleted, addProgress, loadCompleted, loadProgress } from './progress';
 import { withoutMarkup } from './terms';
@@ -182,8 +183,8 @@ class Course implements Steps {
 
   #isAt(app: AppState, us: number | undefined): boolean {
     if (!app.onLessonRecording || us === undefined) return false;
-    // A demo's step may be at the very end of its run.
-    return app.targetUs === undefined ? !!this.talk && app.timeline.headUs <= us : app.targetUs === us;
+    // The step of a demo or counterexample may be at the very end of its run.
+    return app.targetUs === undefined ? app.timeline.headUs <= us : app.targetUs === us;
   }
 
   phase(app: AppState): Phase {
@@ -242,7 +243,7 @@ class Course implements Steps {
   /** Try the failed lesson again. */
   async retry(app: AppState): Promise<void> {
     if (this.failed !== null)
-      await this.start(app, this.failed.position.id, this.failed.position.stepIndex, true);
+      await this.#open(app, { ...this.failed.position, branch: undefined }, 'push', true);
   }
 
   /** Have the server record a lesson, and show the position. An error sets `failed`. */
@@ -265,7 +266,7 @@ class Course implements Steps {
     };
     try {
       const outcome = await app.navigate(async (isWanted) => {
-        const lesson = known ?? (await this.#record(position.id, retry, isWanted));
+        const lesson = known ?? (await this.#record(position, retry, isWanted));
         if (lesson === undefined) return undefined;
         const { stepIndex, branch } = redirected(position, [lesson]);
         this.rechecking = branch !== undefined;
@@ -288,7 +289,13 @@ class Course implements Steps {
   }
 
   /** Wait until the server has recorded a lesson. Return undefined if it is no longer wanted. */
-  async #record(id: string, retry: boolean, isWanted: () => boolean): Promise<LessonModel | undefined> {
+  async #record(
+    position: LessonPosition,
+    retry: boolean,
+    isWanted: () => boolean,
+  ): Promise<LessonModel | undefined> {
+    const { id } = position;
+    if (isCounterexample(id)) return counterexamples.load(id, position.run);
     const run = runOfDemo(id);
     if (run !== undefined) return retryWithBackoff(() => fetchModel(run), isWanted);
     const path = `/lessons/${encodeURIComponent(id)}`;

@@ -2,6 +2,7 @@ import type { Component } from 'svelte';
 import SessionSync from '../audience/SessionSync.svelte';
 import AttemptGuide from '../challenges/AttemptGuide.svelte';
 import ClassSync from '../classroom/ClassSync.svelte';
+import { counterexamples } from '../lessons/counterexamples';
 import DemoSync from '../lessons/DemoSync.svelte';
 import Dialogs from '../dialogs/Dialogs.svelte';
 import LessonGuide from '../lessons/LessonGuide.svelte';
@@ -21,6 +22,8 @@ registerViews({
   events: EVENTS,
   checks: new Lazy(() => import('../shell/ChecksView.svelte')),
 });
+
+counterexamples.load = async (id, run) => (await import('./bugs/lesson')).loadCounterexample(id, run);
 
 /** Rendered once above the page: dialogs, and the components that keep shared state current. */
 export const OVERLAYS: readonly Component[] = [

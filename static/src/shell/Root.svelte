@@ -8,6 +8,7 @@ Chooses the page for the URL and the backend. The site changes between them with
   import { windowChannel } from '../demos/notes';
   import { isSlideFrame } from '../demos/printing';
   import { saveBookmark } from '../learn/bookmark';
+  import { isCounterexample } from '../lessons/counterexamples';
   import { course } from '../lessons/course.svelte';
   import { AppState } from '../page/app.svelte';
   import { can } from '../wire/backend';
@@ -44,7 +45,7 @@ Chooses the page for the URL and the backend. The site changes between them with
 
   $effect(() => {
     const { lesson, at } = course;
-    if (lesson !== null && !isDemo(lesson.id)) saveBookmark(lesson.id, at);
+    if (lesson !== null && !isDemo(lesson.id) && !isCounterexample(lesson.id)) saveBookmark(lesson.id, at);
   });
 </script>
 

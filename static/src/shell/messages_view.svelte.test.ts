@@ -98,7 +98,10 @@ it.each([
   const run = await play('explore', [TRAFFIC, 3], [killLeader, 10]);
   const has = ({ arrows }: ReturnType<typeof draw>) =>
     arrows.some(({ message, isBackground }) => isBackground && message.kind === kind);
-  expect([has(draw(run)), has(draw(run, ({ shown }) => shown.add(topic)))]).toEqual([false, true]);
+  expect([
+    has(draw(run, ({ axis }) => (axis.range = 'run'))),
+    has(draw(run, ({ shown, axis }) => [shown.add(topic), (axis.range = 'run')])),
+  ]).toEqual([false, true]);
 });
 
 it('follows a task from its client to its node and back', async () => {

@@ -1485,13 +1485,13 @@ ui-edit-refused = Message authentication is on: the receiver will reject and cou
 ui-edit-accepted = Message authentication is off: the receiver will trust an edited message.
 ui-bugs-title = Protocol bugs
 ui-bugs = Planted bugs
-ui-bugs-about = Each is a known mistake from the literature. A search looks for a schedule that turns it into a violation.
-ui-bug-has-story = example
 ui-bug-caught-by = Caught by { $checks }.
-ui-bug-story = Show counterexample
-ui-filter-bugs = Filter the bugs
-ui-no-bugs-match = No bug matches { $filter }.
 ui-searches = Searches
+ui-search-title = Search for a violation
+ui-search-about = A search tries random faults on new runs, with or without a known mistake from the literature.
+ui-search-bug = Planted bug
+ui-search-no-bug = None
+ui-search-examples = Watch their counterexamples in Learn
 ui-search-seeds = seeds
 ui-search-workers = workers
 ui-search-workers-auto = auto
@@ -1518,18 +1518,10 @@ ui-search-incomplete = { $count } { $count ->
    *[other] seeds were
   } not checked completely. Seed { $seed }: { $message }
 ui-unit-violations-incomplete = found, partly checked
-ui-search-correct = Search { $seeds } { $seeds ->
-    [one] seed
-   *[other] seeds
-  }
 ui-search-correct-about = The unmodified protocol must show no violations.
 ui-the-correct-protocol = the correct protocol
 ui-finding-of = seed { $seed }, { $steps }
 ui-finding-shrinking = shrinking
-ui-counterexample-of = Counterexample: { $title }
-ui-counterexample-close = Close the counterexample
-ui-key-counterexample-next = Next counterexample step
-ui-key-counterexample-back = Previous counterexample step
 ui-what-if = Search from this moment
 ui-what-if-count = count
 ui-what-if-horizon = duration

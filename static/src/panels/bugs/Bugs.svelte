@@ -1,205 +1,126 @@
 <!--
 @component
-The Bugs panel: choose a planted bug, search for a fault schedule that exposes it, and open the counterexample as a story. It also
-offers what-if runs.
+The searches of the Checks view: for a fault schedule that exposes a planted bug, and for what could follow from this moment.
 -->
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { useApp } from '../../page/app.svelte';
-  import { ui } from '../../i18n';
+  import { countText, ui } from '../../i18n';
   import { checkName } from '../../model/check_name';
   import { protocolOf } from '../../model/state';
+  import { useApp } from '../../page/app.svelte';
+  import { pageUrl } from '../../wire/root';
+  import SearchCard from './SearchCard.svelte';
   import { bugs } from './state.svelte';
   import WhatIf from './WhatIf.svelte';
-  import SearchCard from './SearchCard.svelte';
-  import { filterBugs } from './scene';
 
   const app = useApp();
   const SEEDS = [100, 1_000, 10_000, 100_000];
-  let open = $state<string | null>(null);
-  let filter = $state('');
+  const SEARCHES_MAX = 6;
+  let planted = $state('');
   let seeds = $state(1_000);
   let untilFound = $state(true);
   let workers = $state<number | null>(null);
-  const protocol = $derived((app.kind('run'), protocolOf(app.timeline.state)));
-  const shown = $derived(filterBugs(bugs.switches, filter, protocol));
-  const busy = $derived(bugs.opening !== null);
+  const protocols = $derived([...new Set(bugs.switches.map(({ protocol }) => protocol))]);
+  const bug = $derived(bugs.switches.find(({ id }) => id === planted));
 
   onMount(() => {
     void bugs.load();
     return bugs.watch();
   });
 
-  function search(id: string | null): void {
+  function search(event: SubmitEvent): void {
+    event.preventDefault();
     // A bug implies its protocol. Without one, search the current run's protocol.
-    const protocols = bugs.switches.map((one) => one.protocol);
-    const isOtherProtocol = id === null && protocols.includes(protocol) && protocol !== protocols[0];
-    const scenario = isOtherProtocol ? `search:${protocol}` : 'search';
-    void bugs.search(app, { scenario, switch: id, seeds, until_found: untilFound, workers });
+    const protocol = protocolOf(app.state);
+    const scenario = !bug && protocols.indexOf(protocol) > 0 ? `search:${protocol}` : 'search';
+    void bugs.search(app, { scenario, switch: planted || null, seeds, until_found: untilFound, workers });
   }
 </script>
 
-<h2 class="sr">{ui('view-bugs')}</h2>
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 <div class="scroll side" tabindex="0" role="group" aria-label={ui('bugs-title')}>
-  {#if bugs.failure !== null}<p class="none">
-      {ui('not-offered', { what: ui('bugs-title'), sentence: bugs.failure })}
-    </p>{/if}
+  <WhatIf />
+  {#if bugs.failure !== null}
+    <p class="none">{ui('not-offered', { what: ui('bugs-title'), sentence: bugs.failure })}</p>
+  {:else if bugs.switches.length > 0}
+    <form aria-label={ui('search-title')} onsubmit={search}>
+      <h3>{ui('search-title')}</h3>
+      <p>{ui('search-about')} <a href="{pageUrl('/learn')}#bugs">{ui('search-examples')}</a></p>
+      <label class="bug">
+        {ui('search-bug')}
+        <select class="field" bind:value={planted}>
+          <option value="">{ui('search-no-bug')}</option>
+          {#each protocols as name (name)}
+            <optgroup label={ui(`protocol-${name}`)}>
+              {#each bugs.switches.filter(({ protocol }) => protocol === name) as { id, sentence } (id)}
+                <option value={id}>{sentence}</option>
+              {/each}
+            </optgroup>
+          {/each}
+        </select>
+      </label>
+      <p>
+        {#if bug}{ui('bug-caught-by', { checks: bug.caught_by.map(checkName) })} {bug.source}
+        {:else}{ui('search-correct-about')}{/if}
+      </p>
+      <label>
+        {ui('search-seeds')}
+        <select class="field" bind:value={seeds}>
+          {#each SEEDS as count (count)}<option value={count}>{countText(count)}</option>{/each}
+        </select>
+      </label>
+      {#if bugs.workersMax > 1}
+        <label>
+          {ui('search-workers')}
+          <select class="field" bind:value={workers}>
+            <option value={null}>{ui('search-workers-auto')}</option>
+            {#each { length: bugs.workersMax }, n (n)}<option value={n + 1}>{n + 1}</option>{/each}
+          </select>
+        </label>
+      {/if}
+      <label><input type="checkbox" bind:checked={untilFound} /> {ui('search-until-found')}</label>
+      <button
+        class="button small"
+        disabled={bugs.opening !== null || !app.operator}
+        title={app.isStudent ? ui('lecturer-only') : undefined}
+      >
+        {ui('search-start')}
+      </button>
+    </form>
+  {/if}
   {#if bugs.searches.length > 0}
     <section aria-label={ui('searches')}>
-      {#each bugs.searches.slice(0, 6) as one (one.search)}<SearchCard search={one} />{/each}
-    </section>
-  {/if}
-  <WhatIf />
-  {#if bugs.switches.length > 0}
-    <section aria-label={ui('bugs')}>
-      <div class="top">
-        <h3>{ui('bugs')} <small>{shown.length}</small></h3>
-        <input
-          class="field"
-          type="search"
-          bind:value={filter}
-          placeholder={ui('filter')}
-          aria-label={ui('filter-bugs')}
-        />
-      </div>
-      <p class="about">{ui('bugs-about')}</p>
-      <ul>
-        {#each shown as bug (bug.id)}
-          <li class:open={open === bug.id}>
-            <button
-              class="row"
-              aria-expanded={open === bug.id}
-              onclick={() => (open = open === bug.id ? null : bug.id)}
-            >
-              <span>{bug.sentence}</span>{#if bug.trace}<span class="tag">{ui('bug-has-story')}</span>{/if}
-            </button>
-            {#if open === bug.id}
-              <div class="body">
-                <p class="src">{bug.source}</p>
-                <p>{ui('bug-caught-by', { checks: bug.caught_by.map(checkName) })}</p>
-                {#if bug.trace}<button
-                    class="button small wide"
-                    disabled={busy}
-                    onclick={() => bugs.openTrace(app, bug.id)}
-                  >
-                    {ui('bug-story')}
-                  </button>{/if}
-                <form onsubmit={(event) => (event.preventDefault(), search(bug.id))}>
-                  <label>
-                    {ui('search-seeds')}
-                    <select class="field" bind:value={seeds}>
-                      {#each SEEDS as count (count)}<option value={count}>
-                          {count.toLocaleString('en-US')}
-                        </option>{/each}
-                    </select>
-                  </label>
-                  {#if bugs.workersMax > 1}
-                    <label>
-                      {ui('search-workers')}
-                      <select class="field" bind:value={workers}>
-                        <option value={null}>
-                          {ui('search-workers-auto')}
-                        </option>{#each { length: bugs.workersMax }, n (n)}<option value={n + 1}>
-                            {n + 1}
-                          </option>{/each}
-                      </select>
-                    </label>
-                  {/if}
-                  <label>
-                    <input type="checkbox" bind:checked={untilFound} />
-                    {ui('search-until-found')}
-                  </label>
-                  <button
-                    class="button small"
-                    disabled={busy || !app.operator}
-                    title={app.isStudent ? ui('lecturer-only') : undefined}
-                  >
-                    {ui('search-start')}
-                  </button>
-                </form>
-              </div>
-            {/if}
-          </li>
-        {:else}
-          <li class="none">{ui('no-bugs-match', { filter })}</li>
-        {/each}
-      </ul>
-      <div class="correct">
-        <p>{ui('search-correct-about')}</p>
-        <button
-          class="button small"
-          disabled={busy || !app.operator}
-          title={app.isStudent ? ui('lecturer-only') : undefined}
-          onclick={() => search(null)}
-        >
-          {ui('search-correct', { seeds: seeds.toLocaleString('en-US') })}
-        </button>
-      </div>
+      {#each bugs.searches.slice(0, SEARCHES_MAX) as one (one.search)}<SearchCard search={one} />{/each}
     </section>
   {/if}
 </div>
 
 <style>
-  .top {
-    display: flex;
-    align-items: center;
-    justify-content: space-between;
-    gap: 8px;
-    padding: 6px var(--s-4) 0;
-  }
-  h3 {
-    font-size: var(--t-13);
-    white-space: nowrap;
-  }
-  h3 small {
-    font-weight: 400;
-    color: var(--ink-3);
-    margin-left: 4px;
-  }
-  input[type='search'] {
-    width: 110px;
-    font-size: var(--t-12);
-  }
-  .about {
-    padding: 2px var(--s-4) 4px;
-    color: var(--ink-3);
-    font-size: var(--t-12);
-    line-height: 17px;
-  }
-  .row {
-    align-items: baseline;
-    justify-content: space-between;
-    padding-block: 4px;
-    line-height: 18px;
-  }
-  .row span:first-child {
-    overflow-wrap: anywhere;
-  }
   form {
     display: flex;
     flex-wrap: wrap;
-    gap: 4px 12px;
     align-items: center;
+    gap: 2px 12px;
+    padding: 8px var(--s-4);
+    border-bottom: 1px solid var(--line);
+    color: var(--ink-3);
+    font-size: var(--t-12);
+    line-height: 17px;
+  }
+  h3 {
+    color: var(--ink);
+    font-size: var(--t-13);
+  }
+  h3,
+  form p,
+  .bug {
+    width: 100%;
   }
   label {
     display: flex;
+    align-items: center;
     gap: 5px;
-    align-items: center;
-    min-height: 26px;
-    color: var(--ink-3);
-  }
-  .wide {
-    align-self: flex-start;
-  }
-  .correct {
-    padding: 8px var(--s-4);
-    display: flex;
-    gap: 10px;
-    align-items: center;
-    justify-content: space-between;
-    font-size: var(--t-12);
-    color: var(--ink-3);
-    line-height: 17px;
+    min-height: 28px;
+    white-space: nowrap;
   }
 </style>

@@ -3,6 +3,8 @@
 One search: its progress, its findings and a Stop button.
 -->
 <script lang="ts">
+  import { FINDING_PREFIX } from '../../lessons/counterexamples';
+  import { course } from '../../lessons/course.svelte';
   import { useApp } from '../../page/app.svelte';
   import Icon from '../../widgets/Icon.svelte';
   import { plural, ui } from '../../i18n';
@@ -63,8 +65,8 @@ One search: its progress, its findings and a Stop button.
         <li>
           <button
             class="link"
-            disabled={bugs.opening !== null}
-            onclick={() => bugs.openFinding(app, finding.finding)}
+            disabled={course.opening !== null}
+            onclick={() => course.start(app, FINDING_PREFIX + finding.finding)}
           >
             <span>{finding.story}</span><small>
               {ui('finding-of', {

@@ -10,7 +10,6 @@ import type {
   RunMeta,
   SearchList,
   SearchModel,
-  StepModel,
   SwitchList,
   SwitchRow,
   TraceList,
@@ -24,9 +23,6 @@ export type Switch = Pick<
 >;
 export type Search = Omit<SearchModel, 'created_at' | 'first_seed' | 'until_found'>;
 export type SearchState = Search['state'];
-export type Step = StepModel;
-/** A search's finding, or a built-in fault schedule, which has no finding ID. */
-export type Finding = TraceModel & Partial<Pick<FindingModel, 'finding'>>;
 export type WhatIfRuns = Omit<FuturesModel, 'run' | 'at_seq'>;
 export type Outcome = FutureModel;
 export type SearchRequest = NewSearch;
@@ -35,12 +31,12 @@ export const fetchSwitches = (): Promise<readonly Switch[]> =>
   getJson<SwitchList>('/switches').then(({ switches }) => switches);
 /** Fetch the latest searches and the maximum number of worker processes. */
 export const fetchSearches = (): Promise<SearchList> => getJson('/searches');
-export const fetchTraces = (): Promise<readonly Finding[]> =>
+export const fetchTraces = (): Promise<readonly TraceModel[]> =>
   getJson<TraceList>('/traces').then(({ traces }) => traces);
+export const fetchFinding = (finding: string): Promise<FindingModel> =>
+  getJson(`/findings/${encodeURIComponent(finding)}`);
 export const fetchSearch = (search: string): Promise<Search> =>
   getJson(`/searches/${encodeURIComponent(search)}`);
-export const fetchFinding = (finding: string): Promise<Finding> =>
-  getJson(`/findings/${encodeURIComponent(finding)}`);
 export const fetchWhatIfRuns = (id: string): Promise<WhatIfRuns> =>
   getJson(`/futures/${encodeURIComponent(id)}`);
 

@@ -1,16 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { Landmark } from '../../history/types';
-import type { Search, Step, Switch } from './api';
-import {
-  sortOutcomes,
-  countsText,
-  outcomeText,
-  remainingText,
-  filterBugs,
-  progressText,
-  buildStory,
-  type StoryInput,
-} from './scene';
+import type { Search } from './api';
+import { sortOutcomes, countsText, outcomeText, remainingText, progressText } from './scene';
 
 const SEARCH: Search = {
   search: 'x',
@@ -44,97 +34,6 @@ describe('progress', () => {
     [600, '10 min'],
     [7_200, '2.0 h'],
   ])('%d s left', (seconds, text) => expect(remainingText(seconds)).toBe(text));
-});
-
-it('every word of the filter must match', () => {
-  const one: Switch = {
-    id: 'forgets-promise',
-    number: 'C01',
-    sentence: 'forgets its promise',
-    source: 'Lamport',
-    caught_by: ['agreement'],
-    kind: 'safety',
-    trace: true,
-    protocol: 'multipaxos',
-  };
-  expect(filterBugs([one], 'c01 lamport')).toEqual([one]);
-  expect(filterBugs([one], 'raft')).toEqual([]);
-  const other = { ...one, id: 'two-votes', protocol: 'raft' };
-  expect(filterBugs([one, other], '', 'raft')).toEqual([other, one]);
-});
-
-describe('a story', () => {
-  const step = (atUs: number, type: string): Step => ({
-    at_us: atUs,
-    command: { type },
-    sentence: `do ${type}`,
-  });
-  const mark = (seq: number, atUs: number, tag: string, fields = {}): Landmark => ({
-    seq,
-    atUs,
-    tag,
-    fields,
-  });
-  const taken = (seq: number, atUs: number, type: string) =>
-    mark(seq, atUs, 'command-taken', { command: { type } });
-  const input = (over: Partial<StoryInput> = {}): StoryInput => ({
-    finding: {
-      steps: [step(10, 'kill'), step(10, 'put'), step(40, 'restart')],
-      verdict: {
-        check: 'agreement',
-        code: 'c',
-        fields: {},
-        seq: 90,
-        assumption: '',
-        entries: [],
-        status: 'violated',
-      },
-      sentence: 'two values',
-      until_us: 100,
-    },
-    landmarks: [
-      mark(1, 0, 'run-started'),
-      taken(4, 10, 'kill'),
-      taken(6, 10, 'put'),
-      mark(20, 30, 'leader-ready'),
-      taken(30, 40, 'restart'),
-      mark(95, 99, 'leader-ready'),
-    ],
-    verdict: { seq: 90, proof: [50, 90], sentence: 'Two values are chosen' },
-    proof: [
-      { seq: 50, atUs: 60, text: 's1 voted' },
-      { seq: 90, atUs: 80, text: 's2 voted' },
-    ],
-    formatLandmark: (landmark) => landmark.tag,
-    ...over,
-  });
-
-  it('lists the commands, their consequences and the evidence, with the verdict last', () =>
-    expect(buildStory(input()).map(({ kind, seq, text }) => [kind, seq, text])).toEqual([
-      ['act', 4, 'Do kill'],
-      ['act', 6, 'Do put'],
-      ['event', 20, 'leader-ready'],
-      ['act', 30, 'Do restart'],
-      ['event', 50, 's1 voted'],
-      ['verdict', 90, 'Two values are chosen'],
-    ]));
-
-  it('a step with an unknown entry seeks by time', () =>
-    expect(buildStory(input({ landmarks: [] }))[0]).toEqual({
-      kind: 'act',
-      seq: null,
-      atUs: 10,
-      text: 'Do kill',
-      command: { type: 'kill' },
-    }));
-
-  it("falls back to the finding's verdict if the run has none", () =>
-    expect(buildStory(input({ verdict: undefined, proof: [] })).at(-1)).toEqual({
-      kind: 'verdict',
-      seq: 90,
-      atUs: 100,
-      text: 'two values',
-    }));
 });
 
 it('sorts what-if runs worst first: unsafe, then stalled, by longest stall', () => {

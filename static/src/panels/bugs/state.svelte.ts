@@ -2,18 +2,16 @@ import type { AppState } from '../../page/app.svelte';
 import { retryWithBackoff } from '../../wire/retry';
 import { errorText, RequestError } from '../../wire/request_error';
 import * as api from './api';
-import { story } from './story.svelte';
 
 const POLL_MS = 700;
 const IDLE_MS = 6_000;
 
-/** The Bugs panel's state, which survives unmounting: bugs, searches, what-if runs and built-in stories. */
+/** The Bugs panel's state, which survives unmounting: bugs, searches and what-if runs. */
 class BugsState {
   switches = $state.raw<readonly api.Switch[]>([]);
   searches = $state.raw<readonly api.Search[]>([]);
   /** The most processes that a search may ask for. */
   workersMax = $state(1);
-  traces = $state.raw<readonly api.Finding[]>([]);
   whatIf = $state.raw<api.WhatIfRuns | null>(null);
   /** The run that the what-if runs branch from. */
   whatIfSourceRun = $state('');
@@ -36,7 +34,6 @@ class BugsState {
       this.failure = errorText(error);
       this.#loadStarted = false;
     }
-    this.traces = await retryWithBackoff(api.fetchTraces).catch(() => []);
   }
 
   /** Poll running searches and what-if runs until the returned function is called. */
@@ -79,7 +76,7 @@ class BugsState {
     });
   }
 
-  /** Scroll a new search's card into view, because the button that started it may be far below. */
+  /** Scroll a new search's card into view, because it is below the form that started it. */
   revealNewSearch(search: string, card: Element): void {
     if (search !== this.#newSearchId) return;
     this.#newSearchId = '';
@@ -91,35 +88,6 @@ class BugsState {
     await this.#runExclusive(app, id, async () => {
       await request(id);
       await this.#refresh();
-    });
-  }
-
-  openFinding(app: AppState, id: string): Promise<void> {
-    return this.#openStory(app, id, () => Promise.all([api.fetchFinding(id), api.openFinding(id)]));
-  }
-
-  openTrace(app: AppState, id: string): Promise<void> {
-    return this.#openStory(app, id, async () => {
-      if (this.traces.length === 0) this.traces = await api.fetchTraces();
-      return [this.traces.find((trace) => trace.switch === id), await api.openTrace(id)];
-    });
-  }
-
-  #openStory(
-    app: AppState,
-    id: string,
-    create: () => Promise<[api.Finding | undefined, { run: string }]>,
-  ): Promise<void> {
-    return this.#runExclusive(app, id, async () => {
-      let finding: api.Finding | undefined;
-      const outcome = await app.navigate(async () => {
-        const [found, { run }] = await create();
-        finding = found;
-        return { run };
-      });
-      if (outcome !== 'ready' || finding === undefined) return;
-      const title = this.switches.find((one) => one.id === finding!.switch)?.sentence ?? finding.sentence;
-      await story.start(app, app.meta!.run, title, finding);
     });
   }
 
@@ -141,7 +109,6 @@ class BugsState {
     await this.#runExclusive(app, whatIfKey(whatIf, seed), async () => {
       await app.navigate(async () => {
         const { run } = await api.openWhatIfRun(whatIf.futures, seed);
-        story.close();
         return { run, at: { us: whatIf.at_us } };
       });
     });

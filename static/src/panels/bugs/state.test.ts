@@ -11,8 +11,7 @@ vi.mock('./api', () => ({
   fetchSearch: vi.fn(async (search: string) => ({ search, state: 'running' })),
   startSearch: vi.fn(async () => ({ search: 'new' })),
   fetchWhatIfRuns: vi.fn(),
-  openTrace: vi.fn(async () => ({ run: 'found' })),
-  fetchTraces: vi.fn(async () => []),
+  openWhatIfRun: vi.fn(async () => ({ run: 'found' })),
 }));
 
 const WHAT_IF = { futures: 'f', state: 'running', error: '' } as api.WhatIfRuns;
@@ -71,9 +70,9 @@ it('navigating away while a run opens does not block opening the next', async ()
   const server = new FakeServer();
   const { app } = server;
   server.hold('join');
-  const opened = bugs.openTrace(app, 'bug');
+  const opened = bugs.openWhatIfRun(app, WHAT_IF, 1);
   await vi.advanceTimersByTimeAsync(500);
-  expect(bugs.opening).toBe('bug');
+  expect(bugs.opening).toBe('f/1');
   void app.navigate({ run: 'another' });
   await vi.advanceTimersByTimeAsync(100);
   await opened;

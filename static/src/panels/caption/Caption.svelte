@@ -6,7 +6,6 @@ The status line: any outage and its cause, then the latest key event. A demo, le
   import LiveCaption from '../../demos/LiveCaption.svelte';
   import DemoBand from '../../lessons/DemoBand.svelte';
   import LessonBar from '../../lessons/LessonBar.svelte';
-  import StoryBar from '../bugs/StoryBar.svelte';
   import { currentEpisodes, isAboutQuorum, isOngoing } from '../../model/report';
   import { episodeTitle } from '../../model/report/text';
   import { currentStatus } from '../../model/shared.svelte';
@@ -18,7 +17,6 @@ The status line: any outage and its cause, then the latest key event. A demo, le
   import { guideOf } from './guide';
   import { captionOf, latestLandmark } from '../../model/captions';
   import { reasonOfMark } from './reason';
-  import StoryReason from './StoryReason.svelte';
 
   /** A longer status does not fit beside the event on half a screen. */
   const LONG_PX = 600;
@@ -45,9 +43,6 @@ The status line: any outage and its cause, then the latest key event. A demo, le
   <DemoBand status={line} />
 {:else if guide === 'caption'}
   <LiveCaption />
-{:else if guide === 'counterexample'}
-  <StoryBar />
-  <StoryReason />
 {:else}
   {@render line()}
 {/if}

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { codes } from '../../i18n';
-import { reasonOf, reasonOfStep, reasonOfVerdict } from './reason';
+import { reasonOf, reasonOfVerdict } from './reason';
 
 describe('explanations', () => {
   // A test of node programs has its own result panel, and no story.
@@ -25,18 +25,4 @@ describe('explanations', () => {
     const known = new Set([...codes('verdict'), ...codes('event'), ...codes('command')]);
     expect(explained.filter((code) => !known.has(code))).toEqual([]);
   });
-});
-
-describe('a step of a story', () => {
-  const marks = [
-    { seq: 4, atUs: 10, tag: 'run-started', fields: {} },
-    { seq: 5, atUs: 10, tag: 'node-killed', fields: { node: 's1' } },
-    { seq: 6, atUs: 10, tag: 'node-restarted', fields: { node: 's3' } },
-  ];
-  it.each([
-    ['its own entry', { seq: 6 }, reasonOf('node-restarted', {})],
-    ['its command, not another event at its instant', { seq: null, command: { type: 'put-key' } }, reasonOf('put-key', {})],
-    ['nothing, if its command has no explanation', { seq: null, command: { type: 'set-nemesis' } }, ''],
-    ['an entry that must be fetched', { seq: 7 }, undefined],
-  ])('is explained by %s', (_, step, reason) => expect(reasonOfStep(marks, { kind: 'act', atUs: 10, text: 's1', ...step })).toBe(reason));
 });

@@ -4,7 +4,6 @@ import { FAULTS } from '../../contract/faults.gen';
 import { unbatch } from '../../wire/batch';
 import type { Command } from '../../wire/socket';
 import { has, formatMessage, type FieldsOf } from '../../i18n';
-import type { StoryStep } from '../bugs/scene';
 
 /** Maps events to the commands that cause them, because both share an explanation. */
 const ALIASES: Readonly<Record<string, string>> = {
@@ -50,10 +49,3 @@ export const reasonOfMark = (mark: Landmark | undefined): string => (mark === un
 
 /** Explain a violation by its message code. */
 export const reasonOfVerdict = (code: string | undefined): string => (code === undefined ? '' : reasonOfKind(code));
-
-/** Explain a story's step by its own command or key event. Return undefined if it has neither. */
-export function reasonOfStep(landmarks: readonly Landmark[], { seq, command }: StoryStep): string | undefined {
-  if (command !== undefined) return reasonOf('command-taken', { command });
-  const mark = landmarks.find((one) => one.seq === seq);
-  return mark && reasonOfMark(mark);
-}

@@ -9,14 +9,14 @@ The banner for the first violation at or before the cursor, which names the rule
   import { showView } from '../../page/views.svelte';
   import { ui } from '../../i18n';
   import { punctuation } from '../../i18n/language';
-  import { story } from '../bugs/story.svelte';
+  import { isCounterexample } from '../../lessons/counterexamples';
   import { polledDataOf } from '../properties/polled_data.svelte';
   import { goTo } from './state.svelte';
   import { bannerVerdict, assumptionText } from './scene';
 
   const app = useApp();
   const polled = polledDataOf(app);
-  const run = $derived(app.meta?.run ?? '');
+  const isNarrated = $derived(app.onLessonRecording && app.layout === 'overview' && isCounterexample(app.lesson?.model.id));
   const cursor = $derived((void app.tick, app.timeline.cursorSeq));
   const violation = $derived(bannerVerdict(polled.verdicts, cursor));
   const hasButtons = $derived(app.view === 'dash' && app.look === null && !app.embedded);
@@ -35,8 +35,8 @@ The banner for the first violation at or before the cursor, which names the rule
   }
 </script>
 
-<!-- A story's last step already shows this message. -->
-{#if violation !== undefined && !(story.open && story.run === run)}
+<!-- A counterexample's last step already shows this message. -->
+{#if violation !== undefined && !isNarrated}
   {@const rule = violation.assumption ? assumptionText(violation.assumption) : ui('violation-of', { check: checkName(violation.check) })}
   {@const sentence = violation.sentence + punctuation('stop')}
   <div class="violation" class:outside={!!violation.assumption} role="alert">

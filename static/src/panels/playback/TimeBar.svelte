@@ -12,7 +12,7 @@ actions, and acts as a slider for keyboards and screen readers.
   import { ui } from '../../i18n';
   import { fitCanvas, CanvasTheme, pixelRatio } from '../../widgets/canvas.svelte';
   import { hasLeaders } from '../../model/state';
-  import { story } from '../bugs/story.svelte';
+  import { isCounterexample } from '../../lessons/counterexamples';
   import { RemovedHistory } from '../events/removed.svelte';
   import { markLabel } from './mark_label';
   import { bandsOf, FaultSpanCache } from './bands';
@@ -107,7 +107,7 @@ actions, and acts as a slider for keyboards and screen readers.
       !app.onLessonRecording,
       hover,
       dragging,
-      story.run,
+      showsCounterexample(),
       app.testEnded,
       theme.version,
       pixelRatio(),
@@ -124,8 +124,8 @@ actions, and acts as a slider for keyboards and screen readers.
 
   const spans = new FaultSpanCache();
 
-  const isStoryShown = () => story.open && story.run === app.meta?.run;
-  const fitsRun = () => whole || isStoryShown() || app.testEnded;
+  const showsCounterexample = () => app.onLessonRecording && isCounterexample(app.lesson?.model.id);
+  const fitsRun = () => whole || showsCounterexample() || app.testEnded;
   const showsWholeRun = () => fitsRun() && zoom === 1;
 
   /** A live run forgets older actions, so that new ones stay legible. */

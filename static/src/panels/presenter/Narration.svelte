@@ -10,9 +10,7 @@ The text below the presenter's stage: a lesson's step, a demo's caption, a count
   import { ui } from '../../i18n';
   import LessonText from '../../lessons/LessonText.svelte';
   import { useApp } from '../../page/app.svelte';
-  import StoryBar from '../bugs/StoryBar.svelte';
   import { guideOf } from '../caption/guide';
-  import StoryReason from '../caption/StoryReason.svelte';
   import Status from '../overview/Status.svelte';
 
   /** A slide has its own caption. */
@@ -34,7 +32,6 @@ The text below the presenter's stage: a lesson's step, a demo's caption, a count
         {#snippet status()}<Status />{/snippet}
       </DemoBand>{/if}
   {:else if guide === 'caption'}<LiveCaption big />
-  {:else if guide === 'counterexample'}<StoryBar /><StoryReason />
   {:else}<Status />{/if}
   <div aria-live="polite">
     {#if problem}<p class="bad">{problem}</p>{:else if toast && (!captioned || toast.tone !== 'done')}<p>

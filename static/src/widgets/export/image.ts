@@ -113,7 +113,7 @@ export function layOut(panel: HTMLElement, text?: string, reservedLines?: number
 function captionOf(panel: HTMLElement): string | undefined {
   const element =
     panel.querySelector<HTMLElement>('.caption') ??
-    panel.ownerDocument.querySelector<HTMLElement>('[data-narration] :is(.caption, [data-status] > p, .story > p)');
+    panel.ownerDocument.querySelector<HTMLElement>('[data-narration] :is(.caption, [data-status] > p)');
   return element?.dataset.exported ?? element?.innerText;
 }
 

@@ -1,0 +1,74 @@
+<!--
+@component
+The planted bugs, each of which opens its counterexample as a lesson. The list is fetched when it scrolls into view, and shows a few
+well-known bugs until the reader asks for all.
+-->
+<script lang="ts">
+  import type { SwitchList, SwitchRow } from '../contract/rest.gen';
+  import { formatMessage, ui } from '../i18n';
+  import { BUG_PREFIX } from '../lessons/counterexamples';
+  import { course } from '../lessons/course.svelte';
+  import { useApp } from '../page/app.svelte';
+  import { getJson } from '../wire/rest';
+  import Card from './Card.svelte';
+  import { hrefOf, openLesson } from './lesson_cards';
+  import Section from './Section.svelte';
+
+  const FEATURED = [
+    'forgets-promise-on-restart',
+    'ignores-accepted-values',
+    'raft-commits-older-terms',
+    'raft-votes-without-comparing-logs',
+  ];
+  const app = useApp();
+  let bugs = $state.raw<readonly SwitchRow[]>([]);
+  let problem = $state('');
+  let showsAll = $state(false);
+  const featured = $derived(bugs.filter(({ id }) => FEATURED.includes(id)));
+  const others = $derived(bugs.filter(({ id }) => !FEATURED.includes(id)));
+
+  function loadInView(element: Element): () => void {
+    const observer = new IntersectionObserver((entries) => {
+      if (!entries.some(({ isIntersecting }) => isIntersecting)) return;
+      observer.disconnect();
+      getJson<SwitchList>('/switches').then(
+        ({ switches }) => (bugs = switches.filter(({ trace }) => trace)),
+        (error: Error) => (problem = error.message),
+      );
+    });
+    observer.observe(element);
+    return () => observer.disconnect();
+  }
+</script>
+
+<div {@attach loadInView}>
+  <Section id="bugs" title={ui('bugs')} note={formatMessage('learn', 'bugs-about')}>
+    {#each showsAll ? [...featured, ...others] : featured as { id, sentence, protocol } (id)}
+      {@const lesson = BUG_PREFIX + id}
+      <Card
+        title={sentence}
+        about={ui(`protocol-${protocol}`)}
+        done={course.completed.includes(lesson)}
+        href={app.canCreate ? hrefOf(lesson, 0) : undefined}
+        disabled={!app.canCreate}
+        onopen={() => void openLesson(app, lesson, 0)}
+      />
+    {/each}
+  </Section>
+  {#if others.length > 0}
+    <button class="button" aria-expanded={showsAll} onclick={() => (showsAll = !showsAll)}>
+      {formatMessage('learn', showsAll ? 'bugs-fewer' : 'bugs-all', { count: bugs.length })}
+    </button>
+  {/if}
+  {#if problem !== ''}<p class="problem" role="alert">{problem}</p>{/if}
+</div>
+
+<style>
+  /* The page can scroll to the section before its cards have loaded. */
+  div {
+    min-height: 18em;
+  }
+  button {
+    margin-top: var(--s-3);
+  }
+</style>
