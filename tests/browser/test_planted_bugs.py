@@ -12,7 +12,7 @@ from app.experiments.search import counterexamples
 from tests.browser.conftest import Shot
 from tests.browser.dashboard import Dashboard
 from tests.browser.messages import NUMBER, pattern, starting, text
-from tests.browser.settling import pause, shown_run
+from tests.browser.settling import pause, settled, shown_run
 from tests.support.server import ServerProcess
 
 pytestmark = pytest.mark.run(scenario="classroom")
@@ -20,12 +20,11 @@ pytestmark = pytest.mark.run(scenario="classroom")
 BUG = "forgets-promise-on-restart"
 
 
-@pytest.mark.patient
 def test_a_card_plays_a_counterexample_from_its_rule_to_its_violation(
     page: Page, server: ServerProcess, shot: Shot
 ) -> None:
     page.goto(f"{server.url}/learn")
-    page.get_by_role("button", name=text("ui-bugs")).click()
+    settled(page).get_by_role("button", name=text("ui-bugs")).click()
     cards = page.locator("#bugs").get_by_role("link")
     expect(cards).to_have_count(4)
     page.get_by_role("button", name=pattern("learn-bugs-all", count=NUMBER)).click()
@@ -64,7 +63,8 @@ def test_the_run_of_a_counterexample_links_its_violation_to_the_evidence(
         )
     ).to_have_attribute("aria-expanded", "true")
     expect(checks.locator(".proof button")).not_to_have_count(0)
-    # The violation stays on screen when the run resumes.
+    # The violation stays on the stage when the run resumes.
+    ui.show_stage()
     _, result, *_ = banner.locator("p").inner_text().split(". ")
     banner.get_by_role("button", name=text("ui-violation-resume")).click()
     expect(banner.filter(has_text=result)).to_be_visible()

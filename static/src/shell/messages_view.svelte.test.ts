@@ -104,6 +104,13 @@ it.each([
   ]).toEqual([false, true]);
 });
 
+it('shows a message that was selected on the stage, although its topic is hidden', async () => {
+  const run = await play('explore');
+  const [id] = run.timeline.state.kind('message').keys();
+  run.app.select('message', id);
+  expect(draw(run).arrows.map(({ message }) => String(message.id))).toContain(id);
+});
+
 it('follows a task from its client to its node and back', async () => {
   const { names, texts, bars } = draw(await play('explore', [TASK, 16]));
   expect(names).toMatch(/^w1 api1 s1 s2 s3 s4 s5 c\d$/);

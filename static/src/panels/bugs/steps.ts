@@ -37,7 +37,7 @@ const paragraph = (...sentences: string[]): string =>
   sentences.filter(Boolean).join(' ').replaceAll('。 ', '。');
 
 /** Name the machines on the smallest side of a partition, and the rest. */
-function sidesOf({ groups }: Fields): FieldsOf {
+function partitionFields({ groups }: Fields): FieldsOf {
   const sides = list(groups).map((group) => list(group).map(text).sort(byName));
   const [least = [], ...others] = sides.sort((a, b) => a.length - b.length);
   return { side: listText(least), others: listText(others.flat().sort(byName)), count: least.length };
@@ -48,10 +48,10 @@ function commandText(events: readonly NamedEntry[], { seq, fields }: NamedEntry)
   const command = { ...record(fields.command) };
   const find = (tag: string, field: string, id: unknown): Fields | undefined =>
     events.findLast((event) => event.tag === tag && event.seq < seq && event.fields[field] === id)?.fields;
-  if (command.type === 'partition' && list(command.groups).length === 2) return say('cut', sidesOf(command));
+  if (command.type === 'partition' && list(command.groups).length === 2) return say('cut', partitionFields(command));
   if (command.type === 'heal-partition') {
     const partition = find('network-partitioned', 'partition', command.partition);
-    return partition ? say('heal', sidesOf(partition)) : say('heal-unknown');
+    return partition ? say('heal', partitionFields(partition)) : say('heal-unknown');
   }
   const fault = command.type === 'end-fault' && find('fault-began', 'id', command.fault)?.fault;
   if (fault) return say('end', { fault: formatMessage('fault', text(fault)) });

@@ -4,6 +4,7 @@ import { fitSpan, followingSpan, panSpan, spanContaining, widthOf, zoomSpan, typ
 export type Range = 'subject' | 'election' | 'cursor' | 'run' | 'manual';
 
 export const DEFAULT_WIDTH_US = 12_000_000;
+const CURSOR_WIDTH_US = 5_000_000;
 
 /** The diagram's visible time range. */
 export class TimeAxis {
@@ -11,6 +12,11 @@ export class TimeAxis {
   /** The range that is drawn. Only the viewer's changes to it are reactive. */
   span: Span = { fromUs: 0, toUs: DEFAULT_WIDTH_US };
   revision = $state(0);
+
+  /** A subject's range may be far too short to scroll with the cursor. */
+  choose(range: Range): void {
+    this.#show(range === 'cursor' ? { fromUs: 0, toUs: CURSOR_WIDTH_US } : this.span, range);
+  }
 
   /** Scroll with the live end, or keep a cursor in the past in view. */
   followCursor(nowUs: number, isLive: boolean): Span {

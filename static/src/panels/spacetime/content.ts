@@ -74,6 +74,8 @@ export interface Sources {
   /** With a key, only its operations are shown, including the traffic's. */
   key: string;
   checked: CheckResult | null;
+  /** The ID of the selected message, which is shown whatever its topic. */
+  selected: number | undefined;
 }
 
 /** More arrows than this would only be a grey area. */
@@ -85,12 +87,12 @@ const OCCASIONAL_ROLES = ['client', 'api', 'compute', 'service', 'intruder'];
 const overlaps = (span: Span, fromUs: number, toUs: number): boolean =>
   fromUs <= span.toUs && toUs >= span.fromUs;
 
-function messagesOf({ log, span, untilUs, trace, shown, subject }: Sources): ShownMessage[] {
+function messagesOf({ log, span, untilUs, trace, shown, subject, selected }: Sources): ShownMessage[] {
   return log.messages.flatMap((message) => {
     const endUs = message.end?.atUs ?? (message.stoppedUs === undefined ? message.dueUs : untilUs);
     if (!overlaps(span, message.sentUs, endUs)) return [];
     const [topic, isStep] = [log.topicOf(message), trace?.messages.has(message.id)];
-    const isBackground = topic !== 'main' && !isStep;
+    const isBackground = topic !== 'main' && !isStep && message.id !== selected;
     if (isBackground && !shown.has(topic as Background)) return [];
     const colour = isStep && subject?.family === 'kubernetes' ? 'task' : termColour(message.round);
     return {

@@ -76,13 +76,14 @@ export class Diagram {
     const isPast = frame.untilUs > span.toUs + DEFAULT_WIDTH_US / 4;
     const progress = isPast ? log.messages.length : [frame.untilUs, timeline.cursorSeq, revision];
     const isFitted = this.axis.range === 'subject';
-    const settings = [isFitted, [...this.shown], this.key, this.checked, this.#app.meta?.run];
+    const selected = this.message?.id;
+    const settings = [isFitted, selected, [...this.shown], this.key, this.checked, this.#app.meta?.run];
     const isOpen = operations.some(({ invokedUs, endedUs }) => endedUs === null && invokedUs <= span.toUs);
     const shownAs = JSON.stringify([span, subject, trace?.endUs, progress, settings, isOpen]);
     if (shownAs === this.#shownAs) return this.#content!;
     this.#shownAs = shownAs;
     const { shown, key, checked } = this;
-    return (this.#content = contentOf({ ...frame, timeline, operations, isFitted, shown, key, checked }));
+    return (this.#content = contentOf({ ...frame, timeline, operations, isFitted, shown, key, checked, selected }));
   });
 
   /** The operations in memory on the checked key, or all of them. */
@@ -103,6 +104,8 @@ export class Diagram {
   constructor(app: AppState) {
     this.#app = app;
     this.#throttle = new Throttle(app, REFRESH_MS);
+    // A message that was selected elsewhere is in flight at the cursor.
+    if (app.selection?.kind === 'message') this.axis.choose('cursor');
     // Released lessons and embeds name a former panel, and their text may be about anything that it showed.
     $effect.pre(() => {
       const topics = FORMER_PANELS.get(app.panel);

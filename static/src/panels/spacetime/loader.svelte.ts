@@ -63,7 +63,11 @@ export class Loader {
         : { state: 'fetch', from: subjectSeq - 1, to: subjectSeq + SUBJECT_PAGE };
     if (this.missing.state !== 'fetch') return;
     const { from, to } = this.missing;
-    if (performance.now() - (this.#requestedMs.get(`${from} ${to}`) ?? -Infinity) < RETRY_MS) return;
+    if (performance.now() - (this.#requestedMs.get(`${from} ${to}`) ?? -Infinity) < RETRY_MS) {
+      // Retention may have removed them.
+      this.missing = { state: 'complete' };
+      return;
+    }
     this.#requestedMs.set(`${from} ${to}`, performance.now());
     this.isFetching = true;
     void timeline
