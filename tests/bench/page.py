@@ -31,7 +31,7 @@ FULL_S = 1_000
 MEMORY_KEYS = ("2", "Shift+7", "Shift+1", "1")
 """The shortcuts of Messages, State, Log and the stage."""
 
-VIEWS = {"nodes": "heat map", "map": "map"}
+VIEWS = {"nodes": "heat map", "why": "pods", "map": "map"}
 SPEED = 5
 WARM_S = 8
 TRACE_S = 8

@@ -102,8 +102,8 @@ def test_view_and_playback_shortcuts(dashboard: Page, server: ServerProcess) -> 
     before = dashboard.url
     keys.press("Shift+R")
     dashboard.wait_for_url(lambda url: url != before)
-    assert server.request("GET", f"/api/v1/runs/{shown_run(dashboard)}")["seed"] == 42
     advance(dashboard, server, 10)
+    assert server.request("GET", f"/api/v1/runs/{shown_run(dashboard)}")["seed"] == 42
     ui.wait_event(keywords("event-leader-ready", node=..., ballot=...))
 
 

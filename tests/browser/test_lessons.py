@@ -171,7 +171,7 @@ def test_each_step_shows_the_panel_or_view_that_it_names(page: Page, server: Ser
         page.get_by_role("region", name=text("ui-properties-title")),
         page.get_by_role("region", name=text("ui-events-title")),
         page.get_by_role("region", name=text("ui-inspector-title")),
-        page.locator("body:not(:has(.insp)) [data-node=s1]"),
+        page.locator("body:not(:has([data-selection])) [data-node=s1]"),
         page.locator("main:has([role=slider])").get_by_role("region", name=text("ui-workloads"), exact=True),
     ]
     for step, expected in enumerate(shown, start=2):

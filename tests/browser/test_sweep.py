@@ -254,7 +254,8 @@ def scenario_with(protocol: str, replicas: int) -> dict[str, Any]:
         ("multipaxos", 5, "panels", DESKTOP, "zh"),
         ("multipaxos", 5, "overview", PHONE, "en"),
         ("raft", 9, "present", PROJECTOR, "zh"),
-        ("raft", 15, "panels", LAPTOP, "en"),
+        ("raft", 15, "overview", LAPTOP, "en"),
+        ("raft", 7, "panels&panel=state", LAPTOP, "zh"),
         ("singledecree", 11, "overview", LAPTOP, "zh"),  # With proposers and learners, 15 storage nodes.
     ],
     ids=lambda value: str(value[0]) if isinstance(value, tuple) else None,
