@@ -48,7 +48,8 @@ function commandText(events: readonly NamedEntry[], { seq, fields }: NamedEntry)
   const command = { ...record(fields.command) };
   const find = (tag: string, field: string, id: unknown): Fields | undefined =>
     events.findLast((event) => event.tag === tag && event.seq < seq && event.fields[field] === id)?.fields;
-  if (command.type === 'partition' && list(command.groups).length === 2) return say('cut', partitionFields(command));
+  if (command.type === 'partition' && list(command.groups).length === 2)
+    return say('cut', partitionFields(command));
   if (command.type === 'heal-partition') {
     const partition = find('network-partitioned', 'partition', command.partition);
     return partition ? say('heal', partitionFields(partition)) : say('heal-unknown');

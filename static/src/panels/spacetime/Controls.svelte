@@ -21,7 +21,11 @@ The diagram's controls: its range, the hidden topics, the key to check, the zoom
 </script>
 
 <div class="controls">
-  <select class="field" aria-label={ui('diagram-axis')} bind:value={() => axis.range, (range) => axis.choose(range)}>
+  <select
+    class="field"
+    aria-label={ui('diagram-axis')}
+    bind:value={() => axis.range, (range) => axis.choose(range)}
+  >
     <option value="subject">{ui('diagram-range-subject')}</option>
     {#if hasLog}<option value="election">{ui('diagram-range-election')}</option>{/if}
     <option value="cursor">{ui('diagram-range-cursor')}</option>

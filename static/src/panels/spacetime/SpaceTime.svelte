@@ -26,7 +26,9 @@ The Messages view: a sequence diagram or its tables, and below it the step line 
   const diagram = new Diagram(app);
   const { subject, content, missing, checked, operations, message } = $derived(diagram);
   const visibleOperations = $derived(content.activities.flatMap(({ operation }) => operation ?? []));
-  const isSubjectInView = $derived(content.steps.some(({ fromUs, toUs }) => fromUs <= content.span.toUs && toUs >= content.span.fromUs));
+  const isSubjectInView = $derived(
+    content.steps.some(({ fromUs, toUs }) => fromUs <= content.span.toUs && toUs >= content.span.fromUs),
+  );
   const notice = $derived.by(() => {
     if (missing.state === 'too-many') return ui('diagram-too-many', { entries: countText(missing.entries) });
     if (missing.state === 'fetch') return ui('diagram-fetching');

@@ -83,7 +83,16 @@ export class Diagram {
     if (shownAs === this.#shownAs) return this.#content!;
     this.#shownAs = shownAs;
     const { shown, key, checked } = this;
-    return (this.#content = contentOf({ ...frame, timeline, operations, isFitted, shown, key, checked, selected }));
+    return (this.#content = contentOf({
+      ...frame,
+      timeline,
+      operations,
+      isFitted,
+      shown,
+      key,
+      checked,
+      selected,
+    }));
   });
 
   /** The operations in memory on the checked key, or all of them. */
