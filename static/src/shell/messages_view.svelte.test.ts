@@ -72,7 +72,7 @@ describe.each([
     ]);
     expect(texts).toEqual(expect.arrayContaining(['put x=7', `${proposal} x=7`, 'ok']));
     const { subject } = draw(run, ({ axis }) => (axis.range = 'election'));
-    expect(subject?.sentence).toMatch(/^s\d won (ballot|term) \d.* of s\d, s\d and s\d\.$/);
+    expect(subject?.sentence).toMatch(/^s\d won (ballot \d\.s\d|term \d) with .* of s\d, s\d and s\d\.$/);
   });
 
   it.each<[string, Step[], typeof taskLine]>([

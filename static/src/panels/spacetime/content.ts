@@ -11,7 +11,6 @@ import { rolesOf } from '../../model/roles';
 import { text, type Entities, type Fields } from '../../model/state';
 import { taskName } from '../../model/task_names';
 import { termColour } from '../../model/terms';
-import { usesTerms } from '../../model/test_run';
 import { responseText } from '../operations/format';
 import { outcomeOf, touches, type Operation } from '../operations/history';
 import type { CheckResult } from '../operations/scene';
@@ -48,8 +47,6 @@ export interface Content {
   nodes: ReadonlyMap<string, Fields>;
   /** A stretch without messages that may be drawn shorter. */
   wait: Span | undefined;
-  /** What the protocol calls a decided entry. */
-  chosenText: string;
   messages: ShownMessage[];
   /** The number of messages that are left out because there are too many. */
   omitted: number;
@@ -210,7 +207,6 @@ export function contentOf(sources: Sources): Content {
     untilUs,
     nodes: nodesOf(timeline.state, involved),
     wait: sources.isFitted && sources.shown.size === 0 ? sources.trace?.waitWithin(span) : undefined,
-    chosenText: ui(usesTerms(timeline.state) ? 'diagram-committed' : 'diagram-chosen'),
     messages: messages.slice(-MESSAGES_MAX),
     omitted: all.length - Math.min(messages.length, MESSAGES_MAX),
     activities,

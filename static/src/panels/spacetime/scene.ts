@@ -182,7 +182,7 @@ function labelsOf(plane: Plane, content: Content, scene: Omit<Scene, 'labels'>):
     if (mark.kind === 'timed-out') placer.note(mark, ui('diagram-timed-out'), 'ink-2', ['before']);
   placer.labelArrows();
   for (const mark of marks)
-    if (mark.kind === 'chosen') placer.note(mark, content.chosenText, 'ink-2', ['after', 'before']);
+    if (mark.kind === 'chosen') placer.note(mark, ui('diagram-chosen'), 'ink-2', ['after', 'before']);
   return placer.labels;
 }
 
