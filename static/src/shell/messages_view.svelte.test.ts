@@ -120,7 +120,8 @@ it('follows a task from its client to its node and back', async () => {
 
 it('draws a ballot of single-decree Paxos, with the proposers first', async () => {
   const run = await play('single-decree', [{ type: 'propose-value', node: 'p1', value: 'blue' }, 4]);
-  const { names, texts, content } = draw(run);
+  const { names, texts, content, subject } = draw(run);
+  expect(subject?.line).toBe('decree');
   expect(names).toBe('p1 p2 a1 a2 a3 a4 a5 l1 l2');
   expect(texts.slice(0, 4)).toEqual(['prepare 1.p1', 'promise 1.p1', 'accept blue', 'accepted']);
   expect(content.steps).toHaveLength(5);

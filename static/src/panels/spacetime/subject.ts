@@ -1,5 +1,6 @@
 /** Chooses what the diagram is about, and reads its trace. */
 import { consensusLine } from '../../follow/line/consensus';
+import { decreeLine } from '../../follow/line/decree';
 import { usersSubmission } from '../../follow/line/jobs';
 import { lineText, namesText } from '../../follow/line/line';
 import { taskLine } from '../../follow/line/task';
@@ -21,7 +22,7 @@ export interface Subject {
   title: string;
   family: 'paxos' | 'raft' | 'kubernetes';
   /** The step line that is about it, if one is. */
-  line?: 'consensus' | 'task' | undefined;
+  line?: 'consensus' | 'task' | 'decree' | undefined;
   /** What to say in place of a step line. */
   sentence?: string;
 }
@@ -59,6 +60,7 @@ export function latestSubject(timeline: Timeline): Subject | undefined {
   const lines = [
     ['consensus', consensusLine(timeline)],
     ['task', taskLine(timeline)],
+    ['decree', decreeLine(timeline)],
   ] as const;
   const subjects = lines.flatMap(([name, line]) =>
     line?.subject.kind === 'entry'
