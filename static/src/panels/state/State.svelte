@@ -112,7 +112,9 @@ The State view: its sections, the table of the open one, and the details of the 
     {#key section}
       <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
       <div class="scroll" tabindex="0" role="group" aria-label={labelOf(section)} data-rows>
-        {#if section === 'nodes' && listed.length > FEW}<div class="padded"><Heat /></div>{/if}
+        {#if section === 'nodes' && listed.length > FEW && filter === ''}<div class="padded">
+            <Heat />
+          </div>{/if}
         {#if rows.length > 0}<Table
             label={labelOf(section)}
             {rows}
