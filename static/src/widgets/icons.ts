@@ -1,10 +1,9 @@
 /** The icons in use, from Lucide. */
-import { Box, ChartLine, Check, ChevronDown, ChevronsLeft, ChevronsRight, Clock, Crown, Dot, Ellipsis, Link, List, Minus, Pause, PenLine, Play, Plus, Power, Presentation, RotateCcw, Search, Split, StepBack, StepForward, SunMoon, TriangleAlert, Unlink, Users, X, ZoomIn, ZoomOut } from 'lucide';
+import { Box, ChartLine, Check, ChevronDown, Clock, Crown, Dot, Ellipsis, Link, List, Minus, Pause, PenLine, Play, Plus, Power, Presentation, RotateCcw, Split, SunMoon, TriangleAlert, Unlink, Users, X, ZoomIn, ZoomOut } from 'lucide';
 
 export const ICONS = {
   chevron: ChevronDown,
   people: Users,
-  search: Search,
   present: Presentation,
   theme: SunMoon,
   warning: TriangleAlert,
@@ -12,10 +11,6 @@ export const ICONS = {
   check: Check,
   cross: X,
   undo: RotateCcw,
-  first: ChevronsLeft,
-  back: StepBack,
-  forward: StepForward,
-  last: ChevronsRight,
   play: Play,
   power: Power,
   pause: Pause,

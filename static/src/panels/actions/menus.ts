@@ -72,9 +72,10 @@ function faultItems(app: AppState, target: Target, openForm: OpenForm): MenuItem
 function endItems(app: AppState, isWanted: (fault: ActiveFault) => boolean): MenuItem[] {
   return activeFaults(app.timeline.state)
     .filter(isWanted)
-    .flatMap(({ title, end }) =>
+    .flatMap(({ title, detail, end }) =>
       acting(app, end.type, {
         label: ui('end-of', { title }),
+        hint: detail || undefined,
         run: () => void app.send(end, { text: ui('toast-fault-ended', { title }) }),
       }),
     );

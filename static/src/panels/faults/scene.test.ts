@@ -70,7 +70,7 @@ describe('active faults', () => {
     ]));
 
   it('show their target, their parameters and whether they are outside the fault model', () =>
-    expect(activeFaults(state)[0]).toMatchObject({ title: 'Slow: s1', detail: 'delay 2 ms', outside: true }));
+    expect(activeFaults(state)[0]).toMatchObject({ title: 'Slow: s1', detail: 'delay 2 ms' }));
 
   it.each([['drift_ppm', 120, 'drift 120 ppm'], ['loss_ppm', 50_000, 'loss 5 %'], ['by_us', 2_500_000, 'by 2.5 s'], ['field', 'ballot', 'field ballot'], ['way', 'both', 'both ways'], ['times', 10, '10 times'], ['bytes_per_s', 2000, '2,000 bytes per s']])('%s %s', (name, value, text) =>
     expect(amountText(name, value)).toBe(text));

@@ -15,11 +15,7 @@ export interface ActiveFault {
   nodes: readonly string[];
   links: readonly (readonly [string, string])[];
   sinceUs: number;
-  /** Outside the protocol's fault model. */
-  outside: boolean;
   end: Command;
-  /** The entity to select, for a held message. */
-  about?: { kind: string; id: string };
 }
 
 /** Return the active faults, oldest first. */
@@ -30,7 +26,7 @@ export function activeFaults(state: Entities): ActiveFault[] {
 type Rest = Pick<ActiveFault, 'title' | 'end'> & Partial<ActiveFault>;
 
 const entry = (key: string, fault: string, sinceUs: number, rest: Rest): ActiveFault => ({
-  key, fault, sinceUs, detail: '', nodes: [], links: [], outside: false, ...rest,
+  key, fault, sinceUs, detail: '', nodes: [], links: [], ...rest,
 });
 
 function nodeFaults(state: Entities): ActiveFault[] {
@@ -76,7 +72,6 @@ function heldMessages(state: Entities): ActiveFault[] {
     if (typeof message.held_us !== 'number') continue;
     found.push(entry(`message:${id}`, 'hold-message', message.held_us, {
       title: ui('active-fault-held', { message: messageName(message) }), links: [[text(message.src), text(message.dst)]], end: { type: 'release-message', message: Number(id) },
-      about: { kind: 'message', id },
     }));
   }
   return found;
@@ -89,7 +84,7 @@ function otherFaults(state: Entities): ActiveFault[] {
     const fault = text(fields.fault);
     return entry(`fault:${id}`, fault, number(fields.since_us), {
       title: whereText(faultTitleWithState(fault, record(fields.detail)), nodes, links), detail: detailText(record(fields.detail), nodes, links), nodes, links,
-      outside: fields.inside === false, end: { type: 'end-fault', fault: id },
+      end: { type: 'end-fault', fault: id },
     });
   });
 }

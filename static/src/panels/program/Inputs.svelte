@@ -50,7 +50,7 @@ The messages that a test's programs received up to the cursor, each with the std
   }
 </script>
 
-<div class="ph">
+<div class="heading" data-off-slides>
   <h2>{programText('inputs')}</h2>
   <label><input type="checkbox" bind:checked={withStderr} />{programText('with-stderr')}</label>
   <select class="field" aria-label={programText('node-filter')} bind:value={node}>
@@ -78,6 +78,7 @@ The messages that a test's programs received up to the cursor, each with the std
 </div>
 
 <style>
+  .heading { flex: none; display: flex; flex-wrap: wrap; align-items: center; gap: var(--s-1) var(--s-3); padding: var(--s-1) var(--s-4); }
   label { display: flex; align-items: center; gap: 4px; margin-left: auto; color: var(--ink-3); font-size: var(--t-12); white-space: nowrap; cursor: pointer; }
   select { font-size: var(--t-12); }
   .scroll { display: flex; flex-direction: column-reverse; border-top: 1px solid var(--line); }

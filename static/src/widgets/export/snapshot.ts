@@ -5,7 +5,7 @@
  */
 
 /** Selects the controls that are omitted from exported images. */
-export const OMITTED = '.ph, .sr, .toasts, kbd, [role=tooltip], [role=menu], [data-off-slides]';
+export const OMITTED = '.sr, .toasts, kbd, [role=tooltip], [role=menu], [data-off-slides]';
 const STILL_STYLE = `${OMITTED} { opacity: 0 !important }
   *, ::before, ::after { animation: none !important; scrollbar-color: transparent transparent !important }`;
 
