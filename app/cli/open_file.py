@@ -1,4 +1,4 @@
-"""`synod runs open`: replay runs that another Synod server saved."""
+"""`synod runs open`: open runs that another Synod server saved."""
 
 from __future__ import annotations
 

@@ -72,6 +72,11 @@ def unpack(data: bytes) -> list[bytes]:
     return list(filter_entries(data))
 
 
+def unpack_columns(plain: bytes) -> list[bytes]:
+    """Like `unpack`, for a chunk that is not compressed."""
+    return list(_wires(plain, None))
+
+
 def filter_entries(data: bytes, tags: Sequence[str] = (), node: str = "", text: str = "") -> Iterator[bytes]:
     """Yield the wire entries that may have one of these tags and mention this node and text.
 
@@ -87,14 +92,17 @@ def filter_entries(data: bytes, tags: Sequence[str] = (), node: str = "", text: 
             return False
         return name in encoded and (not encoded_tags or any(tag in encoded for tag in encoded_tags))
 
-    if not may_match(plain):
-        return
-    packed, unfiltered = _PACKED.decode(plain), not (encoded_tags or name or words)
+    if may_match(plain):
+        yield from _wires(plain, may_match if encoded_tags or name or words else None)
+
+
+def _wires(plain: bytes, may_match: Callable[[bytes], bool] | None) -> Iterator[bytes]:
+    packed = _PACKED.decode(plain)
     at_us = packed.first_us
     columns = zip(packed.deltas_us, packed.causes, packed.events, packed.changes, strict=True)
     for seq, (delta_us, cause_offset, event, changes) in enumerate(columns, packed.first_seq):
         at_us += delta_us
-        if unfiltered or may_match(bytes(event)):
+        if may_match is None or may_match(bytes(event)):
             yield _ENCODER.encode((seq, at_us, seq - cause_offset if cause_offset else None, event, changes))
 
 

@@ -1,4 +1,4 @@
-"""The `NAME.synod` file format: a run's inputs, plus digests to check that another Synod replays it identically.
+"""The `NAME.synod` file format: a run's inputs, digests to check a replay, and the recording, which needs no replay.
 
 It is JSON, documented in docs/reference/files.md.
 """
@@ -18,8 +18,8 @@ from app.formats.text import normalize_text
 from app.i18n import translate
 from app.vocabulary.errors import SynodError
 
-FORMAT, SLIDES_FORMAT = 1, 2
-"""The second is only for a talk with text slides or steps out of time order, which 1.7.0 and earlier reject."""
+FORMAT, SLIDES_FORMAT, RECORDING_FORMAT = 1, 2, 3
+"""The second adds text slides and steps out of time order, and the third the recording. A file has the oldest that fits."""
 EXTENSION = ".synod"
 DIGEST_SAMPLES_MAX = 100
 """The number of digests to sample across the run. The final digest is always included."""
@@ -56,6 +56,13 @@ class TimedCommand(Struct, frozen=True, omit_defaults=True):
     secrets: dict[str, _Base64] = {}
 
 
+class PackedRecording(Struct, frozen=True):
+    """See `recording.py`. data: Base64 in the file."""
+
+    checksum: str
+    data: bytes
+
+
 class _Format(Struct):
     synod: Any = None
 
@@ -74,6 +81,7 @@ class RunFile(Struct, frozen=True, omit_defaults=True):
     clock: the wall-clock times behind the timestamps that Kubernetes clients have read; see `clock_anchors.py`.
     talk: the `Talk` of a demo. A reader validates it separately.
     fingerprints: of what each step shows, by its time; see `fingerprints.py`.
+    recording: the log. It counts only from `RECORDING_FORMAT` on, and a reader validates it separately.
     """
 
     synod: int
@@ -92,6 +100,7 @@ class RunFile(Struct, frozen=True, omit_defaults=True):
     clock: tuple[_Anchor, ...] = ()
     talk: dict[str, Any] | None = None
     fingerprints: dict[_Count, dict[str, str]] = {}
+    recording: PackedRecording | None = None
 
 
 def holds_only_talk(file: RunFile, talk_end_us: int) -> bool:
@@ -159,8 +168,8 @@ def read(text: str) -> RunFile:
 
 def _decode(text: str) -> RunFile:
     number = msgspec.json.decode(text, type=_Format).synod
-    if isinstance(number, int) and number > SLIDES_FORMAT:
-        raise RunFileError(translate("error-run-file-newer", format=number, supported=SLIDES_FORMAT))
+    if isinstance(number, int) and number > RECORDING_FORMAT:
+        raise RunFileError(translate("error-run-file-newer", format=number, supported=RECORDING_FORMAT))
     return msgspec.json.decode(text, type=RunFile)
 
 

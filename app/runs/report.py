@@ -37,6 +37,7 @@ class ReplayReport(Struct, frozen=True):
     truncated_objects: objects of which an earlier release recorded only a part.
     removed_fields: values that this version cannot store, as `Kind name: path`.
     is_branch: the source is a run whose past the user expects to keep.
+    recorded: nothing was replayed, because the run shows the recording in its file.
     """
 
     identical: bool | None = None
@@ -49,6 +50,7 @@ class ReplayReport(Struct, frozen=True):
     truncated_objects: tuple[str, ...] = ()
     removed_fields: tuple[str, ...] = ()
     is_branch: bool = False
+    recorded: bool = False
 
     @property
     def has_other_past(self) -> bool:

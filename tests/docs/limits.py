@@ -7,7 +7,7 @@ from app.experiments.follow import reading
 from app.experiments.measure import plan, trial
 from app.experiments.repeat import plan as repeat_plan
 from app.formats import talk, text
-from app.history import run_file, talks
+from app.history import recording, run_file, talks
 from app.orchestration.api import admission
 from app.orchestration.containers import computation
 from app.orchestration.custom import patterns, validation
@@ -69,6 +69,10 @@ LIMITS = {
     "Decompressed input file over REST, bytes": trace.DECOMPRESSED_MAX,
     "Run file, bytes": run_file.FILE_BYTES_MAX,
     "Run file, virtual days": run_file.UNTIL_US_MAX // (86_400 * SECOND),
+    "Recording in a run's file, entries": recording.RUN_ENTRIES_MAX,
+    "Recording in a talk's file, entries": recording.ENTRIES_MAX,
+    "Recording in a file, decompressed bytes": recording.UNPACKED_BYTES_MAX,
+    "Recording in a file, decompressed bytes of one state or chunk": recording.PART_BYTES_MAX,
     "Uploaded database, decompressed bytes": imports.DATABASE_BYTES_MAX,
     "Steps of a followed write, election or task": reading.STEPS_MAX,
     "Participants in an audience session": session.PEOPLE_MAX,

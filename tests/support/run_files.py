@@ -11,7 +11,8 @@ from tests.patience import eventually
 
 
 def saved(client: FlaskClient, run: str) -> dict[str, Any]:
-    response = client.get(f"/api/v1/runs/{run}/file")
+    """Return a run's file without its recording, so that it is replayed."""
+    response = client.get(f"/api/v1/runs/{run}/file?include_recording=false")
     assert response.headers["Content-Disposition"] == f'attachment; filename="{run}.synod"'
     return dict(json.loads(response.text))
 

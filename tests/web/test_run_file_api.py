@@ -71,7 +71,7 @@ def test_diverging_import_reports_the_range(client: FlaskClient, run: str) -> No
 @pytest.mark.parametrize(
     ("change", "message"),
     [
-        ({"synod": 3}, "This file was saved by a newer Synod (format 3; this release reads up to 2)."),
+        ({"synod": 4}, "This file was saved by a newer Synod (format 4; this release reads up to 3)."),
         ({"seed": -1}, "This is not a Synod run file: Expected `int` >= 0 - at `$.seed`."),
         (
             {"until_us": 10**17},
@@ -105,7 +105,7 @@ def test_invalid_run_file_is_rejected_without_creating_a_run(
 
 def test_file_can_include_the_cursor_position(client: FlaskClient, run: str) -> None:
     path = f"/api/v1/runs/{run}/file"
-    file = json.loads(client.get(f"{path}?cursor_us=1500000").text)
+    file = json.loads(client.get(f"{path}?cursor_us=1500000&include_recording=false").text)
     assert file.pop("cursor_us") == 1_500_000
     assert file == saved(client, run), "everything else is unchanged"
     assert opened(client, file | {"cursor_us": 1_500_000}).get_json()["cursor_us"] == 1_500_000

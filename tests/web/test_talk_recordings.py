@@ -6,78 +6,24 @@ import json
 from collections.abc import Iterator
 from datetime import timedelta
 from pathlib import Path
-from typing import Any
 
 import pytest
 from sqlalchemy import update
 
-from app import create_app
 from app.formats.talk import parse_talk
 from app.history.models import Summary
 from app.history.retention import Retention
 from app.history.talks import Talks, talk_origin
 from app.runs.run_state import RunState
 from app.server.course import talks
-from app.server.jobs.job import TALK_UPKEEP
 from app.server.repeat.record import Record
 from app.server.runs import replays
 from app.vocabulary.ids import SECOND
-from tests.patience import eventually
 from tests.support.class_members import Class
-from tests.web.conftest import browser, settings
+from tests.support.talk_server import Server, talk_at
+from tests.web.conftest import browser
 
 COMPARISON = {"names": ["A", "B"], "sentence": "Same.", "seeds": 1, "simulation_version": 10}
-
-
-def talk_at(*seconds: int) -> dict[str, Any]:
-    return {"title": "Zebra", "steps": [{"at_us": one * SECOND, "caption": "Giraffe"} for one in seconds]}
-
-
-class Server:
-    def __init__(self, folder: Path) -> None:
-        self.folder = folder
-        self.start()
-
-    def start(self) -> None:
-        self.app = create_app(settings(self.folder, scenario="explore", token_drive="drive-token"))
-        self.synod, self.client = self.app.extensions["synod"], browser(self.app)
-        self.client.environ_base["HTTP_AUTHORIZATION"] = "Bearer drive-token"
-        self.synod.start()
-        self.runs = self.synod.runs
-        self.runs.set_pace(self.runs.registry.default, False, None, None)
-        self.settle()
-
-    def settle(self) -> None:
-        eventually(lambda: not self.synod.jobs.active(TALK_UPKEEP), "the talks are prepared")
-
-    def __call__(self, request: str, **body: Any) -> Any:
-        method, path = request.split()
-        return self.client.open(
-            "/api/v1" + path, method=method, json=None if method == "GET" else body
-        ).get_json(silent=True)
-
-    def source(self, *script: int | str, scenario: str = "explore") -> str:
-        """Play to each time, and kill each node."""
-        run = self("POST /runs", scenario=scenario, playing=False)["run"]
-        for one in script:
-            if isinstance(one, int):
-                self(f"POST /runs/{run}/pace", until=f"{one}s", speed=100, wait=True)
-            else:
-                self(f"POST /runs/{run}/commands", id=one, command={"type": "kill-node", "node": one})
-        return str(run)
-
-    def talk(self, source: str, *seconds: int) -> str:
-        return str(self(f"POST /runs/{source}/talks", talk=talk_at(*seconds))["recording"])
-
-    def log(self, run: str, to_s: int | None = None) -> list[Any]:
-        return list(self.runs.reader.entries_between(run, 0, to_s and to_s * SECOND))
-
-    def detour(self, run: str, at_s: int) -> str:
-        seq = self.runs.reader.seq_at(run, at_s * SECOND)
-        return str(self(f"POST /runs/{run}/branch", at_seq=seq, detour=True)["run"])
-
-    def opened(self, file: Any) -> Any:
-        return self(f"GET /runs/{self('POST /files', file=json.dumps(file))['run']}/talk")
 
 
 @pytest.fixture
@@ -107,14 +53,14 @@ def test_talk_ends_at_its_last_step_and_outlives_its_source(api: Server) -> None
     ("seconds", "first", "number"),
     [((1, 2, 4), {}, 1), ((4, 1, 2), {}, 2), ((1, 2, 4), {"text_only": True}, 2)],
 )
-def test_file_keeps_the_slides_in_the_oldest_format_that_can(
+def test_link_keeps_the_slides_in_the_oldest_format_that_can(
     api: Server, seconds: tuple[int, ...], first: dict[str, bool], number: int
 ) -> None:
     source, talk = api.source(3, "s1", 5), talk_at(*seconds)
     talk["steps"][0] |= first
     stored = api(f"POST /runs/{source}/talks", talk=talk)
     assert api.log(stored["recording"]) == api.log(source, 4)
-    file = api(f"GET /runs/{stored['recording']}/file")
+    file = api(f"GET /runs/{stored['recording']}/file?include_recording=false")
     assert (file["synod"], api.opened(file)["talk"]) == (number, stored["talk"])
 
 
@@ -134,7 +80,7 @@ def test_later_step_extends_the_recording_from_a_run_with_the_same_past(api: Ser
         == "talk-outside-recording"
     )
     api(f"PUT /runs/{run}/talk", revision=3, talk=talk_at(7))
-    file = api(f"GET /runs/{run}/file")
+    file = api(f"GET /runs/{run}/file?include_recording=false")
     assert (file["commands"], api("POST /files", file=json.dumps(file))["identical"]) == ([], True)
 
 
@@ -166,7 +112,7 @@ def test_only_steps_that_show_something_else_are_flagged(api: Server) -> None:
     talk = talk_at(1, 3, 3)
     talk["steps"][2]["comparison"] = COMPARISON
     run = api(f"POST /runs/{api.source(2, 'c1', 4)}/talks", talk=talk)["recording"]
-    file = api(f"GET /runs/{run}/file") | {"behaviour": "b99"}
+    file = api(f"GET /runs/{run}/file?include_recording=false") | {"behaviour": "b99"}
     for change, outdated, flagged in (
         ({"digests": {"0": "other bytes"}}, False, [False] * 3),
         ({"commands": []}, False, [False, True, False]),

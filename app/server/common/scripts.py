@@ -13,6 +13,7 @@ from app.formats.talk import Talk
 from app.history.archive import Archive, StoredCommand, StoredRun
 from app.history.clock_anchors import Anchor
 from app.history.reader import EntryFilter, Reader
+from app.history.recording import CheckedRecording
 from app.runs.acceptance import mark_accepted, version_number
 from app.runs.info import Origin
 from app.runs.outcomes import OUTCOME_TAGS, Outcome, WriteLog, is_write
@@ -41,6 +42,7 @@ class Script(msgspec.Struct, frozen=True):
     clock: the anchors of the original run, so that objects keep their timestamps.
     version: the simulation version that executed the commands before, until they have been `adapted`.
     talk: the captions that were written for the original run. fingerprints: of what its steps showed there.
+    recording: the original log, which is stored in place of a replay.
     """
 
     scenario: str
@@ -56,6 +58,7 @@ class Script(msgspec.Struct, frozen=True):
     version: str | None = None
     talk: Talk | None = None
     fingerprints: dict[int, dict[str, str]] = {}
+    recording: CheckedRecording | None = None
 
 
 def to_stored_commands(commands: Iterable[Plain]) -> list[StoredCommand]:

@@ -250,6 +250,9 @@ class TalkService:
 
     def _finish_import(self, run: str, script: Script) -> Task[None]:
         assert script.talk is not None
+        if script.recording is not None:
+            yield from self._publish_recorded(run, script, script.talk)
+            return
         after = step_fingerprints(self._reader, run, script.talk)
         talk = with_changes(
             script.talk, script.fingerprints, after, bool(self._replays.report(run).identical)
@@ -264,6 +267,14 @@ class TalkService:
                 yield from self._replays.discard(one)
             raise
         self.prepare(stored)
+
+    def _publish_recorded(self, run: str, script: Script, talk: Talk) -> Task[None]:
+        """Add the talk to the recording from its file. The steps need no check, because nothing was replayed."""
+        if script.origin.code == "talk":
+            self._require_room(excerpt_bytes(self._runs.database, run, 0, 1 << 62), 1)
+            self.store.publish(run, talk, 1, replaces="")
+        else:
+            yield from self._record(self._runs.stored(run), talk, 1)
 
     def _detach(self, run: str) -> Task[None]:
         """Turn the talk that is stored with a run into a finished recording."""

@@ -1,7 +1,17 @@
-"""Save a run as a `.synod` file, and turn such a file into a script."""
+"""Save a run as a `.synod` file, and turn such a file into a script.
+
+A talk opens from its recording, and so does a run of another simulation version. A run of this version is replayed,
+which checks it and lets it continue. So is any file without a recording. These hold for every file:
+
+- Nothing is stored unless the whole file is valid and within its limits. Saving applies the same checks.
+- A recording never yields a score or "identical". Both come only from executing the commands.
+- A recording has only the log, which everyone who may save the run can read. Secret values and speaker notes are
+  in other fields, and only on request. No field has a token.
+"""
 
 from __future__ import annotations
 
+import re
 import time
 from hashlib import blake2b
 from itertools import pairwise
@@ -16,8 +26,19 @@ from app.history.archive import Archive, StoredCommand, StoredRun
 from app.history.clock_anchors import ClockAnchors
 from app.history.fingerprints import step_fingerprints
 from app.history.reader import Reader
+from app.history.recording import (
+    ENTRIES_MAX,
+    RUN_ENTRIES_MAX,
+    UNPACKED_BYTES_MAX,
+    CheckedRecording,
+    RecordingError,
+    pack,
+    read_recording,
+    unpack,
+)
 from app.history.run_file import (
     FORMAT,
+    RECORDING_FORMAT,
     SLIDES_FORMAT,
     RunFile,
     RunFileError,
@@ -49,6 +70,7 @@ from app.server.common.scripts import (
     to_stored_commands,
 )
 from app.server.control import RunControl
+from app.server.runs.action_roles import are_valid_roles
 from app.server.runs.replays import Replays, report_fields
 from app.vocabulary.commands import Acceptance
 from app.vocabulary.ids import SECOND
@@ -71,16 +93,13 @@ def save(
     include_secrets: bool = False,
     include_notes: bool = False,
     include_alias: bool = True,
+    include_recording: bool = True,
 ) -> SavedRun:
     """Write a run as a file. Raises RunFileError if that file could not be opened."""
     reader, held = Reader(archive.database), Talks(archive.database).get(stored.run)
     talk = held.shared(include_notes) if include_alias or held.run == stored.run else None
     last_seq, until_us, digests = _extent(archive, reader, stored, talk)
-    commands = [
-        item if include_secrets else replace(item, secrets={})
-        for item in _read_commands(archive, stored.run)
-        if item.seq <= last_seq and item.at_us <= stored.head_us
-    ]
+    commands = _commands_until(archive, stored, last_seq, include_secrets)
     outcomes = stored_outcomes(reader, replace(stored, head_seq=last_seq), commands)
     anchors = ClockAnchors(archive.database).of(stored.run)
     file = RunFile(
@@ -101,7 +120,59 @@ def save(
         talk=msgspec.to_builtins(talk),
         fingerprints=step_fingerprints(reader, held.run, talk) if talk else {},
     )
+    # The talk that a run leads to has its own recording, which may have events that the run lacks.
+    if include_recording and (
+        not talk or held.run == stored.run or step_fingerprints(reader, stored.run, talk) == file.fingerprints
+    ):
+        file = _with_recording(archive, stored, file, talk, last_seq, [item.seq for item in commands])
     return SavedRun(call_in_thread(lambda: encode(file)), file.omitted_secrets)
+
+
+def _commands_until(
+    archive: Archive, stored: StoredRun, last_seq: int, include_secrets: bool
+) -> list[StoredCommand]:
+    return [
+        item if include_secrets else replace(item, secrets={})
+        for item in _read_commands(archive, stored.run)
+        if item.seq <= last_seq and item.at_us <= stored.head_us
+    ]
+
+
+def _with_recording(
+    archive: Archive, stored: StoredRun, file: RunFile, talk: Talk | None, last_seq: int, seqs: list[int]
+) -> RunFile:
+    """Add the recording to a file, unless it is too large or could not be opened."""
+    if last_seq - stored.first_seq >= (ENTRIES_MAX if file.kind == "talk" else RUN_ENTRIES_MAX):
+        return file
+    digests = archive.digests(stored.run) | file.digests
+    try:
+        recording = read_recording(Reader(archive.database), stored, last_seq, digests, seqs)
+        packed = call_in_thread(lambda: pack(recording))
+        checked = call_in_thread(lambda: unpack(packed))
+        _check_belongs(checked, file, talk)
+    except RecordingError:
+        return file
+    is_whole = checked.run["head_seq"] == last_seq  # Retention may have trimmed the run meanwhile.
+    return replace(file, synod=RECORDING_FORMAT, recording=packed) if is_whole else file
+
+
+def _check_belongs(recording: CheckedRecording, file: RunFile, talk: Talk | None) -> None:
+    """Raise RecordingError unless a recording has the file's commands and the moments of its talk."""
+    seqs, run = recording.command_seqs, recording.run
+    times = {
+        seq: item.at_us for seq, item in zip(seqs, file.commands, strict=False) if seq >= run["first_seq"]
+    }
+    if (
+        len(seqs) != len(file.commands)
+        or not times.items() <= recording.command_times.items()
+        or run["head_us"] > file.until_us
+        or file.digests.get(run["head_seq"], run["digest"]) != run["digest"]
+        or max(file.digests) > run["head_seq"]
+        or (talk is not None and talk.first_us < recording.start_us)
+        or not re.fullmatch(r"[\w.+-]{1,32}", file.behaviour, re.ASCII)
+        or not are_valid_roles(run["early_roles"])
+    ):
+        raise RecordingError("other")
 
 
 def _format_of(talk: Talk | None) -> int:
@@ -162,9 +233,13 @@ def run_file_text(
     cursor_us: int | None = None,
     include_secrets: bool = False,
     include_notes: bool = False,
+    include_recording: bool = True,
 ) -> str:
     """Return the text of a run's file, up to the current time. Raises RefusedError or RunFileError."""
-    return save(runs.archive, runs.flush_run(run), cursor_us, include_secrets, include_notes).text
+    stored = runs.flush_run(run)
+    return save(
+        runs.archive, stored, cursor_us, include_secrets, include_notes, include_recording=include_recording
+    ).text
 
 
 def _talk_of(file: RunFile) -> Talk | None:
@@ -195,12 +270,33 @@ def _outcomes_of(file: RunFile) -> dict[int, Outcome]:
 def parse_script(text: str, engine: Engine) -> Script:
     """Parse a file. Raises RunFileError or ScenarioError."""
     file = parse_in_thread(lambda: read(text), len(text))
+    script = _script_of(file, text)
+    report = ReplayReport(other_version=file.behaviour != engine.core_version, cursor_us=file.cursor_us)
+    plan = ReplayPlan(file.digests, _outcomes_of(file), report)
+    script = parse_in_thread(lambda: as_replay(script, plan, engine.decode_command), len(text))
+    assert script.plan is not None
+    if (unknown := script.plan.report.not_reapplied) and not report.other_version:
+        problem = unknown[0].fields["problem"]
+        raise RunFileError(translate("error-file-command", number=unknown[0].number, problem=problem))
+    if (packed := file.recording) and file.synod >= RECORDING_FORMAT:
+        # A few bytes can unpack to many, so the length of the text does not decide where this runs.
+        recording = parse_in_thread(lambda: unpack(packed), UNPACKED_BYTES_MAX)
+        if (report.other_version or script.origin.code == "talk") and not unknown:
+            _check_belongs(recording, file, script.talk)
+            return _as_recorded(script, script.plan.report, recording)
+    if report.other_version and Acceptance(version_number(file.behaviour)).predates_schemas:
+        # A newer file may replay identically, so it is adapted only if its commands turn out to have other effects.
+        return adapted(script)
+    return script
+
+
+def _script_of(file: RunFile, text: str) -> Script:
     commands = to_stored_commands(
         {"at_us": item.at_us, "command": item.command, "secrets": item.secrets} for item in file.commands
     )
     talk = _talk_of(file)
     origin = _origin_of(file, talk, text)
-    script = Script(
+    return Script(
         file.name[-SCENARIO_NAME_MAX:],
         text_of(scenario_from(file.scenario)),
         file.seed,
@@ -213,20 +309,16 @@ def parse_script(text: str, engine: Engine) -> Script:
         talk=talk,
         fingerprints=file.fingerprints,
     )
-    report = ReplayReport(other_version=file.behaviour != engine.core_version, cursor_us=file.cursor_us)
-    plan = ReplayPlan(file.digests, _outcomes_of(file), report)
-    script = parse_in_thread(lambda: as_replay(script, plan, engine.decode_command), len(text))
-    if report.other_version and Acceptance(version_number(file.behaviour)).predates_schemas:
-        # A newer file may replay identically, so it is adapted only if its commands turn out to have other effects.
-        script = adapted(script)
-    assert script.plan is not None
-    if not report.other_version and (unknown := script.plan.report.not_reapplied):
-        problem = unknown[0].fields["problem"]
-        raise RunFileError(translate("error-file-command", number=unknown[0].number, problem=problem))
-    return script
+
+
+def _as_recorded(script: Script, report: ReplayReport, recording: CheckedRecording) -> Script:
+    pairs = zip(script.commands, recording.command_seqs, strict=True)
+    commands = [replace(item, seq=seq) for item, seq in pairs]
+    plan = ReplayPlan(report=replace(report, recorded=True))
+    return replace(script, commands=commands, plan=plan, recording=recording)
 
 
 def open_file(runs: RunControl, replays: Replays, text: str) -> dict[str, Any]:
-    """Replay a file as a new run. Return its metadata and its report. Raises RunFileError or ScenarioError."""
+    """Open a file as a new run. Return its metadata and its report. Raises RunFileError or ScenarioError."""
     meta = replays.execute(parse_script(text, runs.engine))
     return meta | report_fields(replays.report(meta["run"]))

@@ -9,6 +9,7 @@ import msgspec
 
 from app.history.archive import StoredRun
 from app.history.verification import Verification, block_digests, compare, first_block_that_differs
+from app.runs.report import ReplayReport
 from app.server.common.errors import RefusedError
 from app.server.control import RunControl
 from app.server.jobs.processes import Processes
@@ -45,13 +46,19 @@ def _replay_and_compare(runs: RunControl, processes: Processes, stored: StoredRu
     recorded = block_digests(upto, runs.engine.digest())
     executed = processes.call_private("digests", **common, until_us=until_us, seqs=sorted(recorded))
     block = first_block_that_differs(recorded, executed["digests"])
-    if block is None:
+    if block is None and not _is_from_recording(runs, stored):
         return Verification(True, stored.head_seq + 1, None)
-    first_seq, last_seq = block
+    first_seq, last_seq = block or (0, stored.head_seq)
     replayed = processes.call_private(
         "entries", **common, until_us=until_us, from_seq=first_seq, to_seq=last_seq
     )
     stored_entries = islice(runs.reader.wire_entries(stored.run, first_seq), last_seq - first_seq + 1)
     result = compare(stored_entries, replayed, first_seq)
     other_version = stored.core_version != runs.engine.core_version
-    return Verification(False, first_seq + result.entries, result.first_difference, other_version)
+    is_identical = block is None and result.identical
+    return Verification(is_identical, first_seq + result.entries, result.first_difference, other_version)
+
+
+def _is_from_recording(runs: RunControl, stored: StoredRun) -> bool:
+    """Return whether a file supplied the log. Digests do not cover its changes to the state, which may be edited."""
+    return msgspec.json.decode(runs.archive.replay_report(stored.run) or "{}", type=ReplayReport).recorded

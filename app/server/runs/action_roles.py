@@ -90,6 +90,15 @@ def early_roles(runs: RunControl, run: str, first_seq: int) -> str:
     return msgspec.json.encode(kept).decode() if kept else ""
 
 
+def are_valid_roles(text: str) -> bool:
+    """Check a `Run.early_roles` from a file."""
+    try:
+        kept = msgspec.json.decode(text or "[]", type=list[KeptRoles])
+    except msgspec.DecodeError:
+        return False
+    return all(0 < one.count <= COMMANDS_MAX for one in kept) and len(kept) <= COMMANDS_MAX
+
+
 def _with_kept(steps: list[Step], kept: list[KeptRoles]) -> list[Step]:
     """Restore the roles of the first steps, each of which has one command while its state is unknown."""
     by_number = {step.number: step for step in steps}

@@ -36,6 +36,7 @@ from app.server.control import RunControl
 from app.server.jobs.job import ALL_PPM, JobStoppedError, current_job, report_to_job
 from app.server.jobs.service import Jobs
 from app.server.kubernetes.backend import Kubernetes
+from app.server.runs.recordings import store_recording
 from app.vocabulary.base import Refused
 
 T = TypeVar("T")
@@ -52,7 +53,7 @@ class Replays:
     """Replays run in the loop, in slices, like any other live run. These methods wait outside it."""
 
     finish_talk: Callable[[str, Script], Task[None]]
-    """Completes a replayed script that has a talk. `TalkService` sets it."""
+    """Completes a replayed or stored script that has a talk. `TalkService` sets it."""
 
     def __init__(self, runs: RunControl, jobs: Jobs, kubernetes: Kubernetes) -> None:
         self._runs, self._jobs, self._kubernetes = runs, jobs, kubernetes
@@ -88,9 +89,12 @@ class Replays:
         """Create the run and wait for its replay. Return its metadata.
 
         If commands had other effects than originally, the replay is repeated with their adapted form.
+        A script with a recording is only stored.
         Raises TooManyRunsError, ScenarioError, RefusedError or JobStoppedError.
         """
         run = (yield from self._free_id(run)) if run else new_run_id()
+        if script.recording is not None:
+            return (yield from self._open_recording(run, script))
         meta = yield from self.follow(run, on_progress, script)
         if script.version is not None and self.report(run).not_reapplied:
             yield from self.discard(run)
@@ -100,6 +104,17 @@ class Replays:
             yield from self.finish_talk(run, script)
             return self._meta(run)
         return meta
+
+    def _open_recording(self, run: str, script: Script) -> Task[Plain]:
+        """Store a script's recording as a run, with its talk, or else leave nothing."""
+        try:
+            store_recording(self._runs, run, script)
+            if script.talk is not None:
+                yield from self.finish_talk(run, script)
+        except Exception:
+            self._runs.archive.delete(run)
+            raise
+        return self._meta(run)
 
     def _free_id(self, run: str) -> Task[str]:
         """Wait until no deleted run has this ID, and return it. Return a new ID if a branch still needs that run."""
@@ -321,6 +336,7 @@ def report_fields(report: ReplayReport) -> Plain:
     ]
     return {
         "identical": report.identical,
+        "recorded": report.recorded,
         "sentence": _summary(report),
         "cursor_us": report.cursor_us,
         "not_reapplied": commands,
@@ -351,7 +367,7 @@ def _not_reapplied(item: NotReapplied) -> Plain:
 
 
 def _summary(report: ReplayReport) -> str:
-    parts = []
+    parts = [translate_code("replay", "recorded")] if report.recorded else []
     if report.identical:
         parts.append(translate("error-identical", count=format(report.entries, ",")))
     elif report.identical is not None:

@@ -26,6 +26,7 @@ class NotReappliedModel(BaseModel):
 class ReplayReportModel(BaseModel):
     """identical: whether the log matches that of the file or original run; null if unknown. sentence: a summary.
 
+    recorded: the run shows the recording in its file. Nothing was replayed, so `identical` is null.
     cursor_us: the time to show first, if the file names one.
     omitted_secrets: Secrets without values, as `namespace/name`.
     truncated_objects: objects of which an earlier release recorded only a part.
@@ -34,6 +35,7 @@ class ReplayReportModel(BaseModel):
     """
 
     identical: bool | None
+    recorded: bool
     sentence: str
     cursor_us: int | None
     not_reapplied: list[NotReappliedModel]

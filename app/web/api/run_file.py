@@ -35,17 +35,17 @@ class SavedQuery(Query):
     """cursor_us: the moment that the file shows first.
 
     include_secrets, include_notes: add Secret values, or a demo's speaker notes. Both need the drive role.
+    include_recording: false leaves out the log, for a small file that is replayed when it is opened.
     """
 
     cursor_us: int | None = Field(None, ge=0, le=UNTIL_US_MAX)
     include_secrets: bool = False
     include_notes: bool = False
+    include_recording: bool = True
 
 
 class OpenedRun(RunMeta, ReplayReportModel):
     """The new run and the report of its replay."""
-
-    identical: bool
 
 
 class _PausingInput:
@@ -79,15 +79,14 @@ def run_file_api(synod: Synod) -> Any:
     @api.get("/runs/<run>/file", responses={200: {"content": {"application/json": {}}}})
     @run_readers
     def save_run(path: RunPath, query: SavedQuery) -> Response:
-        """Download a run's inputs, with digests to verify a replay.
+        """Download a run's inputs, with digests to verify a replay, and its recording unless that is too large.
 
         `omitted_secrets` in the file lists the Secrets without values.
         """
         if (query.include_secrets or query.include_notes) and role_on(path.run) != "drive":
             return error_response(403, "watch-only", translate_code("refused", "watch-only"))
         response = Response(
-            run_file_text(synod.runs, path.run, query.cursor_us, query.include_secrets, query.include_notes),
-            mimetype="application/json",
+            run_file_text(synod.runs, path.run, **query.model_dump()), mimetype="application/json"
         )
         response.headers["Content-Disposition"] = f'attachment; filename="{path.run}{EXTENSION}"'
         response.headers["Cache-Control"] = "no-store"
@@ -102,7 +101,7 @@ def run_file_api(synod: Synod) -> Any:
     @api.post("/files", responses={201: OpenedRun})
     @driver_only
     def open_saved(body: RunText) -> Response:
-        """Replay a saved run as a new run, paused where the file ends."""
+        """Open a saved run as a new run, paused where the file ends."""
         return make_response(jsonify(open_file(synod.runs, synod.replays, body.file)), 201)
 
     return api

@@ -118,6 +118,7 @@ export interface BranchedRun {
   playing: boolean;
   reached_us: number;
   rebuilding: Rebuilding | null;
+  recorded: boolean;
   removed_fields: readonly string[];
   replay_warnings: number;
   run: string;
@@ -298,7 +299,17 @@ export interface ComparedFigure {
   name: string;
   remark: string;
   texts: readonly string[];
-  trend: 'better' | 'worse' | 'higher' | 'lower' | 'unclear' | 'same' | 'open' | 'incomparable' | 'not-exercised' | null;
+  trend:
+    | 'better'
+    | 'worse'
+    | 'higher'
+    | 'lower'
+    | 'unclear'
+    | 'same'
+    | 'open'
+    | 'incomparable'
+    | 'not-exercised'
+    | null;
   values: readonly (readonly (number | null)[])[];
 }
 
@@ -362,7 +373,7 @@ export interface DemoStatus {
 
 /** The contents of each demo file, with its texts in the language of the request, and an error for each invalid one. */
 export interface Demos {
-  demos: readonly (Readonly<Record<string, unknown>>)[];
+  demos: readonly Readonly<Record<string, unknown>>[];
   problems: readonly string[];
 }
 
@@ -740,7 +751,7 @@ export interface LessonChart {
  * actions: the commands to offer as buttons.
  */
 export interface LessonCheck {
-  actions: readonly (Readonly<Record<string, unknown>>)[];
+  actions: readonly Readonly<Record<string, unknown>>[];
   explanation: Readonly<Record<string, string>>;
   goals: readonly LessonGoal[];
   hint: Readonly<Record<string, string>>;
@@ -827,8 +838,8 @@ export interface LessonMove {
  * feedback: one text per answer, which may be empty.
  */
 export interface LessonQuestion {
-  answers: readonly (Readonly<Record<string, string>>)[];
-  feedback: readonly (Readonly<Record<string, string>>)[];
+  answers: readonly Readonly<Record<string, string>>[];
+  feedback: readonly Readonly<Record<string, string>>[];
   right: number;
   say: Readonly<Record<string, string>>;
 }
@@ -1197,7 +1208,7 @@ export interface OpenedRun {
   digest: string;
   error: string;
   head_seq: number;
-  identical: boolean;
+  identical: boolean | null;
   name: string;
   not_reapplied: readonly NotReappliedModel[];
   now_us: number;
@@ -1210,6 +1221,7 @@ export interface OpenedRun {
   playing: boolean;
   reached_us: number;
   rebuilding: Rebuilding | null;
+  recorded: boolean;
   removed_fields: readonly string[];
   replay_warnings: number;
   run: string;
@@ -1265,6 +1277,7 @@ export interface OpeningAnswer {
   opened: number;
   opening: string;
   reached_ppm: number;
+  recorded: boolean;
   removed_fields: readonly string[];
   reports: Readonly<Record<string, ReplayReportModel>>;
   run: string;
@@ -1396,7 +1409,7 @@ export interface PracticeQuestion {
   choices: readonly PracticeChoice[];
   explanation: readonly string[];
   multiple: boolean;
-  opening: readonly (Readonly<Record<string, unknown>>)[];
+  opening: readonly Readonly<Record<string, unknown>>[];
   situation: PracticeSituation;
   text: string;
 }
@@ -1445,7 +1458,7 @@ export interface Projection {
 
 /** lesson, step: "" and 0 for a poll about a live run. counts: how many students chose each of the answers. */
 export interface QuestionRow {
-  answers: readonly (Readonly<Record<string, string>>)[];
+  answers: readonly Readonly<Record<string, string>>[];
   counts: readonly number[];
   lesson: string;
   question: string;
@@ -1553,6 +1566,7 @@ export interface RepeatedAction {
 /**
  * identical: whether the log matches that of the file or original run; null if unknown. sentence: a summary.
  *
+ * recorded: the run shows the recording in its file. Nothing was replayed, so `identical` is null.
  * cursor_us: the time to show first, if the file names one.
  * omitted_secrets: Secrets without values, as `namespace/name`.
  * truncated_objects: objects of which an earlier release recorded only a part.
@@ -1564,6 +1578,7 @@ export interface ReplayReportModel {
   identical: boolean | null;
   not_reapplied: readonly NotReappliedModel[];
   omitted_secrets: readonly string[];
+  recorded: boolean;
   removed_fields: readonly string[];
   sentence: string;
   truncated_objects: readonly string[];
@@ -1740,7 +1755,7 @@ export interface ReportPerformance {
 
 /** Commands to apply together. name: selects the message `episode-repair-NAME`. */
 export interface ReportRepair {
-  commands: readonly (Readonly<Record<string, unknown>>)[];
+  commands: readonly Readonly<Record<string, unknown>>[];
   name: string;
 }
 
@@ -2195,7 +2210,7 @@ export interface SideModel {
   placement: Readonly<Record<string, string>>;
   profile: string;
   refused: Readonly<Record<string, unknown>> | null;
-  series: readonly (Readonly<Record<string, number>>)[];
+  series: readonly Readonly<Record<string, number>>[];
 }
 
 /** A side without its series, nodes and placement. */

@@ -11,7 +11,7 @@ vi.mock('../wire/rest', async (original) => ({ ...(await original<object>()), ca
 
 const OPENING: OpeningAnswer = {
   opening: 'o1', runs: 1, state: 'running', opened: 0, reached_ppm: 0, run: '', identical: null, sentence: '', cursor_us: null, left_out: {},
-  not_reapplied: [], omitted_secrets: [], truncated_objects: [], removed_fields: [], warnings: [], reports: {},
+  recorded: false, not_reapplied: [], omitted_secrets: [], truncated_objects: [], removed_fields: [], warnings: [], reports: {},
 };
 
 function shown(now: Partial<OpeningAnswer>): void {

@@ -25,5 +25,6 @@ replay-removed-count = { $count } { $count ->
     [one] value
    *[other] values
   } left out
+replay-recorded = shown as recorded, without a replay
 replay-separator = ;{ " " }
 replay-server-stopping = The server is stopping. The run continues after the restart

@@ -13,5 +13,6 @@ replay-secret-count = { $count } 个 Secret 缺少值
 replay-truncated-count = { $count } 个对象被截断
 replay-removed-field = 当前版本无法存储一个原本被接受的值，已将其省略：{ $field }
 replay-removed-count = { $count } 个值被省略
+replay-recorded = 按录制内容显示，未重放
 replay-separator = ；
 replay-server-stopping = 服务器正在停止。重启后该运行会继续

@@ -251,6 +251,11 @@ error-run-file-order = 这不是 Synod 的运行文件：其中的命令没有�
 error-run-file-clock = 这不是 Synod 的运行文件：其中的时间发生了倒退。
 error-run-file-talk = 此文件中的演示无效：{ $problem }
 error-run-file-secret = 这不是 Synod 的运行文件：有 Secret 的值不是 Base64。
+error-run-file-recording = { $problem ->
+    [size] 此文件中的录制内容超过了 { $megabytes } MB 或 { $entries } 个条目的上限。
+    [other] 此文件中的录制内容与其命令或演示不符。
+   *[damaged] 此文件中的录制内容已损坏。
+  }如需改为重放命令，请从文件中删除 "recording" 字段。
 
 error-database-encoding = 它的编码是 { $encoding }，而 Synod 需要 UTF8
 error-database-newer = 它由更新版本的 Synod 写入：模式版本为 { $revision }，当前版本最高支持 { $supported }
