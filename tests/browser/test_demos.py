@@ -170,10 +170,10 @@ def test_autoplay_advances_a_demo_until_it_is_switched_off(
     assert settled(page).locator(".demo .caption").inner_text() == "One </script>"
 
 
-def test_talk_that_cannot_be_checked_plays_with_a_warning(
+def test_talk_that_cannot_be_checked_warns_only_in_the_editor(
     page: Page, server: ServerProcess, talk_run: str
 ) -> None:
-    file = server.request("GET", f"/api/v1/runs/{talk_run}/file") | {
+    file = server.request("GET", f"/api/v1/runs/{talk_run}/file?include_recording=false") | {
         "seed": 1,
         "behaviour": "b99",
         "fingerprints": {},
@@ -181,8 +181,8 @@ def test_talk_that_cannot_be_checked_plays_with_a_warning(
     run = server.request("POST", "/api/v1/files", {"file": json.dumps(file)})["run"]
     for path in (f"/embed/{run}?step=1", f"/?demo=run.{run}"):
         page.goto(server.url + path)
-        expect(page.get_by_role("note")).to_contain_text(text("ui-demo-outdated"))
         expect(page.locator(".demo .caption")).to_have_text("One </script>")
+        expect(page.get_by_text(text("ui-demo-outdated"))).to_have_count(0)
     page.goto(f"{server.url}/r/{run}?view=overview")
     click(page, "ui-cluster-add-task")
     page.locator("[data-step-line=task]").get_by_role("button", name=text("follow-line-step")).click()

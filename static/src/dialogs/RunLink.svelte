@@ -8,7 +8,11 @@ The link that contains a run file, and so works without the run's server or brow
   import { encodeRunLink, SHORT_LINK_MAX } from '../wire/run_link';
   import CopyField from './CopyField.svelte';
 
-  let { file, description }: { file: Promise<string>; description: string } = $props();
+  let {
+    file,
+    description,
+    isTalk = false,
+  }: { file: Promise<string>; description: string; isTalk?: boolean } = $props();
   // The dialog's section on files shows the error if there is no file.
   const encoded = $derived(
     file.then(
@@ -22,6 +26,7 @@ The link that contains a run file, and so works without the run's server or brow
   {#if link === undefined}<p>{ui('share-too-long')}</p>
   {:else if link !== null}
     <CopyField {description} value={link} />
+    {#if isTalk}<p>{ui('share-link-replayed')}</p>{/if}
     {#if link.length > SHORT_LINK_MAX}<p>{ui('share-long', { count: link.length })}</p>{/if}
   {/if}
 {:catch problem}<p role="alert">{problem.message}</p>{/await}

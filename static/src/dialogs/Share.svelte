@@ -13,7 +13,7 @@ they share that.
   import Dialog from '../widgets/Dialog.svelte';
   import SaveRun from '../panels/runs/SaveRun.svelte';
   import { can } from '../wire/backend';
-  import { fetchText, savedLink } from '../wire/rest';
+  import { fetchLinkFile } from '../wire/rest';
   import { formatMessage, ui } from '../i18n';
   import CopyField from './CopyField.svelte';
   import RunLink from './RunLink.svelte';
@@ -35,20 +35,34 @@ they share that.
   const isSandbox = app.access?.whose === 'own' || app.access?.whose === 'student';
   const talk = app.onLessonRecording ? course.talk : editor.draftOn(app)?.talk;
   const link = talk
-    ? publicUrl('/', withLesson('view=present', { model: course.lesson ?? { id: demoIdOf(run) }, step: 0, mode: 'step' }))
+    ? publicUrl(
+        '/',
+        withLesson('view=present', { model: course.lesson ?? { id: demoIdOf(run) }, step: 0, mode: 'step' }),
+      )
     : inCurrentLayout(momentLink(serverAddress(), run, app.timeline.cursorSeq));
   const cursorUs = app.live || talk ? undefined : app.nowUs;
-  const file = fetchText(savedLink(run, cursorUs));
-  const hasNotes = app.driver && fetchTalk(run, true).then((stored) => stored.talk?.steps.some(({ notes }) => notes !== ''), () => false);
+  const file = fetchLinkFile(run, cursorUs);
+  const hasNotes =
+    app.driver &&
+    fetchTalk(run, true).then(
+      (stored) => stored.talk?.steps.some(({ notes }) => notes !== ''),
+      () => false,
+    );
   let includeNotes = $state(false);
-  const range = talk && { from_us: String(Math.max(0, spanOf(talk).firstUs - CONTEXT_US)), to_us: String(spanOf(talk).lastUs + 1) };
-  const pageQuery = $derived(String(new URLSearchParams({ ...range, ...(includeNotes ? { include_notes: 'true' } : {}) })));
+  const range = talk && {
+    from_us: String(Math.max(0, spanOf(talk).firstUs - CONTEXT_US)),
+    to_us: String(spanOf(talk).lastUs + 1),
+  };
+  const pageQuery = $derived(
+    String(new URLSearchParams({ ...range, ...(includeNotes ? { include_notes: 'true' } : {}) })),
+  );
 
   /** Make a link open the view that is on screen. */
   function inCurrentLayout(link: string): string {
     const url = new URL(link);
     url.searchParams.set('view', app.layout);
-    for (const [name, value] of new URLSearchParams(location.search)) if (VIEW_PARAMETERS.includes(name)) url.searchParams.set(name, value);
+    for (const [name, value] of new URLSearchParams(location.search))
+      if (VIEW_PARAMETERS.includes(name)) url.searchParams.set(name, value);
     return url.href;
   }
 
@@ -63,8 +77,15 @@ they share that.
 
 <Dialog title={ui(talk ? 'share-demo' : 'share')} wide focusField={false} {onclose}>
   <ShareSection title={ui('share-section-link')}>
-    {#if can('network')}<CopyField description={ui(isSandbox ? 'share-here-sandbox' : talk ? 'share-here-demo' : 'share-here')} value={link} />{/if}
-    <RunLink {file} description={can('network') ? ui('share-whole') : formatMessage('site', 'share-link')} />
+    {#if can('network')}<CopyField
+        description={ui(isSandbox ? 'share-here-sandbox' : talk ? 'share-here-demo' : 'share-here')}
+        value={link}
+      />{/if}
+    <RunLink
+      {file}
+      isTalk={Boolean(talk)}
+      description={can('network') ? ui('share-whole') : formatMessage('site', 'share-link')}
+    />
   </ShareSection>
   <SaveImage {talk} />
   {#await hasNotes then shown}
@@ -75,7 +96,13 @@ they share that.
       </ShareSection>
     {/if}
   {/await}
-  <ShareFiles runs={[run]} label={(name) => ui('share-download', { file: name })} embedUrl={withCurrentView} {cursorUs} {pageQuery}>
-    <SaveRun {run} driver={app.driver} {cursorUs} {includeNotes} {file} />
+  <ShareFiles
+    runs={[run]}
+    label={(name) => ui('share-download', { file: name })}
+    embedUrl={withCurrentView}
+    {cursorUs}
+    {pageQuery}
+  >
+    <SaveRun {run} driver={app.driver} {cursorUs} {includeNotes} />
   </ShareFiles>
 </Dialog>

@@ -13,7 +13,7 @@ Ways to share the side-by-side view: its link, an image or animation of both sid
   import { recordGifOfImages } from '../widgets/export/video';
   import { can } from '../wire/backend';
   import { errorText } from '../wire/request_error';
-  import { fetchText, savedLink } from '../wire/rest';
+  import { fetchLinkFile, savedLink } from '../wire/rest';
   import CopyField from './CopyField.svelte';
   import RunLink from './RunLink.svelte';
   import ShareFiles from './ShareFiles.svelte';
@@ -37,7 +37,8 @@ Ways to share the side-by-side view: its link, an image or animation of both sid
   let problem = $state('');
   let durationS = $state(10);
   let progress = $state(0);
-  const label = (file: string, index: number): string => ui('side-by-side-download', { file, side: index + 1 });
+  const label = (file: string, index: number): string =>
+    ui('side-by-side-download', { file, side: index + 1 });
 
   onDestroy(() => closed.abort());
 
@@ -59,11 +60,15 @@ Ways to share the side-by-side view: its link, an image or animation of both sid
     const untilUs = Math.min(cursorUs + durationS * 1_000_000, endUs);
     const fromUs = Math.max(0, untilUs - durationS * 1_000_000);
     try {
-      return await recordGifOfImages([{ fromUs, untilUs, speed: 1, restMs: 0 }], async (atUs) => {
-        progress = (atUs - fromUs) / Math.max(1, untilUs - fromUs);
-        await show(atUs);
-        return renderFrames(frames);
-      }, closed.signal);
+      return await recordGifOfImages(
+        [{ fromUs, untilUs, speed: 1, restMs: 0 }],
+        async (atUs) => {
+          progress = (atUs - fromUs) / Math.max(1, untilUs - fromUs);
+          await show(atUs);
+          return renderFrames(frames);
+        },
+        closed.signal,
+      );
     } finally {
       void show(cursorUs);
     }
@@ -73,27 +78,49 @@ Ways to share the side-by-side view: its link, an image or animation of both sid
 <Dialog title={ui('side-by-side-share')} wide {onclose}>
   <ShareSection title={ui('share-section-link')}>
     {#if can('network')}<CopyField description={ui('side-by-side-link')} value={link} />
-    {:else}{#each runs as run, index (index)}<RunLink file={fetchText(savedLink(run, undefined))} description={formatMessage('site', 'share-side', { side: index + 1 })} />{/each}{/if}
+    {:else}{#each runs as run, index (index)}<RunLink
+          file={fetchLinkFile(run)}
+          description={formatMessage('site', 'share-side', { side: index + 1 })}
+        />{/each}{/if}
   </ShareSection>
   <ShareSection title={ui('share-section-image')}>
     <div class="row">
-      <button class="button" disabled={busy} onclick={() => save('png', async () => blobOf(await renderFrames(frames), 'image/png'))}>{ui('share-image-save')}</button>
+      <button
+        class="button"
+        disabled={busy}
+        onclick={() => save('png', async () => blobOf(await renderFrames(frames), 'image/png'))}
+      >
+        {ui('share-image-save')}
+      </button>
       <p>{ui('side-by-side-image-about')}</p>
     </div>
     <form class="row" onsubmit={(event) => (event.preventDefault(), save('gif', recordGif))}>
-      <label>{ui('share-video')} <input type="number" min="1" max="120" required disabled={busy} bind:value={durationS} /></label>
+      <label>
+        {ui('share-video')}
+        <input type="number" min="1" max="120" required disabled={busy} bind:value={durationS} />
+      </label>
       <button class="button" disabled={busy}>{ui('share-gif-save')}</button>
       {#if busy}<progress aria-label={ui('share-video-recording')} value={progress}></progress>{/if}
     </form>
     {#if problem !== ''}<p role="alert">{problem}</p>{/if}
   </ShareSection>
   <ShareFiles {runs} {label}>
-    <div class="row">{#each runs as run, index (index)}<a class="button" {...downloadLink(app, savedLink(run, undefined))}>{label('.synod', index)}</a>{/each}</div>
+    <div class="row">
+      {#each runs as run, index (index)}<a class="button" {...downloadLink(app, savedLink(run, undefined))}>
+          {label('.synod', index)}
+        </a>{/each}
+    </div>
   </ShareFiles>
 </Dialog>
 
 <style>
-  label { color: var(--ink-2); }
-  input { width: 64px; }
-  progress { flex: 1; }
+  label {
+    color: var(--ink-2);
+  }
+  input {
+    width: 64px;
+  }
+  progress {
+    flex: 1;
+  }
 </style>

@@ -1,6 +1,6 @@
 <!--
 @component
-The sections that a run and a comparison share: offline pages, embed code and data files, for each of the runs.
+The sections that a run and a comparison share: run files, offline pages, embed code and data files, for each of the runs.
 -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
@@ -9,7 +9,7 @@ The sections that a run and a comparison share: offline pages, embed code and da
   import { useApp } from '../page/app.svelte';
   import { downloadLink } from '../page/download';
   import { can } from '../wire/backend';
-  import { exportLink, fetchExports, fetchText, getJson, runPath, savedLink } from '../wire/rest';
+  import { exportLink, fetchExports, fetchLinkFile, getJson, runPath } from '../wire/rest';
   import { publicUrl } from '../wire/root';
   import { encodeRunLink } from '../wire/run_link';
   import CopyField from './CopyField.svelte';
@@ -38,7 +38,7 @@ The sections that a run and a comparison share: offline pages, embed code and da
   /** Return the URL of a server's read-only view, or of the site's live copy. */
   async function sourceOf(run: string): Promise<string> {
     if (can('network')) return embedUrl((await getJson<EmbedLink>(`${runPath(run)}/embed`)).url);
-    const link = await encodeRunLink(publicUrl('/embed'), await fetchText(savedLink(run, cursorUs)));
+    const link = await encodeRunLink(publicUrl('/embed'), await fetchLinkFile(run, cursorUs));
     if (link === undefined) throw new Error(ui('share-too-long'));
     return link;
   }
@@ -54,37 +54,63 @@ The sections that a run and a comparison share: offline pages, embed code and da
 </script>
 
 {#snippet downloads(file: string, shown: string, query = '')}
-  {#each runs as run, index (index)}<a class="button" {...downloadLink(app, exportLink(run, file) + (query && `?${query}`))}>{label(shown, index)}</a>{/each}
+  {#each runs as run, index (index)}<a
+      class="button"
+      {...downloadLink(app, exportLink(run, file) + (query && `?${query}`))}
+    >
+      {label(shown, index)}
+    </a>{/each}
 {/snippet}
 
+<ShareSection title={ui('share-section-file')}>{@render children()}</ShareSection>
 <ShareSection title={ui('share-section-offline')}>
   {#await formats then all}
     {@const page = all.find(isPage)}
     <div class="row">
       {#if page !== undefined}{@render downloads(page.file, 'HTML', pageQuery)}{/if}
-      <p>{page !== undefined ? ui(app.talkStep ? 'share-offline-demo' : 'share-offline') : can('network') ? ui('share-offline-unavailable') : formatMessage('site', 'share-offline')}</p>
+      <p>
+        {page !== undefined
+          ? ui(app.talkStep ? 'share-offline-demo' : 'share-offline')
+          : can('network')
+            ? ui('share-offline-unavailable')
+            : formatMessage('site', 'share-offline')}
+      </p>
     </div>
   {:catch problem}<p role="alert">{problem.message}</p>{/await}
 </ShareSection>
 <ShareSection title={ui('share-section-embed')}>
-  {#await embed then code}<CopyField description={can('network') ? ui(runs.length > 1 ? 'side-by-side-embed' : 'share-embed') : formatMessage('site', 'share-embed')} value={code} />
+  {#await embed then code}<CopyField
+      description={can('network')
+        ? ui(runs.length > 1 ? 'side-by-side-embed' : 'share-embed')
+        : formatMessage('site', 'share-embed')}
+      value={code}
+    />
     <!-- reveal.js announces a slide before a frame with `src` can listen. With `data-src`, it waits for the frame. -->
-    {#if app.talkStep}<CopyField description={ui('share-embed-reveal')} value={code.replace(' src=', ' data-src=')} />{/if}
+    {#if app.talkStep}<CopyField
+        description={ui('share-embed-reveal')}
+        value={code.replace(' src=', ' data-src=')}
+      />{/if}
   {:catch problem}<p role="alert">{problem.message}</p>{/await}
 </ShareSection>
 <ShareSection title={ui('share-section-data')}>
-  <p>{ui('share-file')}</p>
-  {@render children()}
   {#await formats then all}
     {@const data = all.filter((format) => !isPage(format))}
     {@const selected = data[dataIndex]}
     <div class="row">
-      <select aria-label={ui('share-format')} bind:value={dataIndex}>{#each data as format, at (format.file)}<option value={at}>{format.about} ({format.file})</option>{/each}</select>
+      <select aria-label={ui('share-format')} bind:value={dataIndex}>
+        {#each data as format, at (format.file)}<option value={at}>
+            {format.about} ({format.file})
+          </option>{/each}
+      </select>
       {#if selected !== undefined}{@render downloads(selected.file, selected.file)}{/if}
     </div>
   {:catch problem}<p role="alert">{problem.message}</p>{/await}
 </ShareSection>
 
 <style>
-  select { flex: 1; width: 100px; text-overflow: ellipsis; }
+  select {
+    flex: 1;
+    width: 100px;
+    text-overflow: ellipsis;
+  }
 </style>

@@ -24,9 +24,9 @@ afterEach(() => {
 });
 
 it.each([
-  ['a saved run', { reached_ppm: 429_999 }, 'Replaying the saved run ...', '42 %'],
-  ['a database', { runs: 3, opened: 1, reached_ppm: 500_000 }, 'Replaying run 2 of 3 ...', '50 %'],
-  ['a database of which one is left out', { runs: 3, opened: 1, left_out: { r1: 'It is damaged.' } }, 'Replaying run 3 of 3 ...', '0 %'],
+  ['a saved run', { reached_ppm: 429_999 }, 'Opening the saved run ...', '42 %'],
+  ['a database', { runs: 3, opened: 1, reached_ppm: 500_000 }, 'Opening run 2 of 3 ...', '50 %'],
+  ['a database of which one is left out', { runs: 3, opened: 1, left_out: { r1: 'It is damaged.' } }, 'Opening run 3 of 3 ...', '0 %'],
 ])('%s: shows the progress', (_, now, sentence, share) => {
   shown(now);
   expect(screen.getByRole('status').textContent).toContain(sentence);

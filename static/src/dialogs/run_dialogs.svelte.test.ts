@@ -22,7 +22,8 @@ describe('Share', () => {
   async function share(routes = {}, state = {}) {
     const page = await openPage({
       'GET /exports': { exports: formats },
-      'GET /runs/home/file': { synod: 1 },
+      'GET /runs/home/file': { synod: 3, recording: {} },
+      'GET /runs/home/file?include_recording=false': { synod: 1 },
       'GET /runs/home/embed': { url: 'http://synod.test/embed' },
       'GET /runs/home/talk?notes=true': { talk },
       ...routes,
@@ -34,7 +35,7 @@ describe('Share', () => {
 
   it('links, embeds and exports the open run', async () => {
     const { app, link } = await share();
-    expect(shown('h2, h3')).toBe('Share this run Link Speaker notes Offline page Embed code Data');
+    expect(shown('h2, h3')).toBe('Share this run Link Speaker notes File Offline page Embed code Data');
     expect(await valueOf(ui('share-here'))).toBe(
       `${location.origin}/r/home?at=${app.timeline.cursorSeq}&view=overview`,
     );
@@ -42,12 +43,12 @@ describe('Share', () => {
     expect(await valueOf(ui('share-embed'))).toBe(
       '<iframe src="http://synod.test/embed?view=overview" width="720" height="600"></iframe>',
     );
-    expect(downloads()).toEqual(['exports/run.html', 'file', 'exports/log.csv']);
+    expect(downloads()).toEqual(['file', 'exports/run.html', 'exports/log.csv']);
     await click(ui('share-notes'));
     await choose('File (history.edn)');
     expect(downloads()).toEqual([
-      'exports/run.html?include_notes=true',
       'file?include_notes=true',
+      'exports/run.html?include_notes=true',
       'exports/history.edn',
     ]);
   });
@@ -58,14 +59,18 @@ describe('Share', () => {
     expect(shown('h2')).toBe('Share this talk');
     expect(await valueOf(ui('share-embed'))).toContain('?step=1" width="1100"');
     expect(downloads()).toEqual([
-      'exports/run.html?from_us=10000000&to_us=140000001',
       'file',
+      'exports/run.html?from_us=10000000&to_us=140000001',
       'exports/log.csv',
     ]);
   });
 
   it('saves the moment of a rewound run, and offers no notes to a viewer', async () => {
-    await share({ 'GET /runs/home/file?cursor_us=7': {} }, { live: false, nowUs: 7, driver: false });
+    const file = 'GET /runs/home/file?cursor_us=7';
+    await share(
+      { [file]: {}, [`${file}&include_recording=false`]: {} },
+      { live: false, nowUs: 7, driver: false },
+    );
     expect(downloads()).toContain('file?cursor_us=7');
     expect(shown('h3')).not.toContain('notes');
   });

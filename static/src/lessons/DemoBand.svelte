@@ -5,7 +5,7 @@ The open talk's caption and controls beside the whole stage. Away from the step,
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import CaptionBand from '../demos/CaptionBand.svelte';
-  import { changeText, textOf } from '../demos/talk';
+  import { textOf } from '../demos/talk';
   import { ui } from '../i18n';
   import { useApp } from '../page/app.svelte';
   import { course } from './course.svelte';
@@ -24,9 +24,6 @@ The open talk's caption and controls beside the whole stage. Away from the step,
   const { talk, at } = $derived(course);
   const phase = $derived(course.phase(app));
   const isAway = $derived(course.isAway(app));
-  const warning = $derived(
-    talk && !isAway && (changeText(talk.steps[at]!) || (talk.outdated && ui('demo-outdated'))),
-  );
 </script>
 
 {#if talk}
@@ -43,13 +40,5 @@ The open talk's caption and controls beside the whole stage. Away from the step,
     {big}
   >
     {#if controls}<TalkControls />{/if}
-    {#if warning}<p class="warning" role="note">{warning}</p>{/if}
   </CaptionBand>
 {/if}
-
-<style>
-  .warning {
-    color: var(--bad);
-    flex-basis: 100%;
-  }
-</style>

@@ -8,7 +8,7 @@ and starts the demo of a file that has been opened.
   import { canMakeDemo, editor } from '../demos/editor.svelte';
   import { followPresenter } from '../page/follow_presenter';
   import { playlist } from '../demos/playlist.svelte';
-  import { demoIdOf, findTalk, runOfDemo } from '../demos/talk';
+  import { changeText, demoIdOf, findTalk, runOfDemo } from '../demos/talk';
   import { ui } from '../i18n';
   import { useApp } from '../page/app.svelte';
   import { importer } from '../page/imports.svelte';
@@ -48,6 +48,11 @@ and starts the demo of a file that has been opened.
     if (talk === null || run !== opened) return;
     await course.restore(app, { id: demoIdOf(recording), stepIndex: 0 });
     if (course.talk) presentStage(app);
+    // The readers of an embed are the audience.
+    if (app.embedded || !(talk.outdated || talk.steps.some(changeText))) return;
+    // A slide shows only this tone, and the notice must be gone before the talk begins.
+    const text = ui(talk.outdated ? 'demo-outdated' : 'talk-replayed');
+    app.toasts.add({ text, tone: 'refused', autoDismiss: true });
   }
 
   /** The server's error names only a run ID. What has been loaded stays on screen. */

@@ -9,7 +9,7 @@ Keeps the speaker's notes window current, and takes its clicks. Notes are loaded
   import { openChannel, type NotesRequest, type NotesView } from '../demos/notes';
   import { playlist } from '../demos/playlist.svelte';
   import { hasMoment } from '../demos/slide';
-  import { fetchTalk, textOf } from '../demos/talk';
+  import { changeText, fetchTalk, textOf } from '../demos/talk';
   import { formatMessage, ui } from '../i18n';
   import { useApp } from '../page/app.svelte';
   import { can } from '../wire/backend';
@@ -57,6 +57,14 @@ Keeps the speaker's notes window current, and takes its clicks. Notes are loaded
   const headed = ({ heading = '', caption }: Talk['steps'][number]): string =>
     [textOf(heading), textOf(caption)].filter(Boolean).join(' · ');
   const isAway = $derived(course.isAway(app));
+
+  /** Return why the stage may not show what the caption says, or "". The audience is never told. */
+  function noticeOf(talk: Talk, at: number): string {
+    if (!isAway) return changeText(talk.steps[at]!) || (talk.outdated ? ui('demo-outdated') : '');
+    const isReplayed = !app.onLessonRecording && Boolean(app.meta?.replay_warnings);
+    return ui(isReplayed ? 'demo-notes-replayed' : 'demo-notes-away');
+  }
+
   const view = $derived.by((): NotesView | null => {
     const { talk, at, lesson } = course;
     if (talk === undefined) return null;
@@ -68,7 +76,7 @@ Keeps the speaker's notes window current, and takes its clicks. Notes are loaded
       caption: headed(talk.steps[at]!),
       notes: textOf((withNotes ?? talk).steps[at]?.notes ?? ''),
       next: textOf(next ?? formatMessage('site', 'demo-complete')),
-      notice: speaker.isBlank ? ui('talk-blank') : problem || (isAway ? ui('demo-notes-away') : ''),
+      notice: speaker.isBlank ? ui('talk-blank') : problem || noticeOf(talk, at),
       slides,
       moments: loaded.run === lesson?.run ? loaded.moments : {},
     };

@@ -63,7 +63,8 @@ async function createBranch(app: AppState, playing: boolean): Promise<boolean> {
       autoDismiss: false,
       link,
     });
-  if (warnings > 0) dialogs.replayed = [run];
+  // A detour is made in front of an audience, so only the notes window mentions its replay.
+  if (warnings > 0 && !lesson?.model.talk) dialogs.replayed = [run];
   return true;
 }
 

@@ -63,11 +63,14 @@ async function createAndOpen(app: AppState, params: NewRunRequest): Promise<bool
     if (created === undefined) return undefined;
     const { run, at } = created;
     rememberOwnRun(run);
-    for (const [index, command] of (params.commands ?? []).entries()) await postJson(`/runs/${run}/commands`, { id: `opening-${index}`, command });
+    for (const [index, command] of (params.commands ?? []).entries())
+      await postJson(`/runs/${run}/commands`, { id: `opening-${index}`, command });
     return { run, at, search: '', history: 'push' };
   });
   if (created === undefined || created.run !== app.requestedRun) return false;
-  if (created.sentence !== undefined) app.toasts.info(ui('file-opened', { sentence: created.sentence }));
+  // A talk says which of its slides have changed, if any.
+  if (created.sentence !== undefined && app.meta?.origin_code !== 'talk')
+    app.toasts.info(ui('file-opened', { sentence: created.sentence }));
   const { assumed = [], left_out = [] } = created;
   if (assumed.length + left_out.length > 0) dialogs.imported = { assumed, left_out };
   const missing = (created.not_opened ?? []).map(([run, why]) => ui('file-left-out', { run, why }));
@@ -87,7 +90,14 @@ interface CreatedRun {
 }
 
 /** Create the run, or return undefined if the user cancelled. */
-function create({ file, cluster, like, replace, commands: _, ...params }: NewRunRequest): Promise<CreatedRun | undefined> {
+function create({
+  file,
+  cluster,
+  like,
+  replace,
+  commands: _,
+  ...params
+}: NewRunRequest): Promise<CreatedRun | undefined> {
   if (file !== undefined) return importer.open(file);
   if (like !== undefined) return restartRun(like, replace);
   return cluster === undefined ? createRun(params) : importer.openCluster(cluster, params.seed);

@@ -2,8 +2,26 @@ import { decode } from '@msgpack/msgpack';
 import { track } from '../activity';
 import { fieldsOf } from '../history/entry';
 import { leaderChangesFromKeyframe } from '../history/marks';
-import type { Fields, HistorySource, Keyframe, Landmark, LeaderChange, RunMeta, WireEntry } from '../history/types';
-import type { ExportModel, Exports, OpeningAnswer, ReplayReportModel, ListedRun, RunList, ScenarioModel, Scenarios, TextKind } from '../contract/rest.gen';
+import type {
+  Fields,
+  HistorySource,
+  Keyframe,
+  Landmark,
+  LeaderChange,
+  RunMeta,
+  WireEntry,
+} from '../history/types';
+import type {
+  ExportModel,
+  Exports,
+  OpeningAnswer,
+  ReplayReportModel,
+  ListedRun,
+  RunList,
+  ScenarioModel,
+  Scenarios,
+  TextKind,
+} from '../contract/rest.gen';
 import { ui } from '../i18n';
 import { backend, can } from './backend';
 import { RequestError } from './request_error';
@@ -26,7 +44,8 @@ function throwNoResponse(error: unknown): never {
   throw error instanceof RequestError ? error : new RequestError(0, 'no-answer', ui('server-not-responding'));
 }
 
-const readBody = <T>(reading: Promise<unknown>): Promise<T> => track('request', reading).catch(throwNoResponse) as Promise<T>;
+const readBody = <T>(reading: Promise<unknown>): Promise<T> =>
+  track('request', reading).catch(throwNoResponse) as Promise<T>;
 
 const REBUILD_POLL_MS = 1000;
 
@@ -57,7 +76,9 @@ async function requestOnce(path: string, init: RequestInit): Promise<Response> {
   if (ROOT !== '') headers.set('X-Forwarded-Prefix', ROOT);
   const accessToken = token();
   if (accessToken !== null) headers.set('Authorization', `Bearer ${accessToken}`);
-  const response = await backend().fetch(API + path, { ...init, headers }).catch(throwNoResponse);
+  const response = await backend()
+    .fetch(API + path, { ...init, headers })
+    .catch(throwNoResponse);
   if (response.ok) return response;
   const body = (await response.json().catch(() => ({}))) as ErrorBody;
   const error = body.error ?? body.refused;
@@ -100,7 +121,8 @@ export async function kindOf(text: string): Promise<TextKind['kind']> {
 }
 
 /** Cancel background work, even while the page is closing. */
-export const abandon = (path: string): void => void requestOnce(path, { method: 'DELETE', keepalive: true }).catch(() => undefined);
+export const abandon = (path: string): void =>
+  void requestOnce(path, { method: 'DELETE', keepalive: true }).catch(() => undefined);
 
 export async function postJson<T>(path: string, body: unknown = {}): Promise<T> {
   const headers = { 'Content-Type': 'application/json' };
@@ -131,7 +153,9 @@ export async function fetchOpenApi<T>(run: string, apiVersion: string): Promise<
   const path = apiVersion.includes('/') ? `apis/${apiVersion}` : `api/${apiVersion}`;
   const accessToken = token();
   const headers = accessToken === null ? undefined : { Authorization: `Bearer ${accessToken}` };
-  const response = await backend().fetch(`/k8s/${encodeURIComponent(run)}/openapi/v3/${path}`, { headers }).catch(() => undefined);
+  const response = await backend()
+    .fetch(`/k8s/${encodeURIComponent(run)}/openapi/v3/${path}`, { headers })
+    .catch(() => undefined);
   return response?.ok ? ((await response.json()) as T) : undefined;
 }
 
@@ -142,14 +166,16 @@ export const runPath = (run: string): string => `/runs/${encodeURIComponent(run)
 
 export const fetchRuns = async (): Promise<readonly ListedRun[]> => (await getJson<RunList>('/runs')).runs;
 
-export const renameRun = (run: string, name: string): Promise<RunMeta> => putJson(`${runPath(run)}/name`, { name });
+export const renameRun = (run: string, name: string): Promise<RunMeta> =>
+  putJson(`${runPath(run)}/name`, { name });
 
 /** The run that `/` shows. */
 export const defaultRun = async (): Promise<string> => (await getJson<RunList>('/runs')).default;
 
 export type ScenarioRow = Omit<ScenarioModel, 'machines'>;
 
-export const fetchScenarios = async (): Promise<readonly ScenarioRow[]> => (await getJson<Scenarios>('/scenarios')).scenarios;
+export const fetchScenarios = async (): Promise<readonly ScenarioRow[]> =>
+  (await getJson<Scenarios>('/scenarios')).scenarios;
 
 export interface Verification {
   identical: boolean;
@@ -160,13 +186,20 @@ export interface Verification {
 /** Re-execute the run on the server and compare every entry. */
 export const verifyRun = (run: string): Promise<Verification> => postJson(`${runPath(run)}/verify`);
 
-export const fetchExports = async (): Promise<readonly ExportModel[]> => (await getJson<Exports>('/exports')).exports;
+export const fetchExports = async (): Promise<readonly ExportModel[]> =>
+  (await getJson<Exports>('/exports')).exports;
 
 /** Return the download URL of a run file or one of its exports. A cookie carries the token. */
-export const exportLink = (run: string, file?: string): string => `${BASE}${runPath(run)}/${file === undefined ? 'file' : `exports/${encodeURIComponent(file)}`}`;
+export const exportLink = (run: string, file?: string): string =>
+  `${BASE}${runPath(run)}/${file === undefined ? 'file' : `exports/${encodeURIComponent(file)}`}`;
 
 /** Return the download URL of a run file that opens at `cursorUs`. */
-export function savedLink(run: string, cursorUs: number | undefined, includeSecrets = false, includeNotes = false): string {
+export function savedLink(
+  run: string,
+  cursorUs: number | undefined,
+  includeSecrets = false,
+  includeNotes = false,
+): string {
   const query = new URLSearchParams();
   if (cursorUs !== undefined) query.set('cursor_us', String(Math.round(cursorUs)));
   if (includeSecrets) query.set('include_secrets', 'true');
@@ -174,15 +207,28 @@ export function savedLink(run: string, cursorUs: number | undefined, includeSecr
   return `${exportLink(run)}?${query}`.replace(/\?$/, '');
 }
 
-export const fetchReplayReport = (run: string): Promise<ReplayReportModel> => getJson(`${runPath(run)}/replay`);
+/** Return the text of a run file without its recording, for which a link has no room. */
+export function fetchLinkFile(run: string, cursorUs?: number): Promise<string> {
+  const link = savedLink(run, cursorUs);
+  return fetchText(`${link}${link.includes('?') ? '&' : '?'}include_recording=false`);
+}
+
+export const fetchReplayReport = (run: string): Promise<ReplayReportModel> =>
+  getJson(`${runPath(run)}/replay`);
 
 export const fetchRun = (run: string): Promise<RunMeta> => getJson(runPath(run));
 
-export const createRun = (params: { scenario?: string; scenario_yaml?: string; settings?: Record<string, string>; speed?: number | undefined; seed?: number }): Promise<{ run: string; left_out?: undefined }> =>
-  postJson('/runs', params);
+export const createRun = (params: {
+  scenario?: string;
+  scenario_yaml?: string;
+  settings?: Record<string, string>;
+  speed?: number | undefined;
+  seed?: number;
+}): Promise<{ run: string; left_out?: undefined }> => postJson('/runs', params);
 
 /** Create a run from kubectl output. */
-export const importCluster = (objects: string, seed = 42): Promise<OpeningAnswer> => postJson('/openings/cluster', { objects, seed });
+export const importCluster = (objects: string, seed = 42): Promise<OpeningAnswer> =>
+  postJson('/openings/cluster', { objects, seed });
 
 /** Start importing saved runs, from the text of a `.synod` file or from a database. */
 export async function startImport(file: string | Blob): Promise<OpeningAnswer> {
@@ -196,13 +242,20 @@ export const fetchImport = (opening: string): Promise<OpeningAnswer> => getJson(
 export const cancelImport = (opening: string): Promise<unknown> => deleteJson(`/openings/${opening}`);
 
 /** Start a new run with the same cluster and seed. With `replace`, it takes over from the old one. */
-export const restartRun = (run: string, replace = false): Promise<{ run: string; left_out?: undefined }> => postJson(`${runPath(run)}/afresh${replace ? '?replace=true' : ''}`);
+export const restartRun = (run: string, replace = false): Promise<{ run: string; left_out?: undefined }> =>
+  postJson(`${runPath(run)}/afresh${replace ? '?replace=true' : ''}`);
 
 /** Open a stored run. `wait` waits for the check that a run from another simulation version replays identically. */
-export const openRun = (run: string, wait = true): Promise<unknown> => postJson(`${runPath(run)}/open${wait ? '' : '?wait=false'}`);
+export const openRun = (run: string, wait = true): Promise<unknown> =>
+  postJson(`${runPath(run)}/open${wait ? '' : '?wait=false'}`);
 
 /** Create a new run that continues from an entry of this one. */
-export const branchRun = (run: string, seq: number, detour = false): Promise<{ run: string; replay_warnings?: number }> => postJson(`${runPath(run)}/branch`, { at_seq: seq, ...(detour && { detour }) });
+export const branchRun = (
+  run: string,
+  seq: number,
+  detour = false,
+): Promise<{ run: string; replay_warnings?: number }> =>
+  postJson(`${runPath(run)}/branch`, { at_seq: seq, ...(detour && { detour }) });
 
 export const playRun = (run: string): Promise<unknown> => postJson(`${runPath(run)}/pace`, { playing: true });
 
@@ -212,11 +265,17 @@ interface Page {
 }
 
 /** Fetch all rows of a paginated response. `after` names the parameter that takes the previous page's `next`. */
-export async function getPages<Row>(path: string, name: string, after: string, first: number | null = null): Promise<Row[]> {
+export async function getPages<Row>(
+  path: string,
+  name: string,
+  after: string,
+  first: number | null = null,
+): Promise<Row[]> {
   const rows: Row[] = [];
   let next: string | number | null = first;
   do {
-    const pageQuery: string = next === null ? '' : `${path.includes('?') ? '&' : '?'}${after}=${encodeURIComponent(next)}`;
+    const pageQuery: string =
+      next === null ? '' : `${path.includes('?') ? '&' : '?'}${after}=${encodeURIComponent(next)}`;
     const page: Page = await getJson<Page>(path + pageQuery);
     for (const row of page[name] as Row[]) rows.push(row);
     next = page.next ?? null;
@@ -244,9 +303,15 @@ interface NamedRow {
 
 /** Fetch every leadership change. */
 export async function fetchLeaderChanges(run: string): Promise<LeaderChange[]> {
-  const rows = await getPages<NamedRow>(`${runPath(run)}/entries?type=leadership-tallied&limit=5000`, 'entries', 'from_seq');
+  const rows = await getPages<NamedRow>(
+    `${runPath(run)}/entries?type=leadership-tallied&limit=5000`,
+    'entries',
+    'from_seq',
+  );
   // If retention has removed the oldest entries, the oldest keyframe says who led when the remaining ones begin.
-  const removed = can('simulation') ? leaderChangesFromKeyframe(await historyOf(run).keyframe({ seq: 0 })) : [];
+  const removed = can('simulation')
+    ? leaderChangesFromKeyframe(await historyOf(run).keyframe({ seq: 0 }))
+    : [];
   return [...removed, ...rows.map((row) => ({ seq: row.seq, atUs: row.at_us, leader: row.leader }))];
 }
 

@@ -5,7 +5,7 @@ A talk's step, as the presenter, the editor, an embed, a video and a printout sh
 <script lang="ts">
   import type { Talk } from '../../contract/rest.gen';
   import { partsOf, sequenceOf } from '../../demos/slide';
-  import { changeText, textOf } from '../../demos/talk';
+  import { textOf } from '../../demos/talk';
   import { ui } from '../../i18n';
   import { stable } from '../../model/stable.svelte';
   import { useApp } from '../../page/app.svelte';
@@ -46,7 +46,6 @@ A talk's step, as the presenter, the editor, an embed, a video and a printout sh
   /** A caption describes its step's moment, so it is not true yet while the lead-in plays. */
   const isEarly = $derived(!field && !step.comparison && !app.live && app.nowUs < step.at_us);
   const parts = stable(() => (void app.tick, partsOf(step, app.timeline.state)));
-  const warning = $derived(changeText(step) || (talk.outdated ? ui('demo-outdated') : ''));
 </script>
 
 {#snippet picture()}
@@ -89,7 +88,6 @@ A talk's step, as the presenter, the editor, an embed, a video and a printout sh
       >
         {#if field}{@render field('caption')}{:else}{caption}{/if}
       </svelte:element>
-      {#if warning}<p class="warning" role="note">{warning}</p>{/if}
     </div>
     {#if field}<div class="picture" inert>{@render picture()}</div>{:else}{@render picture()}{/if}
   {/if}
@@ -145,8 +143,7 @@ A talk's step, as the presenter, the editor, an embed, a video and a printout sh
   .picture {
     display: contents;
   }
-  .caption,
-  .warning {
+  .caption {
     flex-basis: 100%;
   }
   .caption {
@@ -175,9 +172,6 @@ A talk's step, as the presenter, the editor, an embed, a video and a printout sh
   }
   .early {
     visibility: hidden;
-  }
-  .warning {
-    color: var(--bad);
   }
   @media (max-width: 700px) {
     .slide {

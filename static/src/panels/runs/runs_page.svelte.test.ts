@@ -221,13 +221,14 @@ it.each([
 });
 
 describe('the run file', () => {
-  const secrets = { omitted_secrets: ['default/db', 'shop/key'] };
+  const secrets = { omitted_secrets: ['default/db', 'shop/key'], recording: {} };
+  const KEPT = 'The file keeps the recording, so every later release shows it as it is now.';
   const OMITTED = 'The values of these Secrets are omitted: db, shop/key';
 
   it.each([
-    [{}, true, 'Download a.synod'],
-    [secrets, false, `Download a.synod ${OMITTED}`],
-    [secrets, true, `Download a.synod Include Secret values ${OMITTED}`],
+    [{}, true, `Download a.synod ${ui('share-file-replayed')}`],
+    [secrets, false, `Download a.synod ${KEPT} ${OMITTED}`],
+    [secrets, true, `Download a.synod ${KEPT} Include Secret values ${OMITTED}`],
     [refusal(), true, 'Refused.'],
   ])('describes %j (driver: %s)', async (file, driver, text) => {
     await (await openPage({ 'GET /runs/a/file': file })).show(SaveRun, { run: 'a', driver });
@@ -245,6 +246,6 @@ describe('the run file', () => {
     expect(attributes('a', 'href')).toEqual(['/api/v1/runs/a/file']);
     await click('Include Secret values');
     expect(attributes('a', 'href')).toEqual(['/api/v1/runs/a/file?include_secrets=true']);
-    expect(shown('p')).toBe(ui('save-secrets-included') + text);
+    expect(shown('p')).toBe(`${KEPT} ${ui('save-secrets-included')}${text}`);
   });
 });
