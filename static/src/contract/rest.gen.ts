@@ -299,17 +299,7 @@ export interface ComparedFigure {
   name: string;
   remark: string;
   texts: readonly string[];
-  trend:
-    | 'better'
-    | 'worse'
-    | 'higher'
-    | 'lower'
-    | 'unclear'
-    | 'same'
-    | 'open'
-    | 'incomparable'
-    | 'not-exercised'
-    | null;
+  trend: 'better' | 'worse' | 'higher' | 'lower' | 'unclear' | 'same' | 'open' | 'incomparable' | 'not-exercised' | null;
   values: readonly (readonly (number | null)[])[];
 }
 
@@ -373,7 +363,7 @@ export interface DemoStatus {
 
 /** The contents of each demo file, with its texts in the language of the request, and an error for each invalid one. */
 export interface Demos {
-  demos: readonly Readonly<Record<string, unknown>>[];
+  demos: readonly (Readonly<Record<string, unknown>>)[];
   problems: readonly string[];
 }
 
@@ -751,7 +741,7 @@ export interface LessonChart {
  * actions: the commands to offer as buttons.
  */
 export interface LessonCheck {
-  actions: readonly Readonly<Record<string, unknown>>[];
+  actions: readonly (Readonly<Record<string, unknown>>)[];
   explanation: Readonly<Record<string, string>>;
   goals: readonly LessonGoal[];
   hint: Readonly<Record<string, string>>;
@@ -838,8 +828,8 @@ export interface LessonMove {
  * feedback: one text per answer, which may be empty.
  */
 export interface LessonQuestion {
-  answers: readonly Readonly<Record<string, string>>[];
-  feedback: readonly Readonly<Record<string, string>>[];
+  answers: readonly (Readonly<Record<string, string>>)[];
+  feedback: readonly (Readonly<Record<string, string>>)[];
   right: number;
   say: Readonly<Record<string, string>>;
 }
@@ -1409,7 +1399,7 @@ export interface PracticeQuestion {
   choices: readonly PracticeChoice[];
   explanation: readonly string[];
   multiple: boolean;
-  opening: readonly Readonly<Record<string, unknown>>[];
+  opening: readonly (Readonly<Record<string, unknown>>)[];
   situation: PracticeSituation;
   text: string;
 }
@@ -1458,7 +1448,7 @@ export interface Projection {
 
 /** lesson, step: "" and 0 for a poll about a live run. counts: how many students chose each of the answers. */
 export interface QuestionRow {
-  answers: readonly Readonly<Record<string, string>>[];
+  answers: readonly (Readonly<Record<string, string>>)[];
   counts: readonly number[];
   lesson: string;
   question: string;
@@ -1755,7 +1745,7 @@ export interface ReportPerformance {
 
 /** Commands to apply together. name: selects the message `episode-repair-NAME`. */
 export interface ReportRepair {
-  commands: readonly Readonly<Record<string, unknown>>[];
+  commands: readonly (Readonly<Record<string, unknown>>)[];
   name: string;
 }
 
@@ -2210,7 +2200,7 @@ export interface SideModel {
   placement: Readonly<Record<string, string>>;
   profile: string;
   refused: Readonly<Record<string, unknown>> | null;
-  series: readonly Readonly<Record<string, number>>[];
+  series: readonly (Readonly<Record<string, number>>)[];
 }
 
 /** A side without its series, nodes and placement. */
