@@ -82,7 +82,7 @@ def test_run_becomes_a_talk_with_notes_a_detour_and_a_viewer(
     assert axe_violations(settled(page)) == []
     page.reload()
     expect(page.get_by_label(text("ui-demo-title"))).to_be_visible()
-    go_to(page, "ui-present")
+    click(page, "ui-present")
     expect(page.locator(".present .demo")).to_be_visible()
     press(page, "PageDown")
     second = press(page, "PageDown")
@@ -190,7 +190,7 @@ def test_talk_that_cannot_be_checked_warns_only_in_the_editor(
     go_to(page, "ui-present")
     page.get_by_role("button", name=f"{text('ui-demo-edit')}: Mine").first.click()
     click(page, "ui-demo-reviewed")
-    go_to(page, "ui-present")
+    click(page, "ui-present")
     expect(page.locator(".present .caption")).to_have_text("One </script>")
     expect(page.locator(".follow"), "what was followed before stays out of the talk").to_have_count(0)
 
