@@ -253,7 +253,7 @@ def test_oversized_recording_is_rejected_by_what_it_unpacks_to(api: Server, file
         "exceeds the limit of 100 MB" in open_file(api, with_data(file, ten_gigabytes))["error"]["sentence"]
     )
     monkeypatch.setattr(recording, "ENTRIES_MAX", 100)
-    assert "100 entries" in open_file(api, file)["error"]["sentence"]
+    assert "entries (100)" in open_file(api, file)["error"]["sentence"]
 
 
 def test_talk_without_room_leaves_no_run(api: Server, kept: Kept, file: Plain, monkeypatch) -> None:

@@ -240,7 +240,7 @@ error-run-file-clock = This is not a Synod run file: its clock runs backwards.
 error-run-file-talk = The talk in this file is invalid: { $problem }
 error-run-file-secret = This is not a Synod run file: a Secret value is not Base64.
 error-run-file-recording = { $problem ->
-    [size] The recording in this file exceeds the limit of { $megabytes } MB or { $entries } entries.
+    [size] The recording in this file exceeds the limit of { $megabytes } MB, or the limit on entries ({ $entries }).
     [other] The recording in this file does not match its commands or its talk.
    *[damaged] The recording in this file is damaged.
   } To replay the commands instead, delete the field "recording" from the file.
