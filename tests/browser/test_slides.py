@@ -54,6 +54,29 @@ def save(page: Page, message: str) -> Image.Image:
     return Image.open(io.BytesIO(saved.value.path().read_bytes())).convert("RGB")
 
 
+def test_no_key_of_a_clicker_leaves_the_slides(talk: Page) -> None:
+    for key, fills_screen in (("f", True), ("f", True), ("Escape", False), ("Escape", False), ("F5", True)):
+        talk.keyboard.press(key)
+        expect(talk.locator(":fullscreen")).to_have_count(int(fills_screen))
+        expect(talk.locator(".present .demo .caption")).to_have_text("At 5")
+    talk.get_by_role("button", name=text("ui-demo-leave"), exact=True).press("Enter")
+    expect(talk.locator(".demo, :fullscreen")).to_have_count(0)
+
+
+def test_offline_page_is_named_after_the_talk_and_fills_the_screen(talk: Page, tmp_path) -> None:
+    share(talk)
+    with talk.expect_download() as saved:
+        talk.get_by_role("link", name=text("ui-share-download", file="HTML")).click()
+    assert saved.value.suggested_filename == "Split.html"
+    saved.value.save_as(page := tmp_path / "talk.html")
+    assert "<title>Split - Synod</title>" in page.read_text("utf-8")
+    talk.goto(page.as_uri())
+    expect(talk.locator(".demo .caption")).to_have_text("At 5")
+    talk.keyboard.press("f")
+    expect(talk.locator(":fullscreen")).to_have_count(1)
+    expect(talk).to_have_title("Split - Synod")
+
+
 def test_slide_keys_stay_in_the_talk(talk: Page) -> None:
     for key, at_s, blank in (
         ("ArrowRight", 10, 0),

@@ -12,6 +12,7 @@ from base64 import b64encode
 from collections.abc import Iterable, Iterator
 from html import escape
 from pathlib import Path
+from typing import Any
 
 import msgspec
 
@@ -50,12 +51,18 @@ def style_sheet() -> str:
 
 def page(segment: RunSegment) -> Iterator[str]:
     """Yield the text of the HTML file."""
-    title = f"{segment.metadata['scenario']}, seed {segment.metadata['seed']} - Synod"
+    talk = (
+        segment.metadata.get("answers", {}).get(f"/runs/{segment.metadata.get('run')}/talk", {}).get("talk")
+        or {}
+    )
+    title = talk.get("title") or f"{segment.metadata['scenario']}, seed {segment.metadata['seed']}"
+    if isinstance(title, dict):
+        title = title.get("en") or next(iter(title.values()))
     yield HEAD.format(
         policy=escape(POLICY),
-        title=escape(title),
+        title=escape(f"{title} - Synod"),
         style=style_sheet(),
-        language=_caption_language(segment),
+        language=_caption_language(talk),
         old_browser=notice_html(),
     )
     yield from _gzip_base64(_encode_segment(segment))
@@ -64,10 +71,9 @@ def page(segment: RunSegment) -> Iterator[str]:
     yield f"</script>\n<script>{script}</script>\n</body>\n</html>\n"
 
 
-def _caption_language(segment: RunSegment) -> str:
+def _caption_language(talk: dict[str, Any]) -> str:
     """Return "zh" if most of a talk's captions exist only in Chinese, so that the stage can match them."""
-    answer = segment.metadata.get("answers", {}).get(f"/runs/{segment.metadata.get('run')}/talk", {})
-    captions = [step["caption"] for step in (answer.get("talk") or {}).get("steps", ())]
+    captions = [step["caption"] for step in talk.get("steps", ())]
     chinese = [one for one in captions if isinstance(one, str) and re.search("[\u4e00-\u9fff]", one)]
     return "zh" if 2 * len(chinese) > len(captions) else ""
 

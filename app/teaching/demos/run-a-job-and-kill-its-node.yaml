@@ -76,7 +76,7 @@ steps:
     within_s: 25
     rest_s: 1
     claim: {down: $victim}
-    parts: [compute]
+    parts: [compute, workloads]
     look: {machine: $victim}
     notes:
       en: "The crash only cost time, and nobody had to step in. One task was started twice, but each was counted once."

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from bisect import bisect_right
 from collections.abc import Sequence
-from itertools import islice, takewhile
+from itertools import groupby, islice, takewhile
 
 from msgspec import Struct
 
@@ -91,6 +91,8 @@ def draft_talk(report: Report, protocol: str, log: Log, from_us: int, until_us: 
     omitted = set(candidates) - set(selected)
     is_shortened = is_cut or any(candidate.lines or candidate.role == "harm" for candidate in omitted)
     steps = [frame.title_slide(title, protocol, introduction.steps[0]), *introduction.steps, *writer.steps]
+    # Of slides in a row with the same words, only the first says something.
+    steps = [next(same) for _, same in groupby(steps, lambda step: (step.heading, step.caption))]
     return Draft(Talk(title, steps), is_shortened, _onsets_us(selected))
 
 

@@ -5,7 +5,7 @@ import { putJson, RequestError, runPath } from '../wire/rest';
 import { isTransient } from '../wire/transient';
 import { LIMITS } from './draft';
 import { hasMoment } from './slide';
-import { fetchTalk, textOf, withText } from './talk';
+import { fetchTalk, textOf } from './talk';
 
 export type TextField = 'heading' | 'caption' | 'notes' | 'chapter';
 
@@ -108,8 +108,7 @@ export class DraftTalk {
   }
 
   /** Set the talk's title, and the heading of a title slide that repeats it. */
-  typeTitle(text: string): void {
-    const title = withText(this.talk.title, text);
+  typeTitle(title: string): void {
     const [first] = this.slides as [DraftSlide];
     const slides = this.#hasTitleSlide
       ? this.slides.with(0, { ...first, step: { ...first.step, heading: title } })
@@ -121,7 +120,7 @@ export class DraftTalk {
     if (field === 'heading' && this.at === 0 && this.#hasTitleSlide) return this.typeTitle(text);
     const { id, step, typed } = this.slide;
     const fields = {
-      step: { ...step, [field]: withText(step[field] ?? '', text) },
+      step: { ...step, [field]: text },
       typed: typed.includes(field) ? typed : [...typed, field],
       ...(field === 'caption' && { writtenUs: undefined }),
     };

@@ -19,10 +19,6 @@ export const runOfDemo = (id: string | undefined): string | undefined =>
 export const textOf = (text: Text, language = document.documentElement.lang): string =>
   typeof text === 'string' ? text : (text[language] ?? text.en ?? Object.values(text)[0] ?? '');
 
-/** Replace a text in the page's language, and keep its translations. */
-export const withText = (text: Text, value: string): Text =>
-  typeof text === 'string' ? value : { ...text, [document.documentElement.lang]: value };
-
 const translations = (text: Text) => ({ en: textOf(text, 'en'), zh: textOf(text, 'zh') });
 
 /** Return a step's words for wherever its slide is not drawn. Those of a text slide include its heading. */

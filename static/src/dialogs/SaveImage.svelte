@@ -7,7 +7,7 @@ Exports a panel as a PNG or SVG image for slides.
   import { wordsOf } from '../demos/talk';
   import { course } from '../lessons/course.svelte';
   import { useApp } from '../page/app.svelte';
-  import { saveAs } from '../page/download';
+  import { captureStem, saveAs } from '../page/download';
   import { visiblePanels, renderPng, renderSvg } from '../widgets/export/image';
   import { ui } from '../i18n';
   import SaveVideo from './SaveVideo.svelte';
@@ -20,7 +20,7 @@ Exports a panel as a PNG or SVG image for slides.
   let selectedIndex = $state(0);
   let busy = $state(false);
   const panel = $derived(panels[selectedIndex]);
-  const fileName = $derived(`${app.meta?.run ?? 'synod'}-${(app.nowUs / 1e6).toFixed(3)}s`);
+  const fileName = $derived(captureStem(app, app.nowUs));
 
   async function save(renderImage: typeof renderPng, extension: string): Promise<void> {
     busy = true;

@@ -8,7 +8,7 @@ Exports a whole demo, or a few seconds of a panel, as a video or GIF. The replay
   import { clipsOf } from '../lessons/clips';
   import { useApp } from '../page/app.svelte';
   import { recordPanel, type Clip, type Seek } from '../widgets/export/video';
-  import { saveAs } from '../page/download';
+  import { captureStem, saveAs } from '../page/download';
   import { ui } from '../i18n';
 
   let { panel, talk }: { panel: HTMLElement; talk?: Talk } = $props();
@@ -47,7 +47,7 @@ Exports a whole demo, or a few seconds of a panel, as a video or GIF. The replay
     [clips, index] = [talk ? clipsOf(talk) : [clipAtCursor()], 0];
     try {
       const video = await recordPanel(panel, clips, seek, signal, format);
-      if (video !== null) saveAs(video, `${app.meta?.run ?? 'synod'}-${(clips[0]!.fromUs / 1e6).toFixed(3)}s.${video.type.split('/')[1]}`);
+      if (video !== null) saveAs(video, `${captureStem(app, clips[0]!.fromUs)}.${video.type.split('/')[1]}`);
     } catch (error) {
       app.toasts.failed(error);
     }

@@ -107,6 +107,7 @@ The foot of a card: the steps of one write, election or task with a sentence abo
     {#if line && !isBare && !hasEnclosedRun()}
       <button
         class="button small"
+        data-off-slides
         title={lineText('step-about', { subject: line.title })}
         onclick={() => following.start(app, line.subject)}
       >

@@ -13,6 +13,7 @@ The open talk's controls: the list of its steps, its tools, and Back and Next.
   import { shorten } from '../model/program_log';
   import { useApp } from '../page/app.svelte';
   import { dialogs } from '../page/dialogs.svelte';
+  import { canFillScreen, enterFullScreen } from '../page/full_screen';
   import StepBar from '../widgets/StepBar.svelte';
   import { can } from '../wire/backend';
   import { findRecording } from '../wire/catalog';
@@ -36,6 +37,8 @@ The open talk's controls: the list of its steps, its tools, and Back and Next.
     hasEnded && playlist.find(course.previous?.id)?.then === lesson?.id ? course.previous : undefined,
   );
 
+  let isFullScreen = $state(Boolean(document.fullscreenElement));
+
   /** The list would keep the clicker's keys. */
   function jump(list: HTMLSelectElement): void {
     list.blur();
@@ -50,6 +53,8 @@ The open talk's controls: the list of its steps, its tools, and Back and Next.
     );
   }
 </script>
+
+<svelte:document onfullscreenchange={() => (isFullScreen = Boolean(document.fullscreenElement))} />
 
 {#if lesson && talk}
   {#if phase !== 'branch'}
@@ -82,6 +87,13 @@ The open talk's controls: the list of its steps, its tools, and Back and Next.
     >
       {ui('demo-auto')}
     </button>
+    {#if canFillScreen() && !isFullScreen && app.view === 'present'}<button
+        class="wide"
+        title="F"
+        onclick={enterFullScreen}
+      >
+        {ui('full-screen')}
+      </button>{/if}
     {#if hasNotes}<button class="wide" onclick={() => speaker.openNotes(app)}>
         {ui('demo-notes')}
       </button>{/if}

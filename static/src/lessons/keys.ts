@@ -8,8 +8,8 @@ import { speaker } from './speaker.svelte';
 
 const ANSWERS_MAX = 6;
 
-/** Besides the slide keys, a speaker needs these to leave, get help, change the theme and ask the audience. */
-const SPEAKER_KEYS = ['Escape', 'f', '?', 't', 'q'];
+/** Besides the slide keys, a speaker needs these for full screen, and to get help, change the theme and ask the audience. */
+const SPEAKER_KEYS = ['Escape', 'f', 'F5', 'Shift+F5', '?', 't', 'q'];
 
 /** Return whether a shortcut exists while a slide is shown. */
 export const worksOnSlide = ({ key, label }: KeyBinding): boolean => label.startsWith('key-lesson-') || SPEAKER_KEYS.includes(key);

@@ -5,6 +5,7 @@ import { playlist } from '../demos/playlist.svelte';
 import { previousRun, rememberRun } from '../demos/previous_run';
 import { ui } from '../i18n';
 import type { AppState } from '../page/app.svelte';
+import { enterFullScreen } from '../page/full_screen';
 import { presentStage } from '../page/present';
 import type { SlideAction } from '../page/slide_keys';
 import { course } from './course.svelte';
@@ -19,6 +20,7 @@ class Speaker {
     rememberRun(app);
     course.pace = 'off';
     presentStage(app);
+    enterFullScreen();
     playlist.setQueued(id, false);
     await course.start(app, id);
   }

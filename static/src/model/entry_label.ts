@@ -97,13 +97,18 @@ function namesOf(state: Entities, command: readonly unknown[]): string[] {
 
 /** Name an entry after its command about `pod`, or else after the user's command, a placement or its first command. */
 export function entryLabel(state: Entities, value: readonly unknown[], pod = ''): string {
+  const own = value.find(
+    (label) => pod !== '' && list(label).some((field) => podId(String(field)) === podId(pod)),
+  );
   const command = list(
-    value.find((label) => pod !== '' && list(label).some((field) => podId(String(field)) === podId(pod))) ??
+    own ??
       value.find((label) => isUserCommand(state, label)) ??
       value.find((label) => list(label)[0] === 'bind') ??
       value[0],
   );
   const names = namesOf(state, command);
+  // A command without a name of its own would not say that it is about the pod.
+  if (own && names.length === 1) names.unshift(`${names[0]} ${taskName(state, podId(pod))}`);
   return names.find(fits) ?? names.at(-1)!;
 }
 

@@ -1,6 +1,7 @@
 import type { AppState } from './app.svelte';
 import type { KeyBinding } from './keys.svelte';
 import { preferences, pushView } from './address';
+import { enterFullScreen, leaveFullScreen } from './full_screen';
 import { leavePage, showPage } from './pages';
 import { closeView } from './views.svelte';
 import { can } from '../wire/backend';
@@ -17,6 +18,12 @@ export function setPresenterMode(app: AppState, on: boolean): void {
   pushView(on ? 'present' : app.layout);
 }
 
+/** Enter presenter mode at the user's request. */
+export function presentFullScreen(app: AppState): void {
+  setPresenterMode(app, true);
+  enterFullScreen();
+}
+
 /** Enter presenter mode on the stage, not on whichever panel was open before. */
 export function presentStage(app: AppState): void {
   setPresenterMode(app, true);
@@ -25,9 +32,13 @@ export function presentStage(app: AppState): void {
 
 /** Return the global shortcuts. Panels register their own. */
 export function pageKeys(app: AppState): KeyBinding[] {
+  const duringTalk = { group: 'view', when: () => app.view === 'present' && Boolean(app.lesson?.model.talk) } as const;
   return [
-    { key: 'f', label: 'present', group: 'view', notInNeutral: true, run: () => setPresenterMode(app, app.view !== 'present') },
+    { key: 'f', label: 'present', group: 'view', notInNeutral: true, run: () => (app.view === 'present' ? setPresenterMode(app, false) : presentFullScreen(app)) },
     { key: 'Escape', label: 'leave-present', group: 'view', run: () => setPresenterMode(app, false), when: () => app.view === 'present' },
+    // A clicker's start button sends F5 and Esc in turn. None of these keys shows a talk's audience the dashboard.
+    ...['f', 'F5', 'Shift+F5'].map((key) => ({ key, label: 'full-screen', run: enterFullScreen, ...duringTalk })),
+    { key: 'Escape', label: 'leave-full-screen', run: leaveFullScreen, ...duringTalk },
     { key: 'g', label: 'key-runs', group: 'view', run: () => showPage(app, 'runs'), when: () => can('simulation') },
     { key: 't', label: 'key-theme', group: 'view', run: () => toggleTheme(app) },
     { key: 'z', label: 'undo', group: 'cluster', run: () => void app.toasts.undo() },

@@ -20,6 +20,7 @@ The dashboard. It opens the run in the URL, runs the animation loop and handles 
   import { startRun } from '../page/new_run';
   import { curves } from '../page/curves.svelte';
   import { dialogs } from '../page/dialogs.svelte';
+  import { leaveFullScreen } from '../page/full_screen';
   import { leaveIfNavigated } from '../page/pages';
   import { pageKeys } from '../page/present';
   import { startAnimationLoop } from '../page/animation_loop.svelte';
@@ -119,6 +120,11 @@ The dashboard. It opens the run in the URL, runs the animation loop and handles 
   $effect(() => {
     void [app.timeline, app.look];
     leaveIfNavigated(app);
+  });
+
+  // The gallery is where a speaker chooses the next talk.
+  $effect(() => {
+    if (app.view !== 'present' && app.view !== 'demos') leaveFullScreen();
   });
 
   const loaded = $derived(app.loaded);

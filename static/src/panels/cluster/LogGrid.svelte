@@ -13,6 +13,7 @@ names it, and a click opens its history. The grid is one tab stop, within which 
   import { isManual } from '../../model/state';
   import { termColour } from '../../model/terms';
   import { RowCache } from '../../model/throttle.svelte';
+  import { isTrafficOn } from '../../model/background';
   import { useApp } from '../../page/app.svelte';
   import { useStage } from '../../page/stage.svelte';
   import CardHeader from '../../widgets/CardHeader.svelte';
@@ -270,6 +271,9 @@ names it, and a click opens its history. The grid is one tab stop, within which 
   {:else if explores && hasHeader && !isDetailed}
     <p class="pointed" data-pointed>{pointedText || (hasBars && barsTextFits ? barsText : '')}</p>
   {:else if !plain && !small && !(explores && hasHeader)}{@render summary(false)}{/if}
+  {#if stage.look !== null && hasBars && barsTextFits && isTrafficOn(stage.state)}<p class="pointed">
+      {barsText}
+    </p>{/if}
   {#if menu && facts}
     {@const subject = { kind: 'slot', slot: menu.slot, node: menu.node } as const}
     {#key menu}

@@ -164,13 +164,20 @@ function cellsOf(
     const [kind, copy] = lost.get(node)?.includes(slot)
       ? (['lost', log.copyOf(node, slot)] as const)
       : contentOf(log, node, slot, options);
+    // A slide may be about the traffic's write that is lost.
     const isLabelled =
-      copy && (labelsAll || isUserEntry(state, copy.value) || (labelsNoOps && isNoOp(copy.value)));
+      copy &&
+      (labelsAll ||
+        (kind === 'lost' && options.isGuided) ||
+        isUserEntry(state, copy.value) ||
+        (labelsNoOps && isNoOp(copy.value)));
     return { state: kind, copy, label: isLabelled ? entryLabel(state, copy.value, options.pod) : '' };
   });
   if (cells.some(({ label }) => label !== ''))
-    for (const cell of cells)
+    for (const cell of cells) {
       if (cell.state === 'snapshot') cell.label = formatMessage('grid', 'entry-snapshot');
+      else if (cell.copy) cell.label ||= entryLabel(state, cell.copy.value, options.pod);
+    }
   return cells;
 }
 

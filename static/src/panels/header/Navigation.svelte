@@ -14,7 +14,7 @@ The header of every view: the destinations, the current run, and the switches fo
   import { dialogs } from '../../page/dialogs.svelte';
   import { ownCluster } from '../../page/own_cluster.svelte';
   import { leaveIfNavigated, runPath, showPage } from '../../page/pages';
-  import { setPresenterMode } from '../../page/present';
+  import { presentFullScreen, setPresenterMode } from '../../page/present';
   import { closeView, showView } from '../../page/views.svelte';
   import RunMenu from './RunMenu.svelte';
   import { can } from '../../wire/backend';
@@ -101,7 +101,7 @@ The header of every view: the destinations, the current run, and the switches fo
   function present(): void {
     const isGuided =
       (course.lesson !== null && !(course.talk && app.view === 'present')) || attempt.challenge !== null;
-    if (offline || (isGuided && showsRun(app.view))) setPresenterMode(app, true);
+    if (offline || (isGuided && showsRun(app.view))) presentFullScreen(app);
     else showPage(app, 'demos');
   }
 </script>

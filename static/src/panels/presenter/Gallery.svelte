@@ -14,7 +14,7 @@ The page that Present opens: every demo with a picture and one sentence, by subj
   import { ui } from '../../i18n';
   import { useApp } from '../../page/app.svelte';
   import { leavePage } from '../../page/pages';
-  import { setPresenterMode } from '../../page/present';
+  import { presentFullScreen } from '../../page/present';
   import { DEMO_PREFIX, siteCatalog } from '../../wire/catalog';
   import Frame from '../header/Frame.svelte';
 
@@ -42,7 +42,7 @@ The page that Present opens: every demo with a picture and one sentence, by subj
 <Frame current="present" label={ui('demos')} notices={children}>
   <div class="page-head">
     <h2>{ui('demos')}</h2>
-    <button class="button" onclick={() => setPresenterMode(app, true)}>{ui('picker-live')}</button>
+    <button class="button" onclick={() => presentFullScreen(app)}>{ui('picker-live')}</button>
     {#if canMakeDemo(app)}
       <button class="button" disabled={editor.busy} onclick={() => editor.open(app)}>
         {ui('demo-make-this')}
