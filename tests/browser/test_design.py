@@ -29,11 +29,13 @@ def test_nine_replicas_in_three_regions(page: Page, server: ServerProcess, run: 
 
     replicas.fill("9")
     expect(form).to_contain_text("Tolerates the loss of any 4 replicas, or any 1 region.")
+    form.get_by_role("spinbutton", name=text("ui-seed")).fill("9")
     start.click()
     expect(page.locator("[data-replica]")).to_have_count(9)
     expect(page.locator("[data-region]")).to_have_text(["us-east", "us-west", "europe"])
     created = pause(page, server)
-    assert server.request("GET", f"/api/v1/runs/{created}")["speed"] == 0.2
+    meta = server.request("GET", f"/api/v1/runs/{created}")
+    assert (meta["speed"], meta["seed"]) == (0.2, 9)
 
 
 @pytest.mark.parametrize(

@@ -93,6 +93,7 @@ work-actor-stopped = halted
 work-verdict-free = { $cores } free
 work-verdict-fits = fits
 work-verdict-full = no room
+work-verdict-small = too small
 work-verdict-cordoned = cordon
 work-verdict-taint = taint
 work-verdict-affinity = affinity

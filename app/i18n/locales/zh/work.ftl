@@ -89,6 +89,7 @@ work-actor-stopped = 已停止
 work-verdict-free = 空闲 { $cores }
 work-verdict-fits = 可容纳
 work-verdict-full = 放不下
+work-verdict-small = 节点太小
 work-verdict-cordoned = 停止调度
 work-verdict-taint = 有污点
 work-verdict-affinity = 亲和性

@@ -158,9 +158,19 @@ describe('the tiles', () => {
     const lines = (followed: string) =>
       verdicts(state, followed).flatMap(({ lines, labels = [] }) => [...lines, labels[0]]);
     expect([lines('default/a'), lines('')]).toEqual([
-      ['✓ 2 free', '2 free', 'a: Insufficient cpu', 'no room'],
+      ['✓ 2 free', '2 free', 'a: Insufficient cpu', 'too small'],
       [],
     ]);
+  });
+
+  it.each([
+    ['2', 'no room'],
+    ['3', 'too small'],
+  ])('tell a full node from a small one, for a pod of %s CPU', (cpu, label) => {
+    const rows = [['c1', { NodeResourcesFit: ['Insufficient cpu'] }, {}, 0]];
+    const Pod = { 'default/a': pod('a', '', 'Pending', cpu), 'default/b': pod('b', 'c1', 'Running', '1') };
+    const state = cluster({ placement: { 'default/a': { 1: { attempt: 1, rows } } }, Pod });
+    expect(verdicts(state)[0]?.labels?.[0]).toBe(label);
   });
 
   it.each([

@@ -87,15 +87,23 @@ function rejectedName(state: Entities, id: string, node: string, reason: string)
   return hasRoom ? formatMessage('work', 'when-tried', { task }) : task;
 }
 
+/** Tell a node that is full from one that could not hold the pod even if it were empty. */
+function shortageLabel(state: Entities, id: string, node: string): string {
+  const [pod, bar] = [podOf(id, state.get('Pod', id) ?? {}), barsOf(state).get(node)];
+  const isTooSmall = bar && (pod.cpuMilli > bar.cpu.allocatable || pod.memoryMib > bar.memory.allocatable);
+  return work(isTooSmall ? 'verdict-small' : 'verdict-full');
+}
+
 function rejectionNote(state: Entities, pod: string, { node, refusals }: Verdict): Note {
   const [task, reasons] = [taskName(state, pod), refusals.flatMap(([, texts]) => texts)];
   const [reason = '', code] = [reasons[0], rejectionOf(reasons[0] ?? '')];
   const name = rejectedName(state, pod, node, reason);
   const isPast = name !== task;
+  const label = isLackOfRoom(reason) ? shortageLabel(state, pod, node) : work(`verdict-${code ?? 'other'}`);
   return {
     kind: 'filtered',
     lines: [aboutTask(name, code ? work(`refused-${code}`) : reason)],
-    labels: isPast ? ['×'] : [work(`verdict-${isLackOfRoom(reason) ? 'full' : (code ?? 'other')}`), '×'],
+    labels: isPast ? ['×'] : [label, '×'],
     description: ui('task-filtered-about', { node, task, reasons }),
     ...(isPast && { brief: formatMessage('work', 'was-filtered', { task }) }),
   };
@@ -125,7 +133,7 @@ function proposalNotes(history: History, id: string, chosen: string): Map<string
     else if (ready && !cordoned)
       notes.set(
         node,
-        room < pod.cpuMilli ? { ...note, kind: 'filtered', labels: [work('verdict-full')] } : note,
+        room < pod.cpuMilli ? { ...note, kind: 'filtered', labels: [shortageLabel(state, id, node)] } : note,
       );
   }
   return notes;

@@ -4,7 +4,7 @@ The download of a run's `.synod` file. It says whether the file has the recordin
 -->
 <script lang="ts">
   import { useApp } from '../../page/app.svelte';
-  import { downloadLink } from '../../page/download';
+  import { downloadLink, talkFileStem } from '../../page/download';
   import { fetchText, savedLink } from '../../wire/rest';
   import { ui } from '../../i18n';
 
@@ -35,7 +35,7 @@ The download of a run's `.synod` file. It says whether the file has the recordin
 </script>
 
 {#snippet download()}<a class="button" {...downloadLink(app, href)}>
-    {ui('share-download', { file: `${run}.synod` })}
+    {ui('share-download', { file: `${talkFileStem(app) || run}.synod` })}
   </a>{/snippet}
 
 <div class="save">

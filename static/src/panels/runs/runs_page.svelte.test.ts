@@ -34,7 +34,6 @@ const runs = [runOf('a'), runOf('b', { name: 'Mine' }), runOf('c', { origin_code
 async function list(routes = {}, driver = true) {
   const page = await openPage({
     'GET /runs': { runs },
-    'GET /scenarios': { scenarios: [{ name: 'classroom', protocols: ['paxos'] }] },
     'GET /run-filters': {
       menus: [{ label: 'Action', options: [{ parameter: 'action=disk', label: 'Disk' }] }],
     },
@@ -148,15 +147,6 @@ describe('the list', () => {
     await list({ 'POST /runs/b/verify': response });
     for (const name of ['More about Mine', 'Verify this run']) await click(name);
     expect(shown(`[data-run=b] [role=status]${style}`)).toBe(text);
-  });
-
-  it('starts the scenario with the entered seed', async () => {
-    const { app, server, writes } = await list({ 'POST /runs': { run: 'new' } });
-    await click('New run');
-    await fill('Seed', '9');
-    await fireEvent.submit(document.querySelector('form')!);
-    await server.frame();
-    expect([app.meta?.run, writes]).toEqual(['new', [['POST /runs', { scenario: 'classroom', seed: 9 }]]]);
   });
 
   it.each([

@@ -67,6 +67,12 @@ export const SCHEDULING_CHECKS: Checks = {
     rejected(/^Insufficient/)(fields, log, shown, screen) ||
     !isStill(log, explainedPod(shown)) ||
     roomFor(log, shown) < pods.coresOf(log.get('Pod', explainedPod(shown))),
+  'work-verdict-small': (_, log, shown) => {
+    const [pod, node] = [log.get('Pod', explainedPod(shown)), log.get('node', shown.subject!)];
+    return (
+      1000 * pods.coresOf(pod) > node.cpu_milli || rejectionsOf(log, shown).includes('Insufficient memory')
+    );
+  },
   'work-verdict-cordoned': rejected(/unschedulable/, ({ unschedulable }) => unschedulable),
   'work-verdict-taint': rejected(/taint/, ({ taints }) => taints?.length),
   'work-verdict-affinity': rejected(/affinity/),
