@@ -89,9 +89,9 @@ it('chooses the emphasis', async () => {
   const { show } = await openPage();
   onTestFinished(() => stageFocus.choose('both'));
   await show(ViewMenu, { hasEmphasis: true });
-  await click('View');
+  await click('More');
   await click('Kubernetes');
   expect(location.search).toContain('focus=kubernetes');
-  await click('View');
+  await click('More');
   expect(shown('[role=menuitem][aria-current]')).toBe('[Kubernetes]');
 });

@@ -158,7 +158,7 @@ it('shows an overload as an outage in the status, the tile and the timeline', as
   stage.send({ type: 'set-rate', per_1000_s: 20_000 });
   await stage.wait(50);
   expect(stage.says.status).toMatch(/^No request answered for [34]\d.* s1 is overloaded \(backlog: \d+/);
-  expect(stage.says.tile.availability).toMatch(/^Down for .*; [34]\d\.\d % uptime/);
+  expect(stage.says.tile.availability).toMatch(/^Down for .*the uptime is [34]\d\.\d %/);
   const { state, leaderChanges, headUs } = stage.timeline;
   expect(spansOf(leaderChanges, headUs, reportOf(state).outages).map(({ leader }) => leader)).toEqual([
     '',
@@ -175,7 +175,7 @@ it('marks a stale read, and names only the equal replicas', async () => {
   stage.send({ type: 'get-key', client: 'w2', key: 'x', replica: 's2' });
   await stage.wait(2);
   expect(stage.says.client('w2')).toMatchObject({ state: 'stale', problem: 'stale value' });
-  expect(stage.says.tile.consistency).toMatch(/^0 violations; 1 stale read; s3, s4 and s5 equal/);
+  expect(stage.says.tile.consistency).toMatch(/^0 violations; 1 stale read; s3, s4 and s5 had the same data/);
   expect(stage.says.status).toContain('w2 read the stale value');
   await stage.wait(5);
   expect(stage.says.status).not.toContain('stale');

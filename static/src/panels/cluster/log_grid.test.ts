@@ -145,7 +145,7 @@ describe.each(['raft', 'multipaxos'] as const)('%s', (protocol) => {
 
   it.each([
     ['x=7', '| x=7! (5 behind)', /^x=7 on s1 will be overwritten: .*2/],
-    ['lease', '| .! (5 behind)', /^(Slot|Entry) 2 on s1 will be overwritten/],
+    ['lease', '| lease! (5 behind)', /^(Slot|Entry) 2 on s1 will be overwritten/],
   ])('keeps %s in view if it will be overwritten', (entry, row, caption) => {
     const majority = 'a=1 b=2@2 c=3@2 d=4@2 e=5@2 f=6@2 |';
     const state = cluster(protocol, [`a=1 | ${entry}`, majority, majority], [2, 's2']);

@@ -164,7 +164,7 @@ describe('tiles', () => {
     expect(shown(read(kinds, timedOut, { report: reportWith([], { downtime_us: 6 * S }) }).availability)).toEqual([
       'Up',
       '90.0 % uptime',
-      '6.0 s of downtime in 60 s, so the uptime is 90.0 %.',
+      '6.0 s of downtime in 1 min, so the uptime is 90.0 %.',
       'ok',
     ]);
     const { availability, security } = read(kinds, [], { report: { episodes: [], outages: [] } });
@@ -188,7 +188,7 @@ describe('tiles', () => {
     expect(shown(read({ node, tally }, [], { report }).availability)).toEqual([
       'Down',
       'for 15 s',
-      '15 s of downtime in 60 s, so the uptime is 75.0 %.',
+      '15 s of downtime in 1 min, so the uptime is 75.0 %.',
       'bad',
     ]);
   });
