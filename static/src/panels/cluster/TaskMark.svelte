@@ -67,7 +67,6 @@ The shape of a task. It fills its parent and takes its colour from `--hue`.
   [data-shape='terminating'] {
     border-style: dotted;
     color: var(--ink-2);
-    text-decoration: line-through;
   }
   svg {
     flex: none;

@@ -387,7 +387,7 @@ function loadBalance({ state, trends, load = loadOf(state) }: TileInput): Tile {
       line: ui('no-tasks-run'),
       chart: NONE,
     };
-  const mean = (load.tasks / load.up).toFixed(fewest === most ? 0 : load.tasks < load.up / 10 ? 2 : 1);
+  const mean = (load.tasks / load.up).toFixed(fewest === most ? 0 : load.tasks < load.up ? 2 : 1);
   return {
     ...tile,
     sign: uneven ? 'warn' : 'ok',

@@ -164,8 +164,10 @@ function ticksOf(scale: TimeScale): Scene['ticks'] {
     ticks.filter(({ x, text }) => Math.min(x - left, right - x) > textWidth(text, LABEL_FONT) / 2);
   if (wait === undefined) return within(0, scale.width);
   const [left, right] = [scale.toX(wait.fromUs), scale.toX(wait.toUs)];
-  const gap = { x: (left + right) / 2, text: `⋯ ${ui('diagram-shortened')} ⋯` };
-  const half = Math.max(right - left, textWidth(gap.text, LABEL_FONT)) / 2;
+  const text = `⋯ ${ui('diagram-shortened')} ⋯`;
+  const width = textWidth(text, LABEL_FONT);
+  const gap = { x: Math.min((left + right) / 2, scale.width - width / 2), text };
+  const half = Math.max(right - left, width) / 2;
   return [...within(0, gap.x - half), gap, ...within(gap.x + half, scale.width)];
 }
 
