@@ -9,7 +9,9 @@ import hashlib
 import os
 import sys
 from collections.abc import Iterable, Mapping
+from importlib.machinery import ModuleSpec, SourceFileLoader
 from importlib.metadata import entry_points
+from importlib.util import module_from_spec
 from pathlib import Path
 from types import ModuleType
 from typing import Any
@@ -113,7 +115,9 @@ def _module_name(path: Path) -> str:
 
 
 def _module(path: Path) -> ModuleType:
-    module = ModuleType(_module_name(path))
+    # From Python 3.15, formatting a traceback warns about a module without a spec.
+    loader = SourceFileLoader(_module_name(path), str(path))
+    module = module_from_spec(ModuleSpec(loader.name, loader))
     module.__file__ = str(path)
     # Snapshots are pickles, which look classes up by module name.
     sys.modules[module.__name__] = module
