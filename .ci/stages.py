@@ -496,15 +496,18 @@ def report(stages: list[Stage], total_s: float) -> None:
         word: sum(stage.tests.get(word, 0) for stage in stages)
         for word in ("passed", "failed", "error", "skipped")
     }
-    if any(sums.values()):
-        print(
-            f"tests: {sums['passed']} passed, {sums['failed'] + sums['error']} failed, {sums['skipped']} skipped"
-        )
+    failed = sums["failed"] + sums["error"]
+    unfinished = [stage.name for stage in stages if stage.outcome != "passed"]
+    # A stage that died has counted only the tests before that, so "0 failed" would be wrong.
+    if any(sums.values()) and (failed or not unfinished):
+        print(f"tests: {sums['passed']} passed, {failed} failed, {sums['skipped']} skipped")
     for stage in stages:
         for reason, count in skip_reasons(stage.output).items():
             print(f"skipped {count}: {reason}")
         for name in failed_tests(stage.output) if stage.outcome == "FAILED" else []:
             print(f"failed: {name[:200]}")
+    if unfinished:
+        print(f"FAILED: these stages did not pass: {', '.join(unfinished)}")
 
 
 if __name__ == "__main__":

@@ -189,6 +189,15 @@ def test_report_ends_with_failed_test_names(stages, capsys):
     ]
 
 
+@pytest.mark.parametrize("output", ["INTERNALERROR> oops\n3003 passed in 61.20s", "....", ""])
+def test_stage_that_died_does_not_look_like_a_pass(stages, capsys, output):
+    passed = stages.Stage("inventories", [], outcome="passed", tests={"passed": 5})
+    stages.report([passed, stages.Stage("pytest", [], outcome="FAILED", output=output)], 1.0)
+    printed = capsys.readouterr().out
+    assert "0 failed" not in printed
+    assert printed.endswith("FAILED: these stages did not pass: pytest\n")
+
+
 @pytest.mark.sweep
 @pytest.mark.parametrize("number", [signal.SIGINT, signal.SIGTERM], ids=["Ctrl-C", "kill"])
 def test_interrupt_kills_all_processes(tmp_path, number):
