@@ -23,6 +23,7 @@ from app.history.lineage import mark_deleted
 from app.history.models import Chunk, Command, Run, Snapshot
 from app.history.ownership import Creator, creator
 from app.history.reader import EntryFilter, Reader
+from app.history.retention import _Candidate, _trimming_order
 from app.history.talks import Talks
 from app.runs.info import Origin
 from app.server.files.exporting import export_chunks
@@ -398,3 +399,20 @@ def test_talk_that_awaits_migration_is_kept_and_displaces_nothing(
     assert archive.get("unnamed").first_seq == 0
     retain(database, 1)
     assert [(run.run, run.first_seq) for run in archive.runs()] == [("talk", 0)]
+
+
+@pytest.mark.parametrize(
+    ("first", "second"),
+    [
+        pytest.param({"entries_since_command": 900}, {"entries_since_command": 500}, id="longer idle"),
+        pytest.param({"commands": 1}, {"commands": 8}, id="one late command protects little"),
+        pytest.param({}, {"kept": True, "entries_since_command": 900}, id="unnamed before named"),
+        pytest.param(
+            {"kept": True, "playing": True, "entries_since_command": 900}, {}, id="named, but playing"
+        ),
+        pytest.param({"playing": True}, {}, id="playing before paused"),
+    ],
+)
+def test_order_of_trimming(first, second) -> None:
+    paused = _Candidate("run", "", "live", False, "1", 1_000, 100, 9, False, False, False)
+    assert _trimming_order(paused._replace(**first)) < _trimming_order(paused._replace(**second))
