@@ -20,6 +20,7 @@ from app.cli.base import CliError, Command, command
 from app.cli.client import Server, server_options
 from app.cli.key_value import OPERATION_TAGS, OperationWatcher, format_result
 from app.cli.last_import import imported_run
+from app.cli.leader import with_leader
 from app.cli.options import (
     Decorator,
     Rate,
@@ -116,7 +117,7 @@ def send(
     run_path = server.run_path(announce=False, preferred=_imported_run_for(fields))
     if fields["type"] == "set-requests" and fields.keys().isdisjoint(("rate", "work_ms")):
         _suggest_load(server, run_path, fields)
-    accepted = submit(server, run_path, fields, id, ignore_not_found)
+    accepted = submit(server, run_path, with_leader(server, run_path, fields), id, ignore_not_found)
     if "ignored" in accepted:
         warn(
             translate(

@@ -24,7 +24,7 @@ def cluster_fields(server: Server, run_path: str, seq: int) -> list[tuple[str, s
     from app.checking.health import assess
 
     try:
-        state = _fetch_state(server, run_path, seq)
+        state = fetch_state(server, run_path, seq)
     except msgspec.DecodeError:
         return []  # Another simulation version recorded the log.
     health = assess(state)
@@ -52,7 +52,7 @@ def cluster_fields(server: Server, run_path: str, seq: int) -> list[tuple[str, s
     ]
 
 
-def _fetch_state(server: Server, run_path: str, seq: int) -> ClusterState:
+def fetch_state(server: Server, run_path: str, seq: int) -> ClusterState:
     """Rebuild the cluster state at an entry from a keyframe and the entries after it."""
     from app.experiments.placement.recorded_state import state_at
 

@@ -13,38 +13,40 @@ import click
 import msgspec
 
 from app.cli import output
-from app.cli.base import CliError, command
+from app.cli.base import CliError, command, load_settings
 from app.cli.database import find_run, open_archive
+from app.cli.failures import FailureError
 from app.cli.options import DURATION, combine, database_option, plugin_option
 from app.cli.output import seconds, sentence, warn
 from app.history.exports import EXPORTS, check_export
-from app.i18n import translate, translate_code
+from app.i18n import run_label, translate, translate_code
 
 if TYPE_CHECKING:
     from app.history.archive import Archive, StoredRun
 
 
 @command("runs export", local=True)
-@click.argument("run")
+@click.argument("run", required=False)
 @combine(*(click.option(f"--{name}", metavar="FILE") for name in ("synod", *EXPORTS)))
 @click.option("--from", "from_us", type=DURATION, default="0s", show_default=True)
-@click.option("--to", "to_us", type=DURATION)
+@click.option("--to", "--until", "to_us", type=DURATION)
 @click.option("--include-secrets", is_flag=True)
 @click.option("--include-notes", is_flag=True)
 @plugin_option
 @database_option
 def export(
-    run: str, from_us: int, to_us: int | None, include_secrets: bool, include_notes: bool, **files: str | None
+    run: str | None,
+    from_us: int,
+    to_us: int | None,
+    include_secrets: bool,
+    include_notes: bool,
+    **files: str | None,
 ) -> None:
     """Write one file for each format option that is given."""
     from app.history.reader import Reader
-    from app.server.files.exporting import export_chunks
+    from app.server.files.exporting import ExportInterruptedError, export_chunks
 
-    requested = {name: file for name, file in files.items() if file is not None}
-    if not requested:
-        raise CliError(translate("cli-export-nothing", options=", ".join(f"--{name}" for name in files)))
-    if len({*requested.values()}) < len(requested):
-        raise CliError(translate("cli-export-same-file"))
+    requested = _requested(files)
     if to_us is not None and to_us < from_us:
         raise CliError(translate("cli-export-reversed-range"))
     run_file = requested.pop("synod", None)
@@ -52,24 +54,49 @@ def export(
         raise CliError(translate("cli-export-secrets-need-synod"))
     extensions = {name: _extension(name, file) for name, file in requested.items()}
     with open_archive() as (database, archive):
-        stored = find_run(archive, run)
-        reader = Reader(database)
+        stored = _default_run(archive) if run is None else find_run(archive, run)
+        run, reader = stored.run, Reader(database)
         _check_supported(requested, msgspec.msgpack.decode(reader.keyframe(run).view))
         if stored.first_seq > 0:
-            warn(
-                translate(
-                    "cli-export-truncated", run=run, seq=f"{stored.first_seq:,}", reason=stored.missing_reason
-                )
-            )
+            first = f"{stored.first_seq:,}"
+            warn(translate("cli-export-truncated", run=run, seq=first, reason=stored.missing_reason))
         if requested and from_us > stored.head_us:
             warn(translate("cli-export-empty-range", run=run, end=seconds(stored.head_us)))
         if run_file is not None and archive is not None:
             _save_run(run_file, archive, stored, include_secrets, include_notes)
         for name, file in requested.items():
-            _write(
-                file,
-                export_chunks(reader, stored, name, extensions[name], from_us, to_us, None, include_notes),
+            chunks = export_chunks(
+                reader, stored, name, extensions[name], from_us, to_us, None, include_notes
             )
+            try:
+                _write(file, chunks)
+            except ExportInterruptedError as error:
+                raise FailureError(str(error)) from None
+
+
+def _default_run(archive: Archive | None) -> StoredRun:
+    """Return the run that the server's dashboard opens first."""
+    stored = archive.default_run() if archive else None
+    if stored is None:
+        raise CliError(translate("cli-export-no-default-run"))
+    warn(translate("cli-using-run", run=run_label(stored.name or stored.scenario, stored.run)))
+    return stored
+
+
+def _requested(files: dict[str, str | None]) -> dict[str, str]:
+    """Return the file of each option that is given. Raises CliError if one would replace another, or the database."""
+    from app.history.files import file_of
+
+    requested = {name: file for name, file in files.items() if file is not None}
+    if not requested:
+        raise CliError(translate("cli-export-nothing", options=", ".join(f"--{name}" for name in files)))
+    if len({*requested.values()}) < len(requested):
+        raise CliError(translate("cli-export-same-file"))
+    database = file_of(load_settings().database)
+    for file in requested.values():
+        if database and database.exists() and os.path.exists(file) and database.samefile(file):
+            raise CliError(translate("cli-export-over-database", file=file))
+    return requested
 
 
 def _save_run(
@@ -111,17 +138,20 @@ def _check_supported(names: Iterable[str], state: dict[str, Any]) -> None:
             raise CliError(sentence(translate_code("refused", rejection.code, rejection.fields)))
 
 
-def _write(file: str, chunks: Iterable[str], mode: int = 0o666) -> None:
+def _write(file: str, chunks: Iterable[str | bytes], mode: int = 0o666) -> None:
     """Write a file atomically, or to stdout for `-`."""
     if file == "-":
         for chunk in chunks:
-            sys.stdout.write(chunk)
+            if isinstance(chunk, str):
+                sys.stdout.write(chunk)
+            else:
+                sys.stdout.buffer.write(chunk)
         return
     temporary = Path(f"{file}.part")
     try:
         temporary.unlink(missing_ok=True)
-        with open(temporary, "x", encoding="utf-8", newline="", opener=partial(os.open, mode=mode)) as out:
-            out.writelines(chunks)
+        with open(temporary, "xb", opener=partial(os.open, mode=mode)) as out:
+            out.writelines(chunk.encode() if isinstance(chunk, str) else chunk for chunk in chunks)
         size = temporary.stat().st_size
         temporary.replace(file)
     except OSError as error:

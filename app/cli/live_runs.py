@@ -12,6 +12,7 @@ import click
 from app.cli.base import CliError, command, read_text
 from app.cli.client import Server, server_options
 from app.cli.last_import import forget_import, imported_run
+from app.cli.leader import with_leader
 from app.cli.options import (
     DURATION,
     SEQ,
@@ -115,7 +116,7 @@ def resume(server: Server) -> None:
 
 @command("runs show")
 @click.option("--from", "from_us", type=DURATION)
-@click.option("--until", "to_us", type=DURATION)
+@click.option("--to", "--until", "to_us", type=DURATION)
 @force_json_option
 @server_options
 def show(server: Server, **times: int | None) -> None:
@@ -185,7 +186,7 @@ def playback(server: Server, until: str | None, until_event: str | None, **optio
 @click.option("--from-seq", type=SEQ, default=0, show_default=True)
 @click.option("--to-seq", type=SEQ)
 @click.option("--from", "from_us", type=DURATION)
-@click.option("--to", "to_us", type=DURATION)
+@click.option("--to", "--until", "to_us", type=DURATION)
 @click.option("--type", "types")
 @click.option("--node")
 @click.option("--search", "text")
@@ -197,7 +198,8 @@ def log(server: Server, types: str | None, **filters: Any) -> None:
     query = {name: value for name, value in (filters | {"type": types}).items() if value is not None}
     if "to_us" in query and query["to_us"] < query.get("from_us", 0):
         raise CliError(translate("cli-export-reversed-range"))
-    path = f"{server.run_path()}/entries"
+    run_path = server.run_path()
+    path, query = f"{run_path}/entries", with_leader(server, run_path, query)
     # The server scans a long log in batches, so a page can be shorter than its limit.
     while query["limit"] > 0 and query["from_seq"] is not None:
         page = server.request("GET", path, fields=query)

@@ -233,7 +233,10 @@ EXAMPLES = {
     "runs open": ("runs open lecture.synod",),
     "runs import-cluster": ("runs import-cluster cluster.yaml",),
     "runs replay-trace": ("runs replay-trace nodes.csv pods.csv --limit 500",),
-    "runs export": ("runs export 7zf3xrsw --synod lecture.synod --jepsen history.edn",),
+    "runs export": (
+        "runs export --sqlite run.sqlite",
+        "runs export 7zf3xrsw --synod lecture.synod --jepsen history.edn",
+    ),
     "runs verify": ("runs verify 7zf3xrsw",),
     "runs repeat": (
         "runs repeat 7zf3xrsw --suggest",
@@ -242,7 +245,7 @@ EXAMPLES = {
     ),
     "runs diff": ("runs diff 7zf3xrsw k2m9qd4a",),
     "node": ("node kill s1", "node drain c2"),
-    "node kill": ("node kill s1",),
+    "node kill": ("node kill s1", "node kill leader"),
     "node add": ("node add c7 --cpu-milli 8000 --labels disk=ssd",),
     "node taint": ("node taint c1 dedicated NoSchedule --value gpu",),
     "fault": ("fault partition s1,s2 s3,s4,s5", "fault heal-all"),

@@ -32,14 +32,14 @@ def run() -> list[Row]:
         return measure(url, record(url, Path(folder)))
 
 
-def record(url: str, folder: Path) -> str:
+def record(url: str, folder: Path, length_us: int = LENGTH_US) -> str:
     """Store the run, and return its ID."""
     settings = Settings(database_url=url, key_file=str(folder / "snapshots.key"))
     synod = Synod(settings, BrowserHost(JobWorker(lambda job: None, lambda: None)))
     synod.start()
     traffic = [{"at_us": 5 * SECOND, "command": {"type": "set-background", "on": True}}]
     meta = synod.replays.record(
-        "explore", scenario_text("explore"), 1, traffic, LENGTH_US, Origin("trace", {})
+        "explore", scenario_text("explore"), 1, traffic, length_us, Origin("trace", {})
     )
     synod.stop()
     return str(meta["run"])

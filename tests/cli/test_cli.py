@@ -310,7 +310,12 @@ def test_export_saves_a_run_as_files(cli: Any, app: Flask, tmp_path: Path) -> No
     assert cli("export", "r1", "--jepsen", edn, "--from", "3s").exit_code == 0
     assert cli("check", edn, "--model", "cas-register").output.startswith("valid")
     assert cli("export", "r1", "--operations", "-").output.startswith("\ufeffclient,")
+    piped = cli("export", "r1", "--sqlite", "-").stdout_bytes
+    assert cli("export", "r1", "--sqlite", str(tmp_path / "run.sqlite")).exit_code == 0
+    assert (tmp_path / "run.sqlite").read_bytes() == piped
     for arguments, message in {
+        ("r1", "--sqlite", str(database.durable.url.database)): "is Synod's own database.",
+        ("--pods", "-"): "This database has no default run.",
         ("r1",): "Specify at least one of --synod, --entries, --operations",
         ("r1", "--pods", "pods.txt"): "with one of the extensions .csv, .jsonl (got 'pods.txt').",
         ("r1", "--pods", lines, "--entries", lines): "Each format needs a different file name",
@@ -407,6 +412,27 @@ def test_open_skips_unreadable_runs_of_a_database(cli: Any, app: Flask, server: 
     assert (result.exit_code, len(result.stdout.splitlines())) == (2, 1), result.output
     assert f"Skipped run {older}: Invalid scenario: " in result.stderr
     assert result.stderr.endswith("1 of 2 runs could not be opened.\n")
+
+
+@pytest.mark.slow
+def test_leader_names_the_node_that_leads(cli: Any, server: str) -> None:
+    def run(line: str) -> Any:
+        return cli(*line.split(), "--server", server, "--run", created["run"])
+
+    created = json.loads(cli("runs", "new", "explore", "--until", "5s", "--server", server).stdout)
+    for line in ("fault cut-link s2 leader", "fault partition leader s2", "node kill leader"):
+        assert run(line).exit_code == 0, line
+    commands = [
+        json.loads(one)["command"] for one in run("runs log --type command-taken").stdout.splitlines()
+    ]
+    assert (commands[-3]["dst"], commands[-2]["groups"], commands[-1]["node"]) == (
+        "s1",
+        [["s1"], ["s2"]],
+        "s1",
+    )
+    result = run("node kill leader")
+    assert (result.exit_code, "no leader at the moment" in result.stderr) == (2, True)
+    assert [run(f"node {verb} leader").exit_code for verb in ("add", "kill")] == [0, 0], "a node of that name"
 
 
 @pytest.mark.slow

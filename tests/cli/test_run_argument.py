@@ -28,6 +28,13 @@ def test_run_is_accepted_in_both_forms(path, others, form):
         assert params.get("runs", (params["run"],)) == (RUN,)
 
 
+@pytest.mark.parametrize("end", ["--to", "--until"])
+@pytest.mark.parametrize("path", ["runs show", "runs log", "runs export"])
+def test_time_range_has_the_same_names(path, end):
+    params = load(path).make_context(path, ["--from", "1s", end, "2s"]).params
+    assert (params["from_us"], params["to_us"]) == (1_000_000, 2_000_000)
+
+
 @pytest.mark.parametrize(
     "line", [f"what-if {RUN} --set replicas=3", f"what-if {RUN}", f"compare {RUN} k2m9qd4a"]
 )

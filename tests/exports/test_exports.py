@@ -202,7 +202,7 @@ def test_perfetto_export_is_valid(from_s: int) -> None:
 
 def test_empty_time_range_can_be_exported() -> None:
     for one in EXPORTS.values():
-        for write in one.writers.values() if not one.playable else ():
+        for write in one.writers.values() if not (one.playable or one.with_state) else ():
             "".join(write([]))
     assert json.loads("".join(EXPORTS["perfetto"].writers[".json"]([]))) == {
         "displayTimeUnit": "ms",

@@ -2,6 +2,9 @@
 
 from __future__ import annotations
 
+import sqlite3
+from contextlib import closing
+
 import pytest
 
 from app.experiments.replay_jobs import digests
@@ -149,6 +152,11 @@ class HostContract:
         host.play_to(run, 3)
         for export in host.get("/exports")["exports"]:
             assert host.download(f"/runs/{run}/exports/{export['file']}")
+        with closing(sqlite3.connect(":memory:")) as file:
+            file.deserialize(host.download(f"/runs/{run}/exports/run.sqlite"))
+            assert file.execute(
+                "SELECT value FROM state WHERE kind = 'key' AND field = 'value' AND id = 'x'"
+            ).fetchall() == [("1",)]
 
     def test_errors_are_in_the_language_of_each_request(self, host):
         chinese = host.get("/runs/missing", status=404, language="zh")["error"]

@@ -86,7 +86,9 @@ def test_no_export_and_no_response_to_a_watcher_contains_a_value(
     ids = {"run": run, "other": run, "comparison": comparison, "opening": run, "seq": "1"}
     rules = [rule.rule for rule in app.url_map.iter_rules() if "GET" in (rule.methods or ())]
     paths = [re.sub(r"<(?:\w+:)?(\w+)>", lambda name: ids.get(name[1], "x"), rule) for rule in rules]
-    exports = [f"exports/{name}{ending}" for name, one in EXPORTS.items() for ending in one.writers]
+    exports = [
+        f"exports/{one.file_label or name}{ending}" for name, one in EXPORTS.items() for ending in one.writers
+    ]
     last = app.extensions["synod"].runs.flush_run(run).head_seq
     run_paths = [
         *exports,
@@ -104,7 +106,10 @@ def test_no_export_and_no_response_to_a_watcher_contains_a_value(
             assert VALUE.encode() not in response.data, path
             assert ENCODED.encode() not in response.data, path
             successful |= {path} if response.status_code == 200 else set()
-    assert {f"/api/v1/runs/{run}/{path}" for path in ("file", "exports/entries.csv", "entries")} <= successful
+    assert {
+        f"/api/v1/runs/{run}/{path}"
+        for path in ("file", "exports/entries.csv", "exports/run.sqlite", "entries")
+    } <= successful
 
 
 def test_watcher_cannot_ask_for_values(app: Flask, run: str) -> None:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from app.history.exports import entries, jepsen, operations, perfetto, pods, replay, shiviz
+from app.history.exports import entries, jepsen, operations, perfetto, pods, replay, shiviz, sqlite
 from app.history.exports.base import EntryDict, Export, RunSegment, Writer
 from app.history.exports.tables import table
 from app.vocabulary.base import Refused
@@ -13,6 +13,7 @@ EXPORTS = {
     "entries": table(entries.COLUMNS, entries.rows),
     "operations": table(operations.COLUMNS, operations.rows),
     "pods": table(pods.COLUMNS, pods.rows),
+    "sqlite": Export({".sqlite": sqlite.database}, file_label="run", with_state=True),
     "jepsen": Export({".edn": jepsen.edn}, history_types=jepsen.ENTRY_TYPES),
     "shiviz": Export({".log": shiviz.log}, shiviz.MACHINES_MAX),
     "perfetto": Export({".json": perfetto.trace}),

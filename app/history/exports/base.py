@@ -14,16 +14,16 @@ from app.vocabulary.base import ClusterState
 EntryDict = dict[str, Any]
 """A log entry as a dict: `seq`, `at_us`, `cause`, `type` and the fields of its event."""
 Row = dict[str, Any]
-Writer = Callable[..., Iterator[str]]
-"""Turns facts or a `RunSegment` into chunks of text, so that a long run can be streamed."""
+Writer = Callable[..., Iterator[str] | Iterator[bytes]]
+"""Turns facts or a `RunSegment` into chunks of a file, so that a long run can be streamed."""
 
 
 class RunSegment(Struct, frozen=True):
-    """A time range of a run, with everything needed to play it in a standalone page.
+    """A time range of a run, with the cluster state at its start.
 
-    metadata: the run's metadata.
+    metadata: the run's metadata, with everything that a standalone page needs to play it.
     state: the cluster state after entry `seq`, which is the last before the start of the range, `from_us`.
-    entries: the following wire entries, up to the end of the range.
+    entries: the following wire entries, up to the end of the range, `until_us`.
     """
 
     metadata: dict[str, Any]
@@ -31,6 +31,7 @@ class RunSegment(Struct, frozen=True):
     seq: int
     from_us: int
     entries: Iterable[Sequence[Any]]
+    until_us: int = 0
 
 
 class Export(Struct, frozen=True):
@@ -40,6 +41,7 @@ class Export(Struct, frozen=True):
     machines_max: the most machines that the target tool can handle.
     file_label: the base name of its files, if different from the option of `synod export`.
     playable: its writers take a `RunSegment` instead of facts.
+    with_state: as `playable`, but without metadata or a talk.
     required_file: a front-end build file that it requires.
     history_types: if given, its writers get only entries of these types, but from the start of the log on. Their
     second argument is the start of the time range.
@@ -51,6 +53,7 @@ class Export(Struct, frozen=True):
     playable: bool = False
     required_file: Path | None = None
     history_types: tuple[str, ...] = ()
+    with_state: bool = False
 
     @property
     def is_available(self) -> bool:

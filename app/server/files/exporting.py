@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-from itertools import takewhile
+from collections.abc import Iterable, Iterator
+from itertools import chain, takewhile
+from typing import Any
 
 import msgspec
 
@@ -13,12 +14,20 @@ from app.history.batching import QueryBudget
 from app.history.exports import EXPORTS, RunSegment
 from app.history.reader import Reader
 from app.history.talks import Talks
+from app.i18n import translate
 from app.runs.info import is_talk, run_metadata
 from app.server.common.verdicts import checks, verdicts
+from app.server.files.run_file import end_us_of
+from app.vocabulary.cursor import WireEntry
+from app.vocabulary.errors import SynodError
 from app.world.wire import entry_as_dict
 
 VERDICTS_MAX = 1_000
 """The maximum number of verdicts in a standalone HTML export."""
+
+
+class ExportInterruptedError(SynodError):
+    """Entries were removed during an export, so the cluster state after them would be wrong."""
 
 
 def export_chunks(
@@ -30,7 +39,7 @@ def export_chunks(
     to_us: int | None = None,
     budget: QueryBudget | None = None,
     include_notes: bool = False,
-) -> Iterator[str]:
+) -> Iterator[str] | Iterator[bytes]:
     """Return the exported file as an iterator of chunks.
 
     Args:
@@ -41,6 +50,8 @@ def export_chunks(
     write = export.writers[extension]
     if export.history_types:
         return write(map(entry_as_dict, reader.of_types(run, export.history_types, to_us, budget)), from_us)
+    if export.with_state:
+        return _paced(write(_state_segment(reader, stored, from_us, to_us, budget)), budget)
     if not export.playable:
         return write(map(entry_as_dict, reader.entries_between(run, from_us, to_us, budget)))
     held = Talks(reader.database).get(run)
@@ -52,6 +63,39 @@ def export_chunks(
         to_us = talk.end_us if to_us is None else min(to_us, talk.end_us)
         stored = msgspec.structs.replace(stored, head_seq=reader.seq_at(stored.run, talk.end_us - 1))
     return write(_segment(reader, stored, talk, from_us, to_us, budget))
+
+
+def _paced(chunks: Iterable[Any], budget: QueryBudget | None) -> Iterator[Any]:
+    """Yield to other work between chunks, for a writer that also works while it reads no entries."""
+    for chunk in chunks:
+        yield chunk
+        if budget is not None:
+            budget.checkpoint()
+
+
+def _state_segment(
+    reader: Reader, stored: StoredRun, from_us: int, to_us: int | None, budget: QueryBudget | None
+) -> RunSegment:
+    """Return the part of a time range that the log covers."""
+    last_us = stored.reached_us if end_us_of(stored) == stored.reached_us else stored.head_us
+    until_us = last_us if to_us is None else min(to_us, last_us)
+    cursor = reader.cursor(stored.run, stored.head_seq, from_us - 1, budget)
+    # The oldest keyframe of a trimmed run already has the changes of its first entry.
+    oldest = takewhile(lambda entry: entry[0] <= cursor.seq, reader.entries_between(stored.run, from_us))
+    entries = chain(([*entry[:4], ()] for entry in oldest), _whole(cursor.remaining(), cursor.seq, stored))
+    start_us = max(from_us, cursor.at_us)
+    state = cursor.state if start_us <= until_us else {}
+    in_range = takewhile(lambda entry: entry[1] <= until_us, entries)
+    return RunSegment({}, state, cursor.seq, start_us, in_range, until_us)
+
+
+def _whole(entries: Iterator[WireEntry], after_seq: int, stored: StoredRun) -> Iterator[WireEntry]:
+    """Yield the entries up to the run's head. Raises ExportInterruptedError at a gap."""
+    for seq in range(after_seq + 1, stored.head_seq + 1):
+        entry = next(entries, None)
+        if entry is None or entry.seq != seq:
+            raise ExportInterruptedError(translate("error-export-interrupted"))
+        yield entry
 
 
 def _segment(
@@ -86,4 +130,4 @@ def _segment(
             "talk": msgspec.to_builtins(in_range),
             "trimmed": in_range.first_us < cursor.at_us,
         }
-    return RunSegment(metadata, cursor.state, cursor.seq, max(from_us, cursor.at_us), entries)
+    return RunSegment(metadata, cursor.state, cursor.seq, max(from_us, cursor.at_us), entries, until_us)

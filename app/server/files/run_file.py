@@ -196,11 +196,11 @@ def _extent(
         if last_seq >= 0:
             return last_seq, until_us, digests_until(archive, reader, stored, last_seq)
     digests = {seq: one for seq, one in archive.digests(stored.run).items() if seq < stored.head_seq}
-    until_us = max(_end_us(stored), talk.end_us if talk else 0)
+    until_us = max(end_us_of(stored), talk.end_us if talk else 0)
     return stored.head_seq, until_us, digests | {stored.head_seq: stored.digest}
 
 
-def _end_us(stored: StoredRun) -> int:
+def end_us_of(stored: StoredRun) -> int:
     """Return the time of a paused run, so that its file has the same report. A longer gap is an unfinished rebuild."""
     is_at_rest = not stored.playing and stored.state != "failed"
     return (

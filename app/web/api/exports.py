@@ -29,6 +29,7 @@ MIME_TYPES = {
     ".jsonl": "application/jsonl",
     ".json": "application/json",
     ".html": "text/html",
+    ".sqlite": "application/vnd.sqlite3",
 }
 
 
@@ -91,7 +92,7 @@ def exports_api(synod: Synod) -> Any:
         name = _export_name(synod, path)
         suffix = Path(path.file).suffix
         reader, span = synod.runs.reader, (query.from_us, query.to_us)
-        text = export_chunks(
+        chunks = export_chunks(
             reader,
             synod.runs.stored(path.run),
             name,
@@ -100,7 +101,7 @@ def exports_api(synod: Synod) -> Any:
             reader.throttle.begin(),
             query.include_notes,
         )
-        response = Response(text, mimetype=MIME_TYPES.get(suffix, "text/plain"))
+        response = Response(chunks, mimetype=MIME_TYPES.get(suffix, "text/plain"))
         response.headers["Content-Disposition"] = f'attachment; filename="{path.run}-{path.file}"'
         return response
 

@@ -280,6 +280,7 @@ error-too-many-runs = The server is full: it is already playing { $count ->
     [one] { $count } run
    *[other] { $count } runs
     } that people are watching. Try again when one of them has been paused. You can still read the lessons.
+error-export-interrupted = The run lost events while it was exported. Try again.
 error-raise-runs-max = { $problem } To allow more runs, raise SYNOD_RUNS_MAX.
 error-setting-url = a URL such as https://synod.example.edu, https://hub.example.edu/user/ana/proxy/5000 or http://192.168.1.20:5000
 

@@ -286,6 +286,7 @@ error-run-failed = 运行 { $run } 因错误而停止，可以查看，但不能
 error-run-is-talk = 运行 { $run } 是已完成的演示录制。如需继续，请创建分支。
 error-run-read-only = 运行 { $run } 可以查看，但不能恢复：{ $reason }。
 error-too-many-runs = 服务器已满：已有 { $count } 个运行正在播放且有人观看。请在其中一个暂停后重试。你仍然可以阅读课程。
+error-export-interrupted = 导出期间，此运行的部分事件已被移除。请重试。
 error-raise-runs-max = { $problem }如需允许更多运行，请调高 SYNOD_RUNS_MAX。
 error-setting-url = 一个 URL，例如 https://synod.example.edu、https://hub.example.edu/user/ana/proxy/5000 或 http://192.168.1.20:5000
 

@@ -1,0 +1,119 @@
+"""Export a SQLite file with two tables: the log, and the periods of the cluster state's fields."""
+
+from __future__ import annotations
+
+import errno
+import shutil
+import sqlite3
+from collections.abc import Iterable, Iterator, Sequence
+from contextlib import closing
+from functools import partial
+from pathlib import Path
+from tempfile import TemporaryDirectory
+from typing import Any
+
+import msgspec
+
+from app.history.exports.base import EntryDict, RunSegment
+from app.history.exports.periods import Period, Periods
+from app.world.wire import entry_as_dict
+
+SCHEMA = """
+PRAGMA journal_mode = OFF;
+PRAGMA synchronous = OFF;
+CREATE TABLE log (            -- What happened at a moment. For what was true at a time, use `state`.
+  seq INTEGER PRIMARY KEY,
+  at_us INTEGER NOT NULL,     -- Virtual microseconds.
+  cause INTEGER,              -- The seq of the entry that led to this one.
+  type TEXT NOT NULL,
+  node TEXT,                  -- Where it happened, or the node that a command names.
+  fields TEXT NOT NULL        -- JSON.
+);
+CREATE TABLE state (          -- Each period in which a field had one value. At time T: from_us <= T AND T < to_us.
+  kind TEXT NOT NULL COLLATE NOCASE,
+  id TEXT NOT NULL,
+  field TEXT NOT NULL,        -- believed_* and reported.* may be outdated. The facts are leader and running_on.
+  value,
+  from_us INTEGER NOT NULL,
+  to_us INTEGER NOT NULL,
+  length_us INTEGER NOT NULL,
+  ongoing INTEGER NOT NULL,   -- 1: it has not ended, and to_us and to_seq are just after the end of the export.
+  began_earlier INTEGER NOT NULL, -- 1: from_us and from_seq are only the start of the export.
+  from_seq INTEGER NOT NULL,  -- The entries that began and ended it. They order the changes of one instant.
+  to_seq INTEGER NOT NULL
+);
+"""
+"""There is no index, so a query without ORDER BY lists its rows in the order in which they began."""
+INSERT_ENTRY = "INSERT INTO log VALUES (?, ?, ?, ?, ?, ?)"
+INSERT_PERIOD = """INSERT INTO state (rowid, kind, id, field, value, from_us, to_us, length_us, ongoing,
+  began_earlier, from_seq, to_seq) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)"""
+HEADER = b"SQLite format 3\0"
+"""Every database begins with this, so a download can start before the rest is known."""
+CHUNK_BYTES = 64 * 1_024
+STEPS_PER_CHUNK = 50  # About a millisecond.
+DISK_ERRORS = {"SQLITE_FULL": errno.ENOSPC, "SQLITE_IOERR_WRITE": errno.EIO}
+
+
+def database(segment: RunSegment) -> Iterator[bytes]:
+    """Yield the file. It is built on disk first; empty chunks meanwhile let the caller pause or stop."""
+    yield HEADER
+    with TemporaryDirectory(prefix="synod-export-") as folder:
+        path = Path(folder) / "run.sqlite"
+        with closing(sqlite3.connect(path, check_same_thread=False)) as connection:
+            connection.executescript(SCHEMA)
+            with path.open("rb", buffering=0) as file:
+                # Except on Windows, an open file needs no name, so even a killed process leaves nothing behind.
+                shutil.rmtree(folder, ignore_errors=True)
+                yield from _fill(connection, segment)
+                file.seek(len(HEADER))
+                yield from iter(partial(file.read, CHUNK_BYTES), b"")
+
+
+def _fill(connection: sqlite3.Connection, segment: RunSegment) -> Iterator[bytes]:
+    """Insert all rows. Raises OSError if the disk is full."""
+    try:
+        for step, (statement, rows) in enumerate(_inserts(segment)):
+            if rows:
+                connection.executemany(statement, rows)
+            if step % STEPS_PER_CHUNK == 0:
+                yield b""
+        connection.commit()
+    except sqlite3.OperationalError as error:
+        if error.sqlite_errorname in DISK_ERRORS:
+            raise OSError(DISK_ERRORS[error.sqlite_errorname], str(error)) from error
+        raise
+
+
+def _inserts(segment: RunSegment) -> Iterator[tuple[str, list[Sequence[Any]]]]:
+    """Yield a statement and its rows for each small step, even if it has no rows."""
+    periods, seq = Periods(), segment.seq
+    for kind, entities in segment.state.items():
+        for id_, fields in entities.items():
+            for source in periods.apply([(kind, id_, fields)]):
+                periods.update(source, segment.from_us, seq, is_earlier=True)
+            yield INSERT_PERIOD, []
+    for entry in segment.entries:
+        seq, at_us, _cause, _event, changes = entry
+        yield INSERT_ENTRY, [_log_row(entry_as_dict(entry))]
+        for source in periods.apply(changes):
+            yield INSERT_PERIOD, _state_rows(periods.update(source, at_us, seq), at_us, seq)
+    for period in periods.ongoing():
+        yield INSERT_PERIOD, _state_rows([period], segment.until_us + 1, seq + 1, is_ongoing=True)
+
+
+def _log_row(entry: EntryDict) -> Sequence[Any]:
+    seq, at_us, cause, tag = map(entry.pop, ("seq", "at_us", "cause", "type"))
+    subject = entry["command"] if tag == "command-taken" and isinstance(entry["command"], dict) else entry
+    end = "src" if tag == "message-sent" else "dst"
+    node = subject.get("node") or subject.get("client") or (tag.startswith("message-") and subject.get(end))
+    node = node if node and isinstance(node, str) else None
+    return seq, at_us, cause, tag, node, msgspec.json.encode(entry).decode()
+
+
+def _state_rows(
+    periods: Iterable[Period], to_us: int, to_seq: int, is_ongoing: bool = False
+) -> list[Sequence[Any]]:
+    return [
+        (number, *fact, from_us, to_us, to_us - from_us, is_ongoing, is_earlier, from_seq, to_seq)
+        for fact, (number, from_us, from_seq, is_earlier) in periods
+    ]
