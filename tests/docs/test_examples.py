@@ -17,10 +17,11 @@ import json
 import os
 import re
 import shlex
-import shutil
+import sqlite3
 import subprocess
 import sys
 from collections.abc import Iterator
+from contextlib import closing
 from itertools import pairwise
 from pathlib import Path
 from unittest.mock import patch
@@ -29,6 +30,7 @@ import pytest
 from click.testing import CliRunner
 
 from app.cli.groups import root
+from app.environment.config import Settings
 from app.i18n import translate
 from app.scenarios import load_scenario
 from app.teaching.lessons.library import builtin_lessons
@@ -37,7 +39,6 @@ from tests.docs.names import find_command, options_of
 from tests.docs.parts import ROOT
 from tests.patience import eventually
 from tests.support.protocol_tutorial import blocks, write_tutorial_files
-from tests.support.required import missing
 from tests.support.server import ServerProcess
 
 STEP_S = 10
@@ -60,6 +61,10 @@ def server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[ServerProcess]:
     process.stop()
 
 
+def takes_run(arguments: list[str]) -> bool:
+    return arguments[:2] == ["runs", "export"] or "--run" in options_of(find_command(arguments))
+
+
 class Shell:
     """Executes documented command lines in the current directory. `synod` runs in this process, which is faster."""
 
@@ -77,10 +82,9 @@ class Shell:
     def execute(self, line: str) -> None:
         line = re.sub(r"\bBRANCH\b", self.branch, re.sub(r"\bRUN\b", self.run, line))
         line = re.sub(r"^(synod test .*--seeds) \d+", rf"\1 {TEST_SEEDS} --workers 1", line)
-        program, *arguments = shlex.split(line.replace("$PWD", os.getcwd()), comments=True)
-        if program == "export":
-            name, _, value = arguments[0].partition("=")
-            self.environment[name] = value
+        program, *arguments = shlex.split(line, comments=True)
+        if program == "sleep":
+            assert arguments == [str(STEP_S)], "the run has advanced by that much"
         elif program == "pytest":
             pass  # test_protocol_page.py runs it.
         elif program == "curl":
@@ -89,27 +93,19 @@ class Shell:
         elif program == "kubectl":
             command = [str(Path(sys.executable).parent / program), *arguments]
             self.printed = subprocess.check_output(command, env=self.environment, encoding="utf-8")
-        elif program == "python":
-            self.printed = subprocess.check_output([sys.executable, *arguments], encoding="utf-8")
-        elif program == "sqlite3":
-            self.printed = self.sqlite3(arguments)
+        elif [program, *arguments[:2]] == ["python", "-m", "sqlite3"]:
+            # This is what that module prints. Python 3.11 lacks it.
+            with closing(sqlite3.connect(arguments[2])) as database:
+                self.printed = "".join(f"{row}\n" for row in database.execute(arguments[3]))
         else:
             assert program == "synod", f"cannot run {line!r}; mark its block `sh manual`"
             self.synod(arguments, status=int("exits with status 1" in line))
-
-    def sqlite3(self, arguments: list[str]) -> str:
-        """Query this server's database, where the page names the default one as `$DB`."""
-        if shutil.which("sqlite3") is None:
-            missing("needs sqlite3")
-        file = self.environment["SYNOD_DATABASE_URL"].removeprefix("sqlite:///")
-        arguments = [file if one == "$DB" else one for one in arguments]
-        return subprocess.check_output(["sqlite3", *arguments], encoding="utf-8")
 
     def synod(self, arguments: list[str], status: int) -> None:
         output = arguments[-1] if arguments[-2:-1] == [">"] else None
         arguments = arguments[:-2] if output else arguments
         explicit = {"--run", "--scenario", self.run} & set(arguments)
-        if self.default and not explicit and "--run" in options_of(find_command(arguments)):
+        if self.default and not explicit and takes_run(arguments):
             arguments = [*arguments, "--run", self.default]
         result = CliRunner().invoke(root(), arguments, env=self.environment)
         assert result.exit_code == status, (
@@ -166,6 +162,25 @@ def test_examples_omit_an_optional_run_argument() -> None:
     for page in PAGES:
         for words in re.findall(r"^synod ((?:\w[\w-]* )+)RUN\b", page.read_text("utf-8"), re.MULTILINE):
             assert "--run" not in options_of(find_command(words.split())), f"{page.name}: synod {words}RUN"
+
+
+@pytest.mark.parametrize("page", PAGES, ids=lambda page: page.stem)
+def test_examples_work_in_powershell_and_whoever_leads(page: Path) -> None:
+    scripts = [text for language, name, text in blocks(page) if (language, name) == ("sh", "")]
+    for line in "".join(scripts).splitlines():
+        assert not re.search(r"^export |^\w+=|[$`\\~<]|&&|'RUN'", line), line
+        if "--run" not in line:
+            assert not re.search(r"\b(kill|partition|isolate) s\d", line), line
+
+
+def test_storage_guide_has_the_database_of_each_system(monkeypatch: pytest.MonkeyPatch) -> None:
+    for name in ("XDG_DATA_HOME", "SYNOD_DATABASE_URL"):
+        monkeypatch.delenv(name, raising=False)
+    text = (ROOT / "docs/guides/storage.md").read_text("utf-8")
+    paths = dict(re.findall(r'^\| (\w+).* \| `"?(.+?)"?` \|', text, re.MULTILINE))
+    path = paths[{"darwin": "macOS", "win32": "Windows"}.get(sys.platform, "Linux")]
+    expanded = os.path.expanduser(os.path.expandvars(path.replace("$env:", "$")))
+    assert Settings().database == f"sqlite:///{expanded}"
 
 
 def quotation_in(page: Path) -> str:

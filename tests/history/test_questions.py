@@ -5,7 +5,7 @@ from __future__ import annotations
 import gzip
 import json
 from collections import Counter
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from pathlib import Path
 from random import Random
 from typing import Any
@@ -53,11 +53,16 @@ def failovers(history: VariedHistory) -> Rows:
             yield run, kill["at_us"], later[0]["at_us"] - kill["at_us"] if later else None
 
 
-def task(main: Known) -> Rows:
-    [bound] = [one for one in main.events("pod-bound") if one["pod"].startswith("default/primes-")]
-    [answered] = main.events("task-answered", "result-returned")
-    assert answered["answer"]["primes"] == 168
-    return [(bound["node"], "Succeeded", answered["answer"])]
+def in_each_run(history: VariedHistory, answer: Callable[[Known], Rows]) -> Rows:
+    return [(run, *row) for run, known in history.runs.items() for row in answer(known)]
+
+
+def task(known: Known) -> Rows:
+    for answered in known.events("task-answered", "result-returned"):
+        if not is_background_name(answered["job"]):
+            [bound] = [one for one in known.events("pod-bound") if one["pod"].startswith("default/primes-")]
+            assert answered["answer"]["primes"] == 168
+            yield bound["node"], "Succeeded", answered["answer"]
 
 
 def described(known: Known, incident: Incident) -> dict[str, Any]:
@@ -79,15 +84,13 @@ def described(known: Known, incident: Incident) -> dict[str, Any]:
     }
 
 
-def effects_of_first_kill(main: Known) -> Rows:
-    kill = next(one for one in main.actions() if one.get("node") == "s1")
-    for incident in main.report.incidents:
-        blamed, row = (
-            [one and one.seq for one in (incident.cause, *incident.contributing)],
-            described(main, incident),
-        )
-        if kill["seq"] in blamed:
-            yield row["kinds"], row["length_us"], blamed[0] != kill["seq"]
+def effects_of_killing_s1(known: Known) -> Rows:
+    for kill in (one for one in known.actions() if (one["type"], one.get("node")) == ("kill-node", "s1")):
+        for incident in known.report.incidents:
+            blamed = [one and one.seq for one in (incident.cause, *incident.contributing)]
+            if kill["seq"] in blamed:
+                row = described(known, incident)
+                yield row["kinds"], row["length_us"], blamed[0] != kill["seq"]
 
 
 def outages(history: VariedHistory) -> Rows:
@@ -97,9 +100,11 @@ def outages(history: VariedHistory) -> Rows:
                 yield run, row["cause_code"], row["cause_us"]
 
 
-def slow_writes(main: Known) -> Rows:
-    for row in operations.rows(main.log):
-        if row["operation"] == "put" and row["ended_us"] - row["begun_us"] > SECOND:
+def slow_writes(known: Known) -> Rows:
+    start_us = known.log[known.first_seq]["at_us"] if known.log else 0
+    for row in operations.rows(known.log):
+        ended_us = row["ended_us"] or 0
+        if row["operation"] == "put" and ended_us >= start_us and ended_us - row["begun_us"] > SECOND:
             yield row["key"], row["value"], row["ended_us"] - row["begun_us"]
 
 
@@ -109,7 +114,7 @@ def counted(rows: Rows) -> Rows:
 
 def answers(history: VariedHistory, archive: Archive) -> dict[str, Rows]:
     """Answer the manual's questions from the logs."""
-    runs, main, trimmed = history.runs.items(), history.runs[history.main], history.runs[history.trimmed]
+    runs, trimmed = history.runs.items(), history.runs[history.trimmed]
     leader_kills = Counter(run for run, _, role in kills(history) if role == "leader")
     return {
         "Which nodes were killed, and when?": [
@@ -118,14 +123,6 @@ def answers(history: VariedHistory, archive: Archive) -> dict[str, Rows]:
         "In which runs were two leaders killed?": [
             (run,) for run, count in leader_kills.items() if count >= 2
         ],
-        "Who became the leader, and when?": [
-            (one["at_us"], one["node"]) for one in main.events("leader-ready")
-        ],
-        "Who campaigned between 10 s and 30 s, and why?": [
-            (one["at_us"], one["node"], one["because"])
-            for one in main.events("campaign-started")
-            if 10 * SECOND <= one["at_us"] <= 30 * SECOND
-        ],
         "How many elections were won under each protocol?": counted(
             (known.protocol,)
             for _, known in runs
@@ -133,23 +130,20 @@ def answers(history: VariedHistory, archive: Archive) -> dict[str, Rows]:
             if known.is_own(one["seq"])
         ),
         "How long did each failover take? (NULL: it has not ended.)": failovers(history),
-        "Where did this task run, and what was its result?": task(main),
-        "Which incidents did this action cause?": effects_of_first_kill(main),
+        "Where did the task primes run, and what was its result?": in_each_run(history, task),
+        "Which incidents did killing s1 cause?": in_each_run(history, effects_of_killing_s1),
         "What caused each outage?": outages(history),
-        "Which writes took over a second?": slow_writes(main),
+        "Which writes took over a second?": in_each_run(history, slow_writes),
         "What was done in each student's sandboxes?": counted(
             (known.student, one["type"]) for _, known in runs if known.student for one in known.actions()
         ),
         "Which students with a sandbox have not killed a leader?": [
             (known.student,) for run, known in runs if known.student and not leader_kills[run]
         ],
-        "Which runs were made from this one?": [
-            (run, known.origin) for run, known in runs if known.source == history.main
-        ],
-        "How much downtime did this run have, and each of its What ifs?": [
+        "How much downtime did each What if have?": [
             (run, known.change, known.report.figures.availability.downtime_us)
             for run, known in runs
-            if known is main or known.origin == "repeat"
+            if known.origin == "repeat"
         ],
         "Which runs have lost events, and up to when?": [
             (history.trimmed, trimmed.log[trimmed.first_seq]["at_us"], archive.get(history.trimmed).bytes)
@@ -219,11 +213,7 @@ def test_documented_questions_are_answered_as_by_the_log(url: str, tmp_path: Pat
         expected = answers(history, archive)
         assert list(expected) == list(DOCUMENTED_QUERIES)
         for question, query in DOCUMENTED_QUERIES.items():
-            assert_rows(archive, query.replace("'RUN'", f"'{history.main}'"), expected[question])
-        query = DOCUMENTED_QUERIES["Where did this task run, and what was its result?"]
-        assert_rows(
-            archive, query.replace("RUN", history.without_client), task(history.runs[history.without_client])
-        )
+            assert_rows(archive, query, expected[question])
         assert_views(archive, history)
         for view, columns in DOCUMENTED_VIEWS.items():
             rows = sql(archive, f"SELECT * FROM {view}")

@@ -15,7 +15,7 @@ from app.history.summaries import Summaries
 
 GUIDE = (ROOT / "docs/reference/storage.md").read_text("utf-8")
 DOCUMENTED_QUERIES = dict(re.findall(r"^-- (.+)\n([^;]+);", GUIDE, re.MULTILINE))
-"""By question. `RUN` stands for a run's ID."""
+"""By question."""
 DOCUMENTED_VIEWS = dict(re.findall(r"^\| `(synod_\w+)` \| `(.+)` \|", GUIDE, re.MULTILINE))
 """The columns of each view, separated by commas."""
 
