@@ -299,16 +299,17 @@ class RunControl:
             raise RefusedError("run-needs-programs", 409, run=run)
 
     def past(self, run: str, at_seq: int) -> tuple[StoredRun, int, list[StoredCommand]]:
-        """Return the run, the time just after an entry, and the commands before that time. Raises RefusedError."""
+        """Return the run, the time just after an entry, and the commands up to that entry. Raises RefusedError."""
         stored = self.flush_run(run)
         if not stored.first_seq <= at_seq <= stored.head_seq:
             raise RefusedError(
                 "seq-unknown", 404, run=run, seq=at_seq, first=stored.first_seq, last=stored.head_seq
             )
         entry = msgspec.msgpack.decode(next(self.reader.wire_entries(run, at_seq)))
-        # The simulation stops only between steps, so everything with that entry's timestamp is in the past.
-        at_us = int(entry[1]) + 1
-        return stored, at_us, [item for item in self.archive.commands(run) if item.at_us < at_us]
+        # The simulation stops only between steps, so everything with that entry's timestamp is in the past,
+        # except for the later commands of the same pause.
+        at_us, commands = int(entry[1]) + 1, self.archive.commands(run)
+        return stored, at_us, [item for item in commands if item.at_us < at_us and item.seq <= at_seq]
 
     @writes
     def set_pace(

@@ -220,6 +220,19 @@ def test_branch_continues_from_an_earlier_entry(client: FlaskClient, run: str) -
     assert client.get(f"/api/v1/runs/{run}").get_json()["origin"] == ""
 
 
+def test_branch_from_within_a_pause_has_only_the_earlier_commands(client: FlaskClient, run: str) -> None:
+    kills = [KILL | {"node": node} for node in ("s1", "s2", "s3")]
+    seqs = [command(client, run, kill["node"], kill).get_json()["seq"] for kill in kills]
+    for count, seq in enumerate(seqs[1:], 1):
+        branch = client.post(f"/api/v1/runs/{run}/branch", json={"at_seq": seq - 1}).get_json()["run"]
+        url = f"/api/v1/runs/{branch}"
+        eventually(lambda url=url: client.get(url).get_json()["rebuilding"] is None, "the branch is rebuilt")
+        accepted = [
+            command(client, branch, f"again-{kill['node']}", kill).status_code == 201 for kill in kills
+        ]
+        assert accepted == [False] * count + [True] * (len(kills) - count)
+
+
 def test_branch_of_another_simulation_version_is_replayed(client: FlaskClient, run: str) -> None:
     command(client, run, "a", KILL)
     at_branch = client.get(f"/api/v1/runs/{run}").get_json()

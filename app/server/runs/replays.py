@@ -199,6 +199,8 @@ class Replays:
 
     def snapshot_at(self, run: str, at_seq: int) -> Task[tuple[int, bytes] | None]:
         """Return `LiveRun.snapshot` of a stored run at an entry's time, or None if this code does not reproduce it."""
+        # A snapshot is taken after the entry's instant, so it needs every command of that instant.
+        at_seq = self._runs.reader.seq_at(run, self._runs.past(run, at_seq)[1] - 1)
         _, script = self._branch_script(run, at_seq, detour=True)
         meta = yield from self._branch_exactly(msgspec.structs.replace(script, shared=(run, at_seq)))
         if meta is None:
