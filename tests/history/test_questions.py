@@ -233,7 +233,7 @@ def test_episodes_are_grouped_as_in_the_report(archive: Archive) -> None:
             random.choice(["drain-node", "kill-node"]),
             seq,
             "",
-            random.choice([{}, {"node": "c1"}]),
+            *random.choice([({}, str(seq)), ({"node": "c1"}, "")]),
         )
         for seq in range(12)
     ]

@@ -133,7 +133,7 @@ def test_missing_configuration_is_blamed_on_its_deletion():
 def test_heading_names_the_fault_that_prevents_the_recovery():
     what_if = WhatIf(scripted(FAILURES["always-pull"].actions, 35, ONE_NODE), settles=False)
     heading = describe_list(what_if.question, what_if.baseline, [])["subject"]
-    assert "registry" in heading.partition("c1 was killed. Contributing:")[2]
+    assert "registry" in heading.partition(". Contributing:")[2]
 
 
 def test_problem_that_only_begins_later_is_not_shorter():

@@ -176,7 +176,7 @@ def test_each_outage_is_its_own_subject():
 def test_writes_do_not_split_the_outages_of_one_fault():
     run = scripted([(10, "set-network", {"loss_ppm": 500_000}), *map(write, (20, 35, 50, 65))], 80)
     subject = WhatIf(run, settles=False).baseline.subject
-    assert (subject.is_outage, subject.others_us) == (True, [])
+    assert (subject.is_outage, subject.others) == (True, [])
 
 
 def test_added_replicas_give_no_majority_to_a_partition_that_had_none():

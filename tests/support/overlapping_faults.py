@@ -27,6 +27,11 @@ class Click(NamedTuple):
     name: str
     commands: Commands
 
+    @property
+    def key(self) -> str:
+        """That of its incident. Kills in one pause are one action."""
+        return f"{round(self.at_s * 1e6)} {self.commands[0][0]}"
+
 
 def started(seed: int) -> synod.Run:
     """Return a run with traffic. Even seeds also have a website, and every third uses Raft."""
@@ -68,21 +73,24 @@ def offered(run: synod.Run, rng: Random) -> dict[str, Commands]:
 
 
 def play(run: synod.Run, click: Click) -> None:
-    run.advance(click.at_s - run.now_s)
+    if click.at_s > run.now_s:
+        run.advance(click.at_s - run.now_s)
     for command, fields in click.commands:
         with suppress(synod.Error):
             run.do(command, **fields)
 
 
 def story(seed: int) -> tuple[synod.Run, list[Click]]:
-    """Return a run with two or three faults, none of which is repaired."""
+    """Return a run with two or three faults, none of which is repaired. Every fifth begins with two in one pause."""
     run, rng, clicks = started(seed), Random(seed), list[Click]()
     for _ in range(rng.randint(2, 3)):
         faults = offered(run, rng)
         name = rng.choice([name for name in faults if all(name != click.name for click in clicks)])
         clicks.append(Click(run.now_s, name, faults[name]))
         play(run, clicks[-1])
-        run.advance(rng.randint(2, 9))
+        wait_s = rng.randint(2, 9)
+        if seed % 5 != 2 or len(clicks) > 1:
+            run.advance(wait_s)
     run.advance(SETTLE_S)
     return run, clicks
 

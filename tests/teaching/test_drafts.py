@@ -236,7 +236,7 @@ def test_each_kind_of_failure_is_told_once_and_skipped_faults_are_summarized():
         "A network partition",
     ):
         assert headings.count(heading) == 1, heading
-    assert talk.title == "No leader, and other failures"
+    assert talk.title == "The leader crashes, and other failures"
     assert headings[-2] == "In the meantime"
     assert "is down" in talk.steps[-2].caption
 
@@ -269,7 +269,7 @@ def test_long_story_of_a_website_has_its_title_its_scaling_and_its_failing_pod()
         (73, "set-image", WEB | {"image": "web:3"}),
     ]
     talk = drafted(scripted(actions, 90)).talk
-    assert talk.title == "The leader crashes, and other failures"
+    assert talk.title == "Stalled rollout, and other failures"
     assert any("from 3" in step.caption for step in talk.steps)
     [stalled] = [step for step in talk.steps if "cannot be pulled" in step.caption]
     pods = scripted(actions, (stalled.at_us + 1) / 1e6).picture["Pod"]

@@ -98,7 +98,7 @@ def test_list_is_tested_without_creating_runs_and_its_row_opens_with_the_same_ve
         remedies(user, run, changes=[{"settings": {"compute_nodes": 7}}, {"edit": {"1": {"node": "s9"}}}]),
     )
     first, irrelevant, invalid = found["rows"]
-    assert found["subject"] == "No leader, from 10 s. Cause: The leader s1 was killed."
+    assert found["subject"].startswith("The leader s1 was killed at 10 s, and the cluster had no leader for ")
     assert (first["title"], first["label"], found["summary"]) == ("Halve the election timeout", "Better", "")
     assert (irrelevant["label"], irrelevant["price"], "s9" in invalid["error"]) == (
         "No clear difference",

@@ -429,7 +429,7 @@ def test_ended_episode_names_what_began_it_and_what_sustained_it():
     act(run, 1, "isolate-node", node="w2")
     act(run, 1, "heal-partition", partition="p1")
     act(run, 1, "heal-everything")
-    assert "partitioned. Contributing: w2 was isolated" in run.summary["episodes"][0]["text"]
+    assert "s4 and s5. Contributing: w2 was isolated" in run.summary["episodes"][0]["text"]
 
 
 def test_elections_that_a_cut_link_keeps_causing_are_one_episode():

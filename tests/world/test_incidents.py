@@ -3,9 +3,15 @@
 from collections import Counter
 
 import pytest
+from msgspec import convert, to_builtins
 
 from app.experiments.repeat.remedy_list import describe_list
+from app.experiments.repeat.subject import Subject
 from app.i18n.language import use_locale
+from app.world.report.incidents import incidents_of
+from app.world.report.model import Action, Episode
+from app.world.report.text import action_text
+from tests.support.drafts import drafted
 from tests.support.overlapping_faults import replayed, story
 from tests.support.repetition import WhatIf, kill, scripted
 from tests.support.seeds import wide
@@ -41,13 +47,13 @@ def test_failed_zone_is_one_incident_with_one_repair():
     run = scripted([TRAFFIC, *(kill(18, node) for node in ZONE_C)], 45)
     [incident], reruns = run.report().incidents, run.summary["tasks_rerun"]
     assert len(run.report().episodes) > reruns > 1
-    assert texts(run) == [f"Zone c failed. Effect: {reruns} tasks started over"]
+    assert texts(run) == [f"Zone c failed at 18 s, and {reruns} tasks started over"]
     assert incident.repair.commands == [{"type": "restart-node", "node": node} for node in ZONE_C]
     what_if = listed(WhatIf(run))
-    assert [one["text"] for one in what_if["episodes"]] == ["Zone c failed (at 18 s)"]
-    assert what_if["subject"].endswith("Cause: Zone c failed.")
+    assert [one["text"] for one in what_if["episodes"]] == ["Zone c failed at 18 s"]
+    assert what_if["subject"] == f"{texts(run)[0]}."
     with use_locale("zh"):
-        assert texts(run) == [f"可用区 c 宕机。影响：{reruns} 个任务重新开始"]
+        assert texts(run) == [f"18 s 时，可用区 c 宕机，{reruns} 个任务重新开始"]
 
 
 @pytest.mark.parametrize(
@@ -72,8 +78,9 @@ def test_faults_that_were_both_necessary_are_named_once():
     )
     [incident] = (one for one in run.summary["incidents"] if one["at_us"] == 8_000_000)
     assert incident["text"].startswith(
-        "The follower s3 was killed. Contributing: Zone c failed. Effect: No quorum"
+        "The follower s3 was killed at 8.0 s, and the cluster had no quorum for"
     )
+    assert incident["text"].count("Contributing: Zone c failed") == 1
     assert incident["repair"] is None
 
 
@@ -122,8 +129,82 @@ def test_what_if_counts_and_remedies_only_the_incident_that_it_names():
     assert sum(one.cost.failed_requests for one in episodes) > 2 * asked.cost.failed_requests
     what_if = WhatIf(run, number=asked.number)
     assert listed(what_if)["mean"] == asked.cost.failed_requests
-    assert listed(what_if)["subject"].endswith(" was killed.")
+    assert listed(what_if)["subject"].endswith(
+        f" was killed at 20 s, and {asked.cost.failed_requests} requests to Service web failed."
+    )
     assert not any("queue" in suggestion.title for suggestion in what_if.suggestions)
+
+
+@pytest.mark.parametrize("order", [1, -1])
+def test_actions_in_one_pause_each_have_their_own_share(order):
+    website = 5, "submit-manifest", {"manifest": manifest(service(), deployment(**ONE_CORE))}
+    pause = [requests(20, rate=30, queue=3), kill(20, web_node)][::order]
+    run = scripted([website, requests(12, rate=5), *pause], 34, {"replicas": 3, "compute_nodes": 3})
+    incidents = run.report().incidents
+    assert sorted(one.key for one in incidents) == ["20000000 kill-node", "20000000 set-requests"]
+    for incident in incidents:
+        what_if = WhatIf(run, number=incident.effects[0][0])
+        shown, continued = (
+            listed(what_if),
+            incidents_of(what_if.baseline.episodes, what_if.baseline.plan.until_us),
+        )
+        shares = {one.key: one.cost["failed_requests"] for one in continued}
+        assert shown["mean"] == shares[incident.key] < sum(shares.values())
+        assert f"at 20 s, and {shares[incident.key]} requests to Service web failed" in shown["subject"]
+
+
+@pytest.mark.parametrize("seed", [1, 2])
+def test_partitions_in_one_pause_have_keys_that_survive_the_seed(seed):
+    cuts = [(6, "partition", {"groups": [["s1", "s2", "s3"], [client]]}) for client in ("w1", "w2")]
+    problems = scripted(cuts, 7, {"replicas": 3}, seed=seed).picture["problem"].values()
+    causes = [one["cause"] for one in problems if one["kind"] == "partition"]
+    assert {one["key"]: action_text(one["message"], one["arguments"], "") for one in causes} == {
+        "6000000 partition": "w1 was separated from s1, s2 and s3",
+        "6000000 partition 2": "w2 was separated from s1, s2 and s3",
+    }
+
+
+def test_fault_that_is_repaired_in_the_same_pause_leaves_only_its_actions():
+    run = scripted([(6, "isolate-node", {"node": "s1"}), (6, "heal-network", {})], 8)
+    assert [line["kind"] for line in run.summary["lines"] if line["at_us"] == 6_000_000] == ["action"] * 2
+
+
+def episode(kind, severity, from_s, to_s):
+    cause = Action(from_s, from_s * 10**6, kind, from_s, "", {})
+    affected, to_us = ["Service/default/web"], to_s and to_s * 10**6
+    return Episode(from_s, kind, severity, from_s, cause.at_us, affected, cause, to_us=to_us, origins=[cause])
+
+
+@pytest.mark.parametrize(
+    ("first", "second"),
+    [
+        (("requests-failing", "error", 30, 46), ("no-leader", "outage", 36, 40)),
+        (("no-leader", "outage", 36, 40), ("requests-failing", "error", 30, 31)),
+        (("rollout-stalled", "error", 50, None), ("no-leader", "outage", 20, 40)),
+        (("no-quorum", "outage", 59, None), ("rollout-stalled", "error", 10, None)),
+        (("no-leader", "outage", 36, 40), ("rollout-stalled", "error", 10, 50)),
+    ],
+)
+def test_what_continues_comes_first_and_then_what_hurt_users_for_longest(first, second):
+    incidents = incidents_of([episode(*second), episode(*first)], 60 * 10**6)
+    assert [one.cause.code for one in incidents] == [first[0], second[0]]
+
+
+@pytest.mark.slow
+def test_what_if_and_the_draft_open_on_the_reports_first_incident():
+    website = 5, "submit-manifest", {"manifest": manifest(service(), deployment(**ONE_CORE))}
+    load = [requests(12, rate=15, queue=4), requests(20, rate=60), kill(26, "s1"), requests(36, rate=15)]
+    run = scripted([website, *load], 45)
+    for text in (texts(run)[0], listed(WhatIf(run))["subject"]):
+        assert text.startswith("Requests to web were set to 60 per second at 20 s, and ")
+    assert drafted(run).talk.title.startswith("Failing requests")
+
+
+def test_link_of_an_earlier_release_names_other_incidents_by_time():
+    own, other = episode("requests-failing", "error", 10, 20), episode("requests-failing", "error", 30, 40)
+    stored = to_builtins({"episode": own, "others_us": [30 * 10**6]})
+    del stored["episode"]["origins"][0]["key"]
+    assert convert(stored, Subject).among([own, other]) == [own]
 
 
 def test_task_that_waits_for_the_first_nodes_is_no_incident():
@@ -160,22 +241,22 @@ def harm(report, kinds):
 @pytest.mark.parametrize("seed", wide(range(1, 101), in_ci=12))
 def test_each_incident_is_the_harm_of_one_action(seed):
     run, clicks = story(seed)
-    report, by_us = run.report(), {round(click.at_s * 1e6): click for click in clicks}
-    causes_us = [incident.cause and incident.cause.at_us for incident in report.incidents]
-    assert set(causes_us) <= by_us.keys()
-    assert len(set(causes_us)) == len(causes_us)
+    report = run.report()
+    keys = [incident.key for incident in report.incidents]
+    assert set(keys) <= {click.key for click in clicks}
+    assert len(set(keys)) == len(keys)
     numbers = [number for incident in report.incidents for like in incident.effects for number in like]
     assert sorted(numbers) == sorted(episode.number for episode in report.episodes)
     totals = sum((Counter(incident.cost) for incident in report.incidents), Counter())
     assert [totals[name] for name in COSTS] == [report.figures.flat()[name] for name in COSTS]
 
     for incident in report.incidents:
-        others = [click for click in clicks if click != by_us[incident.at_us]]
+        others = [click for click in clicks if click.key != incident.key]
         without = replayed(seed, others, run.now_s).report()
         kinds = {episode.kind for episode in report.episodes if episode.number in incident.effects[0]}
         before, after = harm(report, kinds), harm(without, kinds)
         assert after[0] < before[0] or after[1] < before[1], (
-            by_us[incident.at_us].name,
+            incident.key,
             kinds,
             before,
             after,

@@ -144,8 +144,8 @@ def missed_action(plans: Sequence[Plan], episode: Episode) -> Advantage | None:
     earlier = [step for step in plans[0].actions if step.at_us <= episode.from_us]
     if cordons := [step for step in earlier if step.type == "cordon-node"]:
         return Advantage("missed", cordons[0])
-    caused_us = episode.cause.at_us if episode.cause else episode.from_us
-    causes = [step for step in earlier if step.at_us == caused_us]
+    cause = episode.cause
+    causes = [step for step in earlier if (step.may_be(cause) if cause else step.at_us == episode.from_us)]
     targets = {role.about: step for step in causes for role in step.roles.values() if role.kind == "holder"}
     if targets and targets.keys().isdisjoint(behind(earlier, episode.affected)):
         return Advantage("missed", next(iter(targets.values())))

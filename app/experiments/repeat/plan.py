@@ -11,6 +11,7 @@ from msgspec import Struct
 from app.i18n import translate_code
 from app.vocabulary.errors import SynodError
 from app.vocabulary.ids import SECOND
+from app.world.report.model import Action
 from app.world.scenario import Scenario, scenario_from
 
 Plain = dict[str, Any]
@@ -74,6 +75,10 @@ class Step(Struct, frozen=True):
     @property
     def type(self) -> str:
         return str(self.commands[0]["type"])
+
+    def may_be(self, action: Action) -> bool:
+        """Return whether this can be an action of a report. The time is not enough, because a pause has only one."""
+        return (self.at_us, self.type) == (action.at_us, action.code)
 
     @property
     def is_listed(self) -> bool:

@@ -17,8 +17,8 @@ from app.experiments.repeat.subject import Subject
 from app.experiments.repeat.suggestions import unsimulated
 from app.experiments.repeat.text import capitalized, conclude, figure_label, row_of
 from app.i18n import translate, translate_code
-from app.world.report.incidents import incidents_of
-from app.world.report.text import episode_title, origin_text
+from app.world.report.incidents import incident_key, incidents_of
+from app.world.report.text import actions_text, cause_text, incident_sentence, timed_text
 
 CHOICES_MAX = 20
 _VERDICT_ORDER = ("better", "mixed", "unclear", "not-exercised", "worse", None)
@@ -130,7 +130,7 @@ def describe_list(question: Question, baseline: Baseline | None, rows: list[Plai
     if baseline.subject and any(row["figure"] not in ("", figure) for row in own_rows):
         figure = capitalized(figure_label(own, own.findings[0].name))
     return described | {
-        "subject": _heading(baseline),
+        "subject": _heading(question, baseline),
         "figure": figure,
         "mean": mean,
         "text": text,
@@ -138,14 +138,23 @@ def describe_list(question: Question, baseline: Baseline | None, rows: list[Plai
     }
 
 
-def _heading(baseline: Baseline) -> str:
+def _heading(question: Question, baseline: Baseline) -> str:
     text, plan = translate("repeat-list-work"), baseline.plan
     if baseline.subject:
-        episode = baseline.subject.episode
-        cause = origin_text(episode.origins, plan.scenario().protocol) if episode.origins else ""
-        text = translate(
-            "repeat-list-episode", title=episode_title(episode), time_us=episode.from_us, cause=cause
-        )
+        lead, protocol = baseline.subject.episode, plan.scenario().protocol
+        # A subject that the baseline did not show again is the original's, and is known only until its end.
+        is_original = baseline.episodes is question.episodes or lead not in baseline.episodes
+        known = question.episodes if is_original else baseline.episodes
+        until_us = max(lead.from_us, (question.plan if is_original else plan).until_us)
+        own = {one.number: one for one in known if incident_key(one) == incident_key(lead)} | {
+            lead.number: lead
+        }
+        [incident] = incidents_of(own.values(), until_us)
+        effects = [[own[number] for number in like] for like in incident.effects]
+        text = incident_sentence(incident, effects, lead, until_us, protocol)
+        contributing = actions_text(lead.origins[1:], protocol)
+        text = translate("summary-incident-details", sentence=text, contributing=contributing)
+        text += translate("list-stop")
     if plan.lacks_roles:
         return translate("repeat-list-trimmed", subject=text, note=translate("repeat-note-trimmed"))
     return text
@@ -157,11 +166,9 @@ def _choices(question: Question) -> list[Plain]:
     for rank, incident in enumerate(incidents_of(question.episodes, question.plan.until_us)):
         numbers = [number for like in incident.effects for number in like]
         number = question.number if question.number in numbers else numbers[0]
-        text = translate_code("episode", f"name-{episodes[number].kind}")
+        text = timed_text(translate_code("episode", f"name-{episodes[number].kind}"), incident.at_us)
         if incident.cause:
-            text = origin_text([incident.cause], question.plan.scenario().protocol)
+            text = cause_text(incident.cause, question.plan.scenario().protocol)
         if rank < CHOICES_MAX or number == question.number:
-            choices.append(
-                (incident.at_us, number, translate("repeat-list-choice", kind=text, time_us=incident.at_us))
-            )
-    return [{"number": number, "text": text} for _, number, text in sorted(choices)]
+            choices.append((incident.at_us, incident.seq, number, text))
+    return [{"number": number, "text": text} for *_, number, text in sorted(choices)]

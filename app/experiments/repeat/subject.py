@@ -3,14 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
-from itertools import pairwise
+from itertools import chain, pairwise
 
 from msgspec import Struct
 
 from app.experiments.repeat.plan import Period, Plan
 from app.vocabulary.ids import SECOND
 from app.world.report.detectors.sustaining import is_about_kubernetes
-from app.world.report.incidents import COSTS, is_routine, ranked
+from app.world.report.incidents import COSTS, by_incident, incident_key, is_routine, merged_periods, ranked
 from app.world.report.model import Episode
 
 CONSENSUS = "consensus"
@@ -25,7 +25,8 @@ GROUPS = {
 class Subject(Struct, frozen=True):
     """The episode by which a comparison is judged.
 
-    others_us: when the causes of the run's other incidents occurred. Their episodes do not count.
+    others: the keys of the run's other incidents that have a cause. Their episodes do not count.
+    others_us: the times of those causes, which links of 1.8.0 have instead.
     is_addressed: the change is a suggested remedy for it.
     asked: the subject of the question, if the remedy addresses another.
     """
@@ -34,6 +35,7 @@ class Subject(Struct, frozen=True):
     is_addressed: bool = False
     asked: Subject | None = None
     others_us: list[int] = []
+    others: list[str] = []
 
     @property
     def cost(self) -> str:
@@ -50,20 +52,23 @@ class Subject(Struct, frozen=True):
 
     def may_own(self, episode: Episode) -> bool:
         """Return False for an episode of another incident. In another design, a contributing fault may suffice."""
-        cause_us = episode.origins[0].at_us if episode.origins else None
-        has_part = not self.cost and any(one.at_us == cause_us for one in self.episode.origins)
-        return cause_us not in self.others_us or (has_part and episode.kind == self.episode.kind)
+        if not episode.origins:
+            return True
+        cause = episode.origins[0]
+        has_part = not self.cost and any(one.key == cause.key for one in self.episode.origins)
+        is_other = cause.key in self.others or cause.at_us in self.others_us
+        return not is_other or (has_part and episode.kind == self.episode.kind)
 
     def size(self, episodes: Iterable[Episode], until_us: int) -> int:
         """Return its cost or its length in a run."""
         found = self.among(episodes)
         if self.cost:
             return sum(_cost(one, self.cost) for one in found)
-        return sum(to_us - from_us for from_us, to_us in _merged(_periods(found, until_us)))
+        return sum(to_us - from_us for from_us, to_us in merged_periods(_periods(found, until_us)))
 
     def periods(self, episodes: Iterable[Episode], until_us: int) -> list[Period]:
         """Return when it can be seen in a run."""
-        return _merged(_periods(self.among(episodes), until_us, SECOND))
+        return merged_periods(_periods(self.among(episodes), until_us, SECOND))
 
 
 def group_of(episode: Episode) -> str:
@@ -74,7 +79,7 @@ def group_of(episode: Episode) -> str:
 
 def worst_subject(plan: Plan, episodes: Sequence[Episode]) -> Subject | None:
     """Return the worst episode, or None for the user's work. A Job that only queues or retries is work."""
-    for one in ranked(episodes, plan.until_us):
+    for one in chain(*by_incident(episodes, plan.until_us)):
         is_shut_out = one.kind == "task-unschedulable" and any(
             action.code.endswith("-node") for action in one.actions
         )
@@ -85,8 +90,13 @@ def worst_subject(plan: Plan, episodes: Sequence[Episode]) -> Subject | None:
 
 
 def subject_of(episode: Episode, episodes: Sequence[Episode]) -> Subject:
-    others_us = {cause.at_us for one in episodes for cause in one.origins[:1]}
-    return Subject(episode, others_us=sorted(others_us - {cause.at_us for cause in episode.origins[:1]}))
+    """Leave out earlier actions of the same type and instant, because removing one gives its key to the next."""
+    causes = [cause for one in episodes for cause in one.origins[:1]]
+    for own in episode.origins[:1]:
+        causes = [
+            one for one in causes if (one.at_us, one.code) != (own.at_us, own.code) or one.seq > own.seq
+        ]
+    return Subject(episode, others=sorted({cause.key for cause in causes} - {incident_key(episode)}))
 
 
 def opening(
@@ -153,16 +163,6 @@ def _periods(episodes: Iterable[Episode], until_us: int, instant_us: int = 0) ->
     """instant_us: the length of an episode that is over at once."""
     ends = ((one.from_us, until_us if one.to_us is None else one.to_us) for one in episodes)
     return [(from_us, to_us if to_us > from_us else from_us + instant_us) for from_us, to_us in ends]
-
-
-def _merged(periods: Iterable[Period]) -> list[Period]:
-    merged: list[Period] = []
-    for from_us, to_us in sorted(periods):
-        if merged and from_us <= merged[-1][1]:
-            merged[-1] = merged[-1][0], max(merged[-1][1], to_us)
-        else:
-            merged.append((from_us, to_us))
-    return merged
 
 
 def _differing(sides: Sequence[Sequence[Period]]) -> list[Period]:

@@ -16,7 +16,7 @@ from app.faults import FAULTS
 from app.i18n import translate
 from app.vocabulary.fault_effects import FaultEffect
 from app.world.report.detectors.sustaining import is_about_kubernetes
-from app.world.report.incidents import COSTS, cause_key, ranked
+from app.world.report.incidents import COSTS, incident_key, ranked
 from app.world.report.inventory import WORKLOADS
 from app.world.report.model import Action, Episode
 
@@ -80,7 +80,7 @@ def _addressed(plan: Plan, subject: Subject | None, episodes: Sequence[Episode])
     found = {_problem(subject.episode): subject.episode} if subject else {}
     for episode in sorted(ranked(episodes, plan.until_us), key=lambda episode: episode.kind in COSTS):
         key = _problem(episode)
-        if key not in found and (subject is None or cause_key(episode) == cause_key(subject.episode)):
+        if key not in found and (subject is None or incident_key(episode) == incident_key(subject.episode)):
             found[key] = episode
         if len(found) == ADDRESSED_MAX:
             break

@@ -151,7 +151,7 @@ def _titles(link: Link, names: dict[str, str], source_name: str) -> dict[str, st
     """Add what tells links apart: the action that caused the subject, or else the first, and the source's name."""
     cause = link.subject.episode.cause if link.subject else None
     actions = link.plans[0].actions
-    causes = [step for step in actions if cause and step.at_us == cause.at_us]
+    causes = [step for step in actions if cause and step.may_be(cause)]
     titles = {}
     for language, name in names.items():
         with use_locale(language):

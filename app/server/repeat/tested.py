@@ -16,7 +16,8 @@ from app.server.common.offload import call_in_thread
 from app.server.control import RunControl
 from app.server.repeat.remedies import Remedies
 from app.server.repeat.repetitions import Repetitions
-from app.world.report.incidents import onset_us
+from app.world.report.incidents import incident_key
+from app.world.report.text import cause_text
 
 
 class TestedChanges:
@@ -25,17 +26,17 @@ class TestedChanges:
     def __init__(self, runs: RunControl, remedies: Remedies, repetitions: Repetitions) -> None:
         self._runs, self._remedies, self._repetitions = runs, remedies, repetitions
 
-    def of(self, run: str, onsets_us: Collection[int] | None = None) -> list[Plain]:
-        """List those of a run or of a talk's source, the best first. onsets_us: of the incidents to consider."""
+    def of(self, run: str, incidents: Collection[str] | None = None) -> list[Plain]:
+        """List those of a run or of a talk's source, the best first. incidents: the keys of those to consider."""
         origin = self._runs.stored(run).origin
         run = field_of(origin, "source") if is_talk(origin) else run
         if self._runs.archive.get(run) is None:
             return []
-        found: dict[tuple[bytes, int | None], Plain] = {}
+        found: dict[tuple[bytes, str | None], Plain] = {}
         for one in sorted([*self._remedies.judged(run), *self._watched(run)], key=lambda one: rank(one.row)):
-            at_us = onset_us(one.subject.episode) if one.subject else None
-            if one.row["verdict"] and (onsets_us is None or at_us in onsets_us):
-                found.setdefault((msgspec.json.encode(one.change), at_us), _describe(run, one))
+            key = incident_key(one.subject.episode) if one.subject else None
+            if one.row["verdict"] and (incidents is None or key in incidents):
+                found.setdefault((msgspec.json.encode(one.change), key), _describe(run, one))
         return list(found.values())
 
     def _watched(self, run: str) -> Iterator[TestedChange]:
@@ -50,6 +51,7 @@ class TestedChanges:
 
 
 def _describe(run: str, tested: TestedChange) -> Plain:
+    origins = tested.subject.episode.origins if tested.subject else []
     return {
         "run": run,
         "until_us": tested.until_us,
@@ -57,5 +59,6 @@ def _describe(run: str, tested: TestedChange) -> Plain:
         "change": msgspec.to_builtins(tested.change, str_keys=True),
         "title": tested.row["title"],
         "problem": translate_code("episode", f"name-{tested.subject.episode.kind}") if tested.subject else "",
+        "cause": cause_text(origins[0], "") if origins else "",
         "label": tested.row["label"],
     }

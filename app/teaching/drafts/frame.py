@@ -8,10 +8,9 @@ from app.faults import commands_with
 from app.formats.talk import StepSubject, TalkStep
 from app.i18n import translate_code
 from app.teaching.drafts import picture
-from app.teaching.drafts.actions import SETTLE_US
 from app.teaching.drafts.faults import Condition, fault_text, joined, merged
 from app.teaching.drafts.harms import as_shown, is_notable
-from app.teaching.drafts.model import Slide, as_clause, explanation, sentence, slide_of
+from app.teaching.drafts.model import Candidate, Slide, as_clause, explanation, sentence, slide_of, telling
 from app.teaching.drafts.services import describe_healthy
 from app.vocabulary.base import ClusterState
 from app.vocabulary.fault_effects import DISABLING_NODES
@@ -95,16 +94,15 @@ def totals(report: Report, from_us: int, end_us: int) -> list[str]:
     return [sentence("no-failed-request" if report.figures.availability.successful_requests else "no-outage")]
 
 
-def title(report: Report, incidents: list[Incident], steps: list[TalkStep]) -> str:
+def title(report: Report, incidents: list[Incident], headings: dict[Candidate, str]) -> str:
     """Name a talk after its worst incident: the step that tells its fault, or else its worst effect."""
     if not incidents:
-        return str(steps[0].heading) if steps else sentence("untitled")
+        return next(iter(headings.values()), sentence("untitled"))
     worst = incidents[0]
     heading = translate_code("episode", f"name-{report.effects_of(worst)[0][0].kind}")
-    if worst.cause and worst.cause.code in commands_with(*DISABLING_NODES):
-        heading = next(
-            (str(one.heading) for one in steps if 0 <= one.at_us - worst.at_us <= SETTLE_US), heading
-        )
+    is_disabling = worst.cause and worst.cause.code in commands_with(*DISABLING_NODES)
+    if is_disabling and (step := telling(headings, worst.at_us, worst.seq)):
+        heading = headings[step]
     return sentence("title-several", heading=heading) if len(incidents) > 2 else heading
 
 

@@ -44,10 +44,10 @@ def is_notable(episode: Episode) -> bool:
 
 def harm_candidates(report: Report, times_us: dict[int, int], protocol: str) -> Iterator[Candidate]:
     """Yield each kind of harm in each incident once. times_us: by an episode's entry, when it became visible."""
-    for incident in report.incidents:
+    for rank, incident in enumerate(report.incidents):
         episodes = sorted(chain(*report.effects_of(incident)), key=lambda episode: episode.from_us)
         for episode in {one.kind: one for one in reversed(episodes) if is_notable(one)}.values():
-            yield from _harms(episode, times_us.get(episode.seq, episode.from_us), report)
+            yield from _harms(episode, times_us.get(episode.seq, episode.from_us), rank, report)
         if count := restarted_tasks(episodes):
             reruns = [episode for episode in episodes if episode.kind == "task-rerun"]
             jobs, at_us = {one.affected[0] for one in reruns}, max(one.to_us or 0 for one in reruns)
@@ -56,15 +56,14 @@ def harm_candidates(report: Report, times_us: dict[int, int], protocol: str) -> 
             yield Candidate(at_us + 1, "repair", "task-restarted", jobs | nodes, describe, BRIEF_US)
     for line in report.lines:
         if line.kind == "violation":
-            yield Candidate(
-                line.at_us, "harm", "violation", set(), partial(_describe_violation, line, protocol)
-            )
+            told = partial(_describe_violation, line, protocol)
+            yield Candidate(line.at_us, "harm", "violation", set(), told, rank=-1)
 
 
-def _harms(episode: Episode, at_us: int, report: Report) -> Iterator[Candidate]:
-    kind, cause_us = episode.kind, episode.origins[0].at_us if episode.origins else None
+def _harms(episode: Episode, at_us: int, rank: int, report: Report) -> Iterator[Candidate]:
+    kind, cause = episode.kind, next(((one.at_us, one.seq) for one in episode.origins), None)
     about = {LEADERSHIP} if kind in _OF_LEADERSHIP else {kind, *episode.affected}
-    harm = Candidate(at_us, "harm", kind, about, settle_us=0, episode=episode, cause_us=cause_us)
+    harm = Candidate(at_us, "harm", kind, about, settle_us=0, episode=episode, cause=cause, rank=rank)
     if not _is_told_by_another_step(episode, at_us, report):
         harm.describe = partial(describe_episode, episode)
     if kind in ("requests-failing", "task-unschedulable"):

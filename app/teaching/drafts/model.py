@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from typing import Any, Literal
 
 from msgspec import Struct
@@ -45,7 +45,7 @@ class Candidate(Struct, eq=False):
     about: nodes, objects as `Kind/namespace/name`, or `LEADERSHIP`. These link a failure to its recovery.
     describe: None if another step tells it, or if `lines` do.
     lines: the actions that it tells. commands: the codes of the actions whose result it can be.
-    cause_us: the time of the action that caused a harm.
+    cause: the time and entry of the action that caused a harm. rank: the position of its incident in the report.
     """
 
     at_us: int
@@ -57,11 +57,20 @@ class Candidate(Struct, eq=False):
     lines: list[Line] = []
     commands: Sequence[str] = ()
     episode: Episode | None = None
-    cause_us: int | None = None
+    cause: tuple[int, int] | None = None
+    rank: int | None = None
 
     @property
     def is_step(self) -> bool:
         return bool(self.describe or self.lines)
+
+
+def telling(candidates: Iterable[Candidate], at_us: int, seq: int) -> Candidate | None:
+    """Return the candidate that tells an action. Its line is that of its command, or of an event right after it."""
+    found = {
+        line.seq: one for one in candidates for line in one.lines if line.at_us == at_us and line.seq >= seq
+    }
+    return found[min(found)] if found else None
 
 
 def sentence(code: str, /, **fields: Any) -> str:

@@ -2,15 +2,15 @@
 
 from __future__ import annotations
 
+import math
 from collections.abc import Iterable, Iterator
 
-from app.teaching.drafts.model import Candidate
+from app.teaching.drafts.model import Candidate, telling
 
 STEPS_MAX, HARMLESS_STEPS, SHORT_STEPS = 18, 14, 10
 """The lengths up to which failures, harmless actions and repetitions are added, without the opening and the closing."""
 SPARE_STEPS = 2
 """Beyond `STEPS_MAX`, for a failure without its recovery, or else for a detection."""
-_SEVERITIES = ("outage", "error", "warning")
 _FIXES = ("manifest-submitted", "api-request", "add-node")
 Incident = list[Candidate]
 
@@ -82,11 +82,8 @@ class _Selection:
                 self.chosen.update(latest[name] for name in candidate.about & latest.keys())
 
 
-def _rank(candidate: Candidate) -> int:
-    """Return a key that sorts the worst harm first."""
-    if candidate.kind in ("violation", "no-quorum"):
-        return -1
-    return _SEVERITIES.index(candidate.episode.severity) if candidate.episode else len(_SEVERITIES)
+def _rank(candidate: Candidate) -> float:
+    return math.inf if candidate.rank is None else candidate.rank
 
 
 def _length(candidates: Iterable[Candidate]) -> int:
@@ -95,10 +92,10 @@ def _length(candidates: Iterable[Candidate]) -> int:
 
 def _incidents(candidates: list[Candidate]) -> list[Incident]:
     """Add the harm of each incident to the step of its cause. A harm without one stands alone."""
-    actions = {line.at_us: candidate for candidate in candidates for line in candidate.lines}
+    actions = [candidate for candidate in candidates if candidate.lines]
     incidents = {one: [one] for one in candidates if one.role in ("setup", "action") or one.lines}
     for harm in (candidate for candidate in candidates if candidate.role == "harm"):
-        incidents.setdefault(actions.get(harm.cause_us or -1, harm), []).append(harm)
+        incidents.setdefault((harm.cause and telling(actions, *harm.cause)) or harm, []).append(harm)
     return list(incidents.values())
 
 

@@ -19,7 +19,7 @@ class ServiceReader(Reader):
         super().__init__(state)
         self._statuses = {key: picture.service_status(state, key) for key in state.get("traffic", {})}
         self._settings = {key: dict(traffic) for key, traffic in state.get("traffic", {}).items()}
-        self._raised_us: dict[str, int] = {}
+        self._raises: dict[str, tuple[int, int]] = {}
         self.on_event = {"requests-set": self._on_load, "requests-tallied": self._on_second}
 
     def _on_load(self, event: Fields) -> None:
@@ -34,7 +34,7 @@ class ServiceReader(Reader):
         elif not changed:
             return
         elif new["rate"] * new["work_ms"] > old["rate"] * old["work_ms"]:
-            code, self._raised_us[key] = "load-raised", self.now_us
+            code, self._raises[key] = "load-raised", (self.now_us, event["seq"])
         else:
             code = "load-lowered"
         describe = partial(_describe_load, code, key, "work_ms" in changed)
@@ -55,8 +55,8 @@ class ServiceReader(Reader):
         elif status == "healthy":
             self.add("recovery", "served", about, partial(describe_healthy, "served", key), settle_us=0)
         elif status == "slow" and before != "failing":
-            cause_us = self._raised_us.pop(key, None)
-            self.add("harm", "slow", about, partial(_describe_slow, key), settle_us=0, cause_us=cause_us)
+            cause = self._raises.pop(key, None)
+            self.add("harm", "slow", about, partial(_describe_slow, key), settle_us=0, cause=cause)
 
 
 def _is_rolling_out(state: ClusterState, key: str) -> bool:

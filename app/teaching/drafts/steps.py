@@ -25,6 +25,7 @@ class StepWriter:
 
     def __init__(self, log: Log, protocol: str, start_us: int) -> None:
         self.steps: list[TalkStep] = []
+        self.headings: dict[Candidate, str] = {}
         self._log, self._protocol = log, protocol
         self._now_us, self._cursor = start_us, log(start_us)
         self._told = Condition.of(self._cursor.state)
@@ -56,6 +57,7 @@ class StepWriter:
             slide = describe_actions(candidate.lines, before, self.advance(stop_us), self._protocol)
         if slide:
             self.append(slide)
+            self.headings[candidate] = slide.heading
             self._since_recovery.update((slide.heading, slide.text))
             if candidate.role == "recovery":
                 self._since_recovery.clear()

@@ -13,7 +13,7 @@ from app.teaching.drafts import frame
 from app.teaching.drafts.actions import action_candidates, is_action
 from app.teaching.drafts.consensus import ConsensusReader, leader_candidates
 from app.teaching.drafts.harms import harm_candidates
-from app.teaching.drafts.model import LEADERSHIP, Candidate, sentence
+from app.teaching.drafts.model import LEADERSHIP, Candidate, sentence, telling
 from app.teaching.drafts.model import Log as Log
 from app.teaching.drafts.pods import PodReader
 from app.teaching.drafts.selection import select
@@ -22,7 +22,7 @@ from app.teaching.drafts.steps import StepWriter
 from app.teaching.drafts.workloads import WorkloadReader
 from app.vocabulary.ids import SECOND
 from app.vocabulary.state import fold
-from app.world.report.incidents import onset_us
+from app.world.report.incidents import incident_key
 from app.world.report.model import Report
 from app.world.wire import entry_as_dict
 
@@ -41,11 +41,11 @@ _TOLD_BETTER_BY = {
 
 
 class Draft(Struct):
-    """shortened: the run has actions or episodes that the talk leaves out. onsets_us: of the incidents that it tells."""
+    """shortened: the run has actions or episodes that the talk leaves out. incidents: the keys of those that it tells."""
 
     talk: Talk
     shortened: bool
-    onsets_us: set[int]
+    incidents: set[str]
 
 
 def story_start_us(actions_us: Sequence[int], until_us: int) -> int:
@@ -77,7 +77,7 @@ def draft_talk(report: Report, protocol: str, log: Log, from_us: int, until_us: 
     for candidate in (candidate for candidate in selected if candidate.is_step):
         writer.tell(candidate, stops_us[candidate])
     incidents = [incident for incident in report.incidents if from_us <= incident.at_us <= end_us]
-    title = frame.title(report, incidents, writer.steps)
+    title = frame.title(report, incidents, writer.headings)
 
     introduction = StepWriter(log, protocol, start_us)
     is_about_consensus = {step.emphasis for step in writer.steps} != {"kubernetes"}
@@ -93,12 +93,15 @@ def draft_talk(report: Report, protocol: str, log: Log, from_us: int, until_us: 
     steps = [frame.title_slide(title, protocol, introduction.steps[0]), *introduction.steps, *writer.steps]
     # Of slides in a row with the same words, only the first says something.
     steps = [next(same) for _, same in groupby(steps, lambda step: (step.heading, step.caption))]
-    return Draft(Talk(title, steps), is_shortened, _onsets_us(selected))
+    return Draft(Talk(title, steps), is_shortened, _told_incidents(report, candidates, selected))
 
 
-def _onsets_us(candidates: list[Candidate]) -> set[int]:
-    actions_us = {line.at_us for candidate in candidates for line in candidate.lines}
-    return actions_us | {onset_us(candidate.episode) for candidate in candidates if candidate.episode}
+def _told_incidents(report: Report, candidates: list[Candidate], selected: list[Candidate]) -> set[str]:
+    actions = [candidate for candidate in candidates if candidate.lines]
+    keys = {
+        one.key for one in report.incidents if one.cause and telling(actions, one.at_us, one.seq) in selected
+    }
+    return keys | {incident_key(candidate.episode) for candidate in selected if candidate.episode}
 
 
 def _start_us(candidate: Candidate) -> int:

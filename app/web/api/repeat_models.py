@@ -103,6 +103,7 @@ class TestedChange(BaseModel):
     """A change that has a verdict. Repeating `run` with it, `until_us`, `episode` and `settle` reuses its seeds.
 
     problem: the name of the episode that it is judged on, or "". label: the verdict in a few words.
+    cause: the action behind that episode and its time, or "".
     """
 
     run: str
@@ -111,6 +112,7 @@ class TestedChange(BaseModel):
     change: RunChange
     title: str
     problem: str
+    cause: str
     label: str
 
 

@@ -64,7 +64,7 @@ def talk_drafts_api(synod: Synod) -> Any:
     def get_draft(path: RunPath, query: DraftQuery) -> Response:
         """Draft a talk about a run's latest actions, without storing it. Ask again after `run-not-ready`."""
         draft = draft_from(synod.runs, path.run, query.until_us)
-        remedy = next(iter(synod.tested_changes.of(path.run, draft.onsets_us)), None)
+        remedy = next(iter(synod.tested_changes.of(path.run, draft.incidents)), None)
         return jsonify(talk=msgspec.to_builtins(draft.talk), shortened=draft.shortened, remedy=remedy)
 
     @api.get("/runs/<run>/sides/<other>", responses={200: DraftSides})

@@ -47,27 +47,55 @@ def ranked(episodes: Iterable[Episode], until_us: int) -> list[Episode]:
     return sorted((one for one in episodes if one.from_us <= until_us), key=weight, reverse=True)
 
 
-def cause_key(episode: Episode) -> int | str:
+def incident_key(episode: Episode) -> str:
     """Return what the episodes of one incident share. Without a cause, that is their object, or being about tasks."""
-    if cause := next(iter(episode.origins), None):
-        return f"{cause.code} {cause.at_us}" if "node" in cause.arguments else cause.seq
+    if episode.origins:
+        return episode.origins[0].key
     name = next((name for name in episode.affected if "/" in name), "")
     return "tasks" if name.startswith(("Job/", "Pod/")) else name.partition("/")[2]
 
 
-def onset_us(episode: Episode) -> int:
-    """Return when the cause of an episode's incident occurred or, without a cause, when the episode began."""
-    return episode.origins[0].at_us if episode.origins else episode.from_us
+def merged_periods(periods: Iterable[tuple[int, int]]) -> list[tuple[int, int]]:
+    """Sort periods, and join those that overlap."""
+    merged: list[tuple[int, int]] = []
+    for from_us, to_us in sorted(periods):
+        if merged and from_us <= merged[-1][1]:
+            merged[-1] = merged[-1][0], max(merged[-1][1], to_us)
+        else:
+            merged.append((from_us, to_us))
+    return merged
+
+
+def by_incident(episodes: Iterable[Episode], until_us: int) -> list[list[Episode]]:
+    """Return each incident's `ranked` episodes. What continues comes first, then what hurt users for longest."""
+
+    def weight(group: list[Episode]) -> tuple[int, ...]:
+        own = [one for one in group if not is_routine(one)]
+        hurting = [one for one in own if _hurts_users(one)]
+        periods = ((one.from_us, until_us if one.to_us is None else one.to_us) for one in hurting)
+        return (
+            group[0].kind == "forgery-accepted",  # It is over at once, but nothing can be trusted after it.
+            any(one.to_us is None for one in hurting),
+            any(one.to_us is None for one in own),
+            sum(to_us - from_us for from_us, to_us in merged_periods(periods)),
+        )
+
+    groups: dict[str, list[Episode]] = {}
+    for episode in ranked(episodes, until_us):
+        groups.setdefault(incident_key(episode), []).append(episode)
+    return sorted(groups.values(), key=weight, reverse=True)
+
+
+def _hurts_users(episode: Episode) -> bool:
+    return episode.severity == "outage" or episode.kind in COSTS
 
 
 def incidents_of(episodes: Iterable[Episode], until_us: int) -> list[Incident]:
     """Return the incidents, the worst first. Of two that contribute to each other, only the later says so."""
-    groups: dict[int | str, list[Episode]] = {}
-    for episode in ranked(episodes, until_us):
-        groups.setdefault(cause_key(episode), []).append(episode)
-    origins = [one.origins for group in groups.values() for one in group]
+    groups = by_incident(episodes, until_us)
+    origins = [one.origins for group in groups for one in group]
     named_pairs = {(other.seq, one[0].seq) for one in origins for other in one[1:] if other.seq < one[0].seq}
-    return [_incident(group, named_pairs) for group in groups.values()]
+    return [_incident(group, named_pairs) for group in groups]
 
 
 def cost_of(episodes: list[Episode]) -> dict[str, int]:
@@ -96,6 +124,5 @@ def _incident(episodes: list[Episode], named_pairs: set[tuple[int, int]]) -> Inc
     others = {
         each.seq: each for one in episodes for each in one.origins[1:] if (seq, each.seq) not in named_pairs
     }
-    return Incident(
-        seq, at_us, cause, [others[key] for key in sorted(others)], [*effects.values()], cost_of(episodes)
-    )
+    contributing, key = [others[seq] for seq in sorted(others)], incident_key(episodes[0])
+    return Incident(seq, at_us, cause, contributing, [*effects.values()], cost_of(episodes), key=key)

@@ -76,6 +76,8 @@ def message_of(code: str, fields: dict[str, Any]) -> tuple[str, dict[str, Any]]:
         return f"event-{code}", fields["event"]
     arguments = {**fields, **fields.get("command", {})}
     arguments.pop("command", None)
+    if sides := arguments.pop("sides", None):
+        return "stream-network-partitioned", arguments | sides
     if "per_1000_s" in arguments:
         arguments["rate"] = f"{arguments['per_1000_s'] / 1_000:g}"
     if code == "node-killed" and "fault" in fields:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any, Literal
 
 from msgspec import Struct, field
-from msgspec.structs import asdict
+from msgspec.structs import asdict, force_setattr
 
 from app.world.report.lines import Line
 
@@ -24,6 +24,7 @@ class Action(Struct, frozen=True):
     code: the command's type or the event's tag.
     command: its position among the run's commands, from 1. None for a fault of the nemesis or the scenario.
     message, arguments: the message that describes it.
+    key: identifies its incident, also with another seed or design. Like actions on nodes at one time share it.
     """
 
     seq: int
@@ -32,6 +33,11 @@ class Action(Struct, frozen=True):
     command: int | None
     message: str
     arguments: dict[str, Any]
+    key: str = ""
+
+    def __post_init__(self) -> None:
+        if not self.key:  # Reports before version 6 have none.
+            force_setattr(self, "key", f"{self.at_us} {self.code}")
 
 
 class Cost(Struct):
@@ -110,6 +116,7 @@ class Incident(Struct, frozen=True):
     effects: the numbers of its episodes, grouped by like effect, the worst first.
     cost: the failures of its `Cost`, each of which counts in one incident.
     repair: ends its fault, while that is active.
+    key: that of its cause, or else the object that it is about.
     """
 
     seq: int
@@ -119,6 +126,7 @@ class Incident(Struct, frozen=True):
     effects: list[list[int]]
     cost: dict[str, int]
     repair: Repair | None = None
+    key: str = ""
 
 
 class Problem(Struct):

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
+from itertools import chain
 from typing import Any
 
 from msgspec import to_builtins
@@ -12,7 +13,7 @@ from msgspec import to_builtins
 from app.i18n import translate, translate_code, without_full_stop
 from app.orchestration.settings import DATACENTER
 from app.world.report.context import Context
-from app.world.report.incidents import cost_of, restarted_tasks
+from app.world.report.incidents import COSTS, cost_of, restarted_tasks
 from app.world.report.latencies import Latencies
 from app.world.report.lines import Line, message_of
 from app.world.report.model import Action, Cost, Episode, Incident, Report
@@ -203,34 +204,81 @@ def _describe_incident(incident: Incident, report: Report, protocol: str) -> dic
     fields: dict[str, Any] = to_builtins(incident)
     _add_texts([fields["cause"], *fields["contributing"]], protocol)
     effects = report.effects_of(incident)
-    episodes = [episode for like in effects for episode in like]
-    restarted = restarted_tasks(episodes)
-    text = translate("episode-semicolon").join(
-        _effect_text(like, restarted, report.to_us) for like in effects
+    restarted, told = restarted_tasks([*chain(*effects)]), _told(effects, effects[0][0])
+    worst, numbers, semicolon = told[0], {one.number for one in told}, translate("episode-semicolon")
+    rest = filter(None, ([one for one in like if one.number not in numbers] for like in effects))
+    others = [_effect_text(like, restarted, report.to_us) for like in rest]
+    costs = cost_of(told).items() if worst.kind not in COSTS and not _is_restart(told, restarted) else ()
+    fields["text"] = translate(
+        "summary-incident-details",
+        sentence=incident_sentence(incident, effects, worst, report.to_us, protocol),
+        how="" if _is_restart(told, restarted) else _reason_text(worst),
+        contributing=actions_text(incident.contributing, protocol),
+        others=semicolon.join(cost_texts(dict(costs)) + others),
     )
-    cause = origin_text([incident.cause, *incident.contributing] if incident.cause else [], protocol)
-    if not incident.cause and any(
-        one.reason == "overloaded" or "overloaded" in one.details for one in episodes
-    ):
-        cause = translate("summary-incident-overload")
-    return fields | {"text": translate("summary-incident", cause=cause, effects=text)}
+    return fields
 
 
-def origin_text(origins: Sequence[Action], protocol: str) -> str:
-    """Name an incident's cause, and the faults that contributed."""
-    if not origins:
-        return translate("summary-incident-unexplained")
-    cause, *others = (action_text(one.message, one.arguments, protocol) for one in origins)
-    named = others[:NAMED_MAX] + ["…"] * (len(others) > NAMED_MAX)
-    return translate("episode-origins", cause=cause, others=translate("episode-semicolon").join(named))
+def incident_sentence(
+    incident: Incident, effects: list[list[Episode]], lead: Episode, now_us: int, protocol: str
+) -> str:
+    """Tell an incident by its action, its time and the effect that `lead` is part of, without a full stop."""
+    episodes, told = [*chain(*effects)], _told(effects, lead)
+    if _is_restart(told, restarted := restarted_tasks(episodes)):
+        effect = translate("summary-incident-reruns", count=restarted)
+    else:
+        facts = {
+            "kind": lead.kind,
+            "failures": sum(cost_of(told).values()),
+            "length_us": (now_us if lead.to_us is None else lead.to_us) - lead.from_us,
+            "ongoing": any(one.to_us is None for one in told),
+        }
+        effect = translate_code("summary", "incident-harm", episode_arguments(lead) | facts)
+    is_overload = any(one.reason == "overloaded" or "overloaded" in one.details for one in episodes)
+    if incident.cause:
+        cause = cause_text(incident.cause, protocol)
+    else:
+        cause = timed_text(
+            translate("summary-incident-overload" if is_overload else "summary-incident-unexplained"),
+            incident.at_us,
+        )
+    return translate("summary-incident", cause=cause, effect=effect)
+
+
+def _told(effects: list[list[Episode]], lead: Episode) -> list[Episode]:
+    """Return the episodes that a sentence about `lead` covers. Failures add up, except those of different Services."""
+    like = next(like for like in effects if lead in like)
+    if lead.kind == "requests-failing":
+        return [one for one in like if one.affected == lead.affected]
+    is_counted = lead.kind != "job-failed" and any(one.kind in COSTS for one in like)
+    return like if is_counted else [lead]
+
+
+def _is_restart(episodes: list[Episode], restarted: int) -> bool:
+    return restarted > 0 and "rerun_tasks" in cost_of(episodes)
+
+
+def cause_text(cause: Action, protocol: str) -> str:
+    """Begin the sentence of an incident."""
+    return timed_text(action_text(cause.message, cause.arguments, protocol), cause.at_us)
+
+
+def timed_text(what: str, time_us: int) -> str:
+    """Add a time to a clause, which may end in a list after a colon."""
+    form = "start" if time_us == 0 else "list" if ": " in what else "plain"
+    return translate("summary-incident-time", what=what, time_us=time_us, form=form)
+
+
+def actions_text(actions: Sequence[Action], protocol: str) -> str:
+    named = [action_text(one.message, one.arguments, protocol) for one in actions[:NAMED_MAX]]
+    return translate("episode-semicolon").join(named + ["…"] * (len(actions) > NAMED_MAX))
 
 
 def _effect_text(episodes: list[Episode], restarted: int, now_us: int) -> str:
     """Describe like episodes by the worst, with the cost of all."""
-    cost = cost_of(episodes)
-    if restarted and "rerun_tasks" in cost:
+    if _is_restart(episodes, restarted):
         return translate("summary-incident-reruns", count=restarted)
-    title, facts = episode_title(episodes[0]), _facts_text(episodes[0], cost, now_us)
+    title, facts = episode_title(episodes[0]), _facts_text(episodes[0], cost_of(episodes), now_us)
     return translate("summary-incident-effect", title=title, facts=facts, more=len(episodes) - 1)
 
 
@@ -244,21 +292,22 @@ def episode_arguments(episode: Episode) -> dict[str, Any]:
 
 def episode_title(episode: Episode) -> str:
     """Say what went wrong and how. `static/src/model/report` does the same for the dashboard."""
-    arguments = episode_arguments(episode)
-    what = translate_code("episode", episode.kind, arguments)
-    if not episode.reason:
-        return what
+    what = translate_code("episode", episode.kind, episode_arguments(episode))
+    return translate("episode-title", what=what, how=_reason_text(episode)) if episode.reason else what
+
+
+def _reason_text(episode: Episode) -> str:
     section = "request" if episode.kind == "requests-failing" else "episode"
-    return translate(
-        "episode-title", what=what, how=translate_code(section, f"reason-{episode.reason}", arguments)
-    )
+    return episode.reason and translate_code(section, f"reason-{episode.reason}", episode_arguments(episode))
 
 
 def episode_text(episode: Episode, now_us: int, protocol: str) -> str:
     """Describe an episode with its length, cost and cause, without a full stop."""
     facts, cause = _facts_text(episode, cost_of([episode]), now_us), translate("episode-cause-unknown")
     if origins := episode.origins:
-        cause = translate("episode-cause", action=origin_text(origins, protocol), at_us=origins[0].at_us)
+        first, others = (actions_text(some, protocol) for some in (origins[:1], origins[1:]))
+        action = translate("episode-origins", cause=first, others=others)
+        cause = translate("episode-cause", action=action, at_us=origins[0].at_us)
     return translate("episode-text", title=episode_title(episode), facts=facts, cause=cause)
 
 

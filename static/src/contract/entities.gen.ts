@@ -130,16 +130,16 @@ export interface Episode {
   seq: number;
   from_us: number;
   affected?: readonly string[];
-  cause?: { seq: number; at_us: number; code: string; command: number | null; message: string; arguments: Readonly<Record<string, unknown>> } | null;
+  cause?: { seq: number; at_us: number; code: string; command: number | null; message: string; arguments: Readonly<Record<string, unknown>>; key: string } | null;
   reason?: string;
   details?: Readonly<Record<string, unknown>>;
   cost?: { downtime_us: number; failed_requests: number; unanswered_operations: number; unanswered_api_requests: number; failed_tasks: number; rerun_tasks: number; stale_reads: number; overwritten_writes: number; accepted_forgeries: number };
   to_us?: number | null;
   end_seq?: number | null;
   down_since_us?: number | null;
-  sustained_by?: readonly ({ seq: number; at_us: number; code: string; command: number | null; message: string; arguments: Readonly<Record<string, unknown>> })[];
+  sustained_by?: readonly ({ seq: number; at_us: number; code: string; command: number | null; message: string; arguments: Readonly<Record<string, unknown>>; key: string })[];
   is_recovering?: boolean;
-  origins?: readonly ({ seq: number; at_us: number; code: string; command: number | null; message: string; arguments: Readonly<Record<string, unknown>> })[];
+  origins?: readonly ({ seq: number; at_us: number; code: string; command: number | null; message: string; arguments: Readonly<Record<string, unknown>>; key: string })[];
 }
 
 /** An active fault, or what can be done about an ongoing episode. */
@@ -148,7 +148,7 @@ export interface Problem {
   affected?: readonly string[];
   details?: Readonly<Record<string, unknown>>;
   repairs?: readonly ({ name: string; commands: readonly (Readonly<Record<string, unknown>>)[] })[];
-  cause?: { seq: number; at_us: number; code: string; command: number | null; message: string; arguments: Readonly<Record<string, unknown>> } | null;
+  cause?: { seq: number; at_us: number; code: string; command: number | null; message: string; arguments: Readonly<Record<string, unknown>>; key: string } | null;
 }
 
 /** A period of downtime, merged from all episodes. */

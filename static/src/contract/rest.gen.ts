@@ -1588,12 +1588,14 @@ export interface ReplicaValue {
  * code: the command's type or the event's tag.
  * command: its position among the run's commands, from 1. None for a fault of the nemesis or the scenario.
  * message, arguments: the message that describes it.
+ * key: identifies its incident, also with another seed or design. Like actions on nodes at one time share it.
  */
 export interface ReportAction {
   arguments: Readonly<Record<string, unknown>>;
   at_us: number;
   code: string;
   command: number | null;
+  key: string;
   message: string;
   seq: number;
   text: string;
@@ -1703,6 +1705,7 @@ export interface ReportFigures {
  * effects: the numbers of its episodes, grouped by like effect, the worst first.
  * cost: the failures of its `Cost`, each of which counts in one incident.
  * repair: ends its fault, while that is active.
+ * key: that of its cause, or else the object that it is about.
  */
 export interface ReportIncident {
   at_us: number;
@@ -1710,6 +1713,7 @@ export interface ReportIncident {
   contributing: readonly ReportAction[];
   cost: Readonly<Record<string, number>>;
   effects: readonly (readonly number[])[];
+  key: string;
   repair: ReportRepair | null;
   seq: number;
   text: string;
@@ -2499,6 +2503,7 @@ export interface TalkList {
  * changed: what differs since a replay, if anything: leaders, nodes, keys, pods or episodes.
  * chapter: the one that begins here. phase: its name in a sequence, which consecutive steps with a phase form.
  * text_only: the slide shows only its heading and caption, while the run rests at at_us.
+ * seq: the last entry that it shows, if later commands of the same pause follow. Otherwise it is ignored.
  */
 export interface TalkStep {
   at_us: number;
@@ -2512,6 +2517,7 @@ export interface TalkStep {
   notes: string | Readonly<Record<string, string>>;
   phase?: string | Readonly<Record<string, string>>;
   play_us: number | null;
+  seq?: number;
   subject?: StepSubject | null;
   text_only?: boolean;
 }
@@ -2520,8 +2526,10 @@ export interface TalkStep {
  * A change that has a verdict. Repeating `run` with it, `until_us`, `episode` and `settle` reuses its seeds.
  *
  * problem: the name of the episode that it is judged on, or "". label: the verdict in a few words.
+ * cause: the action behind that episode and its time, or "".
  */
 export interface TestedChange {
+  cause: string;
   change: RunChange;
   episode: number | null;
   label: string;

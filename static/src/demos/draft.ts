@@ -28,15 +28,15 @@ export const newStep = (at_us: number, caption = ''): TalkStep => ({
   notes: '',
 });
 
-export const remedyCaption = ({ title, problem }: TestedChange): string =>
-  compareText(problem ? 'remedy-problem' : 'remedy-caption', { change: title, problem });
+export const remedyCaption = ({ title, cause }: TestedChange): string =>
+  compareText('remedy-caption', { change: title, cause });
 
 /** Return the step that ends a talk with a tested change. */
 function remedyStep(talk: Talk, remedy: TestedChange, comparison: StepComparison): TalkStep {
   return {
     ...newStep(spanOf(talk).lastUs, remedyCaption(remedy).slice(0, LIMITS.caption)),
     play_us: 0,
-    heading: compareText(comparison.verdict === 'better' ? 'remedy-heading' : 'remedy-question'),
+    heading: remedy.title,
     notes: comparison.sentence,
     comparison,
   };

@@ -183,6 +183,7 @@ episode-action-isolate-node = { $role ->
   }
 episode-action-node-restarted = { $node } was restarted
 episode-action-node-resumed = { $node } was resumed
+# For more than two groups, and in reports before version 6. Otherwise `stream-network-partitioned` names the sides.
 episode-action-partition = The network was partitioned{ OPTIONAL($label, before: ": ") }
 episode-action-heal-network = The network was healed
 episode-action-deliver-message = A message was delivered by hand

@@ -41,10 +41,15 @@ _CHANGE = re.compile(
 
 
 class Actions(Detector):
-    """has_manifests: a command has submitted one. Earlier manifests are part of the scenario."""
+    """has_manifests: a command has submitted one. Earlier manifests are part of the scenario.
+
+    alike: how many actions of each code there have been at `action_us`.
+    """
 
     has_manifests: bool = False
     command_us: int = -1
+    action_us: int = -1
+    alike: dict[str, int] = {}
 
     @on("command-taken", "nemesis-acted")
     def on_command(self, context: Context, event: Any) -> None:
@@ -71,12 +76,14 @@ class Actions(Detector):
             tasks := _deleted_tasks(context, given.get("kind", _DELETED_KINDS[code]), given)
         ):
             fields["tasks"] = tasks
+        if code == "partition" and len(given["groups"]) == 2:
+            fields["sides"] = _sides(context, given["groups"])
         if code not in _REPORTED_BY_EVENTS:
             context.lines.add(
                 context.seq, context.now_us, "fault" if number is None else "action", code, fields
             )
             context.causes.latest = context.seq, context.now_us
-        _remember(context, Action(context.seq, context.now_us, code, number, *message_of(code, fields)))
+        _remember(context, self._action(context, code, number, *message_of(code, fields)))
 
     @on(*_NODE_TAGS)
     def on_node(self, context: Context, event: Any) -> None:
@@ -84,28 +91,20 @@ class Actions(Detector):
         crash = _crash_fields(context) if tag == "node-killed" else {}
         context.count("leaders_killed", tag == "node-killed" and role == "leader" and not crash)
         kind = "action" if context.now_us == self.command_us else "fault"
-        _add_line(context, kind, tag, {"node": event.node, "role": role, **crash})
+        self._add_line(context, kind, tag, {"node": event.node, "role": role, **crash})
         context.causes.latest = context.seq, context.now_us
 
     @on("manifest-submitted")
     def on_manifest(self, context: Context, event: Event) -> None:
         if self.has_manifests:
-            _add_line(context, "action", tag_of(event), {"event": _plain(asdict(event))})
+            self._add_line(context, "action", tag_of(event), {"event": _plain(asdict(event))})
 
     @on("requests-set")
     def on_requests(self, context: Context, event: RequestsSet) -> None:
         fields, action = {"event": _plain(asdict(event))}, context.causes.of_entry(context.cause)
-        if (
-            action
-            and event.service in context.rates
-            and action.arguments.keys().isdisjoint(("rate", "policy"))
-        ):
-            # The event has only the two settings that the command did not change.
-            retries = action.arguments.get("retries")
-            fields["setting"] = (
-                {"what": "other"} if retries is None else {"what": "retries", "retries": retries}
-            )
-        _add_line(context, "action", tag_of(event), fields)
+        if action:
+            fields["setting"] = _setting(action.arguments, event.service not in context.rates)
+        self._add_line(context, "action", tag_of(event), fields)
 
     @on("node-unreachable", "handler-failed")
     def on_failure(self, context: Context, event: Event) -> None:
@@ -118,7 +117,7 @@ class Actions(Detector):
         causes, tag = context.causes, tag_of(event)
         action = causes.of_entry(context.seq) or causes.of_entry(context.cause)
         if action is None and tag in _FAULT_TAGS:
-            action = Action(context.seq, context.now_us, tag, None, f"event-{tag}", _plain(asdict(event)))
+            action = self._action(context, tag, None, f"event-{tag}", _plain(asdict(event)))
         if action:
             _remember(context, action)
         for kind, key, fields in event.changes():
@@ -126,6 +125,48 @@ class Actions(Detector):
                 causes.active.pop(f"{kind}/{key}", None)
             elif action and (kind in NETWORK_KINDS or (kind == "node" and "state" in fields)):
                 causes.active[f"{kind}/{key}"] = action
+
+    def _add_line(self, context: Context, kind: str, tag: str, fields: Fields) -> None:
+        """List an event, which describes its command better than the command does."""
+        context.lines.add(context.seq, context.now_us, kind, tag, fields)
+        message, arguments = message_of(tag, fields)
+        if (action := context.causes.of_entry(context.cause)) is None:
+            action = self._action(context, tag, None, message, arguments)
+        elif action.code in _REPORTED_BY_EVENTS:
+            action = replace(action, message=message, arguments=action.arguments | arguments)
+        _remember(context, action)
+
+    def _action(
+        self, context: Context, code: str, number: int | None, message: str, arguments: Fields
+    ) -> Action:
+        """Return a new action. Its key has no entry or name, because those depend on the seed."""
+        action = Action(context.seq, context.now_us, code, number, message, arguments)
+        if self.action_us != context.now_us:
+            self.action_us, self.alike = context.now_us, {}
+        count = self.alike[code] = self.alike.get(code, 0) + 1
+        is_joint = "node" in arguments or code == "cut-link"
+        return action if count == 1 or is_joint else replace(action, key=f"{action.key} {count}")
+
+
+def _setting(command: Fields, is_first: bool) -> Fields:
+    """Return the setting of a load that describes a command, as in the list of events."""
+    if "rate" in command or is_first:
+        return {"what": "stop" if command.get("rate") == 0 else "rate"}
+    if "policy" in command:
+        return {"what": "policy"}
+    retries = command.get("retries")
+    return {"what": "other"} if retries is None else {"what": "retries", "retries": retries}
+
+
+def _sides(context: Context, groups: list[list[str]]) -> Fields:
+    """Name the smaller of two groups, and the other unless it is all the rest, as in the list of events."""
+    machines = context.cluster.get("node", {})
+    nodes, others = (
+        sorted(dict.fromkeys(group), key=lambda node: context.node(node).get("role") != "storage")
+        for group in sorted(groups, key=len)
+    )
+    is_whole = all(machines[name]["role"] == "intruder" for name in machines.keys() - {*nodes, *others})
+    return {"nodes": nodes, "count": len(nodes), "others": "" if is_whole else others}
 
 
 def _crash_fields(context: Context) -> Fields:
@@ -147,17 +188,6 @@ def _deleted_tasks(context: Context, kind: str, command: Fields) -> list[str]:
 def _changes(patch: str) -> list[str]:
     found = (" ".join(groups).strip() for groups in _CHANGE.findall(patch[:_PATCH_CHARS_MAX]))
     return list(dict.fromkeys(found))[:_CHANGES_MAX]
-
-
-def _add_line(context: Context, kind: str, tag: str, fields: Fields) -> None:
-    """List an event, which describes its command better than the command does."""
-    context.lines.add(context.seq, context.now_us, kind, tag, fields)
-    message, arguments = message_of(tag, fields)
-    if (action := context.causes.of_entry(context.cause)) is None:
-        action = Action(context.seq, context.now_us, tag, None, message, arguments)
-    elif action.code in _REPORTED_BY_EVENTS:
-        action = replace(action, message=message, arguments=action.arguments | arguments)
-    _remember(context, action)
 
 
 def _remember(context: Context, action: Action) -> None:

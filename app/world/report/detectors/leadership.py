@@ -50,7 +50,7 @@ class Leadership(Detector):
     """last: the latest leader and its ballot. candidate: the latest candidate since that election.
 
     successor: the ballot of a campaign that a leader asked for, until the outage for it has begun.
-    awaited_us: since when the timers have run without a first leader.
+    awaited_us: since when the timers have run without a first leader. lost_us: when a leader was last lost.
     outbidding: by replica, the ballot of its campaign while a fault kept it from the last leader or others, and that fault.
     silenced: by replica, the fault that last kept it from the leader, and until when. Its timer may expire just after.
     membership: by replica, the last request to add or remove it. reconfigured_us: when the members last changed.
@@ -59,6 +59,7 @@ class Leadership(Detector):
     KINDS = ("no-quorum", "no-leader")
 
     leader: str = ""
+    lost_us: int = -1
     last: tuple[str, tuple[int, str] | None] | None = None
     candidate: str = ""
     successor: tuple[int, str] | None = None
@@ -169,6 +170,8 @@ class Leadership(Detector):
     @on(*TRACKED_TAGS)
     def on_structure(self, context: Context, event: Event) -> None:
         before, self.leader = self.leader, context.leader
+        if before and not context.leader:
+            self.lost_us = context.now_us
         if context.leader not in ("", before):
             self._on_leader(context, context.now_us)
         elif not context.leader and context.seq > 0 and (context.has_quorums or self.last):
@@ -229,6 +232,8 @@ class Leadership(Detector):
         ballot = context.cluster.get("memory", {}).get(context.leader, {}).get("ballot")
         before, self.last = self.last, (context.leader, (ballot[0], ballot[1]) if ballot else None)
         context.count("leader_changes", before not in (None, self.last))
+        if before == self.last and self.lost_us == at_us:
+            return  # A fault that was repaired in the same pause has interrupted nothing.
         fields = {"node": context.leader, "ballot": self.last[1], "first": before is None}
         line = context.lines.add(
             context.seq, at_us, "leader", "resumed" if before == self.last else "leader", fields

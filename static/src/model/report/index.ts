@@ -49,6 +49,9 @@ export const isOngoing = ({ to_us }: Outage): boolean => to_us === null;
 export const originsOf = ({ origins, cause }: Episode): readonly Action[] =>
   origins ?? (cause ? [cause] : []);
 
+/** Return the key of an action's incident. A recording of report version 5 or earlier has none. */
+export const incidentKey = ({ key, at_us, code }: Action): string => key || `${at_us} ${code}`;
+
 /** Return whether the quorum model describes this episode, in more detail. */
 export const isAboutQuorum = ({ kind }: Episode): boolean => QUORUM_KINDS.includes(kind);
 

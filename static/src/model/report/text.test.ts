@@ -6,6 +6,7 @@ const kill = (seq: number) => ({
   seq,
   at_us: seq * 1e6,
   code: 'kill-node',
+  key: 'kill',
   command: seq,
   message: 'episode-action-node-killed',
   arguments: { node: `c${seq}`, role: 'compute' },

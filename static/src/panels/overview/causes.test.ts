@@ -6,7 +6,8 @@ import { FIGURES } from '../../history/testing';
 import { causesOf, labelOf, effectOf } from './causes';
 import { statusOf } from './status';
 
-const action = (seq: number, code: string, at_us = seq * 1e6) => ({
+const action = (seq: number, code: string, at_us = seq * 1e6, key = `${at_us} ${code}`) => ({
+  key,
   seq,
   at_us,
   code,
@@ -81,6 +82,26 @@ it.each([
     commands.map((command) => ({ key: '1', title: 'A', repairs: [{ name, commands: [command] }] })),
   )[0]!;
   expect([repairs.map(labelOf), repairs[0]!.commands]).toEqual([[label], commands]);
+});
+
+it.each([
+  ['at different times', action(7, 'tear-write'), action(8, 'tear-write'), 2],
+  [
+    'that the report tells apart in one pause',
+    action(7, 'delay-link', 7e6),
+    action(8, 'delay-link', 7e6, 'second'),
+    2,
+  ],
+  ['that are one action', action(7, 'kill-node', 7e6), action(8, 'kill-node', 7e6), 1],
+  ['in a recording without keys', action(7, 'tear-write', 7e6, ''), action(8, 'tear-write', 8e6, ''), 2],
+])('groups two faults of one type %s', (_, first, second, rows) => {
+  const problems = [first, second].map((cause) => ({
+    key: String(cause.seq),
+    title: '',
+    cause,
+    repairs: [],
+  }));
+  expect(causesOf(problems)).toHaveLength(rows);
 });
 
 it('repairs all the links that one drag has cut', () => {

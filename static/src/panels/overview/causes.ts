@@ -1,6 +1,6 @@
 /** Gives each of the report's incidents, and each fault that has done no harm, one row. Pure. */
 import { formatMessage } from '../../i18n';
-import { originsOf, type Action } from '../../model/report';
+import { incidentKey, originsOf, type Action } from '../../model/report';
 import { actionText, causeText } from '../../model/report/text';
 import { sentences, type Problem, type Repair } from './status';
 
@@ -32,7 +32,7 @@ const originOf = ({ episode, cause }: Problem): Action | null | undefined =>
 
 function keyOf(problem: Problem): string {
   const origin = originOf(problem);
-  return origin ? `${origin.at_us} ${origin.code}` : problem.key;
+  return origin ? incidentKey(origin) : problem.key;
 }
 
 /** Name a failed zone as such, until one of its nodes returns. */

@@ -10,7 +10,14 @@ import { statusLine } from '../../model/health/text';
 import { loadOf } from '../../model/load';
 import { podsOf } from '../../model/objects';
 import { configurationsOf } from '../../model/quorums';
-import { currentEpisodes, hasReport, replicaOutageOf, type Episode, type Report } from '../../model/report';
+import {
+  currentEpisodes,
+  hasReport,
+  incidentKey,
+  replicaOutageOf,
+  type Episode,
+  type Report,
+} from '../../model/report';
 import { episodeFacts, episodeTitle, type Blame } from '../../model/report/text';
 import { decisionOf } from '../../model/roles';
 import {
@@ -199,9 +206,10 @@ function blameOf(episode: Episode, published?: Published): Blame {
   const cause = together ?? episode.cause;
   // Without a cause, all faults that were active during it are listed.
   if (cause === null) return { cause, sustained_by: episode.sustained_by ?? [] };
-  const activeUs = new Set([...(published?.values() ?? [])].map((problem) => problem.cause?.at_us));
-  const sustains = ({ seq, at_us }: NonNullable<Blame['cause']>): boolean =>
-    seq === cause?.seq || (at_us !== together?.at_us && (!published || activeUs.has(at_us)));
+  const active = new Set([...(published?.values() ?? [])].map((one) => one.cause && incidentKey(one.cause)));
+  if (together) active.delete(incidentKey(together));
+  const sustains = (action: NonNullable<Blame['cause']>): boolean =>
+    action.seq === cause?.seq || !published || active.has(incidentKey(action));
   return { cause, sustained_by: episode.is_recovering ? [] : (episode.sustained_by ?? []).filter(sustains) };
 }
 

@@ -31,7 +31,7 @@ export const REGRESSIONS: Record<string, Regression> = {
   'a torn write and a one-way cut beside a website': {
     ...raft(3, 67),
     topics: ['status', 'narratives'],
-    reaches: 'episode-action-tear-write',
+    reaches: 'fault-torn-write-sentence',
     steps: [
       [10, ...WEBSITE],
       [1, TASK],
@@ -110,7 +110,7 @@ export const REGRESSIONS: Record<string, Regression> = {
   'an election just after a heal': {
     ...raft(5, 20125),
     topics: ['status'],
-    reaches: 'episode-action-partition',
+    reaches: 'stream-network-partitioned',
     steps: [[10], [3, split('$follower(2)')], [3, HEAL]],
   },
   'a restarted replica crashes again': {

@@ -193,7 +193,7 @@ export async function playSeeded(seed: number): Promise<{ story: Story; run: Sim
       actor.send({ type: 'set-background', on: false });
     if (index === faultAt) await actor.inject(FAULTS[seed % FAULTS.length]!);
     else await actor.act();
-    await actor.wait(index === count - 1 ? 12 : actor.pick([0.3, 1, 3, 6, 10]));
+    await actor.wait(index === count - 1 ? 12 : actor.pick([0, 0.3, 1, 3, 6, 10]));
   }
   return actor;
 }

@@ -425,7 +425,7 @@ repeat-figure-length = { $outage ->
     [pods] time without a serving pod
    *[no] time with the problem
   }
-repeat-figure-cost = { $label } around this episode
+repeat-figure-cost = { $label } in this incident
 repeat-label-better = Better
 repeat-label-slightly-better = Slightly better
 repeat-label-worse = Worse
@@ -600,8 +600,6 @@ repeat-price-heartbeats = more heartbeats
 repeat-price-rejoin = a wiped replica cannot vote until a quorum has readmitted it
 repeat-price-checksums = a replica with a damaged record needs repair before it serves
 repeat-price-detach = a volume may be corrupted
-repeat-list-episode = { $title }, from { $time_us }.{ OPTIONAL($cause, before: " Cause: ", after: ".") }
-repeat-list-choice = { $kind } (at { $time_us })
 repeat-list-work = This run had no outage or error, so each change is judged by how fast the work gets done.
 repeat-list-none-helps = None of these changes clearly helps with this.
 repeat-list-api-server = The usual remedy is a second API server, which Synod cannot simulate.

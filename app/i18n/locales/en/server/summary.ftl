@@ -195,9 +195,65 @@ summary-topic-compute = Compute node
 ## Incidents
 
 summary-incident-label = Incident
-summary-incident = { $cause }. Effect: { $effects }
+summary-incident = { $cause }, and { $effect }
+summary-incident-time = { $what } { $form ->
+    [start] at the start
+    [list] (at { $time_us })
+   *[plain] at { $time_us }
+  }
 summary-incident-overload = The replicas were overloaded
-summary-incident-unexplained = No known cause
+summary-incident-unexplained = A problem without a known cause began
+summary-incident-harm = { $kind ->
+    [no-quorum] the cluster had no quorum for { $length_us }
+    [no-leader] the cluster had no leader for { $length_us }
+    [election-loop] the cluster held { $count } elections in a row
+    [leader-stalled] the leader { $leader } answered no client for { $length_us }
+    [clients-cut-off] { $affected } could not reach the leader for { $length_us }
+    [two-leaders] { $leaders } each acted as the leader for { $length_us }
+    [kubernetes-stopped] Kubernetes had no API server for { $length_us }
+    [workload-down] { $affected } had no serving pod for { $length_us }
+    [crash-loop] { $affected } kept crashing for { $length_us }
+    [workload-not-started] { $affected } did not start for { $length_us }
+    [rollout-stalled] the rollout of { $affected } stalled for { $length_us }
+    [pods-not-ready] { $affected } lacked some of its pods for { $length_us }
+    [task-unschedulable] { $affected } waited for a node for { $length_us }
+    [task-interrupted] a task could not run for { $length_us }
+    [task-backoff] { $affected } waited for a retry for { $length_us }
+    [drain-blocked] the drain of { $node } was blocked for { $length_us }
+    [job-failed] { $affected } failed
+    [requests-failing] { $failures } { $failures ->
+        [one] request
+       *[other] requests
+      } to { $affected } failed
+    [unanswered] { $failures } { $failures ->
+        [one] operation
+       *[other] operations
+      } got no result
+    [stale-read] { $failures } { $failures ->
+        [one] read
+       *[other] reads
+      } returned a stale value
+    [write-overwritten] { $failures } uncommitted { $failures ->
+        [one] write was
+       *[other] writes were
+      } overwritten
+    [forgery-accepted] { $failures } forged, altered or replayed { $failures ->
+        [one] message was
+       *[other] messages were
+      } accepted
+    [task-failed] { $failures } task { $failures ->
+        [one] attempt
+       *[other] attempts
+      } failed
+   *[task-rerun] tasks got { $failures } more { $failures ->
+        [one] attempt
+       *[other] attempts
+      }
+  }{ $ongoing ->
+    [yes] { " " }(ongoing)
+   *[no] { "" }
+  }
+summary-incident-details = { $sentence }{ OPTIONAL($how, before: ": ") }{ OPTIONAL($contributing, before: ". Contributing: ") }{ OPTIONAL($others, before: ". Other effects: ") }
 summary-incident-effect = { $title }{ OPTIONAL($facts, before: " (", after: ")") }{ $more ->
     [0] { "" }
    *[other] , and { $more } more like it

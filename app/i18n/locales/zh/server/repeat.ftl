@@ -400,7 +400,7 @@ repeat-figure-length = { $outage ->
     [pods] 没有可用 Pod 的时长
    *[no] 持续时间
   }
-repeat-figure-cost = 本次前后{ $label }
+repeat-figure-cost = 本次事故中{ $label }
 repeat-label-better = 更好
 repeat-label-slightly-better = 略有改善
 repeat-label-worse = 更差
@@ -539,8 +539,6 @@ repeat-price-heartbeats = 心跳消息更多
 repeat-price-rejoin = 磁盘被清空的副本在法定人数重新接纳它之前不能投票
 repeat-price-checksums = 记录损坏的副本修复后才能提供服务
 repeat-price-detach = 仍在写入的节点可能损坏卷
-repeat-list-episode = { $title }（发生于 { $time_us }）。{ OPTIONAL($cause, before: "原因：", after: "。") }
-repeat-list-choice = { $kind }（{ $time_us }）
 repeat-list-work = 此运行没有中断或错误，因此按完成工作的快慢来评价每项修改。
 repeat-list-none-helps = 这些修改对此都没有明显帮助。
 repeat-list-api-server = 通常的对策是增加一个 API 服务器，但 Synod 无法模拟。

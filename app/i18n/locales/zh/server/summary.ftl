@@ -156,9 +156,43 @@ summary-topic-compute = 计算节点
 ## Incidents
 
 summary-incident-label = 事故
-summary-incident = { $cause }。影响：{ $effects }
+summary-incident = { $cause }，{ $effect }
+summary-incident-time = { $form ->
+    [start] 运行开始时
+   *[plain] { $time_us } 时
+  }，{ $what }
 summary-incident-overload = 副本过载
-summary-incident-unexplained = 原因未知
+summary-incident-unexplained = 出现了原因未知的问题
+summary-incident-harm = { $kind ->
+    [no-quorum] 集群有 { $length_us } 没有法定人数
+    [no-leader] 集群有 { $length_us } 没有领导者
+    [election-loop] 集群连续进行了 { $count } 次选举
+    [leader-stalled] 领导者 { $leader } 有 { $length_us } 未应答任何客户端
+    [clients-cut-off] { $affected } 有 { $length_us } 无法连接领导者
+    [two-leaders] { $leaders } 有 { $length_us } 都自认为是领导者
+    [kubernetes-stopped] Kubernetes 有 { $length_us } 没有 API 服务器
+    [workload-down] { $affected } 有 { $length_us } 没有可提供服务的 Pod
+    [crash-loop] { $affected } 反复崩溃了 { $length_us }
+    [workload-not-started] { $affected } 有 { $length_us } 未能启动
+    [rollout-stalled] { $affected } 的滚动更新停滞了 { $length_us }
+    [pods-not-ready] { $affected } 有 { $length_us } 缺少部分 Pod
+    [task-unschedulable] { $affected } 等待节点 { $length_us }
+    [task-interrupted] 一个任务有 { $length_us } 无法运行
+    [task-backoff] { $affected } 等待重试 { $length_us }
+    [drain-blocked] { $node } 的腾空受阻 { $length_us }
+    [job-failed] { $affected } 失败
+    [requests-failing] 发往 { $affected } 的 { $failures } 个请求失败
+    [unanswered] { $failures } 个操作未得到结果
+    [stale-read] { $failures } 次读取返回了过期的值
+    [write-overwritten] { $failures } 次未提交的写入被覆盖
+    [forgery-accepted] { $failures } 条伪造、篡改或重放的消息被接受
+    [task-failed] { $failures } 次任务尝试失败
+   *[task-rerun] 任务又尝试了 { $failures } 次
+  }{ $ongoing ->
+    [yes] （仍在持续）
+   *[no] { "" }
+  }
+summary-incident-details = { $sentence }{ OPTIONAL($how, before: "：") }{ OPTIONAL($contributing, before: "。共同起作用的还有：") }{ OPTIONAL($others, before: "。其他影响：") }
 summary-incident-effect = { $title }{ OPTIONAL($facts, before: "（", after: "）") }{ $more ->
     [0] { "" }
    *[other] ，另有 { $more } 个同类问题

@@ -5,10 +5,39 @@ import type { Loose } from './log.testing';
 import { COST_NAMES, totalCost } from './summary.testing';
 import { sum } from './totals.testing';
 
+const COUNTED =
+  'requests-failing unanswered stale-read write-overwritten forgery-accepted task-failed task-rerun'.split(
+    ' ',
+  );
+
 const episodesIn = ({ data: { incident, final } }: Shown): Loose[] =>
   final.episodes.filter(({ number }: Loose) => incident.effects.flat().includes(number));
 
+/** Return whether a harm is that of an incident's worst effect: the failures of its like episodes, or else its length. */
+function isWorstEffect({ kind, failures, length_us, ongoing }: Loose, nowUs: number, shown: Shown): boolean {
+  const episodes = episodesIn(shown);
+  const like = shown.data.incident.effects[0].map((number: number) =>
+    episodes.find((one) => one.number === number),
+  ) as Loose[];
+  const worst = like[0]!;
+  if (!COUNTED.includes(kind))
+    return (
+      worst.kind === kind &&
+      ongoing === (worst.to_us === null) &&
+      length_us === (worst.to_us ?? nowUs) - worst.from_us
+    );
+  const told = like.filter((one) => kind !== 'requests-failing' || one.affected[0] === worst.affected[0]);
+  const counts = told.flatMap(({ cost }) => Object.values<number>({ ...cost, downtime_us: 0 }));
+  return (
+    worst.kind === kind && failures === sum(counts) && ongoing === told.some(({ to_us }) => to_us === null)
+  );
+}
+
 export const INCIDENT_CHECKS: Checks = {
+  'summary-incident-time': ({ time_us }, _log, shown) =>
+    time_us ===
+    (shown.data.incident.cause?.at_us ?? Math.min(...episodesIn(shown).map(({ from_us }) => from_us))),
+  'summary-incident-harm': (fields, _log, shown) => isWorstEffect(fields, shown.data.toUs, shown),
   'summary-incident-unexplained': (_, _log, shown) => episodesIn(shown).every(({ cause }) => cause === null),
   'summary-incident-overload': (_, _log, shown) =>
     episodesIn(shown).some(({ reason, details }) => reason === 'overloaded' || details.overloaded),

@@ -138,7 +138,7 @@ export const STREAM_CHECKS: Checks = {
   ),
   'stream-set-requests': ({ service, what, rate, policy, retries }, log, shown) =>
     commandsFor('set-requests', log, shown).some((command) => {
-      if (command.service !== service) return false;
+      if (![command.service, `default/${command.service}`].includes(service)) return false;
       if (command.rate === 0) return what === 'stop';
       if (command.rate > 0) return what === 'rate' && Number(rate) === command.rate;
       if (command.policy) return what === 'policy' && policy === command.policy;

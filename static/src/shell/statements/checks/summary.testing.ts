@@ -363,7 +363,8 @@ export const SUMMARY_RELATIONS: Relations = {
     if (tag !== 'requests-set') return true;
     const { rate, policy, retries } = log.all[cause]?.command ?? {};
     const isFirst = log.events(tag).find((event) => event.service === service)!.seq === seq;
-    if (isFirst || typeof rate === 'number' || policy) return /per second/.test(shown.text);
+    if (isFirst || typeof rate === 'number' || policy)
+      return RegExp(rate === 0 ? 'stopped' : isFirst || rate ? 'per second' : policy).test(shown.text);
     return typeof retries === 'number' ? /retried/.test(shown.text) : !/per second/.test(shown.text);
   }),
   "an outage's line names a lost quorum or leader": forEach('summary', (shown, log) => {

@@ -21,7 +21,13 @@ interface Traced<T> {
 
 /** See tests/support/narratives.py. */
 interface Narration {
-  summary: Traced<{ headline: string; lines: Loose[]; episodes: Episode[]; incidents: Loose[] }>;
+  summary: Traced<{
+    headline: string;
+    to_us: number;
+    lines: Loose[];
+    episodes: Episode[];
+    incidents: Loose[];
+  }>;
   talk: Traced<{
     title: string;
     steps: { at_us: number; caption: string; heading: string; notes: string }[];
@@ -120,7 +126,9 @@ async function readAtEnd(run: SimulatedRun): Promise<(Reading & { atUs: number }
     itemOf('subtitle', titleSlide!.caption, talk, {}),
     itemOf('title', talk.result.title, talk, { page, headings: steps.map(({ heading }) => heading) }),
     itemOf('headline', headline, summary, { page, final, summary: summary.result, wordings }),
-    ...incidents.map((incident) => itemOf('incident', incident.text, summary, { incident, final })),
+    ...incidents.map((incident) =>
+      itemOf('incident', incident.text, summary, { incident, final, toUs: summary.result.to_us }),
+    ),
     ...lines.flatMap((line) =>
       'episode' in line ? [] : itemOf('summary', line.text, summary, { page, line }),
     ),
@@ -146,6 +154,7 @@ export const narratives: Topic = {
   labels: [
     'summary-then',
     'summary-incident',
+    'summary-incident-details',
     'summary-incident-label',
     'summary-downtime',
     'draft-sentence',
