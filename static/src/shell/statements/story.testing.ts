@@ -22,7 +22,13 @@ export const on = (verb: string, ...nodes: string[]): Command[] =>
 export const split = (...side: string[]): Command => ({ type: 'partition', groups: [side] });
 
 /** An action of a story does not apply to the run. */
-export class StaleStoryError extends Error {}
+export class StaleStoryError extends Error {
+  constructor(problem: string) {
+    super(
+      `${problem}\nRepair the story only after a change to the simulation or to the message that it reaches. Otherwise, this is a bug.`,
+    );
+  }
+}
 
 const followersOf = (state: Entities): string[] =>
   nodesOf(state, 'storage').filter((node) => isUp(state, node) && node !== leaderOf(state));
