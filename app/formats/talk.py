@@ -112,6 +112,7 @@ class TalkStep(Struct, frozen=True, forbid_unknown_fields=True):
     changed: the parts of the stage that differ from when the caption was written; see `app.history.fingerprints`.
     chapter: the one that begins here. phase: its name in a sequence, which consecutive steps with a phase form.
     text_only: the slide shows only its heading and caption, while the run rests at `at_us`.
+    seq: the last entry that it shows, if later commands of the same pause follow. Otherwise it is ignored.
     """
 
     at_us: Microseconds
@@ -127,6 +128,7 @@ class TalkStep(Struct, frozen=True, forbid_unknown_fields=True):
     phase: Text | UnsetType = UNSET
     subject: StepSubject | UnsetType = UNSET
     text_only: bool | UnsetType = UNSET
+    seq: Annotated[int, Meta(ge=-1, le=2**53)] | UnsetType = UNSET
 
 
 class Talk(Struct, frozen=True, forbid_unknown_fields=True):

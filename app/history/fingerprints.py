@@ -89,6 +89,8 @@ def with_changes(talk: Talk, before: Fingerprints, after: Fingerprints, is_ident
         if step.text_only:
             steps.append(step)
             continue
+        if step.seq is not UNSET and not is_identical:  # The entry has another number now.
+            step, is_unchecked = replace(step, seq=UNSET), True
         old, new = before.get(step.at_us, {}), after.get(step.at_us, {})
         is_unchecked |= not (is_identical or old.keys() & new.keys())
         if old and not is_identical:

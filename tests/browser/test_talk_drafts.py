@@ -49,3 +49,29 @@ def test_comparison_step_is_shown_offline_and_printed(new_page, server, tmp_path
     expect(slides.nth(2)).to_contain_text("so writes must wait for a new leader")
     expect(slides.last.locator("[data-comparison] .verdict")).to_have_text(verdict)
     expect(slides.last.locator(".card:has([data-state=down])")).to_have_count(2)
+
+
+@pytest.mark.patient
+def test_slides_of_one_pause_each_show_their_own_kills(new_page, server):
+    page, run = new_page(1366, 650), server.create_run(scenario="explore", playing=False)
+    page.goto(f"{server.url}/r/{run}")
+    advance(page, server, 10)
+
+    def kill(node):
+        body = {"id": node, "command": {"type": "kill-node", "node": node}}
+        return {
+            "at_us": server.request("POST", f"/api/v1/runs/{run}/commands", body)["at_us"],
+            "caption": node,
+        }
+
+    talk = {"title": "Two crashes", "steps": [kill("s2")]}
+    recording = server.request("POST", f"/api/v1/runs/{run}/talks", {"talk": talk})["recording"]
+    second, path = kill("s3"), f"/api/v1/runs/{recording}/talk"
+    talk = server.request("GET", f"{path}?notes=true")["talk"]
+    server.request("PUT", path, {"revision": 1, "talk": talk | {"steps": [*talk["steps"], second]}})
+
+    page.goto(f"{server.url}/?demo=run.{recording}")
+    for key, caption, count in [("ArrowRight", "s2", 1), ("ArrowLeft", "s3", 2), ("ArrowRight", "s2", 1)]:
+        expect(settled(page).locator(".present .caption")).to_contain_text(caption)
+        expect(page.locator(".present [data-replica][data-state=down]")).to_have_count(count)
+        page.keyboard.press(key)

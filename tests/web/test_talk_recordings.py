@@ -85,6 +85,28 @@ def test_later_step_extends_the_recording_from_a_run_with_the_same_past(api: Ser
 
 
 @pytest.mark.slow
+@pytest.mark.parametrize("added_s", [8, 9])
+def test_later_command_of_a_pause_is_only_in_the_steps_that_follow_it(api: Server, added_s: int) -> None:
+    source = api.source(8, "s1")
+    run = api.talk(source, 8)
+    recorded = api.log(run)
+    second = api(f"POST /runs/{source}/commands", id="second", command={"type": "kill-node", "node": "s2"})
+    if added_s > 8:
+        api(f"POST /runs/{source}/pace", until="10s", speed=100, wait=True)
+    talk = api(f"GET /runs/{run}/talk?notes=true")["talk"] | {"title": "Reworded"}
+    api(f"PUT /runs/{run}/talk", revision=1, talk=talk)
+    assert api.log(run) == recorded
+
+    talk["steps"] += talk_at(added_s)["steps"]
+    saved = api(f"PUT /runs/{run}/talk", revision=2, talk=talk)["talk"]
+    assert [step.get("seq") for step in saved["steps"]] == [second["seq"] - 1, None]
+    assert api.log(run) == api.log(source, added_s) == api.log(api.detour(run, added_s))
+    assert api(f"POST /runs/{run}/verify")["identical"]
+    file = api(f"GET /runs/{run}/file?include_recording=false")
+    assert (file["synod"], api.opened(file)["talk"]) == (3, saved)
+
+
+@pytest.mark.slow
 def test_detour_executes_little_even_after_the_snapshots_became_invalid(api: Server, monkeypatch) -> None:
     monkeypatch.setattr(talks, "CONTEXT_US", 10 * SECOND)
     source = api.source(100, scenario="classroom")

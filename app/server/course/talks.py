@@ -7,6 +7,10 @@ from contextvars import Context, copy_context
 from functools import partial
 from typing import Any, TypeVar
 
+import msgspec
+from msgspec import UNSET
+from msgspec.structs import replace
+
 from app.experiments.workers.tasks import Task
 from app.formats.talk import Talk, parse_talk
 from app.history.archive import StoredRun, command_batches
@@ -236,15 +240,34 @@ class TalkService:
         """Add events to a recording if its talk has become longer. Return whether it has every step."""
         if talk.first_us < self.start_us(recording.run):
             return False
-        if talk.last_us <= recording.reached_us:
+        is_reached, next_us = talk.last_us <= recording.reached_us, self._next_us(recording, source)
+        if is_reached and all(step.at_us != next_us or step.seq is not UNSET for step in talk.steps):
             return True
-        self._runs.flush_run(source)
         if (other := self.continuation(recording, source)) is None:
-            return False
+            return is_reached
         head_seq, last_seq = recording.head_seq, self._reader.seq_at(source, talk.end_us - 1)
         self._require_room(excerpt_bytes(self._runs.database, source, head_seq + 1, last_seq))
+        if next_us is not None and next_us < recording.reached_us:
+            self._archive.drop_snapshots(recording.run)  # One from that instant lacks the new commands.
+            self._prepared[recording.run] = []
         yield from self._copy(other, recording.run, head_seq + 1, head_seq, talk)
         return True
+
+    def _next_us(self, recording: StoredRun, source: str) -> int | None:
+        """Return the time of the source's first entry that a recording lacks, if there is one."""
+        if not source or self._runs.flush_run(source).head_seq <= recording.head_seq:
+            return None
+        wire = next(self._reader.wire_entries(source, recording.head_seq + 1), None)
+        return None if wire is None else int(msgspec.msgpack.decode(wire)[1])
+
+    def with_entries(self, talk: Talk, recording: StoredRun, source: str) -> Talk:
+        """Name the entry of each step at whose time the paused source has since taken more commands."""
+        next_us = self._next_us(recording, source)
+        steps = [
+            replace(step, seq=recording.head_seq) if (step.at_us, step.seq) == (next_us, UNSET) else step
+            for step in talk.steps
+        ]
+        return replace(talk, steps=steps)
 
     # -- talks from files and from 1.4.0 ------------------------------------------------------------
 

@@ -178,6 +178,8 @@ def _check_belongs(recording: CheckedRecording, file: RunFile, talk: Talk | None
 def _format_of(talk: Talk | None) -> int:
     """Return the oldest format that can hold a talk. Older releases reject `text_only` even if it is false."""
     steps = talk.steps if talk else []
+    if any(step.seq is not UNSET for step in steps):
+        return RECORDING_FORMAT
     is_reordered = any(one.at_us > other.at_us for one, other in pairwise(steps))
     return SLIDES_FORMAT if is_reordered or any(step.text_only is not UNSET for step in steps) else FORMAT
 

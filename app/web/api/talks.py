@@ -88,6 +88,7 @@ class TalkStep(BaseModel):
     changed: what differs since a replay, if anything: leaders, nodes, keys, pods or episodes.
     chapter: the one that begins here. phase: its name in a sequence, which consecutive steps with a phase form.
     text_only: the slide shows only its heading and caption, while the run rests at at_us.
+    seq: the last entry that it shows, if later commands of the same pause follow. Otherwise it is ignored.
     """
 
     at_us: int
@@ -103,6 +104,7 @@ class TalkStep(BaseModel):
     phase: Text = ""
     subject: StepSubject | None = None
     text_only: bool = False
+    seq: int = -1
 
 
 class Talk(BaseModel):
@@ -187,6 +189,8 @@ def _read(synod: Synod, run: str, notes: bool) -> dict[str, Any]:
     if notes and role_on(holder.run) != "drive":
         raise RefusedError("watch-only", 403)
     source = synod.talks.continuation(holder) if notes and is_talk(holder.origin) else None
+    if source and stored.talk:
+        stored = stored._replace(talk=synod.talks.with_entries(stored.talk, holder, source.run))
     is_whole = source and source.first_seq <= holder.first_seq
     return _describe(synod, stored, notes) | ({"continued_in": source.run} if source and is_whole else {})
 

@@ -40,6 +40,12 @@ let lastId = 0;
 
 const slideOf = (step: TalkStep): DraftSlide => ({ id: ++lastId, step, typed: [] });
 
+function withoutEntry(step: TalkStep): TalkStep {
+  const moved = { ...step };
+  delete moved.seq;
+  return moved;
+}
+
 /** A talk that is being edited. Changes are saved one request at a time, each on the revision that it was made to. */
 export class DraftTalk {
   talk: Talk;
@@ -137,7 +143,10 @@ export class DraftTalk {
     const { id, step, typed, writtenUs = step.at_us } = this.slide;
     if (at_us === step.at_us || !hasMoment(step)) return;
     const isLeftBehind = !typed.includes('caption') && writtenUs !== at_us;
-    const fields = { step: { ...step, at_us }, writtenUs: isLeftBehind ? writtenUs : undefined };
+    const fields = {
+      step: { ...withoutEntry(step), at_us },
+      writtenUs: isLeftBehind ? writtenUs : undefined,
+    };
     this.#changeSlide(fields, isNudge ? `moment ${id}` : '');
   }
 
@@ -146,7 +155,10 @@ export class DraftTalk {
     const { step, typed } = this.slide;
     const words = { caption, notes, phase, ...(!typed.includes('heading') && { heading }) };
     const picture = { at_us, highlight, emphasis, subject: subject ?? {} };
-    this.#changeSlide({ step: { ...step, ...words, ...picture }, writtenUs: undefined });
+    this.#changeSlide({
+      step: { ...(at_us === step.at_us ? step : withoutEntry(step)), ...words, ...picture },
+      writtenUs: undefined,
+    });
   }
 
   /** Accept the caption for the slide's new moment. The talk stays as it is. */

@@ -11,7 +11,7 @@ import { sessionStore } from '../wire/storage';
 import { draftTalk } from './draft';
 import { DraftTalk } from './draft_talk.svelte';
 import { rememberRun } from './previous_run';
-import { demoIdOf, fetchTalk, runOfDemo } from './talk';
+import { demoIdOf, fetchTalk, instantOf, runOfDemo } from './talk';
 
 const RUN_KEY = 'synod-edited-demo';
 const EXTENSION_S = 30;
@@ -112,7 +112,7 @@ class Editor {
   async #show(app: AppState, draft: DraftTalk, run: string): Promise<void> {
     [this.#draft, draft.shownRun] = [draft, run];
     sessionStore.set(RUN_KEY, `${run} ${draft.run}`);
-    await app.navigate({ run, at: { us: draft.step.at_us }, lesson: null });
+    await app.navigate({ run, at: instantOf(draft.step), lesson: null });
   }
 
   restore(app: AppState): void {

@@ -28,7 +28,7 @@ export interface NotesView {
   /** The current slide and the next, if there is one. */
   slides: readonly TalkStep[];
   /** Their moments by time, once they have been loaded. */
-  moments: Readonly<Record<number, PostedMoment>>;
+  moments: Readonly<Record<string, PostedMoment>>;
 }
 
 /** The window asks for the view, or passes on a key. */

@@ -1,5 +1,6 @@
 /** A talk is the captioned steps of a run (app/formats/talk.py). The player shows it as a lesson. */
 import type { LessonModel, RunTalk, Talk, TalkStep } from '../contract/rest.gen';
+import type { Instant } from '../history/types';
 import { listText, ui } from '../i18n';
 import { DEMO_PREFIX } from '../wire/catalog';
 import { getJson, RequestError, runPath } from '../wire/rest';
@@ -24,6 +25,11 @@ const translations = (text: Text) => ({ en: textOf(text, 'en'), zh: textOf(text,
 /** Return a step's words for wherever its slide is not drawn. Those of a text slide include its heading. */
 export const wordsOf = ({ heading = '', caption, text_only }: TalkStep, language?: string): string =>
   [text_only && textOf(heading, language), textOf(caption, language)].filter(Boolean).join('\n');
+
+export const instantOf = ({ at_us, seq }: TalkStep): Instant => ({ us: at_us, lastSeq: seq });
+
+export const instantKey = ({ us, lastSeq }: Instant): string =>
+  String(lastSeq === undefined ? us : [us, lastSeq]);
 
 /** Return the earliest and the latest moment of a talk, whose steps come in any order. */
 export function spanOf({ steps }: Pick<Talk, 'steps'>): { firstUs: number; lastUs: number } {

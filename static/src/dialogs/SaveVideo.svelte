@@ -42,7 +42,7 @@ Exports a whole demo, or a few seconds of a panel, as a video or GIF. The replay
     const seek: Seek = (us, clip) => {
       timeline.replay(false);
       [index, app.draftStep] = [clip, talk?.steps[clip]];
-      return app.seek(() => timeline.seekUs(us));
+      return app.seek(() => timeline.seekWithin({ us, lastSeq: talk?.steps[clip]?.seq }));
     };
     [clips, index] = [talk ? clipsOf(talk) : [clipAtCursor()], 0];
     try {

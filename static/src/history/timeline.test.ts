@@ -56,6 +56,16 @@ describe('the cursor', () => {
     expect(timeline.state.view()).toEqual(foldUpTo(run.entries, timeline.cursorSeq));
   });
 
+  it('seekWithin: stops between the entries of one instant, and ignores an entry of another time', async () => {
+    const { run, timeline } = live();
+    const [lastSeq, us] = run.entries.find(([seq, atUs]) => atUs > SECOND && run.entries[seq + 1]![1] === atUs)!;
+    await timeline.seekWithin({ us, lastSeq });
+    expect([timeline.cursorSeq, timeline.nowUs]).toEqual([lastSeq, us]);
+    expect(timeline.state.view()).toEqual(foldUpTo(run.entries, lastSeq));
+    await timeline.seekWithin({ us: us + SECOND, lastSeq });
+    expect(timeline.cursorSeq).toBe(run.entries.findLastIndex(([, atUs]) => atUs <= us + SECOND));
+  });
+
   it.each([0, 1, 17, 400, 1023, 1024, 1025, 1500])('seekSeq(%i): the state is the fold up to that entry', async (seq) => {
     const { run, timeline } = live(40);
     await timeline.seekSeq(seq);

@@ -16,7 +16,7 @@ import { ClusterState } from './state';
 export { UNKNOWN_LEADER } from './marks';
 import type {
   Frame,
-  HistorySource,
+  HistorySource, Instant,
   Keyframe,
   Landmark,
   LeaderChange,
@@ -284,6 +284,15 @@ export class Timeline {
       const found = this.#log.lastAtOrBefore(target) ?? keyframe.seq;
       if (isLatest()) this.#moveCursor(Math.max(found, keyframe.seq), Math.max(target, keyframe.at_us));
     });
+  }
+
+  /** Seek to a time. Commands in one pause share it, so stop after the entry `lastSeq` if more follow at that time. */
+  async seekWithin({ us, lastSeq }: Instant): Promise<void> {
+    await this.seekUs(us);
+    if (lastSeq === undefined || lastSeq >= this.cursorSeq || this.nowUs !== us) return;
+    const token = this.#seekToken;
+    const next = await this.fetchEntry(lastSeq + 1);
+    if (next?.[1] === us && token === this.#seekToken) await this.#goTo(lastSeq, us);
   }
 
   /** Load the state at `fromUs` and the entries up to `toUs`, without moving the cursor. */

@@ -94,3 +94,9 @@ export interface PlaybackRequest {
   playing?: boolean | undefined;
   speed?: number | undefined;
 }
+
+/** A time, and the last entry to include if others follow at that time. */
+export interface Instant {
+  us: number;
+  lastSeq?: number | undefined;
+}

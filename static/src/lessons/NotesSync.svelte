@@ -4,12 +4,13 @@ Keeps the speaker's notes window current, and takes its clicks. Notes are loaded
 -->
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
+  import type { Instant } from '../history/types';
   import type { Talk } from '../contract/rest.gen';
   import { loadPosted } from '../demos/moments';
   import { openChannel, type NotesRequest, type NotesView } from '../demos/notes';
   import { playlist } from '../demos/playlist.svelte';
   import { hasMoment } from '../demos/slide';
-  import { changeText, fetchTalk, textOf } from '../demos/talk';
+  import { changeText, fetchTalk, instantKey, instantOf, textOf } from '../demos/talk';
   import { formatMessage, ui } from '../i18n';
   import { useApp } from '../page/app.svelte';
   import { can } from '../wire/backend';
@@ -47,8 +48,9 @@ Keeps the speaker's notes window current, and takes its clicks. Notes are loaded
   $effect(() => {
     const [run, wanted] = [course.lesson?.run, slides];
     if (!app.loaded || !app.onLessonRecording || app.isNeutral) return;
-    const load = async (us: number) => [us, await loadPosted(app.timeline, us)] as const;
-    untrack(() => Promise.all(wanted.filter(hasMoment).map(({ at_us }) => load(at_us)))).then(
+    const load = async (instant: Instant) =>
+      [instantKey(instant), await loadPosted(app.timeline, instant)] as const;
+    untrack(() => Promise.all(wanted.filter(hasMoment).map(instantOf).map(load))).then(
       (moments) => slides === wanted && (loaded = { run, moments: Object.fromEntries(moments) }),
       () => undefined,
     );

@@ -12,7 +12,7 @@ import { demoIdOf, fetchModel, fetchPlayable, modelOf, runOfDemo, startOf } from
 import { showsRun } from '../page/address';
 import type { AppState } from '../page/app.svelte';
 import { restoreView } from '../page/views.svelte';
-import type { Destination, LessonPlace } from '../page/navigation';
+import { stepInstant, type Destination, type LessonPlace } from '../page/navigation';
 import { showPage } from '../page/pages';
 import { ownCluster } from '../page/own_cluster.svelte';
 import { pollRun } from '../page/run_poller';
@@ -80,7 +80,11 @@ function destinationOf(
   us?: number,
 ): Destination {
   const step = Math.max(0, Math.min(index, model.steps.length - 1));
-  return { run: model.run, at: { us: us ?? model.steps[step]!.at_us }, lesson: { model, step, mode } };
+  return {
+    run: model.run,
+    at: us === undefined ? stepInstant(model, step) : { us },
+    lesson: { model, step, mode },
+  };
 }
 
 /** A site without a simulator has no queue of talks, and plays them in order. */

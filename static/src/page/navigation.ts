@@ -2,10 +2,17 @@
  * Decides which run, moment and lesson step are shown. This is a state machine without I/O: `navigator.svelte.ts` performs its
  * effects, and reports each result together with the navigation that asked for it.
  */
+import type { Instant } from '../history/types';
 import type { LessonModel } from '../contract/rest.gen';
 
 /** An entry, a virtual time, or the end of the run. `wholeInstant` includes the later entries of the same time. */
-export type Moment = { seq: number; wholeInstant?: boolean } | { us: number } | 'live';
+/** Return what a step of a lesson or talk shows. */
+export const stepInstant = ({ steps, talk }: LessonModel, index: number): Instant => ({
+  us: steps[index]!.at_us,
+  lastSeq: talk?.steps[index]?.seq,
+});
+
+export type Moment = { seq: number; wholeInstant?: boolean } | Instant | 'live';
 
 export interface LessonPlace {
   model: LessonModel;
@@ -202,7 +209,7 @@ function inheritLesson(
 ): Destination | false {
   if (lesson === undefined) return false;
   const { model, step } = lesson;
-  if (run === model.run) return { lesson: { ...lesson, mode: 'step' }, at: { us: model.steps[step]!.at_us } };
+  if (run === model.run) return { lesson: { ...lesson, mode: 'step' }, at: stepInstant(model, step) };
   return (
     (run === shown || parent === shown || parent === model.run) && { lesson: { ...lesson, mode: 'branch' } }
   );

@@ -171,7 +171,7 @@ export class RunSession {
     if (at === undefined) return;
     timeline.replay(false);
     if (at === 'live') return timeline.goLive();
-    if ('us' in at) return timeline.seekUs(at.us);
+    if ('us' in at) return timeline.seekWithin(at);
     await timeline.seekSeq(at.seq);
     const hasArrived = timeline.cursorSeq === at.seq && !timeline.loading;
     if (at.wholeInstant && hasArrived && timeline.nowUs < timeline.headUs)

@@ -31,7 +31,7 @@ Draws each step of an offline page's demo as a slide for printing. It runs in a 
     const slides = [];
     for (const step of talk.steps) {
       app.draftStep = step;
-      await app.seek(() => app.timeline.seekUs(step.at_us));
+      await app.seek(() => app.timeline.seekWithin({ us: step.at_us, lastSeq: step.seq }));
       do await nextFrame();
       while (document.documentElement.dataset.pageState !== 'settled');
       slides.push(copyOf(slide));

@@ -35,6 +35,8 @@ The editor of a talk: its list of slides, and the selected slide with its settin
   const draft = editor.draftOn(app)!;
   const actions = new SlideActions(draft);
   const atUs = $derived(draft.step.at_us);
+  const lastSeq = $derived(draft.step.seq);
+  let shownSeq: number | undefined;
   /** An image or a video copies the slide on screen, which must then be the audience's. */
   const isSharing = $derived(dialogs.opened?.name === 'share');
   let stage: HTMLElement;
@@ -45,8 +47,9 @@ The editor of a talk: its list of slides, and the selected slide with its settin
   });
 
   $effect(() => {
-    const us = atUs;
-    untrack(() => app.targetUs !== us && void app.moveTo({ us }));
+    const instant = { us: atUs, lastSeq };
+    untrack(() => (app.targetUs !== instant.us || shownSeq !== lastSeq) && void app.moveTo(instant));
+    shownSeq = lastSeq;
   });
 
   onMount(() => {

@@ -5,6 +5,8 @@ The speaker's second window: the current and the next slide, the notes and a clo
 <script lang="ts">
   import { onMount } from 'svelte';
   import { innerHeight, innerWidth } from 'svelte/reactivity/window';
+  import type { Instant } from '../../history/types';
+  import { instantKey } from '../../demos/talk';
   import { ui, useProtocolTerms } from '../../i18n';
   import type { History } from '../../model/evictions';
   import { termsOf } from '../../model/neutral';
@@ -36,8 +38,8 @@ The speaker's second window: the current and the next slide, the notes and a clo
   const elapsedS = $derived(Math.max(0, Math.floor((nowMs - startMs) / 1000)));
   const clock = new Intl.DateTimeFormat(document.documentElement.lang, { timeStyle: 'short' });
 
-  function load(us: number): Promise<History | undefined> {
-    const moment = view?.moments[us];
+  function load(instant: Instant): Promise<History | undefined> {
+    const moment = view?.moments[instantKey(instant)];
     return Promise.resolve(moment && historyOf(moment));
   }
 

@@ -3,6 +3,7 @@
 A small picture of a slide, drawn by the slide's own components. It loads and draws its moment only while it is visible.
 -->
 <script lang="ts">
+  import type { Instant } from '../../history/types';
   import type { TalkStep } from '../../contract/rest.gen';
   import { hasMoment, partsOf, slideText } from '../../demos/slide';
   import { loadMoment } from '../../demos/moments';
@@ -18,7 +19,8 @@ A small picture of a slide, drawn by the slide's own components. It loads and dr
   import TextSlide from './TextSlide.svelte';
 
   /** `load` finds a moment for a window that has no run of its own. */
-  let { step, load }: { step: TalkStep; load?: (us: number) => Promise<History | undefined> } = $props();
+  let { step, load }: { step: TalkStep; load?: (instant: Instant) => Promise<History | undefined> } =
+    $props();
   const app = useApp();
   let isVisible = $state(false);
   let history = $state.raw<History>();
@@ -27,6 +29,7 @@ A small picture of a slide, drawn by the slide's own components. It loads and dr
   const [heading, caption] = $derived([textOf(step.heading ?? ''), textOf(step.caption)]);
   /** The map of a test or a plugin's protocol can draw only the page's cursor. */
   const drawnUs = $derived(isVisible && hasMoment(step) && !app.isNeutral ? step.at_us : undefined);
+  const lastSeq = $derived(step.seq);
   const look = stable(() => ({
     parts: history ? partsOf(step, history.state) : [],
     highlight: step.highlight,
@@ -45,7 +48,8 @@ A small picture of a slide, drawn by the slide's own components. It loads and dr
     [history, hasFailed] = [undefined, false];
     if (drawnUs === undefined) return;
     let isWanted = true;
-    (load?.(drawnUs) ?? loadMoment(app.timeline, drawnUs, () => isWanted)).then(
+    const instant = { us: drawnUs, lastSeq };
+    (load?.(instant) ?? loadMoment(app.timeline, instant, () => isWanted)).then(
       (loaded) => isWanted && (history = loaded),
       () => isWanted && (hasFailed = true),
     );
