@@ -3,6 +3,7 @@
 The shapes of the sequence diagram, back to front.
 -->
 <script lang="ts">
+  import { LABEL_FONT } from './labels';
   import type { Operation } from '../operations/history';
   import { isRelated, type Message } from './messages';
   import { arrowPaths, hatching, lineThrough } from './paths';
@@ -34,7 +35,8 @@ The shapes of the sequence diagram, back to front.
   {/each}
 {/snippet}
 
-<svg viewBox="0 0 {size.width} {size.height}" aria-hidden="true">
+<!-- The view box scales the text, and a size in the style sheet would grow once more on large screens. -->
+<svg viewBox="0 0 {size.width} {size.height}" style:font-size="{LABEL_FONT}px" aria-hidden="true">
   {#each scene.steps as { x, width, text }, index (index)}
     <rect class="step" {x} {width} y="0" height={scene.bottom} rx="6" />
     <text class="heading" x={x + width / 2} y="18">{text}</text>
@@ -86,7 +88,6 @@ The shapes of the sequence diagram, back to front.
     position: absolute;
     width: 100%;
     height: 100%;
-    font-size: 12px;
     font-weight: 600;
   }
   path {
