@@ -30,7 +30,8 @@ def search_and_return(page: Page, manual: str, dashboard: str) -> None:
 
 
 def test_help_opens_the_servers_manual(dashboard: Page, server: ServerProcess, new_page: NewPage) -> None:
-    dashboard.get_by_role("button", name="Help", exact=True).click()
+    dashboard.locator("[data-view-menu]").click()
+    dashboard.get_by_role("menuitem", name="Help").click()
     link = dashboard.get_by_role("link", name="Contents and search").evaluate("link => link.href")
     search_and_return(new_page(390, 760), link, f"{server.url}/")
 

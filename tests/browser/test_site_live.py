@@ -50,7 +50,7 @@ def visitor(new_page: NewPage) -> Page:
 @pytest.fixture(scope="module")
 def started(browser: Browser, site: str) -> Iterator[Tab]:
     """Start the simulator once, and pause its first run."""
-    tab = Tab(browser, "overview", viewport={"width": 1366, "height": 650})
+    tab = Tab(browser, viewport={"width": 1366, "height": 650})
     with tab.context:
         tab.page.goto(site)
         tab.page.evaluate("window.loadedOnce = true")

@@ -60,7 +60,9 @@ def test_no_key_of_a_clicker_leaves_the_slides(talk: Page) -> None:
         expect(talk.locator(":fullscreen")).to_have_count(int(fills_screen))
         expect(talk.locator(".present .demo .caption")).to_have_text("At 5")
     talk.get_by_role("button", name=text("ui-demo-leave"), exact=True).press("Enter")
-    expect(talk.locator(".demo, :fullscreen")).to_have_count(0)
+    expect(talk.locator(".demo")).to_have_count(0)
+    talk.keyboard.press("f")
+    expect(talk.locator(".present, :fullscreen")).to_have_count(0)
 
 
 def test_offline_page_is_named_after_the_talk_and_fills_the_screen(talk: Page, tmp_path) -> None:

@@ -6,7 +6,6 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.browser.conftest import NewPage
-from tests.browser.header import go_to
 from tests.browser.messages import text
 
 
@@ -16,7 +15,7 @@ def test_built_in_talk_is_copied_edited_and_kept(new_page: NewPage, live_site: s
     page.goto(f"{live_site}?view=present&demo=kill-the-leader")
     page.get_by_role("button", name=text("ui-talk-copy")).click()
     page.get_by_label(text("slide-caption"), exact=True).fill("My words")
-    go_to(page, "ui-present")
+    page.get_by_role("button", name=text("ui-present"), exact=True).click()
     expect(page.locator(".present .caption")).to_have_text("My words")
     page.reload()
     expect(page.locator(".present .caption")).to_have_text("My words")
