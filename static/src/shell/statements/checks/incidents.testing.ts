@@ -1,5 +1,6 @@
 /** Checks the incidents of a summary. tests/world/test_incidents.py tests their causes by experiment. */
-import { sameSet, shownAt } from './check.testing';
+import { spanText } from '../../../i18n';
+import { isSpan, sameSet, shownAt } from './check.testing';
 import type { Checks, Relations, Shown } from './check.testing';
 import type { Loose } from './log.testing';
 import { COST_NAMES, totalCost } from './summary.testing';
@@ -24,7 +25,7 @@ function isWorstEffect({ kind, failures, length_us, ongoing }: Loose, nowUs: num
     return (
       worst.kind === kind &&
       ongoing === (worst.to_us === null) &&
-      length_us === (worst.to_us ?? nowUs) - worst.from_us
+      isSpan(spanText(length_us), (worst.to_us ?? nowUs) - worst.from_us)
     );
   const told = like.filter((one) => kind !== 'requests-failing' || one.affected[0] === worst.affected[0]);
   const counts = told.flatMap(({ cost }) => Object.values<number>({ ...cost, downtime_us: 0 }));
