@@ -15,30 +15,34 @@ const episode = (kind: string, severity: string, fields = {}) => ({
 const summaryOf = (fields: object, availability = {}, consistency = {}) =>
   ({
     episodes: [],
+    incidents: [],
     leaders: ['s1'],
     leaders_killed: 2,
     figures: { availability, consistency },
     ...fields,
   }) as unknown as RunSummary;
 const cause = { code: 'node-killed', arguments: { role: 'leader' } };
-const killed = episode('no-leader', 'outage', { cause, cost: { downtime_us: 4 } });
+const killed = episode('no-leader', 'outage', { number: 1, cause, cost: { downtime_us: 4 } });
 const split = episode('no-quorum', 'outage', {
+  number: 2,
   cause,
   sustained_by: [{ code: 'partition' }],
   cost: { downtime_us: 9 },
 });
 const stalled = episode('rollout-stalled', 'warning', {
+  number: 3,
   affected: ['Deployment/default/web'],
   ongoing: true,
 });
+const inOrder = (...numbers: number[]) => numbers.map((number) => ({ effects: [[number]] }));
 
 it.each([
   ['Explore', {}, {}],
   ['24 tasks finished', {}, { tasks_finished: 24 }],
-  ['Leader killed twice', {}, { episodes: [stalled, killed], tasks_finished: 1 }],
-  ['No quorum after a partition', {}, { episodes: [killed, split] }],
+  ['Leader killed twice', {}, { episodes: [killed], tasks_finished: 1 }],
+  ['No quorum after a partition', {}, { episodes: [killed, split], incidents: inOrder(2, 1) }],
   ['Leader killed twice', {}, { episodes: [split, { ...killed, ongoing: true }] }],
-  ['web: Stalled rollout', {}, { episodes: [stalled] }],
+  ['web: Stalled rollout', {}, { episodes: [killed, stalled], incidents: inOrder(3, 1) }],
   ['Mine', { name: 'Mine', change: 'Raft' }, { episodes: [killed] }],
   ['What if: Raft', { change: 'Raft' }, { episodes: [killed] }],
   ['Explore', { origin_code: 'talk' }, { episodes: [killed] }],

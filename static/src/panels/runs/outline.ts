@@ -11,7 +11,6 @@ export interface Outcome {
   tone?: 'good' | 'bad';
 }
 
-const SEVERITIES = ['warning', 'error', 'outage'];
 /** Runs of these origins are named after their talk, lesson or challenge. */
 const TITLED = ['talk', 'demo', 'lesson', 'challenge'];
 
@@ -19,11 +18,13 @@ const nameOf = ({ kind }: Episode): string => formatMessage('episode', `name-${k
 const costOf = ({ cost }: Episode): number =>
   Object.values<number>({ ...cost }).reduce((sum, one) => sum + one, 0);
 
-/** Return the most severe episode, and among those the one with the most downtime or failures. */
-const worstOf = (episodes: readonly Episode[]): Episode | undefined =>
-  episodes.toSorted(
-    (a, b) => SEVERITIES.indexOf(b.severity) - SEVERITIES.indexOf(a.severity) || costOf(b) - costOf(a),
-  )[0];
+/** Return a summary's episodes in the order of its incidents, the worst first. */
+function rankedEpisodes({ episodes, incidents }: RunSummary): Episode[] {
+  const ranks = new Map(incidents.flatMap(({ effects }) => effects.flat()).map((one, rank) => [one, rank]));
+  return episodes.toSorted(
+    (a, b) => (ranks.get(a.number) ?? ranks.size) - (ranks.get(b.number) ?? ranks.size),
+  );
+}
 
 export interface Row extends Pick<RunSummary['lines'][number], 'seq' | 'at_us' | 'text'> {
   kind: string;
@@ -45,8 +46,8 @@ export function titleOf(run: ListedRun, summary: RunSummary | undefined): string
     run.name || isComparison(run) || TITLED.includes(run.origin_code) || run.scenario.startsWith('lesson-');
   if (isTitled || run.protocol === 'external' || !summary) return displayName(run);
   // The outcome of a run that is down is about its current outage, so the title is too.
-  const current = summary.episodes.filter((one) => one.ongoing && one.severity === 'outage');
-  const worst = worstOf(current) ?? worstOf(summary.episodes);
+  const episodes = rankedEpisodes(summary);
+  const worst = episodes.find((one) => one.ongoing && one.severity === 'outage') ?? episodes[0];
   if (!worst)
     return summary.tasks_finished
       ? ui('runs-title-tasks', { count: summary.tasks_finished })
@@ -62,10 +63,9 @@ export function titleOf(run: ListedRun, summary: RunSummary | undefined): string
 /** Return the worst fact about a run. It is good only if the whole run is known and nothing went wrong. */
 export function outcomeOf(summary: RunSummary, isPlaying: boolean): Outcome {
   const { availability, consistency } = summary.figures;
-  const worst = worstOf(
-    summary.episodes.filter((one) => one.ongoing || one.severity !== 'warning' || costOf(one) > 0),
-  );
-  const ongoing = worstOf(summary.episodes.filter((one) => one.ongoing));
+  const episodes = rankedEpisodes(summary);
+  const worst = episodes.find((one) => one.ongoing || one.severity !== 'warning' || costOf(one) > 0);
+  const ongoing = episodes.find((one) => one.ongoing);
   const bad = [
     consistency.violated_checks && ui('runs-outcome-violated', { count: consistency.violated_checks }),
     availability.is_down && ui(isPlaying ? 'runs-outcome-down-now' : 'runs-outcome-not-recovered'),
