@@ -106,6 +106,20 @@ def test_kicked_person_cannot_rejoin() -> None:
     assert code(harness.session.kick(ana.id)) == "person-unknown"
 
 
+@pytest.mark.parametrize("student", ["", "0123456789abcdef"])
+def test_only_the_presenter_unmutes_a_person_who_leaves_and_returns(student: str) -> None:
+    harness = Harness()
+    session = harness.session
+
+    def enter() -> Person:
+        return session.enter_student(student, "Ana") if student else harness.enter("Ana")
+
+    for muted in (True, False):
+        session.mute((person := enter()).id, muted)
+        session.leave(person)
+        assert enter().muted is muted
+
+
 @pytest.mark.parametrize("silence", ["muted", "room-paused"])
 def test_muted_person_cannot_vote_or_act(silence: str) -> None:
     harness = Harness("Ana")

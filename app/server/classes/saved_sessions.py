@@ -66,6 +66,7 @@ class SavedSession(Struct):
     prediction: SavedPrediction | None
     classroom: int = 0
     screen: Screen | None = None
+    left_muted: set[str] = set()
 
 
 class SavedSessions:
@@ -134,6 +135,7 @@ def _capture(hosted: HostedSession) -> SavedSession:
             msgspec.convert(person, SavedPerson, from_attributes=True) for person in session.people.values()
         ],
         banned=session.banned,
+        left_muted=session.left_muted,
         paused=session.paused,
         control_enabled=session.control_enabled,
         last_person=session.last_person,
@@ -167,6 +169,7 @@ def _restore(saved: SavedSession) -> HostedSession:
         saved.paused,
         saved.control_enabled,
     )
+    session.left_muted = saved.left_muted
     session.last_person, session.last_question = saved.last_person, saved.last_question
     for item in saved.people:
         person = session.people[item.key] = Person(item.id, item.key, item.name, item.student)

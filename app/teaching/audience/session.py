@@ -42,6 +42,7 @@ class AudienceSession:
     Attributes:
         people: The members by phone key.
         banned: Keys that may not rejoin.
+        left_muted: Keys of those who left while muted. Invariant: only the presenter unmutes a key.
         paused: Voting and actions are disabled.
         control_enabled: Members may control nodes.
         past: The presenter is showing an earlier time.
@@ -52,6 +53,7 @@ class AudienceSession:
         self.code = code
         self.people: dict[str, Person] = {}
         self.banned: set[str] = set()
+        self.left_muted: set[str] = set()
         self.paused = self.control_enabled = self.past = False
         self.prediction: Prediction | None = None
         self._unrecorded: list[Prediction] = []
@@ -95,6 +97,8 @@ class AudienceSession:
         return self._connect(self.people[key])
 
     def _connect(self, person: Person) -> Person:
+        person.muted |= person.key in self.left_muted
+        self.left_muted.discard(person.key)
         person.connections += 1
         person.disconnected_s = None
         self.changes += 1
@@ -112,6 +116,8 @@ class AudienceSession:
         if self.people.pop(person.key, None) is not None:
             if self.prediction is not None and self.prediction.state == OPEN:
                 self.prediction.votes.pop(person.id, None)
+            if person.muted:
+                self.left_muted.add(person.key)
             person.machine = ""
             self.changes += 1
 

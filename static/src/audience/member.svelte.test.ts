@@ -56,6 +56,16 @@ it('a phone that cannot join yet shows an error, and joins once the server respo
   expect([phone.busy, phone.connected, phone.problem]).toEqual([false, true, '']);
 });
 
+it.each([true, false])('a phone that leaves keeps its key only if it is muted (%s)', async (muted) => {
+  const phone = await joinedPhone();
+  const { key } = ask.mock.lastCall![1] as { key: string };
+  phone.participant = { ...you, muted };
+  await phone.leave();
+  phone.join();
+  server.handlers.connected();
+  expect((ask.mock.lastCall![1] as { key: string }).key === key).toBe(muted);
+});
+
 it('a phone that left does not rejoin on reconnect, but can join again', async () => {
   const phone = await joinedPhone();
   server.handlers.connected();

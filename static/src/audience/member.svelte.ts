@@ -140,10 +140,11 @@ export class Member {
 
   #end(reason: EndReason): void {
     this.endReason = reason;
+    // A removed or muted participant keeps their identity, so that rejoining does not undo that.
+    const keepsIdentity = reason === 'kicked' || (reason === 'left' && this.participant?.muted);
     this.close();
     this.snapshot = this.participant = null;
-    // A removed participant keeps their identity, so that they cannot rejoin.
-    if (reason !== 'kicked') localStore.remove(identityKey(this.code.trim().toUpperCase()));
+    if (!keepsIdentity) localStore.remove(identityKey(this.code.trim().toUpperCase()));
   }
 
   /** Await a participant's request and show any error. */
