@@ -25,7 +25,7 @@ from app.history.lineage import (
 )
 from app.history.links import LinkStore
 from app.history.models import Chunk, Command, DefaultRun, Keyframe, Replay, Run, RunReset, RunTalk, Snapshot
-from app.history.ownership import creator
+from app.history.ownership import LECTURER, creator
 from app.history.reader import Reader
 from app.history.recorder import RunRecorder
 from app.history.retention import Retention
@@ -144,7 +144,7 @@ class Archive:
         origin: str = "",
         hidden: bool = False,
     ) -> StoredRun:
-        """Create an empty run, playing at 1x. It belongs to the student in `ownership.creator`, if any.
+        """Create an empty run, playing at 1x. It belongs to the owner in `ownership.creator`.
 
         hidden: it counts as deleted until `store_commands` has finished. After a crash, `recover` removes it.
         """
@@ -159,7 +159,7 @@ class Archive:
                 "created_at": now,
                 "opened_at": now,
                 "origin": origin,
-                "owner": creator.get().student,
+                "owner": creator.get().owner,
                 "state": GONE if hidden else "live",
             }
             connection.execute(insert(Run), values)
@@ -275,11 +275,13 @@ class Archive:
             return connection.execute(query).first() is not None
 
     def new_owner(self) -> str:
-        """Return the student who would own a run that is created now, or ""."""
-        return creator.get().student
+        """Return who would own a run that is created now, or ""."""
+        return creator.get().owner
 
     def count(self, owner: str) -> int:
-        """Return the number of a student's runs, without those that expire."""
+        """Return the number of a student's runs, without those that expire. The lecturer has no such quota."""
+        if owner == LECTURER:
+            return 0
         query = select(func.count()).select_from(Run).where(Run.owner == owner, Run.state != GONE, ~EXPIRES)
         with self.database.reading() as connection:
             return connection.execute(query).scalar_one()

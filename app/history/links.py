@@ -64,13 +64,13 @@ class LinkStore:
         with self._database.reading() as connection:
             return bool(connection.scalar(select(exists().where(is_side))))
 
-    def newest(self, owner: str) -> list[ListedLink]:
-        """Return the links of a student, or for "" those of no student, newest first."""
+    def newest(self, owners: list[str]) -> list[ListedLink]:
+        """Return the links of some owners, newest first."""
         parts = select(func.sum(func.length(Part.data))).join(LinkPart).where(LinkPart.link == Link.link)
         size = func.length(Link.data) + func.coalesce(parts.scalar_subquery(), 0)
         query = select(Link.link, Link.change, Link.stored_at, size).order_by(Link.stored_at.desc())
         with self._database.reading() as connection:
-            rows = connection.execute(query.where(Link.owner == owner)).all()
+            rows = connection.execute(query.where(Link.owner.in_(owners))).all()
         return [ListedLink(name.split(), *rest) for name, *rest in rows]
 
     def put(self, runs: Sequence[str], owner: str, change: str, result: str, content: Parts) -> None:

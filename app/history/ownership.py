@@ -1,4 +1,4 @@
-"""The student on whose behalf runs are created.
+"""Who owns the runs and links that are created now.
 
 It is a context variable, so that every way of creating a run records the owner in the run's first write.
 """
@@ -8,13 +8,26 @@ from __future__ import annotations
 from contextvars import ContextVar
 from typing import NamedTuple
 
+LECTURER = "lecturer"
+"""The owner of the lecturer's copies of private runs. It is no student's ID, so they are private to every student."""
+
 
 class Creator(NamedTuple):
-    """student: the owner of new runs, or "". copies_secrets: copied commands keep their Secret values."""
+    """owner: a student, `LECTURER`, or "" for shared runs. copies_secrets: copied commands keep their Secret values."""
 
-    student: str = ""
+    owner: str = ""
     copies_secrets: bool = True
+
+    @property
+    def student(self) -> str:
+        """The student on whose behalf the work is done, or ""."""
+        return "" if self.owner == LECTURER else self.owner
 
 
 NO_STUDENT = Creator()
 creator: ContextVar[Creator] = ContextVar("creator", default=NO_STUDENT)
+
+
+def owners_of(student: str) -> list[str]:
+    """Return the owners of what a student has created, or for "" of what no student has."""
+    return [student] if student else ["", LECTURER]

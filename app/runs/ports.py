@@ -308,7 +308,7 @@ class Archive(Protocol):
     def is_unloaded(self, run: str, core_version: str) -> bool: ...
 
     def new_owner(self) -> str:
-        """Return the student who would own a run that is created now, or ""."""
+        """Return who would own a run that is created now, or ""."""
         ...
 
     def count(self, owner: str) -> int:

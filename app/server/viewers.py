@@ -17,7 +17,6 @@ from app.runs.ports import Frame
 from app.runs.registry import ReadOnlyRunError, TooManyRunsError
 from app.server.classes.classroom import Classroom
 from app.server.common.errors import RefusedError, refused_dict
-from app.server.common.permissions import token_scope
 from app.server.control import RunControl
 from app.server.streaming.hub import Viewer
 from app.server.streaming.validation import ID_MAX
@@ -61,7 +60,7 @@ class ViewerService:
         return self._runs.role(token)
 
     def scope(self, token: str | None) -> str:
-        return token_scope(self._runs.settings, token)
+        return self._classroom.embed_scope(token)
 
     def student(self, token: str | None) -> str:
         return self._classroom.student_of(token)

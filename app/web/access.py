@@ -17,10 +17,10 @@ from app.i18n import translate_code
 from app.orchestration.objects.api_status import ApiError
 from app.server.classes.classroom import Classroom
 from app.server.common.errors import RefusedError
-from app.server.common.permissions import read_only, token_scope
+from app.server.common.permissions import read_only
 from app.server.streaming.validation import COOKIE
 from app.web.errors import error_response
-from app.web.student_access import authorize_student
+from app.web.student_access import RUN_PARAMETERS, authorize_student
 
 View = TypeVar("View", bound=Callable[..., Any])
 
@@ -118,6 +118,9 @@ def _check_access() -> Response | None:
         return None
     required, granted = _required_permission(), role()
     read_only.set(granted != "drive")
+    parameters = request.view_args or {}
+    if granted and required is not Permission.PUBLIC:
+        _classroom().keep_copies_private(parameters[name] for name in RUN_PARAMETERS if name in parameters)
     if required is Permission.PUBLIC or granted == "drive":
         return None
     if granted == "watch":
@@ -125,15 +128,14 @@ def _check_access() -> Response | None:
     if caller := student():
         # Without a rule, Flask answers 404 or 405.
         if request.url_rule is not None:
-            parameters = request.view_args or {}
             authorize_student(_classroom(), caller, request.method, request.url_rule.rule, parameters)
         return None
-    scope = token_scope(current_app.extensions["synod"].settings, request_token())
+    scope = _classroom().embed_scope(request_token())
     if not scope and _classroom().enabled:
         return error_response(401, "token-unknown", translate_code("refused", "class-link"))
     if not scope:
         return _reject(401, "token-unknown")
-    if required is Permission.READ_RUN and (request.view_args or {}).get("run") == scope:
+    if required is Permission.READ_RUN and parameters.get("run") == scope:
         return None
     return _reject(403, "token-scope")
 

@@ -25,7 +25,7 @@ from werkzeug.wrappers import Response as BaseResponse
 
 from app.i18n import old_browser
 from app.server.classes.links import JOIN_PATH
-from app.server.common.permissions import embed_token, token_scope
+from app.server.common.permissions import token_scope
 from app.web.access import public, role, run_readers, set_token_cookie, student, watchers
 from app.web.errors import error_response
 from app.web.guard import own_hosts
@@ -170,8 +170,9 @@ def _redirect_to_recording(run: str) -> BaseResponse | None:
     recording = synod.talks.store.get(run).run if "step" in query and synod.ready else ""
     if recording in ("", run):
         return None
-    if token_scope(synod.settings, query.get("token")) == run:
-        query["token"] = embed_token(synod.settings, recording) or ""
+    if synod.classroom.embed_scope(token := query.get("token")) == run:
+        by_student = not token_scope(synod.settings, token)
+        query["token"] = synod.classroom.embed_token(recording, by_student) or ""
     return redirect_within(f"{EMBEDDED}{recording}?{urlencode(query)}")
 
 

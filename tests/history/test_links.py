@@ -44,7 +44,7 @@ def put(store, name, owner="", size=10):
 
 
 def names(store, owner=""):
-    return [link.runs[1] for link in store.newest(owner)]
+    return [link.runs[1] for link in store.newest([owner])]
 
 
 def counted(database):
@@ -63,7 +63,7 @@ def test_manifest_is_stored_once_and_goes_with_its_last_link(database, store):
         store.put(["source", name], "", "", "shared", split({"sides": [steps, other_steps]}))
     store.put_result("shared", "1", b"seeds")
     assert 20_000 < counted(database) < 23_000
-    assert all(link.size > 20_000 for link in store.newest(""))
+    assert all(link.size > 20_000 for link in store.newest([""]))
     store.delete(["a", "source"])
     store.delete(["source", "b"])
     assert (store.get(["source", "a"]), store.result("shared", "1")) == (None, b"seeds")

@@ -6,7 +6,8 @@ import hashlib
 import hmac
 import secrets
 import threading
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
+from contextlib import suppress
 from functools import partial
 from typing import Protocol
 
@@ -21,12 +22,13 @@ from app.history.classes import (
     StoredQuestion,
     StoredStudent,
 )
+from app.history.ownership import LECTURER, Creator, creator
 from app.history.timestamps import utc_now
 from app.i18n import translate
 from app.runs.capacity import is_recording
 from app.runs.registry import new_run_id
 from app.server.common.errors import RefusedError
-from app.server.common.permissions import writes
+from app.server.common.permissions import embed_token, token_scope, writes
 from app.server.common.scenario_text import scenario_text
 from app.server.control import RunControl
 from app.server.course.lessons import LessonService
@@ -113,7 +115,8 @@ class Classroom:
             self._current = self._create(self.current.number + 1, self.current.lecturer_token)
             self._students, self._solved = {}, {}
         runs = self._runs
-        runs.call_in_loop(runs.hub.dismiss_students)
+        embedded = runs.archive.get_many(list({viewer.scope for viewer in list(runs.hub.viewers.values())}))
+        runs.call_in_loop(partial(runs.hub.dismiss_students, {run.run for run in embedded if run.owner}))
         runs.call_in_loop(self.audience.dismiss_class)
         self._jobs.stop_students()
         for live in list(runs.registry.live.values()):
@@ -153,7 +156,9 @@ class Classroom:
         return self._students[student]
 
     def name_of(self, student: str) -> str:
-        """Return a student's display name, or "" if they are not in the current class."""
+        """Return an owner's display name, or "" if they are not in the current class."""
+        if student == LECTURER:
+            return translate("class-lecturer-name")
         return display_name(self._students[student]) if student in self._students else ""
 
     def student_of(self, token: str | None) -> str:
@@ -177,6 +182,17 @@ class Classroom:
             return ""
         expected = self.kubernetes_secret(student, run)
         return student if hmac.compare_digest(secret.encode(), expected.encode()) else ""
+
+    def embed_token(self, run: str, by_student: bool) -> str | None:
+        """Return a run's embed token. Invariant: one that a student has obtained is valid only during their class."""
+        return embed_token(self._runs.settings, run, self.current.number if by_student else 0)
+
+    def embed_scope(self, token: str | None) -> str:
+        """Return the ID of the run that an embed token can read, or "" for any other token."""
+        settings, current = self._runs.settings, self._current
+        return token_scope(settings, token) or (
+            token_scope(settings, token, current.number) if current else ""
+        )
 
     # -- results ------------------------------------------------------------------------------------
 
@@ -228,6 +244,18 @@ class Classroom:
     def is_shared(self, run: str) -> bool:
         """Return whether the whole class may read a run. Raises RefusedError if it does not exist."""
         return not self.enabled or not self.owner_of(run) or run == self.projected
+
+    def keep_copies_private(self, sources: Iterable[str]) -> None:
+        """Let `LECTURER` own what the current request, which is no student's, creates if a source is private.
+
+        Invariant: a run, talk or link that the server makes from a private run has an owner, so no other student can
+        read or list it, unless the lecturer projects it. This holds for copies of copies, and after the source is
+        deleted. A projected run is not private, and an opened file has no source.
+        """
+        for run in sources:
+            with suppress(RefusedError):  # The view reports an unknown run, and a link checks its own owner.
+                if not self.is_shared(run):
+                    creator.set(Creator(LECTURER))
 
     def role_on(self, student: str, run: str) -> str:
         """Return a student's role on a run: "drive" on their own, "watch" on a shared or projected one.

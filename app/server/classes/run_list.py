@@ -9,6 +9,7 @@ from typing import Any
 import msgspec
 
 from app.history.archive import LISTED_MAX, StoredRun
+from app.history.ownership import LECTURER, owners_of
 from app.history.report_progress import StoredScenario
 from app.history.run_filters import RunFilters
 from app.history.run_search import search_runs
@@ -44,7 +45,8 @@ def visible_runs(runs: RunControl, classroom: Classroom, student: str, owner: st
     elif student:
         stored = archive.runs(owner=student) + archive.runs(SHARED_RUNS_MAX, owner="")
     elif classroom.enabled:
-        stored = archive.runs(owner="")
+        stored = archive.runs(owner="") + archive.runs(owner=LECTURER)
+        stored.sort(key=lambda run: run.created_at, reverse=True)
     else:
         return {"runs": _described(runs, runs.registry.listed()), "default": default}
     if student:
@@ -61,7 +63,7 @@ def matching_runs(
     """Search all runs that `visible_runs` may list. `unread` counts those whose summaries are still incomplete."""
     if refused := filters.refusal(runs.database):
         raise RefusedError(refused.code, 422, **refused.fields)
-    owners = [student, ""] if classroom.enabled else None
+    owners = [*owners_of(student), ""] if classroom.enabled else None
     if owner is not None:
         owners = [owner] if student in ("", owner) else []
     budget = runs.reader.throttle.begin(UPDATE_S)

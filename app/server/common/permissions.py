@@ -46,22 +46,26 @@ def token_role(settings: Settings, token: str | None) -> str:
     return ""
 
 
-def embed_token(settings: Settings, run: str) -> str | None:
-    """Return a token that can only read `run`, or None if the server requires no tokens."""
+def embed_token(settings: Settings, run: str, classroom: int = 0) -> str | None:
+    """Return a token that can only read `run`, or None if the server requires no tokens.
+
+    classroom: the number of the class that it is valid in, or 0 if it does not end with a class.
+    """
     # Embed tokens are published, so sign them with the less privileged key.
     key = settings.token_watch or settings.token_drive
-    return _sign(key, run) if key else None
+    return _sign(key, run, classroom) if key else None
 
 
-def token_scope(settings: Settings, token: str | None) -> str:
+def token_scope(settings: Settings, token: str | None, classroom: int = 0) -> str:
     """Return the ID of the run that an embed token can read, or "" for any other token."""
     if not token or not token.isascii() or not token.startswith(EMBED_PREFIX):
         return ""
     run = token.removeprefix(EMBED_PREFIX).partition(".")[0]
     keys = filter(None, (settings.token_watch, settings.token_drive))
-    return run if any(hmac.compare_digest(token, _sign(key, run)) for key in keys) else ""
+    return run if any(hmac.compare_digest(token, _sign(key, run, classroom)) for key in keys) else ""
 
 
-def _sign(key: str, run: str) -> str:
-    signature = hmac.new(key.encode(), f"embed {run}".encode(), hashlib.sha256).hexdigest()[:32]
+def _sign(key: str, run: str, classroom: int) -> str:
+    message = f"class {classroom} embed {run}" if classroom else f"embed {run}"
+    signature = hmac.new(key.encode(), message.encode(), hashlib.sha256).hexdigest()[:32]
     return f"{EMBED_PREFIX}{run}.{signature}"

@@ -113,8 +113,8 @@ class TalkService:
             del self._turns[key]
 
     def _require_room(self, size: int, count: int = 0) -> None:
-        owner = creator.get().student
-        most = self._runs.settings.retain_bytes * (STUDENT_SPACE_PERCENT if owner else SPACE_PERCENT) // 100
+        owner, student = creator.get().owner, creator.get().student
+        most = self._runs.settings.retain_bytes * (STUDENT_SPACE_PERCENT if student else SPACE_PERCENT) // 100
         talks, used = self.store.usage(owner)
         if talks + count > TALKS_MAX:
             raise RefusedError("talks-max", 409, most=TALKS_MAX)

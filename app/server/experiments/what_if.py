@@ -11,6 +11,7 @@ import msgspec
 from app.experiments.what_if import serialize, stalled_after_us, summary
 from app.experiments.workers.tasks import Task, result_of, results_of
 from app.history.archive import StoredCommand
+from app.history.ownership import NO_STUDENT, creator
 from app.history.searches import new_id
 from app.i18n import translate_code
 from app.i18n.language import current_locale
@@ -33,7 +34,10 @@ RUNS_PER_JOB = 5
 
 
 class WhatIfBatch:
-    """A set of what-if runs from one point. before: the commands up to that point. seq: the last entry before it."""
+    """A set of what-if runs from one point. before: the commands up to that point. seq: the last entry before it.
+
+    creator: who owns the runs that are opened from it, which are as private as `run` was.
+    """
 
     def __init__(
         self,
@@ -45,7 +49,7 @@ class WhatIfBatch:
         horizon_us: int,
         language: str,
     ) -> None:
-        self.id = new_id()
+        self.id, self.creator = new_id(), NO_STUDENT
         self.run, self.at_us, self.seq, self.before = run, at_us, seq, before
         self.count, self.horizon_us, self.language = count, horizon_us, language
         scenario = scenario_from(msgspec.json.decode(run.scenario_text))
@@ -120,6 +124,7 @@ class WhatIfService:
             if past[0].core_version != runs.engine.core_version:
                 raise RefusedError("run-other-code", 409, run=run)
             batch = create(*past, at_seq)
+        batch.creator = creator.get()
         return batch.to_response(self._jobs.start(WHAT_IF, batch.id, batch, self._run_batch(batch)))
 
     def _run_batch(self, batch: WhatIfBatch) -> Task[None]:
@@ -175,5 +180,6 @@ class WhatIfService:
             "at_us": batch.at_us,
         }
         origin = Origin("future", fields)
+        creator.set(batch.creator)
         source = (run.scenario, run.scenario_text, run.seed)
         return self._replays.record(*source, commands, continuation["until_us"], origin, (run.run, batch.seq))

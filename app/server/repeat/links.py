@@ -15,7 +15,7 @@ from app.experiments.repeat.subject import Subject
 from app.experiments.repeat.trial import Outcome
 from app.formats.parts import join, split
 from app.history.database import call_with_retry
-from app.history.ownership import creator
+from app.history.ownership import creator, owners_of
 from app.i18n.language import LANGUAGES, use_locale
 from app.runs.info import parent_of
 from app.scenarios import ScenarioError
@@ -99,7 +99,7 @@ class Links:
 
         call_with_retry(store, only_transient=True)
 
-    def listed(self, owner: str) -> list[Plain]:
+    def listed(self, student: str) -> list[Plain]:
         """Return the links of a student, or for "" those of no student, newest first."""
         return [
             {
@@ -108,7 +108,7 @@ class Links:
                 "stored_at": link.stored_at,
                 "bytes": link.size,
             }
-            for link in self._store.newest(owner)
+            for link in self._store.newest(owners_of(student))
         ]
 
     @writes

@@ -86,7 +86,7 @@ class Repetitions:
         second = replace(second, run=self.side_runs.store(second, second.outcome, fields, first.run))
         sides = [replace(side, outcome=side.outcome.brief()) for side in (first, second)]
         known = record.until_us, self.results.version, record.is_current, change, episode
-        self.links.put(link := Link(sides, baseline.subject, *known, creator.get().student))
+        self.links.put(link := Link(sides, baseline.subject, *known, creator.get().owner))
         self.results.keep(link.plans)
         return [first.run, second.run]
 

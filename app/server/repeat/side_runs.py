@@ -64,7 +64,7 @@ class SideRuns:
         archive, commands = self._runs.archive, [(one.at_us, one.command) for one in script.commands]
         origin = Origin(script.origin.code, script.origin.fields | {"expires": 1})
         inputs = script.text, script.seed, commands, script.until_us, origin
-        run = content_id(inputs, self._runs.engine.core_version, creator.get().student)
+        run = content_id(inputs, self._runs.engine.core_version, creator.get().owner)
         with self._locks.setdefault(run, threading.Semaphore()):
             while (stored := archive.get(run)) or archive.cleanup.holds(run):
                 is_whole = stored and stored.state != "failed" and (script.shared or not stored.first_seq)

@@ -41,7 +41,7 @@ class TestedChanges:
 
     def _watched(self, run: str) -> Iterator[TestedChange]:
         archive = self._runs.archive
-        for side in archive.get_many(archive.rebuildable(run, creator.get().student)):
+        for side in archive.get_many(archive.rebuildable(run, creator.get().owner)):
             link = self._repetitions.links.get(parent_of(side.origin), side.run)
             if link and link.change and link.version == self._repetitions.results.version:
                 seeds = self._repetitions.results.seeds_of(link.plans)

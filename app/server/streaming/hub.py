@@ -8,6 +8,7 @@ from typing import Any, Protocol
 
 import msgspec
 
+from app.history.ownership import LECTURER
 from app.vocabulary.base import ClusterState
 
 WINDOW = 28
@@ -309,10 +310,10 @@ class Hub:
                 self.transport.send("moved", {**data, "late": False}, sid)
 
     def replace(self, run: str, to: str, owner: str) -> None:
-        """Tell the viewers of a run that was reset about the new one. owner: the student whose runs they are, or ""."""
+        """Tell the viewers of a run that was reset about the new one. owner: that of both runs, or ""."""
         data = {"run": run, "to": to, "title": "", "late": False, "reset": True}
         for viewer in list(self.viewers.values()):
-            if viewer.run == run and not viewer.scope and owner in ("", viewer.student):
+            if viewer.run == run and not viewer.scope and owner in ("", viewer.student or LECTURER):
                 self.transport.send("moved", data, viewer.sid)
 
     def project(self, before: str, after: str, projected: str, private_to: str) -> None:
@@ -328,10 +329,10 @@ class Hub:
             if not viewer.scope:
                 self.transport.send("projector", data, viewer.sid)
 
-    def dismiss_students(self) -> None:
-        """Disconnect all students, because their class has ended."""
+    def dismiss_students(self, sandboxes: set[str]) -> None:
+        """Disconnect all students, and whoever reads these runs with an embed token, because the class has ended."""
         for viewer in list(self.viewers.values()):
-            if viewer.student:
+            if viewer.student or viewer.scope in sandboxes:
                 self._leave(viewer)
                 self.transport.send("dismissed", {}, viewer.sid)
                 self.transport.disconnect(viewer.sid)

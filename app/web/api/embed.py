@@ -8,9 +8,8 @@ from urllib.parse import quote, urlencode
 from flask import Response, jsonify
 from pydantic import BaseModel
 
-from app.server.common.permissions import embed_token
 from app.server.service import Synod
-from app.web.access import watchers
+from app.web.access import student, watchers
 from app.web.api import blueprint
 from app.web.api.models import RunPath
 from app.web.proxies import public_root
@@ -32,7 +31,7 @@ def embed_api(synod: Synod) -> Any:
     def get_embed_link(path: RunPath) -> Response:
         """Get the URL of a run's embedded view, with a token that can only read this run."""
         run = synod.runs.stored(path.run).run
-        token = embed_token(synod.settings, run)
+        token = synod.classroom.embed_token(run, by_student=bool(student()))
         page = f"embed/{quote(run)}" + (f"?{urlencode({'token': token})}" if token is not None else "")
         return jsonify(url=public_root() + page, token=token)
 

@@ -9,6 +9,7 @@ from flask import Response, jsonify, make_response
 from pydantic import BaseModel, Field
 
 from app.formats.talk import Emphasis, Part, Text
+from app.history.ownership import owners_of
 from app.history.talks import StoredTalk
 from app.runs.info import field_of, is_talk
 from app.server.common.errors import RefusedError
@@ -199,7 +200,7 @@ def _listed(synod: Synod) -> list[dict[str, Any]]:
     """List the caller's talks. One with an alias is listed under that, as long as its source exists."""
     talks = [
         (run, field_of(origin, "alias"), talk)
-        for run, origin, talk in synod.talks.store.of_owners([student()])
+        for run, origin, talk in synod.talks.store.of_owners(owners_of(student()))
     ]
     sources = {one.run for one in synod.runs.archive.get_many([alias for _, alias, _ in talks])}
     return [
