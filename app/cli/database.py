@@ -43,10 +43,11 @@ RUN_FIELDS = (
 def open_database() -> Iterator[Database]:
     """Open the configured database, creating or upgrading it if necessary."""
     from app.history.database import Database, DatabaseError, limited_retries
+    from app.history.lock import upgrade_unless_served
 
     try:
         database = Database(load_settings().database)
-        database.upgrade()
+        upgrade_unless_served(database)
     except DatabaseError as error:
         raise CliError(naming_database_option(str(error))) from None
     try:

@@ -24,7 +24,7 @@ from app.environment.extras import install_command
 from app.environment.greenlets import is_module_patched
 from app.history.checkpoints import WAL_BYTES_KEPT, Checkpointer, Wait
 from app.history.files import FileWatcher, create_private, file_of, restrict_to_owner
-from app.history.upgrade import IncompatibleDatabaseError, lock_holders, upgrade
+from app.history.upgrade import IncompatibleDatabaseError, is_current, lock_holders, upgrade
 from app.i18n import translate, translate_code, without_full_stop
 from app.vocabulary.errors import SynodError
 
@@ -154,6 +154,12 @@ class Database:
         if self._files is not None and (problem := self._files.problem()):
             raise DatabaseUnavailableError(problem)
 
+    def is_current(self) -> bool:
+        """Return whether the database can be read, and has no pending migration."""
+        with suppress(SQLAlchemyError, OSError), self.relaxed.connect() as connection:
+            return is_current(connection)
+        return False
+
     def upgrade(self) -> None:
         """Apply pending migrations. If a lock blocks them, log that and retry for a while. Raises DatabaseError."""
         has_warned = False
@@ -268,6 +274,9 @@ class Database:
 
     def startup_error(self, error: Exception) -> DatabaseError:
         """Wrap a startup failure in an error for the user."""
+        # SQLite reports most failed writes to a full disk as "disk I/O error".
+        if isinstance(error, OSError) and self.disk_free_bytes() < FREE_BYTES_MIN:
+            return DatabaseError(translate("error-database-disk-full", path=str(file_of(self.url))))
         problem = (
             str(error)
             if isinstance(error, IncompatibleDatabaseError)

@@ -61,9 +61,10 @@ class FileWatcher:
             self._connection = engine.connect()
             self._connection.exec_driver_sql("SELECT count(*) FROM sqlite_master").scalar()
             self._connection.rollback()
-        self._opened = {
-            path: _identity(path) for path in (Path(f"{self._main}{end}") for end in FILE_SUFFIXES)
-        }
+        # SQLite keeps the other files beside the target of a symbolic link.
+        target = self._main.resolve() if self._main.is_symlink() else self._main
+        paths = (self._main, *(Path(f"{target}{end}") for end in FILE_SUFFIXES[1:]))
+        self._opened = {path: _identity(path) for path in paths}
 
     def problem(self) -> str:
         """Return an error message if a file was deleted or replaced, otherwise ""."""

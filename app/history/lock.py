@@ -1,24 +1,35 @@
-"""Allow only one server per database. Two would continue the same run differently and interleave their logs."""
+"""Allow only one server per database. Two would continue the same run differently and interleave their logs.
+
+Invariant: while a server runs, no other process starts serving or migrates its database, by whatever path it names
+the file. A server that has lost the lock to another one stores no command.
+"""
 
 from __future__ import annotations
 
+import errno
 import os
+import sys
 import threading
 import time
 from collections.abc import Callable
-from contextlib import suppress
+from contextlib import ExitStack, suppress
 from pathlib import Path
 from typing import Any
+from urllib.parse import urlsplit
+from urllib.request import url2pathname
 
 from filelock import FileLock, Timeout
 from sqlalchemy import Connection, make_url, text
 
 from app.history.database import Database, DatabaseError, DatabaseUnavailableError, query_timeout
+from app.history.files import create_private
 from app.i18n import translate
 
 WAIT_S = 3.0
 """How long to wait for the previous server to exit during a restart."""
 POLL_S = 0.1
+SQLITE_BYTE = 0x4000_0300
+"""The locked byte of a SQLite file. It follows those that SQLite locks, in the page that never holds data."""
 POSTGRES_KEY = 0x53594E4F44
 """The advisory lock's key: "SYNOD" in ASCII."""
 SET_NAME = "SELECT set_config('application_name', :name, false)"
@@ -43,11 +54,75 @@ def lock_database(database: Database, address: str = "") -> Callable[[], None]:
     try:
         if url.get_backend_name() != "sqlite":
             return _lock_postgres(database, identity)
-        if not url.database or url.database == ":memory:":
+        name = url.database or ":memory:"
+        if name.startswith("file:") and "uri" in url.query:
+            name = url2pathname(urlsplit(name).path)
+        if name == ":memory:" or url.query.get("mode") == "memory":
             return lambda: None
-        return _lock_file(database, Path(f"{url.database}.lock"), identity)
+        return _lock_sqlite(database, Path(name), identity)
     except OSError as error:
         raise database.startup_error(error) from error
+
+
+def upgrade_unless_served(database: Database) -> None:
+    """Apply pending migrations from outside a server. Raises DatabaseError, including DatabaseInUseError."""
+    if not database.is_current():
+        try:
+            with ExitStack() as stack:
+                stack.callback(lock_database(database))
+                database.upgrade()
+            database.guard = lambda: None  # PostgreSQL's would take the lock again.
+        except DatabaseInUseError:
+            if not database.is_current():  # The holder may have applied them meanwhile.
+                raise
+    database.upgrade()
+
+
+def _lock_sqlite(database: Database, path: Path, identity: str) -> Callable[[], None]:
+    """Lock a file beside the database, which names the holder and excludes releases up to 1.8.0, and then the database.
+
+    The second lock belongs to the inode, so it also holds through links, and if the first file is deleted.
+    """
+    with ExitStack() as stack:
+        stack.callback(_lock_file(database, Path(f"{path}.lock"), identity))
+        create_private(path)
+        descriptor = os.open(path, os.O_RDWR)
+        stack.callback(os.close, descriptor)
+        # Closing any descriptor of a file drops all of this process's locks on it, so SQLite must be done first.
+        stack.callback(database.dispose)
+        until = time.monotonic() + WAIT_S
+        while not _try_lock_byte(descriptor):
+            if time.monotonic() > until:
+                raise _in_use_error(database, "")
+            time.sleep(POLL_S)
+
+        def ensure_held() -> None:
+            # On Unix, SQLite unlocks the whole file whenever none of its connections has the write-ahead log open.
+            if sys.platform != "win32" and not _try_lock_byte(descriptor):
+                raise DatabaseUnavailableError(str(_in_use_error(database, "")))
+
+        stack.callback(setattr, database, "guard", database.guard)
+        database.guard = ensure_held
+        return stack.pop_all().close
+
+
+def _try_lock_byte(descriptor: int) -> bool:
+    """Lock `SQLITE_BYTE`, or return False if another process has. Raises OSError."""
+    try:
+        if sys.platform == "win32":
+            import msvcrt
+
+            os.lseek(descriptor, SQLITE_BYTE, os.SEEK_SET)
+            msvcrt.locking(descriptor, msvcrt.LK_NBLCK, 1)
+        else:
+            import fcntl
+
+            fcntl.lockf(descriptor, fcntl.LOCK_EX | fcntl.LOCK_NB, 1, SQLITE_BYTE)
+    except OSError as error:
+        if error.errno not in (errno.EACCES, errno.EAGAIN):
+            raise
+        return False
+    return True
 
 
 def _lock_file(database: Database, path: Path, identity: str) -> Callable[[], None]:

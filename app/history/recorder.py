@@ -239,11 +239,17 @@ class RunRecorder:
         self._on_written(added_bytes)
 
     @contextmanager
-    def _writing(self, operation: str, engine: SqlEngine) -> Iterator[Connection]:
-        """Open a transaction after checking the database files. A failed one is remembered as in doubt."""
+    def _writing(self, operation: str, engine: SqlEngine, **values: Any) -> Iterator[Connection]:
+        """Open a transaction, and set `values` in the run's row. A failed one is remembered as in doubt.
+
+        Invariant: a recorder writes nothing once its run has been deleted or opened again, by any server.
+        """
         self._database.check_ownership()
         try:
             with query_timeout(), engine.begin() as connection:
+                token = {"id": self.run, "token": self._opened_at, "opened_at": self._opened_at}
+                if connection.execute(_UPDATE_OWNED, values | token).rowcount == 0:
+                    raise DatabaseUnavailableError(translate("error-run-taken-over", run=self.run))
                 yield connection
         except BaseException:
             self._in_doubt.add(operation)
@@ -288,10 +294,8 @@ class RunRecorder:
         connection.execute(insert_into(models.Keyframe), row)
 
     def _update(self, engine: SqlEngine, **values: Any) -> None:
-        values |= {"id": self.run, "token": self._opened_at}
-        with self._writing("run", engine) as connection:
-            if connection.execute(_UPDATE_OWNED, values).rowcount == 0:
-                raise DatabaseUnavailableError(translate("error-run-taken-over", run=self.run))
+        with self._writing("run", engine, **values):
+            pass
 
 
 def write_verdicts(connection: Connection, run: str, verdicts: Sequence[dict[str, Any]]) -> None:

@@ -34,7 +34,7 @@ def upgrade(connection: Connection) -> None:
         encoding = connection.scalar(text("SHOW server_encoding"))
         if encoding != "UTF8":
             raise IncompatibleDatabaseError(translate("error-database-encoding", encoding=encoding))
-    if _is_current(connection):
+    if is_current(connection):
         return
     # Importing Alembic and reading the scripts would slow every start.
     from alembic import command
@@ -79,7 +79,7 @@ def lock_holders(connection: Connection) -> list[str]:
     ]
 
 
-def _is_current(connection: Connection) -> bool:
+def is_current(connection: Connection) -> bool:
     """Return whether the last migration is applied. A migration's file name starts with its revision."""
     if not inspect(connection).has_table("alembic_version"):
         return False
