@@ -51,6 +51,19 @@ def test_new_viewer_gets_a_keyframe_and_then_frames(harness: Harness) -> None:
     assert harness.transport.last("a")["viewers"] == 1
 
 
+@pytest.mark.parametrize("added", [0, 5])
+def test_viewer_of_a_stored_run_learns_of_the_entries_that_its_rebuild_adds(
+    harness: Harness, added: int
+) -> None:
+    harness.head_seq = 3
+    stored = Frame(RUN, 4, 4, 40, 1.0, False, 0.0, "d4", (b"4",))
+    harness.hub.join_stored(harness.hub.connected("a", True), RUN, harness.keyframe(), stored, {})
+    harness.head_seq = 4 + added
+    harness.frame()
+    gaps = [data["gap"] for _, data in harness.transport.sent["a"] if "gap" in data]
+    assert (gaps, harness.transport.last("a")["head_seq"]) == ([[5, 10]] if added else [], 5 + added)
+
+
 def test_up_to_date_viewers_share_one_packet(harness: Harness) -> None:
     for sid in "abc":
         harness.viewer(sid)

@@ -186,6 +186,7 @@ class Hub:
         self._reset(viewer, keyframe, meta, frame.head_seq)
         if frame.entries:
             self.transport.send("frame", self._frame_data(frame), viewer.sid)
+        viewer.sent_seq = frame.head_seq
 
     def wait_for(self, viewer: Viewer, run: str, join: Callable[[], None]) -> None:
         """Defer `join` until the first frame of a run that is not ready. The viewer keeps what it has received."""
@@ -201,7 +202,13 @@ class Hub:
     # -- frames -------------------------------------------------------------------------------------
 
     def frame(self, frame: Frame, keyframe: Callable[[], Keyframe]) -> None:
-        """Broadcast a frame. Lagging viewers are skipped, and get a keyframe once they have caught up."""
+        """Broadcast a frame. Lagging viewers are skipped, and get a keyframe once they have caught up.
+
+        Invariant: a viewer gets every entry, or a keyframe that names the gap, also if a rebuild has added entries.
+        """
+        for one in self._rooms.get(frame.run, {}).values():
+            if one.join is None and not one.behind and one.sent_seq + 1 < frame.first_seq:
+                self._drop_behind(one)
         # Other greenlets may run, and viewers leave, while a keyframe is computed. So it comes first.
         is_wanted = any(
             one.behind and self._caught_up(one) for one in self._rooms.get(frame.run, {}).values()
@@ -355,9 +362,12 @@ class Hub:
         if viewer.behind:
             return
         if len(viewer.unacknowledged) >= WINDOW or self.transport.backlog(viewer.sid) > BACKLOG_MAX:
-            viewer.behind = True
-            self.gaps += 1
-            self.transport.leave(viewer.sid, viewer.run)
+            self._drop_behind(viewer)
+
+    def _drop_behind(self, viewer: Viewer) -> None:
+        viewer.behind = True
+        self.gaps += 1
+        self.transport.leave(viewer.sid, viewer.run)
 
     def _caught_up(self, viewer: Viewer) -> bool:
         return (
