@@ -28,7 +28,7 @@ from app.runs.ports import Archive, Director, Engine, Journal, Sink, StoredRun
 from app.runs.position import promised_seq, stored_position
 from app.runs.rebuild import DivergenceError, Rebuild
 from app.runs.replay import Replay
-from app.runs.responses import CommandAccepted, ResponseCache, UnrecordedCommand
+from app.runs.responses import CommandAccepted, ResponseCache, UnrecordedCommand, escaped_id
 from app.runs.restore import restore
 from app.runs.run_state import RunState, SimulationFailedError
 from app.runs.slices import Slices
@@ -82,7 +82,7 @@ class LiveRun:
         commands = archive.commands(stored.run, lane.pause)
         self._stored_seq = stored.head_seq
         self._position = stored_position(stored, promised_seq(stored, commands[-1].seq if commands else -1))
-        self._responses = ResponseCache(commands)
+        self._responses = ResponseCache(commands, bool(stored.origin))
         sealed = (Sealed(one.command, one.secrets) for one in commands)
         self.secrets = lane.compute(lambda: SecretValues(sealed))
         self._unrecorded: UnrecordedCommand | None = None
@@ -238,7 +238,7 @@ class LiveRun:
         temporarily.
         """
         self.lane.wait()
-        known = self._responses.get(id)
+        known = self._responses.get(id := escaped_id(id))
         if known is not None:
             return known
         if self._unrecorded is not None and self._unrecorded.id == id:

@@ -13,6 +13,15 @@ from app.vocabulary.base import Refused
 REFUSALS_KEPT = 1_000
 
 
+def escaped_id(id: str) -> str:
+    """Return the ID under which a caller's command is stored and deduplicated.
+
+    Invariant: only the commands that a run was created with are stored as `script-*`, in any case. Callers' IDs have
+    no spaces, so one in place of the hyphen keeps them distinct, and within the column's length.
+    """
+    return id.replace("-", " ", 1) if id.lower().startswith("script-") else id
+
+
 class CommandAccepted(msgspec.Struct, frozen=True):
     """A command was accepted as entry `seq` at `at_us`."""
 
@@ -31,10 +40,18 @@ class UnrecordedCommand(msgspec.Struct, frozen=True):
 
 
 class ResponseCache:
-    """Responses by command ID. Accepted commands are remembered permanently, rejections only while recent."""
+    """Responses by command ID. Accepted commands are remembered permanently, rejections only while recent.
 
-    def __init__(self, commands: Iterable[StoredCommand]) -> None:
-        self._accepted = {command.id: CommandAccepted(command.seq, command.at_us) for command in commands}
+    has_origin: the run may have been created with commands. Releases up to 1.8.0 did not escape the IDs of the others.
+    """
+
+    def __init__(self, commands: Iterable[StoredCommand], has_origin: bool = True) -> None:
+        self._accepted: dict[str, CommandAccepted] = {}
+        for one in commands:
+            id = escaped_id(one.id)
+            if id in self._accepted or (has_origin and one.id == f"script-{one.n}"):
+                id = one.id
+            self._accepted[id] = CommandAccepted(one.seq, one.at_us)
         self._refused: OrderedDict[str, Refused] = OrderedDict()
 
     @property
