@@ -16,6 +16,7 @@ from app.history.lineage import (
     EXPIRES,
     GONE,
     IS_CONTINUED,
+    IS_DELETED,
     IS_REBUILDABLE,
     IS_TALK,
     delete_rows,
@@ -31,6 +32,7 @@ from app.history.recorder import RunRecorder
 from app.history.retention import Retention
 from app.history.signing import KEY_BYTES, SnapshotSigner
 from app.history.timestamps import timestamp, utc_now
+from app.i18n import translate
 from app.orchestration.api.secrets import Sealed, seal_all
 from app.teaching.recordings.log import RunLog
 from app.vocabulary.base import ClusterState
@@ -464,13 +466,16 @@ class Archive:
 
         resumed: a restart opened it, so it keeps its place among the recently opened runs. The time still
         advances by a microsecond, because it is also the recorder's fencing token.
+        Invariant: a deleted run is never opened. That raises DatabaseUnavailableError, as its recorder would.
         """
-        opened_at = utc_now()
+        opened_at, revive = utc_now(), update(Run).where(Run.run == run, ~IS_DELETED).values(state="live")
         with self.database.writing() as connection:
+            if not connection.execute(revive).rowcount:
+                raise DatabaseUnavailableError(translate("error-run-taken-over", run=run))
             if resumed:
                 before = connection.execute(select(Run.opened_at).where(Run.run == run)).scalar_one()
                 opened_at = timestamp(datetime.fromisoformat(before) + timedelta(microseconds=1))
-            connection.execute(update(Run).where(Run.run == run).values(state="live", opened_at=opened_at))
+            connection.execute(update(Run).where(Run.run == run).values(opened_at=opened_at))
             head_seq = connection.execute(select(Run.head_seq).where(Run.run == run)).scalar_one()
             keyframes = [
                 connection.execute(
@@ -484,7 +489,9 @@ class Archive:
         )
 
     def recover(self) -> list[str]:
-        """Mark the runs that were live when the last server exited as stored, and return them in the order opened.
+        """Mark the runs that were live when the last server exited as halted, and return them in the order opened.
+
+        Invariant: every start returns such a run again, until it has been closed or found unable to resume.
 
         Also restores runs that commit 1fe0500 wrongly marked as failed because of a database outage or a viewer
         disconnect, and removes those that were stored or deleted only in part.
@@ -502,8 +509,16 @@ class Archive:
         self.cleanup.resume()
         with self.database.writing() as connection:
             runs = list(connection.execute(were_live).scalars())
-            connection.execute(update(Run).where(was_live | recoverable).values(state="stored", error=""))
+            connection.execute(update(Run).where(was_live).values(state="halted"))
+            connection.execute(update(Run).where(recoverable).values(state="stored", error=""))
         return runs
+
+    def stop_resuming(self, run: str) -> None:
+        """Mark a halted run as stored, so that later starts leave it alone."""
+        with self.database.writing() as connection:
+            connection.execute(
+                update(Run).where(Run.run == run, Run.state == "halted").values(state="stored")
+            )
 
     def delete(self, run: str) -> None:
         """Hide a run, and start removing its rows, except for entries that its branches share."""

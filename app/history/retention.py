@@ -109,6 +109,7 @@ class Retention:
     will_be_read: whether a run's summary is updated in the background. is_waiting: for such an update.
     roles_seq: the entry up to which What if has stored the roles in such a run's commands. It then stores the rest.
     is_watched: whether a run has viewers.
+    is_open: whether the server is opening or running it. Invariant: such a run may be trimmed, but is not deleted.
     """
 
     def __init__(self, database: Database, limit_bytes: int, core_version: str) -> None:
@@ -122,6 +123,7 @@ class Retention:
         self.will_be_read: Callable[[str], bool] = lambda _run: False
         self.roles_seq: Callable[[str], int] = lambda _run: MAX_SEQ
         self.is_watched: Callable[[str], object] = lambda _run: False
+        self.is_open: Callable[[str], bool] = lambda _run: False
         self.is_waiting = False
 
     def account(self, count: int) -> None:
@@ -201,7 +203,8 @@ class Retention:
 
         yield partial(_drop_results, linked=False), "No link uses them."
         for run in stored:
-            if run.is_rebuildable and run.core_version == self._core_version and not self.is_watched(run.run):
+            is_unused = not (self.is_watched(run.run) or self.is_open(run.run))
+            if run.is_rebuildable and run.core_version == self._core_version and is_unused:
                 yield partial(_delete, run, IS_REBUILDABLE), "Its comparison can rebuild it."
         for run in (run for run in runs if run.run in to_thin):
             yield partial(self._thin_snapshots, run), f"Snapshots take over {SNAPSHOT_PERCENT}% of the limit."
@@ -216,7 +219,7 @@ class Retention:
         for step in self._trims(earlier, runs):
             yield step, "Only the events of other simulation versions are left to remove."
         for run in stored:
-            if not run.kept:
+            if not run.kept and not self.is_open(run.run):
                 yield (
                     partial(_delete, run, Run.name == ""),
                     "No events are left to remove, and the run has no name.",

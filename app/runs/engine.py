@@ -15,6 +15,7 @@ def core_version() -> str:
 
 def real_engine() -> Engine:
     """Create the engine backed by `app.world`."""
+    from app.orchestration.scheduler.custom_plugins import custom_plugin_names
     from app.protocols import PROTOCOLS
     from app.world.registry import decode_command
     from app.world.scenario import scenario_from
@@ -26,6 +27,7 @@ def real_engine() -> Engine:
 
     def uses_plugin(scenario_text: str) -> bool:
         spec = PROTOCOLS.get(msgspec.json.decode(scenario_text).get("protocol"))
-        return spec is not None and bool(spec.plugin)
+        names_one = any(f'"{name}"' in scenario_text for name in custom_plugin_names())
+        return names_one or (spec is not None and bool(spec.plugin))
 
     return Engine(build, encode_entry, Digest, decode_command, core_version(), uses_plugin)

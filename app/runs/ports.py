@@ -115,7 +115,7 @@ class Engine(Struct, frozen=True):
     digest: creates a digest, either for a new log or resuming from the result of `marks`.
     decode_command: converts an object with a `type` to a command; raises msgspec.ValidationError.
     core_version: the simulation version. With the same version, the same inputs produce the same log.
-    uses_plugin: (scenario as JSON text) -> whether its protocol is a plugin's, which can change within a version.
+    uses_plugin: (scenario as JSON text) -> whether it needs a plugin's code, which can change within a version.
     """
 
     build: Callable[[str, int], World]
@@ -306,6 +306,8 @@ class Archive(Protocol):
     def get(self, run: str) -> StoredRun | None: ...
 
     def is_unloaded(self, run: str, core_version: str) -> bool: ...
+
+    def stop_resuming(self, run: str) -> None: ...
 
     def new_owner(self) -> str:
         """Return who would own a run that is created now, or ""."""

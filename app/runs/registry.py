@@ -110,6 +110,7 @@ class RunRegistry:
         self._inbox = Inbox(self._wake.set, lane_of=self._lane_of)
         self._offload, self._loop_id = offload, 0
         self._starting: dict[str, Lane] = {}
+        self._opening: list[str] = []
         self.stopping = False
         self._diverged: set[str] = set()
         self._new_default: Callable[[], LiveRun] | None = None
@@ -183,6 +184,10 @@ class RunRegistry:
         """Return whether an earlier call is still storing or loading a run."""
         return run in self._starting
 
+    def is_open(self, run: str) -> bool:
+        """Return whether a run is live or is being opened. Its row says so only once it has a recorder."""
+        return run in self._opening or run in self.live
+
     def open(self, run: str, resumed: bool = False) -> LiveRun:
         """Return a run if it is live, or else start rebuilding it from its commands.
 
@@ -196,6 +201,13 @@ class RunRegistry:
         if run in self.live:
             self.live[run].touch()
             return self.live[run]
+        self._opening.append(run)
+        try:
+            return self._open_stored(run, resumed)
+        finally:
+            self._opening.remove(run)
+
+    def _open_stored(self, run: str, resumed: bool) -> LiveRun:
         stored = self.archive.get(run)
         if stored is None:
             raise RunNotFoundError(translate("error-run-not-found", run=repr(run)))
@@ -282,6 +294,8 @@ class RunRegistry:
                 logging.getLogger(__name__).warning(
                     "Run %s was not resumed after the restart. %s", run, reason
                 )
+            if run not in self.live:
+                self.archive.stop_resuming(run)
 
     def close(self, run: str, state: str = "stored") -> None:
         """Close a live run. state: as in `LiveRun.close`.

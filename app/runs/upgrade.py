@@ -1,4 +1,4 @@
-"""Resume a run of another simulation version, or of a plugin's protocol, if the current code reproduces its log."""
+"""Resume a run of another simulation version, or one that uses a plugin, if the current code reproduces its log."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from app.vocabulary.base import ClusterState, Entry
 
 
 class UpgradeJournal:
-    """The journal of a run while it is checked. It writes nothing, so a run that diverges stays as it was.
+    """The journal of a run while it is checked. It records nothing, so a run that diverges stays as it was.
 
     Entries that follow the stored log are buffered until `commit`.
     """
@@ -70,7 +70,9 @@ class UpgradeJournal:
 
     def pace(self, playing: bool, speed: float, reached_us: int) -> None: ...
 
-    def end(self, state: str, error: str = "") -> None: ...
+    def end(self, state: str, error: str = "") -> None:
+        if state != "halted":
+            self._archive.stop_resuming(self._stored.run)
 
 
 def open_journal(

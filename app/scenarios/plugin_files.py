@@ -29,8 +29,8 @@ VARIABLE = "SYNOD_PLUGINS"
 GROUP = "synod.plugins"
 """The entry point group, `[project.entry-points."synod.plugins"]`. Each is a class or a module with classes."""
 
-_protocol_code: dict[str, bytes] = {}
-"""Absolute path or entry point name -> the source code from which its protocols were loaded."""
+_plugin_code: dict[str, bytes] = {}
+"""Absolute path or entry point name -> the source code from which its protocols or scheduler plugins were loaded."""
 
 
 def load_plugins(names: Iterable[str]) -> None:
@@ -61,9 +61,12 @@ def absolute(name: str) -> str:
     return os.path.abspath(name) if name.endswith(".py") else name
 
 
-def protocol_fingerprint() -> str:
-    """Return a checksum of the source code of the protocols that plugins define, or "" if there are none."""
-    code = sorted({_protocol_code[spec.plugin] for spec in PROTOCOLS.values() if spec.plugin})
+def plugin_fingerprint() -> str:
+    """Return a checksum of the source code of all loaded plugins, or "" if there are none.
+
+    Invariant: snapshots are signed with it, so after a plugin's file is edited, a run is checked from its start.
+    """
+    code = sorted(set(_plugin_code.values()))
     return hashlib.blake2b(b"\0".join(code), digest_size=16).hexdigest() if code else ""
 
 
@@ -79,7 +82,7 @@ def _load(name: str) -> None:
     if not path.is_file():
         raise ScenarioError(translate("error-file-not-found", path=name))
     for source in {spec.plugin for spec in PROTOCOLS.values() if spec.plugin.endswith(".py")}:
-        if source == str(path) and _protocol_code[source] == path.read_bytes():
+        if source == str(path) and _plugin_code[source] == path.read_bytes():
             return  # Existing runs keep using its classes.
         if source != str(path) and _module_name(Path(source)) == _module_name(path):
             raise ScenarioError(translate("error-plugin-file-name", name=name, other=source))
@@ -90,19 +93,24 @@ def _register(loaded: Any, name: str, source: str) -> None:
     """Register the protocols of a class or module, or if it has none, its scheduler plugins."""
     classes = [loaded] if isinstance(loaded, type) else _classes(loaded)
     if nodes := [kind for kind in classes if issubclass(kind, Node)]:
-        code = Path(sys.modules[nodes[0].__module__].__file__ or "").read_bytes()
+        code = _source_code(nodes[0])
         try:
             # A class without a name is a base class, unless no class has one.
             plugin_protocols.register([kind for kind in nodes if "name" in vars(kind)] or nodes, source)
         except ScenarioError as error:
             raise ScenarioError(f"{name}: {error}") from None
-        _protocol_code[source] = code
+        _plugin_code[source] = code
         return
     named = [kind for kind in classes if kind is loaded or hasattr(kind, "name")]
     if not named:
         raise ScenarioError(translate("error-no-plugin", name=name))
     for kind in named:
         custom_plugins.register(kind, Path(name).name if name.endswith(".py") else name)
+    _plugin_code[source] = _source_code(named[0])
+
+
+def _source_code(kind: type[Any]) -> bytes:
+    return Path(sys.modules[kind.__module__].__file__ or "").read_bytes()
 
 
 def _classes(module: ModuleType) -> list[type[Any]]:

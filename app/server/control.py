@@ -29,7 +29,7 @@ from app.runs.slices import Slices
 from app.runs.submission import Accepted, submit
 from app.runs.until import Until, parse_until
 from app.scenarios.pasted import read_manifest, with_manifests
-from app.scenarios.plugin_files import protocol_fingerprint
+from app.scenarios.plugin_files import plugin_fingerprint
 from app.scenarios.yaml_text import ManifestTextError
 from app.server.common.errors import RefusedError, RunNotReadyError
 from app.server.common.host import Host
@@ -91,7 +91,7 @@ class RunControl:
 
         self.database, settings = database, self.settings
         database.upgrade()
-        code_version = source_fingerprint() + protocol_fingerprint()
+        code_version = source_fingerprint() + plugin_fingerprint()
         signer = SnapshotSigner(load_or_create_key(settings.snapshot_key), code_version)
         self.reader = Reader(database)
         self.engine = self._engine or real_engine()
@@ -102,6 +102,7 @@ class RunControl:
         self.registry = RunRegistry(
             self.engine, self.archive, self.hub, self.slices, *limits, offload=offload_for_runs()
         )
+        self.archive.retention.is_open = self.registry.is_open
 
     def call_in_loop(self, function: Callable[[], T], timeout_s: float | None = None, run: str = "") -> T:
         """Call `function` in the run loop and return its result.

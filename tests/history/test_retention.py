@@ -267,7 +267,8 @@ def test_named_branch_shields_only_a_source_that_it_mostly_shares(
     source.recorder.end("stored")
     record_branch(archive, "branch", source, (fork_s + 7) * SECOND, (fork_s + 8) * SECOND, "source")
     archive.rename("branch", "mine")
-    archive.recover()
+    for run in archive.recover():
+        archive.stop_resuming(run)
     retain(database, total_bytes(database) - 1)
     assert {run.run for run in archive.runs() if run.first_seq} == trimmed
 
@@ -330,7 +331,8 @@ def test_named_branch_outlives_its_deleted_ancestors(database: Database, archive
     middle = record_branch(archive, "middle", parent, 30 * SECOND, 50 * SECOND, shared="parent")
     leaf = record_branch(archive, "leaf", middle, 45 * SECOND, 46 * SECOND, shared="middle", victim="c1")
     archive.rename("leaf", "lecture")
-    archive.recover()
+    for run in archive.recover():
+        archive.stop_resuming(run)
     before = total_bytes(database)
     retain(database, 100)
     assert [stored.run for stored in archive.runs()] == ["leaf"]

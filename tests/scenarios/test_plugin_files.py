@@ -15,6 +15,8 @@ from app.cli.compare import compare
 from app.cli.conformance.command import conformance
 from app.cli.explain import explain
 from app.environment.config import Settings, SettingsError
+from app.runs.engine import real_engine
+from app.scenarios.plugin_files import load_plugins, plugin_fingerprint
 
 PLUGIN = """
 from synod import Code, Status
@@ -132,3 +134,14 @@ def test_invalid_plugin_file_is_rejected(folder, code, text):
     with pytest.raises(SettingsError, match=r"^SYNOD_PLUGINS: .*mine\.py") as raised:
         create_app(Settings(plugins=("mine.py",)))
     assert text in str(raised.value)
+
+
+def test_editing_a_scheduler_plugin_makes_its_runs_be_checked_again(folder):
+    before = []
+    for code in (PLUGIN, PLUGIN.replace("c2", "c3")):
+        (folder / "mine.py").write_text(code)
+        load_plugins(["mine.py"])
+        assert plugin_fingerprint() not in before
+        before.append(plugin_fingerprint())
+    texts = ('{"scheduler":{"enabled":[{"name":"LongNames"}]}}', "{}")
+    assert [real_engine().uses_plugin(text) for text in texts] == [True, False]

@@ -11,7 +11,7 @@ from app.experiments.measure import Plan, Result
 from app.history.database import Database
 from app.history.measurements import Measurements, StoredMeasurement
 from app.history.signing import source_fingerprint
-from app.scenarios.plugin_files import protocol_fingerprint
+from app.scenarios.plugin_files import plugin_fingerprint
 
 ID_PATTERN = "^[ms]-[0-9a-f]{16}$"
 PREFIX, STUDENT_PREFIX = "m-", "s-"
@@ -28,7 +28,7 @@ class StoredResult(NamedTuple):
 
 def measurement_id(plan: Plan, for_student: bool = False) -> str:
     """Return an ID that is the same for the same plan and code, which always give the same result."""
-    code = (source_fingerprint() + protocol_fingerprint()).encode()
+    code = (source_fingerprint() + plugin_fingerprint()).encode()
     digest = hashlib.blake2b(code + msgspec.json.encode(plan), digest_size=8).hexdigest()
     return (STUDENT_PREFIX if for_student else PREFIX) + digest
 
