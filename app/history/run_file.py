@@ -6,7 +6,8 @@ It is JSON, documented in docs/reference/files.md.
 from __future__ import annotations
 
 from contextlib import suppress
-from itertools import pairwise
+from hashlib import blake2b
+from itertools import chain, pairwise
 from typing import Annotated, Any
 
 import msgspec
@@ -25,6 +26,7 @@ DIGEST_SAMPLES_MAX = 100
 """The number of digests to sample across the run. The final digest is always included."""
 UNTIL_US_MAX = 3_650 * 24 * 3_600 * 1_000_000
 FILE_BYTES_MAX = 200_000_000
+_SORTED = msgspec.json.Encoder(order="sorted")
 _Count = Annotated[int, Meta(ge=0, le=(1 << 53) - 1)]
 _Base64 = Annotated[str, Meta(pattern=r"^[A-Za-z0-9+/]*={0,2}\Z")]
 _Anchor = tuple[Annotated[int, Meta(ge=0, le=UNTIL_US_MAX)], _Count, Annotated[float, Meta(ge=0.01, le=1e6)]]
@@ -57,10 +59,11 @@ class TimedCommand(Struct, frozen=True, omit_defaults=True):
 
 
 class PackedRecording(Struct, frozen=True):
-    """See `recording.py`. data: Base64 in the file."""
+    """See `recording.py`. data: Base64 in the file. inputs: the `inputs_checksum` of the file when it was saved."""
 
     checksum: str
     data: bytes
+    inputs: str = ""
 
 
 class _Format(Struct):
@@ -109,6 +112,16 @@ def holds_only_talk(file: RunFile, talk_end_us: int) -> bool:
         return file.kind == "talk"
     # 1.4.0 saved only runs, and no fingerprints. 1.5.0 ended a talk's file at its last step.
     return bool(file.fingerprints) and file.until_us <= talk_end_us
+
+
+def inputs_checksum(file: RunFile) -> str:
+    """Return a hash of what determines a file's run. It is part of the format, and shows only that a file was edited."""
+    checksum = blake2b(digest_size=16)
+    for part in chain(
+        [(file.scenario, file.seed, file.until_us)], ((item.at_us, item.command) for item in file.commands)
+    ):
+        checksum.update(_SORTED.encode(part))
+    return checksum.hexdigest()
 
 
 def sample_digests(digests: dict[int, str]) -> dict[int, str]:

@@ -15,6 +15,7 @@ from sqlalchemy import func, select
 from app.formats import zstd
 from app.history import models, recording
 from app.history.retention import Retention
+from app.history.run_file import RunFile, inputs_checksum
 from app.runs.run_state import RunState
 from app.server.course import talks
 from app.server.files import run_file
@@ -82,7 +83,7 @@ def contents(file: Plain) -> Any:
 
 def with_data(file: Plain, data: bytes) -> Plain:
     packed = {"checksum": recording.checksum_of(data), "data": base64.b64encode(data).decode()}
-    return file | {"recording": packed}
+    return file | {"recording": file["recording"] | packed}
 
 
 def edited(file: Plain, path: tuple[Any, ...], change: Callable[[Any], Any]) -> Plain:
@@ -97,6 +98,12 @@ def edited(file: Plain, path: tuple[Any, ...], change: Callable[[Any], Any]) -> 
         return value
 
     return with_data(file, zstd.compress(msgspec.msgpack.encode(edit(contents(file), path))))
+
+
+def unnoticed(file: Plain) -> Plain:
+    """Correct the hash of a file's edited inputs."""
+    inputs = inputs_checksum(msgspec.convert(file, RunFile, str_keys=True))
+    return file | {"recording": file["recording"] | {"inputs": inputs}}
 
 
 def row_counts(api: Server) -> list[Any]:
@@ -227,8 +234,8 @@ def bad_files(file: Plain, other: Plain) -> Iterator[tuple[str, Plain]]:
     yield "deeply nested", with_data(file, zstd.compress(b"\x81\xa1a" + b"\x91" * 1_000_000))
     for name, (path, change) in INCONSISTENT.items():
         yield name, edited(file, path, change)
-    yield "of another talk", file | {"recording": other["recording"]}
-    yield "without its commands", file | {"commands": []}
+    yield "of another talk", unnoticed(file | {"recording": other["recording"]})
+    yield "without its commands", unnoticed(file | {"commands": []})
     yield "a slide before its start", other | {"talk": talk_at(1)}
     yield "an overlong version", file | {"behaviour": "b" * 33}
 
@@ -267,14 +274,26 @@ def test_talk_without_room_leaves_no_run(api: Server, kept: Kept, file: Plain, m
 def test_edited_recording_is_not_verified(api: Server) -> None:
     file = api(f"GET /runs/{api.talk(api.source(2), 2)}/file")
     forged = edited(file, (*CHANGES, 5), lambda changes: [*changes, ["node", "s1", {"state": "down"}]])
-    results = [api(f"POST /runs/{open_file(api, one)['run']}/verify")["identical"] for one in (file, forged)]
-    assert results == [True, False]
+    silent = unnoticed(file | {"until_us": 10**13})
+    results = [api(f"POST /runs/{open_file(api, one)['run']}/verify") for one in (file, forged, silent)]
+    assert [result["identical"] for result in results] == [True, False, False]
+    assert "were not compared" in results[0]["sentence"]
+
+
+def test_talk_with_edited_inputs_is_replayed(api: Server) -> None:
+    file = api(f"GET /runs/{api.talk(api.source(2, 's1', 3), 3)}/file")
+    kill = file["commands"][0]
+    edits = [{"seed": 7}, {"commands": [kill | {"command": kill["command"] | {"node": "s3"}}]}]
+    for edit in edits:
+        opened = open_file(api, file | edit)
+        assert (opened["recorded"], opened["identical"]) == (False, False)
+    assert api("POST /files", file=json.dumps(file, sort_keys=True))["recorded"]
 
 
 def test_recording_of_a_won_challenge_does_not_win_it(api: Server) -> None:
     won = api(f"GET /runs/{open_file(api, released())['run']}/file") | {"behaviour": "b99"}
     idle = [one | {"command": {"type": "heal-everything"}} for one in won["commands"]]
-    opened = [open_file(api, won | {"commands": commands}) for commands in (won["commands"], idle)]
+    opened = [open_file(api, unnoticed(won | {"commands": commands})) for commands in (won["commands"], idle)]
     assert [one["recorded"] for one in opened] == [True, True]
     scores = [api(f"GET /runs/{one['run']}/challenge").get("score") or {} for one in opened]
     assert [score.get("state") == "won" for score in scores] == [True, False]

@@ -1,10 +1,12 @@
 """Save a run as a `.synod` file, and turn such a file into a script.
 
 A talk opens from its recording, and so does a run of another simulation version. A run of this version is replayed,
-which checks it and lets it continue. So is any file without a recording. These hold for every file:
+which checks it and lets it continue. So is any file without a recording, or whose inputs were edited.
+These hold for every file:
 
 - Nothing is stored unless the whole file is valid and within its limits. Saving applies the same checks.
-- A recording never yields a score or "identical". Both come only from executing the commands.
+- A recording never yields a score or "identical". Both come only from executing the commands, and
+  verification says that it compared only the entries.
 - A recording has only the log, which everyone who may save the run can read. Secret values and speaker notes are
   in other fields, and only on request. No field has a token.
 """
@@ -45,6 +47,7 @@ from app.history.run_file import (
     TimedCommand,
     encode,
     holds_only_talk,
+    inputs_checksum,
     read,
     sample_digests,
 )
@@ -147,7 +150,7 @@ def _with_recording(
     digests = archive.digests(stored.run) | file.digests
     try:
         recording = read_recording(Reader(archive.database), stored, last_seq, digests, seqs)
-        packed = call_in_thread(lambda: pack(recording))
+        packed = call_in_thread(lambda: replace(pack(recording), inputs=inputs_checksum(file)))
         checked = call_in_thread(lambda: unpack(packed))
         _check_belongs(checked, file, talk)
     except RecordingError:
@@ -283,7 +286,8 @@ def parse_script(text: str, engine: Engine) -> Script:
     if (packed := file.recording) and file.synod >= RECORDING_FORMAT:
         # A few bytes can unpack to many, so the length of the text does not decide where this runs.
         recording = parse_in_thread(lambda: unpack(packed), UNPACKED_BYTES_MAX)
-        if (report.other_version or script.origin.code == "talk") and not unknown:
+        is_edited = packed.inputs != parse_in_thread(lambda: inputs_checksum(file), len(text))
+        if (report.other_version or script.origin.code == "talk") and not (unknown or is_edited):
             _check_belongs(recording, file, script.talk)
             return _as_recorded(script, script.plan.report, recording)
     if report.other_version and Acceptance(version_number(file.behaviour)).predates_schemas:

@@ -8,7 +8,14 @@ from typing import Any
 import msgspec
 
 from app.history.archive import StoredRun
-from app.history.verification import Verification, block_digests, compare, first_block_that_differs
+from app.history.verification import (
+    Difference,
+    Verification,
+    block_digests,
+    compare,
+    first_block_that_differs,
+)
+from app.i18n import translate
 from app.runs.report import ReplayReport
 from app.server.common.errors import RefusedError
 from app.server.control import RunControl
@@ -25,11 +32,12 @@ def verify(runs: RunControl, processes: Processes, run: str) -> dict[str, Any]:
         raise RefusedError("run-protocol-unknown", 409, run=run, problem=problem)
     result = _replay_and_compare(runs, processes, stored)
     difference = result.first_difference
+    is_partial = result.identical and _is_from_recording(runs, stored)
     return {
         "identical": result.identical,
         "entries": result.entries,
         "first_difference": None if difference is None else msgspec.to_builtins(difference),
-        "sentence": result.sentence,
+        "sentence": result.sentence + (translate("error-only-entries") if is_partial else ""),
     }
 
 
@@ -49,11 +57,20 @@ def _replay_and_compare(runs: RunControl, processes: Processes, stored: StoredRu
     if block is None and not _is_from_recording(runs, stored):
         return Verification(True, stored.head_seq + 1, None)
     first_seq, last_seq = block or (0, stored.head_seq)
+    # A file also claims that nothing happened after its last entry. Only its final instant may be incomplete.
     replayed = processes.call_private(
-        "entries", **common, until_us=until_us, from_seq=first_seq, to_seq=last_seq
+        "entries",
+        **common,
+        until_us=until_us if block else max(until_us, stored.reached_us - 1),
+        from_seq=first_seq,
+        to_seq=last_seq if block else last_seq + 1,
     )
     stored_entries = islice(runs.reader.wire_entries(stored.run, first_seq), last_seq - first_seq + 1)
     result = compare(stored_entries, replayed, first_seq)
+    if block is None and result.identical and len(replayed) > result.entries:
+        following = msgspec.msgpack.decode(replayed[-1])
+        if following[1] > stored.head_us:
+            result = Verification(False, result.entries, Difference(last_seq + 1, None, following))
     other_version = stored.core_version != runs.engine.core_version
     is_identical = block is None and result.identical
     return Verification(is_identical, first_seq + result.entries, result.first_difference, other_version)

@@ -256,6 +256,7 @@ error-identical = identical, { $count } { $count ->
   }
 error-other-version = ; it was recorded with a different simulation version
 error-other-build = ; it was recorded by another build of this simulation version or with another plugin, or it was edited
+error-only-entries = { "" }. The states, figures and verdicts came from a file, and were not compared
 error-replay-short = different: the recording continues with entry { $seq }, where the replay ends
 error-replay-long = different: the recording lacks entry { $seq } ({ $type } at { $time } us)
 error-replay-entries = recorded { $recorded } at { $recorded_at } us, replayed { $replayed } at { $replayed_at } us

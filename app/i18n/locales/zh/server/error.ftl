@@ -265,6 +265,7 @@ error-database-foreign-table = 其中的表 { $table } 属于其他程序
 error-identical = 一致，共 { $count } 条记录
 error-other-version = ；它由不同的模拟版本记录
 error-other-build = ；它由同一模拟版本的其他构建或其他插件记录，或者被编辑过
+error-only-entries = 。状态、指标和判定结果来自文件，未作比较
 error-replay-short = 不一致：重放已结束，而记录中还有第 { $seq } 条
 error-replay-long = 不一致：记录中缺少第 { $seq } 条（{ $time } us 的 { $type }）
 error-replay-entries = 记录为 { $recorded_at } us 的 { $recorded }，重放为 { $replayed_at } us 的 { $replayed }
