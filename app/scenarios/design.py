@@ -148,7 +148,8 @@ def _slowness_warning(scenario: Scenario) -> str:
     """Warn if the network or the disk is too slow for the election timeout, or return ""."""
     consensus, fsync_us = scenario.consensus, scenario.disk.fsync_us
     timeout_us = getattr(consensus, "election_us_min", None)
-    if timeout_us is None or len(scenario.members()) == 1:
+    # Single-decree Paxos has only a back-off under that name, and no leader to keep.
+    if timeout_us is None or len(scenario.members()) == 1 or scenario.protocol == "singledecree":
         return ""
     sync_us = scenario.disk_model().median_fsync_us()
     reply_us = longest_round_trip_us(scenario) + sync_us

@@ -80,6 +80,7 @@ def test_timeout_below_the_round_trip_gives_a_warning(timeout: str, warns: bool)
         ("etcd", {"regions": 3, "round_trip": "800ms"}, ""),
         ("etcd", {"regions": 3, "round_trip": "1100ms"}, "may never keep a leader"),
         ("etcd", {"disk_sync": "500ms"}, ""),
+        ("single-decree", {}, ""),
         ("etcd", {"disk_sync": "2ms-1500ms"}, "sends no heartbeats"),
         ("datacenter:raft", {"regions": 3, "round_trip": "300ms"}, ""),
         ("datacenter:raft", {"regions": 3, "round_trip": "550ms"}, "may never keep a leader"),
