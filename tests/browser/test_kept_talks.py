@@ -11,7 +11,7 @@ from playwright.sync_api import Page, expect
 from tests.browser.conftest import NewPage
 from tests.browser.header import go_to
 from tests.browser.messages import text
-from tests.browser.settling import settled
+from tests.browser.settling import settled, shown_run
 from tests.support.server import ServerProcess
 from tests.support.talk_server import drafted_talk, earlier_release
 
@@ -73,9 +73,7 @@ def test_replayed_talk_tells_only_the_speaker(new_page: NewPage, server: ServerP
     expect(page.get_by_text(text("ui-talk-replayed"))).to_be_visible()
     with page.expect_popup() as popup:
         page.get_by_role("button", name=text("ui-demo-notes"), exact=True).click()
-    talk = server.request(
-        "GET", f"/api/v1/runs/{server.request('GET', '/api/v1/talks')['talks'][0]['run']}/talk"
-    )
+    talk = server.request("GET", f"/api/v1/runs/{shown_run(page)}/talk")
     for number, step in enumerate(talk["talk"]["steps"], 1):
         picture(page, number)
         if step.get("changed"):
@@ -84,6 +82,16 @@ def test_replayed_talk_tells_only_the_speaker(new_page: NewPage, server: ServerP
     warning = text("ui-talk-changed", parts="|").partition("|")[0].strip()
     expect(popup.value.get_by_role("status")).to_contain_text(warning)
     expect(page.get_by_text(warning)).to_have_count(0)
+
+
+@pytest.mark.parametrize("key", ["f", "PageDown"])
+def test_notice_of_a_replay_ends_when_the_talk_begins(new_page: NewPage, server, kept: Path, key) -> None:
+    page = new_page(reduced_motion="reduce")
+    open_file(page, server.url, kept / "old.synod")
+    notice = page.get_by_text(text("ui-talk-replayed"))
+    notice.hover()  # This stops its timer.
+    page.keyboard.press(key)
+    expect(notice).to_have_count(0)
 
 
 def test_detour_from_an_earlier_release_just_plays(

@@ -24,6 +24,8 @@ and starts the demo of a file that has been opened.
   /** The step that this tab has followed to. Once it shows another, its user has taken over. */
   let followed: DemoPlace | undefined;
   let announced: { run: string; inDemo: boolean } | undefined;
+  /** The toast that tells the speaker of changed slides. */
+  let notice: number | undefined;
   let moves = Promise.resolve();
 
   const isFollowing = () =>
@@ -52,8 +54,16 @@ and starts the demo of a file that has been opened.
     if (app.embedded || !(talk.outdated || talk.steps.some(changeText))) return;
     // A slide shows only this tone, and the notice must be gone before the talk begins.
     const text = ui(talk.outdated ? 'demo-outdated' : 'talk-replayed');
-    app.toasts.add({ text, tone: 'refused', autoDismiss: true });
+    notice = app.toasts.add({ text, tone: 'refused', autoDismiss: true });
   }
+
+  function dismissNotice(): void {
+    if (notice !== undefined) app.toasts.dismiss(notice);
+  }
+
+  $effect(() => {
+    if (course.at > 0) untrack(dismissNotice);
+  });
 
   /** The server's error names only a run ID. What has been loaded stays on screen. */
   async function explainFailure(recording: string): Promise<void> {
@@ -122,3 +132,5 @@ and starts the demo of a file that has been opened.
     }
   });
 </script>
+
+<svelte:document onfullscreenchange={dismissNotice} />
