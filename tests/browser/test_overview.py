@@ -104,6 +104,11 @@ def test_events_point_at_their_nodes_and_problems_offer_repairs(page: Page, serv
     expect(rows).to_contain_text(
         ["became the leader", "began an election", "s1 was killed", "x=7 was chosen", "submitted on w1"]
     )
+    rows.first.get_by_role("button").first.click()
+    won = server.request("GET", f"/api/v1/runs/{stage.run}/entries?type=leader-elected")["entries"][-1]
+    expect(rows.first).to_contain_text(
+        "with the promises of {}, {} and {}.".format(*sorted(won["promised_by"]))
+    )
     killed = rows.filter(has_text="s1 was killed")
     killed.hover()
     expect(page.locator("[data-stage] .hovered")).to_have_attribute("data-node", "s1")

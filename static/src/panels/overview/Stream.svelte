@@ -10,6 +10,7 @@ The latest events on the stage. Pointing at one highlights its nodes, and clicki
   import { stageThrottle } from '../../model/shared.svelte';
   import { useApp } from '../../page/app.svelte';
   import { reasonOfMark } from '../caption/reason';
+  import { victoryText } from '../caption/victory';
   import CausalChain from '../events/CausalChain.svelte';
   import { Causes } from '../events/causes.svelte';
   import EventGlyph from '../events/EventGlyph.svelte';
@@ -95,7 +96,7 @@ The latest events on the stage. Pointing at one highlights its nodes, and clicki
       </button>
       {#if isExplained}
         <div class="why">
-          <p>{reasonOfMark(mark)}</p>
+          <p>{mark.tag === 'leader-ready' ? victoryText(app.timeline, mark) : ''} {reasonOfMark(mark)}</p>
           {#if mark.tag !== 'command-taken'}<CausalChain seq={mark.seq} {causes} eager />{/if}
         </div>
       {/if}

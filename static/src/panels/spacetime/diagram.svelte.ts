@@ -150,7 +150,7 @@ export class Diagram {
     const latest = latestSubject(timeline);
     const wanted =
       range === 'election' ? lastElection(timeline) : range === 'manual' ? this.#subject : latest;
-    const isLatest = wanted === undefined || wanted.seq === latest?.seq;
+    const isLatest = wanted === undefined || (range !== 'election' && wanted.seq === latest?.seq);
     return (this.#subject = isLatest ? latest : { ...wanted, line: undefined });
   }
 

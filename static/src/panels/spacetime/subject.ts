@@ -2,17 +2,17 @@
 import { consensusLine } from '../../follow/line/consensus';
 import { decreeLine } from '../../follow/line/decree';
 import { usersSubmission } from '../../follow/line/jobs';
-import { lineText, namesText } from '../../follow/line/line';
+import { lineText } from '../../follow/line/line';
 import { taskLine } from '../../follow/line/task';
 import { capitalize } from '../../follow/wording';
 import type { Timeline } from '../../history/timeline';
 import type { Landmark, WireEntry } from '../../history/types';
-import { ui, type Ballot } from '../../i18n';
+import type { Ballot } from '../../i18n';
 import { membersOf } from '../../model/health/leaders';
 import { isNeutral } from '../../model/neutral';
-import { byName, list, text } from '../../model/state';
 import { ballotName } from '../../model/terms';
 import { usesTerms } from '../../model/test_run';
+import { victoryText } from '../caption/victory';
 import { ConsensusTrace, TaskTrace, type Trace } from './trace';
 
 export interface Subject {
@@ -34,15 +34,14 @@ const lastKeyEvent = (timeline: Timeline, matches: (event: Landmark) => boolean)
 export function lastElection(timeline: Timeline): Subject | undefined {
   const won = lastKeyEvent(timeline, ({ tag }) => tag === 'leader-elected');
   if (won === undefined || isNeutral(timeline.state)) return undefined;
-  const { node, ballot, promised_by: quorum } = won.fields;
+  const { node } = won.fields;
   const start = lastKeyEvent(
     timeline,
     ({ tag, seq, fields }) => tag === 'campaign-started' && seq < won.seq && fields.node === node,
   );
   if (start === undefined) return undefined;
   const family = usesTerms(timeline.state) ? 'raft' : 'paxos';
-  const voters = namesText(list(quorum).map(text).sort(byName));
-  const sentence = ui(`diagram-${family}-won`, { node, ballot, voters });
+  const sentence = victoryText(timeline, won);
   return { seq: start.seq, atUs: start.atUs, title: lineText('election', { node }), family, sentence };
 }
 
