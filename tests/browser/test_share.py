@@ -51,6 +51,11 @@ def test_overview_is_shared_in_every_format(page: Page, server: ServerProcess, r
     expect(page.get_by_text(text("ui-runs-no-match"))).to_be_visible()
     page.get_by_role("button", name=text("ui-runs-open")).click()
 
+    page.locator("dialog input[type=file]").first.set_input_files(
+        {"name": "run.synod", "mimeType": "text/plain", "buffer": b""}
+    )
+    page.get_by_role("button", name=text("ui-begin"), exact=True).click()
+    expect(page.get_by_role("alert")).to_have_text(text("ui-runs-file-empty"))
     for pasted in ("not a link", link.replace(server.url, "https://other.example")):
         page.get_by_label(text("ui-runs-link")).fill(pasted)
         page.get_by_role("button", name=text("ui-begin"), exact=True).click()

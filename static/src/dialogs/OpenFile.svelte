@@ -32,6 +32,7 @@ The dialog that starts a run from a file or a self-contained link.
     const file = files![0]!;
     if (await isDatabase(file)) return { file };
     const text = await readFileText(file);
+    if (text.trim() === '') throw new Error(ui('runs-file-empty'));
     return { ...(paramsOf(await kindOf(text), text) ?? { scenario_yaml: text }), seed };
   }
 

@@ -1138,6 +1138,7 @@ ui-runs-outages = { $count ->
    *[other] { $count } outages, { $span } in total.
   }
 ui-runs-link = Or a self-contained link
+ui-runs-file-empty = The file is empty.
 ui-runs-link-invalid = This link does not contain a run. Copy the self-contained link from the Share dialog.
 ui-runs-run = Run
 ui-runs-live = Live

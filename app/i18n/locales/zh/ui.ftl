@@ -1044,6 +1044,7 @@ ui-runs-outages = { $count ->
    *[other] 不可用 { $count } 次，共 { $span }。
   }
 ui-runs-link = 或自包含链接
+ui-runs-file-empty = 文件是空的。
 ui-runs-link-invalid = 此链接不包含运行。请从分享对话框复制自包含链接。
 ui-runs-run = 运行
 ui-runs-live = 运行中
