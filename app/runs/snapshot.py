@@ -8,8 +8,8 @@ from app.runs.rebuild import Rebuild
 from app.runs.run_state import RunState
 from app.simulation import pickles
 
-INTERVAL_S = 1.0
-"""The CPU time between snapshots, which bounds the work to repeat after a restart."""
+INTERVAL_S = 0.25
+"""The CPU time between snapshots, which bounds the work to repeat after a restart, for a branch and for Watch."""
 MIN_COST_RATIO = 20
 """The minimum ratio of simulation time to snapshot time. A snapshot of thousands of machines takes seconds."""
 COST_PER_MACHINE_S = 0.0004

@@ -145,7 +145,7 @@ def class_cpu_s(students: int) -> float:
 
 
 def watch_rows(checkout: Path = ROOT) -> list[Row]:
-    """Measure Watch on runs of one minute and of eight hours. The target is a ratio of at most 2."""
+    """Measure Watch on runs of one minute and of eight hours. The target is a ratio of at most 1.5."""
     with idle_server(checkout) as server:
         old = server.create_run(scenario="explore", seed=1)
         for _ in range(48):

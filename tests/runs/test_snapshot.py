@@ -93,7 +93,7 @@ def restore(harness: RegistryHarness, run: LiveRun) -> LiveRun:
     return restored
 
 
-@pytest.mark.parametrize(("machines", "worked_s"), [(5, 1.0), (1_500, 12.0), (3_500, 28.0)])
+@pytest.mark.parametrize(("machines", "worked_s"), [(5, 0.25), (1_500, 12.0), (3_500, 28.0)])
 def test_first_snapshot_is_delayed_by_cluster_size(machines: int, worked_s: float) -> None:
     """Taking a snapshot of a large cluster holds up its run."""
     body: Any = SimpleNamespace(machines=machines)
