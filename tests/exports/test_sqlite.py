@@ -28,7 +28,7 @@ from app.history.models import Chunk
 from app.history.reader import Reader
 from app.server.files.exporting import ExportInterruptedError, export_chunks
 from app.vocabulary.ids import SECOND
-from app.world.wire import entry_as_dict
+from app.world.wire import entry_as_dict, field_names
 from tests.history.conftest import Recording
 from tests.support.class_members import Class
 from tests.support.releases import releases_with
@@ -39,13 +39,14 @@ MANUAL = (
     (ROOT / "docs/reference/files.md").read_text("utf-8").partition("### SQLite")[2].partition("\n## ")[0]
 )
 QUERIES = dict(re.findall(r"^-- (.+)\n([^;]+);", MANUAL, re.MULTILINE))
-TABLES = dict(re.findall(r"^\| `(\w+)` \| `([^`]+)` \|$", MANUAL, re.MULTILINE))
+TABLES = dict(re.findall(r"^\| `(log|state)` \| `([^`]+)` \|$", MANUAL, re.MULTILINE))
 FIELDS = [
     (kind, field)
     for kind, fields in re.findall(r"^\| `(\w+)` \| (`.+?`) \| .+ \|$", MANUAL, re.MULTILINE)
     for field in re.findall(r"`(.+?)`", fields)
     if kind != "kind"
 ]
+ENTRY_TYPES = re.findall(r"`(\w+-\w+)`", " ".join(re.findall(r"^\| (.+?) \|", MANUAL, re.MULTILINE)))
 WEBSITE = """
 apiVersion: apps/v1
 kind: Deployment
@@ -210,6 +211,7 @@ def test_documented_columns_and_fields_exist(file: sqlite3.Connection) -> None:
         assert ", ".join(one[0] for one in file.execute(f"SELECT * FROM {table}").description) == columns
     assert len(FIELDS) >= 12
     assert set(FIELDS) <= set(file.execute("SELECT kind, field FROM state"))
+    assert {"key-written", "pod-evicted"} <= set(ENTRY_TYPES) <= set(field_names())
 
 
 @pytest.mark.slow
@@ -245,6 +247,13 @@ def test_documented_questions_are_answered_as_by_the_log(
         ("SELECT MAX(to_us) FROM state WHERE field = 'running_on' AND value = 'c2'", [(30 * SECOND,)]),
         ("SELECT id FROM state WHERE value = 'paused' AND 50e6 BETWEEN from_us AND to_us", [("c1",)]),
         ("SELECT type FROM log WHERE node = 'c2' AND at_us = 30e6", [("command-taken",), ("node-killed",)]),
+        (
+            "SELECT kind, COUNT(*) FROM state WHERE kind IN ('fault', 'partition') GROUP BY kind",
+            [("fault", 1), ("partition", 1)],
+        ),
+        ("SELECT value FROM state WHERE kind = 'key' AND id = 'x'", [("1",), ("7",)]),
+        ("SELECT node FROM log WHERE type = 'operation-ended' AND fields ->> '$.op[2]' = '7'", [("w1",)]),
+        ("SELECT DISTINCT node FROM log WHERE node NOT IN (SELECT id FROM state WHERE kind = 'node')", []),
         ("SELECT COUNT(*) FROM state WHERE began_earlier OR length_us < 0 OR to_seq <= from_seq", [(0,)]),
     ],
 )
@@ -275,6 +284,9 @@ def test_log_has_the_fields_of_each_entry(story: tuple[Archive, str], file: sqli
     rows = file.execute("SELECT seq, at_us, cause, type, fields FROM log").fetchall()
     file.row_factory = None
     found = [dict(zip(row.keys()[:4], row, strict=False)) | json.loads(row["fields"]) for row in rows]
+    for one in found:
+        if one["type"] == "operation-ended":
+            assert one.pop("op")
     entries = map(entry_as_dict, Reader(story[0].database).entries_between(story[1]))
     assert found == msgspec.json.decode(msgspec.json.encode(list(entries)))
 

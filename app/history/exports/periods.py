@@ -20,6 +20,8 @@ ONLY_IN_THE_LOG = frozenset({"message", "request", "vote", "commit", "placement"
 REPORT_KINDS = frozenset({"figures", "episode", "problem", "outage", "backends"})
 """An outage stays in the state after its end, and a later release may correct it. The SQL views have the report."""
 OMITTED_KINDS = ONLY_IN_THE_LOG | REPORT_KINDS
+ONLY_FIELD = {"configuration": "members", "fault": "fault", "key": "value", "partition": "groups"}
+"""Kinds with one row per period, so that a query can count them. The entry that began the period has the other fields."""
 BELIEFS = ("leader", "leading", "role")
 """The fields of a replica's memory that are outdated while it is paused or cut off."""
 INTEGER_RANGE = range(-(2**63), 2**63)
@@ -86,7 +88,7 @@ class Periods:
 def facts_of(state: ClusterState, kind: str, id_: str, name: str) -> Iterable[Fact]:
     """Return the rows that stand for one field of an entity."""
     value = state.get(kind, {}).get(id_, {}).get(name)
-    if value is None:
+    if value is None or ONLY_FIELD.get(kind, name) != name:
         return ()
     if (kind, name) == ("tally", "leader"):
         return [("cluster", "cluster", "leader", value) if value else ("cluster", "cluster", "no_leader", 1)]

@@ -32,7 +32,8 @@ CREATE TABLE log (            -- What happened at a moment. For what was true at
 CREATE TABLE state (          -- Each period in which a field had one value. At time T: from_us <= T AND T < to_us.
   kind TEXT NOT NULL COLLATE NOCASE,
   id TEXT NOT NULL,
-  field TEXT NOT NULL,        -- believed_* and reported.* may be outdated. The facts are leader and running_on.
+  field TEXT NOT NULL,        -- Name one in every query. believed_* and reported.* may be outdated:
+                              -- the facts are leader, state and running_on.
   value,
   from_us INTEGER NOT NULL,
   to_us INTEGER NOT NULL,
@@ -52,6 +53,9 @@ HEADER = b"SQLite format 3\0"
 CHUNK_BYTES = 64 * 1_024
 STEPS_PER_CHUNK = 50  # About a millisecond.
 DISK_ERRORS = {"SQLITE_FULL": errno.ENOSPC, "SQLITE_IOERR_WRITE": errno.EIO}
+
+PendingOperations = dict[tuple[str, int], Any]
+"""The operations that have not ended, by session and number."""
 
 
 def database(segment: RunSegment) -> Iterator[bytes]:
@@ -92,20 +96,31 @@ def _inserts(segment: RunSegment) -> Iterator[tuple[str, list[Sequence[Any]]]]:
             for source in periods.apply([(kind, id_, fields)]):
                 periods.update(source, segment.from_us, seq, is_earlier=True)
             yield INSERT_PERIOD, []
+    pending: PendingOperations = {}
     for entry in segment.entries:
         seq, at_us, _cause, _event, changes = entry
-        yield INSERT_ENTRY, [_log_row(entry_as_dict(entry))]
+        yield INSERT_ENTRY, [_log_row(_with_operation(entry_as_dict(entry), pending))]
         for source in periods.apply(changes):
             yield INSERT_PERIOD, _state_rows(periods.update(source, at_us, seq), at_us, seq)
     for period in periods.ongoing():
         yield INSERT_PERIOD, _state_rows([period], segment.until_us + 1, seq + 1, is_ongoing=True)
 
 
+def _with_operation(entry: EntryDict, pending: PendingOperations) -> EntryDict:
+    """Repeat an operation in the entry that ends it, so that a query about its outcome needs no join."""
+    if entry["type"] == "operation-invoked":
+        pending[entry["session"], entry["number"]] = entry["op"]
+    elif entry["type"] == "operation-ended":
+        entry["op"] = pending.pop((entry["session"], entry["number"]), None)
+    return entry
+
+
 def _log_row(entry: EntryDict) -> Sequence[Any]:
     seq, at_us, cause, tag = map(entry.pop, ("seq", "at_us", "cause", "type"))
     subject = entry["command"] if tag == "command-taken" and isinstance(entry["command"], dict) else entry
     end = "src" if tag == "message-sent" else "dst"
-    node = subject.get("node") or subject.get("client") or (tag.startswith("message-") and subject.get(end))
+    client = tag != "key-written" and subject.get("client")  # A write names a session there.
+    node = subject.get("node") or client or (tag.startswith("message-") and subject.get(end))
     node = node if node and isinstance(node, str) else None
     return seq, at_us, cause, tag, node, msgspec.json.encode(entry).decode()
 
