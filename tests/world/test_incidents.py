@@ -230,9 +230,14 @@ def test_tasks_without_room_name_the_message_loss_that_took_nodes_away():
         assert WhatIf(run, number=wait.number).baseline.subject.episode.affected == wait.affected
 
 
-def harm(report, kinds):
-    """Return the failures and the time in episodes of some kinds."""
-    episodes = [one for one in report.episodes if one.kind in kinds]
+def subject_of(episode):
+    """A task is compared with itself, because under message loss chance decides which other tasks suffer."""
+    return episode.kind, *(name for name in episode.affected if name.startswith("Job/"))
+
+
+def harm(report, subjects):
+    """Return the failures and the time in episodes of some subjects."""
+    episodes = [one for one in report.episodes if subject_of(one) in subjects]
     failures = sum(getattr(one.cost, name) for one in episodes for name in COSTS)
     return failures, sum((one.to_us or report.to_us) - one.from_us for one in episodes)
 
@@ -253,11 +258,6 @@ def test_each_incident_is_the_harm_of_one_action(seed):
     for incident in report.incidents:
         others = [click for click in clicks if click.key != incident.key]
         without = replayed(seed, others, run.now_s).report()
-        kinds = {episode.kind for episode in report.episodes if episode.number in incident.effects[0]}
-        before, after = harm(report, kinds), harm(without, kinds)
-        assert after[0] < before[0] or after[1] < before[1], (
-            incident.key,
-            kinds,
-            before,
-            after,
-        )
+        subjects = {subject_of(one) for one in report.episodes if one.number in incident.effects[0]}
+        before, after = harm(report, subjects), harm(without, subjects)
+        assert after[0] < before[0] or after[1] < before[1], (incident.key, subjects, before, after)
