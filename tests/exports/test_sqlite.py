@@ -23,7 +23,7 @@ from app import ROOT
 from app.history.archive import Archive
 from app.history.database import Database
 from app.history.exports import RunSegment, sqlite
-from app.history.exports.periods import OMITTED_KINDS, facts_of
+from app.history.exports.periods import LEADER, OMITTED_KINDS, facts_of
 from app.history.models import Chunk
 from app.history.reader import Reader
 from app.server.files.exporting import ExportInterruptedError, export_chunks
@@ -102,12 +102,11 @@ def assert_agrees(archive: Archive, run: str, *span: int, moments: int = 4) -> N
                 query = (
                     f"SELECT kind, id, field, value FROM state WHERE from_{unit} <= :at AND :at < to_{unit}"
                 )
+                sources = {LEADER} if state.get("configuration") else set()
+                for kind in state.keys() - OMITTED_KINDS:
+                    sources |= {(kind, id_, name) for id_, fields in state[kind].items() for name in fields}
                 assert Counter(file.execute(query, {"at": entry[column]})) == Counter(
-                    fact
-                    for kind in state.keys() - OMITTED_KINDS
-                    for id_, fields in state[kind].items()
-                    for field in fields
-                    for fact in facts_of(state, kind, id_, field)
+                    fact for source in sources for fact in facts_of(state, *source)
                 ), (run, entry["seq"], unit)
 
 
@@ -154,6 +153,11 @@ def archive(tmp_path: Path) -> Iterator[Archive]:
             [[("tally", "leadership", {"leader": name})] for name in ("s1", "")],
             [("leader", "s1", 0, 0, 1, 0), ("no_leader", 1, 5, 1, 2, 1)],
             id="nobody is not a leader",
+        ),
+        pytest.param(
+            [[("configuration", "next", {"members": ["s1"]})]],
+            [("next_members", '["s1"]', 5, 0, 1, 1), ("no_leader", 1, 5, 0, 1, 1)],
+            id="future members are not voters",
         ),
         pytest.param(
             [[("memory", "s2", {"leader": "s1", "role": "leader"})]],
@@ -242,6 +246,10 @@ def test_documented_questions_are_answered_as_by_the_log(
     ("query", "rows"),
     [
         ("SELECT to_us, ongoing FROM state WHERE field = 'leader'", [(20 * SECOND, 0), (40 * SECOND, 0)]),
+        (
+            "SELECT SUM(length_us) FROM state WHERE field IN ('leader', 'no_leader')",
+            [(END_US + 1,)],
+        ),
         ("SELECT id FROM state WHERE value = 'leader' AND field <> 'believed_role'", []),
         ("SELECT DISTINCT kind FROM state WHERE value = 'Running' AND field NOT LIKE 'reported.%'", []),
         ("SELECT MAX(to_us) FROM state WHERE field = 'running_on' AND value = 'c2'", [(30 * SECOND,)]),

@@ -30,6 +30,7 @@ Fact = tuple[str, str, str, Any]
 """(kind, id, field, value)"""
 Source = tuple[str, str, str]
 """A field of the cluster state that gives rise to facts: (kind, id, name)."""
+LEADER: Source = ("tally", "leadership", "leader")
 
 
 class Start(NamedTuple):
@@ -65,6 +66,8 @@ class Periods:
                     changed[kind, id_, name] = None
             if (kind, id_, "state") in changed and kind == "node":
                 changed["memory", id_, "running"] = None
+            if kind == "configuration":  # Replicas have no leader until their first election.
+                changed[LEADER] = None
             fold(self._state, (change,))
         return changed
 
@@ -88,15 +91,17 @@ class Periods:
 def facts_of(state: ClusterState, kind: str, id_: str, name: str) -> Iterable[Fact]:
     """Return the rows that stand for one field of an entity."""
     value = state.get(kind, {}).get(id_, {}).get(name)
+    if (kind, id_, name) == LEADER:
+        return [("cluster", "cluster", "leader", value) if value else ("cluster", "cluster", "no_leader", 1)]
     if value is None or ONLY_FIELD.get(kind, name) != name:
         return ()
-    if (kind, name) == ("tally", "leader"):
-        return [("cluster", "cluster", "leader", value) if value else ("cluster", "cluster", "no_leader", 1)]
     if (kind, name) == ("memory", "running"):
         is_up = state.get("node", {}).get(id_, {}).get("state") == "up"
         return [("Pod", row[0], "running_on", id_) for row in value if is_up]
     if kind == "memory" and name in BELIEFS:
         name = f"believed_{name}"
+    elif (kind, id_) == ("configuration", "next"):
+        name = f"next_{name}"
     elif name == "status" and kind[:1].isupper():
         name = "reported"
     return ((kind, id_, path, leaf) for path, leaf in _leaves(name, value))
