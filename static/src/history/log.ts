@@ -7,6 +7,8 @@ interface Segment {
   drops: WireEntry[];
   /** A counter value that orders segments by when they were last added to. */
   lastUsed: number;
+  /** Its last seq when it was created or extended into the past. */
+  loadedAtSeq: number;
 }
 
 /** A range of consecutive entries in memory, with the times of its first and last entry. */
@@ -20,6 +22,9 @@ export interface EntryRange {
 /** Trim in batches of at least this many entries, so that trimming is rare. */
 const TRIM_SLACK = 4096;
 const FETCHED_MIN = 20_000;
+/** What a live view keeps: this many entries of about 450 bytes, and the time that panels look back. */
+const LIVE_ENTRIES = 50_000;
+const LIVE_US = 120_000_000;
 
 /**
  * The entries in memory: a few ordered segments of consecutive entries, with gaps between them.
@@ -79,9 +84,18 @@ export class EntryLog {
       }
       this.#size += entries.length;
     } else {
-      this.#insert({ first: first[0], entries: [...entries], drops: entries.filter(isDrop), lastUsed: ++this.#useCounter });
+      const [drops, loadedAtSeq] = [entries.filter(isDrop), entries.at(-1)![0]];
+      this.#insert({ first: first[0], entries: [...entries], drops, lastUsed: ++this.#useCounter, loadedAtSeq });
     }
     this.#trim();
+  }
+
+  /** Evict the entries that a live cursor has left behind. Fetched ones stay for a while, or a panel would fetch them again at once. */
+  trimBehind(seq: number, us: number): void {
+    const live = this.#segments.at(-1);
+    if (live === undefined || seq - live.loadedAtSeq < LIVE_ENTRIES) return;
+    const count = Math.min(seq - LIVE_ENTRIES - live.first, firstAfter(live.entries, us - LIVE_US));
+    if (count > TRIM_SLACK) this.#dropFront(live, count);
   }
 
   /** Return the seq of the last entry with `atUs <= us`, or undefined if a gap might hide a later one. */
@@ -172,7 +186,9 @@ function mergeSegments(a: Segment, b: Segment): Segment {
   const [low, high] = a.first <= b.first ? [a, b] : [b, a];
   const rest = high.entries.slice(Math.max(0, low.first + low.entries.length - high.first));
   const more = high.drops.filter((drop) => drop[0] >= low.first + low.entries.length);
-  return { first: low.first, entries: low.entries.concat(rest), drops: low.drops.concat(more), lastUsed: Math.max(a.lastUsed, b.lastUsed) };
+  const entries = low.entries.concat(rest);
+  const lastUsed = Math.max(a.lastUsed, b.lastUsed);
+  return { first: low.first, entries, drops: low.drops.concat(more), lastUsed, loadedAtSeq: entries.at(-1)![0] };
 }
 
 /** Index of the first entry with `atUs > us`. */

@@ -347,6 +347,67 @@ it('is not ready until an old keyframe has been folded up to the present', () =>
   expect([timeline.ready, timeline.cursorSeq]).toEqual([true, headSeq]);
 });
 
+describe('a long run', () => {
+  const entryAt = (seq: number, stepUs: number): WireEntry => [seq, seq * stepUs, null, ['tick'], [['count', 'seq', { seq }]]];
+
+  /** Return a live timeline that has received and folded `count` entries, and a function that continues the run. */
+  function longRun(count: number, stepUs = 10_000) {
+    const run = new ToyRun();
+    const range = (from: number, to: number) => Array.from({ length: to - from + 1 }, (_, index) => entryAt(from + index, stepUs));
+    const timeline = new Timeline({
+      keyframe: async (at) => {
+        const seq = Math.floor(('seq' in at ? at.seq : at.atUs / stepUs) / 4096) * 4096;
+        return { seq, at_us: seq * stepUs, digest: '', view: { count: { seq: { seq } } } };
+      },
+      entries: async (from, to) => range(from, to),
+    });
+    timeline.reset({ seq: -1, at_us: 0, digest: '', view: {} }, run.meta(), 0);
+    const extend = (added: number, isFolded = true) => {
+      for (const end = timeline.headSeq + added; timeline.headSeq < end; ) {
+        const entries = range(timeline.headSeq + 1, timeline.headSeq + 1000);
+        const headUs = entries.at(-1)![1];
+        timeline.receive(run.frame(0, { entries, head_us: headUs, playing: false }), headUs);
+        if (isFolded) timeline.advance(headUs + SECOND);
+      }
+    };
+    extend(count);
+    return { timeline, extend };
+  }
+
+  it('keeps only its latest entries and their checkpoints', () => {
+    const { timeline } = longRun(190_000);
+    expect(timeline.cursorSeq).toBe(189_999);
+    expect(timeline.ranges()[0]!.first).toBeGreaterThan(135_000);
+    expect(timeline.checkpointBefore(135_000 * 10_000)?.seq).toBe(-1);
+    expect(timeline.checkpointBefore(145_000 * 10_000)?.seq).toBeGreaterThan(143_000);
+  });
+
+  it('keeps more entries if they are recent, or have not been folded', () => {
+    expect(longRun(100_000, 1000).timeline.entry(0)).toBeDefined();
+    const { timeline, extend } = longRun(1000);
+    extend(100_000, false);
+    extend(1000);
+    expect(timeline.state.get('count', 'seq')).toEqual({ seq: 101_999 });
+  });
+
+  it('keeps what a panel has loaded for a while', async () => {
+    const { timeline, extend } = longRun(100_000);
+    await timeline.loadRange(20_000, 60_000);
+    extend(10_000);
+    expect(timeline.entry(20_000)).toBeDefined();
+    extend(50_000);
+    expect(timeline.entry(100_000)).toBeUndefined();
+  });
+
+  it('rewinds to any entry', async () => {
+    const { timeline } = longRun(450_000);
+    for (const seq of [timeline.ranges()[0]!.first - 1, 5000, 300_000]) {
+      await timeline.seekSeq(seq);
+      expect(timeline.state.get('count', 'seq')).toEqual({ seq });
+    }
+  });
+});
+
 it.each([undefined, 200])('returns an earlier state without moving the cursor, keeping %s entries', async (maxEntries) => {
   const { run, timeline } = live(60, maxEntries);
   const { cursorSeq } = timeline;

@@ -77,7 +77,7 @@ export class Timeline {
   readonly #clock = new PlayoutClock();
   #liveState = new ClusterState();
   #liveSeq = -1;
-  #checkpoints = new Checkpoints();
+  #checkpoints: Checkpoints;
   /** The time of the live state. It trails the clock while entries remain to be folded. */
   #liveUs = 0;
   /** The playback change that this viewer requested and the server has not yet acknowledged. */
@@ -100,6 +100,7 @@ export class Timeline {
     maxEntries = 200_000,
   ) {
     this.#log = new EntryLog(maxEntries);
+    this.#checkpoints = new Checkpoints(this.#log);
   }
 
   /** Whether the state can be shown: it is neither empty nor an old keyframe whose entries are still to come. */
@@ -227,6 +228,7 @@ export class Timeline {
       this.#pendingPlayback?.playing === false ? this.#liveUs : Math.round(this.#clock.at(realMs));
     const us = (this.#liveUs = this.#foldLive(targetUs, Math.max(FOLD_MAX, sinceMs * FOLD_MAX_PER_MS)));
     if (this.live && (us !== this.nowUs || this.cursorSeq !== this.#liveSeq)) this.#moveToLive(us);
+    if (this.live) this.#log.trimBehind(this.#liveSeq, us);
     if (this.replaying && !this.loading && realMs >= this.#retryAtMs) this.#replay(elapsedMs);
     return this.revision !== before;
   }
@@ -371,7 +373,7 @@ export class Timeline {
 
   #clear(): void {
     this.#log.clear();
-    this.#checkpoints = new Checkpoints();
+    this.#checkpoints = new Checkpoints(this.#log);
     this.landmarks = [];
     this.leaderChanges = [];
     this.gaps = [];
