@@ -199,6 +199,7 @@ def verify(run: str, as_json: bool) -> None:
     from app.history.reader import Reader
     from app.history.verification import compare
     from app.runs.engine import core_version
+    from app.server.queries.verification import is_from_recording
     from app.world.scenario import unknown_protocol
 
     with open_archive() as (database, archive):
@@ -219,12 +220,13 @@ def verify(run: str, as_json: bool) -> None:
         recorded = islice(Reader(database).wire_entries(run, first_seq), stored.head_seq + 1 - first_seq)
         result = compare(recorded, islice(replayed, first_seq, stored.head_seq + 1), first_seq)
         result = replace(result, elsewhere=stored.core_version != core_version())
-    _print_verification(result, as_json)
+        is_partial = result.identical and is_from_recording(archive, stored)
+    _print_verification(result, is_partial, as_json)
     if not result.identical:
         sys.exit(1)
 
 
-def _print_verification(result: Verification, as_json: bool) -> None:
+def _print_verification(result: Verification, is_partial: bool, as_json: bool) -> None:
     """Print the verdict. Raises FailureError if the replay differs only because it hit an internal error."""
     replayed = result.first_difference.executed if result.first_difference else None
     if replayed is not None and replayed[3][0] == "handler-failed":
@@ -233,4 +235,4 @@ def _print_verification(result: Verification, as_json: bool) -> None:
         difference = None if result.first_difference is None else {"seq": result.first_difference.seq}
         print_json({"identical": result.identical, "entries": result.entries, "first_difference": difference})
     else:
-        click.echo(result.sentence)
+        click.echo(result.sentence + (translate("error-only-entries") if is_partial else ""))

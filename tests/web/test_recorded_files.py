@@ -280,6 +280,15 @@ def test_edited_recording_is_not_verified(api: Server) -> None:
     assert "were not compared" in results[0]["sentence"]
 
 
+def test_copies_of_a_recording_are_verified_only_in_part(api: Server) -> None:
+    opened = open_file(api, api(f"GET /runs/{api.talk(api.source(4, 's2', 1), 3)}/file"))["run"]
+    detour = api.detour(opened, 3)
+    for run in (opened, detour, api.talk(detour, 2)):
+        api.runs.flush_run(run)
+        assert "were not compared" in api(f"POST /runs/{run}/verify")["sentence"]
+        assert "were not compared" in api.app.test_cli_runner().invoke(args=["verify", run]).output
+
+
 def test_talk_with_edited_inputs_is_replayed(api: Server) -> None:
     file = api(f"GET /runs/{api.talk(api.source(2, 's1', 3), 3)}/file")
     kill = file["commands"][0]

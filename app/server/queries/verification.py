@@ -7,7 +7,7 @@ from typing import Any
 
 import msgspec
 
-from app.history.archive import StoredRun
+from app.history.archive import Archive, StoredRun
 from app.history.verification import (
     Difference,
     Verification,
@@ -16,11 +16,15 @@ from app.history.verification import (
     first_block_that_differs,
 )
 from app.i18n import translate
+from app.runs.info import code_of, field_of
 from app.runs.report import ReplayReport
 from app.server.common.errors import RefusedError
 from app.server.control import RunControl
 from app.server.jobs.processes import Processes
 from app.world.scenario import unknown_protocol
+
+COPIED_FROM = {"branch": "run", "detour": "run", "talk": "source"}
+"""The field of each kind of origin that names the run whose rows were copied."""
 
 
 def verify(runs: RunControl, processes: Processes, run: str) -> dict[str, Any]:
@@ -32,7 +36,7 @@ def verify(runs: RunControl, processes: Processes, run: str) -> dict[str, Any]:
         raise RefusedError("run-protocol-unknown", 409, run=run, problem=problem)
     result = _replay_and_compare(runs, processes, stored)
     difference = result.first_difference
-    is_partial = result.identical and _is_from_recording(runs, stored)
+    is_partial = result.identical and is_from_recording(runs.archive, stored)
     return {
         "identical": result.identical,
         "entries": result.entries,
@@ -54,7 +58,7 @@ def _replay_and_compare(runs: RunControl, processes: Processes, stored: StoredRu
     recorded = block_digests(upto, runs.engine.digest())
     executed = processes.call_private("digests", **common, until_us=until_us, seqs=sorted(recorded))
     block = first_block_that_differs(recorded, executed["digests"])
-    if block is None and not _is_from_recording(runs, stored):
+    if block is None and not is_from_recording(runs.archive, stored):
         return Verification(True, stored.head_seq + 1, None)
     first_seq, last_seq = block or (0, stored.head_seq)
     # A file also claims that nothing happened after its last entry. Only its final instant may be incomplete.
@@ -76,6 +80,13 @@ def _replay_and_compare(runs: RunControl, processes: Processes, stored: StoredRu
     return Verification(is_identical, first_seq + result.entries, result.first_difference, other_version)
 
 
-def _is_from_recording(runs: RunControl, stored: StoredRun) -> bool:
-    """Return whether a file supplied the log. Digests do not cover its changes to the state, which may be edited."""
-    return msgspec.json.decode(runs.archive.replay_report(stored.run) or "{}", type=ReplayReport).recorded
+def is_from_recording(archive: Archive, stored: StoredRun) -> bool:
+    """Return whether a file supplied the log of a run, or of the run that it copied. Its states may be edited."""
+    source: StoredRun | None = stored
+    while source is not None:
+        if msgspec.json.decode(archive.replay_report(source.run) or "{}", type=ReplayReport).recorded:
+            return True
+        field = COPIED_FROM.get(code_of(source.origin))
+        original = archive.get(field_of(source.origin, field)) if field else None
+        source = original if original and original.created_at < source.created_at else None
+    return False
