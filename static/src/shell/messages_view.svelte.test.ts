@@ -118,6 +118,20 @@ it('follows a task from its client to its node and back', async () => {
   expect(bars.map(({ activity }) => activity.node)).toEqual(['w1', names.slice(-2)]);
 });
 
+it('draws the retries of a task that was sent to a crashed leader, and their redirects', async () => {
+  const run = await play('explore', [TRAFFIC, 3], [killLeader, 3], [TASK, 20]);
+  const messages = draw(run).arrows.map(({ message }) => message);
+  const attempts = messages.filter(({ label }) => label[1] === 'create' || label[1] === 'redirect');
+  expect(attempts.map(({ src, dst, label }) => `${src} ${label[1]} ${dst}`)).toEqual([
+    'api1 create s2',
+    's2 redirect api1',
+    'api1 create s1',
+    'api1 create s4',
+    's4 redirect api1',
+    'api1 create s3',
+  ]);
+});
+
 it('draws a ballot of single-decree Paxos, with the proposers first', async () => {
   const run = await play('single-decree', [{ type: 'propose-value', node: 'p1', value: 'blue' }, 4]);
   const { names, texts, content, subject } = draw(run);

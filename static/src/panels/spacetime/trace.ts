@@ -191,7 +191,7 @@ const EXITS = ['container-finished', 'container-killed', 'container-lost'];
 export class TaskTrace extends Trace {
   readonly #pods = new Set<string>();
   #succeeded = 0;
-  /** The messages that carry the request, and whose responses belong to the task too. */
+  /** The messages that carry the request, including its retries. */
   readonly #requests = new Set<number | undefined>();
 
   constructor(
@@ -231,12 +231,15 @@ export class TaskTrace extends Trace {
     for (const work of this.work.filter(matches)) work.toUs = Math.min(work.toUs, atUs);
   }
 
-  #onSent({ id, kind, label }: Fields, entry: WireEntry): void {
+  #onSent({ id, kind, src, label }: Fields, entry: WireEntry): void {
     const [code, verb, pod] = list(label);
-    const isForwarded = verb === 'create' && this.#requests.has(messageBehind(this.entries, entry));
-    if (entry[2] === this.first[0] || isForwarded) this.#requests.add(number(id));
+    // A timer sends a retry, so only its label links it to the task.
+    const create = `request,create,Job,${text(fieldsOf(this.first[3]).job) || 'job-'}`;
+    const isAttempt = String(label) === create || (code === 'task' && src === this.job.client);
+    if (isAttempt && this.startsUs[SCHEDULE] === undefined) this.#requests.add(number(id));
+    const isRedirect = verb === 'redirect' && this.#requests.has(messageBehind(this.entries, entry));
     const isReport = kind === 'client-request' && code === 'request' && verb === 'status';
-    if (this.#requests.has(number(id)) || (isReport && this.#pods.has(podId(text(pod)))))
+    if (this.#requests.has(number(id)) || isRedirect || (isReport && this.#pods.has(podId(text(pod)))))
       this.messages.add(number(id));
   }
 
