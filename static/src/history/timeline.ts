@@ -71,6 +71,8 @@ export class Timeline {
   gaps: [from: number, to: number][] = [];
   /** Incremented whenever a field above changes. */
   revision = 0;
+  /** Incremented whenever the entries in memory are discarded. */
+  generation = 0;
   digest: string | null = null;
 
   readonly #log: EntryLog;
@@ -373,6 +375,7 @@ export class Timeline {
 
   #clear(): void {
     this.#log.clear();
+    this.generation++;
     this.#checkpoints = new Checkpoints(this.#log);
     this.landmarks = [];
     this.leaderChanges = [];

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { Timeline } from '../history/timeline';
 import { Lookback } from './lookback';
 
 function timeline(fail = false) {
@@ -7,7 +8,7 @@ function timeline(fail = false) {
     requests.push([from, to]);
     if (fail) throw new Error('no');
   };
-  return { requests, loadRange };
+  return { requests, loadRange, generation: 0 };
 }
 
 const settle = () => new Promise((done) => setTimeout(done));
@@ -37,6 +38,21 @@ describe('looking back', () => {
     await settle();
     retrying.request(10);
     expect(broken.requests).toHaveLength(2);
+  });
+
+  it('fetches a range again after a keyframe has discarded it', async () => {
+    const keyframe = { seq: 0, at_us: 0, digest: '', view: {} };
+    const shown = new Timeline({
+      keyframe: async () => keyframe,
+      entries: async () => [[0, 0, null, ['tick'], []]],
+    });
+    const lookback = new Lookback(shown);
+    for (const source of ['the saved state', 'the run']) {
+      shown.reset(keyframe, null, 0);
+      lookback.request(1);
+      await settle();
+      expect(shown.entry(0), source).toBeDefined();
+    }
   });
 
   it('fetches nothing before the start of the log', () => {

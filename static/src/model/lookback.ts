@@ -1,6 +1,6 @@
 /**
  * Fetches the entries that a panel lacks when it looks back from the cursor: those from before the dashboard connected, or skipped while
- * it lagged. It fetches one range at a time, and each range only once.
+ * it lagged. It fetches one range at a time, and each range only once until the timeline discards its entries.
  */
 import type { Timeline } from '../history/timeline';
 
@@ -9,20 +9,21 @@ export const RECENT_US = 15_000_000;
 const RANGE_SIZE = 5_000;
 
 export class Lookback {
-  #requested = new Set<number>();
+  #requested = new Set<string>();
   #busy = false;
 
-  constructor(private timeline: Pick<Timeline, 'loadRange'>) {}
+  constructor(private timeline: Pick<Timeline, 'loadRange' | 'generation'>) {}
 
   /** Request the range that ends just before `firstSeq`. */
   request(firstSeq: number): void {
     const to = firstSeq - 1;
-    if (to < 0 || this.#busy || this.#requested.has(to)) return;
-    this.#requested.add(to);
+    const key = `${this.timeline.generation} ${to}`;
+    if (to < 0 || this.#busy || this.#requested.has(key)) return;
+    this.#requested.add(key);
     this.#busy = true;
     this.timeline
       .loadRange(Math.max(0, to - RANGE_SIZE + 1), to)
-      .catch(() => this.#requested.delete(to))
+      .catch(() => this.#requested.delete(key))
       .finally(() => (this.#busy = false));
   }
 }
