@@ -5,6 +5,7 @@ each invariant from the literature is covered.
 -->
 <script lang="ts">
   import { checkName } from '../../model/check_name';
+  import { at } from '../../model/state';
   import { useApp } from '../../page/app.svelte';
   import Icon from '../../widgets/Icon.svelte';
   import { errorText } from '../../wire/request_error';
@@ -14,7 +15,7 @@ each invariant from the literature is covered.
   import { Throttle } from '../../model/throttle.svelte';
   import { checkTable, goTo } from './state.svelte';
   import Proof from './Proof.svelte';
-  import { assumptionText, checkRows, keyRow, sortKeyRows, keysOf, summary, type CheckRow, type KeyRow, type OperationsResponse } from './scene';
+  import { activeChecks, assumptionText, checkRows, keyRow, sortKeyRows, keysOf, summary, type CheckRow, type KeyRow, type OperationsResponse } from './scene';
 
   const app = useApp();
   const KEYS_MAX = 40;
@@ -31,7 +32,8 @@ each invariant from the literature is covered.
   $effect(() => void checkTable.load());
   const rows = $derived.by(() => {
     void throttle.stamp;
-    return checkRows(checkTable.checks, polled.verdicts, app.timeline.cursorSeq);
+    const hasTerms = at(app.timeline.state.get('run', 'run'), 'constants', 'terms') === true;
+    return checkRows(activeChecks(checkTable.checks, hasTerms), polled.verdicts, app.timeline.cursorSeq);
   });
   // Failed checks are expanded by default.
   const isOpen = (row: CheckRow) => toggled.has(row.check) !== (row.status === 'violated' || row.status === 'assumption');

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { VerdictRow } from '../properties/scene';
-import { bannerVerdict, assumptionText, checkRows, keyRow, sortKeyRows, keysOf, summary, type Check } from './scene';
+import { activeChecks, bannerVerdict, assumptionText, checkRows, keyRow, sortKeyRows, keysOf, summary, type Check } from './scene';
 
 const CHECKS: Check[] = ['agreement', 'promises', 'sessions'].map((check) => ({ check, sentence: `${check} holds`, source: 'PMS' }));
 const row = (check: string, seq: number, over: Partial<VerdictRow> = {}): VerdictRow => ({ check, seq, verdict: 'invalid', sentence: 's', proof: [seq], ...over });
@@ -12,6 +12,11 @@ describe('the rows of the panel', () => {
     const rows = checkRows(CHECKS, [row('sessions', 9, { verdict: 'unknown' }), row('promises', 8), row('promises', 7), row('promises', 3, { assumption: 'lost-fsync' })], 99);
     expect(rows.map(({ check, status, seq }) => [check, status, seq])).toEqual([['promises', 'violated', 7], ['sessions', 'unknown', 9], ['agreement', 'held', null]]);
     expect(summary(rows)).toBe('1 violated, 1 unknown, 1 passed');
+  });
+
+  it.each([[true, '4 passed'], [false, '3 passed']])("Raft's checks pass only in a protocol with terms (%s)", (hasTerms, expected) => {
+    const checks = activeChecks([...CHECKS, { check: 'log-matching', sentence: '', source: 'Raft' }], hasTerms);
+    expect(summary(checkRows(checks, [], 99))).toBe(expected);
   });
 
   it('verdicts after the cursor are ignored', () => expect(checkRows(CHECKS, [row('agreement', 50)], 49)[0]!.status).toBe('held'));

@@ -25,6 +25,12 @@ export interface CheckRow {
 
 const SEVERITY_ORDER: readonly CheckStatus[] = ['violated', 'assumption', 'unknown', 'held'];
 
+const RAFT_CHECKS = ['log-matching', 'append-only'];
+
+/** Return the checks that run on a protocol. The others must not appear to have passed. */
+export const activeChecks = (checks: readonly Check[], hasTerms: boolean): Check[] =>
+  checks.filter(({ check }) => hasTerms || !RAFT_CHECKS.includes(check));
+
 export function statusOf(verdict: Pick<VerdictRow, 'verdict' | 'assumption'>): CheckStatus {
   if (verdict.verdict === 'valid') return 'held';
   if (verdict.verdict === 'unknown') return 'unknown';
