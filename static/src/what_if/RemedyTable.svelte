@@ -55,16 +55,20 @@ One row for each tested change: its figure, verdict and price. Rows keep their h
         <tr class:best={row === best}>
           <th scope="row"><span class="clamped" {title}>{title}</span></th>
           <td class="value">
-            {@render figure(
-              barOf(row, list.mean),
-              texts[1],
-              !verdict ? 'provisional' : verdict === 'unclear' ? null : fate,
-            )}
-            {#if texts[0] && row.subject}
-              <small>{compareText('other-subject', { subject: row.subject, value: bare(texts[0]) })}</small>
-            {:else if done && texts[0] && texts[0] !== list.text}
-              <!-- A row may have more seeds or a longer period than the first. -->
-              <small>{compareText('against', { value: bare(texts[0]) })}</small>
+            {#if texts[0] && texts[1] && row.subject}
+              <!-- This is not the measure that the column's heading names. -->
+              {@const fields = { subject: row.subject, changed: bare(texts[1]), value: bare(texts[0]) }}
+              <small>{compareText('other-subject', fields)}</small>
+            {:else}
+              {@render figure(
+                barOf(row, list.mean),
+                texts[1],
+                !verdict ? 'provisional' : verdict === 'unclear' ? null : fate,
+              )}
+              {#if done && texts[0] && texts[0] !== list.text}
+                <!-- A row may have more seeds or a longer period than the first. -->
+                <small>{compareText('against', { value: bare(texts[0]) })}</small>
+              {/if}
             {/if}
           </td>
           <td class="verdict">
