@@ -61,10 +61,13 @@ ui-cluster-response-unknown = { $operation } unknown
 ui-cluster-queue = Queue
 ui-cluster-queue-empty = empty
 ui-cluster-add-task = Submit a task
-ui-cluster-queue-blocked = { $count } { $count ->
-        [one] task waits
-       *[other] tasks wait
-    } for { $blocker ->
+ui-cluster-queue-blocked = { $form ->
+        [short] needs
+       *[long] { $count } { $count ->
+            [one] task waits
+           *[other] tasks wait
+        } for
+    } { $blocker ->
         [down] a quorum
         [api-down] the API server
         [api-cut-off] a link to the leader

@@ -58,7 +58,10 @@ ui-cluster-response-unknown = { $operation } 结果未知
 ui-cluster-queue = 队列
 ui-cluster-queue-empty = 空
 ui-cluster-add-task = 提交任务
-ui-cluster-queue-blocked = { $count } 个任务在等待{ $blocker ->
+ui-cluster-queue-blocked = { $form ->
+        [short] 等待
+       *[long] { $count } 个任务在等待
+    }{ $blocker ->
         [down] 法定人数
         [api-down] { " " }API 服务器
         [api-cut-off] 与领导者的连接
@@ -537,7 +540,7 @@ ui-metric-loading = 加载中
 ui-no-tasks-run = 没有任务在运行
 ui-unit-violation = 次违反
 ui-unit-violations = 次违反
-ui-unit-may-fail = 个副本可以故障
+ui-unit-may-fail = 个副本故障仍可用
 ui-unit-may-fail-at-best = 个副本或许可以故障
 ui-unit-messages-per-entry = 条消息/条目
 ui-scalability-no-commits = 当前没有提交

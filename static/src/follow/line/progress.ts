@@ -23,6 +23,8 @@ const [PREPARE, PROMISE, ACCEPT, DECIDE, LEARN, FINISHED] = [0, 1, 2, 3, 4, 5];
 const SLOW_US = 4_000_000;
 /** A replica that learns of a decision later than this is catching up. */
 const LEARN_US = 2_000_000;
+/** More names of replicas that are behind do not fit beside those of the voters. */
+const BEHIND_MAX = 3;
 
 /** Format one of the strip's sentences, for one replica or several. */
 function say({ family, value }: Context, code: string, nodes: readonly string[], fields?: FieldsOf): string {
@@ -42,8 +44,9 @@ function learningProgress(context: Context, proposal: Proposal): Progress {
     return normal(done, learners.length > 0 ? say(context, 'learned', learners) : '', behind);
   const { node, voters } = proposal.decision ?? {};
   const chosen = node ? say(context, 'chosen', [node], { slot, voters: namesText(voters!) }) : '';
-  if (leader === '') return stuck(done, chosen, behind);
-  if (node !== leader || nowUs >= proposal.endUs + LEARN_US) return normal(done, chosen, behind);
+  const sentences = chosen && missing.length > BEHIND_MAX ? [chosen] : [chosen, behind];
+  if (leader === '') return stuck(done, ...sentences);
+  if (node !== leader || nowUs >= proposal.endUs + LEARN_US) return normal(done, ...sentences);
   return moving(done, 'chosen', chosen, lineText('telling'));
 }
 

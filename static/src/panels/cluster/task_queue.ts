@@ -41,6 +41,8 @@ export interface Queue {
   undrawn?: number;
   /** Why tasks wait. If none does, the followed task's state. */
   reason: string;
+  /** Replaces `reason` where that does not fit. */
+  shortReason?: string;
   /** `reason` describes the normal course of a task. */
   isRoutine?: boolean;
   /** Nothing can be committed, so nothing can be scheduled. */
@@ -191,8 +193,10 @@ export function queueOf(
     unschedulable: undefined,
   };
   const [blocker, count] = [blockerOf(state, queue.pending > 0), queue.pending + uncommitted];
-  if (blocker && count > 0)
-    return { ...queue, blocked: true, reason: ui('cluster-queue-blocked', { count, blocker }) };
+  if (blocker && count > 0) {
+    const worded = (form: string) => ui('cluster-queue-blocked', { count, blocker, form });
+    return { ...queue, blocked: true, reason: worded('long'), shortReason: worded('short') };
+  }
   const subject = pods.filter(({ id }) => id === followed);
   const retry = retries.find(({ id }) => id === followed) ?? retries[0];
   if (retry && subject.length === 0) return { ...queue, reason: retry.description };

@@ -35,6 +35,7 @@ function fitTexts(queue: Queue, endings: Endings, room: Rect, fontPx: number): P
   const choices = [endings];
   if (!queue.isRoutine) choices.push({ ...endings, problem: '' });
   const placed = choices.map((choice) => placeTexts(queue.reason, choice, room, fontPx));
+  if (queue.shortReason) placed.push(placeTexts(queue.shortReason, choices.at(-1)!, room, fontPx));
   return placed.find(({ reason }) => reason) ?? placed.find(({ why }) => why) ?? placed[0]!;
 }
 
