@@ -8,12 +8,12 @@ import type { History } from '../../model/evictions';
 import { healthOf, marksOf } from '../../model/health';
 import { reachedLeader } from '../../model/health/leaders';
 import { linksOf } from '../../model/health/links';
-import { RECENT_US } from '../../model/lookback';
 import { isKubernetesStopped, nodesOf, type Entities } from '../../model/state';
 import { submitterOf } from '../../model/submissions';
 import { taskLetters } from './client';
 import { markText } from './replicas';
 import { leaderText } from './requesters';
+import { recentEntries } from './ring_content';
 import type { Canvas } from './task_marks';
 import type { Queue } from './task_queue';
 
@@ -74,13 +74,13 @@ function clientOf(history: History, api: string): Actor[] {
 }
 
 function apiServerOf(history: History, node: string): Actor {
-  const { state, nowUs } = history;
+  const { state } = history;
   const [{ leader }, reached] = [healthOf(state), reachedLeader(state, node)];
   return {
     stop: 'api',
     node,
     titles: [ui('cluster-api-server')],
-    texts: [reached ? leaderText(state, node, history.between(nowUs - RECENT_US, nowUs)) : say('waits')],
+    texts: [reached ? leaderText(state, node, recentEntries(history)) : say('waits')],
     ...faultOf(state, node, leader !== '' && reached === ''),
   };
 }

@@ -28,6 +28,30 @@ const cluster =
 const [paxos, raft] = [cluster('explore'), cluster('explore:raft')];
 
 export const REGRESSIONS: Record<string, Regression> = {
+  'the API server changes replicas in the instant of an action': {
+    ...paxos(3, 90014, 'check_quorum'),
+    topics: ['kubernetes', 'nodes'],
+    reaches: 'stage-uses',
+    steps: [
+      [3, { type: 'set-rate', per_1000_s: 300 }],
+      [0, { type: 'cut-link', src: 's2', dst: 's1', both: false }],
+      [
+        0,
+        {
+          type: 'partition',
+          groups: [
+            ['s1', 'c5', 'c6', 'w1', 'api1'],
+            ['s2', 's3', 'c1', 'c2', 'c3', 'c4', 'w2', 'x1'],
+          ],
+        },
+      ],
+      [3, { type: 'cordon-node', node: 'c6' }],
+      [1, { type: 'heal-partition', partition: 'p1' }],
+      [6, { type: 'kill-node', node: 's2' }],
+      [6, { type: 'restart-node', node: 's2' }],
+      [2],
+    ],
+  },
   'a torn write and a one-way cut beside a website': {
     ...raft(3, 67),
     topics: ['status', 'narratives'],
