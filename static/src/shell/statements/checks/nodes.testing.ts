@@ -314,13 +314,18 @@ export const NODE_RELATIONS: Relations = {
   "the log labels the user's writes, and nothing of the traffic": (screen) => {
     const [{ log }, { columns, rows }] = [screen, shownAt(screen, 'log cells')[0]!.data];
     const keys: string[] = log.get('background', 'background').keys ?? [];
+    const isTraffic = ([, name]: string[]) => keys.includes(name!) || /^synod-bg-/.test(name!);
+    const commandsAt = (index: number, node: string): string[][] =>
+      log.get('vote', `${columns[index].slot}/${node}`).value ?? [];
+    // Traffic that competes with a labelled entry for a slot is named too.
+    const hasRival = (index: number): boolean =>
+      rows.some(({ node, cells }: Loose) => cells[index]?.label && !commandsAt(index, node).every(isTraffic));
     return rows.every(({ node, cells }: Loose) =>
       cells.every(({ state, label }: Loose, index: number) => {
         if (state !== 'committed' && state !== 'stored' && state !== 'lost') return true;
-        const commands: string[][] = log.get('vote', `${columns[index].slot}/${node}`).value;
-        const isTraffic = ([, name]: string[]) => keys.includes(name!) || /^synod-bg-/.test(name!);
+        const commands = commandsAt(index, node);
         if (commands.length > 0 && commands.every(isTraffic))
-          return label === '' || commands[0]![0] === 'get';
+          return label === '' || commands[0]![0] === 'get' || hasRival(index);
         return label !== '' || commands.every((command) => command[0] !== 'put' || isTraffic(command));
       }),
     );
