@@ -129,4 +129,4 @@ def test_random_use_breaks_nothing_and_a_reload_shows_the_same(new_page, dedicat
             # An action may have loaded another document.
             if "context was destroyed" not in str(error):
                 raise AssertionError((page.url, done)) from error
-    page.goto("about:blank")
+    page.close()
