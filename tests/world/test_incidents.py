@@ -169,6 +169,15 @@ def test_fault_that_is_repaired_in_the_same_pause_leaves_only_its_actions():
     assert [line["kind"] for line in run.summary["lines"] if line["at_us"] == 6_000_000] == ["action"] * 2
 
 
+@pytest.mark.parametrize("paused_s", [6, 7])
+def test_quorum_that_returns_in_the_same_pause_is_not_the_cause_of_an_outage(paused_s):
+    pauses = [(paused_s, f"{verb}-node", {"node": "s2"}) for verb in ("pause", "resume")]
+    summary = scripted([kill(6, "s1"), *pauses], 15, {"replicas": 3}).summary
+    assert [(one["kind"], one["cause"]["command"]) for one in summary["episodes"]] == [("no-leader", 1)]
+    assert summary["episodes"][0]["cost"]["downtime_us"] == summary["downtime_us"]
+    assert [line["text"].split(": ")[1] for line in summary["outages"]] == ["no leader"]
+
+
 def episode(kind, severity, from_s, to_s):
     cause = Action(from_s, from_s * 10**6, kind, from_s, "", {})
     affected, to_us = ["Service/default/web"], to_s and to_s * 10**6

@@ -80,6 +80,12 @@ class Downtime(Struct):
             line.fields[field] = list(dict.fromkeys([*line.fields.get(field, ()), *affected]))[:NAMED_MAX]
         lines.changed[line.number] = line
 
+    def replace_cause(self, lines: Lines, old: str, new: str) -> None:
+        """Correct a cause of the current outage."""
+        line = self.recent[-1]
+        line.fields["causes"] = [new if cause == old else cause for cause in line.fields["causes"]]
+        self.explain(lines, new)
+
     def end(self, lines: Lines, source: str, at_us: int) -> None:
         """End the current outage, unless another source keeps it open."""
         if source not in self.sources:

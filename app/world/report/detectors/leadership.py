@@ -54,6 +54,7 @@ class Leadership(Detector):
     outbidding: by replica, the ballot of its campaign while a fault kept it from the last leader or others, and that fault.
     silenced: by replica, the fault that last kept it from the leader, and until when. Its timer may expire just after.
     membership: by replica, the last request to add or remove it. reconfigured_us: when the members last changed.
+    displaced: the cause of the `no-leader` episode that a loss of the quorum has ended since the last leader.
     """
 
     KINDS = ("no-quorum", "no-leader")
@@ -69,6 +70,7 @@ class Leadership(Detector):
     resumption: Resumption | None = None
     membership: dict[str, Action] = {}
     reconfigured_us: int = -1
+    displaced: Action | None = None
 
     def listens_to(self, context: Context, event: type) -> bool:
         return event is not ValueChosen or bool(self.resumption and self.resumption.is_too_late)
@@ -218,7 +220,7 @@ class Leadership(Detector):
 
     def _on_leader(self, context: Context, at_us: int) -> None:
         self._end_resumption(context)
-        ended = None
+        ended = self.displaced = None
         for kind in self.KINDS:
             if episode := context.ongoing(kind):
                 ended = episode
@@ -274,10 +276,23 @@ class Leadership(Detector):
                 return fault
         return None
 
+    def _withdraw_loss(self, context: Context, loss: Episode) -> Episode:
+        """Replace a loss of the quorum that was repaired in the same pause with the election that remains."""
+        context.resume("no-leader", "", 0)
+        election = context.begin("no-leader", "", "error", self.displaced or loss.cause)
+        context.begin_outage(election, election.kind, context.now_us)
+        context.end(loss.kind)
+        if outage := context.downtime.current:
+            if all(one.kind != loss.kind for _, one in context.episodes.ended_since(outage.at_us + 1)):
+                context.downtime.replace_cause(context.lines, loss.kind, election.kind)
+        return election
+
     def _on_no_leader(self, context: Context) -> None:
         health, cause = assess(context.cluster), context.causes.of_entry(context.seq)
         earlier = self._end_resumption(context)
         if health.status == "down":
+            if election := context.ongoing("no-leader"):
+                self.displaced = election.cause
             context.end("no-leader")
             episode = context.begin("no-quorum", "", "error", cause or self._reconfiguration(context))
             context.episodes.update(episode, reason="")
@@ -285,8 +300,10 @@ class Leadership(Detector):
             context.end("no-quorum")
             return
         elif recovering := context.ongoing("no-quorum"):
-            context.episodes.update(recovering, reason="electing")
-            return
+            if recovering.from_us < context.now_us:
+                context.episodes.update(recovering, reason="electing")
+                return
+            episode = self._withdraw_loss(context, recovering)
         else:
             episode = context.ongoing("no-leader") or self._begin_election(context, cause, earlier)
         context.episodes.update(episode, context.responses.running(*CLIENT_ROLES))
