@@ -48,12 +48,43 @@ function namesJob({ form, label }: Loose, { job, key, kind, uid }: Loose, log: L
   return (form === 'task') === (tasks.length === 1) && ends.every((end: string) => tasks.includes(end));
 }
 
+/** Return the rows that state events with a tag at an instant, newest first. */
+const rowsAt = (screen: Screen, tag: string, atUs: number): Shown[] =>
+  shownAt(screen, 'event').filter(
+    ({ data, statements }) =>
+      data.eventUs === atUs &&
+      statements.some(
+        ({ code, fields }) =>
+          code === `event-${tag}` ||
+          (tag === 'node-killed' && code.endsWith('node-crashed')) ||
+          fields.tag === tag,
+      ),
+  );
+
+/** An instant may have several actions. A row has the events since the previous row of its kind. */
+function eventsOfRow(tag: string, row: Shown, screen: Screen): LogEvent[] {
+  const previous = rowsAt(screen, tag, row.data.eventUs).find(({ data }) => data.seq < row.data.seq);
+  return eventsFor(tag, screen.log, row).filter(
+    ({ seq }) => seq <= row.data.seq && seq > (previous?.data.seq ?? -1),
+  );
+}
+
+/** Return the number of actions behind events of one instant. Consecutive commands of one type are one action. */
+function countActions(events: LogEvent[], log: LogReading): number {
+  const firsts = log
+    .events('command-taken')
+    .filter(({ command }, index, all) => command.type !== all[index - 1]?.command.type);
+  return new Set(events.map(({ seq }) => firsts.findLast((first) => first.seq < seq))).size;
+}
+
 export const STREAM_CHECKS: Checks = {
   'stream-network-partitioned': quotesEvent(
     'network-partitioned',
-    ({ nodes, count, others }, { groups }, log) => {
+    ({ nodes, count, others }, { groups, seq }, log) => {
+      // The sentence is about the machines that existed then.
+      const addedLater = log.events('machine-added').flatMap((added) => (added.seq > seq ? added.node : []));
       const rest = [...log.kind('node').keys()].filter(
-        (node) => ![...nodes, ...log.nodes('intruder')].includes(node),
+        (node) => ![...nodes, ...log.nodes('intruder'), ...addedLater].includes(node),
       );
       const isOtherSide = (group: string[]) =>
         others ? sameSet(group, others) : rest.every((node) => group.includes(node));
@@ -61,17 +92,17 @@ export const STREAM_CHECKS: Checks = {
       return isGroup && count === nodes.length && isSmallest(nodes, groups) && groups.some(isOtherSide);
     },
   ),
-  'stream-machines': ({ tag, nodes }, log, shown) =>
+  'stream-machines': ({ tag, nodes }, _log, shown, screen) =>
     nodes.length > 1 &&
     listsAll(
       nodes,
-      eventsFor(tag, log, shown).map(({ node }) => node),
+      eventsOfRow(tag, shown, screen).map(({ node }) => node),
     ),
-  'stream-links': ({ tag, links, count }, log, shown) =>
+  'stream-links': ({ tag, links, count }, _log, shown, screen) =>
     count === new Set(links.map((link: string) => String(link.split(/[–→]/).sort()))).size &&
     listsAll(
       directionsOf(links),
-      eventsFor(tag, log, shown).map(({ src, dst }) => `${src}→${dst}`),
+      eventsOfRow(tag, shown, screen).map(({ src, dst }) => `${src}→${dst}`),
     ),
   'stream-campaign-started': quotesEvent('campaign-started', (_, { node, seq }, log) => {
     const lastOf = (tag: string) =>
@@ -262,16 +293,13 @@ export const STREAM_RELATIONS: Relations = {
     return counted.size === total && recent(screen, COUNTED).every((event) => counted.has(event));
   },
   'an action has one row, which names its machines': (screen) =>
-    recent(screen, NAMED).every(({ tag, atUs, node, src, dst }) => {
-      const rows = shownAt(screen, 'event').filter(
-        ({ data, statements }) =>
-          data.eventUs === atUs &&
-          statements.some(
-            ({ code, fields }) =>
-              code === `event-${tag}` || code.endsWith('node-crashed') || fields.tag === tag,
-          ),
+    recent(screen, NAMED).every(({ tag, seq, atUs, node, src, dst }) => {
+      const rows = rowsAt(screen, tag, atUs);
+      const row = rows.findLast(({ data }) => data.seq >= seq);
+      return (
+        (node ? [node] : [src, dst]).every((name) => row?.text.includes(name)) &&
+        rows.length <= countActions(eventsFor(tag, screen.log, row!), screen.log)
       );
-      return rows.length === 1 && (node ? [node] : [src, dst]).every((name) => rows[0]!.text.includes(name));
     }),
   'no action of the user is missing from the rows': (screen) => {
     const { log } = screen;
