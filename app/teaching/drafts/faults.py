@@ -140,13 +140,16 @@ class FaultChange:
         return texts
 
     def _zone(self, fault: Fault) -> str:
-        """Return the zone whose failure is all that has stopped these nodes, or ""."""
+        """Return the zone whose failure is all that has stopped these nodes, or "" if part of it runs again."""
         causes = (
             one["cause"] for one in self.state["problem"].values() if sorted(one["affected"]) == fault.nodes
         )
-        return next(
+        zone = next(
             (cause["arguments"].get("zone", "") for cause in causes if cause and fault.name == "down"), ""
         )
+        machines = picture.nodes_of(self.state, "storage") + picture.nodes_of(self.state, "compute")
+        running = (self.state["node"][node] for node in machines if picture.is_up(self.state, node))
+        return "" if any(machine["zone"] == zone for machine in running) else zone
 
     def _onset_text(self, fault: Fault) -> str:
         if zone := self._zone(fault):
