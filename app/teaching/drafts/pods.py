@@ -24,7 +24,7 @@ class PodReader(Reader):
         self._left: dict[str, str] = {}  # By owner, the node from which its pod was evicted.
         self._evicted: set[str] = set()
         self._covered: set[str] = set()  # Nodes whose loss needs no step about routine pods.
-        self._last_pods: dict[str, str] = {}
+        self._attempts: dict[str, list[str]] = {}  # By Job, the pods that have started.
         self.on_change = {"Pod": self._on_pod}
         self.on_event = {
             **dict.fromkeys(("result-missing", "submission-failed"), self._on_no_result),
@@ -84,10 +84,10 @@ class PodReader(Reader):
             return
         self._covered.add(left)
         if owner.startswith("Job/"):
-            if owner not in self._last_pods and not _is_routine(owner):
+            if owner not in self._attempts and not _is_routine(owner):
                 describe = partial(_describe_job, owner)
                 self.add("setup", "task", {owner}, describe, settle_us=SECOND, commands=_SUBMISSIONS)
-            self._last_pods[owner] = pod
+            self._attempts.setdefault(owner, []).append(pod)
         elif self._left.pop(owner, ""):
             describe = partial(_describe_pod, "replaced", pod, node, left)
             self.add("recovery", "replaced", {left}, describe, settle_us=SECOND)
@@ -96,11 +96,8 @@ class PodReader(Reader):
         if event["condition"] != "Complete" or is_background_name(event["job"]):
             return
         name = f"Job/{event['job']}"
-        pod = self._last_pods.get(name, "")
-        code = "task-complete" if pod and event["succeeded"] == 1 else "job-complete"
-        subject = StepSubject(["compute"], pod=pod if code == "task-complete" else "")
-        slide = slide_of(code, subject, **event, task=picture.letter_of(self.state, pod))
-        self.add("recovery", "complete", {name}, lambda _: slide, settle_us=0)
+        describe = partial(_describe_completion, event, self._attempts.get(name, []))
+        self.add("recovery", "complete", {name}, describe, settle_us=0)
 
 
 def _is_routine(owner: str) -> bool:
@@ -126,6 +123,15 @@ def _describe_pod(code: str, pod: str, node: str, left: str, state: ClusterState
         return None
     subject = picture.compute_subject(state, picture.owner_of(state, pod), pod)
     return slide_of(code, subject, [node], letter=picture.letter_of(state, pod), node=node, left=left)
+
+
+def _describe_completion(event: Fields, pods: list[str], state: ClusterState) -> Slide:
+    if not pods or event["succeeded"] != 1:
+        return slide_of("job-complete", StepSubject(["compute"]), **event)
+    # The last pod to start may be an evicted one, and the one that succeeded may have been deleted.
+    phases = {kubernetes_object(state, f"Pod/{pod}").get("status", {}).get("phase"): pod for pod in pods}
+    subject = StepSubject(["compute"], pod=phases.get("Succeeded", ""))
+    return slide_of("task-complete", subject, **event, task=picture.letter_of(state, pods[-1]))
 
 
 def _describe_job(job: str, state: ClusterState) -> Slide | None:
