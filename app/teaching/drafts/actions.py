@@ -98,7 +98,8 @@ def describe_actions(
     text = joined([_action_text(line, protocol) for line in lines])
     topic = "request" if _is_for_kubernetes(last) else "other"
     if topic == "request":
-        subject = picture.compute_subject(state)
+        is_mixed = any(picture.role_of(state, node) != "compute" for node in nodes if node in state["node"])
+        subject = picture.whole_cluster(state) if is_mixed else picture.compute_subject(state)
     if last.code == "requests-set":  # The balancer's settings are not in the log.
         return Slide(sentence("heading-action-requests"), text, subject, nodes)
     for word in last.code.split("-"):
