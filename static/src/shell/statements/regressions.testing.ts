@@ -755,4 +755,41 @@ export const REGRESSIONS: Record<string, Regression> = {
       [2, { type: 'restart-node', node: 'c5' }],
     ],
   },
+  'a node is added after a partition': {
+    ...raft(3, 90677),
+    topics: ['status'],
+    reaches: 'stream-network-partitioned',
+    steps: [
+      [1, split('$follower')],
+      [1, { type: 'add-node', node: 'c7', zone: 'a', cpu_milli: 4000, memory_mib: 8192 }],
+      [3, ...on('kill', '$leader')],
+    ],
+  },
+  'two kills at one instant, with another action between them': {
+    ...raft(3, 90833),
+    topics: ['events'],
+    reaches: 'stream-machines',
+    steps: [[3, ...on('kill', 'c3', 'c4'), split('s2'), ...on('kill', 'c1')]],
+  },
+  'a machine restarts at the instant at which its zone fails': {
+    ...raft(5, 90335),
+    topics: ['narratives'],
+    reaches: 'draft-onset-down',
+    steps: [[3, { type: 'together', commands: on('kill', 's1', 's2', 'c1', 'c2') }, ...on('restart', 'c2')]],
+  },
+  'an evicted attempt starts after the one that succeeds': {
+    ...paxos(3, 90754, 'check_quorum', 'pre_vote'),
+    topics: ['narratives'],
+    reaches: 'draft-task-complete',
+    steps: [
+      [16, ...on('pause', 'c5'), { ...TASK, duration_ms: 10_000 }],
+      [10, ...on('resume', 'c5')],
+    ],
+  },
+  'a task is submitted as an election timer is made to expire': {
+    ...raft(5, 90559),
+    topics: ['narratives'],
+    reaches: 'draft-action-submit-tasks',
+    steps: [[6, ...on('time-out', 's4'), { ...TASK, cpu_milli: 8000 }]],
+  },
 };
