@@ -792,4 +792,31 @@ export const REGRESSIONS: Record<string, Regression> = {
     reaches: 'draft-action-submit-tasks',
     steps: [[6, ...on('time-out', 's4'), { ...TASK, cpu_milli: 8000 }]],
   },
+  'a leader is killed at the instant at which its disk fails': {
+    ...paxos(3, 90196),
+    topics: ['narratives'],
+    reaches: 'summary-cause-no-leader',
+    steps: [[6, { type: 'tear-write', node: '$leader' }, ...on('kill', '$leader')]],
+  },
+  'a workload with a stuck pod serves again': {
+    ...raft(5, 90745),
+    topics: ['status', 'kubernetes'],
+    reaches: 'episode-pods-not-ready',
+    steps: [
+      [3, shop('liveness-probe')],
+      [1, { type: 'stop-registry' }],
+      [10, split('s1', 's2', 'w2')],
+    ],
+  },
+  'crashing pods get their first route': {
+    ...paxos(3, 90950, 'pre_vote'),
+    topics: ['status', 'kubernetes'],
+    reaches: 'episode-crash-loop',
+    steps: [
+      [14, TRAFFIC],
+      [3, shop('exiting'), SHOP_REQUESTS],
+      [20, split('s1', 's3', 'c1', 'c2', 'c3', 'c5')],
+      [3, HEAL],
+    ],
+  },
 };

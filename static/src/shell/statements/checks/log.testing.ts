@@ -8,6 +8,7 @@ export type LogEvent = Loose & { seq: number; atUs: number; cause: number | null
 
 /** A period in which these facts about the replicas held. */
 export interface Period {
+  seq: number;
   fromUs: number;
   leader: string;
   hasQuorum: boolean;
@@ -18,6 +19,7 @@ export interface Period {
 
 const DERIVED = new Set('figures episode problem outage not-serving backends unavailable tally'.split(' '));
 const STRUCTURE = new Set('node partition cut fault network configuration delivery'.split(' '));
+const NETWORK = ['partition', 'cut', 'fault', 'network'];
 const BLOCKING = ['majority', 'ring', 'bridge'];
 const PPM = 1_000_000;
 
@@ -27,11 +29,15 @@ export class LogReading {
   claimedUntilUs = 0;
   /** Every event so far, by sequence number. */
   readonly all: LogEvent[] = [];
+  /** The last period of each instant. */
   readonly periods: Period[] = [];
+  /** Every period, including those that a later event of the same instant has ended. */
+  readonly allPeriods: Period[] = [];
   /** The task of which each pod is an attempt, also after the pod's deletion. */
   readonly taskNumbers = new Map<string, number>();
   readonly #byTag = new Map<string, LogEvent[]>();
   readonly #state = new Map<string, Map<string, Loose>>();
+  readonly #networks: { seq: number; kinds: [string, Map<string, Loose>][] }[] = [];
 
   read([seq, atUs, cause, wire, changes]: WireEntry): void {
     const event = { ...fieldsOf(wire), seq, atUs, cause, tag: wire[0] };
@@ -45,6 +51,8 @@ export class LogReading {
       if (fields === null) this.kind(kind).delete(id);
       else this.kind(kind).set(id, { ...this.get(kind, id), ...fields });
     }
+    if (this.#networks.length === 0 || changes.some(([kind]) => NETWORK.includes(kind)))
+      this.#networks.push({ seq, kinds: NETWORK.map((kind) => [kind, new Map(this.kind(kind))]) });
     if (/^(leader|replica)-/.test(event.tag) || changes.some(([kind]) => STRUCTURE.has(kind)))
       this.#beginPeriod();
   }
@@ -98,6 +106,17 @@ export class LogReading {
     return found;
   }
 
+  /** Return the present state with each network that there has been between two events. */
+  networksDuring(fromSeq: number, toSeq: number): LogReading[] {
+    return this.#networks
+      .filter(({ seq }, index, all) => seq < toSeq && (all[index + 1]?.seq ?? Infinity) > fromSeq)
+      .map(({ kinds }) => {
+        const past = new LogReading();
+        for (const [kind, entities] of [...this.#state, ...kinds]) past.#state.set(kind, entities);
+        return past;
+      });
+  }
+
   canSend(src: string, dst: string): boolean {
     return this.barriers(src, dst).length === 0;
   }
@@ -144,6 +163,10 @@ export class LogReading {
     return this.periods.at(-1)!.leader;
   }
 
+  leaderBefore(seq: number): string {
+    return this.allPeriods.findLast((period) => period.seq < seq)?.leader ?? '';
+  }
+
   get hasQuorum(): boolean {
     return this.periods.at(-1)!.hasQuorum;
   }
@@ -174,12 +197,14 @@ export class LogReading {
     const isReached = this.users.length === 0 || this.users.some((node) => this.connected(node, leader));
     if (this.periods.at(-1)?.fromUs === this.nowUs) this.periods.pop();
     this.periods.push({
+      seq: this.all.length - 1,
       fromUs: this.nowUs,
       leader,
       hasQuorum: leader !== '' || this.members.some(canLead),
       isServing: leader !== '' && isReached,
       isManual: this.isManual,
     });
+    this.allPeriods.push(this.periods.at(-1)!);
   }
 }
 

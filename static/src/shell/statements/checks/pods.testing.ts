@@ -182,23 +182,25 @@ export function wasUp(log: LogReading, node: string, atUs: number): boolean {
   return Math.max(lastSeq('killed'), lastSeq('paused')) <= Math.max(lastSeq('restarted'), lastSeq('resumed'));
 }
 
-/** A pod without a route has had one only if a network fault has begun since it became ready. */
+/** Return whether a pod has had a route while it was reported as ready. */
 export function hasServed(log: LogReading, name: string): boolean {
   const fromUs = wantedSinceUs(log, name);
-  const faultUs = Math.max(...NETWORK_TAGS.map((tag) => log.events(tag).at(-1)?.atUs ?? 0));
   return podVersions(log, name).some(
     ({ object: pod, atUs, seq }) =>
       atUs >= fromUs &&
       isReady(pod) &&
       ranDuring(log, pod, seq) &&
       wasUp(log, pod.spec.nodeName, atUs) &&
-      (atUs < faultUs || hasRoute(log, pod)),
+      log.networksDuring(seq, nextVersionSeq(log, pod, seq)).some((past) => hasRoute(past, pod)),
   );
 }
 
+const nextVersionSeq = (log: LogReading, pod: Loose, seq: number): number =>
+  versionsOf(log, `Pod/${keyOf(pod)}`).find((version) => version.seq > seq)?.seq ?? Infinity;
+
 /** Return whether a pod's container ran at some time while the version stored at `seq` was current. */
 function ranDuring(log: LogReading, pod: Loose, seq: number): boolean {
-  const nextSeq = versionsOf(log, `Pod/${keyOf(pod)}`).find((version) => version.seq > seq)?.seq ?? Infinity;
+  const nextSeq = nextVersionSeq(log, pod, seq);
   const lastSeq = (tag: string, before: number): number =>
     log.events(tag).findLast((event) => event.pod === keyOf(pod) && event.seq < before)?.seq ?? 0;
   return lastSeq('container-started', nextSeq) > lastSeq('container-finished', seq);

@@ -51,8 +51,8 @@ export const quotesCommand =
     );
 
 /** The role is the one just before the action. */
-const hadRole: Condition = ({ role, node }, { atUs }, log) => {
-  const leader = log.periods.findLast(({ fromUs }) => fromUs < atUs)?.leader;
+const hadRole: Condition = ({ role, node }, { seq }, log) => {
+  const leader = log.leaderBefore(seq);
   if (role === 'leader') return node === leader;
   return role !== 'follower' || (node !== leader && log.get('node', node).role === 'storage');
 };

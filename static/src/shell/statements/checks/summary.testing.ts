@@ -45,13 +45,17 @@ const areEqual = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON
 
 /** Return each period in which a leader could commit. isNew: it is the first since its election. */
 function leaderships(log: LogReading): { node: string; fromUs: number; toUs: number; isNew: boolean }[] {
-  const changes = log.periods.filter(({ leader }, index) => leader !== log.periods[index - 1]?.leader);
+  // A replica that takes over has led, even if it is deposed at the same instant.
+  const periods = log.allPeriods.filter(
+    ({ seq, fromUs, leader }, index, all) =>
+      all[index + 1]?.fromUs !== fromUs ||
+      (log.all[seq]!.tag === 'leader-ready' && log.all[seq]!.node === leader),
+  );
+  const changes = periods.filter(({ leader }, index) => leader !== periods[index - 1]?.leader);
   let previous: LogEvent | undefined;
-  return changes.flatMap(({ leader: node, fromUs }, index) => {
+  return changes.flatMap(({ leader: node, fromUs, seq }, index) => {
     if (node === '') return [];
-    const election = log
-      .events('leader-ready')
-      .findLast((event) => event.node === node && event.atUs <= fromUs);
+    const election = log.events('leader-ready').findLast((event) => event.node === node && event.seq <= seq);
     const isNew = election !== previous;
     previous = election;
     return { node, fromUs, toUs: changes[index + 1]?.fromUs ?? Infinity, isNew };
@@ -68,15 +72,10 @@ const beganToLead =
         (data.line ? period.fromUs === data.line.at_us : period.fromUs >= data.sinceUs),
     );
 
-/** Another kill in the same instant may already have ended the leadership. Then the line of the kill decides. */
-function leadersKilled(log: LogReading, { data }: Shown): number {
-  return log.events('node-killed').filter(({ node, atUs, seq }, index, kills) => {
-    if (isCrashEvent(log, kills[index]!)) return false;
-    const wasLeader = log.periods.findLast(({ fromUs }) => fromUs < atUs)?.leader === node;
-    if (!wasLeader || kills[index - 1]?.atUs !== atUs) return wasLeader;
-    return data.summary.lines.some((line: Loose) => line.seq === seq && line.text.startsWith('The leader'));
-  }).length;
-}
+const leadersKilled = (log: LogReading): number =>
+  log
+    .events('node-killed')
+    .filter((kill) => !isCrashEvent(log, kill) && log.leaderBefore(kill.seq) === kill.node).length;
 
 const periodsIn = ({ periods }: LogReading, { at_us, length_us }: Loose): Period[] =>
   periods.filter(
@@ -201,7 +200,7 @@ export const SUMMARY_CHECKS: Checks = {
         data.quoted.some(({ code }: Statement) => code === `verdict-${sentence}`),
     ),
 
-  'summary-headline-killed': ({ count }, log, shown) => count > 0 && count === leadersKilled(log, shown),
+  'summary-headline-killed': ({ count }, log) => count > 0 && count === leadersKilled(log),
   'summary-headline-outages': ({ count, span }, log, { data: { page } }) =>
     count === page.outages.length && isSpan(span, downtimeUs(page.outages, log)),
   'summary-headline-no-leader': (_, log) => !hasHadLeader(log),
@@ -223,7 +222,7 @@ function expectedFigures(log: LogReading, shown: Shown): Loose {
     leader_changes: leaderships(log)
       .filter(({ isNew }) => isNew)
       .slice(1).length,
-    leaders_killed: leadersKilled(log, shown),
+    leaders_killed: leadersKilled(log),
     replicas: log.members.length,
     compute_nodes: log.nodes('compute').length,
     messages: log.events('message-sent').length,
@@ -284,7 +283,7 @@ export const SUMMARY_RELATIONS: Relations = {
     'headline',
     (shown, log) =>
       says(shown, /headline-outages/) === (hasHadLeader(log) || shown.data.page.outages.length > 0) &&
-      says(shown, /headline-killed/) === leadersKilled(log, shown) > 0 &&
+      says(shown, /headline-killed/) === leadersKilled(log) > 0 &&
       says(shown, /headline-violated/) === shown.data.page.violations.length > 0 &&
       COST_NAMES.every((name) => statedCost(shown, name) === totalCost(log, shown, name)),
   ),

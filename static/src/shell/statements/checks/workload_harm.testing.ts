@@ -173,7 +173,13 @@ export const HARM_RELATIONS: Relations = {
       const [{ log }, name] = [screen, pods.ownerOf(pod)];
       if (pods.isTask(pod) && isInterrupted(log, pod) && !log.isUp(pod.spec.nodeName))
         return isReported(screen, name, /interrupted/);
-      return !isStuck(log, pod) || !pods.wantsPods(pods.objectOf(log, name)) || isReported(screen, name, /./);
+      if (!isStuck(log, pod) || !pods.wantsPods(pods.objectOf(log, name))) return true;
+      // An outage stands in for the episode until the report's next look at the workload.
+      const hasJustServed = episodesOn(screen).some(
+        ({ kind, affected, to_us }) =>
+          kind === 'workload-down' && affected.includes(name) && to_us > lagStartUs(log),
+      );
+      return hasJustServed || isReported(screen, name, /./);
     }),
   'exactly the workloads that serve nobody are in an outage': (screen) => {
     const { log } = screen;
