@@ -178,6 +178,12 @@ def test_quorum_that_returns_in_the_same_pause_is_not_the_cause_of_an_outage(pau
     assert [line["text"].split(": ")[1] for line in summary["outages"]] == ["no leader"]
 
 
+def test_campaign_that_began_before_a_leader_took_over_is_the_cause_of_its_end():
+    timeouts = [(at_s, "time-out-node", {"node": node}) for at_s, node in ((6, "s2"), (6.9, "s3"))]
+    episodes = scripted(timeouts, 12).summary["episodes"]
+    assert [one["cause"]["command"] for one in episodes] == [1, 2]
+
+
 def episode(kind, severity, from_s, to_s):
     cause = Action(from_s, from_s * 10**6, kind, from_s, "", {})
     affected, to_us = ["Service/default/web"], to_s and to_s * 10**6

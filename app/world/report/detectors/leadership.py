@@ -47,7 +47,7 @@ def _isolation(context: Context, node: str) -> Action | None:
 
 
 class Leadership(Detector):
-    """last: the latest leader and its ballot. candidate: the latest candidate since that election.
+    """last: the latest leader and its ballot. candidate, candidacy: the latest that it has not beaten, and its ballot.
 
     successor: the ballot of a campaign that a leader asked for, until the outage for it has begun.
     awaited_us: since when the timers have run without a first leader. lost_us: when a leader was last lost.
@@ -63,6 +63,7 @@ class Leadership(Detector):
     lost_us: int = -1
     last: tuple[str, tuple[int, str] | None] | None = None
     candidate: str = ""
+    candidacy: tuple[int, str] = (0, "")
     successor: tuple[int, str] | None = None
     awaited_us: int = 0
     outbidding: dict[str, tuple[tuple[int, str], Action]] = {}
@@ -115,8 +116,11 @@ class Leadership(Detector):
 
     @on("leader-ready")
     def on_ready(self, context: Context, event: LeaderReady) -> None:
-        self.candidate, self.successor = "", None
+        self.successor = None
         ballot = event.ballot.round, event.ballot.node
+        compared = 1 if context.constants.get("terms") else 2
+        if self.candidacy[:compared] <= ballot[:compared]:
+            self.candidate = ""
         self.outbidding = {node: one for node, one in self.outbidding.items() if one[0] > ballot}
 
     def _note_silences(self, context: Context, leader: str) -> None:
@@ -130,7 +134,7 @@ class Leadership(Detector):
     @on("campaign-started")
     def on_campaign(self, context: Context, event: Any) -> None:
         if event.node != self.leader:  # A leader campaigns again only because of another candidate.
-            self.candidate = event.node
+            self.candidate, self.candidacy = event.node, (event.ballot.round, event.ballot.node)
         if event.because == "leader-went":
             self.successor = event.ballot.round, event.ballot.node
             self._name_successor(context)
