@@ -184,6 +184,14 @@ def test_campaign_that_began_before_a_leader_took_over_is_the_cause_of_its_end()
     assert [one["cause"]["command"] for one in episodes] == [1, 2]
 
 
+def test_removal_is_the_cause_of_a_task_that_is_then_bound_to_the_node():
+    task = 10, "submit-tasks", {"name": "sum", "count": 1}
+    binding = scripted([task], 14).entries_of("pod-bound")[-1]
+    run = scripted([task, (binding.at_us / 1e6 - 0.1, "remove-node", {"node": binding.event.node})], 14)
+    [found] = run.summary["episodes"]
+    assert (found["from_us"], found["cause"]["code"]) == (binding.at_us, "remove-node")
+
+
 def episode(kind, severity, from_s, to_s):
     cause = Action(from_s, from_s * 10**6, kind, from_s, "", {})
     affected, to_us = ["Service/default/web"], to_s and to_s * 10**6

@@ -157,7 +157,7 @@ class Subject(Struct):
 
 
 class Inventory(Struct):
-    """on_node: the pods of each node. removed: the actions behind the latest removals, by pod key or subject.
+    """on_node: the pods of each node. removed: the actions behind the latest removals, by pod key, subject or machine.
 
     requested: by UID, the client, time and name of each requested Job that has not been created yet.
     unreachable: by node that Kubernetes considers unreachable, the fault of its links.

@@ -129,6 +129,8 @@ def stop_cause(context: Context, pod: Pod) -> Action | None:
     active = context.causes.active
     if cause := pod.stopped_by or active.get(f"node/{pod.node}"):
         return cause
+    if not context.node(pod.node) and (cause := context.inventory.removed.get(f"Machine/{pod.node}")):
+        return cause
     if pod.disruption in ("PreemptionByScheduler", KUBELET_EVICTION):
         return None
     if pod.disruption == "EvictionByEvictionAPI":

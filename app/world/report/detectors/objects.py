@@ -191,6 +191,8 @@ class Objects(Detector):
     @on("node-killed", "node-restarted", "node-paused", "node-resumed", "machine-added", "machine-removed")
     def on_machine(self, context: Context, event: Any) -> None:
         self.capacity = None
+        if tag_of(event) == "machine-removed":
+            remember(context.inventory.removed, f"Machine/{event.node}", context.causes.of_entry(context.seq))
         if tag_of(event) in ("node-killed", "machine-removed"):
             self.pressed_nodes.pop(event.node, None)
             self.large_pods.pop(event.node, None)
