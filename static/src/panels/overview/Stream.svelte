@@ -10,7 +10,7 @@ The latest events on the stage. Pointing at one highlights its nodes, and clicki
   import { stageThrottle } from '../../model/shared.svelte';
   import { useApp } from '../../page/app.svelte';
   import { reasonOfMark } from '../caption/reason';
-  import { victoryText } from '../caption/victory';
+  import { victoryText } from '../../follow/line/victory';
   import CausalChain from '../events/CausalChain.svelte';
   import { Causes } from '../events/causes.svelte';
   import EventGlyph from '../events/EventGlyph.svelte';

@@ -12,7 +12,7 @@ import { membersOf } from '../../model/health/leaders';
 import { isNeutral } from '../../model/neutral';
 import { ballotName } from '../../model/terms';
 import { usesTerms } from '../../model/test_run';
-import { victoryText } from '../caption/victory';
+import { victoryText } from '../../follow/line/victory';
 import { ConsensusTrace, TaskTrace, type Trace } from './trace';
 
 export interface Subject {

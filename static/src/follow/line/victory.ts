@@ -1,5 +1,5 @@
 /** Says whose promises or votes elected a leader. */
-import { namesText } from '../../follow/line/line';
+import { namesText } from './line';
 import type { Timeline } from '../../history/timeline';
 import type { Landmark } from '../../history/types';
 import { ui } from '../../i18n';
