@@ -1,6 +1,5 @@
 /** Checks the incidents of a summary. tests/world/test_incidents.py tests their causes by experiment. */
-import { spanText } from '../../../i18n';
-import { isSpan, sameSet, shownAt } from './check.testing';
+import { sameSet, shownAt } from './check.testing';
 import type { Checks, Relations, Shown } from './check.testing';
 import type { Loose } from './log.testing';
 import { COST_NAMES, totalCost } from './summary.testing';
@@ -25,7 +24,7 @@ function isWorstEffect({ kind, failures, length_us, ongoing }: Loose, nowUs: num
     return (
       worst.kind === kind &&
       ongoing === (worst.to_us === null) &&
-      isSpan(spanText(length_us), (worst.to_us ?? nowUs) - worst.from_us)
+      length_us === (worst.to_us ?? nowUs) - worst.from_us
     );
   const told = like.filter((one) => kind !== 'requests-failing' || one.affected[0] === worst.affected[0]);
   const counts = told.flatMap(({ cost }) => Object.values<number>({ ...cost, downtime_us: 0 }));
