@@ -23,9 +23,9 @@ from app.world.registry import EVENTS
 @pytest.mark.parametrize(
     ("student", "owner", "listed", "searched", "default"),
     [
-        ("", None, ["of lecturer", "first", "screen"], {""}, "first"),
+        ("", None, ["shared", "of lecturer", "first", "screen"], {"", "lecturer"}, "first"),
         ("", "ana", ["of ana"], {"ana"}, "first"),
-        ("ana", None, ["of ana", "of lecturer", "screen"], {"ana", ""}, "of ana"),
+        ("ana", None, ["of ana", "shared", "screen"], {"ana", ""}, "of ana"),
         ("ana", "ana", ["of ana"], {"ana"}, "of ana"),
         ("bo", "ana", [], set(), "screen"),
     ],
@@ -38,7 +38,7 @@ def test_student_neither_lists_nor_searches_the_runs_of_another(
     monkeypatch.setattr(run_list, "search_labels", labels)
     runs.registry.default = "first"
     runs.archive = SimpleNamespace(
-        runs=lambda *_, owner: [SimpleNamespace(run=f"of {owner or 'lecturer'}")],
+        runs=lambda *_, owner: [SimpleNamespace(run=f"of {owner}" if owner else "shared", created_at="")],
         get=lambda run: SimpleNamespace(run=run),
         get_many=list,
     )

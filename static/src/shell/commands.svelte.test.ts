@@ -21,6 +21,7 @@ import { stageFocus } from '../page/focus.svelte';
 import { stubSize } from '../page/testing';
 import { resultText } from '../page/toasts.svelte';
 import { inverseOf } from '../page/undo';
+import '../panels';
 import { linkMenu, messageMenu, networkMenu, nodeMenu } from '../panels/actions/menus';
 import NodeList from '../panels/actions/NodeList.svelte';
 import RequestForm from '../panels/actions/RequestForm.svelte';
@@ -98,7 +99,7 @@ class Page extends SimulatedRun {
   }
 
   async checkMenu(source: string, items: MenuItem[]): Promise<void> {
-    for (const item of items) if (!item.disabled) item.run();
+    for (const item of items) if (!item.disabled) await Promise.resolve(item.run());
     await this.check(source);
   }
 
