@@ -24,8 +24,8 @@ def test_explore_and_the_logo_lead_back_to_the_first_cluster(dashboard, server, 
     expect(back).to_have_count(0)
     for link in (back, *(page.get_by_role("link", name=name, exact=True) for name in ("Explore", "Synod"))):
         go_to(page, "ui-runs")
-        expect(page.locator(f"[data-run={run}]")).to_contain_text(text("ui-runs-own-cluster"))
-        page.locator(f"[data-run={other}] a").first.click()
+        expect(page.locator(f"[data-run='{run}']")).to_contain_text(text("ui-runs-own-cluster"))
+        page.locator(f"[data-run='{other}'] a").first.click()
         caught_up(page, server, other)
         expect(link).to_have_attribute("href", f"/r/{run}")
         link.click()
