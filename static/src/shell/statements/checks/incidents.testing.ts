@@ -13,6 +13,9 @@ const COUNTED =
 const episodesIn = ({ data: { incident, final } }: Shown): Loose[] =>
   final.episodes.filter(({ number }: Loose) => incident.effects.flat().includes(number));
 
+/** Two sentences with the same text share their fields, so a length is known only as precisely as it is shown. */
+const lastDigitUs = (us: number): number => (us < 999_500 ? 1_000 : us < 9_950_000 ? 100_000 : 1_000_000);
+
 /** Return whether a harm is that of an incident's worst effect: the failures of its like episodes, or else its length. */
 function isWorstEffect({ kind, failures, length_us, ongoing }: Loose, nowUs: number, shown: Shown): boolean {
   const episodes = episodesIn(shown);
@@ -24,7 +27,7 @@ function isWorstEffect({ kind, failures, length_us, ongoing }: Loose, nowUs: num
     return (
       worst.kind === kind &&
       ongoing === (worst.to_us === null) &&
-      length_us === (worst.to_us ?? nowUs) - worst.from_us
+      Math.abs((worst.to_us ?? nowUs) - worst.from_us - length_us) < lastDigitUs(length_us)
     );
   const told = like.filter((one) => kind !== 'requests-failing' || one.affected[0] === worst.affected[0]);
   const counts = told.flatMap(({ cost }) => Object.values<number>({ ...cost, downtime_us: 0 }));
