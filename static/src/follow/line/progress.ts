@@ -23,7 +23,7 @@ const [PREPARE, PROMISE, ACCEPT, DECIDE, LEARN, FINISHED] = [0, 1, 2, 3, 4, 5];
 const SLOW_US = 4_000_000;
 /** A replica that learns of a decision later than this is catching up. */
 const LEARN_US = 2_000_000;
-/** More names of replicas that are behind do not fit beside those of the voters. */
+/** The most lagging replicas that a sentence has room to list after the voters. */
 const BEHIND_MAX = 3;
 
 /** Format one of the strip's sentences, for one replica or several. */

@@ -174,7 +174,7 @@ export const HARM_RELATIONS: Relations = {
       if (pods.isTask(pod) && isInterrupted(log, pod) && !log.isUp(pod.spec.nodeName))
         return isReported(screen, name, /interrupted/);
       if (!isStuck(log, pod) || !pods.wantsPods(pods.objectOf(log, name))) return true;
-      // An outage stands in for the episode until the report's next look at the workload.
+      // After an outage ends, the episode is missing until the report next checks the workload.
       const hasJustServed = episodesOn(screen).some(
         ({ kind, affected, to_us }) =>
           kind === 'workload-down' && affected.includes(name) && to_us > lagStartUs(log),
