@@ -16,6 +16,7 @@ from flask import request_started
 from hypothesis import HealthCheck, settings
 from hypothesis.internal.conjecture import providers
 
+from app.environment.port_file import record_port
 from app.i18n.language import ENGLISH, use_locale
 from app.orchestration.scheduler.plugins import PLUGINS
 from app.scenarios.plugin_files import VARIABLE as PLUGINS_VARIABLE
@@ -122,10 +123,11 @@ def pytest_collection_finish() -> None:
 
 
 @pytest.fixture(scope="session", autouse=True)
-def state_folder(tmp_path_factory: pytest.TempPathFactory) -> None:
-    """Keep test servers' keys out of the user's state directory, and make commands print English."""
+def state_folder(tmp_path_factory: pytest.TempPathFactory, closed_address: str) -> None:
+    """Keep test servers' keys out of the user's state directory, and commands in English and off the user's server."""
     os.environ["SYNOD_LANG"] = "en"
     os.environ["XDG_STATE_HOME"] = str(tmp_path_factory.mktemp("state"))
+    record_port(int(closed_address.partition(":")[2]))
 
 
 @pytest.fixture(scope="session", autouse=True)

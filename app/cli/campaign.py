@@ -18,6 +18,7 @@ from app.cli.database import open_database
 from app.cli.failures import RESUME_COMMAND, SIGNAL_STATUS, FailureError
 from app.cli.interrupts import Interrupts
 from app.cli.output import counted, warn
+from app.cli.served_database import results_database_url
 from app.i18n import translate
 
 ACTIVITY_WAIT_S = 1.5
@@ -42,7 +43,7 @@ def run_campaign(
     from app.history.searches import Searches
     from app.server.experiments import search_records
 
-    with open_database() as database, worker_pool(workers) as pool:
+    with open_database(results_database_url()) as database, worker_pool(workers) as pool:
         searches = Searches(database)
         resumed = _find_resumable(searches, scenario, params) if resume else None
         stored, campaign, state = _search(searches, scenario, params, resumed, pool, interrupts)
@@ -121,6 +122,8 @@ def _resume_command(params: dict[str, Any]) -> str:
     from app.environment.release import COMMAND
 
     url = click.get_current_context().meta.get(DATABASE_URL)
+    if not url and results_database_url() != load_settings().database:
+        url = results_database_url()  # The server that named it may have stopped by then.
     if url and make_url(url).password:
         url = make_url(url).render_as_string(hide_password=True)
     database = f" --database {shlex.quote(url)}" if url else ""

@@ -9,7 +9,8 @@ import click
 
 from app.cli.base import CliError, command, load_settings
 from app.cli.database import open_archive
-from app.cli.options import combine, database_option
+from app.cli.options import combine
+from app.cli.served_database import source_options
 from app.cli.tree import CLASS_OPTIONS
 from app.i18n import translate
 
@@ -26,7 +27,7 @@ def serve_class(**_options: Any) -> None:
 @click.option("--output", type=click.Path(dir_okay=False, path_type=Path), metavar="FILE")
 @click.option("--number", type=click.IntRange(1, 10**9), metavar="NUMBER")
 @click.option("--questions", is_flag=True)
-@database_option
+@source_options
 def export_results(output: Path | None, number: int | None, questions: bool) -> None:
     """Write the results of a class as CSV."""
     from app.history.classes import Classes

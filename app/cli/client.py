@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 import functools
+import json
 import os
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
+from contextlib import closing, contextmanager
 from typing import TYPE_CHECKING, Any
 from urllib.parse import quote, unquote, urlsplit
 
@@ -25,12 +27,21 @@ if TYPE_CHECKING:
 TIMEOUT_S = 60.0
 REDIRECTS_MAX = 5
 REBUILD_POLL_S = 0.25
-FAILURE_CODES = ("run-failed", "run-waits")
-"""Rejections with status 409 that come from an internal error or a lost database, not from the request."""
+FAILURE_CODES = ("run-failed", "run-waits", "entries-lost")
+"""Rejections with status 409 that come from an internal error or from lost data, not from the request."""
+CHUNK_BYTES = 64 * 1_024
 
 
 class RejectedError(CliError):
-    """The server rejected a request."""
+    """The server rejected a request. code: that of its error, or "" if the response is not Synod's."""
+
+    def __init__(self, message: str, code: str = "") -> None:
+        super().__init__(message)
+        self.code = code
+
+
+class NoServerError(FailureError):
+    """Nothing listens at the address, or it is not Synod."""
 
 
 class NotReadyError(FailureError):
@@ -80,10 +91,30 @@ class Server:
         time.sleep(REBUILD_POLL_S)
 
     def _request_once(self, method: str, path: str, msgpack_type: Any, content: dict[str, Any]) -> Any:
+        accept = "application/msgpack" if msgpack_type else "application/json"
+        with self._response(method, path, accept, **content) as response:
+            if response.status == 204:
+                return None
+            return _decode_msgpack(response.data, msgpack_type) if msgpack_type else response.json()
+
+    def download(self, path: str, **query: Any) -> Iterator[bytes]:
+        """Yield the chunks of a file, and print the server's warnings about it. Raises FailureError if it ends early."""
+        from urllib3.exceptions import ProtocolError
+
+        with self._response("GET", path, "*/*", fields=query, preload_content=False) as response:
+            for warning in json.loads(response.headers.get("Synod-Warnings", "[]")):
+                warn(warning)
+            try:
+                yield from response.stream(CHUNK_BYTES)
+            except ProtocolError:
+                raise FailureError(translate("cli-download-broken", url=self.url)) from None
+
+    @contextmanager
+    def _response(self, method: str, path: str, accept: str, **content: Any) -> Iterator[BaseHTTPResponse]:
         from urllib3 import Retry
         from urllib3.exceptions import HTTPError
 
-        headers = self._headers() | ({"Accept": "application/msgpack"} if msgpack_type else {})
+        headers = self._headers() | {"Accept": accept}
         # Follow redirects, but never send a request twice.
         retries = Retry(connect=0, read=0, other=0, redirect=REDIRECTS_MAX, respect_retry_after_header=False)
         url = f"{self.url.rstrip('/')}/api/v1{path}"
@@ -92,21 +123,15 @@ class Server:
                 response = pool.request(
                     method, url, headers=headers, timeout=self.timeout_s, retries=retries, **content
                 )
-            if response.status >= 300:
-                raise self._error(response)
-            if response.status == 204:
-                return None
-            decoded = _decode_msgpack(response.data, msgpack_type) if msgpack_type else response.json()
+                with closing(response):
+                    if response.status >= 300:
+                        raise self._error(response)
+                    yield response
         except (HTTPError, ValueError) as error:
-            from app.environment.release import START
-
-            raise FailureError(
-                translate("cli-no-server", url=self.url, reason=_reason(error), start=START)
-            ) from None
+            raise _unreachable(self.url, error) from None
         if self._announce_default:
             self._announce_default = False
             warn(translate("cli-using-run", run=self._default_label()))
-        return decoded
 
     def run_path(self, announce: bool = True, preferred: str | None = None) -> str:
         """Return the REST path of the chosen run, or of the server's default run.
@@ -130,7 +155,7 @@ class Server:
         """Validate the URL and the token, and return the request headers."""
         if not _is_http_url(self.url):
             raise CliError(translate("cli-invalid-server", url=repr(self.url)))
-        headers = {"Accept": "application/json", "Accept-Language": current_locale(), "Connection": "close"}
+        headers = {"Accept-Language": current_locale(), "Connection": "close"}
         if self._token:
             if not (self._token.isascii() and self._token.isprintable()):
                 raise CliError(translate("cli-invalid-token"))
@@ -153,8 +178,8 @@ class Server:
         if code == "run-not-ready":
             return NotReadyError(message)
         if response.status >= 500 or code in FAILURE_CODES:
-            return FailureError(message)
-        return RejectedError(message)
+            return FailureError(message) if code else NoServerError(message)
+        return RejectedError(message, code)
 
     def _error_message(self, error: dict[str, Any]) -> str:
         text, fields = sentence(str(error["sentence"])), error.get("fields") or {}
@@ -185,10 +210,18 @@ def _connections(url: str) -> PoolManager:
     )
 
 
-def _reason(error: BaseException) -> str:
-    """Describe the root cause of a failed request in a few words."""
+def _unreachable(url: str, error: BaseException) -> FailureError:
+    from app.environment.release import START
+
     while error.__cause__ is not None:
         error = error.__cause__
+    message = translate("cli-no-server", url=url, reason=_reason(error), start=START)
+    # A server that does not respond in time may only be busy.
+    return FailureError(message) if isinstance(error, TimeoutError) else NoServerError(message)
+
+
+def _reason(error: BaseException) -> str:
+    """Describe the root cause of a failed request in a few words."""
     if isinstance(error, ConnectionRefusedError):
         return translate("cli-connection-refused")
     if isinstance(error, TimeoutError):
@@ -206,7 +239,7 @@ def _is_http_url(url: str) -> bool:
     return printable and parts.scheme in ("http", "https") and bool(parts.hostname) and port != 0
 
 
-def _default_url() -> str:
+def default_url() -> str:
     """Return the address of a server that was started with the same environment."""
     port = os.environ.get("SYNOD_PORT", "")
     return f"http://127.0.0.1:{port if port.isdecimal() and int(port) else recorded_port()}"
@@ -220,7 +253,7 @@ def server_options(function: Callable[..., None]) -> Any:
         function(Server(server, token, run), **params)
 
     return combine(
-        click.option("--server", metavar="URL", envvar="SYNOD_SERVER", default=_default_url),
+        click.option("--server", metavar="URL", envvar="SYNOD_SERVER", default=default_url),
         click.option("--token", envvar="SYNOD_TOKEN"),
         click.option("--run", metavar="ID"),
     )(connect)

@@ -16,13 +16,18 @@ from app.cli.base import CliError, command, load_settings, naming_database_optio
 from app.cli.failures import FailureError
 from app.cli.options import DURATION, SEQ, database_option, json_option, plugin_option
 from app.cli.output import counted, print_json, seconds
+from app.cli.served_database import DatabaseElsewhereError, database_url, source_options
 from app.i18n import translate, translate_code
 from app.i18n.columns import pad_left, pad_right, table_lines
 
 if TYPE_CHECKING:
+    from app.cli.client import Server
     from app.history.archive import Archive, StoredRun
     from app.history.database import Database
     from app.history.verification import Verification
+
+Row = dict[str, Any]
+"""A listed run: `RUN_FIELDS` and its title."""
 
 NO_RETENTION_LIMIT = 1 << 62
 COLUMNS = ("run", "scenario", "seed", "state", "entries", "time", "created", "title")
@@ -40,13 +45,13 @@ RUN_FIELDS = (
 
 
 @contextmanager
-def open_database() -> Iterator[Database]:
-    """Open the configured database, creating or upgrading it if necessary."""
+def open_database(url: str) -> Iterator[Database]:
+    """Open a database, creating or upgrading it if necessary."""
     from app.history.database import Database, DatabaseError, limited_retries
     from app.history.lock import upgrade_unless_served
 
     try:
-        database = Database(load_settings().database)
+        database = Database(url)
         upgrade_unless_served(database)
     except DatabaseError as error:
         raise CliError(naming_database_option(str(error))) from None
@@ -66,11 +71,11 @@ def open_archive() -> Iterator[tuple[Any, Archive | None]]:
     from app.history.archive import Archive
     from app.history.files import file_of
 
-    file = file_of(load_settings().database)
+    file = file_of(database_url())
     if file is not None and not file.exists():
         yield None, None
         return
-    with open_database() as database:
+    with open_database(database_url()) as database:
         yield database, Archive(database, NO_RETENTION_LIMIT)
 
 
@@ -88,7 +93,7 @@ def find_run(archive: Archive | None, run: str) -> StoredRun:
 @database_option
 def db_upgrade() -> None:
     """Apply pending migrations."""
-    with open_database() as database:
+    with open_database(load_settings().database) as database:
         click.echo(
             translate("cli-db-up-to-date", url=database.durable.url.render_as_string(hide_password=True))
         )
@@ -102,33 +107,60 @@ def db_upgrade() -> None:
 @click.option("--episode")
 @click.option("--min-downtime", "min_downtime_us", type=DURATION)
 @click.option("--max-downtime", "max_downtime_us", type=DURATION)
-@database_option
+@source_options
 @json_option
 def list_runs(search: str, as_json: bool, **options: Any) -> None:
     """Print the recorded runs, newest first."""
-    from app.server.common.run_names import default_names
-
     given = {name: value for name, value in options.items() if value is not None}
-    with open_archive() as (_, archive):
-        runs, titles = [], []
-        if archive:
-            runs = _search(archive, search, given) if search.strip() or given else archive.runs()
-            titles = [run.name or name for run, name in zip(runs, default_names(archive, runs), strict=True)]
+    try:
+        runs = _stored_runs(search, given)
+    except DatabaseElsewhereError as elsewhere:
+        runs = _served_runs(elsewhere.server, search, given)
     if as_json:
-        rows = zip(runs, titles, strict=True)
-        print_json(
-            [{name: getattr(run, name) for name in RUN_FIELDS} | {"title": title} for run, title in rows]
-        )
+        print_json(runs)
     elif not runs:
         click.echo(translate("ui-runs-no-match" if search or given else "cli-no-runs"))
     elif output.is_terminal():
-        _print_table(runs, titles)
+        _print_table(runs)
     else:
         _print_lines(runs)
 
 
+def _stored_runs(search: str, options: dict[str, Any]) -> list[Row]:
+    from app.server.common.run_names import default_names
+
+    with open_archive() as (_, archive):
+        if archive is None:
+            return []
+        runs = _search(archive, search, options) if search.strip() or options else archive.runs()
+        return [
+            {name: getattr(run, name) for name in RUN_FIELDS} | {"title": run.name or title}
+            for run, title in zip(runs, default_names(archive, runs), strict=True)
+        ]
+
+
+def _served_runs(server: Server, search: str, options: dict[str, Any]) -> list[Row]:
+    """Return the runs that a server lists for this token. The time of each is how far it has played."""
+    while (listing := server.request("GET", "/runs", fields={"search": search, **options})).get("unread"):
+        pass  # Each request reads more of the runs that have no summary yet.
+    _explain_search(listing.get("conditions", ()), listing.get("notes", ()))
+    served = {"head_us": "now_us", "core_version": "current_version"}
+    return [
+        {name: run[served.get(name, name)] for name in RUN_FIELDS}
+        | {"title": run["name"] or run["default_name"]}
+        for run in listing["runs"]
+    ]
+
+
+def _explain_search(conditions: Sequence[Any], notes: Sequence[str]) -> None:
+    """Print on stderr how a search was understood."""
+    if conditions:
+        output.warn(" ".join([translate("ui-runs-understood"), *(f"[{one['text']}]" for one in conditions)]))
+    for note in notes:
+        output.warn(note)
+
+
 def _search(archive: Archive, query: str, options: dict[str, Any]) -> list[StoredRun]:
-    """Return the matching runs, and print on stderr how the search was understood."""
     from app.history.archive import LISTED_MAX
     from app.history.batching import QueryThrottle
     from app.history.reader import Reader
@@ -145,51 +177,41 @@ def _search(archive: Archive, query: str, options: dict[str, Any]) -> list[Store
     found = search_runs(
         archive.database, query, search_labels(archive), budget, filters, summaries.unreadable
     )
-    if found.conditions:
-        output.warn(
-            " ".join([translate("ui-runs-understood"), *(f"[{one['text']}]" for one in found.conditions)])
-        )
-    for note in found.notes:
-        output.warn(note)
+    _explain_search(found.conditions, found.notes)
     return archive.get_many(found.runs[:LISTED_MAX])
 
 
-def _print_table(runs: Sequence[StoredRun], titles: Sequence[str]) -> None:
+def _print_table(runs: Sequence[Row]) -> None:
     """Print runs in aligned columns, with a header."""
     rows = [[translate(f"cli-column-{name}") for name in COLUMNS]]
-    for run, title in zip(runs, titles, strict=True):
-        state, entries = translate(f"cli-state-{run.state}"), f"{run.head_seq + 1:,}"
+    for run in runs:
+        progress = [
+            translate(f"cli-state-{run['state']}"),
+            f"{run['head_seq'] + 1:,}",
+            seconds(run["head_us"]),
+        ]
         rows.append(
-            [
-                run.run,
-                run.scenario,
-                str(run.seed),
-                state,
-                entries,
-                seconds(run.head_us),
-                run.created_at,
-                title,
-            ]
+            [run["run"], run["scenario"], str(run["seed"]), *progress, run["created_at"], run["title"]]
         )
     click.echo("\n".join(table_lines(rows)))
 
 
-def _print_lines(runs: Sequence[StoredRun]) -> None:
+def _print_lines(runs: Sequence[Row]) -> None:
     """Print one line for each run, in the layout that scripts parse."""
     for run in runs:
-        seed = pad_right(translate("cli-seed", seed=str(run.seed)), 13)
-        state = pad_right(translate(f"cli-state-{run.state}"), 7)
-        entries = pad_left(counted("cli-count-entries", run.head_seq + 1), 18)
+        seed = pad_right(translate("cli-seed", seed=str(run["seed"])), 13)
+        state = pad_right(translate(f"cli-state-{run['state']}"), 7)
+        entries = pad_left(counted("cli-count-entries", run["head_seq"] + 1), 18)
         click.echo(
-            f"{run.run:<10} {run.scenario:<16} {seed} {state} {entries} "
-            f"{run.head_us / 1_000_000:>12,.3f} s  {run.created_at}"
+            f"{run['run']:<10} {run['scenario']:<16} {seed} {state} {entries} "
+            f"{run['head_us'] / 1_000_000:>12,.3f} s  {run['created_at']}"
         )
 
 
 @command("runs verify", local=True)
 @click.argument("run")
 @plugin_option
-@database_option
+@source_options
 @json_option
 def verify(run: str, as_json: bool) -> None:
     """Replay a recorded run and compare the logs."""
@@ -198,6 +220,7 @@ def verify(run: str, as_json: bool) -> None:
     from app.experiments.replay_jobs import replay_wire_entries
     from app.history.reader import Reader
     from app.history.verification import compare
+    from app.history.whole_reader import WholeReader
     from app.runs.engine import core_version
     from app.server.queries.verification import is_from_recording
     from app.world.scenario import unknown_protocol
@@ -217,7 +240,8 @@ def verify(run: str, as_json: bool) -> None:
         replayed = replay_wire_entries(stored.scenario_text, stored.seed, commands, stored.head_us + 1)
         first_seq = stored.first_seq
         # A live run may record more entries while this command runs.
-        recorded = islice(Reader(database).wire_entries(run, first_seq), stored.head_seq + 1 - first_seq)
+        reader = WholeReader(Reader(database), stored)
+        recorded = islice(reader.wire_entries(run, first_seq), stored.head_seq + 1 - first_seq)
         result = compare(recorded, islice(replayed, first_seq, stored.head_seq + 1), first_seq)
         result = replace(result, elsewhere=stored.core_version != core_version())
         is_partial = result.identical and is_from_recording(archive, stored)

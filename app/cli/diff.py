@@ -10,8 +10,9 @@ from msgspec import to_builtins
 
 from app.cli.base import CliError, command
 from app.cli.database import find_run, open_archive
-from app.cli.options import database_option, json_option, plugin_option
+from app.cli.options import json_option, plugin_option
 from app.cli.output import counted, print_json, print_row
+from app.cli.served_database import source_options
 from app.i18n import span_text, translate
 
 if TYPE_CHECKING:
@@ -24,17 +25,18 @@ COLUMNS = (38, 14)
 @click.argument("one", metavar="RUN1")
 @click.argument("other", metavar="RUN2")
 @plugin_option
-@database_option
+@source_options
 @json_option
 def diff(one: str, other: str, as_json: bool) -> None:
     """Compare two recorded runs."""
     from app.history.reader import Reader
+    from app.history.whole_reader import WholeReader
     from app.scenarios import ScenarioError
     from app.server.queries.difference import compare, describe_entry, recorded_protocol
 
     with open_archive() as (database, archive):
         runs = (_complete_run(archive, one), _complete_run(archive, other))
-        reader = Reader(database)
+        reader = WholeReader(Reader(database), *runs)
         try:
             result = compare(reader, runs)
         except ScenarioError as error:

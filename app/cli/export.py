@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import os
 import sys
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
@@ -13,16 +13,30 @@ import click
 import msgspec
 
 from app.cli import output
-from app.cli.base import CliError, command, load_settings
+from app.cli.base import CliError, command
 from app.cli.database import find_run, open_archive
-from app.cli.failures import FailureError
-from app.cli.options import DURATION, combine, database_option, plugin_option
-from app.cli.output import seconds, sentence, warn
+from app.cli.interrupts import Interrupts
+from app.cli.options import DURATION, combine, plugin_option
+from app.cli.output import sentence, warn
+from app.cli.served_database import DatabaseElsewhereError, database_url, source_options
 from app.history.exports import EXPORTS, check_export
 from app.i18n import run_label, translate, translate_code
 
 if TYPE_CHECKING:
+    from app.cli.client import Server
     from app.history.archive import Archive, StoredRun
+
+
+class Request(msgspec.Struct, frozen=True):
+    """run_file: the name of the `.synod` file. files, extensions: those of the other formats, by export."""
+
+    run_file: str | None
+    files: dict[str, str]
+    extensions: dict[str, str]
+    from_us: int
+    to_us: int | None
+    include_secrets: bool
+    include_notes: bool
 
 
 @command("runs export", local=True)
@@ -33,7 +47,7 @@ if TYPE_CHECKING:
 @click.option("--include-secrets", is_flag=True)
 @click.option("--include-notes", is_flag=True)
 @plugin_option
-@database_option
+@source_options
 def export(
     run: str | None,
     from_us: int,
@@ -43,35 +57,56 @@ def export(
     **files: str | None,
 ) -> None:
     """Write one file for each format option that is given."""
-    from app.history.reader import Reader
-    from app.server.files.exporting import ExportInterruptedError, export_chunks
-
     requested = _requested(files)
     if to_us is not None and to_us < from_us:
         raise CliError(translate("cli-export-reversed-range"))
-    run_file = requested.pop("synod", None)
-    if include_secrets and run_file is None:
+    if include_secrets and "synod" not in requested:
         raise CliError(translate("cli-export-secrets-need-synod"))
+    run_file = requested.pop("synod", None)
     extensions = {name: _extension(name, file) for name, file in requested.items()}
+    request = Request(run_file, requested, extensions, from_us, to_us, include_secrets, include_notes)
+    with Interrupts():
+        try:
+            _export_stored(run, request)
+        except DatabaseElsewhereError as elsewhere:
+            if run == "":  # Probably an unset shell variable, which must not select the default run.
+                raise CliError(sentence(translate("refused-run-unknown", run='""'))) from None
+            elsewhere.server.run = run
+            _export_served(elsewhere.server, request)
+
+
+def _export_stored(run: str | None, request: Request) -> None:
+    from app.history.reader import Reader
+    from app.server.files.exporting import export_chunks, export_warnings
+
+    _check_not_database(request)
     with open_archive() as (database, archive):
         stored = _default_run(archive) if run is None else find_run(archive, run)
-        run, reader = stored.run, Reader(database)
-        _check_supported(requested, msgspec.msgpack.decode(reader.keyframe(run).view))
-        if stored.first_seq > 0:
-            first = f"{stored.first_seq:,}"
-            warn(translate("cli-export-truncated", run=run, seq=first, reason=stored.missing_reason))
-        if requested and from_us > stored.head_us:
-            warn(translate("cli-export-empty-range", run=run, end=seconds(stored.head_us)))
-        if run_file is not None and archive is not None:
-            _save_run(run_file, archive, stored, include_secrets, include_notes)
-        for name, file in requested.items():
+        reader, span = Reader(database), (request.from_us, request.to_us)
+        _check_supported(request.files, msgspec.msgpack.decode(reader.keyframe(stored.run).view))
+        for warning in export_warnings(stored, request.from_us if request.files else 0):
+            warn(warning)
+        if request.run_file is not None and archive is not None:
+            _save_run(request.run_file, archive, stored, request.include_secrets, request.include_notes)
+        for name, file in request.files.items():
+            extension, folder = request.extensions[name], None if file == "-" else Path(file).parent
             chunks = export_chunks(
-                reader, stored, name, extensions[name], from_us, to_us, None, include_notes
+                reader, stored, name, extension, *span, None, request.include_notes, folder
             )
-            try:
-                _write(file, chunks)
-            except ExportInterruptedError as error:
-                raise FailureError(str(error)) from None
+            _write(file, chunks)
+
+
+def _export_served(server: Server, request: Request) -> None:
+    path, notes = server.run_path(), {"include_notes": request.include_notes}
+    server.timeout_s = None  # A SQLite file is built before it is sent.
+    if request.run_file is not None:
+        text = b"".join(server.download(f"{path}/file", include_secrets=request.include_secrets, **notes))
+        omitted = msgspec.json.decode(text).get("omitted_secrets", ())
+        _write_run_file(request.run_file, text, omitted, request.include_secrets)
+    span = {"from_us": request.from_us} | ({} if request.to_us is None else {"to_us": request.to_us})
+    for name, file in request.files.items():
+        served = f"{EXPORTS[name].file_label or name}{request.extensions[name]}"
+        _write(file, server.download(f"{path}/exports/{served}", **span, **notes))
 
 
 def _default_run(archive: Archive | None) -> StoredRun:
@@ -84,33 +119,41 @@ def _default_run(archive: Archive | None) -> StoredRun:
 
 
 def _requested(files: dict[str, str | None]) -> dict[str, str]:
-    """Return the file of each option that is given. Raises CliError if one would replace another, or the database."""
-    from app.history.files import file_of
-
+    """Return the file of each option that is given. Raises CliError if one would replace another."""
     requested = {name: file for name, file in files.items() if file is not None}
     if not requested:
         raise CliError(translate("cli-export-nothing", options=", ".join(f"--{name}" for name in files)))
-    if len({*requested.values()}) < len(requested):
+    if len({os.path.realpath(file) for file in requested.values()}) < len(requested):
         raise CliError(translate("cli-export-same-file"))
-    database = file_of(load_settings().database)
-    for file in requested.values():
+    return requested
+
+
+def _check_not_database(request: Request) -> None:
+    from app.history.files import file_of
+
+    database = file_of(database_url())
+    for file in filter(None, (request.run_file, *request.files.values())):
         if database and database.exists() and os.path.exists(file) and database.samefile(file):
             raise CliError(translate("cli-export-over-database", file=file))
-    return requested
 
 
 def _save_run(
     file: str, archive: Archive, stored: StoredRun, include_secrets: bool, include_notes: bool
 ) -> None:
-    """Write a `.synod` file and report the Secrets whose values it lacks."""
     from app.history.run_file import RunFileError
     from app.server.files.run_file import save
-    from app.server.runs.replays import format_names
 
     try:
         text, omitted = save(archive, stored, include_secrets=include_secrets, include_notes=include_notes)
     except RunFileError as error:
         raise CliError(str(error)) from None
+    _write_run_file(file, text, omitted, include_secrets)
+
+
+def _write_run_file(file: str, text: str | bytes, omitted: Sequence[str], include_secrets: bool) -> None:
+    """Write a `.synod` file and report the Secrets whose values it lacks."""
+    from app.server.runs.replays import format_names
+
     _write(file, [text], 0o600 if include_secrets else 0o666)
     if omitted:
         code = "secrets" if include_secrets else "secrets-not-saved"

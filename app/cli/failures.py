@@ -98,7 +98,8 @@ def describe_failure(error: Exception) -> str:
     if isinstance(error, OSError) and error.strerror:
         problem = f"{error.filename}: {error.strerror}" if error.filename else error.strerror
         return translate("cli-system-error", problem=problem)
-    if isinstance(error, FailureError | click.ClickException) or is_machine_failure(error):
+    is_expected = isinstance(error, FailureError | click.ClickException) or is_machine_failure(error)
+    if is_expected or getattr(error, "code", None) == "entries-lost":
         return sentence(str(error))
     import traceback
 

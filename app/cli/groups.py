@@ -108,6 +108,10 @@ def _group(path: str) -> Group:
     def run_default(ctx: click.Context, /, **params: Any) -> None:
         if ctx.invoked_subcommand is None:
             ctx.invoke(default, **params)
+            return
+        for param in default.params:
+            if ctx.get_parameter_source(str(param.name)) is click.core.ParameterSource.COMMANDLINE:
+                raise click.UsageError(translate("cli-option-before-command", option=param.opts[0]))
 
     return Group(path, params=default.params, callback=run_default, invoke_without_command=True)
 

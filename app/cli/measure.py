@@ -17,9 +17,10 @@ from app.cli.campaign import worker_pool
 from app.cli.database import open_database
 from app.cli.failures import SIGNAL_STATUS
 from app.cli.interrupts import Interrupts
-from app.cli.options import SEED, database_option, json_option, plugin_option, set_option
+from app.cli.options import SEED, json_option, plugin_option, set_option
 from app.cli.output import print_json, warn
 from app.cli.search import workers_option
+from app.cli.served_database import results_database_url, source_options
 from app.i18n import translate
 from app.i18n.columns import display_width, pad_right, wrap_text
 
@@ -44,7 +45,7 @@ _OUTPUT = click.Path(dir_okay=False, writable=True, readable=False, path_type=Pa
 @click.option("--slowest", metavar="FILE.synod", type=_OUTPUT)
 @workers_option
 @plugin_option
-@database_option
+@source_options
 @json_option
 def measure(
     workers: int | None,
@@ -67,7 +68,9 @@ def measure(
     with Interrupts() as interrupts, ExitStack() as stack:
         try:
             plan = _plan(**request)
-            store = MeasurementStore(stack.enter_context(open_database()), core_version())
+            store = MeasurementStore(
+                stack.enter_context(open_database(results_database_url())), core_version()
+            )
             result, failure = _run(plan, workers, interrupts)
         except ScenarioError as error:
             raise CliError(str(error)) from None

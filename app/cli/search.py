@@ -11,8 +11,9 @@ import click
 from app.cli.base import CliError, command
 from app.cli.campaign import run_campaign
 from app.cli.interrupts import Interrupts
-from app.cli.options import SEED, database_option, json_option, set_option
+from app.cli.options import SEED, json_option, set_option
 from app.cli.output import counted, print_json, sentence, warn
+from app.cli.served_database import source_options
 from app.i18n import translate
 
 SEEDS_MAX = 100_000_000
@@ -34,7 +35,7 @@ workers_option = click.option("--workers", type=click.IntRange(1, 256))
 @click.option("--shrink-seconds", type=click.IntRange(0, 86_400), default=60, show_default=True)
 @click.option("--resume", is_flag=True)
 @click.option("--list-bugs", is_flag=True)
-@database_option
+@source_options
 @json_option
 def search(
     scenario: str,

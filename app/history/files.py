@@ -1,8 +1,10 @@
-"""Detect deleted or replaced SQLite files. SQLite would otherwise keep writing to the unlinked ones."""
+"""Identify database files, and detect deleted or replaced ones, to which SQLite would otherwise keep writing."""
 
 from __future__ import annotations
 
+import hashlib
 import os
+import socket
 import stat
 from contextlib import suppress
 from pathlib import Path
@@ -22,6 +24,13 @@ def file_of(url: str) -> Path | None:
     if parsed.get_backend_name() != "sqlite" or name == ":memory:" or name.startswith("file:"):
         return None
     return Path(name)
+
+
+def fingerprint(url: str) -> str:
+    """Return a hash that is equal in two processes of one computer if they mean the same database."""
+    file, parsed = file_of(url), make_url(url)
+    place = _identity(file) if file else (parsed.host, parsed.port, parsed.database, parsed.query.get("host"))
+    return hashlib.sha256(repr((socket.gethostname(), place)).encode()).hexdigest()
 
 
 def create_private(main: Path) -> None:

@@ -17,19 +17,16 @@ from typing import Any
 
 import msgspec
 import pytest
-from sqlalchemy import delete
 
 from app import ROOT
 from app.history.archive import Archive
 from app.history.database import Database
 from app.history.exports import RunSegment, sqlite
 from app.history.exports.periods import LEADER, OMITTED_KINDS, facts_of
-from app.history.models import Chunk
 from app.history.reader import Reader
-from app.server.files.exporting import ExportInterruptedError, export_chunks
+from app.server.files.exporting import export_chunks
 from app.vocabulary.ids import SECOND
 from app.world.wire import entry_as_dict, field_names
-from tests.history.conftest import Recording
 from tests.support.class_members import Class
 from tests.support.releases import releases_with
 from tests.support.required import missing
@@ -320,14 +317,3 @@ def test_runs_of_earlier_releases_agree(release: str, archive: Archive, tmp_path
     runs = [one for one in archive.runs(100) if 0 < one.head_seq - one.first_seq < 15_000]
     for stored in sorted(runs, key=lambda one: (one.first_seq, one.head_seq))[-2:]:
         assert_agrees(archive, stored.run, moments=1)
-
-
-@pytest.mark.slow
-def test_export_fails_if_events_are_removed_meanwhile(archive: Archive) -> None:
-    archive.database.upgrade()
-    Recording(archive).advance(60 * SECOND)
-    chunks = export(archive, "r1")
-    with archive.database.writing() as connection:
-        connection.execute(delete(Chunk).where(Chunk.first_seq.between(5_000, 7_000)))
-    with pytest.raises(ExportInterruptedError, match="lost events"):
-        list(chunks)

@@ -41,7 +41,7 @@ class Export(Struct, frozen=True):
     machines_max: the most machines that the target tool can handle.
     file_label: the base name of its files, if different from the option of `synod export`.
     playable: its writers take a `RunSegment` instead of facts.
-    with_state: as `playable`, but without metadata or a talk.
+    with_state: as `playable`, but without metadata or a talk. The second argument is a folder to work in, or None.
     required_file: a front-end build file that it requires.
     history_types: if given, its writers get only entries of these types, but from the start of the log on. Their
     second argument is the start of the time range.

@@ -5,6 +5,7 @@ from __future__ import annotations
 import errno
 import shutil
 import sqlite3
+import sys
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import closing
 from functools import partial
@@ -16,10 +17,11 @@ import msgspec
 
 from app.history.exports.base import EntryDict, RunSegment
 from app.history.exports.periods import Period, Periods
+from app.i18n import translate
 from app.world.wire import entry_as_dict
 
 SCHEMA = """
-PRAGMA journal_mode = OFF;
+PRAGMA journal_mode = MEMORY; -- The defensive mode, which macOS turns on, ignores OFF.
 PRAGMA synchronous = OFF;
 CREATE TABLE log (            -- What happened at a moment. For what was true at a time, use `state`.
   seq INTEGER PRIMARY KEY,
@@ -53,39 +55,46 @@ HEADER = b"SQLite format 3\0"
 CHUNK_BYTES = 64 * 1_024
 STEPS_PER_CHUNK = 50  # About a millisecond.
 DISK_ERRORS = {"SQLITE_FULL": errno.ENOSPC, "SQLITE_IOERR_WRITE": errno.EIO}
+CAN_UNLINK_OPEN_DATABASE = (
+    sys.platform == "linux"
+)  # Windows forbids it, and the SQLite of macOS stops writing.
 
 PendingOperations = dict[tuple[str, int], Any]
 """The operations that have not ended, by session and number."""
 
 
-def database(segment: RunSegment) -> Iterator[bytes]:
-    """Yield the file. It is built on disk first; empty chunks meanwhile let the caller pause or stop."""
+def database(segment: RunSegment, parent: Path | None = None) -> Iterator[bytes]:
+    """Yield the file. It is built on disk first; empty chunks meanwhile let the caller pause or stop.
+
+    Args:
+        parent: The folder to build it in. The default is the system's temporary folder.
+    """
     yield HEADER
-    with TemporaryDirectory(prefix="synod-export-") as folder:
+    with TemporaryDirectory(prefix="synod-export-", dir=parent) as folder:
         path = Path(folder) / "run.sqlite"
-        with closing(sqlite3.connect(path, check_same_thread=False)) as connection:
-            connection.executescript(SCHEMA)
-            with path.open("rb", buffering=0) as file:
-                # Except on Windows, an open file needs no name, so even a killed process leaves nothing behind.
-                shutil.rmtree(folder, ignore_errors=True)
-                yield from _fill(connection, segment)
-                file.seek(len(HEADER))
-                yield from iter(partial(file.read, CHUNK_BYTES), b"")
+        try:
+            yield from _build(path, segment)
+        except sqlite3.OperationalError as error:
+            if error.sqlite_errorname not in DISK_ERRORS:
+                raise
+            problem = translate("cli-export-folder", folder=str(path.parents[1]), reason=str(error))
+            raise OSError(DISK_ERRORS[error.sqlite_errorname], problem) from error
 
 
-def _fill(connection: sqlite3.Connection, segment: RunSegment) -> Iterator[bytes]:
-    """Insert all rows. Raises OSError if the disk is full."""
-    try:
-        for step, (statement, rows) in enumerate(_inserts(segment)):
-            if rows:
-                connection.executemany(statement, rows)
-            if step % STEPS_PER_CHUNK == 0:
-                yield b""
-        connection.commit()
-    except sqlite3.OperationalError as error:
-        if error.sqlite_errorname in DISK_ERRORS:
-            raise OSError(DISK_ERRORS[error.sqlite_errorname], str(error)) from error
-        raise
+def _build(path: Path, segment: RunSegment) -> Iterator[bytes]:
+    with closing(sqlite3.connect(path, check_same_thread=False)) as connection:
+        connection.executescript(SCHEMA)
+        with path.open("rb", buffering=0) as file:
+            if CAN_UNLINK_OPEN_DATABASE:  # Then even a killed process leaves nothing behind.
+                shutil.rmtree(path.parent, ignore_errors=True)
+            for step, (statement, rows) in enumerate(_inserts(segment)):
+                if rows:
+                    connection.executemany(statement, rows)
+                if step % STEPS_PER_CHUNK == 0:
+                    yield b""
+            connection.commit()
+            file.seek(len(HEADER))
+            yield from iter(partial(file.read, CHUNK_BYTES), b"")
 
 
 def _inserts(segment: RunSegment) -> Iterator[tuple[str, list[Sequence[Any]]]]:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 from itertools import chain, takewhile
+from pathlib import Path
 from typing import Any
 
 import msgspec
@@ -14,20 +15,30 @@ from app.history.batching import QueryBudget
 from app.history.exports import EXPORTS, RunSegment
 from app.history.reader import Reader
 from app.history.talks import Talks
+from app.history.whole_reader import WholeReader
 from app.i18n import translate
 from app.runs.info import is_talk, run_metadata
 from app.server.common.verdicts import checks, verdicts
 from app.server.files.run_file import end_us_of
-from app.vocabulary.cursor import WireEntry
-from app.vocabulary.errors import SynodError
 from app.world.wire import entry_as_dict
 
 VERDICTS_MAX = 1_000
 """The maximum number of verdicts in a standalone HTML export."""
 
 
-class ExportInterruptedError(SynodError):
-    """Entries were removed during an export, so the cluster state after them would be wrong."""
+def export_warnings(stored: StoredRun, from_us: int) -> list[str]:
+    """Return a sentence for each part of the requested range that a run does not have."""
+    warnings = []
+    if stored.first_seq > 0:
+        first = f"{stored.first_seq:,}"
+        warnings.append(
+            translate("cli-export-truncated", run=stored.run, seq=first, reason=stored.missing_reason)
+        )
+    if from_us > stored.head_us:
+        warnings.append(
+            translate("cli-export-empty-range", run=stored.run, end=f"{stored.head_us / 1e6:,.3f} s")
+        )
+    return warnings
 
 
 def export_chunks(
@@ -39,19 +50,21 @@ def export_chunks(
     to_us: int | None = None,
     budget: QueryBudget | None = None,
     include_notes: bool = False,
+    folder: Path | None = None,
 ) -> Iterator[str] | Iterator[bytes]:
-    """Return the exported file as an iterator of chunks.
+    """Return the exported file as an iterator of chunks. It raises EntriesLostError rather than leave entries out.
 
     Args:
         budget: Yields between batches.
         include_notes: The page of a demo also has the speaker notes.
+        folder: Where to build a file that cannot be streamed. The default is the system's temporary folder.
     """
-    export, run = EXPORTS[name], stored.run
+    export, run, reader = EXPORTS[name], stored.run, WholeReader(reader, stored)
     write = export.writers[extension]
     if export.history_types:
         return write(map(entry_as_dict, reader.of_types(run, export.history_types, to_us, budget)), from_us)
     if export.with_state:
-        return _paced(write(_state_segment(reader, stored, from_us, to_us, budget)), budget)
+        return _paced(write(_state_segment(reader, stored, from_us, to_us, budget), folder), budget)
     if not export.playable:
         return write(map(entry_as_dict, reader.entries_between(run, from_us, to_us, budget)))
     held = Talks(reader.database).get(run)
@@ -59,6 +72,7 @@ def export_chunks(
     if talk and from_us <= talk.first_us < reader.starting_keyframe(run, -1).at_us:
         # The source has lost these events, but the talk's recording has them.
         stored = Archive(reader.database, 1 << 62).get(held.run) or stored
+        reader = WholeReader(reader, stored)
     if talk and is_talk(stored.origin):
         to_us = talk.end_us if to_us is None else min(to_us, talk.end_us)
         stored = msgspec.structs.replace(stored, head_seq=reader.seq_at(stored.run, talk.end_us - 1))
@@ -82,24 +96,16 @@ def _state_segment(
     cursor = reader.cursor(stored.run, stored.head_seq, from_us - 1, budget)
     # The oldest keyframe of a trimmed run already has the changes of its first entry.
     oldest = takewhile(lambda entry: entry[0] <= cursor.seq, reader.entries_between(stored.run, from_us))
-    entries = chain(([*entry[:4], ()] for entry in oldest), _whole(cursor.remaining(), cursor.seq, stored))
+    recorded = takewhile(lambda entry: entry.seq <= stored.head_seq, cursor.remaining())
+    entries = chain(([*entry[:4], ()] for entry in oldest), recorded)
     start_us = max(from_us, cursor.at_us)
     state = cursor.state if start_us <= until_us else {}
     in_range = takewhile(lambda entry: entry[1] <= until_us, entries)
     return RunSegment({}, state, cursor.seq, start_us, in_range, until_us)
 
 
-def _whole(entries: Iterator[WireEntry], after_seq: int, stored: StoredRun) -> Iterator[WireEntry]:
-    """Yield the entries up to the run's head. Raises ExportInterruptedError at a gap."""
-    for seq in range(after_seq + 1, stored.head_seq + 1):
-        entry = next(entries, None)
-        if entry is None or entry.seq != seq:
-            raise ExportInterruptedError(translate("error-export-interrupted"))
-        yield entry
-
-
 def _segment(
-    reader: Reader,
+    reader: WholeReader,
     stored: StoredRun,
     talk: Talk | None,
     from_us: int,
@@ -118,6 +124,7 @@ def _segment(
     metadata |= {"state": "stored", "playing": False, "speed": 1.0, "true_speed": 0.0}
     # A standalone page has no server, so embed the API responses that it needs.
     verdict_rows, _ = verdicts(reader, stored, limit=VERDICTS_MAX)
+    reader.require(run, cursor.seq + 1)
     metadata["answers"] = {
         f"/runs/{run}/verdicts": {"verdicts": verdict_rows, "next": None},
         f"/runs/{run}/talk": {"revision": 0, "talk": None},

@@ -2,17 +2,22 @@
 
 from __future__ import annotations
 
+import errno
+import json
+from collections.abc import Iterable, Iterator
+from logging import Logger
 from pathlib import Path
 from typing import Any
 
 import msgspec
-from flask import Response
+from flask import Response, current_app
 from pydantic import BaseModel, Field
 
 from app.history.exports import EXPORTS, check_export
+from app.history.whole_reader import EntriesLostError
 from app.i18n import translate_code
 from app.server.common.errors import RefusedError
-from app.server.files.exporting import export_chunks
+from app.server.files.exporting import export_chunks, export_warnings
 from app.server.service import Synod
 from app.web.access import role_on, run_readers, watchers
 from app.web.api import blueprint
@@ -65,6 +70,16 @@ def _export_name(synod: Synod, path: ExportPath) -> str:
     return name
 
 
+def _breaking_off(chunks: Iterable[Any], logger: Logger) -> Iterator[Any]:
+    """Log why a download cannot be finished, and drop its connection. The status has already been sent."""
+    try:
+        yield from chunks
+    except (EntriesLostError, OSError) as error:
+        logger.warning("a download was broken off: %s", error)
+        # WSGI servers close the connection on this error, without the final chunk and without a traceback.
+        raise ConnectionResetError(errno.ECONNRESET, str(error)) from error
+
+
 def exports_api(synod: Synod) -> Any:
     """Create the blueprint."""
     api = blueprint("exports", "Exports of runs in formats for other tools.")
@@ -85,23 +100,26 @@ def exports_api(synod: Synod) -> Any:
     )
     @run_readers
     def export_run(path: ExportPath, query: ExportQuery) -> Response:
-        """Export a run, or a time range of it, as a file. The response is streamed."""
+        """Export a run, or a time range of it, as a file. The response is streamed.
+
+        A download that cannot be finished breaks off. The header `Synod-Warnings` is a JSON array of sentences about
+        the parts of the range that the run does not have.
+        """
         synod.runs.flush_run(path.run)
         if query.include_notes and role_on(path.run) != "drive":
             raise RefusedError("watch-only", 403)
         name = _export_name(synod, path)
         suffix = Path(path.file).suffix
-        reader, span = synod.runs.reader, (query.from_us, query.to_us)
+        reader, stored = synod.runs.reader, synod.runs.stored(path.run)
+        span = (query.from_us, query.to_us)
         chunks = export_chunks(
-            reader,
-            synod.runs.stored(path.run),
-            name,
-            suffix,
-            *span,
-            reader.throttle.begin(),
-            query.include_notes,
+            reader, stored, name, suffix, *span, reader.throttle.begin(), query.include_notes
         )
-        response = Response(chunks, mimetype=MIME_TYPES.get(suffix, "text/plain"))
+        response = Response(
+            _breaking_off(chunks, current_app.logger), mimetype=MIME_TYPES.get(suffix, "text/plain")
+        )
+        if warnings := export_warnings(stored, query.from_us):
+            response.headers["Synod-Warnings"] = json.dumps(warnings)
         response.headers["Content-Disposition"] = f'attachment; filename="{path.run}-{path.file}"'
         return response
 

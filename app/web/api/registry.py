@@ -19,6 +19,7 @@ APIS = (
     "history:history_api",
     "history:marks_api",
     "exports:exports_api",
+    "database:database_api",
     "run_file:run_file_api",
     "imports:openings_api",
     "checks:checks_api",

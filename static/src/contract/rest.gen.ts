@@ -2159,6 +2159,16 @@ export interface SeenObject {
 }
 
 /**
+ * fingerprint: a hash that only a process on the server's computer can match with a database.
+ *
+ * file: the path of a SQLite database for the drive role, and otherwise "".
+ */
+export interface ServedDatabase {
+  file: string;
+  fingerprint: string;
+}
+
+/**
  * The requests to a Service, counted once a second. reasons: of the failures. Latencies cover the successes.
  *
  * doubts: by name, what Synod cannot know about the manifests that received them.

@@ -15,6 +15,7 @@ cli-out-of-memory = The command ran out of memory.
 cli-system-error = The command could not finish ({ $problem }).
 cli-resume-with = Resume with: { $command }
 cli-server-option-with-command = { $option } is a server option and cannot come before a command.
+cli-option-before-command = { $option } must come after the command.
 cli-not-a-duration = { $value } is not a duration such as 500ms, 60s, 1m30s or 1h.
 cli-duration-too-long = { $value } exceeds the maximum of 30 days.
 cli-rate-too-low = { $value } is below the lowest rate, 0.001 per second.
@@ -70,6 +71,9 @@ cli-count-violations =
 cli-invalid-server = --server { $url } is not a valid URL. Example: http://127.0.0.1:5000.
 cli-invalid-token = --token must contain only printable ASCII characters.
 cli-no-server = Cannot reach a Synod server at { $url } ({ $reason }). Start one with '{ $start }', or pass its URL with --server.
+cli-download-broken = The download from { $url } broke off, so nothing was saved. The server's log says why.
+cli-database-and-server = --database and --server cannot be used together.
+cli-database-elsewhere = This command opens the database of the server at { $url }, and cannot find it. Run the command on the server's computer with its --token, or name a database with --database.
 cli-connection-refused = connection refused
 cli-timed-out = timed out
 cli-not-synod = The server at { $url } is not a Synod server. Pass the correct URL with --server.
@@ -154,7 +158,7 @@ cli-column-title = TITLE
 cli-run-not-found = Run { $run } not found. Newest runs: { $newest }.
 cli-run-not-found-no-runs = Run { $run } not found. No runs have been recorded. If your server uses another database, name it with --database.
 cli-export-nothing = Specify at least one of { $options }.
-cli-export-no-default-run = This database has no default run. Name one from 'synod runs list', or your server's database with --database.
+cli-export-no-default-run = This database has no default run. Name one from 'synod runs list'.
 cli-export-over-database = { $file } is Synod's own database. Choose another name for the export.
 cli-export-same-file = Each format needs a different file name.
 cli-export-reversed-range = --to must not be earlier than --from.
@@ -166,6 +170,7 @@ cli-export-truncated = { $reason ->
 }
 cli-export-empty-range = Warning: run { $run } ends at { $end }, before --from.
 cli-export-wrote = Wrote { $file } ({ $size } bytes).
+cli-export-folder = the file cannot be built in { $folder } ({ $reason })
 cli-diff-truncated = { $reason ->
     [talk] Run { $run } cannot be compared, because a talk keeps only the events from shortly before its first step.
    *[retention] Run { $run } cannot be compared, because its oldest entries have been deleted.

@@ -15,6 +15,7 @@ cli-out-of-memory = 内存不足，命令未能完成。
 cli-system-error = 命令未能完成（{ $problem }）。
 cli-resume-with = 继续执行请运行：{ $command }
 cli-server-option-with-command = { $option } 是服务器选项，不能写在命令之前。
+cli-option-before-command = { $option } 必须写在命令之后。
 cli-not-a-duration = { $value } 不是有效的时长（例如 500ms、60s、1m30s 或 1h）。
 cli-duration-too-long = { $value } 超过了 30 天的上限。
 cli-rate-too-low = { $value } 低于最低速率（每秒 0.001 次）。
@@ -38,6 +39,9 @@ cli-count-violations = { $number } 次违反
 cli-invalid-server = --server { $url } 不是有效的 URL。示例：http://127.0.0.1:5000。
 cli-invalid-token = --token 只能包含可打印的 ASCII 字符。
 cli-no-server = 无法连接到 { $url } 上的 Synod 服务器（{ $reason }）。请用 '{ $start }' 启动服务器，或用 --server 指定其 URL。
+cli-download-broken = 从 { $url } 的下载中断，因此未保存任何内容。原因见服务器日志。
+cli-database-and-server = --database 和 --server 不能同时使用。
+cli-database-elsewhere = 此命令需要打开 { $url } 上服务器的数据库，但找不到该数据库。请在服务器所在的计算机上运行此命令并提供 --token，或用 --database 指定数据库。
 cli-connection-refused = 连接被拒绝
 cli-timed-out = 超时
 cli-not-synod = { $url } 上的服务器不是 Synod。请用 --server 指定正确的 URL。
@@ -117,7 +121,7 @@ cli-column-title = 标题
 cli-run-not-found = 找不到运行 { $run }。最新的运行：{ $newest }。
 cli-run-not-found-no-runs = 找不到运行 { $run }。尚未记录任何运行。如果服务器使用其他数据库，请用 --database 指定。
 cli-export-nothing = 请至少指定以下选项之一：{ $options }。
-cli-export-no-default-run = 此数据库没有默认运行。请从 'synod runs list' 中指定一个，或用 --database 指定服务器的数据库。
+cli-export-no-default-run = 此数据库没有默认运行。请从 'synod runs list' 中指定一个。
 cli-export-over-database = { $file } 是 Synod 自己的数据库。请为导出文件另选名称。
 cli-export-same-file = 每种格式必须使用不同的文件名。
 cli-export-reversed-range = --to 不能早于 --from。
@@ -129,6 +133,7 @@ cli-export-truncated = { $reason ->
 }
 cli-export-empty-range = 警告：运行 { $run } 结束于 { $end }，早于 --from。
 cli-export-wrote = 已写入 { $file }（{ $size } 字节）。
+cli-export-folder = 无法在 { $folder } 中生成该文件（{ $reason }）
 cli-diff-truncated = { $reason ->
     [talk] 演示只保留从第一步之前不久开始的事件，因此无法比较运行 { $run }。
    *[retention] 运行 { $run } 最早的条目已被删除，因此无法比较。
