@@ -18,7 +18,15 @@ from app.cli.output import print_result, sentence, warn
 from app.i18n import translate
 
 POLL_S = 0.25
-RESULT_FIELDS = ("run", "identical", "not_reapplied", "omitted_secrets", "truncated_objects")
+RESULT_FIELDS = (
+    "run",
+    "identical",
+    "recorded",
+    "not_reapplied",
+    "omitted_secrets",
+    "truncated_objects",
+    "warnings",
+)
 
 
 @command("runs open", local=True)

@@ -137,7 +137,7 @@ class SavedTest:
             synod.stop()  # Before its database is deleted.
             raise
         synod.runs.call_in_loop(lambda: replace_default_run(synod.runs, opened["run"]))
-        if not opened["identical"]:
+        if not (opened["identical"] or opened["recorded"]):
             print(opened["sentence"], file=sys.stderr, flush=True)
 
     def exit_status(self) -> int:

@@ -77,6 +77,11 @@ def unpack_columns(plain: bytes) -> list[bytes]:
     return list(_wires(plain, None))
 
 
+def count_entries(plain: bytes) -> int:
+    """Return the number of entries in a chunk that is not compressed."""
+    return len(_PACKED.decode(plain).events)
+
+
 def filter_entries(data: bytes, tags: Sequence[str] = (), node: str = "", text: str = "") -> Iterator[bytes]:
     """Yield the wire entries that may have one of these tags and mention this node and text.
 

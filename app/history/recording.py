@@ -6,9 +6,10 @@ verdict. It returns rows that this code has encoded itself. A recording has no s
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator, Mapping, Sequence
 from hashlib import blake2b
-from itertools import pairwise
+from itertools import accumulate, pairwise
 from typing import Annotated, Any, Literal
 
 import msgspec
@@ -27,8 +28,6 @@ from app.i18n import translate
 from app.world.wire import Digest
 
 UNPACKED_BYTES_MAX, ENTRIES_MAX = 100_000_000, 1_000_000
-RUN_ENTRIES_MAX = 200_000
-"""A longer run is saved without its recording. A talk may have `ENTRIES_MAX`."""
 PART_BYTES_MAX, PARTS_MAX = 8_000_000, 20_000
 """The limits for chunks and keyframes, which are decoded one at a time."""
 SMALL_BYTES, SMALL_LEVEL, LEVEL = 3_000_000, 16, 9
@@ -119,11 +118,24 @@ class CheckedRecording(Struct, frozen=True):
 
 
 class RecordingError(RunFileError):
-    """A recording is damaged, too large, or belongs to another run. problem: selects the message."""
+    """A recording is damaged, too large, or belongs to another run. problem: see `describe_problem`."""
 
     def __init__(self, problem: str) -> None:
-        limits = {"megabytes": UNPACKED_BYTES_MAX // 1_000_000, "entries": f"{ENTRIES_MAX:,}"}
-        super().__init__(translate("error-run-file-recording", problem=problem, **limits))
+        super().__init__(translate("error-run-file-recording", problem=describe_problem(problem)))
+        self.problem = problem
+
+
+def limits() -> dict[str, int]:
+    """Return the limits of a recording, by the name of the problem that exceeding one is."""
+    return {"entries": ENTRIES_MAX, "bytes": UNPACKED_BYTES_MAX, "part": PART_BYTES_MAX, "parts": PARTS_MAX}
+
+
+def describe_problem(problem: str) -> str:
+    """Describe one of `limits`, "other" for the recording of another run, "damaged", or "incomplete"."""
+    limit = limits().get(problem, 0)
+    return translate(
+        "error-recording-problem", problem=problem, count=f"{limit:,}", megabytes=limit // 1_000_000
+    )
 
 
 # -- saving -----------------------------------------------------------------------------------------
@@ -134,13 +146,15 @@ def read_recording(
 ) -> Recording:
     """Read a run's log up to an entry. Raises RecordingError if it is too large."""
     run, first_seq, size = stored.run, stored.first_seq, 0
+    if last_seq - first_seq >= ENTRIES_MAX:
+        raise RecordingError("entries")
     budget = reader.throttle.begin()
 
     def unpacked(data: bytes) -> bytes:
         nonlocal size
         plain = zstd.decompress(data)
         if (size := size + len(plain)) > UNPACKED_BYTES_MAX:
-            raise RecordingError("size")
+            raise RecordingError("bytes")
         budget.checkpoint()
         return plain
 
@@ -202,12 +216,26 @@ def unpack(packed: PackedRecording) -> CheckedRecording:
         _require(checksum_of(packed.data) == packed.checksum)
         plain = zstd.decompress_start(packed.data, UNPACKED_BYTES_MAX + 1)
         if len(plain) > UNPACKED_BYTES_MAX:
-            raise RecordingError("size")
-        return _checked(msgspec.msgpack.decode(plain, type=Recording))
+            raise RecordingError("bytes")
+        return _checked(_decode_within_limits(plain))
     except RecordingError:
         raise
     except (msgspec.MsgspecError, ValueError, TypeError, OverflowError, RecursionError):
         raise RecordingError("damaged") from None
+
+
+def _decode_within_limits(plain: bytes) -> Recording:
+    """Decode a recording without its entries, and count those. Checking them takes a hundred times as long."""
+    try:
+        recording = msgspec.msgpack.decode(plain, type=Recording)
+    except msgspec.ValidationError as error:
+        exceeded = re.findall(r"of length <= (\d+)", str(error))
+        problems = (problem for problem, limit in limits().items() if str(limit) in exceeded)
+        raise RecordingError(next(problems, "damaged")) from None
+    counts = accumulate(chunks.count_entries(chunk.data) for chunk in recording.chunks)
+    if any(count > ENTRIES_MAX for count in counts):
+        raise RecordingError("entries")
+    return recording
 
 
 def _require(condition: object) -> None:
@@ -268,8 +296,6 @@ class _LogChecker:
     def add(self, chunk: Chunk) -> dict[str, Any]:
         """Check the next chunk, and return its row."""
         first_seq, wires = self.seq + 1, chunks.unpack_columns(chunk.data)
-        if len(self.times) + len(wires) > ENTRIES_MAX:
-            raise RecordingError("size")
         _require(wires)
         for wire in wires:
             self._add_entry(wire)

@@ -85,6 +85,7 @@ class RunFile(Struct, frozen=True, omit_defaults=True):
     talk: the `Talk` of a demo. A reader validates it separately.
     fingerprints: of what each step shows, by its time; see `fingerprints.py`.
     recording: the log. It counts only from `RECORDING_FORMAT` on, and a reader validates it separately.
+    omitted_recording: why a file lacks the recording that was asked for; see `recording.describe_problem`.
     """
 
     synod: int
@@ -104,6 +105,7 @@ class RunFile(Struct, frozen=True, omit_defaults=True):
     talk: dict[str, Any] | None = None
     fingerprints: dict[_Count, dict[str, str]] = {}
     recording: PackedRecording | None = None
+    omitted_recording: Annotated[str, Meta(max_length=64)] = ""
 
 
 def holds_only_talk(file: RunFile, talk_end_us: int) -> bool:

@@ -22,6 +22,10 @@ class Origin(Struct, frozen=True):
     def parse(cls, serialized: str) -> Origin:
         return msgspec.json.decode(serialized, type=cls) if serialized else cls("", {})
 
+    def as_recorded(self) -> Origin:
+        """Mark the origin of a run whose log is the recording in its file; see `is_recorded_file`."""
+        return Origin(self.code, self.fields | {"recorded": 1})
+
     def serialize(self) -> str:
         """Serialise the origin for the database."""
         return msgspec.json.encode(self).decode()
@@ -55,6 +59,11 @@ def field_of(serialized: str, name: str) -> str:
 def is_talk(serialized: str) -> bool:
     """Return whether a run is the recording of a user's talk."""
     return code_of(serialized) == "talk"
+
+
+def is_recorded_file(serialized: str) -> bool:
+    """Return whether a run was opened from the recording in its file, without a replay."""
+    return bool(field_of(serialized, "recorded"))
 
 
 def is_scratch(serialized: str) -> bool:

@@ -198,6 +198,7 @@ class LiveRun:
             "reached_us": self._leased_us,
             **self.pace.meta(),
             "state": "failed" if self.error else "live",
+            "resumes_on_demand": False,
             **self.condition(),
             "error": self.error,
             "viewers": self._sink.watched(self.run),

@@ -17,7 +17,7 @@ import msgspec
 from app.i18n import translate, without_full_stop
 from app.runs.calls import Inbox, PendingCall
 from app.runs.capacity import STUDENT_LIVE_MAX, Capacity, is_recording
-from app.runs.info import code_of, is_scratch, is_talk, parent_of, run_metadata
+from app.runs.info import code_of, is_recorded_file, is_scratch, is_talk, parent_of, run_metadata
 from app.runs.lane import BUSY_SLEEP_S, Lane, Offload
 from app.runs.live import HOUSEKEEPING_S, LiveRun
 from app.runs.ports import Archive, Engine, Shared, Sink, StoredRun
@@ -235,8 +235,15 @@ class RunRegistry:
         return self._start(stored, check and not self.archive.replay_plan(run), resumed=resumed)
 
     def load(self, run: str) -> None:
-        """Start resuming a run if it was unloaded. Raises ReadOnlyRunError or TooManyRunsError."""
-        if run not in self.live and self.archive.is_unloaded(run, self.engine.core_version):
+        """Start resuming a run if it was unloaded, or opened from a recording.
+
+        Raises ReadOnlyRunError or TooManyRunsError.
+        """
+        if run in self.live or (stored := self.archive.get(run)) is None:
+            return
+        version = self.engine.core_version
+        is_recorded = is_recorded_file(stored.origin) and stored.core_version == version
+        if is_recorded or self.archive.is_unloaded(run, version):
             loaded = self.open(run)
             loaded.awaited = loaded.rebuilding and not loaded.replaying
 
@@ -338,6 +345,7 @@ class RunRegistry:
         try:
             if run.run == self.default:
                 self._choose_default(run.stored)
+            self._sink.condition(run.run, run.condition())
             self._sink.closed(run.run)
         except (OSError, SynodError) as error:
             log.warning("%s", error)
@@ -396,6 +404,7 @@ class RunRegistry:
             "true_speed": 0.0,
             "pace_changes": 0,
             "state": "failed" if stored.state == "failed" else "stored",
+            "resumes_on_demand": self.resumes_on_demand(stored),
             "rebuilding": None,
             "waiting": "",
             "error": stored.error,
@@ -414,6 +423,10 @@ class RunRegistry:
         """Return whether this code is expected to reproduce a stored run."""
         is_current = stored.core_version == self.engine.core_version
         return is_current and stored.state != "failed" and stored.run not in self._diverged
+
+    def resumes_on_demand(self, stored: StoredRun) -> bool:
+        """Return whether viewing a run that is not live leaves it so, because its replay may never be needed."""
+        return is_recorded_file(stored.origin) and not stored.playing and self.may_resume(stored)
 
     def _validate(self, scenario_text: str, seed: int, run: str = "") -> None:
         """Raise a validation error if a scenario cannot be built."""

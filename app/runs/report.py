@@ -38,6 +38,7 @@ class ReplayReport(Struct, frozen=True):
     removed_fields: values that this version cannot store, as `Kind name: path`.
     is_branch: the source is a run whose past the user expects to keep.
     recorded: nothing was replayed, because the run shows the recording in its file.
+    omitted_recording: why the file could not hold its recording, so that it had to be replayed.
     """
 
     identical: bool | None = None
@@ -51,6 +52,7 @@ class ReplayReport(Struct, frozen=True):
     removed_fields: tuple[str, ...] = ()
     is_branch: bool = False
     recorded: bool = False
+    omitted_recording: str = ""
 
     @property
     def has_other_past(self) -> bool:
@@ -59,10 +61,9 @@ class ReplayReport(Struct, frozen=True):
 
     @property
     def warnings(self) -> int:
-        """The number of commands and objects that did not carry over completely, plus one for another past."""
-        return self.has_other_past + sum(
-            map(len, (self.not_reapplied, self.omitted_secrets, self.truncated_objects, self.removed_fields))
-        )
+        """The number of commands and objects that did not carry over completely, and of warnings about the log."""
+        lists = self.not_reapplied, self.omitted_secrets, self.truncated_objects, self.removed_fields
+        return self.has_other_past + bool(self.omitted_recording) + sum(map(len, lists))
 
 
 class ReplayPlan(Struct, frozen=True):

@@ -18,7 +18,7 @@ from app.history.summaries import Reading, Summaries
 from app.i18n.validation import validation_message
 from app.orchestration.custom.validation import lacks_library_for
 from app.runs.calls import PendingCall, QueueFullError
-from app.runs.info import Origin, is_talk
+from app.runs.info import Origin, is_recorded_file, is_talk
 from app.runs.live import LiveRun
 from app.runs.outcomes import is_write
 from app.runs.ports import Engine
@@ -128,6 +128,8 @@ class RunControl:
 
         def attempt() -> list[T]:
             self.registry.load(run)
+            if run in self.registry.live and self.registry.live[run].diverged:
+                return []  # It is about to be closed, and the next attempt says why.
             live = self._live(run)
             return [] if live.awaited else [function(live)]
 
@@ -148,6 +150,19 @@ class RunControl:
         if live is None or live.awaited:
             with suppress(SynodError):
                 self.call_on_run(run, lambda _live: None)
+
+    def reproduces(self, stored: StoredRun) -> bool:
+        """Return whether this code produces a run's log. The recording from a file is replayed to find out.
+
+        Raises RefusedError or TooManyRunsError.
+        """
+        run, is_current = stored.run, stored.core_version == self.engine.core_version
+        if is_current and is_recorded_file(stored.origin) and stored.state != "failed":
+            try:
+                self._wait_for_rebuild(run, lambda: self.call_on_run(run, lambda live: not live.rebuilding))
+            except ReadOnlyRunError:
+                return False
+        return is_current
 
     def stored(self, run: str) -> StoredRun:
         """Return a stored run. Raises RefusedError if it does not exist."""

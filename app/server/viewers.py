@@ -100,7 +100,7 @@ class ViewerService:
 
     def join(self, viewer: Viewer, run: str, after_seq: int | None, digest: str | None) -> Response:
         def handle() -> Response:
-            if viewer.driver:
+            if viewer.driver and not self._runs.registry.resumes_on_demand(self._runs.stored(run)):
                 self._runs.load(run)
             live = self._runs.registry.live.get(run)
             will_stream = live is not None and not live.error and (live.ready or after_seq is not None)

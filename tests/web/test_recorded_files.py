@@ -18,7 +18,6 @@ from app.history.retention import Retention
 from app.history.run_file import RunFile, inputs_checksum
 from app.runs.run_state import RunState
 from app.server.course import talks
-from app.server.files import run_file
 from app.vocabulary.ids import SECOND
 from tests.support.released_attempts import released
 from tests.support.run_files import wait_for_import
@@ -164,22 +163,68 @@ def test_run_of_an_earlier_release_opens_as_it_was_with_its_talk(api: Server, ke
     assert api(f"POST /runs/{run}/branch", at_seq=opened["head_seq"])["state"] == "live"
 
 
-def test_run_of_this_release_is_replayed_and_continues(api: Server) -> None:
-    file = api(f"GET /runs/{api.source(2, 's1', 3)}/file")
-    opened = open_file(api, file)
-    assert (file["synod"], opened["recorded"], opened["identical"], opened["state"]) == (
-        3,
-        False,
-        True,
-        "live",
-    )
+KILL = {"id": "a", "command": {"type": "kill-node", "node": "s2"}}
+PLAY = {"until": "5s", "speed": 100, "wait": True}
 
 
-def test_long_run_is_saved_without_its_recording_but_its_talk_is_not(api: Server, monkeypatch) -> None:
-    monkeypatch.setattr(run_file, "RUN_ENTRIES_MAX", 100)
+def test_run_of_this_release_is_replayed_only_when_it_continues(api: Server, monkeypatch) -> None:
+    source = api.source(2, "s1", 3)
+    with monkeypatch.context() as patch:
+        patch.setattr(RunState, "append", lambda *_: pytest.fail("Something was simulated."))
+        opened = open_file(api, api(f"GET /runs/{source}/file"))
+        run = opened["run"]
+        assert (opened["recorded"], opened["identical"], opened["resumes_on_demand"]) == (True, None, True)
+        assert api.log(run) == api.log(source)
+        for path in ("summary", "keyframe", "file"):
+            assert "error" not in api(f"GET /runs/{run}/{path}")
+        assert run not in api.runs.registry.live
+    for one in (source, run):
+        assert "seq" in api(f"POST /runs/{one}/commands", **KILL)
+        api(f"POST /runs/{one}/pace", **PLAY)
+    assert api.log(run) == api.log(source)
+
+
+@pytest.mark.parametrize(
+    ("request_", "body", "code"),
+    [
+        ("commands", KILL, "run-read-only"),
+        ("pace", PLAY, "run-read-only"),
+        ("futures", {"at_seq": 50}, "run-other-code"),
+    ],
+)
+def test_replay_that_differs_does_not_continue_a_recording(
+    api: Server, kept: Kept, request_: str, body: Plain, code: str
+) -> None:
+    opened = open_file(api, kept.run_file | {"behaviour": api.runs.engine.core_version})
+    run = opened["run"]
+    assert api(f"POST /runs/{run}/{request_}", **body)["error"]["code"] == code
+    assert (api.log(run), api(f"GET /runs/{run}")["resumes_on_demand"]) == (kept.run_log, False)
+    assert api(f"POST /runs/{run}/verify")["identical"] is False
+    branch = api(f"POST /runs/{run}/branch", at_seq=opened["head_seq"])
+    assert "different past" in branch["warnings"][0]
+
+
+def test_run_beyond_the_limit_says_so_when_it_is_saved_and_opened(api: Server, monkeypatch) -> None:
+    monkeypatch.setattr(recording, "ENTRIES_MAX", 100)
     source = api.source(5)
-    files = [api(f"GET /runs/{run}/file") for run in (source, api.talk(source, 5))]
-    assert [(file["synod"], "recording" in file) for file in files] == [(1, False), (3, True)]
+    file = api(f"GET /runs/{source}/file")
+    assert (file["synod"], "recording" in file, file["omitted_recording"]) == (1, False, "entries")
+    opened = open_file(api, file)
+    assert (opened["identical"], opened["replay_warnings"]) == (True, 1)
+    assert "exceeds the limit on entries (100)" in opened["warnings"][0]
+
+
+def test_run_of_another_release_beyond_the_limit_is_not_copied_as_a_replay(
+    api: Server, kept: Kept, monkeypatch
+) -> None:
+    run = open_file(api, kept.run_file)["run"]
+    monkeypatch.setattr(recording, "ENTRIES_MAX", 100)
+    assert api(f"GET /runs/{run}/file")["error"]["code"] == "run-not-saved"
+    assert "omitted_recording" not in api(f"GET /runs/{run}/file?include_recording=false")
+    started = api.client.post("/api/v1/openings/database", data=kept.database.read_bytes())
+    imported = wait_for_import(api.client, started)
+    assert "exceeds the limit on entries (100)" in imported["left_out"][kept.run_file["run"]]
+    assert all(report["recorded"] for report in imported["reports"].values())
 
 
 def test_trimmed_run_and_its_branch_keep_what_they_have(api: Server) -> None:
@@ -254,13 +299,20 @@ def test_bad_recording_is_rejected_before_anything_is_stored(api: Server, kept: 
     assert row_counts(api) == before
 
 
-def test_oversized_recording_is_rejected_by_what_it_unpacks_to(api: Server, file: Plain, monkeypatch) -> None:
-    ten_gigabytes = zstd.compress(bytes(100_000_000)) * 100 + b"never read"
-    assert (
-        "exceeds the limit of 100 MB" in open_file(api, with_data(file, ten_gigabytes))["error"]["sentence"]
-    )
+def test_exceeded_limit_is_named_before_any_entry_is_checked(api: Server, file: Plain, monkeypatch) -> None:
+    monkeypatch.setattr(recording, "_checked", lambda _: pytest.fail("The entries were checked."))
+    large = bytes(recording.PART_BYTES_MAX + 1)
+    cases = [
+        ("limit of 100 MB", with_data(file, zstd.compress(bytes(100_000_000)) * 100 + b"never read")),
+        ("limit of 8 MB for one state or chunk", edited(file, COLUMNS, lambda _: large)),
+        ("limit of 8 MB for one state or chunk", edited(file, ("keyframes", 0, 3), lambda _: large)),
+        ("limit on states or chunks (20,000)", edited(file, ("chunks",), lambda _: [["", b""]] * 20_001)),
+        ("limit on entries (1,000,000)", edited(file, ("command_seqs",), lambda _: [0] * 1_000_001)),
+    ]
+    for limit, bad in cases:
+        assert f"exceeds the {limit}" in open_file(api, bad)["error"]["sentence"]
     monkeypatch.setattr(recording, "ENTRIES_MAX", 100)
-    assert "entries (100)" in open_file(api, file)["error"]["sentence"]
+    assert "exceeds the limit on entries (100)" in open_file(api, file)["error"]["sentence"]
 
 
 def test_talk_without_room_leaves_no_run(api: Server, kept: Kept, file: Plain, monkeypatch) -> None:
@@ -299,8 +351,9 @@ def test_talk_with_edited_inputs_is_replayed(api: Server) -> None:
     assert api("POST /files", file=json.dumps(file, sort_keys=True))["recorded"]
 
 
-def test_recording_of_a_won_challenge_does_not_win_it(api: Server) -> None:
-    won = api(f"GET /runs/{open_file(api, released())['run']}/file") | {"behaviour": "b99"}
+@pytest.mark.parametrize("version", [{}, {"behaviour": "b99"}])
+def test_recording_of_a_won_challenge_does_not_win_it(api: Server, version: Plain) -> None:
+    won = api(f"GET /runs/{open_file(api, released())['run']}/file") | version
     idle = [one | {"command": {"type": "heal-everything"}} for one in won["commands"]]
     opened = [open_file(api, unnoticed(won | {"commands": commands})) for commands in (won["commands"], idle)]
     assert [one["recorded"] for one in opened] == [True, True]

@@ -121,7 +121,7 @@ class WhatIfService:
             batch = runs.call_on_run(run, create_now)
         else:
             past = runs.past(run, at_seq)
-            if past[0].core_version != runs.engine.core_version:
+            if not runs.reproduces(past[0]):
                 raise RefusedError("run-other-code", 409, run=run)
             batch = create(*past, at_seq)
         batch.creator = creator.get()

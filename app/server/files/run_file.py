@@ -1,10 +1,10 @@
 """Save a run as a `.synod` file, and turn such a file into a script.
 
-A talk opens from its recording, and so does a run of another simulation version. A run of this version is replayed,
-which checks it and lets it continue. So is any file without a recording, or whose inputs were edited.
-These hold for every file:
+A file opens from its recording. It is replayed when its run is continued, branched or verified, and at once only if it
+has no recording or its inputs were edited. These hold for every file:
 
 - Nothing is stored unless the whole file is valid and within its limits. Saving applies the same checks.
+- A file that cannot hold its recording says why. If this code would replay another run in its place, it is not saved.
 - A recording never yields a score or "identical". Both come only from executing the commands, and
   verification says that it compared only the entries.
 - A recording has only the log, which everyone who may save the run can read. Secret values and speaker notes are
@@ -29,11 +29,11 @@ from app.history.clock_anchors import ClockAnchors
 from app.history.fingerprints import step_fingerprints
 from app.history.reader import Reader
 from app.history.recording import (
-    ENTRIES_MAX,
-    RUN_ENTRIES_MAX,
     UNPACKED_BYTES_MAX,
     CheckedRecording,
     RecordingError,
+    describe_problem,
+    limits,
     pack,
     read_recording,
     unpack,
@@ -44,6 +44,7 @@ from app.history.run_file import (
     SLIDES_FORMAT,
     RunFile,
     RunFileError,
+    RunNotSavedError,
     TimedCommand,
     encode,
     holds_only_talk,
@@ -54,6 +55,7 @@ from app.history.run_file import (
 from app.history.talks import Talks
 from app.i18n import translate
 from app.runs.acceptance import version_number
+from app.runs.engine import core_version
 from app.runs.info import Origin, is_talk, script_of
 from app.runs.lane import BUSY_SLEEP_S
 from app.runs.outcomes import UNKNOWN, Outcome
@@ -123,11 +125,16 @@ def save(
         talk=msgspec.to_builtins(talk),
         fingerprints=step_fingerprints(reader, held.run, talk) if talk else {},
     )
-    # The talk that a run leads to has its own recording, which may have events that the run lacks.
-    if include_recording and (
-        not talk or held.run == stored.run or step_fingerprints(reader, stored.run, talk) == file.fingerprints
-    ):
-        file = _with_recording(archive, stored, file, talk, last_seq, [item.seq for item in commands])
+    if include_recording:
+        # The talk that a run leads to has its own recording, which may have events that the run lacks.
+        if (
+            talk
+            and held.run != stored.run
+            and step_fingerprints(reader, stored.run, talk) != file.fingerprints
+        ):
+            file = replace(file, omitted_recording="incomplete")
+        else:
+            file = _with_recording(archive, stored, file, talk, last_seq, [item.seq for item in commands])
     return SavedRun(call_in_thread(lambda: encode(file)), file.omitted_secrets)
 
 
@@ -144,19 +151,23 @@ def _commands_until(
 def _with_recording(
     archive: Archive, stored: StoredRun, file: RunFile, talk: Talk | None, last_seq: int, seqs: list[int]
 ) -> RunFile:
-    """Add the recording to a file, unless it is too large or could not be opened."""
-    if last_seq - stored.first_seq >= (ENTRIES_MAX if file.kind == "talk" else RUN_ENTRIES_MAX):
-        return file
+    """Add the recording to a file, or else the reason why it could not be opened. Raises RunNotSavedError."""
     digests = archive.digests(stored.run) | file.digests
     try:
         recording = read_recording(Reader(archive.database), stored, last_seq, digests, seqs)
         packed = call_in_thread(lambda: replace(pack(recording), inputs=inputs_checksum(file)))
         checked = call_in_thread(lambda: unpack(packed))
         _check_belongs(checked, file, talk)
-    except RecordingError:
-        return file
-    is_whole = checked.run["head_seq"] == last_seq  # Retention may have trimmed the run meanwhile.
-    return replace(file, synod=RECORDING_FORMAT, recording=packed) if is_whole else file
+    except RecordingError as error:
+        if error.problem not in limits():
+            return replace(file, omitted_recording="incomplete")
+        if stored.core_version != core_version():
+            reason = translate("error-recording-needed", problem=describe_problem(error.problem))
+            raise RunNotSavedError(translate("error-cannot-save", run=file.run, problem=reason)) from None
+        return replace(file, omitted_recording=error.problem)
+    if checked.run["head_seq"] != last_seq:  # Retention has trimmed the run meanwhile.
+        return replace(file, omitted_recording="incomplete")
+    return replace(file, synod=RECORDING_FORMAT, recording=packed)
 
 
 def _check_belongs(recording: CheckedRecording, file: RunFile, talk: Talk | None) -> None:
@@ -276,7 +287,11 @@ def parse_script(text: str, engine: Engine) -> Script:
     """Parse a file. Raises RunFileError or ScenarioError."""
     file = parse_in_thread(lambda: read(text), len(text))
     script = _script_of(file, text)
-    report = ReplayReport(other_version=file.behaviour != engine.core_version, cursor_us=file.cursor_us)
+    report = ReplayReport(
+        other_version=file.behaviour != engine.core_version,
+        cursor_us=file.cursor_us,
+        omitted_recording=file.omitted_recording,
+    )
     plan = ReplayPlan(file.digests, _outcomes_of(file), report)
     script = parse_in_thread(lambda: as_replay(script, plan, engine.decode_command), len(text))
     assert script.plan is not None
@@ -287,7 +302,7 @@ def parse_script(text: str, engine: Engine) -> Script:
         # A few bytes can unpack to many, so the length of the text does not decide where this runs.
         recording = parse_in_thread(lambda: unpack(packed), UNPACKED_BYTES_MAX)
         is_edited = packed.inputs != parse_in_thread(lambda: inputs_checksum(file), len(text))
-        if (report.other_version or script.origin.code == "talk") and not (unknown or is_edited):
+        if not (unknown or is_edited):
             _check_belongs(recording, file, script.talk)
             return _as_recorded(script, script.plan.report, recording)
     if report.other_version and Acceptance(version_number(file.behaviour)).predates_schemas:
@@ -321,7 +336,8 @@ def _as_recorded(script: Script, report: ReplayReport, recording: CheckedRecordi
     pairs = zip(script.commands, recording.command_seqs, strict=True)
     commands = [replace(item, seq=seq) for item, seq in pairs]
     plan = ReplayPlan(report=replace(report, recorded=True))
-    return replace(script, commands=commands, plan=plan, recording=recording)
+    origin = script.origin if script.origin.code == "talk" else script.origin.as_recorded()
+    return replace(script, commands=commands, origin=origin, plan=plan, recording=recording)
 
 
 def open_file(runs: RunControl, replays: Replays, text: str) -> dict[str, Any]:

@@ -33,7 +33,7 @@ class Record:
         if (total := sum(len(one.command.get("commands", "1")) for one in self.commands)) > COMMANDS_MAX:
             raise RepeatError("commands", count=total, most=COMMANDS_MAX)
         self.entries_per_s: float = stored.head_seq * SECOND / max(now_us, 10 * SECOND)
-        self.is_current = stored.core_version == runs.engine.core_version
+        self.is_current = runs.reproduces(stored)
 
     @cached_property
     def plan(self) -> Plan:

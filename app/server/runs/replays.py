@@ -15,6 +15,7 @@ from app.experiments.workers.tasks import Task
 from app.history.archive import StoredRun
 from app.history.clock_anchors import ClockAnchors
 from app.history.database import DatabaseUnavailableError, call_with_retry
+from app.history.recording import describe_problem
 from app.history.talks import Talks
 from app.i18n import translate, translate_code
 from app.runs.info import Origin
@@ -329,6 +330,9 @@ def report_fields(report: ReplayReport) -> Plain:
     """Format a report for the REST API, in the current language."""
     commands = [_not_reapplied(item) for item in report.not_reapplied]
     warnings = [translate_code("replay", "other-past")] if report.has_other_past else []
+    if report.omitted_recording:
+        problem = describe_problem(report.omitted_recording)
+        warnings.append(translate_code("replay", "no-recording", {"problem": problem}))
     warnings += [translate_code("replay", "command", item) for item in commands]
     for code, names in (("secrets", report.omitted_secrets), ("truncated", report.truncated_objects)):
         if names:

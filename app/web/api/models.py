@@ -116,6 +116,7 @@ class RunMeta(BaseModel):
     core_version: the simulation version that began the run. current_version: the one that executed it last.
     owner: the ID of the student whose sandbox it is, "lecturer" for the lecturer's copy of one, or "".
     replay_warnings: how many commands and objects did not carry over into this run; see `GET /runs/{run}/replay`.
+    resumes_on_demand: it is stored as its file recorded it, and is replayed when it is played or sent a command.
     """
 
     run: str
@@ -139,6 +140,7 @@ class RunMeta(BaseModel):
     name: str
     owner: str
     replay_warnings: int
+    resumes_on_demand: bool = False
     rebuilding: Rebuilding | None
     waiting: str
     error: str

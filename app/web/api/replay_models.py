@@ -31,7 +31,8 @@ class ReplayReportModel(BaseModel):
     omitted_secrets: Secrets without values, as `namespace/name`.
     truncated_objects: objects of which an earlier release recorded only a part.
     removed_fields: values that were accepted originally but cannot be stored now, as `Kind name: path`.
-    warnings: the four lists as messages, after one for a branch with a different past.
+    warnings: the four lists as messages, after one for a branch with a different past, or for a file that could not
+    hold its recording.
     """
 
     identical: bool | None

@@ -45,7 +45,7 @@ class SavedQuery(Query):
 
 
 class OpenedRun(RunMeta, ReplayReportModel):
-    """The new run and the report of its replay."""
+    """The new run, and how it was opened."""
 
 
 class _PausingInput:
@@ -79,9 +79,10 @@ def run_file_api(synod: Synod) -> Any:
     @api.get("/runs/<run>/file", responses={200: {"content": {"application/json": {}}}})
     @run_readers
     def save_run(path: RunPath, query: SavedQuery) -> Response:
-        """Download a run's inputs, with digests to verify a replay, and its recording unless that is too large.
+        """Download a run's inputs, with digests to verify a replay, and its recording.
 
-        `omitted_secrets` in the file lists the Secrets without values.
+        `omitted_secrets` in the file lists the Secrets without values, and `omitted_recording` says why it has no
+        recording. A run of another simulation version whose recording exceeds a limit is rejected with `run-not-saved`.
         """
         if (query.include_secrets or query.include_notes) and role_on(path.run) != "drive":
             return error_response(403, "watch-only", translate_code("refused", "watch-only"))

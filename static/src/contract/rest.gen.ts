@@ -121,6 +121,7 @@ export interface BranchedRun {
   recorded: boolean;
   removed_fields: readonly string[];
   replay_warnings: number;
+  resumes_on_demand?: boolean;
   run: string;
   scenario: string;
   seed: number;
@@ -897,6 +898,7 @@ export interface ListedRun {
   rebuilding: Rebuilding | null;
   replay_warnings: number;
   replicas?: number;
+  resumes_on_demand?: boolean;
   run: string;
   scenario: string;
   seed: number;
@@ -1189,7 +1191,7 @@ export interface OpenLesson {
   retry?: boolean;
 }
 
-/** The new run and the report of its replay. */
+/** The new run, and how it was opened. */
 export interface OpenedRun {
   core_version: string;
   created_at: string;
@@ -1214,6 +1216,7 @@ export interface OpenedRun {
   recorded: boolean;
   removed_fields: readonly string[];
   replay_warnings: number;
+  resumes_on_demand?: boolean;
   run: string;
   scenario: string;
   seed: number;
@@ -1561,7 +1564,8 @@ export interface RepeatedAction {
  * omitted_secrets: Secrets without values, as `namespace/name`.
  * truncated_objects: objects of which an earlier release recorded only a part.
  * removed_fields: values that were accepted originally but cannot be stored now, as `Kind name: path`.
- * warnings: the four lists as messages, after one for a branch with a different past.
+ * warnings: the four lists as messages, after one for a branch with a different past, or for a file that could not
+ * hold its recording.
  */
 export interface ReplayReportModel {
   cursor_us: number | null;
@@ -1938,6 +1942,7 @@ export interface RunList {
  * core_version: the simulation version that began the run. current_version: the one that executed it last.
  * owner: the ID of the student whose sandbox it is, "lecturer" for the lecturer's copy of one, or "".
  * replay_warnings: how many commands and objects did not carry over into this run; see `GET /runs/{run}/replay`.
+ * resumes_on_demand: it is stored as its file recorded it, and is replayed when it is played or sent a command.
  */
 export interface RunMeta {
   core_version: string;
@@ -1957,6 +1962,7 @@ export interface RunMeta {
   reached_us: number;
   rebuilding: Rebuilding | null;
   replay_warnings: number;
+  resumes_on_demand?: boolean;
   run: string;
   scenario: string;
   seed: number;

@@ -155,7 +155,7 @@ export class AppState {
   /** The page is in an iframe, where even a live run is treated as a recording. */
   embedded = $state(false);
   /** The run is a read-only recording. */
-  stored = $derived(this.embedded || this.meta?.state === 'stored');
+  stored = $derived(this.embedded || (this.meta?.state === 'stored' && !this.meta.resumes_on_demand));
 
   /** The run is a test or uses a plugin's protocol. Its stage is the map, and it has no consensus or Kubernetes views. */
   isNeutral = $state(false);

@@ -29,7 +29,7 @@ export async function loadMeta(
   const retry = <T>(request: () => Promise<T>) =>
     retryWithBackoff(request, isWanted, (error) => app.session.noteRetry(error));
   const meta = await retry(() => fetchRun(run));
-  if (!resume || meta?.state !== 'stored' || app.embedded) return meta;
+  if (!resume || meta?.state !== 'stored' || meta.resumes_on_demand || app.embedded) return meta;
   if (pageRole() === 'watch' || !['', meta.owner].includes(pageStudent())) return meta;
   await retry(() => openRun(run, false)).catch((error: unknown) => {
     // A run that cannot resume is shown as a recording. Say why if that may be temporary.

@@ -239,11 +239,17 @@ error-run-file-order = This is not a Synod run file: its commands are not in tim
 error-run-file-clock = This is not a Synod run file: its clock runs backwards.
 error-run-file-talk = The talk in this file is invalid: { $problem }
 error-run-file-secret = This is not a Synod run file: a Secret value is not Base64.
-error-run-file-recording = { $problem ->
-    [size] The recording in this file exceeds the limit of { $megabytes } MB, or the limit on entries ({ $entries }).
-    [other] The recording in this file does not match its commands or its talk.
-   *[damaged] The recording in this file is damaged.
-  } To replay the commands instead, delete the field "recording" from the file.
+error-run-file-recording = The recording in this file { $problem }. To replay the commands instead, delete the field "recording" from the file.
+error-recording-problem = { $problem ->
+    [entries] exceeds the limit on entries ({ $count })
+    [bytes] exceeds the limit of { $megabytes } MB
+    [part] exceeds the limit of { $megabytes } MB for one state or chunk
+    [parts] exceeds the limit on states or chunks ({ $count })
+    [other] does not match its commands or its talk
+    [damaged] is damaged
+   *[incomplete] is incomplete
+  }
+error-recording-needed = its recording { $problem }, and a replay may show other events, because the run has another simulation version. To keep the run, keep a copy of its database
 
 error-database-encoding = its encoding is { $encoding }, but Synod needs UTF8
 error-database-newer = it was written by a newer release of Synod: its schema revision is { $revision }, and this release supports up to { $supported }

@@ -251,11 +251,17 @@ error-run-file-order = 这不是 Synod 的运行文件：其中的命令没有�
 error-run-file-clock = 这不是 Synod 的运行文件：其中的时间发生了倒退。
 error-run-file-talk = 此文件中的演示无效：{ $problem }
 error-run-file-secret = 这不是 Synod 的运行文件：有 Secret 的值不是 Base64。
-error-run-file-recording = { $problem ->
-    [size] 此文件中的录制内容超过了 { $megabytes } MB 或 { $entries } 个条目的上限。
-    [other] 此文件中的录制内容与其命令或演示不符。
-   *[damaged] 此文件中的录制内容已损坏。
-  }如需改为重放命令，请从文件中删除 "recording" 字段。
+error-run-file-recording = 此文件中的录制内容{ $problem }。如需改为重放命令，请从文件中删除 "recording" 字段。
+error-recording-problem = { $problem ->
+    [entries] 超过了 { $count } 个条目的上限
+    [bytes] 超过了 { $megabytes } MB 的上限
+    [part] 超过了单个状态或数据块 { $megabytes } MB 的上限
+    [parts] 超过了 { $count } 个状态或数据块的上限
+    [other] 与其命令或演示不符
+    [damaged] 已损坏
+   *[incomplete] 不完整
+  }
+error-recording-needed = 它的录制内容{ $problem }，而该运行属于另一个模拟版本，重放可能显示不同的事件。如需保留该运行，请保留其数据库的副本
 
 error-database-encoding = 它的编码是 { $encoding }，而 Synod 需要 UTF8
 error-database-newer = 它由更新版本的 Synod 写入：模式版本为 { $revision }，当前版本最高支持 { $supported }
