@@ -109,7 +109,7 @@ class Remedies:
         return self.status(run, id)
 
     def status(self, run: str, id: str) -> Plain:
-        job = self._job(run, id)
+        job = self._job(self._runs.stored(run).run, id)
         inquiry: _Inquiry = job.work
         inquiry.polled_s = time.monotonic()
         state = "stopped" if job.state == "running" and not job.active else job.state

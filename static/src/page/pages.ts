@@ -7,7 +7,7 @@ import { pageUrl, runUrl, setUrl } from '../wire/root';
 let previous: { run: string | undefined; url: URL } | undefined;
 
 export const runPath = (run: string | undefined, search = ''): string =>
-  run === undefined ? pageUrl('/', search) : runUrl(run, search);
+  run ? runUrl(run, search) : pageUrl('/', search);
 
 export function showPage(app: AppState, page: Exclude<PageView, 'dash' | 'present'>, query = ''): void {
   if (app.view === page) return;

@@ -11,8 +11,7 @@ The page that What if opens: the changes that suit a problem, each tested on the
   import { type AppState, provideApp } from '../page/app.svelte';
   import { compareText, repeatRun, returnRun } from '../page/repeat';
   import Navigation from '../panels/header/Navigation.svelte';
-  import { errorText } from '../wire/request_error';
-  import { routePath, runUrl } from '../wire/root';
+  import { pageUrl, routePath, runUrl } from '../wire/root';
   import { Remedies } from './remedy_list.svelte';
   import RemedyTable from './RemedyTable.svelte';
 
@@ -23,12 +22,13 @@ The page that What if opens: the changes that suit a problem, each tested on the
   app.theme = preferences.theme();
   $effect(() => void (document.documentElement.dataset.theme = app.theme));
 
+  const CHECK_MS = 3000;
   const query = new URLSearchParams(location.search);
   const numberOf = (name: string): number | undefined => Number(query.get(name)) || undefined;
   const [run, cursorUs] = [decodeURIComponent(routePath().split('/')[2]!), numberOf('cursor')];
   const remedies = new Remedies({ run, untilUs: numberOf('until'), episode: numberOf('episode') });
-  const { list, question, problem } = $derived(remedies);
-  const home = returnRun() ?? run;
+  const { list, question, problem, isGone } = $derived(remedies);
+  const home = $derived(returnRun() ?? (isGone ? '' : run));
   const seeds = $derived(Math.min(...(list?.rows.map((row) => row.seeds) ?? [])));
   let isChoosing = $state(false);
   let opening = $state.raw<RunChange>();
@@ -38,10 +38,14 @@ The page that What if opens: the changes that suit a problem, each tested on the
     storeUrlOption('episode', String(question.episode ?? ''), '');
   });
   onMount(() => (void remedies.ask(), () => remedies.close()));
+  onMount(() => {
+    const timer = setInterval(() => document.hidden || remedies.checkRun(), CHECK_MS);
+    return () => clearInterval(timer);
+  });
 
   async function watch(change: RunChange): Promise<void> {
     opening = change;
-    await repeatRun(question, change).catch((error: unknown) => (remedies.problem = errorText(error)));
+    await repeatRun(question, change).catch((error: unknown) => remedies.fail(error));
     opening = undefined;
   }
 </script>
@@ -53,61 +57,71 @@ The page that What if opens: the changes that suit a problem, each tested on the
 
 <div class="remedies">
   <Navigation {home}><span></span></Navigation>
-  <main>
-    <header>
-      <h2>{compareText('list-title')}</h2>
-      <button class="button" disabled={!list} onclick={() => (isChoosing = true)}>
-        {compareText('other')}
-      </button>
-      <a class="button quiet" href={runUrl(home)}>{compareText('back')}</a>
-      <p>{list?.subject}</p>
-      {#if list && list.episodes.length > 1}
-        <select
-          class="field"
-          aria-label={compareText('subject')}
-          bind:value={
-            () => question.episode ?? 0,
-            (episode) => remedies.ask({ ...question, episode: episode || undefined })
-          }
-        >
-          <option value={0}>{compareText('worst')}</option>
-          {#each list.episodes as { number, text } (number)}<option value={number}>{text}</option>{/each}
-        </select>
-      {/if}
-      {#if cursorUs}
-        <label>
-          <input
-            type="checkbox"
-            bind:checked={
-              () => question.untilUs === cursorUs,
-              (isOn) => remedies.ask({ run, untilUs: isOn ? cursorUs : undefined })
-            }
-          />
-          {compareText('until-cursor', { time: spanText(cursorUs) })}
-        </label>
-      {/if}
-    </header>
-    {#if list?.rows.length}
-      <RemedyTable {list} isOpening={opening !== undefined} onwatch={watch} />
-    {:else if list?.subject}
+  {#if isGone}
+    <main>
+      <header><h2>{compareText('list-title')}</h2></header>
       <div class="card empty">
-        <p>{list.summary}</p>
-        <button class="button primary" onclick={() => (isChoosing = true)}>{compareText('own')}</button>
+        <p role="alert">{compareText('run-gone', { run })}</p>
+        <a class="button primary" href={pageUrl('/runs')}>{compareText('to-runs')}</a>
       </div>
-    {:else if !problem && (!list || list.state === 'running')}
-      <label class="card empty">{compareText('repeating')}<progress></progress></label>
-    {/if}
-    <p class="summary" role="status">
-      {opening ? compareText('opening') : list?.rows.length ? list.summary : ''}
-    </p>
-    {#if problem || list?.error}<p class="problem" role="alert">{problem || list?.error}</p>{/if}
-    {#if list && (problem || list.state === 'stopped' || list.state === 'failed')}
-      <button class="button" onclick={() => remedies.ask()}>{compareText('resume')}</button>
-    {/if}
-    {#if list?.rows.length}<p class="method">{compareText('method', { total: seeds })}</p>{/if}
-  </main>
+    </main>
+  {:else}
+    <main>
+      <header>
+        <h2>{compareText('list-title')}</h2>
+        <button class="button" disabled={!list} onclick={() => (isChoosing = true)}>
+          {compareText('other')}
+        </button>
+        <a class="button quiet" href={runUrl(home)}>{compareText('back')}</a>
+        <p>{list?.subject}</p>
+        {#if list && list.episodes.length > 1}
+          <select
+            class="field"
+            aria-label={compareText('subject')}
+            bind:value={
+              () => question.episode ?? 0,
+              (episode) => remedies.ask({ ...question, episode: episode || undefined })
+            }
+          >
+            <option value={0}>{compareText('worst')}</option>
+            {#each list.episodes as { number, text } (number)}<option value={number}>{text}</option>{/each}
+          </select>
+        {/if}
+        {#if cursorUs}
+          <label>
+            <input
+              type="checkbox"
+              bind:checked={
+                () => question.untilUs === cursorUs,
+                (isOn) => remedies.ask({ run, untilUs: isOn ? cursorUs : undefined })
+              }
+            />
+            {compareText('until-cursor', { time: spanText(cursorUs) })}
+          </label>
+        {/if}
+      </header>
+      {#if list?.rows.length}
+        <RemedyTable {list} isOpening={opening !== undefined} onwatch={watch} />
+      {:else if list?.subject}
+        <div class="card empty">
+          <p>{list.summary}</p>
+          <button class="button primary" onclick={() => (isChoosing = true)}>{compareText('own')}</button>
+        </div>
+      {:else if !problem && (!list || list.state === 'running')}
+        <label class="card empty">{compareText('repeating')}<progress></progress></label>
+      {/if}
+      <p class="summary" role="status">
+        {opening ? compareText('opening') : list?.rows.length ? list.summary : ''}
+      </p>
+      {#if problem || list?.error}<p class="problem" role="alert">{problem || list?.error}</p>{/if}
+      {#if list && (problem || list.state === 'stopped' || list.state === 'failed')}
+        <button class="button" onclick={() => remedies.ask()}>{compareText('resume')}</button>
+      {/if}
+      {#if list?.rows.length}<p class="method">{compareText('method', { total: seeds })}</p>{/if}
+    </main>
+  {/if}
 </div>
-{#if isChoosing}
+{#if isChoosing && !isGone}
   <ChangeDialog {question} onchoose={(change) => remedies.add(change)} onclose={() => (isChoosing = false)} />
 {/if}
 

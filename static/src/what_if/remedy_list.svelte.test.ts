@@ -57,6 +57,14 @@ it('continues by itself after the server has restarted', async () => {
   await vi.waitFor(() => expect([remedies.list?.state, remedies.problem]).toEqual(['done', '']), 60_000);
 });
 
+it('notices that its run was deleted, during the work or after it', async () => {
+  vi.mocked(getJson).mockRejectedValue(new RequestError(404, 'run-unknown', 'Run a not found.'));
+  await vi.waitFor(() => expect([remedies.isGone, remedies.problem]).toEqual([true, '']), 60_000);
+  remedies = new Remedies({ run: 'a' });
+  await remedies.checkRun();
+  expect(remedies.isGone).toBe(true);
+});
+
 it('continues after an invalid change', async () => {
   vi.mocked(postJson).mockRejectedValueOnce(new Error('No action 7.'));
   await expect(remedies.add({ remove: [7] })).rejects.toThrow('No action 7.');

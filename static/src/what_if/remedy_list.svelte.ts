@@ -8,6 +8,8 @@ import { sessionStore } from '../wire/storage';
 
 const [POLL_MS, TRIED_MAX] = [300, 10];
 
+const isRunUnknown = (error: unknown): boolean =>
+  error instanceof RequestError && error.code === 'run-unknown';
 const keyOf = ({ run, untilUs }: Question): string => `synod-tried ${run} ${untilUs}`;
 const triedFor = (question: Question): RunChange[] => JSON.parse(sessionStore.get(keyOf(question)) ?? '[]');
 
@@ -21,6 +23,8 @@ export class Remedies {
   list = $state.raw<RemedyList>();
   question: Question;
   problem = $state('');
+  /** The run has been deleted, so nothing can be tested or watched. */
+  isGone = $state(false);
   #request: object | undefined;
   /** The path of the work that this page is waiting for. */
   #running = '';
@@ -35,7 +39,21 @@ export class Remedies {
       this.close();
       [this.question, this.list] = [question, undefined];
     }
-    await this.add().catch((error: unknown) => (this.problem = errorText(error)));
+    await this.add().catch((error: unknown) => this.fail(error));
+  }
+
+  /** Show the error of a request about the run. */
+  fail(error: unknown): void {
+    if (!isRunUnknown(error)) return void (this.problem = errorText(error));
+    [this.isGone, this.#running, this.#request] = [true, '', undefined];
+  }
+
+  /** Notice a deletion when no list is being followed. Unlike the run's metadata, this route does not keep it awake. */
+  async checkRun(): Promise<void> {
+    if (this.isGone || this.#running) return;
+    await getJson(`${runPath(this.question.run)}/replay`).catch((error: unknown) => {
+      if (isRunUnknown(error)) this.fail(error);
+    });
   }
 
   /** Test further changes. Throws RequestError if one is invalid, and the list then continues as it was. */
@@ -72,7 +90,7 @@ export class Remedies {
       () => false,
       (error: unknown) => {
         if (error instanceof RequestError && error.code === 'job-unknown') return true;
-        this.problem = errorText(error);
+        this.fail(error);
       },
     );
     if (!isWanted()) return;
