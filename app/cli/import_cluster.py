@@ -21,8 +21,9 @@ from app.i18n import translate
 @force_json_option
 @server_options
 def import_cluster(server: Server, paths: tuple[str, ...], seed: int) -> None:
-    """Upload Kubernetes objects, without their Secret values, and start a run with them."""
+    """Upload Kubernetes objects, without their credentials, and start a run with them."""
     from app.cli.dump_files import in_files, read_dump
+    from app.scenarios.cluster_import.redaction import redact
 
     dump, unrelated = read_dump(paths)
     nodes = [str(one["metadata"].get("name")) for one in dump.documents if one["kind"] == "Node"]
@@ -30,6 +31,7 @@ def import_cluster(server: Server, paths: tuple[str, ...], seed: int) -> None:
         from app.scenarios.cluster_import.dump import DUMP_COMMAND
 
         raise in_files(paths, translate("error-import-no-node", command=DUMP_COMMAND))
+    redact(dump)  # The server does so too, but must not receive the values.
     server.timeout_s = None
     try:
         job = server.request("POST", "/openings/cluster", json={"objects": dump.text(), "seed": seed})
@@ -42,17 +44,20 @@ def import_cluster(server: Server, paths: tuple[str, ...], seed: int) -> None:
     run, counts = created["run"], created["counts"]
     remember_import(run, nodes)
     report = {"left_out": [*unrelated, *created["left_out"]], "assumed": created.get("assumed", [])}
+    report["replaced"] = created.get("replaced", [])
     print_result({"run": run, "counts": counts, **report}, lambda _: translate("cli-run-started", run=run))
     warn(translate("cli-import-summary", run=run, counts=", ".join(map(_counted, counts.items()))))
     print_report(**report)
 
 
-def print_report(left_out: Iterable[str], assumed: Iterable[str]) -> None:
-    """Print on stderr what an import skipped and assumed."""
+def print_report(left_out: Iterable[str], assumed: Iterable[str], replaced: Iterable[str] = ()) -> None:
+    """Print on stderr what an import skipped, assumed and replaced."""
     for reason in left_out:
         warn(translate("cli-import-skipped", reason=reason))
     for assumption in assumed:
         warn(translate("cli-import-assumed", assumption=assumption))
+    for values in replaced:
+        warn(translate("import-replaced-line", values=values))
 
 
 def _counted(item: tuple[str, int]) -> str:

@@ -157,9 +157,31 @@ def test_drain_and_kubeconfig_follow_an_import(url: str) -> None:
 
 
 @pytest.mark.slow
+def test_import_neither_sends_nor_stores_credentials(url: str, directory: Path, monkeypatch) -> None:
+    container = {"name": "main", "image": "app:1", "env": [{"name": "PASSWORD", "value": "hunter2"}]}
+    text = as_text([node("n1"), *deployment("web", "n1", containers=[container])])
+    (directory / "all.json").write_text(text)
+    with monkeypatch.context() as patch:
+        patch.setattr("app.scenarios.cluster_import.redact", lambda _: ())  # Only that of the server.
+        runs = [json.loads(synod("import dump", url=url).stdout)["run"]]
+    assert "Values of environment variables (3)" in synod("import dump", url=url).stderr
+    for objects in (text, text + " " * 300_000):
+        created = urllib3.request(
+            "POST", f"{url}/api/v1/clusters", json={"objects": objects}, timeout=PATIENCE_S
+        )
+        assert created.json()["replaced"] == ["Values of environment variables (3)"]
+        runs.append(created.json()["run"])
+    for run in runs:
+        for path in ("file", "exports/entries.jsonl", "exports/run.sqlite"):
+            data = urllib3.request("GET", f"{url}/api/v1/runs/{run}/{path}", timeout=PATIENCE_S).data
+            assert (b"PASSWORD" in data, b"hunter2" in data) == (True, False)
+
+
+@pytest.mark.slow
 def test_imported_run_replays_identically(url: str) -> None:
     run = json.loads(synod("import dump", url=url).stdout)["run"]
-    saved = urllib3.request("GET", f"{url}/api/v1/runs/{run}/file", timeout=PATIENCE_S).data.decode()
+    link = f"{url}/api/v1/runs/{run}/file?include_recording=false"
+    saved = urllib3.request("GET", link, timeout=PATIENCE_S).data.decode()
     opened = urllib3.request("POST", f"{url}/api/v1/files", json={"file": saved}, timeout=PATIENCE_S)
     assert opened.json()["identical"]
 

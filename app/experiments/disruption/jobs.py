@@ -10,7 +10,7 @@ import msgspec
 
 from app.experiments.disruption import Question, predict, zones_of
 from app.i18n.language import use_locale
-from app.scenarios.cluster_import import ImportedCluster, read_cluster
+from app.scenarios.cluster_import import read_cluster, read_for_run
 from app.scenarios.cluster_import.dump import Dump
 from app.world.scenario import ScenarioError
 
@@ -21,15 +21,14 @@ PREDICTIONS_S_MAX = 300
 
 def import_job(text: str, language: str) -> Plain:
     """Convert a dump to an `ImportedCluster`."""
-    return _answer(
-        text, language, lambda cluster: msgspec.structs.replace(cluster, documents=(), terminating=())
-    )
+    return _answer(text, language, read_for_run)
 
 
 def targets_job(text: str, language: str) -> Plain:
     """List the nodes and zones of a dump."""
 
-    def targets(cluster: ImportedCluster) -> Plain:
+    def targets(dump: Dump) -> Plain:
+        cluster = read_cluster(dump)
         return {"nodes": [machine.node for machine in cluster.machines], "zones": sorted(zones_of(cluster))}
 
     return _answer(text, language, targets)
@@ -45,12 +44,12 @@ def predict_job(
         return not done or time.monotonic() < until_s
 
     question = Question(action, target, tuple(accept))
-    return _answer(text, language, lambda cluster: predict(cluster, question, seed, proceed))
+    return _answer(text, language, lambda dump: predict(read_cluster(dump), question, seed, proceed))
 
 
-def _answer(text: str, language: str, use: Callable[[ImportedCluster], Any]) -> Plain:
+def _answer(text: str, language: str, use: Callable[[Dump], Any]) -> Plain:
     with use_locale(language):
         try:
-            return {"result": msgspec.to_builtins(use(read_cluster(Dump(text))))}
+            return {"result": msgspec.to_builtins(use(Dump(text)))}
         except ScenarioError as error:
             return {"rejected": str(error)}

@@ -33,6 +33,7 @@ from app.scenarios.cluster_import.dump import (
 from app.scenarios.cluster_import.nodes import restore_nodes
 from app.scenarios.cluster_import.objects import Inventory, Item
 from app.scenarios.cluster_import.pods import drop_terminating_pods, restore_pods, restore_priorities
+from app.scenarios.cluster_import.redaction import redact
 from app.scenarios.cluster_import.report import Gap
 from app.scenarios.cluster_import.volumes import CLAIM, VOLUME, restore_volumes
 from app.scenarios.cluster_import.workloads import POD_OWNERS, restore_workloads
@@ -68,6 +69,7 @@ class ImportedCluster(Struct, frozen=True):
     unschedulable: the pods that the real scheduler could not place.
     disruptions_allowed: what the real status of each PodDisruptionBudget allowed.
     documents, terminating: the objects of the dump, and its skipped terminating pods. Only predictions read them.
+    replaced: which values were replaced by placeholders, for users.
     """
 
     machines: tuple[MachineSetting, ...]
@@ -81,6 +83,7 @@ class ImportedCluster(Struct, frozen=True):
     disruptions_allowed: dict[str, int]
     documents: tuple[Document, ...] = ()
     terminating: tuple[Any, ...] = ()
+    replaced: tuple[str, ...] = ()
 
     def scenario(self, base: Scenario) -> Scenario:
         """Return the scenario `base` with these compute nodes, and with its other machines moved into their zones."""
@@ -109,8 +112,15 @@ class ImportedCluster(Struct, frozen=True):
         ]
 
 
+def read_for_run(dump: Dump) -> ImportedCluster:
+    """Convert a dump to a cluster that may be stored, because it has no credentials. Raises ScenarioError."""
+    _check_size(dump)
+    replaced = redact(dump)
+    return replace(read_cluster(dump), documents=(), terminating=(), replaced=replaced)
+
+
 def read_cluster(dump: Dump) -> ImportedCluster:
-    """Convert a dump, which is modified in the process. Raises ScenarioError."""
+    """Convert a dump for a prediction, with its original values. The dump is modified. Raises ScenarioError."""
     _check_size(dump)
     inventory = Inventory()
     for document in dump.documents:

@@ -72,7 +72,7 @@ class Dump:
             elif _is_object(value):
                 found += 1
                 if value["kind"] not in GENERATED_KINDS:
-                    self.documents.append(_redact(value))
+                    self.documents.append(_without_unused(value))
         return found
 
     def text(self) -> str:
@@ -136,7 +136,7 @@ def _is_object(value: Any) -> bool:
     return bool(named) and {type(value.get("kind")), type(value.get("apiVersion"))} == {str}
 
 
-def _redact(document: Document) -> Document:
+def _without_unused(document: Document) -> Document:
     """Drop what the import does not need: Secret values, kubectl's records, schemas and lists of images."""
     document["metadata"].pop("managedFields", None)
     mapping_at(document, "metadata", "annotations").pop(LAST_APPLIED, None)

@@ -12,7 +12,7 @@ from app.i18n.language import current_locale
 from app.runs.info import Origin
 from app.runs.report import ReplayPlan
 from app.scenarios import ScenarioError, load_scenario
-from app.scenarios.cluster_import import BATCH_US, ImportedCluster, read_cluster
+from app.scenarios.cluster_import import BATCH_US, ImportedCluster, read_for_run
 from app.scenarios.cluster_import.dump import Dump
 from app.server.common.offload import parse_in_thread
 from app.server.common.scenario_text import text_of
@@ -34,12 +34,13 @@ RESTORED_PPM = 950_000
 
 
 class ClusterRun(msgspec.Struct, frozen=True):
-    """The run of an imported cluster, and what the import counted, skipped and assumed."""
+    """The run of an imported cluster, and what the import counted, skipped, assumed and replaced."""
 
     run: str
     counts: dict[str, int]
     left_out: tuple[str, ...]
     assumed: tuple[str, ...]
+    replaced: tuple[str, ...]
 
 
 class ClusterService:
@@ -62,7 +63,7 @@ class ClusterService:
         """
         settings = load_scenario(base)
         if len(text) <= THREAD_CHARS_MAX:
-            cluster = parse_in_thread(lambda: read_cluster(Dump(text)), len(text))
+            cluster = parse_in_thread(lambda: read_for_run(Dump(text)), len(text))
         else:
             cluster = msgspec.convert((yield from self._run_job("import_cluster", text)), ImportedCluster)
         scenario = cluster.scenario(settings)
@@ -81,7 +82,7 @@ class ClusterService:
         script = Script(scenario.name, text_of(scenario), seed, due, until_us, origin, plan=ReplayPlan())
         run = (yield from self._replays.replay(script, on_progress=report))["run"]
         self._runs.set_pace(run, True, None, None)
-        return ClusterRun(run, cluster.counts, cluster.left_out, cluster.assumed)
+        return ClusterRun(run, cluster.counts, cluster.left_out, cluster.assumed, cluster.replaced)
 
     def targets(self, text: str) -> Any:
         """Return the nodes and zones of a dump."""

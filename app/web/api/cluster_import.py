@@ -53,12 +53,16 @@ class ClusterQuestion(ClusterDump):
 
 
 class ClusterRun(BaseModel):
-    """counts: the number of objects by kind. left_out: what was skipped, and why. assumed: what the import assumed."""
+    """counts: the number of objects by kind. left_out: what was skipped, and why. assumed: what the import assumed.
+
+    replaced: the values that were replaced by placeholders, because they may hold credentials.
+    """
 
     run: str
     counts: dict[str, int]
     left_out: list[str]
     assumed: list[str]
+    replaced: list[str]
 
 
 class ClusterTargets(BaseModel):
@@ -147,7 +151,7 @@ def cluster_import_api(synod: Synod) -> Any:
     @api.post("/clusters", responses={201: ClusterRun})
     @driver_only
     def bring_cluster(body: ClusterText) -> Response:
-        """Start a run with the nodes and workloads of a cluster dump. Secret values are discarded."""
+        """Start a run with the nodes and workloads of a cluster dump, without the values that may be credentials."""
         created = clusters.open(body.objects, body.scenario, body.seed)
         return make_response(jsonify(msgspec.to_builtins(created)), 201)
 

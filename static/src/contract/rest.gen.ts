@@ -251,11 +251,16 @@ export interface ClusterQuestion {
   seed?: number;
 }
 
-/** counts: the number of objects by kind. left_out: what was skipped, and why. assumed: what the import assumed. */
+/**
+ * counts: the number of objects by kind. left_out: what was skipped, and why. assumed: what the import assumed.
+ *
+ * replaced: the values that were replaced by placeholders, because they may hold credentials.
+ */
 export interface ClusterRun {
   assumed: readonly string[];
   counts: Readonly<Record<string, number>>;
   left_out: readonly string[];
+  replaced: readonly string[];
   run: string;
 }
 

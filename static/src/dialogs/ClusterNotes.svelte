@@ -1,13 +1,13 @@
 <!--
 @component
-Lists what the import of a real cluster assumed and skipped.
+Lists what the import of a real cluster replaced, assumed and skipped.
 -->
 <script lang="ts">
   import { ui } from '../i18n';
   import type { ImportNotes } from '../page/dialogs.svelte';
 
   let { notes }: { notes: ImportNotes } = $props();
-  const sections = $derived([{ heading: ui('cluster-assumed'), lines: notes.assumed }, { heading: ui('cluster-skipped'), lines: notes.left_out }]);
+  const sections = $derived([{ heading: ui('cluster-replaced'), lines: notes.replaced ?? [] }, { heading: ui('cluster-assumed'), lines: notes.assumed }, { heading: ui('cluster-skipped'), lines: notes.left_out }]);
 </script>
 
 {#each sections.filter(({ lines }) => lines.length > 0) as { heading, lines } (heading)}

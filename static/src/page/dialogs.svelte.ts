@@ -25,10 +25,11 @@ export interface Tables {
   nodes?: File;
 }
 
-/** What the import of a real cluster assumed and skipped. */
+/** What the import of a real cluster replaced, assumed and skipped. */
 export interface ImportNotes {
   assumed: readonly string[];
   left_out: readonly string[];
+  replaced?: readonly string[];
 }
 
 export interface Opened {

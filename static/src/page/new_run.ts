@@ -71,8 +71,9 @@ async function createAndOpen(app: AppState, params: NewRunRequest): Promise<bool
   // A talk says which of its slides have changed, if any.
   if (created.sentence !== undefined && app.meta?.origin_code !== 'talk')
     app.toasts.info(ui('file-opened', { sentence: created.sentence }));
-  const { assumed = [], left_out = [] } = created;
-  if (assumed.length + left_out.length > 0) dialogs.imported = { assumed, left_out };
+  const { assumed = [], left_out = [], replaced = [] } = created;
+  if (assumed.length + left_out.length + replaced.length > 0)
+    dialogs.imported = { assumed, left_out, replaced };
   const missing = (created.not_opened ?? []).map(([run, why]) => ui('file-left-out', { run, why }));
   if (missing.length > 0) app.toasts.failed(new Error(missing.join(' ')));
   dialogs.replayed = created.warned ?? [];
@@ -83,6 +84,7 @@ interface CreatedRun {
   run: string;
   assumed?: readonly string[];
   left_out?: readonly string[];
+  replaced?: readonly string[];
   sentence?: string;
   at?: { us: number };
   not_opened?: ImportResult['not_opened'];

@@ -1246,6 +1246,7 @@ ui-cluster-start = Start a run
 ui-cluster-working = Working…
 ui-cluster-imported = Cluster imported
 ui-cluster-assumed = Assumed
+ui-cluster-replaced = Replaced by placeholders, because they may hold credentials
 ui-cluster-skipped = Skipped
 ui-watching-only = Read-only: commands need the drive token and a connection.
 ui-tasks-how-many = Number of tasks

@@ -1133,6 +1133,7 @@ ui-cluster-start = 启动运行
 ui-cluster-working = 正在处理…
 ui-cluster-imported = 集群已导入
 ui-cluster-assumed = 假设
+ui-cluster-replaced = 可能含有凭据，已替换为占位符
 ui-cluster-skipped = 已跳过
 ui-watching-only = 只读：执行命令需要操作令牌，并保持连接。
 ui-tasks-how-many = 任务数量

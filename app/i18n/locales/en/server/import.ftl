@@ -46,5 +46,18 @@ import-assumed-attach-limits = Nodes can attach any number of volumes, since the
 import-assumed-namespace = These namespaces are not in the dump, and are created without labels: { $names }.
 import-assumed-injected = New pods of these workloads get the containers that were injected into their present pods: { $names }.
 
+import-replaced-line = Replaced by placeholders: { $values }
+import-replaced = { $group ->
+    [env] Values of environment variables
+    [command] Commands and arguments, including those of probes and hooks
+    [request] Paths and header values of HTTP probes and hooks
+    [data] Values of ConfigMaps
+    [annotation] Values of annotations
+    [volume] Options and addresses of volumes and storage classes
+    [message] Status messages and descriptions
+    [custom] Text in custom resources
+   *[other] Other text, such as webhook URLs and policy expressions
+  } ({ $count })
+
 import-lacks-pods = pods that { $name } reports
 import-lacks-any-pod = running Pods

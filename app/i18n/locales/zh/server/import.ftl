@@ -46,5 +46,18 @@ import-assumed-attach-limits = 导出文件中没有 CSINode，因此节点可�
 import-assumed-namespace = 以下命名空间不在导出文件中，创建时不带标签：{ $names }。
 import-assumed-injected = 以下工作负载的新 Pod 会带上注入到其现有 Pod 中的容器：{ $names }。
 
+import-replaced-line = 已替换为占位符：{ $values }
+import-replaced = { $group ->
+    [env] 环境变量的值
+    [command] 命令和参数，包括探针和回调中的命令
+    [request] HTTP 探针和回调的路径与标头值
+    [data] ConfigMap 的值
+    [annotation] 注解的值
+    [volume] 卷和存储类的选项与地址
+    [message] 状态消息和描述
+    [custom] 定制资源中的文本
+   *[other] 其他文本，例如 Webhook 的 URL 和策略表达式
+  }（{ $count }）
+
 import-lacks-pods = { $name } 报告的部分 Pod
 import-lacks-any-pod = 运行中的 Pod

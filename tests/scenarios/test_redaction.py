@@ -1,0 +1,151 @@
+"""An imported cluster keeps no credentials, and is restored as it would be with them."""
+
+from __future__ import annotations
+
+import base64
+import json
+import re
+from typing import Any
+
+import pytest
+
+from app.orchestration.objects.schema import known_fields
+from app.scenarios.cluster_import import read_cluster, read_for_run
+from app.scenarios.cluster_import.dump import Document, Dump
+from app.scenarios.cluster_import.redaction import redact
+from tests.scenarios.kubectl_dump import dump_yaml
+from tests.scenarios.small_clusters import as_text, deployment, item, node
+
+MARK = "hunter2"
+FREE_FORM = """
+    args command binaryData data stringData annotations userAnnotations mountOptions options parameters repository
+    volumeAttributes volumeHandle diskURI message description note url token expression gmsaCredentialSpec
+    V1EnvVar.value V1HTTPHeader.value V1HTTPGetAction.path
+""".split()
+HANDLER = {"httpGet": {"port": 80, "path": f"/?t={MARK}", "httpHeaders": [{"name": "Key", "value": MARK}]}}
+CONTAINER = {
+    "name": "main",
+    "image": "app:1",
+    "command": ["sh", "-c", f"run {MARK}"],
+    "args": [f"--token={MARK}"],
+    "env": [{"name": "PASSWORD", "value": MARK}, {"name": "URL", "value": f"pg://a:{MARK}@db"}],
+    "livenessProbe": {"exec": {"command": ["redis-cli", "-a", MARK]}},
+    "readinessProbe": HANDLER,
+    "lifecycle": {
+        "postStart": HANDLER,
+        "preStop": {"exec": {"command": ["sh", "-c", f"sleep 5; bye {MARK}"]}},
+    },
+}
+VOLUMES = [
+    {"name": "a", "csi": {"driver": "s3.example.com", "volumeAttributes": {"key": MARK}}},
+    {"name": "b", "gitRepo": {"repository": f"https://a:{MARK}@example.com/r"}},
+]
+WEBHOOK = {"name": "a.example.com", "sideEffects": "None", "admissionReviewVersions": ["v1"]}
+OBJECTS = [
+    node("n1"),
+    *deployment(
+        "web", "n1", containers=[CONTAINER], volumes=VOLUMES, dnsConfig={"options": [{"name": "ndots"}]}
+    ),
+    item("ConfigMap", "app", data={"a": MARK}, binaryData={"b": base64.b64encode(MARK.encode()).decode()}),
+    item(
+        "StorageClass",
+        "s3",
+        provisioner="a.io/b",
+        parameters={"key": MARK},
+        mountOptions=[f"password={MARK}"],
+    ),
+    item(
+        "ValidatingWebhookConfiguration",
+        "hook",
+        webhooks=[WEBHOOK | {"clientConfig": {"url": f"https://a.io/{MARK}"}}],
+    )
+    | {"apiVersion": "admissionregistration.k8s.io/v1"},
+]
+
+
+def redacted(*documents: Document) -> list[Document]:
+    dump = Dump(json.dumps(documents))
+    redact(dump)
+    return dump.documents
+
+
+def filled(type_name: str, field: str = "", above: tuple[str, ...] = ()) -> Any:
+    """Build a value with every field of a type. Each text names its field."""
+    if type_name.startswith(("[]", "{}")):
+        value = filled(type_name[2:], field, above)
+        return [value] if type_name.startswith("[]") else {"key": value}
+    if type_name not in known_fields().types or type_name in above:
+        return f"<{field}>"
+    fields = known_fields().types[type_name].items()
+    return {name: filled(one, f"{type_name}.{name}", (*above, type_name)) for name, one in fields} | {
+        "new": MARK
+    }
+
+
+def test_no_kind_keeps_a_free_form_or_unknown_field() -> None:
+    documents = [
+        filled(kind.type) | dict(zip(("apiVersion", "kind"), name.split(), strict=True))
+        for name, kind in known_fields().kinds.items()
+    ]
+    text = json.dumps(redacted(*documents))
+    kept = set(re.findall("<(.*?)>", text))
+    assert {"V1EnvVar.name", "V1Container.image", "V1ObjectMeta.labels", "V1Toleration.value"} <= kept
+    assert [one for one in kept if {one, one.partition(".")[2]} & set(FREE_FORM)] == []
+    assert MARK not in text
+
+
+@pytest.mark.parametrize(
+    "document",
+    [
+        item("Database", "a", spec={"users": [{"name": MARK}]}, status={"url": MARK})
+        | {"apiVersion": "a.io/v1"},
+        item("Pod", "a", spec={"nodeName": MARK}) | {"apiVersion": "a.io/v1"},
+        item("CronJob", "a", spec={"jobTemplate": {"metadata": {"annotations": {"a": MARK}}}})
+        | {"apiVersion": "batch/v1beta1"},
+        item("Pod", "a", spec={"containers": [{"env": f"A={MARK}", "args": MARK, "image": {"a": MARK}}]}),
+        item("Pod", "a", spec={"containers": [{"env": {"A": MARK}, "command": [[MARK]]}]}),
+        item(
+            "Pod", "a", spec={"containers": [{"env": [{"name": "PIN", "value": 2}], "args": ["--pin", "2"]}]}
+        ),
+    ],
+)
+def test_custom_resource_or_malformed_field_keeps_no_value(document: Document) -> None:
+    assert not re.search(rf'{MARK}|[ "]2\b', json.dumps(redacted(document)))
+
+
+@pytest.mark.parametrize(
+    ("command", "expected"),
+    [
+        (["/bin/sleep", "15"], ["/bin/sleep", "15"]),
+        (["sh", "-c", "sleep 15"], ["sh", "-c", "sleep 15"]),
+        (["sh", "-c", "sleep 15 && stop -p x"], ["sh", "-c", "sleep 15 && redacted-1"]),
+        (["login", "15", "login", ""], ["redacted-1", "redacted-2", "redacted-1", ""]),
+    ],
+)
+def test_command_keeps_only_its_shell_and_its_wait(command: list[str], expected: list[str]) -> None:
+    [pod] = redacted(item("Pod", "a", spec={"containers": [{"command": command}]}))
+    assert pod["spec"]["containers"][0]["command"] == expected
+
+
+def test_placeholders_depend_only_on_which_values_are_equal() -> None:
+    config_map = item("ConfigMap", "a")
+    results = [
+        redacted(config_map | {"data": dict(zip("abc", values, strict=True))})
+        for values in ("xyx", "101", "xyz")
+    ]
+    assert results[0] == results[1] != results[2]
+
+
+@pytest.mark.parametrize("text", [as_text(OBJECTS), dump_yaml()], ids=["credentials", "workloads"])
+def test_placeholders_change_nothing_that_an_import_reports(text: str) -> None:
+    original, cluster = read_cluster(Dump(text)), read_for_run(Dump(text))
+    for field in ("machines", "counts", "left_out", "assumed", "gaps"):
+        assert getattr(cluster, field) == getattr(original, field)
+    assert MARK not in repr(cluster)
+    assert base64.b64encode(MARK.encode()).decode() not in repr(cluster)
+
+
+def test_import_says_what_it_replaced() -> None:
+    cluster = read_for_run(Dump(as_text(OBJECTS)))
+    assert (sum(cluster.counts.values()), cluster.left_out) == (len(OBJECTS), ())
+    assert {"Values of environment variables (6)", "Values of ConfigMaps (2)"} < set(cluster.replaced)
