@@ -7,6 +7,8 @@ import select
 import signal
 import subprocess
 import sys
+import threading
+from concurrent.futures import wait
 from contextlib import closing
 from pathlib import Path
 
@@ -14,7 +16,7 @@ import pytest
 
 from app.experiments.measure import run
 from app.experiments.workers.client import Worker
-from app.experiments.workers.interface import WorkerError
+from app.experiments.workers.interface import LimitedPool, WorkerError
 from app.experiments.workers.jobs import JOBS
 from app.experiments.workers.pool import RETRIES, LocalPool
 from tests.patience import PATIENCE_S
@@ -83,6 +85,21 @@ def test_job_of_a_lost_worker_is_repeated_a_few_times(monkeypatch: pytest.Monkey
                 run(plan, pool)
         else:
             assert run(plan, pool) == run(plan)
+
+
+def test_closing_a_pool_ends_the_jobs_of_its_shares(monkeypatch: pytest.MonkeyPatch) -> None:
+    closed = threading.Event()
+    pool = LocalPool(1)
+    # The first job outlasts the cancellation of the second, whose callback submits the third.
+    monkeypatch.setattr(Worker, "call", lambda *_: closed.wait(PATIENCE_S))
+    pool.submit("first")
+    share = LimitedPool(pool, 1)
+    futures = [share.submit("queued") for _ in range(2_000)]
+    futures[-1].add_done_callback(lambda _: closed.set())
+    threading.Thread(target=pool.close, daemon=True).start()
+    assert not wait(futures, PATIENCE_S).not_done
+    with pytest.raises(WorkerError, match="closed"):
+        pool.submit("late")
 
 
 def test_every_job_names_a_function() -> None:

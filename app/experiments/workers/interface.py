@@ -59,9 +59,11 @@ class LimitedPool:
         return promise
 
     def close(self) -> None:
-        """Drop the queued jobs."""
+        """Cancel the queued jobs."""
         with self._lock:
-            self._waiting.clear()
+            dropped, self._waiting = self._waiting, deque()
+        for promise, _, _ in dropped:
+            promise.cancel()
 
     def _dispatch(self) -> None:
         """Pass queued jobs to the pool, up to the concurrency limit."""

@@ -27,6 +27,7 @@ class LocalPool:
     def __init__(self, size: int) -> None:
         self.size = size
         self._threads = ThreadPoolExecutor(size, thread_name_prefix="search")
+        self._closed = False
         self._workers = [Worker() for _ in range(size)]
         # Reuse the most recently freed worker, so that a light load starts few processes.
         self._free: LifoQueue[Worker] = LifoQueue()
@@ -34,7 +35,10 @@ class LocalPool:
             self._free.put(worker)
 
     def submit(self, job: str, **arguments: Any) -> Future[Any]:
-        """Submit a job to the next free worker."""
+        """Submit a job to the next free worker. Raises WorkerError if the pool is closed."""
+        # `close` cancels jobs while it holds the executor's lock, and their callbacks may submit others.
+        if self._closed:
+            raise WorkerError("the pool is closed")
         return self._threads.submit(self._run_job, job, arguments)
 
     def _run_job(self, job: str, arguments: dict[str, Any]) -> Any:
@@ -49,6 +53,7 @@ class LocalPool:
 
     def close(self) -> None:
         """Kill the processes, even during a job."""
+        self._closed = True
         for worker in self._workers:
             worker.close()
         self._threads.shutdown(wait=True, cancel_futures=True)
