@@ -6,8 +6,10 @@ https://sqlite.org/wal.html#the_wal_reset_bug. Automatic checkpoints run without
 
 from __future__ import annotations
 
+import math
 import sqlite3
 import threading
+import time
 from collections.abc import Callable
 from contextlib import closing, suppress
 from pathlib import Path
@@ -19,6 +21,8 @@ from app.history.files import FileWatcher
 
 WAL_BYTES_KEPT = 5_000_000
 """The log is checkpointed beyond this size, and cut back to it. The space helps to delete a run on a full disk."""
+QUIET_S, DELAY_MAX_S = 2.0, 10.0
+"""A checkpoint is due this long after the last commit, or after the first. It holds up writers, so it prefers a pause."""
 EXCLUDED_FILES: set[Path] = set()
 """The databases whose log something else must read before it is checkpointed, as in a browser."""
 
@@ -33,9 +37,20 @@ class Checkpointer:
         self._log = Path(f"{self._file}-wal")
         self._idle = threading.Event()
         self._idle.set()
+        self._first_commit_s = self._last_commit_s = math.inf
+
+    @property
+    def is_due(self) -> bool:
+        """Whether the main file should get the latest commits now, so that a copy of it has them."""
+        return time.monotonic() >= min(self._last_commit_s + QUIET_S, self._first_commit_s + DELAY_MAX_S)
+
+    def _on_commit(self, _connection: Any) -> None:
+        self._last_commit_s = time.monotonic()
+        self._first_commit_s = min(self._first_commit_s, self._last_commit_s)
 
     def attach(self, engine: Engine) -> None:
         """Take over the checkpoints of an engine's connections."""
+        event.listen(engine, "commit", self._on_commit)
         event.listen(
             engine, "connect", lambda driver, _: driver.execute("PRAGMA wal_autocheckpoint=0").close()
         )
@@ -69,9 +84,11 @@ class Checkpointer:
                 busy, frames, moved = wait(
                     lambda: worker.execute("PRAGMA wal_checkpoint(PASSIVE)").fetchone()
                 )
+                if is_complete := not busy and moved == frames:
+                    self._first_commit_s = self._last_commit_s = math.inf
             finally:
                 self._idle.set()
-        return not busy and moved == frames
+        return bool(is_complete)
 
     def _connect(self) -> sqlite3.Connection:
         """Open a connection outside the pools, which waiting writers may have exhausted."""

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import errno
 import logging
 import math
 import os
@@ -51,6 +52,7 @@ BATCH_BYTES = 1_000_000
 """How much is deleted or released at a time, which takes a few milliseconds."""
 QUERY_TIMEOUT_S = 5.0
 TRANSIENT_ERRORS = ("is locked", "is busy", "starting up", "shutting down", "lock timeout")
+NO_LOCK_ERRORS = ("SQLITE_IOERR_LOCK", "SQLITE_IOERR_RDLOCK", "SQLITE_IOERR_SHMLOCK", "SQLITE_IOERR_SHMMAP")
 LOCK_NOT_AVAILABLE = "55P03"
 """PostgreSQL's code for a lock timeout. Its message depends on the server's language."""
 REQUEST_RETRY_S = 15.0
@@ -253,6 +255,11 @@ class Database:
             driver.executescript(f"PRAGMA incremental_vacuum({bytes_max // PAGE_BYTES})")
         return self.free_pages() < before
 
+    @property
+    def is_checkpoint_due(self) -> bool:
+        """Whether SQLite's main file has lacked some commits for long enough."""
+        return self._checkpointer is not None and self._checkpointer.is_due
+
     def checkpoint(self, wait: Wait = lambda work: work()) -> bool:
         """Move SQLite's write-ahead log into the main file. Return False if a reader holds back part of it.
 
@@ -260,7 +267,7 @@ class Database:
         """
         try:
             return self._checkpointer is None or self._checkpointer.run(wait)
-        except sqlite3.OperationalError as error:
+        except sqlite3.DatabaseError as error:
             raise _unavailable(error) from error
 
     @contextmanager
@@ -274,6 +281,8 @@ class Database:
 
     def startup_error(self, error: Exception) -> DatabaseError:
         """Wrap a startup failure in an error for the user."""
+        if _lacks_locks(error.__cause__ or error):
+            return DatabaseError(translate("serve-database-no-locks", path=str(make_url(self.url).database)))
         # SQLite reports most failed writes to a full disk as "disk I/O error".
         if isinstance(error, OSError) and self.disk_free_bytes() < FREE_BYTES_MIN:
             return DatabaseError(translate("error-database-disk-full", path=str(file_of(self.url))))
@@ -458,6 +467,13 @@ def _is_lock_timeout(cause: BaseException | None) -> bool:
     """Return whether a driver's error says that another connection holds a lock."""
     is_locked = isinstance(cause, sqlite3.OperationalError) and "is locked" in str(cause)
     return is_locked or getattr(cause, "sqlstate", "") == LOCK_NOT_AVAILABLE
+
+
+def _lacks_locks(error: BaseException) -> bool:
+    """Return whether an error says that the file system has no locks, or no shared memory for SQLite's log."""
+    if isinstance(error, sqlite3.Error):
+        return getattr(error, "sqlite_errorname", "") in NO_LOCK_ERRORS
+    return getattr(error, "errno", None) in (errno.ENOLCK, errno.ENOSYS, errno.EOPNOTSUPP)
 
 
 def error_summary(error: BaseException) -> str:

@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 import gzip
+import sqlite3
 import tempfile
 import time
 import zlib
 from collections.abc import Callable, Iterator
-from contextlib import contextmanager
+from contextlib import closing, contextmanager
 from functools import partial
 from pathlib import Path
 from typing import IO
@@ -46,8 +47,9 @@ def runs_in(
     """
     with tempfile.TemporaryDirectory() as folder:
         copy = Path(folder) / "runs.sqlite"
-        for part in (file, *file.parent.glob(f"{file.name}-wal")):
-            _copy(part, copy.with_name(part.name.replace(file.name, copy.name)), name, bytes_max)
+        if not _back_up_open_database(file, copy):
+            for part in (file, *file.parent.glob(f"{file.name}-wal")):
+                _copy(part, copy.with_name(part.name.replace(file.name, copy.name)), name, bytes_max)
         database = None
         try:
             database = Database(f"sqlite:///{copy}")
@@ -64,6 +66,22 @@ def runs_in(
             yield {stored.run: partial(_run_file_text, save, archive, stored, name) for stored in runs}
         finally:
             database.dispose()
+
+
+def _back_up_open_database(file: Path, to: Path) -> bool:
+    """Copy one committed state of a database that a server may be writing to. Return False for any other file."""
+    file = file.resolve()
+    if not Path(f"{file}-shm").exists():
+        return False
+    try:
+        with (
+            closing(sqlite3.connect(f"{file.as_uri()}?mode=ro", uri=True)) as source,
+            closing(sqlite3.connect(to)) as target,
+        ):
+            source.backup(target)
+    except sqlite3.Error:
+        return False
+    return True
 
 
 def _run_file_text(save: Save, archive: Archive, stored: StoredRun, name: str) -> str:

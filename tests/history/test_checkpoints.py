@@ -2,19 +2,24 @@
 
 from __future__ import annotations
 
+import math
 import sqlite3
 import subprocess
 import sys
-from contextlib import closing
+import uuid
+from contextlib import ExitStack, closing
 from pathlib import Path
 from types import SimpleNamespace
 
 import pytest
 
+from app.history import checkpoints, importer
 from app.history.archive import Archive
 from app.history.database import Database, DatabaseUnavailableError
 from app.i18n.language import use_locale
+from app.server.process import threads
 from app.server.runs.background_cleanup import BackgroundCleanup
+from tests.patience import eventually
 from tests.support.large_run import store_large_run
 from tests.support.lineage import total_bytes
 from tests.support.server import ROOT
@@ -57,6 +62,64 @@ def test_log_stays_small_without_automatic_checkpoints(
             assert connection.exec_driver_sql("PRAGMA wal_autocheckpoint").scalar() == 0
     store_large_run(archive, "large", 8)
     assert Path(f"{file}-wal").stat().st_size < 6_500_000
+
+
+@pytest.mark.parametrize(
+    ("commits_s", "now_s", "is_due"),
+    [([], 99, False), ([0], 1, False), ([0], 2, True), (range(9), 9, False), (range(11), 10, True)],
+)
+def test_checkpoint_is_due_after_a_pause_or_many_commits(
+    database: Database, archive: Archive, monkeypatch, commits_s, now_s, is_due
+) -> None:
+    database.checkpoint()
+    for at_s in commits_s:
+        monkeypatch.setattr(checkpoints, "time", SimpleNamespace(monotonic=lambda at_s=at_s: at_s))
+        archive.create(f"r{at_s}", "classroom", "{}", 1, "core")
+    monkeypatch.setattr(checkpoints, "time", SimpleNamespace(monotonic=lambda: now_s))
+    assert database.is_checkpoint_due == is_due
+    assert database.checkpoint()
+    assert not database.is_checkpoint_due
+
+
+def runs_in_main_file(file: Path) -> list[str]:
+    with closing(sqlite3.connect(f"{file.as_uri()}?immutable=1", uri=True)) as copy:
+        return [run for (run,) in copy.execute("SELECT run FROM run")]
+
+
+@pytest.mark.parametrize("stops", [False, True])
+def test_main_file_of_a_server_gets_the_latest_runs(
+    database: Database, archive: Archive, file: Path, monkeypatch, stops
+) -> None:
+    database.checkpoint()
+    monkeypatch.setattr(checkpoints, "QUIET_S", math.inf)
+    monkeypatch.setattr(threads, "CHECKPOINT_POLL_S", 0.01)
+    with ExitStack() as server, closing(sqlite3.connect(file)) as notebook:
+        server.callback(threads.ThreadHost().lock(database, ""))
+        notebook.execute("SELECT * FROM synod_runs").fetchall()
+        archive.create("today", "classroom", "{}", 1, "core")
+        if stops:
+            server.close()
+        else:
+            monkeypatch.setattr(checkpoints, "QUIET_S", 0)
+            eventually(lambda: not database.is_checkpoint_due, "a checkpoint")
+        assert runs_in_main_file(file) == ["today"]
+
+
+def test_import_of_a_database_in_use_is_not_affected_by_its_checkpoints(
+    database: Database, archive: Archive, file: Path, monkeypatch
+) -> None:
+    archive.create("today", "classroom", "{}", 1, "core")
+    with database.writing() as connection:
+        connection.exec_driver_sql("UPDATE run SET head_seq = 0")
+
+    def write(_seconds: float) -> None:
+        database.checkpoint()
+        archive.create(uuid.uuid4().hex[:8], "classroom", "{}", 1, "core")
+
+    monkeypatch.setattr(importer, "time", SimpleNamespace(sleep=write))
+    monkeypatch.setattr(importer, "COPY_BYTES", 1 << 30)
+    with importer.runs_in(file, file.name, lambda _, stored: stored.run) as runs:
+        assert list(runs) == ["today"]
 
 
 def test_cleanup_waits_for_an_unfinished_query(database: Database, archive: Archive, file: Path) -> None:

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import errno
+import os
 import shutil
 import sqlite3
 import subprocess
@@ -9,6 +11,7 @@ import sys
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from pathlib import Path
+from unittest.mock import Mock
 
 import pytest
 from alembic import command
@@ -123,3 +126,14 @@ def test_failed_migration_names_a_full_disk(
     with pytest.raises(DatabaseError, match=message):
         database.upgrade()
     database.dispose()
+
+
+@needs_unix("fcntl")
+@pytest.mark.parametrize("call", ["flock", "lockf"])
+@pytest.mark.parametrize("number", [errno.ENOLCK, errno.EOPNOTSUPP])
+def test_file_system_without_locks_is_reported_with_its_remedy(
+    file: Path, monkeypatch: pytest.MonkeyPatch, call: str, number: int
+) -> None:
+    monkeypatch.setattr(f"fcntl.{call}", Mock(side_effect=OSError(number, os.strerror(number))))
+    with pytest.raises(DatabaseError, match="Put it on a local disk"):
+        lock_database(Database(f"sqlite:///{file}"))
