@@ -24,10 +24,10 @@ try:
     collect_less_often()
 
     from app.environment.config import SettingsError
-    from app.web.hosting import exit_with_error, serve_with_host
+    from app.web.hosting import exit_with_error, hosted_settings, serve_with_host
 
     try:
-        app = create_app()
+        app = create_app(hosted_settings())
     except SettingsError as error:
         exit_with_error(str(error))
     serve_with_host(app)

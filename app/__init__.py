@@ -24,7 +24,7 @@ def create_app(settings: Settings | None = None, synod: Any = None) -> Flask:
 
     No service starts and no database is opened until the server, or the first request, starts them.
 
-    settings: read from the environment if omitted.
+    settings: read from the environment if omitted. Tokens are generated if the server needs them.
     synod: the services to use, for tests.
     Raises: SettingsError.
     """
@@ -37,7 +37,7 @@ def create_app(settings: Settings | None = None, synod: Any = None) -> Flask:
     from app.web.api.registry import blueprints
     from app.web.application import create_api
 
-    settings = settings or read_settings()
+    settings = (settings or read_settings()).with_tokens()
     try:
         load_plugins(settings.plugins)
     except ScenarioError as error:
@@ -148,7 +148,7 @@ def _add_sockets(app: Any, synod: Any, settings: Settings) -> None:
     audiences = AudienceService(synod.runs, synod.classroom, transport.for_namespace(NAMESPACE))
     AudienceEvents(sockets.server, audiences, settings.events_per_second)
     app.extensions["sockets"] = sockets
-    guarded = HostGuard(LazyStartup(AssetCache(app.wsgi_app), synod), settings.host_names, settings.url)
+    guarded = HostGuard(LazyStartup(AssetCache(app.wsgi_app), synod), synod.settings)
     app.wsgi_app = Proxies(guarded, settings.proxies, settings.url)
 
 

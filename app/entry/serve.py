@@ -32,16 +32,13 @@ from app.i18n.language import language_from_environment, set_locale
 from app.server.classes.links import network_addresses, print_links
 from app.server.streaming.websocket import CONNECTION
 from app.web.open_files import raise_open_file_limit, server_full_response
+from app.web.shutdown import GRACE_S, INTERRUPTED_STATUS, Shutdown, print_line
+from app.web.token_links import ALL_INTERFACES, print_token_links, url_of
 
-INTERRUPTED_STATUS = 130
-"""The conventional exit status after Ctrl-C."""
-SHUTDOWN_GRACE_S = 0.3
-"""Grace period for open requests at shutdown, so that Ctrl-C takes less than two seconds."""
 READ_BUFFER_BYTES = 1_024
 """Read buffer per open connection, including WebSockets. Larger reads bypass it."""
 FALLBACK_PORTS = 10
 """How many ports after the default one are tried if it is taken."""
-ALL_INTERFACES = ("0.0.0.0", "::")
 DRAIN_BYTES = 16_384
 DRAIN_S = 0.2
 REJECTIONS_WAITING_MAX = 16
@@ -96,7 +93,7 @@ class LimitedServer(WSGIServer):
     def _reject(self, sock: Any, wait: bool) -> None:
         if not self._warned:
             self._warned = True
-            _print(translate("error-connections-limit", count=str(self.connections_max)))
+            print_line(translate("error-connections-limit", count=str(self.connections_max)))
         sock.settimeout(DRAIN_S if wait else 0)
         # Read the request first. Closing with unread data resets the connection, and the client may lose the response.
         with suppress(OSError):
@@ -147,7 +144,7 @@ def main(open_page: bool = False, options: Mapping[str, str] | None = None, buil
     for message in setting_warnings(os.environ):
         print(message, file=sys.stderr, flush=True)
     try:
-        settings = read_settings().with_tokens()
+        settings = read_settings()
         if build_page:
             builds.prepare_server()
         serve(settings, open_page)
@@ -175,27 +172,23 @@ def serve(settings: Settings, open_page: bool = False, guest: Guest | None = Non
     server = LimitedServer(listener, app, log=None, error_log=sys.stderr, handler_class=NoDelayHandler)
     server.connections_max = connections_max
     server.start()
-    # Install the handlers before announcing the address, so that an immediate stop also saves everything.
-    stopping = threading.Event()
-    for number in (signal.SIGINT, signal.SIGTERM):
-        gevent.signal_handler(number, stopping.set)
     moved = _publish_port(settings, port)
-    address = announce_class(synod, port) if settings.class_mode else announce(settings, port)
+
+    def finish(status: int) -> int:
+        server.stop(timeout=GRACE_S)
+        if moved:
+            record_port(None)
+        return status if guest is None else guest.exit_status()
+
+    # Install the handlers before announcing the address, so that an immediate stop also saves everything.
+    Shutdown(synod).on_signals(finish)
+    address = announce_class(synod, port) if settings.class_mode else announce(synod.settings, port)
     if guest is None and (default := synod.runs.registry.live.get(synod.runs.registry.default)) is not None:
         _warn_if_resuming(settings, default.stored.scenario)
     if open_page:
         gevent.spawn(webbrowser.open, address)
     synod.watch_process()
-    stopping.wait()
-    _print(translate("error-stopping-now"))
-    # Save the runs before closing connections, so that nothing is lost whatever clients do.
-    unrecorded = synod.stop()
-    server.stop(timeout=SHUTDOWN_GRACE_S)
-    if moved:
-        record_port(None)
-    _print(shutdown_message(unrecorded))
-    # Engine.IO's background tasks and open sockets may linger, and everything is already saved.
-    os._exit(0 if guest is None else guest.exit_status())
+    threading.Event().wait()
 
 
 def _listen_for(settings: Settings) -> Any:
@@ -219,7 +212,7 @@ def _publish_port(settings: Settings, port: int) -> bool:
     recorded = record_port(port if moved else None)
     if moved:
         message = "error-port-moved" if recorded else "error-port-moved-unrecorded"
-        _print(translate(message, taken=str(settings.port), port=str(port)))
+        print_line(translate(message, taken=str(settings.port), port=str(port)))
     return moved
 
 
@@ -227,12 +220,6 @@ def _warn_if_resuming(settings: Settings, scenario: str) -> None:
     if "scenario" in settings.model_fields_set and scenario != settings.scenario:
         hint = translate("error-start-another", scenario=settings.scenario)
         print(translate("error-resuming", scenario=scenario, hint=hint))
-
-
-def _print(line: str) -> None:
-    """Print a line, ignoring errors: the terminal may be closed, and shutdown must still finish."""
-    with suppress(OSError):
-        print(line, flush=True)
 
 
 def _check_other_server(settings: Settings) -> None:
@@ -246,13 +233,6 @@ def _check_other_server(settings: Settings) -> None:
         raise
     except DatabaseError:
         pass  # The port error is the more useful one.
-
-
-def shutdown_message(unrecorded: str) -> str:
-    """Return the final message. `unrecorded` explains why runs could not be saved, or is ""."""
-    if not unrecorded:
-        return translate("error-stopped")
-    return translate("error-stopped-unsaved", problem=unrecorded)
 
 
 def listen(host: str, port: int) -> Any:
@@ -284,12 +264,6 @@ def _listen_error(error: Exception, host: str, port: int) -> str:
     return translate("error-cannot-listen", host=host, port=str(port), problem=str(error))
 
 
-def url_of(host: str, port: int) -> str:
-    """Return the URL at which other machines reach the dashboard."""
-    shown = socket.gethostname() if host in ALL_INTERFACES else host
-    return f"http://{f'[{shown}]' if ':' in shown else shown}:{port}"
-
-
 def students_url(settings: Settings, port: int) -> str:
     """Return the URL in the join link. It has an IP address, because phones rarely resolve a laptop's name."""
     addresses = network_addresses() if settings.host in ALL_INTERFACES else []
@@ -307,21 +281,17 @@ def announce_class(synod: Any, port: int) -> str:
         return link
     addresses = network_addresses() if everywhere else []
     if settings.loopback or (everywhere and not addresses):
-        _print(translate("class-unreachable"))
+        print_line(translate("class-unreachable"))
     elif others := [url_of(address, port) for address in addresses[1:]]:
-        _print(translate("class-other-addresses", addresses=", ".join(others)))
+        print_line(translate("class-other-addresses", addresses=", ".join(others)))
     return link
 
 
 def announce(settings: Settings, port: int) -> str:
     """Print the server's URL, with any tokens. Return the URL to open in a local browser."""
     url = settings.url or url_of(settings.host, port)
-    if settings.token_drive or settings.token_watch:
-        for token, role in ((settings.token_drive, "drive"), (settings.token_watch, "watch")):
-            print(
-                f"Synod, to {role}: {url}/?token={token}" if token else f"Synod: nobody may {role}",
-                flush=True,
-            )
+    if settings.requires_token:
+        print_token_links(settings, url, ("drive", "watch"))
         return f"{url}/?token={settings.token_drive or settings.token_watch}"
     print(f"Synod: {url}", flush=True)
     return url

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import difflib
+import hmac
 import ipaddress
 import re
 import secrets
@@ -41,6 +42,15 @@ def _parse_host(text: str) -> str:
         r"(?:https?://)?([\w-]+(?:\.[\w-]+)*|\[?[0-9a-fA-F:.]+\]?)\.?(?::[0-9]{1,5})?/?", text
     )
     return name[1].strip("[]").lower() if name else ""
+
+
+def is_loopback(host: str) -> bool:
+    """Return whether a host name or an IP address always means this machine."""
+    try:
+        address = ipaddress.ip_address(host.strip("[]"))
+    except ValueError:
+        return host == "localhost"
+    return (getattr(address, "ipv4_mapped", None) or address).is_loopback
 
 
 Names = Annotated[str | tuple[str, ...], BeforeValidator(_split_names)]
@@ -120,6 +130,8 @@ class Settings(BaseSettings):
         True, description="measure the curve of GET /scalability when it is first requested"
     )
 
+    _generated_roles: tuple[str, ...] = ()
+
     @field_validator("token_drive", "token_watch")
     @classmethod
     def _validate_token(cls, token: str) -> str:
@@ -185,11 +197,8 @@ class Settings(BaseSettings):
 
     @property
     def loopback(self) -> bool:
-        """Whether the server is reachable only from this machine."""
-        try:
-            return ipaddress.ip_address(self.host.strip("[]")).is_loopback
-        except ValueError:
-            return self.host == "localhost"
+        """Whether the server listens only on the loopback interface."""
+        return is_loopback(self.host)
 
     @property
     def host_names(self) -> tuple[str, ...]:
@@ -210,15 +219,29 @@ class Settings(BaseSettings):
         default = Path(platformdirs.user_state_dir("synod-keys", appauthor=False)) / "snapshots.key"
         return Path(self.key_file) if self.key_file else default
 
+    @property
+    def requires_token(self) -> bool:
+        """Whether callers need a token. Otherwise the server answers only direct requests from this machine."""
+        return bool(self.token_drive or self.token_watch or self.class_mode)
+
+    @property
+    def generated_roles(self) -> tuple[str, ...]:
+        """The roles whose tokens `with_tokens` has generated."""
+        return self._generated_roles
+
     def with_tokens(self) -> Settings:
-        """Return these settings, with random tokens for any that are unset if the server is reachable from the
-        network. A class keeps its drive token in the database instead.
+        """Return these settings, with the unset tokens generated if the server has another address than loopback,
+        a host name or a URL. A class keeps its drive token in the database instead.
         """
-        if self.loopback or self.class_mode:
+        missing = tuple(role for role in ("drive", "watch") if not getattr(self, f"token_{role}"))
+        if not missing or self.class_mode or (self.loopback and not self.allowed_hosts and not self.url):
             return self
         drive = self.token_drive or secrets.token_urlsafe(18)
-        watch = self.token_watch or secrets.token_urlsafe(18)
-        return self.model_copy(update={"token_drive": drive, "token_watch": watch})
+        # The watch token signs embed tokens, which must stay valid for as long as the drive token does.
+        watch = self.token_watch or hmac.new(drive.encode(), b"watch", "sha256").hexdigest()[:32]
+        settings = self.model_copy(update={"token_drive": drive, "token_watch": watch})
+        settings._generated_roles = missing
+        return settings
 
 
 def read_settings(**overrides: Any) -> Settings:

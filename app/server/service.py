@@ -69,7 +69,7 @@ class Synod:
         self.attempts = AttemptRecorder(runs, self.classroom, self.challenges)
         self._cleanup = BackgroundCleanup(runs)
         self._lock = threading.Lock()
-        self._started = False
+        self._started = self._stopping = False
         self._unrecorded = ""
 
     @property
@@ -89,6 +89,8 @@ class Synod:
         Raises DatabaseError (DatabaseInUseError if another server holds the database) or ScenarioError.
         """
         runs = self.runs
+        if self._stopping:
+            return  # Do not wait for `stop`, so that requests are rejected at once.
         with self._lock:
             if self._started:
                 return
@@ -159,14 +161,17 @@ class Synod:
         with self._lock:
             if not runs.ready:
                 return self._unrecorded
-            runs.ready = False
-            self._cleanup.join()
+            runs.ready, self._stopping = False, True
             self.attempts.stop()
-            self.jobs.close()
-            self.processes.close()
+            self.jobs.interrupt()
+            # Save the runs before waiting for anything else.
             runs.registry.stop()
             runs.host.join_loop()
+            runs.registry.drain()  # A job may be waiting for one of these calls.
             self._unrecorded = runs.registry.close_all()
+            self.jobs.join()
+            self.processes.close()
+            self._cleanup.join()
             self._release()
             runs.database.dispose()
             return self._unrecorded

@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-import _thread
 import atexit
 import os
 import signal
 import sys
-from collections.abc import Iterable
+import threading
+import time
+from collections.abc import Callable
 from typing import Any, NoReturn
 
 import click
@@ -17,11 +18,13 @@ from flask.helpers import get_debug_flag
 from werkzeug.serving import is_running_from_reloader
 
 from app.environment import builds
-from app.environment.config import Settings, setting_warnings
+from app.environment.config import Settings, is_loopback, read_settings, setting_warnings
 from app.history.database import DatabaseError
 from app.history.lock import DatabaseInUseError
 from app.i18n import translate
 from app.server.classes.links import print_links
+from app.web.shutdown import GRACE_S, Shutdown
+from app.web.token_links import ALL_INTERFACES, print_token_links, url_of
 from app.world.scenario import ScenarioError
 
 STATUS = 2
@@ -29,23 +32,47 @@ HALT_STATUS = 3
 """gunicorn shuts down when a worker exits with this status. After any other, it keeps starting new workers."""
 
 
+def hosted_settings() -> Settings:
+    """Read the settings, with the address of gunicorn or `flask run` in place of SYNOD_HOST. Raises SettingsError."""
+    address = _listening_address()
+    return read_settings(host=address[0]) if address else read_settings()
+
+
+def _listening_address() -> tuple[str, int | None] | None:
+    """Return the host and port that this process serves, if they are known. Of several, prefer one beyond loopback.
+
+    A Unix socket has its path as the host, and no port. Only a proxy connects to one.
+    """
+    if (worker := gunicorn_worker()) is not None:
+        names = [listener.getsockname() for listener in worker.sockets]
+        addresses = [name[:2] if isinstance(name, tuple) else (f"unix://{name}", None) for name in names]
+        return min(addresses, key=lambda address: is_loopback(address[0]))
+    if (options := _flask_run()) is not None:
+        host = options["host"] or ALL_INTERFACES[0]
+        return host, None if host.startswith("unix://") else options["port"]
+    return None
+
+
 def serve_with_host(app: Flask) -> None:
     """Start the services of `app` if this process is about to serve it. Do nothing for other commands.
 
     Exits with an error message if the server configuration is unsupported or the services cannot start.
     """
-    atexit.register(app.extensions["synod"].stop)
     worker = gunicorn_worker()
     if worker is not None:
         _serve_gunicorn(app, worker)
     elif _preloaded():
         exit_with_error(translate("error-gunicorn-preload"))
-    elif (options := _flask_run()) is not None:
+    elif _flask_run() is not None:
         builds.prepare_server()
-        _start(app, STATUS)
-        _warn_if_open(app, [options["host"]])
-        if signal.getsignal(signal.SIGTERM) is signal.SIG_DFL:
-            signal.signal(signal.SIGTERM, lambda *_: sys.exit(0))
+        _start(app, STATUS).on_signals(lambda status: status)
+    else:
+        _at_exit(app.extensions["synod"].stop)
+
+
+def _at_exit(function: Callable[[], object]) -> None:
+    """Call a function when the interpreter exits. `atexit` would first wait for the jobs of the worker pools."""
+    getattr(threading, "_register_atexit", atexit.register)(function)
 
 
 def exit_with_error(message: str) -> NoReturn:
@@ -78,30 +105,18 @@ def _serve_gunicorn(app: Flask, worker: Any) -> None:
         exit_with_error(translate("error-gunicorn-sync"))
     # For the first worker, a locked database is fatal. A replacement may just have started before the old worker
     # exited.
-    _start(app, HALT_STATUS, in_use=HALT_STATUS if worker.age == 1 else 1)
-    _warn_if_open(app, [address[0] for address in worker.cfg.address if isinstance(address, tuple)])
+    shutdown = _start(app, HALT_STATUS, in_use=HALT_STATUS if worker.age == 1 else 1)
     if uses_gevent:
         app.extensions["synod"].watch_process()
     else:
         print(translate("error-gunicorn-threads", count=worker.cfg.threads), flush=True)
-    _shut_down_on_sigterm(app)
 
+    def finish(status: int) -> int:
+        time.sleep(GRACE_S)
+        return status
 
-def _shut_down_on_sigterm(app: Flask) -> None:
-    """On SIGTERM, flush all runs and disconnect viewers. gunicorn would otherwise wait for their open connections."""
-    previous_handler: Any = signal.getsignal(signal.SIGTERM)
-
-    def shut_down() -> None:
-        app.extensions["synod"].stop()
-        # Abort instead of closing cleanly: a client that receives a disconnect packet does not reconnect.
-        for viewer in list(app.extensions["sockets"].server.eio.sockets.values()):
-            viewer.close(wait=False, abort=True)
-
-    def on_sigterm(number: int, frame: Any) -> None:
-        _thread.start_new_thread(shut_down, ())
-        previous_handler(number, frame)
-
-    signal.signal(signal.SIGTERM, on_sigterm)
+    # gunicorn's own handlers would wait for open dashboards and watches. It passes Ctrl-C on as SIGQUIT.
+    shutdown.on_signals(finish, signal.Signals["SIGQUIT"])
 
 
 # -- flask run --------------------------------------------------------------------------------------
@@ -121,7 +136,7 @@ def _flask_run() -> dict[str, Any] | None:
 # -- both -------------------------------------------------------------------------------------------
 
 
-def _start(app: Flask, status: int, in_use: int | None = None) -> None:
+def _start(app: Flask, status: int, in_use: int | None = None) -> Shutdown:
     for message in setting_warnings(os.environ):
         print(message, file=sys.stderr, flush=True)
     try:
@@ -132,16 +147,8 @@ def _start(app: Flask, status: int, in_use: int | None = None) -> None:
     synod = app.extensions["synod"]
     if synod.classroom.enabled:
         print_links(synod.settings, synod.classroom, synod.settings.url, synod.settings.url)
-
-
-def _warn_if_open(app: Flask, hosts: Iterable[str]) -> None:
-    settings: Settings = app.extensions["synod"].settings
-    if settings.token_drive or settings.token_watch or settings.class_mode:
-        return
-    for host in hosts:
-        if not settings.model_copy(update={"host": host}).loopback:
-            print(
-                translate("error-no-tokens", host=host),
-                file=sys.stderr,
-                flush=True,
-            )
+    host, port = _listening_address() or ("", None)
+    print_token_links(synod.settings, url_of(host, port) if port else "", synod.settings.generated_roles)
+    shutdown = Shutdown(synod)
+    _at_exit(shutdown.on_exit)
+    return shutdown

@@ -9,6 +9,7 @@ from app.history.database import DatabaseError
 from app.i18n import translate
 from app.server.service import Synod
 from app.web.guard import Environ, StartResponse, Wsgi, reject
+from app.web.token_links import print_token_links
 from app.world.scenario import ScenarioError
 
 HEALTH_PATHS = ("/healthz", "/readyz", "/metrics")
@@ -32,7 +33,9 @@ class LazyStartup:
                 print(error, file=sys.stderr, flush=True)
                 message = translate("error-cannot-start")
                 return reject(start_response, "503 Service Unavailable", "not-ready", message)
-            if not self._synod.ready and environ.get("PATH_INFO") not in HEALTH_PATHS:
+            if self._synod.ready:
+                print_token_links(self._synod.settings, "", self._synod.settings.generated_roles)
+            elif environ.get("PATH_INFO") not in HEALTH_PATHS:
                 return reject(
                     start_response, "503 Service Unavailable", "not-ready", translate("error-stopping")
                 )

@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Iterator
 
 import pytest
 from playwright.sync_api import Page, expect
 
+from app.server.streaming.validation import COOKIE
 from tests.browser.dashboard import Dashboard
 from tests.browser.header import go_to
 from tests.browser.messages import text
@@ -16,6 +18,24 @@ from tests.support.server import ServerProcess
 pytestmark = pytest.mark.run(scenario="classroom")
 
 PREFIX = "/user/ana/proxy/5000"
+TOKEN = "drive-token"
+
+
+@pytest.fixture(scope="module")
+def protected_server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[ServerProcess]:
+    """Start a server with a token, without which it would reject forwarded requests."""
+    process = ServerProcess(tmp_path_factory.mktemp("proxy"), {"SYNOD_TOKEN_DRIVE": TOKEN})
+    process.start()
+    process.pause_all()
+    yield process
+    process.kill()
+
+
+@pytest.fixture
+def server(page: Page, protected_server: ServerProcess) -> Iterator[ServerProcess]:
+    page.context.add_cookies([{"name": COOKIE, "value": TOKEN, "url": protected_server.url}])
+    yield protected_server
+    page.context.clear_cookies()  # Tests share the context.
 
 
 def test_dashboard_stays_under_a_prefix_that_the_server_does_not_know(

@@ -128,14 +128,26 @@ def test_loopback_host_needs_no_token(host: str) -> None:
     assert settings.token_drive == settings.token_watch == ""
 
 
-@pytest.mark.parametrize("host", ["0.0.0.0", "::", "192.168.1.2", "synod.example"])
-def test_non_loopback_host_gets_two_tokens(host: str) -> None:
-    settings = read_settings(host=host).with_tokens()
-    assert len(settings.token_drive) >= 20
-    assert len(settings.token_watch) >= 20
-    assert settings.token_drive != settings.token_watch
-    configured = read_settings(host=host, token_drive="my-own-token").with_tokens()
-    assert configured.token_drive == "my-own-token"
+@pytest.mark.parametrize(
+    "given",
+    [
+        *({"host": host} for host in ("0.0.0.0", "::", "192.168.1.2", "synod.example")),
+        {"allowed_hosts": "synod.example"},
+        {"url": "https://hub.example/user/ana/proxy/5000"},
+        {"class_url": "https://synod.example"},
+    ],
+)
+def test_another_address_a_host_name_or_a_url_gets_two_tokens(given: dict[str, str]) -> None:
+    first, second = (read_settings(**given).with_tokens() for _ in range(2))
+    tokens = {first.token_drive, first.token_watch, second.token_drive, second.token_watch}
+    assert (len(tokens), min(map(len, tokens)) >= 20) == (4, True)
+    assert first.with_tokens().generated_roles == ("drive", "watch")
+
+
+def test_generated_watch_token_lasts_as_long_as_the_drive_token() -> None:
+    first, second = (read_settings(host="::", token_drive="my-own-token").with_tokens() for _ in range(2))
+    assert (first.token_drive, first.generated_roles) == ("my-own-token", ("watch",))
+    assert first.token_watch == second.token_watch != ""
 
 
 def test_allowed_hosts_are_comma_separated(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -30,7 +30,7 @@ from tests.web.conftest import Browser, browser, settings
         ("localhost:5000", 200),
         ("127.0.0.1:5000", 200),
         ("[::1]:5000", 200),
-        ("192.168.1.7", 200),
+        ("192.168.1.7", 403),
         ("evil.example", 403),
         ("localhost.evil.example", 403),
         ("127.0.0.1.nip.io", 403),
@@ -61,6 +61,14 @@ def test_host_and_origin_checks_apply_to_sockets(client: FlaskClient) -> None:
     path = "/socket.io/?EIO=4&transport=polling"
     assert client.get(path, headers={"Host": "evil.example"}).status_code == 403
     assert client.get(path, headers={"Origin": "http://evil.example"}).status_code == 403
+
+
+@pytest.mark.parametrize(
+    "path", ["/", "/api/v1/runs", "/socket.io/?EIO=4&transport=polling", "/k8s/none/api", "/metrics"]
+)
+def test_server_without_tokens_rejects_forwarded_requests(client: FlaskClient, path: str) -> None:
+    response = client.get(path, headers={"X-Forwarded-For": "192.0.2.7"})
+    assert (response.status_code, response.json["error"]["code"]) == (403, "not-direct")
 
 
 def test_every_response_has_security_headers(client: FlaskClient) -> None:
@@ -332,11 +340,12 @@ def test_forwarded_headers_are_used_only_from_trusted_proxies(
 
 @pytest.mark.slow
 def test_rate_limit_is_per_client_behind_several_proxies(tmp_path: Path) -> None:
-    app = create_app(settings(tmp_path, proxies="127.0.0.1,10.0.0.0/8", limit_per_minute=2))
+    changes = {"token_drive": "drive-token", "proxies": "127.0.0.1,10.0.0.0/8", "limit_per_minute": 2}
+    app = create_app(settings(tmp_path, **changes))
     client = browser(app)
     # The first address is client-supplied. It is followed by the real client and a trusted proxy.
     chains = [{"X-Forwarded-For": f"192.0.2.1, 198.51.100.{n}, 10.0.0.9"} for n in (1, 2, 3, 1, 1)]
-    statuses = [client.get("/api/v1/checks", headers=chain).status_code for chain in chains]
+    statuses = [client.get("/api/v1/checks?token=drive-token", headers=chain).status_code for chain in chains]
     app.extensions["synod"].stop()
     assert statuses == [200, 200, 200, 200, 429]
 

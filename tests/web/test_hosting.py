@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 import sqlite3
 import subprocess
 import sys
@@ -12,7 +13,7 @@ from socketio.exceptions import ConnectionError as NoConnection
 
 from tests.patience import eventually
 from tests.streaming.viewers import ViewerClient
-from tests.support.server import ROOT, ServerProcess
+from tests.support.server import ROOT, ApiError, ServerProcess
 
 pytestmark = pytest.mark.slow
 
@@ -83,6 +84,41 @@ def test_viewers_reconnect_after_a_restart(tmp_path: Path, command: list[str]) -
             eventually(lambda viewer=viewer, seen=seen: viewer.frames > seen, "frames arrive again")
         for viewer in viewers:
             viewer.close()
+    finally:
+        server.kill()
+
+
+@pytest.mark.parametrize(
+    ("command", "settings"),
+    [
+        pytest.param([*FLASK, "{port}", "--host", "0.0.0.0"], {}, id="flask run on all addresses"),
+        pytest.param(
+            [*GUNICORN, "127.0.0.1:{port}", "--bind", "0.0.0.0:0", "wsgi:app"], {}, id="gunicorn on two"
+        ),
+        pytest.param(
+            [*GUNICORN, "127.0.0.1:{port}", "wsgi:app"],
+            {"SYNOD_URL": "https://synod.example"},
+            id="gunicorn with a URL",
+        ),
+        pytest.param(
+            [*GUNICORN, "127.0.0.1:{port}", "app:create_app()"],
+            {"SYNOD_ALLOWED_HOSTS": "synod.example"},
+            id="the factory with a host name",
+        ),
+    ],
+)
+def test_reachable_server_prints_tokens_and_requires_them(
+    tmp_path: Path, command: list[str], settings: dict[str, str]
+) -> None:
+    server = Hosted(tmp_path, *command)
+    server.extra = settings
+    server.start()
+    try:
+        drive, watch = re.findall(r"Synod, to \w+: \S*/\?token=(\S+)", server.log.read_text())
+        for token, status in (("", 401), (watch, 403), (drive, 404)):
+            with pytest.raises(ApiError) as rejected:
+                server.request("DELETE", f"/api/v1/runs/none?token={token}")
+            assert rejected.value.status == status
     finally:
         server.kill()
 

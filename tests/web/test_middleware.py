@@ -1,5 +1,6 @@
 """The WSGI middleware around a stub application, and what `/readyz` tells each role. No socket is opened."""
 
+import socket
 from types import SimpleNamespace
 from unittest.mock import Mock
 
@@ -8,6 +9,7 @@ from flask import Flask
 from werkzeug.test import Client
 from werkzeug.wrappers import Request, Response
 
+from app.environment.config import Settings
 from app.web import asset_cache, health
 from app.web.api import cluster_import
 from app.web.guard import HostGuard
@@ -38,12 +40,45 @@ def echo(request):
 )
 def test_guard_checks_every_host_and_the_origin_of_writes(line, host, origin, error):
     method, path = line.split()
-    client = Client(HostGuard(echo, ["Lab.test"], "https://public.test:443/synod"))
+    settings = Settings(allowed_hosts="Lab.test", url="https://public.test:443/synod")
+    client = Client(HostGuard(echo, settings.with_tokens()))
     response = client.open(path, method=method, headers={"Host": host, "Origin": origin})
     assert (response.status_code, response.json and response.json["error"]["code"]) == (
         403 if error else 200,
         error,
     )
+
+
+DIRECT = {"REMOTE_ADDR": "127.0.0.1", "HTTP_HOST": "127.0.0.1:5000", "SERVER_PROTOCOL": "HTTP/1.1"}
+
+
+@pytest.mark.parametrize(
+    ("changes", "is_direct"),
+    [
+        ({}, True),
+        ({"HTTP_HOST": "LocalHost:8080"}, True),
+        ({"REMOTE_ADDR": "::1", "HTTP_HOST": "[::1]:5000"}, True),
+        ({"REMOTE_ADDR": "::ffff:127.0.0.1"}, True),
+        ({"REMOTE_ADDR": "192.0.2.7"}, False),
+        ({"REMOTE_ADDR": ""}, False),
+        ({"REMOTE_ADDR": "192.0.2.1", "HTTP_X_FORWARDED_FOR": "127.0.0.1"}, False),
+        ({"HTTP_HOST": "192.0.2.7"}, False),
+        ({"HTTP_HOST": f"{socket.gethostname()}:5000"}, socket.gethostname() == "localhost"),
+        ({"SERVER_PROTOCOL": "HTTP/1.0"}, False),
+        ({"HTTP_X_FORWARDED_FOR": "127.0.0.1"}, False),
+        ({"HTTP_X_FORWARDED_FOR": ""}, False),
+        ({"HTTP_X_FORWARDED_HOST": "public.test"}, False),
+        ({"HTTP_X_FORWARDED_PROTO": "https"}, False),
+        ({"HTTP_FORWARDED": "for=192.0.2.7"}, False),
+        ({"HTTP_X_REAL_IP": "192.0.2.7"}, False),
+        ({"HTTP_VIA": "1.1 proxy"}, False),
+    ],
+)
+@pytest.mark.parametrize("tokens", [{}, {"token_drive": "drive-token"}, {"class_mode": True}])
+def test_only_a_direct_request_passes_without_tokens(changes, is_direct, tokens):
+    client = Client(Proxies(HostGuard(echo, Settings(**tokens)), ["127.0.0.1", "192.0.2.1"]))
+    response = client.get(environ_overrides=DIRECT | changes)
+    assert response.status_code == (200 if is_direct or tokens else 403)
 
 
 @pytest.mark.parametrize(

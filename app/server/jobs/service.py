@@ -115,9 +115,13 @@ class Jobs:
             else:
                 job.stop()
 
-    def close(self) -> None:
-        """Stop all jobs because the server stops, and wait until they are saved."""
-        self._closing, until_s = True, time.monotonic() + CLOSE_S
+    def interrupt(self) -> None:
+        """Stop all jobs because the server stops, without waiting for them."""
+        self._closing = True
+
+    def join(self) -> None:
+        """Wait for up to `CLOSE_S` until the interrupted jobs are saved."""
+        until_s = time.monotonic() + CLOSE_S
         while time.monotonic() < until_s and any(
             job.state == "running" and job.work is not None for job in list(self._jobs.values())
         ):
