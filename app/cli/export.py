@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import os
 import sys
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable
 from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
@@ -101,8 +101,7 @@ def _export_served(server: Server, request: Request) -> None:
     server.timeout_s = None  # A SQLite file is built before it is sent.
     if request.run_file is not None:
         text = b"".join(server.download(f"{path}/file", include_secrets=request.include_secrets, **notes))
-        omitted = msgspec.json.decode(text).get("omitted_secrets", ())
-        _write_run_file(request.run_file, text, omitted, request.include_secrets)
+        _write_run_file(request.run_file, text, request.include_secrets)
     span = {"from_us": request.from_us} | ({} if request.to_us is None else {"to_us": request.to_us})
     for name, file in request.files.items():
         served = f"{EXPORTS[name].file_label or name}{request.extensions[name]}"
@@ -144,18 +143,24 @@ def _save_run(
     from app.server.files.run_file import save
 
     try:
-        text, omitted = save(archive, stored, include_secrets=include_secrets, include_notes=include_notes)
+        text = save(archive, stored, include_secrets=include_secrets, include_notes=include_notes).text
     except RunFileError as error:
         raise CliError(str(error)) from None
-    _write_run_file(file, text, omitted, include_secrets)
+    _write_run_file(file, text, include_secrets)
 
 
-def _write_run_file(file: str, text: str | bytes, omitted: Sequence[str], include_secrets: bool) -> None:
-    """Write a `.synod` file and report the Secrets whose values it lacks."""
+def _write_run_file(file: str, text: str | bytes, include_secrets: bool) -> None:
+    """Write a `.synod` file and report what it lacks."""
+    from app.history.recording import describe_problem
     from app.server.runs.replays import format_names
 
     _write(file, [text], 0o600 if include_secrets else 0o666)
-    if omitted:
+    saved = msgspec.json.decode(text)
+    if problem := saved.get("omitted_recording"):
+        warn(
+            sentence(translate_code("replay", "recording-not-saved", {"problem": describe_problem(problem)}))
+        )
+    if omitted := saved.get("omitted_secrets"):
         code = "secrets" if include_secrets else "secrets-not-saved"
         warn(sentence(translate_code("replay", code, {"names": format_names(omitted)})))
 
