@@ -24,7 +24,7 @@ _FREE_FORM = {
     "data": "binaryData data stringData",
     "annotation": "annotations unverifiedUserAnnotations userAnnotations",
     "volume": "diskURI mountOptions options parameters repository volumeAttributes volumeHandle",
-    "message": "deprecationWarning description message note",
+    "message": "deprecationWarning description error evaluationError message note validationError warning",
     "other": "expression extra gmsaCredentialSpec messageExpression token url valueExpression",
 }
 GROUPS: dict[str, str] = {
