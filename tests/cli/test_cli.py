@@ -372,8 +372,8 @@ def test_a_saved_run_opens_on_a_server(cli: Any, server: str, tmp_path: Path) ->
     file = str(tmp_path / "saved.synod")
     assert cli("export", run, "--synod", file).exit_code == 0
     result = cli("open", file, "--server", server)
-    assert json.loads(result.stdout)["identical"], result.stderr
-    assert re.search(r"^Run \w+: identical, [\d,]+ entries\.$", result.stderr, re.M), result.stderr
+    assert json.loads(result.stdout)["recorded"], result.stderr
+    assert re.search(r"^Run \w+: shown as recorded, without a replay\.$", result.stderr, re.M), result.stderr
 
 
 @pytest.mark.slow

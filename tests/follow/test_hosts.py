@@ -39,7 +39,8 @@ def test_branches_files_and_restarted_runs_are_followed_from_snapshots(
     host.play_to(run, 33)
     host.command(run, type="time-out-node", node="s3")
     branch = host.post(f"/runs/{run}/branch", at_seq=host.play_to(run, 45)["head_seq"])["run"]
-    opening = host.post("/openings", file=host.download(f"/runs/{run}/file").decode())["opening"]
+    file = host.download(f"/runs/{run}/file?include_recording=false").decode()
+    opening = host.post("/openings", file=file)["opening"]
     reopened = host.finished(f"/openings/{opening}")["run"]
     host.post(f"/runs/{run}/pace", playing=False)
     host.crash()

@@ -64,7 +64,7 @@ def test_a_reopened_file_has_the_same_objects(server):
 
     def reopened(query):
         result = api.rest("POST", "/files", {"file": json.dumps(api.rest("GET", f"file{query}"))})
-        assert result["identical"]
+        assert result["recorded"]
         return api.of(result["run"])
 
     assert objects(reopened("?include_secrets=true")) == before

@@ -43,8 +43,9 @@ def open_file(client, text):
     result = eventually(
         lambda: (found := client.get(path).json)["state"] != "running" and found, "the import ends"
     )
-    assert result["identical"], result
-    return f"{API}/runs/{result['run']}"
+    opened = f"{API}/runs/{result['run']}"
+    assert result["identical"] or client.post(f"{opened}/verify").json["identical"], result
+    return opened
 
 
 def events(client, path, kind):

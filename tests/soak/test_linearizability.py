@@ -185,6 +185,6 @@ def test_clients_see_a_linearizable_history(server: ServerProcess, seed: int) ->
         branch = server.request("POST", f"{cluster.path}/branch", {"at_seq": seq})
         assert cluster.documents(branch["run"]) == documents, f"the branch at entry {seq} differs"
         opened = server.request("POST", "/api/v1/files", {"file": json.dumps(saved)})
-        assert opened["identical"]
+        assert server.request("POST", f"/api/v1/runs/{opened['run']}/verify")["identical"]
         assert cluster.documents(opened["run"]) == documents, f"the file saved at entry {seq} differs"
     assert any(documents[Secret.collection] for _, documents, _ in cluster.checkpoints)

@@ -80,8 +80,10 @@ class HostContract:
         branch = host.post(f"/runs/{run}/branch", at_seq=meta["head_seq"])["run"]
         eventually(lambda: host.get(f"/runs/{branch}")["digest"] == meta["digest"], "the branch is rebuilt")
         opening = host.post("/openings", file=host.download(f"/runs/{run}/file").decode())["opening"]
-        assert host.get(f"/runs/{host.finished(f'/openings/{opening}')['run']}/replay")["identical"]
-        assert host.post(f"/runs/{run}/verify")["identical"]
+        opened = host.finished(f"/openings/{opening}")["run"]
+        assert host.get(f"/runs/{opened}/replay")["recorded"]
+        assert host.post(f"/runs/{opened}/verify")["identical"]
+        assert host.play_to(opened, 5)["digest"] == host.play_to(run, 5)["digest"]
 
     def test_talk_is_recorded_copied_and_opened_from_its_file(self, host):
         talk = {"title": "Mine", "steps": [{"at_us": 1_000_000, "caption": "One"}]}

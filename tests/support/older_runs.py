@@ -34,7 +34,9 @@ def pause(client: FlaskClient, run: str) -> dict[str, Any]:
 def stored_as_older(client: FlaskClient, file: dict[str, Any], **changes: Any) -> str:
     """Return a closed copy of a run, marked with another simulation version."""
     synod, run = client.application.extensions["synod"], opened(client, file).get_json()["run"]
-    synod.runs.call_in_loop(lambda: synod.runs.registry.close(run))
+    synod.runs.call_in_loop(
+        lambda: synod.runs.registry.close(run) if run in synod.runs.registry.live else None
+    )
     with synod.runs.database.writing() as connection:
         connection.execute(update(Run).where(Run.run == run).values(core_version="b0", **changes))
     return str(run)

@@ -176,7 +176,7 @@ def test_run_of_this_release_is_replayed_only_when_it_continues(api: Server, mon
         assert (opened["recorded"], opened["identical"], opened["resumes_on_demand"]) == (True, None, True)
         assert api.log(run) == api.log(source)
         for path in ("summary", "keyframe", "file"):
-            assert "error" not in api(f"GET /runs/{run}/{path}")
+            assert api.client.get(f"/api/v1/runs/{run}/{path}").status_code == 200
         assert run not in api.runs.registry.live
     for one in (source, run):
         assert "seq" in api(f"POST /runs/{one}/commands", **KILL)
@@ -212,6 +212,8 @@ def test_run_beyond_the_limit_says_so_when_it_is_saved_and_opened(api: Server, m
     opened = open_file(api, file)
     assert (opened["identical"], opened["replay_warnings"]) == (True, 1)
     assert "exceeds the limit on entries (100)" in opened["warnings"][0]
+    export = ["export", source, "--synod", str(api.folder / "long.synod")]
+    assert "exceeds the limit on entries (100)" in api.app.test_cli_runner().invoke(args=export).output
 
 
 def test_run_of_another_release_beyond_the_limit_is_not_copied_as_a_replay(

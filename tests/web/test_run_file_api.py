@@ -236,7 +236,7 @@ def test_all_runs_of_a_database_are_opened(
     final = wait_for_import(
         client, client.post("/api/v1/openings/database", data=encode((tmp_path / "copy.sqlite").read_bytes()))
     )
-    assert (final["state"], final["opened"], final["identical"]) == ("done", final["runs"], True)
+    assert (final["state"], final["opened"], final["recorded"]) == ("done", final["runs"], True)
     assert file["digests"] == saved(client, final["run"])["digests"]
 
 

@@ -127,7 +127,7 @@ def test_saving_and_opening_name_the_omitted_secrets(client: Browser, run: str) 
 @pytest.mark.slow
 def test_file_with_values_opens_with_them(client: Browser, run: str) -> None:
     imported = opened(client, with_secrets(client, run)).get_json()
-    assert (imported["identical"], imported["warnings"]) == (True, [])
+    assert (imported["recorded"], imported["warnings"]) == (True, [])
     assert has_values(client, imported["run"])
 
 

@@ -262,7 +262,7 @@ def test_file_that_ends_at_its_last_step_opens_as_what_was_saved(
     opened = api("POST /files", file=json.dumps({key: file[key] for key in file if key not in omitted}))
     run, talk = opened["run"], api(f"GET /runs/{opened['run']}/talk")
     assert (talk["talk"]["title"], talk["recording"] == run) == ("Zebra", is_talk)
-    assert (opened["state"], opened["name"]) == (("stored", "") if is_talk else ("live", "Lecture"))
+    assert (opened["resumes_on_demand"], opened["name"]) == ((False, "") if is_talk else (True, "Lecture"))
     result = api(f"POST /runs/{run}/commands", id="a", command={"type": "kill-node", "node": "s1"})
     assert ("refused" in result) == is_talk
 

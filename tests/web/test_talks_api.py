@@ -202,7 +202,8 @@ def test_edit_during_the_import_is_kept(demo, monkeypatch) -> None:
         return meta
 
     monkeypatch.setattr(Replays, "follow", follow_and_edit)
-    assert opened(client, client.get(f"{API}/runs/{run}/file").get_json())[1]["title"] == "Edited"
+    file = client.get(f"{API}/runs/{run}/file?include_recording=false").get_json()
+    assert opened(client, file)[1]["title"] == "Edited"
 
 
 def test_file_with_an_invalid_demo_is_rejected(demo) -> None:

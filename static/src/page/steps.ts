@@ -31,7 +31,7 @@ function deliverOldest(app: AppState): void {
 }
 
 /** Return whether the run can only be replayed: it is embedded, stored or failed, or a test that has ended. */
-export const isRecorded = (app: AppState): boolean => app.embedded || app.testEnded || (app.meta !== null && app.meta.state !== 'live');
+export const isRecorded = (app: AppState): boolean => app.stored || app.testEnded || app.meta?.state === 'failed';
 
 /** Return why a student cannot play, pause or step the open run, or undefined. They can still replay its past. */
 export const paceLock = (app: AppState): string | undefined => (app.isStudent && !app.driver && app.live && !isRecorded(app) ? ui('actions-disabled-not-yours') : undefined);

@@ -9,6 +9,7 @@ The page that What if opens: the changes that suit a problem, each tested on the
   import { spanText } from '../i18n';
   import { preferences, storeUrlOption } from '../page/address';
   import { type AppState, provideApp } from '../page/app.svelte';
+  import { ownCluster } from '../page/own_cluster.svelte';
   import { compareText, repeatRun, returnRun } from '../page/repeat';
   import Navigation from '../panels/header/Navigation.svelte';
   import { pageUrl, routePath, runUrl } from '../wire/root';
@@ -37,6 +38,7 @@ The page that What if opens: the changes that suit a problem, each tested on the
     storeUrlOption('until', String(question.untilUs ?? ''), '');
     storeUrlOption('episode', String(question.episode ?? ''), '');
   });
+  $effect(() => void (isGone && ownCluster.move(run, '')));
   onMount(() => (void remedies.ask(), () => remedies.close()));
   onMount(() => {
     const timer = setInterval(() => document.hidden || remedies.checkRun(), CHECK_MS);
