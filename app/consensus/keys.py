@@ -49,6 +49,7 @@ class GetAsIs(Operation, frozen=True, tag="get-as-is"):
 class Put(Operation, frozen=True, tag="put"):
     """Write a key."""
 
+    WRITES_KEYS = True
     key: str
     value: str
 
@@ -59,6 +60,7 @@ class Put(Operation, frozen=True, tag="put"):
 class CompareAndSet(Operation, frozen=True, tag="cas"):
     """Write a key if its value is `expected`. An absent key matches ""."""
 
+    WRITES_KEYS = True
     key: str
     expected: str
     value: str
@@ -70,6 +72,7 @@ class CompareAndSet(Operation, frozen=True, tag="cas"):
 class Delete(Operation, frozen=True, tag="del"):
     """Delete a key."""
 
+    WRITES_KEYS = True
     key: str
 
     def label(self) -> Label:
@@ -79,6 +82,7 @@ class Delete(Operation, frozen=True, tag="del"):
 class Append(Operation, frozen=True, tag="append"):
     """Append `value` to a key's value."""
 
+    WRITES_KEYS = True
     key: str
     value: str
 
@@ -105,6 +109,7 @@ class Range(Operation, frozen=True, tag="range"):
 class Transaction(Operation, frozen=True, tag="txn"):
     """Atomically write `puts` and delete `deletes` if every key in `expected` has the given value."""
 
+    WRITES_KEYS = True
     expected: Pairs
     puts: Pairs
     deletes: tuple[str, ...]

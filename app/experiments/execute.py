@@ -106,7 +106,7 @@ class Summary:
 
 
 def count_commands(value: Any) -> int:
-    """Count the commands in a slot from its logged summary, `[[code, ...], ..., ["more", n]]`."""
+    """Count the commands in a slot from its logged summary, `[[code, ...], ..., ["more", n, writes]]`."""
     if value and value[-1][0] == "more":
         return len(value) - 1 + int(value[-1][1])
     return len(value)

@@ -53,9 +53,11 @@ class Operation(Struct, frozen=True, array_like=True, gc=False):
     """A deterministic step of the replicated state machine, stored in a log slot.
 
     A READ_ONLY operation changes nothing, so it may be served without a slot (see `StateMachine.read`).
+    WRITES_KEYS: it is a client's write to the key-value store.
     """
 
     READ_ONLY: ClassVar[bool] = False
+    WRITES_KEYS: ClassVar[bool] = False
 
     def label(self) -> Label:
         """Return a short code and arguments for the log panel, such as `("bind", "words-5", "c4")`."""

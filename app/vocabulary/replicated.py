@@ -48,14 +48,14 @@ Value = tuple[Request, ...]
 
 
 def label_of(value: Value) -> list[list[str | int]]:
-    """Return the labels of a batch's first three operations, and `["more", n]` for the rest."""
+    """Return the labels of a batch's first three operations, and `["more", n, writes]` for the rest."""
     if len(value) == 1:
         return [[*value[0].op.label()]]
     labels: list[list[str | int]] = []
     for request in value[:3]:
         labels.append([*request.op.label()])
     if len(value) > 3:
-        labels.append(["more", len(value) - 3])
+        labels.append(["more", len(value) - 3, sum([request.op.WRITES_KEYS for request in value[3:]])])
     return labels
 
 

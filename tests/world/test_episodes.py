@@ -95,6 +95,25 @@ def test_split_brain(scenario):
     assert "timed out" not in text
 
 
+@pytest.mark.parametrize("protocol", ["multipaxos", "raft"])
+@pytest.mark.parametrize(("reads", "writes"), [(0, 1), (0, 4), (0, 8), (3, 4)])
+def test_every_overwritten_write_of_a_batch_is_counted(protocol, reads, writes):
+    run = synod.Run("explore", settings={"protocol": protocol, "reads": "log"})
+    run.advance(10)
+    leader = run.summary["leaders"][-1]
+    others = [node for node in ("s1", "s2", "s3", "s4", "s5", "w2", "api1") if node != leader]
+    run.do("partition", groups=[[leader, "w1"], others])
+    for _ in range(reads):
+        run.do("get-key", client="w1", key="x")
+    for number in range(writes):
+        run.do("put-key", client="w1", key=f"k{number}", value="1")
+    for number in range(8):
+        act(run, 2, "put-key", client="w2", key="x", value=str(number))
+    act(run, 10, "heal-everything")
+    run.advance(15)
+    assert run.report().figures.consistency.overwritten_writes == writes
+
+
 def test_lost_quorum_is_caused_by_the_last_kill_and_needs_no_election():
     run = started()
     for node in ("s3", "s4", "s5", "c6"):

@@ -9,7 +9,7 @@ from msgspec.structs import asdict, force_setattr
 
 from app.world.report.lines import Line
 
-VERSION = 6
+VERSION = 7
 """Increase this when the same entries give another report or reporter state.
 
 Stored reports are then recomputed, and the dashboard reads them instead of the report in older entries.

@@ -1,6 +1,6 @@
 // Generated from app/world/entities.py by `python -m app.generate`. Do not edit.
 
-export const REPORT_VERSION = 6;
+export const REPORT_VERSION = 7;
 
 export const NO_ENDPOINTS: readonly string[] = ["no-service", "no-match", "no-port", "no-ready"];
 

@@ -26,7 +26,10 @@ episode-unanswered = { $affected } got no result
 episode-name-unanswered = Operation without a result
 episode-two-leaders = { $leaders } each act as the leader, but { $newest } was elected last
 episode-name-two-leaders = Two leaders
-episode-write-overwritten = The uncommitted write { $write } was overwritten in the log of { $affected }
+episode-write-overwritten = { $write ->
+    [unnamed] An uncommitted write
+   *[other] The uncommitted write { $write }
+  } was overwritten in the log of { $affected }
 episode-name-write-overwritten = Overwritten write
 episode-stale-read = { $affected } read the stale value { $key }={ $value } from { $replica }, although { $key }={ $latest } was committed
 episode-name-stale-read = Stale read

@@ -24,7 +24,10 @@ episode-unanswered = { $affected } 未得到结果
 episode-name-unanswered = 操作没有结果
 episode-two-leaders = { $leaders } 都自认为是领导者，但 { $newest } 是最后当选的
 episode-name-two-leaders = 两个领导者
-episode-write-overwritten = { $affected } 日志中未提交的写入 { $write } 被覆盖
+episode-write-overwritten = { $affected } 日志中{ $write ->
+    [unnamed] 有未提交的写入被覆盖
+   *[other] 未提交的写入 { $write } 被覆盖
+  }
 episode-name-write-overwritten = 写入被覆盖
 episode-stale-read = { $affected } 从 { $replica } 读到过期的值 { $key }={ $value }，而 { $key }={ $latest } 已提交
 episode-name-stale-read = 读到过期的值

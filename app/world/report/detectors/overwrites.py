@@ -6,7 +6,7 @@ from typing import Any
 
 from msgspec import Struct
 
-from app.consensus.events import ValueApplied, ValueChosen, VoteCast
+from app.consensus.events import ValueApplied, ValueChosen, ValueLabels, VoteCast
 from app.vocabulary.ids import SECOND
 from app.world.report.causes import remember
 from app.world.report.context import Context, LeaderChanged
@@ -18,13 +18,25 @@ GAP_US = 3 * SECOND
 
 
 class Proposal(Struct):
-    """mark: the checksum of the value. writes: the labels that the log has, which are a batch's first three."""
+    """mark: the checksum of the value. writes: how many of its operations write keys.
+
+    first: the label of the first write, or "unnamed" if it is not among the three that the log names.
+    """
 
     node: str
     slot: int
     mark: int
-    writes: list[Any]
+    writes: int
+    first: list[Any]
     cause: Action | None = None
+
+
+def _unnamed_writes(value: ValueLabels) -> int:
+    """Return how many writes follow a batch's first three operations. Simulation version 13 did not log that."""
+    match value:
+        case [*_, ["more", _, int(writes)]]:
+            return writes
+    return 0
 
 
 class Overwrites(Detector):
@@ -56,8 +68,11 @@ class Overwrites(Detector):
     def on_vote(self, context: Context, event: VoteCast) -> None:
         if event.ballot.node != event.node or self.chosen.get(event.slot) == event.mark:
             return
-        if writes := [label for label in event.value if label and label[0] in WRITES]:
-            proposal = Proposal(event.node, event.slot, event.mark, writes)
+        named = [label for label in event.value if label and label[0] in WRITES]
+        if writes := len(named) + _unnamed_writes(event.value):
+            proposal = Proposal(
+                event.node, event.slot, event.mark, writes, named[0] if named else ["unnamed"]
+            )
             is_forgotten = event.ballot.round < self.round and event.slot < next(iter(self.chosen), 0)
             if event.slot in self.chosen or is_forgotten:
                 self._beat(context, proposal, context.leader)
@@ -96,8 +111,8 @@ class Overwrites(Detector):
             cause = replaced[0].cause or self.deposed.get(node)
             episode = context.occur("write-overwritten", node, "warning", cause, GAP_US)
             if not episode.affected:
-                name, *arguments = map(str, proposal.writes[0])
+                name, *arguments = map(str, proposal.first)
                 write = "=".join(arguments) if name == "put" else " ".join([name, *arguments])
                 context.episodes.update(episode, [node], write=write[:80], slot=proposal.slot)
-            for _ in proposal.writes:
+            for _ in range(proposal.writes):
                 context.charge(episode, "overwritten_writes")

@@ -96,7 +96,9 @@ export const isStaleRead = (log: LogReading, { client, atUs }: LogEvent): boolea
 /** Return the writes that a replica stored in a slot, and has since replaced or dropped. */
 function overwrittenWrites(log: LogReading, node: string): string[] {
   const writesIn = (value: string[][] = []) =>
-    value.flatMap(([verb, key, text]) => (verb === 'put' ? `${key}=${text}` : []));
+    value.flatMap(([verb, key, text]) =>
+      verb === 'put' ? `${key}=${text}` : verb === 'more' ? Array<string>(Number(text)).fill('unnamed') : [],
+    );
   const stored = [...log.events('vote-cast'), ...log.events('entry-stored')].filter(
     (event) => event.node === node,
   );
@@ -112,7 +114,7 @@ function overwrittenWrites(log: LogReading, node: string): string[] {
   const isCut = (slot: number, seq: number): boolean =>
     log.events('log-cut').some((cut) => cut.node === node && cut.seq > seq && cut.first <= slot);
   return stored.flatMap(({ slot, value, seq }) =>
-    writesIn(value).filter((write) => isCut(slot, seq) || !writesIn(held(slot)?.value).includes(write)),
+    writesIn(value).filter((write) => isCut(slot, seq) || write === 'unnamed' || !writesIn(held(slot)?.value).includes(write)),
   );
 }
 
