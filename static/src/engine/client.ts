@@ -1,5 +1,5 @@
 /** The page's side of the engine: `fetch` and sockets that behave like those of a server. */
-import { decode } from '@msgpack/msgpack';
+import { decode } from './msgpack';
 import { DOWNLOADING, type FromEngine, type ToEngine } from './messages';
 import type { EngineManifest } from './runtime';
 import { SharedEngine } from './tabs';

@@ -4,7 +4,7 @@
  * A run with 1,500 nodes writes 15,000 entries a second. They are decoded in batches between animation frames and acknowledged afterwards,
  * which applies backpressure to the server. A frame's playback state takes effect immediately.
  */
-import { decode, decodeMulti } from '@msgpack/msgpack';
+import { decode, decodeMulti } from '../engine/msgpack';
 import { wake } from '../activity';
 import type { Frame, RunMeta, WireEntry } from '../history/types';
 

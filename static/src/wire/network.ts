@@ -6,6 +6,7 @@
  */
 import { io, WebSocket, XHR, type ManagerOptions, type Socket, type SocketOptions } from 'socket.io-client';
 import * as msgpackParser from 'socket.io-msgpack-parser';
+import '../engine/msgpack';
 import { rooted } from './root';
 
 const [OPENING_S, SILENCE_S] = [4, 10];

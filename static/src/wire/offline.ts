@@ -4,7 +4,7 @@
  * The format is Base64 of gzipped MessagePack: the run's metadata, the initial keyframe, then each entry. The static site
  * (site.ts) stores its recordings in the same way, without Base64.
  */
-import { decodeMulti } from '@msgpack/msgpack';
+import { decodeMulti } from '../engine/msgpack';
 import type { LessonModel } from '../contract/rest.gen';
 import type { HistorySource, Keyframe, RunMeta, WireEntry } from '../history/types';
 import { ui } from '../i18n';
@@ -54,7 +54,7 @@ export async function loadOfflineRun(): Promise<OfflineRun> {
 /** Decode a gzipped recording, and answer requests about it from now on. */
 export async function decodeOfflineRun(packed: ReadableStream<BufferSource>): Promise<OfflineRun> {
   const unpacked = packed.pipeThrough(new DecompressionStream('gzip'));
-  const [meta, keyframe, ...entries] = decodeMulti(await new Response(unpacked).arrayBuffer()) as Iterable<unknown>;
+  const [meta, keyframe, ...entries] = decodeMulti(await new Response(unpacked).arrayBuffer());
   const recorded = meta as OfflineRun['meta'];
   answers = { ...answers, ...recorded.answers, ...recorded.answers_by_language?.[document.documentElement.lang] };
   return { meta: meta as RunMeta, keyframe: keyframe as Keyframe, entries: entries as WireEntry[] };

@@ -1,4 +1,4 @@
-import { decode } from '@msgpack/msgpack';
+import { decode } from '../engine/msgpack';
 import { track } from '../activity';
 import { fieldsOf } from '../history/entry';
 import { leaderChangesFromKeyframe } from '../history/marks';
