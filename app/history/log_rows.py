@@ -21,8 +21,8 @@ from app.history.reader import ROWS_PER_QUERY
 from app.vocabulary.base import Entry
 from app.world.registry import EVENTS
 
-VALUE_CHARS_MAX = 200
-"""Longer values are cut. Unlike the log, rows are not compressed."""
+VALUE_CHARS_MAX = 256
+"""The longest value that a client can write. Longer results are cut, because rows are not compressed."""
 
 
 @cache

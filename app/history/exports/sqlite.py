@@ -116,11 +116,17 @@ def _inserts(segment: RunSegment) -> Iterator[tuple[str, list[Sequence[Any]]]]:
 
 
 def _with_operation(entry: EntryDict, pending: PendingOperations) -> EntryDict:
-    """Repeat an operation in the entry that ends it, so that a query about its outcome needs no join."""
+    """Repeat an operation in the entry that ends it, so that a query about its outcome needs no join.
+
+    A timeout gets no latency, which would distort every average.
+    """
     if entry["type"] == "operation-invoked":
         pending[entry["session"], entry["number"]] = entry["op"]
     elif entry["type"] == "operation-ended":
         entry["op"] = pending.pop((entry["session"], entry["number"]), None)
+        entry["begun_us"] = entry["at_us"] - entry["latency_us"]
+        if entry["status"] == "unknown":
+            entry["latency_us"] = None
     return entry
 
 
