@@ -19,6 +19,7 @@ from app.history.models import (
     ExerciseResult,
     LessonProgress,
     Run,
+    ShownRun,
     Student,
     StudentAnswer,
 )
@@ -39,6 +40,14 @@ class StoredClass(Struct, frozen=True):
     lecturer_token: str
     projected_run: str
     created_at: str
+
+
+class StoredShownRun(Struct, frozen=True):
+    """See `models.ShownRun`."""
+
+    classroom: int
+    run: str
+    is_shown: bool
 
 
 class StoredStudent(Struct, frozen=True):
@@ -121,6 +130,16 @@ class Classes:
     def save_class(self, stored: StoredClass) -> None:
         with self._database.writing() as connection:
             _save(connection, Classroom, stored, Classroom.number == stored.number)
+
+    def shown_runs(self, classroom: int) -> dict[str, bool]:
+        """Return the runs that a class has been shown (True), and those that have been withdrawn (False)."""
+        query = _select(ShownRun, StoredShownRun).where(ShownRun.classroom == classroom)
+        return {row.run: row.is_shown for row in self._read(StoredShownRun, query)}
+
+    def save_shown_run(self, classroom: int, run: str, is_shown: bool) -> None:
+        key = (ShownRun.classroom == classroom) & (ShownRun.run == run)
+        with self._database.writing() as connection:
+            _save(connection, ShownRun, StoredShownRun(classroom, run, is_shown), key)
 
     def students(self, classroom: int) -> list[StoredStudent]:
         """Return the students of a class in the order of joining."""

@@ -30,7 +30,7 @@ class Run(Base):
     name: a user-defined name, or "".
     replay_warnings: how many commands and objects its `Replay` reports as not carried over.
     upgraded_from: the simulation version that began the run, if `core_version` has since resumed it; else "".
-    owner: the student whose sandbox it is, or "" for the lecturer's and shared runs.
+    owner: the student whose sandbox it is, or ""; see `ownership.py`.
     start_seq: the first entry of a talk's recording, which its branches inherit. Retention has trimmed a run only if
     `first_seq` is greater.
     early_roles: JSON, the roles in the commands up to `first_seq`, or beyond; see `app.server.runs.action_roles`.
@@ -533,6 +533,21 @@ class Classroom(Base):
     lecturer_token: Mapped[str] = mapped_column(String(64))
     projected_run: Mapped[str] = mapped_column(RUN_ID, default="")
     created_at: Mapped[str] = mapped_column(String(32))
+
+
+class ShownRun(Base):
+    """A run of the lecturer's that a class has been shown. is_shown: false once it has been withdrawn.
+
+    The row outlasts its run, as a link to a comparison does.
+    """
+
+    __tablename__ = "shown_run"
+
+    classroom: Mapped[int] = mapped_column(
+        ForeignKey("classroom.number", ondelete="CASCADE"), primary_key=True
+    )
+    run: Mapped[str] = mapped_column(RUN_ID, primary_key=True)
+    is_shown: Mapped[bool] = mapped_column()
 
 
 class Student(Base):

@@ -9,11 +9,11 @@ from contextvars import ContextVar
 from typing import NamedTuple
 
 LECTURER = "lecturer"
-"""The owner of the lecturer's copies of private runs. It is no student's ID, so they are private to every student."""
+"""The owner that release 1.9.0 stored for the lecturer's copies of sandboxes. It is no student's ID."""
 
 
 class Creator(NamedTuple):
-    """owner: a student, `LECTURER`, or "" for shared runs. copies_secrets: copied commands keep their Secret values."""
+    """owner: a student, or "" for anybody else. copies_secrets: copied commands keep their Secret values."""
 
     owner: str = ""
     copies_secrets: bool = True

@@ -110,6 +110,8 @@ class Synod:
                 scenario_text(self.settings.scenario)
                 runs.registry.resume_runs(were_live)
                 runs.registry.open_default(self.settings.scenario, scenario_text, self.settings.seed)
+                if self.classroom.enabled:
+                    self.classroom.shown.open_shared_cluster()
             except BaseException:
                 self._release()
                 raise

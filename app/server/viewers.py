@@ -15,7 +15,7 @@ from app.i18n import without_full_stop
 from app.runs.live import LiveRun
 from app.runs.ports import Frame
 from app.runs.registry import ReadOnlyRunError, TooManyRunsError
-from app.server.classes.classroom import Classroom
+from app.server.classes.classroom import WATCHER, Classroom
 from app.server.common.errors import RefusedError, refused_dict
 from app.server.control import RunControl
 from app.server.streaming.hub import Viewer
@@ -67,9 +67,10 @@ class ViewerService:
 
     def authorize_student(self, student: str, run: str, to_change: bool) -> Response:
         def check() -> Response:
+            classroom = self._classroom
             if to_change:
-                self._classroom.require_owner(student, run)
-            return {"driver": self._classroom.role_on(student, run) == "drive"}
+                classroom.require_owner(student, run)
+            return {"driver": classroom.enabled and classroom.role_on(student or WATCHER, run) == "drive"}
 
         return self._respond(check, in_loop=False)
 
@@ -105,11 +106,15 @@ class ViewerService:
             live = self._runs.registry.live.get(run)
             will_stream = live is not None and not live.error and (live.ready or after_seq is not None)
             stored_log = None if will_stream else self._read_stored_log(run)
-            if viewer.driver and not viewer.student:
-                self._classroom.lecturer_opened(run)
-            return self._runs.call_in_loop(
-                lambda: self._join(viewer, run, after_seq, digest, stored_log), run=run
-            )
+
+            def join() -> Response:
+                if not self._classroom.may_view(
+                    viewer, run
+                ):  # It has been withdrawn since it was authorised.
+                    raise RefusedError("run-private", 403)
+                return self._join(viewer, run, after_seq, digest, stored_log)
+
+            return self._runs.call_in_loop(join, run=run)
 
         return self._respond(handle, in_loop=False)
 
@@ -134,7 +139,9 @@ class ViewerService:
             for run_id in (run, to):
                 if run_id not in self._runs.registry.live and self._runs.archive.get(run_id) is None:
                     raise RefusedError("run-unknown", run=run_id[:ID_MAX])
-            self._hub.move(viewer, run, to, title, demo)
+            # The viewers follow at once, possibly before the class's session has moved.
+            is_public = self._classroom.put_on_screen(to, "present")
+            self._hub.move(viewer, run, to, title if is_public else "", demo)
             return {}
 
         return self._respond(handle)

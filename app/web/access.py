@@ -1,10 +1,11 @@
 """Authorise HTTP requests. Every view declares the permission it requires with one of the decorators here.
 
-Students of a class are authorised by `student_access.py` instead.
+In a class, `student_access.py` authorises the students, and further restricts the watch token.
 """
 
 from __future__ import annotations
 
+import hmac
 from collections.abc import Callable
 from enum import Enum
 from typing import Any, TypeVar
@@ -14,18 +15,21 @@ from werkzeug.wrappers import Response as BaseResponse
 
 from app.history.ownership import NO_STUDENT, creator
 from app.i18n import translate_code
+from app.kubeapi.http.access import secret_of
 from app.orchestration.objects.api_status import ApiError
-from app.server.classes.classroom import Classroom
+from app.server.classes.classroom import WATCHER, Classroom
 from app.server.common.errors import RefusedError
 from app.server.common.permissions import read_only
 from app.server.streaming.validation import COOKIE
 from app.web.errors import error_response
-from app.web.student_access import RUN_PARAMETERS, authorize_student
+from app.web.student_access import authorize_student
 
 View = TypeVar("View", bound=Callable[..., Any])
 
 UNCHECKED_PATHS = ("/static/", "/api/docs", "/k8s/")
 """Assets and API documentation are public. The Kubernetes endpoint authorises its own requests."""
+MONITORING_PATH = "/metrics"
+"""It has no run's content, so a monitoring system can read it with the watch token also in a class."""
 
 
 class Permission(Enum):
@@ -81,6 +85,11 @@ def student() -> str:
     return _classroom().student_of(request_token())
 
 
+def reader() -> str:
+    """Return the calling student, `WATCHER` for the watch token in a class, or "" if the caller may read every run."""
+    return _classroom().reader_of(request_token())
+
+
 def role_on(run: str) -> str:
     """Return the caller's role on one run. A student drives their own. Raises RefusedError."""
     caller = student()
@@ -90,10 +99,16 @@ def role_on(run: str) -> str:
 def kubernetes_caller() -> Callable[[str, str], str]:
     """Return a lookup of the caller's role that also works after the request, while a watch is open."""
     classroom, token, granted = _classroom(), request_token(), role()
+    watch_token = current_app.extensions["synod"].settings.token_watch if classroom.enabled else ""
+
+    def reader_of(run: str, secret: str) -> str:
+        if watch_token and hmac.compare_digest(secret.encode(), secret_of(watch_token, run).encode()):
+            return WATCHER
+        return classroom.student_of_secret(secret, run) or classroom.reader_of(token)
 
     def role_of(run: str, secret: str) -> str:
-        """Return the role that the token, or a student's secret in the URL, has on a run. Raises ApiError."""
-        caller = "" if granted else classroom.student_of_secret(secret, run) or classroom.student_of(token)
+        """Return the role that the token, or a reader's secret in the URL, has on a run. Raises ApiError."""
+        caller = "" if granted == "drive" else reader_of(run, secret)
         try:
             return classroom.role_on(caller, run) if caller else granted
         except RefusedError as error:
@@ -119,13 +134,14 @@ def _check_access() -> Response | None:
     required, granted = _required_permission(), role()
     read_only.set(granted != "drive")
     parameters = request.view_args or {}
-    if granted and required is not Permission.PUBLIC:
-        _classroom().keep_copies_private(parameters[name] for name in RUN_PARAMETERS if name in parameters)
     if required is Permission.PUBLIC or granted == "drive":
         return None
-    if granted == "watch":
-        return _reject(403, "watch-only") if required is Permission.DRIVE else None
-    if caller := student():
+    if granted == "watch" and required is Permission.DRIVE:
+        return _reject(403, "watch-only")
+    caller = reader()
+    if granted == "watch" and (not caller or request.path == MONITORING_PATH):
+        return None
+    if caller:
         # Without a rule, Flask answers 404 or 405.
         if request.url_rule is not None:
             authorize_student(_classroom(), caller, request.method, request.url_rule.rule, parameters)

@@ -26,6 +26,7 @@ from werkzeug.wrappers import Response as BaseResponse
 from app.i18n import old_browser
 from app.server.classes.links import JOIN_PATH
 from app.server.common.permissions import token_scope
+from app.server.streaming.validation import COOKIE
 from app.web.access import public, role, run_readers, set_token_cookie, student, watchers
 from app.web.errors import error_response
 from app.web.guard import own_hosts
@@ -103,6 +104,7 @@ class Assets:
             old_browser=old_browser.notice_html(),
             role=role(),
             student=student(),
+            in_class=current_app.extensions["synod"].classroom.enabled,
             root=relative_root(),
             hosts=own_hosts(request.host, current_app.extensions["synod"].settings.url),
         )
@@ -177,10 +179,15 @@ def _redirect_to_recording(run: str) -> BaseResponse | None:
 
 
 def _store_token(token: str) -> BaseResponse:
-    """Store the token in a cookie and redirect to the same URL without it."""
+    """Store the token in a cookie and redirect to the same URL without it.
+
+    A student's cookie is their only identity, so no token but the lecturer's replaces it.
+    """
     rest = urlencode([(name, value) for name, value in request.args.items(multi=True) if name != "token"])
     response = redirect_within(quote(request.path) + (f"?{rest}" if rest else ""))
-    set_token_cookie(response, token, "Strict")
+    is_student = current_app.extensions["synod"].classroom.student_of(request.cookies.get(COOKIE))
+    if not is_student or role() == "drive":
+        set_token_cookie(response, token, "Strict")
     return response
 
 

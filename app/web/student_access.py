@@ -1,4 +1,4 @@
-"""What a student of a class may request over HTTP. Every route that is not listed here is denied."""
+"""What a student of a class, or the watch token in a class, may request over HTTP. Every other route is denied."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from enum import Enum
 
 from app.history.ownership import Creator, creator
-from app.server.classes.classroom import Classroom
+from app.server.classes.classroom import WATCHER, Classroom
 from app.server.common.errors import RefusedError
 from app.server.common.permissions import read_only
 
@@ -28,10 +28,9 @@ class Grant(Enum):
 _API_ROUTES = {
     Grant.READ: """
         GET /challenges, GET /checks, GET /class, GET /class/jobs,
-        GET /comparisons, GET /comparisons/<comparison>, GET /demos,
-        GET /exports, GET /findings/<finding>, GET /lessons, GET /lessons/<lesson>, GET /profiles, GET /runs,
+        GET /demos, GET /exports, GET /lessons, GET /lessons/<lesson>, GET /profiles, GET /runs,
         GET /practice/<kind>/<seed>,
-        GET /scalability, GET /scenarios, GET /searches, GET /searches/<search>, GET /switches, GET /traces,
+        GET /scalability, GET /scenarios, GET /searches, GET /switches, GET /traces,
         GET /workloads, POST /clusters/targets, POST /texts, POST /texts/kind,
         GET /questions, GET /measurements, GET /measurements/<measurement>,
         GET /measurements/<measurement>/exports/<format>,
@@ -49,7 +48,7 @@ _API_ROUTES = {
     Grant.SHARED: "POST /lessons/<lesson>/open, POST /experiments/<experiment>/open",
     Grant.CREATE: """
         POST /challenges/<challenge>/open, POST /clusters, POST /files, POST /openings/cluster,
-        POST /findings/<finding>/open, POST /openings, GET /openings/<opening>, DELETE /openings/<opening>,
+        POST /openings, GET /openings/<opening>, DELETE /openings/<opening>,
         POST /runs, POST /storms, POST /trace, POST /traces/<switch>/open,
         POST /measurements, DELETE /measurements/<measurement>, POST /measurements/<measurement>/open,
         POST /class/answers, POST /class/practice,
@@ -103,18 +102,10 @@ def authorize_student(
         return
     if grant is Grant.OWN:
         classroom.require_owner(student, parameters["run"])
-    roles = [
-        _role(classroom, student, parameters[name], rule) for name in RUN_PARAMETERS if name in parameters
-    ]
-    read_only.set(grant is Grant.READ)
+    runs = [parameters[name] for name in RUN_PARAMETERS if name in parameters]
+    if "/comparison/" in rule:
+        runs = classroom.require_expired_sides(student, runs)
+    roles = [classroom.role_on(student, run) for run in runs]
+    read_only.set(grant is Grant.READ or student == WATCHER)
     if grant is not Grant.SHARED:
         creator.set(Creator(student, copies_secrets="watch" not in roles))
-
-
-def _role(classroom: Classroom, student: str, run: str, rule: str) -> str:
-    try:
-        return classroom.role_on(student, run)
-    except RefusedError as error:
-        if error.code == "run-unknown" and "/comparison/" in rule:
-            return ""  # A link outlasts its runs, and then checks its own owner.
-        raise

@@ -21,7 +21,6 @@ JOBS = {
     "POST /clusters/targets": (IMPORT, 0),
     "POST /trace": (IMPORT, 1),
     "POST /challenges/<challenge>/open": (NEW_RUN, 1),
-    "POST /findings/<finding>/open": (NEW_RUN, 1),
     "POST /measurements/<measurement>/open": (NEW_RUN, 1),
     "POST /traces/<switch>/open": (NEW_RUN, 1),
     "POST /runs/<run>/afresh": (NEW_RUN, 1),

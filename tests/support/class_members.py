@@ -75,6 +75,16 @@ class Class:
     def socket(self, member: Member, namespace: str = "/live") -> Socket:
         return Socket(self, namespace, member.token)  # type: ignore[arg-type]
 
+    def show(self, run: str) -> Any:
+        response = self.lecturer.client.put(f"{API}/class/runs/{run}")
+        assert response.status_code == 200, response.text
+        return response
+
+    def withdraw(self, run: str) -> Any:
+        response = self.lecturer.client.delete(f"{API}/class/runs/{run}")
+        assert response.status_code == 200, response.text
+        return response
+
     def row(self, name: str) -> Any:
         (row,) = (row for row in self.lecturer.get("/class/students").json["students"] if row["name"] == name)
         return row

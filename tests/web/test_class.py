@@ -77,15 +77,23 @@ LECTURER_ONLY = {
         route.replace(" ", f" {API}")
         for route in (
             "GET /class/students",
+            "GET /class/runs",
+            "PUT /class/runs/<run>",
+            "DELETE /class/runs/<run>",
             "GET /class/questions.csv",
             "GET /class/results.csv",
             "POST /class/projector",
             "POST /class/renew",
             "POST /clusters/what-if",
+            "GET /comparisons",
             "POST /comparisons",
+            "GET /comparisons/<comparison>",
             "DELETE /comparisons/<comparison>",
             "POST /comparisons/<comparison>/open",
             "POST /searches",
+            "GET /searches/<search>",
+            "GET /findings/<finding>",
+            "POST /findings/<finding>/open",
             "DELETE /searches/<search>",
             "POST /runs/<run>/futures",
             "GET /futures/<futures>",
@@ -186,8 +194,8 @@ def test_every_new_run_belongs_to_its_student(room: Class) -> None:
     by_owner = f"/runs?owner={listed[0]['owner']}"
     for other in (classmate, room.lecturer):
         assert created.isdisjoint(run["run"] for run in other.get("/runs").json["runs"])
-    assert classmate.get(by_owner).json["runs"] == []
-    assert {run["run"] for run in room.with_token(WATCH).get(by_owner).json["runs"]} == created
+    assert classmate.get(by_owner).json["runs"] == room.with_token(WATCH).get(by_owner).json["runs"] == []
+    assert {run["run"] for run in room.lecturer.get(by_owner).json["runs"]} == created
 
 
 @pytest.mark.slow
@@ -233,6 +241,7 @@ def test_copy_of_the_lecturers_run_has_no_secret_values(room: Class) -> None:
         return [ENCODED in member.client.get(path).text for path in paths]
 
     run = with_secret(lecturer)
+    room.show(run)
     assert reveals(student, run) == reveals(student, student.branch(run)) == [False, False]
     assert reveals(lecturer, lecturer.branch(run)) == [True, True]
     assert reveals(student, student.branch(with_secret(student))) == [True, True]
@@ -256,7 +265,6 @@ def test_full_server_names_the_setting_only_to_the_lecturer(tmp_path: Path) -> N
 def test_classmates_can_watch_a_sandbox_only_while_it_is_projected(room: Class) -> None:
     owner, classmate = room.join("Owner"), room.join()
     run = owner.sandbox()
-    room.socket(room.lecturer).emit("join", run=room.run)
     assert error(room.lecturer.post("/class/projector", run=room.run)) == (409, "not-a-sandbox")
     assert not room.row("Owner")["online"]
     room.lecturer.post("/class/projector", run=run)
@@ -271,8 +279,11 @@ def test_classmates_can_watch_a_sandbox_only_while_it_is_projected(room: Class) 
 
 
 @pytest.mark.slow
-def test_watch_token_reads_results_but_not_the_join_link(room: Class) -> None:
-    assert room.with_token(WATCH).get("/class/students").json["join_path"] == ""
+def test_watch_token_reads_metrics_but_neither_results_nor_the_join_link(room: Class) -> None:
+    watcher = room.with_token(WATCH)
+    assert watcher.client.get("/metrics").status_code == 200
+    for path in ("/class/students", "/class/results.csv", "/class/questions.csv", "/class/runs"):
+        assert error(watcher.get(path)) == (403, "lecturer-only")
     assert room.lecturer.get("/class/students").json["join_path"] == f"/class/{room.code}"
 
 
@@ -331,6 +342,7 @@ def test_class_survives_a_restart_and_a_new_class_revokes_it(tmp_path: Path) -> 
 def test_student_reads_only_the_notes_of_their_own_demo(room: Class) -> None:
     student = room.join()
     own, shared = student.sandbox(), room.lecturer.paused(room.lecturer.post("/runs", scenario="raft"))
+    room.show(shared)
     body = {
         "revision": 0,
         "talk": {"title": "Talk", "steps": [{"at_us": 0, "caption": "Hi", "notes": "private"}]},

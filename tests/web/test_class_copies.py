@@ -87,12 +87,12 @@ COPIES = {
     "future": Copy("", future),
 }
 READERS = {
-    ("lecturer", "sandbox"): {"lecturer", "watcher"},
-    ("lecturer", "projected"): {"lecturer", "watcher", "owner", "classmate"},
-    ("lecturer", "shared"): {"lecturer", "watcher", "owner", "classmate"},
-    ("owner", "sandbox"): {"lecturer", "watcher", "owner"},
-    ("classmate", "projected"): {"lecturer", "watcher", "classmate"},
-    ("classmate", "shared"): {"lecturer", "watcher", "classmate"},
+    ("lecturer", "sandbox"): {"lecturer"},
+    ("lecturer", "projected"): {"lecturer"},
+    ("lecturer", "shared"): {"lecturer"},
+    ("owner", "sandbox"): {"lecturer", "owner"},
+    ("classmate", "projected"): {"lecturer", "classmate"},
+    ("classmate", "shared"): {"lecturer", "classmate"},
 }
 """(who copies, what) -> who can read the copy. `owner` is the student whose sandbox the source is, if it is one."""
 
@@ -124,6 +124,7 @@ def cast(room: Class, source: str) -> tuple[dict[str, Member], str]:
     run = played(author, author.post("/runs", scenario="classroom", playing=False))
     roles["embed of the source"] = room.with_token(created(author.get(f"/runs/{run}/embed"), "token"))
     assert room.lecturer.post("/class/projector", run=run if source == "projected" else "").status_code == 200
+    assert source != "shared" or room.show(run)
     return roles, run
 
 
@@ -179,17 +180,6 @@ def test_link_stays_private_after_its_runs_are_deleted(room: Class, maker: str) 
     assert roles["classmate"].post(f"{path}/open").status_code == 403
     for made in created(room.lecturer.post(f"{path}/open"), "runs"):
         assert access(room, roles["classmate"], made) == {False}
-
-
-def test_lecturer_can_project_a_private_copy_and_has_no_quota(tmp_path: Path) -> None:
-    with Class(tmp_path, student_runs_max=2) as room:
-        student = room.join()
-        sandbox = student.sandbox()
-        copy = [room.lecturer.branch(sandbox) for _ in range(3)][-1]
-        assert room.synod.classroom.name_of(room.lecturer.get(f"/runs/{copy}").json["owner"]) == "Lecturer"
-        for projected, may_read in ((copy, True), ("", False)):
-            assert room.lecturer.post("/class/projector", run=projected).status_code == 200
-            assert access(room, student, copy) == {may_read}
 
 
 def test_only_a_students_embed_token_ends_with_the_class(tmp_path: Path) -> None:

@@ -3,49 +3,19 @@
 import gzip
 import json
 from types import SimpleNamespace
-from unittest.mock import MagicMock, Mock
+from unittest.mock import Mock
 
 import pytest
 from flask import Flask, Response
 
-from app.history.run_filters import NO_FILTERS
 from app.kubeapi.http.access import address_of, authenticate, has_access
 from app.runs.info import Origin
-from app.server.classes import run_list
 from app.server.classes.attempts import AttemptRecorder
 from app.server.common.omissions import omitted_secrets, truncated_objects
 from app.server.queries.applied import manifest_results
 from app.server.streaming.validation import is_id, token_of
 from app.web.recording_cache import cached_for_lessons
 from app.world.registry import EVENTS
-
-
-@pytest.mark.parametrize(
-    ("student", "owner", "listed", "searched", "default"),
-    [
-        ("", None, ["shared", "of lecturer", "first", "screen"], {"", "lecturer"}, "first"),
-        ("", "ana", ["of ana"], {"ana"}, "first"),
-        ("ana", None, ["of ana", "shared", "screen"], {"ana", ""}, "of ana"),
-        ("ana", "ana", ["of ana"], {"ana"}, "of ana"),
-        ("bo", "ana", [], set(), "screen"),
-    ],
-)
-def test_student_neither_lists_nor_searches_the_runs_of_another(
-    monkeypatch, student, owner, listed, searched, default
-):
-    runs, labels = MagicMock(), Mock(return_value={})
-    monkeypatch.setattr(run_list, "_described", lambda _, stored: [one.run for one in stored])
-    monkeypatch.setattr(run_list, "search_labels", labels)
-    runs.registry.default = "first"
-    runs.archive = SimpleNamespace(
-        runs=lambda *_, owner: [SimpleNamespace(run=f"of {owner}" if owner else "shared", created_at="")],
-        get=lambda run: SimpleNamespace(run=run),
-        get_many=list,
-    )
-    classroom = SimpleNamespace(enabled=True, screen="screen", home_of={"ana": "of ana"}.get)
-    assert run_list.visible_runs(runs, classroom, student, owner) == {"runs": listed, "default": default}
-    assert run_list.matching_runs(runs, classroom, student, owner, "kill", NO_FILTERS)["default"] == default
-    assert set(labels.call_args.args[1]) == searched
 
 
 def write(verb="create", annotations=None, **fields):

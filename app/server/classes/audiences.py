@@ -128,7 +128,7 @@ class AudienceService:
         return self._admit(guest, hosted, hosted.session.enter_student(guest.student, name))
 
     def _admit(self, guest: Guest, hosted: HostedSession, person: Person) -> Response:
-        guest.hosted, guest.person = hosted, person
+        guest.hosted, guest.person, person.voting_sid = hosted, person, guest.sid
         hosted.phones[guest.sid] = guest
         guest.acknowledged = hosted.number
         self._send_state(hosted, guest)
@@ -147,7 +147,7 @@ class AudienceService:
             if isinstance(hosted, Refused):
                 return hosted
             self._detach(guest)
-            if (params.move or not hosted.presenters) and classroom.is_shared(params.run):
+            if (params.move or not hosted.presenters) and classroom.put_on_screen(params.run, params.how):
                 hosted.move_to(params.run)
                 self._follow(hosted)
             hosted.presenters[guest.sid], hosted.unattended_since_s = guest, None
@@ -172,9 +172,17 @@ class AudienceService:
 
     def disconnected(self, guest: Guest) -> None:
         """Handle a disconnect, which may be temporary."""
+
+        def handle() -> None:
+            hosted, was_presenter = guest.hosted, guest.person is None
+            self._detach(guest)
+            if hosted is not None and self._classroom.enabled and was_presenter and not hosted.presenters:
+                self._classroom.shown.clear_screen()
+                self._leave_private_run()
+
         if guest.hosted is not None and self._runs.ready:
             with suppress(RefusedError):
-                self._runs.call_in_loop(lambda: self._detach(guest))
+                self._runs.call_in_loop(handle)
 
     def _open(self, code: str) -> HostedSession:
         hosted = self._sessions[code] = HostedSession(AudienceSession(code))
@@ -241,6 +249,16 @@ class AudienceService:
 
         self._call_and_save(handle)
 
+    def leave_private_run(self) -> None:
+        self._call_and_save(self._leave_private_run)
+
+    def _leave_private_run(self) -> Response:
+        if self._classroom.enabled and (hosted := self._class_session()) is not None:
+            with suppress(RefusedError):  # A deleted run shows nothing.
+                if not self._classroom.is_shared(hosted.run):
+                    self._show(hosted, self._classroom.screen)
+        return {}
+
     def dismiss_class(self) -> None:
         def handle() -> Response:
             for hosted in list(self._sessions.values()):
@@ -286,6 +304,9 @@ class AudienceService:
         def count() -> tuple[Prediction, str | None] | Refused:
             if hosted is None or guest.hosted is not hosted:
                 return Refused("not-entered", {})
+            if person.voting_sid != guest.sid:
+                # The vote may have been on its way since before the participant reconnected and voted again.
+                return Refused("vote-superseded", {})
             poll = hosted.session.prediction
             if poll is None:
                 return Refused("nothing-asked", {})
@@ -401,6 +422,7 @@ class AudienceService:
         if refused is None:
             _note_opening(hosted)
             live.set_pace(playing=False)
+            self._classroom.put_on_screen(hosted.run, "show")
         return refused
 
     def _kick(self, hosted: HostedSession, id: int) -> Refused | None:
@@ -495,6 +517,7 @@ class AudienceService:
                 self._polls.collect(hosted.session)
             if current or expired:
                 self._start_ticker()
+            self._leave_private_run()
         response = work()
         self._store.save(self._sessions)
         return response

@@ -6,7 +6,7 @@ import hashlib
 import hmac
 import secrets
 import threading
-from collections.abc import Iterable, Mapping
+from collections.abc import Mapping
 from contextlib import suppress
 from functools import partial
 from typing import Protocol
@@ -22,20 +22,23 @@ from app.history.classes import (
     StoredQuestion,
     StoredStudent,
 )
-from app.history.ownership import LECTURER, Creator, creator
+from app.history.ownership import LECTURER
 from app.history.timestamps import utc_now
 from app.i18n import translate
-from app.runs.capacity import is_recording
 from app.runs.registry import new_run_id
+from app.server.classes.shown_runs import ShownRuns
 from app.server.common.errors import RefusedError
 from app.server.common.permissions import embed_token, token_scope, writes
 from app.server.common.scenario_text import scenario_text
 from app.server.control import RunControl
 from app.server.course.lessons import LessonService
 from app.server.jobs.service import Jobs
+from app.server.streaming.hub import Viewer
 from app.teaching.lessons.lesson import Lesson
 
 TOKEN_PREFIX = "student."
+WATCHER = "watcher"
+"""Stands for the watch token where a student's ID is expected. It reads what a student without sandboxes does."""
 
 
 def display_name(student: StoredStudent) -> str:
@@ -54,6 +57,9 @@ class Audience(Protocol):
     def show_class(self, run: str) -> None:
         """Move the session to a run. Called in the run loop."""
 
+    def leave_private_run(self) -> None:
+        """Move the session to the class's screen if its run has become private. Called in the run loop."""
+
     def dismiss_class(self) -> None:
         """End the session and disconnect its students. Called in the run loop."""
 
@@ -65,19 +71,20 @@ class Classroom:
     """The class of a server in class mode. On any other server it has no students, and `current` raises.
 
     Students are kept in memory, so that checking a token needs no database query.
+
+    Invariant: a student reads a run only if it is their own, built in, on the class's screen, or in `shown`.
     """
 
     audience: Audience
+    shown: ShownRuns
 
     def __init__(self, runs: RunControl, lessons: LessonService, jobs: Jobs) -> None:
         self._runs, self.lessons, self._jobs = runs, lessons, jobs
         self.enabled = runs.settings.class_mode
         self._current: StoredClass | None = None
         self._students: dict[str, StoredStudent] = {}
-        self._owners: dict[str, str] = {}
         self._solved: dict[tuple[str, str, int], bool] = {}
         """The attempted exercises, by student, lesson and step."""
-        self._lecturer_run = ""
         self._lock = threading.Lock()
         self._sandbox_locks: dict[str, threading.Lock] = {}
 
@@ -89,6 +96,7 @@ class Classroom:
             return
         self._current = self.store.get() or self._create(1, secrets.token_urlsafe(18))
         self._students = {student.student: student for student in self.store.students(self._current.number)}
+        self.shown = ShownRuns(runs, self.store, self._current.number)
         exercises = self.store.exercises(self._current.number)
         self._solved = {(row.student, row.lesson, row.step): row.solved for row in exercises}
         if not runs.settings.token_drive:
@@ -114,14 +122,17 @@ class Classroom:
         with self._lock:
             self._current = self._create(self.current.number + 1, self.current.lecturer_token)
             self._students, self._solved = {}, {}
+            self.shown = ShownRuns(self._runs, self.store, self._current.number)
         runs = self._runs
         embedded = runs.archive.get_many(list({viewer.scope for viewer in list(runs.hub.viewers.values())}))
         runs.call_in_loop(partial(runs.hub.dismiss_students, {run.run for run in embedded if run.owner}))
+        runs.call_in_loop(self.shown.open_shared_cluster, run=runs.registry.default)
         runs.call_in_loop(self.audience.dismiss_class)
         self._jobs.stop_students()
         for live in list(runs.registry.live.values()):
             if live.stored.owner and live.stored.owner not in self._students:
                 runs.call_in_loop(partial(runs.registry.retire, live.run), run=live.run)
+        runs.call_in_loop(self._expel_viewers)
 
     # -- students -----------------------------------------------------------------------------------
 
@@ -167,6 +178,10 @@ class Classroom:
             return ""
         student = self._students.get(token.removeprefix(TOKEN_PREFIX).partition(".")[0])
         return student.student if student and hmac.compare_digest(student.token_hash, _hash(token)) else ""
+
+    def reader_of(self, token: str | None) -> str:
+        """Return the student with this token, `WATCHER` for the watch token in a class, or ""."""
+        return WATCHER if self.enabled and self._runs.role(token) == "watch" else self.student_of(token)
 
     def kubernetes_secret(self, student: str, run: str) -> str:
         """Return the secret that identifies a student in the Kubernetes URL of one run."""
@@ -235,40 +250,40 @@ class Classroom:
 
     # -- runs ---------------------------------------------------------------------------------------
 
-    def owner_of(self, run: str) -> str:
-        """Return a run's owner, which never changes. Raises RefusedError if the run does not exist."""
-        if run not in self._owners:
-            self._owners[run] = self._runs.stored(run).owner
-        return self._owners[run]
-
     def is_shared(self, run: str) -> bool:
         """Return whether the whole class may read a run. Raises RefusedError if it does not exist."""
-        return not self.enabled or not self.owner_of(run) or run == self.projected
-
-    def keep_copies_private(self, sources: Iterable[str]) -> None:
-        """Let `LECTURER` own what the current request, which is no student's, creates if a source is private.
-
-        Invariant: a run, talk or link that the server makes from a private run has an owner, so no other student can
-        read or list it, unless the lecturer projects it. This holds for copies of copies, and after the source is
-        deleted. A projected run is not private, and an opened file has no source.
-        """
-        for run in sources:
-            with suppress(RefusedError):  # The view reports an unknown run, and a link checks its own owner.
-                if not self.is_shared(run):
-                    creator.set(Creator(LECTURER))
+        if not self.enabled:
+            return True
+        return run == self.projected if self.shown.facts(run).owner else self.shown.is_readable(run)
 
     def role_on(self, student: str, run: str) -> str:
-        """Return a student's role on a run: "drive" on their own, "watch" on a shared or projected one.
+        """Return the role of a student, or of `WATCHER`, on a run: "drive" on their own, "watch" on a shared one.
 
-        Every transport authorises students with this method. Raises RefusedError for any other run.
+        Every transport authorises them with this method. Raises RefusedError for any other run.
         """
-        if student not in self._students:
+        if student not in self._students and student != WATCHER:
             raise RefusedError("class-link", 401)
-        if self.owner_of(run) == student:
+        owner = self.shown.facts(run).owner
+        if owner == student:
             return "drive"
         if not self.is_shared(run):
-            raise RefusedError("sandbox-private", 403)
+            raise RefusedError("run-private" if owner in ("", LECTURER) else "sandbox-private", 403)
+        self.shown.note_read(run)
         return "watch"
+
+    def require_expired_sides(self, student: str, sides: list[str]) -> list[str]:
+        """Return the sides of a comparison that need `role_on`. Raises RefusedError.
+
+        A link outlasts its runs. A side that is gone may be read if the link is the student's, or it had been shown.
+        """
+        stored = {one.run for one in self._runs.archive.get_many(sides)}
+        gone = [run for run in sides if run not in stored]
+        owner = self._runs.archive.links.owner(sides) if gone else None
+        if owner is None:
+            return sides
+        if owner != student and not all(run in self.shown for run in gone):
+            raise RefusedError("run-private" if owner in ("", LECTURER) else "sandbox-private", 403)
+        return [run for run in sides if run in stored]
 
     def require_owner(self, student: str, run: str) -> None:
         """Raise RefusedError unless the run is the student's own."""
@@ -293,14 +308,13 @@ class Classroom:
     def delete_run(self, run: str) -> None:
         """Delete a run. Its branches and the results of challenges are kept. Raises RefusedError."""
         self._runs.stored(run)
-        if run == self._lecturer_run:
-            self._lecturer_run = ""
         if run == self.projected:
             self.project("")
         self._runs.call_in_loop(lambda: self._runs.registry.discard(run), run=run)
-        self._owners.pop(run, None)
+        if self.enabled:
+            self.shown.forget(run)
 
-    # -- the projector ------------------------------------------------------------------------------
+    # -- what the class sees ------------------------------------------------------------------------
 
     @property
     def projected(self) -> str:
@@ -310,26 +324,77 @@ class Classroom:
     @property
     def screen(self) -> str:
         """The run that the class is watching: the projected sandbox, or else the lecturer's current run."""
-        return self.projected or self._lecturer_run or self._runs.registry.default
+        return self.projected or self.shown.current or self._runs.registry.default
 
-    def lecturer_opened(self, run: str) -> None:
-        """Make a run the lecturer's current one, unless it is a sandbox or a lesson recording."""
-        if self.enabled and not self.owner_of(run) and not is_recording(self._runs.stored(run).origin):
-            self._lecturer_run = run
+    def shared_runs(self) -> set[str]:
+        """Return the runs that the whole class may read, except built-in ones. Raises RefusedError without a class."""
+        return {self.current.projected_run, *self.shown.readable()} - {""}
+
+    def put_on_screen(self, run: str, how: str) -> bool:
+        """Let the class follow the lecturer to a run if it may, and return whether it may; see `ShownRuns`."""
+        if not self.enabled:
+            return True
+        facts = self.shown.facts(run)
+        if not facts.owner and not facts.is_built_in:
+            return self.shown.put_on_screen(run, how, self.projected)
+        if is_shared := self.is_shared(run):
+            self.shown.clear_screen()
+        return is_shared
+
+    def show(self, run: str) -> None:
+        """Let the class read a run of the lecturer's until it is withdrawn. Raises RefusedError."""
+        if not self.enabled:
+            raise RefusedError("class-off", 404)
+        facts = self.shown.facts(run)
+        if facts.owner:
+            raise RefusedError("sandbox-not-shown", 409)
+        if not facts.is_built_in:
+            self.shown.show(run)
+
+    def pass_on(self, run: str, successor: str) -> None:
+        """Show the run that replaces a shown one, because the viewers move there."""
+        if self.enabled and run in self.shown:
+            self.shown.show(successor)
+
+    def withdraw(self, run: str) -> None:
+        """Make a run private, and move the class off it. Students keep their copies. Raises RefusedError."""
+        runs = self._runs
+        if run == self.current.projected_run:
+            self.project("")
+            return
+        if run not in self.shown and self.shown.facts(run).is_built_in:
+            raise RefusedError("run-built-in", 409)
+        self.shown.withdraw(run)
+        if run == runs.registry.default:
+            runs.call_in_loop(self.shown.open_shared_cluster, run=run)
+        runs.call_in_loop(self._expel_viewers)
+        runs.call_in_loop(self.audience.leave_private_run)
 
     def project(self, run: str) -> None:
         """Put a sandbox on the projector, or return to the lecturer's run if `run` is "". Raises RefusedError."""
         with self._lock:
-            changed = replace(self.current, projected_run=run)
-            if run and not self.owner_of(run):
+            changed, before = replace(self.current, projected_run=run), self.screen
+            if run and not self.shown.facts(run).owner:
                 raise RefusedError("not-a-sandbox", 409, run=run)
-            before, previous = self.screen, self._runs.archive.get(self.projected)
-            private_to = "" if previous is None or previous.run == run else previous.owner
             self.store.save_class(changed)
             self._current = changed
             after = self.screen
-            self._runs.call_in_loop(lambda: self._runs.hub.project(before, after, run, private_to))
+            self._runs.call_in_loop(lambda: self._runs.hub.project(before, after, run))
+            self._runs.call_in_loop(self._expel_viewers)
             self._runs.call_in_loop(lambda: self.audience.show_class(after))
+
+    def may_view(self, viewer: Viewer, run: str) -> bool:
+        """Return whether the class's rules let a connection receive a run. Raises RefusedError if it does not exist."""
+        if viewer.scope or (viewer.driver and not viewer.student) or self.is_shared(run):
+            return True
+        return viewer.student != "" and self.shown.facts(run).owner == viewer.student
+
+    def _expel_viewers(self) -> None:
+        """Stop sending a run to those who may no longer read it. Called in the run loop."""
+        for viewer in list(self._runs.hub.viewers.values()):
+            with suppress(RefusedError):  # The viewers of a deleted run receive nothing.
+                if viewer.run and not self.may_view(viewer, viewer.run):
+                    self._runs.hub.expel(viewer, self.screen, self.projected)
 
 
 def _hash(token: str) -> str:

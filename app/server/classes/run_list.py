@@ -21,7 +21,7 @@ from app.server.common.run_names import change_name, default_names, search_label
 from app.server.control import RunControl
 
 SHARED_RUNS_MAX = 100
-"""How many of the lecturer's runs a student's list has."""
+"""How many of the shown runs a student's list has. A search finds the others."""
 BATCH_RUNS = 100
 """How many runs are described before the live runs get a turn."""
 LARGE_PERCENT = 5
@@ -34,7 +34,7 @@ def visible_runs(runs: RunControl, classroom: Classroom, student: str, owner: st
     """Return `{runs, default}`.
 
     Args:
-        student: The caller, or "".
+        student: The caller if they are a student or `WATCHER`, or "".
         owner: List only this student's sandboxes.
 
     In a class, sandboxes are listed only for their owner or on request, so they never displace the lecturer's runs.
@@ -43,7 +43,8 @@ def visible_runs(runs: RunControl, classroom: Classroom, student: str, owner: st
     if owner is not None:
         stored = archive.runs(owner=owner) if student in ("", owner) else []
     elif student:
-        stored = archive.runs(owner=student) + archive.runs(SHARED_RUNS_MAX, owner="")
+        shared = archive.get_many(list(classroom.shared_runs()))[:SHARED_RUNS_MAX]
+        stored = archive.runs(owner=student) + [run for run in shared if run.owner != student]
     elif classroom.enabled:
         stored = archive.runs(owner="") + archive.runs(owner=LECTURER)
         stored.sort(key=lambda run: run.created_at, reverse=True)
@@ -68,9 +69,11 @@ def matching_runs(
         owners = [owner] if student in ("", owner) else []
     budget = runs.reader.throttle.begin(UPDATE_S)
     unread = runs.summaries.update_all(budget, owners)
-    found = search_runs(
-        runs.database, query, search_labels(runs.archive, owners), budget, filters, runs.summaries.unreadable
-    )
+    labels = search_labels(runs.archive, owners)
+    if student:
+        readable = classroom.shared_runs() | {run for run, *_ in runs.archive.labels([student])}
+        labels = {run: label for run, label in labels.items() if run in readable}
+    found = search_runs(runs.database, query, labels, budget, filters, runs.summaries.unreadable)
     default = (classroom.home_of(student) or classroom.screen) if student else runs.registry.default
     return {
         "runs": _described(runs, runs.archive.get_many(found.runs[:LISTED_MAX])),
@@ -79,6 +82,26 @@ def matching_runs(
         "conditions": found.conditions,
         "notes": found.notes,
     }
+
+
+def shown_runs(runs: RunControl, classroom: Classroom) -> list[dict[str, Any]]:
+    """Describe the runs that the whole class may read, newest first. Raises RefusedError without a class.
+
+    The expired side of a comparison has no name. It is listed while a link can rebuild it.
+    """
+    archive, shared = runs.archive, classroom.shared_runs()
+    stored = archive.get_many(list(shared))
+    rows = [
+        (run.run, run.name or name, run.created_at)
+        for run, name in zip(stored, default_names(archive, stored), strict=True)
+    ]
+    rows += [
+        (run, "", "") for run in sorted(shared - {run.run for run in stored}) if archive.links.has_run(run)
+    ]
+    return [
+        {"run": run, "name": name, "created_at": created_at, "is_default": run == runs.registry.default}
+        for run, name, created_at in rows
+    ]
 
 
 def _described(runs: RunControl, stored: Sequence[Any]) -> list[dict[str, Any]]:

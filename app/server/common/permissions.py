@@ -51,9 +51,8 @@ def embed_token(settings: Settings, run: str, classroom: int = 0) -> str | None:
 
     classroom: the number of the class that it is valid in, or 0 if it does not end with a class.
     """
-    # Embed tokens are published, so sign them with the less privileged key.
-    key = settings.token_watch or settings.token_drive
-    return _sign(key, run, classroom) if key else None
+    keys = _embed_keys(settings)
+    return _sign(keys[0], run, classroom) if keys else None
 
 
 def token_scope(settings: Settings, token: str | None, classroom: int = 0) -> str:
@@ -61,8 +60,16 @@ def token_scope(settings: Settings, token: str | None, classroom: int = 0) -> st
     if not token or not token.isascii() or not token.startswith(EMBED_PREFIX):
         return ""
     run = token.removeprefix(EMBED_PREFIX).partition(".")[0]
-    keys = filter(None, (settings.token_watch, settings.token_drive))
+    keys = _embed_keys(settings)
     return run if any(hmac.compare_digest(token, _sign(key, run, classroom)) for key in keys) else ""
+
+
+def _embed_keys(settings: Settings) -> list[str]:
+    """Return the tokens that may sign an embed token, the least privileged first.
+
+    Whoever has a key can sign for any run, and in a class the watch token does not read every run.
+    """
+    return [key for key in ("" if settings.class_mode else settings.token_watch, settings.token_drive) if key]
 
 
 def _sign(key: str, run: str, classroom: int) -> str:

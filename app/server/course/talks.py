@@ -122,8 +122,8 @@ class TalkService:
             raise RefusedError(
                 "talks-full", 409, needed=f"{(used + size) / 1e6:,.2f}", most=f"{most / 1e6:,.2f}"
             )
-        if owner:
-            self._runs.registry.require_sandbox_quota(owner, count)
+        if student:
+            self._runs.registry.require_sandbox_quota(student, count)
 
     # -- recordings ---------------------------------------------------------------------------------
 

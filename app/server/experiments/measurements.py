@@ -18,7 +18,12 @@ from app.scenarios import scenario_from
 from app.scenarios.design import run_label, watch_speed
 from app.server.common.errors import RefusedError
 from app.server.common.offload import call_in_thread
-from app.server.experiments.measurement_store import MeasurementStore, StoredResult, measurement_id
+from app.server.experiments.measurement_store import (
+    STUDENT_PREFIX,
+    MeasurementStore,
+    StoredResult,
+    measurement_id,
+)
 from app.server.jobs.job import ALL_PPM, MEASUREMENT, Job, JobStoppedError, report_to_job
 from app.server.jobs.processes import Processes
 from app.server.jobs.service import Jobs
@@ -76,9 +81,15 @@ class MeasurementService:
         """Stop a measurement. The trials that have finished are its result. Raises RefusedError."""
         self._jobs.cancel(MEASUREMENT, measurement)
 
+    def _job(self, measurement: str) -> Job | None:
+        """Return a measurement's job, if it has one. Raises RefusedError if a student asks for the lecturer's."""
+        if creator.get().student and not measurement.startswith(STUDENT_PREFIX):
+            raise RefusedError("lecturer-only", 403)
+        return self._jobs.get(MEASUREMENT, measurement)
+
     def stored(self, measurement: str) -> StoredResult:
         """Return a result. That of a failed job comes from memory, since storing it may have failed. Raises RefusedError."""
-        stored, job = self._store.get(measurement), self._jobs.get(MEASUREMENT, measurement)
+        job, stored = self._job(measurement), self._store.get(measurement)
         if (
             job is not None
             and job.state == "failed"
@@ -91,7 +102,7 @@ class MeasurementService:
 
     def status(self, measurement: str) -> dict[str, Any]:
         """Return a measurement's request, its progress and any result. Raises RefusedError."""
-        job = self._jobs.get(MEASUREMENT, measurement)
+        job = self._job(measurement)
         if job is not None and (job.state == "running" or (job.state == "failed" and not job.work.done)):
             return _job_summary(job) | {
                 "result": None,
@@ -115,10 +126,11 @@ class MeasurementService:
         return measure.report(known) if known.done else None
 
     def recent(self) -> list[dict[str, Any]]:
-        """List the running measurements, and then the latest results. Other students' are left out."""
+        """List the running measurements, and then the latest results. A student gets only their own."""
         student = creator.get().student
         jobs = {job.id: job for job in self._jobs.active(MEASUREMENT) if student in {"", *job.students}}
-        stored = [one for one in self._store.newest(LISTED_MAX) if one.measurement not in jobs]
+        newest = [] if student else self._store.newest(LISTED_MAX)
+        stored = [one for one in newest if one.measurement not in jobs]
         return [
             *map(_job_summary, jobs.values()),
             *(_stored_summary(one) for one in stored if one.result.done),

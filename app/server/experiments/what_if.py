@@ -11,7 +11,6 @@ import msgspec
 from app.experiments.what_if import serialize, stalled_after_us, summary
 from app.experiments.workers.tasks import Task, result_of, results_of
 from app.history.archive import StoredCommand
-from app.history.ownership import NO_STUDENT, creator
 from app.history.searches import new_id
 from app.i18n import translate_code
 from app.i18n.language import current_locale
@@ -34,10 +33,7 @@ RUNS_PER_JOB = 5
 
 
 class WhatIfBatch:
-    """A set of what-if runs from one point. before: the commands up to that point. seq: the last entry before it.
-
-    creator: who owns the runs that are opened from it, which are as private as `run` was.
-    """
+    """A set of what-if runs from one point. before: the commands up to that point. seq: the last entry before it."""
 
     def __init__(
         self,
@@ -49,7 +45,7 @@ class WhatIfBatch:
         horizon_us: int,
         language: str,
     ) -> None:
-        self.id, self.creator = new_id(), NO_STUDENT
+        self.id = new_id()
         self.run, self.at_us, self.seq, self.before = run, at_us, seq, before
         self.count, self.horizon_us, self.language = count, horizon_us, language
         scenario = scenario_from(msgspec.json.decode(run.scenario_text))
@@ -124,7 +120,6 @@ class WhatIfService:
             if not runs.reproduces(past[0]):
                 raise RefusedError("run-other-code", 409, run=run)
             batch = create(*past, at_seq)
-        batch.creator = creator.get()
         return batch.to_response(self._jobs.start(WHAT_IF, batch.id, batch, self._run_batch(batch)))
 
     def _run_batch(self, batch: WhatIfBatch) -> Task[None]:
@@ -180,6 +175,5 @@ class WhatIfService:
             "at_us": batch.at_us,
         }
         origin = Origin("future", fields)
-        creator.set(batch.creator)
         source = (run.scenario, run.scenario_text, run.seed)
         return self._replays.record(*source, commands, continuation["until_us"], origin, (run.run, batch.seq))

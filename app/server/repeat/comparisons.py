@@ -14,11 +14,10 @@ from app.experiments.repeat.subject import Subject, worst_subject
 from app.experiments.repeat.timing import require_within_limit
 from app.experiments.repeat.trial import Trial, seed_trial, with_seed
 from app.history.database import DatabaseUnavailableError
-from app.history.ownership import LECTURER, Creator, creator
+from app.history.ownership import creator
 from app.i18n import translate
 from app.i18n.language import current_locale
 from app.runs.info import Origin, field_of
-from app.server.common.errors import RefusedError
 from app.server.common.offload import call_in_thread
 from app.server.common.permissions import writes
 from app.server.common.run_names import distinct_names
@@ -161,12 +160,6 @@ class RunComparisons:
         link = self._links.get(one, other)
         if link is None:
             return self._released_link(one, other) or self._any_two(one, other, until_us)
-        if link.owner and len(self._runs.archive.get_many([one, other])) < 2:
-            # The link is as private as the runs that it has outlasted, and so are the runs that are rebuilt from it.
-            if not creator.get().student:
-                creator.set(Creator(LECTURER))
-            elif creator.get().student != link.owner:
-                raise RefusedError("sandbox-private", 403)
         if link.version != self._results.version:
             plans = [replace(plan, is_exact=False) for plan in link.plans]
             sides = [replace(side, plan=plan) for side, plan in zip(link.sides, plans, strict=True)]

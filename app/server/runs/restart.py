@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from typing import Any
 
 import msgspec
 
+from app.history.archive import StoredRun
 from app.orchestration.settings import SERVICE_MODEL
 from app.runs.capacity import is_recording
 from app.runs.info import Origin, is_talk
@@ -69,11 +71,13 @@ def with_current_rules(text: str) -> str:
 
 
 @writes
-def reset_run(runs: RunControl, replays: Replays, run: str) -> dict[str, Any]:
+def reset_run(
+    runs: RunControl, replays: Replays, run: str, before_move: Callable[[str, str], None]
+) -> dict[str, Any]:
     """Restart a run, and let the new one take its viewers and its place as the default. The old one is paused.
 
     A duplicate request gets the same new run. A recording and a run of another owner are only restarted. Nothing here
-    waits for a rebuild.
+    waits for a rebuild. before_move: called with both runs before the viewers move.
     """
     stored, turn = runs.stored(run), object()
     if is_recording(stored.origin) or is_talk(stored.origin) or stored.owner != runs.archive.new_owner():
@@ -81,7 +85,7 @@ def reset_run(runs: RunControl, replays: Replays, run: str) -> dict[str, Any]:
     while _resetting.setdefault(run, turn) is not turn:
         runs.host.sleep(POLL_S)
     try:
-        return _earlier_result(runs, run) or _replace(runs, replays, run, stored.owner)
+        return _earlier_result(runs, run) or _replace(runs, replays, stored, before_move)
     finally:
         del _resetting[run]
 
@@ -99,13 +103,17 @@ def _earlier_result(runs: RunControl, run: str) -> dict[str, Any] | None:
     return meta if is_clean else None
 
 
-def _replace(runs: RunControl, replays: Replays, run: str, owner: str) -> dict[str, Any]:
-    meta, registry = restart_run(runs, replays, run, replaces=True), runs.registry
+def _replace(
+    runs: RunControl, replays: Replays, stored: StoredRun, before_move: Callable[[str, str], None]
+) -> dict[str, Any]:
+    run, registry = stored.run, runs.registry
+    meta = restart_run(runs, replays, run, replaces=True)
+    before_move(run, meta["run"])
 
     def take_over() -> None:
         if registry.default == run:
             registry.set_default(meta["run"])
-        runs.hub.replace(run, meta["run"], owner)
+        runs.hub.replace(run, meta["run"], stored.owner)
 
     def retire() -> None:
         registry.retire(run)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Annotated, Any, Protocol
+from typing import Annotated, Any, Literal, Protocol
 
 import msgspec
 
@@ -20,7 +20,7 @@ class Enter(msgspec.Struct):
 
 
 class Vote(msgspec.Struct):
-    """Answer the current question. The latest vote counts.
+    """Answer the current question. The latest vote counts. Only a participant's latest connection may vote.
 
     poll: the question's `asked.id`. The vote is rejected if another question has replaced it.
     """
@@ -49,11 +49,13 @@ class Host(msgspec.Struct):
     """Open or rejoin a run's session as its presenter. With `code`, move that existing session to this run.
 
     A class has one session. move: false leaves the session at its run if another presenter is connected.
+    how: "show" lets a class read the run. With "present" or "open", it may stay private.
     """
 
     run: str
     code: str = ""
     move: bool = True
+    how: Literal["show", "present", "open"] = "show"
 
 
 class Ask(msgspec.Struct):

@@ -8,7 +8,6 @@ from typing import Any, Protocol
 
 import msgspec
 
-from app.history.ownership import LECTURER
 from app.vocabulary.base import ClusterState
 
 WINDOW = 28
@@ -320,21 +319,24 @@ class Hub:
         """Tell the viewers of a run that was reset about the new one. owner: that of both runs, or ""."""
         data = {"run": run, "to": to, "title": "", "late": False, "reset": True}
         for viewer in list(self.viewers.values()):
-            if viewer.run == run and not viewer.scope and owner in ("", viewer.student or LECTURER):
+            if viewer.run == run and not viewer.scope and owner in ("", viewer.student):
                 self.transport.send("moved", data, viewer.sid)
 
-    def project(self, before: str, after: str, projected: str, private_to: str) -> None:
+    def project(self, before: str, after: str, projected: str) -> None:
         """Tell all dashboards that the class now watches `after` instead of `before`.
 
         projected: `after` if it is a sandbox, otherwise "".
-        private_to: the only student who may still read `before`, or "" if all may.
         """
         data = {"before": before, "after": after, "projected": projected}
         for viewer in list(self.viewers.values()):
-            if private_to and viewer.run == before and viewer.student not in ("", private_to):
-                self._leave(viewer)
             if not viewer.scope:
                 self.transport.send("projector", data, viewer.sid)
+
+    def expel(self, viewer: Viewer, screen: str, projected: str) -> None:
+        """Remove a viewer from a run that has become private, and send it to the class's screen."""
+        data = {"before": viewer.run, "after": screen, "projected": projected, "expelled": True}
+        self._leave(viewer)
+        self.transport.send("projector", data, viewer.sid)
 
     def dismiss_students(self, sandboxes: set[str]) -> None:
         """Disconnect all students, and whoever reads these runs with an embed token, because the class has ended."""

@@ -110,7 +110,10 @@ class Backend(Protocol):
         ...
 
     def authorize_student(self, student: str, run: str, to_change: bool) -> Response:
-        """Return `{ok: true, driver}` if the student may read the run, or change it, and otherwise a rejection."""
+        """Return `{ok: true, driver}` if the student may read the run, or change it, and otherwise a rejection.
+
+        student: "" for the watch token.
+        """
         ...
 
     def describe_access(self, viewer: Viewer, run: Response) -> Response:
@@ -211,7 +214,7 @@ class LiveEvents:
         driver, scope, student = granted
         if scope and scope != params.run:
             return self._backend.refusal("token-scope")
-        if student:
+        if student or not (driver or scope):
             allowed = self._backend.authorize_student(student, params.run, False)
             if not allowed["ok"]:
                 return allowed

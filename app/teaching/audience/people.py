@@ -22,6 +22,7 @@ class Person:
         id: The public identifier.
         connections: The number of open connections.
         disconnected_s: When the last one closed, or None while connected.
+        voting_sid: Their latest connection, which is the only one that may vote.
         machine: The node that this person controls.
         correct, answered: Correct answers and total answers.
     """
@@ -37,6 +38,7 @@ class Person:
         "muted",
         "name",
         "student",
+        "voting_sid",
     )
 
     def __init__(self, id: int, key: str, name: str, student: str = "") -> None:
@@ -44,7 +46,7 @@ class Person:
         self.connections = 0
         self.disconnected_s: float | None = None
         self.muted = False
-        self.machine = ""
+        self.machine = self.voting_sid = ""
         self.correct = self.answered = 0
 
 

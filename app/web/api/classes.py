@@ -11,12 +11,13 @@ from pydantic import BaseModel, Field, StringConstraints
 from app.server.classes.answers import record_answer, record_practice
 from app.server.classes.links import JOIN_PATH
 from app.server.classes.report import class_results, question_results, questions_csv, results_csv
+from app.server.classes.run_list import shown_runs
 from app.server.jobs.job import Job
 from app.server.service import Synod
 from app.teaching.script.schema import Translations
-from app.web.access import driver_only, public, role, set_token_cookie, student, watchers
+from app.web.access import driver_only, public, reader, role, set_token_cookie, student, watchers
 from app.web.api import blueprint
-from app.web.api.models import RunMeta, Strict
+from app.web.api.models import RunMeta, RunPath, Strict
 from app.web.api.practice import SEED_MAX, PracticeKind
 
 COOKIE_LIFETIME_S = 365 * 86_400
@@ -78,6 +79,22 @@ class ClassStatus(BaseModel):
     finished_lessons: list[str]
     screen: str
     projected: str
+
+
+class ShownRun(BaseModel):
+    """name, created_at: "" for a side of a comparison that has expired, and that the comparison's link rebuilds.
+
+    is_default: it is the shared cluster.
+    """
+
+    run: str
+    name: str
+    created_at: str
+    is_default: bool
+
+
+class ShownRunList(BaseModel):
+    runs: list[ShownRun]
 
 
 class ChallengeResult(BaseModel):
@@ -152,7 +169,7 @@ class QuestionRow(BaseModel):
 class Roster(BaseModel):
     """number: counts the server's classes from 1. address: the server's URL for students, or "" if it is unknown.
 
-    join_path: the path of the join link; "" without the drive role, because joining allows creating runs.
+    join_path: the path of the join link.
     questions: those that students have answered, starting with the one that most of them got wrong.
     """
 
@@ -211,7 +228,7 @@ def quotas_api(synod: Synod) -> Any:
     @watchers
     def list_jobs() -> Response:
         """List the students' imports and other jobs in progress. A student sees only their own."""
-        return jsonify(jobs=[_job(*entry) for entry in synod.jobs.of_students(student())])
+        return jsonify(jobs=[_job(*entry) for entry in synod.jobs.of_students(reader())])
 
     @api.delete("/class/jobs/<job>", responses={204: None})
     @driver_only
@@ -251,6 +268,36 @@ def class_api(synod: Synod) -> Any:
         """Start a new class. The join link changes, and the previous students lose their access."""
         classroom.renew()
         return make_response(jsonify(_roster(synod)), 201)
+
+    return api
+
+
+def shown_runs_api(synod: Synod) -> Any:
+    """Create the blueprint for the runs that the whole class may read."""
+    api = blueprint(
+        "class-runs", "The runs that the lecturer has shown to the class. All others are private."
+    )
+    classroom = synod.classroom
+
+    @api.get("/class/runs", responses={200: ShownRunList})
+    @watchers
+    def list_shown_runs() -> Response:
+        """List the runs that every student may read, newest first, without the built-in lessons and talks."""
+        return jsonify(runs=shown_runs(synod.runs, classroom))
+
+    @api.put("/class/runs/<run>", responses={200: ShownRunList})
+    @driver_only
+    def show_run(path: RunPath) -> Response:
+        """Let the class read and copy a run of the lecturer's."""
+        classroom.show(path.run)
+        return jsonify(runs=shown_runs(synod.runs, classroom))
+
+    @api.delete("/class/runs/<run>", responses={200: ShownRunList})
+    @driver_only
+    def withdraw_run(path: RunPath) -> Response:
+        """Make a run private. Students keep their copies. If it is the shared cluster, a new one takes its place."""
+        classroom.withdraw(path.run)
+        return jsonify(runs=shown_runs(synod.runs, classroom))
 
     return api
 
@@ -344,7 +391,7 @@ def _roster(synod: Synod) -> dict[str, Any]:
     return {
         "number": current.number,
         "address": settings.url or ("" if settings.loopback else synod.runs.address),
-        "join_path": f"{JOIN_PATH}/{current.join_code}" if role() == "drive" else "",
+        "join_path": f"{JOIN_PATH}/{current.join_code}",
         "students": students,
         "questions": [
             {**msgspec.structs.asdict(row.question), "counts": row.counts, "wrong": row.wrong}

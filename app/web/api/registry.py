@@ -32,6 +32,7 @@ APIS = (
     "challenges:challenges_api",
     "practice:practice_api",
     "classes:class_api",
+    "classes:shown_runs_api",
     "classes:class_results_api",
     "classes:students_api",
     "classes:quotas_api",

@@ -8,7 +8,7 @@ from flask import Response, jsonify, make_response
 
 from app.experiments.repeat.plan import SEEDS
 from app.server.service import Synod
-from app.web.access import driver_only, student, watchers
+from app.web.access import driver_only, reader, student, watchers
 from app.web.api import blueprint
 from app.web.api.difference import RunsPath
 from app.web.api.models import RunPath
@@ -55,13 +55,17 @@ def repeat_api(synod: Synod) -> Any:
     @driver_only
     def open_experiment(path: ExperimentPath) -> Response:
         """Create the two runs of a property's experiment."""
-        return make_response(jsonify(runs=synod.repetitions.open_experiment(path.experiment)), 201)
+        runs = synod.repetitions.open_experiment(path.experiment)
+        if student():
+            for run in runs:
+                synod.classroom.show(run)
+        return make_response(jsonify(runs=runs), 201)
 
     @api.get("/links", responses={200: LinkList})
     @watchers
     def list_links() -> Response:
         """List the stored links to comparisons, which outlast their runs. A student gets their own."""
-        return jsonify(links=synod.repetitions.links.listed(student()))
+        return jsonify(links=synod.repetitions.links.listed(reader()))
 
     @api.delete("/links/<first>/<second>", responses={204: None})
     @driver_only

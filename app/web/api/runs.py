@@ -20,7 +20,7 @@ from app.server.runs.replays import report_fields
 from app.server.runs.restart import reset_run, restart_run
 from app.server.service import Synod
 from app.vocabulary.base import Refused
-from app.web.access import driver_only, run_readers, student, watchers
+from app.web.access import driver_only, reader, run_readers, student, watchers
 from app.web.api import blueprint
 from app.web.api.models import (
     BranchWish,
@@ -81,12 +81,12 @@ def _add_list_routes(api: APIBlueprint, synod: Synod) -> None:
     @api.get("/runs", responses={200: RunList})
     @watchers
     def list_runs(query: ListQuery) -> Response:
-        """List the recorded runs, newest first. In a class, a student's own come first, and others' are left out."""
+        """List the recorded runs, newest first. In a class, a student gets their own, and then the shown ones."""
         filters = RunFilters(**query.model_dump(exclude={"owner", "search"}))
         if query.search.strip() or filters != NO_FILTERS:
-            found = matching_runs(synod.runs, synod.classroom, student(), query.owner, query.search, filters)
+            found = matching_runs(synod.runs, synod.classroom, reader(), query.owner, query.search, filters)
         else:
-            found = visible_runs(synod.runs, synod.classroom, student(), query.owner)
+            found = visible_runs(synod.runs, synod.classroom, reader(), query.owner)
         return jsonify(found)
 
     @api.get("/run-filters", responses={200: FilterMenus})
@@ -147,10 +147,12 @@ def branches_api(synod: Synod) -> Any:
     @driver_only
     def begin_afresh(path: RunPath, query: RestartQuery) -> Response:
         """Start a new run with the same cluster and seed. The original run is kept."""
-        if query.replace and student():
+        if not query.replace:
+            return make_response(jsonify(restart_run(synod.runs, synod.replays, path.run)), 201)
+        if student():
             synod.classroom.require_owner(student(), path.run)
-        restart = reset_run if query.replace else restart_run
-        return make_response(jsonify(restart(synod.runs, synod.replays, path.run)), 201)
+        meta = reset_run(synod.runs, synod.replays, path.run, synod.classroom.pass_on)
+        return make_response(jsonify(meta), 201)
 
     @api.post("/runs/<run>/branch", responses={201: BranchedRun})
     @driver_only

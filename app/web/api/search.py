@@ -9,7 +9,7 @@ from flask import Response, jsonify, make_response
 
 from app.server.common.errors import RefusedError
 from app.server.service import Synod
-from app.web.access import driver_only, watchers
+from app.web.access import driver_only, reader, watchers
 from app.web.api import blueprint
 from app.web.api.models import RunMeta, RunPath
 from app.web.api.search_models import (
@@ -67,9 +67,9 @@ def search_api(synod: Synod) -> Any:
     @api.get("/searches", responses={200: SearchList})
     @watchers
     def list_searches() -> Response:
-        """List recent searches, newest first."""
+        """List recent searches, newest first. In a class, only the lecturer gets any."""
         processes = synod.processes
-        reports = synod.searches.reports()
+        reports = [] if reader() else synod.searches.reports()
         return jsonify(workers=processes.workers, workers_max=processes.workers_max, searches=reports)
 
     @api.post("/searches", responses={202: SearchModel})

@@ -14,7 +14,7 @@ from app.history.talks import StoredTalk
 from app.runs.info import field_of, is_talk
 from app.server.common.errors import RefusedError
 from app.server.service import Synod
-from app.web.access import driver_only, role_on, run_readers, student, watchers
+from app.web.access import driver_only, reader, role_on, run_readers, watchers
 from app.web.api import blueprint
 from app.web.api.models import RunPath, Strict
 
@@ -200,7 +200,7 @@ def _listed(synod: Synod) -> list[dict[str, Any]]:
     """List the caller's talks. One with an alias is listed under that, as long as its source exists."""
     talks = [
         (run, field_of(origin, "alias"), talk)
-        for run, origin, talk in synod.talks.store.of_owners(owners_of(student()))
+        for run, origin, talk in synod.talks.store.of_owners(owners_of(reader()))
     ]
     sources = {one.run for one in synod.runs.archive.get_many([alias for _, alias, _ in talks])}
     return [

@@ -16,7 +16,7 @@ Keeps the audience session in step with the presenter's run, cursor and lesson. 
   const ready = $derived(app.loaded && app.canInvite && app.stallReason === '' && course.opening === null);
   const hosting = $derived(host.session !== null);
   const stepKey = $derived(course.view === null ? '' : questionKey(course.view));
-  const place = $derived(`${app.meta?.run} ${stepKey}`);
+  const place = $derived(`${app.meta?.run} ${stepKey} ${app.view === 'present'}`);
   const solved = $derived(course.goalsMet(app) === course.step?.check?.goals.length);
 
   let lastPlace: string | undefined;
@@ -25,7 +25,7 @@ Keeps the audience session in step with the presenter's run, cursor and lesson. 
     // Opening a second tab, for example for the results, does not take the class away from the first.
     const move = !inClass || (lastPlace !== undefined && place !== lastPlace);
     lastPlace = place;
-    untrack(() => (inClass || host.wasOpen) && void host.openSession(app, move));
+    untrack(() => (inClass || host.wasOpen) && void host.openSession(app, move, false));
   });
 
   // An invited audience gets every question, unless it is about to see the outcome of the previous one.

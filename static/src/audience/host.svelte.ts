@@ -23,7 +23,7 @@ class Host {
   online = $derived(this.session?.people.filter(({ here }) => here).length ?? 0);
   #socket: SessionSocket | undefined;
   /** Where the session is to be opened or moved, until the server has answered. */
-  #target = $state.raw<{ run: string; move: boolean } | undefined>();
+  #target = $state.raw<{ run: string; move: boolean; shows: boolean } | undefined>();
   #lastSentKey = '';
   #retryTimer: ReturnType<typeof setTimeout> | undefined;
   /** Counts join attempts, so that responses to earlier ones are ignored. */
@@ -46,11 +46,14 @@ class Host {
     return this.session !== null && this.#target === undefined && ![app.meta?.run, app.requestedRun].includes(this.session.run);
   }
 
-  /** Open a session for the current run, or move the existing session to it. Without `move`, another presenter keeps it. */
-  async openSession(app: AppState, move = true): Promise<void> {
+  /**
+   * Open a session for the current run, or move the existing session to it. Without `move`, another presenter keeps it.
+   * Without `shows`, the page is only following its user, and the server keeps a class away from a private run.
+   */
+  async openSession(app: AppState, move = true, shows = true): Promise<void> {
     const run = app.meta?.run ?? '';
     if (run === '' || !app.operator || app.embedded || (run === this.session?.run && this.#target === undefined)) return;
-    this.#target = { run, move };
+    this.#target = { run, move, shows };
     if (this.#socket !== undefined) return this.#join(app);
     this.#socket = new SessionSocket({
       connected: () => void this.#join(app),
@@ -69,7 +72,9 @@ class Host {
     clearTimeout(this.#retryTimer);
     const attempt = ++this.#joinAttempts;
     const code = this.session?.code ?? sessionStore.get(SESSION_KEY) ?? '';
-    const response = await this.#socket!.ask<{ code: string; address: string; desk: PresenterState }>('host', { run: this.session?.run, move: false, ...this.#target, code });
+    const { run = this.session?.run, move = false, shows = false } = this.#target ?? {};
+    const how = shows ? 'show' : app.view === 'present' ? 'present' : 'open';
+    const response = await this.#socket!.ask<{ code: string; address: string; desk: PresenterState }>('host', { run, move, how, code });
     if (attempt !== this.#joinAttempts) return;
     if (!response.ok && isTransient(response.refused)) {
       this.#retryTimer = setTimeout(() => void this.#join(app), RETRY_MS);

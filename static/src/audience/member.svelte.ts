@@ -1,7 +1,7 @@
 import { showWaiting } from '../activity/waiting';
 import { ClusterState } from '../history/state';
 import type { EndReason, PhoneSnapshot, ParticipantStatus } from '../wire/audience';
-import { SessionSocket } from '../wire/audience';
+import { SessionSocket, type SessionResponse } from '../wire/audience';
 import { isTransient } from '../wire/transient';
 import { newId } from '../wire/session';
 import { localStore } from '../wire/storage';
@@ -158,13 +158,21 @@ export class Member {
     if (response.refused !== undefined) this.problem = refusalText(response.refused);
   }
 
+  /** Only a participant's latest connection may vote, so a tab that is older than another joins again first. */
+  async #sendVote(vote: object, isLatest: () => boolean): Promise<SessionResponse<object>> {
+    const response = await this.#socket!.ask<object>('vote', vote, isLatest);
+    if (response.ok || response.refused.code !== 'vote-superseded') return response;
+    await this.#joinSession();
+    return isLatest() ? this.#socket!.ask<object>('vote', vote, isLatest) : response;
+  }
+
   /** Vote. A server that has just restarted may still be recording the lesson, so repeat the latest vote while it is busy. */
   vote = async (option: string): Promise<void> => {
     const vote = (this.#unconfirmed = { option, poll: this.snapshot?.asked?.id });
     const isLatest = () => this.#unconfirmed === vote && this.#socket !== undefined;
     const isSamePoll = () => vote.poll === this.snapshot?.asked?.id;
     while (isLatest()) {
-      const response = this.#socket!.ask('vote', vote, isLatest);
+      const response = this.#sendVote(vote, isLatest);
       await this.#request(response);
       const result = await response;
       // The vote has been replaced, or it counted and only its first response was lost.

@@ -21,16 +21,16 @@ Connects the dashboard to the class: it follows the projector, sends a student's
   const lesson = $derived(course.talk ? undefined : course.lesson?.id);
   const classIsElsewhere = $derived(app.loaded && app.access?.whose === 'lecturer' && host.isElsewhere(app));
 
-  function follows(before: string): boolean {
+  function follows(before: string, expelled = false): boolean {
     if (app.operator) return app.meta?.run === before || app.view === 'present';
-    // A student who works alone stays, unless the sandbox on their screen has become private.
-    if (app.isStudent) return !follower.active && app.meta?.run === before && app.access?.whose === 'student';
-    return course.lesson === null;
+    // A student who works alone stays, unless the run on their screen has become private.
+    if (app.isStudent) return !follower.active && expelled;
+    return course.lesson === null || expelled;
   }
 
   $effect(() => {
     const { projector } = app;
-    if (projector !== null) untrack(() => follows(projector.before) && void show(app, projector.after));
+    if (projector !== null) untrack(() => follows(projector.before, projector.expelled) && void show(app, projector.after));
   });
 
   // A read-only viewer who was disconnected has missed any change of the projector.

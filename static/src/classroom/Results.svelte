@@ -73,7 +73,7 @@ The most missed questions, and a table of the students: who is online, their les
           <tr>
             <th scope="row">{#if run === ''}{name}{:else}<a href={runUrl(run)} onclick={(event) => open(event, run)}>{name}</a>{/if}
               <small class:online>#{number} · {ui(online ? 'class-online' : 'class-offline')}</small>
-              <Jobs {jobs} onstop={app.operator ? stop : undefined} /></th>
+              <Jobs {jobs} onstop={stop} /></th>
             <td>{finished_lessons.length}</td>
             <td>{#if answered.length === 0}–{:else}
               <details><summary>{formatMessage('audience', 'score', { right: answers_correct, asked: answered.length })}</summary>

@@ -16,3 +16,8 @@ test.each<[Partial<Access>, string, string | undefined]>([
 ])('%o is labelled "%s"', (access, label, action) => {
   expect(describeOwnership({ ...ACCESS, ...access }, 'r1', false)).toEqual({ label, action });
 });
+
+test('the lecturer is told that the class sees the run', () => {
+  const { label } = describeOwnership({ ...ACCESS, role: 'drive', whose: 'lecturer' }, 'r1', false, true);
+  expect(label).toBe('On the class’s screen');
+});

@@ -1827,7 +1827,7 @@ export interface ResultTable {
 /**
  * number: counts the server's classes from 1. address: the server's URL for students, or "" if it is unknown.
  *
- * join_path: the path of the join link; "" without the drive role, because joining allows creating runs.
+ * join_path: the path of the join link.
  * questions: those that students have answered, starting with the one that most of them got wrong.
  */
 export interface Roster {
@@ -1945,7 +1945,7 @@ export interface RunList {
  * origin: what created it, such as a what-if run, a comparison or a counterexample; "" if a user chose a scenario.
  * origin_code: the kind of `origin`, such as "demo", "lesson" or "branch", or "".
  * core_version: the simulation version that began the run. current_version: the one that executed it last.
- * owner: the ID of the student whose sandbox it is, "lecturer" for the lecturer's copy of one, or "".
+ * owner: the ID of the student whose sandbox it is, or "". The lecturer's copies from release 1.9.0 have "lecturer".
  * replay_warnings: how many commands and objects did not carry over into this run; see `GET /runs/{run}/replay`.
  * resumes_on_demand: it is stored as its file recorded it, and is replayed when it is played or sent a command.
  */
@@ -2194,6 +2194,22 @@ export interface ServiceSummary {
   reasons: Readonly<Record<string, number>>;
   retried: number;
   sent: number;
+}
+
+/**
+ * name, created_at: "" for a side of a comparison that has expired, and that the comparison's link rebuilds.
+ *
+ * is_default: it is the shared cluster.
+ */
+export interface ShownRun {
+  created_at: string;
+  is_default: boolean;
+  name: string;
+  run: string;
+}
+
+export interface ShownRunList {
+  runs: readonly ShownRun[];
 }
 
 /**

@@ -5,6 +5,7 @@ The lecturer's Class view. The join link and the results are separate tabs, so t
 <script lang="ts">
   import { onMount } from 'svelte';
   import Results from '../classroom/Results.svelte';
+  import ShownRuns from '../classroom/ShownRuns.svelte';
   import type { Roster } from '../contract/rest.gen';
   import { formatMessage, ui } from '../i18n';
   import { dialogs } from '../page/dialogs.svelte';
@@ -23,7 +24,7 @@ The lecturer's Class view. The join link and the results are separate tabs, so t
   let { onclose }: Props = $props();
   let roster = $state.raw<Roster | null>(null);
   let problem = $state('');
-  let showsResults = $state(false);
+  let tab = $state<'link' | 'results' | 'runs'>('link');
   let confirming = $state(false);
 
   async function load(request: Promise<Roster>): Promise<void> {
@@ -45,16 +46,15 @@ The lecturer's Class view. The join link and the results are separate tabs, so t
 <Dialog title={ui('class')} wide {onclose}>
   {#if problem !== ''}<p class="problem" role="alert">{problem}</p>{/if}
   {#if roster !== null}
-    {@const mayInvite = roster.join_path !== ''}
     <div class="bar">
-      {#if mayInvite}
-        <button class="button quiet" aria-pressed={!showsResults} onclick={() => (showsResults = false)}>{ui('class-join-link')}</button>
-        <button class="button quiet" aria-pressed={showsResults} onclick={() => (showsResults = true)}>{ui('class-results')}</button>
-        <button class="button" onclick={() => dialogs.open('invite')}>{formatMessage('audience', 'ask-class')}</button>
-      {/if}
+      <button class="button quiet" aria-pressed={tab === 'link'} onclick={() => (tab = 'link')}>{ui('class-join-link')}</button>
+      <button class="button quiet" aria-pressed={tab === 'results'} onclick={() => (tab = 'results')}>{ui('class-results')}</button>
+      <button class="button quiet" aria-pressed={tab === 'runs'} onclick={() => (tab = 'runs')}>{formatMessage('audience', 'shown')}</button>
+      <button class="button" onclick={() => dialogs.open('invite')}>{formatMessage('audience', 'ask-class')}</button>
       <p role="status">{ui('class-attendance', { joined: roster.students.length, online: roster.students.filter(({ online }) => online).length })}</p>
     </div>
-    {#if showsResults || !mayInvite}<Results students={roster.students} questions={roster.questions} {onclose} />
+    {#if tab === 'results'}<Results students={roster.students} questions={roster.questions} {onclose} />
+    {:else if tab === 'runs'}<ShownRuns />
     {:else}
       <JoinLink {roster} />
       <div class="bar renew">

@@ -10,9 +10,11 @@ A link or code snippet with its description and a button that copies it.
     value: string;
     /** The button's label, if not "Copy". */
     action?: string;
+    /** Called when the value is copied, with the button or by hand. */
+    oncopy?: () => void;
   }
 
-  let { description, value, action }: Props = $props();
+  let { description, value, action, oncopy }: Props = $props();
   let field = $state<HTMLInputElement>();
   let copied = $state(false);
 
@@ -20,6 +22,7 @@ A link or code snippet with its description and a button that copies it.
     try {
       await navigator.clipboard.writeText(value);
       copied = true;
+      oncopy?.();
     } catch {
       // The Clipboard API is unavailable over plain HTTP. If this fails too, the text stays selected.
       field?.select();
@@ -30,7 +33,7 @@ A link or code snippet with its description and a button that copies it.
 
 <p>{description}</p>
 <div class="row">
-  <input bind:this={field} readonly {value} aria-label={description} onfocus={() => field?.select()} />
+  <input bind:this={field} readonly {value} aria-label={description} onfocus={() => field?.select()} {oncopy} />
   <button class="button" aria-live="polite" onclick={copy} onblur={() => (copied = false)}>{copied ? ui('copied') : (action ?? ui('copy-lines'))}</button>
 </div>
 

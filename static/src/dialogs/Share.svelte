@@ -15,9 +15,9 @@ they share that.
   import { can } from '../wire/backend';
   import { fetchLinkFile } from '../wire/rest';
   import { formatMessage, ui } from '../i18n';
-  import CopyField from './CopyField.svelte';
   import RunLink from './RunLink.svelte';
   import SaveImage from './SaveImage.svelte';
+  import ServerLink from './ServerLink.svelte';
   import ShareFiles from './ShareFiles.svelte';
   import ShareSection from './ShareSection.svelte';
   import { publicUrl, serverAddress } from '../wire/root';
@@ -77,7 +77,8 @@ they share that.
 
 <Dialog title={ui(talk ? 'share-demo' : 'share')} wide focusField={false} {onclose}>
   <ShareSection title={ui('share-section-link')}>
-    {#if can('network')}<CopyField
+    {#if can('network')}<ServerLink
+        runs={[run]}
         description={ui(isSandbox ? 'share-here-sandbox' : talk ? 'share-here-demo' : 'share-here')}
         value={link}
       />{/if}

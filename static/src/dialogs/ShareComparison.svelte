@@ -14,8 +14,8 @@ Ways to share the side-by-side view: its link, an image or animation of both sid
   import { can } from '../wire/backend';
   import { errorText } from '../wire/request_error';
   import { fetchLinkFile, savedLink } from '../wire/rest';
-  import CopyField from './CopyField.svelte';
   import RunLink from './RunLink.svelte';
+  import ServerLink from './ServerLink.svelte';
   import ShareFiles from './ShareFiles.svelte';
   import ShareSection from './ShareSection.svelte';
 
@@ -77,7 +77,7 @@ Ways to share the side-by-side view: its link, an image or animation of both sid
 
 <Dialog title={ui('side-by-side-share')} wide {onclose}>
   <ShareSection title={ui('share-section-link')}>
-    {#if can('network')}<CopyField description={ui('side-by-side-link')} value={link} />
+    {#if can('network')}<ServerLink {runs} description={ui('side-by-side-link')} value={link} />
     {:else}{#each runs as run, index (index)}<RunLink
           file={fetchLinkFile(run)}
           description={formatMessage('site', 'share-side', { side: index + 1 })}

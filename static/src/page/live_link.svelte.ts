@@ -7,8 +7,8 @@ import { LiveSocket, type Connection, type Refusal } from '../wire/socket';
 import { parseRoute } from './address';
 import type { AppState } from './app.svelte';
 
-/** The server's database has changed, or a sandbox has left the projector. */
-const RUN_LOST_CODES = ['run-unknown', 'sandbox-private'];
+/** The server's database has changed, or the run has become private. */
+const RUN_LOST_CODES = ['run-unknown', 'sandbox-private', 'run-private'];
 
 export class LiveLink {
   state = $state<Connection>('connecting');

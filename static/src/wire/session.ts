@@ -17,6 +17,10 @@ export const pageRole = (): string => globalThis.document?.body?.dataset.role ??
 /** Return the ID of the student to whom the server sent this page, or "". */
 export const pageStudent = (): string => globalThis.document?.body?.dataset.student ?? '';
 
+/** Return whether the server sent this page to the lecturer of a class. */
+export const isLecturersPage = (): boolean =>
+  pageRole() === 'drive' && globalThis.document.body.dataset.class === 'on';
+
 export function newId(): string {
   if (typeof crypto.randomUUID === 'function') return crypto.randomUUID();
   const bytes = crypto.getRandomValues(new Uint8Array(16));

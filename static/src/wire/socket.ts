@@ -67,6 +67,8 @@ export interface ProjectorChange {
   before: string;
   after: string;
   projected: string;
+  /** This viewer may no longer read `before`, which need not have been on the class's screen. */
+  expelled?: boolean;
 }
 type PaceResponse = { ok: boolean; run?: RunMeta; refused?: Refusal };
 interface JoinResponse {

@@ -129,7 +129,7 @@ The header of every view: the destinations, the current run, and the switches fo
           {label}
         </a>
       {/each}
-      {#if app.access?.in_class && home === undefined}<button
+      {#if app.access?.in_class && app.access.role !== 'watch' && home === undefined}<button
           class="button quiet"
           onclick={() => openClass(app)}
         >

@@ -1,0 +1,157 @@
+"""Which of the lecturer's runs the current class may read."""
+
+from __future__ import annotations
+
+import threading
+from typing import NamedTuple
+
+from app.history.classes import Classes
+from app.history.talks import Talks
+from app.runs.capacity import is_recording
+from app.runs.info import Origin, code_of, field_of, parent_of
+from app.server.common.scenario_text import scenario_text
+from app.server.control import RunControl
+
+HELD_BACK_ORIGINS = ("file", "cluster", "talk")
+"""A lecturer opens such a run to mark, study or edit it, so opening it does not put it on the class's screen."""
+SOURCE_FIELDS = ("source", "run", "replaces")
+"""The fields of an origin that may name the run that it was made from."""
+ANCESTORS_MAX = 100
+
+
+class RunFacts(NamedTuple):
+    """What never changes about a run.
+
+    alias: for a talk, the run whose ID leads to it, if any. talk: for a detour, the talk that it has left.
+    """
+
+    owner: str
+    is_built_in: bool
+    alias: str
+    talk: str
+
+
+class ShownRuns:
+    """The runs that have been shown to one class or withdrawn from it, and the one on its screen.
+
+    They are kept in memory, so that checking a request needs no database query. Methods raise
+    DatabaseUnavailableError, and RefusedError if they need a run that does not exist.
+
+    current: the lecturer's run on the class's screen, or "". It is shown for good only once somebody has read it.
+    """
+
+    def __init__(self, runs: RunControl, store: Classes, classroom: int) -> None:
+        self._runs, self._store, self._classroom = runs, store, classroom
+        self._marks = store.shown_runs(classroom)
+        self._facts: dict[str, RunFacts] = {}
+        self._lock = threading.Lock()
+        self.current = self._current_talk = ""
+
+    def __contains__(self, run: str) -> bool:
+        """Return whether a run has been shown for good, and not withdrawn since. It may have expired."""
+        return self._marks.get(run, False)
+
+    def facts(self, run: str) -> RunFacts:
+        if run not in self._facts:
+            stored = self._runs.stored(run)
+            self._facts[run] = RunFacts(
+                stored.owner,
+                is_built_in=not stored.owner and is_recording(stored.origin),
+                alias=field_of(stored.origin, "alias"),
+                talk=parent_of(stored.origin) if code_of(stored.origin) == "detour" else "",
+            )
+        return self._facts[run]
+
+    def is_readable(self, run: str) -> bool:
+        """Return whether the class may read a run of the lecturer's. A talk saved under a run's ID is part of that."""
+        facts, on_screen = self.facts(run), self._on_screen()
+        return facts.is_built_in or any(one in self or one in on_screen for one in (run, facts.alias))
+
+    def readable(self) -> set[str]:
+        """Return the runs that the class may read, except built-in ones. Some may have expired."""
+        return {*self._on_screen(), *(run for run, is_shown in list(self._marks.items()) if is_shown)}
+
+    def _on_screen(self) -> list[str]:
+        runs = self.current, self._current_talk if self.current else "", self._runs.registry.default
+        return [run for run in runs if run and not self._is_withdrawn(run)]
+
+    def _is_withdrawn(self, run: str) -> bool:
+        return self._marks.get(run) is False
+
+    def show(self, run: str) -> None:
+        """Let the class read a run until it is withdrawn."""
+        self._mark(run, True)
+
+    def note_read(self, run: str) -> None:
+        """Keep a run readable if somebody has read it on the class's screen."""
+        if run in self._on_screen():
+            self.show(run)
+
+    def withdraw(self, run: str) -> None:
+        """Make a run private until it is shown deliberately."""
+        self._mark(run, False)
+        if run == self.current:
+            self.current = ""
+
+    def forget(self, run: str) -> None:
+        """Withdraw a run that has been deleted, so that no link to a comparison rebuilds it for the class."""
+        self._facts.pop(run, None)
+        if run in self.readable():
+            self.withdraw(run)
+
+    def _mark(self, run: str, is_shown: bool) -> None:
+        with self._lock:
+            if self._marks.get(run) is not is_shown:
+                self._store.save_shown_run(self._classroom, run, is_shown)
+                self._marks[run] = is_shown
+
+    def put_on_screen(self, run: str, how: str, projected: str) -> bool:
+        """Make a run the current one if the class may see it, and return whether it may.
+
+        how: the lecturer has chosen to "show" it, or only to "present" or "open" it.
+        """
+        if how == "show":
+            self.show(run)
+        if self._is_withdrawn(run) or (how == "open" and self._is_held_back(run, projected)):
+            return False
+        self.current, self._current_talk = run, self.facts(run).talk
+        return True
+
+    def clear_screen(self) -> None:
+        """Make the current run private again if nobody has read it."""
+        if self.current not in self:
+            self.current = ""
+
+    def _is_held_back(self, run: str, projected: str) -> bool:
+        """Return whether a run stays private when the lecturer merely opens it.
+
+        That is so if it comes from outside, a talk, a sandbox or a withdrawn run, or from a run that is gone and so
+        may have been one of those.
+        """
+        public = projected, *self._on_screen()
+        for _ in range(ANCESTORS_MAX):
+            if run in self or run in public:
+                return False
+            stored = self._runs.archive.get(run)
+            if stored is None or stored.owner or self._is_withdrawn(run):
+                return True
+            origin = Origin.parse(stored.origin)
+            if origin.code in HELD_BACK_ORIGINS:
+                return True
+            run = next((str(origin.fields[name]) for name in SOURCE_FIELDS if name in origin.fields), "")
+            if not run:
+                return False
+        return True
+
+    def open_shared_cluster(self) -> None:
+        """Show the shared cluster. If it has work that is private, keep that, and start a new one.
+
+        Called in the run loop, or before it starts.
+        """
+        runs, former = self._runs, self._runs.registry.default
+        is_used = runs.archive.first_command(former, -1) or Talks(runs.database).get(former).talk
+        if self._is_withdrawn(former) or (is_used and former not in self):
+            runs.registry.retire(former)
+            scenario, seed = runs.settings.scenario, runs.settings.seed
+            runs.registry.set_default(runs.registry.create(scenario, scenario_text(scenario), seed).run)
+        self.show(runs.registry.default)

@@ -1,0 +1,265 @@
+"""A run of the lecturer's is private until it is shown, for students and for the watch token alike."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from pathlib import Path
+
+import pytest
+
+from app import create_app
+from app.kubeapi.http.access import secret_of
+from app.server.common.permissions import embed_token
+from app.web.access import Permission
+from app.web.student_access import GRANTS, Grant
+from tests.patience import eventually
+from tests.support.class_members import Class, Member, error
+from tests.support.permissions import API, WATCH, Socket, expected_permission, routes
+from tests.support.talk_server import talk_at
+from tests.web.conftest import browser, settings
+
+SECRET = "exam-answer"
+WRITE = {"type": "put-key", "client": "w1", "key": "x", "value": "1"}
+DUMP = (
+    '{"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n"}, "status": {"allocatable": {"cpu": "4"}}}'
+)
+
+
+@pytest.fixture(scope="module")
+def room(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Class]:
+    with Class(tmp_path_factory.mktemp("class"), token_watch=WATCH) as started:
+        yield started
+
+
+@pytest.fixture
+def desk(room: Class) -> Iterator[Socket]:
+    """The lecturer's dashboard, which leads the class."""
+    socket = room.socket(room.lecturer, "/room")
+    yield socket
+    socket.handlers["disconnect"](socket.sid)
+
+
+@pytest.fixture(params=["student", "watch token"])
+def reader(request: pytest.FixtureRequest, room: Class) -> Member:
+    return room.join() if request.param == "student" else room.with_token(WATCH)
+
+
+def new_run(member: Member) -> str:
+    run = member.paused(member.post("/runs", scenario="classroom", playing=False))
+    assert member.post(f"/runs/{run}/commands", id="a", command=WRITE).status_code == 201
+    assert member.post(f"/runs/{run}/pace", until="2s", speed=100, wait=True).status_code == 200
+    return run
+
+
+def reads(member: Member, run: str) -> bool:
+    status = member.get(f"/runs/{run}").status_code
+    assert status in (200, 403)
+    return status == 200
+
+
+def shown(room: Class) -> set[str]:
+    return {row["run"] for row in room.lecturer.get("/class/runs").json["runs"]}
+
+
+def listed(member: Member, search: str = "") -> set[str]:
+    return {row["run"] for row in member.get(f"/runs?search={search}").json["runs"]}
+
+
+def talk_of(room: Class, run: str) -> str:
+    return room.lecturer.post(f"/runs/{run}/talks", talk=talk_at(1)).json["recording"]
+
+
+def opened_file(room: Class) -> str:
+    student = room.join()
+    file = student.get(f"/runs/{new_run(student)}/file").text
+    return room.lecturer.post("/files", file=file).json["run"]
+
+
+def withdrawn(room: Class) -> str:
+    run = new_run(room.lecturer)
+    room.withdraw(run)
+    return run
+
+
+def branch(room: Class, run: str, **options) -> str:
+    head_seq = room.lecturer.get(f"/runs/{run}").json["head_seq"]
+    return room.lecturer.post(f"/runs/{run}/branch", at_seq=head_seq, **options).json["run"]
+
+
+@pytest.mark.slow
+@pytest.mark.inventory
+def test_no_route_reveals_a_private_run(room: Class, reader: Member) -> None:
+    lecturer = room.lecturer
+    run = new_run(lecturer)
+    lecturer.client.put(f"{API}/runs/{run}/name", json={"name": SECRET})
+    talk = lecturer.post(f"/runs/{run}/talks", talk=talk_at(1) | {"title": SECRET}).json["recording"]
+    sides = lecturer.post(f"/runs/{run}/repeat", settings={"heartbeat": "500ms"}).json["runs"]
+    for rule, method in routes(room.app):
+        if expected_permission(rule, method) is Permission.PUBLIC or rule.rule == "/metrics":
+            continue
+        is_page = GRANTS.get(("GET", rule.rule)) is Grant.PAGE
+        names_run = bool({"run", "other"} & rule.arguments) and not is_page
+        for one, other in (
+            ((run, room.run), (room.run, run), sides) if "other" in rule.arguments else [(run, "")]
+        ):
+            values = dict.fromkeys(rule.arguments, "1") | {"run": one, "other": other}
+            path = rule.build({name: values[name] for name in rule.arguments})[1]
+            response = reader.client.open(path, method=method, json=None if method in ("GET", "HEAD") else [])
+            assert response.status_code == 403 or not names_run, (method, path)
+            assert not any(text in response.text for text in (SECRET, run, talk, *sides)), (method, path)
+    for query in (SECRET, run, "classroom", "talks"):
+        assert not {run, talk} & listed(reader, query)
+    assert reader.client.get(f"/k8s/{run}/api/v1/nodes").status_code == 403
+    assert room.socket(reader).emit("join", run=run) == "run-private"
+
+
+def test_nothing_that_is_derived_from_the_watch_token_opens_a_private_run(room: Class) -> None:
+    run, visitor = new_run(room.lecturer), browser(room.app)
+    for one, status in ((run, 403), (room.run, 200)):
+        assert visitor.get(f"/k8s/{one}~{secret_of(WATCH, one)}/api/v1/nodes").status_code == status
+    without_class = room.synod.settings.model_copy(update={"class_mode": False})
+    assert room.with_token(embed_token(without_class, run)).get(f"/runs/{run}").status_code == 401
+    assert room.with_token(WATCH).get(f"/runs/{room.run}/embed").status_code == 403
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("make", "least"),
+    [
+        pytest.param(lambda room: new_run(room.lecturer), "open", id="own run"),
+        pytest.param(lambda room: branch(room, room.run), "open", id="branch of a shown run"),
+        pytest.param(lambda room: talk_of(room, new_run(room.lecturer)), "present", id="talk"),
+        pytest.param(opened_file, "present", id="a student's file"),
+        pytest.param(lambda room: branch(room, opened_file(room)), "present", id="branch of a file"),
+        pytest.param(lambda room: room.lecturer.post("/clusters", objects=DUMP).json["run"], "present", id="cluster"),
+        pytest.param(lambda room: branch(room, room.join().sandbox()), "present", id="copy of a sandbox"),
+        pytest.param(lambda room: branch(room, withdrawn(room)), "present", id="branch of a withdrawn run"),
+        pytest.param(withdrawn, "show", id="withdrawn run"),
+        pytest.param(lambda room: room.join().sandbox(), "project", id="sandbox"),
+    ],
+)  # fmt: skip
+def test_what_it_takes_to_bring_the_class_to_a_run(room: Class, desk: Socket, make, least: str) -> None:
+    run, student, steps = make(room), room.join(), ["open", "present", "show", "project"]
+    eventually(lambda: room.lecturer.get(f"/runs/{run}").json["rebuilding"] is None, "the run is ready")
+    assert room.socket(room.lecturer).emit("join", run=run) == ""
+    for how in steps[:-1]:
+        assert desk.emit("host", run=run, how=how) == ""
+        is_shown = steps.index(how) >= steps.index(least)
+        assert (student.get("/class").json["screen"] == run) == (run in shown(room)) == is_shown, how
+        assert reads(student, run) == is_shown, how
+
+
+@pytest.mark.parametrize("leaves", ["for another run", "the server"])
+def test_run_on_the_screen_stays_readable_only_if_somebody_saw_it(room, desk, reader, leaves) -> None:
+    for is_seen in (True, False):
+        run = new_run(room.lecturer)
+        presenter = desk if leaves == "for another run" else room.socket(room.lecturer, "/room")
+        presenter.emit("host", run=run, how="open")
+        assert not is_seen or reads(reader, run)
+        if presenter is desk:
+            desk.emit("host", run=room.run, how="open")
+        else:
+            presenter.handlers["disconnect"](presenter.sid)
+        assert (run in shown(room)) == reads(reader, run) == is_seen
+        assert (run in listed(reader)) == (run in listed(reader, run)) == is_seen
+    phone = room.socket(room.join(), "/room")
+    phone.emit("attend")
+    assert room.synod.classroom.audience._class_session().run != run
+
+
+def test_detour_on_the_screen_includes_its_talk(room: Class, desk: Socket) -> None:
+    talk = talk_of(room, new_run(room.lecturer))
+    desk.emit("host", run=talk, how="present")
+    detour = room.lecturer.paused(room.lecturer.get(f"/runs/{branch(room, talk, detour=True)}"))
+    desk.emit("host", run=detour, how="open")
+    assert [reads(room.join(), run) for run in (detour, talk)] == [True, True]
+
+
+def test_withdrawing_ends_every_access_and_leaves_the_copies(room: Class, desk: Socket, reader) -> None:
+    run, student = new_run(room.lecturer), room.join()
+    desk.emit("host", run=run)
+    viewer, url, copy = room.socket(reader), reader.kubernetes_url(run), student.branch(run)
+    assert viewer.emit("join", run=run) == ""
+    assert run not in {row["run"] for row in room.withdraw(run).json["runs"]}
+    assert error(reader.get(f"/runs/{run}/file")) == (403, "run-private")
+    assert room.synod.runs.hub.viewers[viewer.sid].run == ""
+    assert browser(room.app).get(f"{url}/api/v1/nodes").status_code == 403
+    assert room.synod.classroom.audience._class_session().run == reader.get("/class").json["screen"] != run
+    assert reads(student, copy)
+
+
+def test_reset_keeps_the_class_on_a_shown_run(room: Class) -> None:
+    for is_shown in (True, False):
+        run = new_run(room.lecturer)
+        assert not is_shown or room.show(run)
+        successor = room.lecturer.paused(room.lecturer.post(f"/runs/{run}/afresh?replace=true"))
+        assert reads(room.join(), successor) == is_shown
+
+
+@pytest.mark.slow
+def test_shared_link_to_a_comparison_outlasts_its_runs_until_it_is_withdrawn(room: Class, reader) -> None:
+    lecturer, runs = room.lecturer, room.synod.runs
+    sides = lecturer.post(f"/runs/{new_run(lecturer)}/repeat", settings={"heartbeat": "500ms"}).json["runs"]
+    path = "/runs/{}/comparison/{}".format(*sides)
+    for run in sides:
+        assert reader.get(path).status_code == 403
+        room.show(run)
+    runs.call_in_loop(lambda: runs.registry.discard(sides[1]), run=sides[1])  # It expires.
+    assert reader.get(path).status_code == 200
+    assert sides[1] in shown(room)
+    room.withdraw(sides[1])
+    assert reader.get(path).status_code == 403
+
+
+@pytest.mark.slow
+def test_class_does_not_inherit_the_work_on_a_shared_cluster(tmp_path: Path) -> None:
+    app = create_app(settings(tmp_path))
+    alone, synod = Member(browser(app)), app.extensions["synod"]
+    synod.start()
+    earlier = alone.paused(alone.get(f"/runs/{synod.runs.registry.default}"))
+    assert alone.post(f"/runs/{earlier}/commands", id="a", command=WRITE).status_code == 201
+    synod.stop()
+    with Class(tmp_path) as first:
+        assert (reads(first.join(), earlier), reads(first.lecturer, earlier)) == (False, True)
+        first.lecturer.post(f"/runs/{first.run}/commands", id="a", command=WRITE)
+        run = new_run(first.lecturer)
+        first.show(run)
+    with Class(tmp_path) as room:
+        assert shown(room) == {room.run, run} == {first.run, run}
+        room.withdraw(room.run)
+        assert reads(room.join(), room.run) is False
+        assert shown(room) == {room.join().get("/class").json["screen"], run}
+        room.lecturer.post("/class/renew")
+        assert reads(room.join(), run) is False
+
+
+@pytest.mark.slow
+def test_searches_and_measurements_of_the_lecturer_are_private(room: Class, reader: Member) -> None:
+    lecturer = room.lecturer
+    search = lecturer.post("/searches", scenario="search", seeds=1).json["search"]
+    measurement = lecturer.post("/measurements", question="failover", scenario="classroom", seeds=2)
+    path = f"/measurements/{measurement.json['measurement']}"
+    eventually(lambda: lecturer.get(path).json["state"] == "done", "the measurement is done")
+    assert reader.get("/searches").json["searches"] == reader.get("/measurements").json["measurements"] == []
+    for private in (f"/searches/{search}", path, f"{path}/exports/csv"):
+        assert error(reader.get(private)) == (403, "lecturer-only")
+
+
+@pytest.mark.parametrize("link", ["watch", "classmate", "wrong"])
+def test_no_link_replaces_a_students_identity(room: Class, link: str) -> None:
+    student = room.join()
+    own, token = student.token, {"watch": WATCH, "classmate": room.join().token}.get(link, link)
+    for path in ("/", f"/r/{room.run}", f"/embed/{room.run}", f"/class/{room.code}", "/join"):
+        student.client.get(f"{path}?token={token}")
+        assert student.token == own, path
+
+
+def test_only_a_participants_latest_connection_votes(room: Class, desk: Socket) -> None:
+    run, student = room.lecturer.paused(room.lecturer.post("/runs", scenario="classroom")), room.join()
+    room.lecturer.post(f"/runs/{run}/pace", until="8s", speed=100, wait=True)
+    assert desk.emit("host", run=run) == desk.emit("ask", question="next-leader") == ""
+    old, new = room.socket(student, "/room"), room.socket(student, "/room")
+    assert old.emit("attend") == new.emit("attend") == new.emit("vote", option="s3") == ""
+    assert old.emit("vote", option="s2") == "vote-superseded"
+    assert new.handlers["attend"](new.sid)["you"]["vote"] == "s3"
+    assert old.emit("attend") == old.emit("vote", option="s2") == "", "another tab joins again first"
