@@ -21,7 +21,7 @@ jobs:
         with:
           persist-credentials: false
       - name: Build the site
-        run: make site SITE_OPTIONS=--require-simulator
+        run: make site
         env:
           SYNOD_LESSONS: ${{ vars.SYNOD_LESSONS }}
       - uses: actions/upload-pages-artifact@v5

@@ -18,7 +18,8 @@ import click
 
 from app.cli.base import CliError, Command, command
 from app.cli.client import Server, server_options
-from app.cli.key_value import OPERATION_TAGS, OperationWatcher, format_result
+from app.cli.failures import NEGATIVE_STATUS, UNKNOWN_STATUS
+from app.cli.key_value import OPERATION_TAGS, format_result
 from app.cli.last_import import imported_run
 from app.cli.leader import with_leader
 from app.cli.options import (
@@ -29,12 +30,19 @@ from app.cli.options import (
     force_json_option,
     ignore_not_found_option,
 )
+from app.cli.outcomes import ENDING_TYPES, POLL_S, wait_for_ending
 from app.cli.output import is_readable, print_result, sentence, warn
-from app.i18n import translate
+from app.i18n import translate, translate_code
 
 TABLE = Path(__file__).with_name("actions.gen.json")
-POLL_S = 0.1
 COMMIT_WAIT_S = 5.0  # Long enough for an election at normal speed.
+EXIT_STATUS = {
+    "ok": 0,
+    "submitted": 0,
+    "failed": NEGATIVE_STATUS,
+    "pending": UNKNOWN_STATUS,
+    "unknown": UNKNOWN_STATUS,
+}
 OPTION_NAMES = {"way": "--direction", "times": "--factor"}
 """Fields whose option is not named after them."""
 METAVARS = {"per_1000_s": "RATE", "claims": "SENDER"}
@@ -53,23 +61,21 @@ def submit(
     id: str | None = None,
     ignore_not_found: bool = False,
 ) -> Any:
-    """Submit a command, print its position in the log (null if it was ignored), and return the server's response."""
+    """Submit a command, and return the server's response."""
     body: dict[str, Any] = {"id": id or os.urandom(16).hex(), "command": fields}
     if ignore_not_found:  # Older servers reject the field.
         body["ignore_not_found"] = True
-    accepted = server.request("POST", f"{run_path}/commands", json=body)
-    # On a terminal, the line that `report_result` prints is enough.
-    print_result(
-        {"at_us": None, "seq": None}
-        if "ignored" in accepted
-        else {"at_us": accepted["at_us"], "seq": accepted["seq"]}
-    )
-    return accepted
+    return server.request("POST", f"{run_path}/commands", json=body)
 
 
-def wait_for_result(server: Server, run_path: str, accepted: dict[str, Any], wait_s: float) -> dict[str, Any]:
-    """Wait up to `wait_s` for a pending command, and return its result."""
-    result, deadline_s = accepted, time.monotonic() + wait_s
+def print_position(accepted: dict[str, Any], **result: Any) -> None:
+    """Print a command's position in the log, which is null if it was ignored. A terminal gets only the sentences."""
+    print_result({"at_us": accepted.get("at_us"), "seq": accepted.get("seq"), **result})
+
+
+def wait_for_result(server: Server, run_path: str, accepted: dict[str, Any]) -> dict[str, Any]:
+    """Wait for a pending command, unless the run is paused, and return its result."""
+    result, deadline_s = accepted, time.monotonic() + COMMIT_WAIT_S
     while result.get("status") == "pending":
         result = server.request("GET", f"{run_path}/commands/{accepted['seq']}")
         if result["status"] != "pending" or result["paused"] or time.monotonic() >= deadline_s:
@@ -78,21 +84,27 @@ def wait_for_result(server: Server, run_path: str, accepted: dict[str, Any], wai
     return result
 
 
-def report_result(result: dict[str, Any]) -> None:
-    """Print a command's result on stderr. Older servers report none."""
-    if "status" in result:
-        warn(sentence(result["sentence"]))
+def report_result(result: dict[str, Any]) -> int:
+    """Print a command's result on stderr, and return its exit status."""
+    warn(sentence(result["sentence"]))
+    if result["status"] == "pending" and result["paused"]:
+        return 0
+    return CliError.exit_code if result.get("reason") == "NotFound" else EXIT_STATUS[result["status"]]
 
 
-def _wait_for_operation(server: Server, run_path: str, client: str, seq: int) -> dict[str, Any] | None:
-    """Return the entry that ends a command's operation, or None if the run is paused or the wait times out."""
-    watcher, deadline_s = OperationWatcher(server, run_path, client, seq), time.monotonic() + COMMIT_WAIT_S
-    while True:
-        playing = server.request("GET", run_path)["playing"]
-        ended = watcher.poll()
-        if ended is not None or not playing or time.monotonic() >= deadline_s:
-            return ended
-        time.sleep(POLL_S)
+def _report_ending(server: Server, run_path: str, fields: dict[str, Any], accepted: dict[str, Any]) -> int:
+    """Wait for a client operation or a membership change, print its result, and return its exit status."""
+    status, entry = wait_for_ending(server, run_path, fields, accepted["seq"], COMMIT_WAIT_S)
+    print_position(accepted, status=status, result=entry and entry.get("result"))
+    if entry is None:
+        report_result(accepted)
+    elif fields["type"] not in OPERATION_TAGS:
+        warn(sentence(translate_code("event", entry["type"], entry)))
+    elif is_readable():
+        click.echo(format_result(fields, entry))
+    elif status != "ok":
+        warn(format_result(fields, entry))
+    return EXIT_STATUS.get(status, NEGATIVE_STATUS)
 
 
 def _imported_run_for(fields: dict[str, Any]) -> str | None:
@@ -113,32 +125,25 @@ def _suggest_load(server: Server, run_path: str, fields: dict[str, Any]) -> None
 def send(
     server: Server, fields: dict[str, Any], id: str | None = None, ignore_not_found: bool = False
 ) -> None:
-    """Submit a command and report its result. Exit with status 2 if its target is missing, 1 for other failures."""
+    """Submit a command, report its result, and exit with its status."""
     run_path = server.run_path(announce=False, preferred=_imported_run_for(fields))
     if fields["type"] == "set-requests" and fields.keys().isdisjoint(("rate", "work_ms")):
         _suggest_load(server, run_path, fields)
-    accepted = submit(server, run_path, with_leader(server, run_path, fields), id, ignore_not_found)
-    if "ignored" in accepted:
-        warn(
-            translate(
-                "cli-ignored-not-found",
-                command=fields["type"],
-                problem=sentence(accepted["ignored"]["sentence"]),
-            )
-        )
-        return
-    if fields["type"] in OPERATION_TAGS and is_readable():
-        ended = _wait_for_operation(server, run_path, fields["client"], accepted["seq"])
-        if ended is not None:
-            click.echo(format_result(fields, ended))
-            return
-    result = wait_for_result(server, run_path, accepted, COMMIT_WAIT_S)
-    if ignore_not_found and result.get("reason") == "NotFound" and fields["type"] in _table()["need_object"]:
-        warn(translate("cli-ignored-not-found", command=fields["type"], problem=sentence(result["message"])))
-        return
-    report_result(result)
-    if result.get("status") in ("failed", "unknown"):
-        sys.exit(CliError.exit_code if result["reason"] == "NotFound" else 1)
+    fields = with_leader(server, run_path, fields)
+    accepted = submit(server, run_path, fields, id, ignore_not_found)
+    if fields["type"] in ENDING_TYPES:
+        sys.exit(_report_ending(server, run_path, fields, accepted))
+    print_position(accepted)
+    result = wait_for_result(server, run_path, accepted)
+    if "ignored" in result:
+        problem = result["ignored"]["sentence"]
+    elif (
+        ignore_not_found and result.get("reason") == "NotFound" and fields["type"] in _table()["need_object"]
+    ):
+        problem = result["message"]
+    else:
+        sys.exit(report_result(result))
+    warn(translate("cli-ignored-not-found", command=fields["type"], problem=sentence(problem)))
 
 
 action_options = combine(click.option("--id", metavar="KEY"), force_json_option, server_options)

@@ -9,9 +9,10 @@ from typing import Any
 
 import click
 
-from app.cli.actions import report_result, submit, wait_for_result
+from app.cli.actions import print_position, report_result, submit, wait_for_result
 from app.cli.base import command, read_text
 from app.cli.client import Server, server_options
+from app.cli.failures import NEGATIVE_STATUS
 from app.cli.options import force_json_option
 from app.cli.output import sentence, warn
 
@@ -31,13 +32,13 @@ def apply(server: Server, file: str) -> None:
     text = without_schemas(read_text(file))
     run_path, rejected = server.run_path(announce=False), False
     accepted = submit(server, run_path, {"type": "submit-manifest", "manifest": text})
+    print_position(accepted)
     for outcome in _outcomes(server, f"{run_path}/manifests/{accepted['seq']}"):
         warn(outcome["sentence"])
         rejected = rejected or outcome.get("did") == "refused"
-    result = wait_for_result(server, run_path, accepted, wait_s=0)
-    report_result(result)
-    if rejected or result.get("status") in ("failed", "unknown"):
-        sys.exit(1)
+    result = wait_for_result(server, run_path, accepted)
+    status = report_result(result)
+    sys.exit(NEGATIVE_STATUS if rejected or result["status"] == "failed" else status)
 
 
 def _outcomes(server: Server, path: str) -> Iterator[dict[str, Any]]:

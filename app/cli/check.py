@@ -103,8 +103,10 @@ def check_suite(folder: str, budget: int | None, as_json: bool) -> None:
         print_json(report)
     else:
         _print_suite(report, verdicts)
-    if counts["agree"] < len(rows):
+    if counts["disagree"] or counts["failed"]:
         sys.exit(EXIT_STATUS["invalid"])
+    if counts["unknown"] or not rows:
+        sys.exit(EXIT_STATUS["unknown"])
 
 
 def _suite_row(name: str, path: str, entry: dict[str, Any], budget: int | None) -> dict[str, Any]:

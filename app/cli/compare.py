@@ -9,7 +9,7 @@ import click
 from app.cli.base import CliError, command, read_text
 from app.cli.options import json_option, set_option, simulation_options
 from app.cli.output import print_json, print_row, sentence, warn
-from app.cli.simulate import read_arrivals
+from app.cli.simulate import check_until, read_arrivals
 from app.i18n import span_text, translate
 from app.i18n.columns import pad_right
 
@@ -66,6 +66,7 @@ def compare(
         loaded, workload, commands = _load_workload(scenario, **workload_options)
     except (ScenarioError, TraceError) as error:
         raise CliError(str(error)) from None
+    check_until((timed["at_us"] for timed in commands), until)
     for profile in profiles:
         if profile.unknown_plugins:
             warn(
@@ -118,7 +119,7 @@ def _load_workload(
     scenario = load_scenario(name, settings)
     if trace:
         nodes = read_nodes(read_text(trace[0]), trace[0])
-        pods = read_arrivals(trace[1], gap_max, compress, limit)
+        pods = read_arrivals(read_text(trace[1]), trace[1], gap_max, compress, limit)
         scenario = with_compute(scenario, nodes)
         return scenario, "trace", [{"at_us": 3_000_000, "command": plain_command(pods), "where": trace[1]}]
     loaded = (

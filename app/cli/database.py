@@ -29,7 +29,7 @@ if TYPE_CHECKING:
 Row = dict[str, Any]
 """A listed run: `RUN_FIELDS` and its title."""
 
-NO_RETENTION_LIMIT = 1 << 62
+NO_LIMIT = 1 << 62
 COLUMNS = ("run", "scenario", "seed", "state", "entries", "time", "created", "title")
 RUN_FIELDS = (
     "run",
@@ -76,7 +76,7 @@ def open_archive() -> Iterator[tuple[Any, Archive | None]]:
         yield None, None
         return
     with open_database(database_url()) as database:
-        yield database, Archive(database, NO_RETENTION_LIMIT)
+        yield database, Archive(database, NO_LIMIT)
 
 
 def find_run(archive: Archive | None, run: str) -> StoredRun:
@@ -132,7 +132,7 @@ def _stored_runs(search: str, options: dict[str, Any]) -> list[Row]:
     with open_archive() as (_, archive):
         if archive is None:
             return []
-        runs = _search(archive, search, options) if search.strip() or options else archive.runs()
+        runs = _search(archive, search, options) if search.strip() or options else archive.runs(NO_LIMIT)
         return [
             {name: getattr(run, name) for name in RUN_FIELDS} | {"title": run.name or title}
             for run, title in zip(runs, default_names(archive, runs), strict=True)
@@ -161,7 +161,6 @@ def _explain_search(conditions: Sequence[Any], notes: Sequence[str]) -> None:
 
 
 def _search(archive: Archive, query: str, options: dict[str, Any]) -> list[StoredRun]:
-    from app.history.archive import LISTED_MAX
     from app.history.batching import QueryThrottle
     from app.history.reader import Reader
     from app.history.run_filters import RunFilters
@@ -178,7 +177,7 @@ def _search(archive: Archive, query: str, options: dict[str, Any]) -> list[Store
         archive.database, query, search_labels(archive), budget, filters, summaries.unreadable
     )
     _explain_search(found.conditions, found.notes)
-    return archive.get_many(found.runs[:LISTED_MAX])
+    return archive.get_many(found.runs)
 
 
 def _print_table(runs: Sequence[Row]) -> None:

@@ -21,7 +21,7 @@ from app.cli.options import (
     set_option,
 )
 from app.cli.output import print_json, sentence, warn
-from app.cli.simulate import command_problems, read_commands, rejected_command
+from app.cli.simulate import check_until, command_problems, read_commands, rejected_command
 from app.i18n import span_text, translate, translate_code
 from app.i18n.columns import pad_left, pad_right
 
@@ -51,7 +51,7 @@ def explain(
 ) -> None:
     """Print a pod's scheduling attempts, its events and suggested remedies."""
     namespace, _, name = pod.rpartition("/")
-    namespace = namespace or "default"
+    namespace, status = namespace or "default", 0
     if scenario is None and simulation["settings"]:
         raise click.UsageError(translate("cli-set-needs", option="--scenario"))
     if scenario is None:
@@ -60,11 +60,12 @@ def explain(
     elif server.run or seq is not None:
         raise click.UsageError(translate("cli-explain-scenario-and-run"))
     else:
-        explanation = _explain_locally(f"{namespace}/{name}", scenario, **simulation)
+        explanation, status = _explain_locally(f"{namespace}/{name}", scenario, **simulation)
     if as_json:
         print_json(explanation)
     else:
         _print_explanation(explanation, attempt)
+    sys.exit(status)
 
 
 def _read_inputs(
@@ -93,8 +94,8 @@ def _explain_locally(
     script: str | None,
     profile: str | None,
     ignore_not_found: bool,
-) -> dict[str, Any]:
-    """Simulate a scenario, and return the same explanation as the REST API."""
+) -> tuple[dict[str, Any], int]:
+    """Simulate a scenario. Return the same explanation as the REST API, and the exit status of its commands."""
     from app.experiments.execute import execute
     from app.experiments.placement.explain import closest_pod, explain
     from app.runs.results import ResultTracker
@@ -103,6 +104,7 @@ def _explain_locally(
     from app.world.world import World
 
     scenario, commands = _read_inputs(name, settings, profile, script)
+    check_until((timed.at_us for timed in commands), until)
     world = World(scenario, seed)
     tracker = ResultTracker(world)
     try:
@@ -110,13 +112,13 @@ def _explain_locally(
             tracker.add(entries)
     except CommandRejectedError as error:
         raise rejected_command(error, world) from None
-    problems, target_missing = command_problems(tracker, world, ignore_not_found)
+    problems, status = command_problems(tracker, world, ignore_not_found)
     for problem in problems:
         warn(problem)
-    if target_missing:
-        sys.exit(CliError.exit_code)
+    if status == CliError.exit_code:
+        sys.exit(status)
     try:
-        return with_messages(explain(world.view(), scenario.scheduler, key))
+        return with_messages(explain(world.view(), scenario.scheduler, key)), status
     except KeyError:
         where = {"scenario": scenario.name, "seed": str(seed), "seconds": f"{until / 1_000_000:g}"}
         where["closest"] = closest_pod(world.view(), key)

@@ -19,7 +19,7 @@ import click
 from app.cli.output import sentence, warn
 from app.i18n import translate
 
-FAILURE_STATUS = 4
+NEGATIVE_STATUS, UNKNOWN_STATUS, FAILURE_STATUS = 1, 3, 4
 SIGNAL_STATUS = 128
 """A process ended by signal n has exit status 128 + n."""
 SIGPIPE = 13  # Windows has no `signal.SIGPIPE`.

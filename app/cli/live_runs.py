@@ -11,6 +11,7 @@ import click
 
 from app.cli.base import CliError, command, read_text
 from app.cli.client import Server, server_options
+from app.cli.failures import NEGATIVE_STATUS, FailureError
 from app.cli.last_import import forget_import, imported_run
 from app.cli.leader import with_leader
 from app.cli.options import (
@@ -94,9 +95,10 @@ def new(
         from app.cli.open_file import open_run_file
         from app.cli.scripted_run import scripted_run_file
 
-        open_run_file(server, scripted_run_file(scenario, settings, seed, script, until))
+        text, status = scripted_run_file(scenario, settings, seed, script, until)
+        open_run_file(server, text)
         forget_import()
-        return
+        sys.exit(status)
     body: dict[str, Any] = {"seed": seed, "settings": settings} if settings else {"seed": seed}
     if scenario.lower().endswith(tuple(SUFFIXES)):
         body["scenario_yaml"] = _scenario_text(scenario)
@@ -111,7 +113,16 @@ def new(
 @server_options
 def resume(server: Server) -> None:
     """Make a recorded run live again."""
-    print_result(server.request("POST", f"{server.run_path()}/open"), format_run)
+    _print_rebuilt(server, server.request("POST", f"{server.run_path()}/open"))
+
+
+def _print_rebuilt(server: Server, meta: dict[str, Any]) -> None:
+    """Print a run once it is live. Raises FailureError if it could not be rebuilt."""
+    if meta.get("rebuilding"):
+        meta |= server.rebuilt_run(f"/runs/{meta['run']}")
+    print_result(meta, format_run)
+    if meta["state"] == "failed":
+        raise FailureError(meta["error"])
 
 
 @command("runs show")
@@ -159,10 +170,11 @@ def delete(server: Server, runs: tuple[str, ...], yes: bool) -> None:
         server.request("GET", paths[run])
     if not yes and not sys.stdin.isatty():
         raise CliError(translate("cli-delete-needs-yes"))
-    if yes or click.confirm(translate("cli-delete-confirm", runs=list(paths)), err=True):
-        for run, path in paths.items():
-            server.request("DELETE", path)
-            click.echo(translate("cli-run-deleted", run=run))
+    if not yes and not click.confirm(translate("cli-delete-confirm", runs=list(paths)), err=True):
+        sys.exit(NEGATIVE_STATUS)
+    for run, path in paths.items():
+        server.request("DELETE", path)
+        click.echo(translate("cli-run-deleted", run=run))
 
 
 @command("runs playback")
@@ -247,7 +259,7 @@ def branch(server: Server, at: int | None, of: str | None) -> None:
     if seq < 0:
         raise CliError(translate("cli-branch-empty", run=meta["run"]))
     created = server.request("POST", f"{path}/branch", json={"at_seq": seq})
-    print_result(created, format_run)
+    _print_rebuilt(server, created)
     print_warnings(created)
 
 
@@ -261,17 +273,15 @@ def replay_trace(
     server: Server, nodes: str, pods: str, gap_max: int, compress: int, limit: int | None
 ) -> None:
     """Upload a trace and start a run that replays it."""
-    from app.scenarios.trace import truncation_notice
+    from app.cli.simulate import read_arrivals
 
     form: dict[str, Any] = {"gap_max_s": str(gap_max / 1_000_000), "compress": str(compress)}
     if limit is not None:
         form["limit"] = str(limit)
     for name, path in (("nodes", nodes), ("pods", pods)):
         form[name] = (f"{name}.csv", read_text(path), "text/csv")
-    created = server.request("POST", "/trace", fields=form)
-    if limit is None and (note := truncation_notice(created["pods"], created.get("of", 0))):
-        warn(note)
-    print_result(created, _format_trace_run)
+    read_arrivals(form["pods"][1], pods, gap_max, compress, limit)  # Reject a trace that would be cut short.
+    print_result(server.request("POST", "/trace", fields=form), _format_trace_run)
 
 
 def _format_trace_run(created: dict[str, Any]) -> str:

@@ -13,6 +13,7 @@ from click.core import ParameterSource
 
 from app.cli.base import command
 from app.cli.client import Server, server_options
+from app.cli.failures import FailureError
 from app.cli.options import DURATION, SEED, force_json_option, set_option
 from app.cli.output import print_result, seconds
 from app.cli.summary import printable
@@ -68,7 +69,9 @@ def repeat(
             request | count | {"changes": [change] * any(change.values())},
         )
         result = server.request("POST", path, json=request)
-        print_result(_finished(server, f"{path}/{result['id']}", result), _format_list)
+        result = _finished(server, f"{path}/{result['id']}", result)
+        print_result(result, _format_list)
+        _require_finished(result)
         return
     for settle in (False, True):
         one, other = server.request(
@@ -82,6 +85,12 @@ def repeat(
     print_result(
         {"run": other, "runs": [one, other], "url": f"{server.url}/beside/{one}/{other}", **result}, _format
     )
+    _require_finished(result)
+
+
+def _require_finished(result: dict[str, Any]) -> None:
+    if result["state"] in ("failed", "stopped"):
+        raise FailureError(result["error"] or translate("cli-job-stopped"))
 
 
 def _finished(server: Server, path: str, result: dict[str, Any]) -> dict[str, Any]:

@@ -10,6 +10,7 @@ import click
 
 from app.cli.base import CliError, command
 from app.cli.campaign import run_campaign
+from app.cli.failures import NEGATIVE_STATUS, UNKNOWN_STATUS
 from app.cli.interrupts import Interrupts
 from app.cli.options import SEED, json_option, set_option
 from app.cli.output import counted, print_json, sentence, warn
@@ -71,8 +72,17 @@ def search(
             report = run_campaign(loaded, params, workers, shrink_s, resume, interrupts)
         status = report.pop("status", 0)
         _print_report(report, as_json)
-    if status or (report["violations"] and not loaded.switches):
-        sys.exit(status or 1)
+    sys.exit(status or _exit_status(report, loaded, exhaustive or seed_range["until_found"]))
+
+
+def _exit_status(report: dict[str, Any], scenario: Any, must_find: bool) -> int:
+    """Return the status of a finished search. A violation is the expected result only of a planted bug."""
+    from app.experiments.search.counterexamples import switch_rows
+
+    has_bug = any(row["id"] in scenario.switches for row in switch_rows())
+    if report["violations"]:
+        return 0 if has_bug else NEGATIVE_STATUS
+    return UNKNOWN_STATUS if report.get("incomplete") or (has_bug and must_find) else 0
 
 
 def _load_with_bug(scenario: str, settings: dict[str, str], bug: str) -> tuple[Any, str]:

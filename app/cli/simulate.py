@@ -9,11 +9,12 @@ from typing import TYPE_CHECKING, Any, NoReturn
 
 import click
 import msgspec
+from click.core import ParameterSource
 
 from app.cli import output
 from app.cli.base import CliError, command, read_text
 from app.cli.cluster_health import describe_health
-from app.cli.failures import FAILURE_STATUS
+from app.cli.failures import FAILURE_STATUS, NEGATIVE_STATUS, UNKNOWN_STATUS
 from app.cli.options import ignore_not_found_option, json_option, set_option, simulation_options
 from app.cli.output import print_json, seconds, sentence, warn
 from app.cli.summary import format_summary
@@ -70,27 +71,29 @@ def simulate(
         commands = read_commands(script) if script is not None else []
         if trace:
             loaded = with_compute(loaded, read_nodes(read_text(trace[0]), trace[0]))
-            commands.insert(0, Timed(0, read_arrivals(trace[1], gap_max, compress, limit), trace[1]))
+            commands.insert(
+                0, Timed(0, read_arrivals(read_text(trace[1]), trace[1], gap_max, compress, limit), trace[1])
+            )
         stop = None if until_event is None else parse_until(until_event)
     except (ScenarioError, TraceError, UntilError, ValueError) as error:
         raise CliError(str(error)) from None
+    check_until((timed.at_us for timed in commands if stop is None), until)
     if stop is not None and stop.at_us is not None:
         until, stop = min(until, stop.at_us), None
-    report, problems, target_missing = _run(loaded, seed, until, commands, stop, ignore_not_found)
+    report, problems, status = _run(loaded, seed, until, commands, stop, ignore_not_found)
     event_missed = stop is not None and not report["happened"]
     if event_missed:
         problems.append(translate("cli-event-missed", event=until_event, seconds=f"{report['virtual_s']:g}"))
     _print_report(report, as_json)
     for problem in filter(None, (impossible_warning(loaded), *problems)):
         warn(problem)
-    if (failed := report["violations"] or event_missed) or target_missing:
-        sys.exit(1 if failed else CliError.exit_code)
+    sys.exit(NEGATIVE_STATUS if report["violations"] or event_missed else status)
 
 
 def _run(
     scenario: Any, seed: int, until_us: int, commands: list[Any], stop: Until | None, ignore_not_found: bool
-) -> tuple[dict[str, Any], list[str], bool]:
-    """Return the report, the messages for stderr, and whether a command named a missing object."""
+) -> tuple[dict[str, Any], list[str], int]:
+    """Return the report, the messages for stderr, and the exit status unless an invariant is violated."""
     from app.experiments.execute import Summary, execute
     from app.runs.results import ResultTracker
     from app.world.report.text import summary_report
@@ -125,8 +128,10 @@ def _run(
     if stop is not None:
         report["happened"] = happened
     report["summary"] = summary_report(world.reporter, world.now_us, scenario.protocol)
-    problems, target_missing = command_problems(tracker, world, ignore_not_found)
-    return report, _verdict_messages(summary, scenario.protocol) + problems, target_missing
+    problems, status = command_problems(tracker, world, ignore_not_found, is_paused=happened)
+    if any(verdict.status == "unknown" for verdict in summary.verdicts):
+        status = status or UNKNOWN_STATUS
+    return report, _verdict_messages(summary, scenario.protocol) + problems, status
 
 
 def _exit_after_crash(error: Exception, scenario: str, seed: int, seq: int) -> NoReturn:
@@ -168,8 +173,13 @@ def rejected_command(error: CommandRejectedError, world: World) -> CliError:
     )
 
 
-def command_problems(tracker: ResultTracker, world: World, ignore_not_found: bool) -> tuple[list[str], bool]:
-    """Return a message for each write that failed or has no result, and whether any named a missing object."""
+def command_problems(
+    tracker: ResultTracker, world: World, ignore_not_found: bool, is_paused: bool = False
+) -> tuple[list[str], int]:
+    """Return a message for each write that failed or has no result, and the exit status.
+
+    is_paused: the simulation was stopped on purpose, so a write may still be pending.
+    """
     from app.runs.results import local_run_label
 
     problems = [(result, tracker.missing_target_message(result)) for result in tracker.problems()]
@@ -181,7 +191,10 @@ def command_problems(tracker: ResultTracker, world: World, ignore_not_found: boo
         ]
     label = local_run_label(world)
     messages = [sentence(missing or result.describe(label)) for result, missing in problems]
-    return messages, any(missing for _, missing in problems)
+    if any(missing for _, missing in problems):
+        return messages, CliError.exit_code
+    statuses = {result.status for result, _ in problems} - ({"pending"} if is_paused else set())
+    return messages, NEGATIVE_STATUS if "failed" in statuses else UNKNOWN_STATUS if statuses else 0
 
 
 def _consume(
@@ -213,13 +226,24 @@ def read_commands(path: str) -> list[Any]:
     return timed_commands(read_workload(read_text(path), path))
 
 
-def read_arrivals(path: str, gap_max: int, compress: int, limit: int | None) -> Any:
-    """Return the command that replays the pods of a trace, and warn if it is truncated. Raises TraceError."""
-    from app.scenarios.trace import TraceScaling, read_trace, truncation_notice
+def check_until(times_us: Iterable[int], until_us: int) -> None:
+    """Raise CliError if the default of --until would leave out commands."""
+    is_default = click.get_current_context().get_parameter_source("until") is ParameterSource.DEFAULT
+    if is_default and (last_us := max(times_us, default=0)) > until_us:
+        raise CliError(translate("cli-until-too-early", last=seconds(last_us), until=seconds(until_us)))
 
-    trace = read_trace(read_text(path), TraceScaling(gap_max, compress, limit), path)
-    if limit is None and (note := truncation_notice(len(trace.rows), trace.total)):
-        warn(note)
+
+def read_arrivals(text: str, path: str, gap_max: int, compress: int, limit: int | None) -> Any:
+    """Return the command that replays the pods of a trace. Only `limit` may leave some out. Raises CliError."""
+    from app.scenarios.trace import TraceError, TraceScaling, read_trace
+
+    try:
+        trace = read_trace(text, TraceScaling(gap_max, compress, limit), path)
+    except TraceError as error:
+        raise CliError(str(error)) from None
+    if limit is None and len(trace.rows) < trace.total:
+        counts = {"count": f"{len(trace.rows):,}", "total": f"{trace.total:,}"}
+        raise CliError(translate("cli-trace-too-long", file=path, **counts))
     return trace.command()
 
 

@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING
 import click
 
 from app.cli.base import CliError, command, load_settings
+from app.cli.output import warn
 from app.environment import manual
 from app.i18n import translate
 
@@ -40,7 +41,7 @@ def site(directory: Path, lessons: str | None, recordings_only: bool, require_si
     if errors:
         raise CliError("\n".join(errors))
     try:
-        _write(directory, list(files.values()), settings, recordings_only, require_simulator)
+        _write(directory, list(files.values()), settings, recordings_only)
     except (SiteError, ScriptError) as error:
         raise CliError(error.sentence) from None
     except OSError as error:
@@ -54,7 +55,6 @@ def _write(
     lessons: list[LessonFile],
     settings: Settings,
     recordings_only: bool,
-    require_simulator: bool,
 ) -> None:
     from app.site.build import FirstRun, check_front_end, write_site
     from app.site.cache import Cache
@@ -63,29 +63,28 @@ def _write(
 
     # Report these mistakes before the download.
     check_front_end()
+    if not manual.is_built():
+        raise CliError(translate("error-manual-unbuilt"))
     SiteFiles(directory)
     known, errors = all_demos(settings.demos)
     if errors:
         raise CliError("\n".join(errors))
     cache, first_run = Cache(), FirstRun(settings.scenario, settings.seed)
-    engine = None if recordings_only else _engine(settings, cache, require_simulator)
+    engine = None if recordings_only else _engine(settings, cache)
     demos, label = list(known.values()), translate("cli-site-recording")
     with click.progressbar(length=len(lessons) + len(demos), label=label, file=sys.stderr) as bar:
         size = write_site(
             directory, lessons, demos, lambda: bar.update(1), engine=engine, first_run=first_run, cache=cache
         )
     cache.prune()
-    if not manual.is_built():
-        _note(translate("error-manual-unbuilt"))
     if cache.problem:
-        _note(translate("cli-site-uncached", directory=str(cache.directory), reason=cache.problem))
+        warn(translate("cli-site-uncached", directory=str(cache.directory), reason=cache.problem))
     counts = {"lessons": len(lessons), "demos": len(demos), "megabytes": f"{size / 1e6:.1f}"}
     message = "cli-site-written-live" if engine else "cli-site-written"
     click.echo(translate(message, directory=str(directory), **counts))
 
 
-def _engine(settings: Settings, cache: Cache, required: bool) -> Engine | None:
-    """Build the engine, or say why the site will have only recordings."""
+def _engine(settings: Settings, cache: Cache) -> Engine:
     from app.scenarios import ScenarioError, load_scenario
     from app.site.clients import EngineError
     from app.site.engine import build_engine
@@ -93,20 +92,13 @@ def _engine(settings: Settings, cache: Cache, required: bool) -> Engine | None:
     try:
         load_scenario(settings.scenario)
         if settings.plugins:
-            _note(translate("cli-site-no-plugins"))
+            warn(translate("cli-site-no-plugins"))
         return build_engine(
             cache,
-            lambda count: _note(translate("cli-site-downloading", count=count)),
-            lambda count: _note(translate("cli-site-compiling", count=count)),
+            lambda count: warn(translate("cli-site-downloading", count=count)),
+            lambda count: warn(translate("cli-site-compiling", count=count)),
         )
     except ScenarioError as error:
         raise CliError(f"SYNOD_SCENARIO: {error}") from None
     except EngineError as error:
-        if required:
-            raise
-        _note(translate("cli-site-no-engine", reason=error.sentence))
-        return None
-
-
-def _note(text: str) -> None:
-    click.echo(text, err=True)
+        raise CliError(translate("cli-site-no-engine", reason=error.sentence)) from None

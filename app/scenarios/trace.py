@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from msgspec import Struct
 
-from app.i18n import translate
 from app.scenarios import production_trace
 from app.scenarios.production_trace import NodeRow, Trace, TraceError
 from app.vocabulary.commands import ReplayTrace
@@ -18,7 +17,6 @@ __all__ = [
     "read_nodes",
     "read_pods",
     "read_trace",
-    "truncation_notice",
 ]
 
 
@@ -49,12 +47,3 @@ def read_trace(text: str, scaling: TraceScaling, source: str = "pods") -> Trace:
     """Parse and scale the pods of a trace. Raises TraceError."""
     limit = production_trace.ROWS_MAX if scaling.limit is None else scaling.limit
     return production_trace.read_pods(text, limit, scaling.gap_max_us, scaling.compress, source)
-
-
-def truncation_notice(pods: int, total: int) -> str:
-    """Return a notice if only part of a trace is replayed, otherwise ""."""
-    return (
-        translate("error-trace-limited", count=format(pods, ","), total=format(total, ","))
-        if pods < total
-        else ""
-    )

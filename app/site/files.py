@@ -34,7 +34,6 @@ class SiteFiles:
         index = directory / INDEX
         if index.exists() and MARKER not in index.read_bytes():
             raise SiteError(translate("error-site-foreign-index", file=str(index)))
-        (directory / ASSETS).mkdir(parents=True, exist_ok=True)
 
     def add(self, data: bytes, suffix: str) -> str:
         """Add an asset, and return its URL relative to the page."""
@@ -65,6 +64,7 @@ class SiteFiles:
         if self._manual:
             files |= _manual_files(self._manual)
         files |= {self._directory / name: text.encode() for name, text in {**others, INDEX: page}.items()}
+        folder.mkdir(parents=True, exist_ok=True)
         with tempfile.TemporaryDirectory(dir=folder) as staging:
             for path, data in files.items():
                 staged = Path(staging, path.name)

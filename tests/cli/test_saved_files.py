@@ -20,7 +20,7 @@ CASES: dict[str, tuple[str, int, str]] = {
     "history-independent.jsonl": ("check {} --model cas-register --init null", 0, "valid"),
     "verdicts-bom/h.jsonl": ("check {} --model cas-register", 0, "valid"),
     "pods-gpu-spec.csv": ("simulate datacenter --trace nodes.csv {} --until 5s", 0, "violations  0"),
-    "pods-10001.csv": ("trace nodes.csv {} {server}", 0, "Only the first 10,000 of 10,001 pods are replayed"),
+    "pods-10001.csv": ("trace nodes.csv {} {server}", 2, "10,001 pods, and a run replays at most 10,000"),
     "pod-memory-129e6.yaml": ("submit-manifest {} {server}", 0, '"seq"'),
     "history-empty.jsonl": ("check {} --model cas-register", 2, "no client operations"),
     "scenario-escaped-emoji.yaml": ("new-run {} {server}", 0, '"run"'),

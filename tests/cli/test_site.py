@@ -117,17 +117,17 @@ def test_markup_in_a_title_stays_text() -> None:
 
 
 @pytest.mark.slow
-def test_without_a_registry_the_site_has_only_recordings(
+def test_without_a_registry_nothing_is_written(
     closed_address: str, monkeypatch: pytest.MonkeyPatch, tmp_path: Path
 ) -> None:
     use_registry(f"http://{closed_address}/", monkeypatch, tmp_path)
     assert write().exit_code == 0
     recordings, result = contents(), write(live=True)
-    assert (result.exit_code, contents()) == (0, recordings)
-    assert "will only play recordings" in result.output
+    assert (result.exit_code, contents()) == (2, recordings)
+    assert "--recordings-only" in result.output
     assert "pip could not download" in result.output
     required = CliRunner().invoke(root(), ["site", "other", "--require-simulator"])
-    assert (required.exit_code, Path("other/index.html").exists()) == (2, False)
+    assert (required.exit_code, Path("other").exists()) == (2, False)
     assert "pip could not download" in required.output
     assert b'"engine":null' in recordings[Path("out/index.html")]
 

@@ -121,7 +121,7 @@ class Shell:
             self.run = json.loads(result.stdout)["run"]
             self.default = self.default or self.run
             self.advance(self.run)
-        elif re.fullmatch(r'{"at_us": \d+, "seq": \d+}\s*', result.stdout):
+        elif re.match(r'{"at_us": \d+, "seq": \d+', result.stdout):
             run = arguments[arguments.index("--run") + 1]
             self.advance(run)
             outcome = self.get(f"{run}/commands/{json.loads(result.stdout)['seq']}")

@@ -112,7 +112,7 @@ def test_retention_may_remove_what_has_been_read(archive: Archive, monkeypatch: 
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("file", ["--operations a.csv", "--sqlite a.sqlite"])
+@pytest.mark.parametrize("file", ["--operations a.csv", "--sqlite a.sqlite", "--synod a.synod"])
 @pytest.mark.parametrize("is_download", [False, True])
 def test_command_fails_and_keeps_the_earlier_file(
     archive: Archive, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, file: str, is_download: bool

@@ -9,13 +9,12 @@ from typing import Any
 import click
 
 from app.cli.base import CliError, command
-from app.cli.failures import FailureError
+from app.cli.failures import NEGATIVE_STATUS, UNKNOWN_STATUS, FailureError
 from app.cli.options import json_option, plugin_option
 from app.cli.output import print_json
 from app.i18n import translate
 from app.i18n.columns import pad_left, pad_right
 
-DISAGREE_STATUS = 1
 COLUMN_WIDTHS = {"agree": 5, "disagree": 8, "unsupported": 13}
 
 
@@ -49,7 +48,9 @@ def conformance(paths: tuple[str, ...], as_json: bool) -> None:
             translate("cli-internal-error", error=f"{raised.case.id}: {raised.exception}", file="")
         )
     if result["disagree"]:
-        sys.exit(DISAGREE_STATUS)
+        sys.exit(NEGATIVE_STATUS)
+    if not result["agree"]:
+        sys.exit(UNKNOWN_STATUS)
 
 
 def _print_report(result: dict[str, Any]) -> None:

@@ -53,6 +53,7 @@ from app.history.run_file import (
     sample_digests,
 )
 from app.history.talks import Talks
+from app.history.whole_reader import WholeReader
 from app.i18n import translate
 from app.runs.acceptance import version_number
 from app.runs.engine import core_version
@@ -100,7 +101,7 @@ def save(
     include_alias: bool = True,
     include_recording: bool = True,
 ) -> SavedRun:
-    """Write a run as a file. Raises RunFileError if that file could not be opened."""
+    """Write a run as a file. Raises RunFileError if that file could not be opened, or EntriesLostError."""
     reader, held = Reader(archive.database), Talks(archive.database).get(stored.run)
     talk = held.shared(include_notes) if include_alias or held.run == stored.run else None
     last_seq, until_us, digests = _extent(archive, reader, stored, talk)
@@ -135,6 +136,7 @@ def save(
             file = replace(file, omitted_recording="incomplete")
         else:
             file = _with_recording(archive, stored, file, talk, last_seq, [item.seq for item in commands])
+    WholeReader(reader, stored).require(stored.run, 0)
     return SavedRun(call_in_thread(lambda: encode(file)), file.omitted_secrets)
 
 

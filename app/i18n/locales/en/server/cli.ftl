@@ -127,6 +127,7 @@ cli-branch-empty = Run { $run } has no log entries yet.
 cli-open-stopped = The import was cancelled, or the server could not finish it.
 cli-open-skipped = Skipped run { $run }: { $reason }
 cli-open-incomplete = { $skipped } of { $total } runs could not be opened.
+cli-job-stopped = The server stopped the simulations before they finished.
 cli-import-count =
     { $number } { $kind }{ $ending ->
         [none] {""}
@@ -201,6 +202,8 @@ cli-report-health = health
 cli-report-ongoing = { $episodes }. Storage nodes: { $health }
 cli-report-happened = happened
 cli-event-missed = { $event } did not happen within { $seconds } s.
+cli-until-too-early = The last command is at { $last }, but the simulation would end at { $until }. Set --until.
+cli-trace-too-long = { $file } has { $total } pods, and a run replays at most { $count }. Use --limit to replay the first ones.
 cli-simulation-crashed-at = The simulation of { $scenario }, seed { $seed }, stopped with an internal error at entry { $seq }:
 
 ## compare and compare-protocols
@@ -350,7 +353,7 @@ cli-site-written-live = Wrote the simulator, with { $lessons } lessons and { $de
 cli-site-downloading = Downloading packages for the browser: { $count }
 cli-site-compiling = Compiling modules for the browser: { $count }
 cli-site-conflict = --recordings-only and --require-simulator cannot be used together.
-cli-site-no-engine = The site will only play recordings, because the simulator cannot be included. { $reason }
+cli-site-no-engine = The simulator cannot be included, so nothing was written. { $reason } With --recordings-only, the site needs no simulator.
 cli-site-no-plugins = SYNOD_PLUGINS are not included in the site, so runs that need them cannot be changed there.
 cli-site-uncached = Cannot write the cache { $directory }: { $reason }. The next run will repeat this work.
 cli-site-no-lessons = --lessons is not a directory: { $directory }

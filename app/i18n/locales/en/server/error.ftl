@@ -287,7 +287,7 @@ error-too-many-runs = The server is full: it is already playing { $count ->
     [one] { $count } run
    *[other] { $count } runs
     } that people are watching. Try again when one of them has been paused. You can still read the lessons.
-error-export-interrupted = The run lost events while it was exported. Try again.
+error-export-interrupted = The run was deleted or lost events while it was read. If it still exists, try again.
 error-raise-runs-max = { $problem } To allow more runs, raise SYNOD_RUNS_MAX.
 error-setting-url = a URL such as https://synod.example.edu, https://hub.example.edu/user/ana/proxy/5000 or http://192.168.1.20:5000
 
@@ -352,7 +352,6 @@ error-cell-name = { $source }, line { $line }: { $column } must be up to { $limi
 error-cell-separator = { $source }, line { $line }: { $column } is { $value }, whose separator could mark decimals or thousands; write the number without it.
 error-cell-integer = { $source }, line { $line }: { $column } must be an integer between { $low } and { $high } (got { $value }).
 
-error-trace-limited = Only the first { $count } of { $total } pods are replayed (set with --limit).
 
 error-unreadable = it cannot be read
 error-control-character = it contains the invalid character U+{ $code }

@@ -95,6 +95,7 @@ cli-branch-empty = 运行 { $run } 还没有日志条目。
 cli-open-stopped = 导入已取消，或服务器未能完成导入。
 cli-open-skipped = 已跳过运行 { $run }：{ $reason }
 cli-open-incomplete = { $total } 次运行中有 { $skipped } 次无法打开。
+cli-job-stopped = 服务器在模拟完成之前将其停止。
 cli-import-count = { $number } 个 { $kind }
 cli-import-summary = 运行 { $run } 包含 { $counts }。
 cli-import-skipped = 已跳过：{ $reason }
@@ -164,6 +165,8 @@ cli-report-health = 健康状况
 cli-report-ongoing = { $episodes }。存储节点：{ $health }
 cli-report-happened = 事件已发生
 cli-event-missed = { $seconds } s 内没有发生 { $event }。
+cli-until-too-early = 最后一条命令在 { $last }，但模拟将在 { $until } 结束。请设置 --until。
+cli-trace-too-long = { $file } 包含 { $total } 个 Pod，而一次运行最多重放 { $count } 个。请用 --limit 只重放前面的部分。
 cli-simulation-crashed-at = 场景 { $scenario }（种子 { $seed }）的模拟在条目 { $seq } 处因内部错误而停止：
 
 ## compare and compare-protocols
@@ -309,7 +312,7 @@ cli-site-written-live = 已将模拟器连同 { $lessons } 节课和 { $demos } 
 cli-site-downloading = 正在下载浏览器所需的软件包：{ $count } 个
 cli-site-compiling = 正在为浏览器编译模块：{ $count } 个
 cli-site-conflict = --recordings-only 和 --require-simulator 不能同时使用。
-cli-site-no-engine = 无法加入模拟器，网站将只能播放录制内容。{ $reason }
+cli-site-no-engine = 无法加入模拟器，因此未写入任何内容。{ $reason } 使用 --recordings-only 生成的网站不需要模拟器。
 cli-site-no-plugins = 网站不包含 SYNOD_PLUGINS 中的插件，因此无法在网站上修改依赖这些插件的运行。
 cli-site-uncached = 无法写入缓存 { $directory }：{ $reason }。下次运行将重复这些工作。
 cli-site-no-lessons = --lessons 不是目录：{ $directory }

@@ -293,7 +293,7 @@ error-run-failed = 运行 { $run } 因错误而停止，可以查看，但不能
 error-run-is-talk = 运行 { $run } 是已完成的演示录制。如需继续，请创建分支。
 error-run-read-only = 运行 { $run } 可以查看，但不能恢复：{ $reason }。
 error-too-many-runs = 服务器已满：已有 { $count } 个运行正在播放且有人观看。请在其中一个暂停后重试。你仍然可以阅读课程。
-error-export-interrupted = 导出期间，此运行的部分事件已被移除。请重试。
+error-export-interrupted = 读取期间，此运行已被删除或丢失了部分事件。如果它仍然存在，请重试。
 error-raise-runs-max = { $problem }如需允许更多运行，请调高 SYNOD_RUNS_MAX。
 error-setting-url = 一个 URL，例如 https://synod.example.edu、https://hub.example.edu/user/ana/proxy/5000 或 http://192.168.1.20:5000
 
@@ -358,7 +358,6 @@ error-cell-name = { $source } 第 { $line } 行：{ $column } 最多为 { $limit
 error-cell-separator = { $source } 第 { $line } 行：{ $column } 为 { $value }，无法判断其中的符号是小数点还是千位分隔符，请去掉它。
 error-cell-integer = { $source } 第 { $line } 行：{ $column } 必须是 { $low } 到 { $high } 之间的整数（实际为 { $value }）。
 
-error-trace-limited = 只重放 { $total } 个 Pod 中的前 { $count } 个（可用 --limit 设置）。
 
 error-unreadable = 无法读取
 error-control-character = 其中含有无效字符 U+{ $code }

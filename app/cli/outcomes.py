@@ -1,0 +1,80 @@
+"""Wait for the log entry that ends a client operation or a membership change."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Callable, Iterator
+from typing import Any
+
+from app.cli.client import Server
+from app.cli.failures import FailureError
+from app.cli.key_value import OPERATION_TAGS
+
+Entry = dict[str, Any]
+POLL_S = 0.1
+ENDING_TYPES = {
+    **dict.fromkeys(OPERATION_TAGS, "operation-invoked,operation-ended"),
+    "add-replica": "configuration-chosen",
+    "remove-replica": "configuration-chosen,learner-gone",
+    "add-learner": "learner-added",
+    "transfer-leadership": "leader-elected,transfer-abandoned",
+}
+"""The commands whose result only the event log has, and the entries that tell it."""
+
+
+def wait_for_ending(
+    server: Server, run_path: str, command: dict[str, Any], seq: int, wait_s: float
+) -> tuple[str, Entry | None]:
+    """Return the status of the command at entry `seq`, and the entry that ended it.
+
+    Without such an entry, the status is "submitted" if the run is paused, and "pending" after `wait_s`.
+    """
+    query = {"type": ENDING_TYPES[command["type"]], "from_seq": seq}
+    is_operation = command["type"] in OPERATION_TAGS
+    status_of = _operation_status(seq) if is_operation else lambda entry: _change_status(command, entry)
+    query |= {"node": command["client"]} if is_operation else {}
+    deadline_s = time.monotonic() + wait_s
+    while True:
+        run = server.request("GET", run_path)
+        for entry in _new_entries(server, f"{run_path}/entries", query):
+            if status := status_of(entry):
+                return status, entry
+        if run["error"]:
+            raise FailureError(run["error"])
+        if not run["playing"] or time.monotonic() >= deadline_s:
+            return "pending" if run["playing"] else "submitted", None
+        time.sleep(POLL_S)
+
+
+def _new_entries(server: Server, path: str, query: dict[str, Any]) -> Iterator[Entry]:
+    """Yield the entries from the query's `from_seq` on, and advance it."""
+    while True:
+        page = server.request("GET", path, fields=query)
+        for entry in page["entries"]:
+            query["from_seq"] = entry["seq"] + 1
+            yield entry
+        if page["next"] is None:
+            return
+        query["from_seq"] = page["next"]
+
+
+def _operation_status(seq: int) -> Callable[[Entry], str]:
+    """Return a function that is given a client's entries in order, and finds the end of the operation of `seq`."""
+    started = set()
+
+    def status_of(entry: Entry) -> str:
+        operation = (entry["session"], entry["number"])
+        if entry["type"] == "operation-ended":
+            return str(entry["status"]) if operation in started else ""
+        if entry["cause"] == seq:
+            started.add(operation)
+        return ""
+
+    return status_of
+
+
+def _change_status(command: dict[str, Any], entry: Entry) -> str:
+    node = command["node"]
+    if command["type"] == "transfer-leadership":
+        return "ok" if entry["type"] == "leader-elected" and entry["node"] == node else "failed"
+    return "ok" if entry.get("member", entry.get("node")) == node else ""
