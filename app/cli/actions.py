@@ -31,11 +31,11 @@ from app.cli.options import (
     ignore_not_found_option,
 )
 from app.cli.outcomes import ENDING_TYPES, POLL_S, wait_for_ending
-from app.cli.output import is_readable, print_result, sentence, warn
+from app.cli.output import echo, is_readable, print_result, sentence, warn
 from app.i18n import translate, translate_code
 
 TABLE = Path(__file__).with_name("actions.gen.json")
-COMMIT_WAIT_S = 5.0  # Long enough for an election at normal speed.
+COMMIT_WAIT_S = 10.0  # Long enough for an election and a commit in `classroom`, at normal speed.
 EXIT_STATUS = {
     "ok": 0,
     "submitted": 0,
@@ -101,7 +101,7 @@ def _report_ending(server: Server, run_path: str, fields: dict[str, Any], accept
     elif fields["type"] not in OPERATION_TAGS:
         warn(sentence(translate_code("event", entry["type"], entry)))
     elif is_readable():
-        click.echo(format_result(fields, entry))
+        echo(format_result(fields, entry))
     elif status != "ok":
         warn(format_result(fields, entry))
     return EXIT_STATUS.get(status, NEGATIVE_STATUS)

@@ -6,11 +6,9 @@ import json
 import time
 from typing import Any, NamedTuple
 
-import click
-
 from app.cli.base import CliError
 from app.cli.histories import History
-from app.cli.output import counted, print_json
+from app.cli.output import counted, echo, print_json, print_lines
 from app.i18n import translate
 
 PRINTED_MAX = 20
@@ -80,19 +78,19 @@ def print_verdict(report: dict[str, Any], message: str, **arguments: str) -> Non
         consistency=report["consistency"],
         **arguments,
     )
-    click.echo(summary)
+    echo(summary)
     if report["reason"]:
-        click.echo(report["reason"])
+        echo(report["reason"])
 
 
 def _print_anomalies(found: list[Any], history: History) -> None:
     for anomaly in found[:PRINTED_MAX]:
-        click.echo(f"{anomaly.name}{translate('list-colon')}{anomaly.description}")
+        print_lines(f"{anomaly.name}{translate('list-colon')}{anomaly.description}")
         for number, operation in enumerate(anomaly.operations, 1):
             start, text = history.position(operation.invoked), format_operation(operation)
-            click.echo("  " + translate("cli-check-step", number=str(number), start=start, operation=text))
+            print_lines("  " + translate("cli-check-step", number=str(number), start=start, operation=text))
     if len(found) > PRINTED_MAX:
-        click.echo(translate("cli-check-more-anomalies", number=f"{len(found) - PRINTED_MAX:,}"))
+        echo(translate("cli-check-more-anomalies", number=f"{len(found) - PRINTED_MAX:,}"))
 
 
 def format_operation(operation: Any) -> str:

@@ -14,7 +14,7 @@ from app.cli.base import command, read_text
 from app.cli.client import Server, server_options
 from app.cli.failures import NEGATIVE_STATUS
 from app.cli.options import force_json_option
-from app.cli.output import sentence, warn
+from app.cli.output import one_line, sentence, warn
 
 POLL_S = 0.25
 STALL_TIMEOUT_S = 30.0
@@ -34,7 +34,7 @@ def apply(server: Server, file: str) -> None:
     accepted = submit(server, run_path, {"type": "submit-manifest", "manifest": text})
     print_position(accepted)
     for outcome in _outcomes(server, f"{run_path}/manifests/{accepted['seq']}"):
-        warn(outcome["sentence"])
+        warn(one_line(outcome["sentence"]))
         rejected = rejected or outcome.get("did") == "refused"
     result = wait_for_result(server, run_path, accepted)
     status = report_result(result)

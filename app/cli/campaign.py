@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import os
 import shlex
-import sys
 import time
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -17,7 +16,7 @@ from app.cli.base import DATABASE_URL, CliError, load_settings
 from app.cli.database import open_database
 from app.cli.failures import RESUME_COMMAND, SIGNAL_STATUS, FailureError
 from app.cli.interrupts import Interrupts
-from app.cli.output import counted, warn
+from app.cli.output import counted, print_progress_line, warn
 from app.cli.served_database import results_database_url
 from app.i18n import translate
 
@@ -214,8 +213,7 @@ def print_progress(campaign: Any, final: bool) -> None:
     )
     if not final:
         line = translate("cli-search-remaining", progress=line, time=_format_remaining(tally.left_s))
-    erase = "\r\x1b[K" if sys.stderr.isatty() else ""
-    click.echo(erase + line, err=True, nl=final or not erase)
+    print_progress_line(line, final)
 
 
 def _format_remaining(seconds: float) -> str:

@@ -7,6 +7,7 @@ import sys
 import click
 
 from app.cli.base import CliError, command, read_text
+from app.cli.output import print_lines
 from app.i18n import translate
 
 
@@ -23,7 +24,7 @@ def challenge(what: str, files: tuple[str, ...]) -> None:
         raise click.UsageError(translate("cli-list-takes-no-file" if files else "cli-score-needs-file"))
     if what == "list":
         for builtin in builtin_challenges().values():
-            click.echo(f"{builtin.id:22}{localize(builtin.title, current_locale())}")
+            print_lines(f"{builtin.id:22}{localize(builtin.title, current_locale())}")
         return
     won = [_score(file) for file in files]
     sys.exit(0 if all(won) else 1)
@@ -65,7 +66,7 @@ def _score(file: str) -> bool:
     )
     if failure := replays.failure():
         raise SimulationFailedError(failure)
-    click.echo(
+    print_lines(
         f"{attempt.challenge.id}: {with_version_note(describe_score(result), attempt.version, core_version())}"
     )
     return result.state == WON

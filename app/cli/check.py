@@ -16,7 +16,7 @@ from app.cli.anomalies import check_anomalies, find_anomalies, format_operation,
 from app.cli.base import CliError, command
 from app.cli.histories import VERDICTS, EmptyHistoryError, History, history_path, read_metadata, read_verdicts
 from app.cli.options import json_option
-from app.cli.output import counted, print_json, warn
+from app.cli.output import counted, print_json, print_lines, warn
 from app.i18n import translate
 
 EXIT_STATUS = {"valid": 0, "invalid": 1, "unknown": 3}
@@ -147,18 +147,18 @@ def _suite_verdict(path: str, entry: dict[str, Any], budget: int | None) -> dict
 def _print_suite(report: dict[str, Any], verdicts: dict[str, Any]) -> None:
     counts = {status: f"{report[status]:,}" for status in SUITE_STATUSES}
     summary = "cli-suite-summary-failed" if report["failed"] else "cli-suite-summary"
-    click.echo(translate(summary, seconds=str(report["seconds"]), **counts))
+    print_lines(translate(summary, seconds=str(report["seconds"]), **counts))
     colon = translate("list-colon")
     for row in report["histories"]:
         name = row["name"]
         if row["status"] == "disagree":
-            click.echo(
+            print_lines(
                 f"  {name}{colon}{translate('cli-suite-expected', linearizable=verdicts[name]['linearizable'])}"
             )
         elif row["status"] != "agree":
-            click.echo(f"  {name}{colon}{translate('cli-verdict-' + row['status'])}{colon}{row['reason']}")
+            print_lines(f"  {name}{colon}{translate('cli-verdict-' + row['status'])}{colon}{row['reason']}")
     if models := sorted({row["consistency"] for row in report["histories"]} - {None}):
-        click.echo(translate("cli-suite-models", models=translate("list-comma").join(models)))
+        print_lines(translate("cli-suite-models", models=translate("list-comma").join(models)))
 
 
 def _load_model(name: Any, metadata: dict[str, Any], history: str) -> tuple[Any, Any]:
@@ -224,7 +224,7 @@ def _print_counterexample(result: Any, history: History) -> None:
     """Print the first operation that cannot be linearized, and a minimal set of conflicting operations."""
     stuck = result.stuck
     end = history.position(stuck.returned).capitalize()
-    click.echo(
+    print_lines(
         translate(
             "cli-check-stuck",
             end=end
@@ -235,14 +235,14 @@ def _print_counterexample(result: Any, history: History) -> None:
             placed=counted("cli-count-operations", len(result.order)),
         )
     )
-    click.echo(translate("cli-check-minimal"))
+    print_lines(translate("cli-check-minimal"))
     for operation in result.minimal:
         if operation.returned is None:
             end = translate("cli-check-never-ends")
         else:
             end = translate("cli-check-ends", position=history.position(operation.returned))
         start, text = history.position(operation.invoked), _format_with_outcome(operation)
-        click.echo("  " + translate("cli-check-operation", start=start, operation=text, end=end))
+        print_lines("  " + translate("cli-check-operation", start=start, operation=text, end=end))
 
 
 def _format_with_outcome(operation: Any) -> str:

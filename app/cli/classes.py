@@ -10,6 +10,7 @@ import click
 from app.cli.base import CliError, command, load_settings
 from app.cli.database import open_archive
 from app.cli.options import combine
+from app.cli.output import print_file
 from app.cli.served_database import source_options
 from app.cli.tree import CLASS_OPTIONS
 from app.i18n import translate
@@ -41,7 +42,7 @@ def export_results(output: Path | None, number: int | None, questions: bool) -> 
         text = questions_csv(store, found.number) if questions else results_csv(store, found.number, lessons)
     data = text.encode()
     if output is None:
-        click.echo(data, nl=False)
+        print_file([data])
         return
     try:
         output.write_bytes(data)

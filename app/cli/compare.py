@@ -8,7 +8,7 @@ import click
 
 from app.cli.base import CliError, command, read_text
 from app.cli.options import json_option, set_option, simulation_options
-from app.cli.output import print_json, print_row, sentence, warn
+from app.cli.output import echo, print_json, print_row, sentence, warn
 from app.cli.simulate import check_until, read_arrivals
 from app.i18n import span_text, translate
 from app.i18n.columns import pad_right
@@ -166,7 +166,7 @@ def _print_built_ins(as_json: bool) -> None:
         return
     for kind, descriptions in ((translate("cli-profile"), profiles), (translate("cli-workload"), workloads)):
         for name, description in descriptions.items():
-            click.echo(f"{pad_right(kind, 9)} {name:<22} {description}")
+            echo(f"{pad_right(kind, 9)} {name:<22} {description}")
 
 
 def _print_report(report: dict[str, Any], as_json: bool) -> None:
@@ -181,7 +181,7 @@ def _print_report(report: dict[str, Any], as_json: bool) -> None:
             [format_metric(name, result_row["figures"][name]) for result_row in results],
             COLUMNS,
         )
-    click.echo(sentence(report["sentence"]))
+    echo(sentence(report["sentence"]))
 
 
 def format_metric(name: str, value: int) -> str:

@@ -8,7 +8,7 @@ import click
 
 from app.cli.base import CliError, command
 from app.cli.options import json_option, seed_option, set_option
-from app.cli.output import print_json, print_row
+from app.cli.output import print_json, print_row, warn
 from app.i18n import span_text, translate
 
 METRICS = {
@@ -60,7 +60,7 @@ def compare_protocols(
             print_row(
                 indent + translate(label), [_format(name, side[name]) for side in sides.values()], COLUMNS
             )
-        click.echo(translate("cli-one-seed"), err=True)
+        warn(translate("cli-one-seed"))
     if any(side["violations"] for side in sides.values()):
         sys.exit(1)
 

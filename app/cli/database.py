@@ -15,7 +15,7 @@ from app.cli import output
 from app.cli.base import CliError, command, load_settings, naming_database_option
 from app.cli.failures import FailureError
 from app.cli.options import DURATION, SEQ, database_option, json_option, plugin_option
-from app.cli.output import counted, print_json, seconds
+from app.cli.output import counted, echo, print_json, print_lines, seconds
 from app.cli.served_database import DatabaseElsewhereError, database_url, source_options
 from app.i18n import translate, translate_code
 from app.i18n.columns import pad_left, pad_right, table_lines
@@ -94,9 +94,7 @@ def find_run(archive: Archive | None, run: str) -> StoredRun:
 def db_upgrade() -> None:
     """Apply pending migrations."""
     with open_database(load_settings().database) as database:
-        click.echo(
-            translate("cli-db-up-to-date", url=database.durable.url.render_as_string(hide_password=True))
-        )
+        echo(translate("cli-db-up-to-date", url=database.durable.url.render_as_string(hide_password=True)))
 
 
 @command("runs list")
@@ -119,7 +117,7 @@ def list_runs(search: str, as_json: bool, **options: Any) -> None:
     if as_json:
         print_json(runs)
     elif not runs:
-        click.echo(translate("ui-runs-no-match" if search or given else "cli-no-runs"))
+        echo(translate("ui-runs-no-match" if search or given else "cli-no-runs"))
     elif output.is_terminal():
         _print_table(runs)
     else:
@@ -192,7 +190,7 @@ def _print_table(runs: Sequence[Row]) -> None:
         rows.append(
             [run["run"], run["scenario"], str(run["seed"]), *progress, run["created_at"], run["title"]]
         )
-    click.echo("\n".join(table_lines(rows)))
+    print_lines(*table_lines(rows))
 
 
 def _print_lines(runs: Sequence[Row]) -> None:
@@ -201,7 +199,7 @@ def _print_lines(runs: Sequence[Row]) -> None:
         seed = pad_right(translate("cli-seed", seed=str(run["seed"])), 13)
         state = pad_right(translate(f"cli-state-{run['state']}"), 7)
         entries = pad_left(counted("cli-count-entries", run["head_seq"] + 1), 18)
-        click.echo(
+        print_lines(
             f"{run['run']:<10} {run['scenario']:<16} {seed} {state} {entries} "
             f"{run['head_us'] / 1_000_000:>12,.3f} s  {run['created_at']}"
         )
@@ -239,9 +237,11 @@ def verify(run: str, as_json: bool) -> None:
         replayed = replay_wire_entries(stored.scenario_text, stored.seed, commands, stored.head_us + 1)
         first_seq = stored.first_seq
         # A live run may record more entries while this command runs.
-        reader = WholeReader(Reader(database), stored)
+        reader = Reader(database)
         recorded = islice(reader.wire_entries(run, first_seq), stored.head_seq + 1 - first_seq)
         result = compare(recorded, islice(replayed, first_seq, stored.head_seq + 1), first_seq)
+        if not result.identical:  # Entries that were deleted meanwhile are no difference.
+            WholeReader(reader, stored).require(run, first_seq)
         result = replace(result, elsewhere=stored.core_version != core_version())
         is_partial = result.identical and is_from_recording(archive, stored)
     _print_verification(result, is_partial, as_json)
@@ -258,4 +258,4 @@ def _print_verification(result: Verification, is_partial: bool, as_json: bool) -
         difference = None if result.first_difference is None else {"seq": result.first_difference.seq}
         print_json({"identical": result.identical, "entries": result.entries, "first_difference": difference})
     else:
-        click.echo(result.sentence + (translate("error-only-entries") if is_partial else ""))
+        echo(result.sentence + (translate("error-only-entries") if is_partial else ""))

@@ -11,7 +11,7 @@ from msgspec import to_builtins
 from app.cli.base import CliError, command
 from app.cli.database import find_run, open_archive
 from app.cli.options import json_option, plugin_option
-from app.cli.output import counted, print_json, print_row
+from app.cli.output import counted, print_json, print_lines, print_row
 from app.cli.served_database import source_options
 from app.i18n import span_text, translate
 
@@ -49,7 +49,7 @@ def diff(one: str, other: str, as_json: bool) -> None:
                 | ({"goes_on": result.goes_on} if result.goes_on else {})
             )
         elif result.goes_on:
-            click.echo(
+            print_lines(
                 translate(
                     "cli-diff-prefix",
                     entries=counted("cli-count-entries", result.entries),
@@ -57,7 +57,7 @@ def diff(one: str, other: str, as_json: bool) -> None:
                 )
             )
         else:
-            click.echo(translate("cli-diff-same", entries=counted("cli-count-entries", result.entries)))
+            print_lines(translate("cli-diff-same", entries=counted("cli-count-entries", result.entries)))
         return
     if as_json:
         sides = [
@@ -83,7 +83,7 @@ def _print_difference(runs: tuple[str, str], protocols: list[str], result: Any) 
     from app.server.queries.difference import describe_entry
 
     sides, until_us = result.sides, result.until_us
-    click.echo(
+    print_lines(
         translate(
             "cli-diff-diverges",
             time=span_text(result.at_us),
@@ -91,15 +91,15 @@ def _print_difference(runs: tuple[str, str], protocols: list[str], result: Any) 
         )
     )
     for run, protocol, side in zip(runs, protocols, sides, strict=True):
-        click.echo(f"  {run}: {describe_entry(side.first, protocol)}")
+        print_lines(f"  {run}: {describe_entry(side.first, protocol)}")
         for entry in side.landmarks:
-            click.echo(f"    {span_text(entry.at_us)}: {describe_entry(entry, protocol)}")
-    click.echo(result.sentence)
+            print_lines(f"    {span_text(entry.at_us)}: {describe_entry(entry, protocol)}")
+    print_lines(result.sentence)
     print_row(translate("cli-diff-until", time=span_text(until_us)), runs, COLUMNS)
     for figure in result.changed:
         print_row(figure.label, figure.texts, COLUMNS)
     different, placed = count_moved_pods(*sides)
     if placed:
-        click.echo(
+        print_lines(
             translate("cli-diff-moved", moved=f"{different:,}", placed=counted("cli-count-pods", placed))
         )

@@ -12,7 +12,7 @@ from app.cli.base import command
 from app.cli.click_messages import only_once
 from app.cli.import_cluster import print_report
 from app.cli.options import seed_option
-from app.cli.output import print_json
+from app.cli.output import print_json, print_lines, print_progress_line
 from app.i18n import translate
 from app.i18n.columns import table_lines
 
@@ -66,17 +66,17 @@ def predict_disruption(
         print_json(msgspec.to_builtins(found))
     else:
         if each_node:
-            click.echo("\n".join(_table(found.results)) + "\n")
+            print_lines(*_table(found.results), "")
         print_report(found.left_out, found.assumed)
         for prediction in found.results:
-            click.echo("\n".join(_lines(prediction, list_moves=not each_node)))
+            print_lines(*_lines(prediction, list_moves=not each_node))
     sys.exit(EXIT_STATUS[found.verdict])
 
 
 def _show_progress(done: int, total: int) -> bool:
     if total > 1 and sys.stderr.isatty():
         line = translate("whatif-progress", number=done + 1, total=total)
-        click.echo(f"\r{line}", err=True, nl=done + 1 == total)
+        print_progress_line(line, final=done + 1 == total)
     return True
 
 

@@ -20,7 +20,7 @@ from app.cli.options import (
     run_options,
     set_option,
 )
-from app.cli.output import print_json, sentence, warn
+from app.cli.output import print_json, print_lines, sentence, warn
 from app.cli.simulate import check_until, command_problems, read_commands, rejected_command
 from app.i18n import span_text, translate, translate_code
 from app.i18n.columns import pad_left, pad_right
@@ -127,14 +127,14 @@ def _explain_locally(
 
 def _print_explanation(explanation: dict[str, Any], number: int | None) -> None:
     """Print what the dashboard shows, with the details of attempt `number` or else of the last attempt."""
-    click.echo(sentence(explanation["sentence"]))
+    print_lines(sentence(explanation["sentence"]))
     attempts = {attempt["attempt"]: attempt for attempt in explanation["attempts"]}
     for attempt in explanation["attempts"]:
         outcome = (
             translate("cli-explain-bound", node=attempt["node"]) if attempt["node"] else attempt["message"]
         )
         at_s = f"{attempt['at_us'] / 1_000_000:.3f}"
-        click.echo(
+        print_lines(
             translate("cli-explain-attempt", attempt=str(attempt["attempt"]), seconds=at_s, outcome=outcome)
         )
     if attempts:
@@ -148,12 +148,12 @@ def _print_explanation(explanation: dict[str, Any], number: int | None) -> None:
             one["nominated"] == selected["node"] for n, one in attempts.items() if n < selected["attempt"]
         )
         for line in (*_attempt_notes(selected, nominated), *_node_table(selected)):
-            click.echo(line)
+            print_lines(line)
     for event in explanation["events"]:
         repeats = f" (x{event['count']})" if event["count"] > 1 else ""
-        click.echo(f"{event['type']} {event['reason']}{repeats}: {event['message']}")
+        print_lines(f"{event['type']} {event['reason']}{repeats}: {event['message']}")
     for suggestion in explanation["suggestions"]:
-        click.echo(translate("cli-explain-suggestion", suggestion=suggestion["sentence"]))
+        print_lines(translate("cli-explain-suggestion", suggestion=suggestion["sentence"]))
 
 
 def _attempt_notes(attempt: dict[str, Any], nominated: bool) -> Iterator[str]:

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import os
-import sys
 from collections.abc import Iterable
 from functools import partial
 from pathlib import Path
@@ -63,6 +62,8 @@ def export(
     if include_secrets and "synod" not in requested:
         raise CliError(translate("cli-export-secrets-need-synod"))
     run_file = requested.pop("synod", None)
+    if not requested and (from_us or to_us is not None):
+        raise CliError(translate("cli-export-whole-run"))
     extensions = {name: _extension(name, file) for name, file in requested.items()}
     request = Request(run_file, requested, extensions, from_us, to_us, include_secrets, include_notes)
     with Interrupts():
@@ -189,11 +190,7 @@ def _check_supported(names: Iterable[str], state: dict[str, Any]) -> None:
 def _write(file: str, chunks: Iterable[str | bytes], mode: int = 0o666) -> None:
     """Write a file atomically, or to stdout for `-`."""
     if file == "-":
-        for chunk in chunks:
-            if isinstance(chunk, str):
-                sys.stdout.write(chunk)
-            else:
-                sys.stdout.buffer.write(chunk)
+        output.print_file(chunks)
         return
     temporary = Path(f"{file}.part")
     try:

@@ -11,6 +11,7 @@ import click
 
 from app.cli import help
 from app.cli.base import Command, command
+from app.cli.output import echo
 from app.cli.tree import COMPLETION_VARIABLE, DEFAULT_COMMANDS, GROUP, SERVER_OPTIONS, children, join, walk
 from app.environment.compat import COMMAND_ALIASES
 from app.i18n import translate
@@ -141,7 +142,7 @@ def _print_version(ctx: click.Context, param: click.Parameter, wanted: bool) -> 
         from app.environment.release import release
 
         version, commit = release()
-        click.echo(f"synod {version}" + (f" ({commit})" if commit else ""))
+        echo(f"synod {version}" + (f" ({commit})" if commit else ""))
         ctx.exit()
 
 
@@ -153,4 +154,4 @@ def completion(shell: str) -> None:
 
     script = get_completion_class(shell)
     assert script is not None
-    click.echo(script(root(), {}, "synod", COMPLETION_VARIABLE).source())
+    echo(script(root(), {}, "synod", COMPLETION_VARIABLE).source())

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 import click
 
 from app.cli.base import CliError, command, load_settings
-from app.cli.output import counted, warn
+from app.cli.output import counted, echo, print_lines, warn
 from app.i18n import translate
 
 if TYPE_CHECKING:
@@ -34,7 +34,7 @@ def lesson(what: str, files: tuple[str, ...]) -> None:
     failures = []
     for loaded in lessons:
         if what == "list":
-            click.echo(f"{loaded.lesson.id:22}{localize(loaded.lesson.title, current_locale())}")
+            print_lines(f"{loaded.lesson.id:22}{localize(loaded.lesson.title, current_locale())}")
         elif failure := _play(loaded, show=what == "show"):
             failures.append(failure)
     failures += filter(None, (_play_demo(demo, show=what == "show") for demo in demos))
@@ -108,7 +108,7 @@ def _play(loaded: LessonFile, show: bool) -> str:
             raise SimulationFailedError(cause.arguments["error"]) from None
         return error.sentence
     if show:
-        click.echo("\n".join(transcript(loaded.lesson.title, loaded.lesson.about, played)))
+        echo("\n".join(transcript(loaded.lesson.title, loaded.lesson.about, played)))
         return ""
     # The tests try these on the built-in lessons.
     if loaded not in builtin_lessons():
@@ -131,7 +131,7 @@ def _play_demo(file: DemoFile, show: bool) -> str:
     except ScriptError as error:
         return error.sentence
     if show:
-        click.echo("\n".join(transcript(file.demo.title, file.demo.about, script.recording)))
+        echo("\n".join(transcript(file.demo.title, file.demo.about, script.recording)))
     else:
         for warning in picture_warnings(file.source, file.demo.steps, script):
             warn(warning.sentence)
@@ -141,4 +141,4 @@ def _play_demo(file: DemoFile, show: bool) -> str:
 
 def _report(name: str, played: Recording) -> None:
     steps, seconds = counted("cli-count-steps", len(played.steps)), f"{played.until_us / 1_000_000:.0f}"
-    click.echo(translate("cli-lesson-passed", lesson=name, steps=steps, seconds=seconds))
+    echo(translate("cli-lesson-passed", lesson=name, steps=steps, seconds=seconds))

@@ -24,7 +24,7 @@ from app.cli.options import (
     set_option,
     trace_options,
 )
-from app.cli.output import counted, format_fields, print_result, seconds, sentence, warn
+from app.cli.output import counted, echo, format_fields, print_result, seconds, sentence, warn
 from app.cli.summary import format_summary
 from app.i18n import translate
 
@@ -174,7 +174,7 @@ def delete(server: Server, runs: tuple[str, ...], yes: bool) -> None:
         sys.exit(NEGATIVE_STATUS)
     for run, path in paths.items():
         server.request("DELETE", path)
-        click.echo(translate("cli-run-deleted", run=run))
+        echo(translate("cli-run-deleted", run=run))
 
 
 @command("runs playback")
@@ -296,4 +296,4 @@ def kubeconfig(server: Server, of: str | None) -> None:
     """Print the kubeconfig of a run."""
     server.run = of or server.run
     path = server.run_path(preferred=imported_run())
-    click.echo(server.request("GET", f"{path}/kubeconfig")["kubeconfig"], nl=False)
+    echo(server.request("GET", f"{path}/kubeconfig")["kubeconfig"], nl=False)

@@ -18,7 +18,7 @@ from app.cli.database import open_database
 from app.cli.failures import SIGNAL_STATUS
 from app.cli.interrupts import Interrupts
 from app.cli.options import SEED, json_option, plugin_option, set_option
-from app.cli.output import print_json, warn
+from app.cli.output import echo, print_json, print_progress_line, warn
 from app.cli.search import workers_option
 from app.cli.served_database import results_database_url, source_options
 from app.i18n import translate
@@ -130,7 +130,7 @@ def _run(plan: Plan, workers: int | None, interrupts: Interrupts) -> tuple[Resul
                 raise
             return trials.result(), failure
         finally:
-            progress.erase()
+            print_progress_line("")
         return trials.result(), None
 
 
@@ -146,7 +146,6 @@ class Progress:
         now_s = time.monotonic()
         if now_s - self._shown_s >= (0.2 if self._terminal else 5):
             self._shown_s = now_s
-            self.erase()
             line = translate(
                 "measure-progress",
                 done=done,
@@ -156,11 +155,7 @@ class Progress:
             )
             if self._lacks_workers():
                 line = translate("measure-waiting", progress=line)
-            click.echo(line, err=True, nl=not self._terminal)
-
-    def erase(self) -> None:
-        if self._terminal:
-            click.echo("\r\x1b[K", err=True, nl=False)
+            print_progress_line(line)
 
 
 def _slowest_file(result: Result) -> str:
@@ -178,4 +173,4 @@ def _print_report(shown: dict[str, Any]) -> None:
         [line for text in texts for line in wrap_text(text, TEXT_COLUMNS)]
         for texts in ([shown["title"], shown["finding"], *shown["warnings"]], shown["assumptions"])
     )
-    click.echo("\n".join([*head, "", *table, "", *notes]))
+    echo("\n".join([*head, "", *table, "", *notes]))

@@ -15,8 +15,7 @@ from app.cli.base import command
 from app.cli.client import Server, server_options
 from app.cli.failures import FailureError
 from app.cli.options import DURATION, SEED, force_json_option, set_option
-from app.cli.output import print_result, seconds
-from app.cli.summary import printable
+from app.cli.output import one_line, print_result, seconds
 from app.i18n import translate
 from app.i18n.columns import table_lines
 
@@ -143,7 +142,7 @@ def _format_list(result: dict[str, Any]) -> str:
 
 
 def _paragraphs(sections: Sequence[Sequence[str]]) -> str:
-    return "\n\n".join("\n".join(map(printable, filter(None, lines))) for lines in sections if any(lines))
+    return "\n\n".join("\n".join(map(one_line, filter(None, lines))) for lines in sections if any(lines))
 
 
 def _format(result: dict[str, Any]) -> str:

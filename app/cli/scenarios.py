@@ -6,7 +6,7 @@ import click
 
 from app.cli.base import CliError, command
 from app.cli.options import json_option, plugin_option, set_option
-from app.cli.output import print_json
+from app.cli.output import echo, one_line, print_file, print_json
 from app.i18n import translate, translate_or
 
 
@@ -31,7 +31,7 @@ def list_scenarios(as_json: bool) -> None:
         return
     width = max(map(len, shipped()))
     for row in rows:
-        click.echo(f"{row['name']:<{width}}  {row['about']}")
+        echo(f"{row['name']:<{width}}  {row['about']}")
 
 
 @command("scenario show", local=True)
@@ -55,7 +55,7 @@ def show(scenario: str, settings: dict[str, str], as_json: bool) -> None:
         return
     comments = [tolerance_text(loaded), timeout_warning(loaded), translate("cli-scenario-short")]
     comments += [f"  {name}: {value}" for name, value in short_values(loaded).items()]
-    click.echo("".join(f"# {line}\n" for line in comments if line) + full_yaml(loaded), nl=False)
+    print_file([*(f"# {one_line(line)}\n" for line in comments if line), full_yaml(loaded)])
 
 
 @command("scenario schema")
@@ -63,4 +63,4 @@ def schema() -> None:
     """Print the JSON Schema of scenario files."""
     from app.scenarios.schema import schema_text
 
-    click.echo(schema_text(), nl=False)
+    echo(schema_text(), nl=False)

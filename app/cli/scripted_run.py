@@ -46,7 +46,7 @@ def scripted_run_file(
         raise rejected_command(error, world) from None
     except SimulationFailedError as error:
         raise FailureError(str(error)) from None
-    problems, status = command_problems(tracker, world, ignore_not_found=False, is_paused=True)
+    problems, status = command_problems(tracker, world, ignore_not_found=False)
     for problem in problems:
         warn(problem)
     due = [

@@ -13,7 +13,7 @@ from app.cli.campaign import run_campaign
 from app.cli.failures import NEGATIVE_STATUS, UNKNOWN_STATUS
 from app.cli.interrupts import Interrupts
 from app.cli.options import SEED, json_option, set_option
-from app.cli.output import counted, print_json, sentence, warn
+from app.cli.output import counted, echo, print_json, print_lines, sentence, warn
 from app.cli.served_database import source_options
 from app.i18n import translate
 
@@ -117,8 +117,8 @@ def _print_bugs(as_json: bool) -> None:
     width = max(len(row["id"]) for row in (*bugs, *variants))
     for label, rows in (("", bugs), (f"[{translate('cli-harmless-variant')}] ", variants)):
         for row in rows:
-            click.echo(f"{row['id']:<{width}} {label}{row['sentence']}")
-            click.echo(f"{'':<{width}} {row['source']}")
+            echo(f"{row['id']:<{width}} {label}{row['sentence']}")
+            echo(f"{'':<{width}} {row['source']}")
 
 
 def _try_seed(scenario: Any, name: str, bug: str, seed: int, shrink_s: int | None) -> dict[str, Any]:
@@ -188,29 +188,29 @@ def _print_report(report: dict[str, Any], as_json: bool) -> None:
         return
     tried = counted("cli-count-states" if "states" in report else "cli-count-seeds", report["seeds"])
     violations = counted("cli-count-violations", report["violations"])
-    click.echo(
+    echo(
         translate("cli-search-summary", tried=tried, violations=violations, rate=f"{report['seeds_per_s']:,}")
     )
     if "instance" in report:
-        click.echo(translate("cli-search-instance", instance=report["instance"].partition(":")[0]))
+        echo(translate("cli-search-instance", instance=report["instance"].partition(":")[0]))
     if first := report.get("first_incomplete"):
         details = {"seed": str(first["seed"]), "message": first["message"]}
-        click.echo(translate("ui-search-incomplete", count=report["incomplete"], **details))
+        echo(translate("ui-search-incomplete", count=report["incomplete"], **details))
     # Coverage counts pairs of a target's state and a fault, such as "candidate kill-node".
     if (coverage := report.get("reached")) and coverage["pairs"]:
         rarest = ", ".join(f"{pair} ({count})" for pair, count in coverage["seldom"].items())
-        click.echo(translate("cli-search-coverage", pairs=str(coverage["pairs"]), rarest=rarest))
+        echo(translate("cli-search-coverage", pairs=str(coverage["pairs"]), rarest=rarest))
     for finding in report["findings"]:
         if "seed" in finding:
-            click.echo(
+            echo(
                 f"{translate('cli-seed', seed=str(finding['seed']))}: {finding['check']}: {finding['sentence']}"
             )
-            click.echo(f"  {finding['command']}")
+            echo(f"  {finding['command']}")
         else:
-            click.echo(finding["sentence"])
+            echo(finding["sentence"])
         drawn = finding.get("overrides", {})
         values = drawn | drawn.get("consensus", {})
         if settings := [f"{name}={value}" for name, value in values.items() if not isinstance(value, dict)]:
-            click.echo(f"  {translate('cli-seed-settings', settings=', '.join(settings))}")
+            echo(f"  {translate('cli-seed-settings', settings=', '.join(settings))}")
         for step in finding.get("schedule", ()):
-            click.echo(f"  {step['at_us'] / 1_000:>10.3f} ms  {step['sentence']}")
+            print_lines(f"  {step['at_us'] / 1_000:>10.3f} ms  {step['sentence']}")

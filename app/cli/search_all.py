@@ -12,7 +12,7 @@ from msgspec.structs import replace
 from app.cli.base import CliError, command
 from app.cli.campaign import worker_pool
 from app.cli.options import json_option, set_option
-from app.cli.output import counted, print_json
+from app.cli.output import counted, echo, print_json
 from app.cli.search import workers_option
 from app.i18n import translate
 from app.i18n.columns import pad_left, pad_right
@@ -74,7 +74,7 @@ def search_all(
         for name in bugs:
             rows.append(_regenerate(pool, loaded, scenario, name, seeds, dry_run))
             if not as_json:
-                click.echo(_format_row(rows[-1]))
+                echo(_format_row(rows[-1]))
     missed = [row["switch"] for row in rows if not row["check"]]
     if as_json:
         print_json({"switches": rows, "missed": missed})

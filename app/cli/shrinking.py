@@ -2,12 +2,9 @@
 
 from __future__ import annotations
 
-import sys
 import time
 
-import click
-
-from app.cli.output import warn
+from app.cli.output import print_progress_line, warn
 from app.experiments.search.finding import Finding
 from app.experiments.search.shrink import Shrinker
 from app.i18n import translate
@@ -18,7 +15,6 @@ REPORT_INTERVAL_S = 1.0
 
 def shrink_with_progress(scenario: Scenario, finding: Finding, budget_s: float) -> Finding:
     """Return the shortest schedule that is found within the time budget."""
-    erase = "\r\x1b[K" if sys.stderr.isatty() else ""
     next_report_s = 0.0
 
     def report(shrinker: Shrinker) -> None:
@@ -26,12 +22,12 @@ def shrink_with_progress(scenario: Scenario, finding: Finding, budget_s: float) 
         if time.monotonic() >= next_report_s:
             next_report_s = time.monotonic() + REPORT_INTERVAL_S
             line = translate("test-shrink-progress", tests=shrinker.tests, count=len(shrinker.best.steps))
-            click.echo(erase + line, err=True, nl=not erase)
+            print_progress_line(line)
 
     warn(translate("test-shrinking", seed=str(finding.seed), count=len(finding.steps)))
     shrinker = Shrinker(scenario, finding, on_progress=report, budget_s=budget_s)
     shortest = shrinker.shrink()
-    click.echo(erase, err=True, nl=False)
+    print_progress_line("")
     if shrinker.timed_out:
         warn(translate("cli-shrink-timed-out", seconds=budget_s))
     return shortest

@@ -16,7 +16,7 @@ from app.cli.base import CliError, command, read_text
 from app.cli.cluster_health import describe_health
 from app.cli.failures import FAILURE_STATUS, NEGATIVE_STATUS, UNKNOWN_STATUS
 from app.cli.options import ignore_not_found_option, json_option, set_option, simulation_options
-from app.cli.output import print_json, seconds, sentence, warn
+from app.cli.output import echo, print_json, seconds, sentence, warn
 from app.cli.summary import format_summary
 from app.i18n import translate, translate_code
 from app.i18n.columns import pad_left
@@ -128,7 +128,7 @@ def _run(
     if stop is not None:
         report["happened"] = happened
     report["summary"] = summary_report(world.reporter, world.now_us, scenario.protocol)
-    problems, status = command_problems(tracker, world, ignore_not_found, is_paused=happened)
+    problems, status = command_problems(tracker, world, ignore_not_found)
     if any(verdict.status == "unknown" for verdict in summary.verdicts):
         status = status or UNKNOWN_STATUS
     return report, _verdict_messages(summary, scenario.protocol) + problems, status
@@ -173,13 +173,9 @@ def rejected_command(error: CommandRejectedError, world: World) -> CliError:
     )
 
 
-def command_problems(
-    tracker: ResultTracker, world: World, ignore_not_found: bool, is_paused: bool = False
-) -> tuple[list[str], int]:
-    """Return a message for each write that failed or has no result, and the exit status.
-
-    is_paused: the simulation was stopped on purpose, so a write may still be pending.
-    """
+def command_problems(tracker: ResultTracker, world: World, ignore_not_found: bool) -> tuple[list[str], int]:
+    """Return a message for each write that failed or has no result, and the exit status."""
+    from app.checking.health import assess
     from app.runs.results import local_run_label
 
     problems = [(result, tracker.missing_target_message(result)) for result in tracker.problems()]
@@ -193,7 +189,9 @@ def command_problems(
     messages = [sentence(missing or result.describe(label)) for result, missing in problems]
     if any(missing for _, missing in problems):
         return messages, CliError.exit_code
-    statuses = {result.status for result, _ in problems} - ({"pending"} if is_paused else set())
+    statuses = {result.status for result, _ in problems}
+    if statuses == {"pending"} and assess(world.view()).status != "down":
+        return messages, 0  # The simulation has only been stopped before the commit, like a paused run.
     return messages, NEGATIVE_STATUS if "failed" in statuses else UNKNOWN_STATUS if statuses else 0
 
 
@@ -277,5 +275,5 @@ def _print_report(report: dict[str, Any], as_json: bool) -> None:
             text = translate("cli-yes" if value else "cli-no")
         else:
             text = f"{value:,}" if isinstance(value, int) and name != "seed" else value
-        click.echo(f"{pad_left(label, 17)}  {text}")
-    click.echo(format_summary(summary))
+        echo(f"{pad_left(label, 17)}  {text}")
+    echo(format_summary(summary))

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 import click
 
 from app.cli.base import CliError, command, load_settings
-from app.cli.output import warn
+from app.cli.output import echo, warn
 from app.environment import manual
 from app.i18n import translate
 
@@ -47,7 +47,7 @@ def site(directory: Path, lessons: str | None, recordings_only: bool, require_si
     except OSError as error:
         problem = {"file": str(error.filename or directory), "reason": error.strerror or str(error)}
         raise CliError(translate("cli-site-unwritable", **problem)) from None
-    click.echo(f"  python3 -m http.server --bind 127.0.0.1 --directory {shlex.quote(str(directory))}")
+    echo(f"  python3 -m http.server --bind 127.0.0.1 --directory {shlex.quote(str(directory))}")
 
 
 def _write(
@@ -81,7 +81,7 @@ def _write(
         warn(translate("cli-site-uncached", directory=str(cache.directory), reason=cache.problem))
     counts = {"lessons": len(lessons), "demos": len(demos), "megabytes": f"{size / 1e6:.1f}"}
     message = "cli-site-written-live" if engine else "cli-site-written"
-    click.echo(translate(message, directory=str(directory), **counts))
+    echo(translate(message, directory=str(directory), **counts))
 
 
 def _engine(settings: Settings, cache: Cache) -> Engine:

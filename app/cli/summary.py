@@ -6,7 +6,7 @@ from collections import Counter
 from collections.abc import Iterator
 from typing import Any
 
-from app.cli.output import seconds
+from app.cli.output import one_line, seconds
 from app.i18n import translate
 from app.i18n.columns import pad_left
 
@@ -16,18 +16,18 @@ def format_summary(summary: dict[str, Any], label_width: int = 17) -> str:
     rows = [(translate("summary-downtime"), seconds(summary["downtime_us"]))]
     incidents = summary.get("incidents", [])  # Older servers report none.
     lines = [line for line in summary["lines"] if not (incidents and line.get("episode"))]
-    rows += [(seconds(line["at_us"]), printable(line["text"])) for line in lines]
+    rows += [(seconds(line["at_us"]), one_line(line["text"])) for line in lines]
     if summary["omitted"]:
         rows.append(("", translate("summary-omitted", count=summary["omitted"])))
     for incident in sorted(incidents, key=lambda incident: incident["at_us"]):
         rows.append(
             (
                 translate("summary-incident-label"),
-                f"{seconds(incident['at_us'])}  {printable(incident['text'])}",
+                f"{seconds(incident['at_us'])}  {one_line(incident['text'])}",
             )
         )
     for key, service in summary.get("services", {}).items():
-        rows += [(label, printable(text)) for label, text in _service_rows(key, service)]
+        rows += [(label, one_line(text)) for label, text in _service_rows(key, service)]
     return "\n".join(f"{pad_left(label, label_width)}  {text}" for label, text in rows)
 
 
@@ -42,7 +42,3 @@ def _service_rows(key: str, service: dict[str, Any]) -> Iterator[tuple[str, str]
         yield "", translate("request-fix")
     for name, text in service.get("doubts", {}).items():  # Older servers report none.
         yield "", translate("request-named-doubt", name=name, text=text)
-
-
-def printable(text: str) -> str:
-    return "".join(character if character.isprintable() else " " for character in text)

@@ -449,10 +449,10 @@ def test_commands_on_a_live_server(cli: Any, server: str) -> None:
     run("restart", "s1")
     run("partition", "s1,s2", "s3,s4,s5", "--label", "a test")
     run("heal")
+    assert json.loads(run("pace", "--stop"))["playing"] is False
     run("put", "w1", "k1", "17")
     run("submit", "3", "--cpu-milli", "100")
     run("submit", "3", "--cpu_milli", "100")
-    assert json.loads(run("pace", "--stop"))["playing"] is False
     assert json.loads(run("show-run"))["playing"] is False
     lines = run("entries", "--type", "node-killed", "--limit", "5").splitlines()
     assert [json.loads(line)["node"] for line in lines] == ["s1"]

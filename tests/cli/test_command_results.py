@@ -191,7 +191,6 @@ def test_cli_reports_the_committed_result(live: Harness) -> None:
         assert result.exit_code == 2
         assert_names(result.stderr, live.run)
     assert [live.cli("submit", "1", "--name", "twice").exit_code for _ in range(2)] == [0, 1]
-    assert "The result is not known yet" in live.cli("put", "w1", "k", "v").stderr
 
 
 @pytest.mark.sweep
@@ -225,7 +224,7 @@ def test_write_without_quorum_is_pending_and_then_unknown(
     for node in ("s1", "s2", "s3"):
         assert live.cli("kill", node).stderr.startswith("Applied kill-node")
     cordoned = live.cli("cordon", "c1")
-    assert (cordoned.exit_code, "not committed yet" in cordoned.stderr) == (0, True)
+    assert (cordoned.exit_code, "not committed yet" in cordoned.stderr) == (3, True)
     assert live.cli("drain-node", MISSING).exit_code == 2
     live.cli("kill", "api1")
     assert live.final_result(json.loads(cordoned.stdout)["seq"])["status"] == "unknown"

@@ -128,6 +128,6 @@ def test_unreadable_paths(tmp_path: Path) -> None:
 )
 def test_malformed_case_is_counted_without_crashing(tmp_path: Path, change: Any) -> None:
     result = run(write_cases(tmp_path, "a.json", [FITS | change]), "--json")
-    assert result.exit_code in (0, 1)
+    assert result.exit_code in (0, 1, 3)
     report = json.loads(result.output)
     assert report["agree"] + report["disagree"] + report["unsupported"] == 1

@@ -34,6 +34,7 @@ NODE = {"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n"}}
 POD = {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "p"}}
 READ = {"process": 0, "f": "read", "value": None}
 JOB = {"type": "submit-tasks", "count": 1, "name": "twice"}
+KILLS = [{"type": "kill-node", "node": node} for node in ("s1", "s2", "s3")]
 FILES: dict[str, Any] = {
     "web.yaml": WEB,
     "map.json": {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "settings"}},
@@ -46,6 +47,7 @@ FILES: dict[str, Any] = {
         ],
     },
     "twice.json": [{"at_us": at_s * 10**6, "command": JOB} for at_s in (7, 8)],
+    "outage.json": [{"at_us": 0, "command": one} for one in (*KILLS, JOB)],
     "late.json": [{"at_us": 90 * 10**6, "command": JOB}],
     "open.jsonl": READ | {"type": "invoke"},
     "stale.jsonl": [READ | {"type": "invoke"}, READ | {"type": "ok", "value": 1}],
@@ -91,6 +93,7 @@ ROWS: list[tuple[str, str, int]] = [
     ("paused", "runs repeat --set replicas=3 --seeds 2", FAILED),
     ("paused", "runs verify RUN --database sqlite:///other.sqlite", INVALID),
     ("paused", "runs diff RUN OTHER", REJECTED),
+    ("paused", "runs export RUN --synod part.synod --to 1s", INVALID),
     ("paused", "runs export RUN --entries missing/entries.csv", INVALID),
     *(
         ("", f"{line} --run missing", INVALID)
@@ -105,7 +108,8 @@ ROWS: list[tuple[str, str, int]] = [
     ("", "runs replay-trace nodes.csv pods.csv", INVALID),
     ("", "simulate classroom --trace nodes.csv pods.csv", INVALID),
     ("", "simulate classroom --commands twice.json --until 11s", REJECTED),
-    ("", "simulate classroom --commands twice.json --until 7s", UNKNOWN),
+    ("", "simulate classroom --commands twice.json --until 7s", DONE),
+    ("", "simulate classroom --commands outage.json --until 9s", UNKNOWN),
     ("", "simulate classroom --commands late.json", INVALID),
     ("", "simulate classroom --commands late.json --until 1s", DONE),
     ("", "simulate classroom --until 1s --until-event node-killed", REJECTED),

@@ -105,10 +105,10 @@ def test_key_value_commands_print_their_results(terminal: Any) -> None:
         ("txn w1 --expect color=red --put a=1", "The comparison failed.*"),
         ("delete w1 color", "OK. Previous value: blueish"),
     ]:
-        printed = terminal(f"kv {line}").stdout
+        printed = terminal(f"kv {line}", int("failed" in expected)).stdout
         assert re.fullmatch(f"{expected}\n", printed), line
     assert terminal("kv put w1 color red", SYNOD_LANG="zh").stdout == "成功\n"
-    assert list(json.loads(terminal("kv get w1 color --json").stdout)) == ["at_us", "seq"]
+    assert json.loads(terminal("kv get w1 color --json").stdout)["result"] == "red"
     terminal("runs playback --pause")
     assert "The result is not known yet" in terminal("kv get w1 color").stderr
 

@@ -87,7 +87,7 @@ def test_slow_design_gets_a_warning_and_no_violation(cli: Any) -> None:
         "--seed",
         "0",
     )
-    assert result.exit_code == 0
+    assert result.exit_code == 3
     assert "may never keep a leader" in result.stderr
     assert "election_timeout allows" in result.stdout
     assert "lower round_trip" in result.stdout
@@ -155,7 +155,7 @@ def test_invalid_input_prints_one_line(cli: Any, arguments: list[str], message: 
 def test_incomplete_check_is_reported_instead_of_a_violation(cli: Any, monkeypatch) -> None:
     lower_linearizability_limits(monkeypatch)
     result = cli("search", "--scenario", "datacenter", "--seed", "7")
-    assert result.exit_code == 0
+    assert result.exit_code == 3
     assert "0 violations" in result.output
     assert "1 seed was not checked completely. Seed 7: Some operations on " in result.output
 

@@ -11,7 +11,7 @@ import click
 from app.cli.base import CliError, command
 from app.cli.failures import NEGATIVE_STATUS, UNKNOWN_STATUS, FailureError
 from app.cli.options import json_option, plugin_option
-from app.cli.output import print_json
+from app.cli.output import print_json, print_lines
 from app.i18n import translate
 from app.i18n.columns import pad_left, pad_right
 
@@ -42,7 +42,7 @@ def conformance(paths: tuple[str, ...], as_json: bool) -> None:
         _print_report(result)
         for verdict in verdicts:
             if verdict.outcome == UNSUPPORTED:
-                click.echo(f"{translate('cli-conformance-unsupported')}: {verdict.case.id}: {verdict.why}")
+                print_lines(f"{translate('cli-conformance-unsupported')}: {verdict.case.id}: {verdict.why}")
     if raised := next((verdict for verdict in verdicts if verdict.exception), None):
         raise FailureError(
             translate("cli-internal-error", error=f"{raised.case.id}: {raised.exception}", file="")
@@ -59,15 +59,15 @@ def _print_report(result: dict[str, Any]) -> None:
     headings = [
         pad_left(translate(f"cli-conformance-{column}"), size) for column, size in COLUMN_WIDTHS.items()
     ]
-    click.echo("  ".join([" " * width, *headings]))
+    print_lines("  ".join([" " * width, *headings]))
     for name, counts in rows:
         cells = [f"{counts[column]:>{size},}" for column, size in COLUMN_WIDTHS.items()]
-        click.echo("  ".join([pad_right(name, width), *cells]))
+        print_lines("  ".join([pad_right(name, width), *cells]))
     for case in result["disagreements"]:
-        click.echo(translate("cli-conformance-disagrees", case=case["id"]))
-        click.echo(f"  {pad_right(translate('cli-conformance-expected'), 8)} {json.dumps(case['expected'])}")
-        click.echo(
+        print_lines(translate("cli-conformance-disagrees", case=case["id"]))
+        print_lines(f"  {pad_right(translate('cli-conformance-expected'), 8)} {json.dumps(case['expected'])}")
+        print_lines(
             f"  {pad_right(translate('cli-conformance-got'), 8)} {json.dumps(case['got'], default=str)}"
         )
     for case in result.get("passed_over", ()):
-        click.echo(translate("cli-conformance-ignored", case=case["id"], fields=", ".join(case["fields"])))
+        print_lines(translate("cli-conformance-ignored", case=case["id"], fields=", ".join(case["fields"])))

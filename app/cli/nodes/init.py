@@ -9,6 +9,7 @@ from pathlib import Path
 import click
 
 from app.cli.base import CliError, command
+from app.cli.output import echo
 from app.environment.manual import Topic, manual_url
 from app.environment.release import program_words
 from app.i18n import translate
@@ -101,17 +102,17 @@ def init(folder: str, language: str, template: str, update_library: bool) -> Non
     try:
         if not os.path.lexists(folder):
             Path(folder).mkdir(parents=True)
-        click.echo(_write_library(Path(folder, f"synod_node{LANGUAGES[language][0]}"), update_library))
+        echo(_write_library(Path(folder, f"synod_node{LANGUAGES[language][0]}"), update_library))
         for name, text in files.items():
-            click.echo(_write_starter(Path(folder, name), text))
+            echo(_write_starter(Path(folder, name), text))
     except OSError as error:
         path = str(error.filename or folder)
         raise CliError(translate("test-cannot-write", path=path, problem=str(error.strerror))) from None
     workload, options = TEMPLATES[template]
     words = [*program_words(), "test", "-w", workload, "--bin", os.path.join(".", program).removesuffix("/.")]
     if template == "raft":
-        click.echo(f"\n{translate('init-raft-tutorial', url=manual_url(Topic.RAFT_TUTORIAL))}")
-    click.echo(f"\n{translate('init-next')}\n  {shlex.join(words)} {options}")
+        echo(f"\n{translate('init-raft-tutorial', url=manual_url(Topic.RAFT_TUTORIAL))}")
+    echo(f"\n{translate('init-next')}\n  {shlex.join(words)} {options}")
 
 
 def _starter_files(language: str, template: str) -> dict[str, str]:

@@ -7,9 +7,7 @@ import shlex
 from collections.abc import Collection
 from typing import Any
 
-import click
-
-from app.cli.output import format_fields, print_json, seconds, warn
+from app.cli.output import echo, format_fields, print_json, seconds, warn
 from app.environment.release import program_words
 from app.i18n import translate
 from app.nodes.cluster.messages import ProgramInput, ProgramLogged
@@ -48,7 +46,7 @@ def print_report(report: Plain, as_json: bool) -> int:
     else:
         blocks = [_verdict(report), _search(report), _raft(report), _anomaly(report), _steps(report)]
         blocks += [_statistics(report), _difference(report), _next_steps(report)]
-        click.echo("\n\n".join(filter(None, blocks)))
+        echo("\n\n".join(filter(None, blocks)))
         for warning in report["warnings"]:
             warn(warning)
     return EXIT_STATUS[report["verdict"]]

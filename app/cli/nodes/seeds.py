@@ -8,12 +8,11 @@ import sys
 from contextlib import closing
 from typing import Any
 
-import click
 import msgspec
 
 from app.cli.base import CliError
 from app.cli.campaign import print_progress
-from app.cli.output import warn
+from app.cli.output import print_progress_line, warn
 from app.experiments.node_search import NONDETERMINISTIC, SLOW_FAILURES, ProgramShrinker
 from app.experiments.search.campaign import Campaign, Tally
 from app.experiments.search.finding import Finding
@@ -74,7 +73,7 @@ def shrink(options: TestOptions, finding: Finding) -> Finding | None:
     def on_progress(shrinker: Shrinker) -> None:
         if sys.stderr.isatty():
             line = translate("test-shrink-progress", tests=shrinker.tests, count=len(shrinker.best.steps))
-            click.echo(f"\r\x1b[K{line}", err=True, nl=False)
+            print_progress_line(line)
 
     shrinker = ProgramShrinker(options, finding, on_progress)
     try:
@@ -82,7 +81,7 @@ def shrink(options: TestOptions, finding: Finding) -> Finding | None:
     except KeyboardInterrupt as interrupt:
         if getattr(interrupt, "number", signal.SIGINT) != signal.SIGINT:
             raise
-    click.echo("\r\x1b[K" * sys.stderr.isatty(), err=True, nl=False)
+    print_progress_line("")
     return shrinker.best
 
 

@@ -163,6 +163,7 @@ cli-export-no-default-run = This database has no default run. Name one from 'syn
 cli-export-over-database = { $file } is Synod's own database. Choose another name for the export.
 cli-export-same-file = Each format needs a different file name.
 cli-export-reversed-range = --to must not be earlier than --from.
+cli-export-whole-run = A .synod file always has the whole run, so --from and --to do not apply to it.
 cli-export-secrets-need-synod = --include-secrets requires --synod.
 cli-export-extension = { $option } needs a file name with one of the extensions { $extensions } (got { $file }).
 cli-export-truncated = { $reason ->

@@ -179,7 +179,7 @@ helptext-fault-heal-all = Restarts and resumes nodes, restores links, releases h
 
 ## kv
 
-helptext-kv = A simulated client sends each request. Its response appears in the event log.
+helptext-kv = A simulated client sends each request. Unless the run is paused, the command waits for the result. It exits with status 1 if a comparison fails, and 3 if there is no response in time.
 helptext-kv-get = By default the leader responds, and the read is linearizable.
 helptext-kv-get--replica = Read from this replica's local state instead (a stale read). The response includes the age of the data.
 helptext-kv-get--via = Send the request to this replica, which may redirect it to its leader. The client does not retry.
@@ -215,7 +215,7 @@ helptext-replica-propose--value = The value to propose.
 
 ## Kubernetes objects
 
-helptext-apply = Prints the result for each object on stderr. Exits with status 1 if any object is rejected.
+helptext-apply = Prints the result for each object on stderr. Exits with status 1 if any object is rejected, and 3 if a playing run does not commit them in time.
 helptext-apply--file = YAML or JSON file with objects of any kind; - reads stdin.
 helptext-object-scale--kind = Deployment, ReplicaSet or StatefulSet (case-insensitive).
 helptext-object-scale--replicas = Desired number of replicas.
@@ -286,7 +286,7 @@ helptext-descheduler--once = Run a single pass.
 
 ## Without a server
 
-helptext-simulate = Exits with status 1 if an invariant is violated, or if the event of --until-event does not occur.
+helptext-simulate = Exits with status 1 if an invariant is violated, a write is rejected, or the event of --until-event does not occur, and 3 if the result of a check or a write is unknown.
 helptext-compare = Only the profile differs: the cluster, seed and commands are the same. With --plugin and at most one --profile, that profile is compared with the default profile plus the plugin.
 helptext-compare--names = Built-in profile, or path of a KubeSchedulerConfiguration. Give 2 to 4 profiles.
 helptext-compare--workload = Built-in workload. Defaults to mixed.
@@ -301,7 +301,7 @@ helptext-measure--svg = Save the chart as SVG.
 helptext-measure--slowest = Save the slowest trial as a run file, to watch it in the dashboard.
 helptext-compare-protocols = Runs the same cluster under each log replication protocol. The fault schedule depends only on the seed, not on which node leads. Exits with status 1 if an invariant is violated.
 helptext-compare-protocols--seconds = Virtual seconds to simulate.
-helptext-search = Each seed generates its own workload and fault schedule. Progress goes to stderr. Ctrl-C stops the search and saves its progress for --resume. Exits with status 1 if an invariant is violated although no bug is planted, 130 after Ctrl-C and 143 after SIGTERM.
+helptext-search = Each seed generates its own workload and fault schedule. Progress goes to stderr. Ctrl-C stops the search and saves its progress for --resume. Exits with status 1 if an invariant is violated although no bug is planted, 3 if a seed is incomplete or --until-found or --exhaustive misses the planted bug, 130 after Ctrl-C and 143 after SIGTERM.
 helptext-search--bug = Plant this bug in the protocol; see --list-bugs.
 helptext-search--seeds = Number of seeds to try.
 helptext-search--first-seed = First seed to try.
@@ -363,13 +363,13 @@ helptext-check--consistency-models = For transactions, separated by commas: read
 helptext-check--init = Initial state, as JSON or plain text.
 helptext-check--cas-fail = Meaning of a failed compare-and-set: no_effect (default) or observed_mismatch.
 helptext-check--read-null = Meaning of a read that returns null: absent (the initial value; default) or unknown.
-helptext-check-suite = The reported time is CPU time and includes reading. An empty history counts as valid, with a warning. Exits with status 1 if a verdict differs or is unknown, or if a history cannot be read.
+helptext-check-suite = The reported time is CPU time and includes reading. An empty history counts as valid, with a warning. Exits with status 1 if a verdict differs or a history cannot be read, and otherwise 3 if a verdict is unknown or there is no history.
 helptext-check-suite--folder = Directory with NAME.jsonl files and a verdicts.json that maps each NAME to an object with model, linearizable and optionally init, cas_fail and read_null.
-helptext-conformance = Each case has input objects and the result that Kubernetes gives. Cases for features that Synod lacks count as not supported. Exits with status 1 if Synod's scheduler or controllers give a different result.
+helptext-conformance = Each case has input objects and the result that Kubernetes gives. Cases for features that Synod lacks count as not supported. Exits with status 1 if Synod's scheduler or controllers give a different result, and 3 if no case is supported.
 helptext-conformance--paths = JSON file of cases, or a directory of such files.
-helptext-site = The site runs the simulator in the visitor's browser, with every lesson and talk in both languages, and works on any static host. The first run downloads Pyodide and its libraries. Running the command again updates it, and keeps other files in DIR. Exits with status 2, leaving the site as it was, if a lesson is invalid.
+helptext-site = The site runs the simulator in the visitor's browser, with every lesson and talk in both languages, and works on any static host. The first run downloads Pyodide and its libraries. Running the command again updates it, and keeps other files in DIR. Exits with status 2, leaving the site as it was, if a lesson is invalid or the simulator cannot be included.
 helptext-site--directory = The output directory. It is created if necessary.
-helptext-site--require-simulator = Fail, and write nothing, if the simulator cannot be included.
+helptext-site--require-simulator = Fail if the simulator cannot be included. This is the default.
 helptext-site--recordings-only = Write only the recorded lessons and talks, without the simulator. Nothing is downloaded.
 helptext-site--lessons = A directory with your own lessons. Defaults to SYNOD_LESSONS.
 helptext-lesson = Exits with status 1 if a claim in a lesson is false, and 2 if a lesson cannot be read.

@@ -126,6 +126,7 @@ cli-export-no-default-run = 此数据库没有默认运行。请从 'synod runs 
 cli-export-over-database = { $file } 是 Synod 自己的数据库。请为导出文件另选名称。
 cli-export-same-file = 每种格式必须使用不同的文件名。
 cli-export-reversed-range = --to 不能早于 --from。
+cli-export-whole-run = .synod 文件始终包含整个运行，因此 --from 和 --to 对其不适用。
 cli-export-secrets-need-synod = --include-secrets 必须与 --synod 一起使用。
 cli-export-extension = { $option } 的文件扩展名必须是 { $extensions } 之一（实际为 { $file }）。
 cli-export-truncated = { $reason ->

@@ -179,7 +179,7 @@ helptext-fault-heal-all = 重启并恢复节点、恢复链路、放行被扣留
 
 ## kv
 
-helptext-kv = 每个请求都由模拟客户端发送。响应会出现在事件日志中。
+helptext-kv = 每个请求都由模拟客户端发送。除非运行已暂停，命令会等待结果。比较失败时以状态 1 退出，未能及时收到响应时以状态 3 退出。
 helptext-kv-get = 默认由领导者响应，读取是可线性化的。
 helptext-kv-get--replica = 改为读取此副本的本地状态（陈旧读）。响应中包含数据的陈旧程度。
 helptext-kv-get--via = 将请求发送给此副本，它可能把请求重定向到领导者。客户端不会重试。
@@ -215,7 +215,7 @@ helptext-replica-propose--value = 要提议的值。
 
 ## Kubernetes objects
 
-helptext-apply = 在标准错误中输出每个对象的结果。若有对象被拒绝，则以状态 1 退出。
+helptext-apply = 在标准错误中输出每个对象的结果。若有对象被拒绝，则以状态 1 退出；若播放中的运行未能及时提交，则以状态 3 退出。
 helptext-apply--file = 包含任意类别对象的 YAML 或 JSON 文件；- 表示标准输入。
 helptext-object-scale--kind = Deployment、ReplicaSet 或 StatefulSet（不区分大小写）。
 helptext-object-scale--replicas = 期望的副本数。
@@ -286,7 +286,7 @@ helptext-descheduler--once = 只执行一轮。
 
 ## Without a server
 
-helptext-simulate = 若违反了不变式，或 --until-event 指定的事件没有发生，则以状态 1 退出。
+helptext-simulate = 若违反了不变式、写入被拒绝，或 --until-event 指定的事件没有发生，则以状态 1 退出；若某项检查或写入的结果未知，则以状态 3 退出。
 helptext-compare = 只有调度配置不同：集群、种子和命令都相同。使用 --plugin 且最多给出一个 --profile 时，会将该配置与加入了插件的默认配置比较。
 helptext-compare--names = 内置调度配置，或 KubeSchedulerConfiguration 文件的路径。需给出 2 到 4 个。
 helptext-compare--workload = 内置工作负载。默认为 mixed。
@@ -301,7 +301,7 @@ helptext-measure--svg = 将图表保存为 SVG。
 helptext-measure--slowest = 将最慢的一次试验保存为运行文件，以便在仪表盘中观看。
 helptext-compare-protocols = 在每种日志复制协议下运行同一个集群。故障序列只取决于种子，与哪个节点是领导者无关。若违反了不变式，则以状态 1 退出。
 helptext-compare-protocols--seconds = 要模拟的虚拟秒数。
-helptext-search = 每个种子都会生成各自的工作负载和故障序列。进度输出到标准错误。按 Ctrl-C 可停止搜索并保存进度，之后可用 --resume 继续。未植入缺陷却违反不变式时以状态 1 退出，Ctrl-C 后为 130，SIGTERM 后为 143。
+helptext-search = 每个种子都会生成各自的工作负载和故障序列。进度输出到标准错误。按 Ctrl-C 可停止搜索并保存进度，之后可用 --resume 继续。未植入缺陷却违反不变式时以状态 1 退出；有种子未检查完整，或 --until-found、--exhaustive 未找到植入的缺陷时为 3；Ctrl-C 后为 130，SIGTERM 后为 143。
 helptext-search--bug = 在协议中植入此缺陷；参见 --list-bugs。
 helptext-search--seeds = 要尝试的种子数。
 helptext-search--first-seed = 要尝试的第一个种子。
@@ -363,13 +363,13 @@ helptext-check--consistency-models = 事务的一致性模型，以逗号分隔�
 helptext-check--init = 初始状态，可为 JSON 或纯文本。
 helptext-check--cas-fail = 失败的比较并交换操作的含义：no_effect（默认）或 observed_mismatch。
 helptext-check--read-null = 读到 null 的含义：absent（初始值，默认）或 unknown。
-helptext-check-suite = 报告的时间为 CPU 时间，包含读取文件的时间。空历史按有效计并给出警告。若结论不一致或未知，或某段历史无法读取，则以状态 1 退出。
+helptext-check-suite = 报告的时间为 CPU 时间，包含读取文件的时间。空历史按有效计并给出警告。若结论不一致或某段历史无法读取，则以状态 1 退出；否则，若有结论未知或没有任何历史，则以状态 3 退出。
 helptext-check-suite--folder = 包含 NAME.jsonl 文件和 verdicts.json 的目录。verdicts.json 将每个 NAME 映射到一个对象，其字段为 model、linearizable 以及可选的 init、cas_fail 和 read_null。
-helptext-conformance = 每个用例包含输入对象和 Kubernetes 给出的结果。涉及 Synod 未实现功能的用例计为不支持。若 Synod 的调度器或控制器给出不同的结果，则以状态 1 退出。
+helptext-conformance = 每个用例包含输入对象和 Kubernetes 给出的结果。涉及 Synod 未实现功能的用例计为不支持。若 Synod 的调度器或控制器给出不同的结果，则以状态 1 退出；若没有任何用例受支持，则以状态 3 退出。
 helptext-conformance--paths = 用例的 JSON 文件，或包含此类文件的目录。
-helptext-site = 模拟器在访客的浏览器中运行，首次执行此命令时会下载 Pyodide 及其依赖库。网站包含全部课程和演示的中英文版本，可部署到任何静态托管服务。再次运行会更新网站，并保留 DIR 中的其他文件。若有课程无效，则以状态 2 退出，网站保持不变。
+helptext-site = 模拟器在访客的浏览器中运行，首次执行此命令时会下载 Pyodide 及其依赖库。网站包含全部课程和演示的中英文版本，可部署到任何静态托管服务。再次运行会更新网站，并保留 DIR 中的其他文件。若有课程无效或无法加入模拟器，则以状态 2 退出，网站保持不变。
 helptext-site--directory = 输出目录，不存在时自动创建。
-helptext-site--require-simulator = 如果无法加入模拟器，则报错退出，不写入任何内容。
+helptext-site--require-simulator = 如果无法加入模拟器，则报错退出。这是默认行为。
 helptext-site--recordings-only = 只写入录制好的课程和演示，不包含模拟器，也不下载任何内容。
 helptext-site--lessons = 自编课程所在的目录。默认为 SYNOD_LESSONS。
 helptext-lesson = 若课程中的某项陈述不成立，则以状态 1 退出；课程无法读取时为 2。
