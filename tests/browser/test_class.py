@@ -268,6 +268,47 @@ def test_whole_class_with_one_join(lecture: Lecture) -> None:
     }
 
 
+# A follower's request may be on its way when the run is withdrawn.
+@pytest.mark.console_errors("status of 403")
+def test_lecturer_shows_shares_and_withdraws_a_file(lecture: Lecture) -> None:
+    lecturer, ana, ben = lecture.lecturer, lecture.ana, lecture.ben
+    api = urljoin(lecturer.url, "/api/v1")
+    expect_owner(lecturer, text("audience-on-screen"))
+    follow(ben)
+    sandbox = ana.request.post(f"{api}/class/sandbox").json()["run"]
+    file = ana.request.get(f"{api}/runs/{sandbox}/file").text()
+    run = lecturer.request.post(f"{api}/files", data={"file": file}).json()["run"]
+
+    lecturer.goto(urljoin(api, f"/r/{run}"))
+    expect(button(lecturer, "audience-bring-here")).to_be_visible()
+    assert ben.request.get(f"{api}/runs/{run}").status == 403
+    lecture.shots("private")
+
+    lecturer.get_by_role("button", name=text("ui-nav-share"), exact=True).click()
+    link = lecturer.get_by_label(text("audience-share-link"))
+    assert ben.request.get(f"{api}/runs/{run}").status == 403
+    link.locator("..").get_by_role("button").click()
+    expect(lecturer.get_by_text(text("audience-share-shown"))).to_be_visible()
+    lecture.shot(lecturer, "class-share")
+    ana.goto(link.input_value())
+    expect_owner(ana, view_only(text("ui-owner-lecturer")))
+    lecturer.keyboard.press("Escape")
+    button(lecturer, "audience-bring-here").click()
+    expect(ben).to_have_url(re.compile(run))
+
+    open_class(lecturer, "audience-shown")
+    row = lecturer.get_by_role("listitem").filter(has=lecturer.locator(f"a[href*='{run}']"))
+    expect(row).to_be_visible()
+    lecture.shot(lecturer, "class-shown-runs")
+    assert axe_violations(lecturer) == []
+    row.get_by_role("button", name=text("audience-withdraw")).click()
+    expect(row).to_have_count(0)
+    for student in (ana, ben):
+        expect(student).not_to_have_url(re.compile(run))
+        expect_owner(student, view_only(text("ui-owner-lecturer")))
+    assert ben.request.get(f"{api}/runs/{run}").status == 403
+
+
 def test_header_tells_the_shared_cluster_from_a_copy(page: Page, server: ServerProcess) -> None:
     page.goto(server.url)
     expect_owner(page, text("ui-owner-shared"))

@@ -30,7 +30,8 @@ Connects the dashboard to the class: it follows the projector, sends a student's
 
   $effect(() => {
     const { projector } = app;
-    if (projector !== null) untrack(() => follows(projector.before, projector.expelled) && void show(app, projector.after));
+    if (projector !== null)
+      untrack(() => follows(projector.before, projector.expelled) && void show(app, projector.after));
   });
 
   // A read-only viewer who was disconnected has missed any change of the projector.

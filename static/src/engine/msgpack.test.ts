@@ -11,8 +11,11 @@ function decodePacket(data: unknown): unknown {
   return decoded;
 }
 
-test.each(['__proto__', 'constructor', 'toString', '1', '键'])('the key %s is decoded as any other', (key) => {
-  const view = { key: Object.fromEntries([[key, { value: '7' }]]) };
-  for (const decoded of [decode(encode(view)), [...decodeMulti(encode(view))][0], decodePacket(view)])
-    expect(Object.entries((decoded as typeof view).key)).toEqual([[key, { value: '7' }]]);
-});
+test.each(['__proto__', 'constructor', 'toString', '1', '键'])(
+  'the key %s is decoded as any other',
+  (key) => {
+    const view = { key: Object.fromEntries([[key, { value: '7' }]]) };
+    for (const decoded of [decode(encode(view)), [...decodeMulti(encode(view))][0], decodePacket(view)])
+      expect(Object.entries((decoded as typeof view).key)).toEqual([[key, { value: '7' }]]);
+  },
+);

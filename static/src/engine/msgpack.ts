@@ -4,7 +4,7 @@
  * Assigning to it would set an object's prototype. Removing that accessor, as Deno does, also covers Socket.IO's parser.
  */
 import * as msgpack from '@msgpack/msgpack';
-import { CachedKeyDecoder } from '@msgpack/msgpack/dist.esm/CachedKeyDecoder.mjs';
+import { CachedKeyDecoder } from '@msgpack/msgpack/dist.esm/CachedKeyDecoder';
 
 Reflect.deleteProperty(Object.prototype, '__proto__');
 

@@ -218,6 +218,9 @@ The header of every view: the destinations, the current run, and the switches fo
     font-size: var(--t-14);
     line-height: 1.2;
   }
+  .run-menu a + :global(p.ownership) {
+    margin-left: var(--s-2);
+  }
   .run-menu :global(p.ownership) {
     padding: 0;
     color: var(--ink-2);

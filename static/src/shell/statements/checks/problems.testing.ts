@@ -114,7 +114,9 @@ function overwrittenWrites(log: LogReading, node: string): string[] {
   const isCut = (slot: number, seq: number): boolean =>
     log.events('log-cut').some((cut) => cut.node === node && cut.seq > seq && cut.first <= slot);
   return stored.flatMap(({ slot, value, seq }) =>
-    writesIn(value).filter((write) => isCut(slot, seq) || write === 'unnamed' || !writesIn(held(slot)?.value).includes(write)),
+    writesIn(value).filter(
+      (write) => isCut(slot, seq) || write === 'unnamed' || !writesIn(held(slot)?.value).includes(write),
+    ),
   );
 }
 
