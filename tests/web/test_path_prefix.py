@@ -1,5 +1,6 @@
 """Redirects, cookies and generated URLs stay under the prefix of a reverse proxy."""
 
+import json
 import re
 from urllib.parse import urljoin
 
@@ -45,6 +46,15 @@ def test_responses_stay_under_the_prefix(room, proxy):
     assert send("/api/v1/class/students").json["address"] == URL
     assert send("/api/v1/class/renew", "POST").status_code == 201
     assert send("/api/v1/class/renew", "POST", "https://hub.example.edu:8443").status_code == 403
+
+
+@pytest.mark.slow
+def test_kubeconfig_for_https_has_credentials_that_leave_its_url_valid(room):
+    client, token = room.app.test_client(use_cookies=False), room.synod.settings.token_drive
+    given = client.get(f"/api/v1/runs/{room.run}/kubeconfig?token={token}", base_url=ORIGIN).json
+    (user,) = json.loads(given["kubeconfig"])["users"]
+    headers = {"Authorization": f"Bearer {user['user']['token']}"}
+    assert client.get(f"{given['server'].removeprefix(URL)}/api", headers=headers).status_code == 200
 
 
 def test_earlier_name_of_the_url_setting_still_works():
