@@ -149,10 +149,14 @@ class Synod:
                 translate("error-busy", count=1)
         self.lessons.warm_up()
         manage_garbage_collection(self.runs.registry.is_unused)
+        self.update_summaries()
+        self.stalls.start(self.runs.registry)
+
+    def update_summaries(self) -> None:
+        """Keep the stored summaries, and so the SQL views, up to date until the services stop."""
         threading.Thread(
             target=update_summaries_forever, args=(self.runs,), name="summaries", daemon=True
         ).start()
-        self.stalls.start(self.runs.registry)
 
     def stop(self) -> str:
         """Stop the run loop permanently and flush all runs. Every caller blocks until that is done.

@@ -106,9 +106,7 @@ def _serve_gunicorn(app: Flask, worker: Any) -> None:
     # For the first worker, a locked database is fatal. A replacement may just have started before the old worker
     # exited.
     shutdown = _start(app, HALT_STATUS, in_use=HALT_STATUS if worker.age == 1 else 1)
-    if uses_gevent:
-        app.extensions["synod"].watch_process()
-    else:
+    if not uses_gevent:
         print(translate("error-gunicorn-threads", count=worker.cfg.threads), flush=True)
 
     def finish(status: int) -> int:
@@ -149,6 +147,10 @@ def _start(app: Flask, status: int, in_use: int | None = None) -> Shutdown:
         print_links(synod.settings, synod.classroom, synod.settings.url, synod.settings.url)
     host, port = _listening_address() or ("", None)
     print_token_links(synod.settings, url_of(host, port) if port else "", synod.settings.generated_roles)
+    if app.extensions["sockets"].async_mode == "gevent":
+        synod.watch_process()
+    else:
+        synod.update_summaries()
     shutdown = Shutdown(synod)
     _at_exit(shutdown.on_exit)
     return shutdown

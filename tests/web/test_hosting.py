@@ -6,6 +6,7 @@ import re
 import sqlite3
 import subprocess
 import sys
+from contextlib import closing
 from pathlib import Path
 
 import pytest
@@ -151,6 +152,17 @@ def test_unsupported_gunicorn_option_gives_instructions(
     assert server.process.wait() != 0
     # gunicorn may add long tracebacks when several workers exit at once.
     assert expected in server.log.read_text()
+
+
+def test_summaries_are_updated_without_gevent(tmp_path: Path) -> None:
+    script = "from app.server.runs import summary_updates as u; u.INTERVAL_S = 0; import flask.cli; flask.cli.main()"
+    server = Hosted(tmp_path, "python", "-c", script, *FLASK[1:], "{port}")
+    server.start()
+    try:
+        with closing(sqlite3.connect(tmp_path / "synod.sqlite")) as database:
+            eventually(lambda: database.execute("SELECT * FROM synod_operations").fetchall(), "operations")
+    finally:
+        server.kill()
 
 
 def test_loading_the_application_starts_nothing() -> None:
