@@ -25,6 +25,7 @@ _ORIGIN = re.compile(r"https?://[a-z0-9-]+(\.[a-z0-9-]+)*(:[0-9]{1,5})?/?", re.I
 _URL = re.compile(
     rf"(?P<origin>{_ORIGIN.pattern.removesuffix('/?')})(?P<path>(/[\w.~@%+-]+)*)/?", _ORIGIN.flags
 )
+_URL_PASSWORD = re.compile(r"(//[^:/]*:).*@")
 
 
 class SettingsError(Exception):
@@ -283,7 +284,7 @@ def _error_message(error: Mapping[str, Any]) -> str:
     name = str(error["loc"][0])
     field = Settings.model_fields.get(name)
     what = f" ({field.description})" if field is not None and field.description else ""
-    shown = "..." if name.startswith("token_") else repr(error["input"])
+    shown = "..." if name.startswith("token_") else _URL_PASSWORD.sub(r"\1***@", repr(error["input"]))
     return translate(
         "error-invalid-setting",
         value=shown,

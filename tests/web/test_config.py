@@ -144,6 +144,13 @@ def test_another_address_a_host_name_or_a_url_gets_two_tokens(given: dict[str, s
     assert first.with_tokens().generated_roles == ("drive", "watch")
 
 
+@pytest.mark.parametrize("url", ["mysql://ana:s3cret@db/x", "postgresql://ana:s3cret@db:port/x"])
+def test_error_hides_the_password_of_a_url(url: str) -> None:
+    with pytest.raises(SettingsError, match=r"//ana:\*\*\*@db") as error:
+        read_settings(database_url=url)
+    assert "s3cret" not in str(error.value)
+
+
 def test_generated_watch_token_lasts_as_long_as_the_drive_token() -> None:
     first, second = (read_settings(host="::", token_drive="my-own-token").with_tokens() for _ in range(2))
     assert (first.token_drive, first.generated_roles) == ("my-own-token", ("watch",))
