@@ -158,7 +158,7 @@ def main(argument: str) -> int:
         "SYNOD_CLASS_MODE": "0",
     }
     try:
-        serve.serve(read_settings().with_tokens(), True, guest)
+        serve.serve(read_settings(), True, guest)
     except (SettingsError, serve.StartError, DatabaseError, SynodError, CliError) as error:
         print(error, file=sys.stderr)
         return FAILURE_STATUS if is_machine_failure(error) else CliError.exit_code

@@ -22,7 +22,7 @@ TOKEN = "drive-token"
 
 
 @pytest.fixture(scope="module")
-def protected_server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[ServerProcess]:
+def server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[ServerProcess]:
     """Start a server with a token, without which it would reject forwarded requests."""
     process = ServerProcess(tmp_path_factory.mktemp("proxy"), {"SYNOD_TOKEN_DRIVE": TOKEN})
     process.start()
@@ -31,10 +31,10 @@ def protected_server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Serve
     process.kill()
 
 
-@pytest.fixture
-def server(page: Page, protected_server: ServerProcess) -> Iterator[ServerProcess]:
-    page.context.add_cookies([{"name": COOKIE, "value": TOKEN, "url": protected_server.url}])
-    yield protected_server
+@pytest.fixture(autouse=True)
+def _token_cookie(page: Page, server: ServerProcess) -> Iterator[None]:
+    page.context.add_cookies([{"name": COOKIE, "value": TOKEN, "url": server.url}])
+    yield
     page.context.clear_cookies()  # Tests share the context.
 
 

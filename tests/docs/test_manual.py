@@ -116,11 +116,12 @@ def test_server_gives_the_manual_to_anyone(tmp_path: Path, changes: dict[str, ob
 @pytest.mark.slow
 def test_error_links_to_the_server_that_reports_it(tmp_path: Path) -> None:
     (tmp_path / "one.yaml").write_text(VALID_LESSON.replace("title: One", "titel: One"))
-    app = create_app(settings(tmp_path, lessons=str(tmp_path), url="http://localhost/synod"))
+    changes = {"lessons": str(tmp_path), "url": "http://localhost/synod", "token_drive": "drive-token"}
+    app = create_app(settings(tmp_path, **changes))
     try:
         assert (
             "http://localhost/synod/manual/reference/scripts.html"
-            in browser(app).get("/synod/api/v1/lessons").text
+            in browser(app).get("/synod/api/v1/lessons?token=drive-token").text
         )
     finally:
         app.extensions["synod"].stop()
