@@ -44,7 +44,7 @@ def test_dropped_run_file_opens_at_its_cursor_and_a_database_imports_every_run(
         page.get_by_role("link", name=re.compile(r"\.synod$")).click()
     page.keyboard.press("Escape")
     drop(page, saved.value.path().read_bytes(), "lecture.synod")
-    expect(ui.toast(pattern("ui-file-opened", sentence=re.compile("as recorded")))).to_be_visible()
+    expect(ui.toast(pattern("ui-file-opened", sentence=re.compile("shown as recorded")))).to_be_visible()
     expect(ui.clock).to_have_text("2.5")
     assert run not in page.url
 

@@ -90,7 +90,7 @@ def test_run_is_exported_and_its_file_is_uploaded(page: Page, server: ServerProc
     page.get_by_label(text("ui-scenario-file")).set_input_files(saved.value.path())
     page.get_by_role("button", name=text("ui-begin"), exact=True).click()
     expect(
-        Dashboard(page).toast(pattern("ui-file-opened", sentence=re.compile("as recorded")))
+        Dashboard(page).toast(pattern("ui-file-opened", sentence=re.compile("shown as recorded")))
     ).to_be_visible()
     assert pause(page, server) != run
 
