@@ -282,7 +282,7 @@ class Database:
     def startup_error(self, error: Exception) -> DatabaseError:
         """Wrap a startup failure in an error for the user."""
         if _lacks_locks(error.__cause__ or error):
-            return DatabaseError(translate("serve-database-no-locks", path=str(make_url(self.url).database)))
+            return DatabaseError(translate("error-database-no-locks", path=str(make_url(self.url).database)))
         # SQLite reports most failed writes to a full disk as "disk I/O error".
         if isinstance(error, OSError) and self.disk_free_bytes() < FREE_BYTES_MIN:
             return DatabaseError(translate("error-database-disk-full", path=str(file_of(self.url))))

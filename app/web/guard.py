@@ -42,7 +42,7 @@ class HostGuard:
             message = translate("error-host-not-allowed", host=repr(host[:100]))
             return reject(start_response, FORBIDDEN, "host-unknown", message)
         if not self._requires_token and not _is_direct(environ):
-            return reject(start_response, FORBIDDEN, "not-direct", translate("serve-not-direct"))
+            return reject(start_response, FORBIDDEN, "not-direct", translate("error-not-direct"))
         origin = environ.get("HTTP_ORIGIN")
         is_socket = str(environ.get("PATH_INFO", "")).startswith("/socket.io")
         if origin and (is_socket or environ["REQUEST_METHOD"] not in SAFE_METHODS):

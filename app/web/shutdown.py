@@ -43,7 +43,7 @@ class Shutdown:
 
     def __init__(self, synod: Synod) -> None:
         self._synod, self._is_stopping = synod, False
-        self._stopped_early = f"{translate('serve-stopped-early')}\n".encode()
+        self._stopped_early = f"{translate('error-stopped-early')}\n".encode()
         self._begun, self._interrupted = _os_lock(), _os_lock()
         self._begun.acquire()
         self._interrupted.acquire()

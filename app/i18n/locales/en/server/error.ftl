@@ -212,6 +212,7 @@ error-database-file-locked = The database { $database } cannot be opened or upgr
 error-database-retrying = Retrying for { $seconds } s.
 error-database-timeout = The database did not respond within { $seconds } s.
 error-postgres-missing = SYNOD_DATABASE_URL is a PostgreSQL URL, but the driver is not installed. Add the extra `postgres` with: { $command }
+error-database-no-locks = The database { $path } is on a file system without working locks, such as a network drive. Put it on a local disk with SYNOD_DATABASE_URL=sqlite:///PATH.
 error-database-folder = Cannot create the directory for the database { $path } ({ $problem }). Set SYNOD_DATABASE_URL to a writable path.
 error-database-unavailable = The database is not responding: { $problem }.
 
@@ -422,7 +423,7 @@ error-gunicorn-preload = Each gunicorn worker must load Synod itself. Remove --p
 error-gunicorn-workers = Synod runs in one process, but gunicorn has { $count } workers. Start it with -k gevent --workers 1.
 error-gunicorn-sync = This gunicorn worker handles one request at a time, and an open dashboard would block it. Start gunicorn with -k gevent.
 error-gunicorn-threads = Each open dashboard occupies one of { $count } threads. Use -k gevent to avoid this.
-error-no-tokens = Anyone who can reach { $host } can control runs. Set SYNOD_TOKEN_DRIVE and SYNOD_TOKEN_WATCH to restrict access.
+error-not-direct = Without tokens, Synod answers only direct requests from its own machine. Behind a proxy, restart it with SYNOD_URL set to the address in the browser, and open the link that it prints.
 
 error-cannot-start = Synod cannot start. See the server log for details.
 error-stopping = Synod is stopping.
@@ -475,6 +476,7 @@ error-line-item = line { $line }, item { $item }
 error-source-line = { $source }, line { $line }
 error-built-in-scenarios = the built-in scenarios
 error-field-value = { $field } is { $value }
+error-stopped-early = Stopped without waiting any longer. Acknowledged commands are saved, and the runs recover at the next start.
 error-stopping-now = Stopping ...
 error-request-missing = Missing required field { $field }.
 error-request-extra = Unknown field { $field }.

@@ -224,6 +224,7 @@ error-database-file-locked = 数据库 { $database } 已被另一个程序锁定
 error-database-retrying = 将在 { $seconds } 秒内持续重试。
 error-database-timeout = 数据库在 { $seconds } 秒内没有响应。
 error-postgres-missing = SYNOD_DATABASE_URL 指向 PostgreSQL，但没有安装驱动。请用以下命令添加附加依赖 `postgres`：{ $command }
+error-database-no-locks = 数据库 { $path } 所在的文件系统（如网络驱动器）不支持文件锁。请用 SYNOD_DATABASE_URL=sqlite:///PATH 把它放在本地磁盘上。
 error-database-folder = 无法为数据库 { $path } 创建目录（{ $problem }）。请把 SYNOD_DATABASE_URL 设为可写的路径。
 error-database-unavailable = 数据库没有响应：{ $problem }。
 
@@ -428,7 +429,7 @@ error-gunicorn-preload = 每个 gunicorn 工作进程必须自行加载 Synod，
 error-gunicorn-workers = Synod 只能在一个进程中运行，而 gunicorn 有 { $count } 个工作进程。请使用 -k gevent --workers 1 启动。
 error-gunicorn-sync = 这种 gunicorn 工作进程一次只能处理一个请求，打开的仪表板会一直占用它。请使用 -k gevent 启动。
 error-gunicorn-threads = 每个打开的仪表板会占用 { $count } 个线程中的一个。使用 -k gevent 可以避免。
-error-no-tokens = 任何能访问 { $host } 的人都可以控制运行。请设置 SYNOD_TOKEN_DRIVE 和 SYNOD_TOKEN_WATCH 来限制访问。
+error-not-direct = 没有令牌时，Synod 只响应来自本机的直接请求。如果使用代理，请把 SYNOD_URL 设为浏览器中的地址，重启 Synod，再打开它输出的链接。
 
 error-cannot-start = Synod 无法启动，详情见服务器日志。
 error-stopping = Synod 正在停止。
@@ -481,6 +482,7 @@ error-line-item = 第 { $line } 行第 { $item } 项
 error-source-line = { $source } 第 { $line } 行
 error-built-in-scenarios = 内置场景
 error-field-value = { $field } 为 { $value }
+error-stopped-early = 已停止，不再等待。已确认的命令均已保存，各运行会在下次启动时恢复。
 error-stopping-now = 正在停止……
 error-request-missing = 缺少必填字段 { $field }。
 error-request-extra = 未知字段 { $field }。
