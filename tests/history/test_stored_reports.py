@@ -224,3 +224,22 @@ def test_rows_are_shared_with_branches_and_follow_deletion_and_retention(
     assert total_bytes(archive.database)
     archive.delete("branch")
     assert total_bytes(archive.database) == 0
+
+
+def test_operations_keep_whole_values_and_a_timeout_has_no_latency(archive):
+    recording, values = Recording(archive, preset="explore"), ["v" * 255 + last for last in "ab"]
+
+    def put(value):
+        command = decode_command({"type": "put-key", "client": "w1", "key": "long", "value": value})
+        recording.add(recording.world.take(command))
+
+    recording.advance(10 * SECOND)
+    put(values[0])
+    recording.advance(15 * SECOND)
+    for node in ("s1", "s2", "s3"):
+        recording.kill(node)
+    put(values[1])
+    recording.advance(40 * SECOND)
+    report(archive, "r1")
+    query = "SELECT value, status, latency_us > 0 FROM synod_operations WHERE key = 'long' ORDER BY seq"
+    assert sql(archive, query) == [(values[0], "ok", True), (values[1], "unknown", None)]

@@ -153,4 +153,4 @@ def test_student_has_one_measurement_at_a_time_and_owns_its_trials(tmp_path, mon
         finish(ana, path)
         run = ana.post(f"{path}/open", seed=1).json["run"]
         assert (ana.get(f"/runs/{run}").status_code, ben.get(f"/runs/{run}").status_code) == (200, 403)
-        assert (ana.get(long).status_code, finish(ana, kept)["state"]) == (404, "done")
+        assert (ana.get(long).status_code, finish(lecture.lecturer, kept)["state"]) == (404, "done")

@@ -190,6 +190,7 @@ def test_students_detours_expire_and_do_not_use_the_quota(tmp_path: Path, monkey
         student, talk = room.join(), talk_at(0)
         talk["steps"][0]["notes"] = "private"
         shared = room.lecturer.post(f"/runs/{room.run}/talks", talk=talk).json["recording"]
+        room.show(shared)
         student.sandbox()
         copy = student.post(f"/runs/{shared}/talks")
         assert "private" not in copy.text
