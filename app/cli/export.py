@@ -144,7 +144,7 @@ def _save_run(
     from app.server.files.run_file import save
 
     try:
-        text = save(archive, stored, include_secrets=include_secrets, include_notes=include_notes).text
+        text = save(archive, stored, include_secrets=include_secrets, include_notes=include_notes)
     except RunFileError as error:
         raise CliError(str(error)) from None
     _write_run_file(file, text, include_secrets)

@@ -112,7 +112,7 @@ class ServedTest:
                     result,
                 )
             )
-            text = save(synod.runs.archive, synod.runs.stored(test.run)).text
+            text = save(synod.runs.archive, synod.runs.stored(test.run))
             results.write_lines(folder / results.RUN_FILE, [text.rstrip()])
             result["output"] = str(folder)
         except (CliError, SynodError, OSError) as error:

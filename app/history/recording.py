@@ -224,7 +224,7 @@ def unpack(packed: PackedRecording) -> CheckedRecording:
         raise RecordingError("damaged") from None
 
 
-def _decode_within_limits(plain: bytes) -> Recording:
+def _decode_within_limits(plain: bytearray) -> Recording:
     """Decode a recording without its entries, and count those. Checking them takes a hundred times as long."""
     try:
         recording = msgspec.msgpack.decode(plain, type=Recording)

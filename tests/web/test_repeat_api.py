@@ -137,6 +137,13 @@ def test_list_says_when_nothing_helps(app, user):
     assert remedies(user, run)["summary"].startswith("None of these")
 
 
+def test_list_of_a_deleted_run_says_that_it_is_gone(app, user):
+    run = record(app, 12, (10, {"type": "kill-node", "node": "s1"}))
+    path = f"/runs/{run}/remedies/{user.post(f'/runs/{run}/remedies').json['id']}"
+    user.client.delete(f"/api/v1/runs/{run}")
+    assert error(user.client.delete(f"/api/v1{path}")) == error(user.get(path)) == (404, "run-unknown")
+
+
 def test_run_past_the_limit_is_refused_before_the_list_begins(user, two_kills, monkeypatch):
     monkeypatch.setattr("app.experiments.repeat.timing.ENTRIES_MAX", 100)
     response = user.post(f"/runs/{two_kills}/remedies")

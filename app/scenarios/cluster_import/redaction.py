@@ -93,8 +93,9 @@ class _Redactor:
             return self._fields(document, type_name)
         header = {name: document[name] for name in ("apiVersion", "kind")}
         header["metadata"] = self._fields(document["metadata"], "V1ObjectMeta")
-        content = {name: value for name, value in document.items() if name not in header}
-        return header | self._unknown(content, "custom")
+        return header | {
+            name: self._unknown(value, "custom") for name, value in document.items() if name not in header
+        }
 
     def _fields(self, value: Document, type_name: str) -> Document:
         known, result = self._types[type_name], {}

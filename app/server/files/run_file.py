@@ -17,7 +17,7 @@ import re
 import time
 from hashlib import blake2b
 from itertools import pairwise
-from typing import Any, NamedTuple
+from typing import Any
 
 import msgspec
 from msgspec import UNSET
@@ -85,13 +85,6 @@ SCENARIO_NAME_MAX = 200
 """The width of the database column. A longer name, such as a path, keeps its end."""
 
 
-class SavedRun(NamedTuple):
-    """The text of a `.synod` file, and the Secrets whose values it lacks."""
-
-    text: str
-    omitted_secrets: tuple[str, ...]
-
-
 def save(
     archive: Archive,
     stored: StoredRun,
@@ -100,8 +93,8 @@ def save(
     include_notes: bool = False,
     include_alias: bool = True,
     include_recording: bool = True,
-) -> SavedRun:
-    """Write a run as a file. Raises RunFileError if that file could not be opened, or EntriesLostError."""
+) -> str:
+    """Return the text of a run's file. Raises RunFileError if that file could not be opened, or EntriesLostError."""
     reader, held = Reader(archive.database), Talks(archive.database).get(stored.run)
     talk = held.shared(include_notes) if include_alias or held.run == stored.run else None
     last_seq, until_us, digests = _extent(archive, reader, stored, talk)
@@ -137,7 +130,7 @@ def save(
         else:
             file = _with_recording(archive, stored, file, talk, last_seq, [item.seq for item in commands])
     WholeReader(reader, stored).require(stored.run, 0)
-    return SavedRun(call_in_thread(lambda: encode(file)), file.omitted_secrets)
+    return call_in_thread(lambda: encode(file))
 
 
 def _commands_until(
@@ -242,7 +235,7 @@ def _timed(item: StoredCommand, outcome: Outcome) -> TimedCommand:
 
 def save_with_secrets(archive: Archive, stored: StoredRun) -> str:
     """Return the text of a run's file with its Secret values and speaker notes, to move it to another database."""
-    return save(archive, stored, include_secrets=True, include_notes=True, include_alias=False).text
+    return save(archive, stored, include_secrets=True, include_notes=True, include_alias=False)
 
 
 def run_file_text(
@@ -257,7 +250,7 @@ def run_file_text(
     stored = runs.flush_run(run)
     return save(
         runs.archive, stored, cursor_us, include_secrets, include_notes, include_recording=include_recording
-    ).text
+    )
 
 
 def _talk_of(file: RunFile) -> Talk | None:
