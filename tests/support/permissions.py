@@ -27,6 +27,7 @@ LIBRARY_ROUTES = ("/static/", "/api/docs")
 PUBLIC = {
     "/healthz",
     "/readyz",
+    f"{API}/database",
     "/favicon.ico",
     "/manual",
     "/manual/",

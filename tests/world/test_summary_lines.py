@@ -105,7 +105,11 @@ def test_printed_summary_has_one_row_for_each_line(omitted, last):
         "lines": [{"at_us": 12_000_000, "text": "a\nb\x1bc"}],
         "omitted": omitted,
     }
-    assert format_summary(summary, 10).splitlines() == ["  downtime  1.500 s", "  12.000 s  a b c", *last]
+    assert format_summary(summary, 10).splitlines() == [
+        "  downtime  1.500 s",
+        r"  12.000 s  a\nb\x1bc",
+        *last,
+    ]
 
 
 def summarize(leaders):
