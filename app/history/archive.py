@@ -254,11 +254,11 @@ class Archive:
             row = connection.execute(_BY_ID, {"id": run}).one_or_none()
         return None if row is None else _from_row(row)
 
-    def get_many(self, runs: Sequence[str]) -> list[StoredRun]:
+    def get_many(self, runs: Sequence[str], limit: int | None = None) -> list[StoredRun]:
         """Return those of the runs that exist, newest first."""
         query = select(*COLUMNS).where(Run.run.in_(runs), Run.state != GONE).order_by(Run.created_at.desc())
         with self.database.reading() as connection:
-            return [_from_row(row) for row in connection.execute(query)]
+            return [_from_row(row) for row in connection.execute(query.limit(limit))]
 
     def labels(self, owners: list[str] | None = None) -> Sequence[Any]:
         """Return `(run, name, scenario, origin)` of all runs, or those of some owners, newest first."""

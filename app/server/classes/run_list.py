@@ -43,7 +43,7 @@ def visible_runs(runs: RunControl, classroom: Classroom, student: str, owner: st
     if owner is not None:
         stored = archive.runs(owner=owner) if student in ("", owner) else []
     elif student:
-        shared = archive.get_many(list(classroom.shared_runs()))[:SHARED_RUNS_MAX]
+        shared = archive.get_many(list(classroom.shared_runs()), SHARED_RUNS_MAX)
         stored = archive.runs(owner=student) + [run for run in shared if run.owner != student]
     elif classroom.enabled:
         stored = archive.runs(owner="") + archive.runs(owner=LECTURER)

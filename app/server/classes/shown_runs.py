@@ -64,8 +64,10 @@ class ShownRuns:
 
     def is_readable(self, run: str) -> bool:
         """Return whether the class may read a run of the lecturer's. A talk saved under a run's ID is part of that."""
-        facts, on_screen = self.facts(run), self._on_screen()
-        return facts.is_built_in or any(one in self or one in on_screen for one in (run, facts.alias))
+        facts = self.facts(run)
+        if facts.is_built_in or run in self or facts.alias in self:
+            return True
+        return not {run, facts.alias}.isdisjoint(self._on_screen())
 
     def readable(self) -> set[str]:
         """Return the runs that the class may read, except built-in ones. Some may have expired."""
@@ -84,7 +86,7 @@ class ShownRuns:
 
     def note_read(self, run: str) -> None:
         """Keep a run readable if somebody has read it on the class's screen."""
-        if run in self._on_screen():
+        if run not in self and run in self._on_screen():
             self.show(run)
 
     def withdraw(self, run: str) -> None:
