@@ -19,7 +19,7 @@ ROWS = {
         get_comparison stop_comparison list_profiles list_workloads list_switches list_traces list_searches get_search
         stop_search get_finding get_futures stop_futures list_jobs stop_job delete_sandbox answer_question export_questions
         list_questions list_measurements get_measurement cancel_measurement get_practice_question
-        answer_practice_question get_database
+        answer_practice_question get_database list_shown_runs show_run withdraw_run
         /live:connect /live:disconnect /live:* /live:ack /live:leave /live:say /live:move
     """,
     "Faults and client operations": "take_command /live:command",

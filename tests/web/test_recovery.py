@@ -103,6 +103,8 @@ class Server:
     ) -> Iterator[tuple[str, str, str, Plain | None]]:
         if ("other" in rule.arguments and method != "GET") or "/remedies" in rule.rule:
             return  # These read the runs as GET does, and then start or stop background work.
+        if "/class/" in rule.rule:
+            return  # These only change who may read a run.
         variants: list[Plain] = [{"seq": seq} for seq in seqs] if "seq" in rule.arguments else [{}]
         if "path" in rule.arguments and not rule.defaults:
             variants = [
