@@ -85,6 +85,11 @@ def student() -> str:
     return _classroom().student_of(request_token())
 
 
+def cookie_student() -> str:
+    """Return the student whose identity the browser keeps, even if this request has another token, or ""."""
+    return _classroom().student_of(request.cookies.get(COOKIE))
+
+
 def reader() -> str:
     """Return the calling student, `WATCHER` for the watch token in a class, or "" if the caller may read every run."""
     return _classroom().reader_of(request_token())

@@ -26,8 +26,7 @@ from werkzeug.wrappers import Response as BaseResponse
 from app.i18n import old_browser
 from app.server.classes.links import JOIN_PATH
 from app.server.common.permissions import token_scope
-from app.server.streaming.validation import COOKIE
-from app.web.access import public, role, run_readers, set_token_cookie, student, watchers
+from app.web.access import cookie_student, public, role, run_readers, set_token_cookie, student, watchers
 from app.web.errors import error_response
 from app.web.guard import own_hosts
 from app.web.proxies import redirect_within, relative_root
@@ -185,8 +184,7 @@ def _store_token(token: str) -> BaseResponse:
     """
     rest = urlencode([(name, value) for name, value in request.args.items(multi=True) if name != "token"])
     response = redirect_within(quote(request.path) + (f"?{rest}" if rest else ""))
-    is_student = current_app.extensions["synod"].classroom.student_of(request.cookies.get(COOKIE))
-    if not is_student or role() == "drive":
+    if not cookie_student() or role() == "drive":
         set_token_cookie(response, token, "Strict")
     return response
 

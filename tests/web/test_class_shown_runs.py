@@ -75,6 +75,15 @@ def opened_file(room: Class) -> str:
     return room.lecturer.post("/files", file=file).json["run"]
 
 
+def opened_talk(room: Class) -> str:
+    file = room.lecturer.get(f"/runs/{talk_of(room, new_run(room.lecturer))}/file").text
+    return room.lecturer.post("/files", file=file).json["run"]
+
+
+def restarted(room: Class, run: str) -> str:
+    return room.lecturer.paused(room.lecturer.post(f"/runs/{run}/afresh"))
+
+
 def withdrawn(room: Class) -> str:
     run = new_run(room.lecturer)
     room.withdraw(run)
@@ -129,8 +138,11 @@ def test_nothing_that_is_derived_from_the_watch_token_opens_a_private_run(room: 
         pytest.param(lambda room: new_run(room.lecturer), "open", id="own run"),
         pytest.param(lambda room: branch(room, room.run), "open", id="branch of a shown run"),
         pytest.param(lambda room: talk_of(room, new_run(room.lecturer)), "present", id="talk"),
-        pytest.param(opened_file, "present", id="a student's file"),
-        pytest.param(lambda room: branch(room, opened_file(room)), "present", id="branch of a file"),
+        pytest.param(opened_file, "show", id="a student's file"),
+        pytest.param(lambda room: branch(room, opened_file(room)), "show", id="branch of a file"),
+        pytest.param(lambda room: restarted(room, opened_file(room)), "show", id="restarted file"),
+        pytest.param(opened_talk, "show", id="a talk's file"),
+        pytest.param(lambda room: restarted(room, room.join().sandbox()), "present", id="restarted sandbox"),
         pytest.param(lambda room: room.lecturer.post("/clusters", objects=DUMP).json["run"], "present", id="cluster"),
         pytest.param(lambda room: branch(room, room.join().sandbox()), "present", id="copy of a sandbox"),
         pytest.param(lambda room: branch(room, withdrawn(room)), "present", id="branch of a withdrawn run"),
@@ -188,6 +200,39 @@ def test_withdrawing_ends_every_access_and_leaves_the_copies(room: Class, desk: 
     assert reads(student, copy)
 
 
+def test_failed_join_with_another_token_does_not_escape_a_withdrawal(room: Class) -> None:
+    student, run = room.join(), new_run(room.lecturer)
+    own = student.sandbox()
+    embed = student.get(f"/runs/{own}/embed").json["token"]
+    student.client.delete(f"{API}/runs/{own}")
+    room.show(run)
+    viewer = room.socket(student)
+    assert [viewer.emit("join", run=run), viewer.emit("join", run=own, token=embed)] == ["", "run-unknown"]
+    assert room.synod.runs.hub.viewers[viewer.sid].scope == ""
+    room.withdraw(run)
+    assert room.synod.runs.hub.viewers[viewer.sid].run == ""
+
+
+def test_talk_that_is_saved_under_a_runs_id_is_shown_and_withdrawn_with_it(room: Class) -> None:
+    run, student = new_run(room.lecturer), room.join()
+    body = {"revision": 0, "talk": talk_at(1)}
+    talk = room.lecturer.client.put(f"{API}/runs/{run}/talk", json=body).json["recording"]
+    room.show(run)
+    assert reads(student, talk)
+    room.withdraw(talk)
+    assert [reads(student, one) for one in (run, talk)] == [False, False]
+
+
+@pytest.mark.slow
+def test_student_gets_their_own_experiment_in_place_of_a_withdrawn_one(room: Class) -> None:
+    student, path = room.join(), "/experiments/availability/open"
+    shared = student.post(path).json["runs"]
+    assert room.join().post(path).json["runs"] == shared
+    room.withdraw(shared[1])
+    own = student.post(path).json["runs"]
+    assert [reads(student, run) for run in (shared[1], *own)] == [False, True, True]
+
+
 def test_reset_keeps_the_class_on_a_shown_run(room: Class) -> None:
     for is_shown in (True, False):
         run = new_run(room.lecturer)
@@ -205,7 +250,7 @@ def test_shared_link_to_a_comparison_outlasts_its_runs_until_it_is_withdrawn(roo
         assert reader.get(path).status_code == 403
         room.show(run)
     runs.call_in_loop(lambda: runs.registry.discard(sides[1]), run=sides[1])  # It expires.
-    assert reader.get(path).status_code == 200
+    assert reader.get(path).json["has_source"] is True
     assert sides[1] in shown(room)
     room.withdraw(sides[1])
     assert reader.get(path).status_code == 403
@@ -231,6 +276,12 @@ def test_class_does_not_inherit_the_work_on_a_shared_cluster(tmp_path: Path) -> 
         assert shown(room) == {room.join().get("/class").json["screen"], run}
         room.lecturer.post("/class/renew")
         assert reads(room.join(), run) is False
+        shared = room.synod.runs.registry.default
+    alone_again = create_app(settings(tmp_path)).extensions["synod"]
+    alone_again.start()
+    alone_again.stop()
+    with Class(tmp_path) as later:
+        assert reads(later.join(), shared) is False
 
 
 @pytest.mark.slow
@@ -252,6 +303,8 @@ def test_no_link_replaces_a_students_identity(room: Class, link: str) -> None:
     for path in ("/", f"/r/{room.run}", f"/embed/{room.run}", f"/class/{room.code}", "/join"):
         student.client.get(f"{path}?token={token}")
         assert student.token == own, path
+    assert student.client.post(f"{API}/class/join?token={token}", json={"code": room.code}).status_code == 200
+    assert student.token == own
 
 
 def test_only_a_participants_latest_connection_votes(room: Class, desk: Socket) -> None:

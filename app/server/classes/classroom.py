@@ -25,6 +25,7 @@ from app.history.classes import (
 from app.history.ownership import LECTURER
 from app.history.timestamps import utc_now
 from app.i18n import translate
+from app.runs.info import field_of
 from app.runs.registry import new_run_id
 from app.server.classes.shown_runs import ShownRuns
 from app.server.common.errors import RefusedError
@@ -93,6 +94,9 @@ class Classroom:
         runs = self._runs
         self.store = Classes(runs.database)
         if not self.enabled:
+            # Whatever is done on the shared cluster from now on is private, so a class must not get it back.
+            if (last := self.store.get()) and (default := runs.archive.default_run()):
+                ShownRuns(runs, self.store, last.number).withdraw(default.run)
             return
         self._current = self.store.get() or self._create(1, secrets.token_urlsafe(18))
         self._students = {student.student: student for student in self.store.students(self._current.number)}
@@ -365,6 +369,9 @@ class Classroom:
         if run not in self.shown and self.shown.facts(run).is_built_in:
             raise RefusedError("run-built-in", 409)
         self.shown.withdraw(run)
+        stored = runs.archive.get(run)
+        if stored and (alias := field_of(stored.origin, "alias")) in self.shown.readable():
+            self.withdraw(alias)  # Its ID leads to this talk.
         if run == runs.registry.default:
             runs.call_in_loop(self.shown.open_shared_cluster, run=run)
         runs.call_in_loop(self._expel_viewers)
@@ -385,9 +392,13 @@ class Classroom:
 
     def may_view(self, viewer: Viewer, run: str) -> bool:
         """Return whether the class's rules let a connection receive a run. Raises RefusedError if it does not exist."""
-        if viewer.scope or (viewer.driver and not viewer.student) or self.is_shared(run):
-            return True
-        return viewer.student != "" and self.shown.facts(run).owner == viewer.student
+        if viewer.scope:
+            return viewer.scope == run
+        return self.may_read(viewer.student or ("" if viewer.driver else WATCHER), run)
+
+    def may_read(self, reader: str, run: str) -> bool:
+        """Return whether a student, `WATCHER` or, for "", the lecturer may read a run. Raises RefusedError."""
+        return not reader or self.is_shared(run) or self.shown.facts(run).owner == reader
 
     def _expel_viewers(self) -> None:
         """Stop sending a run to those who may no longer read it. Called in the run loop."""

@@ -12,8 +12,6 @@ from app.runs.info import Origin, code_of, field_of, parent_of
 from app.server.common.scenario_text import scenario_text
 from app.server.control import RunControl
 
-HELD_BACK_ORIGINS = ("file", "cluster", "talk")
-"""A lecturer opens such a run to mark, study or edit it, so opening it does not put it on the class's screen."""
 SOURCE_FIELDS = ("source", "run", "replaces")
 """The fields of an origin that may name the run that it was made from."""
 ANCESTORS_MAX = 100
@@ -114,9 +112,10 @@ class ShownRuns:
         """
         if how == "show":
             self.show(run)
-        if self._is_withdrawn(run) or (how == "open" and self._is_held_back(run, projected)):
+        if self._is_withdrawn(run) or self._is_held_back(run, how, projected):
             return False
-        self.current, self._current_talk = run, self.facts(run).talk
+        talk = self._runs.archive.get(self.facts(run).talk)
+        self.current, self._current_talk = run, talk.run if talk and not talk.owner else ""
         return True
 
     def clear_screen(self) -> None:
@@ -124,25 +123,36 @@ class ShownRuns:
         if self.current not in self:
             self.current = ""
 
-    def _is_held_back(self, run: str, projected: str) -> bool:
-        """Return whether a run stays private when the lecturer merely opens it.
+    def _is_held_back(self, run: str, how: str, projected: str) -> bool:
+        """Return whether a run stays private although the lecturer is at it.
 
-        That is so if it comes from outside, a talk, a sandbox or a withdrawn run, or from a run that is gone and so
-        may have been one of those.
+        Whatever comes from a file does, because the page presents an opened talk by itself. Unless the lecturer
+        presents it, so does whatever comes from a talk, a real cluster, a sandbox, a withdrawn run, or a run that is
+        gone and so may have been one of those.
         """
-        public = projected, *self._on_screen()
+        public, is_presented = (projected, *self._on_screen()), how == "present"
         for _ in range(ANCESTORS_MAX):
-            if run in self or run in public:
+            if not run or run in self or run in public:
                 return False
-            stored = self._runs.archive.get(run)
-            if stored is None or stored.owner or self._is_withdrawn(run):
-                return True
+            if (stored := self._runs.archive.get(run)) is None:
+                return not is_presented
             origin = Origin.parse(stored.origin)
-            if origin.code in HELD_BACK_ORIGINS:
+            is_from_file = origin.code == "file" or (origin.code == "talk" and "source" not in origin.fields)
+            is_private = stored.owner or self._is_withdrawn(run) or origin.code in ("talk", "cluster")
+            if is_from_file or (is_private and not is_presented):
                 return True
             run = next((str(origin.fields[name]) for name in SOURCE_FIELDS if name in origin.fields), "")
-            if not run:
+        return True
+
+    def show_unless_changed(self, runs: list[str]) -> bool:
+        """Show the runs of a built-in experiment, unless the lecturer has withdrawn one or added private text to it."""
+        talks = Talks(self._runs.database)
+        for stored in self._runs.archive.get_many(runs):
+            has_text = stored.name or talks.get(stored.run).talk
+            if self._is_withdrawn(stored.run) or (has_text and stored.run not in self):
                 return False
+        for run in runs:
+            self.show(run)
         return True
 
     def open_shared_cluster(self) -> None:

@@ -100,14 +100,15 @@ class Repetitions:
                 for run, seq in known.items()
             ):
                 known = self._experiments[name] = {
-                    run: self._runs.flush_run(run).head_seq for run in self._experiment(name)
+                    run: self._runs.flush_run(run).head_seq for run in self.create_experiment(name)
                 }
             return list(known)
 
     def outcome(self, trial: Trial) -> Outcome:
         return self._jobs.complete(self.results.outcome(trial))
 
-    def _experiment(self, name: str) -> list[str]:
+    def create_experiment(self, name: str) -> list[str]:
+        """Return the caller's own runs of a built-in experiment."""
         preset = load_preset(name)
         label = run_label(preset.scenario, preset.settings)
         text = call_in_thread(lambda: text_of(load_shipped(preset.scenario, preset.settings)))

@@ -41,7 +41,9 @@ def restart_run(runs: RunControl, replays: Replays, run: str, replaces: bool = F
     if built_in and (has_old_model or stored.core_version != runs.engine.core_version):
         text = scenario_text(stored.scenario)
     commands = runs.archive.commands(run) if origin is not None and origin.code in WORKLOAD_ORIGINS else []
-    mark: dict[str, str | int] = {"replaces": run} if replaces else {}
+    # Whether a class follows its lecturer to a run depends on where that came from.
+    names_source = replaces or (runs.settings.class_mode and not runs.archive.new_owner())
+    mark: dict[str, str | int] = {"replaces": run} if names_source else {}
     if origin is None or not commands:
         # A run that was slowed down to be watched stays so.
         speed = stored.speed if stored.speed < 1 else None

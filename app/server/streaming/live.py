@@ -223,6 +223,9 @@ class LiveEvents:
         response = self._backend.join(viewer, params.run, params.after_seq, params.digest)
         if response["ok"]:
             response["access"] = self._backend.describe_access(viewer, response["run"])
+        else:
+            # The viewer is still in its earlier run, which the new identity may have no right to.
+            viewer.driver, viewer.scope, viewer.student = current
         return {**response, "driver": viewer.driver}
 
     def _on_leave(self, viewer: Viewer, _params: None) -> Response:

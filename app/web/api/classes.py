@@ -15,7 +15,16 @@ from app.server.classes.run_list import shown_runs
 from app.server.jobs.job import Job
 from app.server.service import Synod
 from app.teaching.script.schema import Translations
-from app.web.access import driver_only, public, reader, role, set_token_cookie, student, watchers
+from app.web.access import (
+    cookie_student,
+    driver_only,
+    public,
+    reader,
+    role,
+    set_token_cookie,
+    student,
+    watchers,
+)
 from app.web.api import blueprint
 from app.web.api.models import RunMeta, RunPath, Strict
 from app.web.api.practice import SEED_MAX, PracticeKind
@@ -189,8 +198,9 @@ def students_api(synod: Synod) -> Any:
     @public
     def join_class(body: JoinClass) -> Response:
         """Become a student, and receive the token in a cookie. A student or the lecturer keeps their identity."""
-        if classroom.enabled and (student() or role() == "drive"):
-            return jsonify(_status(synod, student()))
+        known = student() or cookie_student()
+        if classroom.enabled and (known or role() == "drive"):
+            return jsonify(_status(synod, known))
         joined, token = classroom.join(body.code, body.name)
         response = make_response(jsonify(_status(synod, joined.student)), 201)
         # Lax, so that links from a course page work. `HostGuard` rejects writes from other sites.

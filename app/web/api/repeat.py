@@ -7,6 +7,7 @@ from typing import Any
 from flask import Response, jsonify, make_response
 
 from app.experiments.repeat.plan import SEEDS
+from app.history.ownership import Creator, creator
 from app.server.service import Synod
 from app.web.access import driver_only, reader, student, watchers
 from app.web.api import blueprint
@@ -56,9 +57,9 @@ def repeat_api(synod: Synod) -> Any:
     def open_experiment(path: ExperimentPath) -> Response:
         """Create the two runs of a property's experiment."""
         runs = synod.repetitions.open_experiment(path.experiment)
-        if student():
-            for run in runs:
-                synod.classroom.show(run)
+        if student() and not synod.classroom.shown.show_unless_changed(runs):
+            creator.set(Creator(student()))
+            runs = synod.repetitions.create_experiment(path.experiment)
         return make_response(jsonify(runs=runs), 201)
 
     @api.get("/links", responses={200: LinkList})
@@ -109,11 +110,16 @@ def run_comparison_api(synod: Synod) -> Any:
     """Create the blueprint that compares two runs."""
     api = blueprint("run-comparison", "Two runs, compared over many seeds.")
 
+    def status(path: RunsPath, query: UntilQuery) -> Response:
+        found = synod.run_comparisons.status(path.run, path.other, query.until_us)
+        has_source = found["has_source"] and synod.classroom.may_read(reader(), found["source"])
+        return jsonify(found | {"has_source": has_source})
+
     @api.get("/runs/<run>/comparison/<other>", responses={200: RunComparison})
     @watchers
     def get_run_comparison(path: RunsPath, query: UntilQuery) -> Response:
         """Get the inputs and figures in which two runs differ, and the verdict of the seeds so far."""
-        return jsonify(synod.run_comparisons.status(path.run, path.other, query.until_us))
+        return status(path, query)
 
     @api.post("/runs/<run>/comparison/<other>", responses={202: RunComparison})
     @driver_only
@@ -121,14 +127,14 @@ def run_comparison_api(synod: Synod) -> Any:
         """Simulate both sides with many seeds in worker processes. Poll the comparison for progress."""
         seeds = body.seeds or (None if body.add_seeds else SEEDS)
         synod.run_comparisons.begin(path.run, path.other, query.until_us, seeds, body.add_seeds)
-        return make_response(jsonify(synod.run_comparisons.status(path.run, path.other, query.until_us)), 202)
+        return make_response(status(path, query), 202)
 
     @api.delete("/runs/<run>/comparison/<other>", responses={200: RunComparison})
     @driver_only
     def cancel_seeds(path: RunsPath, query: UntilQuery) -> Response:
         """Stop the seeds, and keep those that have finished."""
         synod.run_comparisons.cancel(path.run, path.other, query.until_us)
-        return jsonify(synod.run_comparisons.status(path.run, path.other, query.until_us))
+        return status(path, query)
 
     @api.post("/runs/<run>/comparison/<other>/open", responses={201: OpenedSeed})
     @driver_only

@@ -23,7 +23,7 @@ The presenter console: joining instructions, the participants and the session co
   const inClass = $derived(app.access?.in_class === true);
   const link = $derived(session === null ? '' : joinLink(host.address || serverAddress(), session.code));
   const qrCode = $derived(encodeQrCode(link));
-  onMount(() => void host.openSession(app));
+  onMount(() => void host.openSession(app, true, false));
 
   async function ask(question: string): Promise<void> {
     await host.ask(app, question);
