@@ -7,7 +7,7 @@ function decodePacket(data: unknown): unknown {
   let decoded: unknown;
   const decoder = new parser.Decoder();
   decoder.on('decoded', (packet: { data: unknown[] }) => (decoded = packet.data[1]));
-  decoder.add(encode({ type: 2, nsp: '/live', data: ['reset', data] }).slice());
+  decoder.add(Buffer.from(encode({ type: 2, nsp: '/live', data: ['reset', data] })));
   return decoded;
 }
 
