@@ -119,12 +119,18 @@ def test_custom_resource_or_malformed_field_keeps_no_value(document: Document) -
         (["/bin/sleep", "15"], ["/bin/sleep", "15"]),
         (["sh", "-c", "sleep 15"], ["sh", "-c", "sleep 15"]),
         (["sh", "-c", "sleep 15 && stop -p x"], ["sh", "-c", "sleep 15 && redacted-1"]),
+        (["sleep", "86400"], ["sleep", "86400"]),
+        (["/bin/sleep", "inf"], ["/bin/sleep", "inf"]),
+        (["sleep", "$(TIME)"], ["redacted-1", "redacted-2"]),
         (["login", "15", "login", ""], ["redacted-1", "redacted-2", "redacted-1", ""]),
     ],
 )
 def test_command_keeps_only_its_shell_and_its_wait(command: list[str], expected: list[str]) -> None:
-    [pod] = redacted(item("Pod", "a", spec={"containers": [{"command": command}]}))
-    assert pod["spec"]["containers"][0]["command"] == expected
+    for cut in range(len(command) + 1):
+        [pod] = redacted(
+            item("Pod", "a", spec={"containers": [{"command": command[:cut], "args": command[cut:]}]})
+        )
+        assert pod["spec"]["containers"] == [{"command": expected[:cut], "args": expected[cut:]}]
 
 
 def test_placeholders_depend_only_on_which_values_are_equal() -> None:

@@ -12,6 +12,7 @@ import re
 from collections import Counter
 from collections.abc import Callable
 from functools import lru_cache, partial
+from itertools import islice
 from typing import Any
 
 from app.i18n import translate
@@ -46,8 +47,9 @@ _READ_ANNOTATION = re.compile(
     re.VERBOSE,
 )
 """The annotations whose values the simulation, kubectl or Helm reads. They hold names and numbers."""
-_SLEEP = r"sleep (\d{1,4}[smh]?|infinity)"
-_PLAIN_WORD = re.compile(rf"((/usr)?/bin/)?(sh|bash|sleep|true|false|{_SLEEP})|-c")
+_DURATION = r"(\d{1,8}(\.\d{1,3})?[smhd]?|inf|infinity)"
+_SLEEP = rf"((/usr)?/bin/)?sleep {_DURATION}"
+_PLAIN_WORD = re.compile(rf"((/usr)?/bin/)?(sh|bash|true|false)|-c|{_SLEEP}")
 _LEADING_SLEEP = re.compile(rf"{_SLEEP} *(;|&&|\n) *")
 """A preStop hook often begins like this, and the wait shows in a drain."""
 
@@ -99,9 +101,12 @@ class _Redactor:
 
     def _fields(self, value: Document, type_name: str) -> Document:
         known, result = self._types[type_name], {}
+        words = self._command_line(value) if "command" in known else {}
         for name, item in value.items():
             if name not in known:
                 result[name] = self._unknown(item, "other")
+            elif name in words:
+                result[name] = words[name]
             elif group := GROUPS.get(name) or GROUPS.get(f"{type_name}.{name}"):
                 result[name] = self._free_form(item, name, known[name].lstrip("[]{}"), group)
             else:
@@ -123,8 +128,6 @@ class _Redactor:
             return self._typed(value, f"[]{item_type}" if isinstance(value, list) else item_type)
         if name == "annotations" and isinstance(value, dict):
             return {key: self._annotation(key, item) for key, item in value.items()}
-        if group == "command" and isinstance(value, list):
-            return [self._word(*pair) for pair in zip(value, ["", *value], strict=False)]
         return _map_values(value, partial(self._placeholder, group, field=name))
 
     def _annotation(self, key: str, value: Any) -> Any:
@@ -132,11 +135,18 @@ class _Redactor:
             return value
         return _map_values(value, partial(self._placeholder, "annotation"))
 
-    def _word(self, word: Any, previous: Any) -> Any:
+    def _command_line(self, value: Document) -> dict[str, list[Any]]:
+        """Replace `command` and `args` together, because the time of a `sleep` in one can be in the other."""
+        parts = {name: value[name] for name in ("command", "args") if isinstance(value.get(name), list)}
+        line = [word for part in parts.values() for word in part]
+        words = map(self._word, ["", *line], line, [*line[1:], ""])
+        return {name: list(islice(words, len(part))) for name, part in parts.items()}
+
+    def _word(self, previous: Any, word: Any, following: Any) -> Any:
         """Replace a word of a command, unless it only starts a shell or waits."""
         if not isinstance(word, str):
             return _map_values(word, partial(self._placeholder, "command"))
-        if _PLAIN_WORD.fullmatch(word) or _PLAIN_WORD.fullmatch(f"{previous} {word}"):
+        if any(map(_PLAIN_WORD.fullmatch, (word, f"{previous} {word}", f"{word} {following}"))):
             return word
         wait = found[0] if (found := _LEADING_SLEEP.match(word)) else ""
         return wait + self._placeholder("command", word[len(wait) :])
