@@ -119,7 +119,9 @@ def resume(server: Server) -> None:
 def _print_rebuilt(server: Server, meta: dict[str, Any]) -> None:
     """Print a run once it is live. Raises FailureError if it could not be rebuilt."""
     if meta.get("rebuilding"):
-        meta |= server.rebuilt_run(f"/runs/{meta['run']}")
+        meta |= server.rebuilt_run(path := f"/runs/{meta['run']}")
+        if meta["state"] == "stored":  # Its replay has differed, which the next attempt is rejected for.
+            meta |= server.request("POST", f"{path}/open")
     print_result(meta, format_run)
     if meta["state"] == "failed":
         raise FailureError(meta["error"])

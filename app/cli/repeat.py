@@ -135,7 +135,7 @@ def _format_list(result: dict[str, Any]) -> str:
             [result["subject"], result["error"]],
             [*table_lines(table), method],
             *details,
-            [result["summary"]],
+            [result["summary"], result.get("note", "")],
             others,
         ]
     )

@@ -129,6 +129,20 @@ def test_command_fails_and_keeps_the_earlier_file(
     assert [one.read_text() for one in target.parent.iterdir()] == ["earlier"]
 
 
+@pytest.mark.slow
+def test_export_is_rejected_over_a_protocol_that_cannot_break_it_off(
+    archive: Archive, tmp_path: Path
+) -> None:
+    app = create_app(settings(tmp_path, token_drive="drive-token"))
+    client = app.test_client()
+    client.set_cookie("synod_token", "drive-token")
+    with serving(app):
+        for protocol, status in (("HTTP/1.0", 426), ("HTTP/1.1", 200)):
+            path = "/api/v1/runs/r1/exports/operations.csv"
+            with client.get(path, environ_overrides={"SERVER_PROTOCOL": protocol}) as response:
+                assert response.status_code == status
+
+
 def connecting_with(monkeypatch: pytest.MonkeyPatch, prepare: Callable[[sqlite3.Connection], Any]) -> None:
     connect = sqlite3.connect
 

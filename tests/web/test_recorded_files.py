@@ -204,6 +204,13 @@ def test_replay_that_differs_does_not_continue_a_recording(
     assert "different past" in branch["warnings"][0]
 
 
+def test_what_if_says_that_a_replay_differs(api: Server, kept: Kept) -> None:
+    run = open_file(api, kept.run_file | {"behaviour": api.runs.engine.core_version})["run"]
+    remedies = api(f"POST /runs/{run}/remedies", seeds=7)
+    api(f"DELETE /runs/{run}/remedies/{remedies['id']}")
+    assert "simulated again" in remedies["note"]
+
+
 def test_run_beyond_the_limit_says_so_when_it_is_saved_and_opened(api: Server, monkeypatch) -> None:
     monkeypatch.setattr(recording, "ENTRIES_MAX", 100)
     source = api.source(5)

@@ -123,7 +123,8 @@ class Remedies:
             )
         )
         tried = msgspec.to_builtins(inquiry.tried, str_keys=True)
-        return described | {"id": id, "state": state, "error": job.error, "tried": tried}
+        note = "" if inquiry.question.plan.is_exact else translate("repeat-note-version")
+        return described | {"id": id, "state": state, "error": job.error, "tried": tried, "note": note}
 
     def cancel(self, run: str, id: str) -> Plain:
         self._jobs.cancel(SEEDS, self._job(run, id).id)

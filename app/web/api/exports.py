@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import Any
 
 import msgspec
-from flask import Response, current_app
+from flask import Response, current_app, request
 from pydantic import BaseModel, Field
 
 from app.history.exports import EXPORTS, check_export
@@ -105,6 +105,10 @@ def exports_api(synod: Synod) -> Any:
         A download that cannot be finished breaks off. The header `Synod-Warnings` is a JSON array of sentences about
         the parts of the range that the run does not have.
         """
+        if (
+            request.environ.get("SERVER_PROTOCOL") == "HTTP/1.0"
+        ):  # It cannot tell a broken download from a whole one.
+            raise RefusedError("export-http-version", 426)
         synod.runs.flush_run(path.run)
         if query.include_notes and role_on(path.run) != "drive":
             raise RefusedError("watch-only", 403)

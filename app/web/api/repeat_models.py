@@ -284,7 +284,7 @@ class EpisodeChoice(BaseModel):
 class RemedyList(BaseModel):
     """subject: "" until the rows are known. mean, text: the `figure` without a change. summary: set if no change helps.
 
-    tried: the request's changes, without Secret values.
+    tried: the request's changes, without Secret values. note: set if a replay may differ from the recorded run.
     """
 
     id: str
@@ -299,3 +299,4 @@ class RemedyList(BaseModel):
     rows: list[Remedy]
     summary: str
     tried: list[RunChange]
+    note: str = ""

@@ -1520,7 +1520,7 @@ export interface Remedy {
 /**
  * subject: "" until the rows are known. mean, text: the `figure` without a change. summary: set if no change helps.
  *
- * tried: the request's changes, without Secret values.
+ * tried: the request's changes, without Secret values. note: set if a replay may differ from the recorded run.
  */
 export interface RemedyList {
   episodes: readonly EpisodeChoice[];
@@ -1528,6 +1528,7 @@ export interface RemedyList {
   figure: string;
   id: string;
   mean: number | null;
+  note?: string;
   rows: readonly Remedy[];
   state: 'running' | 'done' | 'stopped' | 'failed';
   subject: string;

@@ -115,6 +115,7 @@ The page that What if opens: the changes that suit a problem, each tested on the
       <p class="summary" role="status">
         {opening ? compareText('opening') : list?.rows.length ? list.summary : ''}
       </p>
+      {#if list?.note}<p>{list.note}</p>{/if}
       {#if problem || list?.error}<p class="problem" role="alert">{problem || list?.error}</p>{/if}
       {#if list && (problem || list.state === 'stopped' || list.state === 'failed')}
         <button class="button" onclick={() => remedies.ask()}>{compareText('resume')}</button>

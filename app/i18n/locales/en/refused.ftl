@@ -248,6 +248,7 @@ refused-not-registry-image = "{ $image }" is not an image that nodes pull. Use a
 refused-disk-empty = The disk of { $node } is empty
 refused-no-such-key = The disk of { $node } has no key { $key }{ OPTIONAL($run_label, before: " in run ") }. Available keys: { $allowed }
 refused-other-protocol = { $protocol } has no messages that the intruder can forge
+refused-export-http-version = An export needs HTTP/1.1, because HTTP/1.0 cannot show that a download is incomplete. In nginx, set proxy_http_version 1.1
 refused-export-unknown = Unknown export { $file }. Available exports: { $allowed }
 refused-export-unbuilt = The offline page is not built. Run 'uv run synod' or 'make build', or wait a minute if you have just started Synod
 refused-export-crowded = { $program } supports at most { $limit } nodes, and this run has { $machines }

@@ -254,6 +254,7 @@ refused-no-such-key = { OPTIONAL($run_label, before: "运行 ", after: " 中") }
    *[no] { "" }
   }{ $node } 的磁盘上没有键 { $key }；现有 { $allowed }
 refused-other-protocol = { $protocol } 没有入侵者能伪造的消息
+refused-export-http-version = 导出需要 HTTP/1.1，因为 HTTP/1.0 无法表明下载不完整。使用 nginx 时，请设置 proxy_http_version 1.1
 refused-export-unknown = 没有可保存的 { $file }；现有 { $allowed }
 refused-export-unbuilt = 离线页面尚未构建。请运行 'uv run synod' 或 'make build'；如果刚启动 Synod，请稍等一分钟
 refused-export-crowded = { $program } 最多画 { $limit } 个节点，少于本次运行的节点数（{ $machines }）
