@@ -119,6 +119,8 @@ def test_custom_resource_or_malformed_field_keeps_no_value(document: Document) -
         (["/bin/sleep", "15"], ["/bin/sleep", "15"]),
         (["sh", "-c", "sleep 15"], ["sh", "-c", "sleep 15"]),
         (["sh", "-c", "sleep 15 && stop -p x"], ["sh", "-c", "sleep 15 && redacted-1"]),
+        (["sh", "-c", "echo key; sleep 20\nexit 1\n"], ["sh", "-c", "echo redacted-1; sleep 20\nexit 1\n"]),
+        (["sh", "-c", "echo key | login; sleep 20"], ["sh", "-c", "redacted-1"]),
         (["sleep", "86400"], ["sleep", "86400"]),
         (["/bin/sleep", "inf"], ["/bin/sleep", "inf"]),
         (["sleep", "$(TIME)"], ["redacted-1", "redacted-2"]),

@@ -49,9 +49,10 @@ _READ_ANNOTATION = re.compile(
 """The annotations whose values the simulation, kubectl or Helm reads. They hold names and numbers."""
 _DURATION = r"(\d{1,8}(\.\d{1,3})?[smhd]?|inf|infinity)"
 _SLEEP = rf"((/usr)?/bin/)?sleep {_DURATION}"
-_PLAIN_WORD = re.compile(rf"((/usr)?/bin/)?(sh|bash|true|false)|-c|{_SLEEP}")
-_LEADING_SLEEP = re.compile(rf"{_SLEEP} *(;|&&|\n) *")
-"""A preStop hook often begins like this, and the wait shows in a drain."""
+_PLAIN_STEP = re.compile(rf"true|false|exit \d{{1,3}}|{_SLEEP}")
+_PLAIN_WORD = re.compile(rf"((/usr)?/bin/)?(sh|bash|true|false)|-c|{_PLAIN_STEP.pattern}")
+_ECHO = re.compile(r"echo +([^|<>&`(]+)")
+_SEPARATOR = re.compile(r"((?:;|&&|\n)\s*)")
 
 
 def redact(dump: Dump) -> tuple[str, ...]:
@@ -148,8 +149,19 @@ class _Redactor:
             return _map_values(word, partial(self._placeholder, "command"))
         if any(map(_PLAIN_WORD.fullmatch, (word, f"{previous} {word}", f"{word} {following}"))):
             return word
-        wait = found[0] if (found := _LEADING_SLEEP.match(word)) else ""
-        return wait + self._placeholder("command", word[len(wait) :])
+        return self._script(word)
+
+    def _script(self, text: str) -> str:
+        """Keep the first steps of a script that only wait, print or exit, because a drain shows their effect."""
+        parts, kept = _SEPARATOR.split(text), ""
+        for index, (step, separator) in enumerate(zip(parts[::2], [*parts[1::2], ""], strict=True)):
+            if echo := _ECHO.fullmatch(step.rstrip()):
+                kept += f"echo {self._placeholder('command', echo[1])}{separator}"
+            elif _PLAIN_STEP.fullmatch(step.rstrip()):
+                kept += step + separator
+            else:
+                return f"{kept}{self._placeholder('command', ''.join(parts[2 * index :]))}"
+        return kept
 
     def _unknown(self, value: Any, group: str) -> Any:
         """Replace every text in a value whose meaning is unknown."""
