@@ -8,6 +8,7 @@ import shlex
 from collections.abc import Iterator
 from typing import Any
 
+import msgspec
 import pytest
 from click.testing import CliRunner, Result
 from flask import Flask
@@ -17,6 +18,7 @@ from app.cli import actions, apply
 from app.cli.groups import root
 from app.cli.tree import GROUP, walk
 from app.experiments.workers.interface import WorkerError
+from app.history.run_file import RunFile, inputs_checksum
 from app.runs.outcomes import OK
 from app.runs.results import initial_status
 from app.server.repeat.results import Results
@@ -268,3 +270,13 @@ def test_key_operation_prints_its_result_in_a_pipe(cluster: Cluster, monkeypatch
     printed = [json.loads(cluster.cli(f"{line} --run {run}").stdout) for line in lines]
     assert [(one["status"], one["result"]) for one in printed] == [("ok", None), ("ok", "4"), ("failed", "4")]
     cluster.post(run, "pace", playing=False)
+
+
+@pytest.mark.slow
+def test_resume_fails_if_the_replay_differs_from_the_recording(cluster: Cluster) -> None:
+    file = cluster.client.get(f"/api/v1/runs/{cluster.other}/file").json
+    file["seed"] += 1
+    file["recording"]["inputs"] = inputs_checksum(msgspec.convert(file, RunFile, str_keys=True))
+    opened = cluster.client.post("/api/v1/files", json={"file": json.dumps(file)}).json
+    assert opened["recorded"]
+    assert cluster.cli(f"runs resume {opened['run']}").exit_code == INVALID

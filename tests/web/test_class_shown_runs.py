@@ -179,12 +179,25 @@ def test_run_on_the_screen_stays_readable_only_if_somebody_saw_it(room, desk, re
     assert room.synod.classroom.audience._class_session().run != run
 
 
-def test_detour_on_the_screen_includes_its_talk(room: Class, desk: Socket) -> None:
+def test_talk_and_its_detours_are_shown_and_withdrawn_together(room: Class, desk: Socket) -> None:
     talk = talk_of(room, new_run(room.lecturer))
     desk.emit("host", run=talk, how="present")
     detour = room.lecturer.paused(room.lecturer.get(f"/runs/{branch(room, talk, detour=True)}"))
     desk.emit("host", run=detour, how="open")
     assert [reads(room.join(), run) for run in (detour, talk)] == [True, True]
+    room.withdraw(talk)
+    later = room.lecturer.paused(room.lecturer.get(f"/runs/{branch(room, talk, detour=True)}"))
+    desk.emit("host", run=later, how="present")
+    assert [reads(room.join(), run) for run in (detour, later, talk)] == [False, False, False]
+
+
+def test_copy_of_a_projected_sandbox_is_not_shown_by_opening_it(room: Class, desk: Socket) -> None:
+    sandbox = room.join().sandbox()
+    room.lecturer.post("/class/projector", run=sandbox)
+    copy = room.lecturer.branch(sandbox)
+    assert desk.emit("host", run=copy, how="open") == ""
+    assert not reads(room.join(), copy)
+    room.lecturer.post("/class/projector", run="")
 
 
 def test_withdrawing_ends_every_access_and_leaves_the_copies(room: Class, desk: Socket, reader) -> None:
@@ -213,13 +226,14 @@ def test_failed_join_with_another_token_does_not_escape_a_withdrawal(room: Class
     assert room.synod.runs.hub.viewers[viewer.sid].run == ""
 
 
-def test_talk_that_is_saved_under_a_runs_id_is_shown_and_withdrawn_with_it(room: Class) -> None:
+def test_talk_that_is_saved_under_a_runs_id_is_shown_and_withdrawn_with_it(room: Class, desk: Socket) -> None:
     run, student = new_run(room.lecturer), room.join()
     body = {"revision": 0, "talk": talk_at(1)}
     talk = room.lecturer.client.put(f"{API}/runs/{run}/talk", json=body).json["recording"]
     room.show(run)
     assert reads(student, talk)
     room.withdraw(talk)
+    desk.emit("host", run=run, how="open")
     assert [reads(student, one) for one in (run, talk)] == [False, False]
 
 

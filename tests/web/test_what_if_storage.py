@@ -82,6 +82,7 @@ def test_only_its_owner_and_the_lecturer_delete_a_link(tmp_path):
     with Class(tmp_path, scenario="explore", token_watch="watching") as lecture:
         ana, ben, viewer = lecture.join("Ana"), lecture.join("Ben"), lecture.with_token("watching")
         run = record(lecture.app, 8, (7, kill("s2")))
+        lecture.show(run)
         own, other, lecturers = (repeat(member, run, **THREE)[:2] for member in (ana, ben, lecture.lecturer))
         assert [list(listed(member)) for member in (ana, lecture.lecturer)] == [[own], [lecturers]]
         attempts = [(viewer, own), (ana, other), (ana, lecturers), (ana, own), (lecture.lecturer, other)]

@@ -25,7 +25,6 @@ from app.history.classes import (
 from app.history.ownership import LECTURER
 from app.history.timestamps import utc_now
 from app.i18n import translate
-from app.runs.info import field_of
 from app.runs.registry import new_run_id
 from app.server.classes.shown_runs import ShownRuns
 from app.server.common.errors import RefusedError
@@ -340,7 +339,7 @@ class Classroom:
             return True
         facts = self.shown.facts(run)
         if not facts.owner and not facts.is_built_in:
-            return self.shown.put_on_screen(run, how, self.projected)
+            return self.shown.put_on_screen(run, how)
         if is_shared := self.is_shared(run):
             self.shown.clear_screen()
         return is_shared
@@ -368,12 +367,11 @@ class Classroom:
             return
         if run not in self.shown and self.shown.facts(run).is_built_in:
             raise RefusedError("run-built-in", 409)
-        self.shown.withdraw(run)
-        stored = runs.archive.get(run)
-        if stored and (alias := field_of(stored.origin, "alias")) in self.shown.readable():
-            self.withdraw(alias)  # Its ID leads to this talk.
-        if run == runs.registry.default:
-            runs.call_in_loop(self.shown.open_shared_cluster, run=run)
+        parts = [run, *self.shown.parts_of(run)]
+        for part in parts:
+            self.shown.withdraw(part)
+        if (default := runs.registry.default) in parts:
+            runs.call_in_loop(self.shown.open_shared_cluster, run=default)
         runs.call_in_loop(self._expel_viewers)
         runs.call_in_loop(self.audience.leave_private_run)
 

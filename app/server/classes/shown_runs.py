@@ -93,6 +93,13 @@ class ShownRuns:
         if run == self.current:
             self.current = ""
 
+    def parts_of(self, run: str) -> list[str]:
+        """Return the runs that reveal a talk: its readable detours, and the run whose ID leads to it."""
+        archive = self._runs.archive
+        alias = field_of(stored.origin, "alias") if (stored := archive.get(run)) else ""
+        others = archive.get_many([alias, *self.readable()])
+        return [one.run for one in others if one.run == alias or self.facts(one.run).talk == run]
+
     def forget(self, run: str) -> None:
         """Withdraw a run that has been deleted, so that no link to a comparison rebuilds it for the class."""
         self._facts.pop(run, None)
@@ -105,14 +112,14 @@ class ShownRuns:
                 self._store.save_shown_run(self._classroom, run, is_shown)
                 self._marks[run] = is_shown
 
-    def put_on_screen(self, run: str, how: str, projected: str) -> bool:
+    def put_on_screen(self, run: str, how: str) -> bool:
         """Make a run the current one if the class may see it, and return whether it may.
 
         how: the lecturer has chosen to "show" it, or only to "present" or "open" it.
         """
         if how == "show":
             self.show(run)
-        if self._is_withdrawn(run) or self._is_held_back(run, how, projected):
+        elif any(map(self._is_withdrawn, (run, self.facts(run).talk))) or self._is_held_back(run, how):
             return False
         talk = self._runs.archive.get(self.facts(run).talk)
         self.current, self._current_talk = run, talk.run if talk and not talk.owner else ""
@@ -123,14 +130,14 @@ class ShownRuns:
         if self.current not in self:
             self.current = ""
 
-    def _is_held_back(self, run: str, how: str, projected: str) -> bool:
+    def _is_held_back(self, run: str, how: str) -> bool:
         """Return whether a run stays private although the lecturer is at it.
 
         Whatever comes from a file does, because the page presents an opened talk by itself. Unless the lecturer
         presents it, so does whatever comes from a talk, a real cluster, a sandbox, a withdrawn run, or a run that is
         gone and so may have been one of those.
         """
-        public, is_presented = (projected, *self._on_screen()), how == "present"
+        public, is_presented = self._on_screen(), how == "present"
         for _ in range(ANCESTORS_MAX):
             if not run or run in self or run in public:
                 return False

@@ -33,7 +33,7 @@ it.each(['run-not-ready', 'no-answer'])('the console silently reopens its sessio
   ask.mockResolvedValue(opened);
   await vi.advanceTimersByTimeAsync(1_000);
   expect(host.session?.code).toBe('ABCDE');
-  expect(ask).toHaveBeenLastCalledWith('host', { run: 'r1', code: '', move: true });
+  expect(ask).toHaveBeenLastCalledWith('host', { run: 'r1', code: '', move: true, how: 'show' });
 });
 
 it('a late response does not overwrite a newer update', async () => {
