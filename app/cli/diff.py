@@ -17,6 +17,7 @@ from app.i18n import span_text, translate
 
 if TYPE_CHECKING:
     from app.history.archive import Archive, StoredRun
+    from app.server.queries.difference import RunDifference
 
 COLUMNS = (38, 14)
 
@@ -43,21 +44,7 @@ def diff(one: str, other: str, as_json: bool) -> None:
             raise CliError(str(error)) from None
         protocols = [recorded_protocol(reader, run.run) for run in runs]
     if result.same:
-        if as_json:
-            print_json(
-                {"same": True, "entries": result.entries, "digest": result.digest}
-                | ({"goes_on": result.goes_on} if result.goes_on else {})
-            )
-        elif result.goes_on:
-            print_lines(
-                translate(
-                    "cli-diff-prefix",
-                    entries=counted("cli-count-entries", result.entries),
-                    run=result.goes_on,
-                )
-            )
-        else:
-            print_lines(translate("cli-diff-same", entries=counted("cli-count-entries", result.entries)))
+        _print_same(result, as_json)
         return
     if as_json:
         sides = [
@@ -69,6 +56,24 @@ def diff(one: str, other: str, as_json: bool) -> None:
     else:
         _print_difference((one, other), protocols, result)
     sys.exit(1)
+
+
+def _print_same(result: RunDifference, as_json: bool) -> None:
+    if as_json:
+        print_json(
+            {"same": True, "entries": result.entries, "digest": result.digest}
+            | ({"goes_on": result.goes_on} if result.goes_on else {})
+        )
+    elif result.goes_on:
+        print_lines(
+            translate(
+                "cli-diff-prefix",
+                entries=counted("cli-count-entries", result.entries),
+                run=result.goes_on,
+            )
+        )
+    else:
+        print_lines(translate("cli-diff-same", entries=counted("cli-count-entries", result.entries)))
 
 
 def _complete_run(archive: Archive | None, run: str) -> StoredRun:

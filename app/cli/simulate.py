@@ -70,10 +70,9 @@ def simulate(
         loaded = load_scenario(scenario, settings)
         commands = read_commands(script) if script is not None else []
         if trace:
-            loaded = with_compute(loaded, read_nodes(read_text(trace[0]), trace[0]))
-            commands.insert(
-                0, Timed(0, read_arrivals(read_text(trace[1]), trace[1], gap_max, compress, limit), trace[1])
-            )
+            nodes, pods = trace
+            loaded = with_compute(loaded, read_nodes(read_text(nodes), nodes))
+            commands.insert(0, Timed(0, read_arrivals(read_text(pods), pods, gap_max, compress, limit), pods))
         stop = None if until_event is None else parse_until(until_event)
     except (ScenarioError, TraceError, UntilError, ValueError) as error:
         raise CliError(str(error)) from None
@@ -84,10 +83,14 @@ def simulate(
     event_missed = stop is not None and not report["happened"]
     if event_missed:
         problems.append(translate("cli-event-missed", event=until_event, seconds=f"{report['virtual_s']:g}"))
-    _print_report(report, as_json)
-    for problem in filter(None, (impossible_warning(loaded), *problems)):
-        warn(problem)
+    _print_outcome(report, as_json, [impossible_warning(loaded), *problems])
     sys.exit(NEGATIVE_STATUS if report["violations"] or event_missed else status)
+
+
+def _print_outcome(report: dict[str, Any], as_json: bool, problems: list[str]) -> None:
+    _print_report(report, as_json)
+    for problem in filter(None, problems):
+        warn(problem)
 
 
 def _run(
@@ -124,9 +127,8 @@ def _run(
         "virtual_s": round(world.now_us / 1_000_000, 6),
         "wall_s": round(time.perf_counter() - started_s, 3),
         **_health_fields(world),
+        **({} if stop is None else {"happened": happened}),
     }
-    if stop is not None:
-        report["happened"] = happened
     report["summary"] = summary_report(world.reporter, world.now_us, scenario.protocol)
     problems, status = command_problems(tracker, world, ignore_not_found)
     if any(verdict.status == "unknown" for verdict in summary.verdicts):

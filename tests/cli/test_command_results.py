@@ -18,21 +18,12 @@ from app.cli.groups import load
 from app.cli.tree import walk
 from app.server.viewers import ViewerService
 from app.world.registry import decode_command
+from tests.cli.inputs import WEB
 from tests.cli.missing_targets import MISSING, MISSING_ID, cases, unclassified_fields
 from tests.cli.serving import serving
 from tests.patience import PATIENCE_S, eventually
 from tests.web.conftest import settings
 
-WEB = """\
-apiVersion: apps/v1
-kind: Deployment
-metadata: {name: web}
-spec:
-  selector: {matchLabels: {app: web}}
-  template:
-    metadata: {labels: {app: web}}
-    spec: {containers: [{name: web, image: "web:1"}]}
-"""
 CASES = dict(cases())
 PATHS = {source: path for path, source in walk()}
 

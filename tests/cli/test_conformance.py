@@ -10,18 +10,7 @@ import pytest
 from click.testing import CliRunner
 
 from app.cli.conformance.command import conformance
-
-NODE = {"metadata": {"name": "n"}}
-FITS = {
-    "id": "one",
-    "plugin": "NodeName",
-    "extension_point": "filter",
-    "nodes": [NODE],
-    "pod": {"spec": {"nodeName": "n"}},
-    "expected": {"fits": True, "code": "Success", "reasons": []},
-}
-WRONG = FITS | {"id": "two", "pod": {"spec": {"nodeName": "m"}}}
-UNKNOWN = FITS | {"id": "three", "plugin": "VolumeBinding"}
+from tests.cli.inputs import FITS, UNKNOWN, WRONG
 
 
 def run(*arguments: str) -> Any:

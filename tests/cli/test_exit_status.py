@@ -23,11 +23,11 @@ from app.runs.outcomes import OK
 from app.runs.results import initial_status
 from app.server.repeat.results import Results
 from app.world.registry import decode_command
+from tests.cli.inputs import UNKNOWN as UNSUPPORTED_CASE
+from tests.cli.inputs import WEB
+from tests.cli.inputs import WRONG as WRONG_CASE
 from tests.cli.missing_targets import valid_command
 from tests.cli.serving import serving
-from tests.cli.test_command_results import WEB
-from tests.cli.test_conformance import UNKNOWN as UNSUPPORTED_CASE
-from tests.cli.test_conformance import WRONG as WRONG_CASE
 from tests.patience import PATIENCE_S
 from tests.web.conftest import settings
 

@@ -306,7 +306,12 @@ def test_views_of_a_released_database(shared_dir: Path, tmp_path: Path, release:
     before = [(view, rows) for (view,) in views if (rows := sql(archive, f"SELECT * FROM {view}"))]
     database.upgrade()
     for view, rows in before:
-        assert Counter(sql(archive, f"SELECT {', '.join(rows[0]._fields)} FROM {view}")) == Counter(rows)
+        # A timeout has no latency any more, which is the last column.
+        kept = [
+            (*row[:-1], None) if view == "synod_operations" and row.status == "unknown" else row
+            for row in rows
+        ]
+        assert Counter(sql(archive, f"SELECT {', '.join(rows[0]._fields)} FROM {view}")) == Counter(kept)
     for query in (*DOCUMENTED_QUERIES.values(), *(f"SELECT * FROM {view}" for view in DOCUMENTED_VIEWS)):
         sql(archive, query)
     origins = {origin for (origin,) in sql(archive, "SELECT origin FROM synod_runs")}

@@ -77,6 +77,7 @@ def test_recorded_solution_and_other_runs_do_not_count(room):
 def test_copy_of_a_solved_attempt_does_not_count(room):
     student, run = room.join(), begin(room.lecturer)
     solve(room.lecturer, run)
+    room.show(run)
     assert (state(student, run), state(student, student.branch(run))) == ("solved", "none")
     assert finished(student) == []
 

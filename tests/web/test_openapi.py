@@ -38,7 +38,10 @@ CHECKS: list[Any] = [
 @pytest.mark.slow
 @pytest.mark.parametrize("examples", wide([2, 12], in_ci=1))
 def test_every_operation_conforms_to_the_schema(app: Flask, client: FlaskClient, examples: int) -> None:
-    schema = schemathesis.openapi.from_wsgi("/api/docs/openapi.json", app)
+    def from_this_machine(environ: dict[str, Any], start_response: Any) -> Any:
+        return app(environ | {"REMOTE_ADDR": "127.0.0.1"}, start_response)
+
+    schema = schemathesis.openapi.from_wsgi("/api/docs/openapi.json", from_this_machine)
     operations = [result.ok() for result in schema.get_all_operations() if not isinstance(result, Err)]
     assert len(operations) >= 15
     limits = settings(max_examples=examples, database=None, suppress_health_check=list(HealthCheck))

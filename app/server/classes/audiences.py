@@ -304,8 +304,7 @@ class AudienceService:
         def count() -> tuple[Prediction, str | None] | Refused:
             if hosted is None or guest.hosted is not hosted:
                 return Refused("not-entered", {})
-            if person.voting_sid != guest.sid:
-                # The vote may have been on its way since before the participant reconnected and voted again.
+            if person.voting_sid != guest.sid:  # It may have been overtaken by a later vote.
                 return Refused("vote-superseded", {})
             poll = hosted.session.prediction
             if poll is None:

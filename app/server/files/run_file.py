@@ -119,18 +119,17 @@ def save(
         talk=msgspec.to_builtins(talk),
         fingerprints=step_fingerprints(reader, held.run, talk) if talk else {},
     )
-    if include_recording:
-        # The talk that a run leads to has its own recording, which may have events that the run lacks.
-        if (
-            talk
-            and held.run != stored.run
-            and step_fingerprints(reader, stored.run, talk) != file.fingerprints
-        ):
-            file = replace(file, omitted_recording="incomplete")
-        else:
-            file = _with_recording(archive, stored, file, talk, last_seq, [item.seq for item in commands])
+    if include_recording and talk and held.run != stored.run and _lacks_steps(reader, stored, talk, file):
+        file = replace(file, omitted_recording="incomplete")
+    elif include_recording:
+        file = _with_recording(archive, stored, file, talk, last_seq, [item.seq for item in commands])
     WholeReader(reader, stored).require(stored.run, 0)
     return call_in_thread(lambda: encode(file))
+
+
+def _lacks_steps(reader: Reader, stored: StoredRun, talk: Talk, file: RunFile) -> bool:
+    """The talk that a run leads to has its own recording, which may have events that the run lacks."""
+    return step_fingerprints(reader, stored.run, talk) != file.fingerprints
 
 
 def _commands_until(

@@ -70,6 +70,12 @@ def _export_name(synod: Synod, path: ExportPath) -> str:
     return name
 
 
+def _require_chunked_encoding() -> None:
+    """Reject HTTP/1.0, in which a download that has broken off looks whole."""
+    if request.environ.get("SERVER_PROTOCOL") == "HTTP/1.0":
+        raise RefusedError("export-http-version", 426)
+
+
 def _breaking_off(chunks: Iterable[Any], logger: Logger) -> Iterator[Any]:
     """Log why a download cannot be finished, and drop its connection. The status has already been sent."""
     try:
@@ -105,10 +111,7 @@ def exports_api(synod: Synod) -> Any:
         A download that cannot be finished breaks off. The header `Synod-Warnings` is a JSON array of sentences about
         the parts of the range that the run does not have.
         """
-        if (
-            request.environ.get("SERVER_PROTOCOL") == "HTTP/1.0"
-        ):  # It cannot tell a broken download from a whole one.
-            raise RefusedError("export-http-version", 426)
+        _require_chunked_encoding()
         synod.runs.flush_run(path.run)
         if query.include_notes and role_on(path.run) != "drive":
             raise RefusedError("watch-only", 403)
