@@ -87,7 +87,8 @@ def pytest_runtest_protocol(item: pytest.Item) -> Generator[None, object, object
         cpu_s += max(0, stash[DESCENDANTS_CPU_S] - before_s)
     slow = item.get_closest_marker("slow") is not None
     record = Duration(item.nodeid, slow, round(wall_s, 3), round(cpu_s, 3))
-    with path.open("a", encoding="utf-8") as file:
+    # A fixture may have changed the working directory.
+    with (item.config.invocation_params.dir / path).open("a", encoding="utf-8") as file:
         file.write(json.dumps(record._asdict()) + "\n")
     return result
 
