@@ -35,7 +35,7 @@ class ShownRuns:
     They are kept in memory, so that checking a request needs no database query. Methods raise
     DatabaseUnavailableError, and RefusedError if they need a run that does not exist.
 
-    current: the lecturer's run on the class's screen, or "". It is shown for good only once somebody has read it.
+    current: the lecturer's run on the class's screen, or "". It stays readable only if a student has read it there.
     """
 
     def __init__(self, runs: RunControl, store: Classes, classroom: int) -> None:
@@ -46,7 +46,7 @@ class ShownRuns:
         self.current = self._current_talk = ""
 
     def __contains__(self, run: str) -> bool:
-        """Return whether a run has been shown for good, and not withdrawn since. It may have expired."""
+        """Return whether a run has been shown, and not withdrawn since. It may have expired."""
         return self._marks.get(run, False)
 
     def facts(self, run: str) -> RunFacts:
@@ -133,9 +133,9 @@ class ShownRuns:
     def _is_held_back(self, run: str, how: str) -> bool:
         """Return whether a run stays private although the lecturer is at it.
 
-        Whatever comes from a file does, because the page presents an opened talk by itself. Unless the lecturer
-        presents it, so does whatever comes from a talk, a real cluster, a sandbox, a withdrawn run, or a run that is
-        gone and so may have been one of those.
+        A run that descends from a file always stays private, because the page presents an opened talk automatically.
+        A run that descends from a talk, an imported cluster, a sandbox, a withdrawn run or a deleted run stays
+        private unless the lecturer presents it.
         """
         public, is_presented = self._on_screen(), how == "present"
         for _ in range(ANCESTORS_MAX):

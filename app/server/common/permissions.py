@@ -67,7 +67,7 @@ def token_scope(settings: Settings, token: str | None, classroom: int = 0) -> st
 def _embed_keys(settings: Settings) -> list[str]:
     """Return the tokens that may sign an embed token, the least privileged first.
 
-    Whoever has a key can sign for any run, and in a class the watch token does not read every run.
+    A key can sign for any run. In a class, the watch token may not read every run, so it is not a key.
     """
     return [key for key in ("" if settings.class_mode else settings.token_watch, settings.token_drive) if key]
 
