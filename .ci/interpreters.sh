@@ -18,8 +18,6 @@ list() {
 }
 
 list && exit
-if [ -z "${PYTHON:-}" ] && ! command -v python3 >/dev/null; then
-    .ci/apt.sh "Synod" python3 python3-venv >&2 && list && exit
-fi
 echo "Synod needs Python 3.15 or newer, but none was found (tried: ${PYTHON:-python3.15, python3})." >&2
+echo "Install it, for example with 'uv python install 3.15', or start Synod with 'uv run synod'." >&2
 exit 1
