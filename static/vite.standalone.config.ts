@@ -1,5 +1,5 @@
 import { readdirSync, renameSync, rmSync } from 'node:fs';
-import { resolve } from 'node:path';
+import { basename, resolve } from 'node:path';
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { build, defineConfig, type Plugin } from 'vite';
 import { withoutFluentComments } from './fluent_comments.ts';
@@ -35,10 +35,20 @@ const withoutGifWorker: Plugin = {
   load: (id) => (/modern-gif.*worker.*\?url$/.test(id) ? 'export default undefined;' : null),
 };
 
-/** The encoder is large, and an exported run does not use it. */
-const withoutVideoEncoder: Plugin = {
-  name: 'without-video-encoder',
-  load: (id) => (id.endsWith('/export/video_encoder.ts') ? "export * from '../../wire/site_video_encoder';" : null),
+/**
+ * Large modules that neither the first screen nor an exported run uses. Each is built as a file of its own, with a copy
+ * of what it imports, so it must share no state with the page. app/site/build.py adds them to the site.
+ */
+const SEPARATE = ['dialogs/editor', 'widgets/export/video_encoder'];
+const SEPARATE_IMPORT = new RegExp(`import\\(['"]\\./(${SEPARATE.map((path) => basename(path)).join('|')})['"]\\)`, 'g');
+
+const withoutSeparateModules: Plugin = {
+  name: 'without-separate-modules',
+  enforce: 'post',
+  transform(code) {
+    const changed = code.replace(SEPARATE_IMPORT, "importFromSite('$1')");
+    return changed === code ? null : `import { importFromSite } from '/src/wire/site_modules.ts';\n${changed}`;
+  },
 };
 
 /** Neither the static site nor an exported run has a server, so they do not need Socket.IO. */
@@ -50,14 +60,14 @@ const withoutSockets: Plugin = {
       : null,
 };
 
-/** Builds the static site's workers and its video encoder, each as one file, and moves the finished build into place. */
+/** Builds the static site's workers and the separate modules, each as one file, and moves the finished build into place. */
 const withWorkers: Plugin = {
   name: 'with-workers',
   async writeBundle() {
-    for (const name of ['widgets/export/video_encoder', 'engine/worker', 'engine/service_worker']) {
-      const isEncoder = name.endsWith('encoder');
+    for (const name of [...SEPARATE, 'engine/worker', 'engine/service_worker']) {
+      const isModule = SEPARATE.includes(name);
       const output = { codeSplitting: false, entryFileNames: '[name].js' };
-      const rolldownOptions = { input: `src/${name}.ts`, output, preserveEntrySignatures: isEncoder && ('strict' as const) };
+      const rolldownOptions = { input: `src/${name}.ts`, output, preserveEntrySignatures: isModule && ('strict' as const) };
       await build({
         configFile: false,
         publicDir: false,
@@ -66,7 +76,7 @@ const withWorkers: Plugin = {
           emptyOutDir: false,
           target: 'es2022',
           modulePreload: false,
-          license: isEncoder && { fileName: 'video_licenses.txt' },
+          license: isModule && { fileName: `${basename(name)}_licenses.txt` },
           rolldownOptions,
         },
       });
@@ -79,7 +89,7 @@ const withWorkers: Plugin = {
 // Builds the dashboard as one script and one style sheet with inlined fonts, which `synod runs export --html` embeds
 // (app/history/exports/replay.py). It must run after the main build, which empties dist.
 export default defineConfig({
-  plugins: [svelte({ compilerOptions: { cssHash } }), withoutFluentComments, withoutPictures, withoutGifWorker, withoutVideoEncoder, withoutSockets, withWorkers],
+  plugins: [svelte({ compilerOptions: { cssHash } }), withoutFluentComments, withoutPictures, withoutGifWorker, withoutSeparateModules, withoutSockets, withWorkers],
   publicDir: false,
   css: { postcss: { plugins: [withoutExtraFonts, scaleOnLargeScreens] } },
   build: {

@@ -95,10 +95,10 @@ def write_site(
     for row in catalog["demos"]:
         row |= _add_pictures(files, row["id"].removeprefix(ID_PREFIX))
     style = _add_compressed(files, style_sheet().encode())
-    catalog["video_encoder"] = _add_compressed(files, SCRIPT.with_name("video_encoder.js").read_bytes())
-    video_licenses = SCRIPT.with_name("video_licenses.txt").read_text("utf-8")
+    modules = catalog["modules"] = {"video_encoder": _add_module(files, "video_encoder")}
     # The engine plays lessons and demos itself, so it needs none of the files so far to work offline.
     on_demand = files.urls
+    modules["editor"] = _add_module(files, "editor")
     for row in catalog["lessons"]:
         row |= _add_pictures(files, f"lesson-{row['id']}")
     worker = SCRIPT.with_name("worker.js").read_bytes()
@@ -106,7 +106,13 @@ def write_site(
     script = _add_compressed(files, SCRIPT.read_bytes())
     catalog["engine"]["offline_page"] = {f"{OFFLINE_PAGE}.js": script, f"{OFFLINE_PAGE}.css": style}
     catalog["explore"] = _add_first_run(files, first_run)
-    return _write_page(files, catalog, f"\n{video_licenses}\n{engine.licenses}", on_demand)
+    licenses = [SCRIPT.with_name(f"{name}_licenses.txt").read_text("utf-8") for name in modules]
+    return _write_page(files, catalog, "\n".join(["", *licenses, engine.licenses]), on_demand)
+
+
+def _add_module(files: SiteFiles, name: str) -> str:
+    """Add a module that the page loads on first use; see `static/vite.standalone.config.ts`."""
+    return _add_compressed(files, SCRIPT.with_name(f"{name}.js").read_bytes())
 
 
 def _write_page(files: SiteFiles, catalog: Plain, more_licenses: str, on_demand: Collection[str]) -> int:

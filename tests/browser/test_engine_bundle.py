@@ -129,6 +129,8 @@ def test_one_visit_within_the_budget_is_enough_to_work_offline(
     visitor.locator("nav").get_by_text(text("ui-nav-explore"), exact=True).click()
     visitor.get_by_role("button", name=text("ui-overview-partition"), exact=True).click()
     expect(visitor.get_by_role("button", name=text("stage-heal-network"), exact=True)).to_be_visible()
+    visitor.keyboard.press("j")
+    expect(visitor.get_by_role("textbox", name=text("ui-manifest"))).to_be_visible()
     picture = catalog_of(live_site_folder)["lessons"][0]["pictures"]["dark"]
     assert visitor.evaluate("async url => (await fetch(url)).ok", picture)
     assert [url for url in urls if not url.startswith((site, "blob:", "data:"))] == []
@@ -168,6 +170,7 @@ def test_licenses_cover_the_bundle(live_site_folder: Path) -> None:
         "pyodide",
         "python",
         "svelte",
+        "@codemirror/view",
         "@fontsource-variable/inter",
         *(pin.name for pin in read_lock().wheels),
     ]

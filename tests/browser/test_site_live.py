@@ -280,7 +280,7 @@ def test_first_screen_loads_about_one_megabyte(visitor: Page, site: str) -> None
     expect(visitor.locator("[data-replica] .disc").first).to_be_visible()
     visitor.evaluate("document.fonts.ready")
     sizes = "performance.getEntries().map(entry => entry.encodedBodySize ?? 0)"
-    assert 0 < sum(visitor.evaluate(sizes)) < 1_040_000
+    assert 0 < sum(visitor.evaluate(sizes)) < 1_030_000
     visitor.close()
 
 

@@ -24,8 +24,8 @@ export interface SiteCatalog {
   licenses: string;
   /** The URL of the manual's folder. Missing if the manual was not built. */
   manual?: string;
-  /** The URL of the gzipped module. A site of recordings has none. */
-  video_encoder?: string;
+  /** The URLs of the gzipped modules that load on first use, by name. A site of recordings has none. */
+  modules?: Record<string, string>;
 }
 
 export const DEMO_PREFIX = 'demo:';
