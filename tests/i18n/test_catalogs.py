@@ -121,6 +121,7 @@ def test_every_definition_has_a_translated_description(language):
     }
     assert catalog["check"].keys() == CHECKS.keys()
     assert {f"check-{name}" for name in CHECKS} <= catalog["title"].keys()
+    assert {f"rule-{name}" for name in CHECKS} <= catalog["learn"].keys()
     assert catalog["scenario"].keys() == set(shipped())
     assert catalog["profile"].keys() == set(shipped_profiles())
     assert catalog["workload"].keys() == set(shipped_workloads())

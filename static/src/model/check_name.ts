@@ -6,3 +6,7 @@ export function checkName(check: string): string {
   const words = check.replaceAll('-', ' ');
   return words.charAt(0).toUpperCase() + words.slice(1);
 }
+
+/** Return one plain sentence about what a check requires, or "" if it has none. */
+export const checkRule = (check: string): string =>
+  has('learn', `rule-${check}`) ? formatMessage('learn', `rule-${check}`) : '';

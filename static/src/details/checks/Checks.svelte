@@ -4,7 +4,7 @@ The checks panel: each online check with its status at the cursor and its eviden
 each invariant from the literature is covered.
 -->
 <script lang="ts">
-  import { checkName } from '../../model/check_name';
+  import { checkName, checkRule } from '../../model/check_name';
   import { at } from '../../model/state';
   import { useApp } from '../../page/app.svelte';
   import Icon from '../../widgets/Icon.svelte';
@@ -90,6 +90,7 @@ each invariant from the literature is covered.
           <span class="name">{row.name}</span>
           <span class="st">{row.status === 'held' ? ui('check-held') : ui(`check-${row.status}`, { at: timeText(row.seq ?? 0) })}</span>
         </button>
+        <p class="rule">{checkRule(row.check)}</p>
         {#if isOpen(row)}
           <div class="body">
             {#each row.verdicts.slice(0, 3) as verdict (verdict.seq)}
@@ -141,6 +142,7 @@ each invariant from the literature is covered.
   .violated > .row { background: var(--bad); color: var(--on-bad); font-weight: 600; }
   .violated > .row .sign, .violated > .row .st { color: var(--on-bad); }
   .assumption > .row .sign, .assumption > .row .st { color: var(--bad); font-weight: 600; }
+  .rule { padding: 0 var(--s-4) 6px calc(var(--s-4) + 24px); color: var(--ink-2); font-size: var(--t-12); line-height: 17px; }
   .body { padding-left: calc(var(--s-4) + 24px); gap: 2px; }
   .said { display: block; margin-top: 4px; color: var(--ink); line-height: 18px; }
   h3 { padding: 12px var(--s-4) 4px; border-top: 1px solid var(--line); margin-top: 8px; font-size: var(--t-13); }

@@ -1,9 +1,9 @@
 /** Writes the steps of a counterexample in the page's language: the bug and its rule, what happens, and the violation. Pure. */
 import type { LessonStep, RunVerdict } from '../../../contract/rest.gen';
 import type { Fields, NamedEntry } from '../../../history/types';
-import { formatMessage, has, listText, termName, type FieldsOf } from '../../../i18n';
+import { formatMessage, listText, termName, type FieldsOf } from '../../../i18n';
 import { punctuation } from '../../../i18n/language';
-import { checkName } from '../../../model/check_name';
+import { checkName, checkRule } from '../../../model/check_name';
 import { byName, list, record, text } from '../../../model/state';
 import { reasonOf, reasonOfVerdict } from '../../../stage/events/reason';
 import { entryParts } from '../../../stage/events/scene';
@@ -125,8 +125,7 @@ function middleSteps({ events, proof, verdict }: Counterexample): LessonStep[] {
 export function stepsOf(counterexample: Counterexample): LessonStep[] {
   const { bug, verdict, proof } = counterexample;
   const check = checkName(verdict.check);
-  const rule = has('learn', `rule-${verdict.check}`) ? formatMessage('learn', `rule-${verdict.check}`) : '';
-  const opening = paragraph(bug ?? '', say(bug ? 'breaks' : 'found', { check }), rule);
+  const opening = paragraph(bug ?? '', say(bug ? 'breaks' : 'found', { check }), checkRule(verdict.check));
   const cause = causeOf(counterexample);
   const ending = paragraph(sentence(verdict.sentence), ...cause.sentences, reasonOfVerdict(verdict.code));
   const endUs = proof.find(({ seq }) => seq === verdict.seq)!.atUs;
