@@ -167,8 +167,8 @@ def _attempt_notes(attempt: dict[str, Any], nominated: bool) -> Iterator[str]:
         round_, leader = attempt["ballot"]
         at = f"{attempt['at_us'] / 1_000_000:.3f}"
         reason = "why-highest" if attempt["feasible"] > 1 else "why-kept" if nominated else "why-only"
-        bound = translate_code("ui", "why-bound", {**attempt, "at": at, "ballot": f"{round_}.{leader}"})
-        yield f"{bound} {translate_code('ui', reason, {'node': attempt['node']})}"
+        picked = translate_code("ui", "why-picked", {**attempt, "at": at, "ballot": f"{round_}.{leader}"})
+        yield f"{picked} {translate_code('ui', reason, {'node': attempt['node']})}"
     if sampled and not nominated:
         yield translate_code("ui", "why-looked", {"looked": evaluated, "nodes": nodes})
     yield translate_code("ui", "why-summary", {**attempt, "waited": waited})

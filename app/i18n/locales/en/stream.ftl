@@ -65,10 +65,10 @@ stream-value-chosen = { $writes } was chosen, with { $count } { $count ->
 stream-operation-ended = { $client } got no result for its operation
 stream-message-altered = { $dst } rejected a message from { $src } that was altered on its way
 stream-message-replayed = { $dst } rejected a replay of an earlier message from { $claims }
-stream-pod-bound = The scheduler picked { $node } for { $is_task ->
-    [yes] task
-   *[no] pod
-  } { $pod }
+stream-pod-bound = { $is_task ->
+    [yes] Task
+   *[no] Pod
+  } { $pod } was bound to { $node }
 stream-pod-evicted = { $is_task ->
     [yes] Task
    *[no] Pod

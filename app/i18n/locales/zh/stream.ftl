@@ -54,10 +54,10 @@ stream-value-chosen = { $writes } 以 { $count } 票被选定
 stream-operation-ended = { $client } 的操作未得到结果
 stream-message-altered = { $dst } 拒绝了来自 { $src } 的一条在途中被改动的消息
 stream-message-replayed = { $dst } 拒绝了对 { $claims } 先前消息的重放
-stream-pod-bound = 调度器为{ $is_task ->
+stream-pod-bound = { $is_task ->
     [yes] 任务
-   *[no] { " " }Pod
-  } { $pod } 选择了 { $node }
+   *[no] Pod
+  } { $pod } 已绑定到 { $node }
 stream-pod-evicted = { $is_task ->
     [yes] 任务
    *[no] Pod

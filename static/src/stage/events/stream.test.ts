@@ -89,8 +89,8 @@ it.each<[Event, string, string[]]>([
     ['s3'],
   ],
   [chosen(2), 'y=2 was chosen, with 2 votes', ['s1', 's2']],
-  [bound('default/sum-0'), 'The scheduler picked c4 for task F', ['c4']],
-  [bound('default/gone-0'), 'The scheduler picked c4 for pod gone-0', ['c4']],
+  [bound('default/sum-0'), 'Task F was bound to c4', ['c4']],
+  [bound('default/gone-0'), 'Pod gone-0 was bound to c4', ['c4']],
   [['job-finished', { job: 'default/sum', condition: 'Failed' }], 'Task F failed', []],
   [['job-finished', { job: 'default/gone', condition: 'Failed' }], 'Job gone failed', []],
   [

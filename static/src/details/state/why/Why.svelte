@@ -11,6 +11,7 @@ pending, what would have to change.
   import { podOf } from '../../../model/objects';
   import { isKubernetesStopped } from '../../../model/state';
   import { Advice } from './advice.svelte';
+  import { bindingText } from './binding';
   import Diagnoses from '../../../stage/compute/Diagnoses.svelte';
   import { firstSuccessAfter, remedyCommands, type Suggestion } from './remedy';
   import { attemptsOf } from '../../../model/attempts';
@@ -84,7 +85,7 @@ pending, what would have to change.
       </section>
     {/if}
     <VerdictTable {attempt} />
-    <p class="quiet">{#if attempt.node !== ''}{ui('why-bound', { node: attempt.node, at: instantText(attempt.atUs), ballot: attempt.ballot, attempt: attempt.attempt })}{/if}
+    <p class="quiet">{#if attempt.node !== ''}{bindingText(app.timeline.landmarks, id, attempt)}{/if}
       {#if attempt.evaluated !== undefined && !attempt.nominatedOnly}{ui('why-looked', { looked: attempt.evaluated, nodes: attempt.nodes })} {/if}{ui('why-summary', { feasible: attempt.feasible, nodes: attempt.nodes, profile: attempt.profile, waited: attempt.waitedUs > 0 ? spanText(attempt.waitedUs) : '' })}
       {#if attempt.tied > 1}{ui('why-ties', { count: attempt.tied, nodes: attempt.ties.join(', '), more: attempt.tied > attempt.ties.length ? countText(attempt.tied - attempt.ties.length) : '' })}{/if}
       {#if attempt.retryTriggers.length > 0}{ui('why-retried', { woke: attempt.retryTriggers.join(', ') })}{/if}
