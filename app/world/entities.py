@@ -9,7 +9,7 @@ from typing import Literal
 
 from msgspec import Struct
 
-from app.world.report.model import Backends, Episode, Problem
+from app.world.report.model import Backends, Episode, Outcome, Problem
 from app.world.services.protocol import DELAY_MS
 
 BallotFields = tuple[int, str]
@@ -205,5 +205,6 @@ ENTITIES: dict[str, type[Struct]] = {
     "episode": Episode,
     "problem": Problem,
     "outage": OutageEntity,
+    "outcome": Outcome,
 }
 """Entity kind -> struct. "memory" covers storage nodes only."""

@@ -35,6 +35,7 @@ _DERIVED_KINDS = (
     "tally",
     "traffic",
     "backends",
+    "outcome",
 )
 _ADDED_KINDS = tuple(
     msgspec.Raw(_encode(kind)) for kind in (task_numbers.KIND, commits.KIND, *_DERIVED_KINDS)

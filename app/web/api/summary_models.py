@@ -26,6 +26,7 @@ if TYPE_CHECKING:
     ReportFigures = BaseModel
     ReportEpisode = BaseModel
     ReportIncident = BaseModel
+    ReportOutcome = BaseModel
 else:
     ReportFigures = _model_of(model.Figures)
     ReportAction = _model_of(model.Action, text=str)
@@ -37,6 +38,7 @@ else:
         ongoing=bool,
         text=str,
     )
+    ReportOutcome = _model_of(model.Outcome, sentence=str, seen=str)
     ReportRepair = _model_of(model.Repair)
     ReportIncident = _model_of(
         model.Incident,
@@ -118,6 +120,7 @@ class RunSummary(BaseModel):
     episodes: list[ReportEpisode]
     omitted_episodes: int
     incidents: list[ReportIncident]
+    outcomes: list[ReportOutcome]
     suggested_loads: dict[str, dict[str, int]]
     complete: bool
 

@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from typing import Any
 
 from msgspec import Struct, field
+from msgspec.structs import asdict
 
 from app.checking.health.responses import Responses
 from app.vocabulary.base import Changes, ClusterState, Fields
@@ -16,10 +17,11 @@ from app.world.report.episodes import Episodes
 from app.world.report.inventory import Inventory
 from app.world.report.latencies import Latencies
 from app.world.report.lines import Lines
-from app.world.report.model import Action, Episode, Problem, Severity
+from app.world.report.model import Action, Episode, Outcome, OutcomeKind, Problem, Severity
 from app.world.services.protocol import BalancerStarted
 
 NEVER = 1 << 62
+OUTCOMES_MAX = 300
 
 
 class FaultsChanged(Struct, frozen=True):
@@ -41,6 +43,7 @@ class Context(Struct):
 
     from_us: where the reported range begins. `counts`, `latencies` and all costs start there.
     first_outage_us: when the cluster went down, if that was before the first leader.
+    outcomes: the latest `OUTCOMES_MAX`, by the entry of their command.
     services: the totals of each Service that has received requests.
     doubts, loads: by Service, all doubts that have applied to its requests, and the suggested load.
     rates, work_ms: the requests per second to each Service, and the CPU time of each.
@@ -78,6 +81,7 @@ class Context(Struct):
     lines: Lines = field(default_factory=Lines)
     downtime: Downtime = field(default_factory=Downtime)
     episodes: Episodes = field(default_factory=Episodes)
+    outcomes: dict[int, Outcome] = {}
     causes: Causes = field(default_factory=Causes)
     inventory: Inventory = field(default_factory=Inventory)
     counts: dict[str, int] = {}
@@ -214,6 +218,23 @@ class Context(Struct):
         setattr(episode.cost, cost, getattr(episode.cost, cost) + count)
         self.episodes.changed[episode.number] = episode
         self.count(cost, count)
+
+    def add_outcome(self, kind: OutcomeKind, client: str, subject: Fields) -> None:
+        """Begin the outcome of the current entry's command, and forget the oldest if there are too many."""
+        seq, at_us = self.seq, self.now_us
+        self.outcomes[seq] = Outcome(seq, at_us, kind, client, subject, seq, at_us, seq)
+        self.shown.append(("outcome", str(seq), asdict(self.outcomes[seq])))
+        if len(self.outcomes) > OUTCOMES_MAX:
+            del self.outcomes[oldest := next(iter(self.outcomes))]
+            self.shown.append(("outcome", str(oldest), None))
+
+    def revise(self, outcome: Outcome, **fields: object) -> None:
+        """Set some fields of an outcome. Replace its mappings instead of changing them, because entries share them."""
+        if changed := {name: value for name, value in fields.items() if getattr(outcome, name) != value}:
+            changed |= {"changed_seq": self.seq, "changed_us": self.now_us}
+            for name, value in changed.items():
+                setattr(outcome, name, value)
+            self.shown.append(("outcome", str(outcome.seq), changed))
 
     def begin_outage(self, episode: Episode, code: str, from_us: int | None = None) -> None:
         """Count an episode as downtime, by default from its start. code: selects the message `summary-cause-CODE`."""

@@ -16,6 +16,7 @@ Stored reports are then recomputed, and the dashboard reads them instead of the 
 """
 
 Severity = Literal["outage", "error", "warning"]
+OutcomeKind = Literal["write", "read", "task"]
 
 
 class Action(Struct, frozen=True):
@@ -36,7 +37,7 @@ class Action(Struct, frozen=True):
     key: str = ""
 
     def __post_init__(self) -> None:
-        if not self.key:  # Reports before version 6 have none.
+        if not self.key:
             force_setattr(self, "key", f"{self.at_us} {self.code}")
 
 
@@ -127,6 +128,35 @@ class Incident(Struct, frozen=True):
     cost: dict[str, int]
     repair: Repair | None = None
     key: str = ""
+
+
+class Outcome(Struct):
+    """What became of a write, a read or a Job that the user submitted with the command at entry `seq`.
+
+    client: the client node that waits for it, or "".
+    told: what that client believes. response: the same in more detail, as the message `outcome-response`.
+    times: how often it took effect, or how often a task of the Job ran to completion.
+    settled: nothing about it can change any more.
+    verdict, reason: the messages `outcome-VERDICT` and `outcome-reason-REASON`.
+    subject, details: their arguments. The first names the write, read or tasks.
+    changed_seq, changed_us: the entry at which it last changed. moment_seq: the entry that best explains it.
+    """
+
+    seq: int
+    at_us: int
+    kind: OutcomeKind
+    client: str
+    subject: dict[str, Any]
+    changed_seq: int
+    changed_us: int
+    moment_seq: int
+    told: Literal["ok", "rejected", "timed-out", "waiting"] = "waiting"
+    response: str = "waiting"
+    times: int = 0
+    settled: bool = False
+    verdict: str = "pending"
+    reason: str = "waiting"
+    details: dict[str, Any] = {}
 
 
 class Problem(Struct):
@@ -271,6 +301,7 @@ class Report(Struct, frozen=True):
     lines: the actions, faults, leaders, outages, totals and violations, in order of time.
     omitted_lines, omitted_episodes: how many the lists leave out.
     doubts: for each Service that has received requests, what the model may get wrong, as in `Backends`.
+    outcomes: the latest ones, in the order of their commands, unless they were settled before the range.
     """
 
     version: int
@@ -284,6 +315,7 @@ class Report(Struct, frozen=True):
     omitted_episodes: int
     doubts: dict[str, dict[str, list[str]]]
     incidents: list[Incident] = []
+    outcomes: list[Outcome] = []
 
     def effects_of(self, incident: Incident) -> list[list[Episode]]:
         episodes = {episode.number: episode for episode in self.episodes}

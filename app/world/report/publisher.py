@@ -16,7 +16,7 @@ from app.world.report.problems import Problems
 INTERVAL_US = 500 * MS
 """An episode's start and end are published at once. Its growing cost is published at most this often."""
 _FIGURES = ("version", "measured_from_us", "downtime_us", "down_since_us", "manual_us", "authentication")
-_KINDS = ("figures", "episode", "problem", "outage", "not-serving", "backends", "unavailable")
+_KINDS = ("figures", "episode", "problem", "outage", "not-serving", "backends", "unavailable", "outcome")
 _COUNTS = ("stale_reads", "overwritten_writes", "accepted_forgeries", "rejected_messages")
 
 

@@ -115,6 +115,7 @@ class Reporter:
             warnings.warn(f"The report has stopped:\n{traceback.format_exc()}", RuntimeWarning, stacklevel=2)
             context.partial, context.error = True, f"{type(error).__name__}: {error}"
             self._end_episodes(context.now_us)
+            self._abandon_outcomes()
             context.lines.add(context.seq, context.now_us, "unknown", "stopped", {"error": context.error})
             self._collect()
             if self.publisher:
@@ -161,6 +162,7 @@ class Reporter:
         context.seq, context.now_us, context.cause = seq, at_us, None
         context.partial, context.error = True, ""
         context.lines.add(seq, at_us, "unknown", "trimmed", {"length_us": at_us - known_us})
+        self._abandon_outcomes()
         context.responses = Responses(context.responses.timeout_us)
         context.causes, context.inventory, context.resubscribe = Causes(), Inventory(), True
         self.detectors = [type(detector)() for detector in self.detectors]
@@ -185,6 +187,7 @@ class Reporter:
                 listed.append(episode)
         listed.sort(key=lambda episode: (episode.from_us, episode.number))
         kept = filter(None, self.lines.values()) if lines is None else lines
+        outcomes = context.outcomes.values()
         return Report(
             VERSION,
             context.from_us,
@@ -197,12 +200,19 @@ class Reporter:
             max(0, sum(context.episodes.counts.values()) - len(listed)),
             {key: deepcopy(context.doubts.get(key, {})) for key in context.services},
             [with_repair(context, incident) for incident in incidents_of(listed, now_us)],
+            [replace(one) for one in outcomes if not one.settled or one.changed_us >= context.from_us],
         )
 
     def _end_episodes(self, at_us: int) -> None:
         for key in list(self.context.episodes.open):
             kind, _, subject = key.partition(" ")
             self.context.end(kind, subject, at_us)
+
+    def _abandon_outcomes(self) -> None:
+        for outcome in self.context.outcomes.values():
+            if not outcome.settled:
+                response = "gap" if outcome.told == "waiting" else outcome.response
+                self.context.revise(outcome, verdict="unknown", reason="gap", response=response)
 
     def _subscribe(self) -> None:
         self._handlers.clear()

@@ -17,6 +17,7 @@ from app.world.report.incidents import COSTS, cost_of, restarted_tasks
 from app.world.report.latencies import Latencies
 from app.world.report.lines import Line, message_of
 from app.world.report.model import Action, Cost, Episode, Incident, Report
+from app.world.report.outcome_text import describe_outcome
 from app.world.report.reporter import Reporter
 from app.world.services.tally import to_ms
 
@@ -95,6 +96,7 @@ def summary_report(
         "episodes": [describe_episode(episode, now_us, protocol) for episode in report.episodes],
         "omitted_episodes": report.omitted_episodes,
         "incidents": [_describe_incident(incident, report, protocol) for incident in report.incidents],
+        "outcomes": [describe_outcome(outcome, protocol) for outcome in report.outcomes],
     }
 
 

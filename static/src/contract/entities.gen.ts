@@ -157,3 +157,22 @@ export interface OutageEntity {
   to_us: number | null;
   workloads: readonly string[];
 }
+
+/** What became of a write, a read or a Job that the user submitted with the command at entry `seq`. */
+export interface Outcome {
+  seq: number;
+  at_us: number;
+  kind: 'write' | 'read' | 'task';
+  client: string;
+  subject: Readonly<Record<string, unknown>>;
+  changed_seq: number;
+  changed_us: number;
+  moment_seq: number;
+  told?: 'ok' | 'rejected' | 'timed-out' | 'waiting';
+  response?: string;
+  times?: number;
+  settled?: boolean;
+  verdict?: string;
+  reason?: string;
+  details?: Readonly<Record<string, unknown>>;
+}

@@ -1740,6 +1740,37 @@ export interface ReportLoadBalance {
 }
 
 /**
+ * What became of a write, a read or a Job that the user submitted with the command at entry `seq`.
+ *
+ * client: the client node that waits for it, or "".
+ * told: what that client believes. response: the same in more detail, as the message `outcome-response`.
+ * times: how often it took effect, or how often a task of the Job ran to completion.
+ * settled: nothing about it can change any more.
+ * verdict, reason: the messages `outcome-VERDICT` and `outcome-reason-REASON`.
+ * subject, details: their arguments. The first names the write, read or tasks.
+ * changed_seq, changed_us: the entry at which it last changed. moment_seq: the entry that best explains it.
+ */
+export interface ReportOutcome {
+  at_us: number;
+  changed_seq: number;
+  changed_us: number;
+  client: string;
+  details: Readonly<Record<string, unknown>>;
+  kind: 'write' | 'read' | 'task';
+  moment_seq: number;
+  reason: string;
+  response: string;
+  seen: string;
+  sentence: string;
+  seq: number;
+  settled: boolean;
+  subject: Readonly<Record<string, unknown>>;
+  times: number;
+  told: 'ok' | 'rejected' | 'timed-out' | 'waiting';
+  verdict: string;
+}
+
+/**
  * Latencies cover answered operations and successful requests. Percentiles are within 1%.
  *
  * job_us: the time of the slowest Job that exists or is requested at the end, from its submission. An unfinished Job
@@ -2011,6 +2042,7 @@ export interface RunSummary {
   omitted: number;
   omitted_episodes: number;
   outages: readonly SummaryLine[];
+  outcomes: readonly ReportOutcome[];
   partial: boolean;
   services: Readonly<Record<string, ServiceSummary>>;
   suggested_loads: Readonly<Record<string, Readonly<Record<string, number>>>>;

@@ -2,6 +2,7 @@
 import { REPORT_VERSION } from '../contract/entities.gen';
 import type { Timeline } from '../history/timeline';
 import { hasReport, reportOf, UNKNOWN_REPORT, type Report } from '../model/report';
+import { outcomesOf, type Outcome } from '../model/report/outcomes';
 import { droppedUntilUs, reportFromSummary, withDropped, type Summary } from '../model/report/summary';
 import type { Entities } from '../model/state';
 import { getJson, runPath } from '../wire/rest';
@@ -42,6 +43,13 @@ export class RunReport {
       ({ number, end_seq }) => !numbers.has(number) && (end_seq ?? Infinity) <= this.timeline.cursorSeq,
     );
     return { ...whole, episodes: [...older, ...known] };
+  }
+
+  /** What had become of the user's writes, reads and tasks at the cursor. A summary has only the last state of each. */
+  get outcomes(): readonly Outcome[] {
+    const { state, cursorSeq } = this.timeline;
+    if (!this.atCursor.isFromSummary) return outcomesOf(state);
+    return (this.loaded?.summary.outcomes ?? []).filter(({ changed_seq }) => changed_seq <= cursorSeq);
   }
 
   #at(state: Entities, seq: number, nowUs: number): Report {

@@ -197,9 +197,12 @@ raft-stream-decision-outdated = { $dst } rejected the { $what } from { $src }, b
 raft-stream-decision-ignored = { $dst } ignored the { $what } from { $src }, because it no longer leads or campaigns in term { ROUND($ballot) }
 raft-stream-decision-yielded = { $dst } became a follower, because { $src } is in the later term { ROUND($higher) }
 raft-stream-leader-ready = { $node } became the leader, in term { ROUND($ballot) }
-raft-stream-value-chosen = { $writes } was committed, with { $count } { $count ->
-    [one] acknowledgement
-   *[other] acknowledgements
-  }
+raft-outcome-reason-chosen = { $replicas } stored it, which is a majority, so it was committed.
+raft-outcome-reason-reply-lost = { $replicas } stored it, so it was committed, but no confirmation reached { $client } in time.
+raft-outcome-reason-recovered = Its leader lost the leadership. A later leader, { $leader }, had it in its log and committed it.
+raft-outcome-reason-dropped = { $leader } received it, but lost the leadership before it was committed.
+raft-outcome-reason-not-applied = It is committed, and waits for earlier entries.
+raft-outcome-reason-stored = So far, { $replicas } stored it. It takes effect unless a leader without it is elected first.
+raft-outcome-reason-stored-without-quorum = So far, { $replicas } stored it, but there was no quorum to commit it. A later leader may have it.
 raft-property-replicas-equal = { $replicas } had the same data at index { $slot }.
 raft-property-replicas-differ = The replicas had different data at index { $slot }.

@@ -58,11 +58,6 @@ stream-command = A command was given: { $command }
 stream-campaign-started = { $node } timed out and began an election
 stream-campaigns = { $nodes } began one election after another
 stream-leader-ready = { $node } became the leader, with ballot { $ballot }
-stream-value-chosen = { $writes } was chosen, with { $count } { $count ->
-    [one] vote
-   *[other] votes
-  }
-stream-operation-ended = { $client } got no result for its operation
 stream-message-altered = { $dst } rejected a message from { $src } that was altered on its way
 stream-message-replayed = { $dst } rejected a replay of an earlier message from { $claims }
 stream-pod-bound = { $is_task ->

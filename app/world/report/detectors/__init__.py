@@ -11,6 +11,7 @@ from app.world.report.detectors.faults import Faults
 from app.world.report.detectors.forgeries import Forgeries
 from app.world.report.detectors.leadership import Leadership
 from app.world.report.detectors.objects import Objects
+from app.world.report.detectors.operation_outcomes import OperationOutcomes
 from app.world.report.detectors.origins import Origins
 from app.world.report.detectors.overwrites import Overwrites
 from app.world.report.detectors.requests import Requests
@@ -20,6 +21,7 @@ from app.world.report.detectors.stale_reads import StaleReads
 from app.world.report.detectors.stalls import Stalls
 from app.world.report.detectors.starvation import Starvation
 from app.world.report.detectors.sustaining import Sustaining
+from app.world.report.detectors.task_outcomes import TaskOutcomes
 from app.world.report.detectors.tasks import Tasks
 from app.world.report.detectors.terminations import Terminations
 from app.world.report.detectors.two_leaders import TwoLeaders
@@ -51,6 +53,8 @@ DETECTORS: tuple[type[Detector], ...] = (
     Terminations,
     Sustaining,
     Origins,
+    OperationOutcomes,
+    TaskOutcomes,
 )
 
 KINDS = tuple(kind for detector in DETECTORS for kind in detector.KINDS)

@@ -12,10 +12,10 @@ from app.world.report.causes import remember
 from app.world.report.context import Context
 from app.world.report.detector import Detector, on
 from app.world.report.model import Action
+from app.world.report.operations import shortened
 
 GAP_US = 3 * SECOND
 KEYS_MAX = 20_000
-VALUE_CHARS_MAX = 40
 
 
 class StaleReads(Detector):
@@ -70,5 +70,4 @@ class StaleReads(Detector):
 def _describe(value: object) -> tuple[str, int]:
     if value is None:
         return "∅", -1
-    text = str(value)
-    return text if len(text) <= VALUE_CHARS_MAX else f"{text[:VALUE_CHARS_MAX]}…", crc32(text.encode())
+    return shortened(value), crc32(str(value).encode())

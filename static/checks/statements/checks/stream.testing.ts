@@ -15,9 +15,6 @@ import { commandsFor, eventsFor, listsAll, quotesCommand, quotesEvent } from './
 
 const ROWS_MAX = 20;
 
-const writesOf = ({ value }: Loose): string[][] =>
-  value.filter(([code]: string[]) => ['put', 'cas', 'del', 'append'].includes(code!));
-
 /** Return each direction of links such as "s1–s2" and "s1→s2". */
 export const directionsOf = (links: string[]): string[] =>
   links.flatMap((link) =>
@@ -129,21 +126,6 @@ export const STREAM_CHECKS: Checks = {
     'message-refused',
     (_, { src, claims, reason }) => src !== claims && reason === 'forged',
   ),
-  'stream-value-chosen': quotesEvent('value-chosen', ({ writes, count }, event, log) => {
-    const stored = [...log.events('vote-cast'), ...log.events('entry-stored')].filter(
-      ({ slot }) => slot === event.slot,
-    );
-    const isWrite = ([code, key, value]: string[], index: number) =>
-      code === 'put' ? writes[index] === `${key}=${value}` : writes[index].includes(key);
-    const voters = event.voters.filter((voter: string) => stored.some(({ node }) => node === voter));
-    return (
-      count === voters.length &&
-      writes.length > 0 &&
-      writes.length === writesOf(event).length &&
-      writesOf(event).every(isWrite)
-    );
-  }),
-  'stream-operation-ended': quotesEvent('operation-ended', (_, { status }) => status === 'unknown'),
   'stream-message-replayed': quotesEvent('message-refused', (_, { reason }) => reason === 'replayed'),
   // A wiped disk stays wiped, and a torn write that ends with its crash is not repaired.
   'stream-fault-ended': quotesEvent(
@@ -181,8 +163,7 @@ export const STREAM_CHECKS: Checks = {
 /** The events of these actions must be named, never folded away. */
 const NAMED = ['node-killed', 'node-paused', 'node-restarted', 'node-resumed', 'link-cut', 'link-healed'];
 /** Each of these events is a row's own, or is counted in its "+n". */
-const COUNTED =
-  `campaign-started leader-ready leader-stepped-down value-chosen operation-ended pod-bound pod-evicted
+const COUNTED = `campaign-started leader-ready leader-stepped-down pod-bound pod-evicted
   job-finished fault-began network-partitioned message-released message-refused container-lost`.split(/\s+/);
 const SIGNS: Record<string, string> = {
   'node-killed': 'down',
@@ -193,26 +174,12 @@ const SIGNS: Record<string, string> = {
   'network-partitioned': 'cut',
   'partition-healed': 'heal',
   'leader-ready': 'leader',
-  'value-chosen': 'done',
-  'operation-ended': 'refused',
   'fault-began': 'bad',
   'fault-ended': 'heal',
 };
 
 /** Return whether an event is an ordinary step of the background traffic, or of the opening of `explore`. */
 function isRoutine(log: LogReading, event: LogEvent): boolean {
-  const isOpeningWrite = ([, key, value]: string[]): boolean =>
-    ['x=1', 'y=4'].includes(`${key}=${value}`) &&
-    log
-      .events('command-taken')
-      .every(
-        ({ seq, command }) =>
-          seq > event.seq ||
-          (command.key !== key && !/set-rate|transact/.test(command.type)) ||
-          command.type === 'get-key',
-      );
-  if (event.tag === 'value-chosen')
-    return writesOf(event).every((write) => /^bg\d/.test(write[1]!) || isOpeningWrite(write));
   const demoBindings = () => log.events('pod-bound').filter(({ pod }) => /demo-/.test(pod));
   if (event.tag === 'pod-bound' && demoBindings().slice(0, 2).includes(event))
     return ['pod-evicted', 'deletion-requested', 'change-requested', 'write-requested'].every((tag) =>
@@ -221,13 +188,9 @@ function isRoutine(log: LogReading, event: LogEvent): boolean {
   return /^(task-|job-|pod-bound)/.test(event.tag) && /synod-bg-/.test(event.job ?? event.pod);
 }
 
-function isNotable(log: LogReading, event: LogEvent): boolean {
-  const isSameChoice = ({ slot, value }: Loose) =>
-    slot === event.slot && String(value) === String(event.value);
-  if (event.tag === 'value-chosen')
-    return writesOf(event).length > 0 && log.events(event.tag).find(isSameChoice) === event;
-  return event.tag !== 'operation-ended' || event.status === 'unknown';
-}
+/** Return whether an event ends a Job that a command of the user submitted, whose outcome has the row. */
+const isToldByOutcome = (log: LogReading, { tag, job }: LogEvent): boolean =>
+  tag === 'job-finished' && [...log.kind('outcome').values()].some(({ subject }) => subject.id === job);
 
 /** Return a row's event, and those that its "+n" counts. Rejections are counted for each receiver. */
 function foldedIn({ data }: Shown, log: LogReading): LogEvent[] {
@@ -238,7 +201,7 @@ function foldedIn({ data }: Shown, log: LogReading): LogEvent[] {
     .filter(
       (event) =>
         event.seq <= data.seq &&
-        isNotable(log, event) &&
+        !isToldByOutcome(log, event) &&
         !isRoutine(log, event) &&
         (tag !== 'message-refused' || event.dst === dst),
     )
@@ -251,7 +214,9 @@ function recent(screen: Screen, tags: string[]): LogEvent[] {
   const fromUs = rows.length < ROWS_MAX ? -1 : rows.at(-1)!.data.eventUs;
   return tags
     .flatMap((tag) => screen.log.events(tag))
-    .filter((event) => event.atUs > fromUs && isNotable(screen.log, event) && !isRoutine(screen.log, event));
+    .filter(
+      (event) => event.atUs > fromUs && !isToldByOutcome(screen.log, event) && !isRoutine(screen.log, event),
+    );
 }
 
 const everyRow = (holds: (row: Shown, log: LogReading) => boolean) => (screen: Screen) =>
@@ -264,7 +229,6 @@ export const STREAM_RELATIONS: Relations = {
         data.eventUs === screen.log.all[data.seq]!.atUs &&
         data.eventUs >= (rows[index + 1]?.data.eventUs ?? 0),
     ),
-  'a choice is listed only the first time': everyRow(({ data }, log) => isNotable(log, log.all[data.seq]!)),
   'the traffic and the opening have no rows': everyRow(
     ({ data }, log) => !isRoutine(log, log.all[data.seq]!),
   ),
@@ -282,8 +246,7 @@ export const STREAM_RELATIONS: Relations = {
     (row, log) =>
       row.data.more === 0 ||
       foldedIn(row, log).every(
-        ({ tag, node }) =>
-          tag === 'value-chosen' || !log.nodes('storage').includes(node) || namesIn(row.text).includes(node),
+        ({ node }) => !log.nodes('storage').includes(node) || namesIn(row.text).includes(node),
       ),
   ),
   'the rows count each event once': (screen) => {

@@ -2,6 +2,7 @@
 import { TimeScale } from '../../../src/geometry/time_scale';
 import type { Timeline } from '../../../src/history/timeline';
 import type { Landmark } from '../../../src/history/types';
+import { outcomeParts, outcomesOf } from '../../../src/model/report/outcomes';
 import { loadDecisions } from '../../../src/stage/events/decisions';
 import { requestsOf } from '../../../src/stage/events/requests.svelte';
 import { withoutRoutine } from '../../../src/stage/events/routine';
@@ -11,6 +12,7 @@ import { markLabel } from '../../../src/stage/timeline/mark_label';
 import { barScene } from '../../../src/stage/timeline/scene';
 import { DECISION_CHECKS, DECISION_RELATIONS } from '../checks/decisions.testing';
 import { MARK_CHECKS, MARK_FAMILY, MARK_RELATIONS } from '../checks/marks.testing';
+import { OUTCOME_FAMILY, OUTCOME_RELATIONS } from '../checks/outcomes.testing';
 import { QUOTE_FAMILIES } from '../checks/quotes.testing';
 import { STREAM_CHECKS, STREAM_RELATIONS } from '../checks/stream.testing';
 import { WORDING_RELATIONS } from '../checks/wording.testing';
@@ -22,12 +24,9 @@ const decisions: Decisions = new WeakMap();
 
 async function readRows(timeline: Timeline): Promise<Reading[]> {
   const requests = requestsOf(timeline, '');
-  await Promise.all([
-    requests.update(),
-    requests.updateOutcomes(false),
-    loadDecisions(timeline, decisions, ROWS_MAX),
-  ]);
-  const sources = withoutRoutine(timeline.state, timeline.landmarks, requests);
+  await Promise.all([requests.update(), loadDecisions(timeline, decisions, ROWS_MAX)]);
+  const { state, landmarks } = timeline;
+  const sources = [withoutRoutine(state, landmarks, outcomesOf(state)), requests.commands];
   const items: Reading[] = [];
   const rows = streamRows(timeline.state, sources, timeline.cursorSeq, ROWS_MAX, decisions);
   for (const { mark, sentence, more, glyph } of rows) {
@@ -44,6 +43,21 @@ async function readRows(timeline: Timeline): Promise<Reading[]> {
         },
       ])),
     );
+  }
+  return items;
+}
+
+/** Read what the row of each outcome says once it is open. */
+async function readOutcomes({ state }: Timeline): Promise<Reading[]> {
+  const items: Reading[] = [];
+  for (const outcome of outcomesOf(state)) {
+    const read = () =>
+      Object.values(outcomeParts(outcome)).map((parts) => ({
+        place: 'outcome',
+        data: { seq: outcome.seq },
+        text: parts.map(({ text }) => text).join(''),
+      }));
+    items.push(...(await withStatements(read)));
   }
   return items;
 }
@@ -76,14 +90,21 @@ const readBands = ({ landmarks, nowUs }: Timeline): Reading[] =>
 export const events: Topic = {
   read: async ({ timeline }) => [
     ...(await readRows(timeline)),
+    ...(await readOutcomes(timeline)),
     ...readMarks(timeline),
     ...readBands(timeline),
   ],
   // Stories have their whole history. stage/events/removed.svelte.test.ts checks `stream-removed`.
   covers: /^stream-(?!(problems|no-problems|at|effect|removed)$)/,
   checks: { ...STREAM_CHECKS, ...DECISION_CHECKS, ...MARK_CHECKS },
-  families: [...QUOTE_FAMILIES, MARK_FAMILY],
+  families: [...QUOTE_FAMILIES, MARK_FAMILY, OUTCOME_FAMILY],
   labels: ['stream-command', 'stream-label', 'stream-live', 'stream-folded', 'stream-kind'],
-  relations: { ...STREAM_RELATIONS, ...DECISION_RELATIONS, ...MARK_RELATIONS, ...WORDING_RELATIONS },
+  relations: {
+    ...STREAM_RELATIONS,
+    ...DECISION_RELATIONS,
+    ...MARK_RELATIONS,
+    ...OUTCOME_RELATIONS,
+    ...WORDING_RELATIONS,
+  },
   stories: EVENT_STORIES,
 };

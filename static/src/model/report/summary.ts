@@ -2,9 +2,11 @@
 import type { RunSummary } from '../../contract/rest.gen';
 import { number, record, type Entities } from '../state';
 import { hasReport, UNKNOWN_REPORT, type Episode, type Outage, type Report } from '.';
+import type { Outcome } from './outcomes';
 
 export interface Summary extends Pick<RunSummary, 'complete' | 'lines' | 'outages'> {
   episodes: readonly Episode[];
+  outcomes?: readonly Outcome[];
   services?: RunSummary['services'];
   downtime_us: number;
   omitted_episodes: number;

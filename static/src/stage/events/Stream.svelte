@@ -1,6 +1,7 @@
 <!--
 @component
 The latest events on the stage. Pointing at one highlights its nodes, and clicking it goes to its moment and explains it.
+The outcome of a write or a task opens in place.
 -->
 <script lang="ts">
   import { untrack } from 'svelte';
@@ -17,9 +18,10 @@ The latest events on the stage. Pointing at one highlights its nodes, and clicki
   import EventGlyph from './EventGlyph.svelte';
   import { RemovedHistory } from './removed.svelte';
   import { requestsOf } from './requests.svelte';
+  import { withOutcomes, type Row } from './outcome_rows';
   import { pointsAt } from './pointing';
   import { withoutRoutine } from './routine';
-  import { countUpTo, ROWS_MAX, streamRows, type Decisions, type StreamRow } from './stream';
+  import { countUpTo, ROWS_MAX, streamRows, type Decisions } from './stream';
 
   const COUNTED_MAX = 99;
   const ROW = '[data-stream] > li > button';
@@ -31,18 +33,17 @@ The latest events on the stage. Pointing at one highlights its nodes, and clicki
   const decisions: Decisions = new WeakMap();
   let decisionLoads = $state(0);
   let list = $state<HTMLElement>();
-  let explainedSeq = $state(-1);
+  let explainedKey = $state('');
 
   $effect(() => {
     void [throttle.stamp, requests];
-    untrack(() => void [requests.update(), requests.updateOutcomes(app.connection === 'connected')]);
+    untrack(() => void requests.update());
   });
 
   const marks = $derived(
-    (void throttle.stamp,
-    void app.historyLoaded,
-    [app.timeline.landmarks, requests.commands, requests.outcomes]),
+    (void throttle.stamp, void app.historyLoaded, [app.timeline.landmarks, requests.commands]),
   );
+  const outcomes = $derived((void throttle.stamp, app.report.outcomes));
   /** The rows are computed again only when an event arrives or the cursor passes one. */
   const newest = $derived(
     marks.map((some) => `${some.length} ${some[countUpTo(some, app.timeline.cursorSeq) - 1]?.seq}`).join(),
@@ -53,10 +54,11 @@ The latest events on the stage. Pointing at one highlights its nodes, and clicki
   /** A decision is complete only some entries after its key event. */
   const deliverySeq = $derived((void throttle.stamp, hasDeliveries ? app.timeline.cursorSeq : -1));
   const rows = $derived(
-    (void [newest, deliverySeq, decisionLoads],
+    (void [newest, deliverySeq, decisionLoads, outcomes],
     untrack(() => {
       const { state, landmarks, cursorSeq } = app.timeline;
-      return streamRows(state, withoutRoutine(state, landmarks, requests), cursorSeq, ROWS_MAX, decisions);
+      const sources = [withoutRoutine(state, landmarks, outcomes), requests.commands];
+      return withOutcomes(streamRows(state, sources, cursorSeq, ROWS_MAX, decisions), outcomes);
     })),
   );
 
@@ -79,19 +81,24 @@ The latest events on the stage. Pointing at one highlights its nodes, and clicki
     list!.querySelectorAll<HTMLElement>(ROW).forEach((row, index) => (row.tabIndex = index === 0 ? 0 : -1));
   }
 
-  async function explain({ mark, endSeq }: StreamRow): Promise<void> {
-    explainedSeq = mark.seq;
+  async function explain({ key, endSeq, outcome }: Row): Promise<void> {
+    explainedKey = outcome && key === explainedKey ? '' : key;
+    if (outcome) return;
     await app.seek(() => app.timeline.seekSeq(endSeq));
     list?.scrollTo?.({ top: 0 });
   }
 </script>
 
 <ol bind:this={list} {onfocusout} data-stream>
-  {#each rows as row (row.mark.seq)}
-    {const { mark, sentence, glyph, nodes, more } = $derived(row)}
-    {const isExplained = $derived(mark.seq === explainedSeq && !app.live)}
-    <li class={{ explained: isExplained }}>
-      <button onclick={() => explain(row)} {@attach pointsAt(app, () => nodes)}>
+  {#each rows as row (row.key)}
+    {const { mark, sentence, glyph, nodes, more, outcome } = $derived(row)}
+    {const isExplained = $derived(row.key === explainedKey && (outcome !== undefined || !app.live))}
+    <li class={{ explained: isExplained }} data-outcome={outcome?.verdict}>
+      <button
+        aria-expanded={outcome && isExplained}
+        onclick={() => explain(row)}
+        {@attach pointsAt(app, () => nodes)}
+      >
         <time>{seconds(mark.atUs, 1)} s</time>
         <EventGlyph name={glyph} />
         <span class="sentence"><Sentence of={sentence()} quiet /></span>
@@ -99,7 +106,11 @@ The latest events on the stage. Pointing at one highlights its nodes, and clicki
             {more > COUNTED_MAX ? `>${COUNTED_MAX}` : `+${more}`}
           </span>{/if}
       </button>
-      {#if isExplained}
+      {#if isExplained && outcome}
+        {#await import('./OutcomeDetails.svelte') then { default: OutcomeDetails }}
+          <OutcomeDetails {outcome} />
+        {/await}
+      {:else if isExplained}
         <div class="why">
           <p>{mark.tag === 'leader-ready' ? victoryText(app.timeline, mark) : ''} {reasonOfMark(mark)}</p>
           {#if mark.tag !== 'command-taken'}<CausalChain seq={mark.seq} {causes} eager />{/if}

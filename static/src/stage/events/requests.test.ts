@@ -22,37 +22,3 @@ it.each([
   expect(requests.found.map(({ seq }) => seq)).toEqual(seqs);
   expect(fetch).toHaveBeenCalledTimes(fetches);
 });
-
-function serveWrites(cursorSeq: number, seqs: number[]) {
-  const fetch = vi.fn(async (url: string) => {
-    const bound = (name: string) => Number(new URL(url, 'http://localhost').searchParams.get(name));
-    const entries = seqs
-      .filter((seq) => seq >= bound('from_seq') && seq <= bound('to_seq'))
-      .map((seq) => ({ seq, slot: seq, type: 'value-chosen', value: [['put', 'x', 1]] }));
-    return Response.json({ entries });
-  });
-  vi.stubGlobal('fetch', fetch);
-  const timeline = { entry: () => undefined, cursorSeq, state: ClusterState.of({}) };
-  return { fetch, timeline, requests: new UserRequests(timeline, 'run') };
-}
-
-it('finds old writes in a quiet run, and searches each entry once', async () => {
-  const { fetch, requests } = serveWrites(49_999, [5, 45_000]);
-  await Promise.all([requests.updateOutcomes(true), requests.updateOutcomes(true)]);
-  await requests.updateOutcomes(true);
-  expect(requests.outcomes.map(({ seq }) => seq)).toEqual([5, 45_000]);
-  expect(fetch).toHaveBeenCalledTimes(5);
-});
-
-it('keeps only the last writes before the cursor in a busy run, wherever it moves', async () => {
-  const seqs = Array.from({ length: 5_000 }, (_, index) => 10 * index);
-  const { fetch, timeline, requests } = serveWrites(0, seqs);
-  for (const cursorSeq of [49_000, 20_000, 49_500]) {
-    timeline.cursorSeq = cursorSeq;
-    await requests.updateOutcomes(true);
-    expect(requests.outcomes.map(({ seq }) => seq)).toEqual(
-      seqs.filter((seq) => seq <= cursorSeq).slice(-500),
-    );
-  }
-  expect(fetch).toHaveBeenCalledTimes(3);
-});

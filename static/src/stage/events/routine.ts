@@ -1,9 +1,8 @@
-/** Recognises the events of the scenario's own routine, which get no row. Pure. */
+/** Recognises the events that get no row: the scenario's own routine, and those that an outcome tells. Pure. */
 import type { Landmark } from '../../history/types';
 import { isScenarioObject } from '../../model/background';
-import { keyWrites } from '../../model/entry_label';
-import { isKeyCommand } from '../../model/key_commands';
-import { at, list, record, text, type Entities } from '../../model/state';
+import type { Outcome } from '../../model/report/outcomes';
+import { list, text, type Entities } from '../../model/state';
 
 /** The scenario's first pods are bound within this many key events. */
 const OPENING_MAX = 500;
@@ -26,31 +25,22 @@ function openingOf(state: Entities, landmarks: readonly Landmark[]): Set<Landmar
   );
 }
 
-/** Return whether a chosen entry has only the scenario's writes, to keys that the user has not written yet. */
-function isOwnWrite(state: Entities, { seq, fields }: Landmark, commands: readonly Landmark[]): boolean {
-  const run = state.get('run', 'run');
-  const hasLoad = Boolean(at(run, 'constants', 'per_1000_s'));
-  const isRequested = (key: unknown): boolean =>
-    commands.some((mark) => {
-      const { type, key: requested = key } = record(mark.fields.command);
-      const mayWrite = type === 'set-rate' || (isKeyCommand(type) && type !== 'get-key');
-      return mark.seq < seq && mayWrite && requested === key;
-    });
-  return keyWrites(list(fields.value)).every(
-    ([, key, value]) => (hasLoad || list(run?.own_writes).includes(`${key}=${value}`)) && !isRequested(key),
+/** Return whether an event is the end of a Job that has an outcome. A later Job may have the same name. */
+function isToldBy({ seq, tag, fields }: Landmark, outcomes: readonly Outcome[]): boolean {
+  if (tag !== 'job-finished' && tag !== 'task-answered') return false;
+  return outcomes.some(({ subject, ...one }) =>
+    tag === 'task-answered'
+      ? subject.uid === fields.uid
+      : subject.id === fields.job && one.seq < seq && (!one.settled || seq <= one.changed_seq),
   );
 }
 
-/** Return the key events, the commands and the outcomes of writes, without the scenario's routine. */
+/** Return the key events that need a row of their own. */
 export function withoutRoutine(
   state: Entities,
   landmarks: readonly Landmark[],
-  { commands, outcomes }: Record<'commands' | 'outcomes', readonly Landmark[]>,
-): (readonly Landmark[])[] {
+  outcomes: readonly Outcome[],
+): Landmark[] {
   const opening = openingOf(state, landmarks);
-  return [
-    landmarks.filter((mark) => !opening.has(mark)),
-    commands,
-    outcomes.filter((mark) => mark.tag !== 'value-chosen' || !isOwnWrite(state, mark, commands)),
-  ];
+  return landmarks.filter((mark) => !opening.has(mark) && !isToldBy(mark, outcomes));
 }

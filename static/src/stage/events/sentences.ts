@@ -3,7 +3,6 @@ import type { Fields, Landmark } from '../../history/types';
 import { formatMessage, has, messageParts, type Part } from '../../i18n';
 import { faultTitle } from '../../i18n/faults';
 import { punctuation } from '../../i18n/language';
-import { entryText, keyWrites } from '../../model/entry_label';
 import { list, number, record, text, type Entities } from '../../model/state';
 import { briefAnswer } from '../../model/submissions';
 import { jobLabel, podId, taskName } from '../../model/task_names';
@@ -125,10 +124,6 @@ export function eventSentence(state: Entities, mark: Landmark): readonly Part[] 
     ...fields,
     pod: state.get('task-number', pod) ? taskName(state, pod) : pod,
     is_task: Boolean(state.get('task-number', pod)?.job),
-    count: list(fields.voters).length,
-    writes: keyWrites(list(fields.value)).map((write) =>
-      write[0] === 'put' ? `${write[1]}=${write[2]}` : entryText([write]),
-    ),
   });
 }
 

@@ -12,10 +12,7 @@ type Event = [tag: string, fields: Fields];
 
 const marksOf = (events: Event[]): Landmark[] =>
   events.map(([tag, fields], seq) => ({ seq, atUs: seq * 1e6, tag, fields: { ...UNUSED, ...fields } }));
-const chosen = (value: number): Event => [
-  'value-chosen',
-  { value: [['put', 'y', value]], voters: ['s1', 's2'] },
-];
+const evicted: Event = ['pod-evicted', { pod: 'default/sum-0', node: 'c4' }];
 const bound = (pod: string): Event => ['pod-bound', { pod, node: 'c4' }];
 const taken = (type: string, fields: Fields): Event => [
   'command-taken',
@@ -88,7 +85,6 @@ it.each<[Event, string, string[]]>([
     's3 cannot send or receive messages',
     ['s3'],
   ],
-  [chosen(2), 'y=2 was chosen, with 2 votes', ['s1', 's2']],
   [bound('default/sum-0'), 'Task F was bound to c4', ['c4']],
   [bound('default/gone-0'), 'Pod gone-0 was bound to c4', ['c4']],
   [['job-finished', { job: 'default/sum', condition: 'Failed' }], 'Task F failed', []],
@@ -122,16 +118,19 @@ it.each<[Event, string, string[]]>([
   expect(streamRows(STATE, [marksOf([event])], 0, 5)[0]!.nodes).toEqual(nodes);
 });
 
-it('lists two writes, and folds more', () => {
-  expect(shown([chosen(1), chosen(2)])).toEqual([
-    'y=2 was chosen, with 2 votes',
-    'y=1 was chosen, with 2 votes',
-  ]);
-  expect(shown([chosen(1), chosen(2), chosen(3)])).toEqual(['y=3 was chosen, with 2 votes +2']);
+it('lists two evictions, and folds more', () => {
+  const row = 'Task F was evicted from c4';
+  expect(shown([evicted, evicted])).toEqual([row, row]);
+  expect(shown([evicted, evicted, evicted])).toEqual([`${row} +2`]);
+});
+
+it('never folds the submission of one task into that of another', () => {
+  const requested: Event = ['task-requested', { client: 'w1', uid: 'u2', job: '', what: '', count: 1 }];
+  expect(shown([requested, requested, requested])).toHaveLength(3);
 });
 
 it('keeps an action in view under load, and never folds across it', () => {
-  const load = Array.from({ length: 300 }, (_, index) => (index % 2 ? chosen(7) : bound('default/sum-0')));
+  const load = Array.from({ length: 300 }, (_, index) => (index % 2 ? evicted : bound('default/sum-0')));
   expect(shown([...load, killed('s1'), ...load]).map((row) => row.replace(/.* \+/, '+'))).toEqual([
     '+149',
     '+149',
@@ -146,8 +145,8 @@ it('shows nothing after the cursor', () => {
 });
 
 it('reads a bounded number of events', () => {
-  const flood = Array.from({ length: 10 * SCANNED_MAX }, () => chosen(1));
-  expect(shown(flood)).toEqual([`y=1 was chosen, with 2 votes +${SCANNED_MAX - 1}`]);
+  const flood = Array.from({ length: 10 * SCANNED_MAX }, () => evicted);
+  expect(shown(flood)).toEqual([`Task F was evicted from c4 +${SCANNED_MAX - 1}`]);
 });
 
 it.each([

@@ -29,14 +29,7 @@ export const SCANNED_MAX = 5_000;
 /** Another event says the same more plainly. */
 const OMITTED = new Set(['leader-elected', 'job-started', 'decision-saved', 'control-plane-resumed']);
 /** Load produces these, interleaved. They are folded across each other, but never across any other event. */
-const FREQUENT = new Set([
-  'value-chosen',
-  'operation-ended',
-  'pod-bound',
-  'pod-evicted',
-  'job-finished',
-  'message-refused',
-]);
+const FREQUENT = new Set(['pod-bound', 'pod-evicted', 'job-finished', 'message-refused']);
 /** Events of one instant that map to the same action share a row, which describes them all. */
 const ACTIONS: Readonly<Record<string, string>> = {
   'node-killed': 'kill',
@@ -51,7 +44,7 @@ const ACTIONS: Readonly<Record<string, string>> = {
   'fault-ended': 'repair',
 };
 /** Each of these is an action of its own. */
-const SEPARATE = new Set(['command-taken', 'fault-began', 'network-partitioned']);
+const SEPARATE = new Set(['command-taken', 'fault-began', 'network-partitioned', 'task-requested']);
 /** Without a quorum, these repeat for ever. They share a row once a candidate has tried again. */
 const CAMPAIGN = 'campaign-started';
 export const ROWS_MAX = 20;

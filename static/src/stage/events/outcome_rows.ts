@@ -1,0 +1,48 @@
+/** The rows of Events for the outcomes of the user's writes, reads and tasks. Pure. */
+import { outcomeParts, type Outcome } from '../../model/report/outcomes';
+import { list, text } from '../../model/state';
+import type { Glyph } from './scene';
+import { ROWS_MAX, type StreamRow } from './stream';
+
+export interface Row extends StreamRow {
+  key: string;
+  outcome?: Outcome;
+}
+
+const GLYPHS: Readonly<Record<string, Glyph>> = {
+  'took-effect': 'done',
+  read: 'done',
+  'read-nothing': 'done',
+  'task-completed': 'done',
+  'may-still': 'paused',
+  unknown: 'dot',
+  'task-restarted': 'work',
+  repeated: 'bad',
+  'task-repeated': 'bad',
+};
+
+function rowOf(outcome: Outcome): Row {
+  const { seq, changed_seq, changed_us, client, details } = outcome;
+  const nodes = [client, ...list(details.replicas), ...list(details.nodes), details.first, details.second];
+  return {
+    key: `outcome ${seq}`,
+    outcome,
+    mark: { seq: changed_seq, atUs: changed_us, tag: 'outcome', fields: {} },
+    endSeq: changed_seq,
+    sentence: () => outcomeParts(outcome).verdict,
+    glyph: outcome.reason === 'stale' ? 'refused' : (GLYPHS[outcome.verdict] ?? 'refused'),
+    nodes: nodes.map(text).filter(Boolean),
+    more: 0,
+  };
+}
+
+/** Add a row for each outcome that has something to say, at its last change. The newest comes first. */
+export function withOutcomes(rows: readonly StreamRow[], outcomes: readonly Outcome[]): Row[] {
+  const latest = outcomes
+    .filter(({ verdict }) => verdict !== 'pending')
+    .sort((a, b) => b.changed_seq - a.changed_seq || b.seq - a.seq)
+    .slice(0, ROWS_MAX);
+  return [...latest.map(rowOf), ...rows.map((row) => ({ ...row, key: String(row.mark.seq) }))]
+    .sort((a, b) => b.mark.atUs - a.mark.atUs)
+    .slice(0, ROWS_MAX);
+}
