@@ -30,8 +30,8 @@ from app.cli.options import (
     force_json_option,
     ignore_not_found_option,
 )
-from app.cli.outcomes import ENDING_TYPES, POLL_S, wait_for_ending
-from app.cli.output import echo, is_readable, print_result, sentence, warn
+from app.cli.outcomes import ENDING_TYPES, POLL_S, outcome_sentence, wait_for_ending
+from app.cli.output import echo, is_readable, one_line, print_result, sentence, warn
 from app.i18n import translate, translate_code
 
 TABLE = Path(__file__).with_name("actions.gen.json")
@@ -98,10 +98,12 @@ def _report_ending(server: Server, run_path: str, fields: dict[str, Any], accept
         report_result(accepted)
     elif fields["type"] not in OPERATION_TAGS:
         warn(sentence(translate_code("event", entry["type"], entry)))
-    elif is_readable():
-        echo(format_result(fields, entry | {"status": status}))
     elif status != "ok":
-        warn(format_result(fields, entry | {"status": status}))
+        (echo if is_readable() else warn)(
+            one_line(outcome_sentence(server, run_path, accepted["seq"]) or status)
+        )
+    elif is_readable():
+        echo(format_result(fields, entry))
     return EXIT_STATUS.get(status, NEGATIVE_STATUS)
 
 

@@ -14,17 +14,8 @@ OPERATION_TAGS = frozenset(
 
 
 def format_result(command: dict[str, Any], ended: dict[str, Any]) -> str:
-    """Format the entry that ended the operation of a command."""
-    if ended.get("type") == "operations-abandoned":
-        return translate(
-            "cli-kv-abandoned" if ended["status"] == "unknown" else "cli-kv-never-sent",
-            client=ended["client"],
-        )
-    tag, status, result = command["type"], ended["status"], ended["result"]
-    if status == "failed":
-        return translate("cli-kv-mismatch", found=_format_value(result))
-    if status != "ok":
-        return translate("cli-kv-unknown" if status == "unknown" else "cli-kv-rejected", status=status)
+    """Format the entry that ended the successful operation of a command."""
+    tag, result = command["type"], ended["result"]
     if tag == "get-key" and command.get("replica"):
         age = "" if result["silent_us"] is None else span_text(result["silent_us"])
         note = translate("cli-kv-stale", replica=command["replica"], slot=str(result["slot"]), age=age)

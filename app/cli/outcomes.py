@@ -46,6 +46,13 @@ def wait_for_ending(
         time.sleep(POLL_S)
 
 
+def outcome_sentence(server: Server, run_path: str, seq: int) -> str:
+    """Return what became of the command at entry `seq`, or "" if the report no longer has it."""
+    while not (summary := server.request("GET", f"{run_path}/summary"))["complete"]:
+        pass  # Each request reads more of a long log.
+    return next((one["sentence"] for one in summary["outcomes"] if one["seq"] == seq), "")
+
+
 def _new_entries(server: Server, path: str, query: dict[str, Any]) -> Iterator[Entry]:
     """Yield the entries from the query's `from_seq` on, and advance it."""
     while True:

@@ -12,11 +12,13 @@ from app.i18n.columns import pad_left
 
 
 def format_summary(summary: dict[str, Any], label_width: int = 17) -> str:
-    """Format the downtime, each line with its time, the incidents, and the requests to each Service."""
+    """Format the downtime, each line and outcome with its time, the incidents, and the requests to each Service."""
     rows = [(translate("summary-downtime"), seconds(summary["downtime_us"]))]
     incidents = summary["incidents"]
     lines = [line for line in summary["lines"] if not (incidents and line.get("episode"))]
-    rows += [(seconds(line["at_us"]), one_line(line["text"])) for line in lines]
+    timed = [(line["at_us"], line["text"]) for line in lines]
+    timed += [(outcome["changed_us"], outcome["sentence"]) for outcome in summary["outcomes"]]
+    rows += [(seconds(at_us), one_line(text)) for at_us, text in sorted(timed, key=lambda row: row[0])]
     if summary["omitted"]:
         rows.append(("", translate("summary-omitted", count=summary["omitted"])))
     for incident in sorted(incidents, key=lambda incident: incident["at_us"]):

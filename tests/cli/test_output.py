@@ -99,10 +99,13 @@ def test_key_value_commands_print_their_results(terminal: Any) -> None:
         ("put w1 color blue", "OK"),
         ("get w2 color", "blue"),
         ("get w1 color --replica s3", r".+\nStale read from s3 at slot \d+.*"),
-        ("cas w1 color red green", "The comparison failed, so nothing was written. Found: blue"),
+        (
+            "cas w1 color red green",
+            "Setting color .* never took effect. The comparison failed: it found blue.",
+        ),
         ("append w1 color ish", "blueish"),
         ("range w1 --start c --end d", ".*color.*blueish.*"),
-        ("txn w1 --expect color=red --put a=1", "The comparison failed.*"),
+        ("txn w1 --expect color=red --put a=1", "The transaction never took effect. The comparison failed.*"),
         ("delete w1 color", "OK. Previous value: blueish"),
     ]:
         printed = terminal(f"kv {line}", int("failed" in expected)).stdout

@@ -9,6 +9,7 @@ from msgspec.structs import replace
 
 from app.checking.health import leader_of
 from app.checking.health.leaders import claimants_of
+from app.i18n import without_full_stop
 from app.teaching.drafts import picture
 from app.teaching.drafts.model import LEADERSHIP, Candidate, Slide, sentence, slide_of
 from app.teaching.drafts.picture import CONSENSUS
@@ -16,15 +17,17 @@ from app.teaching.drafts.reader import Reader
 from app.vocabulary.background import is_background_session
 from app.vocabulary.base import ClusterState, Fields
 from app.vocabulary.ids import MS
-from app.world.report.model import Report
+from app.world.report.model import Outcome, Report
+from app.world.report.outcome_text import outcome_parts
 
 SLOW_US, IN_FLIGHT_US = 2_500 * MS, 120 * MS
 """An operation that takes longer is told as waiting. A candidate's requests are on their way after this long."""
 
 
 class ConsensusReader(Reader):
-    def __init__(self, state: ClusterState) -> None:
+    def __init__(self, state: ClusterState, report: Report, protocol: str) -> None:
         super().__init__(state)
+        self._outcomes, self._protocol = {one.seq: one for one in report.outcomes}, protocol
         self._commands: dict[int, Fields] = {}
         self._operations: dict[str, tuple[Fields, Candidate]] = {}
         self._campaigns_us: dict[str, int] = {}
@@ -56,6 +59,7 @@ class ConsensusReader(Reader):
         if not command or command["type"] == "set-rate" or is_background_session(event["session"]):
             return
         name, fields = f"{event['session']} {event['number']}", command | {"client": event["client"]}
+        fields["seq"] = event["cause"]
         fields["operation"] = sentence("operation", **command)
         describe = partial(_describe_waiting, fields)
         waiting = self.add("action", "waiting", {name}, describe, settle_us=0, commands=[command["type"]])
@@ -79,14 +83,14 @@ class ConsensusReader(Reader):
         if name not in self._operations:
             return
         fields, waiting = self._operations.pop(name)
-        code, result = event["status"] if event["status"] in ("ok", "unknown") else "failed", event["result"]
-        if code == "ok" and fields["type"] == "get-key":
-            if isinstance(result, dict):  # A read from a replica's own state.
-                result = result.get("value")
-            code = "absent" if result is None else "read"
-        describe = partial(_describe_result, f"operation-{code}", fields | {"result": result})
-        ended = self.add("recovery", f"operation-{code}", {name}, describe, settle_us=0)
-        if self._withdraw(waiting):
+        is_short = self._withdraw(waiting)
+        if (outcome := self._outcomes.get(fields["seq"])) is None:
+            return
+        kind = "read" if outcome.verdict == "read" else outcome.told
+        describe = partial(_describe_outcome, outcome, self._protocol, fields)
+        ended = self.add("recovery", f"operation-{kind}", {name}, describe, settle_us=0)
+        ended.at_us = outcome.changed_us  # What became of a write can be decided long after its timeout.
+        if is_short:
             ended.role, ended.commands = "action", waiting.commands
 
 
@@ -133,8 +137,13 @@ def _slot_of(command: Fields, state: ClusterState) -> int:
 
 def _describe_waiting(fields: Fields, state: ClusterState) -> Slide | None:
     is_busy = state.get("memory", {}).get(fields["client"], {}).get("busy")
-    return _describe_result("waiting", fields, state) if is_busy else None
+    subject = replace(CONSENSUS, slot=_slot_of(fields, state))
+    return slide_of("waiting", subject, [fields["client"]], **fields) if is_busy else None
 
 
-def _describe_result(code: str, fields: Fields, state: ClusterState) -> Slide:
-    return slide_of(code, replace(CONSENSUS, slot=_slot_of(fields, state)), [fields["client"]], **fields)
+def _describe_outcome(outcome: Outcome, protocol: str, command: Fields, state: ClusterState) -> Slide:
+    verdict, reason, _ = outcome_parts(outcome, protocol)
+    subject = replace(CONSENSUS, slot=_slot_of(command, state))
+    fields = {"seq": outcome.seq, "code": outcome.verdict, "told": outcome.told, "kind": outcome.kind}
+    slide = slide_of("outcome", subject, [outcome.client], **fields, verdict=verdict)
+    return replace(slide, notes=[without_full_stop(reason)])

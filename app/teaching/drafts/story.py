@@ -34,7 +34,7 @@ CALM_US = 12 * SECOND
 _TOLD_BETTER_BY = {
     "ready": (("served", "website", "crash-loop"), 8 * SECOND),
     "no-leader": (("campaign",), SECOND),
-    "unanswered": (("operation-unknown",), 0),
+    "unanswered": (("operation-timed-out",), 0),
     "operation-read": (("stale-read",), 0),
 }
 """By kind of candidate: the kinds that make its step redundant, if one is this close."""
@@ -110,7 +110,7 @@ def _start_us(candidate: Candidate) -> int:
 
 def _candidates(report: Report, protocol: str, log: Log, from_us: int, to_us: int) -> list[Candidate]:
     """Return all that could be told, in order of time."""
-    results, times_us = _read(log, {episode.seq for episode in report.episodes}, from_us, to_us)
+    results, times_us = _read(report, protocol, log, from_us, to_us)
     results = [result for result in results if result.at_us <= to_us]
     lines = [line for line in report.lines if from_us <= line.at_us <= to_us]
     found = [*action_candidates(lines, results), *results]
@@ -135,12 +135,14 @@ def _is_redundant(candidate: Candidate, candidates: list[Candidate]) -> bool:
     )
 
 
-def _read(log: Log, seqs: set[int], from_us: int, to_us: int) -> tuple[list[Candidate], dict[int, int]]:
-    """Return the candidates in a story's first entries, and when the episodes of `seqs` become visible."""
+def _read(
+    report: Report, protocol: str, log: Log, from_us: int, to_us: int
+) -> tuple[list[Candidate], dict[int, int]]:
+    """Return the candidates in a story's first entries, and when its episodes become visible."""
     cursor, times_us = log(from_us or -1), {}
-    state = cursor.state
+    state, seqs = cursor.state, {episode.seq for episode in report.episodes}
     workloads = WorkloadReader(state)
-    readers = [ConsensusReader(state), workloads, ServiceReader(state), PodReader(state)]
+    readers = [ConsensusReader(state, report, protocol), workloads, ServiceReader(state), PodReader(state)]
     for entry in islice(takewhile(lambda entry: entry.at_us <= to_us, cursor.remaining()), ENTRIES_MAX):
         fold(state, entry.changes)
         if entry.seq in seqs:

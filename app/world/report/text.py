@@ -110,7 +110,7 @@ def _limited(episodes: Iterable[Episode]) -> Iterable[Episode]:
 
 
 def _describe_lines(report: Report, protocol: str) -> list[dict[str, Any]]:
-    """Describe the lines and the episodes in order of time. A total is left out if episodes account for all of it."""
+    """Describe the lines and episodes in order of time. A total is left out if episodes or outcomes cover all of it."""
     added, covered = [], Counter[str]()
     for episode in report.episodes:
         has_earlier_cause = episode.cause is not None and episode.cause.at_us < episode.from_us
@@ -121,7 +121,12 @@ def _describe_lines(report: Report, protocol: str) -> list[dict[str, Any]]:
             added.append(
                 where | {"text": episode_text(episode, report.to_us, protocol), "episode": episode.number}
             )
-    kept = [line for line in report.lines if line.fields.get("count", -1) != covered[line.code]]
+    told = {"unanswered": sum(one.told == "timed-out" and one.kind != "task" for one in report.outcomes)}
+    kept = [
+        line
+        for line in report.lines
+        if line.fields.get("count", -1) not in (covered[line.code], told.get(line.code))
+    ]
     described = [describe_line(line, report.to_us, protocol) for line in kept] + added
     return sorted(described, key=lambda line: (line["at_us"], line["seq"]))
 

@@ -35,11 +35,21 @@ export interface Row extends Pick<RunSummary['lines'][number], 'seq' | 'at_us' |
   episode?: number | undefined;
 }
 
-/** Return a summary's lines, with each incident in place of its episodes. It follows the lines of its instant. */
-export function rowsOf({ lines, incidents }: Pick<RunSummary, 'lines' | 'incidents'>): Row[] {
+/** Return a summary's lines, with each incident in place of its episodes, and its outcomes. These follow the lines of their instant. */
+export function rowsOf({
+  lines,
+  incidents,
+  outcomes,
+}: Pick<RunSummary, 'lines' | 'incidents' | 'outcomes'>): Row[] {
   const others = lines.filter(({ episode }) => !episode).map((line) => ({ ...line, episode: undefined }));
   const rows = incidents.map((one) => ({ ...one, kind: 'incident', episode: one.effects[0]?.[0] }));
-  return [...others, ...rows].sort((a, b) => a.at_us - b.at_us);
+  const ends = outcomes.map((one) => ({
+    seq: one.changed_seq,
+    at_us: one.changed_us,
+    kind: 'outcome',
+    text: one.sentence,
+  }));
+  return [...others, ...rows, ...ends].sort((a, b) => a.at_us - b.at_us);
 }
 
 /** Return the name that the user gave a run, or else one after its worst episode or its tasks. */

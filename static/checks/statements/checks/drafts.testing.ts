@@ -40,19 +40,8 @@ function isOperation({ client, op: [verb, key, value] }: LogEvent, fields: Loose
       : verb.startsWith('get')
         ? `read of ${key}`
         : `operation on ${key}`;
-  return client === fields.client && text === (fields.operation ?? `read of ${fields.key}`);
+  return client === fields.client && text === fields.operation;
 }
-
-const ended =
-  (status: string, holds: (event: LogEvent, fields: Loose, log: LogReading) => boolean = () => true): Check =>
-  (fields, log, shown) =>
-    inStep(log, shown, 'operation-ended').some(
-      (event) =>
-        event.status === status && isOperation(invocationOf(log, event), fields) && holds(event, fields, log),
-    );
-
-const valueRead = ({ result }: LogEvent): unknown =>
-  typeof result === 'object' ? (result?.value ?? null) : result;
 
 const isWaiting: Check = (fields, log) =>
   log
@@ -103,11 +92,7 @@ export const DRAFT_CHECKS: Checks = {
   'draft-action-set-rate': ({ rate }, ...rest) =>
     wasCommanded('set-rate')({ per_1000_s: Math.round(1000 * rate) }, ...rest),
   'draft-waiting': isWaiting,
-  'draft-operation-ok': ended('ok'),
-  'draft-operation-failed': ended('failed'),
-  'draft-operation-unknown': ended('unknown'),
-  'draft-operation-read': ended('ok', (event, { result }) => result !== null && valueRead(event) === result),
-  'draft-operation-absent': ended('ok', (event) => valueRead(event) === null),
+  'draft-outcome': ({ seq, code }, log) => log.get('outcome', `${seq}`).verdict === code,
 
   'draft-overwritten': ({ others }, _log, shown) =>
     episodesOf(shown, 'write-overwritten').some(({ cost }) => cost.overwritten_writes === others + 1),

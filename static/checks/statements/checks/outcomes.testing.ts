@@ -85,7 +85,7 @@ export const OUTCOME_FAMILY: [RegExp, (code: string) => Check] = [
   /^outcome-/,
   (code) =>
     (fields, log, { data }) =>
-      CLAIMS[code.replace('outcome-', '')]?.(fields, factsOf(log, data.seq), log) ?? true,
+      CLAIMS[code.replace('outcome-', '')]?.(fields, factsOf(log, data.command), log) ?? true,
 ];
 
 export const OUTCOME_RELATIONS: Relations = {
@@ -94,6 +94,6 @@ export const OUTCOME_RELATIONS: Relations = {
       screen.log
         .events('command-taken')
         .flatMap(({ seq, command }) => (SUBMISSIONS.test(command.type) ? seq : [])),
-      shownAt(screen, 'outcome').map(({ data }) => data.seq),
+      shownAt(screen, 'outcome').map(({ data }) => data.command),
     ),
 };

@@ -146,18 +146,9 @@ const CONSENSUS_CLAIMS: Claims = {
   'line-not-elected': (log, start) => !facts.isElected(log, start) && facts.surrenderOf(log, start),
   'line-deposed': (log, start) => facts.isElected(log, start) && facts.surrenderOf(log, start),
   'line-local': facts.isLocalRead,
-  'line-lost': (log, start) =>
-    facts.isAmbiguous(log, start)
-      ? facts.surrenderOf(log, start) && !facts.decisionOf(log, start)
-      : facts.isLost(log, start),
 };
 
 const TROUBLE_CLAIMS: Claims = {
-  'line-rejected': (log, start) =>
-    facts.isOperation(start)
-      ? !['ok', 'unknown'].includes(facts.eventOf(log, start, 'operation-ended')!.status)
-      : outcomeOf(log, start) && !facts.jobOf(log, start),
-  'line-unknown': (log, start) => facts.surrenderOf(log, start),
   'line-no-leader': (log) => log.leader === '',
   'line-no-quorum': (log, _, fields) =>
     isQuorum(log, fields) &&

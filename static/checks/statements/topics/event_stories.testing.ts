@@ -72,6 +72,12 @@ export const EVENT_STORIES: Record<string, Story> = {
       [3, ...on('kill', 'c1')],
     ],
   },
+  'a computation that no client waits for': {
+    steps: [
+      [5, { type: 'submit-computation', what: 'primes', size: 100, pieces: 2 }],
+      [12, write('s1')],
+    ],
+  },
   'disks that crash their replicas': {
     steps: [[3, { type: 'fail-disk', node: 's2' }, { type: 'tear-write', node: 's3' }, write('s1')]],
   },

@@ -54,7 +54,7 @@ async function readOutcomes({ state }: Timeline): Promise<Reading[]> {
     const read = () =>
       Object.values(outcomeParts(outcome)).map((parts) => ({
         place: 'outcome',
-        data: { seq: outcome.seq },
+        data: { command: outcome.seq },
         text: parts.map(({ text }) => text).join(''),
       }));
     items.push(...(await withStatements(read)));

@@ -3,6 +3,7 @@ import { consensusLine } from '../../../src/stage/steps/line/consensus';
 import { badgesOf } from '../../../src/stage/steps/line/layout';
 import { taskLine } from '../../../src/stage/steps/line/task';
 import { ONE_TASK } from '../../../src/stage/workloads/commands';
+import { OUTCOME_FAMILY } from '../checks/outcomes.testing';
 import { STEP_CHECKS, STEP_RELATIONS } from '../checks/steps.testing';
 import { on, split, type Story } from '../story.testing';
 import type { Topic } from '../topic.testing';
@@ -158,6 +159,7 @@ export const steps: Topic = {
   },
   covers: /^follow-line-/,
   checks: STEP_CHECKS,
+  families: [OUTCOME_FAMILY],
   labels: [
     'follow-requested',
     ...['step', 'step-about', ...INVITATIONS].map((code) => `follow-line-${code}`),

@@ -22,3 +22,10 @@ export function outcomeParts(outcome: Outcome): Record<'verdict' | 'reason' | 's
     seen: parts('response'),
   };
 }
+
+/** Return what became of it, and why. */
+export function outcomeSentence(outcome: Outcome): string {
+  const { verdict, reason } = outcomeParts(outcome);
+  const plain = (parts: Part[]): string => parts.map(({ text }) => text).join('');
+  return formatMessage('outcome', 'sentence', { verdict: plain(verdict), reason: plain(reason) });
+}

@@ -6,6 +6,7 @@ The phases of the followed subject, the sentence of its current step, and Next a
   import { tick, untrack } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
   import { formatMessage, type FieldsOf } from '../../i18n';
+  import { outcomeSentence } from '../../model/report/outcomes';
   import { useApp } from '../../page/app.svelte';
   import { viewOptions } from '../../page/view_options.svelte';
   import Icon from '../../widgets/Icon.svelte';
@@ -26,11 +27,12 @@ The phases of the followed subject, the sentence of its current step, and Next a
   const phases = $derived(story ? phasesOf(story, step) : []);
   const hasNext = $derived((void app.tick, following.canMove(app, 1)));
   const sentence = $derived(story && step ? sentenceOf(app.state, story, step) : '');
-  const ending = $derived(
-    story === null || following.stale || hasNext
-      ? ''
-      : text(index < story.steps.length - 1 ? 'end-waiting' : `end-${story.state}`),
-  );
+  const ending = $derived.by(() => {
+    if (story === null || following.stale || hasNext) return '';
+    if (index < story.steps.length - 1) return text('end-waiting');
+    const outcome = (void app.tick, following.outcome(app));
+    return outcome ? outcomeSentence(outcome) : text(`end-${story.state}`);
+  });
 
   viewOptions.bind(
     () => ({ follow: following.link }),

@@ -2,6 +2,7 @@
 import { SvelteSet } from 'svelte/reactivity';
 import type { FollowedModel, FollowedStep } from '../../contract/rest.gen';
 import { isBallot } from '../../i18n';
+import type { Outcome } from '../../model/report/outcomes';
 import { list, nodesOf } from '../../model/state';
 import { showsRun } from '../../page/address';
 import type { AppState } from '../../page/app.svelte';
@@ -95,6 +96,16 @@ class Following implements Steps {
   /** Whether a command or a branch may have changed the steps, which are being requested again. */
   get stale(): boolean {
     return this.#staleSeq < Infinity;
+  }
+
+  /** Return what had become of the followed write, read or Job at the cursor, if that is known. */
+  outcome({ report, timeline }: AppState): Outcome | undefined {
+    const seq = Number(this.#query.entry);
+    const [commands, job] = [[seq, timeline.entry(seq)?.[2]], this.story?.subject.job];
+    const found = report.outcomes.find(
+      (one) => commands.includes(one.seq) || (job && one.subject.uid === job),
+    );
+    return found?.verdict === 'pending' ? undefined : found;
   }
 
   /** Return whether something on the stage is unrelated to the selected step. */

@@ -85,11 +85,6 @@ cli-in-run = Run { $run }: { $message }
 cli-kv-ok = OK
 cli-kv-no-value = (no value)
 cli-kv-deleted = OK. Previous value: { $value }
-cli-kv-mismatch = The comparison failed, so nothing was written. Found: { $found }
-cli-kv-unknown = The operation timed out or its session expired. It may still take effect.
-cli-kv-abandoned = { $client } crashed before it got a response. The operation may still take effect.
-cli-kv-never-sent = { $client } crashed before it sent the operation, which had no effect.
-cli-kv-rejected = The operation was rejected with status { $status }.
 cli-kv-stale = Stale read from { $replica } at slot { $slot }{ OPTIONAL($age, before: "; it last heard from a leader ", after: " ago") }.
 
 ## Runs on a server

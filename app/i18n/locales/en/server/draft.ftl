@@ -245,24 +245,15 @@ draft-operation = { $type ->
 draft-heading-waiting = A client waits
 draft-waiting = The client { $client } has sent its { $operation }, and is still waiting for an answer
 draft-note-waiting = A client cannot tell a slow cluster from a broken one. It can only wait and retry
-draft-heading-operation-ok = A client is answered
-draft-operation-ok = { $client }'s { $operation } { $type ->
-    [put-key] is committed and confirmed
-   *[other] succeeds
+draft-heading-outcome = { $told ->
+    [ok] { $kind ->
+        [read] A client reads
+       *[write] A client is answered
+      }
+    [rejected] An operation fails
+   *[timed-out] A client gets no answer
   }
-draft-note-operation-ok = A write is confirmed only after a quorum has stored it
-draft-heading-operation-failed = An operation fails
-draft-operation-failed = { $client }'s { $operation } fails
-draft-note-operation-failed = The client knows that this operation changed nothing
-draft-heading-operation-unknown = A client gives up
-draft-operation-unknown = { $client }'s { $operation } ends without a confirmation
-draft-note-operation-unknown = Without an answer, a client cannot know whether its operation took effect
-draft-heading-operation-read = A client reads
-draft-operation-read = The client { $client } reads { $key }={ $result }
-draft-note-operation-read = A read through the leader sees every confirmed write. One from a replica's own state can be stale
-draft-heading-operation-absent = Nothing to read
-draft-operation-absent = The client { $client } finds no value for { $key }
-draft-note-operation-absent = A replica has a key only once it has applied a write to it
+draft-outcome = { $verdict }
 
 ## Services
 

@@ -53,11 +53,6 @@ cli-in-run = 运行 { $run }：{ $message }
 cli-kv-ok = 成功
 cli-kv-no-value = （无值）
 cli-kv-deleted = 成功。原来的值：{ $value }
-cli-kv-mismatch = 比较失败，未写入任何内容。实际的值：{ $found }
-cli-kv-unknown = 操作超时或会话已过期，但它仍可能生效。
-cli-kv-abandoned = { $client } 在收到响应之前崩溃了。该操作仍可能生效。
-cli-kv-never-sent = { $client } 在发送操作之前崩溃了，该操作没有生效。
-cli-kv-rejected = 操作被拒绝，状态为 { $status }。
 cli-kv-stale = 来自 { $replica } 的陈旧读，槽位 { $slot }{ OPTIONAL($age, before: "；该副本上次收到领导者的消息是在 ", after: " 前") }。
 
 ## Runs on a server

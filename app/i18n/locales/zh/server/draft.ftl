@@ -215,24 +215,15 @@ draft-operation = { $type ->
 draft-heading-waiting = 客户端在等待
 draft-waiting = 客户端 { $client } 的{ $operation }已发出，但还没有得到应答
 draft-note-waiting = 客户端分不清集群是慢还是坏了，只能等待并重试
-draft-heading-operation-ok = 客户端得到答复
-draft-operation-ok = { $client } 的{ $operation }{ $type ->
-    [put-key] 已提交并得到确认
-   *[other] 成功
+draft-heading-outcome = { $told ->
+    [ok] { $kind ->
+        [read] 客户端读取
+       *[write] 客户端得到答复
+      }
+    [rejected] 操作失败
+   *[timed-out] 客户端未得到答复
   }
-draft-note-operation-ok = 写入只有被法定人数保存之后才会得到确认
-draft-heading-operation-failed = 操作失败
-draft-operation-failed = { $client } 的{ $operation }失败
-draft-note-operation-failed = 客户端知道这次操作没有改变任何数据
-draft-heading-operation-unknown = 客户端放弃等待
-draft-operation-unknown = { $client } 的{ $operation }最终未得到确认
-draft-note-operation-unknown = 没有应答，客户端就无法知道操作是否生效
-draft-heading-operation-read = 客户端读取
-draft-operation-read = 客户端 { $client } 读到 { $key }={ $result }
-draft-note-operation-read = 通过领导者读取能看到所有已确认的写入，读取副本的本地状态则可能得到旧值
-draft-heading-operation-absent = 没有读到值
-draft-operation-absent = 客户端 { $client } 没有读到 { $key } 的值
-draft-note-operation-absent = 副本应用了对某个键的写入之后，才会有这个键
+draft-outcome = { $verdict }
 
 ## Services
 

@@ -9,7 +9,7 @@ import { termColour } from '../../../model/terms';
 import { usesTerms } from '../../../model/test_run';
 import { follow } from '../wording';
 import { usersSubmission } from './jobs';
-import { lineText, LINGER_US, type Line } from './line';
+import { lineText, LINGER_US, withOutcome, type Line } from './line';
 import { progressOf } from './progress';
 import { recentProposals, type Proposal, type Proposals } from './proposals';
 
@@ -108,7 +108,7 @@ export function consensusLine(timeline: Timeline): Line | null {
     colour: termColour(proposal.ballot ?? winnersOf(state).at(-1)?.ballot),
     command: proposal.command,
   };
-  if (kind !== 'placement') return line;
+  if (kind !== 'placement') return kind === 'operation' ? withOutcome(state, line) : line;
   return {
     ...line,
     sentence: progress.status === 'normal' ? lineText('placement-is-write') : progress.sentence,

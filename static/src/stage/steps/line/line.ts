@@ -1,6 +1,7 @@
 /** What a step line says, and the sentences that both cards share. Pure. */
 import { listText, moreText, type FieldsOf } from '../../../i18n';
 import { membersOf, viableCandidates } from '../../../model/health/leaders';
+import { outcomeSentence, outcomesOf, type Outcome } from '../../../model/report/outcomes';
 import type { Entities } from '../../../model/state';
 import type { Subject } from '../following.svelte';
 import { capitalize, follow } from '../wording';
@@ -59,6 +60,20 @@ export const skipped = withStatus('skipped');
 
 export function moving(done: number, motion: Motion, ...sentences: string[]): Progress {
   return { ...normal(done, ...sentences), motion };
+}
+
+/** Return whether an outcome says more than the steps that led to it. */
+function isSurprising({ kind, told, verdict }: Outcome): boolean {
+  if (kind !== 'task') return told === 'timed-out' || told === 'rejected';
+  return /^task-(missing|rejected)$/.test(verdict) || (verdict === 'task-repeated' && told !== 'waiting');
+}
+
+/** Say what became of the line's command, if it has not simply succeeded. */
+export function withOutcome(state: Entities, line: Line): Line {
+  const outcome = outcomesOf(state).find(({ seq }) => seq === line.command);
+  if (!outcome || !isSurprising(outcome)) return line;
+  const isLost = outcome.verdict === 'never' && line.status === 'stuck';
+  return { ...line, sentence: outcomeSentence(outcome), status: isLost ? 'failed' : line.status };
 }
 
 /** Say which replicas keep a candidate or a leader from its quorum, or return "" if it reaches one. */

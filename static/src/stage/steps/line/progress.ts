@@ -31,14 +31,18 @@ function say({ family, value }: Context, code: string, nodes: readonly string[],
   return worded(family, code, { ...fields, node: namesText(nodes), count: nodes.length, value, log: true });
 }
 
+/** The outcome replaces this sentence, unless the run was recorded without one. */
+const answered = ({ value }: Context, { node }: Proposal): string =>
+  follow('answered', { node, value, status: 'failed' });
+
 function learningProgress(context: Context, proposal: Proposal): Progress {
-  const { state, nowUs, value, applied } = context;
+  const { state, nowUs, applied } = context;
   const [slot, replicas, leader] = [proposal.chosenSlot!, membersOf(state), leaderOf(state)];
   const learners = replicas.members.filter((node) => (applied.get(node) ?? 0) >= slot);
   const missing = replicas.members.filter((node) => !learners.includes(node));
   const reachable = leader === '' ? replicas.voters : replicas.reachedBy(leader);
   const done = missing.some((node) => reachable.includes(node)) ? LEARN : FINISHED;
-  if (proposal.outcome === 'rejected') return stuck(done, lineText('rejected', { value }));
+  if (proposal.outcome === 'rejected') return stuck(done, answered(context, proposal));
   const behind = missing.length > 0 ? lineText('behind', { missing: namesText(missing) }) : '';
   if (done === FINISHED)
     return normal(done, learners.length > 0 ? say(context, 'learned', learners) : '', behind);
@@ -149,14 +153,14 @@ function operationProgress(context: Context, proposal: Proposal): Progress {
   const { node, outcome, slots } = proposal;
   if (outcome === 'local' || proposal.operation[0] === 'get-as-is') return skipped(0, lineText('local'));
   const copies = openCopies(state, proposal);
-  if (outcome === 'abandoned' && slots.size > 0 && copies.length === 0)
-    return failed(ACCEPT, lineText('lost', { value }));
+  const gaveUp = () => follow('gave-up', { node, value, read: false });
+  if (outcome === 'abandoned' && slots.size > 0 && copies.length === 0) return failed(ACCEPT, gaveUp());
   // A leader took the first two steps at its election, for all slots.
   const leaders = winnersOf(state).flatMap((claim) => (isUp(state, claim.node) ? claim.node : []));
   let done = leaders.length > 0 ? ACCEPT : PREPARE;
   if (copies.some(({ hasQuorum }) => hasQuorum)) done = DECIDE;
-  if (outcome === 'rejected') return failed(done, lineText('rejected', { value }));
-  if (outcome === 'abandoned') return stuck(done, lineText('unknown', { node, value }));
+  if (outcome === 'rejected') return failed(done, answered(context, proposal));
+  if (outcome === 'abandoned') return stuck(done, gaveUp());
   if (leaders.length === 0) return withoutLeader(state, done, value);
   return requestProgress(context, proposal, leaders, done);
 }

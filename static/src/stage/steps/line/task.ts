@@ -175,11 +175,9 @@ function slowestProgress(timeline: Timeline, { uid, count, client }: Submission,
 }
 
 function endingOf({ outcome, client, answer }: Submission, api: string, done: number, value: string) {
-  if (outcome === 'crashed')
-    return stuck(done, follow(client ? 'task-abandoned' : 'line-unknown', { node: client || api, value }));
-  const fields = { node: client, value, outcome, answer: answer ? briefAnswer(answer) : '' };
-  const ended = ENDINGS.includes(outcome) ? 'job-ended' : 'line-rejected';
-  const sentence = follow(client === '' ? ended : 'task-answered', fields);
+  if (outcome === 'crashed') return stuck(done, follow('task-abandoned', { node: client || api, value }));
+  const fields = { node: client || api, value, outcome, answer: answer ? briefAnswer(answer) : '' };
+  const sentence = follow(client === '' && ENDINGS.includes(outcome) ? 'job-ended' : 'task-answered', fields);
   return outcome === 'Complete' ? normal(FINISHED, sentence) : failed(done, sentence);
 }
 
@@ -215,12 +213,12 @@ export function taskLine(timeline: Timeline, selected = ''): Line | null {
   const submission = usersSubmission(timeline, isUnfinished(timeline.state, selected) ? selected : '');
   if (submission === undefined || timeline.nowUs >= submission.endUs + LINGER_US) return null;
   const [title, value] = namesOf(timeline.state, submission);
-  return {
+  return withOutcome(timeline.state, {
     ...progressOf(timeline, submission, value),
     subject: { kind: 'entry', seq: submission.seq, atUs: submission.startUs },
     title,
     family: 'kubernetes',
     colour: 'task',
     command: timeline.entry(submission.seq)?.[2] ?? undefined,
-  };
+  });
 }
