@@ -21,7 +21,7 @@ Log = Callable[[int], StateCursor]
 Role = Literal["setup", "action", "repair", "harm", "detection", "recovery"]
 LEADERSHIP = "leadership"
 _PROPER_NOUN = re.compile(r"[A-Z]\w*[A-Z]|(Kubernetes|Deployment|Service|Job|Pod)\b")
-_IDENTIFIER = re.compile(r"[\w-]*\d")
+_IDENTIFIER = re.compile(r"[\w-]*\d|\S+=")
 
 
 class Slide(Struct):
@@ -96,5 +96,5 @@ def as_clause(text: str) -> str:
 
 
 def capitalized(text: str) -> str:
-    """Begin a sentence in upper case, unless it begins with a name such as s1."""
+    """Begin a sentence in upper case, unless it begins with a name such as s1 or a write such as x=7."""
     return text if _IDENTIFIER.match(text) else text[:1].upper() + text[1:]

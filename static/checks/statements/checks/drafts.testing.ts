@@ -5,7 +5,6 @@
 import { isSpan, sameSet, says } from './check.testing';
 import type { Check, Checks, Relations, Shown, Statement } from './check.testing';
 import type { LogEvent, LogReading, Loose } from './log.testing';
-import { invocationOf } from './quorum.testing';
 import { COST_NAMES, downtimeUs, episodesOf, forEach, statedCost, totalCost } from './summary.testing';
 import { failedRequests, successfulRequests } from './totals.testing';
 

@@ -25,7 +25,7 @@ import { jobLabel, taskName } from '../../../model/task_names';
 import { capitalize, follow } from '../wording';
 import { isUnfinished, podsOf, usersSubmission, type Submission } from './jobs';
 import { assignmentOf } from './journey';
-import { failed, lineText, LINGER_US, moving, normal, stuck, withoutLeader } from './line';
+import { failed, lineText, LINGER_US, moving, normal, stuck, withOutcome, withoutLeader } from './line';
 import type { Line, Progress } from './line';
 import { recentProposals } from './proposals';
 import { recentReader } from './recent';
