@@ -83,7 +83,7 @@ def conclude_job(job: Submission) -> Conclusion:
     if job.repeated:
         task = job.repeated[0]
         nodes = list(dict.fromkeys(job.completions[task]))
-        details = _about(task) | {"nodes": nodes, "repeated": len(job.repeated)}
+        details = _about(job, task) | {"nodes": nodes, "repeated": len(job.repeated)}
         return "task-repeated", "ran-again", details
     if done >= job.count:
         return "task-completed", *_why_completed(job)
@@ -97,8 +97,9 @@ def conclude_job(job: Submission) -> Conclusion:
     return "pending", "running" if job.first_nodes else "not-started", {}
 
 
-def _about(task: int) -> dict[str, Any]:
-    return {"task": letters_of(task) if task >= 0 else ""}
+def _about(job: Submission, task: int) -> dict[str, Any]:
+    """Name one of several tasks."""
+    return {"task": letters_of(task) if task >= 0 and job.count > 1 else ""}
 
 
 def _why_completed(job: Submission) -> tuple[str, dict[str, Any]]:
@@ -111,7 +112,7 @@ def _why_completed(job: Submission) -> tuple[str, dict[str, Any]]:
 def _why_restarted(job: Submission) -> tuple[str, dict[str, Any]]:
     task, second = next(iter(job.restarted.items()))
     first = job.first_nodes[task]
-    details = _about(task) | {"first": first, "second": second}
+    details = _about(job, task) | {"first": first, "second": second}
     if job.completions.get(task, [""])[0] == first != second:
         return "completed-unnoticed", details
     attempts = [node for pod, node in job.running.items() if job.tasks[pod] == task]

@@ -20,7 +20,6 @@ outcome-tasks = { $form ->
   }{ OPTIONAL($job, before: " (Job ", after: ")") }
 outcome-label-seen = { $client } saw
 outcome-label-why = Why
-outcome-label-nodes = Nodes
 outcome-show = Show that moment
 outcome-placement = { $task } on { $node }
 
@@ -132,10 +131,10 @@ outcome-reason-ran = { $count ->
    *[other] Each ran once. They used { $nodes }.
   }
 outcome-reason-unreported = Kubernetes has yet to record the result from { $nodes }.
-outcome-reason-started-over = The attempt{ OPTIONAL($task, before: " at ") } on { $first } was lost, so it started again from the beginning on { $second }.
-outcome-reason-may-run-twice = Kubernetes gave up on the attempt{ OPTIONAL($task, before: " at ") } on { $first } and started another on { $second }, but the first has not stopped.
-outcome-reason-completed-unnoticed = The attempt{ OPTIONAL($task, before: " at ") } on { $first } completed, but Kubernetes did not learn that in time, and started another on { $second }.
-outcome-reason-ran-again = Attempts{ OPTIONAL($task, before: " at ") } on { $nodes } each ran to the end. Kubernetes had no result from the first, and started another.
+outcome-reason-started-over = The attempt{ OPTIONAL($task, before: " of task ") } on { $first } was lost, so it started again from the beginning on { $second }.
+outcome-reason-may-run-twice = Kubernetes gave up on the attempt{ OPTIONAL($task, before: " of task ") } on { $first } and started another on { $second }, but the first has not stopped.
+outcome-reason-completed-unnoticed = The attempt{ OPTIONAL($task, before: " of task ") } on { $first } completed, but Kubernetes did not learn that in time, and started another on { $second }.
+outcome-reason-ran-again = Attempts{ OPTIONAL($task, before: " of task ") } on { $nodes } each ran to the end. Kubernetes had no result from the first, and started another.
 outcome-reason-too-large = It requests more CPU or memory than any node has.
 outcome-reason-no-room = No node that takes tasks has enough free CPU and memory. It waits until one does.
 outcome-reason-deleted = Its Job was deleted first.

@@ -18,7 +18,6 @@ outcome-tasks = { $form ->
   }{ OPTIONAL($job, before: "（Job ", after: "）") }
 outcome-label-seen = { $client } 看到
 outcome-label-why = 原因
-outcome-label-nodes = 节点
 outcome-show = 查看那一刻
 outcome-placement = { $task } 在 { $node }
 
