@@ -141,7 +141,7 @@ class ObjectStore(Tables):
         return (*events, EventsRecorded(notes))
 
     _APPLY: ClassVar[dict[type[Operation], Callable[[ObjectStore, int, Any], Outcome]]] = {
-        CreateObject: objects.create,
+        CreateObject: objects.create_once,
         UpdateObject: objects.update,
         UpdateStatus: objects.update_status,
         PatchObject: patch.patch,

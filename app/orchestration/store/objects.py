@@ -68,6 +68,14 @@ _GENERATIONS = frozenset(
 """Kinds that track metadata.generation."""
 
 
+def create_once(store: ObjectStore, slot: int, op: CreateObject) -> Outcome:
+    """Create an object, unless it is a Job that an earlier attempt of this request created and that is deleted."""
+    uid = op.object.metadata.uid
+    if type(op.object) is Job and uid in store.deleted_jobs:
+        return Outcome("ok", {"key": store.deleted_jobs[uid], "uid": uid, "did": "created"})
+    return create(store, slot, op)
+
+
 def create(
     store: ObjectStore,
     slot: int,

@@ -45,6 +45,7 @@ FINISHED_PODS = 500
 FINISHED_JOBS = 100
 REMOVED_MACHINES_MAX = 256
 LAST_WRITES_MAX = 1_024
+DELETED_JOBS_MAX = 1_024
 
 T = TypeVar("T")
 AnyObject = KubeObject
@@ -61,6 +62,7 @@ class Tables:
     job_number: the last number in the name of a `NUMBERED` Job. None is used twice.
     removed_machines: recently removed machines, with their `ForgetNode.before`.
     last_writes: (id, status, result) of the latest API write of each recent session.
+    deleted_jobs: UID -> key of the latest deleted Jobs without an owner, whose requests may still be repeated.
     owned: owner UID -> "kind/key" of its dependents.
     on_node: pods by node.
     allocated: the IP addresses and node ports in use, each with the number of objects that hold it.
@@ -92,6 +94,7 @@ class Tables:
         self.finished_jobs: dict[str, None] = {}
         self.removed_machines: dict[str, int] = {}
         self.last_writes: dict[str, tuple[str, str, Any]] = {}
+        self.deleted_jobs: dict[str, str] = {}
         self.pending_notes: list[tuple[str, Fields | int | None]] = []
         self.mutations: list[Mutation] = []
         self.steps = steps
@@ -130,6 +133,7 @@ class Tables:
             "/finished_jobs": self.finished_jobs,
             "/removed_machines": self.removed_machines,
             "/last_writes": self.last_writes,
+            "/deleted_jobs": self.deleted_jobs,
         }
 
     def snapshot(self) -> Any:
@@ -138,7 +142,8 @@ class Tables:
             self.revision, self.epoch, self.generated, {kind: table.copy() for kind, table in self.objects.items()},
             dict(self.attempts), dict(self.inputs), tuple(self.finished), tuple(self.finished_jobs),
             dict(self.removed_machines), dict(self.last_writes),
-            *([self.job_number] if self.job_number else []),  # The snapshots of stored runs stay the same.
+            *([self.job_number] if self.job_number or self.deleted_jobs else []),
+            *([dict(self.deleted_jobs)] if self.deleted_jobs else []),  # The snapshots of stored runs stay the same.
         )  # fmt: skip
 
     def restore(self, snapshot: Any) -> None:
@@ -148,7 +153,8 @@ class Tables:
         self.revision, self.epoch, self.generated, objects, attempts, inputs, finished, jobs, gone, writes = (
             snapshot[:10]
         )
-        (self.job_number,) = snapshot[10:] or (0,)
+        (self.job_number,) = snapshot[10:11] or (0,)
+        self.deleted_jobs = dict(*snapshot[11:])
         self._set_objects({kind: dict(table) for kind, table in objects.items()})
         self.attempts, self.inputs = dict(attempts), dict(inputs)
         self.finished, self.finished_jobs = dict.fromkeys(finished), dict.fromkeys(jobs)
@@ -304,6 +310,8 @@ class Tables:
             self.inputs.pop(key, None)
             self.finished_jobs.pop(key, None)
             self.changed += (("/inputs", key), ("/finished_jobs", key))
+            if not obj.metadata.owner_references:
+                self._set_newest("/deleted_jobs", self.deleted_jobs, obj.metadata.uid, key, DELETED_JOBS_MAX)
         return placed
 
     def pop_event(self, key: str) -> KubeEvent:
