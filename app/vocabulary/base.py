@@ -50,6 +50,10 @@ class Message(Struct, frozen=True, array_like=True, gc=False):
         """Return a short code and arguments for display, such as `("prepare", "7.s4")`."""
         return (self.KIND,)
 
+    def shown_contents(self) -> Fields | None:
+        """Return what the dashboard shows of a reply besides its label, if anything."""
+        return None
+
 
 class Operation(Struct, frozen=True, array_like=True, gc=False):
     """A deterministic step of the replicated state machine, stored in a log slot.

@@ -50,6 +50,7 @@ from app.world.timers import seq_of
 
 if TYPE_CHECKING:
     from app.world.background import Background
+    from app.world.replies import Replies
 
 
 class ProgramFactory(Protocol):
@@ -71,6 +72,7 @@ class HostObserver(Protocol):
 
     watched: frozenset[type[Event]]
     background: Background
+    replies: Replies
 
     def announce(self, host: Host, effect: Announce, cause: int) -> None: ...
 

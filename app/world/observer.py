@@ -15,10 +15,11 @@ from msgspec.structs import replace
 from app.checking.health import TRACKED_TAGS, StateTracker, can_commit
 from app.consensus.client import BacklogCounted, OperationEnded, OperationInvoked, OperationsAbandoned
 from app.consensus.configuration import Reconfigure
-from app.consensus.events import ValueChosen
+from app.consensus.events import ValueChosen, VoteCast
 from app.consensus.keys import KeyValueStore
-from app.consensus.log_events import LeaderReady
+from app.consensus.log_events import EntryStored, LeaderReady
 from app.consensus.state import SessionTable
+from app.faults.events import MessageEdited
 from app.orchestration.api.application import steps_of
 from app.orchestration.api.writes import response_event, write_operation
 from app.orchestration.control_plane.api_availability import ApiAvailability
@@ -41,7 +42,7 @@ from app.vocabulary.effects import Announce
 from app.vocabulary.ids import ZERO, NodeId
 from app.vocabulary.replicated import Completion, Outcome, Request
 from app.vocabulary.state import fold
-from app.world import commits, fleet, task_numbers
+from app.world import commits, fleet, replies, task_numbers
 from app.world.api_watch import ApiWatch
 from app.world.background import BACKGROUND_WATCHED, Background
 from app.world.events import LeadershipTallied, OperationsTallied
@@ -59,8 +60,9 @@ _STOP_OR_RESUME = frozenset(
     EVENTS[tag] for tag in ("node-killed", "node-paused", "node-resumed", "machine-removed")
 )
 _LIFECYCLE = _STOP_OR_RESUME | {EVENTS["node-restarted"]}
+_DISPLAYED: frozenset[type[Event]] = frozenset((VoteCast, EntryStored, ValueChosen, MessageEdited))
 _WATCHED: frozenset[type[Event]] = _AFFECT_LEADERSHIP | {
-    ValueChosen,
+    *_DISPLAYED,
     OperationInvoked,
     OperationEnded,
     BacklogCounted,
@@ -111,6 +113,7 @@ class Observer:
         self._invoked = 0
         self._task_numbers = task_numbers.TaskNumbers()
         self._commits = commits.Commits()
+        self.replies = replies.Replies()
         self.traffic = Traffic(self.objects, self.effective_leader, scenario)
         self.background = Background(self.objects, scenario)
         self._api_watch = ApiWatch(scenario, api)
@@ -188,14 +191,15 @@ class Observer:
 
     def observe(self, host: Host, event: Event, seq: int) -> None:
         """Handle a watched event, which may change a counter."""
+        if type(event) in _DISPLAYED:
+            if not host.terse:
+                self._record_for_display(host, event, seq)
+            return
         if type(event) in BACKGROUND_WATCHED:
             self.background.observe(host, event, seq)
         if self.traffic.balancers and (type(event) in CONTAINER_EVENTS or type(event) in _STOP_OR_RESUME):
             self.traffic.on_lifecycle(host, event, seq)
-        if type(event) is ValueChosen:
-            if not host.terse:
-                self._commits.publish(host, event, seq)
-        elif type(event) is OperationInvoked:
+        if type(event) is OperationInvoked:
             self._invoked += 1
         elif type(event) is OperationEnded:
             self._tally_operation(host, event, seq)
@@ -213,6 +217,14 @@ class Observer:
                 before, invoked=self._invoked, unknown=before.unknown + event.unanswered
             )
             host.emit(self.operations, seq)
+
+    def _record_for_display(self, host: Host, event: Event, seq: int) -> None:
+        if type(event) is VoteCast or type(event) is EntryStored:
+            self._commits.on_stored(host, event)
+        elif type(event) is ValueChosen:
+            self._commits.publish(host, event, seq)
+        elif type(event) is MessageEdited:
+            self.replies.withdraw(host, event.id)
 
     def settle(self, host: Host) -> None:
         """Update the leadership at the end of an instant. Until then, a resumed leader may still step down."""
@@ -270,6 +282,7 @@ class Observer:
             **objects.view(),
             task_numbers.KIND: self._task_numbers.view(),
             commits.KIND: self._commits.view(),
+            replies.KIND: self.replies.view(),
             **tallies,
         }
 

@@ -20,7 +20,7 @@ from msgspec.structs import replace
 from app.orchestration.protocol.api_events import WORDING
 from app.vocabulary.base import AnnotatedEntry, Changes, Entry, Event
 from app.vocabulary.events import MessageDelivered, NodeKilled
-from app.world import commits, task_numbers
+from app.world import commits, replies, task_numbers
 
 _encode = msgspec.msgpack.Encoder().encode
 _parts = msgspec.msgpack.Decoder(tuple[int, int, int | None, msgspec.Raw, msgspec.Raw])
@@ -38,7 +38,7 @@ _DERIVED_KINDS = (
     "outcome",
 )
 _ADDED_KINDS = tuple(
-    msgspec.Raw(_encode(kind)) for kind in (task_numbers.KIND, commits.KIND, *_DERIVED_KINDS)
+    msgspec.Raw(_encode(kind)) for kind in (task_numbers.KIND, commits.KIND, replies.KIND, *_DERIVED_KINDS)
 )
 
 MARK_INTERVAL = 1_024

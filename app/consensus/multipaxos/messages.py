@@ -9,10 +9,13 @@ from __future__ import annotations
 from msgspec import Struct
 
 from app.consensus.chosen import Snapshot
+from app.consensus.events import ballot_fields
 from app.consensus.membership import Invitation, MembershipNotice, Rejoin
-from app.vocabulary.base import Label, Message
+from app.vocabulary.base import Fields, Label, Message
 from app.vocabulary.ids import Ballot
-from app.vocabulary.replicated import Value
+from app.vocabulary.replicated import Value, label_of
+
+SHOWN_VOTES_MAX = 16
 
 
 class Vote(Struct, frozen=True, array_like=True, gc=False):
@@ -91,6 +94,11 @@ class Promise(Message, frozen=True, tag="promise"):
 
     def label(self) -> Label:
         return ("promise", str(self.ballot))
+
+    def shown_contents(self) -> Fields | None:
+        votes = self.votes[:SHOWN_VOTES_MAX]
+        reported = [{"slot": vote.slot, "value": label_of(vote.value)} for vote in votes]
+        return {"ballot": ballot_fields(self.ballot), "reported": reported} if reported else None
 
 
 class Accept(Message, frozen=True, tag="accept"):

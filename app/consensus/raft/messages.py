@@ -9,8 +9,9 @@ from __future__ import annotations
 from msgspec import Struct
 
 from app.consensus.chosen import Snapshot
+from app.consensus.events import ballot_fields
 from app.consensus.membership import Invitation, MembershipNotice, Rejoin
-from app.vocabulary.base import Label, Message
+from app.vocabulary.base import Fields, Label, Message
 from app.vocabulary.ids import ZERO, Ballot
 from app.vocabulary.replicated import Value
 
@@ -107,6 +108,16 @@ class VoteReply(Message, frozen=True, tag="request-vote-reply"):
 
     def label(self) -> Label:
         return ("vote", "yes" if self.granted else "no")
+
+    def shown_contents(self) -> Fields | None:
+        if self.granted:
+            return None
+        ballot, promised = self.ballot, self.promised
+        if promised.round > ballot.round:
+            refusal = "term"
+        else:
+            refusal = "log" if promised.node in ("", ballot.node) else "rival"
+        return {"ballot": ballot_fields(ballot), "refusal": refusal, "promised": ballot_fields(promised)}
 
 
 class AppendEntries(Message, frozen=True, tag="append-entries"):

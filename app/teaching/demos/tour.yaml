@@ -121,8 +121,8 @@ steps:
   - title: {en: "Paxos: promise", zh: "Paxos：承诺"}
     phase: {en: "Promise", zh: "承诺"}
     say:
-      en: "A majority promises to reject lower ballots, and the replies are on their way to s3."
-      zh: "多数派承诺拒绝编号更低的提案，回复正在发往 s3。"
+      en: "A majority promises to reject lower ballots, and reports any values that s3 must keep."
+      zh: "多数派承诺拒绝编号更低的提案，并报告 s3 必须保留的值。"
     until: {promised_at_least: 4, proposer: s3}
     rest_s: 0.06
     claim: {in_flight: {kind: promise, dst: s3}, leader: false}

@@ -31,6 +31,8 @@ export interface Commit {
   value: readonly unknown[];
   at_us: number;
   seq: number;
+  /** replica -> another value that it stored in this slot. */
+  displaced?: Readonly<Record<string, readonly unknown[]>>;
 }
 
 export const commitOf = (state: Entities, slot: number): Commit | undefined =>

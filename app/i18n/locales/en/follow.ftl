@@ -359,6 +359,12 @@ follow-line-the-write = the write
 follow-line-the-read = the read
 follow-line-paxos-outbids = { $node } sends prepare too. Its ballot { $ballot } beats { $other }: the higher round wins, and then the higher name.
 follow-line-needs = { $node } needs { $needed } of { $of }, counting itself.
+follow-line-paxos-reported = { $senders } { $count ->
+    [one] reports
+   *[other] report
+  } { $entry }. In each open slot, { $node } must propose the newest value that its quorum reports.
+follow-line-paxos-adopted = { $node } wins. It must propose { $entry } again, because the promise of { $sender } reported it.
+follow-line-paxos-reported-late = The promise of { $sender } reports { $entry }, but too late: { $node } has already won with { $voters }.
 follow-line-paxos-won = { $node } wins with the promises of { $voters }. It asks the others to accept an empty first entry.
 follow-line-raft-won = { $node } wins with the votes of { $voters }. It asks the others to append its first entry, a no-op.
 follow-line-covered = The election covered the first two steps.
@@ -371,6 +377,12 @@ follow-line-unreachable = The network is cut between { $node } and { $to }.
 follow-line-no-leader = { $value } waits for a leader.
 follow-line-no-quorum = { $node } needs { $needed } of { $of } replicas, but { $missing } cannot answer.
 follow-line-refused = { $node } needs { $needed } of { $of } votes, but was refused by { $refusers }.
+follow-line-refused-log = Its log is too old.
+follow-line-refused-term = Its term is out of date.
+follow-line-refused-rival = { $count ->
+    [one] That replica supports
+   *[other] They support
+  } another candidate.
 follow-line-not-elected = { $node } was not elected.
 follow-line-deposed = { $node } won, but stopped leading before its first entry was decided.
 follow-line-local = This read needs no log entry.

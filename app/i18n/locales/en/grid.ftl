@@ -40,7 +40,10 @@ grid-fact-votes = Accepted by
 grid-votes = { $nodes } ({ $needed } needed)
 grid-fact-committed = Chosen
 grid-commit = at { $time } s, when { $node } had heard from { $voters }
+grid-fact-replaced = Replaced
 grid-fact-state = State
+# The entry must come last: it is struck through.
+grid-replaced = replaced { $entry }
 grid-follow = Follow this entry
 grid-per-write = per write{ $slowed ->
     [yes] , slowed

@@ -40,7 +40,9 @@ grid-fact-votes = 接受者
 grid-votes = { $nodes }（需要 { $needed } 个）
 grid-fact-committed = 选定
 grid-commit = { $time } s，{ $node } 收到 { $voters } 的确认时
+grid-fact-replaced = 替换了
 grid-fact-state = 状态
+grid-replaced = 替换了 { $entry }
 grid-follow = 跟踪此条目
 grid-per-write = / 次写入{ $slowed ->
     [yes] （已放慢）

@@ -17,7 +17,9 @@ export interface Period {
   isManual: boolean;
 }
 
-const DERIVED = new Set('figures episode problem outage not-serving backends unavailable tally'.split(' '));
+const DERIVED = new Set(
+  'figures episode problem outage not-serving backends unavailable tally reply'.split(' '),
+);
 const STRUCTURE = new Set('node partition cut fault network configuration delivery'.split(' '));
 const NETWORK = ['partition', 'cut', 'fault', 'network'];
 const BLOCKING = ['majority', 'ring', 'bridge'];

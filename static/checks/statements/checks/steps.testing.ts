@@ -9,6 +9,7 @@ import {
   type Shown,
 } from './check.testing';
 import type { LogEvent, LogReading, Loose } from './log.testing';
+import { REPLY_CLAIMS } from './replies.testing';
 import * as facts from './step_facts.testing';
 
 const LETTERS = 'ABCDEFGHJKLMNPQRSTUVWXYZ';
@@ -104,6 +105,7 @@ const hasWon: Claims[string] = (log, start, { node, voters }) =>
     .some((event) => isCandidate(start, node, event.ballot) && lists(voters, event.promised_by));
 
 const CONSENSUS_CLAIMS: Claims = {
+  ...REPLY_CLAIMS,
   'line-election': (_, start, { node }) =>
     /^(campaign|prevote)-started/.test(start.tag) && start.node === node,
   'line-write': (_, start) => !isRead(start),

@@ -4,13 +4,15 @@ import type { History } from '../../../src/model/evictions';
 import { nodesOf } from '../../../src/model/state';
 import { logGrid } from '../../../src/stage/log/log_grid';
 import { agreedText, lossOf, progressOf } from '../../../src/stage/log/log_summary';
-import { entryOf, roundOf } from '../../../src/stage/replicas/message_text';
+import { contentTexts, entryOf, roundOf } from '../../../src/stage/replicas/message_text';
 import { requestersOf } from '../../../src/stage/replicas/requesters';
 import { recentEntries, ringContent } from '../../../src/stage/replicas/ring_content';
 import { subjectOf } from '../../../src/details/state/inspector/scene';
 import { ONE_TASK, PRIME_TASK } from '../../../src/stage/workloads/commands';
 import { LINK_CHECKS, LINK_RELATIONS } from '../checks/links.testing';
 import { isOnMajority, NODE_CHECKS, NODE_RELATIONS } from '../checks/nodes.testing';
+import { REPLY_CHECKS } from '../checks/replies.testing';
+import { REPLY_STORIES } from './reply_stories.testing';
 import { on } from '../story.testing';
 import type { Reading, Topic } from '../topic.testing';
 
@@ -38,6 +40,7 @@ function* readRing(history: History): Generator<Reading> {
   }
   for (const id of history.state.kind('message').keys()) {
     const message = history.state.get('message', id) as unknown as MessageEntity;
+    for (const text of contentTexts(history, id, message)) yield { place: 'reply', subject: id, text };
     if (!['accept', 'append'].includes(message.kind) || !machines.replicas.includes(message.src)) continue;
     yield {
       place: 'proposal',
@@ -80,11 +83,12 @@ export const nodes: Topic = {
     ];
   },
   covers: /^ui-cluster-(client-|request-|response-)|^stage-(intruder|side|task)-/,
-  checks: { ...NODE_CHECKS, ...LINK_CHECKS },
+  checks: { ...NODE_CHECKS, ...LINK_CHECKS, ...REPLY_CHECKS },
   families: [[/^ui-grid-needs-(responses|term)|^grid-(is-unannounced|on-majority)/, () => isOnMajority]],
   labels: ['ui-grid-on-disk', 'ui-cluster-request-read', 'ui-absent', 'ui-promised-ballot'],
   relations: { ...NODE_RELATIONS, ...LINK_RELATIONS },
   stories: {
+    ...REPLY_STORIES,
     'a partition across a one-way cut': {
       steps: [
         [2, { type: 'cut-link', src: 's4', dst: 's3', both: false }],

@@ -25,6 +25,8 @@ The drawing of the log grid: one row per replica and one column per slot. The ca
     /** The number of columns before the commit marker. */
     committed: number | undefined;
     note?: string;
+    /** The end of the note, which is struck through. */
+    struck?: string;
     cutFromPrevious?: boolean;
   }
 
@@ -105,7 +107,7 @@ The drawing of the log grid: one row per replica and one column per slot. The ca
     </thead>
   {/if}
   <tbody>
-    {#each rows as { node, down, leader, apart, cells, committed, note, cutFromPrevious } (node)}
+    {#each rows as { node, down, leader, apart, cells, committed, note = '', struck = '', cutFromPrevious } (node)}
       {const marker = $derived(detailed && committed ? cells[committed - 1]?.slot : 0)}
       <tr class={{ down, cut: cutFromPrevious }} data-log={node}>
         <th scope="row" class={{ leader, apart, marker: detailed && committed === 0 }} title={node}>
@@ -122,7 +124,11 @@ The drawing of the log grid: one row per replica and one column per slot. The ca
           </td>
         {/each}
         {#each after as one (one.name)}<td>{@render field?.(node, one)}</td>{/each}
-        {#if !sized}<td class="note" title={note}><span>{note}</span></td>{/if}
+        {#if !sized}<td class="note" title={note}>
+            <span>
+              {note.slice(0, note.length - struck.length)}{#if struck}<s>{struck}</s>{/if}
+            </span>
+          </td>{/if}
       </tr>
     {/each}
   </tbody>

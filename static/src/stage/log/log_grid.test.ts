@@ -69,6 +69,26 @@ function drawn(state: Entities, options: Partial<GridOptions> = {}): string[] {
 
 afterEach(() => useProtocolTerms(''));
 
+describe('a replaced entry', () => {
+  const LOG = 'a=1 b=1 leader-started@2 |';
+  const commit = { 3: { voters: [], value: [['leader-started']], displaced: { s2: [commandOf('x=7')] } } };
+  const replaced = () => cluster('raft', [LOG, LOG, LOG], [2, 's1'], { commit });
+
+  it('is named after the cells of the replica that had it', () => {
+    expect(drawn(replaced()).slice(1, 3)).toEqual(['a=1 b=1 no-op |', 'a=1 b=1 no-op | (replaced x=7)']);
+  });
+
+  it('takes the room of older entries, unless a text may refer to them', () => {
+    expect(drawn(replaced(), { room: 3 * CELL })[2]).toBe('no-op | (replaced x=7)');
+    expect(drawn(replaced(), { room: 3 * CELL, isGuided: true })[2]).toBe('a=1 b=1 no-op |');
+  });
+
+  it('is left out if it does not fit, or if a lesson asks about it', () => {
+    expect(drawn(replaced(), { room: 2 * CELL })[2]).toBe('b=1 no-op |');
+    expect(drawn(replaced(), { hideLosses: true })[2]).toBe('a=1 b=1 . |');
+  });
+});
+
 describe.each(['raft', 'multipaxos'] as const)('%s', (protocol) => {
   it("shows every slot, and labels only the user's entries", () => {
     const state = cluster(protocol, ['a=1 lease bind | lease', 'a=1 lease | bind', 'a=1 |']);
@@ -229,7 +249,7 @@ describe('Raft', () => {
 describe('Multi-Paxos', () => {
   it('shows holes, and values that a replica fetched in place of its own vote', () => {
     const state = cluster('multipaxos', ['a=1@2 b=2@2 c=3@2 |', 'a=1@2 b=2@2 c=3@2 |', 'x=7 | _ c=3@2']);
-    expect(drawn(state)[3]).toBe('a=1* | _ c=3?');
+    expect(drawn(state)[3]).toBe('a=1* | _ c=3? (replaced x=7)');
   });
 
   it('counts the votes of a chosen slot before any replica has learned that', () => {

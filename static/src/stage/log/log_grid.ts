@@ -1,10 +1,11 @@
 /** The log grid: one row per replica and one column per slot. The user's entries are labelled cells, and the others are thin bars. Pure. */
+import { textWidth } from '../../geometry/label_width';
 import type { Landmark } from '../../history/types';
 import { compareBallots, formatMessage, ui } from '../../i18n';
 import { bindsPod, entryLabel, isNoOp, isUserEntry } from '../../model/entry_label';
 import { replicaMarksOf } from '../../model/health';
 import { configurationsOf } from '../../model/quorums';
-import { isSameValue, ReplicatedLog, type Copy } from '../../model/replicated_log';
+import { commitOf, isSameValue, ReplicatedLog, type Copy } from '../../model/replicated_log';
 import { canReach, hasLeaders, isManual, number, text, type Entities } from '../../model/state';
 
 /**
@@ -24,6 +25,8 @@ export interface Cell {
   copy?: Copy | undefined;
   /** Its ballot differs from that of the labelled cell before it. */
   startsBallot?: boolean;
+  /** The label of the user's entry that the replica had in this slot before the committed one. */
+  replaced?: string;
 }
 
 export interface GridRow {
@@ -34,6 +37,8 @@ export interface GridRow {
   /** The number of columns before the replica's commit marker, or undefined if it is down. */
   committed: number | undefined;
   note: string;
+  /** The end of the note, if that names a replaced entry. */
+  struck: string;
   /** It cannot exchange messages with the replica in the row above. */
   cutFromPrevious: boolean;
 }
@@ -59,6 +64,8 @@ export interface LogGrid {
 export interface GridOptions {
   /** The width of all columns together, in the unit of `BAR`. */
   room: number;
+  /** The size of a note's text, in the same unit. */
+  fontPx?: number;
   /** Return the width of a labelled column. */
   widthOf?: (cells: readonly Cell[], slot: number) => number;
   /** A text may refer to any of the latest labelled entries or no-ops, so they stay in view. */
@@ -149,6 +156,21 @@ function contentOf(log: ReplicatedLog, node: string, slot: number, options: Grid
   return decided !== undefined ? ['learned', decided] : own !== undefined ? ['stored', own] : ['snapshot'];
 }
 
+/** Name the user's commands that a replica stored in a slot, and that the committed entry lacks. */
+function replacedLabel(
+  state: Entities,
+  log: ReplicatedLog,
+  node: string,
+  slot: number,
+  committed: Copy,
+): string {
+  // A Paxos replica that learns a value keeps its older vote on disk.
+  const earlier = commitOf(state, slot)?.displaced?.[node] ?? log.copyOf(node, slot)?.value;
+  if (earlier === undefined || earlier === committed.value) return '';
+  const gone = earlier.filter((label) => !committed.value.some((kept) => String(kept) === String(label)));
+  return isUserEntry(state, gone) ? entryLabel(state, gone) : '';
+}
+
 /** Return a slot's cell on each replica. */
 function cellsOf(
   state: Entities,
@@ -164,14 +186,17 @@ function cellsOf(
     const [kind, copy] = lost.get(node)?.includes(slot)
       ? (['lost', log.copyOf(node, slot)] as const)
       : contentOf(log, node, slot, options);
+    const isSettled = (kind === 'committed' || kind === 'learned') && !options.hideLosses && !log.isReported;
+    const replaced = isSettled && copy ? replacedLabel(state, log, node, slot, copy) : '';
     // A slide may be about the traffic's write that is lost.
     const isLabelled =
       copy &&
       (labelsAll ||
         (kind === 'lost' && options.isGuided) ||
         isUserEntry(state, copy.value) ||
-        (labelsNoOps && isNoOp(copy.value)));
-    return { state: kind, copy, label: isLabelled ? entryLabel(state, copy.value, options.pod) : '' };
+        ((labelsNoOps || replaced !== '') && isNoOp(copy.value)));
+    const label = isLabelled ? entryLabel(state, copy.value, options.pod) : '';
+    return { state: kind, copy, label, ...(replaced && { replaced }) };
   });
   if (cells.some(({ label }) => label !== ''))
     for (const cell of cells) {
@@ -236,6 +261,38 @@ function columnsOf(
   }));
 }
 
+const totalWidth = (columns: readonly Column[]): number =>
+  columns.reduce((sum, { width, afterGap }) => sum + width + (afterGap ? GAP : 0), 0);
+const replacedNote = (entry: string): string => formatMessage('grid', 'replaced', { entry });
+const noteWidthOf = (note: string, { fontPx = 12 }: GridOptions): number => textWidth(note, fontPx) + fontPx;
+
+/** Drop old columns to make room for the notes of replaced entries, unless that hides such an entry or one that a text may refer to. */
+function withNoteRoom(
+  columns: Column[],
+  cellsAt: (slot: number) => Cell[],
+  choose: (room: number) => Column[],
+  options: GridOptions,
+): Column[] {
+  const replacedIn = (slot: number): string[] => cellsAt(slot).flatMap(({ replaced }) => replaced ?? []);
+  const latest = columns.findLast(({ slot }) => replacedIn(slot).length > 0);
+  if (latest === undefined) return columns;
+  const widths = replacedIn(latest.slot).map((entry) => noteWidthOf(replacedNote(entry), options));
+  const room = options.room - Math.max(NOTE_WIDTH, ...widths);
+  const fewer = choose(room);
+  const needed = columns.filter((one) => one === latest || (options.isGuided && one.isLabelled));
+  const keepsAll = needed.every(({ slot }) => fewer.some((one) => one.slot === slot));
+  return keepsAll && totalWidth(fewer) <= room ? fewer : columns;
+}
+
+/** Return the note of a row's latest replaced entry, if it fits after the cells. */
+function replacementOf(cells: readonly Cell[], columns: readonly Column[], options: GridOptions) {
+  const struck = cells.findLast(({ replaced }) => replaced)?.replaced;
+  if (struck === undefined) return undefined;
+  const note = replacedNote(struck);
+  const used = totalWidth(columns.slice(0, cells.length));
+  return used + noteWidthOf(note, options) <= options.room ? { note, struck } : undefined;
+}
+
 export function logGrid(state: Entities, options: GridOptions): LogGrid {
   const log = new ReplicatedLog(state, options.snapshots);
   const { pod = '', disputed = [] } = options;
@@ -254,17 +311,21 @@ export function logGrid(state: Entities, options: GridOptions): LogGrid {
   // A textbook situation needs all the room for whole logs.
   const noted = log.nodes.filter((_, index) => notes[index] !== '' && !isManual(state));
   const ends = noted.map((node) => [...log.slots.keys()].findLast((slot) => log.copyOf(node, slot)) ?? 0);
-  const columns = columnsOf(log, cellsAt, [...slots, ...lost.values()], Math.max(-1, ...ends), options);
+  const pinned = [...slots, ...lost.values()];
+  const usual = columnsOf(log, cellsAt, pinned, Math.max(-1, ...ends), options);
+  const choose = (room: number): Column[] => columnsOf(log, cellsAt, pinned, -1, { ...options, room });
+  const columns = isManual(state) ? usual : withNoteRoom(usual, cellsAt, choose, options);
   const rows = log.nodes.map((node, index): GridRow => {
     const [commitIndex, above] = [log.commitIndexOf(node), log.nodes[index - 1] ?? node];
-    const cells = columns.map(({ slot }) => cellsAt(slot)[index]!);
+    const all = columns.map(({ slot }) => cellsAt(slot)[index]!);
+    const [cells, note] = [log.slots.size === 0 ? all : trimmed(all), notes[index]!];
     return {
       node,
       down: state.get('node', node)?.state === 'down',
-      cells: log.slots.size === 0 ? cells : trimmed(cells),
+      cells,
       committed:
         commitIndex === undefined ? undefined : columns.filter(({ slot }) => slot <= commitIndex).length,
-      note: notes[index]!,
+      ...((note === '' && replacementOf(cells, columns, options)) || { note, struck: '' }),
       cutFromPrevious: state.kind('partition').size > 0 && !canReach(state, node, above),
     };
   });

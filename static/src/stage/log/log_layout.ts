@@ -8,7 +8,7 @@ import { isTest } from '../../model/test_run';
 import type { Frame } from '../../page/stage.svelte';
 import { CELL, isUnnamed, logGrid, type Cell, type GridOptions, type LogGrid } from './log_grid';
 
-export interface LogOptions extends Omit<GridOptions, 'room' | 'widthOf' | 'isGuided'> {
+export interface LogOptions extends Omit<GridOptions, 'room' | 'fontPx' | 'widthOf' | 'isGuided'> {
   /** The lesson has introduced neither slots nor ballots. */
   plain?: boolean;
 }
@@ -54,7 +54,7 @@ export function logLayout(state: Entities, frame: Frame, options: LogOptions): L
     const widths = cells.map((cell) => textWidth(labelOf(cell, slot, mode, isDense), fontPx));
     return Math.ceil(Math.max(least, Math.max(...widths) + (isDense ? PADDING / 2 : PADDING)));
   };
-  const grid = logGrid(state, { ...options, room, widthOf, isGuided });
+  const grid = logGrid(state, { ...options, room, fontPx, widthOf, isGuided });
   const [rowMax, header] = [ROW_MAX[mode] * unit, isDetailed ? HEADER * scale : 0];
   const rowHeight = Math.min(rowMax, (height - header) / Math.max(1, grid.rows.length));
   const [heightMax, tall] = [header + rowMax * grid.rows.length, rowHeight >= TWO_LINES * scale];

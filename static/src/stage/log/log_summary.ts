@@ -155,6 +155,7 @@ export function factsOf(
     if (commit !== undefined && isSameValue(copy, commit) && log.isSame(copy, decided ?? copy))
       facts.committed = formatMessage('grid', 'commit', { ...commit, time: instantText(commit.at_us) });
   }
+  if (cell.replaced) facts.replaced = cell.replaced;
   if (kind !== 'committed' || facts.committed === undefined) facts.state = stateText(log, slot, cell);
   return Object.entries(facts).map(([name, value]) => [formatMessage('grid', `fact-${name}`), value]);
 }

@@ -12,7 +12,7 @@ import { stageStyle } from '../../model/routine_messages';
 import { hasLeaders, isManual, type Entities } from '../../model/state';
 import { termColour } from '../../model/terms';
 import { centreOf, freeLabel, square, type Label, type Space } from './labels';
-import { messageTexts, roundOf } from './message_text';
+import { contentTexts, messageTexts, roundOf } from './message_text';
 import { arrowPath, routePath } from './network';
 import { lengthOf, pointOn, pointsNear, routeUntil } from './routes';
 import { isHeld, packetsOf, plainStyle, roleOf, spread, type Network, type Packet } from './traffic';
@@ -104,8 +104,11 @@ function textsOf(history: History, { id, message, style }: Packet, options: Mess
   if (look) return [shortMessageLabel(message.label)];
   // Only a heartbeat that announces a decision about the user's entry is in the foreground.
   if (!subject && message.kind === 'heartbeat' && !isManual(history.state)) return [termName('chosen')];
-  if (!subject && message.kind === 'nack') return [formatMessage('stage', 'refusal')];
-  const texts = messageTexts(history, message, isNamed && message.label[1] === subject?.slot);
+  const plain =
+    message.kind === 'nack'
+      ? [formatMessage('stage', 'refusal')]
+      : messageTexts(history, message, isNamed && message.label[1] === subject?.slot);
+  const texts = [...contentTexts(history, id, message), ...plain];
   return isNamed ? texts.slice(0, 1) : texts;
 }
 

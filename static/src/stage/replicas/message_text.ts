@@ -1,10 +1,11 @@
 /** The term of a message in flight, and the words on it. Pure. */
 import type { MessageEntity } from '../../contract/entities.gen';
-import { formatLabel } from '../../i18n';
+import { formatLabel, formatMessage } from '../../i18n';
 import { shortMessageLabel } from '../../i18n/message_labels';
 import { entryLabel, isUserCommand } from '../../model/entry_label';
 import type { History } from '../../model/evictions';
 import { stepOf } from '../../model/message_styles';
+import { replyOf, usersReported } from '../../model/replies';
 import { isManual, list, number } from '../../model/state';
 import { usesTerms } from '../../model/test_run';
 import { roleOf } from './traffic';
@@ -42,6 +43,23 @@ export function entryOf(history: History, message: MessageEntity): string {
   const isNamed =
     roundIn(current) === roundOf(history, message) && list(list(vote.value)[0])[0] !== 'leader-started';
   return isNamed ? entryLabel(state, list(vote.value)) : '';
+}
+
+/** Return the texts that say which value a promise reports or why a request is refused, longest first. */
+export function contentTexts({ state }: History, id: string, { kind, label }: MessageEntity): string[] {
+  if (kind === 'nack') {
+    const code = usesTerms(state) ? 'refusal-term' : 'paxos-refusal';
+    return [formatMessage('stage', code, { round: String(label[1]) })];
+  }
+  const reply = replyOf(state, id);
+  if (reply?.refusal) {
+    const [term, rival] = reply.promised!;
+    return [formatMessage('stage', `refusal-${reply.refusal}`, { round: String(term), rival })];
+  }
+  const entries = usersReported(state, reply).map(({ value }) => entryLabel(state, value));
+  if (entries.length === 0) return [];
+  const entry = entries.length > 1 ? `${entries[0]}, …` : entries[0];
+  return ['paxos-promise-has', 'has'].map((code) => formatMessage('stage', code, { entry }));
 }
 
 /** Return the texts that a message may have, longest first. A response names its entry only with `namesEntry`. */

@@ -1,7 +1,9 @@
 /** How far a write or an election has come, and the sentence about its current step. Pure. */
 import { compareBallots, type FieldsOf } from '../../../i18n';
+import { entryLabel } from '../../../model/entry_label';
 import { claimsOf, leaderOf, membersOf, winnersOf } from '../../../model/health/leaders';
-import { commitOf, ReplicatedLog } from '../../../model/replicated_log';
+import { commitOf, isSameValue, ReplicatedLog } from '../../../model/replicated_log';
+import { usersReported } from '../../../model/replies';
 import { byName, isUp, type Entities } from '../../../model/state';
 import { follow, worded } from '../wording';
 import { failed, lineText, missingQuorum, moving, namesText, normal, skipped, stuck } from './line';
@@ -73,21 +75,58 @@ function deciding(context: Context, node: string, { slot, holders }: Copies): Pr
   return moving(DECIDE, 'stored', say(context, 'stored', holders, { slot }), counts);
 }
 
-/** Say who has refused a candidate, if the others that it reaches are too few. Otherwise return "". */
-function refusals(state: Entities, { node, promisers, refusers }: Proposal): string {
+/** Say who has refused a candidate and, if they agree, why. Return nothing while the others that it reaches are enough. */
+function refusals(state: Entities, { node, promisers, refusers, replies }: Proposal): string[] {
   const replicas = membersOf(state);
   const against = [...refusers].filter((voter) => !promisers.includes(voter)).sort(byName);
   const possible = new Set([
     ...promisers,
     ...replicas.reachedBy(node).filter((voter) => !refusers.has(voter)),
   ]);
-  if (against.length === 0 || possible.size >= replicas.q1) return '';
-  return lineText('refused', {
+  if (against.length === 0 || possible.size >= replicas.q1) return [];
+  const [reason, ...others] = new Set(against.map((voter) => replies.get(voter)?.refusal));
+  const refused = lineText('refused', {
     node,
     refusers: namesText(against),
     needed: replicas.q1,
     of: replicas.members.length,
   });
+  return reason && others.length === 0
+    ? [refused, lineText(`refused-${reason}`, { count: against.length })]
+    : [refused];
+}
+
+/** Return each of the user's entries that the promises report, with its senders. */
+function reportsOf(state: Entities, { replies }: Proposal) {
+  const all = [...replies].flatMap(([sender, reply]) =>
+    usersReported(state, reply).map((reported) => ({ ...reported, sender })),
+  );
+  return all.map((report) => ({
+    ...report,
+    entry: entryLabel(state, report.value),
+    senders: all
+      .flatMap((other) => (other.slot === report.slot && isSameValue(other, report) ? other.sender : []))
+      .sort(byName),
+  }));
+}
+
+/** Say what a winner does with a reported value: it proposes it again, unless it won without that promise. */
+function adoptionText(state: Entities, election: Proposal): string | undefined {
+  const { node, ballot, promisers } = election;
+  const log = new ReplicatedLog(state);
+  for (const report of reportsOf(state, election)) {
+    const { slot, entry, senders } = report;
+    const [own, commit] = [log.copyOf(node, slot), commitOf(state, slot)];
+    const sender = senders.find((one) => promisers.includes(one));
+    if (own && isSameValue(own, report)) {
+      if (sender && compareBallots(own.ballot, ballot!) === 0)
+        return lineText('paxos-adopted', { node, entry, sender });
+    } else if (!sender && slot > log.commitIndex && !commit) {
+      const voters = namesText(promisers.toSorted(byName));
+      return lineText('paxos-reported-late', { node, entry, sender: report.sender, voters });
+    }
+  }
+  return undefined;
 }
 
 /** Say that a candidate asks for promises and, in Paxos, which rival it has overtaken. */
@@ -107,12 +146,19 @@ function campaignProgress(context: Context, election: Proposal): Progress {
   const { node, ballot, promisers } = election;
   const done = promisers.length > 0 ? PROMISE : PREPARE;
   const refused = refusals(context.state, election);
-  if (election.outcome !== undefined) return failed(done, refused || lineText('not-elected', { node }));
-  const missing = refused || missingQuorum(context.state, node, 'q1');
+  if (refused.length > 0) return (election.outcome === undefined ? stuck : failed)(done, ...refused);
+  if (election.outcome !== undefined) return failed(done, lineText('not-elected', { node }));
+  const missing = missingQuorum(context.state, node, 'q1');
   if (missing !== '') return stuck(done, missing);
   if (election.kind === 'pre-vote') return moving(done, 'prevote', follow('prevote', { node }));
   if (done === PREPARE) return moving(done, 'asked', askingText(context, election));
   const { q1: needed, members } = membersOf(context.state);
+  const [report] = reportsOf(context.state, election);
+  if (report) {
+    const { entry, senders } = report;
+    const fields = { node, entry, senders: namesText(senders), count: senders.length };
+    return moving(done, 'granted', lineText('paxos-reported', fields));
+  }
   const granted = say(context, 'granted', promisers.toSorted(byName), { ballot, to: node });
   return moving(done, 'granted', granted, lineText('needs', { node, needed, of: members.length }));
 }
@@ -127,7 +173,8 @@ function electionProgress(context: Context, election: Proposal): Progress {
   if (missing !== '') return stuck(done, missing);
   if (stored) return deciding(context, node, stored);
   const voters = namesText(promisers.toSorted(byName));
-  return moving(done, 'proposed', lineText(`${context.family}-won`, { node, voters }));
+  const won = adoptionText(context.state, election) ?? lineText(`${context.family}-won`, { node, voters });
+  return moving(done, 'proposed', won);
 }
 
 /** Describe an operation that its client still waits for, while at least one replica claims to lead. */

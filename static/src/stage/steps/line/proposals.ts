@@ -4,6 +4,7 @@ import type { WireEntry } from '../../../history/types';
 import { compareBallots, type Ballot } from '../../../i18n';
 import { isBackgroundName } from '../../../model/background';
 import { isKeyCommand } from '../../../model/key_commands';
+import type { Reply } from '../../../model/replies';
 import { at, byName, list, number, text, type Fields } from '../../../model/state';
 import { podId } from '../../../model/task_names';
 import { fieldAt } from '../../../model/window';
@@ -32,6 +33,8 @@ export interface Proposal extends Span {
   promisers: string[];
   /** The replicas that have refused a Raft candidate their vote. */
   refusers: Set<string>;
+  /** replica -> what its reply to a candidate carries. */
+  replies: Map<string, Reply>;
   /** slot -> the highest ballot that proposed it there. A retried operation can be in several. */
   slots: Map<number, Ballot>;
   chosenSlot?: number;
@@ -120,7 +123,9 @@ export class Proposals {
   }
 
   #isRelevant(kind: unknown, label: unknown): boolean {
-    return kind === 'client-request' ? this.#verbs.has(list(label)[1]) : isRefusal(label);
+    return kind === 'client-request'
+      ? this.#verbs.has(list(label)[1])
+      : kind === 'promise' || isRefusal(label);
   }
 
   /** Return whether a value may hold a proposal. */
@@ -147,6 +152,7 @@ export class Proposals {
       receivers: new Set(),
       promisers: [],
       refusers: new Set(),
+      replies: new Map(),
       slots: new Map(),
     };
   }
@@ -250,8 +256,16 @@ export class Proposals {
       if (proposal.node === node) this.#end(proposal, 'abandoned');
   }
 
-  #onSent({ id, src, dst, label }: Fields): void {
-    if (isRefusal(label)) return void this.#elections.get(dst)?.refusers.add(text(src));
+  #onReply({ src, dst, label }: Fields, [, , , , changes]: WireEntry): void {
+    const election = this.#elections.get(dst);
+    if (isRefusal(label)) election?.refusers.add(text(src));
+    const reply = changes.find(([kind, , fields]) => kind === 'reply' && fields)?.[2] as Reply | undefined;
+    if (reply && String(reply.ballot) === String(election?.ballot)) election!.replies.set(text(src), reply);
+  }
+
+  #onSent(fields: Fields, entry: WireEntry): void {
+    const { id, kind, src, dst, label } = fields;
+    if (kind !== 'client-request') return this.#onReply(fields, entry);
     const candidates = this.#undecided(list(label).slice(1));
     const senders = candidates.filter(({ node, outcome }) => node === src && outcome === undefined);
     for (const proposal of senders) proposal.target = text(dst);
