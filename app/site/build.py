@@ -106,8 +106,7 @@ def write_site(
     script = _add_compressed(files, SCRIPT.read_bytes())
     catalog["engine"]["offline_page"] = {f"{OFFLINE_PAGE}.js": script, f"{OFFLINE_PAGE}.css": style}
     catalog["explore"] = _add_first_run(files, first_run)
-    licenses = [SCRIPT.with_name(f"{name}_licenses.txt").read_text("utf-8") for name in modules]
-    return _write_page(files, catalog, "\n".join(["", *licenses, engine.licenses]), on_demand)
+    return _write_page(files, catalog, f"\n{engine.licenses}", on_demand)
 
 
 def _add_module(files: SiteFiles, name: str) -> str:
@@ -117,7 +116,8 @@ def _add_module(files: SiteFiles, name: str) -> str:
 
 def _write_page(files: SiteFiles, catalog: Plain, more_licenses: str, on_demand: Collection[str]) -> int:
     """Add the dashboard and write everything. on_demand: the assets that a browser stores only once they are used."""
-    licenses = SCRIPT.with_name("licenses.txt").read_text("utf-8") + more_licenses
+    names = ["licenses.txt", *(f"{name}_licenses.txt" for name in catalog.get("modules", ()))]
+    licenses = "\n".join(SCRIPT.with_name(name).read_text("utf-8") for name in names) + more_licenses
     # As separate files, only the fonts of the scripts in use are loaded.
     style = SCRIPT.with_suffix(".css").read_text("utf-8")
     style = INLINE_FONT.sub(lambda font: files.add(b64decode(font[1]), ".woff2"), style)
