@@ -114,24 +114,3 @@ def upgrade() -> None:
         sa.ForeignKeyConstraint(["run"], ["run.run"], ondelete="CASCADE"),
         sa.PrimaryKeyConstraint("run", "check", "seq"),
     )
-
-
-def downgrade() -> None:
-    op.drop_table("verdict")
-    with op.batch_alter_table("landmark", schema=None) as batch_op:
-        batch_op.drop_index("landmark_by_time")
-        batch_op.drop_index("landmark_by_node")
-        batch_op.drop_index("landmark_by_kind")
-
-    op.drop_table("landmark")
-    with op.batch_alter_table("keyframe", schema=None) as batch_op:
-        batch_op.drop_index("keyframe_by_time")
-
-    op.drop_table("keyframe")
-    op.drop_table("command")
-    with op.batch_alter_table("chunk", schema=None) as batch_op:
-        batch_op.drop_index("chunk_by_time")
-
-    op.drop_table("chunk")
-    op.drop_table("run")
-    op.drop_table("measurement")

@@ -45,8 +45,3 @@ def upgrade() -> None:
         sa.PrimaryKeyConstraint("finding"),
         sa.UniqueConstraint("search", "seed"),
     )
-
-
-def downgrade() -> None:
-    op.drop_table("finding")
-    op.drop_table("search")

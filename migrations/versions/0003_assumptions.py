@@ -15,7 +15,3 @@ def upgrade() -> None:
     op.add_column(
         "verdict", sa.Column("assumption", sa.String(length=200), nullable=False, server_default="")
     )
-
-
-def downgrade() -> None:
-    op.drop_column("verdict", "assumption")

@@ -29,7 +29,3 @@ def upgrade() -> None:
         sa.Column("sides", sa.Text(), nullable=False),
         sa.PrimaryKeyConstraint("comparison"),
     )
-
-
-def downgrade() -> None:
-    op.drop_table("comparison")

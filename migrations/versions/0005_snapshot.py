@@ -19,7 +19,3 @@ def upgrade() -> None:
         sa.ForeignKeyConstraint(["run"], ["run.run"], ondelete="CASCADE"),
         sa.PrimaryKeyConstraint("run"),
     )
-
-
-def downgrade() -> None:
-    op.drop_table("snapshot")

@@ -21,8 +21,3 @@ def upgrade() -> None:
         sa.Column("uid", sa.String(64), nullable=False),
         sa.Column("data", sa.Text(), nullable=False),
     )
-
-
-def downgrade() -> None:
-    op.drop_table("written_object")
-    op.drop_column("run", "name")

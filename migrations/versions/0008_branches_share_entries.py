@@ -12,7 +12,3 @@ depends_on = None
 
 def upgrade() -> None:
     op.create_index("run_by_parent", "run", ["parent"])
-
-
-def downgrade() -> None:
-    op.drop_index("run_by_parent", "run")

@@ -15,10 +15,6 @@ def upgrade() -> None:
     _anew(sa.Column("seq", sa.BigInteger(), nullable=False))
 
 
-def downgrade() -> None:
-    _anew()
-
-
 def _anew(*key: sa.Column[int]) -> None:
     """Recreate the table empty. Snapshots are only a cache, and those of another release are never read."""
     size = "SELECT sum(length(data)) FROM snapshot WHERE snapshot.run = run.run"

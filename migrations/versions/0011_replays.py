@@ -22,9 +22,3 @@ def upgrade() -> None:
         sa.ForeignKeyConstraint(["run"], ["run.run"], ondelete="CASCADE"),
         sa.PrimaryKeyConstraint("run"),
     )
-
-
-def downgrade() -> None:
-    op.drop_table("replay")
-    op.drop_column("run", "upgraded_from")
-    op.drop_column("run", "replay_warnings")

@@ -43,18 +43,6 @@ def upgrade() -> None:
     )
 
 
-def downgrade() -> None:
-    op.drop_table("clock_anchor")
-    op.create_table(
-        "written_object",
-        sa.Column("run", sa.String(16), sa.ForeignKey("run.run", ondelete="CASCADE"), primary_key=True),
-        sa.Column("kind", sa.String(160), primary_key=True),
-        sa.Column("key", sa.String(320), primary_key=True),
-        sa.Column("uid", sa.String(64), nullable=False),
-        sa.Column("data", sa.Text(), nullable=False),
-    )
-
-
 def _migrate_run(connection: sa.Connection, run: str) -> None:
     rows = connection.execute(
         sa.select(commands.c.n, commands.c.command).where(commands.c.run == run).order_by(commands.c.n)

@@ -80,10 +80,3 @@ def _create_results() -> None:
         _required("scored_us", sa.BigInteger()),
         _required("updated_at", sa.String(32)),
     )
-
-
-def downgrade() -> None:
-    for table in ("challenge_attempt", "lesson_progress", "student", "classroom", "audience_session"):
-        op.drop_table(table)
-    op.drop_index("run_by_owner", "run")
-    op.drop_column("run", "owner")

@@ -14,8 +14,3 @@ depends_on = None
 def upgrade() -> None:
     op.add_column("search", sa.Column("incomplete", sa.BigInteger(), nullable=False, server_default="0"))
     op.add_column("search", sa.Column("first_incomplete", sa.Text(), nullable=False, server_default="null"))
-
-
-def downgrade() -> None:
-    op.drop_column("search", "first_incomplete")
-    op.drop_column("search", "incomplete")

@@ -46,8 +46,3 @@ def upgrade() -> None:
         _required("solved", sa.Boolean()),
         _required("updated_at", sa.String(32)),
     )
-
-
-def downgrade() -> None:
-    for table in ("exercise_result", "student_answer", "class_question"):
-        op.drop_table(table)

@@ -53,10 +53,3 @@ def upgrade() -> None:
     )
     for name, query in VIEWS.items():
         op.execute(f"CREATE VIEW {name} AS {query}")
-
-
-def downgrade() -> None:
-    for name in VIEWS:
-        op.execute(f"DROP VIEW {name}")
-    op.drop_table("summary_line")
-    op.drop_table("summary")

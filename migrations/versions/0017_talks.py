@@ -18,7 +18,3 @@ def upgrade() -> None:
         sa.Column("revision", sa.BigInteger(), nullable=False),
         sa.Column("data", sa.Text(), nullable=False),
     )
-
-
-def downgrade() -> None:
-    op.drop_table("talk")

@@ -113,17 +113,3 @@ def upgrade() -> None:
     )
     for name, query in VIEWS.items():
         op.execute(f"CREATE VIEW {name} AS {query}")
-
-
-def downgrade() -> None:
-    for name in VIEWS:
-        op.execute(f"DROP VIEW {name}")
-    for table in ("episode", "operation", "placement"):
-        size = f"SELECT COALESCE(SUM(size), 0) FROM {table} t WHERE t.run = run.run"
-        op.execute(f"UPDATE run SET bytes = bytes - ({size})")
-        op.drop_table(table)
-    for table in ("summary_line", "summary"):
-        op.execute(f"DELETE FROM {table} WHERE run IN (SELECT run FROM summary WHERE version > 0)")
-    for column in _summary_columns():
-        op.drop_column("summary", column.name)
-    op.execute(f"CREATE VIEW synod_runs AS {RUNS.format(columns='', condition='')}")

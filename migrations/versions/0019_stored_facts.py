@@ -70,11 +70,3 @@ def upgrade() -> None:
     op.add_column("episode", sa.Column("sustained_by", sa.Text(), nullable=False, server_default="[]"))
     _store_default(op.get_bind())
     _store_starts(op.get_bind())
-
-
-def downgrade() -> None:
-    op.drop_column("episode", "sustained_by")
-    op.drop_column("run", "early_roles")
-    op.drop_column("run", "start_seq")
-    op.drop_table("run_reset")
-    op.drop_table("default_run")

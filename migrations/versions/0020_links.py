@@ -89,9 +89,3 @@ def _move_rows(connection: sa.Connection, tables: dict[str, sa.Table]) -> None:
 def upgrade() -> None:
     op.add_column("run", sa.Column("change", sa.Text(), nullable=False, server_default=""))
     _move_rows(op.get_bind(), _create_tables())
-
-
-def downgrade() -> None:
-    for table in ("seed_result", "link_part", "part", "link"):
-        op.drop_table(table)
-    op.drop_column("run", "change")

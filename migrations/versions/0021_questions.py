@@ -288,13 +288,3 @@ def upgrade() -> None:
             op.execute(f"DROP VIEW {name}")
         # Replacing a view keeps its grants, and the views that users have built on it.
         op.execute(f"CREATE {'' if is_sqlite else 'OR REPLACE'} VIEW {name} AS {query}")
-
-
-def downgrade() -> None:
-    size = "SELECT COALESCE(SUM(size), 0) FROM report_state t WHERE t.run = run.run"
-    op.execute(f"UPDATE run SET bytes = bytes - ({size})")
-    op.drop_table("report_state")
-    for name in ("synod_runs", "synod_episodes", *reversed(_new_views(Sqlite()))):
-        op.execute(f"DROP VIEW {name}")
-    op.execute(f"CREATE VIEW synod_runs AS {RUNS.format(columns='', joins='')}")
-    op.execute(f"CREATE VIEW synod_episodes AS {EPISODES.format(columns='', table='episode')}")

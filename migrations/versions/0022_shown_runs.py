@@ -49,8 +49,3 @@ def upgrade() -> None:
         sa.Column("is_shown", sa.Boolean(), nullable=False),
     )
     _replace_operations("CASE WHEN status <> 'unknown' THEN ended_us - begun_us END")
-
-
-def downgrade() -> None:
-    _replace_operations("ended_us - begun_us")
-    op.drop_table("shown_run")

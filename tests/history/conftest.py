@@ -18,6 +18,7 @@ from app.vocabulary.base import Entry
 from app.vocabulary.commands import KillNode
 from app.world.wire import Digest, encode_entry
 from app.world.world import World
+from tests.support.migrations import migrate
 
 
 @pytest.fixture(params=["sqlite", pytest.param("postgresql", marks=pytest.mark.postgres)])
@@ -28,9 +29,13 @@ def url(request: pytest.FixtureRequest, tmp_path: Path) -> str:
 
 
 @pytest.fixture
-def database(url: str) -> Iterator[Database]:
+def database(url: str, request: pytest.FixtureRequest) -> Iterator[Database]:
+    """Provide a current database, or with an indirect parameter, one at that revision."""
     database = Database(url)
-    database.upgrade()
+    if revision := getattr(request, "param", None):
+        migrate(database, revision)
+    else:
+        database.upgrade()
     yield database
     database.dispose()
 

@@ -21,6 +21,3 @@ def test_existing_student_keeps_their_progress_and_can_have_answers() -> None:
         execute("INSERT INTO student_answer VALUES ('a', 'q', 0, '')")
         execute("INSERT INTO exercise_result VALUES ('a', 'a-vote', 11, 0, '')")
         assert execute("SELECT lesson, finished FROM lesson_progress").all() == [("a-vote", 1)]
-
-        command.downgrade(config, "0014")
-        assert not sa.inspect(connection).has_table("student_answer")

@@ -6,7 +6,6 @@ import json
 from random import Random
 
 import pytest
-from alembic import command
 from hypothesis import given
 from hypothesis import strategies as st
 from sqlalchemy import func, select
@@ -17,7 +16,6 @@ from app.history.links import LinkStore, counted_bytes
 from app.history.measurements import Measurements
 from app.history.models import Link, LinkPart, Part, SeedResult
 from app.server.repeat.results import result_key
-from tests.support.migrations import migrate
 
 RETAIN_BYTES = 1_000_000
 TEXTS = st.sampled_from(["", "键", "a" * PART_BYTES_MIN, "b" * (PART_BYTES_MIN // 2)])
@@ -122,8 +120,8 @@ def test_results_without_a_link_make_room_first_and_then_those_of_students(store
     assert kept[2:] == [["result-lecture", "result-student"], ["result-lecture", "result-new"]]
 
 
+@pytest.mark.parametrize("database", ["0019"], indirect=True)
 def test_links_of_1_6_0_stay_and_keep_their_results(database, store):
-    migrate(database, command.downgrade, "0019")
     plans = [{"scenario_text": noise(0, 300_000), "seed": seed} for seed in (1, 2)]
     link = {"sides": [{"run": "z", "plan": plans[0]}, {"run": "a", "plan": plans[1]}], "owner": "ana"}
     earlier = Measurements(database)

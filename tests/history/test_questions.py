@@ -11,7 +11,6 @@ from random import Random
 from typing import Any
 
 import pytest
-from alembic import command
 from sqlalchemy import update
 
 from app.history.archive import Archive, StoredCommand
@@ -301,7 +300,7 @@ def test_views_of_a_released_database(shared_dir: Path, tmp_path: Path, release:
         gzip.decompress((shared_dir / "compat" / release / "synod.sqlite.gz").read_bytes())
     )
     archive = Archive(database := Database(f"sqlite:///{file}"), 1 << 40)
-    migrate(database, command.upgrade, "0020")
+    migrate(database, "0020")
     views = sql(archive, "SELECT name FROM sqlite_master WHERE type = 'view'")
     before = [(view, rows) for (view,) in views if (rows := sql(archive, f"SELECT * FROM {view}"))]
     database.upgrade()
@@ -341,8 +340,8 @@ def test_episodes_of_an_earlier_report_are_grouped_by_their_cause(archive: Archi
 
 @pytest.mark.postgres
 @pytest.mark.parametrize("url", ["postgresql"], indirect=True)
+@pytest.mark.parametrize("database", ["0020"], indirect=True)
 def test_upgrade_keeps_a_view_that_a_user_has_built(database: Database, archive: Archive) -> None:
-    migrate(database, command.downgrade, "0020")
     with database.writing() as connection:
         connection.exec_driver_sql(
             "CREATE VIEW mine AS SELECT run, kind FROM synod_runs JOIN synod_episodes USING (run)"

@@ -8,16 +8,14 @@ import subprocess
 from pathlib import Path
 
 import pytest
-from alembic import command
-from alembic.config import Config
-from sqlalchemy import inspect, make_url
+from sqlalchemy import column, insert, inspect, make_url, table
 
 from app import ROOT
 from app.environment.config import Settings
 from app.history.archive import Archive
 from app.history.database import Database
-from app.history.upgrade import MIGRATIONS
 from tests.postgres.rig import binaries
+from tests.support.migrations import RUN_ROW, migrate
 
 
 def run_documented(row: str, url: str, folder: Path) -> int:
@@ -35,12 +33,10 @@ def run_documented(row: str, url: str, folder: Path) -> int:
 def test_restore_across_a_migration(postgres_url: str, tmp_path: Path) -> None:
     database = Database(Settings(database_url=postgres_url).database)
     archive = Archive(database, 1 << 40)
-    database.upgrade()
-    archive.create("before", "classroom", "{}", 1, "core")
+    migrate(database, "0015")
+    row = RUN_ROW | {"run": "before", "opened_at": ""}
     with database.durable.begin() as connection:
-        config = Config(attributes={"connection": connection})
-        config.set_main_option("script_location", str(MIGRATIONS))
-        command.downgrade(config, "0015")
+        connection.execute(insert(table("run", *map(column, row))), row)
     database.dispose()
     assert run_documented("Restore", postgres_url, tmp_path) != 0, "without a dump, nothing is dropped"
     assert run_documented("Back up", postgres_url, tmp_path) == 0

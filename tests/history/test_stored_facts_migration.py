@@ -4,16 +4,13 @@ from __future__ import annotations
 
 import json
 
-from alembic import command
+import pytest
 from sqlalchemy import column, insert, table
 
 from app.history.archive import Archive
 from app.history.database import Database
-from tests.support.migrations import migrate
+from tests.support.migrations import RUN_ROW
 
-TEXTS = ("scenario", "scenario_text", "core_version", "created_at", "error", "digest")
-NUMBERS = ("seed", "speed", "reached_us", "first_seq", "head_seq", "head_us", "bytes", "violations")
-ROW = dict.fromkeys(TEXTS, "") | dict.fromkeys(NUMBERS, 0) | {"state": "stored", "playing": False}
 RUNS = [
     ("older", "", {}, {"first_seq": 70}),
     ("shared", "reset", {"replaces": "retired"}, {}),
@@ -28,14 +25,14 @@ RUNS = [
 """In the order in which they were opened."""
 
 
+@pytest.mark.parametrize("database", ["0018"], indirect=True)
 def test_older_database_gets_its_default_run_and_its_talks_starts(
     database: Database, archive: Archive
 ) -> None:
-    migrate(database, command.downgrade, "0018")
     with database.writing() as connection:
         for number, (run, code, fields, values) in enumerate(RUNS):
             origin = code and json.dumps({"code": code, "fields": fields}, separators=(",", ":"))
-            row = ROW | {"run": run, "origin": origin, "opened_at": str(number)} | values
+            row = RUN_ROW | {"run": run, "origin": origin, "opened_at": str(number)} | values
             connection.execute(insert(table("run", *map(column, row))), row)
     database.upgrade()
     assert archive.default_run().run == "shared"
