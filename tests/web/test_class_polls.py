@@ -7,6 +7,7 @@ from collections.abc import Iterator
 from contextlib import closing
 from pathlib import Path
 from typing import Any
+from unittest.mock import Mock
 
 import pytest
 
@@ -176,7 +177,15 @@ def test_vote_is_never_shown_while_its_lesson_is_being_recorded(tmp_path: Path, 
 
 
 @pytest.mark.slow
-def test_votes_that_an_earlier_release_left_in_an_expired_session_are_recorded(tmp_path: Path) -> None:
+def test_votes_that_an_earlier_release_left_in_an_expired_session_survive_an_interrupted_start(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    def expired_sessions() -> int:
+        with closing(sqlite3.connect(next(tmp_path.glob("*.sqlite")))) as database:
+            return len(
+                database.execute("SELECT 1 FROM audience_session WHERE updated_at < '2021'").fetchall()
+            )
+
     with Class(tmp_path) as room:
         ana = attend(room, room.join("Ana"))
         call(ana, "vote", option=str(open_lesson_poll(room)[1]))
@@ -187,9 +196,16 @@ def test_votes_that_an_earlier_release_left_in_an_expired_session_are_recorded(t
             "UPDATE audience_session SET updated_at = '2020-01-01T00:00:00Z',"
             " state = json_remove(state, '$.prediction.opened_at')"
         )
-    with Class(tmp_path) as room:
-        assert console(host(room))["asked"] is None
-        eventually(lambda: scores(room) == [("1", "1")], "the vote is recorded")
+    with monkeypatch.context() as interrupted:
+        interrupted.setattr(polls, "lesson_question", Mock(side_effect=RefusedError("server-busy", 503)))
+        with Class(tmp_path) as room:
+            host(room)  # The server stops while it still records the poll's lesson.
+    assert expired_sessions() == 1
+    for _ in range(2):
+        with Class(tmp_path) as room:
+            assert console(host(room))["asked"] is None
+            eventually(lambda: expired_sessions() == 0, "the session is deleted")
+            assert scores(room) == [("1", "1")]
 
 
 @pytest.mark.slow

@@ -528,8 +528,10 @@ class AudienceService:
             self._runs.call_in_loop(partial(self._sync_restored_poll, hosted))
 
     def _sync_restored_poll(self, hosted: HostedSession) -> None:
-        if hosted in self._restored:
+        if self._store is not None and hosted in self._restored:
             self._polls.sync(hosted.session)
+            self._store.release(hosted)
+            self._store.save(self._sessions)
             self._restored.remove(hosted)
 
     def _sync_poll(self) -> None:
@@ -589,7 +591,7 @@ class AudienceService:
             current, expired = store.restore()
             self._sessions, self._store = {hosted.session.code: hosted for hosted in current}, store
             self._restored = [*expired, *current] if self._classroom.enabled else []
-            if current or expired:
+            if current or self._restored:
                 self._start_ticker()
             self._leave_private_run()
         self._sync_poll()  # `work` may replace a poll that the run has just answered.

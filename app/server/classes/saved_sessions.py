@@ -78,7 +78,10 @@ class SavedSessions:
         self._retry_s = 0.0
 
     def restore(self) -> tuple[list[HostedSession], list[HostedSession]]:
-        """Return the open sessions, and the expired ones, which `save` deletes. Raises DatabaseUnavailableError."""
+        """Return the open sessions, and the expired ones that have students. Raises DatabaseUnavailableError.
+
+        Those may hold the only copy of a vote, so they stay until `release`. `save` deletes the other expired ones.
+        """
         oldest = (datetime.now(UTC) - KEEP).isoformat()
         current: list[HostedSession] = []
         expired: list[HostedSession] = []
@@ -90,9 +93,17 @@ class SavedSessions:
                 if updated_at < oldest:
                     self._saved[code] = None, 0.0
                 continue
-            (expired if updated_at < oldest else current).append(hosted)
+            if updated_at >= oldest:
+                current.append(hosted)
+            elif any(person.student for person in hosted.session.people.values()):
+                expired.append(hosted)
+                continue
             self._saved[code] = _version(hosted), time.monotonic()
         return current, expired
+
+    def release(self, hosted: HostedSession) -> None:
+        """Let `save` delete a restored session unless it is open."""
+        self._saved.setdefault(hosted.session.code, (None, 0.0))
 
     def save(self, sessions: dict[str, HostedSession]) -> None:
         """Write the changed sessions and delete the ended ones. Sessions carry on if the database is unavailable."""
