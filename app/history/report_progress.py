@@ -5,6 +5,7 @@ from __future__ import annotations
 from bisect import bisect_left
 from collections.abc import Iterator
 from functools import lru_cache, reduce
+from itertools import islice
 from operator import attrgetter, or_
 from typing import Any
 
@@ -14,7 +15,7 @@ from sqlalchemy import bindparam, select
 
 from app.checking.verdict import INVALID, Verdict
 from app.consensus.session import SessionSettings
-from app.formats.chunks import EventDecoder
+from app.formats.chunks import EventDecoder, filter_entries
 from app.history import models
 from app.history.archive import StoredRun
 from app.history.batching import QueryBudget
@@ -158,12 +159,21 @@ class Progress:
             verdict = Verdict(
                 row.check, INVALID, row.seq, (), row.code, msgspec.json.decode(row.fields), row.assumption
             )
-            wire = next(self._reader.wire_entries(self.run, row.seq), None)
-            self.reporter.add_verdict(verdict, msgspec.msgpack.decode(wire)[1] if wire else self.last_us)
+            self.reporter.add_verdict(verdict, self._time_of(row.seq))
+
+    def _time_of(self, seq: int) -> int:
+        """Return the time of an entry, or of the next one. Like `read`, this uses trimmed chunks until they are deleted."""
+        if (chunk := next(self._reader.chunks(self.run, seq), None)) is None:
+            return self.last_us
+        wire = next(islice(filter_entries(chunk.data), max(0, seq - chunk.first_seq), None))
+        return int(msgspec.msgpack.decode(wire)[1])
 
 
 class RangeProgress(Progress):
-    """Reports on `from_us <= time < to_us`. If retention has removed the start, the range begins later and is partial."""
+    """Reports on `from_us <= time < to_us`. If retention has removed the start, the range begins later.
+
+    It is partial unless every earlier entry was read, because a gap may hide the start or the cause of an episode.
+    """
 
     def __init__(self, reader: Reader, run: StoredRun, from_us: int, to_us: int | None) -> None:
         super().__init__(reader, run)
@@ -183,9 +193,9 @@ class RangeProgress(Progress):
             if not all(budget.checkpoint() for _ in self.read(budget, self._from_us)):
                 return False
             self._from_seq, self.reporter.keeps_history = self.last_seq + 1, True
+            has_gap = self.reporter.context.partial
             self.reporter.begin_range(max(self._from_us, self.last_us))
-            is_cut = self.last_seq >= 0 and self.last_us >= self._from_us
-            self.reporter.context.partial |= is_cut and not self._begins_late
+            self.reporter.context.partial |= has_gap
         if not all(budget.checkpoint() for _ in self.read(budget, self._to_us)):
             return False
         self.add_violations(self._from_seq)

@@ -278,6 +278,33 @@ def test_late_range_of_a_trimmed_run_still_knows_earlier_causes(archive: Archive
 
 
 @pytest.mark.slow
+@sqlite_only
+@pytest.mark.parametrize("is_summarised", [False, True])
+def test_range_after_entries_that_were_never_read_is_partial(
+    archive: Archive, reader: Reader, is_summarised: bool
+) -> None:
+    play(Recording(archive), 40, SCRIPT)
+    execute(archive, update(Run).values(first_seq=reader.keyframe("r1", at_us=30 * SECOND).seq))
+    archive.cleanup.resume()
+    if is_summarised:
+        assert report(archive, "r1")["partial"]
+    assert range_report(archive, "r1", 38 * SECOND, None)[0]["partial"]
+
+
+@pytest.mark.slow
+@sqlite_only
+def test_violation_keeps_its_time_while_trimmed_entries_await_cleanup(
+    archive: Archive, reader: Reader
+) -> None:
+    for run in ("whole", "trimmed"):
+        play(RecordingWithVerdicts(archive, run), 22, SCRIPT)
+    first_seq = reader.keyframe("trimmed", at_us=20 * SECOND).seq
+    execute(archive, update(Run).where(Run.run == "trimmed").values(first_seq=first_seq))
+    assert first_seq > 0
+    assert report(archive, "trimmed") == report(archive, "whole")
+
+
+@pytest.mark.slow
 def test_report_states_follow_versions_branches_retention_and_deletion(archive: Archive) -> None:
     def stored() -> list[Any]:
         assert total_bytes(archive.database)
