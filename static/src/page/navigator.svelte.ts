@@ -24,6 +24,7 @@ import {
 } from './navigation';
 import { dropRun, homeRun, previewOf } from './preview';
 import { loadMeta, RunSession, type RunSource } from './run_session.svelte';
+import { viewOptions } from './view_options.svelte';
 
 /** Creates a destination, such as a new run. It returns undefined to stay, and may give up once `isWanted` is false. */
 export type Locate = (isWanted: () => boolean) => Promise<Destination | undefined>;
@@ -96,9 +97,7 @@ export class Navigator {
     const { session } = this;
     switch (effect.type) {
       case 'address':
-        // An emphasis was chosen for one run's workload. A branch keeps it, but a run with a new address does not.
-        if (effect.destination.search === '' && effect.destination.run !== from) stageFocus.choose('both');
-        return storeDestination(effect.destination, from);
+        return this.#setAddress(effect.destination, from);
       case 'resolve': {
         const { navigation } = effect;
         const { run = homeRun(), reload } = navigation.destination;
@@ -128,6 +127,16 @@ export class Navigator {
         this.#waiting.get(effect.id)?.(effect.outcome);
         this.#waiting.delete(effect.id);
     }
+  }
+
+  #setAddress(destination: Destination, from: string | undefined): void {
+    if (destination.run !== from) {
+      // An emphasis was chosen for one run's workload. A branch keeps it, but a run with a new address does not.
+      if (destination.search === '') stageFocus.choose('both');
+      // Waiting settings are for the run of their link. If the address is kept, it has just requested them.
+      if (from !== undefined && destination.history !== 'keep') viewOptions.requested = {};
+    }
+    storeDestination(destination, from);
   }
 
   #respond(to: Navigation, response: Response<RunSource>): void {

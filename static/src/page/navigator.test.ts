@@ -5,6 +5,7 @@ import { stageFocus } from './focus.svelte';
 import { openNewRun, restart } from './new_run';
 import { showPage } from './pages';
 import { FakeServer, seqAt } from './testing';
+import { viewOptions } from './view_options.svelte';
 
 let server: FakeServer;
 let app: AppState;
@@ -41,6 +42,15 @@ it('keeps the emphasis in a branch, but not in an unrelated run', async () => {
   expect(stageFocus.chosen).toBe('kubernetes');
   await app.navigate({ run: 'a', search: '' });
   expect(stageFocus.chosen).toBe('both');
+});
+
+it("drops a link's waiting settings when the viewer opens another run", async () => {
+  viewOptions.requested = { filter: 's1' };
+  await app.navigate({ run: 'a', history: 'keep' });
+  await app.navigate({ run: 'a', at: { us: 1e6 } });
+  expect(viewOptions.requested).toEqual({ filter: 's1' });
+  await app.navigate({ run: 'b' });
+  expect(viewOptions.requested).toEqual({});
 });
 
 it('keeps the moment when a reconnect brings a new keyframe', async () => {

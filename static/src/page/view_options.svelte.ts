@@ -4,17 +4,12 @@ import { SvelteSet } from 'svelte/reactivity';
 import type { ViewOptions } from './view';
 
 class SharedOptions {
-  /** What a link asks for, until the component that it concerns has been mounted. */
+  /** What a link asks for, until the component that it concerns has been mounted or the viewer opens another run. */
   requested = $state.raw<ViewOptions>({});
   readonly #readers = new SvelteSet<() => ViewOptions>();
 
   get current(): ViewOptions {
     return Object.assign({}, ...[...this.#readers].map((read) => read()), this.requested);
-  }
-
-  /** Drop a setting that is still waiting for its component. */
-  withdraw(name: string): void {
-    this.requested = Object.fromEntries(Object.entries(this.requested).filter(([other]) => other !== name));
   }
 
   /**

@@ -149,7 +149,11 @@ The dashboard. It opens the run in the URL, runs the animation loop and handles 
   // What was selected or followed before would look like a highlight, and give away later steps.
   const showsTalk = $derived(draft !== undefined || (course.talk !== undefined && app.onLessonRecording));
   $effect(() => {
-    if (showsTalk) untrack(() => (viewOptions.withdraw('follow'), following.close(app), app.select(null)));
+    if (showsTalk) untrack(() => (following.close(app), app.select(null)));
+  });
+  // The editor may show the same run, but never mounts the components that a link's settings wait for.
+  $effect(() => {
+    if (draft !== undefined) viewOptions.requested = {};
   });
 
   $effect(() => {

@@ -174,6 +174,7 @@ class Following implements Steps {
     this.active = this.stepping = false;
     this.story = app.spotlight = null;
     this.#query = {};
+    this.#linked = '';
     this.#request = undefined;
     this.#setPaused(false);
   }
