@@ -231,7 +231,7 @@ def test_only_the_readers_of_old_data_name_a_release() -> None:
     found = [
         f"{name}:{number}"
         for path in tracked_files()
-        if (name := relative(path)).startswith("app/")
+        if (name := relative(path)).startswith(("app/", "static/src/"))
         and path.suffix in (".py", ".ts", ".svelte")
         and not MAY_NAME_A_RELEASE.search(name)
         for number, line in enumerate(path.read_text("utf-8").splitlines(), 1)

@@ -12,6 +12,7 @@ import { continueInBranch } from './branch';
 import { Guide } from './guide.svelte';
 import { offersOf } from './offers';
 import { LiveLink } from './live_link.svelte';
+import { placeOf } from './legacy';
 import { isNavigating, type Destination, type Moment, type Outcome } from './navigation';
 import { Navigator, type Locate } from './navigator.svelte';
 import { isRepeatable, PendingCommands } from './pending_commands';
@@ -165,6 +166,8 @@ export class AppState {
   isNeutral = $state(false);
   /** The run is a test of node programs. */
   isTest = $state(false);
+  /** Where `panel` is on today's page. */
+  readonly place = $derived(placeOf(this.panel, this.isTest));
   #isExploring = $derived(this.view === 'dash' && this.look === null);
   readonly offers = $derived(
     offersOf({

@@ -1,16 +1,8 @@
 /** The description of what the screen shows of a run, and its form in a URL. The address, Share, embeds and comparisons all use it. */
 import type { Layout, Selection } from './app.svelte';
+import { FORMER_PARAMETERS, withCurrentNames } from './legacy';
 import type { Moment } from './navigation';
-import {
-  FOCUSES,
-  FORMER_PARAMETERS,
-  SECTIONS,
-  VIEW_IDS,
-  withCurrentNames,
-  type Focus,
-  type Section,
-  type ViewId,
-} from './view_names';
+import { FOCUSES, SECTIONS, VIEW_IDS, type Focus, type Section, type ViewId } from './view_names';
 
 /** The settings that components keep themselves. Each checks its own values. */
 const OPTION_NAMES = [

@@ -9,8 +9,9 @@ import { dialogs } from './dialogs.svelte';
 import { stageFocus } from './focus.svelte';
 import type { KeyBinding } from './keys.svelte';
 import type { Lazy } from './lazy.svelte';
+import { namesFaults } from './legacy';
 import { parseView, viewSearch, type ViewDescription } from './view';
-import { namesFaults, placeOf, VIEW_IDS, type Section, type ViewId } from './view_names';
+import { VIEW_IDS, type Section, type ViewId } from './view_names';
 import { viewOptions } from './view_options.svelte';
 
 export interface View {
@@ -47,13 +48,9 @@ export const availableViews = (app: AppState): View[] =>
 
 /** Return the view that a lesson, an embed or presenter mode shows in place of the stage, if any. */
 export function viewOnStage(app: AppState): View | undefined {
-  const id = topicOnStage(app) === undefined ? placeOf(app.panel, app.isTest).view : undefined;
+  const id = app.place.half === undefined ? app.place.view : undefined;
   return id && availableViews(app).find((view) => view.id === id);
 }
-
-/** Return the stage's topic if a lesson or an embed names a panel that the stage has replaced. */
-export const topicOnStage = ({ panel, isTest }: AppState): 'pods' | 'votes' | undefined =>
-  placeOf(panel, isTest).half;
 
 /** Return the view that Details shows, if it is open. */
 export const openView = (app: AppState): View | undefined =>

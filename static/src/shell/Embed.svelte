@@ -14,6 +14,7 @@ the URL's fragment, or of the default cluster, with the usual actions. Either ca
   import { type AppState, provideApp } from '../page/app.svelte';
   import { preferences } from '../page/address';
   import { parseView, viewSearch } from '../page/view';
+  import { FORMER_EMBED_VIEWS } from '../page/legacy';
   import { EMBED_VIEWS } from '../page/view_names';
   import { viewOptions } from '../page/view_options.svelte';
   import { curves } from '../page/curves.svelte';
@@ -21,7 +22,7 @@ the URL's fragment, or of the default cluster, with the usual actions. Either ca
   import { SeekQueue } from '../page/lockstep';
   import { startAnimationLoop } from '../page/animation_loop.svelte';
   import { playOrPause } from '../page/steps';
-  import { restoreSelection, topicOnStage, viewOnStage } from '../page/views.svelte';
+  import { restoreSelection, viewOnStage } from '../page/views.svelte';
   import Icon from '../widgets/Icon.svelte';
   import LazyView from '../widgets/LazyView.svelte';
   import Toasts from './Toasts.svelte';
@@ -53,7 +54,7 @@ the URL's fragment, or of the default cluster, with the usual actions. Either ca
   const isOwn = routePath() === '/embed';
   /** A narrow stage has the tasks below the replicas, and a short frame with actions has no room for them. */
   const isCramped = new MediaQuery('(max-width: 1023px) and (max-height: 779px)');
-  const parsed = parseEmbedUrl(location, EMBED_VIEWS);
+  const parsed = parseEmbedUrl(location, [...EMBED_VIEWS, ...FORMER_EMBED_VIEWS]);
   const params = isOwn || typeof parsed === 'string' ? undefined : parsed;
   const linked = parseView(location.search);
   viewOptions.requested = linked.options;
@@ -176,7 +177,7 @@ the URL's fragment, or of the default cluster, with the usual actions. Either ca
     {#if loaded && isOwn}
       <TalkStage topic={isCramped.current ? 'votes' : undefined} />
     {:else if loaded && app.failure === null}
-      {#if view}<LazyView of={view.component} />{:else if params?.follows}<TalkStage {topic} half />{:else}<TalkStage topic={topicOnStage(app)} />{/if}
+      {#if view}<LazyView of={view.component} />{:else if params?.follows}<TalkStage {topic} half />{:else}<TalkStage topic={app.place.half} />{/if}
       {#if (curves.visible || addsCharts) && app.offers.consensus}<LazyView of={CURVES} fixed={!params?.follows} adds={addsCharts} />{/if}
       <Caption />
       {#if params?.follows && app.offers.consensus}

@@ -13,7 +13,7 @@ The lesson view: the drawing, or the view that the step names, beside the step's
   import { useApp } from '../page/app.svelte';
   import { dialogs } from '../page/dialogs.svelte';
   import { keys } from '../page/keys.svelte';
-  import { topicOnStage, viewOnStage } from '../page/views.svelte';
+  import { viewOnStage } from '../page/views.svelte';
   import { EVENTS, INSPECTOR } from './views';
   import Cluster from '../stage/Cluster.svelte';
   import QuickActions from '../stage/actions/QuickActions.svelte';
@@ -63,7 +63,7 @@ The lesson view: the drawing, or the view that the step names, beside the step's
   {#snippet stage()}
     {#if !app.loaded}{#if course.failed === null}<Waiting />{/if}
     {:else if view}<LazyView of={view.component} />
-    {:else}<Cluster topic={app.look?.view ? topicOnStage(app) : undefined} />{/if}
+    {:else}<Cluster topic={app.look?.view ? app.place.half : undefined} />{/if}
   {/snippet}
   {#snippet below()}
     {#if panel === 'properties'}<section class="properties" aria-label={ui('properties-title')}>

@@ -4,7 +4,6 @@ import { backfill } from '../../stage/steps/backfill.svelte';
 import { Throttle } from '../../model/throttle.svelte';
 import type { AppState } from '../../page/app.svelte';
 import { wholeNumber, type ViewOptions } from '../../page/view';
-import { placeOf } from '../../page/view_names';
 import { viewOptions } from '../../page/view_options.svelte';
 import { HistoryCheck } from './operations/check.svelte';
 import { OperationHistory, touches, type Operation } from '../../stage/figures/history';
@@ -119,7 +118,7 @@ export class Diagram {
     if (app.selection?.kind === 'message') this.axis.choose('cursor');
     // Released lessons and embeds name a former panel, and their text may be about anything that it showed.
     $effect.pre(() => {
-      const topics = placeOf(app.panel, false).also;
+      const topics = app.place.also;
       untrack(() => {
         for (const topic of topics ?? []) this.shown.add(topic);
         if (topics) this.axis.range = 'cursor';

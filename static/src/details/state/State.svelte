@@ -7,7 +7,7 @@ The State view: its sections, the table of the open one, and the details of the 
   import { hasLeaders } from '../../model/state';
   import { useApp, type Selection } from '../../page/app.svelte';
   import { dialogs } from '../../page/dialogs.svelte';
-  import { placeOf, SECTIONS, type Section } from '../../page/view_names';
+  import { SECTIONS, type Section } from '../../page/view_names';
   import { viewOptions } from '../../page/view_options.svelte';
   import { remembered } from '../../page/views.svelte';
   import ViewTools from '../../widgets/ViewTools.svelte';
@@ -41,10 +41,7 @@ The State view: its sections, the table of the open one, and the details of the 
   const section = $derived.by(() => {
     const wanted =
       app.selection === remembered.selection ? (remembered.section ?? home) : (home ?? remembered.section);
-    return (
-      sections.find((one) => one === (wanted ?? placeOf(app.panel, app.offers.programs).section)) ??
-      'replicas'
-    );
+    return sections.find((one) => one === (wanted ?? app.place.section)) ?? 'replicas';
   });
   /** A filter belongs to the section in which it was typed. */
   let typed = $state.raw<{ text: string; section?: Section }>({ text: '' });
