@@ -96,10 +96,6 @@ def _kinds_named(query: str) -> list[str]:
     return [kind for kind, label in _kind_labels().items() if all(pattern in label for pattern in patterns)]
 
 
-_FORMER_NAMES = {"task-rerun": "task that ran twice 任务重复运行", "task-failed": "任务失败"}
-"""Queries may still use these."""
-
-
 @cache
 def _kind_labels() -> dict[str, str]:
     labels = dict.fromkeys(KINDS, " ")
@@ -107,8 +103,6 @@ def _kind_labels() -> dict[str, str]:
         with use_locale(language):
             for kind in KINDS:
                 labels[kind] += translate_code("episode", f"name-{kind}").lower() + " "
-    for kind, name in _FORMER_NAMES.items():
-        labels[kind] += name + " "
     return labels
 
 

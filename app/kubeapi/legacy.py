@@ -14,8 +14,8 @@ from msgspec.structs import replace
 
 from app.kubeapi.cache import object_of
 from app.orchestration.manifests import objects_of_text, read_object
-from app.orchestration.manifests.annotations import LEGACY_CHECKSUM
 from app.orchestration.manifests.extra import with_extra
+from app.orchestration.manifests.legacy import CHECKSUM, without_checksums
 from app.orchestration.objects.fields import ManifestError
 from app.orchestration.objects.meta import entity_fields
 from app.orchestration.objects.service import Service
@@ -38,16 +38,16 @@ def restore_documents(state: ClusterState, commands: Iterable[Document]) -> None
                     latest.pop((obj.KIND, obj.metadata.name + "@" + obj.metadata.namespace), None)
             elif command["type"] == "api-request":
                 _record_request(command, latest, pod_specs)
-    for table, objects in state.items() if latest or pod_specs else ():
+    for table, objects in state.items():
         for key, fields in objects.items():
             metadata = fields.get("metadata")
             if isinstance(metadata, dict):
                 command = latest.get((table, f"{metadata.get('name')}@{metadata.get('namespace', '')}"), {})
                 if command and command["uid"] == metadata.get("uid"):
-                    fields = objects[key] = _with_document(
-                        table, fields, msgspec.json.decode(command["object"])
-                    )
+                    document = msgspec.json.decode(without_checksums(command)["object"])
+                    fields = objects[key] = _with_document(table, fields, document)
                 _add_pod_spec(table, fields, pod_specs)
+                _remove_checksums(fields)
 
 
 def _flatten(commands: Iterable[Document]) -> Iterator[Document]:
@@ -61,10 +61,9 @@ def _record_request(
     migrated = command.get("manager") == MIGRATED
     if migrated:
         latest[command["kind"], f"{command['name']}@{command['namespace']}"] = command
-    if (migrated or "manager" not in command) and LEGACY_CHECKSUM in command.get("object", ""):
-        document = msgspec.json.decode(command["object"])
-        checksum = _checksum(_template("", document))
-        if checksum:
+    if (migrated or "manager" not in command) and CHECKSUM in command.get("object", ""):
+        if checksum := _checksum(_template("", msgspec.json.decode(command["object"]))):
+            document = msgspec.json.decode(without_checksums(command)["object"])
             extra = read_object(document).spec.template.spec.extra  # type: ignore[attr-defined]
             pod_specs |= {checksum: extra} if extra else {}
 
@@ -95,11 +94,22 @@ def _add_pod_spec(table: str, fields: Document, pod_specs: dict[str, str]) -> No
         template["spec"] = {**template["spec"], "extra": extra}
 
 
+def _remove_checksums(fields: Any) -> None:
+    """Remove the checksums of an object and of its nested templates."""
+    if isinstance(fields, dict):
+        if _checksum(fields):
+            del fields["metadata"]["annotations"][CHECKSUM]
+        for name in ("spec", "template", "jobTemplate"):
+            _remove_checksums(fields.get(name))
+
+
 def _template(table: str, fields: Document) -> Any:
     spec = fields.get("spec")
     return fields if table == "Pod" else spec.get("template") if isinstance(spec, dict) else None
 
 
 def _checksum(template: Any) -> str:
-    annotations = (template.get("metadata") or {}).get("annotations") if isinstance(template, dict) else None
-    return str((annotations or {}).get(LEGACY_CHECKSUM, ""))
+    """Return the checksum of an object or a template. A custom resource can have anything in its place."""
+    for name in ("metadata", "annotations", CHECKSUM):
+        template = template.get(name) if isinstance(template, dict) else None
+    return str(template or "")

@@ -12,6 +12,7 @@ from typing import Any
 
 import msgspec
 
+from app.orchestration.manifests.legacy import without_checksums
 from app.runs.legacy import with_uuids
 from app.runs.outcomes import FAILED, OK, UNKNOWN, Outcome, is_write
 from app.runs.ports import StoredCommand
@@ -60,7 +61,7 @@ def adapt(commands: Sequence[StoredCommand], outcomes: Mapping[int, Outcome]) ->
             # A failure does not say which part failed.
             each = OK if status == OK else UNKNOWN
             return {**command, "commands": [adapt_one(part, each) for part in command["commands"]]}
-        command = with_uuids(command)
+        command = without_checksums(with_uuids(command))
         if command.get("type") != "api-request" or not is_write(command):
             return command
         known = objects.setdefault(tuple(map(command.get, ("kind", "namespace", "name"))), _Object())

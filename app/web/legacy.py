@@ -1,4 +1,14 @@
-"""The lesson titles that earlier releases stored with runs, instead of the lesson's ID."""
+"""Read the embed addresses and the lesson titles of earlier releases."""
+
+from __future__ import annotations
+
+from urllib.parse import urlencode
+
+from flask import current_app, request
+from werkzeug.wrappers import Response as BaseResponse
+
+from app.server.common.permissions import token_scope
+from app.web.proxies import redirect_within
 
 LESSON_TITLES = {
     "parts": ("What it is made of", "它由什么组成"),
@@ -14,4 +24,16 @@ LESSON_TITLES = {
     "both-layers": ("Both layers joined", "两层合一"),
     "measure-it": ("Measure it", "衡量它"),
 }
-"""Lesson ID -> its title in English and Chinese."""
+"""Lesson ID -> its title in English and Chinese. Runs were stored with the title instead of the ID."""
+
+
+def redirect_to_recording(run: str) -> BaseResponse | None:
+    """Redirect an embedded talk to its recording. The embeds of 1.4.0 name its source run."""
+    synod, query = current_app.extensions["synod"], request.args.to_dict()
+    recording = synod.talks.store.get(run).run if "step" in query and synod.ready else ""
+    if recording in ("", run):
+        return None
+    if synod.classroom.embed_scope(token := query.get("token")) == run:
+        by_student = not token_scope(synod.settings, token)
+        query["token"] = synod.classroom.embed_token(recording, by_student) or ""
+    return redirect_within(f"/embed/{recording}?{urlencode(query)}")

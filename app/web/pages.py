@@ -25,10 +25,10 @@ from werkzeug.wrappers import Response as BaseResponse
 
 from app.i18n import old_browser
 from app.server.classes.links import JOIN_PATH
-from app.server.common.permissions import token_scope
 from app.web.access import cookie_student, public, role, run_readers, set_token_cookie, student, watchers
 from app.web.errors import error_response
 from app.web.guard import own_hosts
+from app.web.legacy import redirect_to_recording
 from app.web.proxies import redirect_within, relative_root
 
 ENTRY, PHONE = "src/main.ts", "src/phone.ts"
@@ -135,7 +135,7 @@ def pages(app: Flask) -> Blueprint:
     @run_readers
     def embed(run: str) -> BaseResponse:
         """Serve the embedded view. It takes the token from its URL and leaves the cookie untouched."""
-        return _redirect_to_recording(run) or dashboard.render()
+        return redirect_to_recording(run) or dashboard.render()
 
     @blueprint.get("/join")
     @blueprint.get("/join/<code>")
@@ -164,18 +164,6 @@ def favicon() -> BaseResponse:
     if not (Path(str(current_app.static_folder)) / "favicon.svg").exists():
         return Response(status=204)
     return redirect_within("/static/favicon.svg", 308)
-
-
-def _redirect_to_recording(run: str) -> BaseResponse | None:
-    """Redirect an embedded talk that is named by its source run to its recording."""
-    synod, query = current_app.extensions["synod"], request.args.to_dict()
-    recording = synod.talks.store.get(run).run if "step" in query and synod.ready else ""
-    if recording in ("", run):
-        return None
-    if synod.classroom.embed_scope(token := query.get("token")) == run:
-        by_student = not token_scope(synod.settings, token)
-        query["token"] = synod.classroom.embed_token(recording, by_student) or ""
-    return redirect_within(f"{EMBEDDED}{recording}?{urlencode(query)}")
 
 
 def _store_token(token: str) -> BaseResponse:

@@ -110,7 +110,7 @@ def test_line_is_indexed_by_topics_and_distinct_words(kind, code, fields, words)
     [
         ("stale reads", ["stale-read"]),
         ("伪造", ["forgery-accepted"]),
-        ("task ran twice", ["task-rerun"]),
+        ("retried task", ["task-rerun"]),
         ("no forgery", []),
         ("two leaders", []),
         ("", []),

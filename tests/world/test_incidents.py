@@ -5,6 +5,7 @@ from collections import Counter
 import pytest
 from msgspec import convert, to_builtins
 
+from app.experiments.repeat.legacy import convert_link
 from app.experiments.repeat.remedy_list import describe_list
 from app.experiments.repeat.subject import Subject
 from app.i18n.language import use_locale
@@ -225,9 +226,14 @@ def test_what_if_and_the_draft_open_on_the_reports_first_incident():
 
 def test_link_of_an_earlier_release_names_other_incidents_by_time():
     own, other = episode("requests-failing", "error", 10, 20), episode("requests-failing", "error", 30, 40)
-    stored = to_builtins({"episode": own, "others_us": [30 * 10**6]})
+    stored = to_builtins({"episode": own, "others_us": [30 * 10**6, 50 * 10**6]})
     del stored["episode"]["origins"][0]["key"]
-    assert convert(stored, Subject).among([own, other]) == [own]
+    steps = [{"at_us": at_s * 10**6, "commands": [{"type": "scale"}]} for at_s in (10, 50, 50)]
+    side = {"plan": {"steps": steps}, "outcome": to_builtins({"episodes": [own, other]})}
+    link = convert_link({"sides": [side], "subject": {"episode": stored["episode"], "asked": stored}})
+    subject = convert(link["subject"], Subject).asked
+    assert subject.among([own, other]) == [own]
+    assert subject.others == ["30000000 requests-failing", "50000000 scale", "50000000 scale 2"]
 
 
 def test_task_that_waits_for_the_first_nodes_is_no_incident():

@@ -29,7 +29,6 @@ class Subject(Struct, frozen=True):
     """The episode by which a comparison is judged.
 
     others: the keys of the run's other incidents that have a cause. Their episodes do not count.
-    others_us: the times of those causes, in a link that has no keys.
     is_addressed: the change is a suggested remedy for it.
     asked: the subject of the question, if the remedy addresses another.
     """
@@ -37,7 +36,6 @@ class Subject(Struct, frozen=True):
     episode: Episode
     is_addressed: bool = False
     asked: Subject | None = None
-    others_us: list[int] = []
     others: list[str] = []
 
     @property
@@ -59,8 +57,7 @@ class Subject(Struct, frozen=True):
             return True
         cause = episode.origins[0]
         has_part = not self.cost and any(one.key == cause.key for one in self.episode.origins)
-        is_other = cause.key in self.others or cause.at_us in self.others_us
-        return not is_other or (has_part and episode.kind == self.episode.kind)
+        return cause.key not in self.others or (has_part and episode.kind == self.episode.kind)
 
     def size(self, episodes: Iterable[Episode], until_us: int) -> int:
         """Return its cost or its length in a run."""

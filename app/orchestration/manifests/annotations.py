@@ -109,10 +109,6 @@ SUPPORTED: dict[str, Reader] = {
 """All supported annotations except `sim/metric.<name>`, which any object may have."""
 
 
-LEGACY_CHECKSUM = "sim/rest"
-"""It is ignored and never shown. Stored objects may have it; see `app.kubeapi.legacy`."""
-
-
 def check_annotations(annotations: Mapping[str, str], where: str) -> None:
     """Validate the annotation keys and the `sim/` values. Raises: ManifestError."""
     for key, value in annotations.items():
@@ -120,7 +116,7 @@ def check_annotations(annotations: Mapping[str, str], where: str) -> None:
         qualified_name(key, path)
         if key == COMPUTATION:
             raise ManifestError("manifest-computation", path)
-        if key.startswith(PREFIX) and key != LEGACY_CHECKSUM:
+        if key.startswith(PREFIX):
             _reader(key, path)(value, path)
 
 

@@ -6,7 +6,6 @@ from typing import Any
 
 import msgspec
 
-from app.orchestration.manifests.annotations import LEGACY_CHECKSUM
 from app.orchestration.manifests.job_fields import (
     pod_labels,
     without_generated_selector,
@@ -53,7 +52,7 @@ def client_fields(document: Document) -> Document:
     if not isinstance(metadata, dict):
         return document
     metadata = {name: value for name, value in metadata.items() if name not in SERVER_METADATA}
-    metadata = _without_annotations(metadata, LAST_APPLIED, LEGACY_CHECKSUM)
+    metadata = _without_annotations(metadata, LAST_APPLIED)
     if document.get("kind") == "Pod" and (generated := pod_labels(metadata)):
         metadata["labels"] = dict(
             item for item in metadata["labels"].items() if item not in generated.items()

@@ -10,7 +10,6 @@ from msgspec import NODEFAULT, UNSET, Struct
 
 from app.orchestration.cron.expression import rfc3339
 from app.orchestration.custom.definition import with_status
-from app.orchestration.manifests.annotations import LEGACY_CHECKSUM
 from app.orchestration.manifests.extra import IMPLIED, POSITION, decode_extra
 from app.orchestration.manifests.rules import defaults_of
 from app.orchestration.manifests.shapes import SHAPES
@@ -158,9 +157,7 @@ def _value(type_name: str, value: Any, extra: Any, times: TimeFormat) -> Any:
             for at, item in enumerate(value)
         ]
     if isinstance(value, dict):
-        items = {
-            key: _value(type_name, item, None, times) for key, item in value.items() if key != LEGACY_CHECKSUM
-        }
+        items = {key: _value(type_name, item, None, times) for key, item in value.items()}
         return {**items, **extra} if extra else items
     if type(value) is int and type_name == "time":
         return times.text(value)

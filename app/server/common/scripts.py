@@ -14,6 +14,7 @@ from app.history.archive import Archive, StoredCommand, StoredRun
 from app.history.clock_anchors import Anchor
 from app.history.reader import EntryFilter, Reader
 from app.history.recording import CheckedRecording
+from app.orchestration.manifests.legacy import without_checksums
 from app.runs.acceptance import mark_accepted, version_number
 from app.runs.info import Origin
 from app.runs.outcomes import OUTCOME_TAGS, Outcome, WriteLog, is_write
@@ -93,7 +94,7 @@ def as_replay(script: Script, plan: ReplayPlan, decode: Callable[[Any], Command]
         omitted_secrets=omitted_secrets(commands),
         truncated_objects=truncated_objects(commands),
     )
-    commands = [replace(item, seq=UNASSIGNED) for item in commands]
+    commands = [replace(item, seq=UNASSIGNED, command=without_checksums(item.command)) for item in commands]
     return replace(script, commands=commands, plan=replace(plan, report=report))
 
 

@@ -10,6 +10,7 @@ from msgspec.structs import replace
 
 from app.experiments.repeat.change import Change
 from app.experiments.repeat.inputs import action_text, differing_inputs, distinct_changes, side_names
+from app.experiments.repeat.legacy import convert_link
 from app.experiments.repeat.plan import Plain, Plan
 from app.experiments.repeat.subject import Subject
 from app.experiments.repeat.trial import Outcome
@@ -79,7 +80,7 @@ class Links:
         if (link := self._decoded.get(root)) is None:
             if (stored := self._store.get((one, other))) is None:
                 return None
-            link = call_in_thread(lambda: msgspec.convert(join(stored), Link, str_keys=True))
+            link = call_in_thread(lambda: msgspec.convert(convert_link(join(stored)), Link, str_keys=True))
             self._decoded[stored.root] = link
         return link if link.sides[0].run == one else link.swapped()
 

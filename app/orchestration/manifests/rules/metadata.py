@@ -5,7 +5,7 @@ Source: kubernetes/kubernetes, pkg/apis/core (validation and defaults).
 
 from __future__ import annotations
 
-from app.orchestration.manifests.annotations import LEGACY_CHECKSUM, check_annotations
+from app.orchestration.manifests.annotations import check_annotations
 from app.orchestration.manifests.metadata import check_label_name
 from app.orchestration.manifests.rules.errors import REQUIRED, Document, Errors, Rules, invalid
 from app.orchestration.objects.meta import TEMPLATE_METADATA, ObjectMeta
@@ -21,8 +21,7 @@ def _namespace(read: Namespace, where: str, written: Document) -> Namespace:
 def _template(read: ObjectMeta, where: str, written: Document) -> ObjectMeta:
     """Keep only the labels and annotations of a template."""
     check_annotations(read.annotations, f"{where}.annotations")
-    kept = {key: value for key, value in read.annotations.items() if key != LEGACY_CHECKSUM}
-    return ObjectMeta("", labels=read.labels, annotations=kept)
+    return ObjectMeta("", labels=read.labels, annotations=read.annotations)
 
 
 def _metadata_input(metadata: Document, where: str) -> Errors:
