@@ -37,7 +37,7 @@ def test_demo_ends_within_a_minute_on_a_working_cluster(file: DemoFile) -> None:
     assert scene.now_us <= 60 * SECOND or file.demo.id == "tour"
     assert {node["state"] for node in scene.state["node"].values()} == {"up"}
     assert queries.leader(scene.state) or file.demo.scenario == "single-decree"
-    assert bool(scene.violations) == (file.demo.id == "raft-figure-8-bug")
+    assert bool(scene.violations) == (file.demo.id in ("raft-figure-8-bug", "paxos-without-prepare"))
 
 
 @pytest.mark.parametrize("file", INCIDENTS.values(), ids=INCIDENTS)
