@@ -36,6 +36,7 @@ from app.site.engine import Engine, add_engine
 from app.site.files import LICENSES, SERVICE_WORKER, SiteError, SiteFiles
 from app.teaching.demos.demo import ID_PREFIX, DemoFile
 from app.teaching.demos.library import known_demos
+from app.teaching.learn_index import learn_index
 from app.teaching.lessons import LessonFile
 from app.teaching.lessons.library import builtin_lessons
 from app.teaching.recordings.demos import record_demo, seed_of
@@ -89,6 +90,8 @@ def write_site(
     for demo in demos:
         catalog["demos"].append(_add_demo(files, demo, _record_demo(demo, cache)))
         on_recorded()
+    index = learn_index([file.lesson for file in lessons], [file.demo for file in demos])
+    catalog["learn_index"] = files.add(msgspec.json.encode(index), ".json")
     if engine is None:
         # Without pictures, because its first page lists all lessons, and must stay under 1 MB.
         return _write_page(files, catalog, "", on_demand=())
@@ -96,8 +99,8 @@ def write_site(
         row |= _add_pictures(files, row["id"].removeprefix(ID_PREFIX))
     style = _add_compressed(files, style_sheet().encode())
     modules = catalog["modules"] = {"video_encoder": _add_module(files, "video_encoder")}
-    # The engine plays lessons and demos itself, so it needs none of the files so far to work offline.
-    on_demand = files.urls
+    # The engine plays lessons and demos itself, so it needs only the index of the files so far to work offline.
+    on_demand = [url for url in files.urls if url != catalog["learn_index"]]
     modules["editor"] = _add_module(files, "editor")
     for row in catalog["lessons"]:
         row |= _add_pictures(files, f"lesson-{row['id']}")

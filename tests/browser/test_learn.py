@@ -7,6 +7,7 @@ import re
 import pytest
 from playwright.sync_api import Page, expect
 
+from app.teaching.learn_index import common_questions
 from app.teaching.practice import generate
 from tests.browser.conftest import Shot
 from tests.browser.header import go_to
@@ -31,6 +32,31 @@ def test_lesson_opens_from_its_track_and_is_resumed(page: Page, server: ServerPr
     go_to(page, "ui-nav-learn")
     page.get_by_role("link", name=pattern("learn-continue", title="Raft: leader election")).click()
     expect(page.locator(".lesson[data-phase=step]")).to_be_visible()
+
+
+@pytest.mark.look(width=390, height=750)
+def test_search_leads_to_the_step_that_answers_a_question(page: Page, server: ServerProcess) -> None:
+    page.goto(f"{server.url}/learn")
+    page.get_by_role("button", name=text("learn-questions")).click()
+    expect(page.locator("#found-questions").get_by_role("link")).to_have_count(len(common_questions()))
+    field = page.get_by_role("searchbox", name=text("learn-search"))
+    field.fill("leader")
+    for section in ("questions", "lessons", "bugs"):
+        expect(page.locator(f"#found-{section}")).to_be_visible()
+    expect(page.locator("#raft")).to_have_count(0)
+    assert page.evaluate("document.documentElement.scrollWidth") <= 390
+    assert axe_violations(page) == []
+    field.fill("drain")
+    expect(page.locator("#found-challenges")).to_be_visible()
+
+    field.fill("can a minority overwrite the majority?")
+    page.locator("#found-questions").get_by_role("link").click()
+    expect(page.get_by_role("heading", name="The leader's log wins")).to_be_visible()
+    page.go_back()
+    expect(field).to_have_value("can a minority overwrite the majority?")
+    field.fill("why two phases?")
+    page.locator("#found-questions").get_by_role("link").click()
+    expect(page.locator("[data-slide='1']")).to_contain_text("Paxos without Prepare")
 
 
 def test_question_is_answered_and_played(page: Page, server: ServerProcess, shot: Shot) -> None:

@@ -61,10 +61,24 @@ def test_first_lesson_loads_only_its_own_files(reader: Page, site: str) -> None:
     assert sum(len(response.body()) for response in responses) < 1_200_000, "1 MB, and the fonts in use"
 
 
+def test_search_loads_its_index_on_first_use_and_offers_only_what_the_site_has(
+    reader: Page, site: str
+) -> None:
+    urls: list[str] = []
+    reader.on("request", lambda request: urls.append(request.url))
+    reader.goto(site)
+    expect(reader.locator("a.primary")).to_be_visible()
+    assert not [url for url in urls if url.endswith(".json")]
+    reader.get_by_role("searchbox").fill("Paxos")
+    expect(reader.locator("#found-questions b")).to_have_text(["When exactly is a value chosen?"])
+    reader.locator("#found-questions").get_by_role("link").click()
+    expect_step(reader, 7)
+
+
 def test_only_lessons_and_talks_are_offered(reader: Page, site: str) -> None:
     reader.goto(site)
     expect(reader.get_by_role("navigation").get_by_role("link")).to_have_text(["Learn", "Present"])
-    expect(reader.get_by_role("main").get_by_role("button")).to_have_count(0)
+    expect(reader.get_by_role("main").get_by_role("button")).to_have_text(["Common questions"])
     follow(reader, "Present")
     expect(reader.get_by_role("main").get_by_role("button")).to_have_text(
         ["Kill the leader", "Play", "Queue"]

@@ -14,7 +14,8 @@ ROWS = {
         static swagger oauth2-redirect doc_url openapi page embed join class_start favicon healthz readyz metrics
         manual_start manual_file get_talk list_talks list_run_filters list_links delete_link
         list_runs rename_run list_exports get_replay_report get_opening stop_opening list_checks list_scenarios
-        get_scalability list_demos list_lessons get_lesson list_challenges get_class list_students export_results project
+        get_scalability list_demos list_lessons get_lesson get_learn_index
+        list_challenges get_class list_students export_results project
         renew_class join_class rename_student record_progress get_kubeconfig get_embed_link list_comparisons
         get_comparison stop_comparison list_profiles list_workloads list_switches list_traces list_searches get_search
         stop_search get_finding get_futures stop_futures list_jobs stop_job delete_sandbox answer_question export_questions

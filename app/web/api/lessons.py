@@ -10,6 +10,8 @@ from pydantic import BaseModel, ConfigDict, Field, model_validator
 
 from app.server.service import Synod
 from app.teaching.demos.demo import ID_PREFIX
+from app.teaching.demos.library import known_demos
+from app.teaching.learn_index import learn_index
 from app.teaching.lessons.lesson import Track
 from app.teaching.script.schema import Translations
 from app.web.access import driver_only, reader, run_readers, watchers
@@ -173,6 +175,36 @@ class LessonList(BaseModel):
     problems: list[str]
 
 
+class CommonQuestion(BaseModel):
+    """A question, and the step of a lesson or talk that answers it, counted from 1.
+
+    title, heading: those of the lesson and of the step. The heading is empty if the whole lesson is the answer.
+    keywords: other words that a reader may search for, in all languages.
+    """
+
+    ask: Translations
+    keywords: str
+    lesson: str
+    step: int
+    title: Translations
+    heading: Translations
+
+
+class StepTerms(BaseModel):
+    """The terms that a step of a lesson defines, by language."""
+
+    lesson: str
+    step: int
+    terms: dict[str, list[str]]
+
+
+class LearnIndex(BaseModel):
+    """What Learn's search knows besides the titles."""
+
+    questions: list[CommonQuestion]
+    terms: list[StepTerms]
+
+
 class ExerciseTurn(BaseModel):
     """The progress on the next goal. since_us: since when its state has lasted. interrupted_us: how long it did before.
 
@@ -225,6 +257,13 @@ def lessons_api(synod: Synod) -> Any:
         """List the lessons in course order."""
         found, problems = lessons.all()
         return jsonify(lessons=[{**status.to_json(), "steps": []} for status in found], problems=problems)
+
+    @api.get("/learn-index", responses={200: LearnIndex})
+    @watchers
+    def get_learn_index() -> Response:
+        """List the common questions, and the terms that the lessons define."""
+        course = [status.file.lesson for status in lessons.all()[0]]
+        return jsonify(learn_index(course, [file.demo for file in known_demos().values()]))
 
     @api.get("/lessons/<lesson>", responses={200: LessonModel})
     @watchers

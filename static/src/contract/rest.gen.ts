@@ -301,6 +301,21 @@ export interface CommandStatus {
   status: 'ok' | 'failed' | 'pending' | 'unknown' | 'submitted';
 }
 
+/**
+ * A question, and the step of a lesson or talk that answers it, counted from 1.
+ *
+ * title, heading: those of the lesson and of the step. The heading is empty if the whole lesson is the answer.
+ * keywords: other words that a reader may search for, in all languages.
+ */
+export interface CommonQuestion {
+  ask: Readonly<Record<string, string>>;
+  heading: Readonly<Record<string, string>>;
+  keywords: string;
+  lesson: string;
+  step: number;
+  title: Readonly<Record<string, string>>;
+}
+
 /** texts: the mean on each side. values: by side and seed. trend: of the second side, once there is a verdict. */
 export interface ComparedFigure {
   label: string;
@@ -706,6 +721,12 @@ export interface LeaderTimeline {
   periods: readonly LeaderPeriod[];
   to_us: number;
   unknown: '' | 'trimmed' | 'limit';
+}
+
+/** What Learn's search knows besides the titles. */
+export interface LearnIndex {
+  questions: readonly CommonQuestion[];
+  terms: readonly StepTerms[];
 }
 
 /** step: counted from 1. answer: the index of the chosen option, counted from 0. */
@@ -2413,6 +2434,13 @@ export interface StepSubject {
   pod?: string;
   service?: string;
   slot?: number;
+}
+
+/** The terms that a step of a lesson defines, by language. */
+export interface StepTerms {
+  lesson: string;
+  step: number;
+  terms: Readonly<Record<string, readonly string[]>>;
 }
 
 /**

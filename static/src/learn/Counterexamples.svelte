@@ -4,14 +4,11 @@ The planted bugs, each of which opens its counterexample as a lesson. The list i
 well-known bugs until the reader asks for all.
 -->
 <script lang="ts">
-  import type { SwitchList, SwitchRow } from '../contract/rest.gen';
+  import type { SwitchRow } from '../contract/rest.gen';
   import { formatMessage, ui } from '../i18n';
-  import { BUG_PREFIX } from '../page/counterexamples';
-  import { course } from '../talks/player/course.svelte';
   import { useApp } from '../page/app.svelte';
-  import { getJson } from '../wire/rest';
   import Card from './Card.svelte';
-  import { hrefOf, openLesson } from './lesson_cards';
+  import { bugCard, fetchBugs } from './cards';
   import Section from './Section.svelte';
 
   const FEATURED = [
@@ -31,8 +28,8 @@ well-known bugs until the reader asks for all.
     const observer = new IntersectionObserver((entries) => {
       if (!entries.some(({ isIntersecting }) => isIntersecting)) return;
       observer.disconnect();
-      getJson<SwitchList>('/switches').then(
-        ({ switches }) => (bugs = switches.filter(({ trace }) => trace)),
+      fetchBugs().then(
+        (fetched) => (bugs = fetched),
         (error: Error) => (problem = error.message),
       );
     });
@@ -43,16 +40,8 @@ well-known bugs until the reader asks for all.
 
 <div {@attach loadInView}>
   <Section id="bugs" title={ui('bugs')} note={formatMessage('learn', 'bugs-about')}>
-    {#each showsAll ? [...featured, ...others] : featured as { id, sentence, protocol } (id)}
-      {const lesson = $derived(BUG_PREFIX + id)}
-      <Card
-        title={sentence}
-        about={ui(`protocol-${protocol}`)}
-        done={course.completed.includes(lesson)}
-        href={app.canCreate ? hrefOf(lesson, 0) : undefined}
-        disabled={!app.canCreate}
-        onopen={() => void openLesson(app, lesson, 0)}
-      />
+    {#each showsAll ? [...featured, ...others] : featured as bug (bug.id)}
+      <Card {...bugCard(app, bug)} />
     {/each}
   </Section>
   {#if others.length > 0}

@@ -18,6 +18,7 @@ The page at /learn: the lessons by track, practice questions, challenges and pla
   import Lessons from './Lessons.svelte';
   import Licenses from './Licenses.svelte';
   import { KINDS, queryOf, scoreOf } from './practice';
+  import { search } from './search_state.svelte';
   import Section from './Section.svelte';
 
   /** `children` are the page's notices. */
@@ -36,18 +37,22 @@ The page at /learn: the lessons by track, practice questions, challenges and pla
 <Frame current="learn" label={formatMessage('site', 'title')} notices={children}>
   <Lessons>
     {#if can('simulation')}
-      <button class="button" onclick={() => scrollToSection('practice')}>
+      <button class="button" disabled={search.isActive} onclick={() => scrollToSection('practice')}>
         {formatMessage('learn', 'practice')}
       </button>
-      <button class="button" onclick={() => scrollToSection('challenges')}>{ui('challenges')}</button>
-      <button class="button" onclick={() => scrollToSection('bugs')}>{ui('bugs')}</button>
+      <button class="button" disabled={search.isActive} onclick={() => scrollToSection('challenges')}>
+        {ui('challenges')}
+      </button>
+      <button class="button" disabled={search.isActive} onclick={() => scrollToSection('bugs')}>
+        {ui('bugs')}
+      </button>
     {/if}
   </Lessons>
   {#each [problem, ...course.problems].filter(Boolean) as message (message)}
     <p class="problem" role="alert">{message}</p>
   {/each}
   <!-- The lessons would otherwise push this down, from under the pointer. -->
-  {#if can('simulation') && (course.lessons.length > 0 || problem !== '')}
+  {#if can('simulation') && !search.isActive && (course.lessons.length > 0 || problem !== '')}
     <Section
       id="practice"
       title={formatMessage('learn', 'practice')}

@@ -1,6 +1,6 @@
 <!--
 @component
-Where to continue, and the lessons by track with the reader's progress.
+Where to continue, the search, and the lessons by track with the reader's progress.
 -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
@@ -10,8 +10,10 @@ Where to continue, and the lessons by track with the reader's progress.
   import { manualUrl } from '../wire/manual';
   import { resumePosition } from './bookmark';
   import Card from './Card.svelte';
-  import { cardOf, hrefOf, openLesson } from './lesson_cards';
+  import { cardOf, hrefOf, openLesson } from './cards';
   import { onPlainClick } from './links';
+  import Search from './Search.svelte';
+  import { search } from './search_state.svelte';
   import Section from './Section.svelte';
   import { tracksOf } from './tracks';
 
@@ -50,7 +52,8 @@ Where to continue, and the lessons by track with the reader's progress.
     {/if}
   </p>
 </div>
-{#each tracksOf(lessons, completed) as track (track.name)}
+<Search />
+{#each search.isActive ? [] : tracksOf(lessons, completed) as track (track.name)}
   <Section
     id={track.name}
     title={formatMessage('learn', `track-${track.name}`)}

@@ -15,6 +15,8 @@ export interface SiteCatalog {
   lessons: SiteLesson[];
   /** Demos are recorded as lessons whose IDs start with `DEMO_PREFIX`. */
   demos: (SiteLesson & { subject: string; order: number; then?: string })[];
+  /** The URL of the common questions and the lessons' terms. */
+  learn_index: string;
   /** The default scenario and seed, without commands. */
   explore: SiteRecording | null;
   /** Null for a site of recordings only. */

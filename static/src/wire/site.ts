@@ -42,6 +42,7 @@ export async function storeForOffline(): Promise<void> {
 /** Return what a server would answer, if the site has recorded that. */
 export async function siteResponse(path: string): Promise<Response | undefined> {
   if (path === '/api/v1/lessons') return Response.json({ lessons: siteCatalog()!.lessons, problems: [] });
+  if (path === '/api/v1/learn-index') return fetch(siteCatalog()!.learn_index);
   const id = /^\/api\/v1\/lessons\/([^/]*)(\/open)?$/.exec(path)?.[1];
   if (id === undefined) return recordedResponse(path);
   return Response.json((await loadSiteRun(decodeURIComponent(id))).meta.lesson);

@@ -67,3 +67,15 @@ learn-play = Play this situation
 learn-score = Correct answers: { $right } of { $asked }
 learn-link = Link to this question:
 learn-bad-link = This link names no question. Choose a kind of question above.
+learn-search = Search questions, lessons and terms
+learn-questions = Common questions
+learn-found = { $count ->
+    [0] Nothing matches “{ $query }”. Try fewer words, or one of the common questions.
+    [one] 1 result
+   *[other] { $count } results
+  }
+learn-searching = Searching…
+learn-lessons = Lessons
+learn-in-lesson = Lesson: { $title }
+learn-in-talk = Prepared run: { $title }
+learn-at-step = Step { $step }: { $topic }

@@ -67,3 +67,14 @@ learn-play = 演练这个局面
 learn-score = 已答 { $asked } 题，答对 { $right } 题
 learn-link = 这道题的链接：
 learn-bad-link = 这个链接没有对应的题目。请在上方选择一种题型。
+learn-search = 搜索问题、课程和术语
+learn-questions = 常见问题
+learn-found = { $count ->
+    [0] 没有与“{ $query }”匹配的内容。请减少关键词，或看看常见问题。
+   *[other] { $count } 个结果
+  }
+learn-searching = 正在搜索……
+learn-lessons = 课程
+learn-in-lesson = 课程：{ $title }
+learn-in-talk = 演示：{ $title }
+learn-at-step = 第 { $step } 步：{ $topic }
