@@ -129,7 +129,7 @@ STORIES = [
     (replaced, "timed-out", 0, True, "never/replaced"),
     (stored_without_quorum, "timed-out", 0, False, "may-still/stored-without-quorum"),
     (no_quorum, "timed-out", 0, True, "never/no-quorum"),
-    (not_delivered, "timed-out", 0, True, "never/not-delivered"),
+    (not_delivered, "timed-out", 0, True, "never/missed"),
     (in_flight, "timed-out", 0, False, "may-still/in-flight"),
     (never_sent, "timed-out", 0, True, "never/never-sent"),
     (comparison_fails, "rejected", 0, True, "never/failed"),

@@ -39,6 +39,14 @@ class Choice(Struct, frozen=True):
     finder: str
 
 
+class Miss(Struct, frozen=True):
+    """A request to `replica` that no leader took, at the entry `seq`. how: "cut", "down", "lost" or "not-leader"."""
+
+    seq: int
+    replica: str
+    how: str
+
+
 class Operation(Struct):
     """An operation whose outcome is not settled.
 
@@ -55,7 +63,7 @@ class Operation(Struct):
     successor: the first election after that round whose winner could commit. is_late: it preceded the write.
     applied: the slots in which it changed keys.
     is_superseded: a later write of its session has been applied, so the replicas would ignore this one.
-    obstacle: the kind of episode that kept it from a leader, or "".
+    obstacle: the kind of episode that was ongoing when its client gave up, or "". miss: its last request that failed.
     """
 
     client: str
@@ -81,6 +89,7 @@ class Operation(Struct):
     applied: list[int] = []
     is_superseded: bool = False
     obstacle: str = ""
+    miss: Miss | None = None
 
     def may_take_effect(self, applied_slot: int) -> bool:
         """Return whether a write that its client no longer repeats can still be applied."""
@@ -121,7 +130,7 @@ def _why_applied(write: Operation) -> tuple[str, dict[str, Any]]:
         return "applied", {}
     details: dict[str, Any] = {"replicas": write.choice.voters}
     if write.choice.finder:
-        return "recovered", {"leader": write.choice.finder}
+        return "recovered", {"leader": write.choice.finder, "was_retried": write.requests > 1}
     if write.response not in ("ok", "waiting"):
         return "reply-lost", details
     return ("retried", {"requests": write.requests}) if write.requests > 1 else ("chosen", details)
@@ -151,8 +160,12 @@ def _why_replaced(write: Operation) -> tuple[str, dict[str, Any]]:
 def _why_not_stored(operation: Operation) -> tuple[str, dict[str, Any]]:
     if not operation.label:
         return "never-sent", {}
-    if operation.obstacle in ("no-quorum", "no-leader"):
+    miss = None if operation.receiver or operation.label[0] == "get-as-is" else operation.miss
+    # An outage does not explain a request that the network lost.
+    if operation.obstacle and not (miss and miss.how in ("cut", "lost")):
         return operation.obstacle, {}
     if operation.receiver:
         return "dropped" if operation.is_write else "unanswered", {"leader": operation.receiver}
+    if miss:
+        return "missed", {"replica": miss.replica, "how": miss.how}
     return "unanswered-locally" if operation.label[0] == "get-as-is" else "not-delivered", {}

@@ -108,7 +108,7 @@ export const REGRESSIONS: Record<string, Regression> = {
     steps: [
       [0.3, ...on('kill', '$leader')],
       [10, { type: 'delay-link', delay_us: 1000000, both: true }],
-      [1, { type: 'get-key', client: 'w2', key: 'x' }],
+      [1, { type: 'get-key', client: 'w2', key: 'x' }, { type: 'set-rate', client: 'w1', per_1000_s: 500 }],
       [0.3, split('s2')],
       [3, ...on('time-out', '$follower(3)')],
       [12, ...on('restart', '$down')],

@@ -20,6 +20,7 @@ const summaryOf = (
   ({
     episodes: [],
     incidents: [],
+    outcomes: [],
     leaders: ['s1'],
     figures: {
       availability,

@@ -125,6 +125,7 @@ describe('the list', () => {
       complete: true,
       episodes: [],
       incidents: [],
+      outcomes: [],
       lines: [],
       leaders: ['s1'],
       figures: { availability, consistency: {}, performance: {}, fault_tolerance: {} },
@@ -252,12 +253,13 @@ it('links each line of a summary to its moment', async () => {
   const onopen = vi.fn((event: Event) => event.preventDefault());
   const { rerender } = await (
     await openPage()
-  ).show(SummaryLines, { run: 'a', onopen, summary: { lines: [], incidents: [], omitted: 0 } });
+  ).show(SummaryLines, { run: 'a', onopen, summary: { lines: [], incidents: [], outcomes: [], omitted: 0 } });
   expect(shown()).toBe('Nothing has happened yet.');
   await rerender({
     summary: {
       lines: [{ seq: 4, at_us: 1_234_000, text: 's1 crashed' }],
       incidents: [],
+      outcomes: [],
       omitted: 1,
       omitted_episodes: 1,
     },

@@ -287,8 +287,8 @@ episode-action-set-load = A load of { $cpu_milli }m CPU was requested for { $kin
 episode-action-label-node = The label { $key }{ OPTIONAL($value, before: "=") } was requested for { $node }
 episode-action-transact = A transaction was submitted on { $client }{ OPTIONAL($put, before: ": put ") }{ OPTIONAL($delete, before: ", delete ") }{ OPTIONAL($expect, before: ", if ") }
 episode-action-read-range = A read of the keys{ OPTIONAL($start, before: " from ") }{ OPTIONAL($end, before: " before ") } was submitted on { $client }
-episode-action-append-key = Appending { $value } to { $key } was submitted on { $client }
-episode-action-compare-and-set = A change of { $key } from { $expected } to { $value } was submitted on { $client }
+episode-action-append-key = Appending “{ $value }” to the key { $key } was submitted on { $client }
+episode-action-compare-and-set = A change of { $key } from “{ $expected }” to “{ $value }” was submitted on { $client }
 episode-action-submit-computation = { $pieces ->
     [one] A task was
    *[other] { $pieces } tasks were

@@ -27,7 +27,11 @@ outcome-placement = { $task } on { $node }
 
 outcome-pending = { $what } is in progress
 outcome-unknown = { $what } has an unknown outcome
-outcome-took-effect = { $what } took effect
+outcome-took-effect = { $what } took effect{ $response ->
+    [ok] { "" }
+    [waiting] { "" }
+   *[other] , but { $client } was never told
+  }
 outcome-repeated = { $what } took effect { $times } times
 outcome-may-still = { $what } may still take effect
 outcome-never = { $what } never took effect
@@ -89,8 +93,11 @@ outcome-reason-opaque = { $client } got no result, and Synod cannot see inside t
 outcome-reason-confirmed = The cluster confirmed it to { $client }.
 outcome-reason-applied = The replicas applied it.
 outcome-reason-chosen = { $replicas } accepted it, which is a quorum, so it was chosen.
-outcome-reason-reply-lost = { $replicas } accepted it, so it was chosen, but no confirmation reached { $client } in time.
-outcome-reason-recovered = Its leader lost the leadership. A later leader, { $leader }, learned of it from a promise and got it chosen.
+outcome-reason-reply-lost = { $replicas } accepted it, so it was chosen. No confirmation arrived in time.
+outcome-reason-recovered = The leader changed. A later one, { $leader }, learned of it from a promise and got it chosen.{ $was_retried ->
+    [yes] { " " }Its retry was ignored.
+   *[no] { "" }
+  }
 outcome-reason-retried = It was retried. A leader received it { $requests } times, and it was applied once, because a repeated request is ignored.
 outcome-reason-not-deduplicated = It was sent again, and the replicas did not recognise the repetition.
 outcome-reason-failed = The comparison failed{ OPTIONAL($result, before: ": it found ") }.
@@ -109,6 +116,12 @@ outcome-reason-received = { $leader } received it as the leader, and may have pr
 outcome-reason-never-sent = { $client } crashed before it sent the request.
 outcome-reason-no-quorum = Too few replicas could vote, so there was no quorum.
 outcome-reason-no-leader = The cluster had no leader.
+outcome-reason-missed = No leader received it. The last request, to { $replica }, { $how ->
+    [cut] was lost at a cut link
+    [down] was lost because { $replica } was down
+    [not-leader] arrived while { $replica } was not the leader
+   *[lost] was lost in the network
+  }.
 outcome-reason-not-delivered = No leader received the request before { $client } stopped waiting.
 
 ## Reasons for a read

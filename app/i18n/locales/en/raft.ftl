@@ -198,8 +198,11 @@ raft-stream-decision-ignored = { $dst } ignored the { $what } from { $src }, bec
 raft-stream-decision-yielded = { $dst } became a follower, because { $src } is in the later term { ROUND($higher) }
 raft-stream-leader-ready = { $node } became the leader, in term { ROUND($ballot) }
 raft-outcome-reason-chosen = { $replicas } stored it, which is a majority, so it was committed.
-raft-outcome-reason-reply-lost = { $replicas } stored it, so it was committed, but no confirmation reached { $client } in time.
-raft-outcome-reason-recovered = Its leader lost the leadership. A later leader, { $leader }, had it in its log and committed it.
+raft-outcome-reason-reply-lost = { $replicas } stored it, so it was committed. No confirmation arrived in time.
+raft-outcome-reason-recovered = The leader changed. A later one, { $leader }, had it in its log and committed it.{ $was_retried ->
+    [yes] { " " }Its retry was ignored.
+   *[no] { "" }
+  }
 raft-outcome-reason-dropped = { $leader } received it, but lost the leadership before it was committed.
 raft-outcome-reason-not-applied = It is committed, and waits for earlier entries.
 raft-outcome-reason-stored = So far, { $replicas } stored it. It takes effect unless a leader without it is elected first.

@@ -23,7 +23,11 @@ outcome-placement = { $task } 在 { $node }
 
 outcome-pending = { $what } 正在进行
 outcome-unknown = { $what } 的结果未知
-outcome-took-effect = { $what } 已生效
+outcome-took-effect = { $what } 已生效{ $response ->
+    [ok] { "" }
+    [waiting] { "" }
+   *[other] ，但 { $client } 并不知道
+  }
 outcome-repeated = { $what } 生效了 { $times } 次
 outcome-may-still = { $what } 仍可能生效
 outcome-never = { $what } 从未生效
@@ -78,8 +82,11 @@ outcome-reason-opaque = { $client } 未得到结果，而 Synod 看不到该协�
 outcome-reason-confirmed = 集群已向 { $client } 确认。
 outcome-reason-applied = 副本已应用它。
 outcome-reason-chosen = { $replicas } 接受了它，达到法定人数，因此它被选定。
-outcome-reason-reply-lost = { $replicas } 接受了它，因此它被选定，但 { $client } 没有及时收到确认。
-outcome-reason-recovered = 原领导者已卸任。之后的领导者 { $leader } 从承诺中得知了它，并使它被选定。
+outcome-reason-reply-lost = { $replicas } 接受了它，因此它被选定。确认没有及时到达。
+outcome-reason-recovered = 原领导者已卸任。之后的领导者 { $leader } 从承诺中得知了它，并使它被选定。{ $was_retried ->
+    [yes] 它的重试被忽略了。
+   *[no] { "" }
+  }
 outcome-reason-retried = 它经过了重试。领导者共收到它 { $requests } 次，但只应用了一次，因为重复的请求会被忽略。
 outcome-reason-not-deduplicated = 它被再次发送，而副本没有识别出这是重复的请求。
 outcome-reason-failed = 比较失败{ OPTIONAL($result, before: "：实际值为 ") }。
@@ -98,6 +105,12 @@ outcome-reason-received = { $leader } 作为领导者收到了它，并且可能
 outcome-reason-never-sent = { $client } 在发送请求之前就宕机了。
 outcome-reason-no-quorum = 能投票的副本太少，凑不齐法定人数。
 outcome-reason-no-leader = 集群当时没有领导者。
+outcome-reason-missed = 没有领导者收到它。最后一次请求发往 { $replica }，{ $how ->
+    [cut] 在被切断的链路上丢失
+    [down] 因 { $replica } 宕机而丢失
+    [not-leader] 到达时 { $replica } 不是领导者
+   *[lost] 在网络中丢失
+  }。
 outcome-reason-not-delivered = 在 { $client } 停止等待之前，没有领导者收到该请求。
 
 outcome-reason-answered = { $client } 请求了最新的值，集群作出了响应。

@@ -181,8 +181,11 @@ raft-stream-decision-ignored = { $dst } 忽略了 { $src } 的{ $what }，因为
 raft-stream-decision-yielded = { $dst } 成为跟随者，因为 { $src } 已处于更新的任期 { ROUND($higher) }
 raft-stream-leader-ready = { $node } 成为任期 { ROUND($ballot) } 的领导者
 raft-outcome-reason-chosen = { $replicas } 存储了它，达到多数派，因此它被提交。
-raft-outcome-reason-reply-lost = { $replicas } 存储了它，因此它被提交，但 { $client } 没有及时收到确认。
-raft-outcome-reason-recovered = 原领导者已卸任。之后的领导者 { $leader } 的日志中有它，并提交了它。
+raft-outcome-reason-reply-lost = { $replicas } 存储了它，因此它被提交。确认没有及时到达。
+raft-outcome-reason-recovered = 原领导者已卸任。之后的领导者 { $leader } 的日志中有它，并提交了它。{ $was_retried ->
+    [yes] 它的重试被忽略了。
+   *[no] { "" }
+  }
 raft-outcome-reason-dropped = { $leader } 收到了它，但在它被提交之前就不再是领导者。
 raft-outcome-reason-not-applied = 它已被提交，正在等待更早的条目。
 raft-outcome-reason-stored = 目前 { $replicas } 存储了它。除非没有它的副本先当选领导者，否则它会生效。

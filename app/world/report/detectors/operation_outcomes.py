@@ -19,6 +19,7 @@ from app.world.report.operations import (
     Choice,
     Conclusion,
     Election,
+    Miss,
     Operation,
     conclude_read,
     conclude_write,
@@ -31,6 +32,7 @@ WRITES = ("put-key", "compare-and-set", "delete-key", "append-key", "transact")
 IDLE_US = 5_000_000
 """Frequent events are read for this long after the last open operation, because subscribing again is slow."""
 _NAMED_FIELDS = ("key", "value", "expected", "start", "end", "replica")
+_LOSSES = {"cut": "cut", "down": "down", "crash": "down", "removed": "down"}
 _TOLD = {"waiting": "waiting", "ok": "ok", "failed": "rejected", "refused": "rejected"}
 _FREQUENT = frozenset(
     EVENTS[tag]
@@ -126,6 +128,11 @@ class OperationOutcomes(Detector):
                 operation.in_flight.remove(event.id)
                 if type(event) is MessageDelivered and event.dst in self.leaders:
                     self._receive(context, operation, event.dst)
+                else:
+                    how = (
+                        "not-leader" if type(event) is MessageDelivered else _LOSSES.get(event.reason, "lost")
+                    )
+                    operation.miss = Miss(context.seq, event.dst, how)
                 self._review_soon(context, operation)
 
     def _receive(self, context: Context, operation: Operation, leader: str) -> None:
@@ -264,6 +271,7 @@ class OperationOutcomes(Detector):
                 self.wake_at(context, context.now_us + IDLE_US)
         if outcome is not None:
             moment = operation.choice or (operation.successor if verdict == "never" else None)
+            moment_seq = operation.miss.seq if operation.miss and reason == "missed" else outcome.moment_seq
             context.revise(
                 outcome,
                 told=_TOLD.get(operation.response, "timed-out"),
@@ -273,7 +281,7 @@ class OperationOutcomes(Detector):
                 verdict=verdict,
                 reason=reason,
                 details=operation.result | details,
-                moment_seq=moment.seq if moment else outcome.moment_seq,
+                moment_seq=moment.seq if moment else moment_seq,
             )
 
     def _conclude(self, context: Context, operation: Operation) -> Conclusion:

@@ -63,6 +63,11 @@ const CLAIMS: Readonly<Record<string, Claim>> = {
   'task-rejected': (_, { started }) => started.length === 0,
   'reason-chosen': isChoice,
   'reason-reply-lost': isChoice,
+  'reason-missed': ({ client, replica, how }, _, log) =>
+    log
+      .events(how === 'not-leader' ? 'message-delivered' : 'message-dropped')
+      .concat(how === 'lost' ? log.events('message-refused') : [])
+      .some(({ kind, src, dst }) => kind === 'client-request' && src === client && dst === replica),
   'reason-stored': namesHolders,
   'reason-stored-without-quorum': namesHolders,
   'reason-deposed': namesHolders,

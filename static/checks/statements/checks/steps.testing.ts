@@ -328,7 +328,9 @@ export const STEP_RELATIONS: Relations = {
     const [least, most] = (of === 'task' ? facts.taskSteps : facts.consensusSteps)(log, startOf(log, line));
     const states: string[] = line.data.states;
     const ticks = states.filter((state) => state === 'done').length;
-    const order = says(line, /-local$/) ? /^(ahead)+$/ : /^(done)*((current|stuck|failed)(ahead)*)?$/;
+    const isLocal =
+      says(line, /-local$/) || (says(line, /-no-result$/) && facts.isLocalRead(log, startOf(log, line)));
+    const order = isLocal ? /^(ahead)+$/ : /^(done)*((current|stuck|failed)(ahead)*)?$/;
     return least <= ticks && ticks <= most && order.test(states.join(''));
   }),
   'a step line names what Step opens': inBothCards((log, line, of) => {

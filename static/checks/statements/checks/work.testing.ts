@@ -182,7 +182,9 @@ export const WORK_CHECKS: Checks = {
     (_, { answer }, { outcome }) => outcome === answer.outcome && outcome !== 'Complete',
   ),
   'work-primes': ({ count }, log) =>
-    log.events('task-answered').some(({ answer }) => answer?.primes === Number(count.replace(/\D/g, ''))),
+    [...log.events('task-answered'), ...log.events('result-returned')].some(
+      ({ answer }) => answer?.primes === Number(count.replace(/\D/g, '')),
+    ),
   'work-done': ofSubmission(/answered/, (_, { answer }) => answer.outcome === 'Complete'),
   'work-answer': ofSubmission(/answered/, (log, { request, answer }, { span, reruns }) => {
     const attempts = new Set(

@@ -10,6 +10,7 @@ The outcome of a write or a task opens in place.
   import Sentence from '../../i18n/Sentence.svelte';
   import { stageThrottle } from '../../model/shared.svelte';
   import { useApp } from '../../page/app.svelte';
+  import Icon from '../../widgets/Icon.svelte';
   import { rove } from '../actions/roving_focus';
   import { reasonOfMark } from './reason';
   import { victoryText } from '../steps/line/victory';
@@ -105,6 +106,7 @@ The outcome of a write or a task opens in place.
         {#if more > 0}<span class="badge" title={formatMessage('stream', 'folded')}>
             {more > COUNTED_MAX ? `>${COUNTED_MAX}` : `+${more}`}
           </span>{/if}
+        {#if outcome}<span class="caret"><Icon name="chevron" size={14} /></span>{/if}
       </button>
       {#if isExplained && outcome}
         {#await import('./OutcomeDetails.svelte') then { default: OutcomeDetails }}
@@ -165,6 +167,14 @@ The outcome of a write or a task opens in place.
   }
   .badge {
     color: var(--ink-2);
+  }
+  .caret {
+    display: flex;
+    align-self: center;
+    color: var(--ink-3);
+  }
+  .explained .caret {
+    rotate: 180deg;
   }
   .why,
   .none {

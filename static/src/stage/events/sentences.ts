@@ -152,5 +152,6 @@ export function actionSentence(state: Entities, marks: readonly Landmark[]): rea
     return [messageParts('stream', 'machines', { tag, nodes: replicasFirst(state, nodes) })];
   });
   const stop = { text: punctuation('between-sentences'), strong: false };
-  return sentences.flatMap((parts) => [stop, ...parts]).slice(1);
+  const distinct = new Map(sentences.map((parts) => [parts.map(({ text }) => text).join(''), parts]));
+  return [...distinct.values()].flatMap((parts) => [stop, ...parts]).slice(1);
 }
