@@ -35,6 +35,7 @@ def test_bound_pod_shows_its_scores(dashboard: Page, server: ServerProcess, shot
     table = explanation_panel.get_by_role("table", name=text("ui-why-table"))
     winner = table.get_by_role("row").filter(has_text=text("ui-bound-here"))
     expect(winner.get_by_role("rowheader")).to_have_text(placed[pod])
+    expect(explanation_panel).to_contain_text(pattern("ui-why-bound", at=...))
     # All six nodes are listed, with the score from each scoring plugin.
     expect(table.locator("tbody tr")).to_have_count(6)
     explanation_panel.get_by_role("button", name=text("ui-score-show-all")).click()
