@@ -73,6 +73,23 @@ def comparison_fails(stage):
     stage.do("compare-and-set", client="w1", key="x", expected="9", value="7")
 
 
+def comparison_of_keys_named_like_a_result(stage):
+    stage.do(
+        "transact", client="w1", expect=dict.fromkeys(("found", "more", "silent_us"), "1"), put={"x": "7"}
+    )
+
+
+def identical_writes(stage):
+    stage.write(via=stage.leader)
+    stage.write(via=stage.leader)
+
+
+def identical_comparisons_time_out(stage):
+    comparison_fails(stage)
+    comparison_fails(stage)
+    stage.do("isolate-node", node="w1", way="deaf")
+
+
 def read(stage):
     stage.do("get-key", client="w1", key="x")
 
@@ -117,6 +134,24 @@ def task_deleted(stage):
     stage.do("delete-job", name="sum")
 
 
+def task_deleted_on_paused_node(stage):
+    stage.submit(name="sum")
+    stage.do("pause-node", node=stage.until("container-started").node)
+    stage.do("delete-job", name="sum")
+
+
+def task_orphaned_before_it_has_a_node(stage):
+    nodes = list(stage.run.picture["Node"])
+    for node in nodes:
+        stage.do("cordon-node", node=node)
+    stage.run.advance(3)
+    stage.submit(name="sum")
+    stage.run.advance(6)
+    stage.do("delete-object", kind="Job", name="sum", propagation="Orphan")
+    stage.run.advance(8)
+    stage.do("uncordon-node", node=nodes[0])
+
+
 def batch_without_client(stage):
     stage.do("submit-tasks", count=3)
 
@@ -133,6 +168,8 @@ STORIES = [
     (in_flight, "timed-out", 0, False, "may-still/in-flight"),
     (never_sent, "timed-out", 0, True, "never/never-sent"),
     (comparison_fails, "rejected", 0, True, "never/failed"),
+    (comparison_of_keys_named_like_a_result, "rejected", 0, True, "never/failed"),
+    (identical_comparisons_time_out, "timed-out", 0, False, "unknown/twin"),
     (read, "ok", 1, True, "read/answered"),
     (read_nothing, "ok", 1, True, "read-nothing/local"),
     (stale_read, "ok", 1, True, "read/stale"),
@@ -142,6 +179,8 @@ STORIES = [
     (task_on_paused_node, "ok", 1, False, "task-completed/may-run-twice"),
     (task_too_large, "waiting", 0, False, "task-stuck/too-large"),
     (task_deleted, "rejected", 0, True, "task-ended/deleted"),
+    (task_deleted_on_paused_node, "rejected", 0, False, "pending/ending"),
+    (task_orphaned_before_it_has_a_node, "rejected", 1, True, "task-completed/ran"),
     (batch_without_client, "ok", 3, True, "task-completed/ran"),
 ]
 
@@ -180,6 +219,37 @@ def test_write_without_a_quorum_takes_effect_once_the_replicas_return(protocol):
     stage.run.advance(30)
     [one] = stage.run.report().outcomes
     assert (one.told, one.times, one.settled) == ("timed-out", 1, True)
+
+
+@both_protocols
+def test_identical_writes_are_not_taken_for_retries(protocol):
+    stage, _ = last_outcome(identical_writes, protocol)
+    assert [one.reason for one in stage.run.report().outcomes] == ["chosen", "chosen"]
+
+
+@both_protocols
+def test_lost_write_does_not_borrow_the_reason_of_its_repetition(protocol):
+    stage = Stage(f"explore{protocol}")
+    stage.do("isolate-node", node="w1")
+    stage.do("put-key", client="w2", key="x", value="7", via=stage.leader)
+    stage.until("message-delivered", kind="client-request", src="w2")
+    stage.do("isolate-node", node=stage.leader)
+    stage.write()
+    stage.run.advance(25)
+    stage.do("heal-network")
+    stage.run.advance(5)
+    assert [(one.verdict, one.settled) for one in stage.run.report().outcomes] == [("never", True)] * 2
+    assert stage.run.report().outcomes[0].reason == "twin"
+
+
+def test_stale_read_says_that_it_missed_an_empty_value():
+    stage = Stage("explore")
+    stage.split(stage.followers[0], "w2")
+    stage.do("put-key", client="w1", key="x", value="")
+    stage.run.advance(3)
+    stage.do("get-key", client="w2", key="x", replica=stage.followers[0])
+    stage.run.advance(3)
+    assert stage.run.summary["outcomes"][-1]["sentence"].endswith("but x was already empty.")
 
 
 def test_traffic_and_the_opening_of_a_scenario_have_no_outcomes():

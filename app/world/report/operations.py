@@ -57,7 +57,8 @@ class Operation(Struct):
     receiver: the last leader that received it.
     held: by leader that has received it and has not stored it, the round of its ballot.
     delivery: the entry at which that leader received it, unless it already had it.
-    has_twin: another open operation has the same label, so a label does not prove whose it is.
+    has_twin: another operation with the same label overlaps it, so a label does not prove whose it is.
+    after_slot: the highest that had been applied when it began. The same label up to there is an earlier write's.
     slots: by slot in which it was stored, the round in which it first was. stored: the replicas that did so.
     round: the highest in which it was stored. last_slot: the highest in which it may have been proposed.
     successor: the first election after that round whose winner could commit. is_late: it preceded the write.
@@ -79,6 +80,7 @@ class Operation(Struct):
     held: dict[str, int] = {}
     delivery: int = -1
     has_twin: bool = False
+    after_slot: int = 0
     slots: dict[int, int] = {}
     stored: list[str] = []
     round: int = 0
@@ -116,6 +118,11 @@ def conclude_write(write: Operation, applied_slot: int) -> Conclusion:
     is_idle = write.response == "ok" and write.label[0] in ("del", "txn")
     if write.applied or is_idle:
         return "took-effect", *_why_applied(write)
+    if write.has_twin and write.receiver:
+        if not write.may_take_effect(applied_slot):
+            return "never", "twin", {}
+        # The log never shows that a leader no longer holds one particular twin.
+        return "unknown" if write.held else "may-still", "twin", {}
     if write.may_take_effect(applied_slot):
         return "may-still", *_why_open(write, applied_slot)
     if write.is_superseded and not write.successor:
@@ -126,14 +133,15 @@ def conclude_write(write: Operation, applied_slot: int) -> Conclusion:
 
 
 def _why_applied(write: Operation) -> tuple[str, dict[str, Any]]:
-    if write.choice is None:
+    if write.choice is None or (write.has_twin and write.choice.slot not in write.applied):
         return "applied", {}
     details: dict[str, Any] = {"replicas": write.choice.voters}
     if write.choice.finder:
         return "recovered", {"leader": write.choice.finder, "was_retried": write.requests > 1}
     if write.response not in ("ok", "waiting"):
         return "reply-lost", details
-    return ("retried", {"requests": write.requests}) if write.requests > 1 else ("chosen", details)
+    is_repeated = write.requests > 1 and not write.has_twin
+    return ("retried", {"requests": write.requests}) if is_repeated else ("chosen", details)
 
 
 def _why_open(write: Operation, applied_slot: int) -> tuple[str, dict[str, Any]]:
@@ -164,6 +172,8 @@ def _why_not_stored(operation: Operation) -> tuple[str, dict[str, Any]]:
     # An outage does not explain a request that the network lost.
     if operation.obstacle and not (miss and miss.how in ("cut", "lost")):
         return operation.obstacle, {}
+    if operation.receiver and operation.has_twin:
+        return "twin", {}
     if operation.receiver:
         return "dropped" if operation.is_write else "unanswered", {"leader": operation.receiver}
     if miss:

@@ -20,9 +20,9 @@ class Submission(Struct):
     name, count, cpu_milli: as requested. uid, key: those of the Job, once they are known.
     response, result: what the client got, as in `Outcome`.
     end: "Complete", "Failed" or "Deleted", once the Job has ended. rejection: why it was not created.
-    is_abandoned: the machine that would repeat the request has crashed.
+    is_abandoned: the machine that would repeat the request has crashed. is_named: its subject is final.
     tasks: the task of each of its pods. numbers: all its tasks so far.
-    bound: the node of each pod that has one, and has not ended there. running: those whose container has started.
+    live: the node of each pod that has not ended, or "" if it has none. running: those whose container has started.
     stuck: the pods for which the scheduler has found no node, and whether each is larger than every node.
     first_nodes: by task, where it first started. restarted: where it last started again.
     completions: by task, where it ran to completion. repeated: the tasks that did so more than once.
@@ -39,9 +39,10 @@ class Submission(Struct):
     end: str = ""
     rejection: str = ""
     is_abandoned: bool = False
+    is_named: bool = False
     tasks: dict[str, int] = {}
     numbers: dict[int, None] = {}
-    bound: dict[str, str] = {}
+    live: dict[str, str] = {}
     running: dict[str, str] = {}
     stuck: dict[str, bool] = {}
     first_nodes: dict[int, str] = {}
@@ -73,8 +74,8 @@ class Submission(Struct):
             self.nodes.append(node)
 
 
-def conclude_job(job: Submission) -> Conclusion:
-    """Conclude a Job at any stage."""
+def conclude_job(job: Submission, may_run: bool) -> Conclusion:
+    """Conclude a Job at any stage. may_run: one of its pods can still complete."""
     done = len(job.completions)
     if job.rejection and not job.key:
         return "task-rejected", "rejected", {"why": job.rejection}
@@ -87,6 +88,8 @@ def conclude_job(job: Submission) -> Conclusion:
         return "task-repeated", "ran-again", details
     if done >= job.count:
         return "task-completed", *_why_completed(job)
+    if job.end and may_run:
+        return "pending", "ending", {}
     if job.end:
         return "task-ended", "deleted" if job.end == "Deleted" else "job-failed", {"done": done}
     if job.stuck:

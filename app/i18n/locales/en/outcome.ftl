@@ -98,7 +98,7 @@ outcome-reason-recovered = The leader changed. A later one, { $leader }, learned
     [yes] { " " }Its retry was ignored.
    *[no] { "" }
   }
-outcome-reason-retried = It was retried. A leader received it { $requests } times, and it was applied once, because a repeated request is ignored.
+outcome-reason-retried = A leader received it { $requests } times, and it was applied once, because a repeated request is ignored.
 outcome-reason-not-deduplicated = It was sent again, and the replicas did not recognise the repetition.
 outcome-reason-failed = The comparison failed{ OPTIONAL($result, before: ": it found ") }.
 outcome-reason-refused = The store refused the operation.
@@ -113,6 +113,7 @@ outcome-reason-stored = So far, { $replicas } stored it. It takes effect if a le
 outcome-reason-stored-without-quorum = So far, { $replicas } stored it, but there was no quorum to choose it. A later leader may find it.
 outcome-reason-in-flight = A copy of the request is still on its way.
 outcome-reason-received = { $leader } received it as the leader, and may have proposed it.
+outcome-reason-twin = An identical request overlapped it, and the log does not tell their messages apart.
 outcome-reason-never-sent = { $client } crashed before it sent the request.
 outcome-reason-no-quorum = Too few replicas could vote, so there was no quorum.
 outcome-reason-no-leader = The cluster had no leader.
@@ -122,13 +123,16 @@ outcome-reason-missed = No leader received it. The last request, to { $replica }
     [not-leader] arrived while { $replica } was not the leader
    *[lost] was lost in the network
   }.
-outcome-reason-not-delivered = No leader received the request before { $client } stopped waiting.
+outcome-reason-not-delivered = No leader began to process the request before { $client } stopped waiting.
 
 ## Reasons for a read
 
 outcome-reason-answered = { $client } asked for the latest value, and the cluster answered.
 outcome-reason-local = { $replica } answered from its own state, without asking the others.
-outcome-reason-stale = That is stale: { $replica } answered from its own state, but { $key } was already { $latest }.
+outcome-reason-stale = That is stale: { $replica } answered from its own state, but { $key } was already { HAS($latest) ->
+    [yes] { $latest }
+   *[no] empty
+  }.
 outcome-reason-unanswered = { $leader } received it, but no answer reached { $client } in time.
 outcome-reason-unanswered-locally = No answer from { $replica } reached { $client } in time.
 
@@ -149,6 +153,7 @@ outcome-reason-may-run-twice = Kubernetes gave up on the attempt{ OPTIONAL($task
 outcome-reason-completed-unnoticed = The attempt{ OPTIONAL($task, before: " of task ") } on { $first } completed, but Kubernetes did not learn that in time, and started another on { $second }.
 outcome-reason-ran-again = Attempts{ OPTIONAL($task, before: " of task ") } on { $nodes } each ran to the end. Kubernetes had no result from the first, and started another.
 outcome-reason-too-large = It requests more CPU or memory than any node has.
-outcome-reason-no-room = No node that takes tasks has enough free CPU and memory. It waits until one does.
+outcome-reason-no-room = No node that takes tasks has room for it. It waits until one does.
+outcome-reason-ending = Its Job has ended, but a pod can still run.
 outcome-reason-deleted = Its Job was deleted first.
 outcome-reason-job-failed = Too many attempts failed, so its Job gave up.

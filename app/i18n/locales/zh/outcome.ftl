@@ -87,7 +87,7 @@ outcome-reason-recovered = 原领导者已卸任。之后的领导者 { $leader 
     [yes] 它的重试被忽略了。
    *[no] { "" }
   }
-outcome-reason-retried = 它经过了重试。领导者共收到它 { $requests } 次，但只应用了一次，因为重复的请求会被忽略。
+outcome-reason-retried = 领导者共收到它 { $requests } 次，但只应用了一次，因为重复的请求会被忽略。
 outcome-reason-not-deduplicated = 它被再次发送，而副本没有识别出这是重复的请求。
 outcome-reason-failed = 比较失败{ OPTIONAL($result, before: "：实际值为 ") }。
 outcome-reason-refused = 存储拒绝了该操作。
@@ -102,6 +102,7 @@ outcome-reason-stored = 目前 { $replicas } 存储了它。只要有领导者�
 outcome-reason-stored-without-quorum = 目前 { $replicas } 存储了它，但当时凑不齐法定人数来选定它。之后的领导者可能会发现它。
 outcome-reason-in-flight = 该请求仍有一份在传输中。
 outcome-reason-received = { $leader } 作为领导者收到了它，并且可能已经提议。
+outcome-reason-twin = 同时还有一个相同的请求，日志无法区分两者的消息。
 outcome-reason-never-sent = { $client } 在发送请求之前就宕机了。
 outcome-reason-no-quorum = 能投票的副本太少，凑不齐法定人数。
 outcome-reason-no-leader = 集群当时没有领导者。
@@ -111,11 +112,14 @@ outcome-reason-missed = 没有领导者收到它。最后一次请求发往 { $r
     [not-leader] 到达时 { $replica } 不是领导者
    *[lost] 在网络中丢失
   }。
-outcome-reason-not-delivered = 在 { $client } 停止等待之前，没有领导者收到该请求。
+outcome-reason-not-delivered = 在 { $client } 停止等待之前，没有领导者开始处理该请求。
 
 outcome-reason-answered = { $client } 请求了最新的值，集群作出了响应。
 outcome-reason-local = { $replica } 根据自己的状态作出响应，没有询问其他副本。
-outcome-reason-stale = 这是过期的值：{ $replica } 根据自己的状态作出响应，但 { $key } 当时已是 { $latest }。
+outcome-reason-stale = 这是过期的值：{ $replica } 根据自己的状态作出响应，但 { $key } 当时已是{ HAS($latest) ->
+    [yes] { " " }{ $latest }
+   *[no] 空值
+  }。
 outcome-reason-unanswered = { $leader } 收到了它，但 { $client } 没有及时收到响应。
 outcome-reason-unanswered-locally = { $client } 没有及时收到 { $replica } 的响应。
 
@@ -134,6 +138,7 @@ outcome-reason-may-run-twice = Kubernetes 放弃了{ OPTIONAL($task, before: " "
 outcome-reason-completed-unnoticed = { OPTIONAL($task, after: " ") }在 { $first } 上的那次尝试已完成，但 Kubernetes 没有及时得知，又在 { $second } 上另起一次。
 outcome-reason-ran-again = { OPTIONAL($task, after: " ") }在 { $nodes } 上的尝试都运行到了结束。Kubernetes 没有得到第一次的结果，于是另起了一次。
 outcome-reason-too-large = 它请求的 CPU 或内存超过了任何节点的容量。
-outcome-reason-no-room = 可接收任务的节点都没有足够的空闲 CPU 和内存。它会一直等待。
+outcome-reason-no-room = 可接收任务的节点都容纳不下它。它会一直等待。
+outcome-reason-ending = 它的 Job 已结束，但仍有 Pod 可能运行。
 outcome-reason-deleted = 它的 Job 先被删除了。
 outcome-reason-job-failed = 失败的尝试太多，它的 Job 已放弃。

@@ -78,18 +78,22 @@ class OperationOutcomes(Detector):
 
     @on("operation-invoked")
     def on_invoked(self, context: Context, event: OperationInvoked) -> None:
+        if not self.open:
+            return
+        label = list(event.op)
+        twins = [other for other in self.open.values() if other.label == label]
+        for twin in twins:
+            twin.has_twin = True
         if context.cause in self.open and not (operation := self.open[context.cause]).label:
-            label = list(event.op)
-            for other in self.open.values():
-                if other.label == label:
-                    operation.has_twin = other.has_twin = True
             operation.label, operation.session, operation.number = label, event.session, event.number
+            operation.has_twin, operation.after_slot = bool(twins), self.applied_slot
 
     @on("operation-ended")
     def on_ended(self, context: Context, event: OperationEnded) -> None:
         for seq, operation in self.open.items():
             if operation.number == event.number and operation.session == event.session:
-                operation.response, operation.result = _response(context, event), _result(context, event)
+                operation.response = _response(context, event)
+                operation.result = _result(context, event, operation.label[0])
                 self._end(context, seq, operation)
                 break
 
@@ -110,7 +114,9 @@ class OperationOutcomes(Detector):
         elif event.kind == "client-request":
             label = list(event.label[1:])
             for operation in self.open.values():
-                if operation.label == label and operation.client == event.src:
+                # Once its client has given up, only the network can make another copy.
+                may_send = operation.response == "waiting" or operation.in_flight
+                if may_send and operation.label == label and operation.client == event.src:
                     operation.in_flight.append(event.id)
         elif event.kind == "client-reply" and event.label[-1] in ("busy", "redirect"):
             for operation in self.open.values():
@@ -152,7 +158,12 @@ class OperationOutcomes(Detector):
     @on("vote-cast", "entry-stored")
     def on_stored(self, context: Context, event: Any) -> None:
         for operation in self.open.values():
-            if operation.receiver and operation.is_write and operation.label in event.value:
+            if (
+                operation.receiver
+                and operation.is_write
+                and event.slot > operation.after_slot
+                and operation.label in event.value
+            ):
                 if not operation.has_twin:
                     operation.held.pop(event.ballot.node, None)
                 if event.node not in operation.stored:
@@ -172,6 +183,7 @@ class OperationOutcomes(Detector):
             if (
                 operation.receiver
                 and not operation.applied
+                and event.slot > operation.after_slot
                 and (operation.label in event.value or tuple(operation.label) in event.more)
             ):
                 is_recovered = operation.slots.get(event.slot, event.ballot.round) < event.ballot.round
@@ -305,15 +317,15 @@ def _response(context: Context, event: OperationEnded) -> str:
     return "timeout" if is_timeout else "unclear"
 
 
-def _result(context: Context, event: OperationEnded) -> Fields:
+def _result(context: Context, event: OperationEnded, kind: str) -> Fields:
     """Return the value that a client got, and the one that a stale read missed."""
     result, details = event.result, {}
-    if isinstance(result, dict) and "silent_us" in result:
+    if isinstance(result, dict) and kind == "get-as-is":
         result = result["value"]
         for episode in filter(None, context.episodes.changed.values()):
             if episode.kind == "stale-read" and episode.details.get("session") == event.session:
                 details["latest"] = episode.details["latest"]
     elif isinstance(result, dict) and event.status != "refused":
-        found = result["found"] if "found" in result and "more" in result else result
+        found = result["found"] if kind == "range" else result
         result = ", ".join(f"{key}={value}" for key, value in found.items()) or None
     return details if result is None or event.status == "refused" else details | {"result": shortened(result)}

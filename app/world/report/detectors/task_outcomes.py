@@ -81,9 +81,11 @@ class TaskOutcomes(Detector):
                 job.key, job.end = key, job.end or ("Deleted" if metadata.get("deletionTimestamp") else "")
                 self._review(context, seq)
         elif event.kind == "Pod":
+            seq = self.pods.get(key)  # An orphaned pod no longer names its Job.
             for owner in metadata.get("ownerReferences") or ():
-                if (seq := self.jobs.get(owner.get("uid", ""))) in self.open:
-                    self._store_pod(context, seq, key, metadata)
+                seq = self.jobs.get(owner.get("uid", ""), seq)
+            if seq in self.open:
+                self._store_pod(context, seq, key, metadata)
 
     @on("object-deleted")
     def on_deleted(self, context: Context, event: ObjectDeleted) -> None:
@@ -91,7 +93,7 @@ class TaskOutcomes(Detector):
         if event.kind == "Job":
             self._end(context, key, "Deleted")
         elif event.kind == "Pod" and (seq := self.pods.get(key)) in self.open:
-            self.open[seq].bound.pop(key, None)
+            self.open[seq].live.pop(key, None)
             self.open[seq].stuck.pop(key, None)
             self._review(context, seq)
 
@@ -116,7 +118,7 @@ class TaskOutcomes(Detector):
         if (seq := self.pods.get(event.pod)) in self.open:
             job = self.open[seq]
             job.running.pop(event.pod, None)
-            job.bound.pop(event.pod, None)
+            job.live.pop(event.pod, None)
             if getattr(event, "exit_code", None) == 0:
                 job.complete(job.tasks[event.pod], event.node)
                 job.moment_seq = context.seq
@@ -164,10 +166,10 @@ class TaskOutcomes(Detector):
             job.numbers[job.tasks[key]] = None
         job.stuck.pop(key, None)
         if pod.phase in ("Succeeded", "Failed"):
-            job.bound.pop(key, None)
-        elif pod.node and not pod.container:
-            job.bound[key] = pod.node
-        elif pod.problem in ("no-room", "too-large") and not pod.has_ended:
+            job.live.pop(key, None)
+        elif not pod.container:
+            job.live[key] = pod.node
+        if key in job.live and not pod.node and pod.problem in ("no-room", "too-large") and not pod.has_ended:
             job.stuck[key] = pod.problem == "too-large"
         self._review(context, seq)
 
@@ -179,21 +181,20 @@ class TaskOutcomes(Detector):
 
     def _review(self, context: Context, seq: int) -> None:
         job, outcome = self.open[seq], context.outcomes.get(seq)
-        verdict, reason, details = conclude_job(job)
-        settled = (
-            bool(job.end or job.rejection)
-            and job.response != "waiting"
-            and not job.running
-            # A node that is up may yet receive an old binding, and start its pod.
-            and all(context.node(node).get("state", "down") == "down" for node in job.bound.values())
+        # A pod may yet get a node, and a node that is up may yet receive an old binding.
+        may_run = bool(job.running) or any(
+            not node or context.node(node).get("state", "down") != "down" for node in job.live.values()
         )
+        verdict, reason, details = conclude_job(job, may_run)
+        settled = bool(job.end or job.rejection) and job.response != "waiting" and not may_run
         if outcome is None or settled:
             del self.open[seq]
             for pod in job.tasks:
                 self.pods.pop(pod, None)
         if outcome is None:
             return
-        if outcome.subject["form"] == "job" and len(job.numbers) in (0, job.count):
+        if not job.is_named and len(job.numbers) in (0, job.count):
+            job.is_named = bool(job.numbers)
             stored = context.inventory.subjects.get(f"Job/{job.key}")
             context.revise(outcome, subject=job.subject(bool(stored and stored.is_unnamed)))
         began_seq = outcome.moment_seq if verdict == outcome.verdict else context.seq
