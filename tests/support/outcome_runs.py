@@ -10,8 +10,8 @@ from app.world.wire import tag_of
 class Stage:
     """A run that has a leader."""
 
-    def __init__(self, scenario):
-        self.run = synod.Run(scenario)
+    def __init__(self, scenario, **settings):
+        self.run = synod.Run(scenario, settings=settings)
         self.run.advance(15)
         self.do = self.run.do
         self.leader = self.run.picture["tally"]["leadership"]["leader"]

@@ -242,6 +242,13 @@ def test_lost_write_does_not_borrow_the_reason_of_its_repetition(protocol):
     assert stage.run.report().outcomes[0].reason == "twin"
 
 
+def test_write_takes_effect_although_a_planted_bug_records_its_timeout_as_a_failure():
+    reply_lost(stage := Stage("explore", switches=["timed-out-recorded-as-failed"]))
+    stage.run.advance(15)
+    [one] = stage.run.report().outcomes
+    assert (one.told, one.verdict, one.times) == ("rejected", "took-effect", 1)
+
+
 def test_stale_read_says_that_it_missed_an_empty_value():
     stage = Stage("explore")
     stage.split(stage.followers[0], "w2")

@@ -112,7 +112,8 @@ def conclude_write(write: Operation, applied_slot: int) -> Conclusion:
     """Conclude a write that has been applied or has ended, in a protocol whose log the report understands."""
     if len(write.applied) > 1:
         return "repeated", "not-deduplicated", {}
-    if write.response in ("failed", "refused"):
+    # A failure without the value that was found is a timeout, which a planted bug records as a failure.
+    if write.response == "refused" or (write.response == "failed" and "result" in write.result):
         return "never", write.response, {}
     # Some writes, such as the deletion of a missing key, succeed without changing anything.
     is_idle = write.response == "ok" and write.label[0] in ("del", "txn")

@@ -24,7 +24,7 @@ class Submission(Struct):
     tasks: the task of each of its pods. numbers: all its tasks so far.
     live: the node of each pod that has not ended, or "" if it has none. running: those whose container has started.
     stuck: the pods for which the scheduler has found no node, and whether each is larger than every node.
-    first_nodes: by task, where it first started. restarted: where it last started again.
+    first_pods, first_nodes: by task, its first attempt. restarted: where it last started again.
     completions: by task, where it ran to completion. repeated: the tasks that did so more than once.
     nodes: the first nodes on which any task completed. moment_seq: the last completion or repeated start.
     """
@@ -45,6 +45,7 @@ class Submission(Struct):
     live: dict[str, str] = {}
     running: dict[str, str] = {}
     stuck: dict[str, bool] = {}
+    first_pods: dict[int, str] = {}
     first_nodes: dict[int, str] = {}
     restarted: dict[int, str] = {}
     completions: dict[int, list[str]] = {}
@@ -118,5 +119,5 @@ def _why_restarted(job: Submission) -> tuple[str, dict[str, Any]]:
     details = _about(job, task) | {"first": first, "second": second}
     if job.completions.get(task, [""])[0] == first != second:
         return "completed-unnoticed", details
-    attempts = [node for pod, node in job.running.items() if job.tasks[pod] == task]
-    return "may-run-twice" if first in attempts and first != second else "started-over", details
+    is_first_running = job.first_pods[task] in job.running
+    return "may-run-twice" if is_first_running and first != second else "started-over", details

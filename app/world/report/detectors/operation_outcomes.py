@@ -41,14 +41,16 @@ _FREQUENT = frozenset(
 
 
 class OperationOutcomes(Detector):
-    """open: by the entry of its command. repeatable: settled writes that were sent more than once.
+    """queued, open: by the entry of its command, until and after it is invoked.
 
+    repeatable: settled writes that were sent more than once.
     elections: the last that each replica won. leaders: the round of each that serves clients.
     latest: the election of the newest such leader.
     proposed: by Multi-Paxos leader, the highest slot that it has proposed while an operation was open.
     applied_slot: the highest that any replica has applied.
     """
 
+    queued: dict[int, Operation] = {}
     open: dict[int, Operation] = {}
     repeatable: dict[int, Operation] = {}
     elections: dict[str, Election] = {}
@@ -72,19 +74,21 @@ class OperationOutcomes(Detector):
         given = msgspec.to_builtins(command)
         subject = {"type": code} | {name: shortened(given[name]) for name in _NAMED_FIELDS if name in given}
         context.add_outcome("write" if code in WRITES else "read", given["client"], subject)
-        remember(self.open, context.seq, Operation(given["client"], code in WRITES), OUTCOMES_MAX)
+        remember(self.queued, context.seq, Operation(given["client"], code in WRITES), OUTCOMES_MAX)
         if not self.is_listening:
             self.is_listening = context.resubscribe = True
 
     @on("operation-invoked")
     def on_invoked(self, context: Context, event: OperationInvoked) -> None:
-        if not self.open:
+        if not (self.open or self.queued):
             return
         label = list(event.op)
         twins = [other for other in self.open.values() if other.label == label]
         for twin in twins:
             twin.has_twin = True
-        if context.cause in self.open and not (operation := self.open[context.cause]).label:
+        if context.cause in self.queued:
+            operation = self.queued.pop(context.cause)
+            remember(self.open, context.cause, operation, OUTCOMES_MAX)
             operation.label, operation.session, operation.number = label, event.session, event.number
             operation.has_twin, operation.after_slot = bool(twins), self.applied_slot
 
@@ -100,9 +104,10 @@ class OperationOutcomes(Detector):
     @on("node-killed", "machine-removed")
     def on_stopped(self, context: Context, event: Any) -> None:
         self.on_stepped_down(context, event)
-        for seq, operation in list(self.open.items()):
+        for seq, operation in (*self.open.items(), *self.queued.items()):
             if operation.client == event.node and operation.response == "waiting":
                 operation.response = "crashed"
+                self.queued.pop(seq, None)
                 self._end(context, seq, operation)
 
     # Its requests
@@ -247,7 +252,7 @@ class OperationOutcomes(Detector):
     # Conclusions
 
     def on_due(self, context: Context) -> None:
-        if not self.open:
+        if not (self.open or self.queued):
             self.is_listening, context.resubscribe = False, True
         for seq, operation in list(self.open.items()):
             if operation.response != "waiting":

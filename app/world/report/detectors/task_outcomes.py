@@ -109,6 +109,7 @@ class TaskOutcomes(Detector):
             job = self.open[seq]
             if (task := job.tasks[event.pod]) in job.first_nodes:
                 job.restarted[task], job.moment_seq = event.node, context.seq
+            job.first_pods.setdefault(task, event.pod)
             job.first_nodes.setdefault(task, event.node)
             job.running[event.pod] = event.node
             self._review(context, seq)
