@@ -137,11 +137,11 @@ def _why_applied(write: Operation) -> tuple[str, dict[str, Any]]:
     if write.choice is None or (write.has_twin and write.choice.slot not in write.applied):
         return "applied", {}
     details: dict[str, Any] = {"replicas": write.choice.voters}
+    is_repeated = write.requests > 1 and not write.has_twin
     if write.choice.finder:
-        return "recovered", {"leader": write.choice.finder, "was_retried": write.requests > 1}
+        return "recovered", {"leader": write.choice.finder, "was_retried": is_repeated}
     if write.response not in ("ok", "waiting"):
         return "reply-lost", details
-    is_repeated = write.requests > 1 and not write.has_twin
     return ("retried", {"requests": write.requests}) if is_repeated else ("chosen", details)
 
 
