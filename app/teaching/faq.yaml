@@ -8,7 +8,7 @@
   keywords: crash fail kill follower lost uncommitted partial 崩溃 故障 丢失 未提交
 - ask: {en: "Did my timed-out write happen?", zh: "超时的写入到底生效了吗？"}
   lesson: demo:timed-out-write
-  keywords: timeout lost reply response request unknown fail succeed 答复 丢失 失败 成功
+  keywords: timeout retry 重试 lost reply response request unknown fail succeed 答复 丢失 失败 成功
 - ask: {en: "Can a healed minority overwrite the majority?", zh: "分区恢复后，少数派会覆盖多数派的数据吗？"}
   lesson: raft-replication
   step: The leader's log wins

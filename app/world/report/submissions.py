@@ -92,7 +92,8 @@ def conclude_job(job: Submission, may_run: bool) -> Conclusion:
     if job.end and may_run:
         return "pending", "ending", {}
     if job.end:
-        return "task-ended", "deleted" if job.end == "Deleted" else "job-failed", {"done": done}
+        details = {"done": done, "started": len(job.first_nodes)}
+        return "task-ended", "deleted" if job.end == "Deleted" else "job-failed", details
     if job.stuck:
         reason = "too-large" if next(iter(job.stuck.values())) else "no-room"
         return "task-stuck", reason, {"stuck": len(job.stuck)}

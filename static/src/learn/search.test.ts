@@ -14,6 +14,7 @@ it.each([
   ['every item with a word', 'Leader', ['leaders', 'crash']],
   ['only the items with all words, if there are any', 'leader crashed', ['crash']],
   ['the items with most words otherwise', 'write timed out yesterday', ['timeout']],
+  ['a long question with two known words', 'Is it safe to resend a write that timed out late?', ['timeout']],
   ['another form of a word', 'retries', ['retry']],
   ['an unfinished word', 'pax', ['phases']],
   ['a filler on its own', 'why', ['phases']],

@@ -38,12 +38,12 @@ export function relevance(query: string, text: string): number {
   return tokens.filter((token) => searched.includes(token)).length / (tokens.length || 1);
 }
 
-/** Below this, an item shares only a stray word with the query. */
-const RELEVANCE_MIN = 0.5;
+/** An item must have this many of the query's words, or half of them. One stray word is no match. */
+const WORDS_MIN = 2;
 
 /** Return the items that match the query best, in their given order. */
 export function bestMatches<Item extends { text: string }>(query: string, items: readonly Item[]): Item[] {
   const scores = items.map(({ text }) => relevance(query, text));
-  const best = Math.max(RELEVANCE_MIN, ...scores);
+  const best = Math.max(Math.min(0.5, WORDS_MIN / tokensOf(query).length), ...scores);
   return items.filter((_, index) => scores[index] === best);
 }

@@ -149,11 +149,15 @@ outcome-reason-ran = { $count ->
   }
 outcome-reason-unreported = Kubernetes has yet to record the result from { $nodes }.
 outcome-reason-started-over = The attempt{ OPTIONAL($task, before: " of task ") } on { $first } was lost, so it started again from the beginning on { $second }.
-outcome-reason-may-run-twice = Kubernetes gave up on the attempt{ OPTIONAL($task, before: " of task ") } on { $first } and started another on { $second }, but the first has not stopped.
+outcome-reason-may-run-twice = Kubernetes gave up on the attempt{ OPTIONAL($task, before: " of task ") } on { $first } and started another on { $second }, but the first may still complete too.
 outcome-reason-completed-unnoticed = The attempt{ OPTIONAL($task, before: " of task ") } on { $first } completed, but Kubernetes did not learn that in time, and started another on { $second }.
 outcome-reason-ran-again = Attempts{ OPTIONAL($task, before: " of task ") } on { $nodes } each ran to the end. Kubernetes had no result from the first, and started another.
 outcome-reason-too-large = It requests more CPU or memory than any node has.
 outcome-reason-no-room = No node that takes tasks has room for it. It waits until one does.
 outcome-reason-ending = Its Job has ended, but a pod can still run.
-outcome-reason-deleted = Its Job was deleted first.
+outcome-reason-deleted = The Job was deleted { $started ->
+    [0] before anything had started
+    [one] after one task had started
+   *[other] after { $started } tasks had started
+  }.
 outcome-reason-job-failed = Too many attempts failed, so its Job gave up.

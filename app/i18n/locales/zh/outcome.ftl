@@ -134,11 +134,14 @@ outcome-reason-ran = { $count ->
   }
 outcome-reason-unreported = Kubernetes 尚未记录来自 { $nodes } 的结果。
 outcome-reason-started-over = { OPTIONAL($task, after: " ") }在 { $first } 上的那次尝试已丢失，因此它在 { $second } 上从头重新运行。
-outcome-reason-may-run-twice = Kubernetes 放弃了{ OPTIONAL($task, before: " ", after: " ") }在 { $first } 上的那次尝试，并在 { $second } 上另起一次，但前一次并未停止。
+outcome-reason-may-run-twice = Kubernetes 放弃了{ OPTIONAL($task, before: " ", after: " ") }在 { $first } 上的那次尝试，并在 { $second } 上另起一次，但前一次仍可能完成。
 outcome-reason-completed-unnoticed = { OPTIONAL($task, after: " ") }在 { $first } 上的那次尝试已完成，但 Kubernetes 没有及时得知，又在 { $second } 上另起一次。
 outcome-reason-ran-again = { OPTIONAL($task, after: " ") }在 { $nodes } 上的尝试都运行到了结束。Kubernetes 没有得到第一次的结果，于是另起了一次。
 outcome-reason-too-large = 它请求的 CPU 或内存超过了任何节点的容量。
 outcome-reason-no-room = 可接收任务的节点都容纳不下它。它会一直等待。
 outcome-reason-ending = 它的 Job 已结束，但仍有 Pod 可能运行。
-outcome-reason-deleted = 它的 Job 先被删除了。
+outcome-reason-deleted = Job 被删除时，{ $started ->
+    [0] 还没有任务开始运行
+   *[other] 已有 { $started } 个任务开始运行
+  }。
 outcome-reason-job-failed = 失败的尝试太多，它的 Job 已放弃。

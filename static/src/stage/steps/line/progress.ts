@@ -185,13 +185,14 @@ function requestProgress(context: Context, proposal: Proposal, leaders: string[]
   const to = proposer !== '' && proposer === leaderOf(state) ? proposer : proposal.target;
   if (to === '') return normal(done, follow('requested', { node, value }));
   if (!leaders.includes(to)) return normal(done, lineText('misdirected', { node, value, to }));
+  const copies = to === proposer ? openCopies(state, proposal).at(-1) : undefined;
+  if (!copies && !membersOf(state).links.connected(node, to))
+    return stuck(done, lineText('unreachable', { node, to }));
   const missing = missingQuorum(state, to, 'q2');
   if (missing !== '') return stuck(done, missing);
-  const copies = to === proposer ? openCopies(state, proposal).at(-1) : undefined;
   if (copies?.hasQuorum) return deciding(context, to, copies);
   const covered = lineText('covered');
   if (copies) return moving(done, 'proposed', say(context, 'proposed', [to], { slot: copies.slot }), covered);
-  if (!membersOf(state).links.connected(node, to)) return stuck(done, lineText('unreachable', { node, to }));
   return moving(done, 'sent', follow('sent', { node, value, to }), covered);
 }
 

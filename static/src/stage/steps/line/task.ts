@@ -22,6 +22,7 @@ import {
 } from '../../../model/state';
 import { briefAnswer, jobName } from '../../../model/submissions';
 import { jobLabel, taskName } from '../../../model/task_names';
+import { outcomesOf } from '../../../model/report/outcomes';
 import { capitalize, follow } from '../wording';
 import { isUnfinished, podsOf, usersSubmission, type Submission } from './jobs';
 import { assignmentOf } from './journey';
@@ -181,13 +182,18 @@ function endingOf({ outcome, client, answer }: Submission, api: string, done: nu
   return outcome === 'Complete' ? normal(FINISHED, sentence) : failed(done, sentence);
 }
 
+/** Return whether all tasks of a Job that has ended early had started. Their pods may be gone. */
+const hasRun = (state: Entities, { uid, count }: Submission): boolean =>
+  outcomesOf(state).some(({ subject, details }) => subject.uid === uid && details.started === count);
+
 function progressOf(timeline: Timeline, submission: Submission, value: string): Progress {
   const { state, nowUs } = timeline;
   const { outcome, client, startUs } = submission;
   const [[api = ''], leader] = [nodesOf(state, 'api'), leaderOf(state)];
   const progress = outcome === 'Complete' ? normal(FINISHED) : slowestProgress(timeline, submission, value);
   const { done } = progress;
-  if (outcome !== '') return endingOf(submission, api, done, value);
+  if (outcome !== '')
+    return endingOf(submission, api, hasRun(state, submission) ? Math.max(done, RUN) : done, value);
   // Only running needs no control plane.
   if (progress.status !== 'normal' || done === RUN) return progress;
   if (isDown(state, api)) return stuck(done, lineText('node-down', { value, node: api }));
