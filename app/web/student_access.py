@@ -43,6 +43,7 @@ _API_ROUTES = {
         GET /runs/<run>/leaders, POST /runs/<run>/documents, GET /runs/<run>/design, POST /designs, POST /states,
         POST /states/text, GET /runs/<run>/practice, GET /runs/<run>/talk, GET /talks, GET /run-filters,
         GET /runs/<run>/remedies/<remedies>, GET /runs/<run>/sides/<other>, GET /links,
+        GET /runs/<run>/alternatives/<seq>,
         GET /runs/<run>/repeat, GET /runs/<run>/draft, GET /runs/<run>/comparison/<other>
     """,
     Grant.SHARED: "POST /lessons/<lesson>/open, POST /experiments/<experiment>/open",
@@ -59,7 +60,7 @@ _API_ROUTES = {
     """,
     Grant.COPY: """
         POST /runs/<run>/afresh, POST /runs/<run>/branch, POST /runs/<run>/repeat,
-        POST /runs/<run>/comparison/<other>/open, POST /runs/<run>/talks
+        POST /runs/<run>/comparison/<other>/open, POST /runs/<run>/talks, POST /runs/<run>/alternatives/<seq>/branch
     """,
     Grant.OWN: """
         POST /runs/<run>/commands, GET /runs/<run>/embed,

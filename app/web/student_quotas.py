@@ -27,6 +27,7 @@ JOBS = {
     "POST /runs/<run>/branch": (NEW_RUN, 0),  # A detour does not count.
     "POST /runs/<run>/talks": (NEW_RUN, 1),
     "POST /runs/<run>/repeat": (NEW_RUN, 0),  # Nor do the sides of a comparison.
+    "POST /runs/<run>/alternatives/<seq>/branch": (NEW_RUN, 0),
     "POST /runs/<run>/remedies": (SEEDS, 0),
     "POST /runs/<run>/comparison/<other>": (SEEDS, 0),
     "POST /runs/<run>/comparison/<other>/open": (NEW_RUN, 0),
@@ -38,6 +39,7 @@ JOBS = {
 }
 """Route -> the kind of job that it starts, and how many runs that creates."""
 QUERIES = {
+    "GET /runs/<run>/alternatives/<seq>",
     "GET /runs/<run>/balance",
     "GET /runs/<run>/challenge",
     "GET /runs/<run>/exercise",

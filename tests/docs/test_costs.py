@@ -42,7 +42,7 @@ ROWS = {
     """,
     "Analyses": """
         verify_run list_operations why balance begin_comparison begin_search fan_out list_cluster_targets
-        predict_disruption begin_measurement export_measurement follow get_message
+        predict_disruption begin_measurement export_measurement follow get_message get_alternative open_alternative
         get_repeat_options repeat_run open_experiment get_run_comparison begin_seeds
         begin_remedies get_remedies cancel_remedies cancel_seeds open_seed get_sides
     """,

@@ -98,6 +98,19 @@ class HostContract:
         host.play_to(run, 14)
         assert "def matches(" in str(followed(host, run, f"command={seq}")["sources"])
 
+    def test_other_ending_of_a_write_becomes_a_branch(self, host):
+        run = host.paused_run("explore", 10)
+        host.command(run, type="partition", groups=[["s1", "s2"], ["s3", "s4", "s5"]])
+        seq = host.command(run, type="put-key", client="w1", key="x", value="7", via="s1")["seq"]
+        host.play_to(run, 11)
+        for node in ("w1", "s1"):
+            host.command(run, type="kill-node", node=node)
+        host.command(run, type="heal-network")
+        host.play_to(run, 18)
+        branch = host.post(f"/runs/{run}/alternatives/{seq}/branch")["run"]
+        outcomes = [host.get(f"/runs/{one}/summary")["outcomes"][-1] for one in (run, branch)]
+        assert {outcome["reason"] for outcome in outcomes} == {"replaced", "recovered"}
+
     def test_exercise_is_checked(self, host):
         eventually(lambda: host.post("/lessons/a-vote/open")["state"] == "done", "the lesson is open")
         lesson = host.get("/lessons/a-vote")

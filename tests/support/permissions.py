@@ -41,6 +41,7 @@ PUBLIC = {
 RUN_READS = {"GET /embed/<run>", f"GET {API}/runs/<run>", f"POST {API}/runs/<run>/documents"} | {
     f"GET {API}/runs/<run>/{path}"
     for path in (
+        "alternatives/<seq>",
         "balance",
         "challenge",
         "exercise",

@@ -63,6 +63,27 @@ def reset_of_branch(member: Member, run: str) -> list[str]:
     return [created(member.post(f"/runs/{member.branch(run)}/afresh?replace=true"))]
 
 
+def other_ending(member: Member, run: str) -> list[str]:
+    """In a branch, let only two replicas store a write, so that it depends on the next election."""
+    path = f"/runs/{member.branch(run)}"
+
+    def do(then_until: str, *commands: dict) -> int:
+        seqs = [
+            created(member.post(f"{path}/commands", id=f"{then_until}-{number}", command=command), "seq")
+            for number, command in enumerate(commands)
+        ]
+        created(member.post(f"{path}/pace", until=then_until, speed=100, wait=True))
+        return seqs[-1]
+
+    do("10s", {"type": "restart-node", "node": "s1"})
+    leader = created(member.get(f"{path}/entries?type=leadership-tallied"), "entries")[-1]["leader"]
+    holder, *rest = (f"s{number}" for number in range(1, 6) if f"s{number}" != leader)
+    write = {"type": "put-key", "client": "w1", "key": "x", "value": "7", "via": leader}
+    seq = do("11s", {"type": "partition", "groups": [[leader, holder], rest]}, write)
+    do("20s", KILL | {"node": "w1"}, KILL | {"node": leader}, {"type": "heal-network"})
+    return [created(member.post(f"{path}/alternatives/{seq}/branch"))]
+
+
 class Copy(NamedTuple):
     """route: the one that creates it, if students may use it."""
 
@@ -84,6 +105,7 @@ COPIES = {
     "sides with another seed": Copy("comparison/<other>/open", other_seed),
     "sides rebuilt from a link": Copy("comparison/<other>/open", rebuilt_from_link),
     "comparison with a shared run": Copy("comparison/<other>/open", compared_with_shared),
+    "other ending of a write": Copy("alternatives/<seq>/branch", other_ending),
     "future": Copy("", future),
 }
 READERS = {

@@ -1,4 +1,4 @@
-"""The worker's jobs: the steps of a subject, and the fields of a message.
+"""The worker's jobs: the steps of a subject, the fields of a message, and the other ending of a write.
 
 A job works for one time slice. It returns its result, `{"problem": code}`, or the state "replaying", in which case the
 same call continues it. That response may have a `need` (see `Work`), which the next call passes as `[need, value]`.
@@ -13,6 +13,7 @@ from typing import Any
 import msgspec
 from msgspec import Struct
 
+from app.experiments.follow.alternative import find_alternative
 from app.experiments.follow.entry import EntryStory
 from app.experiments.follow.messages import fields_of
 from app.experiments.follow.reading import read
@@ -57,6 +58,11 @@ def message_job(run: Plain, message: int, at_us: int | None, supplied: list[Any]
     return _resume(RecordedRun(**run), supplied, _message_fields, message, at_us)
 
 
+def alternative_job(run: Plain, seq: int, supplied: list[Any] | None = None) -> Plain:
+    """Work on the `Alternative` of the write whose command is the entry `seq`."""
+    return _resume(RecordedRun(**run), supplied, _alternative, seq)
+
+
 def _follow(recording: Recording, subject: Subject) -> Work[Plain]:
     if subject == Subject():
         replay = yield from recording.seek(recording.run.logged_us)
@@ -88,6 +94,12 @@ def _message_fields(recording: Recording, message: int, at_us: int | None) -> Wo
     if found is None:
         return {"problem": "message-not-in-flight"}
     return {"state": "finished", "replayed": replay.entries, "fields": list(fields_of(found).items())}
+
+
+def _alternative(recording: Recording, seq: int) -> Work[Plain]:
+    found = yield from find_alternative(recording, seq)
+    until_us = found.until_us if found else 0
+    return {"state": "finished", "alternative": msgspec.to_builtins(found), "until_us": until_us}
 
 
 def _plain(followed: Followed) -> Plain:

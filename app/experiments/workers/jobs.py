@@ -42,6 +42,7 @@ JOBS = _LazyFunctions(
     balance="experiments.placement.jobs:balance",
     follow="experiments.follow.jobs:follow_job",
     message="experiments.follow.jobs:message_job",
+    alternative="experiments.follow.jobs:alternative_job",
     operations="experiments.operations:check_operations",
     exercise="teaching.lessons.attempt:check_attempt_job",
     lesson="teaching.recordings.lessons:record_job",

@@ -28,7 +28,7 @@ def run_job(
     run: str,
     **arguments: Any,
 ) -> dict[str, Any]:
-    """Work on the job "follow" or "message" while its client waits. Raises RefusedError or WorkerError."""
+    """Work on the job "follow", "message" or "alternative" while its client waits. Raises RefusedError or WorkerError."""
     recorded = _recorded(runs, run)
     arguments["run"] = msgspec.structs.asdict(recorded)
     result, need = msgspec.to_builtins(Followed("replaying", 0)), None

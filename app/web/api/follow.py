@@ -1,18 +1,23 @@
-"""REST routes that follow one write, election or task, and read a message's fields."""
+"""REST routes that follow one write, election or task, read a message's fields, and find a write's other ending."""
 
 from __future__ import annotations
 
 from typing import Any, Literal
 
-from flask import Response, jsonify, request
+import msgspec
+from flask import Response, jsonify, make_response, request
 from pydantic import BaseModel, Field
 
+from app.experiments.follow.alternative import Alternative
 from app.experiments.follow.jobs import Followed
 from app.experiments.follow.story import AppliedRule, Progress, RuleLine, Source, Step
+from app.i18n import translate_code
 from app.kubeapi.disconnects import disconnect_detector
+from app.server.common.errors import RefusedError
 from app.server.queries.following import run_job
+from app.server.repeat.alternatives import record_alternative
 from app.server.service import Synod
-from app.web.access import run_readers
+from app.web.access import driver_only, run_readers
 from app.web.api import blueprint
 from app.web.api.models import Query, RunPath, Seq
 from app.web.api.structs import fields_of
@@ -92,6 +97,27 @@ class MessageFieldsModel(BaseModel):
     fields: list[tuple[str, Any]] = []
 
 
+class OutcomePath(RunPath):
+    seq: Seq = Field(description="the entry of the write's command")
+
+
+class AlternativeModel(BaseModel):
+    """While the state is "replaying", request it again.
+
+    question: names the change that reversed the outcome in a trial, or is empty if none did.
+    """
+
+    state: Literal["replaying", "finished"]
+    question: str
+
+
+class OpenedAlternative(BaseModel):
+    """run: the branch. at_us: when it diverges."""
+
+    run: str
+    at_us: int
+
+
 def follow_api(synod: Synod) -> Any:
     """Create the blueprint."""
     api = blueprint("follow", "The steps of a write, election or task, and the rules that the nodes applied.")
@@ -111,5 +137,38 @@ def follow_api(synod: Synod) -> Any:
     def get_message(path: MessagePath, query: MessageQuery) -> Response:
         """Get the fields of a message."""
         return respond("message", path.run, message=path.message, at_us=query.at_us)
+
+    return api
+
+
+def alternatives_api(synod: Synod) -> Any:
+    """Create the blueprint for the other ending of a write."""
+    api = blueprint("alternatives", "The other ending of a write that the order of two messages decided.")
+
+    def search(path: OutcomePath) -> dict[str, Any]:
+        is_abandoned = disconnect_detector(request.environ)
+        return run_job(synod.runs, synod.processes, is_abandoned, "alternative", path.run, seq=path.seq)
+
+    @api.get("/runs/<run>/alternatives/<seq>", responses={200: AlternativeModel})
+    @run_readers
+    def get_alternative(path: OutcomePath) -> Response:
+        """Test whether another order of an election's replies reverses the outcome of a write."""
+        result = search(path)
+        found = result.get("alternative")
+        question = translate_code("repeat", "other-ending", found["change"]) if found else ""
+        return jsonify(state=result["state"], question=question)
+
+    @api.post("/runs/<run>/alternatives/<seq>/branch", responses={201: OpenedAlternative})
+    @driver_only
+    def open_alternative(path: OutcomePath) -> Response:
+        """Create a branch with the other ending of a write."""
+        is_abandoned, result = disconnect_detector(request.environ), search(path)
+        while result["state"] == "replaying" and not is_abandoned():
+            result = search(path)
+        if not result.get("alternative"):
+            raise RefusedError("subject-unknown", 404, run=path.run)
+        found = msgspec.convert(result["alternative"], Alternative)
+        run = record_alternative(synod.runs, synod.repetitions.side_runs, path.run, found)
+        return make_response(jsonify(run=run, at_us=found.change.at_us), 201)
 
     return api

@@ -45,6 +45,7 @@ APIS = (
     "placement:placement_api",
     "talk_drafts:talk_drafts_api",
     "follow:follow_api",
+    "follow:alternatives_api",
     "comparison:comparison_api",
     "comparison:profiles_api",
     "measurements:measurements_api",

@@ -1,6 +1,16 @@
 // Generated from the models in app/web/api by `python -m app.generate`. Do not edit.
 
 /**
+ * While the state is "replaying", request it again.
+ *
+ * question: names the change that reversed the outcome in a trial, or is empty if none did.
+ */
+export interface AlternativeModel {
+  question: string;
+  state: 'replaying' | 'finished';
+}
+
+/**
  * answered: the number of objects with a known result. idle: kinds that are stored but have no effect.
  *
  * state: done, going (in progress), paused (the run is paused), or waiting (the storage nodes have no quorum).
@@ -1207,6 +1217,12 @@ export interface OneSeed {
 /** retry: play the lesson again if it failed. The body is optional. */
 export interface OpenLesson {
   retry?: boolean;
+}
+
+/** run: the branch. at_us: when it diverges. */
+export interface OpenedAlternative {
+  at_us: number;
+  run: string;
 }
 
 /** The new run, and how it was opened. */

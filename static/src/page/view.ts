@@ -11,7 +11,7 @@ const OPTION_NAMES = [
   // State and Log
   ...['find', 'heat', 'filter', 'raw'],
   // The stage, and a comparison
-  ...['stage', 'hide', 'follow', 'seed'],
+  ...['stage', 'hide', 'follow', 'seed', 'outcome'],
 ] as const;
 export type ViewOptions = Partial<Record<(typeof OPTION_NAMES)[number], string>>;
 

@@ -22,6 +22,7 @@ Two runs on one clock: an iframe for each, a shared time bar, and the verdict on
   import ChangeDialog from '../dialogs/ChangeDialog.svelte';
   import ClockBar from './ClockBar.svelte';
   import { Comparison } from './comparison.svelte';
+  import Endings from './Endings.svelte';
   import { clockUs, runUs, type Gaps } from '../geometry/gaps';
   import { rememberTried } from './remedy_list.svelte';
   import Lanes, { type Period } from './Lanes.svelte';
@@ -54,6 +55,8 @@ Two runs on one clock: an iframe for each, a shared time bar, and the verdict on
   );
   const theme = preferences.theme();
   const linked = parseView(location.search);
+  /** The command of a write whose two endings are compared. */
+  const write = wholeNumber(linked.options.outcome);
   // svelte-ignore state_referenced_locally
   app.theme = theme;
   $effect(() => {
@@ -129,7 +132,7 @@ Two runs on one clock: an iframe for each, a shared time bar, and the verdict on
     at: atUs === undefined ? undefined : { us: atUs },
     curves: curves.selected,
     focus,
-    options: { seed: String(watched?.seed ?? linkedSeed ?? '') },
+    options: { seed: String(watched?.seed ?? linkedSeed ?? ''), outcome: String(write ?? '') },
   });
   keepAddress(() => describe(linkedUs ?? (playing || (void us, !clock.userChoseTime) ? undefined : us)));
 
@@ -141,7 +144,7 @@ Two runs on one clock: an iframe for each, a shared time bar, and the verdict on
   });
 
   // The seeds would compete with the stages for the CPU.
-  const wantsSeeds = $derived(isShown && canAct && Boolean(result?.inputs.length));
+  const wantsSeeds = $derived(isShown && canAct && !write && Boolean(result?.inputs.length));
   $effect(() => {
     if (wantsSeeds) untrack(() => result!.state === 'running' || comparison.startSeeds());
   });
@@ -318,7 +321,9 @@ Two runs on one clock: an iframe for each, a shared time bar, and the verdict on
       {/snippet}
     </ClockBar>
   </div>
-  <footer><Verdict {comparison} {names} {canAct} /></footer>
+  <footer>
+    {#if write}<Endings {runs} seq={write} />{:else}<Verdict {comparison} {names} {canAct} />{/if}
+  </footer>
 </div>
 {#if dialog === 'share'}
   <ShareComparison

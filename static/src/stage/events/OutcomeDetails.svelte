@@ -7,6 +7,9 @@ An outcome's open row in Events: what the client saw, why it ended so, and where
   import Sentence from '../../i18n/Sentence.svelte';
   import { outcomeParts, type Outcome } from '../../model/report/outcomes';
   import { useApp } from '../../page/app.svelte';
+  import { isEmbed } from '../../page/preview';
+  import { can } from '../../wire/backend';
+  import OtherEnding from './OtherEnding.svelte';
   import { placementsOf } from './placements';
 
   const { outcome }: { outcome: Outcome } = $props();
@@ -15,6 +18,17 @@ An outcome's open row in Events: what the client saw, why it ended so, and where
   const placements = $derived(
     outcome.kind === 'task' ? placementsOf(app.timeline.state, outcome.subject.uid) : [],
   );
+  const mayBranch = $derived(
+    can('simulation') &&
+      app.canCreate &&
+      app.offers.branches &&
+      app.offers.tools &&
+      !app.allowedCommands &&
+      !isEmbed(),
+  );
+  const dependsOnElection = $derived(outcome.settled && ['replaced', 'recovered'].includes(outcome.reason));
+  // A derived value, so that the trial is not repeated whenever the metadata changes.
+  const run = $derived(app.meta?.run);
   const showMoment = (seq: number) => app.seek(() => app.timeline.seekSeq(seq));
 </script>
 
@@ -30,6 +44,7 @@ An outcome's open row in Events: what the client saw, why it ended so, and where
       <button class="button small" onclick={() => showMoment(outcome.moment_seq)}>
         {formatMessage('outcome', 'show')}
       </button>
+      {#if mayBranch && dependsOnElection && run}<OtherEnding {run} seq={outcome.seq} />{/if}
     </div>
   </dd>
   {#each placements as { pod, title, reason } (pod)}

@@ -625,3 +625,7 @@ repeat-shown-violated = { $figure } · { $count } { $count ->
     [one] check
    *[other] checks
   } violated
+repeat-other-ending = What if { $replica } had answered { $order ->
+    [first] first
+   *[later] later
+  }?

@@ -561,3 +561,7 @@ repeat-switch = { $value ->
   }
 repeat-shown = { $label }（截至结束）：{ $value }
 repeat-shown-violated = { $figure } · 违反 { $count } 项检查
+repeat-other-ending = 假如 { $replica } { $order ->
+    [first] 先回复
+   *[later] 晚些回复
+  }？

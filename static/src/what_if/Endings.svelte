@@ -1,0 +1,53 @@
+<!--
+@component
+What became of one write in each of two runs. It replaces the verdict when a comparison is about that write.
+-->
+<script lang="ts">
+  import type { RunSummary } from '../contract/rest.gen';
+  import { ui } from '../i18n';
+  import { errorText } from '../wire/request_error';
+  import { getJson, runPath } from '../wire/rest';
+  import { retryWithBackoff } from '../wire/retry';
+
+  const { runs, seq }: { runs: readonly string[]; seq: number } = $props();
+
+  async function sentenceIn(run: string): Promise<string | undefined> {
+    const { outcomes } = await retryWithBackoff(() => getJson<RunSummary>(`${runPath(run)}/summary`));
+    return outcomes.find((outcome) => outcome.seq === seq)?.sentence;
+  }
+</script>
+
+<div class="endings" role="status">
+  {#each runs as run, side (side)}
+    <p>
+      {side ? '●' : '○'}
+      {#await sentenceIn(run)}
+        {ui('side-by-side-comparing')}
+      {:then sentence}
+        {sentence}
+      {:catch error}
+        {errorText(error)}
+      {/await}
+    </p>
+  {/each}
+</div>
+
+<style>
+  .endings {
+    display: grid;
+    grid-template-columns: repeat(2, minmax(0, 1fr));
+    border-top: 1px solid var(--line);
+  }
+  p {
+    padding: var(--s-2) var(--s-4);
+    font-size: var(--t-16);
+    font-weight: 600;
+    line-height: 1.3;
+    overflow-wrap: anywhere;
+  }
+  @media (max-width: 799px) {
+    .endings {
+      grid-template-columns: minmax(0, 1fr);
+    }
+  }
+</style>
