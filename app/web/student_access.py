@@ -28,7 +28,7 @@ class Grant(Enum):
 _API_ROUTES = {
     Grant.READ: """
         GET /challenges, GET /checks, GET /class, GET /class/jobs,
-        GET /demos, GET /exports, GET /lessons, GET /lessons/<lesson>, GET /profiles, GET /runs,
+        GET /demos, GET /exports, GET /learn-index, GET /lessons, GET /lessons/<lesson>, GET /profiles, GET /runs,
         GET /practice/<kind>/<seed>,
         GET /scalability, GET /scenarios, GET /searches, GET /switches, GET /traces,
         GET /workloads, POST /clusters/targets, POST /texts, POST /texts/kind,
