@@ -37,7 +37,7 @@ STORIES = {
             "separates s1, s2 and w2",
             "s5 starts an election",
             "follows s5, while s1",
-            "x=7 is committed",
+            "x=7 took effect",
             "x=9, and is still waiting",
             "has healed",
             "s1 has stepped down",
@@ -105,7 +105,7 @@ STORIES = {
         50,
         [
             "s1, s2 and s3 crash, which leaves too few",
-            "ends without a confirmation",
+            "x=2 never took effect",
             "s2 is running again",
             "wins the election",
             "20 s of downtime",
@@ -117,7 +117,11 @@ STORIES = {
         ["exited with code 3", "too many attempts", "3 failed task attempts and 2 reruns"],
     ),
     "no recovery": ([kill(12)], 13, ["writes must wait", "at the end, no leader"]),
-    "local read": ([(10, "get-key", {"client": "w1", "key": "x", "replica": "s2"})], 14, ["w1 reads x=1."]),
+    "local read": (
+        [(10, "get-key", {"client": "w1", "key": "x", "replica": "s2"})],
+        14,
+        ["Reading x returned 1."],
+    ),
     "lasting fault": (
         [(10, "fill-disk", {"node": "s5"})],
         14,
@@ -202,7 +206,7 @@ def test_story_with_too_many_entries_still_reaches_its_recovery(monkeypatch):
 def test_overwritten_write_is_told_until_its_retry_commits():
     actions = [SPLIT[0], (27, "put-key", {"client": "w2", "key": "x", "value": "9"}), SPLIT[-1]]
     captions = " ".join(step.caption for step in drafted(scripted(actions, 50)).talk.steps)
-    assert captions.index("x=9 was overwritten") < captions.index("w2's write x=9 is committed")
+    assert captions.index("x=9 was overwritten") < captions.index("x=9 took effect")
 
 
 def test_long_story_follows_its_worst_episode_from_cause_to_recovery():

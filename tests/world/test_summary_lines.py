@@ -105,9 +105,11 @@ def test_printed_summary_has_one_row_for_each_line(omitted, last):
         "lines": [{"at_us": 12_000_000, "text": "a\nb\x1bc"}],
         "omitted": omitted,
         "incidents": [],
+        "outcomes": [{"changed_us": 11_000_000, "sentence": "x=\x1b took effect."}],
     }
     assert format_summary(summary, 10).splitlines() == [
         "  downtime  1.500 s",
+        r"  11.000 s  x=\x1b took effect.",
         r"  12.000 s  a\nb\x1bc",
         *last,
     ]

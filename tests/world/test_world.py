@@ -96,7 +96,7 @@ def test_terse_mode_omits_only_unchecked_events(scenario: str) -> None:
     for memory in full_view["memory"].values():
         memory.pop("timer_from_us", None)
         memory.pop("timer_due_us", None)
-    del full_view["commit"], full_view["figures"]
+    del full_view["commit"], full_view["figures"], full_view["outcome"]
     assert terse.view() == full_view
     assert not omitted & {tag for part in Checker(LiveHistory())._parts for tag in part.handlers}
 
