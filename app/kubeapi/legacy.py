@@ -34,7 +34,7 @@ def restore_documents(state: ClusterState, commands: Iterable[Document]) -> None
     for command in _flatten(commands):
         with suppress(ManifestError):
             if command["type"] == "submit-manifest" and latest:
-                for obj in objects_of_text(command["manifest"]):
+                for obj in objects_of_text(without_checksums(command)["manifest"]):
                     latest.pop((obj.KIND, obj.metadata.name + "@" + obj.metadata.namespace), None)
             elif command["type"] == "api-request":
                 _record_request(command, latest, pod_specs)
@@ -47,7 +47,7 @@ def restore_documents(state: ClusterState, commands: Iterable[Document]) -> None
                     document = msgspec.json.decode(without_checksums(command)["object"])
                     fields = objects[key] = _with_document(table, fields, document)
                 _add_pod_spec(table, fields, pod_specs)
-                _remove_checksums(fields)
+                remove_checksums(fields)
 
 
 def _flatten(commands: Iterable[Document]) -> Iterator[Document]:
@@ -94,13 +94,13 @@ def _add_pod_spec(table: str, fields: Document, pod_specs: dict[str, str]) -> No
         template["spec"] = {**template["spec"], "extra": extra}
 
 
-def _remove_checksums(fields: Any) -> None:
+def remove_checksums(fields: Any) -> None:
     """Remove the checksums of an object and of its nested templates."""
     if isinstance(fields, dict):
         if _checksum(fields):
             del fields["metadata"]["annotations"][CHECKSUM]
         for name in ("spec", "template", "jobTemplate"):
-            _remove_checksums(fields.get(name))
+            remove_checksums(fields.get(name))
 
 
 def _template(table: str, fields: Document) -> Any:

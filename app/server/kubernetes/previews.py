@@ -8,6 +8,7 @@ import msgspec
 
 from app.kubeapi.cache import StoredObject
 from app.kubeapi.client import Client, with_pauses
+from app.kubeapi.legacy import remove_checksums
 from app.kubeapi.ports import SecretValues
 from app.orchestration.objects.api_status import ApiError
 from app.scenarios.pasted import read_manifest
@@ -24,6 +25,7 @@ def documents(
 ) -> tuple[Fields, Fields | None]:
     """Return an object's document for the state `then`, and its latest one (None if it is gone). Raises RefusedError."""
     client = _client(kubernetes, run, may_write)
+    remove_checksums(then)
     now = client.cache.tables.get(kind, {}).get(key)
     return _document(client, kind, key, then), None if now is None else _document(
         client, kind, key, now.fields
