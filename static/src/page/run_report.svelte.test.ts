@@ -49,6 +49,22 @@ it.each<[string, origin: string, isOnline: boolean, before: number, after: numbe
   },
 );
 
+it.each(['', 'talk'])(
+  'takes the outcomes of an old run with origin "%s" from its summary',
+  async (origin) => {
+    const outcomes = [{ changed_seq: 400 }, { changed_seq: 600 }];
+    const { app } = await openPage({ 'GET /runs/home/summary': { ...SUMMARY, outcomes } });
+    const view = { run: { run: {} }, figures: { run: { ...FIGURES, version: 6 } } };
+    const timeline = new Timeline();
+    timeline.reset({ seq: 500, at_us: 500, digest: '', view }, { ...app.meta!, origin_code: origin }, 0);
+    const report = new RunReport(timeline, () => true);
+    expect(report.outcomes).toEqual([]);
+    await settle();
+    expect(report.outcomes).toEqual([{ changed_seq: 400 }]);
+    expect(report.outcomes).toBe(report.outcomes);
+  },
+);
+
 it('gives the timeline no episode or end that was unknown at the cursor', () => {
   const [dropped, open] = [
     episode('no-leader', 1, { number: 1, end_seq: 2 }),

@@ -15,6 +15,7 @@ export class RunReport {
   /** The last summary, and where the log ended when it was requested. */
   loaded = $state.raw<{ summary: Summary; seq: number; us: number }>();
   #dueMs = 0;
+  #known: readonly Outcome[] = [];
 
   constructor(
     private timeline: Timeline,
@@ -48,8 +49,13 @@ export class RunReport {
   /** What had become of the user's writes, reads and tasks at the cursor. A summary has only the last state of each. */
   get outcomes(): readonly Outcome[] {
     const { state, cursorSeq } = this.timeline;
-    if (!this.atCursor.isFromSummary) return outcomesOf(state);
-    return (this.loaded?.summary.outcomes ?? []).filter(({ changed_seq }) => changed_seq <= cursorSeq);
+    if (isCurrent(state) || state.get('run', 'run') === undefined) return outcomesOf(state);
+    if (cursorSeq > (this.loaded?.seq ?? -1)) void this.#load();
+    const known = (this.loaded?.summary.outcomes ?? []).filter(({ changed_seq }) => changed_seq <= cursorSeq);
+    // The same array spares its readers from computing again.
+    const isSame = known.length === this.#known.length && known.every((one, at) => one === this.#known[at]);
+    if (!isSame) this.#known = known;
+    return this.#known;
   }
 
   #at(state: Entities, seq: number, nowUs: number): Report {

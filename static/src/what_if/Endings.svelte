@@ -11,9 +11,20 @@ What became of one write in each of two runs. It replaces the verdict when a com
 
   const { runs, seq }: { runs: readonly string[]; seq: number } = $props();
 
+  async function summaryOf(run: string, query = ''): Promise<RunSummary> {
+    for (;;) {
+      const summary = await retryWithBackoff(() => getJson<RunSummary>(`${runPath(run)}/summary${query}`));
+      if (summary.complete) return summary;
+    }
+  }
+
+  /** A run that went on for much longer than the other may no longer have the outcome at its end. */
   async function sentenceIn(run: string): Promise<string | undefined> {
-    const { outcomes } = await retryWithBackoff(() => getJson<RunSummary>(`${runPath(run)}/summary`));
-    return outcomes.find((outcome) => outcome.seq === seq)?.sentence;
+    const find = ({ outcomes }: RunSummary) => outcomes.find((outcome) => outcome.seq === seq)?.sentence;
+    const sentence = find(await summaryOf(run));
+    if (sentence !== undefined) return sentence;
+    const { to_us } = await summaryOf(runs.find((other) => other !== run) ?? run);
+    return find(await summaryOf(run, `?to_us=${to_us}`));
   }
 </script>
 

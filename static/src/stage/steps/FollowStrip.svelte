@@ -31,7 +31,7 @@ The phases of the followed subject, the sentence of its current step, and Next a
     if (story === null || following.stale || hasNext) return '';
     if (index < story.steps.length - 1) return text('end-waiting');
     const outcome = (void app.tick, following.outcome(app));
-    return outcome ? outcomeSentence(outcome) : text(`end-${story.state}`);
+    return outcome && story.state !== 'cut' ? outcomeSentence(outcome) : text(`end-${story.state}`);
   });
 
   viewOptions.bind(

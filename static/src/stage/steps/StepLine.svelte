@@ -24,8 +24,8 @@ The foot of a card: the steps of one write, election or task with a sentence abo
 
   type Kind = 'consensus' | 'task' | 'decree';
   const LINES: Record<Kind, (timeline: Timeline, pod: string) => Line | null> = {
-    consensus: consensusLine,
-    task: taskLine,
+    consensus: (timeline) => consensusLine(timeline, app.report.outcomes),
+    task: (timeline, pod) => taskLine(timeline, pod, app.report.outcomes),
     decree: decreeLine,
   };
 

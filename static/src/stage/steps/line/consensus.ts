@@ -2,6 +2,7 @@
 import { textWidth } from '../../../geometry/label_width';
 import type { Timeline } from '../../../history/timeline';
 import { leaderOf, viableCampaign, viableCandidates, winnersOf } from '../../../model/health/leaders';
+import { outcomesOf } from '../../../model/report/outcomes';
 import { at, text, type Entities } from '../../../model/state';
 import { isClientUid } from '../../../model/submissions';
 import { podId, taskName } from '../../../model/task_names';
@@ -11,14 +12,13 @@ import { follow } from '../wording';
 import { usersSubmission } from './jobs';
 import { lineText, LINGER_US, withOutcome, type Line } from './line';
 import { progressOf } from './progress';
-import { recentProposals, type Proposal, type Proposals } from './proposals';
+import { READS, recentProposals, type Proposal, type Proposals } from './proposals';
 
 /** A winner keeps the line for this long, whatever else has begun: its followers are still learning. */
 const WINNER_US = 2_000_000;
 /** A campaign that cannot win does not take the line from a winner or a write that ended this recently. */
 const RECENT_US = 10_000_000;
 const TITLE_MAX_EM = 8;
-const READS: readonly unknown[] = ['get', 'get-as-is', 'range'];
 
 /** Return the campaign that can win. Of Raft's rivals in one term, it is the one with the most votes. */
 function viableElection(state: Entities, elections: Proposal[]): Proposal | undefined {
@@ -91,7 +91,7 @@ function namesOf(state: Entities, family: string, proposal: Proposal): [title: s
   return [title !== '' && fits(title) ? title : lineText('read'), lineText('the-read')];
 }
 
-export function consensusLine(timeline: Timeline): Line | null {
+export function consensusLine(timeline: Timeline, outcomes = outcomesOf(timeline.state)): Line | null {
   const { state, nowUs } = timeline;
   const proposals = recentProposals(timeline);
   const proposal = choose(timeline, proposals);
@@ -108,7 +108,7 @@ export function consensusLine(timeline: Timeline): Line | null {
     colour: termColour(proposal.ballot ?? winnersOf(state).at(-1)?.ballot),
     command: proposal.command,
   };
-  if (kind !== 'placement') return kind === 'operation' ? withOutcome(state, line) : line;
+  if (kind !== 'placement') return kind === 'operation' ? withOutcome(outcomes, line) : line;
   return {
     ...line,
     sentence: progress.status === 'normal' ? lineText('placement-is-write') : progress.sentence,

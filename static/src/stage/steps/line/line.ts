@@ -1,7 +1,7 @@
 /** What a step line says, and the sentences that both cards share. Pure. */
 import { listText, moreText, type FieldsOf } from '../../../i18n';
 import { membersOf, viableCandidates } from '../../../model/health/leaders';
-import { outcomeSentence, outcomesOf, type Outcome } from '../../../model/report/outcomes';
+import { outcomeSentence, type Outcome } from '../../../model/report/outcomes';
 import type { Entities } from '../../../model/state';
 import type { Subject } from '../following.svelte';
 import { capitalize, follow } from '../wording';
@@ -69,8 +69,8 @@ function isSurprising({ kind, told, verdict }: Outcome): boolean {
 }
 
 /** Say what became of the line's command, if it has not simply succeeded. */
-export function withOutcome(state: Entities, line: Line): Line {
-  const outcome = outcomesOf(state).find(({ seq }) => seq === line.command);
+export function withOutcome(outcomes: readonly Outcome[], line: Line): Line {
+  const outcome = outcomes.find(({ seq }) => seq === line.command);
   if (!outcome || !isSurprising(outcome)) return line;
   const isLost = outcome.verdict === 'never' && line.status === 'stuck';
   return { ...line, sentence: outcomeSentence(outcome), status: isLost ? 'failed' : line.status };

@@ -8,7 +8,7 @@ import { byName, isUp, type Entities } from '../../../model/state';
 import { follow, worded } from '../wording';
 import { failed, lineText, missingQuorum, moving, namesText, normal, skipped, stuck } from './line';
 import { withoutLeader, type Progress } from './line';
-import { ownerOf, type Proposal } from './proposals';
+import { ownerOf, READS, type Proposal } from './proposals';
 
 export interface Context {
   state: Entities;
@@ -201,7 +201,7 @@ function operationProgress(context: Context, proposal: Proposal): Progress {
   const { node, outcome, slots } = proposal;
   if (outcome === 'local' || proposal.operation[0] === 'get-as-is') return skipped(0, lineText('local'));
   const copies = openCopies(state, proposal);
-  const gaveUp = () => follow('gave-up', { node, value, read: false });
+  const gaveUp = () => follow('gave-up', { node, value, read: READS.includes(proposal.operation[0]) });
   if (outcome === 'abandoned' && slots.size > 0 && copies.length === 0) return failed(ACCEPT, gaveUp());
   // A leader took the first two steps at its election, for all slots.
   const leaders = winnersOf(state).flatMap((claim) => (isUp(state, claim.node) ? claim.node : []));

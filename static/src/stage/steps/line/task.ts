@@ -215,11 +215,15 @@ function namesOf(state: Entities, { uid, count }: Submission): [title: string, v
 }
 
 /** Describe the submission of the selected pod, or without one the latest. */
-export function taskLine(timeline: Timeline, selected = ''): Line | null {
+export function taskLine(
+  timeline: Timeline,
+  selected = '',
+  outcomes = outcomesOf(timeline.state),
+): Line | null {
   const submission = usersSubmission(timeline, isUnfinished(timeline.state, selected) ? selected : '');
   if (submission === undefined || timeline.nowUs >= submission.endUs + LINGER_US) return null;
   const [title, value] = namesOf(timeline.state, submission);
-  return withOutcome(timeline.state, {
+  return withOutcome(outcomes, {
     ...progressOf(timeline, submission, value),
     subject: { kind: 'entry', seq: submission.seq, atUs: submission.startUs },
     title,
