@@ -213,8 +213,8 @@ class TaskOutcomes(Detector):
 
 
 def _result(answer: object) -> Fields:
-    if isinstance(answer, dict) and "primes" in answer:
-        return {"primes": answer["primes"]}
+    if isinstance(answer, dict) and isinstance(answer.get("primes"), int):
+        return {"primes": f"{answer['primes']:,}"}
     return (
         {} if answer is None else {"result": shortened(msgspec.json.encode(answer, order="sorted").decode())}
     )
