@@ -95,21 +95,27 @@ def write_site(
     if engine is None:
         # Without pictures, because its first page lists all lessons, and must stay under 1 MB.
         return _write_page(files, catalog, "", on_demand=())
-    for row in catalog["demos"]:
-        row |= _add_pictures(files, row["id"].removeprefix(ID_PREFIX))
     style = _add_compressed(files, style_sheet().encode())
-    modules = catalog["modules"] = {"video_encoder": _add_module(files, "video_encoder")}
-    # The engine plays lessons and demos itself, so it needs only the index of the files so far to work offline.
-    on_demand = [url for url in files.urls if url != catalog["learn_index"]]
-    modules["editor"] = _add_module(files, "editor")
-    for row in catalog["lessons"]:
-        row |= _add_pictures(files, f"lesson-{row['id']}")
+    on_demand = _add_pictures_and_modules(files, catalog)
     worker = SCRIPT.with_name("worker.js").read_bytes()
     catalog["engine"] = add_engine(files, engine, worker, course, environment, cache)
     script = _add_compressed(files, SCRIPT.read_bytes())
     catalog["engine"]["offline_page"] = {f"{OFFLINE_PAGE}.js": script, f"{OFFLINE_PAGE}.css": style}
     catalog["explore"] = _add_first_run(files, first_run)
     return _write_page(files, catalog, f"\n{engine.licenses}", on_demand)
+
+
+def _add_pictures_and_modules(files: SiteFiles, catalog: Plain) -> list[str]:
+    """Add these to the files and the catalog. Return the files so far that a live site does not need offline."""
+    for row in catalog["demos"]:
+        row |= _add_pictures(files, row["id"].removeprefix(ID_PREFIX))
+    modules = catalog["modules"] = {"video_encoder": _add_module(files, "video_encoder")}
+    # The engine plays lessons and demos itself, so it needs only their index.
+    on_demand = [url for url in files.urls if url != catalog["learn_index"]]
+    modules["editor"] = _add_module(files, "editor")
+    for row in catalog["lessons"]:
+        row |= _add_pictures(files, f"lesson-{row['id']}")
+    return on_demand
 
 
 def _add_module(files: SiteFiles, name: str) -> str:

@@ -238,18 +238,20 @@ def _up_to_question(lesson: dict[str, Any], step: int) -> dict[str, Any]:
     return lesson | {"steps": [*earlier, asked | {"question": question, "check": None}], "poll_step": step}
 
 
+def _opened(synod: Synod, name: str, retry: bool = False) -> dict[str, Any]:
+    """Open a lesson or a demo, and return as much of it as the reader may see."""
+    if name.startswith(ID_PREFIX):
+        return synod.demos.open(name.removeprefix(ID_PREFIX), retry)
+    status = synod.lessons.open(name, retry)
+    withheld = synod.classroom.withheld_from(reader(), status.run) if status.run else None
+    question = withheld and withheld.question
+    return _up_to_question(status.to_json(), question.stored.step) if question else status.to_json()
+
+
 def lessons_api(synod: Synod) -> Any:
     """Create the blueprint."""
     api = blueprint("lessons", "Scripts that are recorded once and read step by step.")
     lessons = synod.lessons
-
-    def opened(name: str, retry: bool = False) -> dict[str, Any]:
-        if name.startswith(ID_PREFIX):
-            return synod.demos.open(name.removeprefix(ID_PREFIX), retry)
-        status = lessons.open(name, retry)
-        withheld = synod.classroom.withheld_from(reader(), status.run) if status.run else None
-        question = withheld and withheld.question
-        return _up_to_question(status.to_json(), question.stored.step) if question else status.to_json()
 
     @api.get("/lessons", responses={200: LessonList})
     @watchers
@@ -269,13 +271,13 @@ def lessons_api(synod: Synod) -> Any:
     @watchers
     def get_lesson(path: LessonPath) -> Response:
         """Get a lesson, with its steps. Poll while its state is `running`."""
-        return jsonify(opened(path.lesson))
+        return jsonify(_opened(synod, path.lesson))
 
     @api.post("/lessons/<lesson>/open", responses={202: LessonModel})
     @driver_only
     def open_lesson(path: LessonPath, body: OpenLesson) -> Response:
         """Play a lesson once. Poll until its state is `done` or `failed`; `{"retry": true}` restarts a failed one."""
-        return make_response(jsonify(opened(path.lesson, body.retry)), 202)
+        return make_response(jsonify(_opened(synod, path.lesson, body.retry)), 202)
 
     @api.get("/runs/<run>/exercise", responses={200: ExerciseResult})
     @run_readers
