@@ -102,7 +102,7 @@ def test_events_point_at_their_nodes_and_problems_offer_repairs(page: Page, serv
     stage.advance(8)
     rows = page.locator("[data-stream] > li")
     expect(rows).to_contain_text(
-        ["became the leader", "began an election", "s1 was killed", "x=7 was chosen", "submitted on w1"]
+        ["became the leader", "began an election", "s1 was killed", "x=7 took effect", "submitted on w1"]
     )
     rows.first.get_by_role("button").first.click()
     won = server.request("GET", f"/api/v1/runs/{stage.run}/entries?type=leader-elected")["entries"][-1]

@@ -75,7 +75,7 @@ describe.each([
     expect(subject?.sentence).toMatch(/^s\d won (ballot \d\.s\d|term \d) with .* of s\d, s\d and s\d\.$/);
   });
 
-  it.each<[string, Step[], typeof taskLine]>([
+  it.each<[string, Step[], typeof consensusLine | typeof taskLine]>([
     ['an election', [[killLeader, 10]], consensusLine],
     ['a write', [[WRITE, 4]], consensusLine],
     ['a task', [[TASK, 16]], taskLine],
