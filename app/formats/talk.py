@@ -19,6 +19,7 @@ TITLE_MAX, CAPTION_MAX, NOTES_MAX = 600, 2_000, 4_000
 Text = str | dict[str, str]
 """Plain text: one for all languages, or one for each language code."""
 Emphasis = Literal["consensus", "both", "kubernetes"]
+Format = Literal["markdown"]
 Part = Literal["replicas", "log", "compute", "workloads"]
 Name = Annotated[str, Meta(max_length=320)]
 Microseconds = Annotated[int, Meta(ge=0, le=2**53)]
@@ -104,6 +105,13 @@ class StepSubject(Struct, frozen=True, forbid_unknown_fields=True, omit_defaults
     service: Name = ""
 
 
+class StepImage(Struct, frozen=True, forbid_unknown_fields=True):
+    """The picture on a text slide. id: a key of the talk's `images`. description: for those who cannot see it."""
+
+    id: Annotated[str, Meta(pattern=r"^[a-z0-9]{1,64}$")]
+    description: Text = ""
+
+
 class TalkStep(Struct, frozen=True, forbid_unknown_fields=True):
     """A caption, and the moment at which the run stops for it.
 
@@ -111,6 +119,7 @@ class TalkStep(Struct, frozen=True, forbid_unknown_fields=True):
     highlight: node IDs. comparison: shown in place of the stage.
     changed: the parts of the stage that differ from when the caption was written; see `app.history.fingerprints`.
     chapter: the one that begins here. phase: its name in a sequence, which consecutive steps with a phase form.
+    format: that of the caption, which is otherwise plain text.
     text_only: the slide shows only its heading and caption, while the run rests at `at_us`.
     seq: the last entry that it shows, if later commands of the same pause follow. Otherwise it is ignored.
     """
@@ -127,6 +136,8 @@ class TalkStep(Struct, frozen=True, forbid_unknown_fields=True):
     chapter: Text | UnsetType = UNSET
     phase: Text | UnsetType = UNSET
     subject: StepSubject | UnsetType = UNSET
+    format: Format | UnsetType = UNSET
+    image: StepImage | UnsetType = UNSET
     text_only: bool | UnsetType = UNSET
     seq: Annotated[int, Meta(ge=-1, le=2**53)] | UnsetType = UNSET
 
@@ -135,6 +146,7 @@ class Talk(Struct, frozen=True, forbid_unknown_fields=True):
     """Steps in the order of their slides. source: a publication to cite. speed: the lowest playback speed.
 
     outdated: its run may have replayed differently, and its steps could not be checked.
+    images: the pictures of its steps by ID, as data URLs.
     """
 
     title: Text
@@ -142,6 +154,7 @@ class Talk(Struct, frozen=True, forbid_unknown_fields=True):
     source: Text = ""
     speed: Annotated[float, Meta(ge=0.05, le=1)] = 1.0
     outdated: bool = False
+    images: dict[str, str] | UnsetType = UNSET
 
     @property
     def first_us(self) -> int:

@@ -142,6 +142,8 @@ class DemoRecorder:
             notes=player.format(step.notes) if step.notes else "",
             comparison=comparison_of(step, index) if step.experiment else UNSET,
             heading=player.format(step.title) if step.title else UNSET,
+            format=step.format or UNSET,
+            text_only=step.text_only or UNSET,
             chapter=step.chapter or UNSET,
             phase=step.phase or UNSET,
         )

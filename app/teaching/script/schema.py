@@ -6,7 +6,7 @@ from typing import Annotated, Any, Literal
 
 from msgspec import Meta, Struct, field
 
-from app.formats.talk import Part
+from app.formats.talk import Format, Part
 from app.i18n.language import ENGLISH, LANGUAGES
 
 PlainText = Annotated[str, Meta(min_length=1, max_length=600)]
@@ -27,7 +27,18 @@ EXERCISE_FIELDS = ("hint", "explanation", "actions", "mistakes", "allows")
 """The step fields that require `goals`."""
 LESSON_FIELDS = ("ask", "answers", "watch", "exercise", "goals", *EXERCISE_FIELDS)
 """The step fields that demos do not support."""
-TALK_FIELDS = ("quote", "notes", "experiment", "conclusion", "chapter", "phase", "parts", "service")
+TALK_FIELDS = (
+    "quote",
+    "notes",
+    "experiment",
+    "conclusion",
+    "chapter",
+    "phase",
+    "parts",
+    "service",
+    "format",
+    "text_only",
+)
 """The step fields that lessons do not support."""
 
 
@@ -141,6 +152,7 @@ class Step(Struct, frozen=True, forbid_unknown_fields=True):
     look: what to highlight. Demos support `machine`, `panel`, `messages`, `slot` and `pod`.
     chapter, phase, parts, service: see `TalkStep` and `StepSubject`. Talks only.
     title: a heading.
+    format, text_only: see `TalkStep`. Talks only.
     ask, answers: a question about the next step. Lessons only.
     watch, exercise: what to watch while the step plays, and a task for the student. Lessons only.
     goals: the checklist of the exercise. The lesson continues from the end of their solutions.
@@ -175,6 +187,8 @@ class Step(Struct, frozen=True, forbid_unknown_fields=True):
     actions: CommandTemplate | list[CommandTemplate] = []
     mistakes: list[Mistake] = []
     allows: Literal["", "ordering", "reversible"] = ""
+    format: Format | None = None
+    text_only: bool = False
     chapter: Text = ""
     phase: Text = ""
     parts: Annotated[list[Part], Meta(max_length=4)] = []

@@ -8,7 +8,7 @@ import msgspec
 from flask import Response, jsonify, make_response
 from pydantic import BaseModel, Field
 
-from app.formats.talk import Emphasis, Part, Text
+from app.formats.talk import Emphasis, Format, Part, Text
 from app.history.ownership import owners_of
 from app.history.talks import StoredTalk
 from app.runs.info import field_of, is_talk
@@ -81,6 +81,13 @@ class StepSubject(BaseModel):
     service: str = ""
 
 
+class StepImage(BaseModel):
+    """The picture on a text slide. id: a key of the talk's images. description: for those who cannot see it."""
+
+    id: str
+    description: Text
+
+
 class TalkStep(BaseModel):
     """A caption for the moment at_us. Texts are plain, and may be keyed by language. highlight: node IDs.
 
@@ -88,6 +95,7 @@ class TalkStep(BaseModel):
     comparison: shown in place of the stage. Other steps omit the field.
     changed: what differs since a replay, if anything: leaders, nodes, keys, pods or episodes.
     chapter: the one that begins here. phase: its name in a sequence, which consecutive steps with a phase form.
+    format: that of the caption, which is otherwise plain text.
     text_only: the slide shows only its heading and caption, while the run rests at at_us.
     seq: the last entry that it shows, if later commands of the same pause follow. Otherwise it is ignored.
     """
@@ -104,6 +112,8 @@ class TalkStep(BaseModel):
     chapter: Text = ""
     phase: Text = ""
     subject: StepSubject | None = None
+    format: Format | None = None
+    image: StepImage | None = None
     text_only: bool = False
     seq: int = -1
 
@@ -112,6 +122,7 @@ class Talk(BaseModel):
     """The steps that make a run a demo, in the order of their slides. source: a publication to cite.
 
     outdated: their run may have replayed differently, and they could not be checked.
+    images: the pictures of its steps by ID, as data URLs of PNG, JPEG or WebP files.
     """
 
     title: Text
@@ -119,6 +130,7 @@ class Talk(BaseModel):
     source: Text
     speed: float
     outdated: bool = False
+    images: dict[str, str] = {}
 
 
 class RunTalk(BaseModel):

@@ -2429,6 +2429,12 @@ export interface StepFigure {
   values: readonly (readonly (number | null)[])[];
 }
 
+/** The picture on a text slide. id: a key of the talk's images. description: for those who cannot see it. */
+export interface StepImage {
+  description: string | Readonly<Record<string, string>>;
+  id: string;
+}
+
 export interface StepModel {
   at_us: number;
   command: Readonly<Record<string, unknown>>;
@@ -2579,8 +2585,10 @@ export interface TakenModel {
  * The steps that make a run a demo, in the order of their slides. source: a publication to cite.
  *
  * outdated: their run may have replayed differently, and they could not be checked.
+ * images: the pictures of its steps by ID, as data URLs of PNG, JPEG or WebP files.
  */
 export interface Talk {
+  images?: Readonly<Record<string, string>>;
   outdated?: boolean;
   source: string | Readonly<Record<string, string>>;
   speed: number;
@@ -2611,6 +2619,7 @@ export interface TalkList {
  * comparison: shown in place of the stage. Other steps omit the field.
  * changed: what differs since a replay, if anything: leaders, nodes, keys, pods or episodes.
  * chapter: the one that begins here. phase: its name in a sequence, which consecutive steps with a phase form.
+ * format: that of the caption, which is otherwise plain text.
  * text_only: the slide shows only its heading and caption, while the run rests at at_us.
  * seq: the last entry that it shows, if later commands of the same pause follow. Otherwise it is ignored.
  */
@@ -2621,8 +2630,10 @@ export interface TalkStep {
   chapter?: string | Readonly<Record<string, string>>;
   comparison?: StepComparison | null;
   emphasis: 'consensus' | 'both' | 'kubernetes';
+  format?: 'markdown' | null;
   heading?: string | Readonly<Record<string, string>>;
   highlight: readonly string[];
+  image?: StepImage | null;
   notes: string | Readonly<Record<string, string>>;
   phase?: string | Readonly<Record<string, string>>;
   play_us: number | null;
