@@ -40,7 +40,7 @@ const BASE: Readonly<Record<string, readonly string[]>> = {
   wire: ['activity', 'contract', 'engine', 'history', 'i18n'],
   model: ['activity', 'contract', 'i18n'],
   page: ['activity', 'contract', 'geometry', 'history', 'model', 'wire', 'i18n'],
-  widgets: ['model', 'page', 'i18n', 'wire'],
+  widgets: ['activity', 'model', 'page', 'i18n', 'wire'],
 };
 /** The things on the screen. Each imports only the base and the layers before its own. ESLint cannot check this, because it skips older files. */
 const LAYERS = [

@@ -10,6 +10,9 @@ let recording = $state.raw<{ drawn: Map<HTMLCanvasElement, SvgBrush>; make: (wid
 /** Return the canvas pixels per CSS pixel: the device pixel ratio, or more during a screenshot. */
 export const pixelRatio = (): number => Math.max(minPixelRatio, devicePixelRatio.current ?? 1);
 
+/** Return whether canvases are being redrawn for an SVG export. */
+export const isRecording = (): boolean => recording !== null;
+
 /** Draw all canvases at a pixel ratio of at least `ratio`, until the returned function is called. */
 export function raisePixelRatio(ratio: number): () => void {
   minPixelRatio = ratio;
