@@ -13,6 +13,7 @@ from app.i18n.validation import validation_message
 
 STEPS_MAX, HIGHLIGHTS_MAX = 200, 50
 FIGURES_MAX, SEEDS_MAX, PERIODS_MAX, SIDES_BYTES_MAX = 30, 200, 200, 200_000
+ACTIONS_MAX, ACTION_BYTES_MAX = 6, 20_000
 TITLE_MAX, CAPTION_MAX, NOTES_MAX = 600, 2_000, 4_000
 """In characters. The editor's limits are lower, but a demo file's caption also holds its variables and its quote."""
 
@@ -112,11 +113,32 @@ class StepImage(Struct, frozen=True, forbid_unknown_fields=True):
     description: Text = ""
 
 
+class StepChart(Struct, frozen=True, forbid_unknown_fields=True):
+    """One chart of the run's series. scope: a Service, or "".
+
+    span_us: the length of its range, which ends at the step's moment. 0 shows the run from its start.
+    """
+
+    name: Name
+    scope: Name = ""
+    span_us: Microseconds = 0
+
+
+class StepDiagram(Struct, frozen=True, forbid_unknown_fields=True):
+    """The Messages diagram.
+
+    span_us: the length of its range, which ends at the step's moment. 0 shows the latest write, election or task.
+    """
+
+    span_us: Microseconds = 0
+
+
 class TalkStep(Struct, frozen=True, forbid_unknown_fields=True):
     """A caption, and the moment at which the run stops for it.
 
     play_us: how much of the run before `at_us` is played. None plays everything since the previous step.
     highlight: node IDs. comparison: shown in place of the stage.
+    chart, diagram: also shown in place of the stage. actions: make it a live slide, with these commands as buttons.
     changed: the parts of the stage that differ from when the caption was written; see `app.history.fingerprints`.
     chapter: the one that begins here. phase: its name in a sequence, which consecutive steps with a phase form.
     format: that of the caption, which is otherwise plain text.
@@ -131,6 +153,9 @@ class TalkStep(Struct, frozen=True, forbid_unknown_fields=True):
     emphasis: Emphasis = "both"
     notes: Text = ""
     comparison: StepComparison | UnsetType = UNSET
+    chart: StepChart | UnsetType = UNSET
+    diagram: StepDiagram | UnsetType = UNSET
+    actions: Annotated[list[dict[str, Any]], Meta(max_length=ACTIONS_MAX)] | UnsetType = UNSET
     changed: Annotated[list[Annotated[str, Meta(max_length=20)]], Meta(max_length=20)] | UnsetType = UNSET
     heading: Text | UnsetType = UNSET
     chapter: Text | UnsetType = UNSET
@@ -201,11 +226,20 @@ def parse_talk(plain: Any, until_us: int) -> Talk:
         _check_length(f"steps[{index}].highlight", step.highlight, HIGHLIGHTS_MAX)
         for name in ("heading", "chapter", "phase"):
             _check_length(f"steps[{index}].{name}", getattr(step, name) or "", TITLE_MAX)
+        _check_kind(f"steps[{index}]", step)
         if step.comparison and (sides := step.comparison.sides):
             _check_length(f"steps[{index}].comparison.sides", msgspec.json.encode(sides), SIDES_BYTES_MAX)
         for text in step.comparison.texts() if step.comparison else ():
             _check_length(f"steps[{index}].comparison", text, NOTES_MAX)
     return talk
+
+
+def _check_kind(field: str, step: TalkStep) -> None:
+    kinds = [step.text_only or step.comparison, step.chart, step.diagram, step.actions is not UNSET]
+    if sum(map(bool, kinds)) > 1:
+        raise ValueError(translate("error-talk-kind", field=field))
+    for action in step.actions or ():
+        _check_length(f"{field}.actions", msgspec.json.encode(action), ACTION_BYTES_MAX)
 
 
 def _check_length(field: str, value: Text | list[str] | bytes, most: int) -> None:

@@ -6,9 +6,11 @@ from pathlib import Path
 
 import pytest
 
+from app.formats.talk import StepChart, StepDiagram
 from app.teaching.demos.demo import parse_demo
 from app.teaching.demos.library import load_demos
 from app.teaching.recordings.comparisons import comparison_of
+from app.teaching.recordings.demos import record_demo
 from app.teaching.script.errors import ScriptError
 from app.teaching.script.schema import Conclusion, Step
 from tests.teaching.harness import demo_of, play
@@ -40,6 +42,18 @@ def test_empty_notes_are_no_notes() -> None:
     )
 
 
+def test_steps_become_charts_diagrams_and_live_slides() -> None:
+    steps = """\
+  - {say: Writes., chart: writes, span_s: 2}
+  - {say: Messages., diagram: true}
+  - {say: Try it., live: [{type: restart-node, node: $old}]}
+"""
+    talk = record_demo(parse_demo(RELEASED_FORMAT + steps, "mine.yaml")).talk
+    chart, diagram, live = talk.steps[-3:]
+    assert (chart.chart, diagram.diagram) == (StepChart("writes", span_us=2_000_000), StepDiagram())
+    assert live.actions == [{"type": "restart-node", "node": "s4"}]
+
+
 def test_documented_example_plays() -> None:
     page = (Path(__file__).parents[2] / "docs/reference/scripts.md").read_text("utf-8")
     example = page.partition("## Talks")[2].partition("```yaml\n")[2].partition("```")[0]
@@ -61,6 +75,8 @@ def test_documented_example_plays() -> None:
         ("rest_s: 1", "experiment: speed", "line 9.*experiment"),
         ("within_s: 20", "experiment: security", "line 6.*needs a caption"),
         ("rest_s: 1", "conclusion: {verdict: better, say: Good}", "line 9.*needs an .experiment"),
+        ("rest_s: 1", "span_s: 5", "line 7.*span_s"),
+        ("within_s: 20", "diagram: true", "line 5.*can have one of"),
         ("steps:", "steps: []\nrest:", r"line 4.*steps"),
         ("steps:", "steps", "mine.yaml, line 5: invalid YAML"),
         (RELEASED_FORMAT, "", "mine.yaml"),

@@ -124,6 +124,16 @@ def seal_all(commands: Iterable[Sealed]) -> list[Sealed]:
     return result
 
 
+def may_hold_secret(command: Plain) -> bool:
+    """Return whether a valid command has a Secret value, or a manifest that is not JSON and so cannot be searched."""
+    try:
+        for text in filter(None, _texts(command)):
+            msgspec.json.decode(text)
+        return bool(SecretValues().seal(command, literal=True).values)
+    except ManifestError, msgspec.DecodeError, RecursionError:
+        return True
+
+
 def _without_content(body: Any) -> Any:
     return (
         [{"op": "invalid"}] if isinstance(body, list) else _rewrite(body, (), lambda value, path: "invalid")

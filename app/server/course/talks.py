@@ -12,7 +12,7 @@ from msgspec import UNSET
 from msgspec.structs import replace
 
 from app.experiments.workers.tasks import Task
-from app.formats.talk import Talk, parse_talk
+from app.formats.talk import Talk
 from app.history.archive import StoredRun, command_batches
 from app.history.clock_anchors import ClockAnchors
 from app.history.excerpts import copy_commands, copy_entries, excerpt_bytes
@@ -27,6 +27,7 @@ from app.server.common.errors import RefusedError, RunNotReadyError
 from app.server.common.offload import call_in_thread
 from app.server.common.permissions import writes
 from app.server.common.scripts import Script, as_replay, stored_outcomes
+from app.server.common.talk_actions import parse_talk_with_actions
 from app.server.control import RunControl
 from app.server.jobs.job import TALK_UPKEEP, ServerStoppingError, report_to_job
 from app.server.jobs.service import Jobs
@@ -99,7 +100,7 @@ class TalkService:
             (self._runs.meta(one.run)["now_us"] for one in self._archive.get_many(runs)), default=0
         )
         try:
-            return parse_talk(plain, until_us)
+            return parse_talk_with_actions(plain, until_us)
         except ValueError as error:
             raise RefusedError("talk-invalid", 422, problem=str(error)) from None
 

@@ -23,7 +23,7 @@ import msgspec
 from msgspec import UNSET
 from msgspec.structs import replace
 
-from app.formats.talk import Talk, parse_talk
+from app.formats.talk import Talk
 from app.history.archive import Archive, StoredCommand, StoredRun
 from app.history.clock_anchors import ClockAnchors
 from app.history.fingerprints import step_fingerprints
@@ -74,6 +74,7 @@ from app.server.common.scripts import (
     stored_outcomes,
     to_stored_commands,
 )
+from app.server.common.talk_actions import parse_talk_with_actions
 from app.server.control import RunControl
 from app.server.files.legacy import holds_only_talk
 from app.server.runs.action_roles import are_valid_roles
@@ -254,7 +255,7 @@ def run_file_text(
 
 def _talk_of(file: RunFile) -> Talk | None:
     try:
-        return None if file.talk is None else parse_talk(file.talk, file.until_us)
+        return None if file.talk is None else parse_talk_with_actions(file.talk, file.until_us)
     except ValueError as error:
         raise RunFileError(translate("error-run-file-talk", problem=str(error))) from None
 

@@ -157,12 +157,19 @@ def parse_demo(text: str, name: str) -> DemoFile:
                 raise ScriptError("script-experiment-caption").at("steps", index, "experiment")
             if step.conclusion and not step.experiment:
                 raise ScriptError("script-conclusion-alone").at("steps", index, "conclusion")
+            if not _has_valid_kind(step):
+                raise ScriptError("script-slide-kind").at("steps", index)
             rest = replace(step.look, machine="", messages=[], slot="", pod="")
             if rest != Look(panel=rest.panel if rest.panel in EMPHASES else ""):
                 raise ScriptError("script-demo-look").at("steps", index, "look")
     if demo.has_scenario_file:
         demo = replace(demo, scenario=str(Path(name).absolute().parent / demo.scenario))
     return DemoFile(demo, source, document)
+
+
+def _has_valid_kind(step: Step) -> bool:
+    kinds = sum(map(bool, (step.experiment, step.chart, step.diagram, step.live)))
+    return kinds <= bool(step.say) and bool(step.chart or step.diagram or not step.span_s)
 
 
 def read_demo_yaml(text: str) -> tuple[Any, Lines]:

@@ -10,9 +10,10 @@ from msgspec.structs import replace
 
 from app.checking.invariants import Checker
 from app.checking.linearizability.live import LiveHistory
-from app.formats.talk import StepSubject, Talk, TalkStep
+from app.formats.talk import ACTIONS_MAX, StepChart, StepDiagram, StepSubject, Talk, TalkStep
 from app.i18n import translate
 from app.i18n.language import LANGUAGES, use_locale
+from app.orchestration.api.secrets import may_hold_secret
 from app.scenarios import Scenario
 from app.teaching.demos.demo import EMPHASES, Demo, DemoFile, parse_demo
 from app.teaching.lessons.recorder import RecordedStep, Recording
@@ -22,7 +23,7 @@ from app.teaching.recordings.log import record_log
 from app.teaching.script.errors import ScriptError, located
 from app.teaching.script.player import Caption, Player, Submit, Wait
 from app.teaching.script.scene import Scene
-from app.teaching.script.schema import Look, Step, Text, Translations, localize, translations
+from app.teaching.script.schema import Look, Step, Text, Translations, as_list, localize, translations
 from app.vocabulary.background import is_key_event
 from app.vocabulary.base import Command, Entry
 from app.vocabulary.ids import MS, SECOND
@@ -157,6 +158,19 @@ class DemoRecorder:
         except msgspec.ValidationError as error:
             raise ScriptError("script-unreadable", error=error) from None
 
+    def _with_kind(self, shown: TalkStep, step: Step) -> TalkStep:
+        """Make a slide a chart, a diagram or a live one. Symbols refer to the end of its step, which it shows."""
+        span_us = round(step.span_s * SECOND)
+        if step.chart:
+            return replace(shown, chart=StepChart(step.chart, step.service, span_us), play_us=0)
+        if step.diagram:
+            return replace(shown, diagram=StepDiagram(span_us), play_us=0)
+        commands = [one for template in as_list(step.live) for one in self._player.expand(template)]
+        actions = msgspec.json.decode(msgspec.json.encode(commands))
+        if len(actions) > ACTIONS_MAX or any(map(may_hold_secret, actions)):
+            raise ScriptError("script-live-actions", most=ACTIONS_MAX)
+        return replace(shown, actions=actions or UNSET)
+
     def _step(self, text: Translations) -> RecordedStep:
         look, empty = self._look, translations("")
         at_us, seq = max(0, self._runner.now_us - 1), self._entries - 1
@@ -166,6 +180,8 @@ class DemoRecorder:
             with located("steps", self._index, "look"):
                 nodes, subject = self.scene.nodes(look.machine), self._subject(self._demo.steps[self._index])
             shown = replace(shown, highlight=nodes, subject=subject if subject != StepSubject() else UNSET)
+            with located("steps", self._index, "live"):
+                shown = self._with_kind(shown, self._demo.steps[self._index])
             look = replace(look, machine=nodes)
         if not self.talk_steps:
             shown = replace(shown, heading=self._demo.title)

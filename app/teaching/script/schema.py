@@ -27,7 +27,9 @@ EXERCISE_FIELDS = ("hint", "explanation", "actions", "mistakes", "allows")
 """The step fields that require `goals`."""
 LESSON_FIELDS = ("ask", "answers", "watch", "exercise", "goals", *EXERCISE_FIELDS)
 """The step fields that demos do not support."""
+SLIDE_FIELDS = ("chart", "diagram", "span_s", "live")
 TALK_FIELDS = (
+    *SLIDE_FIELDS,
     "quote",
     "notes",
     "experiment",
@@ -151,6 +153,8 @@ class Step(Struct, frozen=True, forbid_unknown_fields=True):
     experiment, conclusion: show the result of this built-in experiment in place of the stage. Talks only.
     look: what to highlight. Demos support `machine`, `panel`, `messages`, `slot` and `pod`.
     chapter, phase, parts, service: see `TalkStep` and `StepSubject`. Talks only.
+    chart, diagram: show this chart, or the Messages diagram, of the last `span_s` seconds. Talks only.
+    live: the commands that a live slide offers as buttons. The recording does not apply them. Talks only.
     title: a heading.
     format, text_only: see `TalkStep`. Talks only.
     ask, answers: a question about the next step. Lessons only.
@@ -175,6 +179,10 @@ class Step(Struct, frozen=True, forbid_unknown_fields=True):
     notes: Text = ""
     experiment: Property = ""
     conclusion: Conclusion | None = None
+    chart: Name | None = None
+    diagram: bool = False
+    span_s: Annotated[float, Meta(ge=0, le=86_400)] = 0
+    live: CommandTemplate | list[CommandTemplate] = []
     look: Look = Look()
     ask: Text = ""
     answers: Annotated[list[Answer], Meta(max_length=6)] = []

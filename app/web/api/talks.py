@@ -88,6 +88,26 @@ class StepImage(BaseModel):
     description: Text
 
 
+class StepChart(BaseModel):
+    """One chart of the run's series. scope: a Service, or "".
+
+    span_us: the length of its range, which ends at the step's moment. 0 shows the run from its start.
+    """
+
+    name: str
+    scope: str
+    span_us: int
+
+
+class StepDiagram(BaseModel):
+    """The Messages diagram.
+
+    span_us: the length of its range, which ends at the step's moment. 0 shows the latest write, election or task.
+    """
+
+    span_us: int
+
+
 class TalkStep(BaseModel):
     """A caption for the moment at_us. Texts are plain, and may be keyed by language. highlight: node IDs.
 
@@ -98,6 +118,7 @@ class TalkStep(BaseModel):
     format: that of the caption, which is otherwise plain text.
     text_only: the slide shows only its heading and caption, while the run rests at at_us.
     seq: the last entry that it shows, if later commands of the same pause follow. Otherwise it is ignored.
+    chart, diagram: shown in place of the stage. actions: make it a live slide, with up to six commands as buttons.
     """
 
     at_us: int
@@ -107,6 +128,9 @@ class TalkStep(BaseModel):
     emphasis: Emphasis
     notes: Text
     comparison: StepComparison | None = None
+    chart: StepChart | None = None
+    diagram: StepDiagram | None = None
+    actions: list[dict[str, Any]] | None = None
     changed: list[str] = []
     heading: Text = ""
     chapter: Text = ""

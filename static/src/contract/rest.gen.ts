@@ -2406,6 +2406,17 @@ export interface StateText {
   text: string;
 }
 
+/**
+ * One chart of the run's series. scope: a Service, or "".
+ *
+ * span_us: the length of its range, which ends at the step's moment. 0 shows the run from its start.
+ */
+export interface StepChart {
+  name: string;
+  scope: string;
+  span_us: number;
+}
+
 /** A copy of the result of a What if comparison. sentence: the verdict. remarks: what qualifies it. */
 export interface StepComparison {
   conclusion?: string | Readonly<Record<string, string>>;
@@ -2418,6 +2429,15 @@ export interface StepComparison {
   sides?: StepSides | null;
   simulation_version: number;
   verdict?: string;
+}
+
+/**
+ * The Messages diagram.
+ *
+ * span_us: the length of its range, which ends at the step's moment. 0 shows the latest write, election or task.
+ */
+export interface StepDiagram {
+  span_us: number;
 }
 
 /** texts: the mean of each side. values: by side and seed. trend: of the second side. */
@@ -2622,13 +2642,17 @@ export interface TalkList {
  * format: that of the caption, which is otherwise plain text.
  * text_only: the slide shows only its heading and caption, while the run rests at at_us.
  * seq: the last entry that it shows, if later commands of the same pause follow. Otherwise it is ignored.
+ * chart, diagram: shown in place of the stage. actions: make it a live slide, with up to six commands as buttons.
  */
 export interface TalkStep {
+  actions?: readonly (Readonly<Record<string, unknown>>)[] | null;
   at_us: number;
   caption: string | Readonly<Record<string, string>>;
   changed?: readonly string[];
   chapter?: string | Readonly<Record<string, string>>;
+  chart?: StepChart | null;
   comparison?: StepComparison | null;
+  diagram?: StepDiagram | null;
   emphasis: 'consensus' | 'both' | 'kubernetes';
   format?: 'markdown' | null;
   heading?: string | Readonly<Record<string, string>>;
