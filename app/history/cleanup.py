@@ -132,7 +132,7 @@ def _unused_rows(
     shared_seq: the last entry that a branch shares.
     """
     if is_deleted:
-        yield from ((table, table.run == run) for table in (models.SummaryLine, Episode))
+        yield from ((table, table.run == run) for table in (models.SummaryLine, models.SeriesMinute, Episode))
     ranges = unused_ranges(connection, run)
     for unused in ranges:
         yield Chunk, unused.chunks()

@@ -27,6 +27,7 @@ from app.history.models import (
     ReportState,
     Run,
     RunTalk,
+    SeriesSeconds,
     Summary,
     Verdict,
 )
@@ -48,7 +49,7 @@ _IS_UNNAMED_DETOUR = Run.origin.startswith('{"code":"detour"') & (Run.name == ""
 EXPIRES = (_IS_UNNAMED_DETOUR | IS_REBUILDABLE | _HAD_TALK) & ~HAS_TALK
 """An unnamed detour or side of a comparison, or the recording of a deleted talk, whose deletion can still be undone."""
 MAX_SEQ = (1 << 63) - 1
-SHARED_ROWS = (Operation, Placement, ReportState)
+SHARED_ROWS = (Operation, Placement, ReportState, SeriesSeconds)
 """The counted rows that are shared and trimmed with the entry `seq`."""
 ROW_BYTES = {"sqlite": 45, "postgresql": 140}
 """About what a `CountedRow` and its key take, apart from its text."""

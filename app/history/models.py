@@ -350,6 +350,33 @@ class ReportState(CountedRow):
     state: Mapped[bytes] = mapped_column(LargeBinary)
 
 
+class SeriesSeconds(CountedRow):
+    """The points of a minute that the entry `seq` has ended, compressed. It is shared and trimmed with that entry.
+
+    version: as in `Summary`. See `series_rows.py`.
+    """
+
+    __tablename__ = "series_seconds"
+    __table_args__ = ({"sqlite_with_rowid": True},)
+
+    seq: Mapped[int] = mapped_column(BigInteger, primary_key=True, autoincrement=False)
+    from_us: Mapped[int] = mapped_column(BigInteger, primary_key=True, autoincrement=False)
+    version: Mapped[int] = mapped_column(BigInteger)
+    data: Mapped[bytes] = mapped_column(LargeBinary)
+
+
+class SeriesMinute(Base):
+    """The same minute as one point, compressed. Like a summary's lines, it outlasts the entries."""
+
+    __tablename__ = "series_minute"
+
+    run: Mapped[str] = mapped_column(ForeignKey("run.run", ondelete="CASCADE"), primary_key=True)
+    from_us: Mapped[int] = mapped_column(BigInteger, primary_key=True, autoincrement=False)
+    to_us: Mapped[int] = mapped_column(BigInteger)
+    seq: Mapped[int] = mapped_column(BigInteger)
+    data: Mapped[bytes] = mapped_column(LargeBinary)
+
+
 class RunTalk(Base):
     """data: an `app.formats.talk.Talk` as JSON, or "" once it has been deleted."""
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from bisect import bisect_left
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from functools import lru_cache, reduce
 from itertools import islice
 from operator import attrgetter, or_
@@ -61,6 +61,11 @@ def _decoder(events: tuple[type[Event], ...]) -> EventDecoder:
     return EventDecoder(reduce(or_, events))
 
 
+def decode_entries(data: bytes, unknown_event: Callable[[str], Event]) -> list[Entry]:
+    """Decode a chunk. unknown_event: returns a placeholder for an event with this tag that cannot be decoded."""
+    return list(map(Entry, *_decoder(tuple(EVENTS.values())).columns(data, unknown_event), strict=False))
+
+
 class Progress:
     """A reporter that has read a run's log up to the entry `last_seq`.
 
@@ -80,7 +85,6 @@ class Progress:
 
     def read(self, budget: QueryBudget, before_us: int | None = None) -> Iterator[None]:
         """Read to the end of the log, or to a time. Yield after each chunk, where the caller may stop."""
-        decoder = _decoder(tuple(EVENTS.values()))
         if self._begins_late and self.last_seq < 0:  # Earlier chunks may remain until they are cleaned up.
             self.skip_to(self._reader.starting_keyframe(self.run, 0))
         for chunk in self._reader.chunks(self.run, self.last_seq + 1):
@@ -88,7 +92,7 @@ class Progress:
                 self.skip_to(self._reader.starting_keyframe(self.run, chunk.first_seq))
             if chunk.first_seq > self.last_seq + 1:
                 return
-            entries = list(map(Entry, *decoder.columns(chunk.data, self._unknown_event), strict=False))
+            entries = decode_entries(chunk.data, self._unknown_event)
             end = (
                 len(entries)
                 if before_us is None
@@ -184,6 +188,7 @@ class RangeProgress(Progress):
         if start:
             self.start_from(start)
         self.reporter.keeps_history = False
+        self.reporter.stop_series()
         if run.first_seq and not start:
             self.skip_to(reader.starting_keyframe(run.run, 0))
 

@@ -22,6 +22,7 @@ from app.history.models import ReportState, Run, Summary, SummaryLine
 from app.history.reader import Reader
 from app.history.report_progress import Progress, RangeProgress
 from app.history.report_states import State, is_due, state_row, state_to_inherit, store_states
+from app.history.series_rows import copy_minutes, store_minutes
 from app.history.summary_rows import episode_from, episode_row, line_from, line_row
 from app.vocabulary.base import Entry
 from app.world.report.lines import Line
@@ -52,6 +53,7 @@ class _Update(Progress):
 
     def __init__(self, reader: Reader, run: StoredRun) -> None:
         super().__init__(reader, run)
+        self.reporter.record_series()
         self.head_seq = run.head_seq
         self.states: list[dict[str, Any]] = []
 
@@ -76,10 +78,11 @@ class _Update(Progress):
     @property
     def changed_rows(self) -> int:
         log_rows = sum(len(table.changed) for table in self.tables)
-        return len(self.reporter.lines) + len(self.reporter.episodes) + log_rows
+        reporter = self.reporter
+        return len(reporter.lines) + len(reporter.episodes) + len(reporter.minutes) + log_rows
 
     def mark_stored(self) -> None:
-        self.reporter.lines, self.reporter.episodes, self.states = {}, {}, []
+        self.reporter.lines, self.reporter.episodes, self.reporter.minutes, self.states = {}, {}, [], []
         self.stored, self.restarts = (VERSION, self.last_seq), False
 
 
@@ -243,6 +246,7 @@ class Summaries:
                 return True
             _delete_outdated_rows(connection, progress)
             progress.start_from(state)
+            copy_minutes(connection, progress.run, state.run, state.seq)
             written = _copy_rows(connection, progress, state.run)
             written += _write(connection, progress, progress.reporter.to_json(), list(_line_rows(progress)))
         self._archive.retention.account(written)
@@ -287,7 +291,8 @@ def _delete_outdated_rows(connection: Connection, progress: _Update) -> None:
     """Delete the rows of a summary that is being recomputed, and the states of one of another version."""
     run = progress.run
     if progress.restarts:
-        connection.execute(delete(SummaryLine).where(SummaryLine.run == run))
+        for table in (SummaryLine, models.SeriesMinute):
+            connection.execute(delete(table).where(table.run == run))
         delete_rows(connection, run, models.Episode, models.Episode.run == run)
     if progress.restarts or (progress.stored and progress.stored[0] != VERSION):
         delete_rows(connection, run, ReportState, ReportState.run == run)
@@ -334,6 +339,7 @@ def _write(connection: Connection, progress: _Update, state: str, lines: list[di
         connection, run, episode, [episode_row(one) for one in reporter.episodes.values() if one]
     )
     written += sum(table.store(connection) for table in progress.tables)
+    written += store_minutes(connection, run, reporter.minutes)
     return written + store_states(connection, run, progress.states, progress.head_seq)
 
 

@@ -185,7 +185,7 @@ def _superseded_snapshots(connection: Connection, ranges: list[UnusedRange]) -> 
 
 
 def _log_row_bytes(connection: Connection, ranges: list[UnusedRange], start: int, end: int) -> int:
-    """Return the size of the operations, pods and report states in these ranges with `start <= seq < end`."""
+    """Return the size of the `SHARED_ROWS` in these ranges with `start <= seq < end`."""
     parts = [UnusedRange(one.run, max(one.start, start), min(one.end, end)) for one in ranges]
     return sum(
         connection.scalar(select(func.sum(table.size)).where(part.condition(table))) or 0

@@ -19,6 +19,9 @@ from app.vocabulary.base import ClusterState, Entry
 from app.vocabulary.durations import DURATION_US_MAX, parse_duration_us
 from app.world.report.model import Report
 from app.world.report.reporter import Reporter
+from app.world.report.series.axis import POINTS, SeriesError, SeriesQuery
+from app.world.report.series.build import series_from
+from app.world.report.series.model import Series
 from app.world.report.text import summary_report
 from app.world.runner import Runner
 from app.world.scenario import Scenario
@@ -131,6 +134,22 @@ class Run:
         reporter.read(self.entries[first:last])
         reporter.add_verdicts((verdict for verdict in self.verdicts if verdict.seq < last), self.entries)
         return reporter.report(min(to_us, now_us))
+
+    def series(
+        self, *metrics: str, start: str | float = 0, end: str | float | None = None, points: int = POINTS
+    ) -> Series:
+        """Return metrics over time, by default those of the charts that fit the run. `rows()` gives a table.
+
+        Times are as for `report`. Raises: Error.
+        """
+        query = SeriesQuery(
+            metrics, _span_us(start) if start else 0, None if end is None else _span_us(end), points
+        )
+        timeout_us = self._world.scenario.clients.session.timeout_us
+        try:
+            return series_from(self.entries, timeout_us, self._world.now_us, query)
+        except SeriesError as error:
+            raise Error(str(error)) from None
 
     @property
     def digest(self) -> str:

@@ -13,6 +13,7 @@ from app.environment.config import Settings
 from app.history.archive import Archive, StoredCommand, StoredRun
 from app.history.database import Database
 from app.history.reader import Reader
+from app.history.series import SeriesReader
 from app.history.signing import SnapshotSigner, load_or_create_key, source_fingerprint
 from app.history.summaries import Reading, Summaries
 from app.i18n.validation import validation_message
@@ -41,6 +42,8 @@ from app.vocabulary.base import Command, Refused
 from app.vocabulary.commands import without_acceptance
 from app.vocabulary.errors import SynodError
 from app.world.report.model import Report
+from app.world.report.series.axis import SeriesQuery
+from app.world.report.series.model import Series
 
 T = TypeVar("T")
 POLL_S, UNRECORDED_POLL_S = 0.02, 0.05
@@ -98,6 +101,7 @@ class RunControl:
         self.archive = Archive(database, settings.retain_bytes, signer, self.engine.core_version)
         self.archive.retention.is_watched = self.hub.watched
         self.summaries = Summaries(self.archive, self.reader)
+        self._series = SeriesReader(self.summaries, self.reader)
         limits = settings.runs_max, settings.unload_after_s, settings.student_runs_max
         self.registry = RunRegistry(
             self.engine, self.archive, self.hub, self.slices, *limits, offload=offload_for_runs()
@@ -190,6 +194,11 @@ class RunControl:
         if not reading.complete:
             raise RunNotReadyError(run)
         return reading.report
+
+    def series(self, run: str, query: SeriesQuery) -> Series:
+        """Return a run's metrics over time. Raises SeriesError."""
+        now_us = self.meta(run)["now_us"]
+        return self._series.read(self.flush_run(run), now_us, query, self.reader.throttle.begin())
 
     def _read_report(self, run: str, from_us: int, to_us: int | None) -> Reading:
         live = self.registry.live.get(run)

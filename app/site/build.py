@@ -18,6 +18,7 @@ from app.environment import manual
 from app.environment.config import Settings
 from app.formats.chunks import unpack
 from app.history.exports.replay import SCRIPT, style_sheet
+from app.history.report_progress import decode_entries
 from app.i18n import translate
 from app.i18n.language import LANGUAGES, use_locale
 from app.i18n.old_browser import notice_html
@@ -42,7 +43,14 @@ from app.teaching.lessons.library import builtin_lessons
 from app.teaching.recordings.demos import record_demo, seed_of
 from app.teaching.recordings.lessons import RecordedScript, prerecorded, record, recording_name
 from app.teaching.recordings.log import RunLog, record_log
+from app.vocabulary.base import Event
 from app.vocabulary.ids import SECOND
+from app.world.report.reporter import Reporter
+from app.world.report.series.axis import SeriesQuery
+from app.world.report.series.build import series_of
+from app.world.report.series.machines import MachineRecorder
+from app.world.report.series.model import Series
+from app.world.report.series.recording import recorded_series
 
 Plain = dict[str, Any]
 ROOT = Path(__file__).parents[2]
@@ -303,5 +311,15 @@ def _encode_run(meta: Plain, log: RunLog, scenario: Scenario) -> bytes:
     meta |= {"core_version": core_version(), "head_seq": log.chunks[-1].last_seq}
     meta |= {"state": "stored", "playing": False, "speed": 1.0, "true_speed": 0.0}
     meta |= {"answers_by_language": _by_language(answers)}
+    meta |= {"answers": {f"/runs/{run}/recorded-series": _series_of(log, scenario, meta["now_us"])}}
     head = map(msgspec.msgpack.encode, (meta, EMPTY_KEYFRAME))
     return b"".join((*head, *(wire for chunk in log.chunks for wire in unpack(chunk.data))))
+
+
+def _series_of(log: RunLog, scenario: Scenario, now_us: int) -> list[Series]:
+    entries = [entry for chunk in log.chunks for entry in decode_entries(chunk.data, lambda tag: Event())]
+    reporter = Reporter(scenario.clients.session.timeout_us)
+    reporter.record_series(MachineRecorder())
+    reporter.read_or_stop(entries)
+    read = partial(series_of, reporter, now_us)
+    return recorded_series(read, reporter.context, SeriesQuery(), len(entries))

@@ -3,6 +3,7 @@
 static/src/contract/events.gen.ts: events, key event tags and commands, from their structs.
 static/src/contract/entities.gen.ts: the cluster state entities, from app/world/entities.py.
 static/src/contract/faults.gen.ts: the faults and their forms, from app/faults.
+static/src/contract/series.gen.ts: the metrics and charts, from app/world/report/series.
 app/checking/health/effects_gen.py: the effect of each fault, for the quorum model in Python.
 """
 
@@ -26,11 +27,13 @@ from app.world.entities import ENTITIES
 from app.world.registry import COMMANDS, EVENTS, LANDMARKS
 from app.world.report.detectors.requests import NO_ENDPOINTS
 from app.world.report.model import VERSION as REPORT_VERSION
+from app.world.report.series.metrics import CHARTS, METRICS, Scope, Unit
 
 ROOT = Path(__file__).parents[2]
 EVENTS_TS = ROOT / "static" / "src" / "contract" / "events.gen.ts"
 ENTITIES_TS = ROOT / "static" / "src" / "contract" / "entities.gen.ts"
 FAULTS_TS = ROOT / "static" / "src" / "contract" / "faults.gen.ts"
+SERIES_TS = ROOT / "static" / "src" / "contract" / "series.gen.ts"
 EFFECTS_PY = ROOT / "app" / "checking" / "health" / "effects_gen.py"
 
 _PRIMITIVES = {
@@ -236,12 +239,37 @@ def effects_py() -> str:
     return f"{_EFFECTS_HEAD}\nEFFECTS: dict[str, FaultEffect] = {{\n{rows}}}\n"
 
 
+def series_ts() -> str:
+    """Return the text of series.gen.ts."""
+    metrics = (
+        f"  {json.dumps(name)}: {json.dumps({'unit': metric.unit, 'scopes': metric.scopes})},"
+        for name, metric in METRICS.items()
+    )
+    lines = [
+        "// Generated from app/world/report/series/metrics.py by `python -m app.generate`. Do not edit.",
+        "",
+        f"export type Unit = {ts_type(Unit)};",
+        f"export type Scope = {ts_type(Scope)};",
+        "",
+        "export const METRICS: Readonly<Record<string, { unit: Unit; scopes: readonly Scope[] }>> = {",
+        *metrics,
+        "};",
+        "",
+        "export const CHARTS: Readonly<Record<string, readonly string[]>> = {",
+        *(f"  {json.dumps(name)}: {json.dumps(chart)}," for name, chart in CHARTS.items()),
+        "};",
+        "",
+    ]
+    return "\n".join(lines)
+
+
 def outputs() -> dict[Path, str]:
     """Return the path and text of every generated file."""
     return {
         EVENTS_TS: events_ts(),
         ENTITIES_TS: entities_ts(),
         FAULTS_TS: faults_ts(),
+        SERIES_TS: series_ts(),
         EFFECTS_PY: effects_py(),
     }
 

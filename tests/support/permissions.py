@@ -54,6 +54,8 @@ RUN_READS = {"GET /embed/<run>", f"GET {API}/runs/<run>", f"POST {API}/runs/<run
         "keyframe",
         "landmarks",
         "leaders",
+        "series",
+        "series.csv",
         "summary",
         "talk",
         "manifests/<seq>",

@@ -2,25 +2,13 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any, Literal
+from typing import TYPE_CHECKING, Literal
 
-from msgspec import Struct
-from msgspec.structs import fields
-from pydantic import BaseModel, create_model
+from pydantic import BaseModel
 
 from app.web.api.models import Query, Seq
+from app.web.api.structs import model_of
 from app.world.report import model
-
-
-def _model_of(struct: type[Struct], **overrides: Any) -> Any:
-    """Return a model with the fields of one of the report's types, so that they are declared only once."""
-    types: dict[str, Any] = {
-        field.name: _model_of(field.type) if hasattr(field.type, "__struct_fields__") else field.type
-        for field in fields(struct)
-    }
-    required: dict[str, Any] = {name: (kind, ...) for name, kind in (types | overrides).items()}
-    return create_model(f"Report{struct.__name__}", __doc__=struct.__doc__, **required)
-
 
 if TYPE_CHECKING:
     ReportFigures = BaseModel
@@ -28,9 +16,9 @@ if TYPE_CHECKING:
     ReportIncident = BaseModel
     ReportOutcome = BaseModel
 else:
-    ReportFigures = _model_of(model.Figures)
-    ReportAction = _model_of(model.Action, text=str)
-    ReportEpisode = _model_of(
+    ReportFigures = model_of(model.Figures)
+    ReportAction = model_of(model.Action, text=str)
+    ReportEpisode = model_of(
         model.Episode,
         cause=ReportAction | None,
         sustained_by=list[ReportAction],
@@ -38,9 +26,9 @@ else:
         ongoing=bool,
         text=str,
     )
-    ReportOutcome = _model_of(model.Outcome, sentence=str, seen=str)
-    ReportRepair = _model_of(model.Repair)
-    ReportIncident = _model_of(
+    ReportOutcome = model_of(model.Outcome, sentence=str, seen=str)
+    ReportRepair = model_of(model.Repair)
+    ReportIncident = model_of(
         model.Incident,
         cause=ReportAction | None,
         contributing=list[ReportAction],

@@ -54,6 +54,5 @@ class Detector(Struct, tag=True):
 @cache
 def subscriptions(detector: type[Detector]) -> list[tuple[type, str]]:
     """Return the event types that a detector handles, each with the name of the method."""
-    return [
-        (event, name) for name, method in vars(detector).items() for event in getattr(method, "events", ())
-    ]
+    methods = {name: method for base in reversed(detector.__mro__) for name, method in vars(base).items()}
+    return [(event, name) for name, method in methods.items() for event in getattr(method, "events", ())]

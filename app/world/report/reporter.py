@@ -13,7 +13,7 @@ from operator import attrgetter, or_
 from typing import Any
 
 import msgspec
-from msgspec.structs import replace
+from msgspec.structs import astuple, replace
 
 from app.checking.health.responses import Responses
 from app.checking.verdict import INVALID, Verdict
@@ -30,8 +30,16 @@ from app.world.report.lines import Line
 from app.world.report.model import VERSION, Cost, Episode, Report
 from app.world.report.publisher import Publisher
 from app.world.report.repairs import with_repair
+from app.world.report.series.points import Minute, Point
+from app.world.report.series.recorder import Recorder
 
-_STORED: Any = tuple[Context, list[reduce(or_, DETECTORS)]]  # type: ignore[misc]
+_ANY_DETECTOR: Any = reduce(or_, DETECTORS)
+
+
+class _Stored(msgspec.Struct, array_like=True):
+    context: Context
+    detectors: list[_ANY_DETECTOR]
+    recorder: Recorder | None = None
 
 
 class Reporter:
@@ -41,7 +49,10 @@ class Reporter:
     lines, episodes: by number, those that were added, changed or withdrawn (None). A caller that stores them may clear
         these. They stay empty without `keeps_history`, and the memory then does not grow with the length of the run.
     publisher: if there is one, `read` attaches the changes of the report to the entries.
+    recorder: if there is one, it adds each minute that ends to `minutes`. A caller that stores them may clear these.
     """
+
+    recorder: Recorder | None = None
 
     def __init__(self, timeout_us: int, detectors: Sequence[type[Detector]] = DETECTORS) -> None:
         self.context = Context(Responses(timeout_us))
@@ -50,6 +61,7 @@ class Reporter:
         self.publisher: Publisher | None = None
         self.lines: dict[int, Line | None] = {}
         self.episodes: dict[int, Episode | None] = {}
+        self.minutes: list[Minute] = []
         self._handlers: dict[type, list[Callable[[Context, Any], None]]] = {}
         self._subscribe()
 
@@ -61,16 +73,31 @@ class Reporter:
         self._subscribe()
 
     def to_json(self) -> str:
-        """Return the state, without `lines` and `episodes`."""
-        return msgspec.json.encode((self.context, self.detectors)).decode()
+        """Return the state, without `lines`, `episodes` and `minutes`."""
+        return msgspec.json.encode(_Stored(self.context, self.detectors, self.recorder)).decode()
 
     @classmethod
     def from_json(cls, text: str) -> Reporter:
         """Continue from a state of the current `VERSION`."""
-        reporter = cls(0, ())
-        reporter.context, reporter.detectors = msgspec.json.decode(text, type=_STORED)
+        reporter, stored = cls(0, ()), msgspec.json.decode(text, type=_Stored)
+        reporter.context, reporter.detectors, reporter.recorder = astuple(stored)
         reporter._subscribe()
         return reporter
+
+    def record_series(self, recorder: Recorder | None = None) -> None:
+        """Record the points of the following entries, by default one for each second."""
+        self.recorder, self.minutes = recorder or Recorder(), []
+        self._subscribe()
+
+    def stop_series(self) -> None:
+        """Record no further points."""
+        self.recorder = None
+        self._subscribe()
+
+    def open_points(self, now_us: int) -> list[Point]:
+        """Return the points after those in `minutes`."""
+        known_us = self.context.now_us if self.context.error else now_us
+        return self.recorder.open_points(self.context, known_us) if self.recorder else []
 
     def mark_unsettled(self) -> None:
         """Add to `lines` and `episodes` all that later entries can still change or withdraw. The others are final."""
@@ -82,11 +109,25 @@ class Reporter:
 
     def read(self, entries: list[Entry]) -> None:
         """Read the next entries."""
-        context, handlers, messages = self.context, self._handlers, 0
         if self.publisher and self.publisher.replacement and entries:
             entries[0], self.publisher.replacement = _annotated(entries[0], self.publisher.replacement), []
+        if (recorder := self.recorder) is None:
+            self._detect(entries, entries)
+            return
+        start = 0
+        while start < len(entries):
+            if entries[start].at_us >= recorder.current.to_us:
+                self.minutes += recorder.advance(self.context, entries[start].seq, entries[start].at_us)
+            end = bisect_left(entries, recorder.current.to_us, start, key=attrgetter("at_us"))
+            recorder.count_messages(part := entries[start:end])
+            self._detect(part, entries)
+            start = end
+
+    def _detect(self, part: list[Entry], entries: list[Entry]) -> None:
+        """Pass a part of the entries to the detectors."""
+        context, handlers, messages = self.context, self._handlers, 0
         due_us = context.due_us
-        for entry in entries:
+        for entry in part:
             kind = type(entry.event)
             if kind is MessageSent:
                 messages += 1
@@ -158,6 +199,8 @@ class Reporter:
     def skip_to(self, seq: int, at_us: int, state: ClusterState, known_us: int) -> None:
         """Continue from a keyframe, because retention has removed the entries since `known_us`."""
         context = self.context
+        if self.recorder:
+            self.minutes += self.recorder.end_at(context, seq, context.now_us if context.error else known_us)
         self._end_episodes(known_us)
         context.seq, context.now_us, context.cause = seq, at_us, None
         context.partial, context.error = True, ""
@@ -169,6 +212,8 @@ class Reporter:
         self._subscribe()
         for detector in self.detectors:
             detector.restore(context, state)
+        if self.recorder:
+            self.recorder.begin_at(context, at_us, state)
         self._settle()
 
     def report(
@@ -216,7 +261,7 @@ class Reporter:
 
     def _subscribe(self) -> None:
         self._handlers.clear()
-        for detector in self.detectors:
+        for detector in filter(None, [*self.detectors, self.recorder]):
             for event, method in subscriptions(type(detector)):
                 if detector.listens_to(self.context, event):
                     self._handlers.setdefault(event, []).append(getattr(detector, method))

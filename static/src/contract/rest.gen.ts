@@ -2230,6 +2230,60 @@ export interface SeenObject {
 }
 
 /**
+ * Metrics over time. Point `i` begins at `from_us + i * step_us`, and the last one ends at `to_us`.
+ *
+ * end_us: the end of the run. charts: those that fit the run.
+ * complete: false if a long log has been read only in part. Repeat the request to continue.
+ */
+export interface Series {
+  charts: readonly SeriesChart[];
+  complete: boolean;
+  end_us: number;
+  from_us: number;
+  marks: readonly SeriesMark[];
+  metrics: Readonly<Record<string, SeriesCurve>>;
+  omitted_marks: number;
+  spans: readonly SeriesSpan[];
+  step_us: number;
+  to_us: number;
+}
+
+/** Metrics that belong on one axis. scope: a Service, or "". */
+export interface SeriesChart {
+  metrics: readonly string[];
+  name: string;
+  scope: string;
+}
+
+/**
+ * A metric's value at each point, or None where nothing was measured.
+ *
+ * total: over the whole range. For a rate, it is the count.
+ */
+export interface SeriesCurve {
+  total: number | null;
+  unit: 'rate' | 'ms' | 'count' | 'percent' | 'ratio' | 'cores';
+  values: readonly (number | null)[];
+}
+
+/** An action or a fault, which `message` describes, or a new leader, which is the argument `node`. */
+export interface SeriesMark {
+  arguments: Readonly<Record<string, unknown>>;
+  at_us: number;
+  is_fault: boolean;
+  kind: 'action' | 'leader';
+  message: string;
+  seq: number;
+}
+
+/** An outage, or a period with a lasting fault. */
+export interface SeriesSpan {
+  from_us: number;
+  kind: 'outage' | 'fault';
+  to_us: number;
+}
+
+/**
  * fingerprint: a hash that only a process on the server's computer can match with a database.
  *
  * file: the path of a SQLite database for the drive role, and otherwise "".

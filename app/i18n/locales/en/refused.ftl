@@ -78,6 +78,10 @@ refused-not-a-client = { $node } is not a client node
 refused-run-failed = This run was stopped by a bug in Synod or in a plugin; its log has been kept
 refused-run-unknown = Run { $run } not found
 refused-range-empty = The range starts at { $from_us }, which is after its end at { $to_us }
+refused-metric-unknown = Unknown metric { $metric }{ OPTIONAL($closest, before: ". Closest match: ") }
+refused-metric-scope = There is no metric { $metric }. The scopes of { $name } are: { $scopes }. Name a machine or a Service after a dot, as in sent.s1
+refused-series-size = A series has from 2 to { $points } points
+refused-series-step = A series cannot have this step. The nearest value of step_us is { $nearest }
 refused-range-trimmed = { $reason ->
     [talk] This range is unknown: the talk's recording begins at { $first_us }
    *[retention] This range is unknown: retention removed the events before { $first_us }

@@ -81,6 +81,10 @@ refused-not-a-client = { $node } 不是客户端节点
 refused-run-failed = Synod 或插件的缺陷使本次运行停止；日志已保留
 refused-run-unknown = 找不到运行 { $run }
 refused-range-empty = 时间范围的起点 { $from_us } 晚于终点 { $to_us }
+refused-metric-unknown = 未知的指标 { $metric }{ OPTIONAL($closest, before: "。最接近的是：") }
+refused-metric-scope = 没有指标 { $metric }。{ $name } 适用于：{ $scopes }。机器或 Service 的名称写在点号之后，例如 sent.s1
+refused-series-size = 时间序列须有 2 到 { $points } 个点
+refused-series-step = 时间序列不能使用这个步长。step_us 最接近的可用值是 { $nearest }
 refused-range-trimmed = { $reason ->
     [talk] 无法得知这段时间的情况：演示的录制从 { $first_us } 开始
    *[retention] 无法得知这段时间的情况：保留策略已删除 { $first_us } 之前的事件

@@ -1,0 +1,70 @@
+"""REST routes for the metrics of a run over time."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+from flask import Response
+from pydantic import BaseModel, Field
+
+from app.formats.spreadsheet import csv_lines
+from app.server.service import Synod
+from app.web.access import run_readers
+from app.web.api import blueprint
+from app.web.api.history import json_response
+from app.web.api.models import Query, RunPath, Seq
+from app.web.api.structs import model_of
+from app.world.report.series import model
+from app.world.report.series.axis import POINTS, SeriesQuery
+
+if TYPE_CHECKING:
+    SeriesModel = BaseModel
+else:
+    SeriesModel = model_of(
+        model.Series,
+        "",
+        metrics=dict[str, model_of(model.Curve, "Series")],
+        charts=list[model_of(model.Chart, "Series")],
+        marks=list[model_of(model.Mark, "Series")],
+        spans=list[model_of(model.Span, "Series")],
+    )
+
+
+class SeriesParameters(Query):
+    """metrics: separated by commas. By default, those of the charts that fit the run.
+
+    points: the most to return, up to 1,000. step_us: a step to use instead.
+    """
+
+    metrics: str = Field("", max_length=4_000)
+    from_us: Seq = 0
+    to_us: Seq | None = None
+    points: Seq = POINTS
+    step_us: Seq | None = None
+
+    def as_query(self) -> SeriesQuery:
+        metrics = tuple(dict.fromkeys(filter(None, self.metrics.split(","))))
+        return SeriesQuery(metrics, self.from_us, self.to_us, self.points, self.step_us)
+
+
+def series_api(synod: Synod) -> Any:
+    """Create the blueprint for series."""
+    api = blueprint("series", "The metrics of a run over time.")
+
+    @api.get("/runs/<run>/series", responses={200: SeriesModel})
+    @run_readers
+    def get_series(path: RunPath, query: SeriesParameters) -> Response:
+        """Get metrics over time, with the actions, leaders, outages and lasting faults of their range."""
+        return json_response(synod.runs.series(path.run, query.as_query()))
+
+    @api.get("/runs/<run>/series.csv", responses={200: {"content": {"text/csv": {}}}})
+    @run_readers
+    def download_series(path: RunPath, query: SeriesParameters) -> Response:
+        """Download metrics over time as CSV, with one row for each point."""
+        while not (series := synod.runs.series(path.run, query.as_query())).complete:
+            continue
+        text = "".join(csv_lines(["from_s", "to_s", *series.metrics], series.rows()))
+        headers = {"Content-Disposition": f'attachment; filename="{path.run}-series.csv"'}
+        return Response(text, mimetype="text/csv", headers=headers)
+
+    return api

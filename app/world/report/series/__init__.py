@@ -1,0 +1,1 @@
+"""The metrics of a run over time. See the README of `app/world/report`."""

@@ -1,0 +1,55 @@
+// Generated from app/world/report/series/metrics.py by `python -m app.generate`. Do not edit.
+
+export type Unit = 'rate' | 'ms' | 'count' | 'percent' | 'ratio' | 'cores';
+export type Scope = 'all' | 'storage' | 'compute' | 'client' | 'service';
+
+export const METRICS: Readonly<Record<string, { unit: Unit; scopes: readonly Scope[] }>> = {
+  writes: { unit: 'rate', scopes: ['all', 'client'] },
+  'writes-lost': { unit: 'rate', scopes: ['all', 'client'] },
+  unsent: { unit: 'rate', scopes: ['all', 'client'] },
+  'write-p50': { unit: 'ms', scopes: ['all', 'client'] },
+  'write-p99': { unit: 'ms', scopes: ['all', 'client'] },
+  reads: { unit: 'rate', scopes: ['all', 'client'] },
+  'reads-lost': { unit: 'rate', scopes: ['all', 'client'] },
+  'read-p50': { unit: 'ms', scopes: ['all', 'client'] },
+  'read-p99': { unit: 'ms', scopes: ['all', 'client'] },
+  answered: { unit: 'rate', scopes: ['all', 'client'] },
+  lost: { unit: 'rate', scopes: ['all', 'client'] },
+  'latency-p50': { unit: 'ms', scopes: ['all', 'client'] },
+  'latency-p99': { unit: 'ms', scopes: ['all', 'client'] },
+  waiting: { unit: 'count', scopes: ['all', 'client'] },
+  requests: { unit: 'rate', scopes: ['service'] },
+  'requests-failed': { unit: 'rate', scopes: ['service'] },
+  'request-p50': { unit: 'ms', scopes: ['service'] },
+  'request-p99': { unit: 'ms', scopes: ['service'] },
+  commits: { unit: 'rate', scopes: ['all'] },
+  'commit-p50': { unit: 'ms', scopes: ['all'] },
+  'commit-p99': { unit: 'ms', scopes: ['all'] },
+  led: { unit: 'percent', scopes: ['all'] },
+  'may-fail': { unit: 'count', scopes: ['all'] },
+  reachable: { unit: 'count', scopes: ['all'] },
+  log: { unit: 'count', scopes: ['storage'] },
+  behind: { unit: 'count', scopes: ['storage'] },
+  sent: { unit: 'rate', scopes: ['all', 'storage', 'compute', 'client'] },
+  received: { unit: 'rate', scopes: ['all', 'storage', 'compute', 'client'] },
+  dropped: { unit: 'rate', scopes: ['all', 'storage', 'compute', 'client'] },
+  flying: { unit: 'count', scopes: ['all', 'storage', 'compute', 'client'] },
+  tasks: { unit: 'count', scopes: ['all', 'compute'] },
+  pending: { unit: 'count', scopes: ['all'] },
+  unready: { unit: 'count', scopes: ['all'] },
+  cpu: { unit: 'cores', scopes: ['all', 'compute'] },
+  imbalance: { unit: 'ratio', scopes: ['all'] },
+  jain: { unit: 'ratio', scopes: ['all'] },
+};
+
+export const CHARTS: Readonly<Record<string, readonly string[]>> = {
+  writes: ['writes', 'writes-lost', 'unsent'],
+  'write-latency': ['write-p50', 'write-p99'],
+  reads: ['reads', 'reads-lost', 'unsent'],
+  'read-latency': ['read-p50', 'read-p99'],
+  commits: ['commits'],
+  'commit-latency': ['commit-p50', 'commit-p99'],
+  tasks: ['tasks', 'pending', 'unready'],
+  requests: ['requests', 'requests-failed'],
+  'request-latency': ['request-p50', 'request-p99'],
+};
