@@ -48,7 +48,7 @@ def _store_seconds(connection: Connection, holder: str, minutes: list[Minute]) -
     table = SeriesSeconds
     in_range = (table.run == holder) & table.seq.between(minutes[0].seq, minutes[-1].seq)
     delete_rows(connection, holder, table, in_range & (table.version != VERSION))
-    known = set(connection.execute(select(table.seq, table.from_us).where(in_range)).tuples())
+    known = {tuple(row) for row in connection.execute(select(table.seq, table.from_us).where(in_range))}
     rows = [
         {"seq": one.seq, "from_us": one.points[0].from_us, "version": VERSION, "data": _encode(one.points)}
         for one in minutes
@@ -81,7 +81,7 @@ def stored_seconds(
 ) -> list[bytes] | None:
     """Return the encoded points of each minute that overlaps a range, or None if retention has removed any."""
     query = _minutes(run, last_seq, from_us, to_us, SeriesMinute.seq, SeriesMinute.from_us)
-    if not (keys := list(connection.execute(query).tuples())):
+    if not (keys := [(seq, start_us) for seq, start_us in connection.execute(query)]):
         return []
     table, found = SeriesSeconds, dict[tuple[int, int], bytes]()
     in_range = table.seq.between(keys[0][0], keys[-1][0]) & (table.version == VERSION)
