@@ -17,6 +17,8 @@ export interface Step {
   /** The message types that a slide stops on. Those of a lesson are only labelled while they fly. */
   messages: readonly string[];
   isComparison: boolean;
+  /** It is a chart or the Messages diagram. */
+  hasRange: boolean;
 }
 
 export function currentStep({ talkStep, highlighted }: AppState): Step {
@@ -33,6 +35,7 @@ export function currentStep({ talkStep, highlighted }: AppState): Step {
     property: look.property ?? '',
     messages: subject?.messages ?? [],
     isComparison: Boolean(talkStep?.comparison),
+    hasRange: Boolean(talkStep?.chart ?? talkStep?.diagram),
   };
 }
 

@@ -83,9 +83,10 @@ const hasFinished = (pod: unknown): boolean =>
   ['Succeeded', 'Failed'].includes(String(at(pod, 'status', 'phase')));
 
 export function* subjectProblems(step: Step, state: Entities): Generator<string> {
-  if (!exists('.drawing, [data-comparison], .layer, .text-slide')) yield '[subject] the stage is empty';
-  // A comparison draws other runs.
-  if (step.isComparison) return;
+  if (!exists('.drawing, [data-comparison], [data-range], .layer, .text-slide'))
+    yield '[subject] the stage is empty';
+  // A comparison draws other runs, and a range is not the stage.
+  if (step.isComparison || step.hasRange) return;
   const subjects = subjectsOf(step, state);
   for (const { name, isDrawn, isMarked } of subjects) {
     if (!isDrawn) yield `[subject] ${name} is not drawn`;

@@ -132,7 +132,9 @@ export class AppState {
     const step = this.lesson?.model.talk?.steps[this.lesson.step];
     return (
       this.draftStep ??
-      (step && !this.onLessonRecording ? { ...step, highlight: [], comparison: null } : step)
+      (step && !this.onLessonRecording
+        ? { ...step, highlight: [], comparison: null, chart: null, diagram: null }
+        : step)
     );
   });
   /** Machines that a step or a lesson highlights without selecting them. */

@@ -1,6 +1,7 @@
 <!--
 @component
-Adds a slide after the selected one: its moment again, text, or a What if comparison, which is a tested or suggested change or one that the user has just seen.
+Adds a slide after the selected one: its moment again, text, a chart, the Messages diagram, a live experiment, or a What if
+comparison, which is a tested or suggested change or one that the user has just seen.
 -->
 <script lang="ts">
   import { onMount, tick } from 'svelte';
@@ -8,13 +9,13 @@ Adds a slide after the selected one: its moment again, text, or a What if compar
   import { asTested, compareChange, recentComparisons, withSides } from '../talks/comparison';
   import { LIMITS, newStep, remedyCaption } from '../talks/draft';
   import type { DraftTalk } from '../talks/draft_talk.svelte';
-  import { slideText } from '../talks/slide';
+  import { partsOf, slideText } from '../talks/slide';
   import { textOf } from '../talks/talk';
   import { seconds } from '../geometry/time_text';
   import { useApp } from '../page/app.svelte';
   import { compareText, fetchRepeatOptions } from '../page/repeat';
   import { errorText } from '../wire/request_error';
-  import ContextMenu from '../widgets/ContextMenu.svelte';
+  import ContextMenu, { type MenuItem } from '../widgets/ContextMenu.svelte';
   import Icon from '../widgets/Icon.svelte';
 
   /** `onadd` is called once a slide without text is on screen. */
@@ -81,9 +82,19 @@ Adds a slide after the selected one: its moment again, text, or a What if compar
         };
       }),
   ]);
+  /** The stage of a live slide is small, so it begins with one part. */
+  function runKinds(): MenuItem[] {
+    const parts = partsOf(draft.step, app.state).slice(0, 1);
+    return [
+      { label: slideText('new-diagram'), run: () => add({ diagram: { span_us: 0 }, play_us: 0 }) },
+      { label: slideText('new-live'), run: () => add({ actions: [], subject: { parts }, play_us: 0 }) },
+    ];
+  }
+
   const kinds = $derived([
     { label: slideText('new-moment', { at: seconds(draft.step.at_us, 1) }), run: () => add({}) },
     { label: slideText('new-text'), run: () => add({ text_only: true, play_us: 0 }) },
+    ...(app.offers.slides ? runKinds() : []),
     ...(progress ? [] : [{ label: slideText('new-comparison'), run: offerComparisons }]),
   ]);
 </script>

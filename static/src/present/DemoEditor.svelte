@@ -7,7 +7,7 @@ The editor of a talk: its list of slides, and the selected slide with its settin
   import { LIMITS } from '../talks/draft';
   import { editor } from '../talks/editor.svelte';
   import { previousRun } from '../talks/previous_run';
-  import { hasMoment, slideText } from '../talks/slide';
+  import { hasStage, slideText } from '../talks/slide';
   import { textOf } from '../talks/talk';
   import { ui } from '../i18n';
   import { speaker } from '../talks/player/speaker.svelte';
@@ -85,7 +85,7 @@ The editor of a talk: its list of slides, and the selected slide with its settin
       const { left, right, top, bottom } = node.getBoundingClientRect();
       return left <= x && x <= right && top <= y && y <= bottom;
     });
-    if (clicked && button === 0 && hasMoment(draft.step)) draft.toggleHighlight(clicked.dataset.node!);
+    if (clicked && button === 0 && hasStage(draft.step)) draft.toggleHighlight(clicked.dataset.node!);
   }
 
   async function close(): Promise<void> {

@@ -28,6 +28,7 @@ the stage. No text is under 18 px at 1920 x 1080.
   import Navigation from '../header/Navigation.svelte';
   import { machineKeys } from '../stage/actions/keys';
   import { demoCommands } from '../talks/editor.svelte';
+  import { hasStage } from '../talks/slide';
   import Playback from '../stage/timeline/Playback.svelte';
   import Properties from '../stage/tiles/Properties.svelte';
   import QuickActions from '../stage/actions/QuickActions.svelte';
@@ -56,7 +57,10 @@ the stage. No text is under 18 px at 1920 x 1080.
   const mayAct = $derived(app.canCreate && !follower.active && !following.stepping);
   const hasActions = $derived(mayAct && !isSlide && guideOf(app) !== 'lesson' && guideOf(app) !== 'caption');
   const endsOnStage = $derived(
-    course.step === course.lesson?.steps.at(-1) && !app.talkStep?.comparison && !app.talkStep?.text_only,
+    course.step === course.lesson?.steps.at(-1) &&
+      !!app.talkStep &&
+      hasStage(app.talkStep) &&
+      !app.talkStep.actions,
   );
   const polling = $derived(Boolean(host.session?.asked));
 

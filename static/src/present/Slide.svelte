@@ -4,7 +4,7 @@ A talk's step, as the presenter, the editor, an embed, a video and a printout sh
 -->
 <script lang="ts">
   import type { Talk } from '../contract/rest.gen';
-  import { partsOf, sequenceOf } from '../talks/slide';
+  import { hasRange, partsOf, sequenceOf, slideText } from '../talks/slide';
   import { textOf } from '../talks/talk';
   import { ui } from '../i18n';
   import { stable } from '../model/stable.svelte';
@@ -14,6 +14,9 @@ A talk's step, as the presenter, the editor, an embed, a video and a printout sh
   import Chapters from './Chapters.svelte';
   import ComparisonSlide from '../talks/figure/ComparisonSlide.svelte';
   import Figure from '../talks/figure/Figure.svelte';
+  import RangeFigure from '../talks/figure/RangeFigure.svelte';
+  import { liveSlide } from '../talks/player/live.svelte';
+  import LiveActions from './LiveActions.svelte';
   import { shrinkToFit } from './shrink';
   import TextSlide, { type Field } from './TextSlide.svelte';
 
@@ -24,9 +27,11 @@ A talk's step, as the presenter, the editor, an embed, a video and a printout sh
     /** The step that the editor shows, without a footer and with fields for its text. */
     edited?: number;
     field?: Field;
+    /** The editor runs this live slide on a detour. */
+    isRehearsed?: boolean;
   }
 
-  let { talk, onselect, edited, field }: Props = $props();
+  let { talk, onselect, edited, field, isRehearsed = false }: Props = $props();
   /** The slide's size in em. Its smallest text has 24 px at 1920 x 1080. */
   const [WIDTH, HEIGHT, FONT_MIN_PX] = [68, 45, 12];
   const LONG_CAPTION = 110;
@@ -45,13 +50,27 @@ A talk's step, as the presenter, the editor, an embed, a video and a printout sh
   const sequence = $derived(sequenceOf(talk, at));
   /** A caption describes its step's moment, so it is not true yet while the lead-in plays. */
   const isEarly = $derived(!field && !step.comparison && !app.live && app.nowUs < step.at_us);
+  /** A student who follows the lecturer has no `onselect`. */
+  const mayAct = $derived(
+    (isRehearsed || !!onselect) && (app.canAct || liveSlide.isSending || (app.onDetour && app.canCreate)),
+  );
   const parts = stable(() => (void app.tick, partsOf(step, app.timeline.state)));
 </script>
 
+{#snippet stage()}
+  {#if !app.offers.slides}<Cluster />
+  {:else}<Figure parts={parts.current} subject={step.subject} /><Violation />{/if}
+{/snippet}
+
 {#snippet picture()}
   {#if step.comparison}<ComparisonSlide comparison={step.comparison} />
-  {:else if !app.offers.slides}<Cluster />
-  {:else}<Figure parts={parts.current} subject={step.subject} /><Violation />{/if}
+  {:else if hasRange(step)}<RangeFigure {step} />
+  {:else if step.actions}
+    <div class="experiment">
+      <div>{@render stage()}</div>
+      <LiveActions {step} {mayAct} hasLeft={isRehearsed || app.onDetour} />
+    </div>
+  {:else}{@render stage()}{/if}
 {/snippet}
 
 <section
@@ -69,6 +88,7 @@ A talk's step, as the presenter, the editor, an embed, a video and a printout sh
     <div class={['words', { headed: heading }]}>
       {#if field}<div class="heading">{@render field('heading')}</div>
       {:else if heading}<h2 class="heading" dir="auto">{heading}</h2>{/if}
+      {#if step.actions && (mayAct || field || app.onDetour)}<b class="live">{slideText('live')}</b>{/if}
       {#if sequence.length > 1}
         <ol>
           {#each sequence as index, number (index)}
@@ -134,6 +154,28 @@ A talk's step, as the presenter, the editor, an embed, a video and a printout sh
     background: var(--ink);
     color: var(--surface);
   }
+  .live {
+    margin-left: auto;
+    padding: 0.25em 0.85em;
+    border-radius: 1em;
+    background: var(--good-soft);
+    color: var(--good);
+    font-weight: 600;
+  }
+  .live::before {
+    content: '● ' / '';
+  }
+  .experiment,
+  .experiment > div {
+    flex: 1;
+    display: flex;
+    gap: 0.6em 1.6em;
+    min-width: 0;
+    min-height: 0;
+  }
+  .experiment > div {
+    flex-direction: column;
+  }
   div.heading {
     flex: 1 1 8em;
   }
@@ -175,6 +217,9 @@ A talk's step, as the presenter, the editor, an embed, a video and a printout sh
       /* A fractional width would cut the border of a box at the edge. */
       padding-inline: 16px;
       padding-top: 0.6em;
+    }
+    .experiment {
+      flex-direction: column;
     }
     .heading {
       font-size: 1.7em;

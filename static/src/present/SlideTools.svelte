@@ -4,9 +4,12 @@ The settings and actions of the editor's selected slide.
 -->
 <script lang="ts">
   import type { StepSubject } from '../contract/rest.gen';
+  import { actionLabel } from '../talks/actions';
   import { LIMITS } from '../talks/draft';
   import type { DraftTalk } from '../talks/draft_talk.svelte';
-  import { hasMoment, partsOf, slideText, subjectsOf, subjectText } from '../talks/slide';
+  import { editor } from '../talks/editor.svelte';
+  import { actionsOf } from '../talks/player/live.svelte';
+  import { hasRange, hasStage, partsOf, slideText, subjectsOf, subjectText } from '../talks/slide';
   import { startOf, textOf } from '../talks/talk';
   import { listText, ui } from '../i18n';
   import { nodesOf } from '../model/state';
@@ -14,6 +17,7 @@ The settings and actions of the editor's selected slide.
   import { FOCUSES } from '../page/focus.svelte';
   import type { MenuItem } from '../widgets/ContextMenu.svelte';
   import MenuButton from './MenuButton.svelte';
+  import RangeTools from './RangeTools.svelte';
   import type { SlideActions } from './slide_actions.svelte';
 
   let { draft, actions }: { draft: DraftTalk; actions: SlideActions } = $props();
@@ -69,10 +73,17 @@ The settings and actions of the editor's selected slide.
       chosen: play_us === step.play_us,
       run: () => draft.changeStep({ play_us }),
     }));
+
+  const removeItems = (): MenuItem[] =>
+    actionsOf(step).map((action, index, all) => ({
+      label: `${index + 1}. ${actionLabel(action)}`,
+      run: () => draft.changeStep({ actions: all.toSpliced(index, 1) }),
+    }));
 </script>
 
 <div class="tools">
-  {#if hasMoment(step)}
+  {#if hasRange(step)}<RangeTools {draft} />{/if}
+  {#if hasStage(step)}
     <MenuButton label={slideText('show', { shown })} title={slideText('show-title')} items={showItems} />
     <MenuButton
       label={step.highlight.length > 0
@@ -81,6 +92,18 @@ The settings and actions of the editor's selected slide.
       title={slideText('highlight-title')}
       items={highlightItems}
     />
+  {/if}
+  {#if step.actions}
+    <button class="button primary" disabled={editor.busy} onclick={() => editor.rehearse(app, draft)}>
+      {slideText('prepare')}
+    </button>
+    <MenuButton
+      label={slideText('remove-action')}
+      title={slideText('actions')}
+      items={removeItems}
+      disabled={step.actions.length === 0}
+    />
+  {:else if hasStage(step)}
     <MenuButton
       label={playedText(hasLeadIn ? step.play_us : 0)}
       title={slideText('play-title')}

@@ -5,7 +5,9 @@ A small picture of a slide, drawn by the slide's own components. It loads and dr
 <script lang="ts">
   import type { Instant } from '../history/types';
   import type { TalkStep } from '../contract/rest.gen';
-  import { hasMoment, partsOf, slideText } from '../talks/slide';
+  import { hasRange, hasStage, partsOf, slideText } from '../talks/slide';
+  import { actionLabel } from '../talks/actions';
+  import { actionsOf } from '../talks/player/live.svelte';
   import { loadMoment } from '../talks/moments';
   import { textOf } from '../talks/talk';
   import type { History } from '../model/evictions';
@@ -14,6 +16,7 @@ A small picture of a slide, drawn by the slide's own components. It loads and dr
   import { useApp } from '../page/app.svelte';
   import ComparisonSlide from '../talks/figure/ComparisonSlide.svelte';
   import Figure from '../talks/figure/Figure.svelte';
+  import RangeFigure from '../talks/figure/RangeFigure.svelte';
   import Side from '../talks/figure/Side.svelte';
   import { fixedStage } from '../talks/figure/stored_stage';
   import TextSlide from './TextSlide.svelte';
@@ -28,7 +31,7 @@ A small picture of a slide, drawn by the slide's own components. It loads and dr
   const { comparison } = $derived(step);
   const [heading, caption] = $derived([textOf(step.heading ?? ''), textOf(step.caption)]);
   /** The map of a test or a plugin's protocol can draw only the page's cursor. */
-  const drawnUs = $derived(isVisible && hasMoment(step) && app.offers.slides ? step.at_us : undefined);
+  const drawnUs = $derived(isVisible && hasStage(step) && app.offers.slides ? step.at_us : undefined);
   const lastSeq = $derived(step.seq);
   const look = stable(() => ({
     parts: history ? partsOf(step, history.state) : [],
@@ -77,8 +80,17 @@ A small picture of a slide, drawn by the slide's own components. It loads and dr
           {#each sides.states as side (side)}<div><Side {sides} {side} /></div>{/each}
         </div>
       {:else if comparison}<div class="picture"><ComparisonSlide {comparison} /></div>
+      {:else if hasRange(step) && load}<p class="words" dir="auto">{heading && caption}</p>
+      {:else if hasRange(step)}<div class="picture"><RangeFigure {step} /></div>
       {:else if stage}
-        {#key stage}<div class="picture"><Figure parts={look.current.parts} stored={stage} /></div>{/key}
+        <div class="picture">
+          {#key stage}<Figure parts={look.current.parts} stored={stage} />{/key}
+          {#if step.actions}
+            <ol>
+              {#each actionsOf(step) as action, index (index)}<li>{actionLabel(action)}</li>{/each}
+            </ol>
+          {/if}
+        </div>
       {:else if hasFailed}{@render undrawable()}
       {:else if !app.offers.slides && heading}<p class="words" dir="auto">{caption}</p>{/if}
     </svelte:boundary>
@@ -114,6 +126,13 @@ A small picture of a slide, drawn by the slide's own components. It loads and dr
     font-size: 14px;
     scale: calc(0.2 * var(--zoom));
     transform-origin: 0 0;
+  }
+  ol {
+    flex: 0 0 40%;
+    align-content: center;
+    overflow: hidden;
+    font-size: 42px;
+    white-space: nowrap;
   }
   .sides {
     gap: 30px;

@@ -77,8 +77,16 @@ the URL's fragment, or of the default cluster, with the usual actions. Either ca
       const at = params.fromUs ?? (params.toUs === undefined ? undefined : 0);
       const step = Number(new URLSearchParams(location.search).get('step'));
       void app
-        .navigate({ run: params.run, at: linked.at ?? (at === undefined ? undefined : { us: at }), history: 'keep' })
-        .then(async (outcome) => outcome === 'ready' && (step >= 1 ? course.showTalk(app, Math.floor(step) - 1) : restoreSelection(app, linked)))
+        .navigate({
+          run: params.run,
+          at: linked.at ?? (at === undefined ? undefined : { us: at }),
+          history: 'keep',
+        })
+        .then(
+          async (outcome) =>
+            outcome === 'ready' &&
+            (step >= 1 ? course.showTalk(app, Math.floor(step) - 1) : restoreSelection(app, linked)),
+        )
         .finally(() => (opening = false));
     }
     const stopLoop = startAnimationLoop(app);
@@ -94,7 +102,11 @@ the URL's fragment, or of the default cluster, with the usual actions. Either ca
     keys.setLoading(false);
     const file = await decodeRunLink(location.hash);
     const imported = file === undefined ? undefined : await importer.open(file);
-    const outcome = await app.navigate({ run: imported?.run, at: linked.at ?? imported?.at, history: 'keep' });
+    const outcome = await app.navigate({
+      run: imported?.run,
+      at: linked.at ?? imported?.at,
+      history: 'keep',
+    });
     if (outcome === 'ready') restoreSelection(app, linked);
     const plays = outcome === 'ready' && imported && !imported.at && !(await course.showTalk(app));
     opening = false;
@@ -119,11 +131,16 @@ the URL's fragment, or of the default cluster, with the usual actions. Either ca
     seek(params.toUs);
   });
 
-  const seek = (us: number): void => void app.seek(() => app.timeline.seekUs(us), () => true);
+  const seek = (us: number): void =>
+    void app.seek(
+      () => app.timeline.seekUs(us),
+      () => true,
+    );
 
   function play(): void {
     const { timeline } = app;
-    if (playing) return void (timeline.live ? app.seek(() => timeline.seekSeq(timeline.cursorSeq)) : playOrPause(app));
+    if (playing)
+      return void (timeline.live ? app.seek(() => timeline.seekSeq(timeline.cursorSeq)) : playOrPause(app));
     if (!timeline.live && timeline.nowUs < toUs) return playOrPause(app);
     void app.seek(() => timeline.seekUs(fromUs)).then(() => timeline.replay(true));
   }
@@ -135,10 +152,15 @@ the URL's fragment, or of the default cluster, with the usual actions. Either ca
   let addsCharts = $state(false);
   /** While playing, the shared clock is always slightly ahead. A lag below this does not show the loading state. */
   const STEP_US = 500_000;
-  const behind = $derived(params?.follows === true && (reportedUs < 0 || Math.abs(targetUs - reportedUs) > STEP_US));
+  const behind = $derived(
+    params?.follows === true && (reportedUs < 0 || Math.abs(targetUs - reportedUs) > STEP_US),
+  );
   const seekQueue = new SeekQueue(async (us) => {
     // At the end of a playing run, the cursor would start moving by itself.
-    await app.seek(() => app.timeline.seekUs(app.playing ? Math.min(us, app.timeline.headUs - 1) : us), () => true);
+    await app.seek(
+      () => app.timeline.seekUs(app.playing ? Math.min(us, app.timeline.headUs - 1) : us),
+      () => true,
+    );
     reportedUs = us;
     reportStatus();
   });
@@ -153,8 +175,13 @@ the URL's fragment, or of the default cluster, with the usual actions. Either ca
 
   function reportStatus(): void {
     const { headUs, leaderChanges, landmarks } = app.timeline;
-    const spans = spansOf(withSuccessors(leaderChanges, landmarks), headUs, app.report.whole.outages).map((span) => ({ ...span, colour: spanColour(span, landmarks) }));
-    parent.postMessage({ us: reportedUs, headUs, moment: app.timeline.instant, canCreate: app.canCreate, spans }, location.origin);
+    const spans = spansOf(withSuccessors(leaderChanges, landmarks), headUs, app.report.whole.outages).map(
+      (span) => ({ ...span, colour: spanColour(span, landmarks) }),
+    );
+    parent.postMessage(
+      { us: reportedUs, headUs, moment: app.timeline.instant, canCreate: app.canCreate, spans },
+      location.origin,
+    );
   }
 
   $effect(() => {
@@ -167,58 +194,142 @@ the URL's fragment, or of the default cluster, with the usual actions. Either ca
   });
 </script>
 
-<svelte:window onmessage={onMessage} onclick={blurClickedButton} onkeydown={(event) => (isOwn || inDemo) && keys.handle(event)} />
+<svelte:window
+  onmessage={onMessage}
+  onclick={blurClickedButton}
+  onkeydown={(event) => (isOwn || inDemo) && keys.handle(event)}
+/>
 
 <main class={['embed', { own: isOwn }]}>
   {#if isSlide}
-    <Player>{#if isOwn && !app.talkStep?.text_only}<QuickActions />{/if}</Player><Toasts inline />
+    <Player>
+      {#if isOwn && !app.talkStep?.text_only && !app.talkStep?.actions}<QuickActions />{/if}
+    </Player><Toasts inline />
   {:else}
-  <section class={['r-map', { behind: behind && app.loaded && app.failure === null }]} aria-label={view?.label ?? ui('keys-cluster')} data-stage>
-    {#if loaded && isOwn}
-      <TalkStage topic={isCramped.current ? 'votes' : undefined} />
-    {:else if loaded && app.failure === null}
-      {#if view}<LazyView of={view.component} />{:else if params?.follows}<TalkStage {topic} half />{:else}<TalkStage topic={app.place.half} />{/if}
-      {#if (curves.visible || addsCharts) && app.offers.consensus}<LazyView of={CURVES} fixed={!params?.follows} adds={addsCharts} />{/if}
-      <Caption />
-      {#if params?.follows && app.offers.consensus}
-        <button class="button quiet icon charts" aria-label={ui('charts-choose')} title={ui('charts-choose')} aria-pressed={addsCharts} onclick={() => (addsCharts = !addsCharts)}><Icon name="curve" /></button>
+    <section
+      class={['r-map', { behind: behind && app.loaded && app.failure === null }]}
+      aria-label={view?.label ?? ui('keys-cluster')}
+      data-stage
+    >
+      {#if loaded && isOwn}
+        <TalkStage topic={isCramped.current ? 'votes' : undefined} />
+      {:else if loaded && app.failure === null}
+        {#if view}<LazyView of={view.component} />{:else if params?.follows}<TalkStage
+            {topic}
+            half
+          />{:else}<TalkStage topic={app.place.half} />{/if}
+        {#if (curves.visible || addsCharts) && app.offers.consensus}<LazyView
+            of={CURVES}
+            fixed={!params?.follows}
+            adds={addsCharts}
+          />{/if}
+        <Caption />
+        {#if params?.follows && app.offers.consensus}
+          <button
+            class="button quiet icon charts"
+            aria-label={ui('charts-choose')}
+            title={ui('charts-choose')}
+            aria-pressed={addsCharts}
+            onclick={() => (addsCharts = !addsCharts)}
+          >
+            <Icon name="curve" />
+          </button>
+        {/if}
+        {#if behind}<div class="loading"><Waiting /></div>{/if}
+      {:else}
+        <Waiting />
       {/if}
-      {#if behind}<div class="loading"><Waiting /></div>{/if}
-    {:else}
-      <Waiting />
+      {#if !isOwn}<Toasts inline />{/if}
+    </section>
+    {#if isOwn}
+      <div class="controls">
+        {#if loaded}{#if inDemo}<Caption />{:else}<Status />{/if}<FollowStrip /><QuickActions />{/if}
+        <a href={publicUrl('/', viewSearch(linked)) + location.hash} target="_blank">Synod</a>
+        <Toasts inline />
+      </div>
     {/if}
-    {#if !isOwn}<Toasts inline />{/if}
-  </section>
-  {#if isOwn}
-    <div class="controls">
-      {#if loaded}{#if inDemo}<Caption />{:else}<Status />{/if}<FollowStrip /><QuickActions />{/if}
-      <a href={publicUrl('/', viewSearch(linked)) + location.hash} target="_blank">Synod</a>
-      <Toasts inline />
-    </div>
-  {/if}
-  {#if loaded && !params?.follows && (isOwn || !inDemo)}<div class="timeline"><Playback excerpt={isOwn ? undefined : { fromUs, toUs, onplay: play }} /></div>{/if}
+    {#if loaded && !params?.follows && (isOwn || !inDemo)}<div class="timeline">
+        <Playback excerpt={isOwn ? undefined : { fromUs, toUs, onplay: play }} />
+      </div>{/if}
   {/if}
 </main>
 {#if inDemo || course.failed !== null}<LessonGuide />{/if}
 {#if isOwn}<DetailsDialog /><Dialogs />{/if}
 
 <style>
-  .embed { height: 100dvh; display: flex; flex-direction: column; }
-  .r-map { flex: 1; min-height: 0; position: relative; display: flex; flex-direction: column; background: var(--surface); }
-  .r-map > :global(.demo) { padding-inline: 10px; }
-  .r-map > :global(.band) { height: 44px; border-top: 1px solid var(--line); }
-  .r-map:has(.charts) > :global(.band) { padding-right: 40px; }
-  .charts { position: absolute; right: 4px; bottom: 4px; background: var(--surface); }
-  .timeline { flex: none; border-top: 1px solid var(--line); background: var(--surface); font-size: var(--t-14); }
+  .embed {
+    height: 100dvh;
+    display: flex;
+    flex-direction: column;
+  }
+  .r-map {
+    flex: 1;
+    min-height: 0;
+    position: relative;
+    display: flex;
+    flex-direction: column;
+    background: var(--surface);
+  }
+  .r-map > :global(.demo) {
+    padding-inline: 10px;
+  }
+  .r-map > :global(.band) {
+    height: 44px;
+    border-top: 1px solid var(--line);
+  }
+  .r-map:has(.charts) > :global(.band) {
+    padding-right: 40px;
+  }
+  .charts {
+    position: absolute;
+    right: 4px;
+    bottom: 4px;
+    background: var(--surface);
+  }
+  .timeline {
+    flex: none;
+    border-top: 1px solid var(--line);
+    background: var(--surface);
+    font-size: var(--t-14);
+  }
   /* Hidden rather than unmounted, so that the view keeps its layout between seeks. */
-  .behind > :global(:not(.loading)) { visibility: hidden; }
-  .loading { position: absolute; inset: 0; display: flex; }
+  .behind > :global(:not(.loading)) {
+    visibility: hidden;
+  }
+  .loading {
+    position: absolute;
+    inset: 0;
+    display: flex;
+  }
   /* Hide shortcut hints. The parent page handles keys. */
-  .embed:not(.own) :global(kbd), .embed :global([role='status'] > a[href$='runs']) { display: none; }
-  .own { background: var(--surface); font-size: var(--t-14); }
-  .own .r-map { overflow: auto; }
-  .own .timeline { height: 66px; }
-  .controls { position: relative; display: flex; flex-wrap: wrap; align-items: center; gap: 0 var(--s-4); padding: 0 10px 8px; }
-  .controls > :global(:is(.status, .follow, .demo)) { flex: 1 1 100%; min-width: 0; }
-  .controls a { margin-left: auto; color: var(--ink-2); }
+  .embed:not(.own) :global(kbd),
+  .embed :global([role='status'] > a[href$='runs']) {
+    display: none;
+  }
+  .own {
+    background: var(--surface);
+    font-size: var(--t-14);
+  }
+  .own .r-map {
+    overflow: auto;
+  }
+  .own .timeline {
+    height: 66px;
+  }
+  .controls {
+    position: relative;
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 0 var(--s-4);
+    padding: 0 10px 8px;
+  }
+  .controls > :global(:is(.status, .follow, .demo)) {
+    flex: 1 1 100%;
+    min-width: 0;
+  }
+  .controls a {
+    margin-left: auto;
+    color: var(--ink-2);
+  }
 </style>

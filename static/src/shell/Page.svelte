@@ -86,13 +86,21 @@ The dashboard. It opens the run in the URL, runs the animation loop and handles 
     if (location.hash !== '') {
       const file = await decodeRunLink(location.hash);
       if (file !== undefined) return void (await openSharedRun(app, file, location.search));
-      if (isStateLink(location.hash) && ((await (await import('../dialogs/setup_link')).openSetupLink(app)) || app.navigating)) return;
+      if (
+        isStateLink(location.hash) &&
+        ((await (await import('../dialogs/setup_link')).openSetupLink(app)) || app.navigating)
+      )
+        return;
     }
     const { run } = parseRoute(location);
     // History entries of the same run differ only in their views, so the cursor stays.
     const isShown = app.loaded && (run ?? app.meta?.run) === app.meta?.run;
     const replacesRun = app.loaded && !isShown;
-    if ((await app.navigate({ run, at: isShown ? undefined : view.at, lesson: null, history: 'keep' })) !== 'ready') return;
+    if (
+      (await app.navigate({ run, at: isShown ? undefined : view.at, lesson: null, history: 'keep' })) !==
+      'ready'
+    )
+      return;
     // The previous run's components have taken the settings with them.
     if (replacesRun) viewOptions.requested = view.options;
     restoreSelection(app, view);
@@ -100,7 +108,11 @@ The dashboard. It opens the run in the URL, runs the animation loop and handles 
 
   /** Open an offline page's run. A demo starts in presenter mode, unless the URL names another view. */
   async function openEnclosed(): Promise<void> {
-    const [position, view, hasLayout] = [parseLessonPosition(location), parseView(location.search), new URLSearchParams(location.search).has('view')];
+    const [position, view, hasLayout] = [
+      parseLessonPosition(location),
+      parseView(location.search),
+      new URLSearchParams(location.search).has('view'),
+    ];
     if (app.loaded || (await app.navigate({ at: view.at, history: 'keep' })) !== 'ready') return;
     if (!(await course.showTalk(app, position?.stepIndex))) return restoreSelection(app, view);
     if (!hasLayout) app.view = 'present';
@@ -119,6 +131,7 @@ The dashboard. It opens the run in the URL, runs the animation loop and handles 
   const presenter = new Lazy(() => import('../present/Presenter.svelte'));
   const gallery = new Lazy(() => import('../present/Gallery.svelte'));
   const demoEditor = new Lazy(() => import('../present/DemoEditor.svelte'));
+  const rehearsal = new Lazy(() => import('../present/Rehearsal.svelte'));
   const draft = $derived(editor.draftOn(app));
   const runs = new Lazy(() => import('../runs/Runs.svelte'));
   const learn = new Lazy(() => import('../learn/Learn.svelte'));
@@ -139,7 +152,12 @@ The dashboard. It opens the run in the URL, runs the animation loop and handles 
     if (loaded) afterPaint(() => void preloadAll());
   });
 
-  const loading = $derived(app.failure === null && (!loaded || app.connection === 'connecting' || (app.view === 'present' && app.offers.slides && presenter.component === undefined)));
+  const loading = $derived(
+    app.failure === null &&
+      (!loaded ||
+        app.connection === 'connecting' ||
+        (app.view === 'present' && app.offers.slides && presenter.component === undefined)),
+  );
   $effect(() => {
     const isLoading = loading;
     // Wait until the components that bind keys are mounted.
@@ -166,7 +184,9 @@ The dashboard. It opens the run in the URL, runs the animation loop and handles 
   });
 
   /** A link to a lesson shows the lesson view at once, also while the lesson is loading or has failed. */
-  const inLesson = $derived(course.lesson === null ? app.meta === null && (course.opening ?? course.failed) !== null : !course.talk);
+  const inLesson = $derived(
+    course.lesson === null ? app.meta === null && (course.opening ?? course.failed) !== null : !course.talk,
+  );
 
   $effect(() => {
     document.documentElement.dataset.theme = app.theme;
@@ -176,7 +196,11 @@ The dashboard. It opens the run in the URL, runs the animation loop and handles 
   });
 </script>
 
-<svelte:window onclick={blurClickedButton} onpopstate={onPopState} onkeydown={(event) => keys.handle(event)} />
+<svelte:window
+  onclick={blurClickedButton}
+  onpopstate={onPopState}
+  onkeydown={(event) => keys.handle(event)}
+/>
 
 {#if app.view === 'runs'}
   <LazyView of={runs}><Toasts /></LazyView>
@@ -190,6 +214,8 @@ The dashboard. It opens the run in the URL, runs the animation loop and handles 
   <LazyView of={measure}><Toasts /></LazyView>
 {:else if app.view === 'present' && app.offers.slides}
   {#if app.loaded}<LazyView of={presenter} />{:else}<Waiting />{/if}
+{:else if draft && editor.isRehearsing(app)}
+  <LazyView of={rehearsal}><Toasts /></LazyView>
 {:else if draft}
   {#key draft}<LazyView of={demoEditor}><Toasts /></LazyView>{/key}
 {:else if inLesson && app.layout === 'overview'}

@@ -10,6 +10,7 @@ import { poll, retryWithBackoff } from '../wire/retry';
 import { sessionStore } from '../wire/storage';
 import { draftTalk } from './draft';
 import { DraftTalk } from './draft_talk.svelte';
+import { liveSlide } from './player/live.svelte';
 import { rememberRun } from './previous_run';
 import { demoIdOf, fetchTalk, instantOf, runOfDemo } from './talk';
 
@@ -30,14 +31,37 @@ export const lastMomentUs = (app: AppState): number => Math.max(0, Math.floor(ap
 /** Opens and closes the editor, which a reload keeps open. */
 class Editor {
   #draft = $state.raw<DraftTalk>();
+  /** The detour on which the author prepares the actions of a live slide. */
+  #rehearsal = $state<string>();
   /** A talk is being made, loaded or extended. */
   busy = $state(false);
 
   /** Return the talk that is being edited on the open run. */
   draftOn(app: AppState): DraftTalk | undefined {
-    return app.loaded && app.lesson === undefined && this.#draft?.shownRun === app.meta?.run
-      ? this.#draft
-      : undefined;
+    const isShown = this.#draft?.shownRun === app.meta?.run || this.isRehearsing(app);
+    return app.loaded && app.lesson === undefined && isShown ? this.#draft : undefined;
+  }
+
+  isRehearsing(app: AppState): boolean {
+    return this.#rehearsal !== undefined && this.#rehearsal === app.meta?.run;
+  }
+
+  /** Open a paused detour at the selected slide's moment. */
+  rehearse(app: AppState, draft: DraftTalk): Promise<void> {
+    return this.#attempt(app, async (shown, isWanted) => {
+      await app.moveTo(instantOf(draft.step));
+      const { run } = await branchRun(shown!, { lastSeq: app.timeline.cursorSeq }, true);
+      if (!isWanted() || this.#draft !== draft) return;
+      this.#rehearsal = run;
+      sessionStore.set(RUN_KEY, `${run} ${draft.run}`);
+      liveSlide.reset();
+      await app.navigate({ run, lesson: null, history: 'replace' });
+    });
+  }
+
+  async endRehearsal(app: AppState, draft: DraftTalk): Promise<void> {
+    if (app.playing) void app.pace({ playing: false });
+    await this.#show(app, draft, draft.shownRun, 'replace');
   }
 
   /** Make a new talk from the open run. */
@@ -108,10 +132,10 @@ class Editor {
     await this.#show(app, draft, shownRun ?? recording);
   }
 
-  async #show(app: AppState, draft: DraftTalk, run: string): Promise<void> {
+  async #show(app: AppState, draft: DraftTalk, run: string, history?: 'replace'): Promise<void> {
     [this.#draft, draft.shownRun] = [draft, run];
     sessionStore.set(RUN_KEY, `${run} ${draft.run}`);
-    await app.navigate({ run, at: instantOf(draft.step), lesson: null });
+    await app.navigate({ run, at: instantOf(draft.step), lesson: null, ...(history && { history }) });
   }
 
   restore(app: AppState): void {

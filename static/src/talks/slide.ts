@@ -16,10 +16,15 @@ export const slideText = (code: string, fields?: FieldsOf): string => formatMess
 /** Return whether a step shows its moment of the run, rather than text or a comparison. */
 export const hasMoment = ({ text_only, comparison }: TalkStep): boolean => !text_only && !comparison;
 
+/** Return whether a step shows a chart or the Messages diagram, of a range that ends at its moment. */
+export const hasRange = ({ chart, diagram }: TalkStep): boolean => !!(chart ?? diagram);
+
+export const hasStage = (step: TalkStep): boolean => hasMoment(step) && !hasRange(step);
+
 /** Return the step that is about nearly the same moment, if there is one. */
 export function stepNear(steps: readonly TalkStep[], us: number): TalkStep | undefined {
   const distance = ({ at_us }: TalkStep): number => Math.abs(at_us - us);
-  const near = steps.filter((step) => hasMoment(step) && distance(step) <= NEAR_US);
+  const near = steps.filter((step) => hasStage(step) && distance(step) <= NEAR_US);
   return near.sort((a, b) => distance(a) - distance(b))[0];
 }
 

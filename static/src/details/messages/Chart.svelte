@@ -1,7 +1,7 @@
 <!--
 @component
 The sequence diagram. Dragging pans, the wheel zooms, and a click selects a message or an operation, or moves the cursor. Pointing at a
-message highlights its causes and effects.
+message highlights its causes and effects. Without `diagram`, it is only a picture.
 -->
 <script lang="ts">
   import { onMount } from 'svelte';
@@ -10,13 +10,14 @@ message highlights its causes and effects.
   import { seconds } from '../../geometry/time_text';
   import { ui } from '../../i18n';
   import { useApp } from '../../page/app.svelte';
+  import type { Content } from './content';
   import type { Diagram } from './diagram.svelte';
   import Drawing from './Drawing.svelte';
   import { attachNavigation } from './navigate';
   import { itemAt, sceneOf } from './scene';
   import { messageSentence } from './sentences';
 
-  const { diagram }: { diagram: Diagram } = $props();
+  const { content, diagram }: { content: Content; diagram?: Diagram } = $props();
   const app = useApp();
   const NAME_FONT = 14;
 
@@ -25,11 +26,11 @@ message highlights its causes and effects.
   let pointer = $state.raw<Point>();
   const unit = $derived(fontPx / NAME_FONT || 1);
   const size = $derived({ width: Math.max(1, width / unit), height: Math.max(100, height / unit) });
-  const scene = $derived(sceneOf(diagram.content, diagram.order, size));
+  const scene = $derived(sceneOf(content, diagram?.order ?? [], size));
   const pointed = $derived(pointer && itemAt(scene, pointer));
   const pointedMessage = $derived(pointed && 'message' in pointed ? pointed.message : undefined);
   const namesEm = $derived(Math.min(8, Math.max(2, ...scene.lanes.map(({ label }) => textWidth(label, 1)))));
-  const cursorX = $derived(app.live ? undefined : scene.scale.toX(diagram.nowUs));
+  const cursorX = $derived(app.live || !diagram ? undefined : scene.scale.toX(diagram.nowUs));
   const description = $derived(
     ui('diagram-summary', {
       from: seconds(Math.max(0, scene.scale.fromUs)),
@@ -39,7 +40,7 @@ message highlights its causes and effects.
     }),
   );
 
-  function click(point: Point): void {
+  function click(diagram: Diagram, point: Point): void {
     const item = itemAt(scene, point);
     if (item && 'message' in item) return void diagram.selectMessage(item.message);
     if (item?.activity.operation) return diagram.selectOperation(item.activity.operation);
@@ -48,11 +49,13 @@ message highlights its causes and effects.
     void app.seek(() => app.timeline.seekUs(us));
   }
 
-  onMount(() =>
-    attachNavigation(paper, diagram.axis, {
-      hover: (x, y) => (pointer = x === null ? undefined : { x: x / unit, y: y / unit }),
-      click: (x, y) => click({ x: x / unit, y: y / unit }),
-    }),
+  onMount(
+    () =>
+      diagram &&
+      attachNavigation(paper, diagram.axis, {
+        hover: (x, y) => (pointer = x === null ? undefined : { x: x / unit, y: y / unit }),
+        click: (x, y) => click(diagram, { x: x / unit, y: y / unit }),
+      }),
   );
 </script>
 
@@ -66,8 +69,8 @@ message highlights its causes and effects.
         style:height="{Math.min(28, scene.laneHeight) * unit}px"
         style:font-size={scene.laneHeight < 20 ? '0.857em' : undefined}
         title={label}
-        disabled={nodes.length > 1}
-        aria-pressed={nodes.length === 1 ? app.group.has(id) : undefined}
+        disabled={nodes.length > 1 || !diagram}
+        aria-pressed={nodes.length === 1 && diagram ? app.group.has(id) : undefined}
         onclick={(event) => (event.shiftKey ? app.toggleSelected(id) : app.select('node', id))}
       >
         {label}
@@ -87,8 +90,8 @@ message highlights its causes and effects.
         {scene}
         {size}
         {cursorX}
-        message={pointedMessage ?? diagram.message}
-        operation={diagram.operation}
+        message={pointedMessage ?? diagram?.message}
+        operation={diagram?.operation}
       />
     {/if}
     {#if pointer && pointed}

@@ -62,7 +62,7 @@ The Messages view: a sequence diagram or its tables, and below it the step line 
       <MessageTable {diagram} />
     </div>
   {:else}
-    <Chart {diagram} />
+    <Chart {content} {diagram} />
   {/if}
   {#if notice}<p class="notice" data-off-slides>{notice}</p>{/if}
   {#if diagram.key}<Verdict key={diagram.key} check={diagram.check} {operations} onexplain={explain} />{/if}

@@ -4,7 +4,7 @@ import { MessageLog } from './messages';
 import { planFetch, widthOf, type FetchPlan, type KnownTime, type Span } from './window';
 
 /** A message that was sent this long before the visible range may still be in flight within it. */
-const MARGIN_US = 3_000_000;
+export const MARGIN_US = 3_000_000;
 /** The entries that are loaded at once for a subject that began before those in memory. */
 const SUBJECT_PAGE = 2_000;
 const RETRY_MS = 4_000;

@@ -19,10 +19,9 @@ The outcome of a write or a task opens in place.
   import EventGlyph from './EventGlyph.svelte';
   import { RemovedHistory } from './removed.svelte';
   import { requestsOf } from './requests.svelte';
-  import { withOutcomes, type Row } from './outcome_rows';
+  import { eventRows, type Row } from './outcome_rows';
   import { pointsAt } from './pointing';
-  import { withoutRoutine } from './routine';
-  import { countUpTo, ROWS_MAX, streamRows, type Decisions } from './stream';
+  import { countUpTo, ROWS_MAX, type Decisions } from './stream';
 
   const COUNTED_MAX = 99;
   const ROW = '[data-stream] > li > button';
@@ -56,11 +55,7 @@ The outcome of a write or a task opens in place.
   const deliverySeq = $derived((void throttle.stamp, hasDeliveries ? app.timeline.cursorSeq : -1));
   const rows = $derived(
     (void [newest, deliverySeq, decisionLoads, outcomes],
-    untrack(() => {
-      const { state, landmarks, cursorSeq } = app.timeline;
-      const sources = [withoutRoutine(state, landmarks, outcomes), requests.commands];
-      return withOutcomes(streamRows(state, sources, cursorSeq, ROWS_MAX, decisions), outcomes);
-    })),
+    untrack(() => eventRows(app.timeline, requests.commands, outcomes, decisions))),
   );
 
   $effect(() => {

@@ -1,8 +1,11 @@
 /** The rows of Events for the outcomes of the user's writes, reads and tasks. Pure. */
+import type { Timeline } from '../../history/timeline';
+import type { Landmark } from '../../history/types';
 import { outcomeParts, type Outcome } from '../../model/report/outcomes';
 import { list, text } from '../../model/state';
+import { withoutRoutine } from './routine';
 import type { Glyph } from './scene';
-import { ROWS_MAX, type StreamRow } from './stream';
+import { ROWS_MAX, streamRows, type Decisions, type StreamRow } from './stream';
 
 export interface Row extends StreamRow {
   key: string;
@@ -45,4 +48,15 @@ export function withOutcomes(rows: readonly StreamRow[], outcomes: readonly Outc
   return [...latest.map(rowOf), ...rows.map((row) => ({ ...row, key: String(row.mark.seq) }))]
     .sort((a, b) => b.mark.atUs - a.mark.atUs)
     .slice(0, ROWS_MAX);
+}
+
+/** Return the rows of Events at the cursor. The newest comes first. */
+export function eventRows(
+  { state, landmarks, cursorSeq }: Pick<Timeline, 'state' | 'landmarks' | 'cursorSeq'>,
+  commands: readonly Landmark[],
+  outcomes: readonly Outcome[],
+  decisions?: Decisions,
+): Row[] {
+  const sources = [withoutRoutine(state, landmarks, outcomes), commands];
+  return withOutcomes(streamRows(state, sources, cursorSeq, ROWS_MAX, decisions), outcomes);
 }

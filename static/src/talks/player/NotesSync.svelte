@@ -9,7 +9,7 @@ Keeps the speaker's notes window current, and takes its clicks. Notes are loaded
   import { loadPosted } from '../moments';
   import { openChannel, type NotesRequest, type NotesView } from '../notes';
   import { playlist } from '../playlist.svelte';
-  import { hasMoment } from '../slide';
+  import { hasStage } from '../slide';
   import { changeText, fetchTalk, instantKey, instantOf, textOf } from '../talk';
   import { formatMessage, ui } from '../../i18n';
   import { useApp } from '../../page/app.svelte';
@@ -50,7 +50,7 @@ Keeps the speaker's notes window current, and takes its clicks. Notes are loaded
     if (!app.loaded || !app.onLessonRecording || !app.offers.slides) return;
     const load = async (instant: Instant) =>
       [instantKey(instant), await loadPosted(app.timeline, instant)] as const;
-    untrack(() => Promise.all(wanted.filter(hasMoment).map(instantOf).map(load))).then(
+    untrack(() => Promise.all(wanted.filter(hasStage).map(instantOf).map(load))).then(
       (moments) => slides === wanted && (loaded = { run, moments: Object.fromEntries(moments) }),
       () => undefined,
     );

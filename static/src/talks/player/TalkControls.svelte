@@ -27,7 +27,7 @@ The open talk's controls: the list of its steps, its tools, and Back and Next.
   const app = useApp();
   const { lesson, talk, at } = $derived(course);
   const phase = $derived(course.phase(app));
-  const isAway = $derived(course.isAway(app));
+  const isAway = $derived(course.isAway(app) && !course.isLive(app));
   const hasEnded = $derived(phase === 'step' && at + 1 === talk?.steps.length);
   const upNext = $derived(hasEnded ? playlist.after(lesson?.id) : undefined);
   const isDashboard = $derived(can('simulation') && !routePath().startsWith('/embed'));

@@ -24,6 +24,7 @@ import { getJson, postJson, RequestError } from '../../wire/rest';
 import { requestPersistence } from '../../wire/progress_store';
 import { plainSearch, redirected, type LessonPosition } from './address';
 import { counterexamples, isCounterexample } from '../../page/counterexamples';
+import { liveSlide } from './live.svelte';
 import { leadInSpeed, speedFor, type Pace } from './pace';
 import { addCompleted, addProgress, loadCompleted, loadProgress } from './progress';
 import { withoutMarkup } from './terms';
@@ -209,7 +210,16 @@ class Course implements Steps {
 
   /** Return whether the page shows the talk as a slide. It does so throughout the export of a video. */
   showsSlide(app: AppState): boolean {
-    return this.talk !== undefined && (app.draftStep !== undefined || !this.isAway(app));
+    return this.talk !== undefined && (app.draftStep !== undefined || !this.isAway(app) || this.isLive(app));
+  }
+
+  /** Return whether a live slide is on screen: at its moment, or on a detour from it. */
+  isLive(app: AppState): boolean {
+    return !!this.talk?.steps[this.at]?.actions && ['step', 'branch'].includes(this.phase(app));
+  }
+
+  #nextAction(app: AppState): number | undefined {
+    return this.isLive(app) ? liveSlide.next(app, this.talk!.steps[this.at]) : undefined;
   }
 
   /** Return whether the lesson's text is on screen. Details hides it. */
@@ -358,6 +368,7 @@ class Course implements Steps {
       this.solved = solved;
     }
     this.#place = place;
+    if (place?.mode !== 'branch') liveSlide.reset();
     app.guide.returnToStep = () => void this.goToStep(app, this.at);
     if (place === undefined) {
       app.look = null;
@@ -405,6 +416,8 @@ class Course implements Steps {
   }
 
   canMove(app: AppState, by: 1 | -1): boolean {
+    if (by > 0 && this.#nextAction(app) !== undefined) return true;
+    if (by < 0 && this.isLive(app) && app.onDetour) return true;
     const endsDemo = by > 0 && this.at + 1 === this.talk?.steps.length && this.phase(app) === 'step';
     if (endsDemo) return playlist.after(this.lesson?.id) !== undefined;
     // A read-only viewer is not told when voting closes, so their Next asks again.
@@ -412,8 +425,10 @@ class Course implements Steps {
   }
 
   move(app: AppState, by: 1 | -1): void {
-    const phase = this.phase(app);
+    const [phase, action] = [this.phase(app), this.#nextAction(app)];
     if (by < 0) this.back(app);
+    else if (action !== undefined) void liveSlide.perform(app, this.talk!.steps[this.at]!, action);
+    else if (phase === 'branch' && this.isLive(app)) void this.goToStep(app, this.at + 1);
     else if (phase === 'elsewhere' || (phase === 'branch' && !this.step?.check))
       void this.goToStep(app, this.at + Number(phase === 'branch' && this.endsByChoice));
     else this.advance(app);

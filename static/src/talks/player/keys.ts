@@ -12,13 +12,15 @@ const ANSWERS_MAX = 6;
 const SPEAKER_KEYS = ['Escape', 'f', 'F5', 'Shift+F5', '?', 't', 'q'];
 
 /** Return whether a shortcut exists while a slide is shown. */
-export const worksOnSlide = ({ key, label }: KeyBinding): boolean => label.startsWith('key-lesson-') || SPEAKER_KEYS.includes(key);
+export const worksOnSlide = ({ key, label }: KeyBinding): boolean =>
+  label.startsWith('key-lesson-') || SPEAKER_KEYS.includes(key);
 
 /** Return whether a key acts as it does in slides. Otherwise it keeps its use in playback. */
 function isSlideKey(app: AppState, key: string, action: SlideAction): boolean {
   const presents = app.view === 'present' || (course.isShown(app) && !!course.talk);
   if (speaker.isBlank || action === 'blank') return speaker.isBlank || presents;
   if (!course.isShown(app)) return false;
+  if (course.isLive(app) && app.view === 'present') return true;
   // Space pauses a detour, and only PageUp abandons an exercise.
   if (!app.onLessonRecording && (key === ' ' || !course.talk)) return key === 'PageUp';
   // The arrows step through messages for someone who studies a lesson.
@@ -28,14 +30,44 @@ function isSlideKey(app: AppState, key: string, action: SlideAction): boolean {
 /** Return the shortcuts that override the playback keys during a lesson or a talk. */
 export function lessonKeys(app: AppState): KeyBinding[] {
   const duringLesson = { first: true, when: () => course.isShown(app) && app.onLessonRecording } as const;
-  const hasAnswer = (number: number) => course.isShown(app) && course.phase(app) === 'step' && (course.step?.question?.answers.length ?? 0) >= number;
+  const hasAnswer = (number: number) =>
+    course.isShown(app) &&
+    course.phase(app) === 'step' &&
+    (course.step?.question?.answers.length ?? 0) >= number;
   return [
-    ...slideKeys((action) => speaker.act(app, action), (key, action) => isSlideKey(app, key, action)),
-    { key: 'Escape', label: 'key-lesson-blank', group: 'time', run: () => speaker.act(app, 'blank'), first: true, when: () => speaker.isBlank },
-    { key: 'a', label: 'key-lesson-auto', group: 'time', run: () => course.toggleAutoplay(), ...duringLesson },
+    ...slideKeys(
+      (action) => speaker.act(app, action),
+      (key, action) => isSlideKey(app, key, action),
+    ),
+    {
+      key: 'Escape',
+      label: 'key-lesson-blank',
+      group: 'time',
+      run: () => speaker.act(app, 'blank'),
+      first: true,
+      when: () => speaker.isBlank,
+    },
+    {
+      key: 'a',
+      label: 'key-lesson-auto',
+      group: 'time',
+      run: () => course.toggleAutoplay(),
+      ...duringLesson,
+    },
     ...Array.from({ length: ANSWERS_MAX }, (_, at): KeyBinding => ({
-      key: String(at + 1), label: 'key-lesson-answer', group: 'time', run: () => course.answer(app, at), first: true, when: () => hasAnswer(at + 1),
+      key: String(at + 1),
+      label: 'key-lesson-answer',
+      group: 'time',
+      run: () => course.answer(app, at),
+      first: true,
+      when: () => hasAnswer(at + 1),
     })),
-    { key: 'e', label: 'lessons', group: 'view', run: () => showPage(app, 'learn'), when: () => can('course') && app.offers.controls },
+    {
+      key: 'e',
+      label: 'lessons',
+      group: 'view',
+      run: () => showPage(app, 'learn'),
+      when: () => can('course') && app.offers.controls,
+    },
   ];
 }

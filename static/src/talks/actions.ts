@@ -1,0 +1,29 @@
+/** Names the prepared actions of a live slide, and decides which commands can become one. Pure. */
+import { listText } from '../i18n';
+import { commandLabel } from '../model/command_buttons';
+import { shorten } from '../model/program_log';
+import { unbatch } from '../wire/batch';
+import type { Command } from '../wire/socket';
+import { slideText } from './slide';
+
+/** The server's limits, from app/formats/talk.py. */
+export const [ACTIONS_MAX, ACTION_BYTES_MAX] = [6, 20_000];
+const LABEL_MAX = 60;
+
+const partLabel = (part: Command): string =>
+  part.type === 'put-key' ? slideText('action-write', part) : commandLabel(part);
+
+/** Describe what an action does. A talk stores no label, so a button cannot misname its command. */
+export function actionLabel(action: Command): string {
+  const [first = '', ...others] = unbatch(action).map(partLabel);
+  const clauses = others.map((label) => label.charAt(0).toLowerCase() + label.slice(1));
+  return listText([first, ...clauses].map((label) => shorten(label, LABEL_MAX)));
+}
+
+/** Return why a command cannot be added to a slide that has `count` actions, or "". */
+export function whyNotPrepared(command: Command, count: number): string {
+  const json = JSON.stringify(command);
+  if (count >= ACTIONS_MAX) return slideText('actions-full', { most: ACTIONS_MAX });
+  if (/"Secret\\?"/.test(json)) return slideText('action-secret');
+  return new TextEncoder().encode(json).length > ACTION_BYTES_MAX ? slideText('action-large') : '';
+}
