@@ -12,6 +12,7 @@ from app.cli.key_value import OPERATION_TAGS
 
 Entry = dict[str, Any]
 POLL_S = 0.1
+SUMMARY_WAIT_S = 30
 ENDING_TYPES = {
     **dict.fromkeys(OPERATION_TAGS, "operation-invoked,operation-ended,operations-abandoned"),
     "add-replica": "configuration-chosen",
@@ -47,9 +48,13 @@ def wait_for_ending(
 
 
 def outcome_sentence(server: Server, run_path: str, seq: int) -> str:
-    """Return what became of the command at entry `seq`, or "" if the report no longer has it."""
+    """Return what became of the command at entry `seq`, or "" if the report lacks it or is not ready in time."""
+    deadline_s = time.monotonic() + SUMMARY_WAIT_S
+    # Each request reads more of a long log.
     while not (summary := server.request("GET", f"{run_path}/summary"))["complete"]:
-        pass  # Each request reads more of a long log.
+        if time.monotonic() >= deadline_s:
+            return ""
+        time.sleep(POLL_S)
     return next((one["sentence"] for one in summary["outcomes"] if one["seq"] == seq), "")
 
 

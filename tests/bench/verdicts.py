@@ -42,7 +42,7 @@ def traffic_rows() -> list[Row]:
     with idle_server() as server:
         assert server.process is not None
         name = server.create_run(scenario="explore", seed=1)
-        path, rows = f"/api/v1/runs/{name}", []
+        path = f"/api/v1/runs/{name}"
         for command, length_s in (
             ({"type": "set-background", "on": True}, 600),
             ({"type": "kill-node", "node": "s1"}, 10),
@@ -52,17 +52,15 @@ def traffic_rows() -> list[Row]:
         summarise(server, name)
         started_s, started_cpu_s = time.perf_counter(), cpu_s(server.process.pid)
         status = server.request("POST", f"{path}/remedies", {})
-        for label, field in (("provisional figures", "texts"), ("first verdict", "verdict")):
-            while not any(row[field] for row in status["rows"]):
-                assert status["state"] == "running", status
-                time.sleep(POLL_S)
-                status = server.request("GET", f"{path}/remedies/{status['id']}")
-            what = f"ten minutes of traffic: {label}"
-            rows.append(Row("verdicts", what, time.perf_counter() - started_s, "s"))
-            rows.append(
-                Row("verdicts", f"{what}, CPU", cpu_s(server.process.pid) - started_cpu_s, "s of CPU")
-            )
-        return rows
+        while not any(row["verdict"] for row in status["rows"]):
+            assert status["state"] == "running", status
+            time.sleep(POLL_S)
+            status = server.request("GET", f"{path}/remedies/{status['id']}")
+        what = "ten minutes of traffic: first verdict"
+        return [
+            Row("verdicts", what, time.perf_counter() - started_s, "s"),
+            Row("verdicts", f"{what}, CPU", cpu_s(server.process.pid) - started_cpu_s, "s of CPU"),
+        ]
 
 
 def row_cpu_s() -> float:

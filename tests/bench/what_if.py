@@ -80,9 +80,6 @@ def ask(page: Page) -> dict[str, float]:
     started_s = time.perf_counter()
     button.click()
     waits = {
-        "provisional figures": seconds_until(
-            "document.querySelector('tbody tr:last-child .figure b')?.textContent"
-        ),
         "first verdict": seconds_until("document.querySelector('tbody .badge')"),
         "whole list": seconds_until("!document.querySelector('progress')"),
     }

@@ -89,7 +89,7 @@ PRICED_ONLY = {
     "policy": ({}, [website(), send(1, 10)], Change(edit={2: {"policy": "least-requests"}})),
 }
 """The settings, actions and change for each suggestion that `FAILURES` does not price."""
-PRICED_IN_OWN_TESTS = ("learner", "sidecars", "node-spread", "omit-replicas")
+PRICED_IN_OWN_TESTS = ("learner", "sidecars", "node-spread", "omit-replicas", "move-leader", "nearest-leader")
 
 
 @pytest.mark.parametrize("code", PRICED_ONLY)

@@ -10,7 +10,6 @@ from msgspec.structs import replace
 from app.experiments.repeat.inputs import meaning
 from app.experiments.repeat.judgement import Judgement
 from app.experiments.repeat.plan import Step
-from app.experiments.repeat.remedy_list import describe_row
 from app.experiments.repeat.subject import Subject
 from app.experiments.repeat.text import conclude
 from app.experiments.repeat.trial import Trial
@@ -133,14 +132,6 @@ def test_probable_loss_is_named_with_any_verdict(count, needs_more_seeds):
 def test_time_between_elections_is_not_called_an_outage(kind, label):
     old, new = (outcome(replace(episode(name, "s1", 6), severity="outage")) for name in ("no-leader", kind))
     assert judge(old, [new] * 10).figures[0].label == label
-
-
-@pytest.mark.parametrize(
-    ("until_s", "to_s", "means"), [(60, None, [246, 471]), (110, 9, [246, 471]), (110, None, [])]
-)
-def test_growing_figures_are_compared_only_over_one_period(until_s, to_s, means):
-    pair = [outcome(failing(246, None)), outcome(failing(471, to_s), until_s=until_s)]
-    assert describe_row("", plans(), Subject(pair[0].episodes[0]), [pair], False)["means"] == means
 
 
 def test_remark_counts_the_seeds_that_its_values_show():

@@ -9,6 +9,7 @@ import pytest
 from app.experiments.repeat.question import Question
 from app.runs.info import Origin
 from app.server.common.scenario_text import scenario_text
+from app.server.repeat import remedies as remedies_module
 from tests.support.class_members import Class, Member, error
 from tests.support.web_service import deployment, manifest, service
 from tests.support.what_if_api import THREE, S, finish, kill, record, remedies, repeat, restart
@@ -130,6 +131,24 @@ def test_draft_ends_with_the_best_tested_remedy_and_reuses_its_seeds(app, user, 
     assert (shown["state"], shown["figures"][0]["texts"]) == ("done", best["texts"])
     restart(app)
     assert user.get(f"/runs/{run}/draft").json["remedy"]["change"] == best["change"]
+
+
+def test_row_states_nothing_that_it_may_take_back(app, user, monkeypatch):
+    run, snapshots, describe = record(app, 14, (13, kill("s1"))), [], remedies_module._describe
+    require_interest = remedies_module._Inquiry.require_interest
+
+    def observe(inquiry):
+        """This is called before every seed."""
+        snapshots.append([describe(inquiry, inquiry.baseline, row) for row in inquiry.rows])
+        require_interest(inquiry)
+
+    monkeypatch.setattr(remedies_module._Inquiry, "require_interest", observe)
+    finished = remedies(user, run, changes=[{"settings": {"compute_nodes": 7}}])["rows"]
+    assert any(0 < row["done"] < row["seeds"] for rows in snapshots for row in rows)
+    for rows in snapshots:
+        for row, last in zip(rows, finished, strict=True):
+            for field in ("means", "texts", "verdict", "fate", "label", "sentence", "effects", "price"):
+                assert not row[field] or row[field] == last[field], field
 
 
 def test_list_says_when_nothing_helps(app, user):

@@ -20,6 +20,7 @@ from app.scenarios.document import parse_document
 from app.scenarios.library import load_profile, shipped_profiles, with_profile
 from app.scenarios.pasted import with_manifests
 from app.scenarios.settings import with_settings
+from app.scenarios.topology import voters
 from app.scenarios.yaml_text import ManifestTextError
 from app.vocabulary.base import Refused
 from app.vocabulary.ids import SECOND
@@ -28,8 +29,18 @@ from app.world.scenario import Scenario, to_plain
 from app.world.services.protocol import SetRequests
 
 RESTART_US = 15 * SECOND
+TRANSFER_DELAY_US_MAX = 60 * SECOND
+"""How long after the end of the run an added transfer may come."""
 _RESTART = {"type": "restart-node"}
 _OUT_OF_SERVICE = {"type": "taint-node", "key": OUT_OF_SERVICE, "effect": NO_EXECUTE}
+_HEALTHY_FOLLOWER = Role("follower", traits=("cut off False", "faulty False"))
+
+
+class Transfer(Struct, frozen=True, forbid_unknown_fields=True, omit_defaults=True):
+    """An added transfer of the leadership. node: by default, a follower without a fault."""
+
+    at_us: int
+    node: str = ""
 
 
 class Change(Struct, frozen=True, forbid_unknown_fields=True, omit_defaults=True):
@@ -40,6 +51,7 @@ class Change(Struct, frozen=True, forbid_unknown_fields=True, omit_defaults=True
     pin: the actions that keep their recorded names on both sides.
     restart: the kills whose nodes are restarted `RESTART_US` later.
     out_of_service: the kills whose compute nodes get the out-of-service taint `RESTART_US` later.
+    transfer: a transfer of the leadership to add.
     """
 
     settings: dict[str, Any] = {}
@@ -48,6 +60,7 @@ class Change(Struct, frozen=True, forbid_unknown_fields=True, omit_defaults=True
     pin: list[int] = []
     restart: list[int] = []
     out_of_service: list[int] = []
+    transfer: Transfer | None = None
 
 
 def both_sides(plan: Plan, change: Change) -> tuple[Plan, Plan]:
@@ -61,6 +74,8 @@ def both_sides(plan: Plan, change: Change) -> tuple[Plan, Plan]:
         steps = sorted(steps + repairs, key=lambda step: step.at_us)
         plan = replace(plan, until_us=max(plan.until_us, steps[-1].at_us))
     changed = replace(plan, steps=steps)
+    if plan.slowed_us is not None and changed.slowed_us != plan.slowed_us:
+        changed = replace(changed, removed_slowdown_us=plan.slowed_us)
     if (
         change.settings
         and (scenario := changed_scenario(plan.scenario(), change.settings)) != plan.scenario()
@@ -70,7 +85,7 @@ def both_sides(plan: Plan, change: Change) -> tuple[Plan, Plan]:
 
 
 def _repairs(plan: Plan, change: Change) -> Iterator[Step]:
-    """Yield the steps that restart or taint whatever nodes the chosen kills hit."""
+    """Yield the steps that restart or taint whatever nodes the chosen kills hit, and any added transfer."""
     number = max((step.number + len(step.commands) for step in plan.steps), default=1)
     for step in plan.steps:
         for kills, command in ((change.restart, _RESTART), (change.out_of_service, _OUT_OF_SERVICE)):
@@ -79,6 +94,10 @@ def _repairs(plan: Plan, change: Change) -> Iterator[Step]:
                 commands = [{**command, "node": node} for node in roles]
                 yield Step(number, step.at_us + RESTART_US, commands, roles)
                 number += len(commands)
+    if transfer := change.transfer:
+        node = transfer.node or voters(plan.scenario())[0]
+        roles = {} if transfer.node else {node: _HEALTHY_FOLLOWER}
+        yield Step(number, transfer.at_us, [{"type": "transfer-leadership", "node": node}], roles)
 
 
 def changed_scenario(scenario: Scenario, settings: Mapping[str, Any]) -> Scenario:
@@ -98,6 +117,8 @@ def validated(plan: Plan, change: Change) -> Change:
             raise RepeatError("action", number=number, numbers=[one for one in steps if steps[one].is_listed])
         if number in kills and steps[number].type != "kill-node":
             raise RepeatError("not-a-kill", number=number)
+    if change.transfer and change.transfer.at_us > plan.until_us + TRANSFER_DELAY_US_MAX:
+        raise RepeatError("late-transfer", most_us=TRANSFER_DELAY_US_MAX)
     secrets = SecretValues(Sealed(step.commands[0], {}) for step in plan.steps if change.edit)
     edit = {
         number: _validated_fields(steps[number], fields, secrets) for number, fields in change.edit.items()

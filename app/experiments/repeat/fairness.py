@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 from app.experiments.repeat.plan import OPERATIONS, SUBMISSIONS, Figures, Plan, Step
-from app.experiments.repeat.subject import CONSENSUS, Subject, group_of
+from app.experiments.repeat.subject import CONSENSUS, Subject, group_of, is_handover
 from app.experiments.repeat.trial import Outcome
 from app.experiments.repeat.workloads import at, behind, objects_of, workload_names
 from app.vocabulary.ids import SECOND
@@ -19,6 +19,8 @@ Pairs = Sequence[Sequence[Outcome]]
 PROBLEM = "problem:"
 """The prefix of a figure for a `Problem`: 0 if it had no episode, 1 if all have ended, and else `ONGOING`."""
 ONGOING = 2
+SLOWDOWN = "episode_latency_us"
+"""The figure that measures a slowdown: the mean latency of the operations since it began."""
 SKIPPED_SHARE_MAX = 0.2
 _NODE_LOSSES = ("last-node-down", "last-node-paused", "last-no-route")
 _PASSING_US = {"no-leader": 10 * SECOND, "requests-failing": 5 * SECOND}
@@ -78,19 +80,46 @@ def paired_figures(
     plans: Sequence[Plan], subject: Subject | None, pair: Sequence[Outcome], names: set[str]
 ) -> tuple[Figures, Figures]:
     """Return the figures of both sides for one seed. names: the result of `given_names`."""
-    sides, problems = [dict(one.figures) for one in pair], _problems(pair, names)
+    sides = [dict(one.figures) for one in pair]
+    by_latency = subject is None or subject.is_slowdown
+    pauses = [added_handovers(plans, side, pair[side]) if by_latency else [] for side in (0, 1)]
+    problems = _problems(pair, names, pauses)
     for side, (figures, outcome) in enumerate(zip(sides, pair, strict=True)):
         own, other = problems[side], problems[1 - side]
         figures |= {problem.figure: own[problem] for problem in own | other}
         figures["is_blocked"] = any(own[problem] == ONGOING > other[problem] for problem in own)
         figures["is_pending"] = outcome.is_pending(subject)
-        if subject:
+        figures["handover_us"] = sum(episode.cost.downtime_us for episode in pauses[side])
+        if _counts_latency(plans, subject, pair):
+            figures[SLOWDOWN] = figures.get("slowed_operation_us")
+        if subject and not subject.is_slowdown:
             figures[subject_figure(subject)] = subject.size(outcome.episodes, outcome.until_us)
             figures["is_ongoing"] = any(one.to_us is None for one in subject.among(outcome.episodes))
         for step in unmatched(plans[side], plans[1 - side]):
             if step.type in OPERATIONS:
                 _discount(figures, outcome.results[step.number].latency_us)
     return sides[0], sides[1]
+
+
+def _counts_latency(plans: Sequence[Plan], subject: Subject | None, pair: Sequence[Outcome]) -> bool:
+    """Return whether a slowing fault caused the subject or, without one, slowed the user's only work.
+
+    A longer timeout can turn an outage into a slowdown, which is no plain gain.
+    """
+    if subject and subject.is_slowdown:
+        return True
+    if plans[0].slowed_us != plans[1].slowed_us or not pair[0].figures.get("slowed_operation_us"):
+        return False
+    if subject:
+        return subject.has_slowing_cause
+    return not any(side.figures.get(name) for side in pair for name in ("job_us", "successful_requests"))
+
+
+def added_handovers(plans: Sequence[Plan], side: int, outcome: Outcome) -> list[Episode]:
+    """Return the pauses of the transfers that only one side makes. They are its price, and not a failure."""
+    handovers = list(filter(is_handover, outcome.episodes))
+    steps = unmatched(plans[side], plans[1 - side]) if handovers else []
+    return [one for one in handovers if any(step.may_be(one.origins[0]) for step in steps)]
 
 
 def advantage_of(side: int, plans: Sequence[Plan], pairs: Pairs) -> Advantage | None:
@@ -223,14 +252,16 @@ def _is_permanent(episode: Episode) -> bool:
     )
 
 
-def _problems(pair: Sequence[Outcome], names: set[str]) -> list[Counter[Problem]]:
+def _problems(
+    pair: Sequence[Outcome], names: set[str], ignored: Sequence[list[Episode]]
+) -> list[Counter[Problem]]:
     found = [Counter[Problem](), Counter[Problem]()]
-    for levels, outcome in zip(found, pair, strict=True):
+    for levels, outcome, pauses in zip(found, pair, ignored, strict=True):
         for episode in outcome.episodes:
             is_problem = (
                 episode.kind not in COSTS or episode.kind == "requests-failing" or _is_permanent(episode)
             )
-            if is_problem and not is_routine(episode):
+            if is_problem and not is_routine(episode) and episode not in pauses:
                 problem = problem_of(episode, names)
                 levels[problem] = max(levels[problem], ONGOING if is_lasting(episode, outcome) else 1)
     for own, other in (found, found[::-1]):

@@ -288,6 +288,8 @@ def _action_inputs(one: Plan, other: Plan, by_number: bool) -> Iterator[Input]:
         elif step := old or new:
             action, has = names.text(step), [bool(old), bool(new)]
             sides = [translate("repeat-side-action", action=action, has=side) for side in has]
+            if step.type == "transfer-leadership":
+                sides = [translate("repeat-side-transfer", time_us=step.at_us, has=side) for side in has]
             yield Input(action, [translate("repeat-taken", has=side) for side in has], sides)
     yield from _reordered(pairs, names)
 

@@ -8,6 +8,7 @@ from typing import Literal
 
 from app.experiments.repeat.effect import deviations
 from app.experiments.repeat.fairness import (
+    SLOWDOWN,
     Advantage,
     Pairs,
     advantage_of,
@@ -163,6 +164,8 @@ class Judgement:
         return [finding for finding in self.findings if finding.leaning > 0 and finding.measure.property]
 
     def _main(self) -> Finding:
+        if self.findings[0].name == SLOWDOWN:
+            return self.findings[0]
         if self.subject is None:
             work = (self.by_name[name] for name in _WORK)
             return next((one for one in work if any(one.means)), self.by_name["downtime_us"])

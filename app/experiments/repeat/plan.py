@@ -5,11 +5,13 @@ from __future__ import annotations
 from functools import lru_cache
 from typing import Any
 
-from msgspec import Struct
+from msgspec import UNSET, Struct, UnsetType
 
+from app.faults import commands_with
 from app.i18n import translate_code
 from app.scenarios import stored_scenario
 from app.vocabulary.errors import SynodError
+from app.vocabulary.fault_effects import SLOWING
 from app.vocabulary.ids import SECOND
 from app.world.report.model import Action
 from app.world.scenario import Scenario
@@ -23,6 +25,7 @@ ENTRIES_MAX = 500_000
 """The limit for the estimated length of one side's log. A simulation stops at twice as many."""
 SUBMISSIONS = ("submit-tasks", "submit-computation")
 OPERATIONS = ("put-key", "get-key", "compare-and-set", "delete-key", "append-key", "read-range", "transact")
+SLOWING_COMMANDS = commands_with(*SLOWING)
 COMPUTE_ROLES = ("holder", "fallback", "idle")
 SEEDS = 20
 SEEDS_MAX = 200
@@ -102,13 +105,24 @@ class Step(Struct, frozen=True):
 
 
 class Plan(Struct, frozen=True):
-    """scenario_text: the scenario as JSON. is_exact: the commands are applied as they were recorded."""
+    """scenario_text: the scenario as JSON. is_exact: the commands are applied as they were recorded.
+
+    removed_slowdown_us: the time of the other side's first slowing fault, if this side lacks it.
+    """
 
     scenario_text: str
     seed: int
     steps: list[Step]
     until_us: int
     is_exact: bool = False
+    removed_slowdown_us: int | UnsetType = UNSET
+
+    @property
+    def slowed_us(self) -> int | None:
+        """The time of the first fault that slows a disk or a link. Latency is measured from then on."""
+        if self.removed_slowdown_us is not UNSET:
+            return self.removed_slowdown_us
+        return next((step.at_us for step in self.steps if step.type in SLOWING_COMMANDS), None)
 
     @property
     def actions(self) -> list[Step]:

@@ -29,7 +29,7 @@ _EFFECTS = {
     OperationEnded,
     OperationsAbandoned,
 }
-_NOTHING_TO_REPAIR = ("nothing-to-heal", "all-healthy", "not-down", "not-paused")
+_NOTHING_TO_REPAIR = ("nothing-to-heal", "all-healthy", "not-down", "not-paused", "leads-already")
 
 
 class StepResult(Struct, omit_defaults=True):

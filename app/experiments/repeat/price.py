@@ -12,7 +12,7 @@ from statistics import median_low
 import msgspec
 
 from app.experiments.repeat.effect import typical_usage
-from app.experiments.repeat.fairness import dropped_rollouts, unmatched
+from app.experiments.repeat.fairness import added_handovers, dropped_rollouts, unmatched
 from app.experiments.repeat.ideas.actions import ADMINISTRATION, DISK_FAULTS
 from app.experiments.repeat.ideas.consensus import replicas_by_zone
 from app.experiments.repeat.ideas.defaults import altered_settings
@@ -47,6 +47,9 @@ def added_costs(judgement: Judgement) -> Iterator[str]:
     if "rollout-stalled" in lasting_kinds(judgement.pairs, 1) - lasting_kinds(judgement.pairs, 0):
         yield translate("repeat-price-stalled")
     yield from _displaced_pods(judgement)
+    handovers = (one for pair in judgement.pairs for one in added_handovers(judgement.plans, 1, pair[1]))
+    if pauses_us := [episode.cost.downtime_us for episode in handovers]:
+        yield translate("repeat-price-handover", length_us=median_low(pauses_us))
 
 
 def _displaced_pods(judgement: Judgement) -> Iterator[str]:
@@ -195,6 +198,9 @@ def _command_amounts(plan: Plan) -> Amounts:
     switches = [command for command in commands if command["type"] == "set-authentication"]
     amounts["authentication"] = all(switch.get("on") for switch in switches)
     amounts["repair"] = sum(command["type"] == "restart-node" for command in commands)
+    transfers = [step for step in plan.actions if step.type == "transfer-leadership"]
+    amounts["transfer"] = sum(bool(step.roles) for step in transfers)
+    amounts["preferred-leader"] = len(transfers) - amounts["transfer"]
     amounts["out-of-service"] = sum(command.get("key") == OUT_OF_SERVICE for command in commands)
     amounts["pool"] = sum(command["max"] for command in commands if command["type"] == "set-node-pool")
     operations = [command for command in commands if command["type"] in OPERATIONS]

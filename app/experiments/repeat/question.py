@@ -11,7 +11,7 @@ from msgspec.structs import replace
 
 from app.experiments.repeat.change import Change, both_sides, validated
 from app.experiments.repeat.plan import Plan, RepeatError
-from app.experiments.repeat.subject import Subject, subject_of, worst_subject
+from app.experiments.repeat.subject import Subject, is_slowdown, subject_of, worst_subject
 from app.experiments.repeat.suggestions import suggest
 from app.experiments.repeat.text import problem_text
 from app.experiments.repeat.timing import UNSHORTENED_US_MAX, entry_rate, require_within_limit, settle_us
@@ -75,12 +75,8 @@ class Question(Struct, frozen=True):
             matches.sort(key=lambda one: one.affected[:1] != known.affected[:1])
             subject = subject_of(matches[0], episodes) if matches else subject
         unextended = replace(plan, until_us=min(plan.until_us, self._settled_us(self.plan)))
-        return Baseline(
-            plan,
-            subject or worst_subject(unextended, episodes) or worst_subject(plan, episodes),
-            episodes,
-            outcome,
-        )
+        subject = subject or worst_subject(unextended, episodes) or worst_subject(plan, episodes)
+        return Baseline(plan, subject and _measured(subject, plan, outcome), episodes, outcome)
 
     def addressed_episode(self, baseline: Baseline, change: Change) -> Episode | None:
         """Return the episode for which a validated change is suggested, so that Watch agrees with the list."""
@@ -103,7 +99,8 @@ class Question(Struct, frozen=True):
         if outcome.is_pending(subject):
             is_long = self.is_long(plan, BASELINE_ENTRIES_MAX)
             outcome = yield from simulate(Trial(plan, is_long, self.settles, subject))
-        return Baseline(replace(plan, until_us=outcome.until_us), subject, baseline.episodes, outcome)
+        plan = replace(plan, until_us=outcome.until_us)
+        return Baseline(plan, _measured(subject, plan, outcome), baseline.episodes, outcome)
 
     def sides(
         self, baseline: Baseline, change: Change, simulate: Simulate
@@ -128,3 +125,9 @@ class Question(Struct, frozen=True):
         """Return the earliest end of the comparison."""
         last_us = max((step.at_us for step in plan.actions), default=0)
         return max(plan.until_us, last_us + settle_us(plan.scenario())) if self.settles else plan.until_us
+
+
+def _measured(subject: Subject, plan: Plan, outcome: Outcome) -> Subject:
+    """Return a subject that says whether latency measures it. That takes operations that were answered."""
+    has_latency = bool(outcome.figures.get("slowed_operation_us"))
+    return replace(subject, is_slowdown=has_latency and is_slowdown(plan, subject, outcome.episodes))

@@ -49,41 +49,26 @@ def other_subject_text(listed: Subject | None, addressed: Subject | None) -> str
     return translate_code("episode", f"name-{addressed.episode.kind}")
 
 
-def describe_row(
-    title: str, plans: Sequence[Plan], subject: Subject | None, pairs: Pairs, is_final: bool
-) -> Plain:
+def describe_row(title: str, plans: Sequence[Plan], subject: Subject | None, pairs: Pairs) -> Plain:
+    """pairs: all of the row's seeds, or none while it is unfinished, because the first few could mislead."""
     row: Plain = dict.fromkeys(("label", "sentence", "effects", "price", "figure"), "")
     row |= {"title": title, "verdict": None, "fate": None, "means": [], "texts": [], "until_us": 0}
     if not pairs:
         return row
     judgement = Judgement(plans, subject, pairs)
-    found = conclude(judgement, [translate("compare-as-it-was"), title], is_final)
+    found = conclude(judgement, [translate("compare-as-it-was"), title], True)
     row |= {name: getattr(found, name) for name in ("verdict", "fate", "label", "sentence", "effects")}
     if found.verdict and found.figures[0].name != judgement.main.name:
         row["effects"] = capitalized(found.sentence.removeprefix(title + translate("list-colon")))
-    if not _is_cut_short(judgement):
-        row |= {"means": judgement.main.means, "texts": row_of(judgement, judgement.main, False).texts}
     return row | {
+        "means": judgement.main.means,
+        "texts": row_of(judgement, judgement.main, False).texts,
         "price": capitalized(found.price),
         "figure": capitalized(figure_label(judgement, judgement.main.name)),
         "is_broken": judgement.as_asked.is_broken,
         "gain": judgement.as_asked.gain if found.verdict in ("better", "mixed") else 0,
         "until_us": plans[0].until_us,
     }
-
-
-def _is_cut_short(judgement: Judgement) -> bool:
-    """Return whether the original stopped while both sides' figures were growing, and only the other went on.
-
-    This happens before the first seed, when a row is compared with the baseline of the whole list.
-    """
-    (old, new), subject = judgement.pairs[0], judgement.subject
-    if old.until_us >= new.until_us:
-        return False
-    if subject is None:
-        return any(judgement.main.open)
-    goes_on = any(to_us > old.until_us for _, to_us in subject.periods(new.episodes, new.until_us))
-    return goes_on and bool(judgement.figures[0][0]["is_ongoing"])
 
 
 def in_order(rows: list[Plain], suggested: int) -> list[Plain]:

@@ -14,6 +14,7 @@ from app.experiments.repeat.ideas import (
     consensus,
     containers,
     defaults,
+    leadership,
     nodes,
     requests,
     scaling,
@@ -128,8 +129,9 @@ _LOST_NODE: dict[Object, Row] = {
 _SEPARATED_NODE: dict[Object, Row] = {**_LOST_NODE, "workload": (*_LOST_WORKLOAD, nodes.slower_detection)}
 _BROKEN_LINKS = (consensus.pre_vote, consensus.check_quorum, consensus.shorter_timeout)
 _SLOWNESS: dict[Object, Row] = {
-    "leader":   _SLOW_REPLICAS,
+    "leader":   (*_SLOW_REPLICAS, leadership.healthy_leader),
     "quorum":   _SLOW_REPLICAS,
+    "clients":  (leadership.healthy_leader,),
     "workload": (consensus.faster_disk, nodes.slower_detection),
     "pods":     (consensus.faster_disk, nodes.slower_detection),
     "requests": (requests.retries, consensus.faster_disk),
@@ -232,6 +234,8 @@ FOR_PODS: Row = (defaults.kubernetes_settings,)
 
 FOR_WORK: Row = (
     containers.native_sidecars,
+    leadership.healthy_leader,
+    leadership.nearest_leader,
     consensus.faster_disk,
     actions.sound_network,
     actions.sound_disks,

@@ -11,6 +11,7 @@ from app.experiments.repeat.plan import Figures, Period
 from app.vocabulary.background import is_background_name
 from app.world.report.context import Context
 from app.world.report.figures import figures_of
+from app.world.report.latencies import Latencies
 from app.world.report.model import Cost, Episode
 
 _GROWING = (
@@ -87,6 +88,14 @@ class Skips:
             self._added[key] += max(0, total - first.totals[key]) * length_us // (last.at_us - first.at_us)
         from_us = self.plan_us(last.at_us)
         self.gaps.append((from_us, from_us + length_us))
+
+    def operations(self) -> tuple[int, int]:
+        """Return the number of answered operations so far, and the sum of their latencies."""
+        simulated = self._context.latencies.get("operations", Latencies())
+        return (
+            simulated.count + self._added[0, "answered_operations"],
+            simulated.total_us + self._added[0, "operation_mean_us"],
+        )
 
     def plan_us(self, at_us: int) -> int:
         """Convert a time of the simulation to that of the plan."""

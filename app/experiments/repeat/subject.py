@@ -7,7 +7,7 @@ from itertools import chain, pairwise
 
 from msgspec import Struct
 
-from app.experiments.repeat.plan import Period, Plan
+from app.experiments.repeat.plan import OPERATIONS, SLOWING_COMMANDS, SUBMISSIONS, Period, Plan
 from app.vocabulary.ids import SECOND
 from app.world.report.detectors.sustaining import is_about_kubernetes
 from app.world.report.incidents import COSTS, by_incident, incident_key, is_routine, merged_periods, ranked
@@ -23,6 +23,9 @@ GROUPS = {
     **dict.fromkeys(("task-unschedulable", "task-interrupted", "task-backoff"), "tasks"),
 }
 """Kinds that are forms of one problem, so that turning one into another cures nothing."""
+_STALLS = ("leader-stalled", "clients-cut-off")
+_PROLONGING = (*SLOWING_COMMANDS, *OPERATIONS, *SUBMISSIONS, "set-rate", "set-background")
+"""The actions that cannot end a slowdown."""
 
 
 class Subject(Struct, frozen=True):
@@ -31,12 +34,14 @@ class Subject(Struct, frozen=True):
     others: the keys of the run's other incidents that have a cause. Their episodes do not count.
     is_addressed: the change is a suggested remedy for it.
     asked: the subject of the question, if the remedy addresses another.
+    is_slowdown: the episode is a brief stall of a cluster that is slow, so it is measured by latency.
     """
 
     episode: Episode
     is_addressed: bool = False
     asked: Subject | None = None
     others: list[str] = []
+    is_slowdown: bool = False
 
     @property
     def cost(self) -> str:
@@ -45,7 +50,12 @@ class Subject(Struct, frozen=True):
     @property
     def is_outage(self) -> bool:
         """Whether its size is downtime. The pods of a crash loop also serve now and then."""
-        return self.episode.severity == "outage" and not self.cost and self.episode.kind != "crash-loop"
+        has_other_size = self.cost or self.is_slowdown or self.episode.kind == "crash-loop"
+        return self.episode.severity == "outage" and not has_other_size
+
+    @property
+    def has_slowing_cause(self) -> bool:
+        return any(action.code in SLOWING_COMMANDS for action in self.episode.origins[:1])
 
     def among(self, episodes: Iterable[Episode]) -> list[Episode]:
         """Return the episodes that correspond to it."""
@@ -80,6 +90,8 @@ def group_of(episode: Episode) -> str:
 def worst_subject(plan: Plan, episodes: Sequence[Episode]) -> Subject | None:
     """Return the worst episode, or None for the user's work. A Job that only queues or retries is work."""
     for one in chain(*by_incident(episodes, plan.until_us)):
+        if is_handover(one) and plan.slowed_us is not None and plan.slowed_us < one.from_us:
+            continue  # It is the cure of a slowdown, which need not have an episode.
         is_shut_out = one.kind == "task-unschedulable" and any(
             action.code.endswith("-node") for action in one.actions
         )
@@ -87,6 +99,29 @@ def worst_subject(plan: Plan, episodes: Sequence[Episode]) -> Subject | None:
         if not (is_delay and any(name.startswith("Job/") for name in one.affected)):
             return subject_of(one, episodes)
     return None
+
+
+def is_handover(episode: Episode) -> bool:
+    """Return whether an episode is the pause of a completed transfer of the leadership."""
+    is_pause = episode.kind == "no-leader" and episode.to_us is not None
+    return is_pause and [action.code for action in episode.origins[:1]] == ["transfer-leadership"]
+
+
+def is_slowdown(plan: Plan, subject: Subject, episodes: Sequence[Episode]) -> bool:
+    """Return whether a slowing fault caused the subject, and the cluster served most of the time meanwhile."""
+    if subject.episode.kind not in _STALLS or not subject.has_slowing_cause:
+        return False
+    cause = subject.episode.origins[0]
+    repairs_us = (
+        step.at_us for step in plan.actions if step.at_us > cause.at_us and step.type not in _PROLONGING
+    )
+    end_us = next(repairs_us, plan.until_us)
+    outages = (one for one in episodes if group_of(one) == CONSENSUS)
+    down_us = sum(
+        max(0, min(to_us, end_us) - max(from_us, cause.at_us))
+        for from_us, to_us in merged_periods(_periods(outages, plan.until_us))
+    )
+    return 2 * down_us < end_us - cause.at_us
 
 
 def subject_of(episode: Episode, episodes: Sequence[Episode]) -> Subject:

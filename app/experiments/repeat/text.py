@@ -9,7 +9,7 @@ from statistics import mode
 
 from msgspec import Struct
 
-from app.experiments.repeat.fairness import Pairs, Problem, is_lasting, missed_action, problem_of
+from app.experiments.repeat.fairness import SLOWDOWN, Pairs, Problem, is_lasting, missed_action, problem_of
 from app.experiments.repeat.ideas.consensus import replicas_by_zone
 from app.experiments.repeat.inputs import action_text
 from app.experiments.repeat.judgement import SEEDS_MIN, SIMILAR, SLIGHT, Fate, Judgement
@@ -71,11 +71,7 @@ def conclude(judgement: Judgement, names: Sequence[str], is_final: bool) -> Conc
     qualified = [translate("repeat-verdict-qualified")] * bool(failures)
     price = translate("episode-semicolon").join(dict.fromkeys(_prices(judgement)))
     if not has_verdict:
-        differing = (one for one in listed if _differs_widely(one))
-        change = _change(judgement, next(differing, _leading(judgement)))
-        opening = translate(
-            "repeat-verdict-none", name=names[1], change=change, count=len(pairs), final=is_final
-        )
+        opening = translate("repeat-verdict-none", name=names[1], count=len(pairs), final=is_final)
         sentence = _joined([opening, *qualified])
         return Conclusion(None, sentence, rows, notes, price=price)
     if judgement.subject and 0 < (count := sum(map(bool, judgement.main.values[0]))) < len(pairs):
@@ -84,11 +80,6 @@ def conclude(judgement: Judgement, names: Sequence[str], is_final: bool) -> Conc
     sentence = _joined([_opening(judgement, names[1]), effects])
     rest, label = _rest(listed, pairs), _verdict_label(judgement)
     return Conclusion(judgement.verdict, sentence, rows, notes, rest, label, judgement.fate, effects, price)
-
-
-def _differs_widely(finding: Finding) -> bool:
-    old, new = finding.means
-    return old is not None and new is not None and abs(new - old) > max(old, new) / 4
 
 
 def names_as_run(judgement: Judgement, names: Sequence[str]) -> list[str]:
@@ -118,6 +109,8 @@ def capitalized(text: str) -> str:
 
 
 def figure_label(judgement: Judgement, name: str) -> str:
+    if name == SLOWDOWN:
+        return translate("repeat-figure-slowdown")
     if (subject := judgement.subject) and name.startswith("episode_"):
         counted = (one for pair in judgement.pairs for side in pair for one in subject.among(side.episodes))
         # The cluster serves between the elections of a loop.
@@ -161,6 +154,8 @@ def _worth_listing(judgement: Judgement) -> Iterator[Finding]:
     for one in judgement.findings:
         if one is judgement.main:
             yield one
+        elif one.name == "operation_mean_us" and SLOWDOWN in judgement.by_name:
+            continue  # It says the same, diluted by the healthy time.
         elif one.name == "leaderless_us":
             if judgement.by_name["downtime_us"].trend == "open" and one.trend in _CLEAR:
                 yield one
@@ -249,12 +244,9 @@ def _opening(judgement: Judgement, name: str) -> str:
         return _joined([sentence, capitalized(fields["change"]) + translate("list-stop")])
     if subject or judgement.fate == "too-early":
         kind = translate_code("episode", f"name-{subject.episode.kind}") if subject else ""
-        what = translate(
-            "repeat-subject",
-            kind=kind,
-            form="work" if not subject else "outage" if subject.is_outage else "other",
-        )
-        cost = bool(subject and subject.cost)
+        form = "work" if not subject else "outage" if subject.is_outage else "other"
+        what = translate("repeat-subject", kind=kind, form="slowdown" if leading.name == SLOWDOWN else form)
+        cost = bool(subject and (subject.cost or subject.is_slowdown))
         sentence = translate_code(
             "repeat", f"fate-{judgement.fate}", fields | {"subject": what, "cost": cost}
         )
@@ -330,7 +322,7 @@ def _ending(judgement: Judgement) -> Iterator[str]:
 def _other_forms(judgement: Judgement) -> Iterator[str]:
     """Say what the second side's figure counts, if none of it is the problem that the opening names."""
     subject = judgement.subject
-    if subject is None or subject.is_outage or subject.cost:
+    if subject is None or subject.is_outage or subject.cost or subject.is_slowdown:
         return
     kinds = {episode.kind for pair in judgement.pairs for episode in subject.among(pair[1].episodes)}
     if kinds and subject.episode.kind not in kinds:

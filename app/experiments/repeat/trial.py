@@ -60,7 +60,8 @@ class Trial(Struct, frozen=True):
 class Outcome(Struct, omit_defaults=True):
     """All times are those of the plan, except in `commands`.
 
-    figures: the report's, and `healthy_operation_us`. It is empty if the log grew past the limit.
+    figures: the report's, and the mean latency of operations before the first fault (`healthy_operation_us`) and after
+        `Plan.slowed_us` (`slowed_operation_us`). It is empty if the log grew past the limit.
     unsettled: "consensus" and "pods", if these could still change at the end.
     doubts: what the request model may get wrong, as in `Backends`.
     commands: `{at_us, command}` as they were applied.
@@ -132,6 +133,7 @@ class _Simulation:
         self._entries = self._acted_us = 0
         self._finished: tuple[int, int | None] = 0, None
         self._healthy_us: int | None = None
+        self._before_slowdown: tuple[int, int] | None = None
         self._usage: dict[str, Usage] = {}
 
     def run(self) -> Outcome:
@@ -139,12 +141,15 @@ class _Simulation:
         runner.start()
         self._sample()
         wait = initial_wait(self._plan) if self._trial.skips_wait else None
-        for at_us in [*sorted({step.at_us for step in self._plan.actions}), None]:
-            if wait and wait.to_us == at_us:
+        slowed_us, actions_us = self._plan.slowed_us, {step.at_us for step in self._plan.actions}
+        for at_us in [*sorted(actions_us if slowed_us is None else {*actions_us, slowed_us}), None]:
+            if wait and wait.to_us == at_us and self._before_slowdown is None:
                 self._skip_wait(wait)
             self._advance(self._plan.until_us if at_us is None else at_us)
             if is_healthy := is_healthy and not context.faults and not context.downtime.count:
                 self._healthy_us = figures_of(context, runner.now_us).performance.operation_mean_us
+            if at_us is not None and at_us == slowed_us:
+                self._before_slowdown = self._skips.operations()
             runner.run(runner.now_us)
             self._acted_us = self._acted_us if at_us is None else at_us
         return self._settle() if self._trial.settles else self._outcome()
@@ -224,11 +229,18 @@ class _Simulation:
             return True
         return any(outcome.is_pending(Subject(outage)) for outage in outages if outage.to_us is None)
 
+    def _slowed_operation_us(self) -> int | None:
+        if self._before_slowdown is None:
+            return None
+        (count, total_us), (earlier, earlier_us) = self._skips.operations(), self._before_slowdown
+        return (total_us - earlier_us) // (count - earlier) if count > earlier else None
+
     def _outcome(self) -> Outcome:
         runner, skips, outlook = self._runner, self._skips, self._outlook()
         report = complete_report(self._world, runner.now_us)
         figures = skips.figures(counted_figures(report), runner.now_us) | {
-            "healthy_operation_us": self._healthy_us
+            "healthy_operation_us": self._healthy_us,
+            "slowed_operation_us": self._slowed_operation_us(),
         }
         results = self._player.results
         planned_us = {

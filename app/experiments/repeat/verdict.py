@@ -9,7 +9,7 @@ from typing import Literal, NamedTuple
 
 from msgspec import Struct
 
-from app.experiments.repeat.fairness import ONGOING, PROBLEM
+from app.experiments.repeat.fairness import ONGOING, PROBLEM, SLOWDOWN
 from app.experiments.repeat.plan import SEEDS, Figures
 from app.vocabulary.ids import MS
 
@@ -60,6 +60,7 @@ _REQUESTS = ("successful_requests", "failed_requests")
 MEASURES = {
     "episode_us": Measure("", open_if="is_ongoing"),
     "episode_cost": Measure(""),
+    SLOWDOWN: Measure("performance", _OPERATIONS, role="latency"),
     "violated_checks": Measure("consistency"),
     "accepted_forgeries": Measure("security"),
     "downtime_us": Measure("availability", open_if="is_down"),
@@ -156,9 +157,9 @@ def compare_figures(pairs: Sequence[Pair]) -> list[Finding]:
 
 
 def deciding(findings: Sequence[Finding]) -> list[Finding]:
-    """Return the findings that decide the verdict. Latency does so only if no failure is at stake."""
+    """Return the findings that decide the verdict. Latency does so only in a slowdown, or if no failure is at stake."""
     clear = [one for one in findings if one.trend in ("better", "worse")]
-    failures = [one for one in clear if one.measure.role == "failure"]
+    failures = [one for one in clear if one.measure.role == "failure" or one.name == SLOWDOWN]
     return failures if failures or findings[0].name.startswith("episode_") else clear
 
 
@@ -210,6 +211,8 @@ def _sign(name: str, pair: Pair) -> int:
     old, new = pair[0].get(name), pair[1].get(name)
     if old is None or new is None:
         return 0
+    if name == "downtime_us":
+        old, new = old - (pair[0].get("handover_us") or 0), new - (pair[1].get("handover_us") or 0)
     is_continuous = name.endswith("_us") or name in ("messages", "unserved_requests")
     if abs(new - old) <= min(TOLERANCE * max(old, new) * is_continuous, TOLERANCE_US_MAX):
         return 0

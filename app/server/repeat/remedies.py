@@ -25,7 +25,6 @@ from app.experiments.repeat.remedy_list import (
 )
 from app.experiments.repeat.remedy_table import FREE
 from app.experiments.repeat.suggestions import suggest
-from app.experiments.repeat.trial import Outcome
 from app.experiments.workers.interface import WorkerPool
 from app.experiments.workers.tasks import Task
 from app.history.ownership import creator
@@ -52,13 +51,11 @@ class _Row:
 
     baseline: its subject is the episode that the change addresses.
     suggestion: None for the user's own change.
-    first: the outcome with the run's own seed.
     """
 
     baseline: Baseline
     change: Change
     suggestion: Suggestion | None = None
-    first: Outcome | None = None
     seeds: Seeds | None = None
     is_done: bool = False
     error: str = ""
@@ -153,33 +150,29 @@ class Remedies:
         return job
 
     def _test(self, inquiry: _Inquiry, pool: WorkerPool) -> Task[None]:
-        """Give every row a provisional figure, and then each its verdict."""
+        """Finish the rows one by one, so that the first verdict comes early."""
         question, simulate = inquiry.question, partial(self._results.outcome, pool=pool)
         baseline = yield from question.baseline(simulate)
         rows = call_in_thread(lambda: _rows(question, baseline, inquiry.tried))
         inquiry.baseline, inquiry.rows = baseline, rows
-        for stage in (self._estimate, self._simulate_seeds):
-            for row in rows:
-                inquiry.require_interest()
-                try:
-                    if not row.is_done:
-                        yield from stage(inquiry, row, pool)
-                except RepeatError as error:
-                    row.seeds, row.error, row.is_done = None, error.sentence, True
+        for row in rows:
+            inquiry.require_interest()
+            try:
+                if not row.is_done:
+                    yield from self._test_row(inquiry, row, pool)
+            except RepeatError as error:
+                row.seeds, row.error = None, error.sentence
+            row.is_done = True
 
-    def _estimate(self, inquiry: _Inquiry, row: _Row, pool: WorkerPool) -> Task[None]:
+    def _test_row(self, inquiry: _Inquiry, row: _Row, pool: WorkerPool) -> Task[None]:
         question, simulate = inquiry.question, partial(self._results.outcome, pool=pool)
         question.check(row.change)
         if row.suggestion:
             row.baseline = yield from question.focused(row.baseline, row.suggestion.episode, simulate)
-        plans, row.first = yield from question.sides(row.baseline, row.change, simulate)
-        row.seeds = self._results.seeds_of(plans)
-        row.seeds.request(inquiry.seeds, True, row.first.entries)
-
-    def _simulate_seeds(self, inquiry: _Inquiry, row: _Row, pool: WorkerPool) -> Task[None]:
-        assert row.seeds is not None
-        yield from self._results.simulate(row.seeds, row.baseline.subject, pool, inquiry.require_interest)
-        row.is_done = True
+        plans, first = yield from question.sides(row.baseline, row.change, simulate)
+        row.seeds = seeds = self._results.seeds_of(plans)
+        seeds.request(inquiry.seeds, True, first.entries)
+        yield from self._results.simulate(seeds, row.baseline.subject, pool, inquiry.require_interest)
 
 
 def _may_read(job: Job, run: str) -> bool:
@@ -215,10 +208,8 @@ def _describe(inquiry: _Inquiry, baseline: Baseline, row: _Row) -> Plain:
     key, described = row.described
     if key != (key := (seeds and seeds.wanted, len(pairs), is_done, current_locale())):
         title = title_of(baseline.plan, row.change, row.suggestion)
-        shown = pairs or ([[row.baseline.outcome, row.first]] if seeds and row.first else [])
-        described = describe_row(
-            title, seeds.plans if seeds else [], row.baseline.subject, shown, is_done
-        ) | {
+        shown = pairs if is_done else []
+        described = describe_row(title, seeds.plans if seeds else [], row.baseline.subject, shown) | {
             "subject": other_subject_text(baseline.subject, row.baseline.subject),
             "change": msgspec.to_builtins(row.change, str_keys=True),
             "done": len(pairs),

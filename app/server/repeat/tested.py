@@ -46,7 +46,7 @@ class TestedChanges:
             if link and link.change and link.version == self._repetitions.results.version:
                 seeds = self._repetitions.results.seeds_of(link.plans)
                 title, pairs = title_of(link.plans[0], link.change, None), seeds.pairs(seeds.stored.finished)
-                row = call_in_thread(partial(describe_row, title, link.plans, link.subject, pairs, True))
+                row = call_in_thread(partial(describe_row, title, link.plans, link.subject, pairs))
                 yield TestedChange(link.change, link.source_until_us, link.episode, link.subject, row)
 
 

@@ -6,7 +6,7 @@ from typing import Annotated, Any, Literal
 
 from pydantic import BaseModel, Field
 
-from app.experiments.repeat.change import Change
+from app.experiments.repeat.change import Change, Transfer
 from app.experiments.repeat.judgement import SEEDS_MIN, Fate
 from app.experiments.repeat.plan import COMMANDS_MAX, SEEDS_MAX
 from app.experiments.repeat.text import Conclusion, Row
@@ -38,12 +38,20 @@ class RepeatQuery(UntilQuery):
     episode: int | None = None
 
 
+class AddedTransfer(Strict):
+    """node: the next leader, by default a follower without a fault."""
+
+    at_us: Time
+    node: str = Field("", max_length=64)
+
+
 class RunChange(Strict):
     """Actions are given by their numbers.
 
     edit: new values for the fields of an action's command; null removes a field. pin: keep the recorded names.
     restart: the kills whose nodes are restarted 15 s later.
     out_of_service: the kills whose compute nodes get the out-of-service taint 15 s later.
+    transfer: a transfer of the leadership to add, at most 60 s after the end of the run.
     """
 
     settings: SettingsField = {}
@@ -52,10 +60,12 @@ class RunChange(Strict):
     pin: Numbers = []
     restart: Numbers = []
     out_of_service: Numbers = []
+    transfer: AddedTransfer | None = None
 
     def to_change(self) -> Change:
         edit = {int(number): fields for number, fields in self.edit.items()}
-        return Change(self.settings, self.remove, edit, self.pin, self.restart, self.out_of_service)
+        transfer = Transfer(self.transfer.at_us, self.transfer.node) if self.transfer else None
+        return Change(self.settings, self.remove, edit, self.pin, self.restart, self.out_of_service, transfer)
 
 
 class NewRepetition(RunChange):

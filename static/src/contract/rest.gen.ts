@@ -1,5 +1,11 @@
 // Generated from the models in app/web/api by `python -m app.generate`. Do not edit.
 
+/** node: the next leader, by default a follower without a fault. */
+export interface AddedTransfer {
+  at_us: number;
+  node?: string;
+}
+
 /**
  * While the state is "replaying", request it again.
  *
@@ -1112,6 +1118,7 @@ export interface NewRepetition {
   seed?: number | null;
   settings?: Readonly<Record<string, unknown>>;
   settle?: boolean;
+  transfer?: AddedTransfer | null;
   until_us?: number | null;
 }
 
@@ -1925,6 +1932,7 @@ export interface RuleLineModel {
  * edit: new values for the fields of an action's command; null removes a field. pin: keep the recorded names.
  * restart: the kills whose nodes are restarted 15 s later.
  * out_of_service: the kills whose compute nodes get the out-of-service taint 15 s later.
+ * transfer: a transfer of the leadership to add, at most 60 s after the end of the run.
  */
 export interface RunChange {
   edit?: Readonly<Record<string, unknown>>;
@@ -1933,6 +1941,7 @@ export interface RunChange {
   remove?: readonly number[];
   restart?: readonly number[];
   settings?: Readonly<Record<string, unknown>>;
+  transfer?: AddedTransfer | null;
 }
 
 /**

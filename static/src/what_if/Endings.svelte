@@ -3,19 +3,31 @@
 What became of one write in each of two runs. It replaces the verdict when a comparison is about that write.
 -->
 <script lang="ts">
+  import { onDestroy } from 'svelte';
   import type { RunSummary } from '../contract/rest.gen';
   import { ui } from '../i18n';
+  import { compareText } from '../page/repeat';
   import { errorText } from '../wire/request_error';
   import { getJson, runPath } from '../wire/rest';
-  import { retryWithBackoff } from '../wire/retry';
+  import { poll } from '../wire/retry';
 
   const { runs, seq }: { runs: readonly string[]; seq: number } = $props();
 
+  const [POLL_MS, PATIENCE_MS] = [100, 30_000];
+  let isShown = true;
+  onDestroy(() => (isShown = false));
+
+  /** Each request reads more of a long log. */
   async function summaryOf(run: string, query = ''): Promise<RunSummary> {
-    for (;;) {
-      const summary = await retryWithBackoff(() => getJson<RunSummary>(`${runPath(run)}/summary${query}`));
-      if (summary.complete) return summary;
-    }
+    const deadlineMs = Date.now() + PATIENCE_MS;
+    const summary = await poll(
+      () => getJson<RunSummary>(`${runPath(run)}/summary${query}`),
+      ({ complete }) => complete,
+      POLL_MS,
+      { isWanted: () => isShown && Date.now() < deadlineMs },
+    );
+    if (summary === undefined) throw new Error(compareText('ending-late'));
+    return summary;
   }
 
   /** A run that went on for much longer than the other may no longer have the outcome at its end. */

@@ -71,7 +71,7 @@ One row for each tested change: its figure, verdict and price. Rows keep their h
               {@render figure(
                 barOf(row, list.mean),
                 texts[1],
-                !verdict ? 'provisional' : verdict === 'unclear' ? null : fate,
+                verdict === 'unclear' ? null : fate,
               )}
               {#if done && texts[0] && texts[0] !== list.text}
                 <!-- A row may have more seeds or a longer period than the first. -->
@@ -88,7 +88,7 @@ One row for each tested change: its figure, verdict and price. Rows keep their h
             {:else}
               <label>
                 <progress value={done} max={seeds}></progress>
-                <small>{compareText('progress', { done, total: seeds })}</small>
+                <small>{compareText('progress')}</small>
               </label>
             {/if}
           </td>
@@ -157,8 +157,7 @@ One row for each tested change: its figure, verdict and price. Rows keep their h
   thead th,
   small,
   .original th,
-  .price,
-  [data-tone='provisional'] {
+  .price {
     color: var(--ink-3);
   }
   .problem {
@@ -192,10 +191,6 @@ One row for each tested change: its figure, verdict and price. Rows keep their h
     height: 0.86em;
     border-radius: 3px;
     background: var(--link);
-  }
-  [data-tone='provisional'] i {
-    background: none;
-    box-shadow: inset 0 0 0 1px var(--link);
   }
   [data-tone='shorter'] i {
     background: var(--good);

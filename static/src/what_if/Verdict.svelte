@@ -47,7 +47,7 @@ The result of a comparison: one sentence, the inputs and figures that differ, an
     {#if result?.state === 'running'}
       <label>
         <progress value={result.done} max={result.seeds}></progress>
-        {compareText('progress', { done: result.done, total: result.seeds })}
+        {compareText('progress')}
       </label>
       {#if canAct}<button class="button small" onclick={() => comparison.cancel()}>
           {compareText('stop')}

@@ -8,6 +8,7 @@ repeat-error-edit = Action { $number }: { $problem }
 repeat-error-no-change = This changes nothing, because the run already has these values.
 repeat-error-experiment = There is no experiment "{ $name }". The experiments are { $names }.
 repeat-error-suggest-seed = --suggest compares many seeds, so it cannot be combined with --seed.
+repeat-error-late-transfer = An added transfer of the leadership must come at most { $most_us } after the end of the run.
 repeat-error-not-a-kill = Action { $number } kills no node, so there is nothing to restart or to mark out of service.
 
 repeat-action = "{ $action }" at { $time_us }
@@ -188,6 +189,8 @@ repeat-idea-odd-spread = spread { $total } replicas over 3 { $kind ->
     [regions] regions
    *[zones] zones
   }
+repeat-idea-move-leader = move the leadership to a healthy replica after { $delay_us }
+repeat-idea-nearest-leader = keep the leader in { $region }
 repeat-idea-restart = bring the lost nodes back within { $delay_us }
 repeat-idea-out-of-service = mark the killed nodes out of service after { $delay_us }
 repeat-idea-no-bugs = switch the planted bugs off
@@ -265,6 +268,10 @@ repeat-side-network-authentication = { $value ->
     [yes] with authentication
    *[no] without authentication
   }
+repeat-side-transfer = { $has ->
+    [yes] the leader moves at { $time_us }
+   *[no] the leader stays
+  }
 repeat-side-action = { $has ->
     [yes] with
    *[no] without
@@ -295,7 +302,7 @@ repeat-name-original = the original
 repeat-name-unchanged = no change
 
 repeat-verdict-none = { $final ->
-    [no] { $name }: { $change } so far. A difference in a few runs can be luck.
+    [no] { $name }: no verdict yet. A difference in a few runs can be luck.
    *[yes] No verdict: { $count } { $count ->
     [one] seed
    *[other] seeds
@@ -414,6 +421,7 @@ repeat-question = we were to { $title }
 repeat-subject = { $form ->
     [work] the work
     [outage] the outage
+    [slowdown] the slowdown
    *[other] the problem "{ $kind }"
   }
 repeat-fate-gone = { $name }: { $subject } is gone, as { $change }.
@@ -435,6 +443,7 @@ repeat-figure-length = { $outage ->
     [pods] time without a serving pod
    *[no] time with the problem
   }
+repeat-figure-slowdown = mean latency after the fault
 repeat-figure-cost = { $label } in this incident
 repeat-label-better = Better
 repeat-label-slightly-better = Slightly better
@@ -571,6 +580,9 @@ repeat-price-displaced = { $workload } runs { $count } { $count ->
 repeat-price-stalled = the rollout stalls unfinished
 repeat-price-left-out = the purpose of { $action } is not achieved
 repeat-price-restored = any benefit of your value of { $field } is lost
+repeat-price-transfer = someone must notice the slow leader
+repeat-price-preferred-leader = someone must move the leadership back after each election
+repeat-price-handover = no leader for { $length_us } during the transfer
 repeat-price-repair = someone or something must repair a node that fast
 repeat-price-out-of-service = someone must confirm that the node is shut down, and remove the taint later
 repeat-price-idle-pods = the autoscaler keeps { $count } more { $count ->

@@ -8,6 +8,7 @@ repeat-error-edit = 操作 { $number }：{ $problem }
 repeat-error-no-change = 这项改动不会改变任何内容，因为该运行已经使用这些值。
 repeat-error-experiment = 没有名为“{ $name }”的实验。现有实验：{ $names }。
 repeat-error-suggest-seed = --suggest 会比较多个种子，因此不能与 --seed 同时使用。
+repeat-error-late-transfer = 添加的领导权转移最晚只能在运行结束后 { $most_us } 发生。
 repeat-error-not-a-kill = 操作 { $number } 没有终止节点，因此没有可重启或标记为停止服务的节点。
 
 repeat-action = { $time_us } 时的“{ $action }”
@@ -185,6 +186,8 @@ repeat-idea-odd-spread = 将 { $total } 个副本分布到 3 个{ $kind ->
     [regions] 区域
    *[zones] 可用区
   }
+repeat-idea-move-leader = { $delay_us } 后将领导权转移给健康的副本
+repeat-idea-nearest-leader = 让领导者留在 { $region }
 repeat-idea-restart = 在 { $delay_us } 内恢复故障节点
 repeat-idea-out-of-service = { $delay_us } 后将宕机节点标记为停止服务
 repeat-idea-no-bugs = 关闭植入的缺陷
@@ -255,6 +258,10 @@ repeat-side-network-authentication = { $value ->
     [yes] 有消息认证
    *[no] 无消息认证
   }
+repeat-side-transfer = { $has ->
+    [yes] { $time_us } 时转移领导权
+   *[no] 不转移领导权
+  }
 repeat-side-action = { $has ->
     [yes] 有
    *[no] 没有
@@ -282,7 +289,7 @@ repeat-name-original = 原运行
 repeat-name-unchanged = 未作修改
 
 repeat-verdict-none = { $final ->
-    [no] { $name }：目前{ $change }。少数几次运行中的差异可能只是运气。
+    [no] { $name }：尚无结论。少数几次运行中的差异可能只是运气。
    *[yes] 没有结论：{ $count } 个种子不足以区分设计与运气。
   }
 repeat-verdict-better = { $name }：更好{ OPTIONAL($change, before: "，") }。
@@ -389,6 +396,7 @@ repeat-question = { $title }
 repeat-subject = { $form ->
     [work] 这些工作
     [outage] 这次中断
+    [slowdown] 变慢的程度
    *[other] “{ $kind }”问题
   }
 repeat-fate-gone = { $name }：{ $subject }消失了，{ $change }。
@@ -410,6 +418,7 @@ repeat-figure-length = { $outage ->
     [pods] 没有可用 Pod 的时长
    *[no] 持续时间
   }
+repeat-figure-slowdown = 故障后的平均延迟
 repeat-figure-cost = 本次事故中{ $label }
 repeat-label-better = 更好
 repeat-label-slightly-better = 略有改善
@@ -525,6 +534,9 @@ repeat-price-displaced = { $workload } 少运行 { $count } 个 Pod
 repeat-price-stalled = 上线停滞，新版本没有完全上线
 repeat-price-left-out = { $action }的目的无法达成
 repeat-price-restored = 失去自定义 { $field } 带来的好处
+repeat-price-transfer = 需要有人发现领导者变慢
+repeat-price-preferred-leader = 每次选举后都需要有人把领导权转回来
+repeat-price-handover = 转移期间有 { $length_us } 没有领导者
 repeat-price-repair = 需要有人或自动化系统如此迅速地修复节点
 repeat-price-out-of-service = 需要有人确认节点已关闭，并在之后移除该污点
 repeat-price-idle-pods = 即使没有负载，自动扩缩器也多保留 { $count } 个 Pod
