@@ -36,10 +36,10 @@ const withoutGifWorker: Plugin = {
 };
 
 /**
- * Large modules that neither the first screen nor an exported run uses. Each is built as a file of its own, with a copy
+ * Large modules that the first screen and most exported runs do not use. Each is built as a file of its own, with a copy
  * of what it imports, so it must share no state with the page. app/site/build.py adds them to the site.
  */
-const SEPARATE = ['dialogs/editor', 'widgets/export/video_encoder'];
+const SEPARATE = ['dialogs/editor', 'talks/markdown', 'widgets/export/video_encoder'];
 const SEPARATE_IMPORT = new RegExp(`import\\(['"]\\./(${SEPARATE.map((path) => basename(path)).join('|')})['"]\\)`, 'g');
 
 const withoutSeparateModules: Plugin = {
@@ -76,6 +76,7 @@ const withWorkers: Plugin = {
           emptyOutDir: false,
           target: 'es2022',
           modulePreload: false,
+          assetsInlineLimit: Infinity,
           license: isModule && { fileName: `${basename(name)}_licenses.txt` },
           rolldownOptions,
         },

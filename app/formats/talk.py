@@ -8,6 +8,7 @@ import msgspec
 from msgspec import UNSET, Meta, Struct, UnsetType
 from msgspec.structs import replace
 
+from app.formats.images import MissingImageError, check_images
 from app.i18n import translate
 from app.i18n.validation import validation_message
 
@@ -196,6 +197,18 @@ class Talk(Struct, frozen=True, forbid_unknown_fields=True):
         """The time just after the latest step."""
         return self.last_us + 1
 
+    @property
+    def image_bytes(self) -> int:
+        """The space that its pictures take."""
+        return sum(map(len, (self.images or {}).values()))
+
+    def without_unused_images(self) -> Talk:
+        """Return it with only the pictures of its steps. Raises MissingImageError."""
+        images, names = self.images or {}, [step.image.id for step in self.steps if step.image]
+        if missing := [name for name in names if name not in images]:
+            raise MissingImageError(translate("error-talk-image-missing", name=missing[0]))
+        return replace(self, images={name: images[name] for name in names} or UNSET)
+
     def as_written(self) -> Talk:
         """Return it without the results of checking its steps."""
         return replace(self, outdated=False, steps=[replace(step, changed=UNSET) for step in self.steps])
@@ -231,6 +244,8 @@ def parse_talk(plain: Any, until_us: int) -> Talk:
             _check_length(f"steps[{index}].comparison.sides", msgspec.json.encode(sides), SIDES_BYTES_MAX)
         for text in step.comparison.texts() if step.comparison else ():
             _check_length(f"steps[{index}].comparison", text, NOTES_MAX)
+    talk = talk.without_unused_images()
+    check_images(talk.images or {})
     return talk
 
 
@@ -238,6 +253,10 @@ def _check_kind(field: str, step: TalkStep) -> None:
     kinds = [step.text_only or step.comparison, step.chart, step.diagram, step.actions is not UNSET]
     if sum(map(bool, kinds)) > 1:
         raise ValueError(translate("error-talk-kind", field=field))
+    if step.image and not step.text_only:
+        raise ValueError(translate("error-talk-image-slide", field=field))
+    if step.image:
+        _check_length(f"{field}.image.description", step.image.description, TITLE_MAX)
     for action in step.actions or ():
         _check_length(f"{field}.actions", msgspec.json.encode(action), ACTION_BYTES_MAX)
 

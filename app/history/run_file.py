@@ -19,8 +19,11 @@ from app.formats.text import normalize_text
 from app.i18n import translate
 from app.vocabulary.errors import SynodError
 
-FORMAT, SLIDES_FORMAT, RECORDING_FORMAT = 1, 2, 3
-"""The second adds text slides and steps out of time order, and the third the recording. A file has the oldest that fits."""
+FORMAT, SLIDES_FORMAT, RECORDING_FORMAT, SEMINAR_FORMAT = 1, 2, 3, 4
+"""A file has the oldest that fits. The second adds text slides and steps out of time order, and the third the recording.
+
+The fourth adds Markdown, pictures, charts, diagrams and live slides.
+"""
 EXTENSION = ".synod"
 DIGEST_SAMPLES_MAX = 100
 """The number of digests to sample across the run. The final digest is always included."""
@@ -175,8 +178,8 @@ def read(text: str) -> RunFile:
 
 def _decode(text: str) -> RunFile:
     number = msgspec.json.decode(text, type=_Format).synod
-    if isinstance(number, int) and number > RECORDING_FORMAT:
-        raise RunFileError(translate("error-run-file-newer", format=number, supported=RECORDING_FORMAT))
+    if isinstance(number, int) and number > SEMINAR_FORMAT:
+        raise RunFileError(translate("error-run-file-newer", format=number, supported=SEMINAR_FORMAT))
     return msgspec.json.decode(text, type=RunFile)
 
 

@@ -8,6 +8,7 @@ from __future__ import annotations
 from typing import NamedTuple
 
 import msgspec
+from msgspec.structs import replace
 from sqlalchemy import func, insert, select, update
 
 from app.formats.talk import Talk
@@ -54,13 +55,18 @@ class Talks:
         )
 
     def of_owners(self, owners: list[str] | None) -> list[tuple[str, str, Talk]]:
-        """Return `(run, origin, talk)`, newest first, for some students ("" for no student) or for everyone."""
+        """Return `(run, origin, talk)`, newest first, for some students ("" for no student) or for everyone.
+
+        The talks lack their pictures.
+        """
         query = select(Run.run, Run.origin, RunTalk.data).join(RunTalk).where(HAS_TALK)
         if owners is not None:
             query = query.where(Run.owner.in_(owners))
         with self._database.reading() as connection:
-            rows = connection.execute(query.order_by(Run.created_at.desc())).all()
-        return [(run, origin, msgspec.json.decode(data, type=Talk)) for run, origin, data in rows]
+            return [
+                (run, origin, replace(msgspec.json.decode(data, type=Talk), images=msgspec.UNSET))
+                for run, origin, data in connection.execute(query.order_by(Run.created_at.desc()))
+            ]
 
     def holders(self) -> set[str]:
         """Return the runs that hold a talk."""
@@ -68,8 +74,9 @@ class Talks:
             return set(connection.scalars(select(Run.run).where(HAS_TALK)))
 
     def usage(self, owner: str) -> tuple[int, int]:
-        """Return the number and the bytes of an owner's talks."""
-        query = select(func.count(), func.sum(Run.bytes)).where(Run.owner == owner, IS_TALK, HAS_TALK)
+        """Return the number and the bytes of an owner's talks, with their texts and pictures."""
+        query = select(func.count(), func.sum(Run.bytes + func.length(RunTalk.data))).select_from(Run)
+        query = query.join(RunTalk).where(Run.owner == owner, IS_TALK, HAS_TALK)
         with self._database.reading() as connection:
             count, size = connection.execute(query).one()
         return count, int(size or 0)

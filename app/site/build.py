@@ -57,7 +57,7 @@ ROOT = Path(__file__).parents[2]
 INLINE_FONT = re.compile(r"data:font/woff2;base64,([\w+/=]+)")
 EMPTY_KEYFRAME = {"seq": -1, "at_us": 0, "digest": "", "view": {}}
 FIRST_RUN, FIRST_RUN_US, FIRST_RUN_BYTES_MAX = "site:explore", 40 * SECOND, 45_000
-OFFLINE_PAGE = f"{PACKAGES}/{SCRIPT.relative_to(ROOT).with_suffix('').as_posix()}"
+OFFLINE_FOLDER = f"{PACKAGES}/{SCRIPT.relative_to(ROOT).parent.as_posix()}"
 PRERECORDED = f"{PACKAGES}/app/teaching/recordings/built"
 
 
@@ -100,15 +100,18 @@ def write_site(
         on_recorded()
     index = learn_index([file.lesson for file in lessons], [file.demo for file in demos])
     catalog["learn_index"] = files.add(msgspec.json.encode(index), ".json")
+    markdown = _add_module(files, "markdown")
+    catalog["modules"] = {"markdown": markdown}
     if engine is None:
         # Without pictures, because its first page lists all lessons, and must stay under 1 MB.
-        return _write_page(files, catalog, "", on_demand=())
+        return _write_page(files, catalog, "", on_demand=[markdown])
     style = _add_compressed(files, style_sheet().encode())
     on_demand = _add_pictures_and_modules(files, catalog)
     worker = SCRIPT.with_name("worker.js").read_bytes()
     catalog["engine"] = add_engine(files, engine, worker, course, environment, cache)
     script = _add_compressed(files, SCRIPT.read_bytes())
-    catalog["engine"]["offline_page"] = {f"{OFFLINE_PAGE}.js": script, f"{OFFLINE_PAGE}.css": style}
+    sources = {"page.js": script, "page.css": style, "markdown.js": markdown}
+    catalog["engine"]["offline_page"] = {f"{OFFLINE_FOLDER}/{name}": url for name, url in sources.items()}
     catalog["explore"] = _add_first_run(files, first_run)
     return _write_page(files, catalog, f"\n{engine.licenses}", on_demand)
 
@@ -117,9 +120,10 @@ def _add_pictures_and_modules(files: SiteFiles, catalog: Plain) -> list[str]:
     """Add these to the files and the catalog. Return the files so far that a live site does not need offline."""
     for row in catalog["demos"]:
         row |= _add_pictures(files, row["id"].removeprefix(ID_PREFIX))
-    modules = catalog["modules"] = {"video_encoder": _add_module(files, "video_encoder")}
+    modules = catalog["modules"]
+    modules["video_encoder"] = _add_module(files, "video_encoder")
     # The engine plays lessons and demos itself, so it needs only their index.
-    on_demand = [url for url in files.urls if url != catalog["learn_index"]]
+    on_demand = [url for url in files.urls if url not in (catalog["learn_index"], modules["markdown"])]
     modules["editor"] = _add_module(files, "editor")
     for row in catalog["lessons"]:
         row |= _add_pictures(files, f"lesson-{row['id']}")
@@ -133,7 +137,7 @@ def _add_module(files: SiteFiles, name: str) -> str:
 
 def _write_page(files: SiteFiles, catalog: Plain, more_licenses: str, on_demand: Collection[str]) -> int:
     """Add the dashboard and write everything. on_demand: the assets that a browser stores only once they are used."""
-    names = ["licenses.txt", *(f"{name}_licenses.txt" for name in catalog.get("modules", ()))]
+    names = ["licenses.txt", *(f"{name}_licenses.txt" for name in catalog["modules"])]
     licenses = "\n".join(SCRIPT.with_name(name).read_text("utf-8") for name in names) + more_licenses
     # As separate files, only the fonts of the scripts in use are loaded.
     style = SCRIPT.with_suffix(".css").read_text("utf-8")

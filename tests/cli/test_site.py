@@ -26,7 +26,14 @@ def small_course(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("app.teaching.lessons.library.builtin_lessons", tuple)
     monkeypatch.setattr("app.teaching.demos.library.known_demos", dict)
     monkeypatch.setattr("app.site.build.SCRIPT", tmp_path / "page.js")
-    for name in ("page.js", "page.css", "service_worker.js", "licenses.txt"):
+    for name in (
+        "page.js",
+        "page.css",
+        "service_worker.js",
+        "licenses.txt",
+        "markdown.js",
+        "markdown_licenses.txt",
+    ):
         Path(name).write_text(f"/* {name} */")
     Path("own").mkdir()
     monkeypatch.setattr("app.environment.manual.BUILT", tmp_path / "built")

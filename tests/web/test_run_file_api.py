@@ -71,7 +71,7 @@ def test_diverging_import_reports_the_range(client: FlaskClient, run: str) -> No
 @pytest.mark.parametrize(
     ("change", "message"),
     [
-        ({"synod": 4}, "This file was saved by a newer Synod (format 4; this release reads up to 3)."),
+        ({"synod": 5}, "This file was saved by a newer Synod (format 5; this release reads up to 4)."),
         ({"seed": -1}, "This is not a Synod run file: Expected `int` >= 0 - at `$.seed`."),
         (
             {"until_us": 10**17},

@@ -20,7 +20,10 @@ from app.history.exports.base import RunSegment
 from app.i18n.old_browser import notice_html
 
 SCRIPT = Path(__file__).parents[3] / "static" / "dist" / "alone" / "page.js"
-POLICY = "default-src 'none'; script-src 'unsafe-inline'; style-src 'unsafe-inline'; font-src data:; img-src data: blob:"
+POLICY = (
+    "default-src 'none'; script-src 'unsafe-inline' blob:; style-src 'unsafe-inline'; font-src data:; "
+    "img-src data: blob:"
+)
 """Blocks all network access, whatever the run contains."""
 HEAD = """<!doctype html>
 <html lang="en" data-captions="{language}">
@@ -66,6 +69,9 @@ def page(segment: RunSegment) -> Iterator[str]:
         old_browser=notice_html(),
     )
     yield from _gzip_base64(_encode_segment(segment))
+    if any(step.get("format") for step in talk.get("steps", ())):
+        yield '</script>\n<script type="application/octet-stream" id="enclosed-markdown">'
+        yield from _gzip_base64([SCRIPT.with_name("markdown.js").read_bytes()])
     # Escape the sequences that would close the script element or hide its end tag.
     script = SCRIPT.read_text("utf-8").replace("</script", "\\x3C/script").replace("<!--", "\\x3C!--")
     yield f"</script>\n<script>{script}</script>\n</body>\n</html>\n"

@@ -12,6 +12,7 @@ from msgspec import UNSET
 from msgspec.structs import replace
 
 from app.experiments.workers.tasks import Task
+from app.formats.images import MissingImageError
 from app.formats.talk import Talk
 from app.history.archive import StoredRun, command_batches
 from app.history.clock_anchors import ClockAnchors
@@ -47,6 +48,13 @@ SNAPSHOT_ENTRIES, SNAPSHOTS_MAX = 10_000, 20
 """A step gets a snapshot unless there is one within this many entries. A long talk spaces them further apart."""
 
 
+def _with_stored_images(plain: Any, stored: Talk | None) -> Any:
+    """Add the pictures of the stored talk to its next version, which need not repeat them."""
+    if stored and stored.images and isinstance(plain, dict) and isinstance(plain.get("images", {}), dict):
+        return plain | {"images": stored.images | plain.get("images", {})}
+    return plain
+
+
 class TalkService:
     """Its methods raise RefusedError."""
 
@@ -77,14 +85,17 @@ class TalkService:
             raise RefusedError("talk-on-recording", 409)
         other = self._archive.get(source or field_of(holder.origin, "source"))
         source = other.run if other and other.owner == holder.owner else ""
-        talk = None if plain is None else self._parse(plain, holder.run, source)
+        plain, is_stale = _with_stored_images(plain, current.talk), revision != current.revision
+        talk = None if plain is None else self._parse(plain, holder.run, source, is_stale=is_stale)
         if talk == current.talk:
             return current
-        if revision != current.revision:
+        if is_stale:
             raise RefusedError("talk-changed", 409)
         creator.set(Creator(holder.owner))
         if talk and not current.talk and is_talk(holder.origin):
-            self._require_room(holder.bytes, 1)
+            self._require_room(holder.bytes + talk.image_bytes, 1)
+        elif talk and current.talk and talk.image_bytes > current.talk.image_bytes:
+            self._require_room(talk.image_bytes - current.talk.image_bytes)
         if talk and not (is_talk(holder.origin) and (yield from self._extend(holder, talk, source))):
             if is_talk((stored := self._runs.flush_run(run)).origin):
                 raise RefusedError("talk-outside-recording", 409)
@@ -95,13 +106,16 @@ class TalkService:
             raise RefusedError("talk-changed", 409)
         return StoredTalk(revision + 1, talk, holder.run)
 
-    def _parse(self, plain: Any, *runs: str) -> Talk:
+    def _parse(self, plain: Any, *runs: str, is_stale: bool = False) -> Talk:
+        """is_stale: it was edited from an earlier revision, whose pictures may have been removed since."""
         until_us = max(
             (self._runs.meta(one.run)["now_us"] for one in self._archive.get_many(runs)), default=0
         )
         try:
             return parse_talk_with_actions(plain, until_us)
         except ValueError as error:
+            if is_stale and isinstance(error, MissingImageError):
+                raise RefusedError("talk-changed", 409) from None
             raise RefusedError("talk-invalid", 422, problem=str(error)) from None
 
     def _in_turn(self, key: str, task: Task[T]) -> Task[T]:
@@ -152,7 +166,7 @@ class TalkService:
         )
         if limited:
             size = excerpt_bytes(self._runs.database, source.run, first_seq, last_seq)
-            self._require_room(size, 0 if replaces else 1)
+            self._require_room(size + talk.image_bytes, 0 if replaces else 1)
             self._replays.expire_detours()
         try:
             if talk.first_us < self.start_us(source.run):
@@ -164,9 +178,8 @@ class TalkService:
                 yield from self._copy(source, run, first_seq, -1, talk)
                 self._copy_snapshot(source.run, run, talk)
             if limited and not replaces:
-                self._require_room(
-                    excerpt_bytes(self._runs.database, run, self._first_seq(run, talk), 1 << 62)
-                )
+                size = excerpt_bytes(self._runs.database, run, self._first_seq(run, talk), 1 << 62)
+                self._require_room(size + talk.image_bytes)
             self.store.publish(run, talk, revision, replaces)
         except Exception:
             self._runs.call_in_loop(lambda: self._runs.registry.discard(run), run=run)
@@ -295,7 +308,7 @@ class TalkService:
     def _publish_recorded(self, run: str, script: Script, talk: Talk) -> Task[None]:
         """Add the talk to the recording from its file. The steps need no check, because nothing was replayed."""
         if script.origin.code == "talk":
-            self._require_room(excerpt_bytes(self._runs.database, run, 0, 1 << 62), 1)
+            self._require_room(excerpt_bytes(self._runs.database, run, 0, 1 << 62) + talk.image_bytes, 1)
             self.store.publish(run, talk, 1, replaces="")
         else:
             yield from self._record(self._runs.stored(run), talk, 1)

@@ -139,7 +139,7 @@ def _segment(
         "/checks": checks(),
     }
     if talk and (steps := [step for step in talk.steps if from_us <= step.at_us <= until_us]):
-        in_range = msgspec.structs.replace(talk, steps=steps)
+        in_range = msgspec.structs.replace(talk, steps=steps).without_unused_images()
         metadata["answers"][f"/runs/{run}/talk"] = {
             "revision": 0,
             "talk": msgspec.to_builtins(in_range),

@@ -41,6 +41,7 @@ from app.history.recording import (
 from app.history.run_file import (
     FORMAT,
     RECORDING_FORMAT,
+    SEMINAR_FORMAT,
     SLIDES_FORMAT,
     RunFile,
     RunFileError,
@@ -162,7 +163,7 @@ def _with_recording(
         return replace(file, omitted_recording=error.problem)
     if checked.run["head_seq"] != last_seq:  # Retention has trimmed the run meanwhile.
         return replace(file, omitted_recording="incomplete")
-    return replace(file, synod=RECORDING_FORMAT, recording=packed)
+    return replace(file, synod=max(file.synod, RECORDING_FORMAT), recording=packed)
 
 
 def _check_belongs(recording: CheckedRecording, file: RunFile, talk: Talk | None) -> None:
@@ -187,6 +188,9 @@ def _check_belongs(recording: CheckedRecording, file: RunFile, talk: Talk | None
 def _format_of(talk: Talk | None) -> int:
     """Return the oldest format that can hold a talk. Older releases reject `text_only` even if it is false."""
     steps = talk.steps if talk else []
+    fields = [(step.format, step.image, step.chart, step.diagram, step.actions) for step in steps]
+    if any(field is not UNSET for row in fields for field in row):
+        return SEMINAR_FORMAT
     if any(step.seq is not UNSET for step in steps):
         return RECORDING_FORMAT
     is_reordered = any(one.at_us > other.at_us for one, other in pairwise(steps))

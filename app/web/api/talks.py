@@ -5,9 +5,10 @@ from __future__ import annotations
 from typing import Any
 
 import msgspec
-from flask import Response, jsonify, make_response
+from flask import Response, jsonify, make_response, request
 from pydantic import BaseModel, Field
 
+from app.formats.images import IMAGES_BYTES_MAX
 from app.formats.talk import Emphasis, Format, Part, Text
 from app.history.ownership import owners_of
 from app.history.talks import StoredTalk
@@ -181,6 +182,7 @@ class NewTalk(Strict):
 class SaveTalk(Strict):
     """revision: the one that was edited. talk: a `Talk`, or null to delete it. A step needs only at_us and caption.
 
+    Its images need not include those of the stored talk. Those that no step shows are deleted.
     continued_in: the run with the events after the recording's end, such as a branch. By default, the talk's source.
     """
 
@@ -245,9 +247,16 @@ def _listed(synod: Synod) -> list[dict[str, Any]]:
     ]
 
 
+def _allow_images() -> None:
+    """Raise the request size limit by a talk's pictures, in Base64. Runs before the body is read."""
+    if request.is_json:
+        request.max_content_length = (request.max_content_length or 0) + IMAGES_BYTES_MAX * 4 // 3
+
+
 def talks_api(synod: Synod) -> Any:
     """Create the blueprint."""
     api = blueprint("talks", "Talks: recordings with captioned steps.")
+    api.before_request(_allow_images)
 
     @api.get("/talks", responses={200: TalkList})
     @watchers
@@ -274,9 +283,12 @@ def talks_api(synod: Synod) -> Any:
     @api.put("/runs/<run>/talk", responses={200: RunTalk})
     @driver_only
     def put_talk(path: RunPath, body: SaveTalk) -> Response:
-        """Replace a talk, unless it has changed since `revision`. For a run without one, this makes a recording."""
-        return jsonify(
-            _describe(synod, synod.talks.save(path.run, body.talk, body.revision, body.continued_in))
-        )
+        """Replace a talk, unless it has changed since `revision`. For a run without one, this makes a recording.
+
+        The response leaves out the pictures.
+        """
+        saved = _describe(synod, synod.talks.save(path.run, body.talk, body.revision, body.continued_in))
+        (saved["talk"] or {}).pop("images", None)
+        return jsonify(saved)
 
     return api

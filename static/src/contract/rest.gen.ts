@@ -2132,6 +2132,7 @@ export interface RunVerdict {
 /**
  * revision: the one that was edited. talk: a `Talk`, or null to delete it. A step needs only at_us and caption.
  *
+ * Its images need not include those of the stored talk. Those that no step shows are deleted.
  * continued_in: the run with the events after the recording's end, such as a branch. By default, the talk's source.
  */
 export interface SaveTalk {

@@ -11,7 +11,7 @@ The sections that a run and a comparison share: run files, offline pages, embed 
   import { can } from '../wire/backend';
   import { exportLink, fetchExports, fetchLinkFile, getJson, runPath } from '../wire/rest';
   import { publicUrl } from '../wire/root';
-  import { encodeRunLink } from '../wire/run_link';
+  import { encodeRunLink, withoutImages } from '../wire/run_link';
   import CopyField from '../widgets/CopyField.svelte';
   import ShareSection from './ShareSection.svelte';
 
@@ -43,11 +43,10 @@ The sections that a run and a comparison share: run files, offline pages, embed 
   /** Return the URL of a server's read-only view, or of the site's live copy. */
   async function sourceOf(run: string, index: number): Promise<string> {
     if (can('network')) return embedUrl((await getJson<EmbedLink>(`${runPath(run)}/embed`)).url, index);
-    const link = await encodeRunLink(
-      embedUrl(publicUrl('/embed'), index),
-      await fetchLinkFile(run, cursorUs),
-    );
-    if (link === undefined) throw new Error(ui('share-too-long'));
+    const file = await fetchLinkFile(run, cursorUs);
+    const link = await encodeRunLink(embedUrl(publicUrl('/embed'), index), file);
+    if (link === undefined)
+      throw new Error(ui(withoutImages(file) ? 'share-embed-no-images' : 'share-too-long'));
     return link;
   }
 

@@ -127,6 +127,8 @@ export class AppState {
   spotlight = $state.raw<readonly string[] | null>(null);
   /** A demo's step that is shown without the player, such as in the editor. */
   draftStep = $state.raw<TalkStep>();
+  /** The title of the talk in the editor. */
+  draftTitle = $state<string>();
   /** The demo's step whose highlight and emphasis the stage shows. A detour keeps only the emphasis. */
   talkStep = $derived.by(() => {
     const step = this.lesson?.model.talk?.steps[this.lesson.step];

@@ -14,10 +14,9 @@ export function saveAs(blob: Blob, download: string): void {
 const STEM_MAX = 60;
 
 /** Return the open talk's title as the start of a file name, or "" without one. */
-export function talkFileStem({ lesson, view }: AppState): string {
-  if (!lesson?.model.talk || !showsRun(view)) return '';
-  const { title } = lesson.model;
-  const words = (title[document.documentElement.lang] ?? title.en ?? '').match(/[\p{L}\p{M}\p{N}]+/gu) ?? [];
+export function talkFileStem({ lesson, view, draftTitle }: AppState): string {
+  const titles = lesson?.model.talk && showsRun(view) ? lesson.model.title : {};
+  const words = (draftTitle ?? titles[document.documentElement.lang] ?? titles.en ?? '').match(/[\p{L}\p{M}\p{N}]+/gu) ?? [];
   return [...words.join('-')].slice(0, STEM_MAX).join('');
 }
 

@@ -43,7 +43,7 @@ comparison, which is a tested or suggested change or one that the user has just 
 
   function add(fields: Partial<TalkStep>): void {
     const { at_us, emphasis } = draft.step;
-    draft.add({ ...newStep(at_us), emphasis, ...fields });
+    draft.add({ ...newStep(at_us), emphasis, format: 'markdown', ...fields });
     if (!fields.caption) void tick().then(onadd);
   }
 

@@ -19,6 +19,7 @@ The editor of a talk: its list of slides, and the selected slide with its settin
   import CaptionOffer from './CaptionOffer.svelte';
   import EditorHeader from './EditorHeader.svelte';
   import EditorNotices from './EditorNotices.svelte';
+  import OverflowWarning from './OverflowWarning.svelte';
   import Slide from './Slide.svelte';
   import { SlideActions } from './slide_actions.svelte';
   import SlideField from './SlideField.svelte';
@@ -121,6 +122,7 @@ The editor of a talk: its list of slides, and the selected slide with its settin
           onpointerup={highlightAt}
         >
           <Slide talk={draft.talk} {...isSharing ? {} : { edited: draft.at, field }} />
+          <OverflowWarning />
           {@render children?.()}
         </section>
         <div class="below">

@@ -73,7 +73,9 @@ The speaker's second window: the current and the next slide, the notes and a clo
   {const step = $derived(view?.slides[index])}
   <section>
     <h2>{name}</h2>
-    {#if step}<div class="picture zoomed" style:--zoom={zoom}><Thumbnail {step} {load} /></div>{/if}
+    {#if step}<div class="picture zoomed" style:--zoom={zoom}>
+        <Thumbnail {step} image={view?.images?.[index]} {load} />
+      </div>{/if}
     <p dir="auto">{words}</p>
   </section>
 {/snippet}

@@ -4,8 +4,10 @@ A talk's step, as the presenter, the editor, an embed, a video and a printout sh
 -->
 <script lang="ts">
   import type { Talk } from '../contract/rest.gen';
-  import { hasRange, partsOf, sequenceOf, slideText } from '../talks/slide';
-  import { textOf } from '../talks/talk';
+  import { hasRange, imageOf, partsOf, sequenceOf, slideText } from '../talks/slide';
+  import { plainCaption, textOf } from '../talks/talk';
+  import { prepareCaptions } from '../talks/caption.svelte';
+  import CaptionText from '../talks/CaptionText.svelte';
   import { ui } from '../i18n';
   import { stable } from '../model/stable.svelte';
   import { useApp } from '../page/app.svelte';
@@ -55,12 +57,16 @@ A talk's step, as the presenter, the editor, an embed, a video and a printout sh
     (isRehearsed || !!onselect) && (app.canAct || liveSlide.isSending || (app.onDetour && app.canCreate)),
   );
   const parts = stable(() => (void app.tick, partsOf(step, app.timeline.state)));
+
+  $effect(() => void prepareCaptions(talk.steps));
 </script>
 
 {#snippet stage()}
   {#if !app.offers.slides}<Cluster />
   {:else}<Figure parts={parts.current} subject={step.subject} /><Violation />{/if}
 {/snippet}
+
+{#snippet formatted()}<CaptionText {step} />{/snippet}
 
 {#snippet picture()}
   {#if step.comparison}<ComparisonSlide comparison={step.comparison} />
@@ -84,7 +90,7 @@ A talk's step, as the presenter, the editor, an embed, a video and a printout sh
   data-stage
   data-slide={at + 1}
 >
-  {#if step.text_only}<TextSlide {heading} text={caption} {field} />{:else}
+  {#if step.text_only}<TextSlide {step} image={imageOf(talk, step)} {field} />{:else}
     <div class={['words', { headed: heading }]}>
       {#if field}<div class="heading">{@render field('heading')}</div>
       {:else if heading}<h2 class="heading" dir="auto">{heading}</h2>{/if}
@@ -97,13 +103,19 @@ A talk's step, as the presenter, the editor, an embed, a video and a printout sh
         </ol>
       {/if}
       <svelte:element
-        this={field ? 'div' : 'p'}
-        class={['caption', { early: isEarly, long: caption.length > LONG_CAPTION, lines: hasLines }]}
-        {@attach hasLines && shrinkToFit(caption)}
+        this={field || step.format ? 'div' : 'p'}
+        class={[
+          'caption',
+          { early: isEarly, long: plainCaption(step).length > LONG_CAPTION, lines: hasLines },
+        ]}
+        {@attach hasLines && shrinkToFit}
         aria-live={field ? undefined : 'polite'}
         dir="auto"
       >
-        {#if field}{@render field('caption')}{:else}{caption}{/if}
+        {#if field}{@render field(
+            'caption',
+            step.format ? formatted : undefined,
+          )}{:else}{@render formatted()}{/if}
       </svelte:element>
     </div>
     {#if field}<div class="picture" inert>{@render picture()}</div>{:else}{@render picture()}{/if}

@@ -18,7 +18,7 @@ The heading or the caption of the selected slide, typed in place. A text area li
   }
 
   let { draft, name, formatted }: Props = $props();
-  const TEXT_SLIDE_LIMITS = { heading: LIMITS.title, caption: 1_000 };
+  const TEXT_SLIDE_LIMITS = { heading: LIMITS.title, caption: 2_000 };
   const COUNTED_SHARE = 0.9;
 
   let hasFocus = $state(false);
@@ -31,7 +31,9 @@ The heading or the caption of the selected slide, typed in place. A text area li
   }
 
   function continueList(event: KeyboardEvent, area: HTMLTextAreaElement): void {
-    const broken = area.selectionStart === area.selectionEnd && breakItem(area.value, area.selectionStart);
+    const broken =
+      area.selectionStart === area.selectionEnd &&
+      breakItem(area.value, area.selectionStart, !!draft.step.format);
     if (!broken || broken.text.length > limit) return;
     event.preventDefault();
     area.value = broken.text;

@@ -4,8 +4,8 @@ The editor's thumbnails. They are selected as in any list, and reordered by drag
 -->
 <script lang="ts">
   import type { DraftTalk } from '../talks/draft_talk.svelte';
-  import { slideText } from '../talks/slide';
-  import { changeText, textOf } from '../talks/talk';
+  import { imageOf, slideText } from '../talks/slide';
+  import { changeText, plainCaption, textOf } from '../talks/talk';
   import ContextMenu from '../widgets/ContextMenu.svelte';
   import Icon from '../widgets/Icon.svelte';
   import type { SlideActions } from './slide_actions.svelte';
@@ -144,8 +144,8 @@ The editor's thumbnails. They are selected as in any list, and reordered by drag
         {index + 1}
         {#if warning}<span class="warning"><Icon name="warning" size={14} /></span>{/if}
       </p>
-      <span class="sr">{textOf(step.heading ?? '') || caption}</span>
-      <div class="card"><Thumbnail {step} /></div>
+      <span class="sr">{textOf(step.heading ?? '') || plainCaption(step)}</span>
+      <div class="card"><Thumbnail {step} image={imageOf(draft.talk, step)} /></div>
     </div>
   {/each}
 </div>

@@ -5,6 +5,7 @@ The settings and actions of the editor's selected slide.
 <script lang="ts">
   import type { StepSubject } from '../contract/rest.gen';
   import { actionLabel } from '../talks/actions';
+  import { needsRenderer } from '../talks/caption.svelte';
   import { LIMITS } from '../talks/draft';
   import type { DraftTalk } from '../talks/draft_talk.svelte';
   import { editor } from '../talks/editor.svelte';
@@ -16,6 +17,7 @@ The settings and actions of the editor's selected slide.
   import { useApp } from '../page/app.svelte';
   import { FOCUSES } from '../page/focus.svelte';
   import type { MenuItem } from '../widgets/ContextMenu.svelte';
+  import ImageTools from './ImageTools.svelte';
   import MenuButton from './MenuButton.svelte';
   import RangeTools from './RangeTools.svelte';
   import type { SlideActions } from './slide_actions.svelte';
@@ -130,6 +132,12 @@ The settings and actions of the editor's selected slide.
       </form>
     {/snippet}
   </MenuButton>
+  <ImageTools {draft} />
+  {#if !step.format && needsRenderer({ ...step, format: 'markdown' })}
+    <button class="button" onclick={() => draft.changeStep({ format: 'markdown' })}>
+      {slideText('use-markdown')}
+    </button>
+  {/if}
   <div class="actions">
     <MenuButton
       label={slideText('move')}

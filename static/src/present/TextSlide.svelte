@@ -1,6 +1,6 @@
 <!--
 @component
-A slide of text alone: a title with its subtitle, or a heading above lines and lists. Long text shrinks to fit.
+A slide without the run: a title with its subtitle, or a heading above text and a picture. Long text shrinks to fit.
 -->
 <script lang="ts" module>
   import type { Snippet } from 'svelte';
@@ -10,19 +10,30 @@ A slide of text alone: a title with its subtitle, or a heading above lines and l
 </script>
 
 <script lang="ts">
+  import type { TalkStep } from '../contract/rest.gen';
+  import { htmlOf } from '../talks/caption.svelte';
+  import CaptionText from '../talks/CaptionText.svelte';
   import { blocksOf, isSubtitle } from '../talks/slide_text';
+  import { textOf } from '../talks/talk';
   import { shrinkToFit } from './shrink';
 
   interface Props {
-    heading: string;
-    text: string;
+    step: TalkStep;
+    /** The data URL of its picture. */
+    image?: string | undefined;
     field?: Field | undefined;
   }
 
-  let { heading, text, field }: Props = $props();
+  let { step, image, field }: Props = $props();
+  const heading = $derived(textOf(step.heading ?? ''));
+  const text = $derived(textOf(step.caption));
+  const html = $derived(htmlOf(step, text) ?? '');
+  const layout = $derived(image ? ['pictured', { beside: text.trim() }] : { title: isSubtitle(text, html) });
 </script>
 
-{#snippet formatted()}
+{#snippet formatted()}<CaptionText {step} {plain} />{/snippet}
+
+{#snippet plain()}
   {#each blocksOf(text) as lines, block (block)}
     {#if lines[0]!.marker}
       <!-- The markers are text, so that an exported image has them too. -->
@@ -35,7 +46,7 @@ A slide of text alone: a title with its subtitle, or a heading above lines and l
   {/each}
 {/snippet}
 
-<div class={['text-slide', { title: isSubtitle(text) }]} {@attach shrinkToFit(heading + text)}>
+<div class={['text-slide', layout]} {@attach shrinkToFit}>
   {#if field}
     <div class="heading">{@render field('heading')}</div>
     <div class="caption">{@render field('caption', formatted)}</div>
@@ -43,6 +54,7 @@ A slide of text alone: a title with its subtitle, or a heading above lines and l
     {#if heading}<h2 class="heading" dir="auto">{heading}</h2>{/if}
     <div class="caption" aria-live="polite">{@render formatted()}</div>
   {/if}
+  {#if image}<img src={image} alt={textOf(step.image!.description)} draggable="false" />{/if}
 </div>
 
 <style>
@@ -93,7 +105,31 @@ A slide of text alone: a title with its subtitle, or a heading above lines and l
     font-size: 4.2em;
     line-height: 1.15;
   }
+  img {
+    flex: 1;
+    width: 100%;
+    min-height: 0;
+    contain: size;
+    object-fit: contain;
+  }
+  @media (min-width: 701px) {
+    .beside {
+      display: grid;
+      grid-template: auto minmax(0, 1fr) / minmax(0, 1fr) minmax(0, 1fr);
+      column-gap: 3em;
+    }
+    .beside .heading {
+      grid-column: 1 / -1;
+    }
+    .beside :is(.caption, img) {
+      grid-row: 2;
+      height: 100%;
+    }
+  }
   @media (max-width: 700px) {
+    img {
+      min-height: 40%;
+    }
     .heading {
       font-size: 2em;
     }

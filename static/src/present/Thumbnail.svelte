@@ -9,7 +9,7 @@ A small picture of a slide, drawn by the slide's own components. It loads and dr
   import { actionLabel } from '../talks/actions';
   import { actionsOf } from '../talks/player/live.svelte';
   import { loadMoment } from '../talks/moments';
-  import { textOf } from '../talks/talk';
+  import { plainCaption, textOf } from '../talks/talk';
   import type { History } from '../model/evictions';
   import { servicesOf } from '../model/services';
   import { stable } from '../model/stable.svelte';
@@ -21,15 +21,21 @@ A small picture of a slide, drawn by the slide's own components. It loads and dr
   import { fixedStage } from '../talks/figure/stored_stage';
   import TextSlide from './TextSlide.svelte';
 
-  /** `load` finds a moment for a window that has no run of its own. */
-  let { step, load }: { step: TalkStep; load?: (instant: Instant) => Promise<History | undefined> } =
-    $props();
+  interface Props {
+    step: TalkStep;
+    /** The data URL of its picture. */
+    image?: string | undefined;
+    /** Finds a moment for a window that has no run of its own. */
+    load?: (instant: Instant) => Promise<History | undefined>;
+  }
+
+  let { step, image, load }: Props = $props();
   const app = useApp();
   let isVisible = $state(false);
   let history = $state.raw<History>();
   let hasFailed = $state(false);
   const { comparison } = $derived(step);
-  const [heading, caption] = $derived([textOf(step.heading ?? ''), textOf(step.caption)]);
+  const [heading, caption] = $derived([textOf(step.heading ?? ''), plainCaption(step)]);
   /** The map of a test or a plugin's protocol can draw only the page's cursor. */
   const drawnUs = $derived(isVisible && hasStage(step) && app.offers.slides ? step.at_us : undefined);
   const lastSeq = $derived(step.seq);
@@ -70,7 +76,7 @@ A small picture of a slide, drawn by the slide's own components. It loads and dr
 
 <div class="thumbnail" inert aria-hidden="true" {@attach observe}>
   {#if !isVisible}<!-- The list item has the slide's name. -->
-  {:else if step.text_only}<div class="text"><TextSlide {heading} text={caption} /></div>
+  {:else if step.text_only}<div class="text"><TextSlide {step} {image} /></div>
   {:else}
     <b dir="auto">{heading || caption}</b>
     <svelte:boundary failed={undrawable}>

@@ -1,16 +1,19 @@
 <!--
 @component
-A demo's title, controls and caption, below the stage. The caption is plain text.
+A demo's title, controls and caption, below the stage.
 -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import type { TalkStep } from '../contract/rest.gen';
   import { ui } from '../i18n';
+  import CaptionText from './CaptionText.svelte';
 
   interface Props {
     title: string;
     /** Where the demo is, such as "Step 2 of 5". */
     position?: string;
-    caption: string;
+    /** Plain text, or the step whose caption it is. */
+    caption: string | TalkStep;
     source?: string;
     /** Use large type for a projector. */
     big?: boolean;
@@ -28,7 +31,11 @@ A demo's title, controls and caption, below the stage. The caption is plain text
     {@render children?.()}
   </div>
   {#if instead}<div class="instead">{@render instead()}</div>
-  {:else}<p class="caption" aria-live="polite" dir="auto">{caption}</p>{/if}
+  {:else}
+    <div class="caption" aria-live="polite" dir="auto">
+      {#if typeof caption === 'string'}{caption}{:else}<CaptionText step={caption} />{/if}
+    </div>
+  {/if}
   {#if source}<p class="source">{ui('demo-source', { source })}</p>{/if}
 </div>
 

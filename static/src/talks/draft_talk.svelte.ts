@@ -3,6 +3,7 @@ import type { RunTalk, Talk, TalkStep } from '../contract/rest.gen';
 import { errorText } from '../wire/request_error';
 import { putJson, RequestError, runPath } from '../wire/rest';
 import { isTransient } from '../wire/transient';
+import { needsRenderer } from './caption.svelte';
 import { LIMITS } from './draft';
 import { hasMoment } from './slide';
 import { fetchTalk, textOf } from './talk';
@@ -39,6 +40,18 @@ const UNDO_MAX = 500;
 let lastId = 0;
 
 const slideOf = (step: TalkStep): DraftSlide => ({ id: ++lastId, step, typed: [] });
+
+const MARKDOWN = { format: 'markdown' } as const;
+
+/** Return whether a plain caption can become Markdown without looking different, in any language. */
+const takesMarkdown = (step: TalkStep): boolean => !needsRenderer({ ...step, ...MARKDOWN });
+
+/** Leave out the pictures that no step shows, and those that the server already has. */
+function withNewImages({ images, ...talk }: Talk, stored: Talk | null): Talk {
+  const shows = (one: Talk | null, id: string) => one?.steps.some(({ image }) => image?.id === id);
+  const added = Object.entries(images ?? {}).filter(([id]) => shows(talk, id) && !shows(stored, id));
+  return added.length > 0 ? { ...talk, images: Object.fromEntries(added) } : talk;
+}
 
 function withoutEntry(step: TalkStep): TalkStep {
   const moved = { ...step };
@@ -126,11 +139,24 @@ export class DraftTalk {
     if (field === 'heading' && this.at === 0 && this.#hasTitleSlide) return this.typeTitle(text);
     const { id, step, typed } = this.slide;
     const fields = {
-      step: { ...step, [field]: text },
+      step: { ...step, [field]: text, ...(field === 'caption' && takesMarkdown(step) && MARKDOWN) },
       typed: typed.includes(field) ? typed : [...typed, field],
       ...(field === 'caption' && { writtenUs: undefined }),
     };
     this.#changeSlide(fields, `${field} ${id}`);
+  }
+
+  /** Put a picture, which is a data URL, on the selected slide. */
+  setImage(url: string): void {
+    const id = crypto.getRandomValues(new BigUint64Array(1))[0]!.toString(36);
+    const step = { ...this.step, image: { id, description: this.step.image?.description ?? '' } };
+    const images = { ...this.talk.images, [id]: url };
+    this.#edit(this.slides.with(this.at, { ...this.slide, step }), this.at, '', { images });
+  }
+
+  describeImage(description: string): void {
+    const { id, step } = this.slide;
+    this.#changeSlide({ step: { ...step, image: { ...step.image!, description } } }, `image ${id}`);
   }
 
   get #hasTitleSlide(): boolean {
@@ -320,7 +346,7 @@ export class DraftTalk {
     this.#unconfirmed = undefined;
     const { revision } = await putJson<RunTalk>(`${runPath(this.run)}/talk`, {
       revision: this.#revision,
-      talk,
+      talk: talk && withNewImages(talk, this.#stored),
       ...(this.shownRun !== this.run && { continued_in: this.shownRun }),
     }).catch((error: unknown) => {
       if (talk && error instanceof RequestError && isTransient(error)) this.#unconfirmed = talk;

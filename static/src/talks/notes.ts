@@ -27,6 +27,8 @@ export interface NotesView {
   notice: string;
   /** The current slide and the next, if there is one. */
   slides: readonly TalkStep[];
+  /** Their pictures, as data URLs. */
+  images?: readonly (string | undefined)[];
   /** Their moments by time, once they have been loaded. */
   moments: Readonly<Record<string, PostedMoment>>;
 }

@@ -48,6 +48,12 @@ async function drawSlides(): Promise<void> {
   const { detail } = await new Promise<CustomEvent<Element[]>>((resolve) =>
     frame.addEventListener(FRAME_NAME, resolve as EventListener),
   );
+  // A slide may have needed styles that this page has not loaded.
+  style.prepend(
+    ...[...frame.contentDocument!.querySelectorAll('style[data-on-demand]')].map(
+      ({ textContent }) => textContent,
+    ),
+  );
   printout.replaceChildren(...detail.map((slide) => document.importNode(slide, true)));
   frame.remove();
 }

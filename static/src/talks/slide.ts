@@ -3,7 +3,7 @@ import type { StepSides, StepSubject, Talk, TalkStep } from '../contract/rest.ge
 import { formatMessage, listText, termName, type FieldsOf } from '../i18n';
 import { isOngoing, type Episode } from '../model/report';
 import { nodesOf, type Entities } from '../model/state';
-import { textOf } from './talk';
+import { plainCaption, textOf } from './talk';
 
 export type Part = StepSides['part'];
 
@@ -20,6 +20,10 @@ export const hasMoment = ({ text_only, comparison }: TalkStep): boolean => !text
 export const hasRange = ({ chart, diagram }: TalkStep): boolean => !!(chart ?? diagram);
 
 export const hasStage = (step: TalkStep): boolean => hasMoment(step) && !hasRange(step);
+
+/** Return the data URL of a step's picture, if it has one. */
+export const imageOf = ({ images }: Talk, { image }: TalkStep): string | undefined =>
+  image ? images?.[image.id] : undefined;
 
 /** Return the step that is about nearly the same moment, if there is one. */
 export function stepNear(steps: readonly TalkStep[], us: number): TalkStep | undefined {
@@ -112,4 +116,4 @@ export const subjectText = (subject: StepSubject): string =>
 
 /** Name a step in a list. */
 export const stepName = ({ steps }: Talk, index: number): string =>
-  `${index + 1}. ${textOf(steps[index]!.heading ?? '') || textOf(steps[index]!.caption)}`;
+  `${index + 1}. ${textOf(steps[index]!.heading ?? '') || plainCaption(steps[index]!)}`;

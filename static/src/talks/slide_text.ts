@@ -1,4 +1,4 @@
-/** The lines and lists of a text slide. Pure. */
+/** The lines and lists of a text slide without Markdown, and of any text while it is typed. Pure. */
 
 /** `marker` is "•" or a number such as "2.", or "" outside a list. `depth` is 1 for an indented item. */
 export interface Line {
@@ -29,23 +29,28 @@ export function blocksOf(text: string): Line[][] {
 
 /**
  * Return the text and the caret after Enter in a list item: the next item begins, or an empty item ends the list.
- * Return undefined outside a list.
+ * In Markdown, that takes a blank line. Return undefined outside a list.
  */
-export function breakItem(text: string, caret: number): { text: string; caret: number } | undefined {
+export function breakItem(
+  text: string,
+  caret: number,
+  isMarkdown = false,
+): { text: string; caret: number } | undefined {
   const [before, after] = [text.slice(0, caret), text.slice(caret)];
   const line = before.slice(before.lastIndexOf('\n') + 1);
   const item = ITEM.exec(line)?.[3];
   if (item === undefined) return undefined;
   const marker = line.slice(0, line.length - item.length).replace(/\d+/, (number) => `${Number(number) + 1}`);
   const isEmpty = !item && /^(\n|$)/.test(after);
-  const start = isEmpty ? before.slice(0, -line.length) : `${before}\n${marker}`;
+  const start = isEmpty ? before.slice(0, -line.length) + (isMarkdown ? '\n' : '') : `${before}\n${marker}`;
   return { text: start + after, caret: start.length };
 }
 
-/** Return whether a text is short and plain enough to be the subtitle of a title slide. */
-export function isSubtitle(text: string): boolean {
+/** Return whether a text is short and plain enough to be the subtitle of a title slide. `html` is its rendered Markdown. */
+export function isSubtitle(text: string, html = ''): boolean {
   const lines = blocksOf(text).flat();
   return (
+    !/<(pre|table|blockquote|[ou]l|h\d)\b|<math display="block"/.test(html) &&
     lines.length <= TITLE_MAX.lines &&
     text.length <= TITLE_MAX.characters &&
     lines.every(({ marker }) => !marker)

@@ -4,6 +4,7 @@ import type { Instant } from '../history/types';
 import { listText, ui } from '../i18n';
 import { DEMO_PREFIX } from '../wire/catalog';
 import { getJson, RequestError, runPath } from '../wire/rest';
+import { plainTextOf } from './caption.svelte';
 
 type Text = Talk['title'];
 
@@ -22,9 +23,15 @@ export const textOf = (text: Text, language = document.documentElement.lang): st
 
 const translations = (text: Text) => ({ en: textOf(text, 'en'), zh: textOf(text, 'zh') });
 
+/** Return a step's caption without markup. */
+export const plainCaption = (step: TalkStep, language?: string): string =>
+  plainTextOf(step, textOf(step.caption, language));
+
 /** Return a step's words for wherever its slide is not drawn. Those of a text slide include its heading. */
-export const wordsOf = ({ heading = '', caption, text_only }: TalkStep, language?: string): string =>
-  [text_only && textOf(heading, language), textOf(caption, language)].filter(Boolean).join('\n');
+export const wordsOf = (step: TalkStep, language?: string): string =>
+  [step.text_only && textOf(step.heading ?? '', language), plainCaption(step, language)]
+    .filter(Boolean)
+    .join('\n');
 
 export const instantOf = ({ at_us, seq }: TalkStep): Instant => ({ us: at_us, lastSeq: seq });
 

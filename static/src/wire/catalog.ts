@@ -26,7 +26,7 @@ export interface SiteCatalog {
   licenses: string;
   /** The URL of the manual's folder. Missing if the manual was not built. */
   manual?: string;
-  /** The URLs of the gzipped modules that load on first use, by name. A site of recordings has none. */
+  /** The URLs of the gzipped modules that load on first use, by name. A site of recordings has only `markdown`. */
   modules?: Record<string, string>;
 }
 

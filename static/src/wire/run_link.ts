@@ -1,4 +1,5 @@
 /** Encodes a compressed run file, or a scenario with an initial state, in a URL fragment, which is never sent to a server. */
+import type { Talk } from '../contract/rest.gen';
 import { ui } from '../i18n';
 
 const [RUN_PREFIX, STATE_PREFIX] = ['#synod=', '#state='];
@@ -14,7 +15,15 @@ async function pipe(data: BlobPart, transform: CompressionStream | Decompression
 /** Return a link to `page` that contains the run file, or undefined if it would be too long. */
 export const encodeRunLink = async (page: string, file: string): Promise<string | undefined> => encode(page + RUN_PREFIX, JSON.parse(file));
 
-/** The same for a scenario file that extends a textbook scenario. */
+/** Return a run file without the pictures of its talk, or undefined if it has none. */
+export function withoutImages(file: string): string | undefined {
+  const { talk, ...rest } = JSON.parse(file) as { talk?: Talk };
+  if (!talk?.images) return undefined;
+  const steps = talk.steps.map((step) => ({ ...step, image: undefined }));
+  return JSON.stringify({ ...rest, talk: { ...talk, steps, images: undefined } });
+}
+
+/** Like `encodeRunLink`, for a scenario file that extends a textbook scenario. */
 export const encodeStateLink = (page: string, scenario: object): Promise<string | undefined> => encode(page + STATE_PREFIX, scenario);
 
 /** Return the run file in a URL fragment, or undefined if there is none. Throws a user-facing Error if it is corrupt. */

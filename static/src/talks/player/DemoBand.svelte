@@ -34,7 +34,7 @@ The open talk's caption and controls beside the whole stage. Away from the step,
       : controls
         ? ''
         : ui('lesson-step', { step: at + 1, steps: talk.steps.length })}
-    caption={isAway ? ui('lesson-other-moment') : textOf(talk.steps[at]!.caption)}
+    caption={isAway ? ui('lesson-other-moment') : talk.steps[at]!}
     source={textOf(talk.source)}
     instead={phase === 'step' ? undefined : status}
     {big}

@@ -9,8 +9,8 @@ Keeps the speaker's notes window current, and takes its clicks. Notes are loaded
   import { loadPosted } from '../moments';
   import { openChannel, type NotesRequest, type NotesView } from '../notes';
   import { playlist } from '../playlist.svelte';
-  import { hasStage } from '../slide';
-  import { changeText, fetchTalk, instantKey, instantOf, textOf } from '../talk';
+  import { hasStage, imageOf } from '../slide';
+  import { changeText, fetchTalk, instantKey, instantOf, plainCaption, textOf } from '../talk';
   import { formatMessage, ui } from '../../i18n';
   import { useApp } from '../../page/app.svelte';
   import { can } from '../../wire/backend';
@@ -56,8 +56,8 @@ Keeps the speaker's notes window current, and takes its clicks. Notes are loaded
     );
   });
 
-  const headed = ({ heading = '', caption }: Talk['steps'][number]): string =>
-    [textOf(heading), textOf(caption)].filter(Boolean).join(' · ');
+  const headed = (step: Talk['steps'][number]): string =>
+    [textOf(step.heading ?? ''), plainCaption(step)].filter(Boolean).join(' · ');
   const isAway = $derived(course.isAway(app));
 
   /** Return why the stage may not show what the caption says, or "". The audience is never told. */
@@ -80,6 +80,7 @@ Keeps the speaker's notes window current, and takes its clicks. Notes are loaded
       next: textOf(next ?? formatMessage('site', 'demo-complete')),
       notice: speaker.isBlank ? ui('talk-blank') : problem || noticeOf(talk, at),
       slides,
+      images: slides.map((step) => imageOf(talk, step)),
       moments: loaded.run === lesson?.run ? loaded.moments : {},
     };
   });

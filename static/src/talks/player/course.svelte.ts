@@ -7,7 +7,7 @@ import type {
   LessonStep,
 } from '../../contract/rest.gen';
 import { playlist } from '../playlist.svelte';
-import { demoIdOf, fetchModel, fetchPlayable, modelOf, runOfDemo, startOf } from '../talk';
+import { demoIdOf, fetchModel, fetchPlayable, modelOf, runOfDemo, startOf, wordsOf } from '../talk';
 import { showsRun } from '../../page/address';
 import type { AppState } from '../../page/app.svelte';
 import { restoreView } from '../../page/views.svelte';
@@ -146,8 +146,12 @@ class Course implements Steps {
   get view(): LessonView | null {
     const { lesson, step, at, moving } = this;
     if (lesson === null || step === undefined) return null;
+    const slide = this.talk?.steps[at];
     const say = Object.fromEntries(
-      Object.entries(step.say).map(([language, text]) => [language, this.talk ? text : withoutMarkup(text)]),
+      Object.entries(step.say).map(([language, text]) => [
+        language,
+        slide?.format ? wordsOf(slide, language) : slide ? text : withoutMarkup(text),
+      ]),
     );
     return {
       lesson: lesson.id,

@@ -53,8 +53,22 @@ export async function blobOf(canvas: HTMLCanvasElement, type: string): Promise<B
   return blob;
 }
 
+/** Cut a slide's picture and formulas out of its image. */
+async function bitmapsOf(panel: HTMLElement): Promise<Map<Element, HTMLCanvasElement>> {
+  const elements = [...panel.querySelectorAll('.text-slide img, math')];
+  if (elements.length === 0) return new Map();
+  const [image, origin] = [await snapshot(panel), panel.getBoundingClientRect()];
+  return new Map(elements.map((element) => {
+    const { left, top, width, height } = element.getBoundingClientRect();
+    const canvas = Object.assign(document.createElement('canvas'), { width: width * RATIO, height: height * RATIO });
+    canvas.getContext('2d')!.drawImage(image, (origin.left - left) * RATIO, (origin.top - top) * RATIO, image.width * RATIO, image.height * RATIO);
+    return [element, canvas];
+  }));
+}
+
 /** Render a panel as an SVG with vector shapes and real text. */
 export async function renderSvg(panel: HTMLElement, caption?: string): Promise<Blob> {
+  const bitmaps = await bitmapsOf(panel);
   const ruler = document.createElement('canvas').getContext('2d')!;
   const { drawn, stop } = recordDrawing((width, height) => new SvgBrush(width, height, ruler));
   try {
@@ -62,7 +76,7 @@ export async function renderSvg(panel: HTMLElement, caption?: string): Promise<B
     const sheet = layOut(panel, caption);
     const [width, height] = [Math.round(sheet.width), Math.round(sheet.height)];
     const brush = new SvgBrush(width, height, ruler);
-    paint(sheet, brush as unknown as Brush, (block) => new PagePainter(brush, drawn).paint(block));
+    paint(sheet, brush as unknown as Brush, (block) => new PagePainter(brush, drawn, bitmaps).paint(block));
     const head = `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}">`;
     return new Blob([`${head}\n${brush.svg}\n</svg>\n`], { type: 'image/svg+xml' });
   } finally {

@@ -6,7 +6,7 @@ import type { SvgBrush } from './svg_brush';
 const WORDS = /(?:\p{Script=Han}|[^\s\p{Script=Han}]+)\s*/gu;
 const CLIPPING_OVERFLOW = new Set(['hidden', 'clip', 'auto', 'scroll']);
 
-/** `recordings` holds what each canvas has drawn. */
+/** `recordings` holds what each canvas has drawn, and `bitmaps` the pictures and formulas, which have no shapes. */
 export class PagePainter {
   /** Sticky headers, which are painted over their lists. */
   #sticky: Element[] = [];
@@ -14,6 +14,7 @@ export class PagePainter {
   constructor(
     private g: SvgBrush,
     private recordings: ReadonlyMap<HTMLCanvasElement, SvgBrush>,
+    private bitmaps: ReadonlyMap<Element, HTMLCanvasElement>,
   ) {}
 
   /** Paint an element with its top left corner at the context's origin. */
@@ -39,6 +40,8 @@ export class PagePainter {
     this.#withSavedState(() => {
       this.g.globalAlpha *= Number(style.opacity);
       if (element instanceof SVGSVGElement) return this.#paintSvg(element);
+      const bitmap = this.bitmaps.get(element);
+      if (bitmap) return this.g.drawImage(bitmap, box.left, box.top, box.width, box.height);
       this.#paintBox(box, style);
       if (element instanceof HTMLCanvasElement) return this.#paintCanvas(element, box);
       if (element instanceof HTMLInputElement || element instanceof HTMLSelectElement || element instanceof HTMLTextAreaElement) return this.#paintField(element, box, style);
