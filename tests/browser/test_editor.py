@@ -54,4 +54,4 @@ def test_slides_keep_their_pictures_when_dragged_and_their_places_when_retimed(
     page.get_by_role("button", name=text("slide-add")).click()
     page.get_by_role("menuitem", name=text("slide-new-text")).click()
     page.get_by_label(text("slide-text"), exact=True).press_sequentially("1. Crash\nRemedy\n\nQuestions")
-    assert stored()[1][1] == "1. Crash\n2. Remedy\nQuestions"
+    assert stored()[1][1] == "1. Crash\n2. Remedy\n\nQuestions"

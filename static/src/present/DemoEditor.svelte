@@ -53,6 +53,8 @@ The editor of a talk: its list of slides, and the selected slide with its settin
     shownSeq = lastSeq;
   });
 
+  $effect(() => editor.remember(draft));
+
   onMount(() => {
     const select = (action: SlideAction): void =>
       draft.select({ next: draft.at + 1, back: draft.at - 1, first: 0, last: Infinity, blank: 0 }[action]);

@@ -13,6 +13,7 @@ The page that Present opens: every demo with a picture and one sentence, by subj
   import { speaker } from '../talks/player/speaker.svelte';
   import { ui } from '../i18n';
   import { useApp } from '../page/app.svelte';
+  import { dialogs } from '../page/dialogs.svelte';
   import { leavePage } from '../page/pages';
   import { presentFullScreen } from '../page/present';
   import { can } from '../wire/backend';
@@ -46,6 +47,9 @@ The page that Present opens: every demo with a picture and one sentence, by subj
     {#if can('explore')}<button class="button" onclick={() => presentFullScreen(app)}>
         {ui('picker-live')}
       </button>{/if}
+    {#if app.canCreate}
+      <button class="button" onclick={() => dialogs.open('open-file')}>{ui('runs-open')}</button>
+    {/if}
     {#if canMakeDemo(app)}
       <button class="button" disabled={editor.busy} onclick={() => editor.open(app)}>
         {ui('demo-make-this')}

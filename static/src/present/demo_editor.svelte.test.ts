@@ -196,7 +196,7 @@ describe('the editor', () => {
     await show(DemoEditor);
     vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
     await click('Add a slide');
-    await click('Text: a title, an agenda or a list');
+    await click('Text, code, a formula or a picture');
     expect(document.activeElement).toBe(screen.getByLabelText('Heading'));
     await fill('Heading', 'An\nagenda');
     await fill('Text', '- one\n- two');
@@ -309,6 +309,7 @@ describe('the editor', () => {
       highlight: ['s2'],
       emphasis: 'consensus',
       play_us: 5e6,
+      format: 'markdown',
     };
     expect(draft.talk.steps).toEqual([talk.steps[0], { at_us: 3e6, chapter: 'Faults', ...changed }]);
     await fireEvent.click(option(0));

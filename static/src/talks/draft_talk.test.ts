@@ -176,3 +176,27 @@ it.each([
   await two.save();
   expect(stored.talk?.title).toBe(afterUndo);
 });
+
+it('sends a picture once, and again when undo brings it back', async () => {
+  const draft = open();
+  const sentAfter = async (edit: () => void): Promise<string[]> => {
+    edit();
+    await draft.save();
+    return Object.values(stored.talk!.images ?? {});
+  };
+  expect(await sentAfter(() => draft.setImage('data:one'))).toEqual(['data:one']);
+  expect(await sentAfter(() => draft.describeImage('A ring'))).toEqual([]);
+  expect(await sentAfter(() => draft.setImage('data:two'))).toEqual(['data:two']);
+  expect(await sentAfter(() => draft.undo())).toEqual(['data:one']);
+  expect(draft.step.image?.description).toBe('A ring');
+});
+
+it.each([
+  ['s1 leads', 'markdown'],
+  ['2*3*4 messages', undefined],
+])('makes the edited caption %j Markdown only if it would look the same', (caption, format) => {
+  const draft = open();
+  draft.changeStep({ caption });
+  draft.type('caption', `${caption}!`);
+  expect(draft.step.format).toBe(format);
+});

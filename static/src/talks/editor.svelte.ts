@@ -53,7 +53,7 @@ class Editor {
       const { run } = await branchRun(shown!, { lastSeq: app.timeline.cursorSeq }, true);
       if (!isWanted() || this.#draft !== draft) return;
       this.#rehearsal = run;
-      sessionStore.set(RUN_KEY, `${run} ${draft.run}`);
+      this.remember(draft);
       liveSlide.reset();
       await app.navigate({ run, lesson: null, history: 'replace' });
     });
@@ -138,10 +138,15 @@ class Editor {
     await app.navigate({ run, at: instantOf(draft.step), lesson: null, ...(history && { history }) });
   }
 
+  /** Note the talk and its selected slide for a reload. */
+  remember({ shownRun, run, at }: DraftTalk): void {
+    sessionStore.set(RUN_KEY, `${shownRun} ${run} ${at}`);
+  }
+
   restore(app: AppState): void {
-    const [shown, recording] = (sessionStore.get(RUN_KEY) ?? '').split(' ');
+    const [shown, recording, at] = (sessionStore.get(RUN_KEY) ?? '').split(' ');
     if (this.#draft === undefined && recording && shown === app.meta?.run)
-      void this.edit(app, demoIdOf(recording));
+      void this.edit(app, demoIdOf(recording), Number(at) || 0);
   }
 
   close(): void {

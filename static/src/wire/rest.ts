@@ -326,7 +326,8 @@ export function historyOf(run: string): HistorySource {
       const query = 'seq' in at ? `seq=${at.seq}` : `at_us=${at.atUs}`;
       return getMsgpack<Keyframe>(`${runPath(run)}/keyframe?${query}`);
     },
-    entries: (from, to) => {
+    entries: async (from, to) => {
+      if (to < from) return [];
       const limit = Math.min(5000, to - from + 1);
       return getMsgpack<WireEntry[]>(`${runPath(run)}/entries?from_seq=${from}&to_seq=${to}&limit=${limit}`);
     },

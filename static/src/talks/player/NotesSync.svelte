@@ -80,7 +80,7 @@ Keeps the speaker's notes window current, and takes its clicks. Notes are loaded
       next: textOf(next ?? formatMessage('site', 'demo-complete')),
       notice: speaker.isBlank ? ui('talk-blank') : problem || noticeOf(talk, at),
       slides,
-      images: slides.map((step) => imageOf(talk, step)),
+      images: talk.images && slides.map((step) => imageOf(talk, step)),
       moments: loaded.run === lesson?.run ? loaded.moments : {},
     };
   });

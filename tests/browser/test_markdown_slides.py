@@ -1,0 +1,219 @@
+"""Markdown and pictures on slides: in the editor, and wherever a talk is shown."""
+
+from __future__ import annotations
+
+import io
+import json
+import re
+from base64 import b64encode
+from pathlib import Path
+from typing import Any
+
+import pytest
+from PIL import Image
+from playwright.sync_api import Page, expect
+
+from tests.browser.conftest import NewPage
+from tests.browser.messages import text
+from tests.browser.settling import settled
+from tests.support.accessibility import axe_violations
+from tests.support.images import COLOUR, image_file, image_url
+from tests.support.server import ServerProcess
+
+SOURCE = """这是**“多数派”**，见 [Paxos](https://example.org)：
+
+1. $q = \\lfloor n/2 \\rfloor + 1$
+2. $5 and $6
+
+```python
+def quorum(n: int) -> int:
+    return n // 2 + 1  # A majority
+```
+
+| n | f |
+|---|---|
+| 5 | 2 |
+
+$$\\sum_{k=q}^{n} \\binom{n}{k} p^k \\left(\\frac{1-p}{\\sqrt{2}}\\right)^{n-k}$$"""
+TEXT_SLIDE = {"at_us": 0, "heading": "Quorums", "caption": "", "text_only": True, "format": "markdown"}
+RICH_SLIDE = TEXT_SLIDE | {"caption": SOURCE, "image": {"id": "a", "description": "A ring"}}
+STAGE_SLIDE = {
+    "at_us": 2_000_000,
+    "heading": "Five",
+    "caption": "It takes $n/2$. **Why?**",
+    "format": "markdown",
+}
+SEND_FILE = """(target, [type, name, mimeType, bytes]) => {
+    const data = new DataTransfer();
+    data.items.add(new File([new Uint8Array(bytes)], name, { type: mimeType }));
+    const options = { bubbles: true, cancelable: true, clipboardData: data, dataTransfer: data };
+    target.dispatchEvent(type === 'paste' ? new ClipboardEvent(type, options) : new DragEvent(type, options));
+}"""
+
+
+def make_talk(server: ServerProcess, *steps: dict[str, Any], image: str = "") -> str:
+    run = server.create_run(scenario="explore", playing=False)
+    server.play_to(run, 3)
+    talk = {"title": "Seminar", "steps": steps, "images": {"a": image or image_url()}}
+    return str(server.request("POST", f"/api/v1/runs/{run}/talks", {"talk": talk})["recording"])
+
+
+def present(page: Page, server: ServerProcess, recording: str) -> Page:
+    page.goto(f"{server.url}/?view=present&demo=run.{recording}")
+    expect(page.locator(".slide")).to_be_visible()
+    return settled(page)
+
+
+def edit(page: Page, server: ServerProcess, recording: str) -> Page:
+    present(page, server, recording).get_by_role("button", name=text("ui-demo-edit")).press("Enter")
+    expect(page.locator(".editor")).to_be_visible()
+    return settled(page)
+
+
+def download(page: Page, role: Any, name: str) -> Path:
+    with page.expect_download() as saved:
+        page.get_by_role(role, name=name).click()
+    return saved.value.path()
+
+
+def share(page: Page) -> None:
+    page.get_by_role("button", name=text("ui-nav-share"), exact=True).press("Enter")
+
+
+def offline_page(page: Page, folder: Path) -> Path:
+    return download(page, "link", text("ui-share-download", file="HTML")).copy(folder / "talk.html")
+
+
+def expect_rich_slide(page: Page, root: str = ".slide") -> None:
+    slide = page.locator(root).first
+    expect(slide.locator("strong")).to_have_text("“多数派”")
+    expect(slide.locator("math")).to_have_count(2)
+    expect(slide.locator("img")).to_have_attribute("alt", "A ring")
+    expect(slide.locator("img")).to_have_js_property("naturalWidth", 400)
+    expect(slide.locator("table")).to_have_css("border-collapse", "collapse")
+
+
+def test_rich_slide_is_presented_embedded_exported_and_printed(
+    new_page: NewPage, server: ServerProcess, tmp_path: Path
+) -> None:
+    recording = make_talk(server, RICH_SLIDE, STAGE_SLIDE)
+    page = present(new_page(), server, recording)
+    expect_rich_slide(page)
+    assert axe_violations(page) == []
+    share(page)
+    png = Image.open(download(page, "button", text("ui-share-image-save"))).convert("RGB")
+    assert png.getpixel((png.width * 3 // 4, png.height // 2)) == COLOUR
+    svg = download(page, "button", text("ui-share-svg-save")).read_text("utf-8")
+    assert (svg.count("<image "), ">2.</text>" in svg) == (3, True)
+    file = offline_page(page, tmp_path)
+
+    page.goto(server.request("GET", f"/api/v1/runs/{recording}/embed")["url"])
+    expect_rich_slide(page)
+
+    page.goto(file.as_uri())
+    expect_rich_slide(page)
+    settled(page).keyboard.press("End")
+    expect(page.locator(".caption strong")).to_have_text("Why?")
+    assert len(re.findall(rb"/Type /Page\b", settled(page).pdf(prefer_css_page_size=True))) == 2
+    page.evaluate("dispatchEvent(new Event('beforeprint'))")
+    expect_rich_slide(page, ".printout .slide")
+
+
+def test_talk_without_markdown_does_not_load_it(
+    new_page: NewPage, server: ServerProcess, tmp_path: Path
+) -> None:
+    page, urls = new_page(), []
+    page.on("request", lambda request: urls.append(request.url))
+    present(page, server, make_talk(server, {"at_us": 0, "caption": "**Plain** $x$"}))
+    expect(page.locator(".caption")).to_have_text("**Plain** $x$")
+    share(page)
+    assert 'id="enclosed-markdown"' not in offline_page(page, tmp_path).read_text("utf-8")
+    assert [url for url in urls if "markdown" in url] == []
+
+
+def test_editor_shows_the_source_while_typing_and_warns_of_overflow(
+    new_page: NewPage, server: ServerProcess
+) -> None:
+    page = edit(new_page(), server, make_talk(server, TEXT_SLIDE))
+    field, warning = (
+        page.get_by_label(text("slide-text"), exact=True),
+        page.get_by_text(text("slide-overflows")),
+    )
+    for source, overflows in (("- $x$\n" * 40, True), ("- $x$", False), (f"$${'x+' * 200}x$$", True)):
+        field.fill(source)
+        expect(page.locator(".stage math")).to_have_count(0)
+        field.press("Escape")
+        expect(page.locator(".stage math").first).to_be_visible()
+        expect(warning).to_be_visible(visible=overflows)
+
+
+def test_picture_is_pasted_dropped_or_chosen_and_a_bad_file_changes_nothing(
+    new_page: NewPage, server: ServerProcess
+) -> None:
+    recording = make_talk(server, STAGE_SLIDE)
+    page = edit(new_page(), server, recording)
+    picture, stage = page.locator(".stage img"), page.locator(".stage")
+    stage.evaluate(SEND_FILE, ["paste", "a.png", "image/png", list(image_file())])
+    expect(page.get_by_label(text("slide-image-description"))).to_be_focused()
+    page.keyboard.type("A ring")
+    stage.evaluate(SEND_FILE, ["drop", "a.webp", "image/webp", list(image_file("webp", (50, 50)))])
+    expect(picture).to_have_js_property("naturalWidth", 50)
+    for name, kind, data, error in (
+        ("wide.jpg", "image/jpeg", image_file("jpeg", (4_000, 100)), ""),
+        ("a.gif", "image/gif", image_file("gif"), "slide-image-type"),
+        ("broken.png", "image/png", b"not a picture", "slide-image-type"),
+        ("large.png", "image/png", image_file().ljust(20_000_001), "slide-image-large"),
+    ):
+        with page.expect_file_chooser() as chooser:
+            page.get_by_role("button", name=text("slide-image-replace")).press("Enter")
+        chooser.value.set_files({"name": name, "mimeType": kind, "buffer": data})
+        if error:
+            expect(page.get_by_text(text(error, name=name, most=20))).to_be_visible()
+        expect(picture).to_have_js_property("naturalWidth", 1_920)
+    settled(page)
+    talk = server.request("GET", f"/api/v1/runs/{recording}/talk")["talk"]
+    assert [step.get("image") for step in talk["steps"]] == [
+        None,
+        {"id": [*talk["images"]][0], "description": "A ring"},
+    ]
+
+
+def test_editor_keeps_its_slide_after_a_reload_and_names_files_after_the_talk(
+    new_page: NewPage, server: ServerProcess
+) -> None:
+    page = edit(new_page(), server, make_talk(server, TEXT_SLIDE, STAGE_SLIDE))
+    page.get_by_role("option").last.click()
+    settled(page).reload()
+    expect(page.locator(".stage .slide")).to_have_attribute("data-slide", "2")
+    share(page)
+    for kind in ("HTML", ".synod"):
+        with page.expect_download() as saved:
+            page.get_by_role("link", name=kind).click()
+        assert saved.value.suggested_filename == "Seminar." + kind.lower().lstrip(".")
+
+
+def test_link_says_that_it_leaves_out_pictures(new_page: NewPage, server: ServerProcess) -> None:
+    Image.effect_noise((400, 300), 64).save(noise := io.BytesIO(), "png")
+    image = f"data:image/png;base64,{b64encode(noise.getvalue()).decode()}"
+    page = present(new_page(), server, make_talk(server, RICH_SLIDE, image=image))
+    share(page)
+    expect(page.get_by_text(text("ui-share-link-no-images"))).to_be_visible()
+
+
+@pytest.mark.patient
+def test_site_keeps_a_rich_slide_and_exports_it(
+    new_page: NewPage, server: ServerProcess, live_site: str, tmp_path: Path
+) -> None:
+    file = json.dumps(server.request("GET", f"/api/v1/runs/{make_talk(server, RICH_SLIDE)}/file")).encode()
+    page = new_page()
+    page.goto(f"{live_site}?view=demos")
+    page.get_by_role("button", name=text("ui-runs-open")).click()
+    chosen: Any = {"name": "talk.synod", "mimeType": "application/json", "buffer": file}
+    page.get_by_label(text("ui-scenario-file")).set_input_files(chosen)
+    page.get_by_role("dialog").locator("button.primary").click()
+    expect_rich_slide(page)
+    page.reload()
+    expect_rich_slide(page)
+    share(page)
+    page.goto(offline_page(page, tmp_path).as_uri())
+    expect_rich_slide(page)
