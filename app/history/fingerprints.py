@@ -6,7 +6,7 @@ The exception is "timing", because the captions of a file that lacks it still qu
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from hashlib import blake2b
 from typing import Any
 
@@ -15,6 +15,7 @@ from msgspec import UNSET
 from msgspec.structs import replace
 
 from app.formats.talk import Talk
+from app.history.archive import StoredCommand
 from app.history.reader import Reader
 from app.vocabulary.base import ClusterState, Fields
 
@@ -82,15 +83,35 @@ def step_fingerprints(reader: Reader, run: str, talk: Talk) -> dict[int, dict[st
     return found
 
 
-def with_changes(talk: Talk, before: Fingerprints, after: Fingerprints, is_identical: bool) -> Talk:
-    """Flag the steps that show something else after a replay. Earlier flags stay until the author clears them."""
+def next_commands(talk: Talk, commands: Sequence[StoredCommand]) -> dict[int, int]:
+    """Return, by the index of each step within a pause, the position of the command that follows it, from 1."""
+    found: dict[int, int] = {}
+    for index, step in enumerate(talk.steps):
+        if step.seq is not UNSET:
+            later = (n for n, one in enumerate(commands, 1) if one.at_us == step.at_us and one.seq > step.seq)
+            found |= {index: number} if (number := next(later, 0)) else {}
+    return found
+
+
+def with_changes(
+    talk: Talk,
+    before: Fingerprints,
+    after: Fingerprints,
+    is_identical: bool,
+    seqs: Mapping[int, int] | None = None,
+) -> Talk:
+    """Flag the steps that show something else after a replay. Earlier flags stay until the author clears them.
+
+    seqs: by the index of a step within a pause, its last entry in the replay.
+    """
     steps, is_unchecked = [], False
-    for step in talk.steps:
+    for index, step in enumerate(talk.steps):
         if step.text_only:
             steps.append(step)
             continue
         if step.seq is not UNSET and not is_identical:  # The entry has another number now.
-            step, is_unchecked = replace(step, seq=UNSET), True
+            step = replace(step, seq=(seqs or {}).get(index, UNSET))
+            is_unchecked |= step.seq is UNSET
         old, new = before.get(step.at_us, {}), after.get(step.at_us, {})
         is_unchecked |= not (is_identical or old.keys() & new.keys())
         if old and not is_identical:

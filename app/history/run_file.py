@@ -87,6 +87,7 @@ class RunFile(Struct, frozen=True, omit_defaults=True):
     clock: the wall-clock times behind the timestamps that Kubernetes clients have read; see `clock_anchors.py`.
     talk: the `Talk` of a demo. A reader validates it separately.
     fingerprints: of what each step shows, by its time; see `fingerprints.py`.
+    next_commands: by the index of a step within a pause, the number of the command that follows it, from 1.
     recording: the log. It counts only from `RECORDING_FORMAT` on, and a reader validates it separately.
     omitted_recording: why a file lacks the recording that was asked for; see `recording.describe_problem`.
     """
@@ -107,6 +108,7 @@ class RunFile(Struct, frozen=True, omit_defaults=True):
     clock: tuple[_Anchor, ...] = ()
     talk: dict[str, Any] | None = None
     fingerprints: dict[_Count, dict[str, str]] = {}
+    next_commands: dict[_Count, _Count] = {}
     recording: PackedRecording | None = None
     omitted_recording: Annotated[str, Meta(max_length=64)] = ""
 

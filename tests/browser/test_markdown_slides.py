@@ -107,7 +107,7 @@ def test_rich_slide_is_presented_embedded_exported_and_printed(
     assert (svg.count("<image "), ">2.</text>" in svg) == (3, True)
     file = offline_page(page, tmp_path)
 
-    page.goto(server.request("GET", f"/api/v1/runs/{recording}/embed")["url"])
+    page.goto(f"{server.url}/embed/{recording}?step=1")
     expect_rich_slide(page)
 
     page.goto(file.as_uri())
@@ -174,7 +174,7 @@ def test_picture_is_pasted_dropped_or_chosen_and_a_bad_file_changes_nothing(
     talk = server.request("GET", f"/api/v1/runs/{recording}/talk")["talk"]
     assert [step.get("image") for step in talk["steps"]] == [
         None,
-        {"id": [*talk["images"]][0], "description": "A ring"},
+        {"id": next(iter(talk["images"])), "description": "A ring"},
     ]
 
 

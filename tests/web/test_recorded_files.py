@@ -266,6 +266,7 @@ INCONSISTENT: dict[str, tuple[tuple[Any, ...], Callable[[Any], Any]]] = {
     "a change without an entity": ((*CHANGES, 5), lambda _: [["node"]]),
     "a value that JSON lacks": ((*CHANGES, 5), lambda _: [["a", "b", {"c": msgspec.msgpack.Ext(1, b"")}]]),
     "a state that is none": (("keyframes", 0, 3, "node"), lambda _: 1),
+    "an emptied state": (("keyframes", -1, 3), lambda _: msgspec.msgpack.encode({})),
     "a state after the end": (("keyframes", -1, 0), lambda _: 10**9),
     "a state at another time": (("keyframes", 0, 1), lambda at_us: at_us + 1),
     "a repeated key event": (("key_events",), lambda events: [events[0], *events]),

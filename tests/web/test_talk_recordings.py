@@ -104,6 +104,13 @@ def test_later_command_of_a_pause_is_only_in_the_steps_that_follow_it(api: Serve
     assert api(f"POST /runs/{run}/verify")["identical"]
     file = api(f"GET /runs/{run}/file?include_recording=false")
     assert (file["synod"], api.opened(file)["talk"]) == (3, saved)
+    other = api.opened(file | {"seed": file["seed"] + 1})
+    kills = [one.seq for one in api.runs.archive.commands(other["recording"])]
+    assert (
+        [step.get("seq") for step in other["talk"]["steps"]]
+        == [kills[1] - 1, None]
+        != [second["seq"] - 1, None]
+    )
 
 
 @pytest.mark.slow

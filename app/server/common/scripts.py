@@ -43,6 +43,7 @@ class Script(msgspec.Struct, frozen=True):
     clock: the anchors of the original run, so that objects keep their timestamps.
     version: the simulation version that executed the commands before, until they have been `adapted`.
     talk: the captions that were written for the original run. fingerprints: of what its steps showed there.
+    next_commands: see `RunFile`.
     recording: the original log, which is stored in place of a replay.
     """
 
@@ -59,7 +60,13 @@ class Script(msgspec.Struct, frozen=True):
     version: str | None = None
     talk: Talk | None = None
     fingerprints: dict[int, dict[str, str]] = {}
+    next_commands: dict[int, int] = {}
     recording: CheckedRecording | None = None
+
+
+def script_command_id(number: int) -> str:
+    """Return the ID of a script's command, which keeps it even if a replay skips earlier ones."""
+    return f"script-{number}"
 
 
 def to_stored_commands(commands: Iterable[Plain]) -> list[StoredCommand]:
@@ -67,7 +74,7 @@ def to_stored_commands(commands: Iterable[Plain]) -> list[StoredCommand]:
     return [
         StoredCommand(
             n,
-            f"script-{n}",
+            script_command_id(n),
             item["at_us"],
             item.get("seq", UNASSIGNED),
             item["command"],

@@ -27,7 +27,7 @@ from app.runs.report import ReplayPlan
 from app.server.common.errors import RefusedError, RunNotReadyError
 from app.server.common.offload import call_in_thread
 from app.server.common.permissions import writes
-from app.server.common.scripts import Script, as_replay, stored_outcomes
+from app.server.common.scripts import Script, as_replay, script_command_id, stored_outcomes
 from app.server.common.talk_actions import parse_talk_with_actions
 from app.server.control import RunControl
 from app.server.jobs.job import TALK_UPKEEP, ServerStoppingError, report_to_job
@@ -291,9 +291,8 @@ class TalkService:
             yield from self._publish_recorded(run, script, script.talk)
             return
         after = step_fingerprints(self._reader, run, script.talk)
-        talk = with_changes(
-            script.talk, script.fingerprints, after, bool(self._replays.report(run).identical)
-        )
+        is_identical, seqs = bool(self._replays.report(run).identical), self._seqs_in_pauses(run, script)
+        talk = with_changes(script.talk, script.fingerprints, after, is_identical, seqs)
         self.store.put(run, talk, revision=1)  # Unless a user has edited it during the replay.
         yield from self._in_turn(run, self._detach(run))
         stored = self.store.get(run)
@@ -304,6 +303,12 @@ class TalkService:
                 yield from self._replays.discard(one)
             raise
         self.prepare(stored)
+
+    def _seqs_in_pauses(self, run: str, script: Script) -> dict[int, int]:
+        """Return, by the index of a step within a pause, the entry before its next command in the replay."""
+        seqs = {one.id: one.seq for one in self._archive.commands(run)} if script.next_commands else {}
+        ids = {index: script_command_id(number) for index, number in script.next_commands.items()}
+        return {index: seqs[one] - 1 for index, one in ids.items() if seqs.get(one, -1) >= 0}
 
     def _publish_recorded(self, run: str, script: Script, talk: Talk) -> Task[None]:
         """Add the talk to the recording from its file. The steps need no check, because nothing was replayed."""

@@ -26,7 +26,7 @@ from msgspec.structs import replace
 from app.formats.talk import Talk
 from app.history.archive import Archive, StoredCommand, StoredRun
 from app.history.clock_anchors import ClockAnchors
-from app.history.fingerprints import step_fingerprints
+from app.history.fingerprints import next_commands, step_fingerprints
 from app.history.reader import Reader
 from app.history.recording import (
     UNPACKED_BYTES_MAX,
@@ -120,6 +120,7 @@ def save(
         clock=tuple(item for item in anchors if item[0] <= min(stored.head_us, until_us)),
         talk=msgspec.to_builtins(talk),
         fingerprints=step_fingerprints(reader, held.run, talk) if talk else {},
+        next_commands=next_commands(talk, commands) if talk else {},
     )
     if include_recording and talk and held.run != stored.run and _lacks_steps(reader, stored, talk, file):
         file = replace(file, omitted_recording="incomplete")
@@ -328,6 +329,7 @@ def _script_of(file: RunFile, text: str) -> Script:
         version=file.behaviour,
         talk=talk,
         fingerprints=file.fingerprints,
+        next_commands=file.next_commands,
     )
 
 

@@ -16,7 +16,9 @@ const STEM_MAX = 60;
 /** Return the open talk's title as the start of a file name, or "" without one. */
 export function talkFileStem({ lesson, view, draftTitle }: AppState): string {
   const titles = lesson?.model.talk && showsRun(view) ? lesson.model.title : {};
-  const words = (draftTitle ?? titles[document.documentElement.lang] ?? titles.en ?? '').match(/[\p{L}\p{M}\p{N}]+/gu) ?? [];
+  const words =
+    (draftTitle ?? titles[document.documentElement.lang] ?? titles.en ?? '').match(/[\p{L}\p{M}\p{N}]+/gu) ??
+    [];
   return [...words.join('-')].slice(0, STEM_MAX).join('');
 }
 

@@ -55,6 +55,11 @@ The editor of a talk: its list of slides, and the selected slide with its settin
 
   $effect(() => editor.remember(draft));
 
+  $effect(() => {
+    app.draftTitle = textOf(draft.talk.title);
+    return () => (app.draftTitle = undefined);
+  });
+
   onMount(() => {
     const select = (action: SlideAction): void =>
       draft.select({ next: draft.at + 1, back: draft.at - 1, first: 0, last: Infinity, blank: 0 }[action]);

@@ -1,6 +1,7 @@
 import { expect, it, vi } from 'vitest';
 import { ui } from '../i18n';
 import { attributes, click, openPage, shown } from '../page/component.testing';
+import { dialogs } from '../page/dialogs.svelte';
 import { speaker } from '../talks/player/speaker.svelte';
 import Gallery from './Gallery.svelte';
 import { playlist } from '../talks/playlist.svelte';
@@ -25,21 +26,28 @@ async function showGallery(listed: typeof demos, viewer = {}) {
 const [START, LIVE, QUEUE] = ['start', 'live', 'queue'].map((name) => ui(`picker-${name}`));
 
 it.each([
-  [0, {}, `[${LIVE}] [Make a talk from this run] ${ui('picker-hint')}`],
+  [0, {}, `[${LIVE}] [Open a file] [Make a talk from this run] ${ui('picker-hint')}`],
   [0, { driver: false }, `[${LIVE}] ${ui('picker-hint')}`],
   [
     2,
     {},
-    `[${LIVE}] [Make a talk from this run] [${START}] 1. other [home] About [Play] [${QUEUE}] [Edit] [other] About [Play] [${QUEUE}] [Edit]`,
+    `[${LIVE}] [Open a file] [Make a talk from this run] [${START}] 1. other [home] About [Play] [${QUEUE}] [Edit] [other] About [Play] [${QUEUE}] [Edit]`,
   ],
   [
     2,
     { loaded: false },
-    `[${LIVE}] [${START}: disabled] 1. other [home: disabled] About [other: disabled] About`,
+    `[${LIVE}] [Open a file] [${START}: disabled] 1. other [home: disabled] About [other: disabled] About`,
   ],
 ])('lists %i demos for a viewer with %j', async (count, viewer, text) => {
   await showGallery(demos.slice(0, count), viewer);
   expect(shown('.page-head > :not(h2), main ul')).toBe(text);
+});
+
+it('opens a file', async () => {
+  await showGallery([]);
+  await click(ui('runs-open'));
+  expect(dialogs.opened?.name).toBe('open-file');
+  dialogs.close();
 });
 
 it('plays a demo or the queue, and toggles what is queued', async () => {

@@ -134,7 +134,7 @@ class Editor {
 
   async #show(app: AppState, draft: DraftTalk, run: string, history?: 'replace'): Promise<void> {
     [this.#draft, draft.shownRun] = [draft, run];
-    sessionStore.set(RUN_KEY, `${run} ${draft.run}`);
+    this.remember(draft);
     await app.navigate({ run, at: instantOf(draft.step), lesson: null, ...(history && { history }) });
   }
 

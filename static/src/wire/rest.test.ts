@@ -81,3 +81,8 @@ describe('the REST client', () => {
     expect(failed).toMatchObject({ status: 409, code, message: expect.stringContaining(sentence) });
   });
 });
+
+it('does not request an empty range of entries, which the server would reject', async () => {
+  vi.stubGlobal('fetch', () => expect.unreachable());
+  expect(await historyOf('r').entries(8, 7)).toEqual([]);
+});
