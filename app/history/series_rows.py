@@ -91,7 +91,7 @@ def stored_seconds(
     return [found[key] for key in keys] if all(key in found for key in keys) else None
 
 
-def _minutes(run: str, last_seq: int, from_us: int, to_us: int, *columns: Any) -> Select[Any]:
+def _minutes(run: str, last_seq: int, from_us: int, to_us: int, *columns: Any) -> Select[*tuple[Any, ...]]:
     table = SeriesMinute
     query = select(*columns).where(table.run == run, table.seq <= last_seq)
     return query.where(table.to_us > from_us, table.from_us < to_us).order_by(table.from_us)
