@@ -13,7 +13,7 @@ from app.history.models import SummaryLine
 from app.history.reader import Reader
 from app.history.report_progress import Progress
 from app.history.report_states import state_before
-from app.history.series_rows import decode_points, first_minute_us, stored_minutes, stored_seconds
+from app.history.series_rows import first_minute_us, stored_minutes, stored_seconds
 from app.history.summaries import Summaries
 from app.history.summary_rows import line_from
 from app.vocabulary.ids import SECOND
@@ -23,7 +23,7 @@ from app.world.report.series.build import Recorded, build_series, check_metrics,
 from app.world.report.series.machines import MachineRecorder
 from app.world.report.series.marks import LINE_KINDS
 from app.world.report.series.model import Series
-from app.world.report.series.points import MINUTE, Point
+from app.world.report.series.points import MINUTE, Point, decode_points
 from app.world.report.series.recorder import Recorder
 
 READINGS_MAX = 8

@@ -4,25 +4,12 @@ from __future__ import annotations
 
 from typing import Any
 
-import msgspec
 from sqlalchemy import Connection, Select, insert, literal, select
 
-from app.formats import zstd
-from app.formats.chunks import LEVEL
 from app.history.lineage import delete_rows, first_seq_of, insert_into, insert_rows, segments
 from app.history.models import SeriesMinute, SeriesSeconds
 from app.world.report.model import VERSION
-from app.world.report.series.points import Minute, Point
-
-_DECODER = msgspec.msgpack.Decoder(list[Point])
-
-
-def _encode(points: list[Point]) -> bytes:
-    return zstd.compress(msgspec.msgpack.encode(points), LEVEL)
-
-
-def decode_points(data: bytes) -> list[Point]:
-    return _DECODER.decode(zstd.decompress(data))
+from app.world.report.series.points import Minute, encode_points
 
 
 def store_minutes(connection: Connection, run: str, minutes: list[Minute]) -> int:
@@ -31,7 +18,13 @@ def store_minutes(connection: Connection, run: str, minutes: list[Minute]) -> in
         return 0
     totals = [(minute.seq, minute.total) for minute in minutes]
     rows = [
-        {"run": run, "from_us": total.from_us, "to_us": total.to_us, "seq": seq, "data": _encode([total])}
+        {
+            "run": run,
+            "from_us": total.from_us,
+            "to_us": total.to_us,
+            "seq": seq,
+            "data": encode_points([total]),
+        }
         for seq, total in totals
     ]
     connection.execute(insert_into(SeriesMinute), rows)
@@ -50,7 +43,12 @@ def _store_seconds(connection: Connection, holder: str, minutes: list[Minute]) -
     delete_rows(connection, holder, table, in_range & (table.version != VERSION))
     known = {tuple(row) for row in connection.execute(select(table.seq, table.from_us).where(in_range))}
     rows = [
-        {"seq": one.seq, "from_us": one.points[0].from_us, "version": VERSION, "data": _encode(one.points)}
+        {
+            "seq": one.seq,
+            "from_us": one.points[0].from_us,
+            "version": VERSION,
+            "data": encode_points(one.points),
+        }
         for one in minutes
         if (one.seq, one.points[0].from_us) not in known
     ]

@@ -17,25 +17,16 @@ from app.history.reader import EntryFilter, Reader
 from app.history.report_progress import Progress
 from app.history.report_states import LASTING_STEPS, STATE_BYTES, is_kept, state_to_inherit
 from app.history.summaries import Summaries
-from app.teaching.script import queries
 from app.vocabulary.ids import SECOND
-from app.world.registry import decode_command
 from app.world.report.model import VERSION
 from tests.history.conftest import Recording
 from tests.support.lineage import RecordingWithVerdicts, total_bytes
+from tests.support.scripted_recordings import SCRIPT, branch, execute, play
 from tests.support.seeds import wide
 from tests.support.summaries import budget, report, sql
 
 SPACING = 500
 sqlite_only = pytest.mark.parametrize("url", ["sqlite"], indirect=True)
-SCRIPT: dict[int, dict[str, Any]] = {
-    5: {"type": "submit-tasks", "name": "words", "count": 40},
-    8: {"type": "kill-node", "node": "leader"},
-    17: {"type": "kill-node", "node": "c1"},
-    20: {"type": "isolate-node", "node": "leader"},
-    27: {"type": "delete-job", "name": "words"},
-}
-"""By second. Episodes, totals, operations and pods are open at every fork, and change after it."""
 
 
 @pytest.fixture(autouse=True)
@@ -44,41 +35,6 @@ def dense_states(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("app.history.report_states.STEP_ENTRIES", SPACING)
     monkeypatch.setattr("app.history.report_states.STATE_BYTES", 1 << 30)
     monkeypatch.setattr("app.history.reader.SCANNED_ENTRIES_MAX", SPACING)
-
-
-def play(recording: Recording, until_s: int, script: dict[int, dict[str, Any]]) -> Recording:
-    for at_s, command in script.items():
-        if recording.world.now_us <= at_s * SECOND < until_s * SECOND:
-            recording.advance(at_s * SECOND)
-            leader = (
-                {"node": queries.leader(recording.world.view())} if command.get("node") == "leader" else {}
-            )
-            entries = recording.world.take(decode_command(command | leader))
-            assert isinstance(entries, list)
-            recording.add(entries)
-    recording.advance(until_s * SECOND)
-    return recording
-
-
-def branch(
-    source: Recording,
-    run: str,
-    fork_s: int,
-    script: dict[int, dict[str, Any]] = SCRIPT,
-    preset: str = "classroom",
-) -> Recording:
-    """Record a branch that omits the source's commands from `fork_s` on, and plays for another 5 s."""
-    archive = source.archive
-    archive.create(run, preset, source.text, source.seed, "core")
-    shared_seq = Reader(archive.database).seq_at(source.run, fork_s * SECOND - 1)
-    archive.store_commands(run, [], fork_s * SECOND, (source.run, shared_seq))
-    recording = play(type(source)(archive, run, known=True, preset=preset), fork_s, script)
-    return play(recording, fork_s + 5, {})
-
-
-def execute(archive: Archive, statement: Any) -> None:
-    with archive.database.writing() as connection:
-        connection.execute(statement)
 
 
 def everything(archive: Archive, run: str) -> tuple[dict[str, Any], int]:

@@ -16,7 +16,7 @@ from app.world.report.series.axis import SeriesQuery
 from app.world.report.series.build import series_from
 from app.world.report.series.metrics import metrics_for
 from tests.history.conftest import Recording
-from tests.history.test_long_runs import branch, execute, play
+from tests.support.scripted_recordings import branch, execute, play
 from tests.support.summaries import budget, report, sql
 
 ALL = tuple(metrics_for("all"))

@@ -13,7 +13,7 @@ from operator import attrgetter, or_
 from typing import Any
 
 import msgspec
-from msgspec.structs import astuple, replace
+from msgspec.structs import replace
 
 from app.checking.health.responses import Responses
 from app.checking.verdict import INVALID, Verdict
@@ -30,16 +30,19 @@ from app.world.report.lines import Line
 from app.world.report.model import VERSION, Cost, Episode, Report
 from app.world.report.publisher import Publisher
 from app.world.report.repairs import with_repair
-from app.world.report.series.points import Minute, Point
+from app.world.report.series.points import Minute, Point, decode_points, encode_points
 from app.world.report.series.recorder import Recorder
 
 _ANY_DETECTOR: Any = reduce(or_, DETECTORS)
 
 
 class _Stored(msgspec.Struct, array_like=True):
+    """minute: the recorder's, compressed, because it would otherwise double the size of a small state."""
+
     context: Context
     detectors: list[_ANY_DETECTOR]
     recorder: Recorder | None = None
+    minute: bytes = b""
 
 
 class Reporter:
@@ -74,13 +77,25 @@ class Reporter:
 
     def to_json(self) -> str:
         """Return the state, without `lines`, `episodes` and `minutes`."""
-        return msgspec.json.encode(_Stored(self.context, self.detectors, self.recorder)).decode()
+        stored = _Stored(self.context, self.detectors)
+        if self.recorder:
+            stored.recorder, stored.minute = (
+                replace(self.recorder, minute=[]),
+                encode_points(self.recorder.minute),
+            )
+        return msgspec.json.encode(stored).decode()
 
     @classmethod
     def from_json(cls, text: str) -> Reporter:
         """Continue from a state of the current `VERSION`."""
         reporter, stored = cls(0, ()), msgspec.json.decode(text, type=_Stored)
-        reporter.context, reporter.detectors, reporter.recorder = astuple(stored)
+        reporter.context, reporter.detectors, reporter.recorder = (
+            stored.context,
+            stored.detectors,
+            stored.recorder,
+        )
+        if reporter.recorder:
+            reporter.recorder.minute = decode_points(stored.minute)
         reporter._subscribe()
         return reporter
 

@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
+import zlib
 from collections import Counter
 from collections.abc import Iterable, Sequence
 
-from msgspec import Struct
+from msgspec import Struct, msgpack
 
 from app.vocabulary.ids import SECOND
 from app.world.report.latencies import Latencies
@@ -59,6 +60,17 @@ class Minute(Struct, frozen=True):
             sum(led) if led else None,
             joined(period for point in points for period in point.faults),
         )
+
+
+_DECODER = msgpack.Decoder(list[Point])
+
+
+def encode_points(points: list[Point]) -> bytes:
+    return zlib.compress(msgpack.encode(points))
+
+
+def decode_points(data: bytes) -> list[Point]:
+    return _DECODER.decode(zlib.decompress(data))
 
 
 def latencies_of(points: Sequence[Point], names: Sequence[str]) -> Latencies:
