@@ -79,11 +79,11 @@ def test_axe_finds_nothing_in_the_views(ui: Dashboard) -> None:
         assert axe_violations(ui.page, within) == [], name
         ui.page.keyboard.press("t")
 
-    for view in ("messages", "events", "checks"):
+    for view in ("messages", "charts", "events", "checks"):
         for row in ui.open(view).locator("li button[aria-expanded]").all()[:1]:
             row.click()
         check(view)
-    for section in ("replicas", "keys", "nodes", "pods", "workloads", "autoscalers", "charts", "kubectl"):
+    for section in ("replicas", "keys", "nodes", "pods", "workloads", "autoscalers", "kubectl"):
         for row in ui.section(section).locator("[data-row]").all()[:1]:
             row.click()
         check(section)

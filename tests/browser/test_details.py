@@ -33,7 +33,7 @@ def test_each_view_takes_the_stages_place_and_nothing_else_moves(explore: Page) 
     assert box_of(stage)["height"] >= 395
     around[0].click()
     expect(ui.panel("messages")).to_be_visible()
-    for view in ("state", "events", "checks", "messages"):
+    for view in ("charts", "state", "events", "checks", "messages"):
         explore.locator("#details").get_by_role("tab", selected=True).first.press("ArrowRight")
         expect(explore.locator("[data-panel], [data-stage]")).to_have_attribute("data-panel", view)
         assert box_of(ui.panel(view))["width"] >= 1330

@@ -137,6 +137,7 @@ def test_random_use_breaks_nothing_and_a_reload_shows_the_same(new_page, dedicat
 LOOKS = {
     "": "[data-details], button[data-node], [data-step-line] button, .playback [role=slider]",
     "messages": "#details select, #details .controls button, [data-panel] button, .playback [role=slider]",
+    "charts": ".playback [role=slider]",
     "state": "[data-section], [data-row], #details input[type=search]",
     "events": "#details input, #details [aria-pressed], [data-events] .when",
     "beside": ".bar > button, .bar input, .beside select:not(.bar *)",

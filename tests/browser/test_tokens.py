@@ -11,7 +11,7 @@ from tests.browser.messages import text
 from tests.browser.settling import settled
 from tests.support.server import ServerProcess
 
-VIEWS = ("overview", "map", "spacetime", "operations", "nodes", "workloads", "why", "log")
+VIEWS = ("overview", "map", "spacetime", "operations", "nodes", "workloads", "why", "log", "charts")
 ADD_FRAME = """([id, src]) => document.body.append(
     Object.assign(document.createElement('iframe'), {id, src, width: 720, height: 600}))"""
 

@@ -9,7 +9,7 @@ export { useProtocolTerms } from './protocol.svelte';
 export type { FieldsOf, Part } from './runtime';
 export * from './format';
 
-export type Section = 'event' | 'stream' | 'refused' | 'term' | 'status' | 'ui' | 'property' | 'command' | 'value' | 'fault' | 'verdict' | 'reason' | 'title' | 'whatif' | 'question' | 'audience' | 'site' | 'program' | 'stage' | 'grid' | 'follow' | 'rule' | 'learn' | 'work' | 'service' | 'request' | 'episode' | 'compare' | 'slide' | 'outcome';
+export type Section = 'event' | 'stream' | 'refused' | 'term' | 'status' | 'ui' | 'property' | 'command' | 'value' | 'fault' | 'verdict' | 'reason' | 'title' | 'whatif' | 'question' | 'audience' | 'site' | 'program' | 'stage' | 'grid' | 'follow' | 'rule' | 'learn' | 'work' | 'service' | 'request' | 'episode' | 'compare' | 'slide' | 'chart' | 'outcome';
 
 export function has(section: Section, code: string): boolean {
   return catalog.has(`${section}-${code}`);

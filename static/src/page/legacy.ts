@@ -41,7 +41,8 @@ export function withCurrentNames(search: string, isTest: boolean): URLSearchPara
   const { view, section } = wide.view === undefined || (isPresented && wide.half) ? narrow : wide;
   const focus =
     (query.has('panel') ? wide.focus : undefined) ?? (side === 'tasks' ? narrow.focus : undefined);
-  query.set('panel', view ?? '');
+  // The charts were a section of State.
+  query.set('panel', view === 'state' && query.get('section') === 'charts' ? 'charts' : (view ?? ''));
   if (view === undefined && (named ?? side) && query.get('view') === 'panels') query.set('view', 'overview');
   for (const [name, value] of Object.entries({ section, focus, select: pod && `Pod:${pod}` }))
     if (value && !query.has(name)) query.set(name, value);

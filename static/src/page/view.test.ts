@@ -6,7 +6,12 @@ it.each<ViewDescription>([
   { at: { seq: 0 } },
   { layout: 'panels', panel: 'messages', options: { range: 'manual', from_us: '-20', width_us: '900' } },
   { layout: 'panels', panel: 'events', options: { filter: 's1 & 中文=#', raw: 'on' } },
-  { layout: 'panels', panel: 'state', section: 'charts', curves: ['commits', 'sent.s1'] },
+  {
+    layout: 'panels',
+    panel: 'charts',
+    curves: ['commits', 'sent.s1'],
+    options: { chart: 'led', chart_range: '12-30' },
+  },
   { layout: 'present', panel: 'state', selection: [{ kind: 'Pod', id: 'default/a:b' }] },
   { focus: 'kubernetes', selection: ['s3', 's1'].map((id) => ({ kind: 'node', id })) },
 ])('reads back %j', (view) => expect(parseView(viewSearch(view))).toEqual({ ...parseView(''), ...view }));

@@ -8,6 +8,8 @@ import { FOCUSES, SECTIONS, VIEW_IDS, type Focus, type Section, type ViewId } fr
 const OPTION_NAMES = [
   // Messages
   ...['range', 'from_us', 'width_us', 'subject', 'also', 'key', 'operation', 'list'],
+  // Charts
+  ...['chart', 'chart_range'],
   // State and Log
   ...['find', 'heat', 'filter', 'raw'],
   // The stage, and a comparison
@@ -24,7 +26,7 @@ export interface ViewDescription {
   section?: Section;
   /** One entity, or several machines. The first one is the subject of the cards. */
   selection?: readonly Selection[];
-  /** The charted metrics: `tasks`, or `tasks.c3` for one machine. */
+  /** The charts that the viewer added: `tasks`, or `tasks.c3` for one machine. */
   curves?: readonly string[];
   focus?: Focus;
   options?: ViewOptions;

@@ -1,7 +1,7 @@
 /** The names of the views of Details. */
 
 /** `events` is the Log view, because released links and lessons use `log` for the replicated log. */
-export const VIEW_IDS = ['messages', 'state', 'events', 'checks'] as const;
+export const VIEW_IDS = ['messages', 'charts', 'state', 'events', 'checks'] as const;
 export type ViewId = (typeof VIEW_IDS)[number];
 
 export const SECTIONS = [
@@ -13,7 +13,6 @@ export const SECTIONS = [
   'autoscalers',
   'objects',
   'machines',
-  'charts',
   'kubectl',
 ] as const;
 /** A section of the State view. */
@@ -35,4 +34,4 @@ export interface Place {
 }
 
 /** The values of an embed's `view`, with the default first. */
-export const EMBED_VIEWS = ['overview', 'messages', 'state', 'events'];
+export const EMBED_VIEWS = ['overview', 'messages', 'charts', 'state', 'events'];

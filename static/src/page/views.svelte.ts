@@ -42,9 +42,14 @@ export const remembered = new Remembered();
 
 const viewOf = (id: ViewId): View => ({ id, label: ui(`view-${id}`), component: components[id] });
 
-/** Return the views of the open run. Nothing checks a plugin's protocol. */
-export const availableViews = (app: AppState): View[] =>
-  VIEW_IDS.filter((id) => id !== 'checks' || app.offers.checks).map(viewOf);
+/** Return the views of the open run. Nothing checks or measures a plugin's protocol. */
+export function availableViews(app: AppState): View[] {
+  const isOffered: Partial<Record<ViewId, boolean>> = {
+    checks: app.offers.checks,
+    charts: app.offers.consensus,
+  };
+  return VIEW_IDS.filter((id) => isOffered[id] ?? true).map(viewOf);
+}
 
 /** Return the view that a lesson, an embed or presenter mode shows in place of the stage, if any. */
 export function viewOnStage(app: AppState): View | undefined {
@@ -136,6 +141,12 @@ export function showSection(app: AppState, section?: Section): void {
   remembered.choose(app, section);
 }
 
+/** Show Charts, with this chart first. `range` is in the form of the address: see `details/charts/range.ts`. */
+export function showChart(app: AppState, chart: string, range: string): void {
+  showView(app, 'charts');
+  viewOptions.requested = { chart, chart_range: range };
+}
+
 /** Select something and show it in State, which takes the focus from the stage. */
 export function inspect(app: AppState, kind: string, id: string): void {
   app.select(kind, id);
@@ -181,12 +192,9 @@ export function viewKeys(app: AppState): KeyBinding[] {
       show('Shift+5', 'section-kubectl', () => showSection(app, 'kubectl')),
       { notInNeutral: true },
     ),
-    {
-      key: 'y',
-      label: 'charts-choose',
-      group: 'view',
-      notInNeutral: true,
-      run: () => showSection(app, 'charts'),
-    },
+    Object.assign(
+      show('y', 'view-charts', () => showView(app, 'charts')),
+      { shown: 'Y', notInNeutral: true },
+    ),
   ];
 }

@@ -36,7 +36,7 @@ describe('Details', () => {
   it.each([
     ['', 'stage'],
     ['?view=panels', 'messages'],
-    ...['messages', 'state', 'events', 'checks'].map((id) => [`?panel=${id}`, id]),
+    ...['messages', 'charts', 'state', 'events', 'checks'].map((id) => [`?panel=${id}`, id]),
     ['?panel=state&section=keys', 'state keys'],
     ['?panel=state&section=nonsense', 'state'],
     ['?panel=constructor', 'stage'],
@@ -62,6 +62,7 @@ describe('Details', () => {
     ['?side=faults', 'stage faults'],
     ['?panel=spacetime&side=faults', 'messages faults'],
     ['?curve=commits', 'stage'],
+    ['?panel=state&section=charts', 'charts'],
     ['?view=present&panel=spacetime', 'messages'],
     ['?view=present&panel=why', 'state pods'],
     ['?view=present&panel=nodes', 'stage'],
@@ -89,7 +90,7 @@ describe('Details', () => {
     ['Shift+4', 'state keys faults'],
     ['Shift+5', 'state kubectl'],
     ['Shift+7', 'state'],
-    ['y', 'state charts'],
+    ['y', 'charts'],
   ])('the key %s shows %s', (key, expected) => {
     const app = visit('?panel=state&section=keys');
     viewKeys(app)

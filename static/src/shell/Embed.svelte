@@ -5,12 +5,12 @@ the URL's fragment, or of the default cluster, with the usual actions. Either ca
 -->
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
-  import { CURVES } from './views';
+  import { ADDED_CHARTS } from './views';
   import Caption from '../talks/player/Caption.svelte';
   import TalkStage from '../talks/player/TalkStage.svelte';
   import Playback from '../stage/timeline/Playback.svelte';
   import { spanColour, spansOf, withSuccessors } from '../stage/timeline/scene';
-  import { ui } from '../i18n';
+  import { formatMessage, ui } from '../i18n';
   import { type AppState, provideApp } from '../page/app.svelte';
   import { preferences } from '../page/address';
   import { parseView, viewSearch } from '../page/view';
@@ -73,7 +73,7 @@ the URL's fragment, or of the default cluster, with the usual actions. Either ca
     if (isOwn) openOwnRun().catch((error: Error) => app.showFailure(error.message));
     else if (params === undefined) app.showFailure(String(parsed));
     else {
-      app.panel = params.view;
+      app.panel = params.view === 'state' && new URLSearchParams(location.search).get('section') === 'charts' ? 'charts' : params.view;
       const at = params.fromUs ?? (params.toUs === undefined ? undefined : 0);
       const step = Number(new URLSearchParams(location.search).get('step'));
       void app
@@ -218,8 +218,8 @@ the URL's fragment, or of the default cluster, with the usual actions. Either ca
             {topic}
             half
           />{:else}<TalkStage topic={app.place.half} />{/if}
-        {#if (curves.visible || addsCharts) && app.offers.consensus}<LazyView
-            of={CURVES}
+        {#if (curves.visible || addsCharts) && app.offers.consensus && view?.id !== 'charts'}<LazyView
+            of={ADDED_CHARTS}
             fixed={!params?.follows}
             adds={addsCharts}
           />{/if}
@@ -227,8 +227,8 @@ the URL's fragment, or of the default cluster, with the usual actions. Either ca
         {#if params?.follows && app.offers.consensus}
           <button
             class="button quiet icon charts"
-            aria-label={ui('charts-choose')}
-            title={ui('charts-choose')}
+            aria-label={formatMessage('chart', 'add')}
+            title={formatMessage('chart', 'add')}
             aria-pressed={addsCharts}
             onclick={() => (addsCharts = !addsCharts)}
           >

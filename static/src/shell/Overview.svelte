@@ -15,7 +15,7 @@ Details takes the place of the stage, and shows a challenge's goal below it.
   import { curves } from '../page/curves.svelte';
   import { keys } from '../page/keys.svelte';
   import { openView, restoreView } from '../page/views.svelte';
-  import { CURVES } from './views';
+  import { ADDED_CHARTS } from './views';
   import Caption from '../talks/player/Caption.svelte';
   import { guideOf } from '../talks/player/guide';
   import Violation from '../stage/violation/Violation.svelte';
@@ -101,7 +101,7 @@ Details takes the place of the stage, and shows a challenge's goal below it.
             {QuestionBar}
             activity={hasActivity ? activity : undefined}
             submits={!app.offers.consensus}
-          />{#if curves.visible}<LazyView of={CURVES} />{/if}{/if}
+          />{#if curves.visible && app.offers.consensus}<LazyView of={ADDED_CHARTS} />{/if}{/if}
       </section>
     {/if}
     {#if app.loaded && attempt.challenge !== null}<div class="goal"><AttemptBand /></div>{/if}

@@ -10,8 +10,8 @@ import LessonGuide from '../talks/player/LessonGuide.svelte';
 import { Lazy } from '../page/lazy.svelte';
 import { registerViews } from '../page/views.svelte';
 
-/** The metric charts, shown below the stage once one is selected. */
-export const CURVES = new Lazy(() => import('../details/charts/Curves.svelte'));
+/** The charts that the viewer added, which stay below the stage. */
+export const ADDED_CHARTS = new Lazy(() => import('../details/charts/AddedCharts.svelte'));
 
 /** The details of the selection, which a lesson can show below its text. */
 export const INSPECTOR = new Lazy(() => import('../details/state/Selected.svelte'));
@@ -19,6 +19,7 @@ export const EVENTS = new Lazy(() => import('../details/log/LogView.svelte'));
 
 registerViews({
   messages: new Lazy(() => import('../details/messages/SpaceTime.svelte')),
+  charts: new Lazy(() => import('../details/charts/ChartsView.svelte')),
   state: new Lazy(() => import('../details/state/State.svelte')),
   events: EVENTS,
   checks: new Lazy(() => import('../details/checks/ChecksView.svelte')),

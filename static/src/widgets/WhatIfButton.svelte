@@ -8,8 +8,15 @@ Opens the tested changes for a run, or for one of its episodes.
   import { compareText, openRemedies } from '../page/repeat';
   import Icon from './Icon.svelte';
 
-  /** Without `run`, it is about the run on the stage. */
-  let { run, episode, small = false }: { run?: string; episode?: number; small?: boolean } = $props();
+  interface Props {
+    /** Without one, it is about the run on the stage. */
+    run?: string;
+    episode?: number;
+    small?: boolean;
+    label?: string;
+  }
+
+  let { run, episode, small = false, label }: Props = $props();
   const app = useApp();
   const suitsStage = $derived(
     app.offers.branches && (!app.lesson || app.onDetour) && !app.allowedCommands && !isEmbed(),
@@ -24,6 +31,6 @@ Opens the tested changes for a run, or for one of its episodes.
 
 {#if app.canCreate && (run !== undefined || suitsStage)}
   <button class={['button', { small }]} onclick={open}>
-    {#if !small}<Icon name="branch" />{/if}{compareText('button')}
+    {#if !small}<Icon name="branch" />{/if}{label ?? compareText('button')}
   </button>
 {/if}

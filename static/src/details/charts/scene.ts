@@ -1,72 +1,143 @@
-/** Computes a chart's name, latest value and line. */
-import { nodesOf, text, type Entities } from '../../model/state';
-import { countText, has, ui } from '../../i18n';
-import { METRICS, type Metric, type Interval, type Scope, type Unit } from '../../stage/tiles/metrics';
+/** Converts a run's series to what `widgets/chart` draws, and describes it in words. Pure. */
+import { HOUR_US, seconds } from '../../geometry/time_text';
+import type { Action } from '../../model/report';
+import { actionText } from '../../model/report/text';
+import type { Mark, Note, Span, Trace } from '../../widgets/chart/types';
+import type { Series } from '../../wire/series';
+import { chartText, nameOf, titleOf, unitOf, valueText, type ChartSpec } from './catalog';
 
-/** A selected chart. In the URL it is a metric's name, optionally followed by a dot and a machine. */
-export interface ChartSpec {
-  metric: Metric;
-  name: string;
-  node: string;
+/** One metric of a chart, as its legend lists it. */
+export interface Line {
+  metric: string;
+  label: string;
+  colour: string;
+  /** It is the band above the line before it. */
+  isBand: boolean;
+  values: readonly (number | null)[];
 }
 
-/** Parse a chart ID. Return undefined for an unknown metric, as in a link from another version. */
-export function parseChartId(curve: string): ChartSpec | undefined {
-  const [name = '', ...rest] = curve.split('.');
-  const metric = Object.hasOwn(METRICS, name) ? METRICS[name] : undefined;
-  return metric === undefined ? undefined : { metric, name, node: rest.join('.') };
+/** The label's code and the colour of the metrics that share a chart. */
+const STYLES: Readonly<Record<string, readonly [label: string, colour: string]>> = {
+  writes: ['answered', 'p2'],
+  'writes-lost': ['lost', 'bad'],
+  unsent: ['unsent', 'ink-3'],
+  reads: ['answered', 'p2'],
+  'reads-lost': ['lost', 'bad'],
+  lost: ['lost', 'bad'],
+  requests: ['succeeded', 'p2'],
+  'requests-failed': ['failed', 'bad'],
+  tasks: ['running', 'task'],
+  pending: ['pending', 'ink-3'],
+  unready: ['unready', 'bad'],
+};
+/** These are left out of a chart with other metrics while they are zero. */
+const RARE = ['unsent', 'unready'];
+/** Over a shorter time, one operation would be a rate that dwarfs the others. */
+const RATE_MIN_US = 500_000;
+
+export const timeText = (us: number): string => seconds(us, 1) + (us < HOUR_US ? ' s' : '');
+
+const countOf = ({ from_us, to_us, step_us }: Series): number => Math.ceil((to_us - from_us) / step_us);
+const startOf = ({ from_us, step_us }: Series, index: number): number => from_us + index * step_us;
+
+/** Return the last point that is long enough to be shown. */
+function lastPoint(series: Series): number {
+  const last = countOf(series) - 1;
+  const isShort = series.to_us - startOf(series, last) < Math.min(RATE_MIN_US, series.step_us / 2);
+  return Math.max(0, last - Number(isShort));
 }
 
-const scopeOf = (state: Entities, node: string): string => (node === '' ? 'all' : text(state.get('node', node)?.role));
+/** Return the point that covers a time, or the nearest one. */
+export const pointAt = (series: Series, us: number): number =>
+  Math.max(0, Math.min(lastPoint(series), Math.floor((us - series.from_us) / series.step_us)));
 
-/** Return a chart's sampling function. It gives undefined if the machine is missing or lacks the metric. */
-export const readerOf = ({ metric, node }: ChartSpec) => (interval: Interval): number | undefined =>
-  metric.scopes.includes(scopeOf(interval.state, node) as Scope) ? metric.read(interval, node) : undefined;
-
-export const nameOf = ({ name, node }: Pick<ChartSpec, 'name' | 'node'>): string => (node === '' ? '' : `${node} · `) + ui(`chart-${name}`);
-
-/** Return a metric's possible scopes: "" for the cluster, and machine names. */
-export function scopesOf(state: Entities, name: string): string[] {
-  const { scopes: of } = METRICS[name]!;
-  return [...(of.includes('all') ? [''] : []), ...of.filter((scope) => scope !== 'all').flatMap((role) => nodesOf(state, role))];
-}
-
-export function valueText(value: number | undefined, unit: Unit): string {
-  if (value === undefined) return '–';
-  if (unit === 'ratio') return value.toFixed(2);
-  const whole = Number.isInteger(value) || Math.abs(value) >= 100;
-  return whole ? countText(Math.round(value)) : value.toFixed(1);
-}
-
-export const unitText = (unit: Unit): string => (has('ui', `chart-unit-${unit}`) ? ui(`chart-unit-${unit}`) : '');
-
-export interface Sparkline {
-  /** SVG path data in a `WIDTH` x `HEIGHT` box, with gaps for missing samples. */
-  path: string;
-  /** The maximum of the y axis. The minimum is zero. */
-  high: number;
-}
-
-export const WIDTH = 120;
-export const HEIGHT = 28;
-
-/** Round the highest value up to 1, 2 or 5 times a power of ten, so that the scale rarely changes. */
-function axisMax(values: readonly (number | undefined)[], unit: Unit): number {
-  const max = Math.max(0, ...values.filter((value) => value !== undefined));
-  if (unit === 'percent') return 100;
-  if (max <= 1) return 1;
-  const power = 10 ** Math.floor(Math.log10(max));
-  return [1, 2, 5, 10].map((times) => times * power).find((top) => top >= max)!;
-}
-
-export function sparkline(values: readonly (number | undefined)[], unit: Unit): Sparkline {
-  const high = axisMax(values, unit);
-  let path = '';
-  values.forEach((value, at) => {
-    if (value === undefined) return;
-    const x = (at / (values.length - 1)) * WIDTH;
-    const y = HEIGHT - 1 - (Math.min(high, Math.max(0, value)) / high) * (HEIGHT - 2);
-    path += `${values[at - 1] === undefined ? 'M' : 'L'}${x.toFixed(1)} ${y.toFixed(1)}`;
+export function linesOf(series: Series, chart: ChartSpec): Line[] {
+  const end = unitOf(chart) === 'rate' ? lastPoint(series) + 1 : undefined;
+  return chart.metrics.flatMap((metric, index) => {
+    const values = series.metrics[metric]?.values.slice(0, end) ?? [];
+    const name = nameOf(metric);
+    if (index > 0 && RARE.includes(name) && !values.some(Boolean)) return [];
+    const [code, colour] = STYLES[name] ?? [/p\d\d$/.exec(name)?.[0] ?? 'value', 'p2'];
+    return { metric, label: chartText(`line-${code}`), colour, isBand: index > 0 && code === 'p99', values };
   });
-  return { path, high };
+}
+
+/** Return a chart's traces: bars for rates, a line with a band for latencies, and steps for the rest. */
+export function tracesOf(series: Series, chart: ChartSpec): Trace[] {
+  const [lines, unit] = [linesOf(series, chart), unitOf(chart)];
+  const starts = Array.from({ length: countOf(series) }, (_, index) => startOf(series, index));
+  const middles = starts.map((us) => (us + Math.min(series.to_us, us + series.step_us)) / 2);
+  return lines.flatMap(({ colour, values, isBand }, index): Trace | [] => {
+    if (isBand) return [];
+    const y = starts.map((_, at) => values[at] ?? null);
+    if (unit === 'rate') {
+      const x = starts.map((us) => us + series.step_us / 2);
+      return { kind: 'bars', colour, x, y, barWidth: series.step_us };
+    }
+    const band = lines[index + 1]?.isBand ? lines[index + 1]!.values : undefined;
+    if (unit === 'ms')
+      return { kind: 'line', colour, x: middles, y, high: band && y.map((_, at) => band[at] ?? null) };
+    return {
+      kind: 'steps',
+      colour,
+      x: [...starts, series.to_us],
+      y: [...y, y.at(-1) ?? null],
+      filled: index === 0,
+    };
+  });
+}
+
+export const markText = (mark: Series['marks'][number]): string =>
+  mark.kind === 'leader'
+    ? chartText('elected', { ...mark.arguments })
+    : actionText(mark as unknown as Action);
+
+/** Return the marks in the order in which they get labels: faults, leaders, and other actions. */
+export function marksOf({ marks }: Series): Mark[] {
+  const styled = marks.map((mark) => {
+    const [at, label] = [mark.at_us, markText(mark)];
+    if (mark.kind === 'leader') return { at, label, colour: 'accent', ink: 'accent-ink', rank: 1 };
+    return mark.is_fault ? { at, label, colour: 'bad', rank: 0 } : { at, label, colour: 'ink-3', rank: 2 };
+  });
+  return styled.sort((a, b) => a.rank - b.rank);
+}
+
+export const spansOf = ({ spans }: Series): Span[] =>
+  spans.map(({ kind, from_us, to_us }) => ({ from: from_us, to: to_us, strong: kind === 'outage' }));
+
+/** Explain the gaps that outages leave in a chart of latency. */
+export function notesOf(series: Series, chart: ChartSpec): Note[] {
+  const values = series.metrics[chart.metrics[0]!]?.values ?? [];
+  if (unitOf(chart) !== 'ms' || values.every((value) => value === null)) return [];
+  const gaps = values.flatMap((value, index) => {
+    if (value !== null || values[index - 1] === null) return [];
+    const end = values.findIndex((other, at) => at > index && other !== null);
+    return { from: startOf(series, index), to: end < 0 ? series.to_us : startOf(series, end) };
+  });
+  const outages = series.spans.filter(({ kind }) => kind === 'outage');
+  return gaps.flatMap((gap) =>
+    outages
+      .map(({ from_us, to_us }) => ({ from: Math.max(gap.from, from_us), to: Math.min(gap.to, to_us) }))
+      .filter(({ from, to }) => from < to)
+      .map((range) => ({ ...range, text: chartText('no-answers') })),
+  );
+}
+
+/** Return a chart's text equivalent. */
+export function describe(series: Series, chart: ChartSpec): string {
+  const unit = unitOf(chart);
+  const lines = linesOf(series, chart).map(({ label: line, values }) => {
+    const measured = values.filter((value) => value !== null);
+    if (measured.length === 0) return chartText('describe-unmeasured', { line });
+    const highest = Math.max(...measured);
+    return chartText('describe-line', {
+      line,
+      lowest: valueText(Math.min(...measured), unit),
+      highest: valueText(highest, unit),
+      time: timeText(startOf(series, values.indexOf(highest))),
+      last: valueText(measured.at(-1), unit),
+    });
+  });
+  const [from, to] = [timeText(series.from_us), timeText(series.to_us)];
+  return chartText('describe', { title: titleOf(chart), from, to, lines: lines.join(' ') });
 }

@@ -12,7 +12,6 @@ The State view: its sections, the table of the open one, and the details of the 
   import { remembered } from '../../page/views.svelte';
   import ViewTools from '../../widgets/ViewTools.svelte';
   import Clients from './clients/Clients.svelte';
-  import Curves from '../charts/Curves.svelte';
   import KeyValue from './inspector/KeyValue.svelte';
   import { leaseWaitOf, waitText } from './lease_wait';
   import Automation from './nodes/Automation.svelte';
@@ -29,13 +28,7 @@ The State view: its sections, the table of the open one, and the details of the 
   const app = useApp();
   const moment = throttledMoment(app, 300);
   const hasKubernetes = $derived(app.offers.consensus && hasLeaders(app.state));
-  const sections: readonly Section[] = $derived(
-    hasKubernetes
-      ? SECTIONS
-      : app.offers.consensus
-        ? ['replicas', 'machines', 'charts']
-        : ['replicas', 'machines'],
-  );
+  const sections: readonly Section[] = $derived(hasKubernetes ? SECTIONS : ['replicas', 'machines']);
   const home = $derived(app.selection ? sectionOf(app.timeline.state, app.selection) : undefined);
   /** A new selection opens its own section. */
   const section = $derived.by(() => {
@@ -134,7 +127,6 @@ The State view: its sections, the table of the open one, and the details of the 
           )}
           {#if wait}<p class="padded">{waitText(wait, moment.current.nowUs)}</p>{/if}
         {:else if section === 'autoscalers'}<div class="padded"><Automation /></div>
-        {:else if section === 'charts'}<Curves adds />
         {:else if section === 'kubectl'}<Clients />{/if}
       </div>
     {/key}

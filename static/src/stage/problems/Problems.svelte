@@ -12,6 +12,8 @@ Pods that wait for a lost node can also be released. An explanation follows.
   import WhatIfButton from '../../widgets/WhatIfButton.svelte';
   import type { Command } from '../../wire/socket';
   import { effectOf, labelOf } from './causes';
+  import ChartButton from './ChartButton.svelte';
+  import { problemChart } from './charts';
   import type { CurrentStatus } from './current.svelte';
   import { pointsAt } from '../events/pointing';
   import type { Repair } from './status';
@@ -31,7 +33,8 @@ Pods that wait for a lost node can also be released. An explanation follows.
 
 <div>
   <ul>
-    {#each current.causes.slice(0, ROWS_MAX) as { key, title, atUs, problems, blame, details, repairs, alarming } (key)}
+    {#each current.causes.slice(0, ROWS_MAX) as cause (cause.key)}
+      {const { key, title, atUs, problems, blame, details, repairs, alarming } = $derived(cause)}
       {const [lead] = $derived(problems)}
       {const offered = $derived(repairs.find(isOffered))}
       {const release = $derived(
@@ -51,6 +54,7 @@ Pods that wait for a lost node can also be released. An explanation follows.
           <small>
             {atUs === undefined ? lead!.facts : formatMessage('stream', 'at', { time: seconds(atUs, 1) })}
           </small>
+          <ChartButton link={() => problemChart(cause, app.live ? undefined : app.nowUs)} />
         </p>
         <p class="effect">{effectOf(problems)} <small>{blame}</small></p>
         {#if details.length > 0}

@@ -15,6 +15,8 @@ The seven properties as one strip. Each states its value at the cursor, and open
   import { Throttle } from '../../model/throttle.svelte';
   import { currentLoad, currentServices, currentStatus } from '../../model/shared.svelte';
   import Popover from '../../widgets/Popover.svelte';
+  import ChartButton from '../problems/ChartButton.svelte';
+  import { tileChart } from '../problems/charts';
   import Chart from './Chart.svelte';
   import { EarlierCosts } from './earlier_costs.svelte';
   import { polledDataOf } from './polled_data.svelte';
@@ -163,6 +165,11 @@ The seven properties as one strip. Each states its value at the cursor, and open
           {:else}
             {@render trial?.(tile.code, () => (opened = ''))}
           {/if}
+          <ChartButton
+            link={() => tileChart(tile.code, tile.subject, app.live ? undefined : app.nowUs)}
+            onopen={() => (opened = '')}
+            labelled
+          />
           {#if app.canCreate}
             <button
               class="button small quiet"

@@ -42,6 +42,6 @@ export function withRequests(
     const own = replaced[tile.code];
     if (!own) return tile;
     const line = serviceText(`tile-${tile.code}`, { ...counts, other: `${tile.value} ${tile.unit}`.trim() });
-    return { ...tile, ...own, line, experiment: tile.code };
+    return { ...tile, ...own, line, experiment: tile.code, subject: 'requests' };
   });
 }

@@ -1,23 +1,17 @@
 /**
- * Samples metrics for each second of a run, however the cursor moved. It folds its own copy of the state from the nearest checkpoint and
- * fetches missing entries in batches.
+ * Samples the state after each second of the last minute, for the tiles' sparklines, however the cursor moved.
+ * It folds its own copy of the state from the nearest checkpoint and fetches missing entries in batches.
  */
 import type { ClusterState } from '../../history/state';
 import type { Timeline } from '../../history/timeline';
-import type { LeaderChange, WireEntry } from '../../history/types';
-import { leaderOf } from '../../model/health/leaders';
-import type { Interval } from './metrics';
 
 export const STEP_US = 1_000_000;
-/** The number of samples per chart. */
+/** The number of samples per sparkline. */
 export const STEPS = 60;
 /** The number of steps fetched at once. */
 const FETCH_STEPS = 20;
 
-/** The events after which the health model may name another leader. */
-const AFFECTS_LEADER = /^(leader|ballot-promised|term-followed|node-|link-|partition-|network-|fault-)/;
-
-type Reader = (interval: Interval) => number | undefined;
+type Reader = (state: ClusterState) => number;
 type Log = Pick<Timeline, 'entry' | 'checkpointBefore' | 'loadTimeRange' | 'nowUs' | 'headUs' | 'headSeq'>;
 
 /** The sampling position: the state at the start of a step, and the last entry applied. */
@@ -38,7 +32,7 @@ export class Sampler {
 
   constructor(private log: Log) {}
 
-  /** Return a chart's values, oldest first. Missing samples are undefined. */
+  /** Return a sparkline's values, oldest first. Missing samples are undefined. */
   values(curve: string): (number | undefined)[] {
     const values = this.#values.get(curve);
     const last = this.#last();
@@ -92,36 +86,29 @@ export class Sampler {
     const base = this.log.checkpointBefore(justBefore(step));
     if (base === undefined) return undefined;
     const position = { step, seq: base.seq, state: base.state.snapshot() };
-    return this.#fold(position, step * STEP_US) === undefined ? undefined : position;
+    return this.#fold(position, step * STEP_US) ? position : undefined;
   }
 
   /** Sample one step. Return false if entries are missing. */
   #sampleStep(position: Position, curves: ReadonlyMap<string, Reader>): boolean {
-    const [fromUs, toUs] = [position.step * STEP_US, (position.step + 1) * STEP_US];
     this.#position = undefined;
-    const leaderChanges = [{ seq: position.seq, atUs: fromUs, leader: leaderOf(position.state) }];
-    const entries = this.#fold(position, toUs, leaderChanges);
-    if (entries === undefined) return false;
-    const interval = { state: position.state, entries, fromUs, toUs, leaderChanges };
-    for (const [curve, sample] of curves) this.#values.get(curve)!.set(position.step, sample(interval));
+    if (!this.#fold(position, (position.step + 1) * STEP_US)) return false;
+    for (const [curve, sample] of curves) this.#values.get(curve)!.set(position.step, sample(position.state));
     this.#requested.delete(position.step);
     this.#position = { ...position, step: position.step + 1 };
     return true;
   }
 
-  /** Fold up to `toUs` and return the entries applied, or undefined if one is not in memory. Append to `leaders` who can commit. */
-  #fold(position: Position, toUs: number, leaders?: LeaderChange[]): WireEntry[] | undefined {
-    const applied: WireEntry[] = [];
+  /** Fold up to `toUs`. Return false if an entry is not in memory. */
+  #fold(position: Position, toUs: number): boolean {
     while (position.seq < this.log.headSeq) {
       const entry = this.log.entry(position.seq + 1);
-      if (entry === undefined) return undefined;
+      if (entry === undefined) return false;
       if (entry[1] >= toUs) break;
       position.state.apply(entry[4]);
-      if (leaders && AFFECTS_LEADER.test(entry[3][0])) leaders.push({ seq: entry[0], atUs: entry[1], leader: leaderOf(position.state) });
       position.seq++;
-      applied.push(entry);
     }
-    return applied;
+    return true;
   }
 
   /** Fetch a step's entries, at most once. If they are still missing, the sample stays blank. */

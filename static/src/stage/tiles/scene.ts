@@ -45,6 +45,8 @@ export interface Tile {
   chart: Chart;
   /** The name of its experiment, if that is not its code. */
   experiment?: string;
+  /** What it measures instead of writes. */
+  subject?: 'reads' | 'requests';
   /** The episode that it describes. */
   episode?: Episode;
 }
@@ -257,6 +259,7 @@ function performance({ state, stats, costs, earlierCosts, samples }: TileInput):
       slowed && property('slowed'),
     ),
     chart: lineOf(ofReads ? samples?.readUs : samples?.writeUs),
+    ...(ofReads && { subject: 'reads' }),
   };
 }
 

@@ -8,12 +8,12 @@ import type { Sampler } from './sampler';
 /** The replicas that may fail, the most pods on one node, and the longest queue of requests. */
 export type Trends = Record<'replicas' | 'pods' | 'queue', number[]>;
 
-export const TREND_READERS = new Map<keyof Trends, (at: { state: Entities }) => number>([
-  ['replicas', ({ state }) => Math.max(0, healthOf(state).toleratesAtMost)],
-  ['pods', ({ state }) => Math.max(0, ...loadOf(state).nodes.map(({ tasks }) => tasks))],
+export const TREND_READERS = new Map<keyof Trends, (state: Entities) => number>([
+  ['replicas', (state) => Math.max(0, healthOf(state).toleratesAtMost)],
+  ['pods', (state) => Math.max(0, ...loadOf(state).nodes.map(({ tasks }) => tasks))],
   [
     'queue',
-    ({ state }) =>
+    (state) =>
       Math.max(0, ...servicesOf(state, 0).flatMap(({ endpoints }) => endpoints.map(({ queue }) => queue))),
   ],
 ]);
@@ -22,7 +22,7 @@ export const TREND_READERS = new Map<keyof Trends, (at: { state: Entities }) => 
 export function trendsOf(sampler: Pick<Sampler, 'values'>, state: Entities): Trends {
   const trends = [...TREND_READERS].map(([name, read]) => {
     const values = sampler.values(name);
-    return [name, [...values.slice(values.lastIndexOf(undefined) + 1), read({ state })]];
+    return [name, [...values.slice(values.lastIndexOf(undefined) + 1), read(state)]];
   });
   return Object.fromEntries(trends) as Trends;
 }

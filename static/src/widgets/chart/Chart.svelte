@@ -73,7 +73,10 @@ Charts that are stacked without a gap share their marks and shading. See README.
   const usedRows = $derived(Math.max(0, ...labels.map(({ row }) => row + 1)));
   const headroom = $derived(0.9 + ROW_EM * usedRows);
   /** A line starts at its label, so that it does not cross the labels above. */
-  const startOf = (mark: Mark): number => ROW_EM * (labels.find((one) => one.mark === mark)?.row ?? usedRows);
+  function startOf(mark: Mark): number {
+    const own = labels.find((one) => one.mark === mark);
+    return ROW_EM * (own === undefined ? usedRows : own.row + Number(own.side === 'above'));
+  }
   const height = $derived(Math.max(1, heightPx / em - headroom));
   const ticks = $derived.by(() => {
     const intervals = Math.max(2, Math.min(5, Math.floor(height / TICK_EM)));
@@ -133,10 +136,10 @@ Charts that are stacked without a gap share their marks and shading. See README.
         style:color="var(--{mark.colour})"
       ></i>
     {/each}
-    {#each labels as { mark, row, before }, index (index)}
+    {#each labels as { mark, row, side }, index (index)}
       <b
-        class={['label', { before }]}
-        style:left={left(mark.at)}
+        class={['label', side]}
+        style:left={side === 'above' ? undefined : left(mark.at)}
         style:top="{0.15 + row * ROW_EM}em"
         style:color="var(--{mark.ink ?? mark.colour})"
       >
@@ -219,6 +222,12 @@ Charts that are stacked without a gap share their marks and shading. See README.
   }
   .label.before {
     translate: -100%;
+  }
+  .label.above {
+    right: 0;
+    max-width: 100%;
+    overflow: hidden;
+    text-overflow: ellipsis;
   }
   .note {
     top: calc(50% - 0.65em);

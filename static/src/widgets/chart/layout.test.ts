@@ -43,21 +43,24 @@ describe('the time axis', () => {
 
 describe('labels', () => {
   const placed = (marks: ReturnType<typeof mark>[], rows: number) =>
-    placeLabels(marks, (at) => at, 40, rows).map(({ mark, row, before }) => [mark.at, row, before]);
+    placeLabels(marks, (at) => at, 40, rows).map(({ mark, row, side }) => [mark.at, row, side]);
 
   it('move to another row or side instead of colliding, and the last is left out', () => {
     const marks = [20, 21, 19, 20.5].map((at) => mark(at, 's1 was killed'));
     expect(placed(marks, 2)).toEqual([
-      [20, 0, false],
-      [21, 1, false],
-      [19, 0, true],
-      [20.5, 1, true],
+      [20, 0, 'after'],
+      [21, 1, 'after'],
+      [19, 0, 'before'],
+      [20.5, 1, 'before'],
     ]);
     expect(placed(marks, 1).map(([at]) => at)).toEqual([20, 19]);
   });
 
   it('stay inside the chart', () => {
-    expect(placed([mark(39, 's4 elected')], 1)).toEqual([[39, 0, true]]);
+    expect(placed([mark(39, 's4 elected')], 1)).toEqual([[39, 0, 'before']]);
+    expect(placed([mark(20, 'The storage nodes were partitioned into a ring')], 1)).toEqual([
+      [20, 0, 'above'],
+    ]);
   });
 
   it('at the ends of close lines keep their order and move apart', () => {

@@ -64,11 +64,11 @@ export function timeTicks(fromUs: number, toUs: number, width: number): Tick[] {
 export interface PlacedLabel {
   mark: Mark;
   row: number;
-  /** The label is to the left of its line. */
-  before: boolean;
+  /** A label that fits on neither side of its line is above it, at the chart's right edge. */
+  side: 'after' | 'before' | 'above';
 }
 
-/** Put each label beside its line, on the first of `rows` rows that has room, or leave it out. */
+/** Put each label after its line, before it or else above it, on the first of `rows` rows that has room, or leave it out. */
 export function placeLabels(
   marks: readonly Mark[],
   positionOf: (at: number) => number,
@@ -78,12 +78,13 @@ export function placeLabels(
   const taken = Array.from({ length: rows }, (): [number, number][] => []);
   return marks.flatMap((mark) => {
     const [x, length] = [positionOf(mark.at), widthOf(mark.label) + LABEL_PADDING_EM];
-    for (const before of mark.label === '' ? [] : [false, true]) {
-      const [left, right] = before ? [x - length, x] : [x, x + length];
+    const lefts = [x, x - length].filter((left) => left >= 0 && left + length <= width);
+    for (const left of mark.label === '' ? [] : lefts.length > 0 ? lefts : [Math.max(0, width - length)]) {
+      const right = left + length;
       const row = taken.findIndex((others) => others.every(([from, to]) => right <= from || left >= to));
-      if (row < 0 || left < 0 || right > width) continue;
+      if (row < 0) continue;
       taken[row]!.push([left, right]);
-      return { mark, row, before };
+      return { mark, row, side: lefts.length === 0 ? 'above' : left === x ? 'after' : 'before' };
     }
     return [];
   });
