@@ -45,7 +45,7 @@ def test_failover_is_marked_and_explained_and_the_pointer_seeks_and_zooms(failov
     writes, latency = chart(page, "writes"), chart(page, "write-latency")
     expect(writes.locator("canvas")).to_be_visible()
     expect(writes).to_contain_text(pattern("episode-action-node-killed", role="", node=...))
-    expect(writes.get_by_text(pattern("chart-elected", node=...))).to_have_count(2)
+    expect(writes.get_by_text(pattern("chart-elected", node=...))).to_be_visible()
     expect(latency).to_contain_text(text("chart-no-answers"))
     expect(page.get_by_role("button", name=text("compare-list-title"))).to_be_visible()
     shot(page, "charts")

@@ -17,7 +17,7 @@ chart-metric-log = Log length
 chart-metric-behind = Slots behind
 chart-metric-tasks = Running tasks
 chart-metric-pending = Pending tasks
-chart-metric-cpu = CPU usage
+chart-metric-cpu = CPU cores in use
 chart-metric-imbalance = Task balance, max/mean
 chart-metric-jain = Task balance, Jain
 chart-metric-writes = Answered writes
@@ -57,12 +57,8 @@ chart-line-running = Running
 chart-line-pending = Waiting
 chart-line-unready = Not ready
 chart-line-value = Value
-chart-cores = { $count } { $count ->
-    [one] core
-   *[other] cores
-  }
 
-chart-elected = { $node } leads
+chart-elected = { $node } elected
 chart-no-answers = no answers
 chart-values-at = Values at { $time }
 chart-describe = { $title }, from { $from } to { $to }. { $lines }

@@ -62,8 +62,10 @@ The Charts view: the charts that fit the run and those that the viewer added, an
   const episode = $derived(episodeOf(app.report.whole.episodes, bounds, shownUs));
   const lastFault = $derived(series?.marks.findLast(({ is_fault }) => is_fault));
   const sentence = $derived.by(() => {
-    if (episode) return sentences(episodeText(episode, series?.end_us ?? 0));
-    return lastFault && chartText('action', { action: markText(lastFault), time: timeText(lastFault.at_us) });
+    const isNewer = lastFault && lastFault.at_us > (episode ? (episode.to_us ?? Infinity) : -1);
+    const fault =
+      isNewer && chartText('action', { action: markText(lastFault), time: timeText(lastFault.at_us) });
+    return sentences(episode && episodeText(episode, series?.end_us ?? 0), fault);
   });
   const valuesText = $derived.by(() => {
     if (!series) return '';
@@ -115,7 +117,7 @@ The Charts view: the charts that fit the run and those that the viewer added, an
       const name = `${captureStem(app, bounds[1])}-charts.${format}`;
       if (format === 'csv') return saveAs(await fetchFile(seriesCsvPath(app.meta!.run, query())), name);
       const { renderPng, renderSvg } = await import('../../widgets/export/image');
-      saveAs(await (format === 'png' ? renderPng : renderSvg)(sheet!, sentence ?? ''), name);
+      saveAs(await (format === 'png' ? renderPng : renderSvg)(sheet!, sentence), name);
     } catch (error) {
       app.toasts.failed(error);
     }
@@ -158,8 +160,8 @@ The Charts view: the charts that fit the run and those that the viewer added, an
     </div>
   </div>
   <div class="summary">
-    <p class="caption" data-exported={sentence ?? ''}>
-      {feed.failed ? chartText('failed') : (sentence ?? chartText('hint'))}
+    <p class="caption" data-exported={sentence}>
+      {feed.failed ? chartText('failed') : sentence || chartText('hint')}
       {#if series.omitted_marks > 0}{chartText('omitted-marks', { count: series.omitted_marks })}{/if}
     </p>
     {#if sentence}<WhatIfButton episode={episode?.number} small label={compareText('list-title')} />{/if}

@@ -44,16 +44,15 @@ export function titleOf({ name, scope }: Pick<ChartSpec, 'name' | 'scope'>): str
 const numberText = (value: number): string =>
   value >= 100 ? countText(Math.round(value)) : String(Number(value.toPrecision(value < 1 ? 2 : 3)));
 
-/** Format a value with its unit. A rate's unit is in its chart's title. */
+/** Format a value with its unit. The other units are in their charts' titles. */
 export function valueText(value: number | null | undefined, unit: Unit): string {
   if (value === null || value === undefined) return '–';
   if (unit === 'ms') return spanText(1000 * value);
-  if (unit === 'percent') return `${numberText(value)} %`;
-  return unit === 'cores' ? chartText('cores', { count: numberText(value) }) : numberText(value);
+  return numberText(value) + (unit === 'percent' ? ' %' : '');
 }
 
 /** Format a round value of an axis, which must not be rounded further. */
 export function tickText(value: number, unit: Unit): string {
   if (unit === 'ms') return value < 1000 ? `${value} ms` : `${value / 1000} s`;
-  return unit === 'percent' || unit === 'cores' ? valueText(value, unit) : countText(value);
+  return unit === 'percent' ? valueText(value, unit) : countText(value);
 }

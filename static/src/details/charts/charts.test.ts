@@ -52,7 +52,7 @@ group('the catalogue', () => {
     [3100, 'ms', '3.1 s'],
     [0.0033, 'rate', '0.0033'],
     [1234.5, 'count', '1,235'],
-    [1, 'cores', '1 core'],
+    [87.5, 'percent', '87.5 %'],
   ] as const)('writes %s %s as %s', (value, unit, text) => expect(valueText(value, unit)).toBe(text));
 });
 
@@ -76,9 +76,16 @@ group('a chart', () => {
   });
 
   it('draws the 99th percentile as a band, with gaps where nothing was measured', () => {
-    expect(tracesOf(seriesOf(latencies), latency)).toMatchObject([
-      { kind: 'line', y: latencies['write-p50'], high: latencies['write-p99'] },
-    ]);
+    expect(tracesOf(seriesOf(latencies), latency)[0]).toMatchObject({
+      y: latencies['write-p50'],
+      high: latencies['write-p99'],
+    });
+  });
+
+  it('joins sparse measurements faintly, but not across an outage', () => {
+    const spans = [{ kind: 'outage', from_us: 2 * S, to_us: 3 * S }] as const;
+    expect(tracesOf(seriesOf(latencies), latency)[1]).toMatchObject({ y: [null, 5, 90], faint: true });
+    expect(tracesOf(seriesOf(latencies, { spans }), latency)).toHaveLength(1);
   });
 
   it('says "no answers" only where a gap is in an outage', () => {
@@ -97,7 +104,7 @@ group('a chart', () => {
     ] as const;
     expect(marksOf(seriesOf(latencies, { marks })).map(({ label }) => label)).toEqual([
       "s4's disk became full",
-      's4 leads',
+      's4 elected',
     ]);
   });
 

@@ -62,28 +62,39 @@ export function linesOf(series: Series, chart: ChartSpec): Line[] {
   });
 }
 
+/** Join a sparse line's points with dashes, except across an outage. */
+function bridgesOf({ spans }: Series, { colour, x, y }: Trace): Trace[] {
+  const outages = spans.filter(({ kind }) => kind === 'outage');
+  const measured = [...y.keys()].filter((at) => y[at] !== null);
+  const isBridged = (before: number, after: number): boolean =>
+    !outages.some(({ from_us, to_us }) => from_us < x[after]! && to_us > x[before]!);
+  const kept = [...y.keys()].filter((at) => {
+    const [before, after] = [measured.findLast((one) => one < at), measured.find((one) => one > at)];
+    return y[at] !== null || before === undefined || after === undefined || !isBridged(before, after);
+  });
+  if (kept.length === y.length) return [];
+  return [{ kind: 'line', colour, x: kept.map((at) => x[at]!), y: kept.map((at) => y[at]!), faint: true }];
+}
+
 /** Return a chart's traces: bars for rates, a line with a band for latencies, and steps for the rest. */
 export function tracesOf(series: Series, chart: ChartSpec): Trace[] {
-  const [lines, unit] = [linesOf(series, chart), unitOf(chart)];
+  const [lines, unit, { step_us, to_us }] = [linesOf(series, chart), unitOf(chart), series];
   const starts = Array.from({ length: countOf(series) }, (_, index) => startOf(series, index));
-  const middles = starts.map((us) => (us + Math.min(series.to_us, us + series.step_us)) / 2);
-  return lines.flatMap(({ colour, values, isBand }, index): Trace | [] => {
-    if (isBand) return [];
-    const y = starts.map((_, at) => values[at] ?? null);
-    if (unit === 'rate') {
-      const x = starts.map((us) => us + series.step_us / 2);
-      return { kind: 'bars', colour, x, y, barWidth: series.step_us };
+  const padded = ({ values }: Line): (number | null)[] => starts.map((_, at) => values[at] ?? null);
+  return lines.flatMap((line, index): Trace[] => {
+    const [{ colour }, y, next] = [line, padded(line), lines[index + 1]];
+    if (line.isBand) return [];
+    if (unit === 'rate')
+      return [{ kind: 'bars', colour, x: starts.map((us) => us + step_us / 2), y, barWidth: step_us }];
+    if (unit === 'ms') {
+      const x = starts.map((us) => (us + Math.min(to_us, us + step_us)) / 2);
+      const trace: Trace = { kind: 'line', colour, x, y, high: next?.isBand ? padded(next) : undefined };
+      return [trace, ...bridgesOf(series, trace)];
     }
-    const band = lines[index + 1]?.isBand ? lines[index + 1]!.values : undefined;
-    if (unit === 'ms')
-      return { kind: 'line', colour, x: middles, y, high: band && y.map((_, at) => band[at] ?? null) };
-    return {
-      kind: 'steps',
-      colour,
-      x: [...starts, series.to_us],
-      y: [...y, y.at(-1) ?? null],
-      filled: index === 0,
-    };
+    // A red line along the axis would suggest a fault that is not there.
+    const isAlarm = colour === 'bad';
+    const levels = [...y, y.at(-1) ?? null].map((value) => (isAlarm && value === 0 ? null : value));
+    return [{ kind: 'steps', colour, x: [...starts, to_us], y: levels, filled: index === 0 || isAlarm }];
   });
 }
 

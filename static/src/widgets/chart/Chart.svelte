@@ -71,7 +71,7 @@ Charts that are stacked without a gap share their marks and shading. See README.
     return placeLabels([...heading, ...named], (at) => share(at) * width, width, rows);
   });
   const usedRows = $derived(Math.max(0, ...labels.map(({ row }) => row + 1)));
-  const headroom = $derived(0.9 + ROW_EM * usedRows);
+  const headroom = $derived(Math.max(1.6, 0.9 + ROW_EM * usedRows));
   /** A line starts at its label, so that it does not cross the labels above. */
   function startOf(mark: Mark): number {
     const own = labels.find((one) => one.mark === mark);
@@ -79,7 +79,7 @@ Charts that are stacked without a gap share their marks and shading. See README.
   }
   const height = $derived(Math.max(1, heightPx / em - headroom));
   const ticks = $derived.by(() => {
-    const intervals = Math.max(2, Math.min(5, Math.floor(height / TICK_EM)));
+    const intervals = Math.max(height > TICK_EM ? 2 : 1, Math.min(5, Math.floor(height / TICK_EM)));
     return valueTicks(Math.max(atLeast, highestOf(traces)), intervals, whole);
   });
   const top = $derived(ticks.at(-1)!);

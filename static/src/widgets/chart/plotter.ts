@@ -55,12 +55,12 @@ function barSeries({ barWidth = 1 }: Trace, fill: string): uPlot.Series {
 function layersOf(trace: Trace, y: (number | null)[], stroke: string, lineWidth: number): Layer[] {
   const { kind, x, high } = trace;
   if (kind === 'bars') return [{ series: barSeries(trace, stroke), table: [x, y] }];
-  const width = lineWidth * (trace.strong ? 1.5 : 1);
-  const dots = (fill: string) => ({ show: false, filter: isolated, size: 2.2 * width, width: 0, fill });
+  const width = lineWidth * (trace.strong ? 1.5 : trace.faint ? 0.6 : 1);
+  const dots = (fill: string) => ({ show: false, filter: isolated, size: 3 * width, width: 0, fill });
   const series: uPlot.Series = {
     stroke,
     width,
-    dash: trace.dashed ? [4 * width, 3 * width] : undefined,
+    dash: trace.faint ? [width, 2 * width] : trace.dashed ? [4 * width, 3 * width] : undefined,
     fill: trace.filled ? translucent(stroke, AREA_OPACITY) : undefined,
     paths: kind === 'steps' ? uPlot.paths.stepped!({ align: 1 }) : uPlot.paths.linear!(),
     points: kind === 'steps' ? { show: false } : dots(stroke),

@@ -17,6 +17,8 @@ export interface Trace {
   /** Draw a thicker line. */
   strong?: boolean;
   dashed?: boolean;
+  /** A thin, dotted line that only guides the eye. */
+  faint?: boolean;
   /** Written to the right of the chart, level with the last value. */
   end?: { label: string; value?: string };
 }
