@@ -54,7 +54,9 @@ Pods that wait for a lost node can also be released. An explanation follows.
           <small>
             {atUs === undefined ? lead!.facts : formatMessage('stream', 'at', { time: seconds(atUs, 1) })}
           </small>
-          <ChartButton link={() => problemChart(cause, app.live ? undefined : app.nowUs)} />
+          <ChartButton
+            link={() => problemChart(cause, app.report.atCursor, app.live ? undefined : app.nowUs)}
+          />
         </p>
         <p class="effect">{effectOf(problems)} <small>{blame}</small></p>
         {#if details.length > 0}

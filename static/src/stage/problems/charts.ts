@@ -1,5 +1,5 @@
 /** The chart that shows each tile and each problem, and its range, both as in the address. Pure. */
-import type { Episode } from '../../model/report';
+import { incidentKey, type Episode, type Report } from '../../model/report';
 import type { Cause } from './causes';
 
 export type ChartLink = [chart: string, range: string];
@@ -44,8 +44,14 @@ function episodeChart({ kind, affected }: Episode): string {
 }
 
 /** A fault without an episode has at most slowed the cluster. The range stays open while the page follows the run. */
-export function problemChart({ problems, atUs }: Cause, cursorUs?: number): ChartLink {
-  const episode = problems.find((one) => one.episode)?.episode;
+export function problemChart(
+  { key, problems, atUs }: Cause,
+  { episodes }: Report,
+  cursorUs?: number,
+): ChartLink {
+  const episode =
+    problems.find((one) => one.episode)?.episode ??
+    episodes.find(({ origins: [origin] }) => origin && incidentKey(origin) === key);
   const startUs = Math.min(atUs ?? Infinity, episode?.origins[0]?.at_us ?? episode?.from_us ?? atUs ?? 0);
   const from = Math.max(0, Math.floor(startUs / 1e6) - MARGIN_S);
   const to = cursorUs === undefined ? '' : Math.ceil(cursorUs / 1e6) + MARGIN_S;
