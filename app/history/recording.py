@@ -280,7 +280,7 @@ def _require_ascending(seqs: list[int], first_seq: int, last_seq: int) -> None:
 
 def _keyframe_row(keyframe: Keyframe) -> dict[str, Any]:
     state = _STATE.decode(keyframe.data)
-    _require(state.get("node") or not keyframe.at_us)
+    _require(any(state.values()) or keyframe.seq <= 0)
     msgspec.json.encode(state)  # The REST API cannot send MessagePack's extension types.
     return asdict(keyframe) | {"data": chunks.pack_view(state)}
 

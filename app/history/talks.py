@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 import msgspec
 from msgspec.structs import replace
-from sqlalchemy import func, insert, select, update
+from sqlalchemy import Select, func, insert, select, update
 
 from app.formats.talk import Talk
 from app.history.database import Database
@@ -23,6 +23,11 @@ def talk_origin(source: str, is_alias: bool) -> str:
     """Return the stored origin of a recording. is_alias: the source's ID leads to it."""
     fields = {"source": source} | ({"alias": source} if is_alias else {})
     return msgspec.json.encode({"code": "talk", "fields": fields}).decode()
+
+
+def _holder_query(run: str) -> Select[str]:
+    query = select(RunTalk.run).join(Run).where((Run.run == run) | (Run.origin == talk_origin(run, True)))
+    return query.order_by(RunTalk.data == "", RunTalk.revision.desc()).limit(1).correlate(None)
 
 
 class StoredTalk(NamedTuple):
@@ -45,14 +50,19 @@ class Talks:
 
     def get(self, run: str) -> StoredTalk:
         """Return the talk that a run holds or is the alias of, with its notes."""
-        query = select(RunTalk).join(Run).where((Run.run == run) | (Run.origin == talk_origin(run, True)))
+        query = select(RunTalk).where(RunTalk.run == _holder_query(run).scalar_subquery())
         with self._database.reading() as connection:
-            row = connection.execute(query.order_by(RunTalk.data == "", RunTalk.revision.desc())).first()
+            row = connection.execute(query).first()
         if row is None:
             return StoredTalk()
         return StoredTalk(
             row.revision, msgspec.json.decode(row.data, type=Talk) if row.data else None, row.run
         )
+
+    def holder(self, run: str) -> str:
+        """Return the run whose talk `get` returns, or "", without decoding that talk and its pictures."""
+        with self._database.reading() as connection:
+            return connection.scalar(_holder_query(run)) or ""
 
     def of_owners(self, owners: list[str] | None) -> list[tuple[str, str, Talk]]:
         """Return `(run, origin, talk)`, newest first, for some students ("" for no student) or for everyone.

@@ -75,7 +75,7 @@ class TalkService:
     def save(self, run: str, plain: Any, revision: int, source: str = "") -> StoredTalk:
         """Replace or, with None, delete the talk that a run's ID leads to. source: where later events come from."""
         return self._jobs.complete(
-            self._in_turn(self.store.get(run).run or run, self._save(run, plain, revision, source))
+            self._in_turn(self.store.holder(run) or run, self._save(run, plain, revision, source))
         )
 
     def _save(self, run: str, plain: Any, revision: int, source: str) -> Task[StoredTalk]:

@@ -145,7 +145,7 @@ The editor's thumbnails. They are selected as in any list, and reordered by drag
         {#if warning}<span class="warning"><Icon name="warning" size={14} /></span>{/if}
       </p>
       <span class="sr">{textOf(step.heading ?? '') || plainCaption(step)}</span>
-      <div class="card"><Thumbnail {step} image={imageOf(draft.talk, step)} /></div>
+      <div class="card"><Thumbnail {step} image={imageOf(draft.talk, step)} isEdited /></div>
     </div>
   {/each}
 </div>

@@ -3,6 +3,7 @@
 A small picture of a slide, drawn by the slide's own components. It loads and draws its moment only while it is visible.
 -->
 <script lang="ts">
+  import { begin } from '../activity';
   import type { Instant } from '../history/types';
   import type { TalkStep } from '../contract/rest.gen';
   import { hasRange, hasStage, partsOf, slideText } from '../talks/slide';
@@ -25,11 +26,14 @@ A small picture of a slide, drawn by the slide's own components. It loads and dr
     step: TalkStep;
     /** The data URL of its picture. */
     image?: string | undefined;
+    /** It always shows the same slide of the editor. */
+    isEdited?: boolean;
     /** Finds a moment for a window that has no run of its own. */
     load?: (instant: Instant) => Promise<History | undefined>;
   }
 
-  let { step, image, load }: Props = $props();
+  let { step, image, isEdited = false, load }: Props = $props();
+  const REST_MS = 300;
   const app = useApp();
   let isVisible = $state(false);
   let history = $state.raw<History>();
@@ -65,6 +69,16 @@ A small picture of a slide, drawn by the slide's own components. It loads and dr
     return () => (isWanted = false);
   });
 
+  /** A text slide is slow to lay out, so it is redrawn once the typing rests. */
+  // svelte-ignore state_referenced_locally
+  let rested = $state.raw({ step, image });
+  $effect(() => {
+    const latest = { step, image };
+    if (!isEdited || !step.text_only || (rested.step === step && rested.image === image)) return;
+    const [timer, end] = [setTimeout(() => (rested = latest), REST_MS), begin('component')];
+    return () => (clearTimeout(timer), end());
+  });
+
   function observe(element: HTMLElement): () => void {
     const observer = new IntersectionObserver((entries) => (isVisible = entries.at(-1)!.isIntersecting));
     observer.observe(element);
@@ -76,7 +90,7 @@ A small picture of a slide, drawn by the slide's own components. It loads and dr
 
 <div class="thumbnail" inert aria-hidden="true" {@attach observe}>
   {#if !isVisible}<!-- The list item has the slide's name. -->
-  {:else if step.text_only}<div class="text"><TextSlide {step} {image} /></div>
+  {:else if step.text_only}<div class="text"><TextSlide {...isEdited ? rested : { step, image }} /></div>
   {:else}
     <b dir="auto">{heading || caption}</b>
     <svelte:boundary failed={undrawable}>
