@@ -7,6 +7,7 @@ The card that replaces the stage. Only its selected view is mounted, and that ad
   import { ui } from '../i18n';
   import { useApp } from '../page/app.svelte';
   import { availableViews, closeView, showView, type View } from '../page/views.svelte';
+  import Icon from './Icon.svelte';
   import LazyView from './LazyView.svelte';
   import Tabs from './Tabs.svelte';
   import { provideTabRow } from './view_tools';
@@ -40,7 +41,9 @@ The card that replaces the stage. Only its selected view is mounted, and that ad
     />
     <div class="view-tools">{@render tools?.()}</div>
     {@render children?.()}
-    <button class="button quiet small" onclick={back}>{ui('back-to-stage')}</button>
+    <button class="button quiet small back" aria-label={ui('back-to-stage')} onclick={back}>
+      <span>{ui('back-to-stage')}</span><Icon name="cross" size={14} />
+    </button>
   </div>
   {#key id}
     <div id="details-view" role="tabpanel" aria-label={view.label} data-panel={id}>
@@ -84,6 +87,17 @@ The card that replaces the stage. Only its selected view is mounted, and that ad
       justify-content: start;
     }
     .view-tools:not(:has(:global(*))) {
+      display: none;
+    }
+  }
+  /* Beside five tabs, a phone has room only for an icon. */
+  @media (max-width: 480px) {
+    .back span {
+      display: none;
+    }
+  }
+  @media (min-width: 481px) {
+    .back :global(svg) {
       display: none;
     }
   }

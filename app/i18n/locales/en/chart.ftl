@@ -65,6 +65,7 @@ chart-describe = { $title }, from { $from } to { $to }. { $lines }
 chart-describe-line = { $line }: lowest { $lowest }, highest { $highest } at { $time }, last { $last }.
 chart-describe-unmeasured = { $line }: not measured.
 chart-action = { $action } at { $time }.
+chart-slowdown = The median write took { $after } in the next { $span_us }, instead of { $before }.
 chart-omitted-marks = Marks left out: { $count }. Zoom in to see them.
 chart-hint = Click to move the cursor, and drag to zoom.
 chart-cursor = Time in the charts

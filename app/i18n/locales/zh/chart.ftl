@@ -64,6 +64,7 @@ chart-describe = { $title }，从 { $from } 到 { $to }。{ $lines }
 chart-describe-line = { $line }：最低 { $lowest }，最高 { $highest }（{ $time }），最后为 { $last }。
 chart-describe-unmeasured = { $line }：未测量。
 chart-action = { $action }（{ $time }）。
+chart-slowdown = 此后 { $span_us } 内，写入耗时的中位数为 { $after }，而之前是 { $before }。
 chart-omitted-marks = 省略了 { $count } 个标记，放大后可见。
 chart-hint = 点击可移动光标，拖动可放大。
 chart-cursor = 图表中的时间

@@ -4,24 +4,21 @@ The Charts view: the charts that fit the run and those that the viewer added, an
 -->
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { episodeText } from '../../model/report/text';
   import { useApp } from '../../page/app.svelte';
   import { curves } from '../../page/curves.svelte';
   import { captureStem, saveAs } from '../../page/download';
-  import { compareText } from '../../page/repeat';
   import { viewOptions } from '../../page/view_options.svelte';
-  import { sentences } from '../../stage/problems/status';
   import ViewTools from '../../widgets/ViewTools.svelte';
-  import WhatIfButton from '../../widgets/WhatIfButton.svelte';
   import { fetchFile } from '../../wire/rest';
   import { seriesCsvPath } from '../../wire/series';
   import { chartOf, chartText, idOf, titleOf, unitOf, valueText, type ChartSpec } from './catalog';
-  import { episodeOf } from './choices';
+  import { withoutIdle } from './choices';
   import Crosshair, { type Pointer } from './Crosshair.svelte';
   import { SeriesFeed } from './feed.svelte';
   import { between, boundsOf, parseRange, rangeParameter, WHOLE_RUN, zoomed } from './range';
-  import { linesOf, markText, pointAt, timeText } from './scene';
+  import { linesOf, pointAt, timeText } from './scene';
   import SeriesCharts from './SeriesCharts.svelte';
+  import Summary from './Summary.svelte';
   import Tools from './Tools.svelte';
 
   const app = useApp();
@@ -30,6 +27,7 @@ The Charts view: the charts that fit the run and those that the viewer added, an
   let subject = $state('');
   let pointer = $state.raw<Pointer>({ hoverUs: undefined, anchorUs: undefined });
   let sheet = $state<HTMLElement>();
+  let summary = $state<ReturnType<typeof Summary>>();
 
   viewOptions.bind(
     () => ({ chart: subject, chart_range: rangeParameter(range) }),
@@ -38,19 +36,24 @@ The Charts view: the charts that fit the run and those that the viewer added, an
 
   /** The charts that fit the run. They are known after the first response. */
   let fitting = $state.raw<readonly ChartSpec[]>();
-  const charts = $derived.by(() => {
+  /** Return the subject, the given charts and the added ones, each once. */
+  function withChosen(defaults: readonly ChartSpec[]): ChartSpec[] {
     const first = fitting?.find(({ name }) => name === subject) ?? chartOf(subject);
-    const all = [first ?? [], fitting ?? [], curves.selected.flatMap((id) => chartOf(id) ?? [])].flat();
+    const all = [first ?? [], defaults, curves.selected.flatMap((id) => chartOf(id) ?? [])].flat();
     return [...new Map(all.map((chart) => [idOf(chart), chart])).values()];
-  });
+  }
+  const requested = $derived(withChosen(fitting ?? []));
   const isExtra = (chart: ChartSpec): boolean => !fitting?.some((one) => idOf(one) === idOf(chart));
   const metrics = $derived(
-    fitting && charts.some(isExtra) ? [...new Set(charts.flatMap((chart) => chart.metrics))] : undefined,
+    fitting && requested.some(isExtra)
+      ? [...new Set(requested.flatMap((chart) => chart.metrics))]
+      : undefined,
   );
   const query = () => ({ metrics, ...boundsOf(range, app.timeline.headUs) });
   const choice = $derived(`${metrics} ${rangeParameter(range)}`);
   const feed = new SeriesFeed(app, query, () => choice);
   const series = $derived(feed.series);
+  const charts = $derived(series ? withChosen(withoutIdle(series, series.charts)) : []);
   $effect.pre(() => {
     if (series) fitting = series.charts;
   });
@@ -59,14 +62,6 @@ The Charts view: the charts that fit the run and those that the viewer added, an
   const bounds = $derived<[number, number]>([series?.from_us ?? 0, series?.to_us ?? 0]);
   const clamped = (us: number): number => Math.max(bounds[0], Math.min(bounds[1], us));
   const shownUs = $derived(clamped(cursorUs ?? Infinity));
-  const episode = $derived(episodeOf(app.report.whole.episodes, bounds, shownUs));
-  const lastFault = $derived(series?.marks.findLast(({ is_fault }) => is_fault));
-  const sentence = $derived.by(() => {
-    const isNewer = lastFault && lastFault.at_us > (episode ? (episode.to_us ?? Infinity) : -1);
-    const fault =
-      isNewer && chartText('action', { action: markText(lastFault), time: timeText(lastFault.at_us) });
-    return sentences(episode && episodeText(episode, series?.end_us ?? 0), fault);
-  });
   const valuesText = $derived.by(() => {
     if (!series) return '';
     const point = pointAt(series, shownUs);
@@ -117,7 +112,7 @@ The Charts view: the charts that fit the run and those that the viewer added, an
       const name = `${captureStem(app, bounds[1])}-charts.${format}`;
       if (format === 'csv') return saveAs(await fetchFile(seriesCsvPath(app.meta!.run, query())), name);
       const { renderPng, renderSvg } = await import('../../widgets/export/image');
-      saveAs(await (format === 'png' ? renderPng : renderSvg)(sheet!, sentence), name);
+      saveAs(await (format === 'png' ? renderPng : renderSvg)(sheet!, summary!.caption()), name);
     } catch (error) {
       app.toasts.failed(error);
     }
@@ -159,13 +154,7 @@ The Charts view: the charts that fit the run and those that the viewer added, an
       ></div>
     </div>
   </div>
-  <div class="summary">
-    <p class="caption" data-exported={sentence}>
-      {feed.failed ? chartText('failed') : sentence || chartText('hint')}
-      {#if series.omitted_marks > 0}{chartText('omitted-marks', { count: series.omitted_marks })}{/if}
-    </p>
-    {#if sentence}<WhatIfButton episode={episode?.number} small label={compareText('list-title')} />{/if}
-  </div>
+  <Summary bind:this={summary} {series} cursorUs={shownUs} hoverUs={pointer.hoverUs} failed={feed.failed} />
 {:else}
   <p class="waiting" role="status">{chartText(feed.failed ? 'failed' : 'loading')}</p>
 {/if}
@@ -191,22 +180,6 @@ The Charts view: the charts that fit the run and those that the viewer added, an
     inset: 0;
     outline-offset: -2px;
     pointer-events: none;
-  }
-  .summary {
-    display: flex;
-    flex: none;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: var(--s-1) var(--s-3);
-    min-height: calc(42px * var(--zoom));
-    padding: var(--s-1) var(--s-2) var(--s-1) var(--s-3);
-    border-top: 1px solid var(--line);
-  }
-  .caption {
-    flex: 1 1 20em;
-    color: var(--ink-2);
-    font-size: var(--t-14);
-    line-height: 1.2;
   }
   .waiting {
     margin: auto;

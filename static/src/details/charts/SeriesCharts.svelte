@@ -13,7 +13,7 @@ It fills its parent's height, and all its sizes follow the font size, so a slide
     describe,
     linesOf,
     marksOf,
-    markText,
+    timedMarkText,
     notesOf,
     pointAt,
     spansOf,
@@ -81,7 +81,7 @@ It fills its parent's height, and all its sizes follow the font size, so a slide
           atLeast={unit === 'percent' ? 100 : 0}
           whole={unit === 'count'}
           notes={notesOf(series, chart)}
-          labelRows={labelsMarks ? 2 : 0}
+          labelRows={labelsMarks ? 3 : 0}
           {marks}
           {spans}
           {timeAxis}
@@ -92,7 +92,7 @@ It fills its parent's height, and all its sizes follow the font size, so a slide
   {/each}
   <ul class="sr">
     {#each series.marks as mark, index (index)}
-      <li>{chartText('action', { action: markText(mark), time: timeText(mark.at_us) })}</li>
+      <li>{timedMarkText(mark)}</li>
     {/each}
   </ul>
 </div>
@@ -114,7 +114,7 @@ It fills its parent's height, and all its sizes follow the font size, so a slide
     --axis: 0em;
   }
   .labelsMarks {
-    --labels: 2em;
+    --labels: 3em;
   }
   .timeAxis {
     --axis: 1.8em;
@@ -124,7 +124,7 @@ It fills its parent's height, and all its sizes follow the font size, so a slide
   }
   figcaption {
     flex: none;
-    width: 14.5em;
+    width: 14.8em;
     padding-top: 0.3em;
     color: var(--ink-2);
     line-height: 1.45;

@@ -4,9 +4,10 @@ import { has } from '../../i18n';
 import type { Episode } from '../../model/report';
 import type { Series } from '../../wire/series';
 import { CHART_NAMES, chartOf, titleOf, valueText } from './catalog';
-import { episodeOf } from './choices';
+import { episodeOf, withoutIdle } from './choices';
 import { boundsOf, parseRange, rangeParameter, WHOLE_RUN, zoomed } from './range';
 import { describe, linesOf, marksOf, notesOf, pointAt, tracesOf } from './scene';
+import { windowsOf } from './slowdown';
 import { tailStartUs, withTail } from './tail';
 
 const S = 1_000_000;
@@ -165,4 +166,23 @@ it('the sentence is about the episode at the cursor, or else the worst in the ra
   expect(episodeOf(episodes, [0, 30], 22)?.number).toBe(2);
   expect(episodeOf(episodes, [0, 30], 30)?.number).toBe(1);
   expect(episodeOf(episodes, [26, 30], 22)).toBeUndefined();
+});
+
+it('idle writes give their room to a Service, unless one was not answered', () => {
+  const charts = ['requests.web', 'request-latency.web', 'writes', 'write-latency', 'tasks'].map((id) =>
+    chartOf(id)!,
+  );
+  const count = (lost: number) =>
+    withoutIdle(seriesOf({ writes: [1, 0], 'writes-lost': [0, lost] }), charts).length;
+  expect([count(0), count(1)]).toEqual([3, 5]);
+});
+
+it('a slowdown is measured between the neighbouring marks', () => {
+  const windows = (...seconds: number[]) => {
+    const marks = seconds.map((at) => ({ at_us: at * S })) as unknown as Series['marks'];
+    return windowsOf(seriesOf({ writes: [] }, { to_us: 100 * S, marks }), 40 * S)?.map((us) => us / S);
+  };
+  expect(windows(40)).toEqual([10, 40, 70]);
+  expect(windows(20.5, 40, 53)).toEqual([21, 40, 50]);
+  expect(windows(40, 42)).toBeUndefined();
 });

@@ -1,8 +1,9 @@
-/** What the viewer can chart on this cluster, and which episode the charts are about. Pure. */
+/** Chooses what the Charts view shows: its charts, their scopes, and the episode that they are about. Pure. */
 import type { Episode } from '../../model/report';
 import { servicesOf } from '../../model/services';
 import { nodesOf, type Entities } from '../../model/state';
-import { scopeKindsOf } from './catalog';
+import type { Series } from '../../wire/series';
+import { scopeKindsOf, type ChartSpec } from './catalog';
 
 const SEVERITIES = ['outage', 'error', 'warning'];
 
@@ -28,4 +29,23 @@ export function episodeOf(
   return (current.length > 0 ? current : during(fromUs, toUs)).sort(
     (a, b) => SEVERITIES.indexOf(a.severity) - SEVERITIES.indexOf(b.severity) || b.from_us - a.from_us,
   )[0];
+}
+
+/** Beyond this many charts, each is too low to read on a laptop. */
+const ROOMY_MAX = 3;
+const POINTS_MIN = 3;
+
+/** Where room is short, leave out the charts of the clients' operations if almost none are in the range. */
+export function withoutIdle(series: Series, charts: readonly ChartSpec[]): readonly ChartSpec[] {
+  const isIdle = ({ name }: ChartSpec): boolean => {
+    const kind = /^(write|read)/.exec(name)?.[0];
+    const counts = (metric: string): number => series.metrics[metric]?.values.filter(Boolean).length ?? 0;
+    return (
+      kind !== undefined &&
+      counts(`${kind}s`) < POINTS_MIN &&
+      counts(`${kind}s-lost`) + counts('unsent') === 0
+    );
+  };
+  const busy = charts.filter((chart) => !isIdle(chart));
+  return charts.length > ROOMY_MAX && busy.length > 1 ? busy : charts;
 }

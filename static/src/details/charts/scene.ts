@@ -103,6 +103,9 @@ export const markText = (mark: Series['marks'][number]): string =>
     ? chartText('elected', { ...mark.arguments })
     : actionText(mark as unknown as Action);
 
+export const timedMarkText = (mark: Series['marks'][number]): string =>
+  chartText('action', { action: markText(mark), time: timeText(mark.at_us) });
+
 /** Return the marks in the order in which they get labels: faults, leaders, and other actions. */
 export function marksOf({ marks }: Series): Mark[] {
   const styled = marks.map((mark) => {

@@ -5,7 +5,7 @@ Charts that are stacked without a gap share their marks and shading. See README.
 -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { highestOf, placeLabels, spread, timeTicks, valueTicks, widthOf } from './layout';
+  import { highestOf, peakAbove, placeLabels, spread, timeTicks, valueTicks, widthOf } from './layout';
   import Traces from './Traces.svelte';
   import type { Mark, Note, Span, Trace } from './types';
 
@@ -83,6 +83,7 @@ Charts that are stacked without a gap share their marks and shading. See README.
     return valueTicks(Math.max(atLeast, highestOf(traces)), intervals, whole);
   });
   const top = $derived(ticks.at(-1)!);
+  const peak = $derived(peakAbove(traces, top));
 
   const ends = $derived.by(() => {
     const named = traces.filter(({ end }) => end !== undefined);
@@ -122,6 +123,11 @@ Charts that are stacked without a gap share their marks and shading. See README.
           </span>
         {/if}
       {/each}
+      {#if peak}
+        <span class={['peak', { before: share(peak.at) > 0.8 }]} style:left={left(peak.at)}>
+          ↑ {format(Number(peak.value.toPrecision(2)))}
+        </span>
+      {/if}
       {#each ends as end, index (index)}
         <div class="end" style:bottom="{end.bottom}em" style:color="var(--{end.colour})">
           {end.label}{#if end.value}<b>{end.value}</b>{/if}
@@ -170,6 +176,7 @@ Charts that are stacked without a gap share their marks and shading. See README.
   .level,
   .level span,
   .note,
+  .peak,
   .end,
   .mark,
   .label,
@@ -181,7 +188,7 @@ Charts that are stacked without a gap share their marks and shading. See README.
     max-width: none;
   }
   .area {
-    inset: 0 calc(var(--ends) + 1.4em) 0 4.2em;
+    inset: 0 calc(var(--ends) + 1.4em) 0 4.8em;
   }
   .timeAxis .area {
     bottom: 1.8em;
@@ -220,7 +227,11 @@ Charts that are stacked without a gap share their marks and shading. See README.
     padding: 0 0.4em;
     font-weight: 600;
   }
-  .label.before {
+  .peak {
+    top: 0;
+    padding: 0 0.8em;
+  }
+  .before {
     translate: -100%;
   }
   .label.above {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { highestOf, placeLabels, spread, stacked, timeTicks, valueTicks } from './layout';
+import { highestOf, peakAbove, placeLabels, spread, stacked, timeTicks, valueTicks } from './layout';
 import type { Trace } from './types';
 
 const bars = (...y: (number | null)[]): Trace => ({ kind: 'bars', colour: 'p2', x: [...y.keys()], y });
@@ -27,6 +27,13 @@ describe('the y axis', () => {
     ]);
     expect(highestOf([bars(3), bars(1)])).toBe(4);
     expect(highestOf([{ ...bars(3), kind: 'line', high: [7] }])).toBe(7);
+  });
+
+  it('cuts off and names a rare peak of a band', () => {
+    const usual = Array<number>(20).fill(5);
+    const traces: Trace[] = [{ ...bars(...usual), kind: 'line', high: usual.with(3, 800) }];
+    expect(highestOf(traces)).toBe(5);
+    expect(peakAbove(traces, 6)).toEqual({ at: 3, value: 800 });
   });
 });
 

@@ -3,7 +3,8 @@ import type { Mark, Tick, Trace } from './types';
 
 const SECOND_US = 1e6;
 const CLOCK_STEPS_S = [1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 900, 1800, 3600, 7200, 21_600, 43_200];
-const LATIN_EM = 0.58;
+const LATIN_EM = 0.56;
+const BAND_SHOWN_SHARE = 0.9;
 /** The space between a mark's line and its label, and after the label. */
 const LABEL_PADDING_EM = 0.9;
 
@@ -25,10 +26,27 @@ export function stacked(traces: readonly Trace[]): (number | null)[][] {
   );
 }
 
-export const highestOf = (traces: readonly Trace[]): number =>
-  [...stacked(traces), ...traces.map(({ high }) => high ?? [])]
-    .flat()
-    .reduce<number>((highest, value) => Math.max(highest, value ?? 0), 0);
+const maximum = (values: readonly (number | null)[]): number =>
+  values.reduce<number>((highest, value) => Math.max(highest, value ?? 0), 0);
+
+/** Return the value that the y axis must reach. It cuts off a band's rare peaks, which would flatten the lines. */
+export function highestOf(traces: readonly Trace[]): number {
+  const lines = maximum(stacked(traces).flat());
+  const bands = traces
+    .flatMap(({ high }) => high ?? [])
+    .filter((value) => value !== null)
+    .sort((a, b) => a - b);
+  const usual = bands[Math.floor(bands.length * BAND_SHOWN_SHARE)] ?? 0;
+  return Math.max(lines, usual, maximum(bands.filter((value) => value <= 2 * lines)));
+}
+
+/** Return the highest point of a band, if it is above the axis. */
+export function peakAbove(traces: readonly Trace[], top: number): { at: number; value: number } | undefined {
+  const points = traces.flatMap(({ x, high = [] }) =>
+    high.map((value, at) => ({ at: x[at]!, value: value ?? 0 })),
+  );
+  return points.filter(({ value }) => value > top).sort((a, b) => b.value - a.value)[0];
+}
 
 /** Return round values from zero to at least `highest`, in at most `intervals` steps. */
 export function valueTicks(highest: number, intervals: number, whole = false): number[] {
