@@ -5,7 +5,16 @@ Charts that are stacked without a gap share their marks and shading. See README.
 -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { highestOf, peakAbove, placeLabels, spread, timeTicks, valueTicks, widthOf } from './layout';
+  import {
+    highestOf,
+    peakAbove,
+    placeLabels,
+    spread,
+    startRow,
+    timeTicks,
+    valueTicks,
+    widthOf,
+  } from './layout';
   import Traces from './Traces.svelte';
   import type { Mark, Note, Span, Trace } from './types';
 
@@ -72,11 +81,7 @@ Charts that are stacked without a gap share their marks and shading. See README.
   });
   const usedRows = $derived(Math.max(0, ...labels.map(({ row }) => row + 1)));
   const headroom = $derived(Math.max(1.6, 0.9 + ROW_EM * usedRows));
-  /** A line starts at its label, so that it does not cross the labels above. */
-  function startOf(mark: Mark): number {
-    const own = labels.find((one) => one.mark === mark);
-    return ROW_EM * (own === undefined ? usedRows : own.row + Number(own.side === 'above'));
-  }
+  const startOf = (mark: Mark): number => ROW_EM * startRow(mark, share(mark.at) * width, labels);
   const height = $derived(Math.max(1, heightPx / em - headroom));
   const ticks = $derived.by(() => {
     const intervals = Math.max(height > TICK_EM ? 2 : 1, Math.min(5, Math.floor(height / TICK_EM)));

@@ -1,5 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import { highestOf, peakAbove, placeLabels, spread, stacked, timeTicks, valueTicks } from './layout';
+import {
+  closedSteps,
+  highestOf,
+  peakAbove,
+  placeLabels,
+  spread,
+  stacked,
+  startRow,
+  timeTicks,
+  valueTicks,
+} from './layout';
 import type { Trace } from './types';
 
 const bars = (...y: (number | null)[]): Trace => ({ kind: 'bars', colour: 'p2', x: [...y.keys()], y });
@@ -63,6 +73,12 @@ describe('labels', () => {
     expect(placed(marks, 1).map(([at]) => at)).toEqual([20, 19]);
   });
 
+  it('are not crossed by a line', () => {
+    const marks = [mark(20, 's1 was killed'), mark(19, 's2 was killed'), mark(22, 's3 was killed')];
+    const labels = placeLabels(marks, (at) => at, 40, 3);
+    expect(marks.map((one) => startRow(one, one.at, labels))).toEqual([2, 1, 2]);
+  });
+
   it('stay inside the chart', () => {
     expect(placed([mark(39, 's4 elected')], 1)).toEqual([[39, 0, 'before']]);
     expect(placed([mark(20, 'The storage nodes were partitioned into a ring')], 1)).toEqual([
@@ -73,4 +89,11 @@ describe('labels', () => {
   it('at the ends of close lines keep their order and move apart', () => {
     expect(spread([5.1, 5, 0], 2, 1, 6)).toEqual([6, 4, 1]);
   });
+});
+
+it('a step before a gap keeps its width', () => {
+  expect(closedSteps([0, 10, 20], [1, 2, null])).toEqual([
+    [0, 10, 19, 20],
+    [1, 2, 2, null],
+  ]);
 });

@@ -82,6 +82,8 @@ export function timeTicks(fromUs: number, toUs: number, width: number): Tick[] {
 export interface PlacedLabel {
   mark: Mark;
   row: number;
+  left: number;
+  right: number;
   /** A label that fits on neither side of its line is above it, at the chart's right edge. */
   side: 'after' | 'before' | 'above';
 }
@@ -102,10 +104,26 @@ export function placeLabels(
       const row = taken.findIndex((others) => others.every(([from, to]) => right <= from || left >= to));
       if (row < 0) continue;
       taken[row]!.push([left, right]);
-      return { mark, row, side: lefts.length === 0 ? 'above' : left === x ? 'after' : 'before' };
+      return { mark, row, left, right, side: lefts.length === 0 ? 'above' : left === x ? 'after' : 'before' };
     }
     return [];
   });
+}
+
+/** Return the row in which a mark's line starts: that of its label, or below any other label that it would cross. */
+export function startRow(mark: Mark, x: number, labels: readonly PlacedLabel[]): number {
+  const own = labels.find((one) => one.mark === mark);
+  const crossed = own === undefined ? labels : labels.filter(({ left, right }) => left < x && x < right);
+  return Math.max(own?.row ?? 0, ...crossed.map(({ row }) => row + 1));
+}
+
+/** End each run of steps with a point just before its gap. Without one, its last step would have no width. */
+export function closedSteps(x: readonly number[], y: readonly (number | null)[]): (number | null)[][] {
+  const points = y.flatMap((value, at) => {
+    const point = [x[at]!, value];
+    return value !== null && y[at + 1] === null ? [point, [x[at + 1]! - 1, value]] : [point];
+  });
+  return [0, 1].map((axis) => points.map((point) => point[axis] ?? null));
 }
 
 /** Move positions apart until they are `gap` from each other, and between `low` and `high` if there is room. */

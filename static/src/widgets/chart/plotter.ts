@@ -1,7 +1,7 @@
 /** Draws a chart's traces with uPlot. This module and the library load when the first chart is shown. */
 import uPlot from 'uplot';
 import { fitCanvas, isRecording } from '../canvas.svelte';
-import { stacked } from './layout';
+import { closedSteps, stacked } from './layout';
 import type { Trace } from './types';
 import { redirect } from './vector';
 
@@ -65,7 +65,7 @@ function layersOf(trace: Trace, y: (number | null)[], stroke: string, lineWidth:
     paths: kind === 'steps' ? uPlot.paths.stepped!({ align: 1 }) : uPlot.paths.linear!(),
     points: kind === 'steps' ? { show: false } : dots(stroke),
   };
-  const line = { series, table: [x, y] };
+  const line = { series, table: kind === 'steps' ? closedSteps(x, y) : [x, y] };
   if (high === undefined) return [line];
   const bandFill = translucent(stroke, BAND_OPACITY);
   return [{ series: { width: 0, points: dots(bandFill) }, table: [x, high], bandFill }, line];
