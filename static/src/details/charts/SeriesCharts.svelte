@@ -37,7 +37,7 @@ It fills its parent's height, and all its sizes follow the font size, so a slide
 
   const { series, charts: chosen, atUs, compact = false, hiderOf, overlay }: Props = $props();
   /** With more charts, the last one's time axis may be scrolled out of view. */
-  const SHARING_MAX = 6;
+  const SHARING_MAX = 5;
   const charts = $derived(chosen ?? series.charts);
   const marks = $derived(marksOf(series));
   const spans = $derived(spansOf(series));
