@@ -172,6 +172,21 @@ def test_burst_is_said_to_have_ended_once_the_stage_shows_no_failure():
     assert step.subject.service == "default/web"
 
 
+def test_slow_disk_gets_a_chart_of_the_latency():
+    actions = [(20, "slow-disk", {"node": leader, "times": 300}), (30, "transfer-leadership", {"node": "s3"})]
+    *_, chart, _ = drafted(scripted(actions, 45, {"replicas": 5}, "etcd")).talk.steps
+    assert chart.chart.name == "write-latency"
+    assert chart.caption == ""
+
+
+def test_failed_requests_get_a_chart_and_a_failover_gets_none():
+    lost = drafted(scripted([*WEBSITE, kill(40, node_of("web"))], 100)).talk.steps
+    assert [(step.chart.name, step.chart.scope) for step in lost if step.chart] == [
+        ("requests", "default/web")
+    ]
+    assert not any(step.chart for step in drafted(scripted([kill(12)], 40)).talk.steps)
+
+
 def test_simultaneous_actions_share_a_step_that_shows_them_all():
     nodes = ("s2", "s3", "s4", "c1")
     actions = [*(kill(10, one) for one in nodes), *((30, "restart-node", {"node": one}) for one in nodes)]

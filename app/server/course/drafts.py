@@ -28,7 +28,7 @@ def draft_from(runs: RunControl, run: str, until_us: int | None) -> Draft:
     if report.omitted_lines or report.omitted_episodes:
         report = runs.report(run, from_us)
     protocol = msgspec.json.decode(stored.scenario_text, type=StoredScenario).protocol
-    draft = draft_talk(report, protocol, _logs(runs, run)[0], from_us, end_us)
+    draft = draft_talk(report, protocol, _logs(runs, run)[0], partial(runs.series, run), from_us, end_us)
     draft.shortened |= any(at_us < from_us for at_us in actions_us)
     return draft
 

@@ -8,7 +8,7 @@ from typing import Any, Literal
 
 from msgspec import Struct
 
-from app.formats.talk import StepSubject
+from app.formats.talk import StepChart, StepSubject
 from app.i18n import has_message, translate_code
 from app.vocabulary.base import ClusterState
 from app.vocabulary.cursor import StateCursor
@@ -32,6 +32,7 @@ class Slide(Struct):
     subject: StepSubject
     nodes: Sequence[str] = ()
     notes: list[str] = []
+    chart: StepChart | None = None
 
 
 Describe = Callable[[ClusterState], Slide | None]

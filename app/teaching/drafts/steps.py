@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import re
 
+from msgspec import UNSET
+
 from app.formats.talk import HIGHLIGHTS_MAX, NOTES_MAX, Emphasis, TalkStep
 from app.i18n import without_full_stop
 from app.teaching.drafts.actions import describe_actions
@@ -80,12 +82,13 @@ class StepWriter:
         step = TalkStep(
             self._now_us,
             caption,
-            play_us,
+            0 if slide.chart else play_us,
             nodes[:HIGHLIGHTS_MAX],
             emphasis,
             _paragraph(slide.notes or [sentence("note-next")])[:NOTES_MAX],
             heading=slide.heading,
             subject=slide.subject,
+            chart=slide.chart or UNSET,
         )
         self.steps.append(step)
 

@@ -11,6 +11,7 @@ from msgspec import Struct
 from app.formats.talk import Talk
 from app.teaching.drafts import frame
 from app.teaching.drafts.actions import action_candidates, is_action
+from app.teaching.drafts.charts import ReadSeries, chart_slides
 from app.teaching.drafts.consensus import ConsensusReader, leader_candidates
 from app.teaching.drafts.harms import harm_candidates
 from app.teaching.drafts.model import LEADERSHIP, Candidate, sentence, telling
@@ -58,7 +59,9 @@ def story_start_us(actions_us: Sequence[int], until_us: int) -> int:
     return max(0, start_us - 1)
 
 
-def draft_talk(report: Report, protocol: str, log: Log, from_us: int, until_us: int) -> Draft:
+def draft_talk(
+    report: Report, protocol: str, log: Log, series: ReadSeries, from_us: int, until_us: int
+) -> Draft:
     """Draft a talk about a time range, in the current language. The report must cover that range."""
     actions_us = [line.at_us for line in report.lines if line.kind == "action" and is_action(line)]
     changes_us = [*actions_us, *(episode.to_us or episode.from_us for episode in report.episodes)]
@@ -87,7 +90,9 @@ def draft_talk(report: Report, protocol: str, log: Log, from_us: int, until_us: 
         state = writer.advance(end_us)
         writer.catch_up(is_about_consensus)
         outcome = [sentence("continues")] if is_cut else frame.totals(report, from_us, end_us)
-        writer.append(frame.closing(state, introduction.steps + writer.steps, ongoing, outcome))
+        closing = frame.closing(state, introduction.steps + writer.steps, ongoing, outcome)
+        for slide in (*chart_slides(series, start_us, end_us), closing):
+            writer.append(slide)
     omitted = set(candidates) - set(selected)
     is_shortened = is_cut or any(candidate.lines or candidate.role == "harm" for candidate in omitted)
     steps = [frame.title_slide(title, protocol, introduction.steps[0]), *introduction.steps, *writer.steps]

@@ -6,7 +6,7 @@ import { isSpan, sameSet, says } from './check.testing';
 import type { Check, Checks, Relations, Shown, Statement } from './check.testing';
 import type { LogEvent, LogReading, Loose } from './log.testing';
 import { COST_NAMES, downtimeUs, episodesOf, forEach, statedCost, totalCost } from './summary.testing';
-import { failedRequests, successfulRequests } from './totals.testing';
+import { answeredOperations, failedRequests, percentile, successfulRequests } from './totals.testing';
 
 /** These episodes are described in the past tense. */
 const OCCURRENCES =
@@ -68,7 +68,38 @@ export const ongoingEpisodes = (shown: Shown, kind?: string): Loose[] =>
 
 const hadNoOutage = ({ data }: Shown): boolean => data.page.outages.length === 0;
 
+const within = (events: LogEvent[], fromUs: number, toUs: number): LogEvent[] =>
+  events.filter(({ atUs }) => fromUs <= atUs && atUs < toUs);
+
+/** Check the medians of a chart's slowdown, and of the time before it. */
+function isSlowdown(events: LogEvent[], { before, during, from_s, to_s }: Loose, { data }: Shown): boolean {
+  const medianUs = (fromUs: number, toUs: number): number =>
+    percentile(
+      within(events, fromUs, toUs).map(({ latency_us }) => latency_us),
+      50,
+    );
+  return (
+    isSpan(before, medianUs(data.at_us - data.chart.span_us, from_s * 1e6)) &&
+    isSpan(during, medianUs(from_s * 1e6, to_s * 1e6))
+  );
+}
+
+function answeredWrites(log: LogReading): LogEvent[] {
+  const keyOf = ({ session, number }: LogEvent): string => `${session} ${number}`;
+  const reads = log.events('operation-invoked').filter(({ op }) => /^(get|range)/.test(op[0]));
+  const readKeys = new Set(reads.map(keyOf));
+  return answeredOperations(log).filter((event) => !readKeys.has(keyOf(event)));
+}
+
+const toService = (events: LogEvent[], { service }: Loose): LogEvent[] =>
+  events.filter((event) => event.service === service);
+
 export const DRAFT_CHECKS: Checks = {
+  'draft-chart-write-latency': (fields, log, shown) => isSlowdown(answeredWrites(log), fields, shown),
+  'draft-chart-request-latency': (fields, log, shown) =>
+    isSlowdown(toService(successfulRequests(log), fields), fields, shown),
+  'draft-chart-failures': (fields, log) =>
+    within(toService(failedRequests(log), fields), fields.from_s * 1e6, fields.to_s * 1e6).length === fields.count,
   'draft-subtitle': ({ protocol }, log) => protocol === log.get('run', 'run').constants.protocol,
   'draft-storage': ({ count, q2 }, log) => count === log.members.length && q2 === log.majority,
   'draft-leader': ({ node }, log) => node === log.leader,

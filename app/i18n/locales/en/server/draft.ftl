@@ -275,6 +275,18 @@ draft-note-served = The figures cover the last five seconds, and the chart shows
 draft-heading-slow = Users wait
 draft-slow = Requests to { $service } pile up in the queues, so answers take longer
 draft-note-slow = A pod answers one request at a time. An overload shows first as delay, and only later as errors
+draft-heading-chart-write-latency = Writes slow down
+draft-chart-write-latency = The median write took { $before } at first, and { $during } between { $from_s } s and { $to_s } s
+draft-note-chart-write-latency = A slow cluster still answers, so it has no downtime. Only its latency shows the harm
+draft-heading-chart-request-latency = Requests slow down
+draft-chart-request-latency = The median request to { $service } took { $before } at first, and { $during } between { $from_s } s and { $to_s } s
+draft-note-chart-request-latency = The line is the median of the successful requests, and the band reaches their 99th percentile
+draft-heading-chart-failures = What users saw
+draft-chart-failures = { $count } { $count ->
+    [one] request
+   *[other] requests
+  } to { $service } failed between { $from_s } s and { $to_s } s
+draft-note-chart-failures = Compare the failures with the marks, which show the actions
 draft-heading-load-started = Users arrive
 draft-load-started = Users begin to send { $rate } { $rate ->
     [one] request
