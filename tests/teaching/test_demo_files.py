@@ -75,6 +75,7 @@ def test_documented_example_plays() -> None:
         ("rest_s: 1", "experiment: speed", "line 9.*experiment"),
         ("within_s: 20", "experiment: security", "line 6.*needs a caption"),
         ("rest_s: 1", "conclusion: {verdict: better, say: Good}", "line 9.*needs an .experiment"),
+        ("rest_s: 1", "chart: requests", "line 9.*one of: writes, write-latency"),
         ("rest_s: 1", "span_s: 5", "line 7.*span_s"),
         ("within_s: 20", "diagram: true", "line 5.*can have one of"),
         ("steps:", "steps: []\nrest:", r"line 4.*steps"),

@@ -23,6 +23,7 @@ from app.teaching.script.cluster import DEFAULT_SCENARIO, DEMO_PREFIX, Dedicated
 from app.teaching.script.errors import ScriptError
 from app.teaching.script.schema import LESSON_FIELDS, Look, PlainText, Step, Text, localize
 from app.teaching.script.source import Source, check_script, unreadable
+from app.world.report.series.metrics import CHARTS, METRICS
 
 WORKLOAD_COMMANDS = frozenset({"submit-manifest", "submit-tasks", "submit-computation", "replay-trace"})
 QUIET_SCENARIO = "intro"
@@ -159,6 +160,8 @@ def parse_demo(text: str, name: str) -> DemoFile:
                 raise ScriptError("script-conclusion-alone").at("steps", index, "conclusion")
             if not _has_valid_kind(step):
                 raise ScriptError("script-slide-kind").at("steps", index)
+            if step.chart and step.chart not in (names := _chart_names(step)):
+                raise ScriptError("script-chart-unknown", names=", ".join(names)).at("steps", index, "chart")
             rest = replace(step.look, machine="", messages=[], slot="", pod="")
             if rest != Look(panel=rest.panel if rest.panel in EMPHASES else ""):
                 raise ScriptError("script-demo-look").at("steps", index, "look")
@@ -170,6 +173,11 @@ def parse_demo(text: str, name: str) -> DemoFile:
 def _has_valid_kind(step: Step) -> bool:
     kinds = sum(map(bool, (step.experiment, step.chart, step.diagram, step.live)))
     return kinds <= bool(step.say) and bool(step.chart or step.diagram or not step.span_s)
+
+
+def _chart_names(step: Step) -> list[str]:
+    scope = "service" if step.service else "all"
+    return [name for name, metrics in CHARTS.items() if scope in METRICS[metrics[0]].scopes]
 
 
 def read_demo_yaml(text: str) -> tuple[Any, Lines]:

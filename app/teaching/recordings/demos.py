@@ -162,7 +162,8 @@ class DemoRecorder:
         """Make a slide a chart, a diagram or a live one. Symbols refer to the end of its step, which it shows."""
         span_us = round(step.span_s * SECOND)
         if step.chart:
-            return replace(shown, chart=StepChart(step.chart, step.service, span_us), play_us=0)
+            scope = f"default/{step.service}" if step.service and "/" not in step.service else step.service
+            return replace(shown, chart=StepChart(step.chart, scope, span_us), play_us=0)
         if step.diagram:
             return replace(shown, diagram=StepDiagram(span_us), play_us=0)
         commands = [one for template in as_list(step.live) for one in self._player.expand(template)]

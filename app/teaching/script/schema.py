@@ -179,7 +179,7 @@ class Step(Struct, frozen=True, forbid_unknown_fields=True):
     notes: Text = ""
     experiment: Property = ""
     conclusion: Conclusion | None = None
-    chart: Name | None = None
+    chart: str = ""
     diagram: bool = False
     span_s: Annotated[float, Meta(ge=0, le=86_400)] = 0
     live: CommandTemplate | list[CommandTemplate] = []

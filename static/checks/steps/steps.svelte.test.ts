@@ -16,6 +16,7 @@ vi.mock('../../src/class/audience/LessonPoll.svelte', () => ({ default() {} }));
 vi.mock('../../src/details/log/Events.svelte', () => ({ default() {} }));
 vi.mock('../../src/header/Navigation.svelte', () => ({ default() {} }));
 vi.mock('../../src/stage/timeline/TimeBar.svelte', () => ({ default() {} }));
+vi.mock('../../src/talks/figure/ChartFigure.svelte', () => ({ default() {} }));
 vi.mock('../../src/talks/figure/DiagramFigure.svelte', () => ({ default() {} }));
 
 const TEACHING = join(import.meta.dirname, '../../../app/teaching');

@@ -7,6 +7,7 @@ comparison, which is a tested or suggested change or one that the user has just 
   import { onMount, tick } from 'svelte';
   import type { RepeatOptions, RunChange, StepComparison, TalkStep } from '../contract/rest.gen';
   import { asTested, compareChange, recentComparisons, withSides } from '../talks/comparison';
+  import { chartChoices } from '../talks/charts';
   import { LIMITS, newStep, remedyCaption } from '../talks/draft';
   import type { DraftTalk } from '../talks/draft_talk.svelte';
   import { partsOf, slideText } from '../talks/slide';
@@ -22,7 +23,7 @@ comparison, which is a tested or suggested change or one that the user has just 
   let { draft, onadd }: { draft: DraftTalk; onadd: () => void } = $props();
   const app = useApp();
   let button = $state<HTMLElement>();
-  let menu = $state<'kinds' | 'comparisons'>();
+  let menu = $state<'kinds' | 'charts' | 'comparisons'>();
   let suggestions = $state.raw<RepeatOptions['suggestions']>([]);
   let tested = $state.raw<RepeatOptions['tested']>([]);
   let progress = $state('');
@@ -86,10 +87,17 @@ comparison, which is a tested or suggested change or one that the user has just 
   function runKinds(): MenuItem[] {
     const parts = partsOf(draft.step, app.state).slice(0, 1);
     return [
+      { label: slideText('new-chart'), run: () => void tick().then(() => (menu = 'charts')) },
       { label: slideText('new-diagram'), run: () => add({ diagram: { span_us: 0 }, play_us: 0 }) },
       { label: slideText('new-live'), run: () => add({ actions: [], subject: { parts }, play_us: 0 }) },
     ];
   }
+
+  const chartItems = (): MenuItem[] =>
+    chartChoices(app.state).map(({ label, name, scope }) => ({
+      label,
+      run: () => add({ chart: { name, scope, span_us: 0 }, play_us: 0 }),
+    }));
 
   const kinds = $derived([
     { label: slideText('new-moment', { at: seconds(draft.step.at_us, 1) }), run: () => add({}) },
@@ -109,7 +117,14 @@ comparison, which is a tested or suggested change or one that the user has just 
 >
   {#if !progress}<Icon name="plus" size={14} />{/if}<span>{progress || slideText('add')}</span>
 </button>
-{#if menu}
+{#if menu === 'charts'}
+  <ContextMenu
+    title={slideText('chart-title')}
+    anchor={button}
+    items={chartItems()}
+    onclose={() => (menu = undefined)}
+  />
+{:else if menu}
   <ContextMenu
     title={menu === 'kinds' ? slideText('add-title') : compareText('add-about')}
     anchor={button}

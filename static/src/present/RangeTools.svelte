@@ -1,9 +1,12 @@
 <!--
 @component
-The editor's settings of a chart or a Messages diagram: the length of the range that ends at the slide's moment.
+The editor's settings of a chart or a Messages diagram: which chart, and the length of the range that ends at the slide's moment.
 -->
 <script lang="ts">
   import { ui } from '../i18n';
+  import { chartOf, idOf, titleOf } from '../details/charts/catalog';
+  import { useApp } from '../page/app.svelte';
+  import { chartChoices } from '../talks/charts';
   import type { DraftTalk } from '../talks/draft_talk.svelte';
   import { slideText } from '../talks/slide';
   import type { MenuItem } from '../widgets/ContextMenu.svelte';
@@ -12,6 +15,7 @@ The editor's settings of a chart or a Messages diagram: the length of the range 
   let { draft }: { draft: DraftTalk } = $props();
   const SPANS_S = { chart: [0, 10, 30, 60, 300], diagram: [0, 0.1, 0.5, 2, 5] };
   const SPAN_MAX_S = 86_400;
+  const app = useApp();
   const { chart, diagram } = $derived(draft.step);
   const kind = $derived(chart ? 'chart' : 'diagram');
   const spanS = $derived((chart ?? diagram)!.span_us / 1e6);
@@ -31,6 +35,13 @@ The editor's settings of a chart or a Messages diagram: the length of the range 
       run: () => setSpan(seconds),
     }));
 
+  const chartItems = (): MenuItem[] =>
+    chartChoices(app.state).map(({ label, name, scope }) => ({
+      label,
+      chosen: name === chart!.name && scope === chart!.scope,
+      run: () => draft.changeStep({ chart: { ...chart!, name, scope } }),
+    }));
+
   function onsubmit(event: SubmitEvent & { currentTarget: HTMLFormElement }, close: () => void): void {
     event.preventDefault();
     setSpan(event.currentTarget.querySelector('input')!.valueAsNumber);
@@ -38,6 +49,13 @@ The editor's settings of a chart or a Messages diagram: the length of the range 
   }
 </script>
 
+{#if chart}
+  <MenuButton
+    label={slideText('chart', { name: chartOf(idOf(chart)) ? titleOf(chart) : chart.name })}
+    title={slideText('chart-title')}
+    items={chartItems}
+  />
+{/if}
 <MenuButton label={spanText(spanS)} title={slideText('range-title')} items={spanItems}>
   {#snippet content(close)}
     <form onsubmit={(event) => onsubmit(event, close)}>

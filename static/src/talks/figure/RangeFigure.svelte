@@ -5,6 +5,7 @@ The picture of a slide about a range of the run: a chart or the Messages diagram
 <script lang="ts" module>
   import { Lazy } from '../../page/lazy.svelte';
 
+  const chart = new Lazy(() => import('./ChartFigure.svelte'));
   const diagram = new Lazy(() => import('./DiagramFigure.svelte'));
 </script>
 
@@ -16,7 +17,7 @@ The picture of a slide about a range of the run: a chart or the Messages diagram
 </script>
 
 <div class="range" data-range>
-  {#if step.diagram}<LazyView of={diagram} {step} />{/if}
+  {#if step.diagram}<LazyView of={diagram} {step} />{:else}<LazyView of={chart} {step} />{/if}
 </div>
 
 <style>

@@ -10,6 +10,7 @@ script-duplicate-id = A lesson with the ID "{ $id }" already exists.
 script-demo-unknown = Talk "{ $demo }" not found. Available talks: { $available }.
 script-conclusion-alone = A step with "conclusion" needs an "experiment".
 script-slide-kind = A step with "say" can have one of "experiment", "chart", "diagram" and "live". "span_s" needs "chart" or "diagram".
+script-chart-unknown = The chart of this step must be one of: { $names }.
 script-live-actions = "live" takes at most { $most } commands, without Secret values.
 script-conclusion-verdict = The conclusion says "{ $claimed }", but the experiment's verdict is "{ $measured }".
 script-experiment-caption = A step with "experiment" needs a caption in "say".

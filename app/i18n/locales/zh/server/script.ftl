@@ -10,6 +10,7 @@ script-duplicate-id = ID 为“{ $id }”的课程已存在。
 script-demo-unknown = 找不到演示“{ $demo }”。可用的演示：{ $available }。
 script-conclusion-alone = 带有 "conclusion" 的步骤需要指定 "experiment"。
 script-slide-kind = 带有 "say" 的步骤可以指定 "experiment"、"chart"、"diagram" 和 "live" 中的一个。"span_s" 需要 "chart" 或 "diagram"。
+script-chart-unknown = 此步骤的图表必须是以下之一：{ $names }。
 script-live-actions = "live" 最多包含 { $most } 条命令，且不能含有 Secret 的值。
 script-conclusion-verdict = 结论写的是 "{ $claimed }"，但实验的结果是 "{ $measured }"。
 script-experiment-caption = 带有 "experiment" 的步骤需要用 "say" 给出字幕。

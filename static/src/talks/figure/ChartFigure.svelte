@@ -1,0 +1,54 @@
+<!--
+@component
+One chart of the run as the picture of a slide. It shows nothing after the slide's moment.
+-->
+<script lang="ts">
+  import { track } from '../../activity';
+  import type { TalkStep } from '../../contract/rest.gen';
+  import { chartOf, idOf } from '../../details/charts/catalog';
+  import SeriesCharts from '../../details/charts/SeriesCharts.svelte';
+  import { useApp } from '../../page/app.svelte';
+  import { errorText } from '../../wire/request_error';
+  import { retryWithBackoff } from '../../wire/retry';
+  import { loadSeries } from '../../wire/series';
+  import { untilMoment } from '../charts';
+  import { slideText } from '../slide';
+
+  let { step }: { step: TalkStep } = $props();
+  const app = useApp();
+  // Typing in the editor makes a new step, with the same values.
+  const run = $derived(app.meta?.run);
+  const toUs = $derived(step.at_us);
+  const fromUs = $derived(step.chart?.span_us ? Math.max(0, toUs - step.chart.span_us) : 0);
+  const id = $derived(step.chart ? idOf(step.chart) : '');
+  const chart = $derived(chartOf(id));
+  const loading = $derived.by(() => {
+    if (!run || !chart) return undefined;
+    const [shown, options] = [run, { metrics: chart.metrics, fromUs, toUs }];
+    return track(
+      'request',
+      retryWithBackoff(() => loadSeries(shown, options)).then((series) => untilMoment(series, options.toUs)),
+    );
+  });
+</script>
+
+<div class="figure">
+  {#await loading then series}
+    {#if chart && series && chart.metrics[0]! in series.metrics}<SeriesCharts {series} charts={[chart]} wide />
+    {:else}<p>{slideText('chart-missing')}</p>{/if}
+  {:catch error}
+    <p>{errorText(error)}</p>
+  {/await}
+</div>
+
+<style>
+  .figure {
+    flex: 1;
+    display: flex;
+    min-width: 0;
+    min-height: 0;
+  }
+  p {
+    color: var(--ink-2);
+  }
+</style>
