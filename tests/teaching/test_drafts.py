@@ -176,7 +176,7 @@ def test_slow_disk_gets_a_chart_of_the_latency():
     actions = [(20, "slow-disk", {"node": leader, "times": 300}), (30, "transfer-leadership", {"node": "s3"})]
     *_, chart, _ = drafted(scripted(actions, 45, {"replicas": 5}, "etcd")).talk.steps
     assert chart.chart.name == "write-latency"
-    assert chart.caption == "The median write took 4 ms at first, and 377 ms between 20 s and 30 s."
+    assert chart.caption == "The median write took about 4 ms at first, and 377 ms between 20 s and 30 s."
 
 
 def test_failed_requests_get_a_chart_and_a_failover_gets_none():

@@ -46,12 +46,15 @@ export const sameSet = (a: readonly unknown[], b: readonly unknown[]): boolean =
 
 const UNITS_US: Record<string, number> = { µs: 1, ms: 1e3, s: 1e6, min: 6e7 };
 
-/** Return whether a text such as "1 min 3 s" is a length of time, rounded to its last digit. "" is no time. */
-export function isSpan(text: string, lengthUs: number): boolean {
+/**
+ * Return whether a text such as "1 min 3 s" is a length of time, rounded to its last digit. "" is no time.
+ * An approximate text may be off by a further `share` of it.
+ */
+export function isSpan(text: string, lengthUs: number, share = 0): boolean {
   let [totalUs, stepUs] = [0, 0];
   for (const [, amount, decimals = '', unit] of text.matchAll(/(\d+(?:\.(\d+))?) (µs|ms|s|min)/g)) {
     totalUs += Number(amount) * UNITS_US[unit!]!;
     stepUs = Math.min(1e6, UNITS_US[unit!]!) / 10 ** decimals.length;
   }
-  return Math.abs(totalUs - lengthUs) <= stepUs / 2 + 1;
+  return Math.abs(totalUs - lengthUs) <= stepUs / 2 + 1 + share * lengthUs;
 }

@@ -68,6 +68,9 @@ export const ongoingEpisodes = (shown: Shown, kind?: string): Loose[] =>
 
 const hadNoOutage = ({ data }: Shown): boolean => data.page.outages.length === 0;
 
+/** The percentiles of a series come from a histogram. */
+const HISTOGRAM_ERROR = 0.01;
+
 const within = (events: LogEvent[], fromUs: number, toUs: number): LogEvent[] =>
   events.filter(({ atUs }) => fromUs <= atUs && atUs < toUs);
 
@@ -79,8 +82,8 @@ function isSlowdown(events: LogEvent[], { before, during, from_s, to_s }: Loose,
       50,
     );
   return (
-    isSpan(before, medianUs(data.at_us - data.chart.span_us, from_s * 1e6)) &&
-    isSpan(during, medianUs(from_s * 1e6, to_s * 1e6))
+    isSpan(before, medianUs(data.at_us - data.chart.span_us, from_s * 1e6), HISTOGRAM_ERROR) &&
+    isSpan(during, medianUs(from_s * 1e6, to_s * 1e6), HISTOGRAM_ERROR)
   );
 }
 
