@@ -12,7 +12,9 @@ export interface ChartChoice extends Pick<StepChart, 'name' | 'scope'> {
 
 /** Return the charts of each Service, and then those of the cluster. Recordings have none of a single machine. */
 export function chartChoices(state: Entities): ChartChoice[] {
-  const names = Object.keys(CHARTS).filter((name) => name !== 'tasks' || nodesOf(state, 'compute').length > 0);
+  const names = Object.keys(CHARTS).filter(
+    (name) => name !== 'tasks' || nodesOf(state, 'compute').length > 0,
+  );
   return names
     .flatMap((name) => scopesOf(state, name).map((scope) => ({ name, scope })))
     .filter(({ scope }) => !state.get('node', scope))

@@ -102,7 +102,8 @@ export const DRAFT_CHECKS: Checks = {
   'draft-chart-request-latency': (fields, log, shown) =>
     isSlowdown(toService(successfulRequests(log), fields), fields, shown),
   'draft-chart-failures': (fields, log) =>
-    within(toService(failedRequests(log), fields), fields.from_s * 1e6, fields.to_s * 1e6).length === fields.count,
+    within(toService(failedRequests(log), fields), fields.from_s * 1e6, fields.to_s * 1e6).length ===
+    fields.count,
   'draft-subtitle': ({ protocol }, log) => protocol === log.get('run', 'run').constants.protocol,
   'draft-storage': ({ count, q2 }, log) => count === log.members.length && q2 === log.majority,
   'draft-leader': ({ node }, log) => node === log.leader,

@@ -34,7 +34,7 @@ One chart of the run as the picture of a slide. It shows nothing after the slide
 
 <div class="figure">
   {#await loading then series}
-    {#if chart && series && chart.metrics[0]! in series.metrics}<SeriesCharts {series} charts={[chart]} wide />
+    {#if chart && series && chart.metrics[0]! in series.metrics}<SeriesCharts {series} charts={[chart]} />
     {:else}<p>{slideText('chart-missing')}</p>{/if}
   {:catch error}
     <p>{errorText(error)}</p>
@@ -47,6 +47,21 @@ One chart of the run as the picture of a slide. It shows nothing after the slide
     display: flex;
     min-width: 0;
     min-height: 0;
+  }
+  /* The legend is one line above the chart, which takes the slide's whole width. */
+  .figure :global(.charts figure) {
+    flex: 1;
+    flex-direction: column;
+    gap: 0.4em;
+  }
+  .figure :global(.charts figcaption) {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0 1.4em;
+    width: auto;
+  }
+  .figure :global(.charts small) {
+    display: none;
   }
   p {
     color: var(--ink-2);
