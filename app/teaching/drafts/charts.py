@@ -20,8 +20,11 @@ from app.world.report.series.model import Series
 ReadSeries = Callable[[SeriesQuery], Series]
 
 CHARTS_MAX = 2
-LEAD_US = 20 * SECOND
-"""A chart begins this long before its story, to show what was normal."""
+LEAD_US, STARTUP_US = 20 * SECOND, 5 * SECOND
+"""A chart begins this long before its story, to show what was normal.
+
+It skips the start of the run, where writes wait for the first election, and would stretch its axis.
+"""
 SLOW_FACTOR, POINTS_MIN = 3, 3
 """A slowdown multiplies the median latency by this much, for this many measured points in a row."""
 BACKLOG_US = 3 * SECOND
@@ -30,7 +33,7 @@ BACKLOG_US = 3 * SECOND
 
 def chart_slides(read: ReadSeries, start_us: int, end_us: int) -> list[Slide]:
     """Return the charts of a story, for its last moment."""
-    from_us = max(0, start_us - LEAD_US) // SECOND * SECOND
+    from_us = max(start_us - LEAD_US, min(STARTUP_US, start_us // 2)) // SECOND * SECOND
     if end_us - from_us < SHORT_RANGE_US:
         return []
     series = read(SeriesQuery(from_us=from_us, to_us=end_us))
