@@ -19,8 +19,8 @@ VIEWS = {
     "Messages": "2",
     "Log": "Shift+1",
     "Checks": "Shift+2",
-    "kubectl": "Shift+5",
     "Charts": "y",
+    "kubectl": "Shift+5",  # Last, because State's other sections are checked next.
 }
 # Presenter mode shows either the pods or the votes first; "v" switches to the other.
 PRESENTER_VIEWS = {"Presenter": "f", "Presenter, second view": "v"}

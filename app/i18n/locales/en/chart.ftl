@@ -68,7 +68,7 @@ chart-action = { $action } at { $time }.
 chart-slowdown = The median write took { $after } in the next { $span_us }, instead of { $before }.
 chart-omitted-marks = Marks left out: { $count }. Zoom in to see them.
 chart-hint = Click to move the cursor, and drag to zoom.
-chart-cursor = Time in the charts
+chart-cursor = Position in the charts
 chart-loading = Loading the charts…
 chart-failed = The charts could not be loaded. Trying again…
 

@@ -67,7 +67,7 @@ chart-action = { $action }（{ $time }）。
 chart-slowdown = 此后 { $span_us } 内，写入耗时的中位数为 { $after }，而之前是 { $before }。
 chart-omitted-marks = 省略了 { $count } 个标记，放大后可见。
 chart-hint = 点击可移动光标，拖动可放大。
-chart-cursor = 图表中的时间
+chart-cursor = 图表中的位置
 chart-loading = 正在加载图表…
 chart-failed = 无法加载图表，正在重试…
 
