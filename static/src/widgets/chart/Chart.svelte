@@ -241,9 +241,6 @@ Charts that are stacked without a gap share their marks and shading. See README.
   }
   .label.above {
     right: 0;
-    max-width: 100%;
-    overflow: hidden;
-    text-overflow: ellipsis;
   }
   .note {
     top: calc(50% - 0.65em);

@@ -86,6 +86,10 @@ describe('labels', () => {
     ]);
   });
 
+  it('are left out whole if they are wider than the chart', () => {
+    expect(placed([mark(20, 'long '.repeat(20))], 1)).toEqual([]);
+  });
+
   it('at the ends of close lines keep their order and move apart', () => {
     expect(spread([5.1, 5, 0], 2, 1, 6)).toEqual([6, 4, 1]);
   });

@@ -99,7 +99,8 @@ export function placeLabels(
   return marks.flatMap((mark) => {
     const [x, length] = [positionOf(mark.at), widthOf(mark.label) + LABEL_PADDING_EM];
     const lefts = [x, x - length].filter((left) => left >= 0 && left + length <= width);
-    for (const left of mark.label === '' ? [] : lefts.length > 0 ? lefts : [Math.max(0, width - length)]) {
+    if (mark.label === '' || length > width) return [];
+    for (const left of lefts.length > 0 ? lefts : [width - length]) {
       const right = left + length;
       const row = taken.findIndex((others) => others.every(([from, to]) => right <= from || left >= to));
       if (row < 0) continue;
