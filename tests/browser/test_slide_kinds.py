@@ -77,6 +77,16 @@ def test_clicker_performs_the_actions_and_returning_starts_afresh(
     assert shown_run(page) == recording
 
 
+def test_next_runs_no_action_whose_button_is_not_on_screen(
+    new_page: NewPage, server: ServerProcess, recording: str
+) -> None:
+    page = new_page()
+    page.goto(f"{server.url}/?view=overview&demo=run.{recording}")
+    button(page, text("ui-lesson-next")).click()
+    expect(page.locator("[data-diagram]")).to_contain_text("accepted")
+    assert shown_run(page) == recording
+
+
 def test_embed_lists_the_actions_and_runs_none(
     new_page: NewPage, server: ServerProcess, recording: str
 ) -> None:

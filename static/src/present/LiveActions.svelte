@@ -20,6 +20,11 @@ The prepared actions of a live slide, and what has happened since the latest act
   const next = $derived(liveSlide.next(app, step));
   let showsOthers = $state(false);
 
+  $effect(() => {
+    liveSlide.isOffered = mayAct;
+    return () => (liveSlide.isOffered = false);
+  });
+
   /** A button that has the focus would take the clicker's Space. */
   function perform({ currentTarget, detail }: MouseEvent, index: number): void {
     if (detail > 0) (currentTarget as HTMLElement).blur();

@@ -422,7 +422,8 @@ class Course implements Steps {
   canMove(app: AppState, by: 1 | -1): boolean {
     if (by > 0 && this.#nextAction(app) !== undefined) return true;
     if (by < 0 && this.isLive(app) && app.onDetour) return true;
-    const endsDemo = by > 0 && this.at + 1 === this.talk?.steps.length && this.phase(app) === 'step';
+    const endsDemo =
+      by > 0 && this.at + 1 === this.talk?.steps.length && (this.phase(app) === 'step' || this.isLive(app));
     if (endsDemo) return playlist.after(this.lesson?.id) !== undefined;
     // A read-only viewer is not told when voting closes, so their Next asks again.
     return by > 0 ? !(this.held && app.isStudent) : this.at > 0;
@@ -432,10 +433,15 @@ class Course implements Steps {
     const [phase, action] = [this.phase(app), this.#nextAction(app)];
     if (by < 0) this.back(app);
     else if (action !== undefined) void liveSlide.perform(app, this.talk!.steps[this.at]!, action);
-    else if (phase === 'branch' && this.isLive(app)) void this.goToStep(app, this.at + 1);
+    else if (phase === 'branch' && this.isLive(app)) this.#leaveLiveSlide(app);
     else if (phase === 'elsewhere' || (phase === 'branch' && !this.step?.check))
       void this.goToStep(app, this.at + Number(phase === 'branch' && this.endsByChoice));
     else this.advance(app);
+  }
+
+  #leaveLiveSlide(app: AppState): void {
+    if (this.at + 1 < this.talk!.steps.length) void this.goToStep(app, this.at + 1);
+    else this.#openNextDemo(app);
   }
 
   /** The step has an exercise without a check, so the reader says when to go on. */

@@ -4,6 +4,7 @@ import { showPage } from '../../page/pages';
 import { slideKeys, type SlideAction } from '../../page/slide_keys';
 import { can } from '../../wire/backend';
 import { course } from './course.svelte';
+import { liveSlide } from './live.svelte';
 import { speaker } from './speaker.svelte';
 
 const ANSWERS_MAX = 6;
@@ -20,7 +21,7 @@ function isSlideKey(app: AppState, key: string, action: SlideAction): boolean {
   const presents = app.view === 'present' || (course.isShown(app) && !!course.talk);
   if (speaker.isBlank || action === 'blank') return speaker.isBlank || presents;
   if (!course.isShown(app)) return false;
-  if (course.isLive(app) && app.view === 'present') return true;
+  if (course.isLive(app) && liveSlide.isOffered) return true;
   // Space pauses a detour, and only PageUp abandons an exercise.
   if (!app.onLessonRecording && (key === ' ' || !course.talk)) return key === 'PageUp';
   // The arrows step through messages for someone who studies a lesson.

@@ -16,12 +16,14 @@ class LiveSlide {
   /** By the index of the action. */
   results = $state.raw<Readonly<Record<number, Result>>>(JSON.parse(sessionStore.get(RESULTS_KEY) ?? '{}'));
   isSending = $state(false);
+  /** The buttons are on screen. Next never performs an action that the viewer cannot see. */
+  isOffered = $state(false);
   #visit = 0;
 
   /** Return the index of the action that the clicker performs, if there is one and it can run. */
   next(app: AppState, step: TalkStep | undefined): number | undefined {
     const index = actionsOf(step).findIndex((_, one) => !this.results[one]);
-    return index >= 0 && (app.canAct || this.isSending) ? index : undefined;
+    return index >= 0 && ((this.isOffered && app.canAct) || this.isSending) ? index : undefined;
   }
 
   /** Send an action with the viewer's own rights. Call this only for a click or a key. */
