@@ -141,7 +141,7 @@ def _served_runs(server: Server, search: str, options: dict[str, Any]) -> list[R
     """Return the runs that a server lists for this token. The time of each is how far it has played."""
     while (listing := server.request("GET", "/runs", fields={"search": search, **options})).get("unread"):
         pass  # Each request reads more of the runs that have no summary yet.
-    _explain_search(listing.get("conditions", ()), listing.get("notes", ()))
+    _explain_search(() if listing["runs"] else listing.get("conditions", ()), listing.get("notes", ()))
     served = {"head_us": "now_us", "core_version": "current_version"}
     return [
         {name: run[served.get(name, name)] for name in RUN_FIELDS}
@@ -174,7 +174,7 @@ def _search(archive: Archive, query: str, options: dict[str, Any]) -> list[Store
     found = search_runs(
         archive.database, query, search_labels(archive), budget, filters, summaries.unreadable
     )
-    _explain_search(found.conditions, found.notes)
+    _explain_search(() if found.runs else found.conditions, found.notes)
     return archive.get_many(found.runs)
 
 

@@ -24,7 +24,7 @@ from app.cli.options import (
     set_option,
     trace_options,
 )
-from app.cli.output import counted, echo, format_fields, print_result, seconds, sentence, warn
+from app.cli.output import counted, echo, format_fields, is_terminal, print_result, seconds, sentence, warn
 from app.cli.summary import format_summary
 from app.i18n import translate
 
@@ -147,7 +147,8 @@ def show(server: Server, **times: int | None) -> None:
             fields += "\n\n" + translate(
                 "summary-range", **{name: meta["summary"][name] for name in (*times, "partial")}
             )
-        return f"{fields}\n\n{format_summary(meta['summary'], 11)}"
+        sent = server.request("GET", f"{path}/senders", fields=bounds)["commands"] if is_terminal() else ()
+        return f"{fields}\n\n{format_summary(meta['summary'], 11, sent)}"
 
     meta = server.request("GET", path)
     while (

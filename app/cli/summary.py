@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
+from datetime import datetime
 from typing import Any
 
 from app.cli.output import one_line, seconds
@@ -11,12 +12,15 @@ from app.i18n import translate
 from app.i18n.columns import pad_left
 
 
-def format_summary(summary: dict[str, Any], label_width: int = 17) -> str:
-    """Format the downtime, each line and outcome with its time, the incidents, and the requests to each Service."""
+def format_summary(summary: dict[str, Any], label_width: int = 17, sent: Sequence[Any] = ()) -> str:
+    """Format the downtime, each line and outcome with its time, the incidents, and the requests to each Service.
+
+    sent: the senders of its commands, as the REST API lists them.
+    """
     rows = [(translate("summary-downtime"), seconds(summary["downtime_us"]))]
     incidents = summary["incidents"]
     lines = [line for line in summary["lines"] if not (incidents and line.get("episode"))]
-    timed = [(line["at_us"], line["text"]) for line in lines]
+    timed = [(line["at_us"], line["text"] + _sending(line, sent)) for line in lines]
     timed += [(outcome["changed_us"], outcome["sentence"]) for outcome in summary["outcomes"]]
     rows += [(seconds(at_us), one_line(text)) for at_us, text in sorted(timed, key=lambda row: row[0])]
     if summary["omitted"]:
@@ -31,6 +35,18 @@ def format_summary(summary: dict[str, Any], label_width: int = 17) -> str:
     for key, service in summary.get("services", {}).items():
         rows += [(label, one_line(text)) for label, text in _service_rows(key, service)]
     return "\n".join(f"{pad_left(label, label_width)}  {text}" for label, text in rows)
+
+
+def _sending(line: dict[str, Any], sent: Sequence[Any]) -> str:
+    """Return when an action was sent, in the local time zone, and by whom. Its line may follow its command."""
+    earlier = [one for one in sent if one["at_us"] == line["at_us"] and one["seq"] <= line["seq"]]
+    if line["kind"] != "action" or not earlier:
+        return ""
+    time = datetime.fromisoformat(earlier[-1]["sent_at"]).astimezone().strftime("%Y-%m-%d %H:%M:%S")
+    name = earlier[-1]["student_name"] or ""
+    return (
+        f"  ({translate('ui-sent', time=time, sender='named' if name else earlier[-1]['sender'], name=name)})"
+    )
 
 
 def _service_rows(key: str, service: dict[str, Any]) -> Iterator[tuple[str, str]]:

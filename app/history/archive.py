@@ -83,6 +83,9 @@ class StoredCommand(msgspec.Struct, frozen=True):
     seq: int
     command: dict[str, Any]
     secrets: dict[str, str] = {}
+    sent_at: str | None = None
+    sender: str | None = None
+    student: str | None = None
 
 
 BATCH_CHARS, BATCH_ROWS = 1_000_000, 1_000
@@ -109,7 +112,8 @@ def command_batches(run: str, commands: Sequence[StoredCommand]) -> list[list[di
             batches.append([])
             chars = 0
         text, secrets = msgspec.json.encode(command).decode(), msgspec.json.encode(values).decode()
-        row = {"run": run, "n": item.n, "id": item.id, "at_us": item.at_us, "seq": item.seq}
+        row: dict[str, Any] = {"run": run, "n": item.n, "id": item.id, "at_us": item.at_us, "seq": item.seq}
+        row |= {"sent_at": item.sent_at, "sender": item.sender, "student": item.student}
         batches[-1].append(row | {"command": text, "secrets": secrets})
         chars += len(text) + len(secrets)
     return batches
@@ -349,7 +353,7 @@ class Archive:
 
         pause: read in batches, and call this between them. Not while the run's replay may finish.
         """
-        columns = (Command.n, Command.id, Command.at_us, Command.seq, Command.command, Command.secrets)
+        columns = (getattr(Command, name) for name in StoredCommand.__struct_fields__)
         query = select(*columns).where(Command.run == run).order_by(Command.n)
         if pause is None:
             with self.database.reading() as connection:
@@ -357,8 +361,10 @@ class Archive:
         else:
             rows = self._in_batches(query, pause)
         return [
-            StoredCommand(n, id, at_us, seq, msgspec.json.decode(text), msgspec.json.decode(secrets))
-            for n, id, at_us, seq, text, secrets in rows
+            StoredCommand(
+                n, id, at_us, seq, msgspec.json.decode(text), msgspec.json.decode(secrets), *sending
+            )
+            for n, id, at_us, seq, text, secrets, *sending in rows
         ]
 
     def _in_batches(self, query: Any, pause: Callable[[], object]) -> Iterator[Any]:

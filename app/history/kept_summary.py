@@ -65,7 +65,9 @@ def continue_summary(reporter: Reporter, reader: Reader, summary: Any, budget: Q
 
 def _continue_lines(connection: Connection, reporter: Reporter, run: str, at_us: int) -> None:
     table, lines, downtime = models.SummaryLine, reporter.context.lines, reporter.context.downtime
-    lines.count = connection.scalar(select(func.max(table.number)).where(table.run == run)) or 0
+    lines.count = (
+        connection.scalar(select(func.max(table.number)).where(table.run == run, table.number > 0)) or 0
+    )
     totals = select(table).where(table.run == run, table.kind.in_(("requests", "tasks")))
     lines.totals = {row.code: line_from(row) for row in connection.execute(totals)}
     is_outage = (table.run == run) & (table.kind == "outage")

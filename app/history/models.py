@@ -107,6 +107,7 @@ class Command(Base):
 
     command: JSON, with placeholders for Secret values.
     secrets: JSON, the values of those placeholders; see `app.orchestration.api.secrets`.
+    sent_at, sender, student: when it was sent (ISO 8601, UTC) and its `Sender`. None if that is unknown.
     """
 
     __tablename__ = "command"
@@ -119,6 +120,9 @@ class Command(Base):
     seq: Mapped[int] = mapped_column(BigInteger)
     command: Mapped[str] = mapped_column(Text)
     secrets: Mapped[str] = mapped_column(Text, default="{}", server_default="{}")
+    sent_at: Mapped[str | None] = mapped_column(String(32))
+    sender: Mapped[str | None] = mapped_column(String(16))
+    student: Mapped[str | None] = mapped_column(STUDENT_ID)
 
 
 class Chunk(Base):

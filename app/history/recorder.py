@@ -20,9 +20,11 @@ from app.history.lineage import insert_into
 from app.history.replays import assign_seqs, finish_replay
 from app.history.signing import SnapshotSigner
 from app.history.thinning import snapshots_to_delete
+from app.history.timestamps import utc_now
 from app.i18n import translate
 from app.vocabulary.background import is_key_event
 from app.vocabulary.base import ClusterState, Entry
+from app.vocabulary.sender import Sender
 from app.world.wire import landmark_fields
 
 INLINE_BYTES_MAX = 200_000
@@ -107,17 +109,21 @@ class RunRecorder:
         seq: int,
         command: dict[str, Any],
         secrets: dict[str, str] | None = None,
+        sender: Sender | None = None,
     ) -> None:
         """Durably record a command with its Secret values, before it is acknowledged."""
-        self._insert_commands([(n, id, at_us, seq, command, secrets or {})], self._durable)
+        sending = {"sent_at": utc_now(), "sender": sender.role, "student": sender.student} if sender else {}
+        self._insert_commands([(n, id, at_us, seq, command, secrets or {})], self._durable, sending)
 
     def commands(self, rows: Sequence[CommandRow]) -> None:
         """Record several commands in one transaction. They survive a crash of the server, but not a power failure."""
-        self._insert_commands(rows, self._relaxed)
+        self._insert_commands(rows, self._relaxed, {})
 
-    def _insert_commands(self, rows: Sequence[CommandRow], engine: SqlEngine) -> None:
+    def _insert_commands(
+        self, rows: Sequence[CommandRow], engine: SqlEngine, sending: Mapping[str, Any]
+    ) -> None:
         values = [
-            {"run": self.run, "n": n, "id": id, "at_us": at_us, "seq": seq}
+            {"run": self.run, "n": n, "id": id, "at_us": at_us, "seq": seq, **sending}
             | {
                 "command": msgspec.json.encode(command).decode(),
                 "secrets": msgspec.json.encode(secrets).decode(),

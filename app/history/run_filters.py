@@ -9,7 +9,7 @@ from sqlalchemy import case, exists, func, select
 
 from app.faults import FAULTS
 from app.history.database import Database
-from app.history.models import Episode, Run, Summary, SummaryLine
+from app.history.models import Command, Episode, Run, Summary, SummaryLine
 from app.history.search_terms import EVENT_TOPICS
 from app.i18n import has_message, translate, translate_code
 from app.protocols import PROTOCOLS
@@ -40,12 +40,15 @@ ACTIONS = {
     "membership": ("add-replica", "remove-replica", "add-learner"),
 }
 """The codes of each action's lines. The nemesis's actions count too."""
-_END_US = case(((Run.state != "failed") & (Run.reached_us > Run.head_us), Run.reached_us), else_=Run.head_us)
-OUTAGE_US = func.coalesce(SummaryLine.until_us, _END_US) - SummaryLine.at_us
+END_US = case(((Run.state != "failed") & (Run.reached_us > Run.head_us), Run.reached_us), else_=Run.head_us)
+OUTAGE_US = func.coalesce(SummaryLine.until_us, END_US) - SummaryLine.at_us
 
 
 class RunFilters(Struct, frozen=True):
-    """A run must satisfy all of these. replicas: at the start. action, episode: comma-separated."""
+    """A run must satisfy all of these. replicas: at the start. action, episode: comma-separated.
+
+    used_from, used_until: it was created or sent a command in that time. See `timestamps.py`.
+    """
 
     protocol: str = ""
     replicas: int | None = None
@@ -53,6 +56,8 @@ class RunFilters(Struct, frozen=True):
     episode: str = ""
     min_downtime_us: int | None = None
     max_downtime_us: int | None = None
+    used_from: str = ""
+    used_until: str = ""
 
     def refusal(self, database: Database) -> Refused | None:
         """Return which value is unknown, or None."""
@@ -85,7 +90,14 @@ class RunFilters(Struct, frozen=True):
             clauses.append(downtime_us >= self.min_downtime_us)
         if self.max_downtime_us is not None:
             clauses.append(downtime_us <= self.max_downtime_us)
+        if self.used_from or self.used_until:
+            was_sent = exists().where(Command.run == Run.run, self._is_in_period(Command.sent_at))
+            clauses.append(self._is_in_period(Run.created_at) | was_sent)
         return clauses
+
+    def _is_in_period(self, time: Any) -> Any:
+        is_late_enough = time >= self.used_from
+        return is_late_enough & (time < self.used_until) if self.used_until else is_late_enough
 
 
 NO_FILTERS = RunFilters()

@@ -14,6 +14,7 @@ from app.history.batching import QueryBudget
 from app.history.database import Database
 from app.history.models import Episode, Run, Summary, SummaryLine
 from app.history.run_filters import NO_FILTERS, OUTAGE_US, RunFilters
+from app.history.search_matches import BATCH_RUNS, Match, episode_matches, line_matches
 from app.history.search_terms import Condition, parse_query, term_pattern
 from app.history.search_text import describe_conditions, query_notes
 from app.i18n import translate_code
@@ -28,16 +29,16 @@ _COMPARE: dict[str, Callable[[Any, Any], Any]] = {
     "<": operator.lt,
     "<=": operator.le,
 }
-BATCH_RUNS = 250
 _FAMILIES = {"multipaxos": "multi-paxos", "singledecree": "single-decree paxos"}
 
 
 class Found(NamedTuple):
-    """conditions: see `describe_conditions`. notes: sentences that qualify the result."""
+    """conditions: see `describe_conditions`. notes: sentences that qualify the result. matches: by run."""
 
     runs: list[str]
     conditions: list[dict[str, str]]
     notes: list[str]
+    matches: dict[str, Match]
 
 
 def search_runs(
@@ -59,20 +60,28 @@ def search_runs(
     if kinds := _kinds_named(query):
         has_kind = exists().where(Episode.run == Run.run, Episode.kind.in_(kinds))
         found |= _filtered(database, list(texts), [has_kind], budget)
-    has_topics = any(term.startswith("#") for condition in conditions for term in condition.terms)
+    runs = [run for run in texts if run in named or run in found]
     counts = {
-        "named": len(named - found) if has_topics else 0,
         "partial": sum(run in labels for run, _, partial in summaries if partial),
         "unreadable": sum(run in labels for run in unreadable),
     }
     notes = [
         translate_code("summary", f"note-{name}", {"count": count}) for name, count in counts.items() if count
     ]
-    return Found(
-        [run for run in texts if run in named or run in found],
-        describe_conditions(query),
-        query_notes(query) + notes + _kind_notes(kinds),
-    )
+    matches = _matches(database, conditions, kinds, {run: texts[run] for run in runs if run in found})
+    return Found(runs, describe_conditions(query), query_notes(query, bool(runs)) + notes, matches)
+
+
+def _matches(
+    database: Database, conditions: list[Condition], kinds: list[str], labels: Mapping[str, str]
+) -> dict[str, Match]:
+    """Quote for each run what meets the last condition that it can, or else an episode of one of the kinds."""
+    matches = dict(episode_matches(database, list(labels), kinds)) if kinds else {}
+    for condition in conditions:
+        for terms, runs in _by_terms(condition, labels).items():
+            if terms:
+                matches |= line_matches(database, runs, _line_clauses(terms, condition))
+    return matches
 
 
 def _filtered(database: Database, runs: list[str], clauses: list[Any], budget: QueryBudget) -> set[str]:
@@ -106,11 +115,6 @@ def _kind_labels() -> dict[str, str]:
     return labels
 
 
-def _kind_notes(kinds: list[str]) -> list[str]:
-    names = [translate_code("episode", f"name-{kind}") for kind in kinds]
-    return [translate_code("summary", "note-episodes", {"kinds": names})] if names else []
-
-
 def _named(query: str, labels: Mapping[str, str]) -> set[str]:
     words = [
         re.compile(rf"(?<![a-z\d.]){word}(?![\d.])" if word.isdigit() else re.escape(word))
@@ -129,18 +133,23 @@ def _matching(
 ) -> set[str]:
     found = set(labels) if conditions else set()
     for condition in conditions:
-        # In "raft leader killed", a word in the run's label need not be in the line.
-        by_terms: dict[tuple[str, ...], list[str]] = {}
-        for run in found:
-            label_words = re.findall(r"\w+", labels[run])
-            by_terms.setdefault(
-                tuple(term for term in condition.terms if term not in label_words), []
-            ).append(run)
+        by_terms = _by_terms(condition, {run: labels[run] for run in found})
         by_label = by_terms.pop((), [])
         found = set() if condition.count else set(by_label)
         for terms, runs in by_terms.items():
             found |= _filtered(database, runs, [_clause(terms, condition)], budget)
     return found
+
+
+def _by_terms(condition: Condition, labels: Mapping[str, str]) -> dict[tuple[str, ...], list[str]]:
+    """Group runs by the terms that their lines must have. In "raft leader killed", "raft" can be in the run's label."""
+    by_terms: dict[tuple[str, ...], list[str]] = {}
+    for run, label in labels.items():
+        label_words = re.findall(r"\w+", label)
+        by_terms.setdefault(tuple(term for term in condition.terms if term not in label_words), []).append(
+            run
+        )
+    return by_terms
 
 
 def _as_displayed(comparison: str, length_us: int) -> tuple[str, int]:
@@ -149,16 +158,24 @@ def _as_displayed(comparison: str, length_us: int) -> tuple[str, int]:
     return comparison, length_us + slack_us.get(comparison, 0) // 2
 
 
+def _is_about_total(condition: Condition) -> bool:
+    return condition.is_total and not condition.count
+
+
+def _line_clauses(terms: tuple[str, ...], condition: Condition) -> list[Any]:
+    clauses: list[Any] = [SummaryLine.words.contains(term_pattern(term), autoescape=True) for term in terms]
+    if condition.length_us and not _is_about_total(condition):
+        comparison, length_us = _as_displayed(*condition.length_us)
+        clauses.append(_COMPARE[comparison](OUTAGE_US, length_us))
+    return clauses
+
+
 def _clause(terms: tuple[str, ...], condition: Condition) -> Any:
-    line = SummaryLine
-    matches = [line.words.contains(term_pattern(term), autoescape=True) for term in terms]
-    if condition.length_us and condition.is_total and not condition.count:
+    line, matches = SummaryLine, _line_clauses(terms, condition)
+    if condition.length_us and _is_about_total(condition):
         amount, (comparison, count) = func.sum(OUTAGE_US), _as_displayed(*condition.length_us)
     else:
         amount, (comparison, count) = func.sum(line.occurrences), condition.count or (">", 0)
-        if condition.length_us:
-            operator_, length_us = _as_displayed(*condition.length_us)
-            matches.append(_COMPARE[operator_](OUTAGE_US, length_us))
     total = select(func.coalesce(amount, 0)).where(line.run == Run.run, *matches).correlate(Run)
     if _COMPARE[comparison](0, count) and not any(term.startswith("#") for term in terms):
         return false()  # The absence of an unknown word proves nothing.

@@ -35,6 +35,8 @@ EVENT_TOPICS = {
     "preempt": ("pods-preempted",),
     "write": ("put-key", "append-key", "compare-and-set", "delete-key", "transact"),
     "rollout": ("set-image", "restart-rollout", "undo-rollout"),
+    "twice": ("repeated", "task-repeated"),
+    "lost-write": ("never",),
 }
 """Topic -> the codes or kinds of its lines. Each of these in a query begins another condition."""
 CAUSE_TOPICS = ("no-quorum", "no-leader", "overloaded")

@@ -57,8 +57,11 @@ def _text(condition: Condition) -> str:
     return " · ".join(parts)
 
 
-def query_notes(query: str) -> list[str]:
-    """Name the words that did not become a condition, or that do not mean what they seem to."""
+def query_notes(query: str, has_results: bool = False) -> list[str]:
+    """Name the words that did not become a condition, or that do not mean what they seem to.
+
+    Results quote their match, so they need only the notes without which they would mislead.
+    """
     phrases, conditions = phrases_of(query), parse_query(query)
     words = [phrase for phrase, _ in phrases]
     # A length means "at least" by default, so those words are understood although they change nothing.
@@ -87,7 +90,10 @@ def query_notes(query: str) -> list[str]:
     notes = [
         translate_code("summary", f"note-{note}", {"words": list(dict.fromkeys(some))})
         for note, some in named.items()
+        if not has_results or note in ("or", "not", "order")
     ]
+    if has_results:
+        return notes
     if "#follower" in terms:
         notes.append(translate("summary-note-follower"))
     if query.strip() and not conditions:

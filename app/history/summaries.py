@@ -23,7 +23,15 @@ from app.history.reader import Reader
 from app.history.report_progress import Progress, RangeProgress
 from app.history.report_states import State, is_due, state_row, state_to_inherit, store_states
 from app.history.series_rows import copy_minutes, store_minutes
-from app.history.summary_rows import episode_from, episode_row, line_from, line_row
+from app.history.summary_rows import (
+    OUTCOME,
+    episode_from,
+    episode_row,
+    line_from,
+    line_row,
+    outcome_line,
+    outcome_number,
+)
 from app.vocabulary.base import Entry
 from app.world.report.lines import Line
 from app.world.report.model import VERSION, Episode, Report
@@ -161,7 +169,7 @@ class Summaries:
         complete = progress.last_seq >= run.head_seq or budget.checkpoint()
         query = (
             select(SummaryLine.kind, func.count())
-            .where(SummaryLine.run == run.run)
+            .where(SummaryLine.run == run.run, SummaryLine.kind != OUTCOME)
             .group_by(SummaryLine.kind)
         )
         with self._database.reading() as connection:
@@ -283,7 +291,15 @@ def _lock(connection: Connection, progress: _Update) -> bool:
 
 
 def _line_rows(progress: _Update) -> Iterator[dict[str, Any]]:
-    for line in filter(None, progress.reporter.lines.values()):
+    """Return the changed lines, after adding those of the changed outcomes to them."""
+    reporter, stored_seq = (
+        progress.reporter,
+        progress.stored[1] if progress.stored and not progress.restarts else -1,
+    )
+    for outcome in reporter.context.outcomes.values():
+        if outcome.changed_seq >= stored_seq:
+            reporter.lines[outcome_number(outcome)] = outcome_line(outcome)
+    for line in filter(None, reporter.lines.values()):
         yield line_row(progress.run, line, progress.scenario.protocol)
 
 
@@ -308,7 +324,7 @@ def _copy_rows(connection: Connection, progress: _Update, source: str) -> int:
     def copy(table: Any, count: int, changed: dict[int, Any], decode: Callable[[Any], Any]) -> None:
         columns = table.__table__.columns
         copies = select(*(literal(run) if column.name == "run" else column for column in columns))
-        copies = copies.where(table.run == source, table.number <= count)
+        copies = copies.where(table.run == source, table.number.between(1, count))
         connection.execute(insert(table).from_select(columns.keys(), copies))
         for row in connection.execute(select(table).where(table.run == run, table.number.in_(changed))):
             if decode(row) == changed[row.number]:

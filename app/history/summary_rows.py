@@ -10,17 +10,45 @@ from msgspec.structs import asdict
 from app.history.search_terms import index_words
 from app.i18n.language import ENGLISH, LANGUAGES, use_locale
 from app.world.report.lines import Line
-from app.world.report.model import Episode
+from app.world.report.model import Episode, Outcome
+from app.world.report.outcome_text import describe_outcome
 from app.world.report.text import line_text
 
 _JSON_FIELDS = ("affected", "cause", "details", "sustained_by")
+
+
+OUTCOME = "outcome"
+"""The kind of the lines that exist only for the search. Their numbers are negative, unlike those of a report."""
+_ORDINARY_VERDICTS = ("pending", "read", "read-nothing", "task-completed")
+
+
+def outcome_number(outcome: Outcome) -> int:
+    return -1 - outcome.seq
+
+
+def outcome_line(outcome: Outcome) -> Line | None:
+    """Return the line by which a search finds an outcome, unless it went as expected."""
+    is_confirmed = outcome.verdict == "took-effect" and outcome.told in ("ok", "waiting")
+    is_rejected = outcome.verdict == "never" and (outcome.told == "rejected" or outcome.reason == "no-change")
+    if is_confirmed or is_rejected or outcome.verdict in _ORDINARY_VERDICTS:
+        return None
+    fields = {"outcome": msgspec.to_builtins(outcome)}
+    return Line(
+        outcome_number(outcome), outcome.changed_seq, outcome.changed_us, OUTCOME, outcome.verdict, fields
+    )
+
+
+def stored_line_text(line: Line, protocol: str) -> str:
+    if line.kind != OUTCOME:
+        return line_text(line, protocol)
+    return str(describe_outcome(msgspec.convert(line.fields["outcome"], Outcome), protocol)["sentence"])
 
 
 def line_row(run: str, line: Line, protocol: str) -> dict[str, Any]:
     texts = {}
     for language in LANGUAGES:
         with use_locale(language):
-            texts[language] = line_text(line, protocol)
+            texts[language] = stored_line_text(line, protocol)
     return asdict(line) | {
         "run": run,
         "node": line.node,

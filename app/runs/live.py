@@ -36,6 +36,7 @@ from app.runs.step import Step
 from app.runs.until import Until
 from app.runs.upgrade import UpgradeJournal, open_journal
 from app.vocabulary.base import Command, Entry, Refused
+from app.vocabulary.sender import Sender
 
 PROGRESS_INTERVAL_S = 0.25
 HOUSEKEEPING_S = 0.5
@@ -227,7 +228,7 @@ class LiveRun:
             self.set_pace(playing=True)
 
     def submit(
-        self, id: str, command: Command, check_target: bool = True
+        self, id: str, command: Command, check_target: bool = True, sender: Sender | None = None
     ) -> CommandAccepted | Refused | UnrecordedCommand:
         """Apply a command at the current virtual time. A retry with the same ID gets the same response.
 
@@ -245,7 +246,7 @@ class LiveRun:
         if not self.ready:
             return Refused("run-not-ready", {"run": self.run})
         try:
-            return self._submit_now(id, command, check_target)
+            return self._submit_now(id, command, check_target, sender)
         except OSError as error:
             self._start_backoff(error)
             return self._unrecorded or Refused("run-waits", {"problem": without_full_stop(self.waiting)})
@@ -253,7 +254,9 @@ class LiveRun:
             self._fail(error)
             return self._responses.get(id) or Refused("run-failed", {"run": self.run})
 
-    def _submit_now(self, id: str, command: Command, check_target: bool) -> CommandAccepted | Refused:
+    def _submit_now(
+        self, id: str, command: Command, check_target: bool, sender: Sender | None
+    ) -> CommandAccepted | Refused:
         self._snapshots.keep_recent()
         safe, sealed = self.secrets.seal_command(command, literal=True)
         entries = safe if isinstance(safe, Refused) else self.run_state.world.take(safe, check_target)
@@ -267,7 +270,7 @@ class LiveRun:
             self._commanded_s = self.used_s
 
         def record() -> CommandAccepted:
-            self._journal.command(self._responses.commands + 1, id, taken.at_us, taken.seq, *sealed)
+            self._journal.command(self._responses.commands + 1, id, taken.at_us, taken.seq, *sealed, sender)
             self._responses.add_accepted(id, taken)
             self._unrecorded = None
             self.run_state.append(entries)

@@ -13,6 +13,7 @@ from msgspec import Struct
 
 from app.checking.verdict import Verdict
 from app.vocabulary.base import ClusterState, Command, Entry, Refused
+from app.vocabulary.sender import Sender
 from app.world.observer import DryRunResult
 
 
@@ -196,8 +197,9 @@ class Journal(Protocol):
         seq: int,
         command: dict[str, Any],
         secrets: dict[str, str] | None = None,
+        sender: Sender | None = None,
     ) -> None:
-        """Durably record a command with its Secret values, before it is acknowledged."""
+        """Durably record a command, with its Secret values and its sender, before it is acknowledged."""
         ...
 
     def commands(self, rows: Sequence[CommandRow]) -> None:

@@ -11,6 +11,7 @@ from app.runs.live import LiveRun
 from app.runs.responses import UnrecordedCommand
 from app.runs.results import CommandResult, initial_status, stored_run_label
 from app.vocabulary.base import Command, Refused
+from app.vocabulary.sender import Sender
 
 
 class Accepted(Struct, frozen=True):
@@ -32,14 +33,14 @@ class Accepted(Struct, frozen=True):
 
 
 def submit(
-    live: LiveRun, id: str, command: Command, check_target: bool
+    live: LiveRun, id: str, command: Command, check_target: bool, sender: Sender | None = None
 ) -> Accepted | Refused | UnrecordedCommand:
     """Submit a command. Called in the loop.
 
     Args:
         check_target: See `World.take`.
     """
-    response, label = live.submit(id, command, check_target), stored_run_label(live.stored)
+    response, label = live.submit(id, command, check_target, sender), stored_run_label(live.stored)
     if isinstance(response, UnrecordedCommand):
         return response
     if isinstance(response, Refused):

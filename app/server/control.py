@@ -12,6 +12,7 @@ import msgspec
 from app.environment.config import Settings
 from app.history.archive import Archive, StoredCommand, StoredRun
 from app.history.database import Database
+from app.history.ownership import creator
 from app.history.reader import Reader
 from app.history.series import SeriesReader
 from app.history.signing import SnapshotSigner, load_or_create_key, source_fingerprint
@@ -41,6 +42,7 @@ from app.server.streaming.hub import Hub
 from app.vocabulary.base import Command, Refused
 from app.vocabulary.commands import without_acceptance
 from app.vocabulary.errors import SynodError
+from app.vocabulary.sender import Sender
 from app.world.report.model import Report
 from app.world.report.series.axis import SeriesQuery
 from app.world.report.series.model import Series
@@ -262,12 +264,19 @@ class RunControl:
 
     @writes
     def command(
-        self, run: str, id: str, request: dict[str, Any], check_target: bool = True, light: bool = False
+        self,
+        run: str,
+        id: str,
+        request: dict[str, Any],
+        check_target: bool = True,
+        light: bool = False,
+        sender: Sender | None = None,
     ) -> Accepted | Refused:
         """Submit a command. It is durable when this returns `Accepted`. Raises RefusedError.
 
         If the database becomes unavailable during the write, this waits for it, up to the API timeout.
         light: the caller knows that the command causes no long step.
+        sender: by default, whoever has made the current HTTP request.
         """
         try:
             command = self.engine.decode_command(with_manifests(without_acceptance(request), _read_manifest))
@@ -279,8 +288,9 @@ class RunControl:
         if (has_list or is_write(request)) and not light:
             self.expect_long_steps(run)
         until_s = time.monotonic() + self.settings.api_timeout_s
+        sender = sender or Sender.of(creator.get().student)
         while isinstance(
-            result := self.call_on_run(run, lambda live: submit(live, id, command, check_target)),
+            result := self.call_on_run(run, lambda live: submit(live, id, command, check_target, sender)),
             UnrecordedCommand,
         ):
             if time.monotonic() > until_s:

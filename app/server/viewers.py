@@ -22,6 +22,7 @@ from app.server.control import RunControl
 from app.server.streaming.hub import Viewer
 from app.server.streaming.validation import ID_MAX
 from app.vocabulary.base import ClusterState, Refused
+from app.vocabulary.sender import Sender
 
 Response = dict[str, Any]
 JOIN_ENTRIES_MAX = 4_000
@@ -176,11 +177,11 @@ class ViewerService:
             if live is not None and live.ready and not live.pace.playing:
                 self._runs.registry.call_in_loop(lambda: self._resume(viewer, live), live.run)
 
-    def submit_command(self, run: str, id: str, command: dict[str, Any]) -> Response:
+    def submit_command(self, run: str, id: str, command: dict[str, Any], student: str = "") -> Response:
         """Submit a command and return its acknowledgement."""
 
         def submit() -> Response:
-            result = self._runs.command(run, id, command)
+            result = self._runs.command(run, id, command, sender=Sender.of(student))
             if isinstance(result, Refused):
                 return {"ok": False, "refused": refused_dict(result)}
             return result.plain()

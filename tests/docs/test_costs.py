@@ -38,7 +38,8 @@ ROWS = {
     "Joining and controlling a run": "get_run set_pace /live:join /live:pace /live:slow_motion",
     "Log reads and exports": """
         list_entries get_keyframe list_landmarks list_verdicts get_command_result export_run save_run get_difference
-        get_score get_exercise list_leaders get_summary get_series download_series create_talk put_talk get_draft
+        get_score get_exercise list_leaders get_summary get_series download_series
+        list_senders create_talk put_talk get_draft
     """,
     "Analyses": """
         verify_run list_operations why balance begin_comparison begin_search fan_out list_cluster_targets

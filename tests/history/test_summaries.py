@@ -99,7 +99,7 @@ def test_searches_and_documented_queries(archive: Archive, reader: Reader) -> No
     doubtful = search_runs(
         archive.database, "violation", {"r0": "Violation"}, budget(), unreadable={"r0", "r1"}
     )
-    assert [note[:15] for note in doubtful.notes] == ["Runs that match", "Runs whose log "]
+    assert [note[:15] for note in doubtful.notes] == ["Runs whose log "]
 
     twice = "SELECT run FROM synod_events WHERE code = 'node-killed' AND role = 'leader' GROUP BY run HAVING COUNT(*) = 2"
     assert sql(archive, twice) == [("r2",)]

@@ -54,6 +54,7 @@ RUN_READS = {"GET /embed/<run>", f"GET {API}/runs/<run>", f"POST {API}/runs/<run
         "keyframe",
         "landmarks",
         "leaders",
+        "senders",
         "series",
         "series.csv",
         "summary",

@@ -106,9 +106,13 @@ def _inserts(segment: RunSegment) -> Iterator[tuple[str, list[Sequence[Any]]]]:
                 periods.update(source, segment.from_us, seq, is_earlier=True)
             yield INSERT_PERIOD, []
     pending: PendingOperations = {}
+    sent = segment.metadata.get("sent", {})
     for entry in segment.entries:
         seq, at_us, _cause, _event, changes = entry
-        yield INSERT_ENTRY, [_log_row(_with_operation(entry_as_dict(entry), pending))]
+        fields = _with_operation(entry_as_dict(entry), pending)
+        if seq in sent:
+            fields |= {"sent_at": sent[seq].sent_at, "sender": sent[seq].sender}
+        yield INSERT_ENTRY, [_log_row(fields)]
         for source in periods.apply(changes):
             yield INSERT_PERIOD, _state_rows(periods.update(source, at_us, seq), at_us, seq)
     for period in periods.ongoing():

@@ -56,6 +56,7 @@ from app.teaching.audience.questions import QUESTIONS
 from app.teaching.audience.session import AudienceSession
 from app.teaching.audience.stage import AudienceView
 from app.vocabulary.base import Refused
+from app.vocabulary.sender import Sender
 
 Response = dict[str, Any]
 T = TypeVar("T")
@@ -415,7 +416,7 @@ class AudienceService:
         )
 
     def _submit(self, run: str, id: str, command: dict[str, Any]) -> Response | Refused:
-        result = self._runs.command(run, id, command)
+        result = self._runs.command(run, id, command, sender=Sender("guest"))
         return result if isinstance(result, Refused) else {"seq": result.seq, "at_us": result.at_us}
 
     # -- presenter console --------------------------------------------------------------------------

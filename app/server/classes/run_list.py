@@ -75,8 +75,9 @@ def matching_runs(
         labels = {run: label for run, label in labels.items() if run in readable}
     found = search_runs(runs.database, query, labels, budget, filters, runs.summaries.unreadable)
     default = (classroom.home_of(student) or classroom.screen) if student else runs.registry.default
+    listed = _described(runs, runs.archive.get_many(found.runs[:LISTED_MAX]))
     return {
-        "runs": _described(runs, runs.archive.get_many(found.runs[:LISTED_MAX])),
+        "runs": [run | {"match": found.matches.get(run["run"])} for run in listed],
         "default": default,
         "unread": unread,
         "conditions": found.conditions,

@@ -15,6 +15,7 @@ from app.history.archive import Archive, StoredRun
 from app.history.batching import QueryBudget, QueryThrottle
 from app.history.exports import EXPORTS, RunSegment
 from app.history.reader import Reader
+from app.history.senders import sent_commands
 from app.history.series import SeriesReader
 from app.history.summaries import Summaries
 from app.history.talks import Talks
@@ -108,7 +109,8 @@ def _state_segment(
     start_us = max(from_us, cursor.at_us)
     state = cursor.state if start_us <= until_us else {}
     in_range = takewhile(lambda entry: entry[1] <= until_us, entries)
-    return RunSegment({}, state, cursor.seq, start_us, in_range, until_us)
+    sent = {one.seq: one for one in sent_commands(reader.database, stored.run, from_us, to_us, limit=None)}
+    return RunSegment({"sent": sent}, state, cursor.seq, start_us, in_range, until_us)
 
 
 def _segment(

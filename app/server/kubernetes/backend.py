@@ -27,6 +27,7 @@ from app.server.control import RunControl
 from app.vocabulary.base import Entry, Refused
 from app.vocabulary.commands import SubmitManifest
 from app.vocabulary.errors import SynodError
+from app.vocabulary.sender import Sender
 from app.world.observer import DryRunResult
 
 T = TypeVar("T")
@@ -131,7 +132,14 @@ class LiveCluster(StoredCluster):
             # A Kubernetes client waits for the store's response, which reports a missing object as 404.
             plain = msgspec.to_builtins(request)
             light = is_light(self.cache, request)
-            result = self._runs.command(self.run, uuid.uuid4().hex, plain, check_target=False, light=light)
+            result = self._runs.command(
+                self.run,
+                uuid.uuid4().hex,
+                plain,
+                check_target=False,
+                light=light,
+                sender=Sender("kubernetes"),
+            )
         except SynodError as error:
             reason = {422: "BadRequest", 504: "Timeout"}.get(error.status, "ServiceUnavailable")
             raise ApiError(reason, str(error)) from None

@@ -130,7 +130,7 @@ class Backend(Protocol):
 
     def acknowledge(self, viewer: Viewer, head_seq: int) -> None: ...
 
-    def submit_command(self, run: str, id: str, command: dict[str, Any]) -> Response: ...
+    def submit_command(self, run: str, id: str, command: dict[str, Any], student: str = "") -> Response: ...
 
     def set_pace(
         self, run: str, playing: bool | None, speed: float | None, step: str | int | None
@@ -234,7 +234,7 @@ class LiveEvents:
     def _on_command(self, viewer: Viewer, params: SubmitCommand) -> Response:
         if not is_id(params.id):
             return self._backend.refusal("id-length", most=ID_MAX)
-        return self._backend.submit_command(params.run, params.id, params.command)
+        return self._backend.submit_command(params.run, params.id, params.command, viewer.student)
 
     def _on_pace(self, viewer: Viewer, params: SetPace) -> Response:
         if params.speed is not None and not SPEED_MIN <= params.speed <= SPEED_MAX:

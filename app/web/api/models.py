@@ -160,6 +160,14 @@ class RunName(Strict):
     name: str = Field(max_length=100, pattern=r"^[^\x00-\x1f\x7f]*$")
 
 
+class SearchMatch(BaseModel):
+    """What a search has found in a run, at the entry `seq`."""
+
+    seq: int
+    at_us: int
+    text: str
+
+
 class ListedRun(RunMeta):
     """A run in the list. default_name: derived from its scenario and first command, to be shown if `name` is "".
 
@@ -171,6 +179,7 @@ class ListedRun(RunMeta):
     """
 
     default_name: str
+    match: SearchMatch | None = None
     bytes: int = 0
     is_large: bool = False
     is_trimmed: bool = False

@@ -18,6 +18,7 @@ APIS = (
     "results:results_api",
     "history:history_api",
     "history:marks_api",
+    "senders:senders_api",
     "series:series_api",
     "exports:exports_api",
     "database:database_api",

@@ -2,13 +2,15 @@
 
 from __future__ import annotations
 
-from typing import Any
+from datetime import UTC, datetime
+from typing import Annotated, Any
 
 from flask import Response, jsonify, make_response
 from flask_openapi3.blueprint import APIBlueprint
-from pydantic import Field
+from pydantic import AwareDatetime, Field, field_serializer
 
 from app.history.run_filters import NO_FILTERS, RunFilters, filter_menus
+from app.history.timestamps import timestamp
 from app.server.classes.run_list import matching_runs, visible_runs
 from app.server.common.errors import RefusedError, refused_dict
 from app.server.common.offload import INLINE_CHARS_MAX, parse_in_thread
@@ -54,12 +56,18 @@ class OpenQuery(Query):
     wait: bool = True
 
 
+Instant = Annotated[
+    AwareDatetime, Field(gt=datetime(1970, 1, 1, tzinfo=UTC), lt=datetime(9999, 1, 1, tzinfo=UTC))
+]
+
+
 class ListQuery(Query):
     """owner: list only the sandboxes of the student with this ID.
 
     search: a name, scenario or ID, or what happened, such as "two leaders killed".
     replicas: at the start. action, episode: comma-separated values from `/run-filters`. A run must match them all.
     min_downtime_us, max_downtime_us: inclusive bounds of the total.
+    used_from, used_until: only the runs that were created or sent a command in that time, such as 2027-01-08T00:00:00+08:00.
     """
 
     owner: str | None = Field(None, pattern=r"^[0-9a-f]{16}$")
@@ -70,6 +78,12 @@ class ListQuery(Query):
     episode: str = Field("", max_length=500)
     min_downtime_us: Seq | None = None
     max_downtime_us: Seq | None = None
+    used_from: Instant | None = None
+    used_until: Instant | None = None
+
+    @field_serializer("used_from", "used_until")
+    def _as_stored(self, time: datetime | None) -> str:
+        return timestamp(time.astimezone(UTC)) if time else ""
 
 
 def _add_list_routes(api: APIBlueprint, synod: Synod) -> None:

@@ -920,6 +920,7 @@ export interface ListedRun {
   is_large?: boolean;
   is_talk?: boolean;
   is_trimmed?: boolean;
+  match?: SearchMatch | null;
   name: string;
   now_us: number;
   origin: string;
@@ -2194,6 +2195,13 @@ export interface SearchList {
   workers_max: number;
 }
 
+/** What a search has found in a run, at the entry `seq`. */
+export interface SearchMatch {
+  at_us: number;
+  seq: number;
+  text: string;
+}
+
 /**
  * A search.
  *
@@ -2237,6 +2245,20 @@ export interface SeenObject {
   fields: Readonly<Record<string, unknown>>;
   key: string;
   kind: string;
+}
+
+/** The command at entry `seq`. sent_at: ISO 8601, UTC. student_name: only for those who may read a class's results. */
+export interface SentCommand {
+  at_us: number;
+  sender: 'driver' | 'student' | 'guest' | 'kubernetes';
+  sent_at: string;
+  seq: number;
+  student_name: string | null;
+}
+
+/** The first 1,000. The commands of files, of scripts and of releases before 2.0.0 are not listed. */
+export interface SentCommands {
+  commands: readonly SentCommand[];
 }
 
 /**

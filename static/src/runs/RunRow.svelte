@@ -6,7 +6,9 @@ A run in the list: its name, leaders, outcome and menu. The outcome opens its su
   import type { Snippet } from 'svelte';
   import type { ListedRun, RunSummary } from '../contract/rest.gen';
   import { demoIdOf } from '../talks/talk';
-  import { ui } from '../i18n';
+  import { instantText, ui } from '../i18n';
+  import { clockText } from '../model/senders';
+  import { viewSearch } from '../page/view';
   import { speaker } from '../talks/player/speaker.svelte';
   import { sideBySideLink } from '../page/address';
   import { useApp } from '../page/app.svelte';
@@ -128,11 +130,20 @@ A run in the list: its name, leaders, outcome and menu. The outcome opens its su
           />
         {:else if isComparison(meta)}
           <a href={sideBySideLink(meta.parent, run)}>{title}</a>
+        {:else if meta.match && !meta.is_talk}
+          {const { seq } = $derived(meta.match)}
+          <a href={runUrl(run, viewSearch({ at: { seq } }))} onclick={(event) => open(event, run, seq)}>
+            {title}
+          </a>
         {:else}
           <a href={meta.is_talk ? pageUrl(`/?view=present&demo=run.${run}`) : runUrl(run)} onclick={open}>
             {title}
           </a>
         {/if}
+        {#if meta.match}<p class="match">
+            <time>{instantText(meta.match.at_us)} s</time>
+            {meta.match.text}
+          </p>{/if}
         <small>
           {#if run === ownCluster.run}<b>{ui('runs-own-cluster')}</b> ·{/if}
           {#if isPlaying}<span class="live">● {ui('runs-live')}</span> ·{/if}
@@ -163,7 +174,7 @@ A run in the list: its name, leaders, outcome and menu. The outcome opens its su
       </button>
     {/if}
   </td>
-  <td class="started">
+  <td class="started" title={meta.created_at && clockText(meta.created_at)}>
     {startedText(meta.created_at, now, document.documentElement.lang || undefined)}
   </td>
   <td>
@@ -219,6 +230,11 @@ A run in the list: its name, leaders, outcome and menu. The outcome opens its su
     display: block;
     font-weight: 400;
   }
+  .match {
+    font-weight: 400;
+    overflow-wrap: anywhere;
+  }
+  time,
   small:not(.problem),
   .started {
     color: var(--ink-3);

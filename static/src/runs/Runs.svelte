@@ -167,7 +167,7 @@ The page at /runs, which lists and searches the recorded runs, with the viewer's
       <Icon name="plus" />{ui('new-run')}
     </button>
   </div>
-  <SearchFilters {search} bind:query onfilter={(chosen) => (filters = chosen)} />
+  <SearchFilters {search} bind:query hasResults={rows.length > 0} onfilter={(chosen) => (filters = chosen)} />
   {#if problem}
     <p class="problem" role="alert" {@attach (alert) => alert.scrollIntoView({ block: 'nearest' })}>
       {problem}

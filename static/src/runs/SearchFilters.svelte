@@ -10,6 +10,7 @@ The search field and the filters of the list of runs, and how the server underst
   import ContextMenu from '../widgets/ContextMenu.svelte';
   import { errorText } from '../wire/request_error';
   import { getJson } from '../wire/rest';
+  import { dayParameters } from './day_filter';
   import type { RunSearch } from './run_search.svelte';
 
   interface Props {
@@ -17,12 +18,15 @@ The search field and the filters of the list of runs, and how the server underst
     /** Receives the chosen query parameters, such as `protocol=raft`. */
     onfilter: (parameters: string[]) => void;
     query: string;
+    /** How the search was understood is shown only if nothing matched. */
+    hasResults: boolean;
   }
 
-  let { search, onfilter, query = $bindable() }: Props = $props();
+  let { search, onfilter, query = $bindable(), hasResults }: Props = $props();
   let menus = $state.raw<readonly FilterMenu[]>([]);
   let chosen = $state<string[]>([]);
   let opened = $state.raw<{ index: number; anchor: Element }>();
+  let day = $state(urlOptions('day', 1)[0] ?? '');
   let field: HTMLInputElement;
   let problem = $state('');
 
@@ -36,8 +40,16 @@ The search field and the filters of the list of runs, and how the server underst
     chosen = menus.map(
       ({ options }) => options.find((one) => stored.includes(one.parameter))?.parameter ?? '',
     );
-    if (stored.length > 0) onfilter(chosen.filter(Boolean));
+    if (stored.length > 0 || day) applyFilters();
   });
+
+  const applyFilters = (): void => onfilter([...chosen.filter(Boolean), ...dayParameters(day)]);
+
+  function setDay(text: string): void {
+    day = text;
+    storeUrlOption('day', text, '');
+    applyFilters();
+  }
 
   function setQuery(text: string): void {
     query = text;
@@ -47,7 +59,7 @@ The search field and the filters of the list of runs, and how the server underst
   function choose(index: number, parameter: string): void {
     chosen[index] = parameter;
     storeUrlOptions('filter', chosen.filter(Boolean));
-    onfilter(chosen.filter(Boolean));
+    applyFilters();
   }
 </script>
 
@@ -88,9 +100,10 @@ The search field and the filters of the list of runs, and how the server underst
         />
       {/if}
     {/each}
+    <input type="date" aria-label={ui('runs-day')} title={ui('runs-day')} bind:value={() => day, setDay} />
   </div>
   <div aria-live="polite">
-    {#if search.conditions.length > 0}
+    {#if search.conditions.length > 0 && !hasResults}
       <p class="conditions">
         {ui('runs-understood')}
         {#each search.conditions as { text, without }, index (index)}
@@ -118,7 +131,7 @@ The search field and the filters of the list of runs, and how the server underst
     align-items: center;
     gap: var(--s-2);
   }
-  input {
+  [type='search'] {
     flex: 1 1 20em;
   }
   p {

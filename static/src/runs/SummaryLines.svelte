@@ -5,9 +5,11 @@ The incidents and the other lines of a run's summary, in order of time. Each is 
 <script lang="ts">
   import type { RunSummary } from '../contract/rest.gen';
   import { instantText, ui } from '../i18n';
+  import { commandOf, sentText, type Sent } from '../model/senders';
   import { viewSearch } from '../page/view';
   import WhatIfButton from '../widgets/WhatIfButton.svelte';
   import { runUrl } from '../wire/root';
+  import { fetchSenders } from '../wire/senders';
   import { rowsOf } from './outline';
 
   interface Props {
@@ -19,14 +21,19 @@ The incidents and the other lines of a run's summary, in order of time. Each is 
   let { run, summary, onopen }: Props = $props();
   const omitted = $derived(summary.omitted + summary.omitted_episodes);
   const rows = $derived(rowsOf(summary));
+  let sent = $state.raw<Sent>([]);
+
+  $effect(() => void fetchSenders(run).then((found) => (sent = found)));
 </script>
 
 <ol aria-label={ui('runs-summary')}>
   {#each rows as { seq, at_us, kind, text, episode }, at (at)}
+    {const command = $derived(kind === 'action' && commandOf(sent, seq, at_us))}
     <li data-kind={kind}>
       <a href={runUrl(run, viewSearch({ at: { seq } }))} onclick={(event) => onopen(event, run, seq)}>
         <time>{instantText(at_us)} s</time><i></i><span>{text}</span>
       </a>
+      {#if command}<small>{sentText(command)}</small>{/if}
       {#if episode}<WhatIfButton {run} {episode} small />{/if}
     </li>
   {:else}
@@ -44,6 +51,13 @@ The incidents and the other lines of a run's summary, in order of time. Each is 
     display: flex;
     align-items: center;
     gap: 10px;
+  }
+  [data-kind='action'] {
+    flex-wrap: wrap;
+    row-gap: 0;
+  }
+  small {
+    color: var(--ink-3);
   }
   a {
     display: flex;

@@ -1099,6 +1099,14 @@ ui-runs-search-example = A name, or “leader killed”
 ui-searching-record = Searching the whole record ...
 ui-runs-no-match = No runs match your search.
 ui-runs-filters = Filters
+ui-runs-day = Day
+ui-sent = Sent { $time } by { $sender ->
+    [named] { $name }
+    [student] a student
+    [guest] a member of the audience
+    [kubernetes] a Kubernetes client
+   *[operator] the operator
+  }
 ui-runs-filter-all = All
 ui-runs-filter-remove = Remove the filter: { $text }
 ui-runs-understood = Understood as:

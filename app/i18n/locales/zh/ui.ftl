@@ -1006,6 +1006,14 @@ ui-runs-search-example = 搜索：名称，或“两个领导者宕机”
 ui-searching-record = 正在搜索全部记录……
 ui-runs-no-match = 没有符合搜索条件的运行。
 ui-runs-filters = 筛选
+ui-runs-day = 日期
+ui-sent = { $time }，由{ $sender ->
+    [named] { $name }
+    [student] 一名学生
+    [guest] 一名观众
+    [kubernetes] { " Kubernetes 客户端" }
+   *[operator] 操作者
+  }发送
 ui-runs-filter-all = 全部
 ui-runs-filter-remove = 移除筛选条件：{ $text }
 ui-runs-understood = 理解为：

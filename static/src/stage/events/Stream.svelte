@@ -113,6 +113,11 @@ The outcome of a write or a task opens in place.
           {#if mark.tag !== 'command-taken'}<CausalChain seq={mark.seq} {causes} eager />{/if}
         </div>
       {/if}
+      {#if isExplained}
+        {#await import('./Sent.svelte') then { default: Sent }}
+          <Sent seq={outcome?.seq ?? mark.seq} atUs={outcome?.at_us ?? mark.atUs} />
+        {/await}
+      {/if}
     </li>
   {/each}
   {#if removed.text}
