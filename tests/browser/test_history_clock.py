@@ -31,4 +31,4 @@ def test_lost_write_is_found_with_its_time_of_day(page, server, shot):
     shot(page, "search-match")
     result.get_by_role("link").first.click()
     expect(settled(page).locator("[data-outcome=never]")).to_be_visible()
-    assert "seq=" in page.url
+    assert "at_us=" in page.url

@@ -13,7 +13,7 @@ SCRIPTS = {
         15: {"type": "submit-tasks", "client": "w1", "name": "task-", "count": 1, "duration_ms": 8_000},
         19: {
             "type": "partition",
-            "groups": [["c1", "c2", "c3"], ["s1", "s2", "s3", "s4", "s5", "api1", "w1"]],
+            "groups": [["c5"], ["s1", "s2", "s3", "s4", "s5", "api1", "w1"]],
         },
     },
     "lost": {

@@ -50,7 +50,7 @@ def test_query_is_parsed(query, conditions):
         ("two leaders killed", ["Leader · Node killed · count = 2"], []),
         ("downtime at least 10 s", ["Outage · total ≥ 10 s"], []),
         ("disk full", ["Text “disk full”"], ["plain text: “disk” and “full”"]),
-        ("task ran twice", ["Text “task ran” · count = 2"], ["plain text: “task” and “ran”"]),
+        ("disk filled twice", ["Text “disk filled” · count = 2"], ["plain text: “disk” and “filled”"]),
         ("3 replicas", [], ["Ignored: “3” and “replicas”", "only names"]),
         ("没有故障", ["Node killed · count = 0"], []),
         ("split brain", ["Partition, isolation or cut link"], ["any partition"]),

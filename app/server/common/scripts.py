@@ -92,6 +92,14 @@ def to_plain_commands(commands: Iterable[StoredCommand]) -> list[Plain]:
     ]
 
 
+def inherited_commands(commands: list[StoredCommand]) -> list[StoredCommand]:
+    """Return a run's commands as the script of its branch, in which they keep their time of day and their sender."""
+    return [
+        replace(scripted, sent_at=sent.sent_at, sender=sent.sender, student=sent.student)
+        for scripted, sent in zip(to_stored_commands(to_plain_commands(commands)), commands, strict=True)
+    ]
+
+
 def as_replay(script: Script, plan: ReplayPlan, decode: Callable[[Any], Command]) -> Script:
     """Prepare the commands of an earlier execution for a replay, and report what is known to be missing."""
     commands, unknown = _decodable(script.commands, decode)

@@ -29,8 +29,8 @@ from app.server.common.scripts import (
     adapted,
     as_replay,
     digests_until,
+    inherited_commands,
     stored_outcomes,
-    to_plain_commands,
     to_stored_commands,
 )
 from app.server.control import RunControl
@@ -186,7 +186,7 @@ class Replays:
             stored.scenario,
             stored.scenario_text,
             stored.seed,
-            to_stored_commands(to_plain_commands(before)),
+            inherited_commands(before),
             at_us,
             Origin("detour" if detour else "branch", {"run": run, "at_us": at_us - 1}),
             clock=self._kubernetes.clock_anchors(run, at_us),
