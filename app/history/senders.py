@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from typing import Any
+
 from msgspec import Struct
 from sqlalchemy import select
 
@@ -31,7 +33,7 @@ def sent_commands(
     limit: int | None = LISTED_MAX,
 ) -> list[SentCommand]:
     """Return the first commands in an inclusive range whose sending is known, except for kubectl's reads."""
-    query = select(Command.seq, Command.at_us, Command.sent_at, Command.sender)
+    query: Any = select(Command.seq, Command.at_us, Command.sent_at, Command.sender)
     if with_names:
         query = query.add_columns(Student.name).outerjoin(Student, Student.student == Command.student)
     query = query.where(Command.run == run, Command.sent_at.is_not(None), Command.at_us >= from_us)

@@ -60,4 +60,4 @@ def test_result_quotes_its_match(archive):
     assert search("ran twice").matches == {"twice": expected}
     assert search("may still take effect").runs == []
     with use_locale("zh"):
-        assert "两次" in search("ran twice").matches["twice"]["text"]
+        assert "完成了 2 次" in search("ran twice").matches["twice"]["text"]
