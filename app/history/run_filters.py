@@ -91,7 +91,10 @@ class RunFilters(Struct, frozen=True):
         if self.max_downtime_us is not None:
             clauses.append(downtime_us <= self.max_downtime_us)
         if self.used_from or self.used_until:
-            was_sent = exists().where(Command.run == Run.run, self._is_in_period(Command.sent_at))
+            is_own = (Command.run == Run.run) & (
+                Command.sent_at >= Run.created_at
+            )  # A branch inherits others.
+            was_sent = exists().where(is_own, self._is_in_period(Command.sent_at))
             clauses.append(self._is_in_period(Run.created_at) | was_sent)
         return clauses
 

@@ -8,7 +8,7 @@ from msgspec.structs import replace
 from sqlalchemy import or_, select
 
 from app.history.archive import StoredRun
-from app.history.batching import QueryBudget
+from app.history.batching import QueryBudget, QueryThrottle
 from app.history.models import SummaryLine
 from app.history.reader import Reader
 from app.history.report_progress import Progress
@@ -16,6 +16,7 @@ from app.history.report_states import state_before
 from app.history.series_rows import first_minute_us, stored_minutes, stored_seconds
 from app.history.summaries import Summaries
 from app.history.summary_rows import line_from
+from app.vocabulary.cursor import StateCursor
 from app.vocabulary.ids import SECOND
 from app.world.report.lines import Line
 from app.world.report.series.axis import POINTS_MAX, Axis, SeriesQuery
@@ -25,6 +26,7 @@ from app.world.report.series.marks import LINE_KINDS
 from app.world.report.series.model import Series
 from app.world.report.series.points import MINUTE, Point, decode_points
 from app.world.report.series.recorder import Recorder
+from app.world.report.series.recording import recorded_series, recorder_of_recording
 
 READINGS_MAX = 8
 """The number of readings of logs that are kept for the next request."""
@@ -147,3 +149,18 @@ class SeriesReader:
         query = select(table).where(table.run == run, table.number.in_([line.number for line in lines]))
         with self._reader.database.reading() as connection:
             return sorted(map(line_from, connection.execute(query)), key=lambda line: line.order)
+
+
+def series_for_page(
+    reader: Reader, run: StoredRun, start: StateCursor, until_us: int, budget: QueryBudget | None
+) -> list[Series]:
+    """Return the series of an offline page. They come from its own entries, so they show nothing after its end."""
+    entry_count = reader.seq_at(run.run, until_us) - start.seq
+    recorder = recorder_of_recording(entry_count, start.at_us, until_us)
+    # Unlike the reader of an export, this one continues after the entries that retention has removed.
+    reading = LogReading(Reader(reader.database), run, recorder, SECOND)
+    reading.reporter.keeps_history = True
+    reading.reporter.mark_unsettled()
+    for _ in reading.read(budget or QueryThrottle(sleep=lambda _seconds: None).begin(), until_us + 1):
+        continue
+    return recorded_series(reading.reporter, start.at_us, until_us)

@@ -69,6 +69,7 @@ class _Update(Progress):
         """Treat the rows that the state holds as changed, and keep the state for this run's own branches."""
         super().start_from(state)
         self.reporter.mark_unsettled()
+        self._note_outcomes(-1)
         for table, open_rows in zip(self.tables, state.open_rows, strict=True):
             table.restore(open_rows)
         self._keep_state()
@@ -76,9 +77,16 @@ class _Update(Progress):
     def _add(self, entries: list[Entry]) -> None:
         previous_seq = self.last_seq
         super()._add(entries)
+        self._note_outcomes(previous_seq)
         if self.last_seq >= self.kept_seq and is_due(previous_seq, self.last_seq, self.head_seq):
             self.add_violations()  # A branch may no longer have their entries.
             self._keep_state()
+
+    def _note_outcomes(self, from_seq: int) -> None:
+        """Add the lines of the outcomes that have changed from an entry on, before the reporter forgets them."""
+        for outcome in self.reporter.context.outcomes.values():
+            if outcome.changed_seq >= from_seq:
+                self.reporter.lines[outcome_number(outcome)] = outcome_line(outcome)
 
     def _keep_state(self) -> None:
         self.states.append(state_row(self.last_seq, self.last_us, self.reporter, self.tables))
@@ -291,15 +299,7 @@ def _lock(connection: Connection, progress: _Update) -> bool:
 
 
 def _line_rows(progress: _Update) -> Iterator[dict[str, Any]]:
-    """Return the changed lines, after adding those of the changed outcomes to them."""
-    reporter, stored_seq = (
-        progress.reporter,
-        progress.stored[1] if progress.stored and not progress.restarts else -1,
-    )
-    for outcome in reporter.context.outcomes.values():
-        if outcome.changed_seq >= stored_seq:
-            reporter.lines[outcome_number(outcome)] = outcome_line(outcome)
-    for line in filter(None, reporter.lines.values()):
+    for line in filter(None, progress.reporter.lines.values()):
         yield line_row(progress.run, line, progress.scenario.protocol)
 
 
@@ -324,7 +324,7 @@ def _copy_rows(connection: Connection, progress: _Update, source: str) -> int:
     def copy(table: Any, count: int, changed: dict[int, Any], decode: Callable[[Any], Any]) -> None:
         columns = table.__table__.columns
         copies = select(*(literal(run) if column.name == "run" else column for column in columns))
-        copies = copies.where(table.run == source, table.number.between(1, count))
+        copies = copies.where(table.run == source, table.number <= count, table.seq <= progress.last_seq)
         connection.execute(insert(table).from_select(columns.keys(), copies))
         for row in connection.execute(select(table).where(table.run == run, table.number.in_(changed))):
             if decode(row) == changed[row.number]:

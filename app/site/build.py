@@ -46,11 +46,8 @@ from app.teaching.recordings.log import RunLog, record_log
 from app.vocabulary.base import Event
 from app.vocabulary.ids import SECOND
 from app.world.report.reporter import Reporter
-from app.world.report.series.axis import SeriesQuery
-from app.world.report.series.build import series_of
-from app.world.report.series.machines import MachineRecorder
 from app.world.report.series.model import Series
-from app.world.report.series.recording import recorded_series
+from app.world.report.series.recording import recorded_series, recorder_of_recording
 
 Plain = dict[str, Any]
 ROOT = Path(__file__).parents[2]
@@ -323,7 +320,6 @@ def _encode_run(meta: Plain, log: RunLog, scenario: Scenario) -> bytes:
 def _series_of(log: RunLog, scenario: Scenario, now_us: int) -> list[Series]:
     entries = [entry for chunk in log.chunks for entry in decode_entries(chunk.data, lambda tag: Event())]
     reporter = Reporter(scenario.clients.session.timeout_us)
-    reporter.record_series(MachineRecorder())
+    reporter.record_series(recorder_of_recording(len(entries), 0, now_us))
     reporter.read_or_stop(entries)
-    read = partial(series_of, reporter, now_us)
-    return recorded_series(read, reporter.context, SeriesQuery(), len(entries))
+    return recorded_series(reporter, 0, now_us)

@@ -295,6 +295,8 @@ def test_log_has_the_fields_of_each_entry(story: tuple[Archive, str], file: sqli
             waited_us = one["at_us"] - one.pop("begun_us")
             assert one["latency_us"] == (None if one["status"] == "unknown" else waited_us)
             one["latency_us"] = waited_us
+        elif one["type"] == "command-taken":
+            assert (one.pop("sender"), one.pop("sent_at")[-1]) == ("operator", "Z")
     entries = map(entry_as_dict, Reader(story[0].database).entries_between(story[1]))
     assert found == msgspec.json.decode(msgspec.json.encode(list(entries)))
 

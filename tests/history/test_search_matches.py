@@ -61,3 +61,10 @@ def test_result_quotes_its_match(archive):
     assert search("may still take effect").runs == []
     with use_locale("zh"):
         assert "完成了 2 次" in search("ran twice").matches["twice"]["text"]
+
+
+def test_outcome_is_found_after_the_report_has_forgotten_it(archive, monkeypatch):
+    monkeypatch.setattr("app.world.report.context.OUTCOMES_MAX", 1)
+    script = SCRIPTS["lost"] | {17: {"type": "set-background", "on": True}, 50: SCRIPTS["rejected"][15]}
+    assert len(report(archive, play(Recording(archive, preset="explore"), 55, script).run)["outcomes"]) == 1
+    assert search_runs(archive.database, "lost write", {"r1": ""}, budget()).runs == ["r1"]

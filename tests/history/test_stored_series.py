@@ -8,7 +8,7 @@ from sqlalchemy import delete, update
 from app.history.models import ReportState, Run, SeriesMinute, SeriesSeconds, Summary
 from app.history.reader import Reader
 from app.history.report_progress import decode_entries
-from app.history.series import SeriesReader
+from app.history.series import SeriesReader, series_for_page
 from app.history.summaries import Summaries
 from app.vocabulary.ids import SECOND
 from app.world.report.model import VERSION
@@ -117,3 +117,21 @@ def test_reading_of_a_log_continues_with_the_next_request_and_with_the_run(archi
     assert answers[-1].metrics == of_log(source, query).metrics
     play(source, 133, {})
     assert stored(source, query, reader).metrics == of_log(source, query).metrics
+
+
+def test_offline_page_shows_its_own_time_and_stores_nothing(archive):
+    recording, reader = play(Recording(archive, preset="explore"), 60, SCRIPT), Reader(archive.database)
+    start = reader.cursor("r1", at_us=40 * SECOND)
+    before, during = (
+        series_for_page(reader, archive.get("r1"), start, until_us, None)[-1]
+        for until_us in (54_900_000, 55_200_000)
+    )
+    assert [span.kind for span in before.spans] == ["fault"]
+    assert (during.spans[0].from_us, during.spans[0].to_us, during.to_us) == (
+        55 * SECOND,
+        55_200_000,
+        55_200_000,
+    )
+    assert sql(archive, "SELECT COUNT(*) FROM summary") == [(0,)]
+    whole = of_log(recording, SeriesQuery(("sent.s1",), before.from_us, 54 * SECOND))
+    assert before.metrics["sent.s1"].values[:-1] == whole.metrics["sent.s1"].values

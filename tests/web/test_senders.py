@@ -7,7 +7,7 @@ from datetime import UTC, datetime, timedelta
 import pytest
 from sqlalchemy import update
 
-from app.history.models import Command
+from app.history.models import Run
 from tests.support.class_members import Class
 from tests.support.permissions import WATCH
 from tests.support.summaries import sql
@@ -79,7 +79,7 @@ def test_runs_are_filtered_by_when_they_were_used(room, student, run):
     now = datetime.now(UTC)
     assert [listed(now - timedelta(days=8), days) for days in (1, 9)] == [False, True]
     with room.synod.runs.database.writing() as connection:
-        earlier = (now - timedelta(days=7.5)).isoformat()
-        connection.execute(update(Command).where(Command.id == "c1").values(sent_at=earlier))
-    assert listed(now - timedelta(days=8))
+        created_at = (now - timedelta(days=7.5)).isoformat()
+        connection.execute(update(Run).where(Run.run == run).values(created_at=created_at))
+    assert [listed(now - timedelta(days=days), 2) for days in (8, 4, 1)] == [True, False, True]
     assert student.get("/runs?used_from=2027-01-08").status_code == 422

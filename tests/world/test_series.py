@@ -4,7 +4,9 @@ import pytest
 
 import synod
 from app.vocabulary.ids import SECOND
+from app.world.report.reporter import Reporter
 from app.world.report.series.axis import SeriesQuery
+from app.world.report.series.curves import Curves
 from app.world.report.series.marks import MARKS_MAX
 from tests.support.web_service import deployment, manifest, service
 
@@ -119,3 +121,25 @@ def test_time_without_entries_costs_nothing():
         "led": 0,
     }
     assert series.metrics["sent"].total == run.report().figures.scalability.messages
+
+
+def test_machine_or_service_that_is_not_there_has_no_measurements():
+    run = synod.Run("classroom")
+    run.advance(2)
+    for curve in run.series("sent.s9", "requests-failed.default/typo").metrics.values():
+        assert (curve.values, curve.total) == ([None, None], None)
+
+
+def test_missing_entries_do_not_count_as_idle_time_in_a_minute():
+    run, reporter = synod.Run("explore"), Reporter(10 * SECOND)
+    reporter.record_series()
+    run.advance(10)
+    reporter.read(list(run.entries))
+    run.advance(40)
+    reporter.skip_to(run.entries[-1].seq, 50 * SECOND, run.picture, 10 * SECOND)
+    reporter.read(list(run.advance(12)))
+    axis = SeriesQuery(to_us=60 * SECOND, step_us=60 * SECOND).axis(62 * SECOND)
+    by_minute = Curves([minute.total for minute in reporter.minutes], axis)
+    by_second = Curves([point for minute in reporter.minutes for point in minute.points], axis)
+    assert by_minute.curve("sent") == by_second.curve("sent")
+    assert by_minute.curve("led").total > 90

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 from itertools import chain, takewhile
-from math import inf
 from pathlib import Path
 from typing import Any
 
@@ -12,22 +11,17 @@ import msgspec
 
 from app.formats.talk import Talk
 from app.history.archive import Archive, StoredRun
-from app.history.batching import QueryBudget, QueryThrottle
+from app.history.batching import QueryBudget
 from app.history.exports import EXPORTS, RunSegment
 from app.history.reader import Reader
 from app.history.senders import sent_commands
-from app.history.series import SeriesReader
-from app.history.summaries import Summaries
+from app.history.series import series_for_page
 from app.history.talks import Talks
 from app.history.whole_reader import WholeReader
 from app.i18n import translate
 from app.runs.info import is_talk, run_metadata
 from app.server.common.verdicts import checks, verdicts
 from app.server.files.run_file import end_us_of
-from app.vocabulary.cursor import StateCursor
-from app.world.report.series.axis import SeriesQuery
-from app.world.report.series.model import Series
-from app.world.report.series.recording import recorded_series
 from app.world.wire import entry_as_dict
 
 VERDICTS_MAX = 1_000
@@ -137,7 +131,7 @@ def _segment(
     metadata["answers"] = {
         f"/runs/{run}/verdicts": {"verdicts": verdict_rows, "next": None},
         f"/runs/{run}/talk": {"revision": 0, "talk": None},
-        f"/runs/{run}/recorded-series": _series(reader, stored, cursor, until_us, budget),
+        f"/runs/{run}/recorded-series": series_for_page(reader, stored, cursor, until_us, budget),
         "/checks": checks(),
     }
     if talk and (steps := [step for step in talk.steps if from_us <= step.at_us <= until_us]):
@@ -148,23 +142,3 @@ def _segment(
             "trimmed": in_range.first_us < cursor.at_us,
         }
     return RunSegment(metadata, cursor.state, cursor.seq, max(from_us, cursor.at_us), entries, until_us)
-
-
-def _series(
-    reader: Reader, stored: StoredRun, start: StateCursor, until_us: int, budget: QueryBudget | None
-) -> list[Series]:
-    """Return the series of the time from a cursor until `until_us`."""
-    throttle = QueryThrottle(sleep=lambda seconds: None) if budget is None else reader.throttle
-    reader = Reader(reader.database)  # Unlike the export's own reader, it continues after a gap.
-    reader.throttle = throttle
-    summaries = Summaries(Archive(reader.database, 1 << 62), reader)
-    series = SeriesReader(summaries, reader)
-
-    def read(query: SeriesQuery) -> Series:
-        found = series.read(stored, until_us, query, reader.throttle.begin(inf))
-        marks = [mark for mark in found.marks if mark.at_us <= until_us]
-        return msgspec.structs.replace(found, end_us=until_us, marks=marks)
-
-    context = summaries.update(stored, reader.throttle.begin(inf)).reporter.context
-    whole = SeriesQuery((), start.at_us, None if until_us >= stored.head_us else until_us + 1)
-    return recorded_series(read, context, whole, reader.seq_at(stored.run, until_us) - start.seq)

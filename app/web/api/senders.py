@@ -29,7 +29,7 @@ class SendersQuery(Query):
 
 
 class SentCommands(BaseModel):
-    """The first 1,000. The commands of files, of scripts and of releases before 2.0.0 are not listed."""
+    """The first 1,000. Commands whose sending was not recorded, such as those of a file or a script, are not listed."""
 
     commands: list[SentCommand]
 

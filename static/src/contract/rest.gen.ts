@@ -2250,13 +2250,13 @@ export interface SeenObject {
 /** The command at entry `seq`. sent_at: ISO 8601, UTC. student_name: only for those who may read a class's results. */
 export interface SentCommand {
   at_us: number;
-  sender: 'driver' | 'student' | 'guest' | 'kubernetes';
+  sender: 'operator' | 'student' | 'guest' | 'kubernetes';
   sent_at: string;
   seq: number;
   student_name: string | null;
 }
 
-/** The first 1,000. The commands of files, of scripts and of releases before 2.0.0 are not listed. */
+/** The first 1,000. Commands whose sending was not recorded, such as those of a file or a script, are not listed. */
 export interface SentCommands {
   commands: readonly SentCommand[];
 }

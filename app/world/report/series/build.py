@@ -47,12 +47,19 @@ def build_series(recorded: Recorded, metrics: Iterable[str], axis: Axis, now_us:
         axis.to_us,
         axis.step_us,
         now_us,
-        {name: curves.curve(name) for name in names},
+        {name: (curves if _has_scope(recorded, name) else Curves((), axis)).curve(name) for name in names},
         charts,
         marks_of(recorded.with_fields(marked)),
         omitted,
         spans_of(recorded.lines, curves.points, axis),
     )
+
+
+def _has_scope(recorded: Recorded, metric: str) -> bool:
+    """Return whether the run has a metric's machine or Service, or had it in the recorded time."""
+    scope, context = metric.partition(".")[2], recorded.context
+    is_current = bool(context.node(scope)) if is_about_machine(metric) else scope in context.services
+    return not scope or is_current or any(name.partition(".")[2] == scope for name in recorded.seen)
 
 
 def series_of(reporter: Reporter, now_us: int, query: SeriesQuery) -> Series:

@@ -108,7 +108,9 @@ class Recorder(Detector):
         """End the current point, and the idle time after it. Return the minutes that have ended."""
         minutes = []
         for point in self._points_until(context, self.point, at_us) if self.point else ():
-            if self.minute and self.minute[0].from_us // MINUTE < point.from_us // MINUTE:
+            last = self.minute[-1] if self.minute else None
+            # A gap also ends a minute, whose total would otherwise count that time as idle.
+            if last and (last.from_us // MINUTE < point.from_us // MINUTE or last.to_us < point.from_us):
                 minutes.append(Minute(seq, self.minute))
                 self.minute = []
             self.minute.append(point)
