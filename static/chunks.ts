@@ -6,7 +6,7 @@ interface ModuleGraph {
 
 /** Other pages, and large code that most visits never load. */
 const ON_DEMAND =
-  /\/(Embed|Preview|SideBySide|Site|Slides|Start)\.svelte$|\/(editor|zh|yaml_text|image|markdown|video_encoder)\.ts$|node_modules/;
+  /\/(Embed|Preview|SideBySide|Site|Slides|Start)\.svelte$|\/(editor|zh|yaml_text|image|markdown|plotter|video_encoder)\.ts$|node_modules/;
 
 /** Return a module's chunk, from the modules that import it statically. Null leaves the choice to the bundler. */
 export function chunkOf(id: string, graph: ModuleGraph): string | null {
