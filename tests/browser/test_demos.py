@@ -86,7 +86,7 @@ def test_run_becomes_a_talk_with_notes_a_detour_and_a_viewer(
     expect(page.locator(".present .demo")).to_be_visible()
     press(page, "PageDown")
     second = press(page, "PageDown")
-    assert second[0] == "<b>**Gone**</b>"
+    assert second[0] == "<b>Gone</b>"  # An edited caption is Markdown, in which HTML stays text.
     expect(page.locator(".disc.highlighted")).to_have_count(1)
     with page.expect_popup() as popup:
         click(page, "ui-demo-notes")
