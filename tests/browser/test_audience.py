@@ -78,6 +78,50 @@ def test_two_phones_predict_the_next_leader(
     shot(other, "room-phone")
 
 
+@pytest.mark.look(reduced_motion="reduce")
+def test_question_on_a_slide_waits_for_the_vote(
+    page: Page, new_page: NewPage, server: ServerProcess, phone: Phone, shot: Shot
+) -> None:
+    run = server.create_run(scenario="explore", seed=1)
+    server.play_to(run, 12)
+    steps = [{"at_us": 0, "caption": "Title", "text_only": True}, {"at_us": 10_000_000, "caption": "Healthy"}]
+    server.request("PUT", f"/api/v1/runs/{run}/talk", {"revision": 0, "talk": {"title": "T", "steps": steps}})
+    page.goto(f"{server.url}/?view=present&demo=run.{run}")
+    settled(page).keyboard.press("q")
+    dialog = page.get_by_role("dialog", name=text("audience-title"))
+    expect(dialog).to_contain_text(text("audience-slide-about"))
+    guest = phone("/join/" + dialog.get_by_text(re.compile(r"^[2-9A-Z]{5}$")).inner_text())
+    enter(guest, "Ana")
+    page.keyboard.press("Escape")
+    page.keyboard.press("PageDown")
+    expect(page.locator(".demo .caption")).to_have_text("Healthy")
+    viewer = new_page(1280, 600)
+    viewer.goto(f"{server.url}/r/{run}?view=present")
+    settled(viewer)
+
+    settled(page).keyboard.press("q")
+    shot(page, "slide-questions")
+    dialog.get_by_role("button", name=text("question-next-leader")).click()
+    guest.locator("section.asked").get_by_role("button", name="s2", exact=True).click()
+    panel = page.get_by_role("region", name=text("audience-title"))
+    expect(panel).to_contain_text(text("audience-votes", votes=1))
+    page.locator("[data-replica=s1] button").click()
+    page.keyboard.press("k")
+    expect(guest.locator("[data-replica=s1]")).to_have_attribute("data-state", "down")
+    detour = re.search(r"/r/(\w+)", settled(page).url)[1]
+    state = server.request("GET", f"/api/v1/runs/{detour}")
+    assert (detour != run, state["playing"], state["now_us"] <= 10_000_000) == (True, False, True)
+    shot(page, "slide-vote")
+
+    page.keyboard.press("PageDown")
+    expect(guest.get_by_text(text("audience-asked-wait"))).to_be_visible()
+    advance(page, server, 15)
+    expect(panel.get_by_text(re.compile(r"^✓ s\d$"))).to_be_visible()
+    page.keyboard.press("PageDown")
+    expect(page.locator(".demo .caption")).to_have_text("Healthy")
+    expect(guest.locator("section.asked")).to_have_count(0)
+
+
 def test_phone_keeps_its_node_after_a_reload(dashboard: Page, phone: Phone) -> None:
     dashboard.keyboard.press("q")
     dialog = dashboard.get_by_role("dialog", name=text("audience-title"))

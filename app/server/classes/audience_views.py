@@ -51,6 +51,16 @@ def participant_state(session: AudienceSession, person: Person) -> Payload:
     }
 
 
+def _applicable_questions(hosted: HostedSession) -> list[str]:
+    """Return the questions that suit what the audience sees. On a slide, that is a picture from the presenter's page."""
+    if not (hosted.past or hosted.following):
+        return []
+    try:
+        return [name for name, question in QUESTIONS.items() if question.options(hosted.visible_stage.state)]
+    except LookupError, TypeError:
+        return []  # The picture is malformed.
+
+
 def presenter_state(hosted: HostedSession) -> Payload:
     """Return the state of the presenter console: names, votes and assigned machines."""
     session = hosted.session
@@ -60,11 +70,7 @@ def presenter_state(hosted: HostedSession) -> Payload:
         "run": hosted.run,
         "paused": session.paused,
         "parts": session.control_enabled,
-        "questions": [
-            name
-            for name, question in QUESTIONS.items()
-            if hosted.following and question.options(hosted.stage.state)
-        ],
+        "questions": _applicable_questions(hosted),
         "asked": None
         if prediction is None
         else {**(_question_state(prediction) or {}), "votes": list(prediction.votes.items())},

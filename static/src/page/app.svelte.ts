@@ -154,6 +154,8 @@ export class AppState {
   /** A lesson keeps its run still until the reader's first command, so that they have time to act. */
   #awaitsReader = $derived(this.lesson !== undefined && this.accepted?.run !== this.meta?.run);
   heldByLesson = $derived(this.#awaitsReader && !this.exerciseUsesCards);
+  /** The audience is voting on what happens next, so a command does not start the run. */
+  isVoting = false;
   stepUnit = $state<StepUnit>('message');
   readonly toasts = new Toasts();
 
@@ -340,7 +342,7 @@ export class AppState {
     )
       await this.seek(() => this.timeline.goLive());
     const branches = this.onLessonRecording || (!this.live && this.canAct);
-    const resumes = (branches || this.#awaitsReader) && this.spotlight === null;
+    const resumes = (branches || this.#awaitsReader) && this.spotlight === null && !this.isVoting;
     if (branches && !(await continueInBranch(this))) {
       // While connected, the attempt to branch has already shown its own error.
       return this.connection === 'connected'

@@ -4,6 +4,7 @@ The presenter console: joining instructions, the participants and the session co
 -->
 <script lang="ts">
   import { onMount } from 'svelte';
+  import type { TalkStep } from '../../contract/rest.gen';
   import { course } from '../../talks/player/course.svelte';
   import { useApp } from '../../page/app.svelte';
   import Dialog from '../../widgets/Dialog.svelte';
@@ -23,9 +24,15 @@ The presenter console: joining instructions, the participants and the session co
   const inClass = $derived(app.access?.in_class === true);
   const link = $derived(session === null ? '' : joinLink(host.address || serverAddress(), session.code));
   const qrCode = $derived(encodeQrCode(link));
+  const isOnSlide = $derived(app.onLessonRecording && course.talk !== undefined);
+  const { comparison, text_only, chart } = $derived(app.talkStep ?? ({} as Partial<TalkStep>));
   onMount(() => void host.openSession(app, true, false));
 
   async function ask(question: string): Promise<void> {
+    if (isOnSlide) {
+      onclose();
+      return host.askOnSlide(app, question);
+    }
     await host.ask(app, question);
     // In presenter mode, the votes are shown beside the cluster.
     if (app.view === 'present') onclose();
@@ -57,9 +64,12 @@ The presenter console: joining instructions, the participants and the session co
     {:else}{@render invitation(session.code)}{/if}
     {#if session.asked !== null && app.view !== 'present'}<div class="asked"><Answers {session} question={session.asked} /></div>{/if}
     <h3>{formatMessage('audience', inClass ? 'poll' : 'ask')}</h3>
-    {#if app.onLessonRecording}<p>{formatMessage('audience', 'lesson-about')}</p>
+    {#if app.onLessonRecording && !isOnSlide}<p>{formatMessage('audience', 'lesson-about')}</p>
+    {:else if isOnSlide && (comparison || text_only || chart)}<p>{formatMessage('audience', 'slide-about')}</p>
     {:else if host.isElsewhere(app)}<p>{formatMessage('audience', 'elsewhere')}</p>
-    {:else}<div class="asks">{#each session.questions as question (question)}<button class="button small" onclick={() => ask(question)}>{formatMessage('question', question)}</button>{/each}</div>{/if}
+    {:else}<div class="asks">{#each session.questions as question (question)}<button class="button small" onclick={() => ask(question)}>{formatMessage('question', question)}</button>{/each}</div>
+      {#if isOnSlide}<p class="hint">{formatMessage('audience', 'slide-detour')}</p>{/if}
+    {/if}
     <label class="choice"><input type="checkbox" checked={session.parts} onchange={(event) => host.configure(app, { parts: event.currentTarget.checked })} /> {formatMessage('audience', 'give-machines')}</label>
     <label class="choice"><input type="checkbox" checked={session.paused} onchange={(event) => host.configure(app, { paused: event.currentTarget.checked })} /> {formatMessage('audience', 'pause-room')}</label>
     <label class="choice"><input type="checkbox" bind:checked={host.showNames} /> {formatMessage('audience', 'show-names')}</label>
@@ -91,6 +101,7 @@ The presenter console: joining instructions, the participants and the session co
   svg { flex: 1 1 260px; max-width: 320px; height: auto; border-radius: var(--r-2); }
   p { line-height: 1.45; font-size: var(--t-14); color: var(--ink-2); overflow-wrap: anywhere; }
   .code { font-size: var(--t-40); font-weight: 700; color: var(--ink); letter-spacing: .08em; line-height: 1.1; }
+  .hint { margin-top: 8px; }
   .warn { color: var(--bad); }
   pre { font: 500 var(--t-14) var(--font-data); padding: 8px 12px; margin: 8px 0 16px; background: var(--surface); border-radius: var(--r-1); user-select: all; }
   .choice { display: flex; align-items: center; gap: 8px; margin-top: 12px; font-size: var(--t-13); color: var(--ink); }

@@ -6,6 +6,8 @@ Keeps the audience session in step with the presenter's run, cursor and lesson. 
   import { untrack } from 'svelte';
   import { course } from '../../talks/player/course.svelte';
   import { useApp } from '../../page/app.svelte';
+  import { keys } from '../../page/keys.svelte';
+  import { slideKeys, type SlideAction } from '../../page/slide_keys';
   import type { PresenterView, Screen } from '../../wire/audience';
   import { host } from './host.svelte';
   import { latestLandmarks, lessonPoll, phoneView, questionKey, toWireLandmark } from './presenter_view';
@@ -39,6 +41,19 @@ Keeps the audience session in step with the presenter's run, cursor and lesson. 
   const isPolled = $derived(host.poll?.key === stepKey && host.poll.state === 'open');
   $effect(() => {
     if (isPolled) untrack(() => course.hideAnswer());
+  });
+
+  // Nothing plays while the audience votes on the run. During a talk, the clicker closes the vote and plays on.
+  const isVoting = $derived(host.session?.asked?.state === 'open' && host.poll === null && !host.isElsewhere(app));
+  $effect(() => {
+    if (!isVoting) return;
+    app.isVoting = true;
+    const applies = (_: string, action: SlideAction) => action === 'next' && app.onDetour;
+    const remove = untrack(() => keys.add(slideKeys(() => void app.pace({ playing: true }), applies)));
+    return () => {
+      app.isVoting = false;
+      remove();
+    };
   });
 
   function currentScreen(run: string): Screen {
@@ -75,7 +90,7 @@ Keeps the audience session in step with the presenter's run, cursor and lesson. 
     void app.beat;
     const screen = currentScreen(run);
     const isLive = app.live && !app.stored && !app.onLessonRecording;
-    const key = JSON.stringify([screen, solved, host.requested, isLive || app.timeline.cursorSeq]);
+    const key = JSON.stringify([screen, solved, host.requested, host.waiting?.run, isLive || app.timeline.cursorSeq]);
     untrack(() => void host.publish(key, () => currentView(screen, isLive)));
   });
 </script>

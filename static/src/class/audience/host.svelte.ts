@@ -1,4 +1,5 @@
 import type { AppState } from '../../page/app.svelte';
+import { continueInBranch } from '../../page/branch';
 import type { PresenterState, PresenterView } from '../../wire/audience';
 import { SessionSocket, type SessionResponse } from '../../wire/audience';
 import { isTransient } from '../../wire/transient';
@@ -20,6 +21,8 @@ class Host {
   showNames = $state(false);
   /** The key of the lesson question to ask, until the server has opened its poll. */
   requested = $state('');
+  /** A question for a new detour. The server accepts it only once it knows that the page shows that run's present. */
+  waiting = $state.raw<{ run: string; ask: () => Promise<void> }>();
   online = $derived(this.session?.people.filter(({ here }) => here).length ?? 0);
   #socket: SessionSocket | undefined;
   /** Where the session is to be opened or moved, until the server has answered. */
@@ -105,8 +108,21 @@ class Host {
   async publish(key: string, buildView: () => PresenterView): Promise<void> {
     if (this.session === null || key === this.#lastSentKey) return;
     this.#lastSentKey = key;
-    const delivered = await this.#socket?.send('moment', buildView());
+    const [view, waiting] = [buildView(), this.waiting];
+    const delivered = await this.#socket?.send('moment', view);
     if (!delivered && this.#lastSentKey === key) this.#lastSentKey = '';
+    if (!delivered || waiting === undefined || waiting !== this.waiting) return;
+    const isThere = waiting.run === view.screen?.run;
+    if (isThere && view.picture !== null) return;
+    this.waiting = undefined;
+    if (isThere) await waiting.ask();
+  }
+
+  /** Leave a slide for a paused detour from its moment, and ask a question there. */
+  async askOnSlide(app: AppState, question: string): Promise<void> {
+    if (!(await continueInBranch(app))) return;
+    await this.openSession(app);
+    this.waiting = { run: app.meta!.run, ask: () => this.ask(app, question) };
   }
 
   /** Ask a question about this page's run, which shows it to a class, or hide the question with "". */
@@ -137,6 +153,7 @@ class Host {
     this.#socket?.close();
     this.#socket = undefined;
     this.session = null;
+    this.waiting = undefined;
     this.#target = undefined;
   }
 }
