@@ -70,12 +70,48 @@ class StepSides(Struct, frozen=True, forbid_unknown_fields=True):
     states: tuple[SideState, SideState]
 
 
+class ChartLine(Struct, frozen=True, forbid_unknown_fields=True):
+    """One side of a comparison's chart. value: written at its end. points: a time, and its value if it was measured."""
+
+    label: Text
+    value: Text
+    points: Annotated[
+        list[tuple[Microseconds, Annotated[float, Meta(ge=0, le=2**53)] | None]], Meta(max_length=PERIODS_MAX)
+    ]
+
+
+class ChartMark(Struct, frozen=True, forbid_unknown_fields=True):
+    """An action. side: the one that has it, or None for both."""
+
+    at_us: Microseconds
+    label: Text
+    is_fault: bool
+    side: Literal[0, 1] | None
+
+
+class ComparisonChart(Struct, frozen=True, forbid_unknown_fields=True):
+    """One run of each side on one axis. faults: the periods in which the first has a lasting fault."""
+
+    title: Text
+    unit: Literal["ms", "rate", "count", "percent", "ratio", "cores"]
+    from_us: Microseconds
+    to_us: Microseconds
+    lines: tuple[ChartLine, ChartLine]
+    marks: Annotated[list[ChartMark], Meta(max_length=FIGURES_MAX)]
+    faults: Annotated[list[tuple[Microseconds, Microseconds]], Meta(max_length=FIGURES_MAX)]
+
+    def texts(self) -> list[Text]:
+        ends = [text for line in self.lines for text in (line.label, line.value)]
+        return [self.title, *ends, *(mark.label for mark in self.marks)]
+
+
 class StepComparison(Struct, frozen=True, forbid_unknown_fields=True):
     """The result of a What if comparison. It is copied into the step, so showing it needs neither run.
 
     sentence: the verdict. remarks: what qualifies it. simulation_version: the one that measured it.
     figures: the main one is first. verdict: the overall trend, unless an action could not be repeated.
     conclusion: a script's own wording of the verdict. A stored talk may lack price, verdict and sides.
+    chart: shown in place of the sides, where these would look alike.
     """
 
     names: tuple[Text, Text]
@@ -88,9 +124,11 @@ class StepComparison(Struct, frozen=True, forbid_unknown_fields=True):
     verdict: Annotated[str, Meta(max_length=20)] | UnsetType = UNSET
     sides: StepSides | UnsetType = UNSET
     conclusion: Text | UnsetType = UNSET
+    chart: ComparisonChart | UnsetType = UNSET
 
     def texts(self) -> list[Text]:
         rows = [text for one in self.figures for text in (one.label, *one.texts, one.remark)]
+        rows += self.chart.texts() if self.chart else []
         return [*self.names, self.sentence, self.remarks, self.price or "", self.conclusion or "", *rows]
 
 

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 
 import msgspec
 
-from app.experiments.repeat.fairness import Pairs
+from app.experiments.repeat.fairness import SLOWDOWN, Pairs
 from app.experiments.repeat.inputs import differing_inputs, distinct_changes, meaning, side_names
 from app.experiments.repeat.judgement import Judgement
 from app.experiments.repeat.plan import Plain
@@ -22,6 +22,8 @@ from app.i18n import translate
 from app.server.repeat.links import Link
 
 INPUTS_MAX = 200
+_UNDRAWN_FIGURES = (SLOWDOWN, "operation_mean_us", "request_mean_us", "failed_requests", "unanswered_operations")
+"""A picture of one moment shows neither latency nor how many requests failed."""
 
 
 def describe(link: Link, pairs: Pairs, is_final: bool, names: list[str]) -> Plain:
@@ -42,6 +44,7 @@ def describe(link: Link, pairs: Pairs, is_final: bool, names: list[str]) -> Plai
         conclusion.notes.append(translate("repeat-note-inputs"))
     conclusion.notes += _notes(link, names)
     figure = conclusion.figures[0].name
+    machines = [plan.scenario().machines for plan in plans]
     described: Plain = msgspec.to_builtins(conclusion) | timeline(link, figure)
     return described | {
         "names": names,
@@ -52,6 +55,8 @@ def describe(link: Link, pairs: Pairs, is_final: bool, names: list[str]) -> Plai
         "source_until_us": link.source_until_us,
         "episode": link.episode,
         "change": None if link.is_swapped else msgspec.to_builtins(link.change, str_keys=True),
+        "main_figure": shown.main.name,
+        "looks_alike": shown.main.name in _UNDRAWN_FIGURES and machines[0] == machines[1],
         "is_pending": any(side.outcome.is_pending(link.subject) for side in link.sides),
     }
 

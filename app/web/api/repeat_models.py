@@ -220,7 +220,8 @@ class RunComparison(fields_of(Conclusion, "figures"), PairTimeline):  # type: ig
     figures: over the `done` seeds, or for the two runs themselves if there are none.
     change: set if the second run repeats `source` up to `source_until_us`. episode: the one that was asked about.
     label: the verdict in a few words. fate: what became of the subject. effects: the rest of `sentence`.
-    price: what the design adds.
+    price: what the design adds. main_figure: the name of the figure that it is about.
+    looks_alike: the stages have the same machines and cannot show that figure, so a chart tells more.
     has_runs, has_source: these runs are still stored. is_pending: the subject could still end in one of them.
     """
 
@@ -232,6 +233,8 @@ class RunComparison(fields_of(Conclusion, "figures"), PairTimeline):  # type: ig
     has_runs: bool
     has_source: bool
     is_pending: bool
+    main_figure: str
+    looks_alike: bool
     episode: int | None
     simulation_version: int
     source: str

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Any
+from typing import Any, Literal
 
 import msgspec
 from flask import Response, jsonify, make_response, request
@@ -57,6 +57,35 @@ class StepSides(BaseModel):
     states: list[SideState]
 
 
+class ChartLine(BaseModel):
+    """One side of a comparison's chart. value: written at its end. points: (at_us, value), with null for a gap."""
+
+    label: Text
+    value: Text
+    points: list[tuple[int, float | None]]
+
+
+class ChartMark(BaseModel):
+    """An action. side: the one that has it, or null for both."""
+
+    at_us: int
+    label: Text
+    is_fault: bool
+    side: int | None
+
+
+class ComparisonChart(BaseModel):
+    """One run of each side on one axis. faults: (from_us, to_us) of the first side's lasting faults."""
+
+    title: Text
+    unit: Literal["ms", "rate", "count", "percent", "ratio", "cores"]
+    from_us: int
+    to_us: int
+    lines: list[ChartLine]
+    marks: list[ChartMark]
+    faults: list[tuple[int, int]]
+
+
 class StepComparison(BaseModel):
     """A copy of the result of a What if comparison. sentence: the verdict. remarks: what qualifies it."""
 
@@ -70,6 +99,7 @@ class StepComparison(BaseModel):
     verdict: str = ""
     sides: StepSides | None = None
     conclusion: Text = ""
+    chart: ComparisonChart | None = None
 
 
 class StepSubject(BaseModel):

@@ -194,6 +194,21 @@ export interface ChallengeResult {
   state: 'playing' | 'won' | 'missed' | 'void';
 }
 
+/** One side of a comparison's chart. value: written at its end. points: (at_us, value), with null for a gap. */
+export interface ChartLine {
+  label: string | Readonly<Record<string, string>>;
+  points: readonly (readonly [number, number | null])[];
+  value: string | Readonly<Record<string, string>>;
+}
+
+/** An action. side: the one that has it, or null for both. */
+export interface ChartMark {
+  at_us: number;
+  is_fault: boolean;
+  label: string | Readonly<Record<string, string>>;
+  side: number | null;
+}
+
 /** A check that always runs. source: where the property is defined. */
 export interface CheckModel {
   check: string;
@@ -340,6 +355,17 @@ export interface ComparedFigure {
   texts: readonly string[];
   trend: 'better' | 'worse' | 'higher' | 'lower' | 'unclear' | 'same' | 'open' | 'incomparable' | 'not-exercised' | null;
   values: readonly (readonly (number | null)[])[];
+}
+
+/** One run of each side on one axis. faults: (from_us, to_us) of the first side's lasting faults. */
+export interface ComparisonChart {
+  faults: readonly (readonly [number, number])[];
+  from_us: number;
+  lines: readonly ChartLine[];
+  marks: readonly ChartMark[];
+  title: string | Readonly<Record<string, string>>;
+  to_us: number;
+  unit: 'ms' | 'rate' | 'count' | 'percent' | 'ratio' | 'cores';
 }
 
 export interface ComparisonList {
@@ -1951,7 +1977,8 @@ export interface RunChange {
  * figures: over the `done` seeds, or for the two runs themselves if there are none.
  * change: set if the second run repeats `source` up to `source_until_us`. episode: the one that was asked about.
  * label: the verdict in a few words. fate: what became of the subject. effects: the rest of `sentence`.
- * price: what the design adds.
+ * price: what the design adds. main_figure: the name of the figure that it is about.
+ * looks_alike: the stages have the same machines and cannot show that figure, so a chart tells more.
  * has_runs, has_source: these runs are still stored. is_pending: the subject could still end in one of them.
  */
 export interface RunComparison {
@@ -1970,6 +1997,8 @@ export interface RunComparison {
   inputs: readonly DifferingInput[];
   is_pending: boolean;
   label: string;
+  looks_alike: boolean;
+  main_figure: string;
   names: readonly string[];
   notes: readonly string[];
   omitted_inputs: number;
@@ -2505,6 +2534,7 @@ export interface StepChart {
 
 /** A copy of the result of a What if comparison. sentence: the verdict. remarks: what qualifies it. */
 export interface StepComparison {
+  chart?: ComparisonChart | null;
   conclusion?: string | Readonly<Record<string, string>>;
   figures: readonly StepFigure[];
   names: readonly (string | Readonly<Record<string, string>>)[];

@@ -13,6 +13,7 @@ import { firstSeeds } from '../page/repeat';
 import { deleteJson, getJson, postJson, runPath } from '../wire/rest';
 import { poll, retryWithBackoff } from '../wire/retry';
 import { sessionStore } from '../wire/storage';
+import { chartRequest, loadChart, type ChartRequest } from './comparison_chart';
 
 const RECENT_KEY = 'synod-recent-comparisons';
 const [RECENT_MAX, POLL_MS] = [5, 400];
@@ -34,8 +35,8 @@ const copyOf = (result: RunComparison): StepComparison => ({
   })),
 });
 
-/** A result, the run that it repeats with a change, and the route of its recorded states, which are fetched only for a step. */
-type Seen = StepComparison & { source?: string; sidesPath?: string };
+/** A result, the run that it repeats with a change, and the route of its recorded states or its chart, which are fetched only for a step. */
+type Seen = StepComparison & { source?: string; sidesPath?: string; chartRequest?: ChartRequest };
 
 function seenOf(result: RunComparison, runs: readonly string[]): Seen {
   const figure = result.figures[0]?.name ?? '';
@@ -45,13 +46,16 @@ function seenOf(result: RunComparison, runs: readonly string[]): Seen {
   return {
     ...copyOf(result),
     source: result.change ? result.source : '',
+    ...(result.looks_alike && { chartRequest: chartRequest(result, runs) }),
     sidesPath: `${runPath(runs[0]!)}/sides/${encodeURIComponent(runs[1]!)}?${query}`,
   };
 }
 
-/** Add the state of each side. If a run has been deleted, the step shows its figure alone. */
-export async function withSides({ sidesPath, ...comparison }: Seen): Promise<StepComparison> {
+/** Add the chart, or else the state of each side. If a run has been deleted, the step shows its figure alone. */
+export async function withSides({ sidesPath, chartRequest: request, ...comparison }: Seen): Promise<StepComparison> {
   delete comparison.source;
+  const chart = request && (await retryWithBackoff(() => loadChart(request)).catch(() => undefined));
+  if (chart) return { ...comparison, chart };
   if (sidesPath === undefined) return comparison;
   const found = await retryWithBackoff(() => getJson<DraftSides>(sidesPath)).catch(() => undefined);
   return found?.sides ? { ...comparison, sides: found.sides } : comparison;

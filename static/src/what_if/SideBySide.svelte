@@ -20,6 +20,8 @@ Two runs on one clock: an iframe for each, a shared time bar, and the verdict on
   import type { Timeline } from '../history/timeline';
   import { formatMessage, spanText, ui } from '../i18n';
   import ChangeDialog from '../dialogs/ChangeDialog.svelte';
+  import { chartRequest } from '../talks/comparison_chart';
+  import BothSides from './BothSides.svelte';
   import ClockBar from './ClockBar.svelte';
   import { Comparison } from './comparison.svelte';
   import Endings from './Endings.svelte';
@@ -83,6 +85,8 @@ Two runs on one clock: an iframe for each, a shared time bar, and the verdict on
   const suggestedTopic = $derived(result?.has_pods ? 'pods' : 'votes');
   let focus = $state(linked.focus === 'both' ? undefined : linked.focus);
   const topic = $derived(focus ? (focus === 'kubernetes' ? 'pods' : 'votes') : suggestedTopic);
+  let choseChart = $state(linked.options.chart ? true : linked.focus && linked.focus !== 'both' ? false : undefined);
+  const showsChart = $derived(result !== undefined && hasRuns && (choseChart ?? (result.looks_alike && !write)));
   const openingUs = $derived(shown?.parts_us ?? (difference && Math.max(0, difference.at_us - LEAD_IN_US)));
   /** The bar leaves out the idle minutes before the first action. */
   const fromUs = $derived.by(() => {
@@ -132,7 +136,7 @@ Two runs on one clock: an iframe for each, a shared time bar, and the verdict on
     at: atUs === undefined ? undefined : { us: atUs },
     curves: curves.selected,
     focus,
-    options: { seed: String(watched?.seed ?? linkedSeed ?? ''), outcome: String(write ?? '') },
+    options: { seed: String(watched?.seed ?? linkedSeed ?? ''), outcome: String(write ?? ''), chart: choseChart ? '1' : '' },
   });
   keepAddress(() => describe(linkedUs ?? (playing || (void us, !clock.userChoseTime) ? undefined : us)));
 
@@ -218,6 +222,11 @@ Two runs on one clock: an iframe for each, a shared time bar, and the verdict on
     for (const frame of frames) frame?.contentWindow?.postMessage({ curves: [...selected] }, location.origin);
   }
 
+  function choose(view: string): void {
+    choseChart = view === 'chart';
+    focus = choseChart ? undefined : view === 'pods' ? 'kubernetes' : 'consensus';
+  }
+
   function seek(to: number): void {
     clock.seek(to);
     sync();
@@ -258,15 +267,16 @@ Two runs on one clock: an iframe for each, a shared time bar, and the verdict on
       <select
         class="button"
         aria-label={compareText('emphasis')}
-        bind:value={() => topic, (one) => (focus = one === 'pods' ? 'kubernetes' : 'consensus')}
+        bind:value={() => (showsChart ? 'chart' : topic), choose}
       >
         <option value="votes">{formatMessage('work', 'focus-consensus')}</option>
         <option value="pods">{formatMessage('work', 'focus-kubernetes')}</option>
+        {#if result}<option value="chart">{compareText('chart')}</option>{/if}
       </select>
       <button class="button" onclick={() => (dialog = 'share')}>{ui('nav-share')}</button>
       <a class="button quiet" href={runUrl(home)}>{ui('close')}</a>
     </Navigation>
-    <main aria-label={ui('side-by-side-title')}>
+    <main class={{ charted: showsChart }} aria-label={ui('side-by-side-title')}>
       {#each runs as run, side (side)}
         <section aria-label={names[side]}>
           <header>
@@ -304,6 +314,7 @@ Two runs on one clock: an iframe for each, a shared time bar, and the verdict on
               ></iframe>{/if}{/key}
         </section>
       {/each}
+      {#if showsChart}<BothSides request={chartRequest(result!, runs, shown)} verdict={result!.verdict} {us} />{/if}
     </main>
     <ClockBar {us} {fromUs} toUs={endUs} {playing} onplay={play} onseek={seek}>
       <Lanes
@@ -368,6 +379,18 @@ Two runs on one clock: an iframe for each, a shared time bar, and the verdict on
     grid-template-columns: repeat(2, minmax(0, 1fr));
     gap: 1px;
     background: var(--line);
+  }
+  /* The frames stay loaded, because they drive the clock. */
+  .charted {
+    position: relative;
+    grid-template-rows: auto minmax(0, 1fr);
+    background: none;
+  }
+  .charted iframe {
+    position: absolute;
+    width: 50%;
+    height: 100%;
+    visibility: hidden;
   }
   section {
     display: flex;

@@ -29,6 +29,25 @@ compare-changed = what if
 compare-continue = Continue from here
 compare-progress = Simulating…
 compare-ending-late = This run's summary is not ready. Reload the page to try again.
+compare-chart = Chart
+compare-chart-changed = With the change
+compare-chart-first = First run
+compare-chart-second = Second run
+compare-chart-total = { $value } in all
+compare-chart-write-p50 = Median time for a write
+compare-chart-read-p50 = Median time for a read
+compare-chart-request-p50 = Median time for a request to { $service }
+compare-chart-requests-failed = Failed requests to { $service } per second
+compare-chart-writes-lost = Unanswered writes per second
+compare-chart-reads-lost = Unanswered reads per second
+compare-chart-unsent = Unsent operations per second
+compare-chart-description = { $title }, on both sides: { $sides }.
+compare-chart-method = The chart shows one run of each side{ $unit ->
+    [ms] , labelled with the median of its last quarter
+   *[other] {""}
+  }.
+compare-chart-loading = Loading the chart…
+compare-chart-empty = These runs have no measurements to draw.
 compare-stop = Stop
 compare-start = Try { $total } seeds
 compare-watch = Watch one seed…

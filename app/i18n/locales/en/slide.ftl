@@ -6,6 +6,7 @@ slide-method = Figures: mean of { $seeds } { $seeds ->
    *[other] runs
   }.
 slide-moment = Pictures: one run, at { $at } s.
+slide-chart-figure = { $label }: { $old } against { $new }, over { $seeds } runs.
 slide-marks = Each mark is one run.
 slide-version = Measured with simulation version { $version }
 slide-price = The price: { $price }.

@@ -29,6 +29,25 @@ compare-changed = 假设情况
 compare-continue = 从这里继续
 compare-progress = 正在模拟…
 compare-ending-late = 此运行的摘要尚未就绪。请刷新页面重试。
+compare-chart = 图表
+compare-chart-changed = 修改后
+compare-chart-first = 第一次运行
+compare-chart-second = 第二次运行
+compare-chart-total = 共 { $value } 个
+compare-chart-write-p50 = 写入耗时中位数
+compare-chart-read-p50 = 读取耗时中位数
+compare-chart-request-p50 = { $service } 的请求耗时中位数
+compare-chart-requests-failed = { $service } 每秒失败的请求
+compare-chart-writes-lost = 每秒未获响应的写入
+compare-chart-reads-lost = 每秒未获响应的读取
+compare-chart-unsent = 每秒未发出的操作
+compare-chart-description = 两侧的{ $title }：{ $sides }。
+compare-chart-method = 图表显示两侧各一次运行{ $unit ->
+    [ms] ，标注的是最后四分之一时段的中位数
+   *[other] {""}
+  }。
+compare-chart-loading = 正在加载图表…
+compare-chart-empty = 这两次运行没有可绘制的测量值。
 compare-stop = 停止
 compare-start = 试验 { $total } 个种子
 compare-watch = 观看一个种子…

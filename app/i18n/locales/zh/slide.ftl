@@ -3,6 +3,7 @@ slide-go-to = 跳到某一步
 slide-play = 播放
 slide-method = 数字：{ $seeds } 次运行的平均值。
 slide-moment = 图：一次运行的第 { $at } 秒。
+slide-chart-figure = { $label }：{ $old } 对 { $new }，取自 { $seeds } 次运行。
 slide-marks = 每个标记是一次运行。
 slide-version = 由模拟版本 { $version } 测得
 slide-price = 代价：{ $price }。

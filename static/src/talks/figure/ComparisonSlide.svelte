@@ -1,13 +1,15 @@
 <!--
 @component
-A step's What if comparison: each side's cluster and main figure, then the verdict and its price. Without recorded states, the figure is a bar
+A step's What if comparison: each side's cluster and main figure or a chart of both, then the verdict and its price. Without recorded states, the figure is a bar
 with a mark for each seed.
 -->
 <script lang="ts">
   import type { StepComparison } from '../../contract/rest.gen';
+  import { compareText } from '../../page/repeat';
   import { slideText } from '../slide';
   import { textOf } from '../talk';
   import { seconds } from '../../geometry/time_text';
+  import Overlay from './Overlay.svelte';
   import Side from './Side.svelte';
 
   let { comparison }: { comparison: StepComparison } = $props();
@@ -18,6 +20,7 @@ with a mark for each seed.
     figures,
     remarks,
     sides,
+    chart,
     simulation_version: version,
   } = $derived(comparison);
   const figure = $derived(figures[0]);
@@ -36,6 +39,7 @@ with a mark for each seed.
 </script>
 
 <div class="comparison" data-comparison>
+  {#if chart}<div class="overlay"><Overlay {chart} verdict={comparison.verdict} /></div>{:else}
   <div class={['sides', { bars: !sides }]}>
     {#each names as name, side (side)}
       <div class={['card', { good: winner === side, bad: winner === 1 - side }]}>
@@ -62,11 +66,16 @@ with a mark for each seed.
         {/if}
       </div>
     {/each}
-  </div>
+  </div>{/if}
   <p class="verdict"><b>{conclusion || verdict}</b> {price && slideText('price', { price })}</p>
   <p class="method" title={slideText('version', { version })}>
-    {slideText('method', { seeds })}
-    {sides ? slideText('moment', { at: seconds(sides.at_us, 1) }) : slideText('marks')}
+    {#if chart}
+      {figure && slideText('chart-figure', { label, seeds, old: textOf(figure.texts[0]!), new: textOf(figure.texts[1]!) })}
+      {compareText('chart-method', { unit: chart.unit })}
+    {:else}
+      {slideText('method', { seeds })}
+      {sides ? slideText('moment', { at: seconds(sides.at_us, 1) }) : slideText('marks')}
+    {/if}
     {textOf(remarks)}
   </p>
 </div>
@@ -86,6 +95,11 @@ with a mark for each seed.
     gap: 1.4em;
     min-height: 0;
     margin-block: 0.3em 0.6em;
+  }
+  .overlay {
+    flex: 1;
+    min-height: 10em;
+    margin-block: 1em 1.2em;
   }
   .card {
     padding: 0.6em 1.2em 0.7em;
