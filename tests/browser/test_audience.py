@@ -11,7 +11,7 @@ from playwright.sync_api import Page, expect
 from tests.browser.conftest import NewPage, Shot
 from tests.browser.dashboard import Dashboard
 from tests.browser.messages import text
-from tests.browser.settling import advance, settled
+from tests.browser.settling import advance, settled, shown_run
 from tests.support.server import ServerProcess
 
 pytestmark = pytest.mark.run(scenario="classroom")
@@ -96,8 +96,9 @@ def test_question_on_a_slide_waits_for_the_vote(
     page.keyboard.press("PageDown")
     expect(page.locator(".demo .caption")).to_have_text("Healthy")
     viewer = new_page(1280, 600)
-    viewer.goto(f"{server.url}/r/{run}?view=present")
-    settled(viewer)
+    viewer.goto(f"{server.url}/r/{run}")
+    viewer.get_by_role("button", name=text("ui-moved-there")).click()
+    expect(viewer.locator(".demo .caption")).to_have_text("Healthy")
 
     settled(page).keyboard.press("q")
     shot(page, "slide-questions")
@@ -108,7 +109,8 @@ def test_question_on_a_slide_waits_for_the_vote(
     page.locator("[data-replica=s1] button").click()
     page.keyboard.press("k")
     expect(guest.locator("[data-replica=s1]")).to_have_attribute("data-state", "down")
-    detour = re.search(r"/r/(\w+)", settled(page).url)[1]
+    expect(viewer.locator(".demo")).to_contain_text(text("ui-demo-detour", step=2))
+    detour = shown_run(settled(page))
     state = server.request("GET", f"/api/v1/runs/{detour}")
     assert (detour != run, state["playing"], state["now_us"] <= 10_000_000) == (True, False, True)
     shot(page, "slide-vote")

@@ -8,7 +8,11 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.browser.boxes import box_of
+from tests.browser.header import go_to
 from tests.browser.messages import text
+from tests.browser.settling import settled
+
+HAS_INK = "canvas => canvas.getContext('2d').getImageData(0, 0, canvas.width, canvas.height).data.some(Boolean)"
 
 
 @pytest.mark.look(width=1366, height=650)
@@ -69,3 +73,52 @@ def test_change_gets_a_verdict_and_a_seed_is_watched_and_continued(page, server,
     page.wait_for_url("**/r/*")
     expect(page.locator("[data-replica]")).to_have_count(5)
     assert server.request("GET", f"/api/v1/runs/{page.url.split('/r/')[1][:8]}")["seed"] == 7
+
+
+@pytest.mark.look(width=1366, height=768)
+@pytest.mark.patient
+@pytest.mark.real_time
+def test_slowdown_is_one_chart_side_by_side_on_a_slide_and_offline(page, new_page, server, shot, tmp_path):
+    run = server.create_run(scenario="etcd", seed=1, settings={"replicas": 5})
+    server.play_to(run, 20)
+    command = {"type": "slow-disk", "node": "s4", "times": 300}
+    server.request("POST", f"/api/v1/runs/{run}/commands", {"id": "slow", "command": command})
+    server.play_to(run, 60)
+    page.goto(f"{server.url}/what-if/{run}")
+    row = page.get_by_role("row", name=re.compile("Move the leadership"))
+    expect(row).to_contain_text(text("repeat-label-better"))
+    expect(page.get_by_role("progressbar")).to_have_count(0)
+    shot(page, "slowdown-list")
+    row.get_by_role("button", name=text("compare-show")).click()
+
+    chart = page.get_by_role("img", name=text("compare-chart-write-p50"))
+    expect(chart).to_have_accessible_name(re.compile(r"stays \d{3} ms.+moves at 25 s \d(\.\d+)? ms"))
+    expect(page.locator("[data-verdict=better]")).to_be_visible()
+    expect(chart.locator("canvas")).to_be_in_viewport()
+    shot(page, "slowdown-beside")
+    page.get_by_role("combobox", name=text("compare-emphasis")).select_option("votes")
+    expect(page.frame_locator("iframe").first.locator("[data-replica=s4]")).to_be_visible()
+
+    page.goto(f"{server.url}/r/{run}")
+    go_to(page, "ui-present")
+    page.get_by_role("button", name=text("ui-demo-make-this"), exact=True).click()
+    page.get_by_role("option").last.click()
+    expect(page.locator(".stage [data-comparison] canvas")).to_be_visible()
+    shot(settled(page), "slowdown-editor")
+    page.get_by_role("button", name=text("ui-nav-share"), exact=True).click()
+    with page.expect_download() as saved:
+        page.get_by_role("link", name=text("ui-share-download", file="HTML")).click()
+    saved.value.save_as(tmp_path / "talk.html")
+
+    offline = new_page(1366, 768, offline=True)
+    offline.goto((tmp_path / "talk.html").as_uri())
+    settled(offline).evaluate("dispatchEvent(new Event('beforeprint'))")
+    offline.emulate_media(media="print")
+    printed = offline.locator(".printout [data-comparison] canvas")
+    expect(printed).to_be_visible()
+    assert printed.evaluate(HAS_INK)
+    offline.evaluate("dispatchEvent(new Event('afterprint'))")
+    offline.emulate_media(media="screen")
+    offline.keyboard.press("End")
+    expect(offline.locator("[data-comparison] canvas")).to_be_visible()
+    shot(settled(offline), "slowdown-slide")

@@ -13,7 +13,7 @@ const OPTION_NAMES = [
   // State and Log
   ...['find', 'heat', 'filter', 'raw'],
   // The stage, and a comparison
-  ...['stage', 'hide', 'follow', 'seed', 'outcome', 'chart'],
+  ...['stage', 'hide', 'follow', 'seed', 'outcome'],
 ] as const;
 export type ViewOptions = Partial<Record<(typeof OPTION_NAMES)[number], string>>;
 

@@ -4,7 +4,7 @@ The presenter console: joining instructions, the participants and the session co
 -->
 <script lang="ts">
   import { onMount } from 'svelte';
-  import type { TalkStep } from '../../contract/rest.gen';
+  import { hasMoment, hasRange } from '../../talks/slide';
   import { course } from '../../talks/player/course.svelte';
   import { useApp } from '../../page/app.svelte';
   import Dialog from '../../widgets/Dialog.svelte';
@@ -25,7 +25,7 @@ The presenter console: joining instructions, the participants and the session co
   const link = $derived(session === null ? '' : joinLink(host.address || serverAddress(), session.code));
   const qrCode = $derived(encodeQrCode(link));
   const isOnSlide = $derived(app.onLessonRecording && course.talk !== undefined);
-  const { comparison, text_only, chart } = $derived(app.talkStep ?? ({} as Partial<TalkStep>));
+  const hidesStage = $derived(app.talkStep !== undefined && (!hasMoment(app.talkStep) || hasRange(app.talkStep)));
   onMount(() => void host.openSession(app, true, false));
 
   async function ask(question: string): Promise<void> {
@@ -65,7 +65,7 @@ The presenter console: joining instructions, the participants and the session co
     {#if session.asked !== null && app.view !== 'present'}<div class="asked"><Answers {session} question={session.asked} /></div>{/if}
     <h3>{formatMessage('audience', inClass ? 'poll' : 'ask')}</h3>
     {#if app.onLessonRecording && !isOnSlide}<p>{formatMessage('audience', 'lesson-about')}</p>
-    {:else if isOnSlide && (comparison || text_only || chart)}<p>{formatMessage('audience', 'slide-about')}</p>
+    {:else if isOnSlide && hidesStage}<p>{formatMessage('audience', 'slide-about')}</p>
     {:else if host.isElsewhere(app)}<p>{formatMessage('audience', 'elsewhere')}</p>
     {:else}<div class="asks">{#each session.questions as question (question)}<button class="button small" onclick={() => ask(question)}>{formatMessage('question', question)}</button>{/each}</div>
       {#if isOnSlide}<p class="hint">{formatMessage('audience', 'slide-detour')}</p>{/if}
