@@ -25,6 +25,7 @@ Format = Literal["markdown"]
 Part = Literal["replicas", "log", "compute", "workloads"]
 Name = Annotated[str, Meta(max_length=320)]
 Microseconds = Annotated[int, Meta(ge=0, le=2**53)]
+Periods = Annotated[list[tuple[Microseconds, Microseconds]], Meta(max_length=PERIODS_MAX)]
 SeedValues = Annotated[list[Annotated[int, Meta(ge=0, le=2**53)] | None], Meta(max_length=SEEDS_MAX)]
 
 
@@ -71,13 +72,17 @@ class StepSides(Struct, frozen=True, forbid_unknown_fields=True):
 
 
 class ChartLine(Struct, frozen=True, forbid_unknown_fields=True):
-    """One side of a comparison's chart. value: written at its end. points: a time, and its value if it was measured."""
+    """One side of a comparison's chart. value: written at its end. points: a time, and its value if it was measured.
+
+    outages: the periods across which no line is drawn.
+    """
 
     label: Text
     value: Text
     points: Annotated[
         list[tuple[Microseconds, Annotated[float, Meta(ge=0, le=2**53)] | None]], Meta(max_length=PERIODS_MAX)
     ]
+    outages: Periods
 
 
 class ChartMark(Struct, frozen=True, forbid_unknown_fields=True):
@@ -98,7 +103,7 @@ class ComparisonChart(Struct, frozen=True, forbid_unknown_fields=True):
     to_us: Microseconds
     lines: tuple[ChartLine, ChartLine]
     marks: Annotated[list[ChartMark], Meta(max_length=FIGURES_MAX)]
-    faults: Annotated[list[tuple[Microseconds, Microseconds]], Meta(max_length=FIGURES_MAX)]
+    faults: Periods
 
     def texts(self) -> list[Text]:
         ends = [text for line in self.lines for text in (line.label, line.value)]

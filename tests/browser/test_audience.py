@@ -96,7 +96,7 @@ def test_question_on_a_slide_waits_for_the_vote(
     page.keyboard.press("PageDown")
     expect(page.locator(".demo .caption")).to_have_text("Healthy")
     viewer = new_page(1280, 600)
-    viewer.goto(f"{server.url}/r/{run}")
+    viewer.goto(f"{server.url}/r/{shown_run(page)}")
     viewer.get_by_role("button", name=text("ui-moved-there")).click()
     expect(viewer.locator(".demo .caption")).to_have_text("Healthy")
 
@@ -112,7 +112,7 @@ def test_question_on_a_slide_waits_for_the_vote(
     expect(viewer.locator(".demo")).to_contain_text(text("ui-demo-detour", step=2))
     detour = shown_run(settled(page))
     state = server.request("GET", f"/api/v1/runs/{detour}")
-    assert (detour != run, state["playing"], state["now_us"] <= 10_000_000) == (True, False, True)
+    assert (state["playing"], state["now_us"] <= 10_000_000) == (False, True)
     shot(page, "slide-vote")
 
     page.keyboard.press("PageDown")

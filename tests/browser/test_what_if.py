@@ -97,7 +97,7 @@ def test_slowdown_is_one_chart_side_by_side_on_a_slide_and_offline(page, new_pag
     expect(chart.locator("canvas")).to_be_in_viewport()
     shot(page, "slowdown-beside")
     page.get_by_role("combobox", name=text("compare-emphasis")).select_option("votes")
-    expect(page.frame_locator("iframe").first.locator("[data-replica=s4]")).to_be_visible()
+    expect(page.frame_locator("iframe").first.locator("button[data-node=s4]")).to_be_visible()
 
     page.goto(f"{server.url}/r/{run}")
     go_to(page, "ui-present")

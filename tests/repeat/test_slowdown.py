@@ -4,12 +4,14 @@ from __future__ import annotations
 
 import pytest
 
+from app.consensus.client import OperationEnded
 from app.experiments.repeat.change import Change, Transfer, validated
 from app.experiments.repeat.fairness import SLOWDOWN
 from app.experiments.repeat.judgement import Judgement
 from app.experiments.repeat.plan import RepeatError
 from app.experiments.repeat.remedy_list import describe_list
 from app.experiments.repeat.text import conclude
+from app.i18n import span_text
 from app.vocabulary.ids import MS, SECOND
 from tests.support.repetition import WhatIf, described, leader, plan, scripted, unanimous
 
@@ -33,6 +35,19 @@ def test_slow_leader_is_judged_by_latency_and_cured_by_moving_the_leadership(tim
     found = remedy(what_if, "move-leader")
     assert (found.main.name, found.verdict) == (SLOWDOWN, "better")
     assert described(found).price.startswith("someone must notice the slow leader; no leader for ")
+
+
+def test_heading_states_the_latency_that_the_log_has() -> None:
+    run = scripted([slow_disk(300)], 40, {"replicas": 5}, "etcd")
+    what_if = WhatIf(run, settles=False)
+    latencies_us = [
+        entry.event.latency_us
+        for entry in run.entries
+        if type(entry.event) is OperationEnded and entry.at_us >= 5 * SECOND
+    ]
+    heading = describe_list(what_if.question, what_if.baseline, [])["subject"]
+    mean = span_text(sum(latencies_us) // len(latencies_us))
+    assert heading.endswith(f"slower at 5.0 s, and operations then took {mean} on average in this run.")
 
 
 def test_handover_that_ends_a_slowdown_is_not_the_subject() -> None:

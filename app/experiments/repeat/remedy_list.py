@@ -125,7 +125,11 @@ def describe_list(question: Question, baseline: Baseline | None, rows: list[Plai
 
 def _heading(question: Question, baseline: Baseline) -> str:
     text, plan = translate("repeat-list-work"), baseline.plan
-    if baseline.subject:
+    if baseline.subject and baseline.subject.is_slowdown:
+        cause = cause_text(baseline.subject.episode.origins[0], plan.scenario().protocol)
+        mean_us = baseline.outcome.figures["slowed_operation_us"]
+        text = translate("repeat-list-slowdown", cause=cause, mean_us=mean_us)
+    elif baseline.subject:
         lead, protocol = baseline.subject.episode, plan.scenario().protocol
         # A subject that the baseline did not show again is the original's, and is known only until its end.
         is_original = baseline.episodes is question.episodes or lead not in baseline.episodes

@@ -63,6 +63,7 @@ class ChartLine(BaseModel):
     label: Text
     value: Text
     points: list[tuple[int, float | None]]
+    outages: list[tuple[int, int]]
 
 
 class ChartMark(BaseModel):

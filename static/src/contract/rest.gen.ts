@@ -197,6 +197,7 @@ export interface ChallengeResult {
 /** One side of a comparison's chart. value: written at its end. points: (at_us, value), with null for a gap. */
 export interface ChartLine {
   label: string | Readonly<Record<string, string>>;
+  outages: readonly (readonly [number, number])[];
   points: readonly (readonly [number, number | null])[];
   value: string | Readonly<Record<string, string>>;
 }

@@ -19,7 +19,7 @@ export interface ChartRequest {
 }
 
 const POINTS = 60;
-const [MARKS_MAX, FAULTS_MAX] = [12, 20];
+const [MARKS_MAX, PERIODS_MAX] = [12, 200];
 const LABEL_EM_MAX = 14;
 /** The healthy time before the first action is at least this long, and otherwise half of the time after it. */
 const LEAD_IN_US = 5_000_000;
@@ -74,6 +74,21 @@ export function pointsOf(series: Series, metric: string, gaps: Gaps): [number, n
   });
 }
 
+function periodsOf({ spans }: Series, kind: 'fault' | 'outage', gaps: Gaps): [number, number][] {
+  return spans
+    .filter((span) => span.kind === kind)
+    .slice(0, PERIODS_MAX)
+    .map(({ from_us, to_us }) => [clockUs(gaps, from_us), clockUs(gaps, to_us)]);
+}
+
+/** Name an action. A transfer of the leadership that succeeded is named by its result. */
+function labelOf(mark: Series['marks'][number], all: Series['marks']): string {
+  const { node } = mark.arguments as { node?: string };
+  const next = all.find(({ kind, seq }) => kind === 'leader' && seq > mark.seq);
+  const tookOver = mark.message.endsWith('transfer-leadership') && next?.arguments.node === node;
+  return tookOver ? compareText('chart-takes-over', { node: node! }) : markText(mark);
+}
+
 /** Return the actions of both sides, faults first. One that both have appears once, without a side. */
 export function marksOf(sides: readonly Series[], gaps: readonly Gaps[]): ComparisonChart['marks'] {
   const [first, second] = sides.map(({ marks }, side) =>
@@ -81,7 +96,7 @@ export function marksOf(sides: readonly Series[], gaps: readonly Gaps[]): Compar
       .filter(({ kind }) => kind === 'action')
       .map((mark) => ({
         at_us: clockUs(gaps[side] ?? [], mark.at_us),
-        label: markText(mark),
+        label: labelOf(mark, marks),
         is_fault: mark.is_fault,
         side,
       })),
@@ -128,11 +143,9 @@ export async function loadChart(request: ChartRequest): Promise<ComparisonChart 
       label: labels[side]!,
       value: value && unit === 'rate' ? compareText('chart-total', { value }) : value,
       points: pointsOf(series, metric, gaps[side] ?? []).filter(([atUs]) => atUs >= fromUs),
+      outages: periodsOf(series, 'outage', gaps[side] ?? []),
     };
   });
-  const faults = sides[0]!.spans
-    .filter(({ kind }) => kind === 'fault')
-    .map((span): [number, number] => [clockUs(gaps[0] ?? [], span.from_us), clockUs(gaps[0] ?? [], span.to_us)]);
   const [name = ''] = metric.split('.');
   const scope = metric.slice(name.length + 1);
   return {
@@ -142,6 +155,6 @@ export async function loadChart(request: ChartRequest): Promise<ComparisonChart 
     to_us: toUs,
     lines,
     marks: marksOf(sides, gaps),
-    faults: faults.slice(0, FAULTS_MAX),
+    faults: periodsOf(sides[0]!, 'fault', gaps[0] ?? []),
   };
 }

@@ -63,7 +63,7 @@ export function linesOf(series: Series, chart: ChartSpec): Line[] {
 }
 
 /** Join a sparse line's points with dashes, except across an outage. */
-function bridgesOf({ spans }: Series, { colour, x, y }: Trace): Trace[] {
+export function bridgesOf({ spans }: Pick<Series, 'spans'>, { colour, x, y }: Trace): Trace[] {
   const outages = spans.filter(({ kind }) => kind === 'outage');
   const measured = [...y.keys()].filter((at) => y[at] !== null);
   const isBridged = (before: number, after: number): boolean =>

@@ -6,6 +6,7 @@ Both sides of a comparison on one axis. The first is grey, and the second has th
   import type { Snippet } from 'svelte';
   import type { ComparisonChart } from '../../contract/rest.gen';
   import { tickText } from '../../details/charts/catalog';
+  import { bridgesOf } from '../../details/charts/scene';
   import { compareText } from '../../page/repeat';
   import Chart from '../../widgets/chart/Chart.svelte';
   import type { Mark, Trace } from '../../widgets/chart/types';
@@ -21,17 +22,27 @@ Both sides of a comparison on one axis. The first is grey, and the second has th
   const { chart, verdict, cursor }: Props = $props();
   const colours = $derived(['ink-3', verdict === 'better' ? 'good' : verdict === 'worse' ? 'bad' : 'p2']);
   const title = $derived(textOf(chart.title));
+  const capitalized = (text: string): string =>
+    text.replace(/^[a-z]+ /, (word) => word[0]!.toUpperCase() + word.slice(1));
+  /** The second line begins where it leaves the first. */
+  const partsAt = $derived.by(() => {
+    const [first, second] = chart.lines.map(({ points }) => points);
+    return Math.max(0, second!.findIndex((point, at) => String(point) !== String(first![at])) - 1);
+  });
   const traces = $derived(
-    chart.lines.map(
-      ({ label, value, points }, side): Trace => ({
+    chart.lines.flatMap(({ label, value, points, outages }, side): Trace[] => {
+      const drawn = points.slice(side * partsAt);
+      const line: Trace = {
         kind: 'line',
         colour: colours[side]!,
-        x: points.map(([atUs]) => atUs),
-        y: points.map(([, y]) => y),
+        x: drawn.map(([atUs]) => atUs),
+        y: drawn.map(([, y]) => y),
         strong: side === 1,
-        end: { label: textOf(label).replace(/^[a-z]+ /, (word) => word[0]!.toUpperCase() + word.slice(1)), value: textOf(value) },
-      }),
-    ),
+        end: { label: capitalized(textOf(label)), value: textOf(value) },
+      };
+      const spans = outages.map(([from_us, to_us]) => ({ kind: 'outage' as const, from_us, to_us }));
+      return [...bridgesOf({ spans }, line), line];
+    }),
   );
   const marks = $derived(
     chart.marks.map(
@@ -42,7 +53,7 @@ Both sides of a comparison on one axis. The first is grey, and the second has th
       }),
     ),
   );
-  const sides = $derived(traces.map(({ end }) => `${end!.label} ${end!.value}`.trim()));
+  const sides = $derived(traces.flatMap(({ end }) => (end ? `${end.label} ${end.value}`.trim() : [])));
 </script>
 
 <Chart

@@ -367,6 +367,7 @@ repeat-note-violated = { $name }: a check was violated in { $count } of { $seeds
     [one] seed
    *[other] seeds
   }.
+repeat-list-slowdown = { $cause }, and operations then took { $mean_us } on average in this run.
 repeat-list-trimmed = { $subject } { $note }
 repeat-note-trimmed = The events around some actions are not stored with this run. These actions keep their names, which may have other roles now.
 repeat-note-nemesis = Random faults are drawn again on each side, so they can differ.

@@ -345,6 +345,7 @@ repeat-note-failed = { $name }：{ $action }在 { $seeds } 个种子中有 { $co
   }（{ $problem }）。
 repeat-note-more = 另有 { $count } 个操作未能完整重复。
 repeat-note-violated = { $name }：{ $seeds } 个种子中有 { $count } 个违反了检查。
+repeat-list-slowdown = { $cause }，此后本次运行中的操作平均耗时 { $mean_us }。
 repeat-list-trimmed = { $subject }{ $note }
 repeat-note-trimmed = 此运行没有保存部分操作前后的事件。这些操作沿用原来的名称，但对应的角色可能已不同。
 repeat-note-nemesis = 随机故障在两侧分别抽取，因此可能不同。
