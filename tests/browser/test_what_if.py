@@ -12,7 +12,11 @@ from tests.browser.header import go_to
 from tests.browser.messages import text
 from tests.browser.settling import settled
 
-HAS_INK = "canvas => canvas.getContext('2d').getImageData(0, 0, canvas.width, canvas.height).data.some(Boolean)"
+HAS_INK = """image => {
+    const context = new OffscreenCanvas(image.naturalWidth, image.naturalHeight).getContext('2d');
+    context.drawImage(image, 0, 0);
+    return context.getImageData(0, 0, image.naturalWidth, image.naturalHeight).data.some(Boolean);
+}"""
 
 
 @pytest.mark.look(width=1366, height=650)
@@ -114,7 +118,7 @@ def test_slowdown_is_one_chart_side_by_side_on_a_slide_and_offline(page, new_pag
     offline.goto((tmp_path / "talk.html").as_uri())
     settled(offline).evaluate("dispatchEvent(new Event('beforeprint'))")
     offline.emulate_media(media="print")
-    printed = offline.locator(".printout [data-comparison] canvas")
+    printed = offline.locator(".printout [data-comparison] img")
     expect(printed).to_be_visible()
     assert printed.evaluate(HAS_INK)
     offline.evaluate("dispatchEvent(new Event('afterprint'))")

@@ -22,7 +22,13 @@ from app.i18n import translate
 from app.server.repeat.links import Link
 
 INPUTS_MAX = 200
-_UNDRAWN_FIGURES = (SLOWDOWN, "operation_mean_us", "request_mean_us", "failed_requests", "unanswered_operations")
+_UNDRAWN_FIGURES = (
+    SLOWDOWN,
+    "operation_mean_us",
+    "request_mean_us",
+    "failed_requests",
+    "unanswered_operations",
+)
 """A picture of one moment shows neither latency nor how many requests failed."""
 
 

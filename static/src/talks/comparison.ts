@@ -52,7 +52,11 @@ function seenOf(result: RunComparison, runs: readonly string[]): Seen {
 }
 
 /** Add the chart, or else the state of each side. If a run has been deleted, the step shows its figure alone. */
-export async function withSides({ sidesPath, chartRequest: request, ...comparison }: Seen): Promise<StepComparison> {
+export async function withSides({
+  sidesPath,
+  chartRequest: request,
+  ...comparison
+}: Seen): Promise<StepComparison> {
   delete comparison.source;
   const chart = request && (await retryWithBackoff(() => loadChart(request)).catch(() => undefined));
   if (chart) return { ...comparison, chart };

@@ -38,14 +38,20 @@ const OTHER_METRICS = ['requests', 'writes', 'tasks', 'commits'];
 
 type Sides = Pick<RunComparison, 'actions' | 'gaps'>;
 
-export function chartRequest(result: RunComparison, runs: readonly string[], shown: Sides = result): ChartRequest {
+export function chartRequest(
+  result: RunComparison,
+  runs: readonly string[],
+  shown: Sides = result,
+): ChartRequest {
   const toUs = result.until_us;
   const firstUs = Math.min(...shown.actions.flat().map(({ at_us }) => at_us));
   const fromUs = firstUs < toUs ? Math.max(0, firstUs - Math.max(LEAD_IN_US, (toUs - firstUs) / 2)) : 0;
   const fits = result.names.every((name) => widthOf(name) <= LABEL_EM_MAX);
   const labels = fits
     ? result.names
-    : (result.change ? ['as-it-was', 'chart-changed'] : ['chart-first', 'chart-second']).map((code) => compareText(code));
+    : (result.change ? ['as-it-was', 'chart-changed'] : ['chart-first', 'chart-second']).map((code) =>
+        compareText(code),
+      );
   return { runs, figure: result.main_figure, labels, gaps: shown.gaps, fromUs, toUs };
 }
 
@@ -56,7 +62,9 @@ export function metricOf(figure: string, sides: readonly Series[]): string | und
   const difference = (id: string): number => Math.abs(total(id, 1) - total(id, 0));
   const hasValues = (id: string): boolean => sides.some(({ metrics }) => metrics[id]?.values.some(Boolean));
   return (METRICS[figure] ?? OTHER_METRICS).flatMap((name) =>
-    ids.filter((id) => id.split('.')[0] === name && hasValues(id)).sort((a, b) => difference(b) - difference(a)),
+    ids
+      .filter((id) => id.split('.')[0] === name && hasValues(id))
+      .sort((a, b) => difference(b) - difference(a)),
   )[0];
 }
 
@@ -70,7 +78,12 @@ export function pointsOf(series: Series, metric: string, gaps: Gaps): [number, n
     const middleUs = Math.round((startUs + Math.min(to_us, startUs + step_us)) / 2);
     const atUs = clockUs(gaps, middleUs);
     const followsGap = atUs - clockUs(gaps, middleUs - step_us) > step_us;
-    return followsGap ? [[atUs - 1, null], [atUs, value]] : [[atUs, value]];
+    return followsGap
+      ? [
+          [atUs - 1, null],
+          [atUs, value],
+        ]
+      : [[atUs, value]];
   });
 }
 
@@ -149,7 +162,10 @@ export async function loadChart(request: ChartRequest): Promise<ComparisonChart 
   const [name = ''] = metric.split('.');
   const scope = metric.slice(name.length + 1);
   return {
-    title: figure in METRICS ? compareText(`chart-${name}`, { service: scope.replace('default/', '') }) : titleOf({ name, scope }),
+    title:
+      figure in METRICS
+        ? compareText(`chart-${name}`, { service: scope.replace('default/', '') })
+        : titleOf({ name, scope }),
     unit,
     from_us: fromUs,
     to_us: toUs,

@@ -3,6 +3,7 @@
 Loads the chart of two runs, and marks the shared clock's time on it.
 -->
 <script lang="ts">
+  import { MediaQuery } from 'svelte/reactivity';
   import { track } from '../activity';
   import { compareText } from '../page/repeat';
   import { loadChart, type ChartRequest } from '../talks/comparison_chart';
@@ -16,6 +17,7 @@ Loads the chart of two runs, and marks the shared clock's time on it.
   }
 
   const { request, verdict, us }: Props = $props();
+  const narrow = new MediaQuery('max-width: 799px');
   /** The comparison is polled while its seeds run, and gives an equal request each time. */
   const json = $derived(JSON.stringify(request));
   const loading = $derived(track('refresh', loadChart(JSON.parse(json) as ChartRequest)));
@@ -28,7 +30,9 @@ Loads the chart of two runs, and marks the shared clock's time on it.
     <p role="status">{compareText('chart-loading')}</p>
   {:then chart}
     {#if chart}
-      <div class="drawing"><Overlay {chart} {verdict} {cursor} /></div>
+      <div class="drawing">
+        <Overlay {chart} {verdict} {cursor} labels={narrow.current ? ['○', '●'] : undefined} />
+      </div>
       <small>{compareText('chart-method', { unit: chart.unit })}</small>
     {:else}<p>{compareText('chart-empty')}</p>{/if}
   {:catch error}

@@ -85,8 +85,12 @@ Two runs on one clock: an iframe for each, a shared time bar, and the verdict on
   const suggestedTopic = $derived(result?.has_pods ? 'pods' : 'votes');
   let focus = $state(linked.focus === 'both' ? undefined : linked.focus);
   const topic = $derived(focus ? (focus === 'kubernetes' ? 'pods' : 'votes') : suggestedTopic);
-  let choseChart = $state(linked.options.chart ? true : linked.focus && linked.focus !== 'both' ? false : undefined);
-  const showsChart = $derived(result !== undefined && hasRuns && (choseChart ?? (result.looks_alike && !write)));
+  let choseChart = $state(
+    linked.options.chart ? true : linked.focus && linked.focus !== 'both' ? false : undefined,
+  );
+  const showsChart = $derived(
+    result !== undefined && hasRuns && (choseChart ?? (result.looks_alike && !write)),
+  );
   const openingUs = $derived(shown?.parts_us ?? (difference && Math.max(0, difference.at_us - LEAD_IN_US)));
   /** The bar leaves out the idle minutes before the first action. */
   const fromUs = $derived.by(() => {
@@ -136,7 +140,11 @@ Two runs on one clock: an iframe for each, a shared time bar, and the verdict on
     at: atUs === undefined ? undefined : { us: atUs },
     curves: curves.selected,
     focus,
-    options: { seed: String(watched?.seed ?? linkedSeed ?? ''), outcome: String(write ?? ''), chart: choseChart ? '1' : '' },
+    options: {
+      seed: String(watched?.seed ?? linkedSeed ?? ''),
+      outcome: String(write ?? ''),
+      chart: choseChart ? '1' : '',
+    },
   });
   keepAddress(() => describe(linkedUs ?? (playing || (void us, !clock.userChoseTime) ? undefined : us)));
 
@@ -314,7 +322,11 @@ Two runs on one clock: an iframe for each, a shared time bar, and the verdict on
               ></iframe>{/if}{/key}
         </section>
       {/each}
-      {#if showsChart}<BothSides request={chartRequest(result!, runs, shown)} verdict={result!.verdict} {us} />{/if}
+      {#if showsChart}<BothSides
+          request={chartRequest(result!, runs, shown)}
+          verdict={result!.verdict}
+          {us}
+        />{/if}
     </main>
     <ClockBar {us} {fromUs} toUs={endUs} {playing} onplay={play} onseek={seek}>
       <Lanes

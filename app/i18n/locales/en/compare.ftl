@@ -43,8 +43,8 @@ compare-chart-writes-lost = Unanswered writes per second
 compare-chart-reads-lost = Unanswered reads per second
 compare-chart-unsent = Unsent operations per second
 compare-chart-description = { $title }, on both sides: { $sides }.
-compare-chart-method = The chart shows one run of each side{ $unit ->
-    [ms] , labelled with the median of its last quarter
+compare-chart-method = Chart: one run of each side{ $unit ->
+    [ms] , with its last quarter's median
    *[other] {""}
   }.
 compare-chart-loading = Loading the chart…

@@ -44,7 +44,9 @@ Keeps the audience session in step with the presenter's run, cursor and lesson. 
   });
 
   // Nothing plays while the audience votes on the run. During a talk, the clicker closes the vote and plays on.
-  const isVoting = $derived(host.session?.asked?.state === 'open' && host.poll === null && !host.isElsewhere(app));
+  const isVoting = $derived(
+    host.session?.asked?.state === 'open' && host.poll === null && !host.isElsewhere(app),
+  );
   $effect(() => {
     if (!isVoting) return;
     app.isVoting = true;
@@ -90,7 +92,13 @@ Keeps the audience session in step with the presenter's run, cursor and lesson. 
     void app.beat;
     const screen = currentScreen(run);
     const isLive = app.live && !app.stored && !app.onLessonRecording;
-    const key = JSON.stringify([screen, solved, host.requested, host.waiting?.run, isLive || app.timeline.cursorSeq]);
+    const key = JSON.stringify([
+      screen,
+      solved,
+      host.requested,
+      host.waiting?.run,
+      isLive || app.timeline.cursorSeq,
+    ]);
     untrack(() => void host.publish(key, () => currentView(screen, isLive)));
   });
 </script>

@@ -30,7 +30,10 @@ with a mark for each seed.
   /** The cards have the figure, so a plain verdict needs only its count of runs. A trade-off keeps its whole sentence. */
   const verdict = $derived(
     winner >= 0 && comparison.verdict === figure!.trend && textOf(figure!.remark)
-      ? slideText('verdict', { name: textOf(names[1]!), count: textOf(figure!.remark).toLowerCase() })
+      ? slideText('verdict', {
+          name: textOf(chart?.lines[1]?.label ?? names[1]!),
+          count: textOf(figure!.remark).toLowerCase(),
+        })
       : textOf(sentence),
   );
   const highest = $derived(Math.max(1, ...(figure?.values.flat().map(Number) ?? [])));
@@ -40,37 +43,43 @@ with a mark for each seed.
 
 <div class="comparison" data-comparison>
   {#if chart}<div class="overlay"><Overlay {chart} verdict={comparison.verdict} /></div>{:else}
-  <div class={['sides', { bars: !sides }]}>
-    {#each names as name, side (side)}
-      <div class={['card', { good: winner === side, bad: winner === 1 - side }]}>
-        <div class="title">
-          <h3>{textOf(name)}</h3>
-          {#if figure}<p><span>{label}</span> <b>{textOf(figure.texts[side]!)}</b></p>{/if}
-        </div>
-        {#if sides}
-          {#key sides}
-            <!-- A state may come from another version, or from an edited file. -->
-            <svelte:boundary>
-              <Side {sides} side={sides.states[side]!} />
-              {#snippet failed()}<p>{slideText('undrawable')}</p>{/snippet}
-            </svelte:boundary>
-          {/key}
-        {:else if figure}
-          {const percents = $derived(
-            figure.values[side]!.flatMap((one) => (one === null ? [] : (100 * one) / highest)),
-          )}
-          <div class="track" aria-hidden="true">
-            <div style:width="{percents.reduce((sum, one) => sum + one / percents.length, 0)}%"></div>
-            {#each percents as percent, seed (seed)}<i style:left="{percent}%"></i>{/each}
+    <div class={['sides', { bars: !sides }]}>
+      {#each names as name, side (side)}
+        <div class={['card', { good: winner === side, bad: winner === 1 - side }]}>
+          <div class="title">
+            <h3>{textOf(name)}</h3>
+            {#if figure}<p><span>{label}</span> <b>{textOf(figure.texts[side]!)}</b></p>{/if}
           </div>
-        {/if}
-      </div>
-    {/each}
-  </div>{/if}
+          {#if sides}
+            {#key sides}
+              <!-- A state may come from another version, or from an edited file. -->
+              <svelte:boundary>
+                <Side {sides} side={sides.states[side]!} />
+                {#snippet failed()}<p>{slideText('undrawable')}</p>{/snippet}
+              </svelte:boundary>
+            {/key}
+          {:else if figure}
+            {const percents = $derived(
+              figure.values[side]!.flatMap((one) => (one === null ? [] : (100 * one) / highest)),
+            )}
+            <div class="track" aria-hidden="true">
+              <div style:width="{percents.reduce((sum, one) => sum + one / percents.length, 0)}%"></div>
+              {#each percents as percent, seed (seed)}<i style:left="{percent}%"></i>{/each}
+            </div>
+          {/if}
+        </div>
+      {/each}
+    </div>{/if}
   <p class="verdict"><b>{conclusion || verdict}</b> {price && slideText('price', { price })}</p>
   <p class="method" title={slideText('version', { version })}>
     {#if chart}
-      {figure && slideText('chart-figure', { label, seeds, old: textOf(figure.texts[0]!), new: textOf(figure.texts[1]!) })}
+      {figure &&
+        slideText('chart-figure', {
+          label,
+          seeds,
+          old: textOf(figure.texts[0]!),
+          new: textOf(figure.texts[1]!),
+        })}
       {compareText('chart-method', { unit: chart.unit })}
     {:else}
       {slideText('method', { seeds })}

@@ -15,11 +15,13 @@ Both sides of a comparison on one axis. The first is grey, and the second has th
   interface Props {
     chart: ComparisonChart;
     verdict?: string | null | undefined;
+    /** Replace the lines' labels, where there is little room. */
+    labels?: readonly string[] | undefined;
     /** Drawn over the plot. It receives a function that gives a time's `left`. */
     cursor?: Snippet<[left: (at: number) => string]>;
   }
 
-  const { chart, verdict, cursor }: Props = $props();
+  const { chart, verdict, labels, cursor }: Props = $props();
   const colours = $derived(['ink-3', verdict === 'better' ? 'good' : verdict === 'worse' ? 'bad' : 'p2']);
   const title = $derived(textOf(chart.title));
   const capitalized = (text: string): string =>
@@ -38,20 +40,18 @@ Both sides of a comparison on one axis. The first is grey, and the second has th
         x: drawn.map(([atUs]) => atUs),
         y: drawn.map(([, y]) => y),
         strong: side === 1,
-        end: { label: capitalized(textOf(label)), value: textOf(value) },
+        end: { label: labels?.[side] ?? capitalized(textOf(label)), value: textOf(value) },
       };
       const spans = outages.map(([from_us, to_us]) => ({ kind: 'outage' as const, from_us, to_us }));
       return [...bridgesOf({ spans }, line), line];
     }),
   );
   const marks = $derived(
-    chart.marks.map(
-      ({ at_us, label, is_fault, side }): Mark => ({
-        at: at_us,
-        label: textOf(label),
-        colour: is_fault && side !== 1 ? 'bad' : colours[side ?? 0]!,
-      }),
-    ),
+    chart.marks.map(({ at_us, label, is_fault, side }): Mark => ({
+      at: at_us,
+      label: textOf(label),
+      colour: is_fault && side !== 1 ? 'bad' : colours[side ?? 0]!,
+    })),
   );
   const sides = $derived(traces.flatMap(({ end }) => (end ? `${end.label} ${end.value}`.trim() : [])));
 </script>
