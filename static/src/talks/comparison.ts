@@ -1,5 +1,6 @@
 /** Copies the result of a What if comparison into a talk's step. */
 import type {
+  ComparisonChart,
   DraftSides,
   NewRepetition,
   RunChange,
@@ -8,15 +9,46 @@ import type {
   StepComparison,
   TestedChange,
 } from '../contract/rest.gen';
-import { runUs } from '../geometry/gaps';
+import { runUs, type Gaps } from '../geometry/gaps';
 import { firstSeeds } from '../page/repeat';
 import { deleteJson, getJson, postJson, runPath } from '../wire/rest';
 import { poll, retryWithBackoff } from '../wire/retry';
 import { sessionStore } from '../wire/storage';
-import { chartRequest, loadChart, type ChartRequest } from './comparison_chart';
 
 const RECENT_KEY = 'synod-recent-comparisons';
 const [RECENT_MAX, POLL_MS] = [5, 400];
+
+/** A chart's healthy time before the first action is at least this long, and otherwise half of the time after it. */
+const LEAD_IN_US = 5_000_000;
+
+/** What a chart needs to know of a comparison. It is JSON, so that a tab can keep it. */
+export interface ChartRequest {
+  runs: readonly string[];
+  names: readonly string[];
+  /** The second run repeats the first with a change. */
+  isChange: boolean;
+  /** The name of the figure that the comparison is about. */
+  figure: string;
+  gaps: readonly Gaps[];
+  fromUs: number;
+  toUs: number;
+}
+
+export function chartRequest(
+  result: RunComparison,
+  runs: readonly string[],
+  { actions, gaps }: Pick<RunComparison, 'actions' | 'gaps'> = result,
+): ChartRequest {
+  const { names, change, main_figure: figure, until_us: toUs } = result;
+  const firstUs = Math.min(...actions.flat().map(({ at_us }) => at_us));
+  const fromUs = firstUs < toUs ? Math.max(0, firstUs - Math.max(LEAD_IN_US, (toUs - firstUs) / 2)) : 0;
+  return { runs, names, isChange: Boolean(change), figure, gaps, fromUs, toUs };
+}
+
+async function chartOf(request: ChartRequest): Promise<ComparisonChart | undefined> {
+  const { loadChart } = await import('./comparison_chart');
+  return retryWithBackoff(() => loadChart(request));
+}
 
 const copyOf = (result: RunComparison): StepComparison => ({
   names: result.names,
@@ -58,7 +90,7 @@ export async function withSides({
   ...comparison
 }: Seen): Promise<StepComparison> {
   delete comparison.source;
-  const chart = request && (await retryWithBackoff(() => loadChart(request)).catch(() => undefined));
+  const chart = request && (await chartOf(request).catch(() => undefined));
   if (chart) return { ...comparison, chart };
   if (sidesPath === undefined) return comparison;
   const found = await retryWithBackoff(() => getJson<DraftSides>(sidesPath)).catch(() => undefined);

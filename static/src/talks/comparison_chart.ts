@@ -1,28 +1,16 @@
 /** Builds the chart that has both sides of a comparison on one axis. */
-import type { ComparisonChart, RunComparison } from '../contract/rest.gen';
+import type { ComparisonChart } from '../contract/rest.gen';
 import { titleOf, valueText } from '../details/charts/catalog';
 import { markText } from '../details/charts/scene';
 import { clockUs, runUs, type Gaps } from '../geometry/gaps';
 import { compareText } from '../page/repeat';
 import { widthOf } from '../widgets/chart/layout';
 import { loadSeries, type Series } from '../wire/series';
-
-/** What the chart needs to know of a comparison. It is JSON, so that a tab can keep it. */
-export interface ChartRequest {
-  runs: readonly string[];
-  /** The name of the figure that the comparison is about. */
-  figure: string;
-  labels: readonly string[];
-  gaps: readonly Gaps[];
-  fromUs: number;
-  toUs: number;
-}
+import type { ChartRequest } from './comparison';
 
 const POINTS = 60;
 const [MARKS_MAX, PERIODS_MAX] = [12, 200];
 const LABEL_EM_MAX = 14;
-/** The healthy time before the first action is at least this long, and otherwise half of the time after it. */
-const LEAD_IN_US = 5_000_000;
 /** A latency's label is its median over this last share of the chart. */
 const FINAL_SHARE = 1 / 4;
 
@@ -36,23 +24,10 @@ const METRICS: Readonly<Record<string, readonly string[]>> = {
 };
 const OTHER_METRICS = ['requests', 'writes', 'tasks', 'commits'];
 
-type Sides = Pick<RunComparison, 'actions' | 'gaps'>;
-
-export function chartRequest(
-  result: RunComparison,
-  runs: readonly string[],
-  shown: Sides = result,
-): ChartRequest {
-  const toUs = result.until_us;
-  const firstUs = Math.min(...shown.actions.flat().map(({ at_us }) => at_us));
-  const fromUs = firstUs < toUs ? Math.max(0, firstUs - Math.max(LEAD_IN_US, (toUs - firstUs) / 2)) : 0;
-  const fits = result.names.every((name) => widthOf(name) <= LABEL_EM_MAX);
-  const labels = fits
-    ? result.names
-    : (result.change ? ['as-it-was', 'chart-changed'] : ['chart-first', 'chart-second']).map((code) =>
-        compareText(code),
-      );
-  return { runs, figure: result.main_figure, labels, gaps: shown.gaps, fromUs, toUs };
+function labelsOf({ names, isChange }: ChartRequest): readonly string[] {
+  if (names.every((name) => widthOf(name) <= LABEL_EM_MAX)) return names;
+  const codes = isChange ? ['as-it-was', 'chart-changed'] : ['chart-first', 'chart-second'];
+  return codes.map((code) => compareText(code));
 }
 
 /** Return the metric to draw, with its scope. Of several Services, it is the one that differs most. */
@@ -134,7 +109,7 @@ function afterStartup(sides: readonly Series[]): number {
 
 /** Return the chart, or undefined if the runs measured nothing that shows the figure. Throws RequestError. */
 export async function loadChart(request: ChartRequest): Promise<ComparisonChart | undefined> {
-  const { runs, figure, labels, gaps, toUs } = request;
+  const { runs, figure, gaps, toUs } = request;
   const load = (fromUs: number, metrics?: string[]): Promise<Series[]> =>
     Promise.all(
       runs.map((run, side) => {
@@ -153,7 +128,7 @@ export async function loadChart(request: ChartRequest): Promise<ComparisonChart 
     const total = summed[side]?.metrics[metric]?.total ?? null;
     const value = total === null ? '' : valueText(total, unit);
     return {
-      label: labels[side]!,
+      label: labelsOf(request)[side]!,
       value: value && unit === 'rate' ? compareText('chart-total', { value }) : value,
       points: pointsOf(series, metric, gaps[side] ?? []).filter(([atUs]) => atUs >= fromUs),
       outages: periodsOf(series, 'outage', gaps[side] ?? []),

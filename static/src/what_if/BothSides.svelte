@@ -6,7 +6,8 @@ Loads the chart of two runs, and marks the shared clock's time on it.
   import { MediaQuery } from 'svelte/reactivity';
   import { track } from '../activity';
   import { compareText } from '../page/repeat';
-  import { loadChart, type ChartRequest } from '../talks/comparison_chart';
+  import type { ChartRequest } from '../talks/comparison';
+  import { loadChart } from '../talks/comparison_chart';
   import Overlay from '../talks/figure/Overlay.svelte';
   import { errorText } from '../wire/request_error';
 

@@ -20,7 +20,7 @@ Two runs on one clock: an iframe for each, a shared time bar, and the verdict on
   import type { Timeline } from '../history/timeline';
   import { formatMessage, spanText, ui } from '../i18n';
   import ChangeDialog from '../dialogs/ChangeDialog.svelte';
-  import { chartRequest } from '../talks/comparison_chart';
+  import { chartRequest } from '../talks/comparison';
   import BothSides from './BothSides.svelte';
   import ClockBar from './ClockBar.svelte';
   import { Comparison } from './comparison.svelte';

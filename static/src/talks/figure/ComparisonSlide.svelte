@@ -3,13 +3,19 @@
 A step's What if comparison: each side's cluster and main figure or a chart of both, then the verdict and its price. Without recorded states, the figure is a bar
 with a mark for each seed.
 -->
+<script module lang="ts">
+  import { Lazy } from '../../page/lazy.svelte';
+
+  const overlay = new Lazy(() => import('./Overlay.svelte'));
+</script>
+
 <script lang="ts">
   import type { StepComparison } from '../../contract/rest.gen';
   import { compareText } from '../../page/repeat';
+  import LazyView from '../../widgets/LazyView.svelte';
   import { slideText } from '../slide';
   import { textOf } from '../talk';
   import { seconds } from '../../geometry/time_text';
-  import Overlay from './Overlay.svelte';
   import Side from './Side.svelte';
 
   let { comparison }: { comparison: StepComparison } = $props();
@@ -42,7 +48,7 @@ with a mark for each seed.
 </script>
 
 <div class="comparison" data-comparison>
-  {#if chart}<div class="overlay"><Overlay {chart} verdict={comparison.verdict} /></div>{:else}
+  {#if chart}<div class="overlay"><LazyView of={overlay} {chart} verdict={comparison.verdict} /></div>{:else}
     <div class={['sides', { bars: !sides }]}>
       {#each names as name, side (side)}
         <div class={['card', { good: winner === side, bad: winner === 1 - side }]}>
