@@ -22,14 +22,8 @@ from app.i18n import translate
 from app.server.repeat.links import Link
 
 INPUTS_MAX = 200
-_UNDRAWN_FIGURES = (
-    SLOWDOWN,
-    "operation_mean_us",
-    "request_mean_us",
-    "failed_requests",
-    "unanswered_operations",
-)
-"""A picture of one moment shows neither latency nor how many requests failed."""
+_OPERATION_FIGURES = (SLOWDOWN, "operation_mean_us", "unanswered_operations")
+_REQUEST_FIGURES = ("request_mean_us", "failed_requests")
 
 
 def describe(link: Link, pairs: Pairs, is_final: bool, names: list[str]) -> Plain:
@@ -50,7 +44,6 @@ def describe(link: Link, pairs: Pairs, is_final: bool, names: list[str]) -> Plai
         conclusion.notes.append(translate("repeat-note-inputs"))
     conclusion.notes += _notes(link, names)
     figure = conclusion.figures[0].name
-    machines = [plan.scenario().machines for plan in plans]
     described: Plain = msgspec.to_builtins(conclusion) | timeline(link, figure)
     return described | {
         "names": names,
@@ -62,9 +55,17 @@ def describe(link: Link, pairs: Pairs, is_final: bool, names: list[str]) -> Plai
         "episode": link.episode,
         "change": None if link.is_swapped else msgspec.to_builtins(link.change, str_keys=True),
         "main_figure": shown.main.name,
-        "looks_alike": shown.main.name in _UNDRAWN_FIGURES and machines[0] == machines[1],
+        "looks_alike": _looks_alike(link, shown.main.name, described["has_pods"]),
         "is_pending": any(side.outcome.is_pending(link.subject) for side in link.sides),
     }
+
+
+def _looks_alike(link: Link, figure: str, has_pods: bool) -> bool:
+    """Return whether a picture of one moment hides what a change did: it shows neither latency nor a count of failures."""
+    one, other = (plan.scenario().machines for plan in link.plans)
+    if one != other or (link.change is None and figure != SLOWDOWN):
+        return False
+    return figure in _REQUEST_FIGURES or (figure in _OPERATION_FIGURES and not has_pods)
 
 
 def timeline(link: Link, figure: str = "") -> Plain:
