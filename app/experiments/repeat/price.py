@@ -110,6 +110,7 @@ def _amounts(judgement: Judgement, side: int) -> list[Amounts]:
         _cluster_amounts(plan),
         _quorum_amounts(plan),
         _command_amounts(plan),
+        _transfer_amounts(plan),
     ]
 
 
@@ -198,9 +199,6 @@ def _command_amounts(plan: Plan) -> Amounts:
     switches = [command for command in commands if command["type"] == "set-authentication"]
     amounts["authentication"] = all(switch.get("on") for switch in switches)
     amounts["repair"] = sum(command["type"] == "restart-node" for command in commands)
-    transfers = [step for step in plan.actions if step.type == "transfer-leadership"]
-    amounts["transfer"] = sum(bool(step.roles) for step in transfers)
-    amounts["preferred-leader"] = len(transfers) - amounts["transfer"]
     amounts["out-of-service"] = sum(command.get("key") == OUT_OF_SERVICE for command in commands)
     amounts["pool"] = sum(command["max"] for command in commands if command["type"] == "set-node-pool")
     operations = [command for command in commands if command["type"] in OPERATIONS]
@@ -223,6 +221,12 @@ def _command_amounts(plan: Plan) -> Amounts:
             "shorter-queue": -highest["queue"],
         }
     return amounts
+
+
+def _transfer_amounts(plan: Plan) -> Amounts:
+    """A transfer goes to any healthy follower, which is a role, or else to a preferred replica."""
+    by_role = [bool(step.roles) for step in plan.actions if step.type == "transfer-leadership"]
+    return {"transfer": by_role.count(True), "preferred-leader": by_role.count(False)}
 
 
 def _rollout_costs(judgement: Judgement) -> Iterator[str]:

@@ -206,13 +206,17 @@ def _count(name: str, pairs: Sequence[Pair]) -> Finding:
     return Finding(name, values, [fmean(side) if side else None for side in known], open_counts, signs, large)
 
 
+def _compared_value(name: str, figures: Figures) -> int | None:
+    """The pause of an added transfer of the leadership is a price, so it does not count as downtime."""
+    value = figures.get(name)
+    return value - (figures.get("handover_us") or 0) if value and name == "downtime_us" else value
+
+
 def _sign(name: str, pair: Pair) -> int:
     """Return -1 if the second side's value is lower, 1 if it is higher, and 0 if they are equal or that is unknown."""
-    old, new = pair[0].get(name), pair[1].get(name)
+    old, new = (_compared_value(name, figures) for figures in pair)
     if old is None or new is None:
         return 0
-    if name == "downtime_us":
-        old, new = old - (pair[0].get("handover_us") or 0), new - (pair[1].get("handover_us") or 0)
     is_continuous = name.endswith("_us") or name in ("messages", "unserved_requests")
     if abs(new - old) <= min(TOLERANCE * max(old, new) * is_continuous, TOLERANCE_US_MAX):
         return 0
