@@ -28,7 +28,7 @@ from tests.support.server import ROOT
 
 FOLDER = ROOT / "static" / "src" / "talks" / "pictures"
 THEMES = ("light", "dark")
-STEPS_BEFORE_THE_END = {"raft-figure-8-bug": 0, "raft-figure-8-rule": 0, "tour": 23, "kill-the-leader": 2}
+STEPS_BEFORE_THE_END = {"raft-figure-8-bug": 0, "raft-figure-8-rule": 0, "tour": 24, "kill-the-leader": 2}
 LESSON_STEPS = {
     "log-with-holes": 1,
     "possible-logs": 3,

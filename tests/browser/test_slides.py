@@ -174,8 +174,19 @@ def test_tour_shows_the_subject_of_each_kind_of_step(new_page: NewPage, server: 
     page = new_page(1920, 1080, reduced_motion="reduce")
     page.goto(f"{server.url}/?demo=tour&view=present")
     for heading, counts in {
-        "Paxos: accept$": {".message-label:has-text('accept x=7')": 4, ".entry.slot": 1, "[data-compute]": 0},
-        "Kubernetes: submit": {".task.highlighted.pending": 1, "[data-note=chosen]": 0, "[data-replica]": 0},
+        "Paxos: promise$": {".message-label:has-text('has x=7')": 1, ".entry.slot": 2, ".entry.bar": 0},
+        "Paxos: accept$": {
+            ".message-label:has-text('accept x=7')": 4,
+            ".message-label": 4,
+            ".entry.slot": 3,
+            "[data-compute]": 0,
+        },
+        "Kubernetes: submit": {
+            ".entry.slot:has-text('create D')": 5,
+            ".task.highlighted.pending": 1,
+            "[data-note=chosen]": 0,
+            "[data-replica]": 0,
+        },
         "Kubernetes: schedule": {"[data-compute=c1] .filtered": 1, "[data-compute=c3] .chosen": 1},
         "Kubernetes: result": {"[data-result=answered]": 1, ".entry.slot:has-text('D done')": 5},
         "Fault tolerance": {".bad [data-replica]": 3, ".good [data-state=leader]": 1, "[data-state=down]": 4},

@@ -228,10 +228,17 @@ def test_every_demo_caption(screen: Screen, server: ServerProcess, case: str) ->
     demo, language = id_and_language(case)
     screen.open(f"/?demo={demo}&view=present", PROJECTOR, language)
     shown_run(screen.page)
-    for step in server.request("GET", f"/api/v1/lessons/demo:{demo}")["talk"]["steps"]:
-        expect(screen.page.locator(".demo .caption")).to_have_text(localize(step["caption"], language))
+    steps = server.request("GET", f"/api/v1/lessons/demo:{demo}")["talk"]["steps"]
+    for number, step in enumerate(steps, 1):
+        # A text slide draws its lines as paragraphs and lists.
+        lines = [line.removeprefix("- ") for line in localize(step["caption"], language).splitlines() if line]
+        caption = re.compile(r"^\s*" + r"[\s•]*".join(map(re.escape, lines)) + r"\s*$")
+        expect(screen.page.locator(".demo .caption")).to_have_text(caption)
         screen.check(localize(step["caption"], "en")[:40])
-        screen.page.keyboard.press("PageDown")
+        if step.get("actions"):  # The key would perform one.
+            screen.open(f"/?demo={demo}&view=present&step={number + 1}", PROJECTOR, language)
+        else:
+            screen.page.keyboard.press("PageDown")
     screen.assert_clean()
 
 

@@ -96,6 +96,9 @@ def has_subject(step: Step) -> bool:
 def test_every_slide_has_a_heading_one_sentence_a_subject_notes_and_a_condition(file: DemoFile) -> None:
     for steps in slides_of(file)[1:]:
         first = steps[0]
+        if first.text_only:
+            assert all((first.title, first.notes))
+            continue
         english, chinese = (localize(first.say, language) for language in LANGUAGES)
         assert all((first.title, first.notes, has_subject(first))), english
         assert re.findall(r"[.?!](?= |$)", english) == [english[-1]], english
@@ -126,7 +129,9 @@ def test_tour_takes_ten_minutes_and_shows_an_experiment_for_each_property():
     file = known_demos()["tour"]
     steps = record_demo(file).talk.steps
     assert 9 <= sum(len(step.notes["en"].split()) for step in steps) / WORDS_PER_MINUTE <= 11
-    assert [index for index, step in enumerate(steps) if step.text_only] == [0]
+    assert [index for index, step in enumerate(steps) if step.text_only] == [0, len(steps) - 1]
+    assert sum(bool(step.chart) for step in steps) == sum(bool(step.actions) for step in steps) == 1
+    assert not any(step.format for step in steps), "it would load the Markdown libraries"
     assert len({step.comparison.sentence["zh"] for step in steps if step.comparison}) == 7
 
 

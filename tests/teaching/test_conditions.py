@@ -116,6 +116,9 @@ def election(scene: Scene) -> Scene:
             (9, "s3", [1, "s4"], "a"),
         ]
     }
+    scene.state["message"] = {"7": {"kind": "promise", "src": "s3", "dst": "s2"}}
+    report = {"reported": [{"slot": 9, "value": [["put", "x", "a"]]}]}
+    scene.state["reply"] = {"6": report, "7": report}
     return scene
 
 
@@ -131,6 +134,9 @@ def election(scene: Scene) -> Scene:
         ({"ballot": "3.s2", "proposer": "s1"}, False),
         ({"promised_at_least": 2, "proposer": "s2"}, True),
         ({"promised_at_least": 1, "proposer": "s5"}, False),
+        ({"reported_by": ["s3"], "value": "a"}, True),
+        ({"reported_by": ["s3"], "value": "b"}, False),
+        ({"reported_by": ["s1", "s3"], "value": "a"}, False),
         ({"voted_in": "2.s1", "of": "s1"}, True),
         ({"voted_in": "1.s4", "of": "s1"}, False),
         ({"voted_in": "1.s4", "of": "s5"}, False),

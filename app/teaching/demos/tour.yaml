@@ -71,7 +71,7 @@ steps:
                   resources: {limits: {cpu: 1500m, memory: 512Mi}}
                   lifecycle: {preStop: {sleep: {seconds: 4}}}
     until: {of: Deployment/default/web, status: availableReplicas = 3}
-    rest_s: 1
+    rest_s: 1.2 # so that s5 times out alone after the crash
     claim: {on_each_node: 1, pods: 3}
     parts: [compute]
     notes:
@@ -79,13 +79,13 @@ steps:
       zh: "第二部分是计算节点。每个长条代表一台机器的容量，里面的方块是 Pod，也就是正在运行的程序。这三个 Pod 是同一个网站的副本。它们不保存重要数据，所以随时可以由别的机器接手。"
   - title: {en: "The network", zh: "网络"}
     say:
-      en: "Nodes share only messages: s1 has the write z=2, which is still on its way to the others."
-      zh: "节点之间只能传递消息：s1 已有写入 z=2，发往其他节点的消息还在路上。"
-    do: {type: put-key, client: w1, key: z, value: "2"}
+      en: "Nodes share only messages: s1 has the write x=7, which is still on its way to the others."
+      zh: "节点之间只能传递消息：s1 已有写入 x=7，发往其他节点的消息还在路上。"
+    do: {type: put-key, client: w1, key: x, value: "7"}
     until: {flying: accept}
     rest_s: 0.1
-    claim: {flying: accept, stored_on: [s1], value: z}
-    look: {panel: log, machine: s1, messages: [accept], slot: $slot_of(z)}
+    claim: {flying: accept, stored_on: [s1], value: "7"}
+    look: {panel: log, machine: s1, messages: [accept], slot: $slot_of(x)}
     notes:
       en: "Third, the network. Nodes share no memory, so they only know what messages tell them. Right now, the leader has the new entry and the others do not. Messages can be late or lost, and a slow node looks just like a dead one. That is what makes agreement hard."
       zh: "第三部分是网络。节点之间不共享内存，只能靠消息了解彼此。此刻领导者已经有了新条目，其他节点还没有。消息可能迟到，也可能丢失，而且很慢的节点和宕机的节点看起来一模一样。达成一致难就难在这里。"
@@ -94,84 +94,79 @@ steps:
   - chapter: {en: "Paxos", zh: "Paxos"}
     title: {en: "The leader crashes", zh: "领导者宕机"}
     say:
-      en: "s1 is gone, so the other four must agree on a new leader, with Paxos."
-      zh: "s1 宕机了，其余四个节点要靠 Paxos 选出新的领导者。"
-    until: {served: 1, decides: *storage}
-    look: {panel: log, machine: s1}
-    parts: [replicas]
+      en: "s1 crashes when x=7 has reached only s2, and the other four must agree on a new leader."
+      zh: "x=7 只到达了 s2，s1 就宕机了，其余四个节点必须选出新的领导者。"
+    do: {type: drop-message, message: {kind: accept, dst: [s3, s4, s5]}}
+    until: {stored_on: [s1, s2], value: "7"}
+    look: {panel: log, machine: [s1, s2], slot: $slot_of(x)}
     notes:
-      en: "Let's break something. The leader is gone, and nobody tells the others. They only notice that its heartbeats have stopped. The arc around each node is a timer. When one runs out, that node starts Paxos, which has five steps."
-      zh: "我们来制造一个故障。领导者宕机了，但没有人通知其他节点，它们只会发现心跳停了。每个节点外面的圆弧是计时器，谁先超时，谁就发起 Paxos。整个过程分五步。"
+      en: "Let's break something. Three messages are lost, and the leader crashes. Was x equals seven committed? The survivors cannot tell. They only notice that the heartbeats have stopped. The arc around each node is a timer. When one runs out, that node starts Paxos, which has five steps."
+      zh: "我们来制造故障：三条消息丢了，领导者也宕机了。x=7 提交了吗？幸存的节点无从判断，它们只会发现心跳停了。每个节点外面的圆弧是计时器，谁先超时，谁就发起 Paxos。整个过程分五步。"
   - do: {type: kill-node, node: s1}
     rest_s: 2
-    claim: {down: s1, nobody_leads: true, up: 4}
+    claim: {down: s1, nobody_leads: true, up: 4, stored_on: [s1, s2], value: "7"}
   - title: {en: "Paxos: prepare", zh: "Paxos：准备"}
     phase: {en: "Prepare", zh: "准备"}
     say:
-      en: "s3 times out first, picks a higher ballot number, and asks the others to follow it."
-      zh: "s3 最先超时，它选一个更高的提案编号，请其他节点跟随自己。"
-    until: {flying: prepare, proposer: s3}
+      en: "s5 times out first, picks a higher ballot number, and asks the others to follow it."
+      zh: "s5 最先超时，它选一个更高的提案编号，请其他节点跟随自己。"
+    until: {flying: prepare, proposer: s5}
     rest_s: 0.1
-    claim: {flying: prepare, proposer: s3, ballot: 2.s3, unless: {promised_at_least: 2, proposer: s3}}
-    look: {panel: log, machine: s3, messages: [prepare]}
+    claim: {flying: prepare, proposer: s5, ballot: 2.s5, unless: {promised_at_least: 2, proposer: s5}}
+    look: {panel: log, machine: s5, messages: [prepare]}
     parts: [replicas]
     notes:
-      en: "Step one is prepare. Every attempt to lead has a number, called a ballot, and the higher number wins. s3 sends its ballot to everyone. Notice that it proposes no value yet. It must first find out what the old leader left behind."
-      zh: "第一步是准备。每次争取领导权都带一个编号，叫提案编号，编号大的优先。s3 把自己的编号发给所有节点。注意，它还没有提出任何值，因为它得先弄清楚前任领导者留下了什么。"
+      en: "Step one is prepare. Every attempt to lead has a number, called a ballot, and the higher number wins. s5 sends its ballot to everyone. Notice that it proposes no value yet. It must first find out what the old leader left behind."
+      zh: "第一步是准备。每次争取领导权都带一个编号，叫提案编号，编号大的优先。s5 把自己的编号发给所有节点。注意，它还没有提出任何值，因为它得先弄清楚前任领导者留下了什么。"
   - title: {en: "Paxos: promise", zh: "Paxos：承诺"}
     phase: {en: "Promise", zh: "承诺"}
     say:
-      en: "A majority promises to reject lower ballots, and reports any values that s3 must keep."
-      zh: "多数派承诺拒绝编号更低的提案，并报告 s3 必须保留的值。"
-    until: {promised_at_least: 4, proposer: s3}
+      en: "The others promise to reject lower ballots, and the promise of s2 carries x=7, which s5 has never seen."
+      zh: "其他节点承诺拒绝编号更低的提案，s2 的承诺还带来了 s5 从未见过的 x=7。"
+    until: {promised_at_least: 4, proposer: s5}
     rest_s: 0.06
-    claim: {in_flight: {kind: promise, dst: s3}, leader: false}
-    look: {panel: log, machine: s3, messages: [promise]}
-    parts: [replicas]
+    claim: {reported_by: [s2], stored_on: [s1, s2], value: "7", leader: false}
+    look: {panel: log, machine: [s2, s5], messages: [promise], slot: $slot_of(x)}
     notes:
       en: "Step two is promise. Each node saves the new ballot, and reports what it has already accepted. Three of five are enough. Any two majorities share a node, so the new leader cannot miss an earlier decision, and the old leader cannot make another."
       zh: "第二步是承诺。每个节点记下新编号，并报告自己接受过什么。五个里有三个就够了。任意两个多数派必有交集，所以新领导者不会漏掉之前的决议，旧领导者也无法再作出新的决议。"
   - title: {en: "Paxos: accept", zh: "Paxos：接受"}
     phase: {en: "Accept", zh: "接受"}
     say:
-      en: "A client writes x=7, and the new leader, s3, asks every node to accept it."
-      zh: "客户端写入 x=7，新领导者 s3 请求各节点接受这个值。"
-    until: {leader: s3}
-    rest_s: 3
-    claim: {same_ballot: true}
-    look: {panel: log, machine: s3, messages: [accept], slot: $slot_of(x)}
+      en: "x=7 may already be decided, so the new leader, s5, must ask every node to accept it again."
+      zh: "x=7 有可能已成决议，所以新领导者 s5 必须请求各节点重新接受它。"
+    let: {slot: $slot_of(x)}
+    until: {stored_on: [s1, s2, s5], value: "7"}
+    rest_s: 0.06
+    claim: {holds_itself_leader: s5, flying: accept, proposer: s5, stored_on: [s1, s2, s5], value: "7"}
+    look: {panel: log, machine: s5, messages: [accept], slot: $slot}
     notes:
-      en: "Step three is accept. The leader puts x equals seven in the next free slot of its log, and sends it out. Each node will save it to disk, unless it has promised a higher ballot. So far there is only one copy, so the client has to wait."
-      zh: "第三步是接受。领导者把 x=7 放进日志的下一个空槽位，再发给大家。只要没有承诺过更高的编号，节点就会把它写入磁盘。目前这个值只有一份，所以客户端还得等。"
-  - do: {type: put-key, client: w1, key: x, value: "7", via: s3}
-    until: {in_log: "7"}
-    rest_s: 0.08
-    claim: {flying: accept, proposer: s3, stored_on: [s3], value: "7"}
+      en: "Step three is accept, and this is the heart of Paxos. For all s5 knows, a majority saved that value, and the client was told so. So it proposes the same value in the same slot. Only where no promise reports a value may it choose its own."
+      zh: "第三步是接受，这是 Paxos 的核心。在 s5 看来，多数派也许已经保存了这个值，客户端也许已经收到答复。所以它在同一个槽位提议同一个值。只有在没有任何承诺报告过值的槽位，它才能自己选值。"
   - title: {en: "Paxos: decide", zh: "Paxos：决议"}
     phase: {en: "Decide", zh: "决议"}
     say:
-      en: "Four of five nodes save x=7 and vote for it, and a majority of votes decides the value."
-      zh: "五个节点中有四个保存了 x=7 并为它投票，多数票即形成决议。"
-    until: {stored_on: [s2, s3, s4, s5], value: "7"}
+      en: "The four running nodes save x=7 and vote for it, and a majority of votes decides the value."
+      zh: "四个运行中的节点保存了 x=7 并为它投票，多数票即形成决议。"
+    until: {stored_on: *storage, value: "7"}
     rest_s: 0.04
-    claim: {in_flight: {kind: accepted, dst: s3}, unless: {decides: s2}}
-    look: {panel: log, messages: [accepted], slot: $slot_of(x)}
+    claim: {in_flight: {kind: accepted, dst: s5}, unless: {of: s5, applied_at_least: $slot}}
+    look: {panel: log, messages: [accepted], slot: $slot}
     notes:
-      en: "Step four is decide. Look at the last column: four nodes have saved the value, so whoever leads next will find it. Their votes are on the way back, and the leader only has to count to three."
-      zh: "第四步是决议。请看最后一列：四个节点已经保存了这个值，以后无论谁当领导者，都会看到它。投票正在返回，领导者只需数到三票。"
+      en: "Step four is decide. A majority has now saved the value, so whoever leads next will find it. Their votes are on the way back, and the leader only has to count to three."
+      zh: "第四步是决议。多数派已经保存了这个值，以后无论谁当领导者，都会看到它。投票正在返回，领导者只需数到三票。"
   - title: {en: "Paxos: learn", zh: "Paxos：学习"}
     phase: {en: "Learn", zh: "学习"}
     say:
-      en: "Every running node learns that x=7 is committed, and the client has its answer."
-      zh: "每个运行中的节点都得知 x=7 已提交，客户端也收到了答复。"
-    let: {slot: $slot_of(x)}
-    until: {served: 1, of: s2, applied_at_least: $slot}
+      en: "Every running node learns that x=7 is committed, so the write has outlived its leader."
+      zh: "每个运行中的节点都得知 x=7 已提交：领导者宕机了，写入却保住了。"
+    until: {served: 1, of: s2, applied_at_least: $slot, key: x, value: "7"}
     look: {panel: log, machine: w1, slot: $slot}
     notes:
-      en: "Step five is learn. Every running node now knows the result. So: prepare, promise, accept, decide, learn. The first two steps are only needed when the leader changes. After that, each write takes one round trip to a majority."
-      zh: "第五步是学习。现在每个运行中的节点都知道了结果。回顾一下：准备、承诺、接受、决议、学习。前两步只在更换领导者时才需要，此后每次写入只要与多数派往返一次。"
+      en: "Step five is learn. Everyone knows the result. The second x equals seven is the client's retry, which is not applied twice. Prepare and promise are only needed when the leader changes. After that, each write takes one round trip to a majority."
+      zh: "第五步是学习。现在大家都知道了结果。第二个 x=7 是客户端的重试，不会重复生效。准备和承诺只在更换领导者时才需要，此后每次写入只要与多数派往返一次。"
   - until: {of: s4, applied_at_least: $slot}
-  - until: {of: s5, applied_at_least: $slot}
+  - until: {of: s3, applied_at_least: $slot}
   - title: {en: "Catching up", zh: "补齐日志"}
     say:
       en: "s1 restarts and copies what it missed, so all five logs agree again."
@@ -179,22 +174,22 @@ steps:
     do: {type: restart-node, node: s1}
     until: {of: s1, applied_at_least: $slot, same_ballot: true}
     rest_s: 1
-    claim: {all_up: true, leader: s3, key: z, value: "2", broken: 0}
+    claim: {all_up: true, leader: s5, key: x, value: "7", broken: 0}
     look: {panel: log, machine: s1}
     notes:
       en: "The old leader comes back as a follower, and copies what it missed. We now have a log that survives crashes."
       zh: "旧领导者以跟随者的身份回来，补上错过的条目。这样，我们就有了一份不怕宕机的日志。"
   - title: {en: "A network partition", zh: "网络分区"}
     say:
-      en: "The leader is cut off with s2, and two of five nodes cannot commit the write x=9."
-      zh: "领导者和 s2 被隔离，五个节点中的两个无法提交写入 x=9。"
+      en: "The leader is cut off with s4, and two of five nodes cannot commit the write x=9."
+      zh: "领导者和 s4 被隔离，五个节点中的两个无法提交写入 x=9。"
     do:
-      - {type: partition, groups: [[s2, s3, w2], [s1, s4, s5, w1, api1, c1, c2, c3]]}
-      - {type: put-key, client: w2, key: x, value: "9", via: s3}
-    until: {stored_on: [s2, s3], value: "9"}
+      - {type: partition, groups: [[s4, s5, w2], [s1, s2, s3, w1, api1, c1, c2, c3]]}
+      - {type: put-key, client: w2, key: x, value: "9", via: s5}
+    until: {stored_on: [s4, s5], value: "9"}
     rest_s: 0.6
     claim: {whole_network: false, key: x, value: "7"}
-    look: {panel: log, machine: [s2, s3], slot: $slot_of(x)}
+    look: {panel: log, machine: [s4, s5], slot: $slot_of(x)}
     notes:
       en: "Now every machine works, but the network splits. The leader reaches only one other node. Two votes are no majority, so its client waits."
       zh: "这次机器都正常，网络却断成了两半。领导者只能联系到一个节点，两票不是多数，它的客户端只好等待。"
@@ -202,7 +197,7 @@ steps:
     say:
       en: "The other three elect their own leader and commit y=5, which the minority does not see."
       zh: "另外三个节点选出自己的领导者并提交了 y=5，少数派对此一无所知。"
-    until: {leader_other_than: s3}
+    until: {leader_other_than: s5}
     look: {panel: log, slot: $slot_of(y)}
     notes:
       en: "Only one side can have a majority, so the two can never commit different values."
@@ -210,16 +205,16 @@ steps:
   - do: {type: put-key, client: w1, key: y, value: "5", via: $leader}
     until: {key: y, value: "5", served: 1}
     rest_s: 0.5
-    claim: {stored_on: [s1, s4, s5], value: "5"}
+    claim: {stored_on: [s1, s2, s3], value: "5"}
   - title: {en: "The network heals", zh: "网络恢复"}
     say:
-      en: "s2 and s3 copy the new leader's log, in which x=9 was never committed."
-      zh: "s2 和 s3 复制新领导者的日志，x=9 始终没有提交。"
+      en: "s4 and s5 copy the new leader's log, in which x=9 was never committed."
+      zh: "s4 和 s5 复制新领导者的日志，x=9 始终没有提交。"
     do: {type: heal-network}
     until: {whole_network: true, same_ballot: true, replicas_level: true}
     rest_s: 4
     claim: {key: y, value: "5", replicas_level: true, broken: 0}
-    look: {panel: log, machine: [s2, s3]}
+    look: {panel: log, machine: [s4, s5]}
     notes:
       en: "The logs agree again, and no committed write was lost. Kubernetes keeps all of its state in such a log. Real clusters use Raft, a close relative of Paxos."
       zh: "日志再次一致，已提交的写入没有丢失。Kubernetes 的全部状态就保存在这样的日志里。真实的集群用的是 Raft，它与 Paxos 非常相近。"
@@ -276,8 +271,8 @@ steps:
     look: {pod: primes-0, slot: $slot_of(Succeeded)}
     parts: [compute, log]
     notes:
-      en: "Step four is the result. Submit, schedule, run, result: the system works. But is it well designed? We will test seven properties. Each experiment repeats the same events on two designs, twenty times, so that luck does not decide."
-      zh: "第四步是返回结果。提交、调度、运行、结果，系统能工作了。但它设计得好不好？接下来检验七项特性。每个实验都让两种设计经历同样的事件，各重复二十次，以排除运气的影响。"
+      en: "Step four is the result. The system works. But is it well designed? We will test seven properties. Each experiment repeats the same events on two designs, twenty times, so that luck does not decide."
+      zh: "第四步是返回结果。系统能工作了。但它设计得好不好？接下来检验七项特性。每个实验都让两种设计经历同样的事件，各重复二十次，以排除运气的影响。"
 
   # The seven experiments. Their claims are in app/experiments/repeat/presets.
   - experiment: availability
@@ -390,19 +385,19 @@ steps:
       en: "Then the cluster should grow by itself. Here is our website again, with a load balancer that sends each request to a pod. We have switched on two autoscalers: one for pods, and one for machines. From now on, we only change the number of visitors."
       zh: "那就该让集群自己扩容。还是刚才的网站，负载均衡器把每个请求发给一个 Pod。我们启用了两个自动扩缩器，一个管 Pod，一个管机器。从现在起，我们只改变访问量。"
   - do: {type: set-requests, service: web, rate: 4, work_ms: 150, policy: least-requests}
-    rest_s: 5
+    rest_s: 9 # so that the pods wait between two scans of the cluster autoscaler
     claim: {requests_succeed: true, requests_within_ms: 200, running_at_most: 3}
   - title: {en: "Overload", zh: "过载"}
     say:
-      en: "At 36 requests a second, queues build up at all three pods, and responses slow down."
-      zh: "流量增至每秒 36 个请求，三个 Pod 都排起了队，响应变慢。"
-    do: {type: set-requests, service: web, rate: 36}
-    rest_s: 4
+      en: "At 40 requests a second, queues build up at all three pods, and responses slow down."
+      zh: "流量增至每秒 40 个请求，三个 Pod 都排起了队，响应变慢。"
+    do: {type: set-requests, service: web, rate: 40}
+    rest_s: 6
     claim: {requests_succeed: true, running_at_most: 3, unless: {requests_within_ms: 200}}
     service: web
     notes:
-      en: "Suddenly we are popular, with nine times the traffic. Requests arrive faster than three pods can answer them, so the queues grow. Nothing has failed yet, but visitors are waiting, and no way of sharing the load can fix that."
-      zh: "网站突然火了，流量变成原来的九倍。请求来得比三个 Pod 处理得还快，队列越来越长。虽然还没有请求失败，但访客都在等，这时再怎么均衡负载也无济于事。"
+      en: "Suddenly we are popular, with ten times the traffic. Requests arrive faster than three pods can answer them, so the queues grow. Nothing has failed yet, but visitors are waiting, and no way of sharing the load can fix that."
+      zh: "网站突然火了，流量变成原来的十倍。请求来得比三个 Pod 处理得还快，队列越来越长。虽然还没有请求失败，但访客都在等，这时再怎么均衡负载也无济于事。"
   - title: {en: "More pods", zh: "增加 Pod"}
     say:
       en: "The pod autoscaler asks for eight pods, but only six fit, so two have to wait."
@@ -430,27 +425,60 @@ steps:
       zh: "有 Pod 在等待，第二个自动扩缩器就会行动。它启动一台新机器，新机器加入集群，接下这两个 Pod。排队消失了。在真实的云上，这要花几分钟，所以平时要留一些余量。"
   - title: {en: "Scaling down", zh: "缩容"}
     say:
-      en: "The rush is over, so the spare pods stop, without failing a request."
-      zh: "高峰过去了，多余的 Pod 陆续退出，期间没有一个请求失败。"
+      en: "Responses were slow only until more pods ran, and they stay fast when the spare ones stop."
+      zh: "响应只在新 Pod 启动之前变慢；高峰过后，多余的 Pod 退出，响应依然很快。"
     do: {type: set-requests, service: web, rate: 4}
     until: {of: Deployment/default/web, status: availableReplicas = 3}
     within_s: 90
     rest_s: 1
-    claim: {requests_succeed: true}
+    claim: {requests_succeed: true, requests_within_ms: 200}
     service: web
+    chart: request-latency
+    span_s: 52
     notes:
-      en: "When traffic falls, both autoscalers wait a while, in case it returns. Then the extra pods stop, and the extra machine will be removed, so we no longer pay for it. Nobody had to step in, and the visitors saw no errors."
-      zh: "流量回落后，两个自动扩缩器会先等一会儿，以防流量反弹。随后多余的 Pod 退出，多余的机器被回收，不再产生费用。整个过程无需人工干预，访客也没有遇到错误。"
-  - title: {en: "What would you break next?", zh: "接下来，你想试试什么故障？"}
+      en: "Here is the whole rush, as the visitors felt it. When traffic falls, both autoscalers wait a while, in case it returns. Then the extra pods stop, and the extra machine will be removed. Nobody had to step in."
+      zh: "这是访客在整个高峰期间的感受。流量回落后，两个自动扩缩器会先等一会儿，以防流量反弹。随后多余的 Pod 退出，多余的机器被回收。整个过程无需人工干预。"
+
+  # The end
+  - chapter: {en: "Your turn", zh: "动手试试"}
+    title: {en: "How many can fail?", zh: "能承受几个节点宕机？"}
     say:
-      en: "Paxos keeps one log, Kubernetes turns it into running programs, and every design has a price."
-      zh: "Paxos 维护一份一致的日志，Kubernetes 据此运行程序，而每种设计都有代价。"
+      en: "Crash the storage nodes one by one: when do writes stop, and what brings them back?"
+      zh: "让存储节点逐个宕机：写入何时停止，又怎样才能恢复？"
     until: {of: NodePool/extra, status: size = 0, pods: 3}
     within_s: 90
-    rest_s: 4
-    claim: {machines: 11, leader: true, broken: 0, requests_succeed: true}
-    look: {panel: map}
-    parts: [replicas, compute]
+    claim: {machines: 11, leader: true, may_fail: 2, broken: 0, requests_succeed: true}
+    live:
+      - {type: kill-node, node: $leader}
+      - {type: kill-node, node: $follower}
+      - {type: kill-node, node: $last_follower}
+      - {type: restart-node, node: $leader}
+    look: {panel: log}
+    parts: [replicas]
     notes:
-      en: "Remember three things. A majority lets unreliable machines agree on one log. Kubernetes keeps making the cluster match what that log asks for. And no design wins on all seven properties, so measure before you choose. Now it is your turn: which node shall we kill?"
-      zh: "请记住三点。第一，依靠多数派，不可靠的机器也能就一份日志达成一致。第二，Kubernetes 不断调整集群，使它符合日志里的期望状态。第三，没有哪种设计在七项特性上都占优，所以要先测量，再选择。现在轮到大家了：让哪个节点宕机？"
+      en: "Now it is your turn to predict. This cluster is live. One crash costs an election. After two, three nodes are still a majority. After three, nothing can commit, until one returns."
+      zh: "现在请大家来预测，这个集群是现场运行的。宕机一个，只需一次选举；宕机两个，剩下三个仍是多数派；宕机三个，就什么也提交不了，直到有节点恢复。"
+  - title: {en: "What to remember", zh: "要点回顾"}
+    text_only: true
+    say:
+      en: |-
+        Paxos keeps one log, in five steps:
+        - prepare, promise, accept, decide, learn
+
+        Kubernetes runs what the log asks for, in four:
+        - submit, schedule, run, result
+
+        Every design trades among seven properties:
+        - availability, performance, consistency, fault tolerance, scalability, security, load balance
+      zh: |-
+        Paxos 用五步维护一份一致的日志：
+        - 准备、承诺、接受、决议、学习
+
+        Kubernetes 用四步运行日志要求的任务：
+        - 提交、调度、运行、结果
+
+        每种设计都要在七项特性之间取舍：
+        - 可用性、性能、一致性、容错性、可扩展性、安全性、负载均衡
+    notes:
+      en: "Remember three things. A majority lets unreliable machines agree on one log. Kubernetes keeps making the cluster match what that log asks for. And no design wins on all seven properties, so measure before you choose."
+      zh: "请记住三点。第一，依靠多数派，不可靠的机器也能就一份日志达成一致。第二，Kubernetes 不断调整集群，使它符合日志里的期望状态。第三，没有哪种设计在七项特性上都占优，所以要先测量，再选择。"

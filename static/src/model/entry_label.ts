@@ -81,6 +81,8 @@ function namesOf(state: Entities, command: readonly unknown[]): string[] {
       return named(code, a);
     case 'bind':
       return [word('placed', { name: taskName(state, podId(a)), node: b }), ...ofTask(code, a)];
+    case 'create':
+      return a === 'Pod' ? [`${word(code)} ${taskName(state, podId(b))}`, word(code)] : [word(code)];
     // A pod in the phase Running may be in a crash loop, so only its end is named.
     case 'status':
     case 'unschedulable':
@@ -95,7 +97,7 @@ function namesOf(state: Entities, command: readonly unknown[]): string[] {
   }
 }
 
-/** Name an entry after its command about `pod`, or else after the user's command, a placement or its first command. */
+/** Name an entry after its command about `pod`, or else after the user's command, a placement, a new pod or its first command. */
 export function entryLabel(state: Entities, value: readonly unknown[], pod = ''): string {
   const own = value.find(
     (label) => pod !== '' && list(label).some((field) => podId(String(field)) === podId(pod)),
@@ -104,6 +106,7 @@ export function entryLabel(state: Entities, value: readonly unknown[], pod = '')
     own ??
       value.find((label) => isUserCommand(state, label)) ??
       value.find((label) => list(label)[0] === 'bind') ??
+      value.find((label) => list(label)[0] === 'create' && list(label)[1] === 'Pod') ??
       value[0],
   );
   const names = namesOf(state, command);

@@ -188,6 +188,18 @@ def promised_at_least(scene: Scene, count: int, scope: Scope) -> Result:
     return observed >= count, observed
 
 
+def reported_by(scene: Scene, names: list[str], scope: Scope) -> Result:
+    """Exactly these nodes have a promise in flight that reports a value with the word `value`."""
+    replies = scene.state.get("reply", {})
+    observed = {
+        message["src"]
+        for message_id, message in scene.state.get("message", {}).items()
+        for report in replies.get(message_id, {}).get("reported", ())
+        if any(str(scope.value) in label for label in report["value"])
+    }
+    return observed == set(names), sorted(observed)
+
+
 def ballot(scene: Scene, expected: str, scope: Scope) -> Result:
     """The latest ballot of `proposer` is this one, such as `1.p1`."""
     observed = queries.ballot(scene.state, scope.proposer)
@@ -246,6 +258,7 @@ CONSENSUS = (
     Condition(reached, text, needs="proposer"),
     Condition(wants, text, needs="proposer"),
     Condition(promised_at_least, number, needs="proposer"),
+    Condition(reported_by, nodes, needs="value"),
     Condition(ballot, text, needs="proposer"),
     Condition(voted_in, text, needs="of"),
     Condition(voted, number, needs="value"),

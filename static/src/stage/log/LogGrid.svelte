@@ -74,6 +74,7 @@ names it, and a click opens its history. The grid is one tab stop, within which 
       { width, height, unit, mode },
       {
         plain,
+        hasSubject: slot > 0,
         slots: [slot, menu?.slot ?? 0, followedSlot, selectedSlot],
         pod,
         snapshots: receivedSnapshots(landmarks, cursorSeq),

@@ -103,6 +103,21 @@ describe.each(['raft', 'multipaxos'] as const)('%s', (protocol) => {
     expect(drawn(cluster(protocol, ['no-op lease |']), options)[1]).toBe(row);
   });
 
+  it.each<[GridOptions['omittedBars'], string]>([
+    [undefined, '1 2 3 4 5'],
+    ['settled', '2 … 4 5'],
+    ['all', '2 … 4'],
+  ])('leaves out %s bars', (omittedBars, columns) => {
+    const state = cluster(protocol, ['lease a=1 lease b=1 | lease', 'lease a=1 lease b=1 |']);
+    expect(drawn(state, { isGuided: true, omittedBars })[0]).toBe(columns);
+  });
+
+  it('keeps the bars of a log that has nothing else', () => {
+    expect(drawn(cluster(protocol, ['lease lease |']), { isGuided: true, omittedBars: 'all' })[1]).toBe(
+      '. . |',
+    );
+  });
+
   it('draws the first slots of an empty log for a lesson', () => {
     const state = cluster(protocol, ['|']);
     expect([false, true].map((isGuided) => drawn(state, { isGuided })[0])).toEqual(['', '1 2 3']);
@@ -277,6 +292,13 @@ it.each([
   [[['bind', 'job-1-3', 'gpu-worker-42']], 'place A'],
   [[['status', 'job-1-3', 'Succeeded']], 'A done'],
   [[['create', 'Job', 'job-']], 'create'],
+  [
+    [
+      ['job', 'db'],
+      ['create', 'Pod', 'db'],
+    ],
+    'create db',
+  ],
   [[['reconfigure', 1, 'remove', 's2']], 'drop s2'],
   [[['status', 'job-1-3', 'Running']], 'A status'],
   [[['node', 'c1', 'KubeletReady']], 'c1 status'],

@@ -70,6 +70,8 @@ export interface GridOptions {
   widthOf?: (cells: readonly Cell[], slot: number) => number;
   /** A text may refer to any of the latest labelled entries or no-ops, so they stay in view. */
   isGuided?: boolean;
+  /** Leave out all bars, or those that every replica has committed. A log without labels keeps them. */
+  omittedBars?: 'all' | 'settled' | undefined;
   /** The slots that a lesson refers to, or that the user has selected or follows. */
   slots?: readonly number[];
   /** The slots in which a rule was violated. There, cells show only what is on the disks. */
@@ -111,12 +113,13 @@ const LAG_MIN = 4;
 /** A lesson draws this many slots of a log that is still empty. */
 const UNUSED_SLOTS = 3;
 
-/** Choose the latest slots up to `last` that fit, after the `pinned` ones, which are in order of importance. */
+/** Choose the latest slots up to `last` that fit, after the `pinned` ones, which are in order of importance. `only` limits the choice. */
 function chooseSlots(
   last: number,
   pinned: readonly number[],
   room: number,
   widthOf: (slot: number) => number,
+  only?: readonly number[],
 ): number[] {
   const chosen = new Set(last > 0 ? [last] : []);
   let used = last > 0 ? widthOf(last) : 0;
@@ -129,6 +132,10 @@ function chooseSlots(
     return Boolean(chosen.add(slot));
   };
   const kept = pinned.filter((slot, index) => add(slot, index === 0 ? room : PINNED_SHARE * room));
+  if (only !== undefined) {
+    for (const slot of only.toReversed()) if (!add(slot, room)) break;
+    return [...chosen].sort((a, b) => a - b);
+  }
   let first = last;
   while (first > 1 && add(first - 1, room)) first--;
   const isSpare = (slot: number): boolean => slot < last && widthOf(slot) === BAR && !kept.includes(slot);
@@ -242,17 +249,22 @@ function columnsOf(
   cellsAt: (slot: number) => Cell[],
   pinned: readonly number[],
   notedSlot: number,
-  { room, widthOf = () => CELL, isGuided }: GridOptions,
+  { room, widthOf = () => CELL, isGuided, omittedBars }: GridOptions,
 ): Column[] {
   const stored = [...log.slots.keys()];
   const end = Math.max(log.commitIndex, stored.at(-1) ?? 0);
-  const last = end === 0 && isGuided ? UNUSED_SLOTS : end;
   const isLabelled = (slot: number): boolean => end === 0 || cellsAt(slot).some(({ label }) => label !== '');
   const widthAt = (slot: number): number => (isLabelled(slot) ? widthOf(cellsAt(slot), slot) : BAR);
-  let noteWidth = notedSlot < 0 ? 0 : NOTE_WIDTH;
-  for (let slot = last; slot > notedSlot && noteWidth > 0; slot--) noteWidth -= widthAt(slot);
   const labelled = isGuided ? stored.filter(isLabelled).reverse() : [];
-  const slots = chooseSlots(last, [...pinned, ...labelled], room - Math.max(0, noteWidth), widthAt);
+  const isSettled = (slot: number): boolean =>
+    cellsAt(slot).every(({ state }) => ['committed', 'learned', 'snapshot'].includes(state));
+  const isShown = (slot: number): boolean => isLabelled(slot) || (omittedBars !== 'all' && !isSettled(slot));
+  const only = omittedBars && labelled.length > 0 ? stored.filter(isShown) : undefined;
+  const last = only?.at(-1) ?? (end === 0 && isGuided ? UNUSED_SLOTS : end);
+  let noteWidth = notedSlot < 0 ? 0 : NOTE_WIDTH;
+  for (let slot = last; slot > notedSlot && noteWidth > 0; slot--)
+    if (only?.includes(slot) ?? true) noteWidth -= widthAt(slot);
+  const slots = chooseSlots(last, [...pinned, ...labelled], room - Math.max(0, noteWidth), widthAt, only);
   return slots.map((slot, index) => ({
     slot,
     width: widthAt(slot),

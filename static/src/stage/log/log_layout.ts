@@ -8,9 +8,14 @@ import { isTest } from '../../model/test_run';
 import type { Frame } from '../../page/stage.svelte';
 import { CELL, isUnnamed, logGrid, type Cell, type GridOptions, type LogGrid } from './log_grid';
 
-export interface LogOptions extends Omit<GridOptions, 'room' | 'fontPx' | 'widthOf' | 'isGuided'> {
+export interface LogOptions extends Omit<
+  GridOptions,
+  'room' | 'fontPx' | 'widthOf' | 'isGuided' | 'omittedBars'
+> {
   /** The lesson has introduced neither slots nor ballots. */
   plain?: boolean;
+  /** The step is about one slot. */
+  hasSubject?: boolean;
 }
 
 export interface LogLayout extends LogGrid {
@@ -54,7 +59,10 @@ export function logLayout(state: Entities, frame: Frame, options: LogOptions): L
     const widths = cells.map((cell) => textWidth(labelOf(cell, slot, mode, isDense), fontPx));
     return Math.ceil(Math.max(least, Math.max(...widths) + (isDense ? PADDING / 2 : PADDING)));
   };
-  const grid = logGrid(state, { ...options, room, fontPx, widthOf, isGuided });
+  // A slide without a slot as its subject may be about how the logs differ.
+  const bars = options.hasSubject ? 'all' : 'settled';
+  const omittedBars = mode === 'slide' && !isManual(state) ? bars : undefined;
+  const grid = logGrid(state, { ...options, room, fontPx, widthOf, isGuided, omittedBars });
   const [rowMax, header] = [ROW_MAX[mode] * unit, isDetailed ? HEADER * scale : 0];
   const rowHeight = Math.min(rowMax, (height - header) / Math.max(1, grid.rows.length));
   const [heightMax, tall] = [header + rowMax * grid.rows.length, rowHeight >= TWO_LINES * scale];

@@ -55,6 +55,14 @@ const SLIDE_STEP_PX = 5;
 const namedKinds = ({ subject, look }: MessageOptions): readonly string[] =>
   subject?.messages ?? look?.messages ?? [];
 
+/** Return whether a step is about a message. A slide about one slot is not about the Paxos votes for others. */
+function isAbout(options: MessageOptions, { kind, label: [, slot] }: MessageEntity): boolean {
+  const subject = options.subject?.slot;
+  const isAside =
+    subject && ['accept', 'accepted'].includes(kind) && typeof slot === 'number' && slot !== subject;
+  return !isAside && namedKinds(options).includes(kind);
+}
+
 /** Kubernetes requests go from a client to the API server, and from there or from a kubelet to a replica. */
 const isResponse = (state: Entities, { src, dst }: MessageEntity): boolean =>
   roleOf(state, src) === 'storage' || roleOf(state, dst) === 'client';
@@ -67,7 +75,7 @@ function drawnStyle(
   options: MessageOptions,
 ): MessageStyle | undefined {
   const [{ state }, { look, subject, moving, hidden, isMuted }] = [history, options];
-  const isNamed = namedKinds(options).includes(message.kind);
+  const isNamed = isAbout(options, message);
   const isWanted = isNamed || isHeld(message) || isMuted?.(id) === false || id === options.selected;
   // The compute nodes are in another card.
   if (!isWanted && [message.src, message.dst].some((node) => roleOf(state, node) === 'compute'))
@@ -98,7 +106,7 @@ function colourOf(history: History, { message, style }: Packet): string {
 
 function textsOf(history: History, { id, message, style }: Packet, options: MessageOptions): string[] {
   const { look, subject, animated, small, describe, isMuted } = options;
-  const isNamed = namedKinds(options).includes(message.kind);
+  const isNamed = isAbout(options, message);
   if (small || isMuted?.(id) || (!isNamed && (look || style.faint || !animated))) return [];
   if (describe) return [describe(message)];
   if (look) return [shortMessageLabel(message.label)];
