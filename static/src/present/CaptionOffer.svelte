@@ -5,7 +5,7 @@ Says that the timeline has left a slide's caption behind, and offers the one tha
 <script lang="ts">
   import type { TalkDraft, TalkStep } from '../contract/rest.gen';
   import type { DraftTalk } from '../talks/draft_talk.svelte';
-  import { slideText, stepNear } from '../talks/slide';
+  import { hasStage, slideText, stepNear } from '../talks/slide';
   import { textOf } from '../talks/talk';
   import { seconds } from '../geometry/time_text';
   import { getJson, runPath } from '../wire/rest';
@@ -15,7 +15,7 @@ Says that the timeline has left a slide's caption behind, and offers the one tha
   let draftedRun = '';
   const { step, writtenUs } = $derived(draft.slide);
   const caption = $derived(textOf(step.caption));
-  const near = $derived(stepNear(drafted, step.at_us));
+  const near = $derived(hasStage(step) ? stepNear(drafted, step.at_us) : undefined);
   const offer = $derived(near && textOf(near.caption) !== caption ? near : undefined);
 
   $effect(() => {

@@ -17,6 +17,8 @@ Puts a chosen, pasted or dropped picture on the selected text slide, and takes i
   let chooser = $state<HTMLInputElement>();
   let description = $state<HTMLInputElement>();
 
+  $effect(() => draft.onRejectedImages((reason) => app.toasts.error(reason)));
+
   async function add(file: File): Promise<void> {
     const { id } = draft.slide;
     const url = await readImage(file);

@@ -10,9 +10,10 @@ test('a label names every command of its action', () => {
   expect(actionLabel(batch([kill('s1'), kill('s2')]))).toMatch(/^Kill s1.+kill s2$/);
 });
 
-test('a Secret, a large manifest and a seventh action are not prepared', () => {
+test('a Secret, a large manifest, YAML and a seventh action are not prepared', () => {
   expect(whyNotPrepared(manifest({ kind: 'Pod' }), ACTIONS_MAX - 1)).toBe('');
   expect(whyNotPrepared(manifest({ kind: 'Secret' }), 0)).toContain('Secret');
   expect(whyNotPrepared(manifest({ note: 'x'.repeat(20_000) }), 0)).toContain('too large');
+  expect(whyNotPrepared({ type: 'submit-manifest', manifest: 'kind: Pod' }, 0)).toContain('YAML');
   expect(whyNotPrepared(kill('s1'), ACTIONS_MAX)).toContain('6 actions');
 });

@@ -20,10 +20,21 @@ export function actionLabel(action: Command): string {
   return listText([first, ...clauses].map((label) => shorten(label, LABEL_MAX)));
 }
 
+/** The server can search only JSON for Secret values, and rejects a talk with any other manifest. */
+function hasYaml({ manifest, object }: Command): boolean {
+  try {
+    for (const text of [manifest, object]) if (typeof text === 'string' && text !== '') JSON.parse(text);
+    return false;
+  } catch {
+    return true;
+  }
+}
+
 /** Return why a command cannot be added to a slide that has `count` actions, or "". */
 export function whyNotPrepared(command: Command, count: number): string {
   const json = JSON.stringify(command);
   if (count >= ACTIONS_MAX) return slideText('actions-full', { most: ACTIONS_MAX });
   if (/"Secret\\?"/.test(json)) return slideText('action-secret');
+  if (unbatch(command).some(hasYaml)) return slideText('action-yaml');
   return new TextEncoder().encode(json).length > ACTION_BYTES_MAX ? slideText('action-large') : '';
 }

@@ -83,6 +83,7 @@ export class DraftTalk {
   #unconfirmed: Talk | undefined;
   #retry: ReturnType<typeof setTimeout> | undefined;
   #isDiscarded = false;
+  #reportRejection: ((reason: string) => void) | undefined;
   #saving: Promise<boolean> | undefined;
   #cancelSave: (() => void) | undefined;
 
@@ -152,6 +153,11 @@ export class DraftTalk {
     const step = { ...this.step, image: { id, description: this.step.image?.description ?? '' } };
     const images = { ...this.talk.images, [id]: url };
     this.#edit(this.slides.with(this.at, { ...this.slide, step }), this.at, '', { images });
+  }
+
+  /** Call `report` with the reason whenever the server has no room for new pictures. */
+  onRejectedImages(report: (reason: string) => void): void {
+    this.#reportRejection = report;
   }
 
   describeImage(description: string): void {
@@ -298,7 +304,8 @@ export class DraftTalk {
     const putChanges = async () => {
       if (this.#unconfirmed) await this.#put(this.#unconfirmed);
       // What is typed during a request waits for its own turn.
-      while (this.talk !== this.#stored && !this.#cancelSave) await this.#put(this.talk);
+      while (this.talk !== this.#stored && !this.#cancelSave)
+        await this.#put(this.talk).catch((error: unknown) => this.#dropRejectedImages(error));
     };
     this.discard();
     this.#isDiscarded = false;
@@ -307,6 +314,18 @@ export class DraftTalk {
       this.#saving = undefined;
       if (this.#unconfirmed && !this.#isDiscarded) this.#retry = setTimeout(() => void this.save(), RETRY_MS);
     }));
+  }
+
+  /** Take off the pictures that exceed the owner's quota, so that the other changes can be saved. Rethrow any other error. */
+  #dropRejectedImages(error: unknown): void {
+    const added = withNewImages(this.talk, this.#stored).images;
+    if (!added || !(error instanceof RequestError) || error.code !== 'talks-full') throw error;
+    const slides = this.slides.map((slide) => {
+      const { image, ...step } = slide.step;
+      return image && image.id in added ? { ...slide, step } : slide;
+    });
+    this.#edit(slides, this.at);
+    this.#reportRejection?.(errorText(error));
   }
 
   /** Stop saving the changes that are still waiting. */

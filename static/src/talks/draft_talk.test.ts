@@ -200,3 +200,22 @@ it.each([
   draft.type('caption', `${caption}!`);
   expect(draft.step.format).toBe(format);
 });
+
+it('saves the text without a picture for which the owner has no room', async () => {
+  const [draft, save, report] = [open(), fetch, vi.fn()];
+  vi.stubGlobal('fetch', async (path: string, init: { body: string }) =>
+    init.body.includes('data:image')
+      ? Response.json({ error: { code: 'talks-full', sentence: 'Full.' } }, { status: 409 })
+      : save(path, init),
+  );
+  draft.onRejectedImages(report);
+  draft.setImage('data:image/png;base64,AAAA');
+  draft.type('caption', 'kept');
+  await vi.advanceTimersByTimeAsync(3 * SAVE_DELAY_MS);
+  expect([draft.state, stored.talk!.steps[0]!.caption, draft.step.image]).toEqual([
+    'saved',
+    'kept',
+    undefined,
+  ]);
+  expect(report).toHaveBeenCalledExactlyOnceWith('Full.');
+});

@@ -18,6 +18,9 @@ it.each([
   ['多数派是$n/2$个', 'math', ['n/2']],
   ['$$\\frac{a}{b}$$', 'math[display=block] mfrac', ['ab']],
   ['So $\\frac{<b>$ fails', '.mistake', ['\\frac{<b>']],
+  ['$$\\begin{alignat}{1}a\\end{alignat}$$', 'mi', ['a']],
+  ['$$\\begin {alignat} {999999999}a\\end{alignat}$$', '.mistake', [expect.stringContaining('999')]],
+  ['$\\def\\a{xx}\\a\\a$', '.mistake', ['\\def\\a{xx}\\a\\a']],
 ])('renders %j', (source, selector, expected) => expect(texts(source, selector)).toEqual(expected));
 
 it.each(['$5 and $6', '$5-$6', '价格是$5和$6', 'From $5 to 6 $', '<img src=x onerror=alert(1)> <b>a</b>'])(

@@ -15,10 +15,16 @@ export const STYLE = formulaStyle + textStyle;
 const LINK = /^(https?:\/\/|mailto:)/i;
 /** A formula cannot ask for a box larger than this, in em and in points. */
 const FORMULA_SIZE_MAX: [number, number] = [20, 400];
+/** With a macro or a count of columns, a few characters can ask for more output than a page can render. */
+const MACRO_DEFINITION = /\\([gex]?def|(future)?let|(re)?newcommand|providecommand)(?![a-z])/i;
+const MANY_COLUMNS = /\\begin\{align(ed)?at\*?\}(?!\{\d\})/;
+const SPACE_OR_COMMENT = /(\\\S)|%.*|\s/g;
 
 /** Return MathML, or the source of a formula that has a mistake. */
 function formula(source: string, displayMode: boolean): string {
   try {
+    if (MACRO_DEFINITION.test(source)) throw new Error('A formula cannot define a macro');
+    if (MANY_COLUMNS.test(source.replaceAll(SPACE_OR_COMMENT, '$1'))) throw new Error('At most 9 columns');
     return temml.renderToString(source, { displayMode, throwOnError: true, maxSize: FORMULA_SIZE_MAX });
   } catch (error) {
     const [text, reason] = [source, (error as Error).message].map(parser.utils.escapeHtml);

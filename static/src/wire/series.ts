@@ -30,12 +30,17 @@ function queryOf({ metrics, fromUs, toUs, points, stepUs }: SeriesOptions): stri
 export const seriesCsvPath = (run: string, options: SeriesOptions = {}): string =>
   apiLink(`${runPath(run)}/series.csv${queryOf(options)}`);
 
-/** Return a series, once the server has read as much of the log as it needs. Throws RequestError. */
-export async function loadSeries(run: string, options: SeriesOptions = {}): Promise<Series> {
+/** Return a series, once the server has read as much of the log as it needs. Throws RequestError, or the reason of `signal`. */
+export async function loadSeries(
+  run: string,
+  options: SeriesOptions = {},
+  signal?: AbortSignal,
+): Promise<Series> {
   const recorded = recordedResponse(`${runPath(run)}/recorded-series`);
   if (recorded) return selectSeries((await recorded.json()) as Series[], options);
   for (;;) {
     const series = await getJson<Series>(`${runPath(run)}/series${queryOf(options)}`);
+    signal?.throwIfAborted();
     if (series.complete) return series;
   }
 }

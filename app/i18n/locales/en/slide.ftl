@@ -39,10 +39,11 @@ slide-other-actions = Other actions
 slide-action-write = Write { $key }={ $value }
 slide-action-done = Done:
 slide-action-rejected = Rejected:
-slide-prepare = Prepare actions
+slide-prepare = Rehearse actions
 slide-prepare-hint = Click a node, or choose Other actions. Up to { $most } actions become the slide's buttons.
 slide-remove-action = Remove an action
 slide-actions-full = This action was not added, because a slide has at most { $most } actions.
+slide-action-yaml = A manifest in YAML cannot become a button. Apply it before this moment, or paste it as JSON.
 slide-action-secret = This action was not added, because a talk cannot store a Secret.
 slide-action-large = This action was not added, because it is too large.
 slide-finding-changes = Finding changes…

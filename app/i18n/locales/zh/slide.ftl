@@ -40,6 +40,7 @@ slide-prepare = 预设操作
 slide-prepare-hint = 点击节点或选择“其他操作”。最多 { $most } 个操作会成为幻灯片上的按钮。
 slide-remove-action = 移除操作
 slide-actions-full = 未添加此操作：每张幻灯片最多有 { $most } 个操作。
+slide-action-yaml = YAML 格式的清单不能成为按钮。请在此时刻之前应用它，或以 JSON 格式粘贴。
 slide-action-secret = 未添加此操作：演示中不能保存 Secret。
 slide-action-large = 未添加此操作：内容过大。
 slide-finding-changes = 正在查找改动……

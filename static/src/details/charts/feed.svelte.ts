@@ -23,6 +23,8 @@ export class SeriesFeed {
   #shown = { subject: '', version: '' };
   #dueMs = 0;
   #isLoading = false;
+  /** Aborted when the run changes, or the view closes. */
+  #wanted = new AbortController();
   #timer: ReturnType<typeof setTimeout> | undefined;
   #turns = $state(0);
 
@@ -36,6 +38,12 @@ export class SeriesFeed {
     choice: () => string,
   ) {
     const run = $derived(app.meta?.run);
+    $effect(() => {
+      void run;
+      const wanted = (this.#wanted = new AbortController());
+      [this.series, this.failed, this.#shown] = [undefined, false, { subject: '', version: '' }];
+      return () => wanted.abort();
+    });
     $effect(() => {
       void [run, choice(), app.jumps];
       this.#dueMs = 0;
@@ -63,7 +71,7 @@ export class SeriesFeed {
   }
 
   async #load(run: string, query: Query, wanted: { subject: string; version: string }): Promise<void> {
-    const end = begin('refresh');
+    const [end, { signal }] = [begin('refresh'), this.#wanted];
     this.#isLoading = true;
     this.#dueMs = performance.now() + INTERVAL_MS;
     try {
@@ -71,13 +79,13 @@ export class SeriesFeed {
       const fromUs = earlier && tailStartUs(earlier, this.app.timeline.headUs, POINTS);
       this.series =
         earlier && fromUs !== undefined && query.toUs === undefined
-          ? withTail(earlier, await loadSeries(run, { ...query, fromUs, stepUs: earlier.step_us }))
-          : await loadSeries(run, { ...query, points: POINTS });
+          ? withTail(earlier, await loadSeries(run, { ...query, fromUs, stepUs: earlier.step_us }, signal))
+          : await loadSeries(run, { ...query, points: POINTS }, signal);
       [this.#shown, this.failed] = [wanted, false];
     } catch {
       if (wanted.subject !== this.#shown.subject) this.series = undefined;
-      [this.#shown, this.failed] = [{ subject: this.#shown.subject, version: '' }, true];
-      this.#dueMs = performance.now() + RETRY_MS;
+      [this.#shown, this.failed] = [{ subject: this.#shown.subject, version: '' }, !signal.aborted];
+      this.#dueMs = signal.aborted ? 0 : performance.now() + RETRY_MS;
     }
     this.#isLoading = false;
     this.#turns++;
