@@ -84,7 +84,7 @@ def test_total_stays_at_its_first_occurrence():
         ("node-paused", {"node": "s1", "role": "follower"}, "The follower s1 was paused"),
         ("node-killed", {"node": "c1", "role": "compute"}, "c1 was killed"),
         ("isolate-node", {"command": {"node": "s1"}, "role": "leader"}, "The leader s1 was isolated"),
-        ("set-rate", {"command": {"per_1000_s": 2500}}, "Client traffic was set to 2.5 per second"),
+        ("set-rate", {"command": {"per_1000_s": 2500}}, "Traffic was set to 2.5 per second per client"),
         ("submit-tasks", {"command": {"count": 1}}, "1 task was submitted"),
         ("pods-evicted", {"count": 2}, "2 pods were evicted, starting here"),
     ],

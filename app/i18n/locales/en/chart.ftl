@@ -59,6 +59,7 @@ chart-line-unready = Not ready
 chart-line-value = Value
 
 chart-elected = { $node } elected
+chart-outage = outage
 chart-no-answers = no answers
 chart-values-at = Values at { $time }
 chart-describe = { $title }, from { $from } to { $to }. { $lines }

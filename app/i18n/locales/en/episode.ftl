@@ -199,7 +199,7 @@ episode-action-set-authentication = Authentication was turned { $on ->
     [yes] on
    *[no] off
   }
-episode-action-set-rate = Client traffic was set to { $rate } per second
+episode-action-set-rate = Traffic was set to { $rate } per second per client
 episode-action-set-background = Traffic was turned { $on ->
     [yes] on
    *[no] off

@@ -104,7 +104,7 @@ stream-task-answered = { $form ->
 stream-kubernetes-stopped = Kubernetes stopped without its API server
 stream-set-rate = { $what ->
     [stop] Client traffic was stopped
-   *[rate] Client traffic was set to { $rate } per second
+   *[rate] Traffic was set to { $rate } per second per client
   }{ OPTIONAL($client, before: " for ") }
 stream-set-requests = Requests to { $service } { $what ->
     [stop] were stopped

@@ -58,6 +58,7 @@ chart-line-unready = 未就绪
 chart-line-value = 数值
 
 chart-elected = { $node } 当选
+chart-outage = 不可用
 chart-no-answers = 没有响应
 chart-values-at = { $time } 时的数值
 chart-describe = { $title }，从 { $from } 到 { $to }。{ $lines }

@@ -160,7 +160,7 @@ episode-action-set-authentication = 消息认证已{ $on ->
     [yes] 开启
    *[no] 关闭
   }
-episode-action-set-rate = 客户端流量设为每秒 { $rate } 次
+episode-action-set-rate = 流量设为每个客户端每秒 { $rate } 次
 episode-action-set-background = 流量已{ $on ->
     [yes] 开启
    *[no] 关闭

@@ -92,7 +92,7 @@ stream-task-answered = { $form ->
 stream-kubernetes-stopped = 没有 API 服务器，Kubernetes 已停止
 stream-set-rate = { $what ->
     [stop] 客户端流量已停止
-   *[rate] 客户端流量设为每秒 { $rate } 个操作
+   *[rate] 流量设为每个客户端每秒 { $rate } 个操作
   }{ OPTIONAL($client, before: "（", after: "）") }
 stream-set-requests = 发往 { $service } 的请求{ $what ->
     [stop] 已停止

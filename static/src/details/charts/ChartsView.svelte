@@ -53,6 +53,7 @@ The Charts view: the charts that fit the run and those that the viewer added, an
   const choice = $derived(`${metrics} ${rangeParameter(range)}`);
   const feed = new SeriesFeed(app, query, () => choice);
   const series = $derived(feed.series);
+  const episodes = $derived((void series, untrack(() => app.report.whole.episodes)));
   const charts = $derived(series ? withChosen(withoutIdle(series, series.charts)) : []);
   $effect.pre(() => {
     if (series) fitting = series.charts;
@@ -126,7 +127,7 @@ The Charts view: the charts that fit the run and those that the viewer added, an
   <div class="scroll" data-drawn>
     <div class="sheet" bind:this={sheet}>
       <div class="padded" data-drawn>
-        <SeriesCharts {series} {charts} atUs={pointer.hoverUs ?? shownUs} {hiderOf}>
+        <SeriesCharts {series} {charts} {episodes} atUs={pointer.hoverUs ?? shownUs} {hiderOf}>
           {#snippet overlay(left)}
             <Crosshair
               bind:pointer

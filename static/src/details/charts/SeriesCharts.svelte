@@ -5,6 +5,7 @@ It fills its parent's height, and all its sizes follow the font size, so a slide
 -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import type { Episode } from '../../model/report';
   import Chart from '../../widgets/chart/Chart.svelte';
   import Icon from '../../widgets/Icon.svelte';
   import type { Series } from '../../wire/series';
@@ -27,6 +28,8 @@ It fills its parent's height, and all its sizes follow the font size, so a slide
     charts?: readonly ChartSpec[];
     /** The legends show the values at this time. Without it, they have no values. */
     atUs?: number | undefined;
+    /** The chart of pods names the longest of these that concerns them. */
+    episodes?: readonly Episode[];
     /** For little room: the marks have no labels. */
     compact?: boolean;
     /** Return how to hide a chart, if the viewer may. */
@@ -35,7 +38,7 @@ It fills its parent's height, and all its sizes follow the font size, so a slide
     overlay?: Snippet<[left: (at: number) => string]>;
   }
 
-  const { series, charts: chosen, atUs, compact = false, hiderOf, overlay }: Props = $props();
+  const { series, charts: chosen, atUs, episodes, compact = false, hiderOf, overlay }: Props = $props();
   /** With more charts, the last one's time axis may be scrolled out of view. */
   const SHARING_MAX = 5;
   const charts = $derived(chosen ?? series.charts);
@@ -80,7 +83,7 @@ It fills its parent's height, and all its sizes follow the font size, so a slide
           format={(value) => tickText(value, unit)}
           atLeast={unit === 'percent' ? 100 : 0}
           whole={unit === 'count'}
-          notes={notesOf(series, chart)}
+          notes={notesOf(series, chart, episodes)}
           labelRows={labelsMarks ? 3 : 0}
           {marks}
           {spans}

@@ -97,6 +97,19 @@ group('a chart', () => {
     ]);
   });
 
+  it('names an outage among the rates, and the longest problem of pods in their chart', () => {
+    const series = seriesOf(latencies, { spans: [{ kind: 'outage', from_us: S, to_us: 2 * S }] });
+    const episodes = [
+      { kind: 'crash-loop', from_us: 0, to_us: S },
+      { kind: 'rollout-stalled', from_us: S, to_us: null },
+      { kind: 'no-leader', from_us: 0, to_us: null },
+    ] as Episode[];
+    expect(notesOf(series, chartOf('writes')!)).toEqual([{ from: S, to: 2 * S, text: 'outage' }]);
+    expect(notesOf(series, { name: 'tasks', scope: '', metrics: ['tasks', 'unready'] }, episodes)).toEqual([
+      { from: S, to: series.to_us, text: 'Stalled rollout' },
+    ]);
+  });
+
   it('labels faults before leaders', () => {
     const mark = { seq: 1, message: '', arguments: { node: 's4' }, is_fault: false };
     const marks = [

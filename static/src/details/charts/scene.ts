@@ -1,6 +1,7 @@
 /** Converts a run's series to what `widgets/chart` draws, and describes it in words. Pure. */
 import { HOUR_US, seconds } from '../../geometry/time_text';
-import type { Action } from '../../model/report';
+import { formatMessage } from '../../i18n';
+import type { Action, Episode } from '../../model/report';
 import { actionText } from '../../model/report/text';
 import type { Mark, Note, Span, Trace } from '../../widgets/chart/types';
 import type { Series } from '../../wire/series';
@@ -93,7 +94,9 @@ export function tracesOf(series: Series, chart: ChartSpec): Trace[] {
     }
     // A red line along the axis would suggest a fault that is not there.
     const isAlarm = colour === 'bad';
-    const levels = [...y, y.at(-1) ?? null].map((value) => (isAlarm && value === 0 ? null : value));
+    const levels = [...y, y.at(-1) ?? null].map((value, at) =>
+      isAlarm && !(value || y[at - 1] || y[at + 1]) ? null : value,
+    );
     return [{ kind: 'steps', colour, x: [...starts, to_us], y: levels, filled: index === 0 || isAlarm }];
   });
 }
@@ -106,21 +109,47 @@ export const markText = (mark: Series['marks'][number]): string =>
 export const timedMarkText = (mark: Series['marks'][number]): string =>
   chartText('action', { action: markText(mark), time: timeText(mark.at_us) });
 
-/** Return the marks in the order in which they get labels: faults, leaders, and other actions. */
+/** Return the marks in the order in which they get labels: faults, leaders, and other actions from the latest back. */
 export function marksOf({ marks }: Series): Mark[] {
   const styled = marks.map((mark) => {
     const [at, label] = [mark.at_us, markText(mark)];
     if (mark.kind === 'leader') return { at, label, colour: 'accent', ink: 'accent-ink', rank: 1 };
     return mark.is_fault ? { at, label, colour: 'bad', rank: 0 } : { at, label, colour: 'ink-3', rank: 2 };
   });
-  return styled.sort((a, b) => a.rank - b.rank);
+  return styled.sort((a, b) => a.rank - b.rank || (a.rank === 2 ? b.at - a.at : 0));
 }
 
 export const spansOf = ({ spans }: Series): Span[] =>
   spans.map(({ kind, from_us, to_us }) => ({ from: from_us, to: to_us, strong: kind === 'outage' }));
 
-/** Explain the gaps that outages leave in a chart of latency. */
-export function notesOf(series: Series, chart: ChartSpec): Note[] {
+/** The problems that only the chart of pods shows, because clients may not notice them. */
+const POD_PROBLEMS = [
+  'rollout-stalled',
+  'crash-loop',
+  'pods-not-ready',
+  'workload-not-started',
+  'task-unschedulable',
+];
+
+/** Name the longest problem of pods in the range. */
+function podNotes({ from_us, to_us }: Series, episodes: readonly Episode[]): Note[] {
+  const notes = episodes
+    .filter(({ kind }) => POD_PROBLEMS.includes(kind))
+    .map((one) => ({
+      from: Math.max(from_us, one.from_us),
+      to: Math.min(to_us, one.to_us ?? Infinity),
+      text: formatMessage('episode', `name-${one.kind}`),
+    }))
+    .filter(({ from, to }) => from < to);
+  return notes.sort((a, b) => b.to - b.from - (a.to - a.from)).slice(0, 1);
+}
+
+/** Name the outages in a chart of rates, the gaps that they leave in one of latency, and a problem in that of pods. */
+export function notesOf(series: Series, chart: ChartSpec, episodes: readonly Episode[] = []): Note[] {
+  const outages = series.spans.filter(({ kind }) => kind === 'outage');
+  if (chart.metrics.includes('unready')) return podNotes(series, episodes);
+  if (unitOf(chart) === 'rate')
+    return outages.map(({ from_us, to_us }) => ({ from: from_us, to: to_us, text: chartText('outage') }));
   const values = series.metrics[chart.metrics[0]!]?.values ?? [];
   if (unitOf(chart) !== 'ms' || values.every((value) => value === null)) return [];
   const gaps = values.flatMap((value, index) => {
@@ -128,7 +157,6 @@ export function notesOf(series: Series, chart: ChartSpec): Note[] {
     const end = values.findIndex((other, at) => at > index && other !== null);
     return { from: startOf(series, index), to: end < 0 ? series.to_us : startOf(series, end) };
   });
-  const outages = series.spans.filter(({ kind }) => kind === 'outage');
   return gaps.flatMap((gap) =>
     outages
       .map(({ from_us, to_us }) => ({ from: Math.max(gap.from, from_us), to: Math.min(gap.to, to_us) }))

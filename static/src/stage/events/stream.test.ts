@@ -69,7 +69,7 @@ it.each<[Event, string, string[]]>([
   ],
   [taken('set-requests', { service: 'web', retries: 0 }), 'Requests to web are no longer retried', []],
   [taken('set-requests', { service: 'web', queue: 5 }), 'Requests to web have new settings', []],
-  [taken('set-rate', { per_1000_s: 500 }), 'Client traffic was set to 0.5 per second', []],
+  [taken('set-rate', { per_1000_s: 500 }), 'Traffic was set to 0.5 per second per client', []],
   [
     ['campaign-started', { node: 's2', because: 'leader-silent' }],
     's2 timed out and began an election',

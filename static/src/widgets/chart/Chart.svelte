@@ -124,7 +124,7 @@ Charts that are stacked without a gap share their marks and shading. See README.
       {#each notes as note, index (index)}
         {#if across(note) * width > widthOf(note.text)}
           <span class="note" style:left={left(note.from)} style:width="{100 * across(note)}%">
-            {note.text}
+            <span>{note.text}</span>
           </span>
         {/if}
       {/each}
@@ -246,6 +246,12 @@ Charts that are stacked without a gap share their marks and shading. See README.
     top: calc(50% - 0.65em);
     color: var(--bad);
     text-align: center;
+  }
+  /* It stays legible over bars of its own colour. */
+  .note span {
+    border-radius: var(--r-1);
+    background: var(--surface);
+    padding: 0 0.2em;
   }
   .end {
     left: calc(100% + 0.8em);
