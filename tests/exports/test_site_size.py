@@ -24,5 +24,6 @@ def test_first_lesson_is_under_one_megabyte_without_fonts(tmp_path: Path) -> Non
     write_site(tmp_path, builtin_lessons()[:1], [])
     page = (tmp_path / "index.html").read_bytes()
     files = set(re.findall(r"synod-assets/\w+\.bin", page.decode()))
+    files -= set(re.findall(r'"markdown": ?"([^"]+)"', page.decode()))  # Only a talk with Markdown loads it.
     assert len(files) == 3, "the style sheet, the script and the lesson"
     assert len(page) + sum((tmp_path / name).stat().st_size for name in files) < 1_000_000

@@ -7,7 +7,7 @@ The heading or the caption of the selected slide, typed in place. A text area li
   import { LIMITS } from '../talks/draft';
   import type { DraftTalk } from '../talks/draft_talk.svelte';
   import { slideText } from '../talks/slide';
-  import { breakItem } from '../talks/slide_text';
+  import { breakItem, withoutSecondMarker } from '../talks/slide_text';
   import { textOf } from '../talks/talk';
 
   interface Props {
@@ -36,9 +36,18 @@ The heading or the caption of the selected slide, typed in place. A text area li
       breakItem(area.value, area.selectionStart, !!draft.step.format);
     if (!broken || broken.text.length > limit) return;
     event.preventDefault();
-    area.value = broken.text;
-    area.setSelectionRange(broken.caret, broken.caret);
-    type(broken.text);
+    replaceText(area, broken);
+  }
+
+  function replaceText(area: HTMLTextAreaElement, { text, caret }: { text: string; caret: number }): void {
+    area.value = text;
+    area.setSelectionRange(caret, caret);
+    type(text);
+  }
+
+  function oninput({ currentTarget: area }: { currentTarget: HTMLTextAreaElement }): void {
+    const corrected = kind === 'text' && withoutSecondMarker(area.value, area.selectionStart);
+    if (corrected) replaceText(area, corrected);
   }
 
   function onkeydown(event: KeyboardEvent & { currentTarget: HTMLTextAreaElement }): void {
@@ -65,6 +74,7 @@ The heading or the caption of the selected slide, typed in place. A text area li
     bind:value={() => text, type}
     onfocus={() => (hasFocus = true)}
     onblur={() => (hasFocus = false)}
+    {oninput}
     {onkeydown}></textarea>
   {#if hasFocus && text.length >= COUNTED_SHARE * limit}<small>{text.length} / {limit}</small>{/if}
 </div>

@@ -115,7 +115,7 @@ A slide without the run: a title with its subtitle, or a heading above text and 
   @media (min-width: 701px) {
     .beside {
       display: grid;
-      grid-template: auto minmax(0, 1fr) / minmax(0, 1fr) minmax(0, 1fr);
+      grid-template: auto minmax(0, 1fr) / minmax(0, 2fr) minmax(0, 3fr);
       column-gap: 3em;
     }
     .beside .heading {
@@ -124,6 +124,7 @@ A slide without the run: a title with its subtitle, or a heading above text and 
     .beside :is(.caption, img) {
       grid-row: 2;
       height: 100%;
+      object-position: top;
     }
   }
   @media (max-width: 700px) {

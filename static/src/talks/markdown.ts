@@ -20,15 +20,19 @@ const MACRO_DEFINITION = /\\([gex]?def|(future)?let|(re)?newcommand|providecomma
 const MANY_COLUMNS = /\\begin\{align(ed)?at\*?\}(?!\{\d\})/;
 const SPACE_OR_COMMENT = /(\\\S)|%.*|\s/g;
 
+function mistake(source: string, reason = ''): string {
+  const [text, title] = [source, reason].map(parser.utils.escapeHtml);
+  return `<code class="mistake" title="${title}">${text}</code>`;
+}
+
 /** Return MathML, or the source of a formula that has a mistake. */
 function formula(source: string, displayMode: boolean): string {
+  if (MACRO_DEFINITION.test(source) || MANY_COLUMNS.test(source.replaceAll(SPACE_OR_COMMENT, '$1')))
+    return mistake(source);
   try {
-    if (MACRO_DEFINITION.test(source)) throw new Error('A formula cannot define a macro');
-    if (MANY_COLUMNS.test(source.replaceAll(SPACE_OR_COMMENT, '$1'))) throw new Error('At most 9 columns');
     return temml.renderToString(source, { displayMode, throwOnError: true, maxSize: FORMULA_SIZE_MAX });
   } catch (error) {
-    const [text, reason] = [source, (error as Error).message].map(parser.utils.escapeHtml);
-    return `<code class="mistake" title="${reason}">${text}</code>`;
+    return mistake(source, (error as Error).message);
   }
 }
 

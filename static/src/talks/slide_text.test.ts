@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { blocksOf, breakItem, isSubtitle } from './slide_text';
+import { blocksOf, breakItem, isSubtitle, withoutSecondMarker } from './slide_text';
 
 it.each([
   ['', []],
@@ -34,4 +34,14 @@ it.each([
 ])('turns %j into %j on Enter', (before, after) => {
   const broken = breakItem(before.replace('|', ''), before.indexOf('|'));
   expect(broken && `${broken.text.slice(0, broken.caret)}|${broken.text.slice(broken.caret)}`).toBe(after);
+});
+
+it.each([
+  ['- a\n- - |', '- a\n- |'],
+  ['1. a\n2. 2. |b', '1. a\n2. |b'],
+  ['- a - |', undefined],
+  ['2. 3. |', undefined],
+])('turns %j into %j when a marker is typed twice', (before, after) => {
+  const kept = withoutSecondMarker(before.replace('|', ''), before.indexOf('|'));
+  expect(kept && `${kept.text.slice(0, kept.caret)}|${kept.text.slice(kept.caret)}`).toBe(after);
 });

@@ -46,6 +46,16 @@ export function breakItem(
   return { text: start + after, caret: start.length };
 }
 
+/** Return the text and the caret without a marker that was just typed after the one that Enter had added, or undefined. */
+export function withoutSecondMarker(
+  text: string,
+  caret: number,
+): { text: string; caret: number } | undefined {
+  const typed = /(?:^|\n) *(?:- (- )|\* (\* )|(\d+\. )\3)$/.exec(text.slice(0, caret));
+  const start = caret - (typed?.slice(1).find(Boolean)?.length ?? 0);
+  return typed ? { text: text.slice(0, start) + text.slice(caret), caret: start } : undefined;
+}
+
 /** Return whether a text is short and plain enough to be the subtitle of a title slide. `html` is its rendered Markdown. */
 export function isSubtitle(text: string, html = ''): boolean {
   const lines = blocksOf(text).flat();

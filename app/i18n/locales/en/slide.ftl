@@ -63,7 +63,7 @@ slide-image-large = { $name } is larger than { $most } MB. Choose a smaller pict
 slide-image-detailed = { $name } cannot be compressed to { $most } MB. Choose a smaller picture.
 slide-image-no-slide = The talk has no room for another slide. Put the picture on a text slide.
 slide-images-full = The pictures of a talk can take up to { $most } MB. Remove one first.
-slide-text-hint = Type Markdown: **bold**, “- ” for a list, ``` around code, $x^2$ for a formula, | between table cells. Paste or drop a picture.
+slide-text-hint = Type Markdown: **bold**, “- ” for a list, ``` around code, $x^2$ for a formula, | between table cells, with ---|--- below the first row. Paste or drop a picture.
 slide-comparison-hint = This slide shows a comparison, which has its own moment.
 slide-shows = This slide shows { $at } s of the run
 slide-extend-title = Make room for later moments
@@ -132,5 +132,5 @@ slide-pods = { $count ->
     [one] pod
    *[other] pods
   } in rotation
-slide-no-comparison = This run has no suggested change. Open a comparison in What if, and then add it here.
+slide-no-comparison = This run has no suggested change. In Explore, choose What if and open a comparison. Then add it here.
 slide-verdict = { $name }: { $count } runs.
