@@ -39,7 +39,7 @@ comparison, which is a tested or suggested change or one that the user has just 
     const known = new Set(tested.map(({ change }) => JSON.stringify(change)));
     suggestions = options?.suggestions.filter(({ change }) => !known.has(JSON.stringify(change))) ?? [];
     if (comparisons.length > 0) menu = 'comparisons';
-    else if (options) app.toasts.info(slideText('no-comparison'));
+    else if (options) app.toasts.error(slideText('no-comparison'));
   }
 
   function add(fields: Partial<TalkStep>): void {

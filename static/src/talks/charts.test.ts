@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Series } from '../wire/series';
-import { untilMoment } from './charts';
+import { isBlank, untilMoment } from './charts';
 
 const SERIES: Series = {
   from_us: 0,
@@ -22,4 +22,12 @@ test("a chart shows nothing of what follows its slide's moment", () => {
 
 test('a point that ends with the moment is kept', () => {
   expect(untilMoment(SERIES, 2_999_999)).toEqual(SERIES);
+});
+
+test.each([
+  [[null, 0], [], true],
+  [[0, 2], [], false],
+  [[0, 0], [{ kind: 'outage', from_us: 0, to_us: 1 }], false],
+] as const)('a chart of %j with the spans %j is blank: %s', (values, spans, expected) => {
+  expect(isBlank({ metrics: { writes: { unit: 'rate', values, total: null } }, spans })).toBe(expected);
 });

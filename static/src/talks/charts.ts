@@ -30,3 +30,7 @@ export function untilMoment(series: Series, atUs: number): Series {
   const shown = isCut ? selectSeries([series], { metrics, toUs, stepUs: series.step_us }) : series;
   return { ...shown, marks: shown.marks.filter(({ at_us }) => at_us <= atUs) };
 }
+
+/** Return whether a chart would be bare axes, as before the first write. During an outage, zero is worth showing. */
+export const isBlank = ({ metrics, spans }: Pick<Series, 'metrics' | 'spans'>): boolean =>
+  spans.length === 0 && Object.values(metrics).every(({ values }) => !values.some(Boolean));

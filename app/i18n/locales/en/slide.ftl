@@ -27,6 +27,7 @@ slide-new-live = A live experiment
 slide-chart = Chart: { $name }
 slide-chart-title = What the chart shows
 slide-chart-missing = This recording has no such chart.
+slide-chart-blank = There is nothing to draw in this range. Choose a later moment or another chart.
 slide-range-title = The range, which ends at the slide's moment
 slide-range-chart = From the start
 slide-range-diagram = The latest write, election or task
@@ -40,7 +41,7 @@ slide-action-write = Write { $key }={ $value }
 slide-action-done = Done:
 slide-action-rejected = Rejected:
 slide-prepare = Rehearse actions
-slide-prepare-hint = Click a node, or choose Other actions. Up to { $most } actions become the slide's buttons.
+slide-prepare-hint = Click a node, or choose Other actions. Up to { $most } actions become the slide's buttons, and change no other slide. While presenting, press Q for a vote.
 slide-remove-action = Remove an action
 slide-actions-full = This action was not added, because a slide has at most { $most } actions.
 slide-action-yaml = A manifest in YAML cannot become a button. Apply it before this moment, or paste it as JSON.

@@ -24,6 +24,7 @@ slide-new-live = 现场实验
 slide-chart = 图表：{ $name }
 slide-chart-title = 图表的内容
 slide-chart-missing = 此录制中没有这张图表。
+slide-chart-blank = 这段时间内没有可绘制的数据。请选择更晚的时刻或其他图表。
 slide-range-title = 时间范围，截止到幻灯片的时刻
 slide-range-chart = 从头开始
 slide-range-diagram = 最近的写入、选举或任务
@@ -37,7 +38,7 @@ slide-action-write = 写入 { $key }={ $value }
 slide-action-done = 已完成：
 slide-action-rejected = 被拒绝：
 slide-prepare = 预设操作
-slide-prepare-hint = 点击节点或选择“其他操作”。最多 { $most } 个操作会成为幻灯片上的按钮。
+slide-prepare-hint = 点击节点或选择“其他操作”。最多 { $most } 个操作会成为幻灯片上的按钮，不影响其他幻灯片。演示时按 Q 可发起投票。
 slide-remove-action = 移除操作
 slide-actions-full = 未添加此操作：每张幻灯片最多有 { $most } 个操作。
 slide-action-yaml = YAML 格式的清单不能成为按钮。请在此时刻之前应用它，或以 JSON 格式粘贴。

@@ -11,7 +11,7 @@ One chart of the run as the picture of a slide. It shows nothing after the slide
   import { errorText } from '../../wire/request_error';
   import { retryWithBackoff } from '../../wire/retry';
   import { loadSeries } from '../../wire/series';
-  import { untilMoment } from '../charts';
+  import { isBlank, untilMoment } from '../charts';
   import { slideText } from '../slide';
 
   let { step }: { step: TalkStep } = $props();
@@ -34,8 +34,9 @@ One chart of the run as the picture of a slide. It shows nothing after the slide
 
 <div class="figure">
   {#await loading then series}
-    {#if chart && series && chart.metrics[0]! in series.metrics}<SeriesCharts {series} charts={[chart]} />
-    {:else}<p>{slideText('chart-missing')}</p>{/if}
+    {#if !chart || !series || !(chart.metrics[0]! in series.metrics)}<p>{slideText('chart-missing')}</p>
+    {:else if isBlank(series)}<p>{slideText('chart-blank')}</p>
+    {:else}<SeriesCharts {series} charts={[chart]} />{/if}
   {:catch error}
     <p>{errorText(error)}</p>
   {/await}
