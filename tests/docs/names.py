@@ -21,7 +21,7 @@ from tests.docs.parts import ROOT, app
 from tests.support.required import require_git
 
 BLOCK = re.compile(r"^ *```(?:.*\n)+?^ *```$|(?<=\n\n)(?: {4,}.+\n)+", re.MULTILINE)
-REMOVED_NAMES = re.compile(r"^### Removed names$.*?(?=^## )", re.MULTILINE | re.DOTALL)
+REMOVED_NAMES = re.compile(r"^### What it removes$.*?(?=^## )", re.MULTILINE | re.DOTALL)
 """The section of the changes that lists names because they no longer exist."""
 SPAN = re.compile(r"`([^`\n]+)`")
 LINK = re.compile(r"\]\(([^)\s]+)\)")
