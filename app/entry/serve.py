@@ -1,13 +1,13 @@
 """The server process: `python -m app.entry.serve`. This is the only entry point that monkey-patches for gevent."""
 
 # ruff: noqa: E402
+from app.environment.gc_threshold import pause_collection, resume_collection
+
+pause_collection()
+
 from gevent import monkey
 
 monkey.patch_all()
-
-from app.environment.gc_threshold import collect_less_often
-
-collect_less_often()
 
 import errno
 import os
@@ -165,6 +165,7 @@ def serve(settings: Settings, open_page: bool = False, guest: Guest | None = Non
     listener = _listen_for(settings)
     port = listener.getsockname()[1]
     app = create_app(settings)
+    resume_collection()
     synod = app.extensions["synod"]
     synod.start(students_url(settings, port) if settings.class_mode else url_of(settings.host, port))
     if guest is not None:

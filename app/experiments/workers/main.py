@@ -5,7 +5,6 @@ It exits when stdin closes, even during a job, because the parent is then gone (
 
 from __future__ import annotations
 
-import gc
 import os
 import select
 import signal
@@ -17,7 +16,7 @@ from typing import Any, BinaryIO
 
 import msgspec
 
-from app.environment.gc_threshold import collect_less_often
+from app.environment.gc_threshold import pause_collection, resume_collection
 from app.experiments.workers.jobs import JOBS, run_job
 
 LENGTH = struct.Struct(">I")
@@ -77,7 +76,7 @@ def main() -> None:
     # Leave Ctrl-C to the parent, which stops this process by closing its stdin.
     signal.signal(signal.SIGINT, signal.SIG_IGN)
     exit_when_closed(sys.stdin.fileno())
-    collect_less_often()
+    pause_collection()
     from app.scenarios.plugin_files import load_plugins_of
 
     source, target = sys.stdin.buffer, sys.stdout.buffer
@@ -92,9 +91,10 @@ def main() -> None:
         try:
             if is_first:
                 is_first = False
-                JOBS[request["job"]]  # Import its modules, so that later collections skip them.
-                gc.collect()
-                gc.freeze()
+                try:
+                    JOBS[request["job"]]  # Import its modules, so that later collections skip them.
+                finally:
+                    resume_collection()
             result = run_job(
                 request["job"], request["with"], lambda progress: write(target, {"reached": progress})
             )

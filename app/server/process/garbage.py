@@ -16,6 +16,8 @@ THRESHOLDS = (20_000, 2, 2**31 - 1)
 """Collect at most about 80,000 young objects at once, and never start a full collection automatically."""
 CHECK_INTERVAL_S = 5.0
 SHORT_PAUSE_S = 0.1
+FIRST_BLOCK_S = 2e-7
+"""The expected pause for each allocated memory block, until a full collection has been timed."""
 URGENT_BLOCKS = 10_000_000
 """About a gigabyte of small objects."""
 
@@ -33,20 +35,20 @@ def is_collection_due(blocks: int, blocks_before: int, pause_s: float, unnoticed
 
 def manage_garbage_collection(is_unused: Callable[[], bool]) -> None:
     """Take over the process's full collections. Call this once, after the startup."""
-    started_s = time.thread_time()
     gc.collect()
     frozen = sys.getallocatedblocks()
-    block_s = (time.thread_time() - started_s) / max(frozen, 1)
     gc.freeze()  # The objects of the startup live forever.
     gc.set_threshold(*THRESHOLDS)
 
     def collect_when_due() -> None:
-        blocks_before = frozen
+        blocks_before, block_s = frozen, FIRST_BLOCK_S
         while True:
             time.sleep(CHECK_INTERVAL_S)
             blocks = sys.getallocatedblocks()
             if is_collection_due(blocks, blocks_before, (blocks - frozen) * block_s, is_unused()):
+                started_s = time.thread_time()
                 gc.collect()
+                block_s = (time.thread_time() - started_s) / max(blocks - frozen, 1)
                 blocks_before = sys.getallocatedblocks()
 
     threading.Thread(target=collect_when_due, name="garbage", daemon=True).start()
