@@ -123,8 +123,6 @@ def load_settings() -> Settings:
     Under `flask` they come from the application. Under `synod` there is none, and they are read from the environment.
     """
     from app.environment.config import SettingsError, read_settings
-    from app.scenarios import ScenarioError
-    from app.scenarios.plugin_files import load_plugins
 
     ctx = click.get_current_context()
     url = ctx.meta.get(DATABASE_URL)
@@ -135,14 +133,24 @@ def load_settings() -> Settings:
             settings = ctx.meta["settings"]
         else:
             settings = ctx.meta["settings"] = read_settings(**({"database_url": url} if url else {}))
-            load_plugins(settings.plugins)
+            if settings.plugins:
+                _load_plugins(settings)
         if url:
             return settings.model_copy(update={"database_url": read_settings(database_url=url).database_url})
     except SettingsError as error:
         raise CliError(naming_database_option(str(error))) from None
+    return settings
+
+
+def _load_plugins(settings: Settings) -> None:
+    # These import the whole simulation.
+    from app.scenarios import ScenarioError
+    from app.scenarios.plugin_files import load_plugins
+
+    try:
+        load_plugins(settings.plugins)
     except ScenarioError as error:
         raise CliError(f"SYNOD_PLUGINS: {error}") from None
-    return settings
 
 
 def naming_database_option(message: str) -> str:

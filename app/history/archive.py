@@ -2,6 +2,14 @@
 
 from __future__ import annotations
 
+# These import the whole simulation, which a command that only lists runs does not need.
+__lazy_modules__ = [
+    "app.history.finished_log",
+    "app.history.recorder",
+    "app.orchestration.api.secrets",
+    "app.teaching.recordings.log",
+]
+
 from collections.abc import Callable, Iterator, Sequence
 from datetime import UTC, datetime, timedelta
 from secrets import token_bytes

@@ -6,6 +6,8 @@ the file. A server that has lost the lock to another one stores no command.
 
 from __future__ import annotations
 
+__lazy_modules__ = ["filelock", "urllib.request"]  # A command that only reads takes no lock.
+
 import errno
 import os
 import sys

@@ -6,6 +6,8 @@ scenario, seed, commands and verdicts stay. `Cleanup` then deletes the rows that
 
 from __future__ import annotations
 
+__lazy_modules__ = ["app.world.report.text"]  # It imports the whole simulation; see `archive.py`.
+
 from bisect import bisect_left, bisect_right
 from collections import deque
 from collections.abc import Callable, Container, Iterator, Mapping

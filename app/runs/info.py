@@ -2,14 +2,16 @@
 
 from __future__ import annotations
 
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 import msgspec
 from msgspec import Struct
 
 from app.i18n import translate_code
 from app.i18n.titles import translate_title
-from app.runs.ports import StoredRun
+
+if TYPE_CHECKING:
+    from app.runs.ports import StoredRun
 
 
 class Origin(Struct, frozen=True):

@@ -9,6 +9,7 @@ from statistics import median
 
 from msgspec.structs import replace
 
+from app.formats.scenario_label import SET, split_label
 from app.i18n import translate
 from app.scenarios.fields import is_duration
 from app.scenarios.loader import load_shipped, shipped
@@ -18,8 +19,6 @@ from app.scenarios.topology import placement, round_trips, voters
 from app.vocabulary.ids import MS, SECOND
 from app.world.scenario import Scenario
 
-SET = " --set "
-"""Separates the scenario's name from each setting in a label."""
 LABEL_MAX = 200
 """The width of the database column."""
 SPEEDS = (1.0, 0.5, 0.2, 0.1, 0.05)
@@ -107,16 +106,6 @@ def label_arguments(label: str) -> str:
     """Return a label as shell arguments."""
     name, separator, settings = label.partition(SET)
     return shlex.quote(name) + separator + settings
-
-
-def split_label(label: str) -> tuple[str, dict[str, str]]:
-    """Return the name and settings in a label. A setting that was cut off is left out."""
-    name, *parts = label.split(SET)
-    settings = {}
-    for part in parts[:-1] if label.endswith("…") else parts:
-        key, _, value = part.replace("'\"'\"'", "\0").strip("'").replace("\0", "'").partition("=")
-        settings[key] = value
-    return name, settings
 
 
 def watch_speed(scenario: Scenario) -> float:

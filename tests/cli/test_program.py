@@ -153,3 +153,13 @@ def test_completion_offers_current_names_only(capsys, monkeypatch, line, expecte
 def test_completion_script(capsys, shell):
     status, output, _ = run(capsys, "completion", shell)
     assert (status, f"{COMPLETION_VARIABLE}={shell}_complete" in output) == (0, True)
+
+
+@pytest.mark.slow
+def test_listing_runs_does_not_import_the_simulation(tmp_path):
+    stored = settings(tmp_path)
+    with serving(create_app(stored)):
+        pass
+    output, modules = run_process("runs", "list", "--database", stored.database)
+    assert "entries" in output
+    assert not modules & {"app.world", "app.orchestration", "flask"}

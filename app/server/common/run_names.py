@@ -6,18 +6,20 @@ retention as a user-defined name does.
 
 from __future__ import annotations
 
+__lazy_modules__ = ["app.scenarios.setting_values"]  # `synod runs list` loads no scenario.
+
 from collections.abc import Mapping, Sequence
 from functools import cache
 from typing import Any
 
 import msgspec
 
+from app.formats.scenario_label import SET, split_label
 from app.history.archive import Archive, StoredRun
 from app.history.talks import Talks
 from app.i18n import has_message, translate, translate_code, translate_or
 from app.i18n.language import current_locale
 from app.runs.info import branched_at_us, code_of, is_talk, parent_of, title_of
-from app.scenarios.design import SET, split_label
 from app.scenarios.setting_values import shorten
 from app.server.common.scenario_text import runs_programs
 

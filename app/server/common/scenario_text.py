@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+__lazy_modules__ = ["app.scenarios", "app.scenarios.design"]  # `synod runs list` loads no scenario.
+
 import msgspec
 
 from app.scenarios import Scenario, load_scenario, stored_scenario, to_plain

@@ -15,11 +15,12 @@ from app.experiments.repeat.question import WHOLE_ENTRIES_MAX, Question
 from app.experiments.repeat.subject import subject_of, worst_subject
 from app.experiments.repeat.suggestions import suggest
 from app.experiments.repeat.trial import Outcome, Trial, counted_figures, with_seed
+from app.formats.scenario_label import split_label
 from app.history.ownership import creator
 from app.i18n import translate
 from app.runs.info import Origin
 from app.scenarios import load_shipped
-from app.scenarios.design import run_label, short_values, split_label
+from app.scenarios.design import run_label, short_values
 from app.scenarios.library import shipped_profiles
 from app.server.common.offload import call_in_thread
 from app.server.common.permissions import writes

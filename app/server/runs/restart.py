@@ -7,11 +7,11 @@ from typing import Any
 
 import msgspec
 
+from app.formats.scenario_label import SET
 from app.history.archive import StoredRun
 from app.runs.capacity import is_recording
 from app.runs.info import Origin, is_talk
 from app.scenarios import shipped
-from app.scenarios.design import SET
 from app.server.common.permissions import writes
 from app.server.common.scenario_text import scenario_text
 from app.server.common.scripts import to_plain_commands
