@@ -6,6 +6,8 @@ import pytest
 from app.experiments.measure.plan import make_plan, row_setup
 from app.experiments.measure.questions.throughput import (
     NEAR_CEILING,
+    TOLERANCE,
+    Completions,
     Probe,
     _probe,
     next_sessions,
@@ -50,6 +52,24 @@ def test_first_probe_does_not_overload_the_leader(protocol):
     scenario = row_setup(plan, 0).scenario
     first = collect_result(_probe(Trial(scenario, 1), S), lambda share: None)
     assert first.rate > NEAR_CEILING * rate_ceiling(scenario)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("concurrency", "is_shortened"), [(800, True), (16, False)])
+def test_only_a_probe_at_the_ceiling_shortens_its_warm_up(monkeypatch, concurrency, is_shortened):
+    settings = {"replicas": 5, "batch_size": 8, "concurrency": concurrency}
+    plan = make_plan("throughput", load_scenario("one-datacenter"), settings=settings, seeds=1)
+
+    def probe():
+        trial = Trial(row_setup(plan, 0).scenario, 1)
+        return collect_result(_probe(trial, S), lambda share: None), trial.from_us
+
+    short, short_from_us = probe()
+    monkeypatch.setattr(Completions, "_shorten_warm_up", lambda self: None)
+    full, full_from_us = probe()
+    assert (short_from_us < full_from_us) == is_shortened
+    assert short.rate == pytest.approx(full.rate, rel=TOLERANCE / 2)
+    assert short.latency_us == pytest.approx(full.latency_us, rel=TOLERANCE)
 
 
 def test_search_ends_when_a_saturated_leader_has_nothing_to_gain():

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Generator, Mapping, Sequence
+from collections.abc import Callable, Generator, Mapping, Sequence
 from math import ceil
 from typing import Any, ClassVar, NamedTuple
 
@@ -33,7 +33,7 @@ from app.world.scenario import Scenario
 
 WARM_UP_ROUNDS, ROUNDS = 3, 3
 """In a round, as many requests complete as are outstanding. Whole rounds are counted, since replies come in bursts.
-Batches take a few rounds to settle to their steady size.
+Batches take a few rounds to settle to their steady size, unless they are full.
 """
 REQUESTS_MIN, ROUNDS_MAX = 2_000, 200
 PROBES_MAX = 10
@@ -62,38 +62,68 @@ def timed_requests(concurrency: int) -> int:
 
 
 class Completions:
-    """Counts completed requests. It times them from when the count reaches `first` until it reaches `last`."""
+    """Records completed requests, so that `requests` of them can be timed after a warm-up.
 
-    def __init__(self, trial: Trial, first: int, last: int) -> None:
-        self.first, self.last = first, last
-        self.count = self.first_us = self.last_us = 0
-        self.latencies: Histogram = Counter()
+    _answers: for each answered request, its time and the length of `_latencies_us` by then.
+    """
+
+    def __init__(self, trial: Trial, concurrency: int) -> None:
+        self._trial, self._concurrency = trial, concurrency
+        self.warm_up, self.requests = WARM_UP_ROUNDS * concurrency, timed_requests(concurrency)
+        self._answers: list[tuple[int, int]] = []
+        self._latencies_us: list[int] = []
         trial.watchers[OperationEnded] = self._on_ended
 
     def _on_ended(self, event: OperationEnded, at_us: int) -> None:
-        is_answered = event.status != "unknown"
-        if self.first <= self.count < self.last:
-            self.latencies[rounded(event.latency_us) if is_answered else NEVER] += 1
-        if is_answered:
-            self.count += 1
-            if self.count == self.first:
-                self.first_us = at_us
-            elif self.count == self.last:
-                self.last_us = at_us
+        if event.status == "unknown":
+            self._latencies_us.append(NEVER)
+        else:
+            self._latencies_us.append(rounded(event.latency_us))
+            self._answers.append((at_us, len(self._latencies_us)))
+
+    def is_warm(self) -> bool:
+        return len(self._answers) >= self.warm_up
+
+    def is_timed(self) -> bool:
+        return len(self._answers) >= self.warm_up + self.requests
+
+    def time_us(self, count: int) -> int:
+        """Return when this many requests had been answered."""
+        return self._answers[count - 1][0]
+
+    def rate(self, warm_up: int) -> float:
+        return self.requests * SECOND / max(1, self.time_us(warm_up + self.requests) - self.time_us(warm_up))
+
+    def latencies(self) -> Histogram:
+        """Return the latencies after the full warm-up, because they settle later than the rate."""
+        counts = WARM_UP_ROUNDS * self._concurrency, self.warm_up + self.requests
+        first, last = (self._answers[count - 1][1] for count in counts)
+        return Counter(self._latencies_us[first:last])
+
+    def _shorten_warm_up(self) -> None:
+        """Count one round as the warm-up if the rate has been at its ceiling since. The batches were already full."""
+        if len(self._answers) >= self._concurrency + self.requests:
+            share = self.rate(self._concurrency) / rate_ceiling(self._trial.scenario)
+            if abs(share - 1) <= TOLERANCE / 2:
+                self.warm_up = self._concurrency
 
     def wait_for(
-        self, trial: Trial, count: int, limit_us: int, best_rate: float
+        self, is_done: Callable[[], bool], limit_us: int, best_rate: float
     ) -> Generator[float, None, bool]:
-        """Run until `count` have completed. Return False after `limit_us`, or once it is too slow to win."""
-        started_us, step_us, before = trial.now_us, write_us(trial.scenario), self.count
+        """Run until `is_done()`. Return False after `limit_us`, or once it is too slow to win."""
+        trial, answers = self._trial, self._answers
+        started_us, step_us, before = trial.now_us, write_us(trial.scenario), len(answers)
         # Replies come in bursts, so even a winner lags by up to a round and a few round trips.
-        lag = self.first // WARM_UP_ROUNDS + best_rate * 2 * step_us / SECOND
-        while self.count < count and (spent_us := trial.now_us - started_us) < limit_us:
-            if self.count - before + lag < WINNING_PACE * best_rate * spent_us / SECOND:
+        lag = self._concurrency + best_rate * 2 * step_us / SECOND
+        while not is_done() and (spent_us := trial.now_us - started_us) < limit_us:
+            if len(answers) - before + lag < WINNING_PACE * best_rate * spent_us / SECOND:
                 return False
+            was_warm = self.is_warm()
             trial.runner.run(trial.now_us + step_us)
-            yield min(1, self.count / self.last)
-        return self.count >= count
+            if was_warm:
+                self._shorten_warm_up()
+            yield min(1, len(answers) / (self.warm_up + self.requests))
+        return is_done()
 
 
 def _probe(trial: Trial, round_max_us: int, best_rate: float = 0) -> Generator[float, None, Probe]:
@@ -106,18 +136,19 @@ def _probe(trial: Trial, round_max_us: int, best_rate: float = 0) -> Generator[f
     concurrency = sessions * len(scenario.of_role("client"))
     if not start_load(trial, RATE_MAX):
         return Probe(sessions)
-    requests, warm_up = timed_requests(concurrency), WARM_UP_ROUNDS * concurrency
-    done = Completions(trial, warm_up, warm_up + requests)
-    if not (yield from done.wait_for(trial, done.first, WARM_UP_ROUNDS * round_max_us, best_rate)):
+    done = Completions(trial, concurrency)
+    if not (yield from done.wait_for(done.is_warm, WARM_UP_ROUNDS * round_max_us, best_rate)):
         return Probe(sessions)
-    trial.from_us = done.first_us
     world, started_us = trial.runner.world, trial.now_us
     before_us = {node: world.busy_us(node) for node in scenario.members()}
-    if not (yield from done.wait_for(trial, done.last, requests // concurrency * round_max_us, best_rate)):
+    limit_us = done.requests // concurrency * round_max_us
+    is_complete = yield from done.wait_for(done.is_timed, limit_us, best_rate)
+    trial.from_us = done.time_us(done.warm_up)
+    if not is_complete:
         return Probe(sessions)
-    rate = requests * SECOND / max(1, done.last_us - done.first_us)
+    rate = done.rate(done.warm_up)
     # Requests that starve are in no percentile, but they raise the mean that Little's law gives.
-    latency_us = max(percentile(done.latencies, 99) or NEVER, round(concurrency * SECOND / rate))
+    latency_us = max(percentile(done.latencies(), 99) or NEVER, round(concurrency * SECOND / rate))
     busy_us = max(world.busy_us(node) - spent_us for node, spent_us in before_us.items())
     return Probe(sessions, rate, latency_us, busy_us, trial.now_us - started_us)
 
