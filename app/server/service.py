@@ -17,6 +17,7 @@ from app.runs.ports import Engine
 from app.server.classes.attempts import AttemptRecorder
 from app.server.classes.classroom import Classroom
 from app.server.common.host import Host
+from app.server.common.offload import call_in_thread
 from app.server.common.scenario_text import scenario_text
 from app.server.control import RunControl
 from app.server.course.challenges import Challenges
@@ -48,6 +49,9 @@ from app.server.repeat.tested import TestedChanges
 from app.server.runs.background_cleanup import BackgroundCleanup
 from app.server.runs.replays import Replays
 from app.server.runs.summary_updates import update_summaries_forever
+
+WARM_UP_DELAY_S = 2.0
+"""The lessons are read this long after the start, so that they do not delay the first page."""
 
 
 class Synod:
@@ -148,7 +152,9 @@ class Synod:
         for language in LANGUAGES:
             with use_locale(language):
                 translate("error-busy", count=1)
-        self.lessons.warm_up()
+        warm_up = threading.Timer(WARM_UP_DELAY_S, call_in_thread, [self.lessons.warm_up])
+        warm_up.daemon = True
+        warm_up.start()
         manage_garbage_collection(self.runs.registry.is_unused)
         self.update_summaries()
         self.stalls.start(self.runs.registry)
