@@ -104,8 +104,8 @@ def _run(
     from app.world.runner import CommandRejectedError, SimulationFailedError
     from app.world.world import World
 
-    # Only the dashboard reads the election timers, and the log is the same without them.
-    world, summary = World(msgspec.structs.replace(scenario, show_election_timers=False), seed), Summary()
+    world, summary = World(scenario, seed), Summary()
+    world.omit_display()
     world.reporter.keeps_history = True
     tracker, started_s = ResultTracker(world), time.perf_counter()
     batches = execute(world, commands, until_us, stop is not None, ignore_not_found)

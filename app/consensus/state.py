@@ -92,6 +92,7 @@ class SessionTable:
     epoch: the highest ballot of a `LeaderStarted`. Stores that define `on_leader_started(ballot)` are notified.
     sessions: ID -> record, least recently used first.
     changed: the entries that the checksum has yet to read, shared with the stores.
+    is_checksummed: if False, the checksum is always 0.
     sessions_max: above this, the least recently used session is evicted. Every replica evicts the same one.
     """
 
@@ -100,6 +101,7 @@ class SessionTable:
         "_checksummed",
         "changed",
         "epoch",
+        "is_checksummed",
         "routes",
         "sessions",
         "sessions_max",
@@ -109,7 +111,7 @@ class SessionTable:
     def __init__(self, stores: Sequence[Store], sessions_max: int = SESSIONS_MAX) -> None:
         self.stores = tuple(stores)
         self._checksum = StateChecksum(unshared=("sessions", "keys"))
-        self.changed = self._checksum.changed
+        self.changed, self.is_checksummed = self._checksum.changed, True
         self._checksummed: list[Any] = [store for store in stores if hasattr(store, "tables")]
         for checksummed in self._checksummed:
             checksummed.changed = self.changed
@@ -195,7 +197,7 @@ class SessionTable:
 
     def checksum(self) -> int:
         """Return a checksum of the sessions, and of the stores that have `tables` and `changed`."""
-        return self._checksum.compute(self)
+        return self._checksum.compute(self) if self.is_checksummed else 0
 
     def tables(self) -> dict[str, Table]:
         tables: dict[str, Table] = {"sessions": self.sessions}

@@ -71,6 +71,7 @@ class HostObserver(Protocol):
     """Observes the whole cluster, and emits its own entries for newly announced slots and `watched` events."""
 
     watched: frozenset[type[Event]]
+    displayed: frozenset[type[Event]]
     background: Background
     replies: Replies
 
@@ -107,6 +108,7 @@ class Host:
     logs_deliveries: if False, the same holds for deliveries, and sent messages get no label. Only for terse worlds.
     logs_sends: if False, sent messages get a sequence number but no entry. That breaks causal chains, so timeouts
     are not traced back to faults either. Only for terse worlds.
+    displays: entries get the display-only changes about commits and replies.
     election_timers: publishes the replicas' election timers, or None if they are not shown.
     inspector: set only by searches.
     manual: the state of manual delivery, or None while delivery is automatic.
@@ -118,6 +120,7 @@ class Host:
         "active_faults",
         "active_nemesis",
         "automatic_batches",
+        "displays",
         "election_timers",
         "entries",
         "firing",
@@ -162,7 +165,7 @@ class Host:
         self.self_messages: deque[tuple[Machine, Message, int]] = deque()
         self.firing: tuple[str, int] = ("", 0)
         self.terse = False
-        self.logs_sends = self.logs_deliveries = True
+        self.displays = self.logs_sends = self.logs_deliveries = True
         self.election_timers: ElectionTimers | None = None
         self.manual: manual.ManualDelivery | None = None
         self.automatic_batches = False
@@ -175,6 +178,11 @@ class Host:
     @property
     def registry(self) -> Registry:
         return self.programs.registry
+
+    def omit_display(self) -> None:
+        """Stop attaching display-only changes to entries."""
+        self.displays, self.election_timers = False, None
+        self._watched -= self.observer.displayed
 
     def log(self, event: Event, cause: int | None) -> int:
         """Log an event that the observer does not watch, and return its seq."""

@@ -75,7 +75,7 @@ def launch(host: Host, flight: Flight, cause: int) -> int:
             flight.id, message.KIND, flight.src, flight.dst, flight.sent_us, flight.arrives_us, label
         )
         host.entries.append(Entry(seq, host.loop.now_us, cause, sent))
-        if not host.terse and (contents := message.shown_contents()) is not None:
+        if host.displays and (contents := message.shown_contents()) is not None:
             host.observer.replies.publish(host, flight.id, contents)
     if host.manual is not None:
         host.suspend(flight, seq)

@@ -102,7 +102,7 @@ class Observer:
     pending_seq: the latest entry that may have changed the leader, until `settle` has handled it.
     """
 
-    watched = _WATCHED
+    watched, displayed = _WATCHED, frozenset(_DISPLAYED)
 
     def __init__(self, state: SessionTable, scenario: Scenario, api: ApiAvailability) -> None:
         self.state = state
@@ -192,8 +192,7 @@ class Observer:
     def observe(self, host: Host, event: Event, seq: int) -> None:
         """Handle a watched event, which may change a counter."""
         if type(event) in _DISPLAYED:
-            if not host.terse:
-                self._record_for_display(host, event, seq)
+            self._record_for_display(host, event, seq)
             return
         if type(event) in BACKGROUND_WATCHED:
             self.background.observe(host, event, seq)

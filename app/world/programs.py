@@ -70,6 +70,7 @@ class Programs:
     registry: the image registry, shared by the kubelets.
     stored_images: the images on the disk of each compute node.
     api: whether the API server runs, shared by the storage nodes.
+    checksums_state: see `SessionTable.is_checksummed`.
     """
 
     def __init__(self, scenario: Scenario) -> None:
@@ -77,6 +78,7 @@ class Programs:
         self.replicas = scenario.of_role("storage")
         self.added_machines: dict[NodeId, AddMachine] = {}
         self.steps = Steps()
+        self.checksums_state = True
         self.registry = Registry(scenario.kube.images)
         self.stored_images: dict[NodeId, set[str]] = {}
         self.api = ApiAvailability(node=next(iter(scenario.of_role("api")), ""))
@@ -120,6 +122,7 @@ class Programs:
     def _storage(self, machine: Machine) -> Process:
         scenario = self.scenario
         state = composite_state(scenario, self.steps)
+        state.is_checksummed = self.checksums_state
         store = state.stores[1]
         assert isinstance(store, ObjectStore)
         protocol = PROTOCOLS[scenario.protocol]

@@ -76,7 +76,7 @@ class World:
             if spec.role == "storage" and scenario.cpu.message_us:
                 first = ClientRequest if scenario.cpu.requests_first else None
                 machines[spec.node].cpu = Cpu(scenario.cpu.message_us, first)
-        programs = Programs(scenario)
+        self._programs = programs = Programs(scenario)
         observed_state = composite_state(scenario, programs.steps, listened=True)
         self._observer = Observer(observed_state, scenario, programs.api)
         self._host = Host(Loop(), network, machines, programs, self._observer)
@@ -84,7 +84,9 @@ class World:
         self._host.terse, self._host.logs_deliveries = terse, not terse
         self.reporter = Reporter(scenario.clients.session.timeout_us, () if terse else DETECTORS)
         self.reporter.keeps_history, self.reporter.publisher = False, None if terse else Publisher()
-        if scenario.show_election_timers and not terse:
+        if terse:
+            self.omit_display()
+        elif scenario.show_election_timers:
             self._host.election_timers = ElectionTimers(scenario.of_role("storage"))
 
     @property
@@ -116,6 +118,14 @@ class World:
         for node in self.scenario.of_role("storage"):
             for _ in range(count):
                 self._host.machines[node].rng.bits_32()
+
+    def omit_display(self) -> None:
+        """Leave election timers, commits and replies out of the cluster state. Only the dashboard reads them."""
+        self._host.omit_display()
+
+    def omit_state_checksums(self) -> None:
+        """Leave the replicas' states out of their checksums, if no checker compares them. Call this before `start`."""
+        self._programs.checksums_state = False
 
     def log_sends(self, enabled: bool) -> None:
         """Turn `message-sent` entries on or off. Sequence numbers and behaviour stay the same."""

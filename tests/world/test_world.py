@@ -101,6 +101,18 @@ def test_terse_mode_omits_only_unchecked_events(scenario: str) -> None:
     assert not omitted & {tag for part in Checker(LiveHistory())._parts for tag in part.handlers}
 
 
+def test_omitting_the_display_changes_no_event() -> None:
+    shown, plain = World(load_scenario("classroom"), 5), World(load_scenario("classroom"), 5)
+    plain.omit_display()
+    logs = [
+        [(one.seq, one.at_us, one.cause, one.event) for one in world.start() + world.advance(10 * SECOND)]
+        for world in (shown, plain)
+    ]
+    assert logs[0] == logs[1]
+    assert "commit" in shown.view()
+    assert not plain.view().get("commit")
+
+
 @pytest.mark.parametrize("scenario", ["classroom", "datacenter"])
 def test_a_leader_is_elected_and_clients_are_served(scenario):
     simulation, _ = started(scenario=scenario)

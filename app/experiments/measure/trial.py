@@ -75,7 +75,7 @@ def patience_us(scenario: Scenario) -> int:
 
 
 class Trial:
-    """A started simulation that tracks its leader. It logs no messages, which changes nothing else.
+    """A started simulation that tracks its leader. It omits messages and state checksums, which changes nothing else.
 
     leader: the replica that can commit, or "". `since_us` is when that last changed.
     losses: how often a leader has been lost.
@@ -98,6 +98,7 @@ class Trial:
         }
         world = World(scenario, seed, terse=True)
         world.log_sends(False)
+        world.omit_state_checksums()
         self._context = world.fault_context()
         self.runner = Runner(world, self._on_entries)
         self._reporter: Reporter | None = None

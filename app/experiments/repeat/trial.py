@@ -120,11 +120,10 @@ def counted_figures(report: Report) -> Figures:
 class _Simulation:
     def __init__(self, trial: Trial) -> None:
         self._trial, self._plan = trial, trial.plan
-        self._world = world = World(
-            replace(trial.plan.scenario(), show_election_timers=False), trial.plan.seed
-        )
+        self._world = world = World(trial.plan.scenario(), trial.plan.seed)
         world.reporter.keeps_history = True
         world.reporter.publisher = None  # Nobody watches a trial.
+        world.omit_display()
         self._context, self._margin_us = world.reporter.context, settle_us(world.scenario)
         self._checker = Checker(LiveHistory())
         self._runner = Runner(world, self._read)
