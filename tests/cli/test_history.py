@@ -49,7 +49,7 @@ def test_a_scripted_run_has_the_summary_of_its_simulation(app: Flask, cli: Any) 
         assert "missing" in runs("delete", run, "missing", "--yes").stderr
         assert found() == [run]
         filtered = cli("runs", "list", "--action", "kill", "--max-downtime", "1m", "--search", "paxos")
-        assert (filtered.stdout.split()[0], "plain text: “paxos”" in filtered.stderr) == (run, True)
+        assert (filtered.stdout.split()[0], "plain text" in filtered.stderr) == (run, False)
         assert "no-quorum" in cli("runs", "list", "--episode", "none").stderr
         default = app.extensions["synod"].runs.registry.default
         assert runs("delete", default, run, "--yes").exit_code == 0
