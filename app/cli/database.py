@@ -171,9 +171,8 @@ def _search(archive: Archive, query: str, options: dict[str, Any]) -> list[Store
     if refused := filters.refusal(archive.database):
         raise CliError(output.sentence(translate_code("refused", refused.code, refused.fields)))
     summaries.update_all(budget)
-    found = search_runs(
-        archive.database, query, search_labels(archive), budget, filters, summaries.unreadable
-    )
+    labels = search_labels(archive)
+    found = search_runs(archive.database, query, labels, budget, filters, summaries.unreadable, labels)
     _explain_search(() if found.runs else found.conditions, found.notes)
     return archive.get_many(found.runs)
 

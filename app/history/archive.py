@@ -300,6 +300,11 @@ class Archive:
         with self.database.reading() as connection:
             return connection.execute(query).scalar_one()
 
+    def expires(self, run: str) -> bool:
+        """Return whether a run is deleted after a while, and so counts towards no quota."""
+        with self.database.reading() as connection:
+            return connection.scalar(select(Run.run).where(Run.run == run, EXPIRES)) is not None
+
     def expired(self, owner: str, kept: int, age: timedelta) -> list[str]:
         """Return an owner's runs that expire, except the `kept` most recently opened ones that are younger than `age`."""
         query = select(Run.run, Run.opened_at).where(Run.owner == owner, Run.state != GONE, EXPIRES)

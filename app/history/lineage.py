@@ -26,6 +26,7 @@ from app.history.models import (
     Replay,
     ReportState,
     Run,
+    RunNote,
     RunTalk,
     SeriesSeconds,
     Summary,
@@ -43,11 +44,13 @@ HAS_TALK = Run.run.in_(select(RunTalk.run).where(RunTalk.data != "").correlate(N
 _HAD_TALK = IS_TALK & Run.run.in_(select(RunTalk.run))
 IS_CONTINUED = exists().where(Command.run == Run.run, ~Command.id.startswith("script-"))
 """Somebody has sent the run a command, in addition to those that it was created with."""
-IS_REBUILDABLE = Run.origin.endswith('"expires":1}}') & ~IS_CONTINUED & (Run.name == "")
-"""A side of a comparison that nobody has named or continued. Opening the comparison rebuilds it."""
-_IS_UNNAMED_DETOUR = Run.origin.startswith('{"code":"detour"') & (Run.name == "")
-EXPIRES = (_IS_UNNAMED_DETOUR | IS_REBUILDABLE | _HAD_TALK) & ~HAS_TALK
-"""An unnamed detour or side of a comparison, or the recording of a deleted talk, whose deletion can still be undone."""
+IS_LABELLED = (Run.name != "") | Run.run.in_(select(RunNote.run).correlate(None))
+"""Somebody has given the run a name or a note, and so wants to keep it."""
+IS_REBUILDABLE = Run.origin.endswith('"expires":1}}') & ~IS_CONTINUED & ~IS_LABELLED
+"""A side of a comparison that nobody has labelled or continued. Opening the comparison rebuilds it."""
+_IS_UNLABELLED_DETOUR = Run.origin.startswith('{"code":"detour"') & ~IS_LABELLED
+EXPIRES = (_IS_UNLABELLED_DETOUR | IS_REBUILDABLE | _HAD_TALK) & ~HAS_TALK
+"""An unlabelled detour or side of a comparison, or the recording of a deleted talk, whose deletion can still be undone."""
 MAX_SEQ = (1 << 63) - 1
 SHARED_ROWS = (Operation, Placement, ReportState, SeriesSeconds)
 """The counted rows that are shared and trimmed with the entry `seq`."""
@@ -131,7 +134,7 @@ def mark_deleted(connection: Connection, run: str) -> None:
     # Clearing `opened_at` makes any remaining recorder see that it no longer owns the run.
     cleared = dict.fromkeys(("name", "origin", "change", "early_roles", "opened_at"), "")
     connection.execute(update(Run).where(Run.run == run).values(state=GONE, **cleared))
-    for table in (Replay, Summary, RunTalk):
+    for table in (Replay, Summary, RunTalk, RunNote):
         connection.execute(delete(table).where(table.run == run))
 
 

@@ -391,6 +391,16 @@ class RunTalk(Base):
     data: Mapped[str] = mapped_column(Text)
 
 
+class RunNote(Base):
+    """An `app.formats.note.Note`. at_us: -1 for the note on the whole run."""
+
+    __tablename__ = "note"
+
+    run: Mapped[str] = mapped_column(ForeignKey("run.run", ondelete="CASCADE"), primary_key=True)
+    at_us: Mapped[int] = mapped_column(BigInteger, primary_key=True, autoincrement=False)
+    text: Mapped[str] = mapped_column(Text)
+
+
 class Measurement(Base):
     """A slow measurement, such as the scalability curve, cached across restarts. data: JSON."""
 

@@ -20,6 +20,7 @@ from app.history.database import Database
 from app.history.lineage import (
     GONE,
     HAS_TALK,
+    IS_LABELLED,
     IS_REBUILDABLE,
     IS_TALK,
     MAX_SEQ,
@@ -56,7 +57,7 @@ class _Candidate(NamedTuple):
     Attributes:
         entries: How many it still has.
         entries_since_command: How many follow its last command, including removed ones.
-        kept: It has a name or belongs to a current student, so it is trimmed last and never deleted.
+        kept: It has a name or a note, or belongs to a current student, so it is trimmed last and never deleted.
         shares: It has a parent or a branch.
     """
 
@@ -221,7 +222,7 @@ class Retention:
         for run in stored:
             if not run.kept and not self.is_open(run.run):
                 yield (
-                    partial(_delete, run, Run.name == ""),
+                    partial(_delete, run, ~IS_LABELLED),
                     "No events are left to remove, and the run has no name.",
                 )
 
@@ -317,7 +318,7 @@ def _candidates(connection: Connection) -> list[_Candidate]:
     columns = (Run.run, Run.name, Run.state, Run.playing, Run.core_version, Run.head_seq - Run.first_seq)
     current_class = select(func.max(Classroom.number)).scalar_subquery()
     students = select(Student.student).where(Student.classroom == current_class)
-    kept = ((Run.name != "") | Run.owner.in_(students)).label("kept")
+    kept = (IS_LABELLED | Run.owner.in_(students)).label("kept")
     parents = select(Run.parent).where(Run.parent.is_not(None)).correlate(None)
     shares = Run.parent.is_not(None) | Run.run.in_(parents)
     query = (

@@ -15,6 +15,7 @@ from msgspec import Meta, Struct
 from msgspec.structs import replace
 
 from app.formats.large_json import split_array
+from app.formats.note import RUN_NOTES_MAX, Note
 from app.formats.text import normalize_text
 from app.i18n import translate
 from app.vocabulary.errors import SynodError
@@ -22,7 +23,7 @@ from app.vocabulary.errors import SynodError
 FORMAT, SLIDES_FORMAT, RECORDING_FORMAT, SEMINAR_FORMAT = 1, 2, 3, 4
 """A file has the oldest that fits. The second adds text slides and steps out of time order, and the third the recording.
 
-The fourth adds Markdown, pictures, charts, diagrams and live slides.
+The fourth adds Markdown, pictures, charts, diagrams, live slides and notes.
 """
 EXTENSION = ".synod"
 DIGEST_SAMPLES_MAX = 100
@@ -83,6 +84,7 @@ class RunFile(Struct, frozen=True, omit_defaults=True):
     digests: the log's digest at sampled entries, always including the last.
     cursor_us: the time that the user was viewing; None, and omitted from the file, if that was the end.
     run_name: what the user called the run.
+    notes: those on the run and its moments, if the user asked to include them.
     omitted_secrets: the Secrets whose values are not in the file.
     clock: the wall-clock times behind the timestamps that Kubernetes clients have read; see `clock_anchors.py`.
     talk: the `Talk` of a demo. A reader validates it separately.
@@ -104,6 +106,7 @@ class RunFile(Struct, frozen=True, omit_defaults=True):
     kind: str = ""
     cursor_us: Annotated[int, Meta(ge=0, le=UNTIL_US_MAX)] | None = None
     run_name: Annotated[str, Meta(max_length=100, pattern=r"^[^\x00-\x1f\x7f]*\Z")] = ""
+    notes: Annotated[tuple[Note, ...], Meta(max_length=RUN_NOTES_MAX)] = ()
     omitted_secrets: tuple[str, ...] = ()
     clock: tuple[_Anchor, ...] = ()
     talk: dict[str, Any] | None = None
@@ -175,6 +178,8 @@ def read(text: str) -> RunFile:
         raise RunFileError(translate("error-run-file-clock"))
     if any(len(value) % 4 for item in file.commands for value in item.secrets.values()):
         raise RunFileError(translate("error-run-file-secret"))
+    if len({note.at_us for note in file.notes}) < len(file.notes):
+        raise RunFileError(translate("error-run-file-notes"))
     return file
 
 

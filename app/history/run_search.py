@@ -1,4 +1,4 @@
-"""Find runs by name, by filters, or by the stored lines of their summaries."""
+"""Find runs by name, by filters, by their notes, or by the stored lines of their summaries."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from app.history.batching import QueryBudget
 from app.history.database import Database
 from app.history.models import Episode, Run, Summary, SummaryLine
 from app.history.run_filters import NO_FILTERS, OUTAGE_US, RunFilters
-from app.history.search_matches import BATCH_RUNS, Match, episode_matches, line_matches
+from app.history.search_matches import BATCH_RUNS, Match, episode_matches, line_matches, note_matches
 from app.history.search_terms import Condition, parse_query, term_pattern
 from app.history.search_text import describe_conditions, query_notes
 from app.i18n import translate_code
@@ -48,8 +48,12 @@ def search_runs(
     budget: QueryBudget,
     filters: RunFilters = NO_FILTERS,
     unreadable: Collection[str] = (),
+    driven: Collection[str] = (),
 ) -> Found:
-    """Find the matching runs, in the order of `labels`, which has each run's name, scenario and the like."""
+    """Find the matching runs, in the order of `labels`, which has each run's name, scenario and the like.
+
+    driven: the runs whose notes the caller may read.
+    """
     with database.reading() as connection:
         summaries = connection.execute(select(Summary.run, Summary.protocol, Summary.partial)).all()
     protocols = {run: f"{protocol} {_FAMILIES.get(protocol, '')}" for run, protocol, _ in summaries}
@@ -60,7 +64,8 @@ def search_runs(
     if kinds := _kinds_named(query):
         has_kind = exists().where(Episode.run == Run.run, Episode.kind.in_(kinds))
         found |= _filtered(database, list(texts), [has_kind], budget)
-    runs = [run for run in texts if run in named or run in found]
+    noted = note_matches(database, [run for run in texts if run in driven], query, budget)
+    runs = [run for run in texts if run in named or run in found or run in noted]
     counts = {
         "partial": sum(run in labels for run, _, partial in summaries if partial),
         "unreadable": sum(run in labels for run in unreadable),
@@ -69,7 +74,9 @@ def search_runs(
         translate_code("summary", f"note-{name}", {"count": count}) for name, count in counts.items() if count
     ]
     matches = _matches(database, conditions, kinds, {run: texts[run] for run in runs if run in found})
-    return Found(runs, describe_conditions(query), query_notes(query, bool(runs)) + notes, matches)
+    return Found(
+        runs, describe_conditions(query), query_notes(query, bool(runs)) + notes, {**matches, **noted}
+    )
 
 
 def _matches(

@@ -1,22 +1,25 @@
-"""Quote the line or the episode by which a search has found a run."""
+"""Quote the line, the episode or the note by which a search has found a run."""
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator, Mapping, Sequence
 from itertools import batched
 from typing import Any
 
 from sqlalchemy import func, select
 
+from app.history.batching import QueryBudget
 from app.history.database import Database
 from app.history.models import Episode, Run, Summary, SummaryLine
+from app.history.notes import Notes
 from app.history.run_filters import END_US
 from app.history.summary_rows import OUTCOME, episode_from, line_from, stored_line_text
 from app.world.report.text import describe_line, episode_text
 
 BATCH_RUNS = 250
 Match = dict[str, Any]
-"""`seq`, `at_us` and `text`, in the current language."""
+"""`seq`, `at_us` and `text`, in the current language. A note has no `seq`, and that on a run no `at_us`."""
 
 
 def line_matches(database: Database, runs: Sequence[str], clauses: list[Any]) -> Mapping[str, Match]:
@@ -46,6 +49,24 @@ def episode_matches(database: Database, runs: Sequence[str], kinds: list[str]) -
         }
         for row in rows
     }
+
+
+def note_matches(
+    database: Database, runs: Sequence[str], query: str, budget: QueryBudget
+) -> Mapping[str, Match]:
+    """Return the first note of each run in which each word of the query begins a word, or any Chinese text."""
+    words = re.findall(r"[^\s,，]+", query.casefold())
+    patterns = [
+        re.compile(("(?<![a-z0-9])" if word[0].isascii() else "") + re.escape(word)) for word in words
+    ]
+    found: dict[str, Match] = {}
+    for batch in batched(runs if patterns else (), BATCH_RUNS, strict=False):
+        for run, notes in Notes(database).of_runs(batch).items():
+            for note in notes:
+                if all(pattern.search(note.text.casefold()) for pattern in patterns):
+                    found.setdefault(run, {"seq": None, "at_us": note.at_us, "text": note.text})
+        budget.checkpoint()
+    return found
 
 
 def _first_rows(

@@ -69,7 +69,7 @@ def is_recorded_file(serialized: str) -> bool:
 
 
 def is_scratch(serialized: str) -> bool:
-    """Return whether a run expires unless it is given a name."""
+    """Return whether a run expires unless it is given a name or a note."""
     return code_of(serialized) == "detour" or bool(field_of(serialized, "expires"))
 
 

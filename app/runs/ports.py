@@ -299,6 +299,10 @@ class Archive(Protocol):
         """Return who would own a run that is created now, or ""."""
         ...
 
+    def expires(self, run: str) -> bool:
+        """Return whether a run is deleted after a while, and so counts towards no quota."""
+        ...
+
     def count(self, owner: str) -> int:
         """Return the number of a student's runs."""
         ...

@@ -349,8 +349,8 @@ class RunRegistry:
     def rename(self, run: str, name: str) -> dict[str, Any]:
         """Set a run's name; "" removes it. Raises RunNotFoundError."""
         before = self.archive.get(run)
-        if name and before and before.owner and not before.name and is_scratch(before.origin):
-            self.require_sandbox_quota(before.owner, 1)  # With a name, it no longer expires.
+        if name and before:
+            self.require_quota_to_keep(before)
         self.archive.rename(run, name)
         stored = self.archive.get(run)
         if stored is None:
@@ -472,6 +472,11 @@ class RunRegistry:
         """Raise SandboxQuotaError unless a student may create `count` more runs. May be called outside the loop."""
         if count and self.archive.count(student) + count > self._sandboxes_max:
             raise SandboxQuotaError(student, self._sandboxes_max)
+
+    def require_quota_to_keep(self, stored: StoredRun) -> None:
+        """Raise SandboxQuotaError unless a run may get a name or a note, with which it no longer expires."""
+        if stored.owner and is_scratch(stored.origin) and self.archive.expires(stored.run):
+            self.require_sandbox_quota(stored.owner, 1)
 
     def _make_room_for_new(self, origin: str) -> None:
         if (owner := self.archive.new_owner()) and code_of(origin) not in ("detour", "talk"):

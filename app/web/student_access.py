@@ -64,7 +64,7 @@ _API_ROUTES = {
         POST /runs/<run>/comparison/<other>/open, POST /runs/<run>/talks, POST /runs/<run>/alternatives/<seq>/branch
     """,
     Grant.OWN: """
-        POST /runs/<run>/commands, GET /runs/<run>/embed,
+        POST /runs/<run>/commands, GET /runs/<run>/embed, GET /runs/<run>/notes, PUT /runs/<run>/notes,
         PUT /runs/<run>/name, POST /runs/<run>/open, POST /runs/<run>/pace, POST /runs/<run>/preview,
         POST /runs/<run>/verify, PUT /runs/<run>/talk, DELETE /runs/<run>
     """,

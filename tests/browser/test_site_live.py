@@ -105,6 +105,17 @@ def open_link(page: Page, link: str) -> str:
     return str(re.findall(r"(?:/r/|run=)(\w+)", page.url)[0])
 
 
+def test_note_written_before_the_simulator_starts_outlives_a_reload(visitor: Page, site: str) -> None:
+    visitor.goto(site)
+    button(visitor, "ui-transport-more").click()
+    visitor.get_by_role("menuitem", name=text("ui-note-add")).click()
+    visitor.get_by_role("dialog").get_by_role("textbox").fill("Before the crash")
+    button(visitor, "ui-note-save").click()
+    expect(visitor.locator("[data-stream]")).to_contain_text("Before the crash")
+    visitor.reload()
+    expect(visitor.locator("[data-stream]")).to_contain_text("Before the crash")
+
+
 def hand_over_to_a_second_tab(first: Page) -> None:
     """Check that a second tab shares the partitioned run, and takes the simulator over when the first closes."""
     second = first.context.new_page()

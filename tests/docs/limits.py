@@ -6,7 +6,7 @@ from app.consensus import protocol
 from app.experiments.follow import reading
 from app.experiments.measure import plan, trial
 from app.experiments.repeat import plan as repeat_plan
-from app.formats import talk, text
+from app.formats import note, talk, text
 from app.history import recording, run_file, talks
 from app.orchestration.api import admission
 from app.orchestration.containers import computation
@@ -53,6 +53,8 @@ LIMITS = {
     "Steps in a talk": talk.STEPS_MAX,
     "Characters in a caption": talk.CAPTION_MAX,
     "Characters in a step's speaker notes": talk.NOTES_MAX,
+    "Notes on a run and its moments": note.RUN_NOTES_MAX,
+    "Characters in such a note": note.NOTE_CHARS_MAX,
     "Unnamed detours": replays.DETOURS_MAX,
     "Unnamed detours of a student": replays.STUDENT_DETOURS_MAX,
     "Messages in a replica's CPU queue": cpu.QUEUE_MAX,

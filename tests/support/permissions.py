@@ -102,6 +102,8 @@ def expected_permission(rule: Rule, method: str) -> Permission:
     method = "GET" if method == "HEAD" else method
     if f"{method} {rule.rule}" in RUN_READS:
         return Permission.READ_RUN
+    if f"{method} {rule.rule}" == f"GET {API}/runs/<run>/notes":
+        return Permission.DRIVE
     reads = method in ("GET", "OPTIONS") or rule.rule in (
         f"{API}/designs",
         f"{API}/states",

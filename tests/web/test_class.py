@@ -145,7 +145,7 @@ def test_every_route_with_a_student_token(room: Class, whose: str) -> None:
         allowed = grant is not None or expected_permission(rule, method) is Permission.PUBLIC
         if allowed and "run" in rule.arguments and grant is not Grant.PAGE and whose != "own":
             last = rule.rule.rpartition("/")[2]
-            reads = (method in ("GET", "HEAD") and last != "embed") or last in WITHOUT_CONTROL
+            reads = (method in ("GET", "HEAD") and last not in ("embed", "notes")) or last in WITHOUT_CONTROL
             allowed = whose == "lecturer" and (reads or "/comparison/" in rule.rule)
         if (whose, method, rule.rule) == ("own", "DELETE", f"{API}/runs/<run>"):
             continue  # The remaining routes need the run.

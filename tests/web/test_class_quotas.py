@@ -24,7 +24,7 @@ WITHOUT_BACKGROUND_WORK = {
     "DELETE /class/jobs/<job>", "DELETE /openings/<opening>", "DELETE /runs/<run>", "POST /class/name",
     "POST /class/progress", "POST /class/sandbox", "POST /lessons/<lesson>/open", "POST /runs/<run>/commands",
     "POST /runs/<run>/documents", "POST /runs/<run>/open",
-    "POST /runs/<run>/pace", "PUT /runs/<run>/name",
+    "POST /runs/<run>/pace", "PUT /runs/<run>/name", "PUT /runs/<run>/notes",
     "DELETE /links/<first>/<second>",
 }  # fmt: skip
 """These only drive a run in memory, or record a lesson once for everyone."""

@@ -9,6 +9,7 @@ from typing import Any
 import msgspec
 
 from app.history.archive import LISTED_MAX, StoredRun
+from app.history.notes import Notes
 from app.history.ownership import LECTURER, owners_of
 from app.history.report_progress import StoredScenario
 from app.history.run_filters import RunFilters
@@ -59,7 +60,13 @@ def visible_runs(runs: RunControl, classroom: Classroom, student: str, owner: st
 
 
 def matching_runs(
-    runs: RunControl, classroom: Classroom, student: str, owner: str | None, query: str, filters: RunFilters
+    runs: RunControl,
+    classroom: Classroom,
+    student: str,
+    owner: str | None,
+    query: str,
+    filters: RunFilters,
+    drives_all: bool,
 ) -> dict[str, Any]:
     """Search all runs that `visible_runs` may list. `unread` counts those whose summaries are still incomplete."""
     if refused := filters.refusal(runs.database):
@@ -70,10 +77,12 @@ def matching_runs(
     budget = runs.reader.throttle.begin(UPDATE_S)
     unread = runs.summaries.update_all(budget, owners)
     labels = search_labels(runs.archive, owners)
+    driven = set(labels) if drives_all else set()
     if student:
-        readable = classroom.shared_runs() | {run for run, *_ in runs.archive.labels([student])}
+        driven = {run for run, *_ in runs.archive.labels([student])}
+        readable = classroom.shared_runs() | driven
         labels = {run: label for run, label in labels.items() if run in readable}
-    found = search_runs(runs.database, query, labels, budget, filters, runs.summaries.unreadable)
+    found = search_runs(runs.database, query, labels, budget, filters, runs.summaries.unreadable, driven)
     default = (classroom.home_of(student) or classroom.screen) if student else runs.registry.default
     listed = _described(runs, runs.archive.get_many(found.runs[:LISTED_MAX]))
     return {
@@ -83,6 +92,13 @@ def matching_runs(
         "conditions": found.conditions,
         "notes": found.notes,
     }
+
+
+def add_run_notes(runs: RunControl, listed: list[dict[str, Any]], student: str, drives_all: bool) -> None:
+    """Add its note, and the number of all its notes, to each listed run that the caller drives."""
+    driven = {run["run"]: run for run in listed if drives_all or (student and run["owner"] == student)}
+    for run, notes in Notes(runs.database).of_runs(driven).items():
+        driven[run].update(note=notes[0].text if notes[0].at_us is None else "", note_count=len(notes))
 
 
 def shown_runs(runs: RunControl, classroom: Classroom) -> list[dict[str, Any]]:

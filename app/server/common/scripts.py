@@ -9,6 +9,7 @@ from typing import Any
 import msgspec
 from msgspec.structs import replace
 
+from app.formats.note import Note
 from app.formats.talk import Talk
 from app.history.archive import Archive, StoredCommand, StoredRun
 from app.history.clock_anchors import Anchor
@@ -38,7 +39,7 @@ class Script(msgspec.Struct, frozen=True):
 
     scenario, text: the scenario's name and its stored form.
     shared: another run whose log begins like this one's.
-    name: what the user calls the run.
+    name: what the user calls the run. notes: those of its file.
     plan: None if every command is known to be accepted as entry `seq`; otherwise the run is a replay.
     clock: the anchors of the original run, so that objects keep their timestamps.
     version: the simulation version that executed the commands before, until they have been `adapted`.
@@ -62,6 +63,7 @@ class Script(msgspec.Struct, frozen=True):
     fingerprints: dict[int, dict[str, str]] = {}
     next_commands: dict[int, int] = {}
     recording: CheckedRecording | None = None
+    notes: Sequence[Note] = ()
 
 
 def script_command_id(number: int) -> str:

@@ -13,6 +13,7 @@ from app.formats.talk import Talk
 from app.history.archive import Archive, StoredRun
 from app.history.batching import QueryBudget
 from app.history.exports import EXPORTS, RunSegment
+from app.history.notes import Notes
 from app.history.reader import Reader
 from app.history.senders import sent_commands
 from app.history.series import series_for_page
@@ -58,7 +59,7 @@ def export_chunks(
 
     Args:
         budget: Yields between batches.
-        include_notes: The page of a demo also has the speaker notes.
+        include_notes: The page also has the run's notes, and a demo's speaker notes.
         folder: Where to build a file that cannot be streamed. The default is the system's temporary folder.
     """
     export, run, reader = EXPORTS[name], stored.run, WholeReader(reader, stored)
@@ -78,7 +79,12 @@ def export_chunks(
     if talk and is_talk(stored.origin):
         to_us = talk.end_us if to_us is None else min(to_us, talk.end_us)
         stored = msgspec.structs.replace(stored, head_seq=reader.seq_at(stored.run, talk.end_us - 1))
-    return write(_segment(reader, stored, talk, from_us, to_us, budget))
+    segment = _segment(reader, stored, talk, from_us, to_us, budget)
+    notes = Notes(reader.database).of(run) if include_notes else []
+    last_us = float("inf") if to_us is None else to_us
+    in_range = [one for one in notes if one.at_us is None or from_us <= one.at_us <= last_us]
+    segment.metadata["answers"][f"/runs/{stored.run}/notes"] = {"notes": msgspec.to_builtins(in_range)}
+    return write(segment)
 
 
 def _paced(chunks: Iterable[Any], budget: QueryBudget | None) -> Iterator[Any]:

@@ -7,7 +7,7 @@ has no recording or its inputs were edited. These hold for every file:
 - A file that cannot hold its recording says why. If this code would replay another run in its place, it is not saved.
 - A recording never yields a score or "identical". Both come only from executing the commands, and
   verification says that it compared only the entries.
-- A recording has only the log, which everyone who may save the run can read. Secret values and speaker notes are
+- A recording has only the log, which everyone who may save the run can read. Secret values and all notes are
   in other fields, and only on request. No field has a token.
 """
 
@@ -15,6 +15,7 @@ from __future__ import annotations
 
 import re
 import time
+from functools import partial
 from hashlib import blake2b
 from itertools import pairwise
 from typing import Any
@@ -27,6 +28,7 @@ from app.formats.talk import Talk
 from app.history.archive import Archive, StoredCommand, StoredRun
 from app.history.clock_anchors import ClockAnchors
 from app.history.fingerprints import next_commands, step_fingerprints
+from app.history.notes import Notes
 from app.history.reader import Reader
 from app.history.recording import (
     UNPACKED_BYTES_MAX,
@@ -127,7 +129,12 @@ def save(
     elif include_recording:
         file = _with_recording(archive, stored, file, talk, last_seq, [item.seq for item in commands])
     WholeReader(reader, stored).require(stored.run, 0)
-    return call_in_thread(lambda: encode(file))
+    return call_in_thread(partial(encode, _with_notes(archive, file) if include_notes else file))
+
+
+def _with_notes(archive: Archive, file: RunFile) -> RunFile:
+    notes = tuple(Notes(archive.database).of(file.run))
+    return replace(file, synod=SEMINAR_FORMAT, notes=notes) if notes else file
 
 
 def _lacks_steps(reader: Reader, stored: StoredRun, talk: Talk, file: RunFile) -> bool:
@@ -239,7 +246,7 @@ def _timed(item: StoredCommand, outcome: Outcome) -> TimedCommand:
 
 
 def save_with_secrets(archive: Archive, stored: StoredRun) -> str:
-    """Return the text of a run's file with its Secret values and speaker notes, to move it to another database."""
+    """Return the text of a run's file with its Secret values and all notes, to move it to another database."""
     return save(archive, stored, include_secrets=True, include_notes=True, include_alias=False)
 
 
@@ -325,6 +332,7 @@ def _script_of(file: RunFile, text: str) -> Script:
         file.until_us,
         origin,
         name="" if origin.code == "talk" else file.run_name,
+        notes=() if origin.code == "talk" else file.notes,
         clock=file.clock,
         version=file.behaviour,
         talk=talk,

@@ -11,6 +11,7 @@ from app.history.archive import command_batches
 from app.history.clock_anchors import ClockAnchors
 from app.history.excerpts import copy_commands
 from app.history.finished_log import store_recorded_log
+from app.history.notes import Notes
 from app.server.common.offload import call_in_thread
 from app.server.common.scripts import Script
 from app.server.control import RunControl
@@ -31,6 +32,7 @@ def store_recording(runs: RunControl, run: str, script: Script) -> None:
     inputs = script.scenario, script.text, script.seed, script.version or ""
     archive.create(run, *inputs, script.origin.serialize(), hidden=True)
     copy_commands(runs.database, run, batches, -1, budget)
+    Notes(runs.database).add(run, script.notes)
     if script.clock:
         ClockAnchors(runs.database).add(run, script.clock)
     values = recording.run | {"reached_us": script.until_us, "playing": False, "name": script.name}

@@ -15,6 +15,7 @@ from app.experiments.workers.tasks import Task
 from app.history.archive import StoredRun
 from app.history.clock_anchors import ClockAnchors
 from app.history.database import DatabaseUnavailableError, call_with_retry
+from app.history.notes import Notes
 from app.history.recording import describe_problem
 from app.history.talks import Talks
 from app.i18n import translate, translate_code
@@ -312,6 +313,7 @@ class Replays:
         live = self._runs.registry.create_scripted(
             *source, script.origin.serialize(), script.shared, name=script.name, plan=plan, run=run
         )
+        Notes(self._runs.database).add(live.run, script.notes)
         if script.clock:
             ClockAnchors(self._runs.database).add(live.run, script.clock)
         if script.talk is not None:

@@ -43,7 +43,7 @@ class ExportPath(RunPath):
 
 
 class ExportQuery(Query):
-    """An inclusive range of virtual time. include_notes: add a demo's speaker notes to its page; needs the drive role."""
+    """An inclusive range of virtual time. include_notes: add notes and speaker notes to the page; needs the drive role."""
 
     from_us: Seq = 0
     to_us: Seq | None = None

@@ -160,12 +160,17 @@ class RunName(Strict):
     name: str = Field(max_length=100, pattern=r"^[^\x00-\x1f\x7f]*$")
 
 
-class SearchMatch(BaseModel):
-    """What a search has found in a run, at the entry `seq`."""
+class RunNote(BaseModel):
+    """at_us: its moment, or null for the note on the whole run."""
 
-    seq: int
-    at_us: int
+    at_us: int | None
     text: str
+
+
+class SearchMatch(RunNote):
+    """What a search has found in a run. seq: its entry, or null for a note."""
+
+    seq: int | None
 
 
 class ListedRun(RunMeta):
@@ -176,10 +181,13 @@ class ListedRun(RunMeta):
     change: on the changed side of a comparison, what differs from `parent`.
     bytes: its stored size, without the events that its parent stores. is_large: that is over 5% of the storage limit.
     is_trimmed: retention has removed its oldest events.
+    note: the one on the whole run. note_count: with those on its moments. Both are only for those who drive the run.
     """
 
     default_name: str
     match: SearchMatch | None = None
+    note: str = ""
+    note_count: int = 0
     bytes: int = 0
     is_large: bool = False
     is_trimmed: bool = False

@@ -19,6 +19,7 @@ APIS = (
     "history:history_api",
     "history:marks_api",
     "senders:senders_api",
+    "notes:notes_api",
     "series:series_api",
     "exports:exports_api",
     "database:database_api",

@@ -34,7 +34,7 @@ class RunText(Strict):
 class SavedQuery(Query):
     """cursor_us: the moment that the file shows first.
 
-    include_secrets, include_notes: add Secret values, or a demo's speaker notes. Both need the drive role.
+    include_secrets, include_notes: add Secret values, or notes and speaker notes. Both need the drive role.
     include_recording: false leaves out the log, for a small file that is replayed when it is opened.
     """
 

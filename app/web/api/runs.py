@@ -11,7 +11,7 @@ from pydantic import AwareDatetime, Field, field_serializer
 
 from app.history.run_filters import NO_FILTERS, RunFilters, filter_menus
 from app.history.timestamps import timestamp
-from app.server.classes.run_list import matching_runs, visible_runs
+from app.server.classes.run_list import add_run_notes, matching_runs, visible_runs
 from app.server.common.errors import RefusedError, refused_dict
 from app.server.common.offload import INLINE_CHARS_MAX, parse_in_thread
 from app.server.common.scenario_text import text_of
@@ -20,7 +20,7 @@ from app.server.runs.replays import report_fields
 from app.server.runs.restart import reset_run, restart_run
 from app.server.service import Synod
 from app.vocabulary.base import Refused
-from app.web.access import driver_only, reader, run_readers, student, watchers
+from app.web.access import driver_only, reader, role, run_readers, student, watchers
 from app.web.api import blueprint
 from app.web.api.models import (
     BranchWish,
@@ -64,7 +64,7 @@ Instant = Annotated[
 class ListQuery(Query):
     """owner: list only the sandboxes of the student with this ID.
 
-    search: a name, scenario or ID, or what happened, such as "two leaders killed".
+    search: a name, scenario, ID or note, or what happened, such as "two leaders killed".
     replicas: at the start. action, episode: comma-separated values from `/run-filters`. A run must match them all.
     min_downtime_us, max_downtime_us: inclusive bounds of the total.
     used_from, used_until: only the runs that were created or sent a command in that time, such as 2027-01-08T00:00:00+08:00.
@@ -92,10 +92,14 @@ def _add_list_routes(api: APIBlueprint, synod: Synod) -> None:
     def list_runs(query: ListQuery) -> Response:
         """List the recorded runs, newest first. In a class, a student gets their own, and then the shown ones."""
         filters = RunFilters(**query.model_dump(exclude={"owner", "search"}))
+        drives_all = role() == "drive"
         if query.search.strip() or filters != NO_FILTERS:
-            found = matching_runs(synod.runs, synod.classroom, reader(), query.owner, query.search, filters)
+            found = matching_runs(
+                synod.runs, synod.classroom, reader(), query.owner, query.search, filters, drives_all
+            )
         else:
             found = visible_runs(synod.runs, synod.classroom, reader(), query.owner)
+        add_run_notes(synod.runs, found["runs"], student(), drives_all)
         return jsonify(found)
 
     @api.get("/run-filters", responses={200: FilterMenus})

@@ -11,7 +11,7 @@ from pydantic import BaseModel, Field
 from app.server.course.drafts import draft_from, sides_from
 from app.server.service import Synod
 from app.teaching.drafts.sides import Opening
-from app.web.access import watchers
+from app.web.access import role_on, watchers
 from app.web.api import blueprint
 from app.web.api.difference import RunsPath
 from app.web.api.models import RunPath
@@ -62,8 +62,11 @@ def talk_drafts_api(synod: Synod) -> Any:
     @api.get("/runs/<run>/draft", responses={200: TalkDraft})
     @watchers
     def get_draft(path: RunPath, query: DraftQuery) -> Response:
-        """Draft a talk about a run's latest actions, without storing it. Ask again after `run-not-ready`."""
-        draft = draft_from(synod.runs, path.run, query.until_us)
+        """Draft a talk about a run's latest actions, without storing it. Ask again after `run-not-ready`.
+
+        For those who drive the run, its notes become captions.
+        """
+        draft = draft_from(synod.runs, path.run, query.until_us, role_on(path.run) == "drive")
         remedy = next(iter(synod.tested_changes.of(path.run, draft.incidents)), None)
         return jsonify(talk=msgspec.to_builtins(draft.talk), shortened=draft.shortened, remedy=remedy)
 

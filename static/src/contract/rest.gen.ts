@@ -933,6 +933,7 @@ export interface LinkList {
  * change: on the changed side of a comparison, what differs from `parent`.
  * bytes: its stored size, without the events that its parent stores. is_large: that is over 5% of the storage limit.
  * is_trimmed: retention has removed its oldest events.
+ * note: the one on the whole run. note_count: with those on its moments. Both are only for those who drive the run.
  */
 export interface ListedRun {
   bytes?: number;
@@ -949,6 +950,8 @@ export interface ListedRun {
   is_trimmed?: boolean;
   match?: SearchMatch | null;
   name: string;
+  note?: string;
+  note_count?: number;
   now_us: number;
   origin: string;
   origin_code: string;
@@ -1236,6 +1239,22 @@ export interface NotReappliedModel {
   command: string;
   number: number;
   sentence: string;
+}
+
+/**
+ * at_us: the moment, or null for the whole run. text: at most 300 characters; "" deletes the note.
+ *
+ * replaces: the text that the caller last read there, or "" for a new note.
+ */
+export interface NoteChange {
+  at_us?: number | null;
+  replaces?: string;
+  text: string;
+}
+
+/** The note on the run, and then those on its moments in order of time. */
+export interface NoteList {
+  notes: readonly RunNote[];
 }
 
 /** then: the given object in Kubernetes API form. now: its current version, or null if it was deleted. */
@@ -2087,6 +2106,12 @@ export interface RunName {
   name: string;
 }
 
+/** at_us: its moment, or null for the note on the whole run. */
+export interface RunNote {
+  at_us: number | null;
+  text: string;
+}
+
 /** runs: the IDs of the run without the change, and of the run with it. */
 export interface RunPair {
   runs: readonly string[];
@@ -2225,10 +2250,10 @@ export interface SearchList {
   workers_max: number;
 }
 
-/** What a search has found in a run, at the entry `seq`. */
+/** What a search has found in a run. seq: its entry, or null for a note. */
 export interface SearchMatch {
-  at_us: number;
-  seq: number;
+  at_us: number | null;
+  seq: number | null;
   text: string;
 }
 

@@ -14,6 +14,7 @@ Renders the open dialog and binds the shortcuts that open dialogs.
   const invite = new Lazy(() => import('../class/audience/Invite.svelte'));
   const keysHelp = new Lazy(() => import('./KeysHelp.svelte'));
   const newRun = new Lazy(() => import('./NewRun.svelte'));
+  const note = new Lazy(() => import('./StageNote.svelte'));
   const openFile = new Lazy(() => import('./OpenFile.svelte'));
   const objectYaml = new Lazy(() => import('./ObjectYaml.svelte'));
   const poolForm = new Lazy(() => import('./PoolForm.svelte'));
@@ -31,6 +32,7 @@ Renders the open dialog and binds the shortcuts that open dialogs.
   import { useApp } from '../page/app.svelte';
   import { keys } from '../page/keys.svelte';
   import { dialogs } from '../page/dialogs.svelte';
+  import { canWriteNotes, noteMoment } from '../page/notes.svelte';
   import LazyView from '../widgets/LazyView.svelte';
   import { can } from '../wire/backend';
 
@@ -43,6 +45,7 @@ Renders the open dialog and binds the shortcuts that open dialogs.
       { key: 'j', label: 'key-manifest', group: 'work', notInNeutral: true, run: () => dialogs.open('submit', 'manifest'), when: () => app.canAct },
       { key: '?', label: 'key-help', group: 'view', run: () => dialogs.open('keys'), when: () => can('explore') },
       { key: 'u', label: 'until-title', group: 'time', notInTests: true, run: () => dialogs.open('until'), when: () => app.canAct },
+      { key: 'Shift+N', label: 'note-add', group: 'time', run: () => noteMoment(app), when: () => canWriteNotes(app) },
       { key: 'q', label: 'key-invite', group: 'view', notInNeutral: true, run: () => dialogs.open('invite'), when: () => app.canInvite },
     ]);
   });
@@ -55,6 +58,8 @@ Renders the open dialog and binds the shortcuts that open dialogs.
   <LazyView of={taskMenu} onclose={close} />
 {:else if dialogs.opened?.name === 'share'}
   {#key app.meta?.run}<LazyView of={share} onclose={close} />{/key}
+{:else if dialogs.opened?.name === 'note'}
+  <LazyView of={note} subject={dialogs.opened.subject} onclose={close} />
 {:else if dialogs.opened?.name === 'state'}
   {#key dialogs.opened}<LazyView of={stateEditor} onclose={close} />{/key}
 {:else if dialogs.opened?.name === 'invite'}

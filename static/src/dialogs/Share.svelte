@@ -80,10 +80,10 @@ they share that.
   </ShareSection>
   <SaveImage {talk} />
   {#await hasNotes then shown}
-    {#if shown}
-      <ShareSection title={ui('demo-notes')}>
+    {#if shown || (app.driver && app.notes.all.length > 0)}
+      <ShareSection title={ui(app.notes.all.length > 0 ? 'notes' : 'demo-notes')}>
         <label class="row"><input type="checkbox" bind:checked={includeNotes} />{ui('share-notes')}</label>
-        {#if can('network')}<p>{ui('share-notes-server')}</p>{/if}
+        {#if shown && can('network')}<p>{ui('share-notes-server')}</p>{/if}
       </ShareSection>
     {/if}
   {/await}

@@ -20,6 +20,7 @@ import type { Preview } from './preview';
 import type { RunSession } from './run_session.svelte';
 import { keepsSelection } from './selection';
 import { stallText } from './stall';
+import { RunNotes } from './notes.svelte';
 import { RunReport } from './run_report.svelte';
 import { Toasts, type SendOptions } from './toasts.svelte';
 import { newId } from '../wire/session';
@@ -71,6 +72,8 @@ export class AppState {
     const { timeline } = this;
     return new RunReport(timeline, () => timeline === this.timeline && this.connection !== 'none');
   });
+  #notedRun = $derived(RunNotes.readableRun(this));
+  notes: RunNotes = $derived(new RunNotes(this.#notedRun));
   driver = $derived(this.session.driver);
   access = $derived(this.session.access);
   historyLoaded = $derived(this.session.historyLoaded);

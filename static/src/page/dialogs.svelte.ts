@@ -13,6 +13,7 @@ export type DialogName =
   | 'descheduler'
   | 'yaml'
   | 'edit'
+  | 'note'
   | 'share'
   | 'state'
   | 'until'
@@ -34,7 +35,7 @@ export interface ImportNotes {
 
 export interface Opened {
   name: DialogName;
-  /** A tab or the object to edit for "submit", a node for "taint", a pool for "node-pool", "Pod/default/web" for "yaml" and "edit". */
+  /** A tab or the object to edit for "submit", a node for "taint", a pool for "node-pool", "Pod/default/web" for "yaml" and "edit", a time in microseconds for a "note" on a moment. */
   subject?: string;
   /** A manifest to prefill. */
   text?: string;

@@ -16,7 +16,7 @@ export const wasCreatedHere = (run: string): boolean => createdHere().includes(r
 export const isOwnRun = (meta: RunMeta, access: Access | null): boolean => (access?.role === 'student' ? meta.owner === access.student : !access?.in_class && wasCreatedHere(meta.run));
 
 /** Return whether a run was recorded for a lesson or demo, or improvised during one. Naming it makes it an ordinary run. */
-export const isTeachingRun = ({ origin_code, name }: Pick<ListedRun, 'origin_code' | 'name'>): boolean => ['lesson', 'demo', 'detour'].includes(origin_code) && name === '';
+export const isTeachingRun = ({ origin_code, name, note_count }: Pick<ListedRun, 'origin_code' | 'name' | 'note_count'>): boolean => !note_count && ['lesson', 'demo', 'detour'].includes(origin_code) && name === '';
 
 /** Split runs into the viewer's own and the others, keeping their order. */
 export function splitByOwner<Run extends RunMeta>(runs: readonly Run[], access: Access | null): [own: Run[], others: Run[]] {

@@ -137,7 +137,14 @@ export class FakeServer {
     await this.delay(path);
     const [, collection, id, resource] = path.split('?')[0]!.split('/');
     const query = new URLSearchParams(path.split('?')[1]);
-    let body: unknown = { default: 'home', run: 'created', lessons: [], landmarks: [], entries: [] };
+    let body: unknown = {
+      default: 'home',
+      run: 'created',
+      lessons: [],
+      landmarks: [],
+      entries: [],
+      notes: [],
+    };
     if (id === 'gone') body = { error: { code: 'run-unknown', sentence: 'No such run.' } };
     else if (id && collection === 'lessons') body = lessonOf(id === 'former' ? 'one' : id);
     else if (id && !resource) body = metaOf(id);

@@ -12,6 +12,7 @@ A run in the list: its name, leaders, outcome and menu. The outcome opens its su
   import { speaker } from '../talks/player/speaker.svelte';
   import { sideBySideLink } from '../page/address';
   import { useApp } from '../page/app.svelte';
+  import { RunNotes } from '../page/notes.svelte';
   import { ownCluster } from '../page/own_cluster.svelte';
   import { isOwnRun } from '../page/own_runs';
   import { leaveIfNavigated } from '../page/pages';
@@ -25,6 +26,7 @@ A run in the list: its name, leaders, outcome and menu. The outcome opens its su
   import { isComparison } from './folding';
   import LeaderStrip from './LeaderStrip.svelte';
   import { outcomeOf, titleOf } from './outline';
+  import NoteDialog from '../dialogs/NoteDialog.svelte';
   import ReplayWarnings from '../dialogs/ReplayWarnings.svelte';
   import { detailsOf, factsOf, startedText, verifiedText } from './scene';
   import SummaryLines from './SummaryLines.svelte';
@@ -66,13 +68,20 @@ A run in the list: its name, leaders, outcome and menu. The outcome opens its su
   const title = $derived(titleOf(meta, summary));
   const isPlaying = $derived(meta.state === 'live' && meta.playing);
   let expanded = $derived(isOnlyResult);
-  let opened = $state<'menu' | 'name' | 'files' | 'warnings'>();
+  let opened = $state<'menu' | 'name' | 'note' | 'files' | 'warnings'>();
   let anchor = $state<HTMLElement>();
   let verification = $state.raw<{ text: string; good?: boolean }>();
+  const notes = $derived(new RunNotes(run));
+  const note = $derived(notes.isLoaded ? notes.textAt(null) : meta.note);
+  const matchedAt = $derived.by(() => {
+    const { seq = null, at_us = null } = meta.match ?? {};
+    return seq !== null ? { seq } : at_us !== null ? { us: at_us } : undefined;
+  });
   const close = (): void => (opened = undefined);
   const items = $derived(
     [
       controls && !meta.is_talk && { label: ui('run-rename'), run: () => (opened = 'name') },
+      controls && !meta.is_talk && { label: ui('note-run'), run: () => (opened = 'note') },
       hasParent && { label: ui('runs-beside-parent'), run: () => navigate(sideBySideLink(meta.parent, run)) },
       { label: ui('save-as'), run: () => (opened = 'files') },
       (controls || !app.isStudent) && { label: ui('verify'), run: verify },
@@ -80,11 +89,10 @@ A run in the list: its name, leaders, outcome and menu. The outcome opens its su
     ].filter((item) => item !== false),
   );
 
-  function open(event: MouseEvent, _?: string, seq?: number): void {
+  function open(event: MouseEvent, at?: { seq: number } | { us: number }): void {
     if (event.ctrlKey || event.metaKey || event.shiftKey) return;
     event.preventDefault();
-    if (meta.is_talk && seq === undefined) return void speaker.present(app, demoIdOf(run));
-    const at = seq === undefined ? undefined : { seq };
+    if (meta.is_talk && at === undefined) return void speaker.present(app, demoIdOf(run));
     void app.navigate({ run, at, search: '', history: 'push', lesson: null, reload: true });
     leaveIfNavigated(app);
   }
@@ -130,9 +138,8 @@ A run in the list: its name, leaders, outcome and menu. The outcome opens its su
           />
         {:else if isComparison(meta)}
           <a href={sideBySideLink(meta.parent, run)}>{title}</a>
-        {:else if meta.match && !meta.is_talk}
-          {const { seq } = $derived(meta.match)}
-          <a href={runUrl(run, viewSearch({ at: { seq } }))} onclick={(event) => open(event, run, seq)}>
+        {:else if matchedAt && !meta.is_talk}
+          <a href={runUrl(run, viewSearch({ at: matchedAt }))} onclick={(event) => open(event, matchedAt)}>
             {title}
           </a>
         {:else}
@@ -140,9 +147,10 @@ A run in the list: its name, leaders, outcome and menu. The outcome opens its su
             {title}
           </a>
         {/if}
-        {#if meta.match}<p class="match">
+        {#if note}<p class="match">{ui('note-label', { text: note })}</p>{/if}
+        {#if meta.match && meta.match.at_us !== null}<p class="match">
             <time>{instantText(meta.match.at_us)} s</time>
-            {meta.match.text}
+            {meta.match.seq === null ? ui('note-label', { text: meta.match.text }) : meta.match.text}
           </p>{/if}
         <small>
           {#if run === ownCluster.run}<b>{ui('runs-own-cluster')}</b> ·{/if}
@@ -192,6 +200,8 @@ A run in the list: its name, leaders, outcome and menu. The outcome opens its su
       <ContextMenu {title} {items} {anchor} onclose={close}>
         {#each detailsOf(meta) as line (line)}<small>{line}</small>{/each}
       </ContextMenu>
+    {:else if opened === 'note'}
+      <NoteDialog {notes} atUs={null} onclose={close} />
     {:else if opened === 'files'}
       <Dialog title={ui('save-as')} onclose={close}><Downloads {run} driver={controls} /></Dialog>
     {:else if opened === 'warnings'}
@@ -201,7 +211,13 @@ A run in the list: its name, leaders, outcome and menu. The outcome opens its su
 </tr>
 {#if summary && expanded}
   <tr>
-    <td colspan="5"><small>{summary.headline}</small><SummaryLines {run} {summary} onopen={open} /></td>
+    <td colspan="5">
+      <small>{summary.headline}</small><SummaryLines
+        {run}
+        {summary}
+        onopen={(event, _, seq) => open(event, seq === undefined ? undefined : { seq })}
+      />
+    </td>
   </tr>
 {/if}
 

@@ -8,9 +8,9 @@ export interface Fold {
   count: number;
 }
 
-/** Return whether a run is the changed side of a comparison. Its parent is the other side. Naming it makes it an ordinary run. */
+/** Return whether a run is the changed side of a comparison. Its parent is the other side. A name or a note makes it an ordinary run. */
 export const isComparison = (run: ListedRun): boolean =>
-  run.origin_code === 'repeat' && Boolean(run.parent) && !run.name;
+  run.origin_code === 'repeat' && Boolean(run.parent) && !run.name && !run.note_count;
 
 const kindOf = (run: ListedRun): Fold['kind'] => (run.is_talk ? 'talks' : 'comparisons');
 const keyOf = (run: ListedRun): string => `${run.source} ${kindOf(run)}`;
@@ -27,6 +27,8 @@ export function fold(
       folds.set(key, { key, source, kind: kindOf(run), count: (folds.get(key)?.count ?? 0) + 1 });
   }
   const isShown = (run: ListedRun): boolean =>
-    Boolean(run.name) || !folds.has(keyOf(run)) || (isOpen(keyOf(run)) && isShown(byId.get(run.source!)!));
+    Boolean(run.name || run.note_count) ||
+    !folds.has(keyOf(run)) ||
+    (isOpen(keyOf(run)) && isShown(byId.get(run.source!)!));
   return { shown: runs.filter(isShown), folds: [...folds.values()] };
 }

@@ -1,5 +1,5 @@
 /** The icons in use, from Lucide. */
-import { Box, ChartLine, Check, ChevronDown, Clock, Crown, Dot, Ellipsis, Link, List, Minus, Pause, PenLine, Play, Plus, Power, Presentation, RotateCcw, Split, SunMoon, TriangleAlert, Unlink, Users, X, ZoomIn, ZoomOut } from 'lucide';
+import { Box, ChartLine, Check, ChevronDown, Clock, Crown, Dot, Ellipsis, Link, List, Minus, Pause, PenLine, Play, Plus, Power, Presentation, RotateCcw, Split, StickyNote, SunMoon, TriangleAlert, Unlink, Users, X, ZoomIn, ZoomOut } from 'lucide';
 
 export const ICONS = {
   chevron: ChevronDown,
@@ -27,6 +27,7 @@ export const ICONS = {
   leader: Crown,
   clock: Clock,
   pod: Box,
+  note: StickyNote,
   write: PenLine,
 } as const;
 

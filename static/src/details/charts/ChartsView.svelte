@@ -127,7 +127,14 @@ The Charts view: the charts that fit the run and those that the viewer added, an
   <div class="scroll" data-drawn>
     <div class="sheet" bind:this={sheet}>
       <div class="padded" data-drawn>
-        <SeriesCharts {series} {charts} {episodes} atUs={pointer.hoverUs ?? shownUs} {hiderOf}>
+        <SeriesCharts
+          {series}
+          {charts}
+          {episodes}
+          notes={app.notes.all}
+          atUs={pointer.hoverUs ?? shownUs}
+          {hiderOf}
+        >
           {#snippet overlay(left)}
             <Crosshair
               bind:pointer

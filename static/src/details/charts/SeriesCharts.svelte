@@ -5,6 +5,7 @@ It fills its parent's height, and all its sizes follow the font size, so a slide
 -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import type { RunNote } from '../../contract/rest.gen';
   import type { Episode } from '../../model/report';
   import Chart from '../../widgets/chart/Chart.svelte';
   import Icon from '../../widgets/Icon.svelte';
@@ -15,6 +16,7 @@ It fills its parent's height, and all its sizes follow the font size, so a slide
     linesOf,
     marksOf,
     timedMarkText,
+    noteMarks,
     notesOf,
     pointAt,
     spansOf,
@@ -30,6 +32,8 @@ It fills its parent's height, and all its sizes follow the font size, so a slide
     atUs?: number | undefined;
     /** The chart of pods names the longest of these that concerns them. */
     episodes?: readonly Episode[];
+    /** The user's notes, which become marks. */
+    notes?: readonly RunNote[];
     /** For little room: the marks have no labels. */
     compact?: boolean;
     /** Return how to hide a chart, if the viewer may. */
@@ -38,11 +42,21 @@ It fills its parent's height, and all its sizes follow the font size, so a slide
     overlay?: Snippet<[left: (at: number) => string]>;
   }
 
-  const { series, charts: chosen, atUs, episodes, compact = false, hiderOf, overlay }: Props = $props();
+  const {
+    series,
+    charts: chosen,
+    atUs,
+    episodes,
+    notes = [],
+    compact = false,
+    hiderOf,
+    overlay,
+  }: Props = $props();
   /** With more charts, the last one's time axis may be scrolled out of view. */
   const SHARING_MAX = 5;
   const charts = $derived(chosen ?? series.charts);
-  const marks = $derived(marksOf(series));
+  const noted = $derived(noteMarks(series, notes));
+  const marks = $derived([...noted, ...marksOf(series)]);
   const spans = $derived(spansOf(series));
   const point = $derived(atUs === undefined ? undefined : pointAt(series, atUs));
 </script>
@@ -97,6 +111,9 @@ It fills its parent's height, and all its sizes follow the font size, so a slide
     {#each series.marks as mark, index (index)}
       <li>{timedMarkText(mark)}</li>
     {/each}
+    {#each noted as { at, label }, index (index)}<li>
+        {chartText('action', { action: label, time: timeText(at) })}
+      </li>{/each}
   </ul>
 </div>
 

@@ -1,6 +1,8 @@
 /** Converts a run's series to what `widgets/chart` draws, and describes it in words. Pure. */
+import type { RunNote } from '../../contract/rest.gen';
 import { HOUR_US, seconds } from '../../geometry/time_text';
-import { formatMessage } from '../../i18n';
+import { formatMessage, ui } from '../../i18n';
+import { shorten } from '../../model/program_log';
 import type { Action, Episode } from '../../model/report';
 import { actionText } from '../../model/report/text';
 import type { Mark, Note, Span, Trace } from '../../widgets/chart/types';
@@ -118,6 +120,17 @@ export function marksOf({ marks }: Series): Mark[] {
   });
   return styled.sort((a, b) => a.rank - b.rank || (a.rank === 2 ? b.at - a.at : 0));
 }
+
+const NOTE_LABEL_CHARS = 32;
+
+/** Return a mark for each of the user's notes in the range. */
+export const noteMarks = ({ from_us, to_us, end_us }: Series, notes: readonly RunNote[]): Mark[] =>
+  notes.flatMap(({ at_us, text }) => {
+    // The series can end just before the present.
+    if (at_us === null || at_us < from_us || (at_us > to_us && to_us < end_us)) return [];
+    const label = ui('note-label', { text: shorten(text, NOTE_LABEL_CHARS) });
+    return { at: Math.min(at_us, to_us), label, colour: 'ink' };
+  });
 
 export const spansOf = ({ spans }: Series): Span[] =>
   spans.map(({ kind, from_us, to_us }) => ({ from: from_us, to: to_us, strong: kind === 'outage' }));

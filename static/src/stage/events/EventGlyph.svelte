@@ -19,6 +19,7 @@ An event's icon.
     done: ['check', 'good'],
     bad: ['warning', 'bad'],
     write: ['write', 'ink-3'],
+    note: ['note', 'ink'],
     dot: ['dot', 'ink-3'],
   };
 </script>

@@ -10,6 +10,7 @@ The outcome of a write or a task opens in place.
   import Sentence from '../../i18n/Sentence.svelte';
   import { stageThrottle } from '../../model/shared.svelte';
   import { useApp } from '../../page/app.svelte';
+  import { openNote } from '../../page/notes.svelte';
   import Icon from '../../widgets/Icon.svelte';
   import { rove } from '../actions/roving_focus';
   import { reasonOfMark } from './reason';
@@ -19,7 +20,7 @@ The outcome of a write or a task opens in place.
   import EventGlyph from './EventGlyph.svelte';
   import { RemovedHistory } from './removed.svelte';
   import { requestsOf } from './requests.svelte';
-  import { eventRows, type Row } from './outcome_rows';
+  import { eventRows, withNotes, type Row } from './outcome_rows';
   import { pointsAt } from './pointing';
   import { countUpTo, ROWS_MAX, type Decisions } from './stream';
 
@@ -53,10 +54,12 @@ The outcome of a write or a task opens in place.
   );
   /** A decision is complete only some entries after its key event. */
   const deliverySeq = $derived((void throttle.stamp, hasDeliveries ? app.timeline.cursorSeq : -1));
-  const rows = $derived(
+  const passedNotes = $derived(app.notes.all.filter(({ at_us }) => (at_us ?? 0) <= app.nowUs).length);
+  const events = $derived(
     (void [newest, deliverySeq, decisionLoads, outcomes],
     untrack(() => eventRows(app.timeline, requests.commands, outcomes, decisions))),
   );
+  const rows = $derived(withNotes(events, app.notes.all.slice(0, passedNotes)));
 
   $effect(() => {
     void newest;
@@ -77,7 +80,8 @@ The outcome of a write or a task opens in place.
     list!.querySelectorAll<HTMLElement>(ROW).forEach((row, index) => (row.tabIndex = index === 0 ? 0 : -1));
   }
 
-  async function explain({ key, endSeq, outcome }: Row): Promise<void> {
+  async function explain({ key, endSeq, outcome, note }: Row): Promise<void> {
+    if (note) return openNote(app, note);
     explainedKey = outcome && key === explainedKey ? '' : key;
     if (outcome) return;
     await app.seek(() => app.timeline.seekSeq(endSeq));
@@ -87,7 +91,7 @@ The outcome of a write or a task opens in place.
 
 <ol bind:this={list} {onfocusout} data-stream>
   {#each rows as row (row.key)}
-    {const { mark, sentence, glyph, nodes, more, outcome } = $derived(row)}
+    {const { mark, sentence, glyph, nodes, more, outcome, note } = $derived(row)}
     {const isExplained = $derived(row.key === explainedKey && (outcome !== undefined || !app.live))}
     <li class={{ explained: isExplained }} data-outcome={outcome?.verdict}>
       <button
@@ -95,9 +99,14 @@ The outcome of a write or a task opens in place.
         onclick={() => explain(row)}
         {@attach pointsAt(app, () => nodes)}
       >
-        <time>{seconds(mark.atUs, 1)} s</time>
+        <time>{mark.atUs < 0 ? ui('note-whole-run') : `${seconds(mark.atUs, 1)} s`}</time>
         <EventGlyph name={glyph} />
-        <span class="sentence"><Sentence of={sentence()} quiet /></span>
+        <span class="sentence">
+          {#if note}<span class="sr">{ui('notes')}</span>{note.text}{:else}<Sentence
+              of={sentence()}
+              quiet
+            />{/if}
+        </span>
         {#if more > 0}<span class="badge" title={formatMessage('stream', 'folded')}>
             {more > COUNTED_MAX ? `>${COUNTED_MAX}` : `+${more}`}
           </span>{/if}
@@ -137,6 +146,7 @@ The outcome of a write or a task opens in place.
     mask-image: linear-gradient(to top, transparent, black 0.6em);
   }
   button {
+    position: relative;
     display: flex;
     align-items: baseline;
     gap: 0.5em;

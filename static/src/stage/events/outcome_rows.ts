@@ -1,4 +1,5 @@
-/** The rows of Events for the outcomes of the user's writes, reads and tasks. Pure. */
+/** The rows of Events for the outcomes of the user's writes, reads and tasks, and for their notes. Pure. */
+import type { RunNote } from '../../contract/rest.gen';
 import type { Timeline } from '../../history/timeline';
 import type { Landmark } from '../../history/types';
 import { outcomeParts, type Outcome } from '../../model/report/outcomes';
@@ -10,6 +11,7 @@ import { ROWS_MAX, streamRows, type Decisions, type StreamRow } from './stream';
 export interface Row extends StreamRow {
   key: string;
   outcome?: Outcome;
+  note?: RunNote;
 }
 
 const GLYPHS: Readonly<Record<string, Glyph>> = {
@@ -48,6 +50,21 @@ export function withOutcomes(rows: readonly StreamRow[], outcomes: readonly Outc
   return [...latest.map(rowOf), ...rows.map((row) => ({ ...row, key: String(row.mark.seq) }))]
     .sort((a, b) => b.mark.atUs - a.mark.atUs)
     .slice(0, ROWS_MAX);
+}
+
+/** Add a row for each note. That on the whole run comes last. */
+export function withNotes(rows: readonly Row[], notes: readonly RunNote[]): Row[] {
+  const added = notes.map((note): Row => ({
+    key: `note ${note.at_us}`,
+    note,
+    mark: { seq: -1, atUs: note.at_us ?? -1, tag: 'note', fields: {} },
+    endSeq: -1,
+    sentence: () => [{ text: note.text, strong: false }],
+    glyph: 'note',
+    nodes: [],
+    more: 0,
+  }));
+  return [...added, ...rows].sort((a, b) => b.mark.atUs - a.mark.atUs);
 }
 
 /** Return the rows of Events at the cursor. The newest comes first. */

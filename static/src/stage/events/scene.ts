@@ -19,7 +19,7 @@ export interface EventRow {
 }
 
 /** A row's icon. */
-export type Glyph = 'leader' | 'campaign' | 'down' | 'up' | 'paused' | 'cut' | 'heal' | 'refused' | 'work' | 'done' | 'bad' | 'write' | 'dot';
+export type Glyph = 'leader' | 'campaign' | 'down' | 'up' | 'paused' | 'cut' | 'heal' | 'refused' | 'work' | 'done' | 'bad' | 'write' | 'note' | 'dot';
 
 const GLYPHS: Readonly<Record<string, Glyph>> = {
   'leader-elected': 'leader',

@@ -7,6 +7,7 @@ The timeline's menus: the speeds and slow motion, and the steps and other playba
   import { speedText } from '../../geometry/time_text';
   import { useApp } from '../../page/app.svelte';
   import { dialogs } from '../../page/dialogs.svelte';
+  import { canWriteNotes, noteMoment } from '../../page/notes.svelte';
   import { setSpeed, shownSpeed, SPEED_STEPS } from '../../page/steps';
   import ContextMenu, { type MenuItem } from '../../widgets/ContextMenu.svelte';
   import Icon from '../../widgets/Icon.svelte';
@@ -40,6 +41,12 @@ The timeline's menus: the speeds and slow motion, and the steps and other playba
   const commands = $derived([
     ...transportMenuItems(app),
     ...(app.offers.programs ? [] : [{ label: ui('until-title'), run: () => dialogs.open('until') }]),
+    ...(canWriteNotes(app)
+      ? [
+          { label: ui('note-add'), run: () => noteMoment(app) },
+          { label: ui('note-run'), run: () => dialogs.open('note') },
+        ]
+      : []),
     { label: ui('share'), run: () => dialogs.open('share') },
     ...extraItems,
   ]);

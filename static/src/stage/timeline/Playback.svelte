@@ -70,6 +70,8 @@ The timeline: play or pause, a menu with speeds and steps, the time bar and a bu
     ...commands,
   ]);
   onMount(() => keys.add(transportKeys(app)));
+
+  $effect(() => app.notes.follow());
 </script>
 
 <div class="playback">

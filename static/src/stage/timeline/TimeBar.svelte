@@ -17,6 +17,7 @@ actions, and acts as a slider for keyboards and screen readers.
   import { markLabel } from './mark_label';
   import { bandsOf, FaultSpanCache } from './bands';
   import Icon from '../../widgets/Icon.svelte';
+  import NotePins from './NotePins.svelte';
   import { BAR_HEIGHT, barFont, paintBar } from './paint';
   import { barScene, episodesAt } from './scene';
   import { isRecorded, step } from '../../page/steps';
@@ -64,6 +65,7 @@ actions, and acts as a slider for keyboards and screen readers.
   let window: Window = { fromUs: 0, toUs: 40_000_000 };
   const removed = new RemovedHistory(app);
   let removedWidth = $state(0);
+  let noteScale = $state.raw<TimeScale>();
   let dragging = $state(false);
   let draggedUs = 0;
   let tooltip = $state('');
@@ -114,6 +116,7 @@ actions, and acts as a slider for keyboards and screen readers.
       range?.toUs,
       removed.untilUs,
       app.report.loaded?.seq,
+      app.notes.all.length,
     ].join();
     if (state === painted.slice(0, state.length) && (due === '' || painted === `${state}|${due}`))
       return false;
@@ -188,6 +191,7 @@ actions, and acts as a slider for keyboards and screen readers.
       window = showsWholeRun() ? { fromUs: 0, toUs: span } : stableWindow(window, timeline.nowUs, span);
     const scale = new TimeScale(window.fromUs, window.toUs, width);
     removedWidth = removed.untilUs && Math.min(width, scale.toX(removed.untilUs));
+    noteScale = app.notes.all.length > 0 ? scale : undefined;
     g.font = barFont(colours, unit, 600);
     const scene = barScene({
       report: app.onLessonRecording ? app.report.atCursor : app.report.forTimeline,
@@ -326,6 +330,7 @@ actions, and acts as a slider for keyboards and screen readers.
       <span class="removed" style:width="{removedWidth}px" title={removed.text}>{removed.text}</span>
     {/if}
   </div>
+  {#if noteScale && zoomable}<NotePins scale={noteScale} />{/if}
 </div>
 {#if zoomable}
   <div class="zoom">

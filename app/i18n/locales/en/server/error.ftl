@@ -224,6 +224,7 @@ error-run-file-empty = This is not a Synod run file: it is empty.
 error-run-file-newer = This file was saved by a newer Synod (format { $format }; this release reads up to { $supported }).
 error-run-file-order = This is not a Synod run file: its commands are not in time order.
 error-run-file-clock = This is not a Synod run file: its clock runs backwards.
+error-run-file-notes = This file has two notes on the same moment.
 error-run-file-talk = The talk in this file is invalid: { $problem }
 error-run-file-secret = This is not a Synod run file: a Secret value is not Base64.
 error-run-file-recording = The recording in this file { $problem }. To replay the commands instead, delete the field "recording" from the file.

@@ -236,6 +236,7 @@ error-run-file-empty = 这不是 Synod 的运行文件：文件为空。
 error-run-file-newer = 该文件由更新版本的 Synod 保存（格式 { $format }，当前版本最高支持 { $supported }）。
 error-run-file-order = 这不是 Synod 的运行文件：其中的命令没有按时间排序。
 error-run-file-clock = 这不是 Synod 的运行文件：其中的时间发生了倒退。
+error-run-file-notes = 此文件在同一时刻有两条备注。
 error-run-file-talk = 此文件中的演示无效：{ $problem }
 error-run-file-secret = 这不是 Synod 的运行文件：有 Secret 的值不是 Base64。
 error-run-file-recording = 此文件中的录制内容{ $problem }。如需改为重放命令，请从文件中删除 "recording" 字段。
