@@ -19,6 +19,9 @@ _FORMULA = re.compile(
 
 A spreadsheet that expects another separator ignores the quotes around a cell, and splits it at that separator.
 """
+_FIRST_CHARACTERS = frozenset(' "\xa0\u3000-=+@\uff0d\uff1d\uff0b\uff20')
+_SEPARATOR = re.compile(r"[;|\t\r\n]")
+"""`_FORMULA` is slow, and matches only text that has a separator or begins with one of `_FIRST_CHARACTERS`."""
 
 
 def csv_lines(columns: Sequence[str], rows: Iterable[Mapping[str, Any]]) -> Iterator[str]:
@@ -35,6 +38,7 @@ def csv_lines(columns: Sequence[str], rows: Iterable[Mapping[str, Any]]) -> Iter
 
 
 def _cell(value: Any) -> str | int | None:
-    if isinstance(value, bool) or not isinstance(value, str | int | None):
-        value = msgspec.json.encode(value).decode()
-    return _FORMULA.sub("'", value) if isinstance(value, str) else value
+    if value is None or (isinstance(value, int) and not isinstance(value, bool)):
+        return value
+    text = value if isinstance(value, str) else msgspec.json.encode(value).decode()
+    return _FORMULA.sub("'", text) if text[:1] in _FIRST_CHARACTERS or _SEPARATOR.search(text) else text

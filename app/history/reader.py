@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from functools import cache
-from itertools import takewhile
+from itertools import repeat, takewhile
 from typing import Any
 
 import msgspec
 from sqlalchemy import BigInteger, Executable, bindparam, func, select
 
-from app.formats.chunks import KEYFRAME_ENTRIES, filter_entries, unpack_view
+from app.formats.chunks import KEYFRAME_ENTRIES, EventDecoder, filter_entries, unpack_view
 from app.history.batching import QueryBudget, QueryThrottle
 from app.history.database import Database
 from app.history.lineage import MAX_SEQ, first_seq_of, segment_of, segments
@@ -18,6 +18,7 @@ from app.history.models import Chunk, Keyframe, Landmark, Run, Verdict
 from app.vocabulary.cursor import StateCursor
 
 _WIRE = msgspec.msgpack.Decoder(list[Any])
+_EVENTS = EventDecoder(list[Any])
 CHUNKS_PER_QUERY = 4
 ROWS_PER_QUERY = 500
 """The number of chunks, and of other rows, fetched per query."""
@@ -109,20 +110,24 @@ class Reader:
                     budget.checkpoint()
             from_seq = chunk.last_seq + 1
 
-    def entries_between(
+    def events_between(
         self, run: str, from_us: int = 0, to_us: int | None = None, budget: QueryBudget | None = None
-    ) -> Iterator[list[Any]]:
-        """Yield the decoded entries of an inclusive range of virtual time.
+    ) -> Iterator[tuple[Any, ...]]:
+        """Yield the decoded entries of an inclusive range of virtual time, without their changes.
 
         Args:
             budget: As for `wire_entries`.
         """
-        for wire in self.wire_entries(run, self._start_seq(run, EntryFilter(from_us=from_us)), budget):
-            entry = _WIRE.decode(wire)
-            if to_us is not None and entry[1] > to_us:
-                return
-            if entry[1] >= from_us:
-                yield entry
+        from_seq = self._start_seq(run, EntryFilter(from_us=from_us))
+        for chunk in self.chunks(run, from_seq):
+            for entry in zip(*_EVENTS.columns(chunk.data, lambda tag: [tag]), repeat(())):
+                if to_us is not None and entry[1] > to_us:
+                    return
+                if entry[0] >= from_seq and entry[1] >= from_us:
+                    yield entry
+                if budget is not None:
+                    budget.checkpoint()
+            from_seq = chunk.last_seq + 1
 
     def seq_at(self, run: str, at_us: int) -> int:
         """Return the last entry up to a time, or -1 if there is none or retention has removed it."""
@@ -130,7 +135,7 @@ class Reader:
             query = select(Run.first_seq, Run.head_seq, Run.head_us).where(Run.run == run)
             first_seq, seq, head_us = connection.execute(query).first() or (0, -1, 0)
         if at_us < head_us:
-            seq = next(self.entries_between(run, at_us + 1), [0])[0] - 1
+            seq = next(self.events_between(run, at_us + 1), [0])[0] - 1
         return int(seq) if seq >= first_seq else -1
 
     def of_types(

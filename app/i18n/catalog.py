@@ -16,6 +16,7 @@ from app.i18n.language import ENGLISH, current_locale
 
 LOCALES = Path(__file__).parent / "locales"
 _ENTRY = re.compile(r"^([A-Za-z][\w-]*) *=(.*(?:\n+[ }].*)*)", re.MULTILINE)
+VARIABLE = re.compile(r"\$([A-Za-z][\w-]*)")
 
 
 @cache
@@ -37,6 +38,14 @@ def source(message_id: str, language: str = ENGLISH) -> str | None:
 def has_message(message_id: str) -> bool:
     """Return whether the current language has this message."""
     return source(message_id, current_locale()) is not None
+
+
+def variables_of(*message_ids: str) -> tuple[str, ...] | None:
+    """Return the arguments that the first existing message uses, or None if the current language has none of them."""
+    for message_id in message_ids:
+        if (text := source(message_id, current_locale())) is not None:
+            return tuple(dict.fromkeys(VARIABLE.findall(text)))
+    return None
 
 
 def format_message(message_id: str, arguments: Mapping[str, Any]) -> str | None:

@@ -11,13 +11,12 @@ from typing import Any
 from fluent.runtime import FluentBundle, FluentResource, resolver
 from fluent.runtime.types import FluentNone, FluentType, NumberFormatOptions
 
-from app.i18n.catalog import format_message
+from app.i18n.catalog import VARIABLE, format_message
 from app.i18n.values import show, with_unit
 
 # The limit protects against untrusted catalogues. Ours are trusted, and arguments may be long, such as a list of errors.
 resolver.MAX_PART_LENGTH = 1 << 30
 
-_VARIABLE = re.compile(r"\$([A-Za-z][\w-]*)")
 _OPTIONAL = re.compile(r"(?:HAS|OPTIONAL)\(\$([A-Za-z][\w-]*)")
 _INTEGER = re.compile(r"0|[1-9][0-9]{0,3}")
 
@@ -57,7 +56,7 @@ def _compile(source: str, language: str) -> tuple[Any, frozenset[str]]:
     # The ID only has to be unique in the bundle.
     key = f"m{source.encode().hex()}"
     bundle.add_resource(FluentResource(f"{key} = {source}\n"))
-    return bundle.get_message(key).value, frozenset(_VARIABLE.findall(source))
+    return bundle.get_message(key).value, frozenset(VARIABLE.findall(source))
 
 
 @cache

@@ -92,10 +92,12 @@ def clear_caches() -> None:
 
 def entry_as_dict(entry: Sequence[Any]) -> dict[str, Any]:
     """Convert a decoded entry to its REST form. Unknown event fields are named by position."""
-    seq, at_us, cause, (tag, *values), _changes = entry
+    seq, at_us, cause, event, _changes = entry
+    tag, values = event[0], event[1:]
     names = field_names().get(tag, ())
-    names += tuple(f"field_{position}" for position in range(len(names), len(values)))
-    return {**dict(zip(names, values, strict=False)), "seq": seq, "at_us": at_us, "cause": cause, "type": tag}
+    if len(names) < len(values):
+        names += tuple(f"field_{position}" for position in range(len(names), len(values)))
+    return dict(zip(names, values, strict=False), seq=seq, at_us=at_us, cause=cause, type=tag)
 
 
 def landmark_fields(entry: Entry, previous: Entry | None = None) -> dict[str, Any]:

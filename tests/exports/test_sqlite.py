@@ -89,7 +89,7 @@ def segment_of(*changes: list[Any]) -> RunSegment:
 def assert_agrees(archive: Archive, run: str, *span: int, moments: int = 4) -> None:
     """Compare the log with the stored entries, and the periods with the folded state at seeded entries and times."""
     reader, random = Reader(archive.database), Random(1)
-    entries = [entry_as_dict(one) for one in reader.entries_between(run, *span)]
+    entries = [entry_as_dict(one) for one in reader.events_between(run, *span)]
     with opened(export(archive, run, *span)) as file:
         log = file.execute("SELECT seq, at_us, cause, type FROM log").fetchall()
         assert log == [(one["seq"], one["at_us"], one["cause"], one["type"]) for one in entries]
@@ -219,7 +219,7 @@ def test_documented_columns_and_fields_exist(file: sqlite3.Connection) -> None:
 def test_documented_questions_are_answered_as_by_the_log(
     story: tuple[Archive, str], file: sqlite3.Connection
 ) -> None:
-    log = [entry_as_dict(one) for one in Reader(story[0].database).entries_between(story[1])]
+    log = [entry_as_dict(one) for one in Reader(story[0].database).events_between(story[1])]
     pods = {one["node"]: len(one["running"]) for one in log if "running" in one}
     failed = [
         one["failed"] for one in log if one["type"] == "requests-tallied" and one["at_us"] <= 40 * SECOND
@@ -297,7 +297,7 @@ def test_log_has_the_fields_of_each_entry(story: tuple[Archive, str], file: sqli
             one["latency_us"] = waited_us
         elif one["type"] == "command-taken":
             assert (one.pop("sender"), one.pop("sent_at")[-1]) == ("operator", "Z")
-    entries = map(entry_as_dict, Reader(story[0].database).entries_between(story[1]))
+    entries = map(entry_as_dict, Reader(story[0].database).events_between(story[1]))
     assert found == msgspec.json.decode(msgspec.json.encode(list(entries)))
 
 

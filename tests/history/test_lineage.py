@@ -38,8 +38,7 @@ def query_all(reader: Reader, run: str) -> dict[str, Any]:
         "wires": list(reader.wire_entries(run)),
         "from": [next(reader.wire_entries(run, seq)) for seq in range(0, last_seq, 777)],
         "stretch": [
-            list(reader.entries_between(run, at_us, at_us + 200_000))
-            for at_us in range(0, last_us, 2_500_000)
+            list(reader.events_between(run, at_us, at_us + 200_000)) for at_us in range(0, last_us, 2_500_000)
         ],
         "pages": [
             reader.entries(run, EntryFilter(from_us=at_us), 50) for at_us in range(0, last_us, 3_000_000)

@@ -6,6 +6,7 @@ import random
 import sys
 from itertools import pairwise
 from typing import Any
+from unittest.mock import Mock
 
 import msgspec
 import pytest
@@ -243,9 +244,17 @@ def test_timed_out_query_returns_a_continuation(recording: Recording, reader: Re
     assert pages > 2, "empty pages also have a continuation"
 
 
-def test_long_queries_together_yield_half_of_the_time() -> None:
+def test_long_query_yields_without_sleeping_while_nobody_else_has_work() -> None:
+    clock, yield_to_others = Clock(), Mock(return_value=False)
+    query = QueryThrottle(clock, clock.sleep, yield_to_others).begin(1e9)
+    for _ in range(20):
+        query.checkpoint()
+    assert (yield_to_others.call_count, clock.slept_s) == (20, 0)
+
+
+def test_long_queries_together_yield_half_of_the_time_while_others_have_work() -> None:
     clock = Clock()
-    breaks = QueryThrottle(clock, clock.sleep)
+    breaks = QueryThrottle(clock, clock.sleep, lambda _limit_s: True)
     queries = [breaks.begin(1e9) for _ in range(5)]
     for _ in range(20):
         for query in queries:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import sys
 from collections.abc import Iterator
 from contextlib import contextmanager
 from functools import partial
@@ -13,6 +14,7 @@ from typing import Any
 import pytest
 
 from app import create_app
+from app.history.reader import EntryFilter
 from app.server.jobs.job import TALK_UPKEEP
 from app.vocabulary.ids import SECOND
 from app.world.version import BEHAVIOUR
@@ -61,7 +63,7 @@ class Server:
         return str(self(f"POST /runs/{source}/talks", talk=talk_at(*seconds))["recording"])
 
     def log(self, run: str, to_s: int | None = None) -> list[Any]:
-        return list(self.runs.reader.entries_between(run, 0, to_s and to_s * SECOND))
+        return self.runs.reader.entries(run, EntryFilter(to_us=to_s and to_s * SECOND), sys.maxsize)[0]
 
     def detour(self, run: str, at_s: int) -> str:
         seq = self.runs.reader.seq_at(run, at_s * SECOND)

@@ -7,6 +7,7 @@ from collections.abc import Callable, Hashable, Iterable, Iterator, Sequence
 from pathlib import Path
 from typing import Any
 
+import msgspec
 from msgspec import Struct
 
 from app.vocabulary.base import ClusterState
@@ -98,6 +99,6 @@ class OpenRows:
             yield self._rows.popleft()[1]
 
 
-def protocol_of(entry: EntryDict, known: str) -> str:
-    """Return the run's protocol, which selects message wording: from `run-started`, otherwise `known`."""
-    return str(entry["constants"].get("protocol", "")) if entry["type"] == "run-started" else known
+def spaced_json(value: Any) -> str:
+    """Encode JSON on one line, with a space after each comma and colon. `json.dumps` takes five times as long."""
+    return msgspec.json.format(msgspec.json.encode(value), indent=0).decode()

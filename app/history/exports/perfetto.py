@@ -9,13 +9,12 @@ are therefore spread a few nanoseconds apart, in log order, so that no two messa
 
 from __future__ import annotations
 
-import json
 import math
 from collections.abc import Iterable, Iterator
 from typing import Any
 
-from app.history.exports.base import EntryDict, protocol_of
-from app.i18n import translate_code
+from app.history.exports.base import EntryDict, spaced_json
+from app.history.exports.sentences import Sentences
 from app.world.registry import EVENTS
 
 Event = dict[str, Any]
@@ -32,7 +31,7 @@ def trace(entries: Iterable[EntryDict]) -> Iterator[str]:
     separator = "\n"
     for entry in entries:
         for event in tracks.events(entry):
-            yield separator + json.dumps(event, ensure_ascii=False)
+            yield separator + spaced_json(event)
             separator = ",\n"
     yield "\n]}\n"
 
@@ -41,7 +40,7 @@ class Tracks:
     """Converts entries to trace events, tracking the open spans and each machine's numeric ID."""
 
     def __init__(self) -> None:
-        self._protocol = ""
+        self._sentences = Sentences()
         self._now_ns = self._free_ns = 0
         self._in_flight: set[int] = set()
         self._numbers: dict[str, int] = {}
@@ -50,14 +49,17 @@ class Tracks:
 
     def events(self, entry: EntryDict) -> list[Event]:
         """Return the trace events for one entry."""
-        self._protocol = protocol_of(entry, self._protocol)
+        if entry["type"] == "run-started":
+            self._sentences.start_run(entry)
         known = len(self._numbers)
         self._now_ns = max(entry["at_us"] * 1_000, self._free_ns)
         trace_events = self._convert(entry)
         if trace_events:
             # Timestamps are doubles, whose resolution drops below the spacing after weeks of virtual time.
             self._free_ns = self._now_ns + max(_SPACING_NS, int(8 * math.ulp(self._now_ns)))
-        new = list(self._numbers.items())[known:] if len(self._numbers) > known else ()
+        if len(self._numbers) == known:
+            return trace_events
+        new = list(self._numbers.items())[known:]
         return [*(_name(machine, number) for machine, number in new), *trace_events]
 
     def _convert(self, entry: EntryDict) -> list[Event]:
@@ -78,24 +80,22 @@ class Tracks:
         if kind in EVENTS and EVENTS[kind].LANDMARK:
             machine = entry["node"] if isinstance(entry.get("node"), str) else CLUSTER
             trace_events.append(
-                self._event(
-                    machine, "landmark", translate_code("event", kind, entry, self._protocol), ph="i", s="p"
-                )
+                self._event(machine, "landmark", self._sentences.describe(kind, entry), ph="i", s="p")
             )
         return trace_events
 
     def _message(self, entry: EntryDict, sent: bool) -> list[Event]:
-        machine, flow = (entry["src"], {"ph": "s"}) if sent else (entry["dst"], {"ph": "f", "bp": "e"})
-        where = {"to": entry["dst"]} if sent else {"from": entry["src"]}
-        args = where | {"id": entry["id"]}
-        events = [self._event(machine, "message", entry["kind"], ph="X", dur=_SPACING_NS / 2_000, args=args)]
+        event = self._event(entry["src" if sent else "dst"], "message", entry["kind"])
+        number = entry["id"]
+        args = {"to": entry["dst"], "id": number} if sent else {"from": entry["src"], "id": number}
+        slice_ = {**event, "ph": "X", "dur": _SPACING_NS / 2_000, "args": args}
         if sent:
-            self._in_flight.add(entry["id"])
-        elif entry["id"] in self._in_flight:
-            self._in_flight.remove(entry["id"])
-        else:
-            return events  # It was sent before the time range, so there is no arrow.
-        return [*events, self._event(machine, "message", entry["kind"], id=entry["id"], **flow)]
+            self._in_flight.add(number)
+            return [slice_, {**event, "id": number, "ph": "s"}]
+        if number not in self._in_flight:
+            return [slice_]  # It was sent before the time range, so there is no arrow.
+        self._in_flight.remove(number)
+        return [slice_, {**event, "id": number, "ph": "f", "bp": "e"}]
 
     def _span(self, entry: EntryDict, machine: str, category: str, name: str, begins: bool) -> list[Event]:
         spans = self._open.setdefault(machine, {})

@@ -7,11 +7,10 @@ github.com/DistributedClocks/shiviz/wiki.
 
 from __future__ import annotations
 
-import json
 from collections.abc import Iterable, Iterator
 
-from app.history.exports.base import EntryDict, protocol_of
-from app.i18n import translate_code
+from app.history.exports.base import EntryDict, spaced_json
+from app.history.exports.sentences import Sentences
 
 EXPRESSION = r"(?<host>\S*) (?<clock>{.*})\n(?<event>.*)"
 MACHINES_MAX = 100
@@ -37,9 +36,11 @@ def log(entries: Iterable[EntryDict]) -> Iterator[str]:
     yield f"{EXPRESSION}\n\n"
     clocks: dict[str, dict[str, int]] = {}
     sent: dict[int, dict[str, int]] = {}
-    protocol = ""
+    sentences = Sentences()
     for entry in entries:
-        kind, protocol = entry["type"], protocol_of(entry, protocol)
+        kind = entry["type"]
+        if kind == "run-started":
+            sentences.start_run(entry)
         if kind == "message-dropped":
             sent.pop(entry["id"], None)
         if kind not in _MACHINE_FIELDS:
@@ -48,8 +49,9 @@ def log(entries: Iterable[EntryDict]) -> Iterator[str]:
         clock = clocks.setdefault(host, {})
         if kind == "message-delivered":
             for other, count in sent.pop(entry["id"], {}).items():
-                clock[other] = max(clock.get(other, 0), count)
+                if count > clock.get(other, 0):
+                    clock[other] = count
         clock[host] = clock.get(host, 0) + 1
         if kind == "message-sent":
             sent[entry["id"]] = dict(clock)
-        yield f"{host} {json.dumps(clock)}\n{translate_code('event', kind, entry, protocol)}\n"
+        yield f"{host} {spaced_json(clock)}\n{sentences.describe(kind, entry)}\n"

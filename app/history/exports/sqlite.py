@@ -9,6 +9,7 @@ import sys
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import closing
 from functools import partial
+from itertools import batched
 from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import Any
@@ -87,11 +88,12 @@ def _build(path: Path, segment: RunSegment) -> Iterator[bytes]:
         with path.open("rb", buffering=0) as file:
             if CAN_UNLINK_OPEN_DATABASE:  # Then even a killed process leaves nothing behind.
                 shutil.rmtree(path.parent, ignore_errors=True)
-            for step, (statement, rows) in enumerate(_inserts(segment)):
-                if rows:
-                    connection.executemany(statement, rows)
-                if step % STEPS_PER_CHUNK == 0:
-                    yield b""
+            for steps in batched(_inserts(segment), STEPS_PER_CHUNK, strict=False):
+                for statement in (INSERT_ENTRY, INSERT_PERIOD):
+                    connection.executemany(
+                        statement, [row for one, rows in steps if one is statement for row in rows]
+                    )
+                yield b""
             connection.commit()
             file.seek(len(HEADER))
             yield from iter(partial(file.read, CHUNK_BYTES), b"")
@@ -113,7 +115,7 @@ def _inserts(segment: RunSegment) -> Iterator[tuple[str, list[Sequence[Any]]]]:
         if seq in sent:
             fields |= {"sent_at": sent[seq].sent_at, "sender": sent[seq].sender}
         yield INSERT_ENTRY, [_log_row(fields)]
-        for source in periods.apply(changes):
+        for source in periods.apply(changes) if changes else ():
             yield INSERT_PERIOD, _state_rows(periods.update(source, at_us, seq), at_us, seq)
     for period in periods.ongoing():
         yield INSERT_PERIOD, _state_rows([period], segment.until_us + 1, seq + 1, is_ongoing=True)
@@ -135,7 +137,7 @@ def _with_operation(entry: EntryDict, pending: PendingOperations) -> EntryDict:
 
 
 def _log_row(entry: EntryDict) -> Sequence[Any]:
-    seq, at_us, cause, tag = map(entry.pop, ("seq", "at_us", "cause", "type"))
+    seq, at_us, cause, tag = entry.pop("seq"), entry.pop("at_us"), entry.pop("cause"), entry.pop("type")
     subject = entry["command"] if tag == "command-taken" and isinstance(entry["command"], dict) else entry
     end = "src" if tag == "message-sent" else "dst"
     client = tag != "key-written" and subject.get("client")  # A write names a session there.

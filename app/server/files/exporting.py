@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
-from itertools import chain, takewhile
+from itertools import chain, islice, takewhile
 from pathlib import Path
 from typing import Any
 
@@ -27,6 +27,7 @@ from app.world.wire import entry_as_dict
 
 VERDICTS_MAX = 1_000
 """The maximum number of verdicts in a standalone HTML export."""
+CHUNK_CHARS = 64 * 1_024
 
 
 def export_warnings(stored: StoredRun, from_us: int) -> list[str]:
@@ -65,11 +66,12 @@ def export_chunks(
     export, run, reader = EXPORTS[name], stored.run, WholeReader(reader, stored)
     write = export.writers[extension]
     if export.history_types:
-        return write(map(entry_as_dict, reader.of_types(run, export.history_types, to_us, budget)), from_us)
+        history = map(entry_as_dict, reader.of_types(run, export.history_types, to_us, budget))
+        return _joined(write(history, from_us))
     if export.with_state:
         return _paced(write(_state_segment(reader, stored, from_us, to_us, budget), folder), budget)
     if not export.playable:
-        return write(map(entry_as_dict, reader.entries_between(run, from_us, to_us, budget)))
+        return _joined(write(map(entry_as_dict, reader.events_between(run, from_us, to_us, budget))))
     held = Talks(reader.database).get(run)
     talk = held.shared(include_notes)
     if talk and from_us <= talk.first_us < reader.starting_keyframe(run, -1).at_us:
@@ -84,7 +86,20 @@ def export_chunks(
     last_us = float("inf") if to_us is None else to_us
     in_range = [one for one in notes if one.at_us is None or from_us <= one.at_us <= last_us]
     segment.metadata["answers"][f"/runs/{stored.run}/notes"] = {"notes": msgspec.to_builtins(in_range)}
-    return write(segment)
+    return _paced(write(segment), budget)
+
+
+def _joined(lines: Iterator[Any]) -> Iterator[str]:
+    """Join lines into large chunks, because each costs a system call. The first goes alone, to start the download."""
+    yield from islice(lines, 1)
+    held, size = [], 0
+    for line in lines:
+        held.append(line)
+        size += len(line)
+        if size >= CHUNK_CHARS:
+            yield "".join(held)
+            held, size = [], 0
+    yield "".join(held)
 
 
 def _paced(chunks: Iterable[Any], budget: QueryBudget | None) -> Iterator[Any]:
@@ -103,9 +118,9 @@ def _state_segment(
     until_us = last_us if to_us is None else min(to_us, last_us)
     cursor = reader.cursor(stored.run, stored.head_seq, from_us - 1, budget)
     # The oldest keyframe of a trimmed run already has the changes of its first entry.
-    oldest = takewhile(lambda entry: entry[0] <= cursor.seq, reader.entries_between(stored.run, from_us))
+    oldest = takewhile(lambda entry: entry[0] <= cursor.seq, reader.events_between(stored.run, from_us))
     recorded = takewhile(lambda entry: entry.seq <= stored.head_seq, cursor.remaining())
-    entries: Iterator[Any] = chain(([*entry[:4], ()] for entry in oldest), recorded)
+    entries: Iterator[Any] = chain(oldest, recorded)
     start_us = max(from_us, cursor.at_us)
     state = cursor.state if start_us <= until_us else {}
     in_range = takewhile(lambda entry: entry[1] <= until_us, entries)

@@ -75,4 +75,4 @@ def _supply(runs: RunControl, run: str, kind: str, which: Any) -> object:
     stored = runs.stored(run)
     if stored.first_seq == 0:
         return 0, events
-    return 1 + next((entry[1] for entry in reader.entries_between(run)), stored.head_us), events
+    return 1 + next((entry[1] for entry in reader.events_between(run)), stored.head_us), events
