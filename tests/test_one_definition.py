@@ -11,6 +11,8 @@ ALLOWED = {
     "history/reader.py",
     "world/report/detectors/cluster.py",
     "world/report/detectors/leadership.py",
+    # This only copies the tally, as the part of the first keyframe with which an offline page's time bar begins.
+    "history/exports/parts.py",
     # After a keyframe, this needs every replica that may take a request, even a paused one.
     "world/report/detectors/operation_outcomes.py",
 }

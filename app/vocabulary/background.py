@@ -2,6 +2,10 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
+from functools import partial
+from typing import Any
+
 from app.vocabulary.base import Event
 
 JOB_PREFIX = "synod-bg-"
@@ -29,7 +33,10 @@ def is_background_session(session: str) -> bool:
 
 def is_key_event(event: Event) -> bool:
     """Return whether an event is a key event. The traffic's routine steps are not, or they would bury the user's."""
-    if not event.LANDMARK:
-        return False
-    field = _ROUTINE_SUBJECTS.get(event.__struct_config__.tag)
-    return field is None or not is_background_name(getattr(event, field))
+    return event.LANDMARK and not is_routine_step(event.__struct_config__.tag, partial(getattr, event))
+
+
+def is_routine_step(tag: object, value_of: Callable[[str], Any]) -> bool:
+    """Return whether an event is a step that each of the traffic's tasks takes. value_of: returns a field by name."""
+    field = _ROUTINE_SUBJECTS.get(tag)
+    return field is not None and is_background_name(value_of(field))

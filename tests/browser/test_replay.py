@@ -20,8 +20,9 @@ FROM_S, TO_S = 10, 30
 
 
 @pytest.fixture
-def replay(new_page: NewPage, tmp_path: Path) -> Iterator[Page]:
-    """Open the exported file. Afterwards, check that there were no other requests."""
+def replay(new_page: NewPage, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Page]:
+    """Open the exported file, which has several parts. Afterwards, check that there were no other requests."""
+    monkeypatch.setattr("app.history.exports.parts.KEYFRAME_ENTRIES", 500)
     file = tmp_path / "replay.html"
     file.write_text("".join(written(time_range(FROM_S, TO_S))), "utf-8")
     page = new_page(1440, 900, offline=True)

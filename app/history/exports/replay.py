@@ -1,7 +1,8 @@
 """Export a time range of a run as one HTML file that plays it offline.
 
 The file is the dashboard (static/dist/alone; see static/vite.standalone.config.ts) with the run embedded as gzipped
-MessagePack in Base64, which static/src/wire/offline.ts reads.
+MessagePack in Base64, which static/src/wire/offline.ts reads. A long run is cut into parts,
+which the page decodes on demand.
 """
 
 from __future__ import annotations
@@ -9,7 +10,7 @@ from __future__ import annotations
 import re
 import zlib
 from base64 import b64encode
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator
 from html import escape
 from pathlib import Path
 from typing import Any
@@ -17,6 +18,7 @@ from typing import Any
 import msgspec
 
 from app.history.exports.base import RunSegment
+from app.history.exports.parts import Parts
 from app.i18n.old_browser import notice_html
 
 SCRIPT = Path(__file__).parents[3] / "static" / "dist" / "alone" / "page.js"
@@ -39,12 +41,13 @@ HEAD = """<!doctype html>
 {old_browser}
 <div id="app"></div>
 <noscript>This file plays a run of Synod, and needs JavaScript for it.</noscript>
-<script type="application/octet-stream" id="enclosed-run">"""
+"""
 _OTHER_SCRIPTS = re.compile(r"@font-face\{[^}]*unicode-range:U\+[1-9][^}]*\}")
 """The fonts for characters beyond Latin-1. They are a tenth of the file, and system fonts can draw those."""
 _GZIP = 16 + zlib.MAX_WBITS
-_CHUNK_BYTES = 3 * 4_096
-"""A multiple of three, because Base64 encodes three bytes as four characters."""
+_GZIP_LEVEL = 6
+_INPUT_BYTES = 64 * 1_024
+"""Compressing so much takes about a millisecond."""
 
 
 def style_sheet() -> str:
@@ -68,13 +71,12 @@ def page(segment: RunSegment) -> Iterator[str]:
         language=_caption_language(talk),
         old_browser=notice_html(),
     )
-    yield from _gzip_base64(_encode_segment(segment))
+    yield from _enclose_run(segment)
     if any(step.get("format") for step in talk.get("steps", ())):
-        yield '</script>\n<script type="application/octet-stream" id="enclosed-markdown">'
-        yield from _gzip_base64([SCRIPT.with_name("markdown.js").read_bytes()])
+        yield from _enclose("enclosed-markdown", SCRIPT.with_name("markdown.js").read_bytes())
     # Escape the sequences that would close the script element or hide its end tag.
     script = SCRIPT.read_text("utf-8").replace("</script", "\\x3C/script").replace("<!--", "\\x3C!--")
-    yield f"</script>\n<script>{script}</script>\n</body>\n</html>\n"
+    yield f"<script>{script}</script>\n</body>\n</html>\n"
 
 
 def _caption_language(talk: dict[str, Any]) -> str:
@@ -84,22 +86,23 @@ def _caption_language(talk: dict[str, Any]) -> str:
     return "zh" if 2 * len(chinese) > len(captions) else ""
 
 
-def _encode_segment(segment: RunSegment) -> Iterator[bytes]:
-    """Yield the metadata, the initial cluster state and each entry as MessagePack."""
-    encode = msgspec.msgpack.Encoder().encode
-    yield encode(segment.metadata)
-    yield encode({"seq": segment.seq, "at_us": segment.from_us, "digest": "", "view": segment.state})
-    yield from map(encode, segment.entries)
+def _enclose_run(segment: RunSegment) -> Iterator[str]:
+    """Yield an element for each earlier part, and then one with the metadata and the last part."""
+    parts = Parts(segment)
+    for number, part in enumerate(parts.earlier()):
+        yield from _enclose(f"enclosed-part-{number}", part)
+    metadata = segment.metadata | ({"earlier": parts.index} if parts.index.starts else {})
+    yield from _enclose("enclosed-run", msgspec.msgpack.encode(metadata) + parts.current)
 
 
-def _gzip_base64(parts: Iterable[bytes]) -> Iterator[str]:
-    """Gzip and Base64-encode a stream of bytes."""
-    compressor = zlib.compressobj(9, wbits=_GZIP)
+def _enclose(name: str, data: bytes | bytearray) -> Iterator[str]:
+    """Yield an element that holds data, gzipped and in Base64."""
+    yield f'<script type="application/octet-stream" id="{name}">'
+    compressor = zlib.compressobj(_GZIP_LEVEL, wbits=_GZIP)
     buffer = b""
-    for part in parts:
-        buffer += compressor.compress(part)
-        if len(buffer) >= _CHUNK_BYTES:
-            whole = len(buffer) - len(buffer) % 3
-            yield b64encode(buffer[:whole]).decode()
-            buffer = buffer[whole:]
-    yield b64encode(buffer + compressor.flush()).decode()
+    for start in range(0, len(data), _INPUT_BYTES):
+        buffer += compressor.compress(data[start : start + _INPUT_BYTES])
+        whole = len(buffer) - len(buffer) % 3  # Base64 encodes three bytes as four characters.
+        yield b64encode(buffer[:whole]).decode()
+        buffer = buffer[whole:]
+    yield b64encode(buffer + compressor.flush()).decode() + "</script>\n"

@@ -4,7 +4,7 @@ import type { Condition, Frame, RunMeta } from '../history/types';
 import { ui } from '../i18n';
 import { can } from '../wire/backend';
 import { findRecording } from '../wire/catalog';
-import { offlineHistory, type OfflineRun } from '../wire/offline';
+import { earlierMarks, offlineHistory, type OfflineRun } from '../wire/offline';
 import { fetchLandmarks, fetchLeaderChanges, fetchRun, historyOf, openRun, RequestError } from '../wire/rest';
 import { retryWithBackoff } from '../wire/retry';
 import { pageRole, pageStudent } from '../wire/session';
@@ -95,7 +95,7 @@ export class RunSession {
 
   /** A simulator can continue a lesson's recording in a branch. */
   #openRecording(recording: OfflineRun): void {
-    const { meta, keyframe, entries } = recording;
+    const { meta, keyframe, entries, earlier } = recording;
     const head = {
       first_seq: keyframe.seq + 1,
       head_seq: entries.at(-1)?.[0] ?? keyframe.seq,
@@ -107,7 +107,8 @@ export class RunSession {
       { run: meta.run, ...head, speed: 1, playing: false, true_speed: 0, viewers: 0, entries },
       0,
     );
-    this.#start = { us: keyframe.at_us };
+    if (earlier) this.timeline.mergeHistory(...earlierMarks(earlier));
+    this.#start = { us: earlier?.starts[0]?.[1] ?? keyframe.at_us };
     this.driver = can('simulation') && findRecording(meta.run) !== undefined;
     this.#app.link.state = this.driver ? 'connected' : 'none';
     this.historyLoaded = true;

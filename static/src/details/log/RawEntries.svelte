@@ -26,10 +26,7 @@ A virtualised list of all log entries up to the cursor, newest first.
 
   let scrollPx = $state(0);
   let viewPx = $state(300);
-  const pages = $derived.by(() => {
-    const timeline = app.timeline;
-    return new RawPages(app.meta?.run ?? null, (seq) => timeline.entry(seq));
-  });
+  const pages = $derived((void app.meta?.run, new RawPages(app.timeline)));
   const cursor = $derived((void throttle.stamp, app.timeline.cursorSeq));
   // Keep the rows in place once the user has scrolled away from the newest entry.
   let frozenSeq = $state<number | null>(null);

@@ -4,6 +4,7 @@ import { toNamedEntry } from '../../history/entry';
 import type { WireEntry } from '../../history/types';
 import { Causes } from '../../stage/events/causes.svelte';
 import { withMessageType } from '../../stage/events/message_type';
+import { historyOf } from '../../wire/rest';
 import { RawPages } from './raw.svelte';
 
 const entryOf = (seq: number): WireEntry => [seq, 0, seq === 0 ? null : seq - 1, ['node-killed', 's1'], []];
@@ -34,7 +35,10 @@ it('fetches a missing cause once, and again after a failure', async () => {
 it('fetches one page for the entries that are not in memory', async () => {
   const { server } = await openPage();
   server.requests.length = 0;
-  const pages = new RawPages('home', (seq) => (seq === 1 ? entryOf(1) : undefined));
+  const pages = new RawPages({
+    entry: (seq) => (seq === 1 ? entryOf(1) : undefined),
+    readEntries: historyOf('home').entries,
+  });
   const read = () => [1, 200, 203].map((seq) => pages.get(seq)?.seq);
   expect(read()).toEqual([1, undefined, undefined]);
   await settle();

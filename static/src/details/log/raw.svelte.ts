@@ -1,6 +1,6 @@
 import { toNamedEntry } from '../../history/entry';
+import type { Timeline } from '../../history/timeline';
 import type { NamedEntry, WireEntry } from '../../history/types';
-import { historyOf } from '../../wire/rest';
 
 const PAGE = 200;
 const PAGES_MAX = 40;
@@ -11,27 +11,24 @@ export class RawPages {
   #requested = new Set<number>();
   #version = $state(0);
 
-  constructor(
-    private run: string | null,
-    private inMemory: (seq: number) => WireEntry | undefined,
-  ) {}
+  constructor(private timeline: Pick<Timeline, 'entry' | 'readEntries'>) {}
 
   get(seq: number): NamedEntry | undefined {
     void this.#version;
-    const loaded = this.inMemory(seq);
+    const loaded = this.timeline.entry(seq);
     if (loaded !== undefined) return toNamedEntry(loaded);
     const page = Math.floor(seq / PAGE);
     const fetched = this.#pages.get(page);
     if (fetched === undefined) void this.#fetch(page);
-    const found = fetched?.[seq - page * PAGE];
+    const found = fetched?.[seq - (fetched[0]?.[0] ?? 0)];
     return found === undefined ? undefined : toNamedEntry(found);
   }
 
   async #fetch(page: number): Promise<void> {
-    if (this.run === null || this.#requested.has(page)) return;
+    if (this.#requested.has(page)) return;
     this.#requested.add(page);
     try {
-      this.#pages.set(page, await historyOf(this.run).entries(page * PAGE, page * PAGE + PAGE - 1));
+      this.#pages.set(page, await this.timeline.readEntries(page * PAGE, page * PAGE + PAGE - 1));
       const oldest = this.#pages.keys().next().value;
       if (this.#pages.size > PAGES_MAX && oldest !== undefined) {
         this.#pages.delete(oldest);
