@@ -20,7 +20,7 @@ BENCHES = (
     "loop", "decisions", "instructions", "worlds", "recording", "frames",
     "search", "checking", "scheduling", "trace", "page", "watchers", "protocols", "room", "applying",
     "classroom", "importing", "programs", "etcd_raft", "limits", "failover", "following", "what_if", "verdicts",
-    "old_run", "ranges", "exporting", "site",
+    "old_run", "ranges", "exporting", "downloads", "site",
     "history", "measuring", "services", "deleting", "traffic", "first_start", "editing",
 )  # fmt: skip
 

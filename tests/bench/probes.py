@@ -22,7 +22,7 @@ from functools import partial
 from pathlib import Path
 
 from app import ROOT
-from tests.bench import applying, frames, importing, what_if
+from tests.bench import applying, downloads, frames, importing, what_if
 from tests.bench.classroom import SANDBOXES
 from tests.bench.measure import percentile
 from tests.bench.readers import watch_all
@@ -244,4 +244,5 @@ PROBES: dict[str, Probe] = {
     "applying": kubernetes,
     "importing": cluster_import,
     "frames": viewers,
+    "downloads": downloads.download_costs,
 }
