@@ -240,10 +240,14 @@ def effects_py() -> str:
 
 
 def series_ts() -> str:
-    """Return the text of series.gen.ts."""
+    """Return the text of series.gen.ts, as Prettier formats it."""
+
+    def key(name: str) -> str:
+        return name if name.isidentifier() else repr(name)
+
     metrics = (
-        f"  {json.dumps(name)}: {json.dumps({'unit': metric.unit, 'scopes': metric.scopes})},"
-        for name, metric in METRICS.items()
+        f"  {key(name)}: {{ unit: {one.unit!r}, scopes: {list(one.scopes)} }},"
+        for name, one in METRICS.items()
     )
     lines = [
         "// Generated from app/world/report/series/metrics.py by `python -m app.generate`. Do not edit.",
@@ -256,7 +260,7 @@ def series_ts() -> str:
         "};",
         "",
         "export const CHARTS: Readonly<Record<string, readonly string[]>> = {",
-        *(f"  {json.dumps(name)}: {json.dumps(chart)}," for name, chart in CHARTS.items()),
+        *(f"  {key(name)}: {list(chart)}," for name, chart in CHARTS.items()),
         "};",
         "",
     ]

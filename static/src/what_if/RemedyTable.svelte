@@ -68,11 +68,7 @@ One row for each tested change: its figure, verdict and price. Rows keep their h
               })}
               <small>{compareText('other-subject', fields)}</small>
             {:else}
-              {@render figure(
-                barOf(row, list.mean),
-                texts[1],
-                verdict === 'unclear' ? null : fate,
-              )}
+              {@render figure(barOf(row, list.mean), texts[1], verdict === 'unclear' ? null : fate)}
               {#if done && texts[0] && texts[0] !== list.text}
                 <!-- A row may have more seeds or a longer period than the first. -->
                 <small>{compareText('against', { value: bare(texts[0]) })}</small>
