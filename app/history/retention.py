@@ -346,7 +346,8 @@ def _delete(
     is_stored = Run.state.not_in((*_LIVE_STATES, GONE)) & (Run.bytes > 0) & ~_IS_SPARED
     # Only a write locks the run on SQLite, which ignores FOR UPDATE.
     lock = update(Run).where(Run.run == run.run, is_stored, is_unwanted).values(bytes=Run.bytes)
-    if not connection.execute(lock).rowcount:
+    # If PostgreSQL had to wait for the lock, only a second statement sees a note that was stored meanwhile.
+    if not (connection.execute(lock).rowcount and connection.execute(lock).rowcount):
         return _Removal()
     mark_deleted(connection, run.run)
     return _Removal(f"all of run {run.label}", 0, (run.run,))

@@ -330,6 +330,11 @@ class RunRegistry:
         if run == self.default:
             self._choose_default(None)
 
+    def discard_expired(self, run: str) -> None:
+        """Discard a run that was listed as expired, unless it has been named or given a note since."""
+        if self.archive.expires(run):
+            self.discard(run)
+
     def _close_diverged(self, run: LiveRun) -> None:
         """Close a run that did not replay identically."""
         log = logging.getLogger(__name__)

@@ -81,3 +81,15 @@ def test_second_tab_sees_the_other_text_before_it_replaces_it(page, new_page, se
     shot(page, "note-dialog")
     stage.button("ui-note-delete").click()
     expect(page.locator("[data-note]")).to_have_count(0)
+
+
+def test_notes_reach_the_room_only_on_request(page, server, shot):
+    annotated(page, server)
+    page.keyboard.press("f")
+    expect(page.locator("[data-note]")).to_have_count(0)
+    page.keyboard.press("Escape")
+    page.get_by_role("link", name=text("ui-present"), exact=True).click()
+    page.get_by_role("button", name=text("ui-demo-make")).click()
+    shot(page, "note-talk")
+    page.get_by_role("button", name=text("ui-note-in-talk-yes")).click()
+    expect(page.get_by_text(NOTE).first).to_be_attached()

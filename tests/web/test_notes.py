@@ -37,9 +37,10 @@ def found(member, query):
     return {run["run"]: run["match"] for run in member.get(f"/runs?search={query}").json["runs"]}
 
 
-def captions(member, run):
-    eventually(lambda: member.get(f"/runs/{run}/draft").status_code == 200, "the draft is ready")
-    return [step["caption"] for step in member.get(f"/runs/{run}/draft").json["talk"]["steps"]]
+def captions(member, run, query=""):
+    path = f"/runs/{run}/draft{query}"
+    eventually(lambda: member.get(path).status_code == 200, "the draft is ready")
+    return [step["caption"] for step in member.get(path).json["talk"]["steps"]]
 
 
 @pytest.fixture(scope="module")
@@ -55,14 +56,18 @@ def test_driver_lists_finds_and_drafts_notes(room):
     assert found(lecturer, "袋鼠")[room.run] == NOTES[1] | {"seq": None}
     listed = next(run for run in lecturer.get("/runs").json["runs"] if run["run"] == room.run)
     assert (listed["note"], listed["note_count"]) == (NOTES[0]["text"], 2)
-    assert {note["text"] for note in NOTES} <= set(captions(lecturer, room.run))
+    assert {note["text"] for note in NOTES} <= set(captions(lecturer, room.run, "?include_notes=true"))
+    assert not re.search("Zebra|Quokka", "".join(captions(lecturer, room.run)))
 
 
 @pytest.mark.parametrize("who", ["student", "watcher"])
 def test_readers_of_a_shown_run_get_no_notes(room, who):
     reader = room.join() if who == "student" else room.with_token(WATCH)
     run = f"/runs/{room.run}"
-    for path in ("/notes", "/file?include_notes=true", "/exports/replay.html?include_notes=true"):
+    for path in (
+        "/notes",
+        *(f"/{name}?include_notes=true" for name in ("file", "exports/replay.html", "draft")),
+    ):
         assert reader.get(run + path).status_code == 403
     assert put(reader, room.run, text="mine", replaces=NOTES[0]["text"]).status_code == 403
     assert found(reader, "zebra") == {}
@@ -76,7 +81,7 @@ def test_students_notes_reach_them_and_the_lecturer_but_no_other_student(room):
     assert room.lecturer.post("/class/projector", run=run).status_code == 200
     assert notes_of(student, run) == notes_of(room.lecturer, run) == NOTES
     assert (list(found(student, "zebra")), found(other, "zebra")) == ([run], {})
-    assert NOTES[1]["text"] in captions(student, run)
+    assert NOTES[1]["text"] in captions(student, run, "?include_notes=true")
     assert other.get(f"/runs/{run}/notes").status_code == 403
     assert notes_of(other, other.branch(run)) == [], "a branch starts without notes"
 

@@ -44,6 +44,7 @@ PARAMETERS = {"namespace": "default", "name": "web", "pod": "web", "file": "pods
 BODIES: dict[str, Plain] = {
     "open": {},
     "name": {"name": ""},
+    "notes": {"at_us": None, "text": ""},
     "afresh": {},
     "verify": {},
     "commands": {"id": "new", "command": {"type": "kill-node", "node": "missing"}},

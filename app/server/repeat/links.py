@@ -124,7 +124,7 @@ class Links:
         for run in self._archive.rebuildable(link.sides[0].source, link.owner):
             is_needed = self._store.has_run(run) or (run not in (one, other) and self._runs.hub.watched(run))
             if not is_needed:
-                self._runs.call_in_loop(partial(self._runs.registry.discard, run), run=run)
+                self._runs.call_in_loop(partial(self._runs.registry.discard_expired, run), run=run)
         self._archive.cleanup.start()
 
 

@@ -202,7 +202,7 @@ class Replays:
             owner, (STUDENT_DETOURS_MAX if owner else DETOURS_MAX) - 1, DETOUR_AGE
         ):
             if run not in in_use and (owner or not runs.hub.watched(run)):
-                runs.call_in_loop(partial(runs.registry.discard, run), run=run)
+                runs.call_in_loop(partial(runs.registry.discard_expired, run), run=run)
 
     def snapshot_at(self, run: str, at_seq: int) -> Task[tuple[int, bytes] | None]:
         """Return `LiveRun.snapshot` of a stored run at an entry's time, or None if this code does not reproduce it."""

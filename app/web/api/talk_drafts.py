@@ -8,6 +8,7 @@ import msgspec
 from flask import Response, jsonify
 from pydantic import BaseModel, Field
 
+from app.server.common.errors import RefusedError
 from app.server.course.drafts import draft_from, sides_from
 from app.server.service import Synod
 from app.teaching.drafts.sides import Opening
@@ -20,9 +21,10 @@ from app.web.api.talks import StepSides, Talk
 
 
 class DraftQuery(BaseModel):
-    """until_us: the latest moment for a step."""
+    """until_us: the latest moment for a step. include_notes: the run's notes become captions. It needs the drive role."""
 
     until_us: int | None = Field(None, ge=0)
+    include_notes: bool = False
 
 
 class TalkDraft(BaseModel):
@@ -62,11 +64,10 @@ def talk_drafts_api(synod: Synod) -> Any:
     @api.get("/runs/<run>/draft", responses={200: TalkDraft})
     @watchers
     def get_draft(path: RunPath, query: DraftQuery) -> Response:
-        """Draft a talk about a run's latest actions, without storing it. Ask again after `run-not-ready`.
-
-        For those who drive the run, its notes become captions.
-        """
-        draft = draft_from(synod.runs, path.run, query.until_us, role_on(path.run) == "drive")
+        """Draft a talk about a run's latest actions, without storing it. Ask again after `run-not-ready`."""
+        if query.include_notes and role_on(path.run) != "drive":
+            raise RefusedError("watch-only", 403)
+        draft = draft_from(synod.runs, path.run, query.until_us, query.include_notes)
         remedy = next(iter(synod.tested_changes.of(path.run, draft.incidents)), None)
         return jsonify(talk=msgspec.to_builtins(draft.talk), shortened=draft.shortened, remedy=remedy)
 

@@ -22,6 +22,7 @@ Renders the open dialog and binds the shortcuts that open dialogs.
   const share = new Lazy(() => import('./Share.svelte'));
   const stateEditor = new Lazy(() => import('./StateEditor.svelte'));
   const submit = new Lazy(() => import('./Submit.svelte'));
+  const talkNotes = new Lazy(() => import('./TalkNotes.svelte'));
   const taskMenu = new Lazy(() => import('./TaskMenu.svelte'));
   const until = new Lazy(() => import('./Until.svelte'));
   const taintForm = new Lazy(() => import('./TaintForm.svelte'));
@@ -60,6 +61,8 @@ Renders the open dialog and binds the shortcuts that open dialogs.
   {#key app.meta?.run}<LazyView of={share} onclose={close} />{/key}
 {:else if dialogs.opened?.name === 'note'}
   <LazyView of={note} subject={dialogs.opened.subject} onclose={close} />
+{:else if dialogs.opened?.name === 'talk-notes'}
+  <LazyView of={talkNotes} onclose={close} />
 {:else if dialogs.opened?.name === 'state'}
   {#key dialogs.opened}<LazyView of={stateEditor} onclose={close} />{/key}
 {:else if dialogs.opened?.name === 'invite'}

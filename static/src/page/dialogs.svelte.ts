@@ -14,6 +14,7 @@ export type DialogName =
   | 'yaml'
   | 'edit'
   | 'note'
+  | 'talk-notes'
   | 'share'
   | 'state'
   | 'until'

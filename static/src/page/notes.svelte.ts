@@ -54,11 +54,12 @@ export class RunNotes {
   }
 }
 
-/** Until the history has loaded, the role may still be that on the previous run. */
+/** Until the history has loaded, the role may still be that on the previous run. In presenter mode, the room would see them. */
 export const canWriteNotes = (app: AppState): boolean =>
   app.driver &&
   app.historyLoaded &&
   !app.embedded &&
+  app.view !== 'present' &&
   !app.onLessonRecording &&
   app.meta?.origin_code !== 'talk';
 

@@ -23,6 +23,8 @@ The page that Present opens: every demo with a picture and one sentence, by subj
   /** `children` are the page's notices. */
   let { children }: { children?: Snippet } = $props();
   const app = useApp();
+  // Making a talk asks about the run's notes.
+  $effect(() => app.notes.follow());
   const id = $props.id();
   const first = $derived(playlist.queue[0]?.id);
   const mayPlay = $derived(app.loaded || app.failure !== null || !can('explore'));

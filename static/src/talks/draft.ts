@@ -43,9 +43,9 @@ function remedyStep(talk: Talk, remedy: TestedChange, comparison: StepComparison
 }
 
 /** Have the server draft a talk about the open run's latest actions. A run's own name becomes its title. */
-export async function draftTalk(app: AppState, run: string): Promise<Talk> {
+export async function draftTalk(app: AppState, run: string, includesNotes = false): Promise<Talk> {
   const { talk, shortened, remedy } = await retryWithBackoff(() =>
-    getJson<TalkDraft>(`${runPath(run)}/draft`),
+    getJson<TalkDraft>(`${runPath(run)}/draft${includesNotes ? '?include_notes=true' : ''}`),
   );
   if (shortened) app.toasts.info(ui('demo-draft-shortened'));
   const title = app.meta?.name?.slice(0, LIMITS.title) || talk.title;

@@ -1,6 +1,7 @@
 import type { LessonModel, RunTalk, Talk } from '../contract/rest.gen';
 import { ui } from '../i18n';
 import type { AppState } from '../page/app.svelte';
+import { dialogs } from '../page/dialogs.svelte';
 import { closeView } from '../page/views.svelte';
 import { rememberOwnRun } from '../page/own_runs';
 import { setPresenterMode } from '../page/present';
@@ -64,10 +65,12 @@ class Editor {
     await this.#show(app, draft, draft.shownRun, 'replace');
   }
 
-  /** Make a new talk from the open run. */
-  open(app: AppState): Promise<void> {
+  /** Make a new talk from the open run. If that has notes, first ask whether to include them. */
+  open(app: AppState, includesNotes?: boolean): Promise<void> {
+    if (includesNotes === undefined && app.notes.all.length > 0)
+      return Promise.resolve(dialogs.open('talk-notes'));
     return this.#attempt(app, async (run, isWanted) => {
-      const talk = await draftTalk(app, run!);
+      const talk = await draftTalk(app, run!, includesNotes);
       const stored = isWanted() && (await createTalk(run!, talk));
       if (stored && isWanted()) await this.#load(app, stored, 0, stored.continued_in);
     });
