@@ -40,7 +40,7 @@ def format_summary(summary: dict[str, Any], label_width: int = 17, sent: Sequenc
 def _sending(line: dict[str, Any], sent: Sequence[Any]) -> str:
     """Return when an action was sent, in the local time zone, and by whom. Its line may follow its command."""
     earlier = [one for one in sent if one["at_us"] == line["at_us"] and one["seq"] <= line["seq"]]
-    if line["kind"] != "action" or not earlier:
+    if not earlier or line["kind"] != "action":
         return ""
     time = datetime.fromisoformat(earlier[-1]["sent_at"]).astimezone().strftime("%Y-%m-%d %H:%M:%S")
     name = earlier[-1]["student_name"] or ""

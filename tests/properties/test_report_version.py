@@ -13,6 +13,7 @@ import pytest
 from app.vocabulary.state import fold
 from app.world.report.model import VERSION
 from app.world.report.reporter import Reporter
+from app.world.report.series.metrics import metrics_for
 from tests.support.careless_run import careless_run
 
 DIGESTS = Path(__file__).with_name("report_digests.json")
@@ -23,7 +24,7 @@ def digest(value):
 
 
 def digests_of(run):
-    """Hash the whole report, its entities, a range, and a report that starts at a keyframe."""
+    """Hash the whole report, its entities, a range, its series, and a report that starts at a keyframe."""
     middle, state, trimmed = run.entries[len(run.entries) // 2], {}, Reporter(10_000_000)
     for entry in run.entries[: middle.seq + 1]:
         fold(state, entry.changes())
@@ -33,6 +34,7 @@ def digests_of(run):
         "report": digest(run.report()),
         "entities": digest([getattr(entry, "annotations", ()) for entry in run.entries]),
         "range": digest(run.report(middle.at_us // 1_000_000)),
+        "series": digest(run.series(*metrics_for("all"))),
         "trimmed": digest([trimmed.report(run.report().to_us), trimmed.to_json()]),
     }
 
