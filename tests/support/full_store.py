@@ -260,8 +260,8 @@ class FullStore(RuleBasedStateMachine):
             )
             chunks, owned = chunks.all(), dict.fromkeys([None, *(row.run for row in rows)], 0)
             for table in self.tables.tables.values():
-                if table.name != "talk" and ("data" in table.c or "size" in table.c):
-                    size = func.length(table.c.data) if "data" in table.c else table.c.size
+                if table.name not in ("talk", "series_minute") and ("data" in table.c or "size" in table.c):
+                    size = table.c.size if "size" in table.c else func.length(table.c.data)
                     for row in connection.execute(select(size.label("size"), *table.primary_key)):
                         owned[getattr(row, "run", None)] += row.size
             runs = {row.run: row for row in rows if row.state != "gone"}

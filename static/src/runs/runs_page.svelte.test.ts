@@ -60,7 +60,7 @@ describe('the list', () => {
   });
 
   it.each([
-    [true, '[New run] [Rename] [Save as] [Verify this run] [Delete]'],
+    [true, '[New run] [Rename] [Note on this run…] [Save as] [Verify this run] [Delete]'],
     [false, '[New run: disabled] [Save as] [Verify this run]'],
   ])('offers changes only to a driver: %s', async (driver, actions) => {
     await list({ 'GET /runs': { runs: [runOf('a', { protocol: 'raft', replicas: 3 })] } }, driver);
