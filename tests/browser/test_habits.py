@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import random
 import re
 
@@ -10,7 +11,7 @@ from playwright.sync_api import Error, expect
 
 from tests.browser.header import go_to
 from tests.browser.messages import text
-from tests.browser.settling import advance, caught_up, settled
+from tests.browser.settling import WORKING_MS, advance, caught_up, settled
 from tests.support.branches import branch_without_leader
 from tests.support.seeds import wide
 
@@ -101,6 +102,14 @@ def act(page, rng):
     return control["name"]
 
 
+def place_of(page, *states):
+    """Read the place in the same instant as the state, because a poll can wake the page at any time."""
+    is_ready = f"{json.dumps(states)}.includes(document.documentElement.dataset.pageState)"
+    return page.wait_for_function(
+        f"() => {is_ready} && ({PLACE})()", polling=30, timeout=WORKING_MS
+    ).json_value()
+
+
 def is_at_rest(page, server):
     """Stop what the server plays, and return False if the page plays by itself."""
     settled(page, or_playing=True)
@@ -121,10 +130,11 @@ def test_random_use_breaks_nothing_and_a_reload_shows_the_same(new_page, dedicat
             is_resting = is_at_rest(page, server)
             assert not BAD_TEXT.search(page.inner_text("body")), done
             if number % 5 == 4 and is_resting:
-                place = page.evaluate(PLACE)
+                place = place_of(page, "settled")
                 page.reload()
-                settled(page, or_playing=not place[-1])  # A page names its moment only once it is still.
-                assert page.evaluate(PLACE) == place, (page.url, done)
+                # A page names its moment only once it is still.
+                states = ["settled"] if place[-1] else ["settled", "playing"]
+                assert place_of(page, *states) == place, (page.url, done)
             done.append(act(page, rng))
         except Error as error:
             # An action may have loaded another document.
