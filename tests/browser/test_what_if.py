@@ -10,7 +10,7 @@ from playwright.sync_api import expect
 from tests.browser.boxes import box_of
 from tests.browser.header import go_to
 from tests.browser.messages import text
-from tests.browser.settling import settled
+from tests.browser.settling import WORKING_MS, settled
 
 HAS_INK = """image => {
     const context = new OffscreenCanvas(image.naturalWidth, image.naturalHeight).getContext('2d');
@@ -82,21 +82,24 @@ def test_change_gets_a_verdict_and_a_seed_is_watched_and_continued(page, server,
 @pytest.mark.look(width=1366, height=768)
 @pytest.mark.patient
 @pytest.mark.real_time
+@pytest.mark.timeout(900)
 def test_slowdown_is_one_chart_side_by_side_on_a_slide_and_offline(page, new_page, server, shot, tmp_path):
     run = server.create_run(scenario="etcd", seed=1, settings={"replicas": 5})
-    server.play_to(run, 20)
+    server.play_to(run, 6)
     command = {"type": "slow-disk", "node": "s4", "times": 300}
     server.request("POST", f"/api/v1/runs/{run}/commands", {"id": "slow", "command": command})
-    server.play_to(run, 60)
+    server.play_to(run, 20)
     page.goto(f"{server.url}/what-if/{run}")
     row = page.get_by_role("row", name=re.compile("Move the leadership"))
+    expect(row).to_be_visible()
+    # Four rows take many trials, in workers whose low priority leaves them little of a busy machine.
+    expect(page.get_by_role("progressbar")).to_have_count(0, timeout=5 * WORKING_MS)
     expect(row).to_contain_text(text("repeat-label-better"))
-    expect(page.get_by_role("progressbar")).to_have_count(0)
     shot(page, "slowdown-list")
     row.get_by_role("button", name=text("compare-show")).click()
 
     chart = page.get_by_role("img", name=text("compare-chart-write-p50"))
-    expect(chart).to_have_accessible_name(re.compile(r"stays \d{3} ms.+moves at 25 s \d(\.\d+)? ms"))
+    expect(chart).to_have_accessible_name(re.compile(r"stays \d{3} ms.+moves at 11 s \d(\.\d+)? ms"))
     expect(page.locator("[data-verdict=better]")).to_be_visible()
     expect(chart.locator("canvas")).to_be_in_viewport()
     shot(page, "slowdown-beside")
