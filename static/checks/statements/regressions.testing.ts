@@ -28,6 +28,16 @@ const cluster =
 const [paxos, raft] = [cluster('explore'), cluster('explore:raft')];
 
 export const REGRESSIONS: Record<string, Regression> = {
+  'a replica whose disk is full refuses because of a vote that it could not save': {
+    ...raft(3, 90171),
+    topics: ['steps'],
+    reaches: 'follow-line-refused-rival',
+    steps: [
+      [10],
+      [10.3, { type: 'cut-link', src: 's1', dst: 's2', both: true }],
+      [28, { type: 'fill-disk', node: 's3' }],
+    ],
+  },
   'the API server changes replicas in the instant of an action': {
     ...paxos(3, 90014, 'check_quorum'),
     topics: ['kubernetes', 'nodes'],

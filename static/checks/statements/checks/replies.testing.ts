@@ -44,26 +44,42 @@ function requestOf(log: LogReading, reply: LogEvent): LogEvent {
   return sentWith(log, event.id);
 }
 
+/** Return the ballots that a replica was asked to vote for while its disk was full. The log never records those votes. */
+function unsavedBallots(log: LogReading, { src, seq }: LogEvent): [number, string][] {
+  const filled = log
+    .events('fault-began')
+    .find(({ fault, nodes }) => fault === 'full-disk' && nodes.includes(src));
+  return log
+    .events('message-delivered')
+    .filter(
+      (one) =>
+        one.kind === 'request-vote' && one.dst === src && one.seq < seq && one.seq > (filled?.seq ?? seq),
+    )
+    .map((delivered) => [sentWith(log, delivered.id).label[1], delivered.src]);
+}
+
 /** A replica acts on a term or a ballot while it is still saving it, so the log may record it later. */
 const hasPromised = (
   log: LogReading,
-  node: string,
+  refusal: LogEvent,
   matches: (ballot: [number, string]) => boolean,
 ): boolean =>
-  before(log, Infinity, node, 'ballot-promised', 'campaign-started').some(({ ballot }) => matches(ballot));
+  before(log, Infinity, refusal.src, 'ballot-promised', 'campaign-started').some(({ ballot }) =>
+    matches(ballot),
+  ) || unsavedBallots(log, refusal).some(matches);
 
 const REFUSALS: Record<string, (log: LogReading, refusal: LogEvent, fields?: Loose) => boolean> = {
   term(log, refusal, fields) {
     const { kind, label } = requestOf(log, refusal);
     if (refusal.kind === 'nack') return fields!.round === String(refusal.label[1]);
     const isLater = ([term]: [number, string]) => term > label[1] && term === Number(fields?.round ?? term);
-    return kind === 'request-vote' && hasPromised(log, refusal.src, isLater);
+    return kind === 'request-vote' && hasPromised(log, refusal, isLater);
   },
   rival(log, refusal, fields) {
     const term = requestOf(log, refusal).label[1];
     const isRival = ([own, node]: [number, string]) =>
       own === term && ![refusal.dst, ''].includes(node) && node === (fields?.rival ?? node);
-    return hasPromised(log, refusal.src, isRival);
+    return hasPromised(log, refusal, isRival);
   },
   log(log, refusal) {
     const request = requestOf(log, refusal);
