@@ -143,11 +143,13 @@ actions, and acts as a slider for keyboards and screen readers.
     );
   });
 
+  const endUs = (): number => (isRecorded(app) ? app.timeline.headUs : Infinity);
+
   /** Return the window that spans the user's actions. Lessons, talks and slow motion keep to the present. */
   function actions(): Window | undefined {
     const { headUs, speed } = app.timeline;
     if (app.onLessonRecording || app.talkStep || speed < 1 || fitsRun()) return undefined;
-    return actionsWindow(firstUs, headUs, spanUs(speed, 1));
+    return actionsWindow(firstUs, headUs, spanUs(speed, 1, endUs()));
   }
 
   /** Return the bar's time span. The whole of a story or a finished test fits the bar, however short it is. */
@@ -157,7 +159,7 @@ actions, and acts as a slider for keyboards and screen readers.
     if (spanned) return (spanned.toUs - spanned.fromUs) / zoom;
     return fitsRun()
       ? Math.max(50_000, app.timeline.headUs * 1.06) / zoom
-      : spanUs(app.talkStep && !app.live ? 1 : app.timeline.speed, zoom);
+      : spanUs(app.talkStep && !app.live ? 1 : app.timeline.speed, zoom, endUs());
   }
 
   /** During a lesson, hide what comes after the cursor, because the lesson asks the reader to predict it. */

@@ -159,6 +159,16 @@ describe('the window', () => {
     [10, 400 * S],
     [100, 1000 * S],
   ])('at %dx it spans %i us', (speed, span) => expect(spanUs(speed, 1)).toBe(span));
+
+  it.each([
+    [20, 20, 40],
+    [20, 83, 100],
+    [20, 8300, 800],
+    [1, 83, 40],
+    [0.05, 83, 2],
+  ])('at %dx, over a recording of %i s, it spans %i s', (speed, endS, spanS) =>
+    expect(spanUs(speed, 1, endS * S) / S).toBeCloseTo(spanS),
+  );
 });
 
 it('labels the kill that began an outage before a later one', () => {

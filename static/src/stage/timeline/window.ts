@@ -10,10 +10,16 @@ export interface Window {
 /** The live cursor's position, as a fraction of the bar. */
 export const LIVE_AT = 0.83;
 
-/** Return the bar's span: 40 seconds at 1x, scaled with the speed so that the cursor moves at a readable rate. */
-export function spanUs(speed: number, zoom: number): number {
+const USUAL_SPAN_US = 40_000_000;
+
+/**
+ * Return the bar's span: 40 seconds at 1x, scaled with the speed so that the cursor moves at a readable rate.
+ * A recording, which stops at `endUs`, needs no room beyond that, at whatever speed it was made.
+ */
+export function spanUs(speed: number, zoom: number, endUs = Infinity): number {
+  const neededUs = Math.max(USUAL_SPAN_US, endUs / LIVE_AT);
   const atSpeed = speed >= 1 ? Math.min(speed, 25) : Math.max(0.04, speed);
-  return (40_000_000 * atSpeed) / zoom;
+  return Math.min(USUAL_SPAN_US * atSpeed, neededUs) / zoom;
 }
 
 export function liveWindow(nowUs: number, span: number): Window {
