@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Access } from '../wire/socket';
-import { describeOwnership } from './ownership';
+import { describeOwnership, ownerText } from './ownership';
 
 const ACCESS: Access = { role: 'student', student: '', in_class: true, whose: 'own', owner_name: 'Ana', projected: '' };
 
@@ -20,4 +20,13 @@ test.each<[Partial<Access>, string, string | undefined]>([
 test('the lecturer is told that the class sees the run', () => {
   const { label } = describeOwnership({ ...ACCESS, role: 'drive', whose: 'lecturer' }, 'r1', false, true);
   expect(label).toBe('On the class’s screen');
+});
+
+test.each([
+  ['', 'Lecturer’s cluster'],
+  ['lecturer', 'Lecturer’s cluster'],
+  ['ana', 'Your sandbox'],
+  ['ben', 'A classmate’s sandbox'],
+])('in a student’s list, a run of "%s" is "%s"', (owner, text) => {
+  expect(ownerText({ owner }, { ...ACCESS, student: 'ana' })).toBe(text);
 });

@@ -1,4 +1,5 @@
 /** Describes whose run is open, and the action that the header offers for it. */
+import type { RunMeta } from '../history/types';
 import { formatMessage, ui } from '../i18n';
 import type { Access } from '../wire/socket';
 
@@ -24,4 +25,10 @@ export function describeOwnership(access: Access, run: string, createdHere: bool
   const label = whose === 'lecturer' ? lecturers : access.owner_name === '' ? ui('owner-former-student') : ui('owner-student', { name: access.owner_name });
   if (role !== 'drive') return { label: ui('owner-view-only', { label }), action: copy };
   return { label, action: whose === 'student' && !projected ? 'project' : access.projected === '' ? undefined : 'unproject' };
+}
+
+/** Tell a student whose run a row of Runs is. */
+export function ownerText({ owner }: Pick<RunMeta, 'owner'>, access: Access | null): string {
+  if (!owner || owner === 'lecturer') return ui('owner-lecturer');
+  return ui(owner === access?.student ? 'owner-you' : 'owner-classmate');
 }

@@ -4,6 +4,7 @@ A run in the list: its name, leaders, outcome and menu. The outcome opens its su
 -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import { ownerText } from '../class/ownership';
   import type { ListedRun, RunSummary } from '../contract/rest.gen';
   import { demoIdOf } from '../talks/talk';
   import { instantText, ui } from '../i18n';
@@ -14,7 +15,6 @@ A run in the list: its name, leaders, outcome and menu. The outcome opens its su
   import { useApp } from '../page/app.svelte';
   import { RunNotes } from '../page/notes.svelte';
   import { ownCluster } from '../page/own_cluster.svelte';
-  import { isOwnRun } from '../page/own_runs';
   import { leaveIfNavigated } from '../page/pages';
   import ContextMenu from '../widgets/ContextMenu.svelte';
   import Dialog from '../widgets/Dialog.svelte';
@@ -156,7 +156,7 @@ A run in the list: its name, leaders, outcome and menu. The outcome opens its su
           {#if run === ownCluster.run}<b>{ui('runs-own-cluster')}</b> ·{/if}
           {#if isPlaying}<span class="live">● {ui('runs-live')}</span> ·{/if}
           {factsOf(meta).join(' · ')}
-          {#if app.isStudent}· {ui(isOwnRun(meta, app.access) ? 'owner-you' : 'owner-lecturer')}{/if}
+          {#if app.isStudent}· {ownerText(meta, app.access)}{/if}
           {@render children()}
           {#if meta.replay_warnings}
             · <button class="link" onclick={() => (opened = 'warnings')}>

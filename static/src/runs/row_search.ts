@@ -1,9 +1,9 @@
 /** Finds runs by the texts of their rows, which the page composes and the server's search does not know. */
+import { ownerText } from '../class/ownership';
 import type { ListedRun, RunSummary } from '../contract/rest.gen';
 import { ui } from '../i18n';
 import type { AppState } from '../page/app.svelte';
 import { ownCluster } from '../page/own_cluster.svelte';
-import { isOwnRun } from '../page/own_runs';
 import type { Fold } from './folding';
 import { outcomeOf, titleOf } from './outline';
 import { factsOf, startedText } from './scene';
@@ -28,7 +28,7 @@ export function rowTexts(
     run.run === ownCluster.run && ui('runs-own-cluster'),
     isPlaying && `● ${ui('runs-live')}`,
     ...factsOf(run),
-    app.isStudent && ui(isOwnRun(run, app.access) ? 'owner-you' : 'owner-lecturer'),
+    app.isStudent && ownerText(run, app.access),
     ...folds.map(({ kind, count }) => ui(`runs-fold-${kind}`, { count })),
     run.replay_warnings && ui('replay-warnings', { count: run.replay_warnings }),
   ];

@@ -1921,6 +1921,7 @@ ui-owner-you = Your sandbox
 ui-owner-you-projected = Your sandbox (on the projector)
 ui-owner-lecturer = Lecturer’s cluster
 ui-owner-student = { $name }’s sandbox
+ui-owner-classmate = A classmate’s sandbox
 ui-owner-former-student = A former student’s sandbox
 ui-owner-view-only = { $label } (view only)
 ui-owner-action-copy = Make a copy

@@ -1729,6 +1729,7 @@ ui-owner-you = 你的沙盒
 ui-owner-you-projected = 你的沙盒（正在投屏）
 ui-owner-lecturer = 教师的集群
 ui-owner-student = { $name }的沙盒
+ui-owner-classmate = 同学的沙盒
 ui-owner-former-student = 往届学生的沙盒
 ui-owner-view-only = { $label }（仅可观看）
 ui-owner-action-copy = 复制到我的沙盒
