@@ -53,8 +53,12 @@ def _describe_difference(difference: Difference) -> str:
             type=difference.executed[3][0],
             time=str(difference.executed[1]),
         )
+    is_same_event = (difference.recorded[1], difference.recorded[3][0]) == (
+        difference.executed[1],
+        difference.executed[3][0],
+    )
     what = translate(
-        "error-replay-entries",
+        "error-replay-details" if is_same_event else "error-replay-entries",
         recorded=difference.recorded[3][0],
         recorded_at=str(difference.recorded[1]),
         replayed=difference.executed[3][0],

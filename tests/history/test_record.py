@@ -454,3 +454,17 @@ def test_cursor_gives_the_state_at_an_entry_or_a_time(archive: Archive, reader: 
     with archive.database.writing() as connection:
         connection.execute(update(Run).values(first_seq=5))
     assert (reader.cursor("r", 2).seq, reader.cursor("r", at_us=1).at_us) == (5, 2)
+
+
+@pytest.mark.parametrize(
+    ("replayed", "detail"),
+    [
+        ([0, 5, -1, ["node-killed", "s2"]], "node-killed at 5 us has other details in the replay"),
+        ([0, 6, -1, ["node-killed", "s1"]], "recorded node-killed at 5 us, replayed node-killed at 6 us"),
+        ([0, 5, -1, ["node-paused", "s1"]], "recorded node-killed at 5 us, replayed node-paused at 5 us"),
+    ],
+)
+def test_a_difference_says_what_differs(replayed, detail):
+    recorded = [0, 5, -1, ["node-killed", "s1"]]
+    result = compare([msgspec.msgpack.encode(recorded)], [msgspec.msgpack.encode(replayed)])
+    assert result.sentence == f"different from entry 0 on: {detail}"

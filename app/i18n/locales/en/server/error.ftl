@@ -254,6 +254,7 @@ error-only-entries = { "" }. The states, figures and verdicts came from a file, 
 error-replay-short = different: the recording continues with entry { $seq }, where the replay ends
 error-replay-long = different: the recording lacks entry { $seq } ({ $type } at { $time } us)
 error-replay-entries = recorded { $recorded } at { $recorded_at } us, replayed { $replayed } at { $replayed_at } us
+error-replay-details = { $recorded } at { $recorded_at } us has other details in the replay
 error-replay-differs = different from entry { $seq } on: { $detail }
 
 error-timeout = no response within { $seconds } seconds

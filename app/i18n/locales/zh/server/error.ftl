@@ -263,6 +263,7 @@ error-only-entries = 。状态、指标和判定结果来自文件，未作比�
 error-replay-short = 不一致：重放已结束，而记录中还有第 { $seq } 条
 error-replay-long = 不一致：记录中缺少第 { $seq } 条（{ $time } us 的 { $type }）
 error-replay-entries = 记录为 { $recorded_at } us 的 { $recorded }，重放为 { $replayed_at } us 的 { $replayed }
+error-replay-details = { $recorded_at } us 的 { $recorded } 在重放中细节不同
 error-replay-differs = 从第 { $seq } 条起不一致：{ $detail }
 
 error-timeout = { $seconds } 秒内没有响应
