@@ -102,11 +102,11 @@ def act(page, rng):
     return control["name"]
 
 
-def place_of(page, *states):
-    """Read the place in the same instant as the state, because a poll can wake the page at any time."""
+def read_when(page, script, *states):
+    """Run a script in the same instant as the page has a state, because a poll can wake it at any time."""
     is_ready = f"{json.dumps(states)}.includes(document.documentElement.dataset.pageState)"
     return page.wait_for_function(
-        f"() => {is_ready} && ({PLACE})()", polling=30, timeout=WORKING_MS
+        f"() => {is_ready} && ({script})()", polling=30, timeout=WORKING_MS
     ).json_value()
 
 
@@ -130,11 +130,11 @@ def test_random_use_breaks_nothing_and_a_reload_shows_the_same(new_page, dedicat
             is_resting = is_at_rest(page, server)
             assert not BAD_TEXT.search(page.inner_text("body")), done
             if number % 5 == 4 and is_resting:
-                place = place_of(page, "settled")
+                place = read_when(page, PLACE, "settled")
                 page.reload()
                 # A page names its moment only once it is still.
                 states = ["settled"] if place[-1] else ["settled", "playing"]
-                assert place_of(page, *states) == place, (page.url, done)
+                assert read_when(page, PLACE, *states) == place, (page.url, done)
             done.append(act(page, rng))
         except Error as error:
             # An action may have loaded another document.
@@ -156,7 +156,7 @@ LOOK_KEYS = ["1", "2", "Shift+1", "Shift+7", "ArrowLeft", "Home", "End", "m"]
 SCREEN = """() => {
   const all = (selector) => [...document.querySelectorAll(selector)].filter((one) => !one.closest('dialog'));
   const documents = all('iframe').length ? all('iframe').map((one) => one.contentDocument) : [document];
-  return {
+  return documents.every((one) => one.documentElement.dataset.pageState === 'settled') && {
     title: document.title,
     moments: documents.map((one) => one.documentElement.dataset.pageShows?.split(' ').slice(1)),
     fields: all('#details :is(select, input), .beside select:not(.bar *)').map((one) => one.value),
@@ -201,7 +201,7 @@ def screen(page):
     settled(page)
     for frame in page.main_frame.child_frames:
         settled(frame)
-    return settled(page).evaluate(SCREEN)
+    return read_when(page, SCREEN, "settled")
 
 
 def shared_link(page):
