@@ -22,7 +22,7 @@ const SLOW = [...testsWith(/child_process|@testing-library/), '{src,checks}/**/*
 export default defineConfig({
   // Relative, because a proxy may add a path prefix.
   base: './',
-  plugins: [svelte(), svelteTesting(), withoutFluentComments],
+  plugins: [svelte(), svelteTesting({ autoCleanup: false }), withoutFluentComments],
   publicDir: false,
   // The message catalogues are outside this folder.
   server: { fs: { allow: ['..'] } },

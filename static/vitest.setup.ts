@@ -1,4 +1,4 @@
-import { configure } from '@testing-library/svelte';
+import { act, cleanup, configure, setup } from '@testing-library/svelte';
 import { beforeEach, vi } from 'vitest';
 
 // `findBy…` and `vi.waitFor` give up after one second by default, which compiling a lazy component can exceed.
@@ -35,9 +35,15 @@ console.error = (...values: unknown[]): void => {
   logError(...values);
 };
 
-// Test files share a document and a clock, so reset them before each test.
-beforeEach(() => {
+// Test files share a document, a clock and the shortcuts of mounted components, so reset them for each test.
+// The library's own cleanup does not reach every file that shares a worker.
+beforeEach(async () => {
   vi.useRealTimers();
   document.body.replaceChildren();
   localStorage.clear();
+  await setup();
+  return async () => {
+    await act();
+    cleanup();
+  };
 });
