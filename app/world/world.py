@@ -320,11 +320,9 @@ class World:
 
     def _display_facts(self) -> Fields:
         """Return the fields of the run's entity that are not logged."""
-        opening = [step.command for step in self.scenario.opening]
         facts = {
             "events": event_types(self.scenario.protocol),
             "own_scheduler": bool(self.scenario.scheduler),
-            "own_writes": [f"{one['key']}={one.get('value')}" for one in opening if "key" in one],
             "own_objects": [
                 f"{one.get('kind')}/{(one.get('metadata') or {}).get('name')}"
                 for one in self.scenario.objects
