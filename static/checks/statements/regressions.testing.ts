@@ -1,6 +1,6 @@
 /** The stories that have shown a wrong statement. README.md says how to add and repair one. */
 import { ClusterState } from '../../src/history/state';
-import { ONE_TASK, startDeployment, startService } from '../../src/stage/workloads/commands';
+import { ONE_TASK, setScoring, startDeployment, startService } from '../../src/stage/workloads/commands';
 import type { Command } from '../../src/wire/socket';
 import { applyShop, MISTAKES, SHOP_REQUESTS } from './manifests.testing';
 import { on, split, type Story } from './story.testing';
@@ -801,6 +801,20 @@ export const REGRESSIONS: Record<string, Regression> = {
     topics: ['narratives'],
     reaches: 'draft-action-submit-tasks',
     steps: [[6, ...on('time-out', 's4'), { ...TASK, cpu_milli: 8000 }]],
+  },
+  'a read waits for a winner whose first entry is chosen before the slots below it': {
+    ...paxos(3, 170),
+    topics: ['steps'],
+    reaches: 'follow-line-behind',
+    steps: [
+      [14, TRAFFIC],
+      [3, { type: 'set-rate', per_1000_s: 300 }],
+      [10, setScoring('pack')],
+      [6, { type: 'corrupt-link', corrupt_ppm: 300_000, src: '', dst: '', both: true }],
+      [0, { type: 'limit-bandwidth', bytes_per_s: 1_000, src: '', dst: 's3', both: true }],
+      [7, ...on('time-out', 's3')],
+      [1, { type: 'get-key', client: 'w2', key: 'x' }],
+    ],
   },
   'a leader is killed at the instant at which its disk fails': {
     ...paxos(3, 90196),

@@ -69,6 +69,12 @@ export function learnersOf(log: LogReading, slot: number): string[] {
 export const isElected = (log: LogReading, start: LogEvent): boolean =>
   since(log, start, 'leader-elected').some(({ ballot }) => String(ballot) === String(start.ballot));
 
+/** A winner's first entry can be chosen before the slots below it, which it also needs before it serves. */
+export const isTakingOver = (log: LogReading, start: LogEvent): boolean =>
+  isElected(log, start) &&
+  surrenderOf(log, start) === undefined &&
+  !since(log, start, 'leader-ready').some(({ ballot }) => String(ballot) === String(start.ballot));
+
 export const hasWinner = (log: LogReading): boolean =>
   log.nodes('storage').some((node) => log.isUp(node) && log.get('memory', node).role === 'leader');
 

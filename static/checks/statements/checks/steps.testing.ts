@@ -358,8 +358,7 @@ export const STEP_RELATIONS: Relations = {
       const shown = line && startOf(log, line);
       if (shown === undefined || of === 'task' || facts.isOperation(shown)) return shown === latest;
       if (shown.tag === 'placement') return shown.seq > latest.seq;
-      const shownEndUs = endUsOf(log, shown);
-      return shown.atUs >= latest.atUs || shownEndUs > latest.atUs;
+      return shown.atUs >= latest.atUs || endUsOf(log, shown) > latest.atUs || facts.isTakingOver(log, shown);
     },
   ),
   'a step line follows a candidate that can win, if there is one': inBothCards((log, line, of) => {
