@@ -89,6 +89,14 @@ describe('a replaced entry', () => {
   });
 });
 
+it.each([
+  [5 * CELL, 'a=1 b=1 c=1 (on disk)'],
+  [3 * CELL, 'a=1 b=1 c=1'],
+])('keeps whole logs under manual delivery, and a note only if it fits in %i', (room, row) => {
+  const state = cluster('raft', ['a=1 b=1 c=1 |', 'a=1 b=1 c=1'], [1, 's1'], { delivery: { delivery: {} } });
+  expect(drawn(state, { room })[2]).toBe(row);
+});
+
 describe.each(['raft', 'multipaxos'] as const)('%s', (protocol) => {
   it("shows every slot, and labels only the user's entries", () => {
     const state = cluster(protocol, ['a=1 lease bind | lease', 'a=1 lease | bind', 'a=1 |']);

@@ -296,13 +296,15 @@ function withNoteRoom(
   return keepsAll && totalWidth(fewer) <= room ? fewer : columns;
 }
 
+const fitsAfter = (note: string, cells: readonly Cell[], columns: readonly Column[], options: GridOptions) =>
+  totalWidth(columns.slice(0, cells.length)) + noteWidthOf(note, options) <= options.room;
+
 /** Return the note of a row's latest replaced entry, if it fits after the cells. */
 function replacementOf(cells: readonly Cell[], columns: readonly Column[], options: GridOptions) {
   const struck = cells.findLast(({ replaced }) => replaced)?.replaced;
   if (struck === undefined) return undefined;
   const note = replacedNote(struck);
-  const used = totalWidth(columns.slice(0, cells.length));
-  return used + noteWidthOf(note, options) <= options.room ? { note, struck } : undefined;
+  return fitsAfter(note, cells, columns, options) ? { note, struck } : undefined;
 }
 
 export function logGrid(state: Entities, options: GridOptions): LogGrid {
@@ -330,7 +332,9 @@ export function logGrid(state: Entities, options: GridOptions): LogGrid {
   const rows = log.nodes.map((node, index): GridRow => {
     const [commitIndex, above] = [log.commitIndexOf(node), log.nodes[index - 1] ?? node];
     const all = columns.map(({ slot }) => cellsAt(slot)[index]!);
-    const [cells, note] = [log.slots.size === 0 ? all : trimmed(all), notes[index]!];
+    const cells = log.slots.size === 0 ? all : trimmed(all);
+    const hasRoom = noted.includes(node) || fitsAfter(notes[index]!, cells, columns, options);
+    const note = hasRoom ? notes[index]! : '';
     return {
       node,
       down: state.get('node', node)?.state === 'down',
