@@ -232,8 +232,9 @@ export const REQUEST_CHECKS: Checks = {
   'service-tile-availability': ({ ok, total }, log, { data: { value, sign } }) =>
     ok === recentRequests(log).ok.length &&
     total === ok + recentRequests(log).failed &&
-    isFailedPercent(100 - parseInt(value), log) &&
     sign === (value === '100 %' ? 'ok' : 'bad'),
+  'service-unit-requests': (_, log, { data: { value, unit } }) =>
+    unit.endsWith(`last ${RECENT_US / 1e6} s`) && isFailedPercent(100 - parseInt(value), log),
   'service-tile-none': (_, log) => recentRequests(log).ok.length === 0,
   'service-tile-performance': (_, log, { data: { value, sign } }) =>
     isMeanLatency(value, log) && sign === (recentRequests(log).ok.length > 0 ? loadSign(log) : 'bad'),

@@ -106,7 +106,6 @@ export const kubernetes: Topic = {
     // These only repeat the scheduler's record.
     ...['fits', 'fitted', 'spread', 'other'].map((code) => `work-verdict-${code}`),
     'work-about-task',
-    'service-unit-requests',
     'service-unit-latency',
     'service-unit-queue',
   ],

@@ -25,6 +25,11 @@ it.each([
   expect(tiles[0]!.chart).toEqual(values && { kind: 'line', values, low: 0, high: 1 });
 });
 
+it('names the period of its percentage, because requests may have failed before it', () => {
+  const { value, unit } = withRequests(TILES, [{ ...service(4, 0), failed: 19 }])[0]!;
+  expect(`${value} ${unit}`).toBe('100 % of requests, last 5 s');
+});
+
 it.each([
   [0, 'Stalled rollout'],
   [10, '50 %'],
