@@ -114,9 +114,8 @@ The page at /runs, which lists and searches the recorded runs, with the viewer's
     let summary: RunSummary;
     do summary = await getJson(`${runPath(run)}/summary`);
     while (!summary.complete);
-    summaries.set(run, summary);
     const listed = [...(runs ?? []), ...search.runs].find((one) => one.run === run);
-    if (listed?.origin_code !== 'challenge') return;
+    if (listed?.origin_code !== 'challenge') return void summaries.set(run, summary);
     const attempt = await getJson<ChallengeAttempt>(`${runPath(run)}/challenge`).catch(() => undefined);
     summaries.set(run, { ...summary, score: attempt?.score });
   }

@@ -31,6 +31,15 @@ const runOf = (run: string, fields = {}) => ({
   ...fields,
 });
 const runs = [runOf('a'), runOf('b', { name: 'Mine' }), runOf('c', { origin_code: 'lesson' })];
+const summaryOf = (availability: object) => ({
+  complete: true,
+  episodes: [],
+  incidents: [],
+  outcomes: [],
+  lines: [],
+  leaders: ['s1'],
+  figures: { availability, consistency: {}, performance: {}, fault_tolerance: {} },
+});
 
 async function list(routes = {}, driver = true) {
   const page = await openPage({
@@ -121,15 +130,6 @@ describe('the list', () => {
   it.each(['en', 'zh'] as const)('finds a row by each text that it shows, in %s', async (language) => {
     onTestFinished(() => loadLanguage('en'));
     await loadLanguage(language);
-    const summaryOf = (availability: object) => ({
-      complete: true,
-      episodes: [],
-      incidents: [],
-      outcomes: [],
-      lines: [],
-      leaders: ['s1'],
-      figures: { availability, consistency: {}, performance: {}, fault_tolerance: {} },
-    });
     const listed = [
       runOf('a', { protocol: 'raft', replicas: 5, created_at: '2020-01-01T00:00:00Z' }),
       runOf('b', { protocol: 'multipaxos', replicas: 15, now_us: 15e6, playing: true, replay_warnings: 2 }),
@@ -164,6 +164,24 @@ describe('the list', () => {
         await settle();
         expect([query, attributes('[data-run]', 'data-run')]).toEqual([query, [run]]);
       }
+  });
+
+  it.each([
+    [{ score: { state: 'won', used: 2, at_us: 9e6 } }, ui('class-result-won', { count: 2, seconds: 9 })],
+    [refusal(), 'Did not recover'],
+  ])('shows the outcome of a challenge only after its score: %j', async (response, outcome) => {
+    const late = deferred();
+    await list({
+      'GET /runs': { runs: [runOf('a', { origin_code: 'challenge' })] },
+      'GET /runs?search=Run': { runs: [] },
+      'GET /runs/a/summary': summaryOf({ is_down: true }),
+      'GET /runs/a/challenge': late.promise,
+    });
+    await fill(ui('runs-search'), 'Run');
+    expect(shown('.badge')).toBe('');
+    late.resolve(response);
+    await settle();
+    expect(shown('.badge')).toBe(`[${outcome}]`);
   });
 
   it('shows a failed rename until the next attempt', async () => {
