@@ -149,8 +149,10 @@ A run in the list: its name, leaders, outcome and menu. The outcome opens its su
         {/if}
         {#if note}<p class="match">{ui('note-label', { text: note })}</p>{/if}
         {#if meta.match && meta.match.at_us !== null}<p class="match">
-            <time>{instantText(meta.match.at_us)} s</time>
-            {meta.match.seq === null ? ui('note-label', { text: meta.match.text }) : meta.match.text}
+            <a href={runUrl(run, viewSearch({ at: matchedAt }))} onclick={(event) => open(event, matchedAt)}>
+              <time>{instantText(meta.match.at_us)} s</time>
+              {meta.match.seq === null ? ui('note-label', { text: meta.match.text }) : meta.match.text}
+            </a>
           </p>{/if}
         <small>
           {#if run === ownCluster.run}<b>{ui('runs-own-cluster')}</b> ·{/if}

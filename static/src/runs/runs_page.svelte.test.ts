@@ -184,6 +184,18 @@ describe('the list', () => {
     expect(shown('.badge')).toBe(`[${outcome}]`);
   });
 
+  it.each([
+    [null, { us: 2e6 }],
+    [4, { seq: 4 }],
+  ])('opens a run at the note or event that a search quotes: %j', async (seq, at) => {
+    const match = { seq, at_us: 2e6, text: 'Look here' };
+    const { app } = await list({ 'GET /runs?search=look': { runs: [runOf('a', { match })] } });
+    const navigate = vi.spyOn(app, 'navigate').mockResolvedValue('ready');
+    await fill(ui('runs-search'), 'look');
+    await fireEvent.click(await screen.findByRole('link', { name: /Look here/ }));
+    expect(navigate).toHaveBeenCalledWith(expect.objectContaining({ run: 'a', at }));
+  });
+
   it('shows a failed rename until the next attempt', async () => {
     const { routes } = await list({ 'GET /runs': { runs: [runs[0]] } });
     for (const [response, alerts] of [
