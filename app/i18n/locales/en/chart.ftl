@@ -56,7 +56,6 @@ chart-line-p99 = 99th percentile
 chart-line-running = Running
 chart-line-pending = Waiting
 chart-line-unready = Not ready
-chart-line-value = Value
 
 chart-elected = { $node } elected
 chart-outage = outage

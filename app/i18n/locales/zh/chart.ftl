@@ -55,7 +55,6 @@ chart-line-p99 = 第 99 百分位数
 chart-line-running = 运行中
 chart-line-pending = 等待中
 chart-line-unready = 未就绪
-chart-line-value = 数值
 
 chart-elected = { $node } 当选
 chart-outage = 不可用

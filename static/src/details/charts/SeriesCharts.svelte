@@ -83,7 +83,7 @@ It fills its parent's height, and all its sizes follow the font size, so a slide
         </p>
         {#each linesOf(series, chart) as { metric, label, colour, isBand, values } (metric)}
           <p data-metric={metric}>
-            <i class={{ isBand }} style:background="var(--{colour})"></i>{label}
+            <i class={{ isBand }} style:background="var(--{colour})"></i>{label === title ? '' : label}
             {#if point !== undefined}<b>{valueText(values[point], unit)}</b>{/if}
           </p>
         {/each}

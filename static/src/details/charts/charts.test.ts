@@ -61,6 +61,11 @@ group('a chart', () => {
   const [writes, latency] = [chartOf('writes')!, chartOf('write-latency')!];
   const latencies = { 'write-p50': [null, 5, null, null, 90], 'write-p99': [null, 8, null, null, 120] };
 
+  it('names a line after its metric if it has no shorter name', () => {
+    const [line] = linesOf(seriesOf({ commits: [3] }), chartOf('commits')!);
+    expect(line!.label).toBe('Commits');
+  });
+
   it('lists unsent operations only if there are any', () => {
     const labels = (unsent: number) =>
       linesOf(seriesOf({ writes: [3], 'writes-lost': [0], unsent: [unsent] }), writes).map(

@@ -60,8 +60,9 @@ export function linesOf(series: Series, chart: ChartSpec): Line[] {
     const values = series.metrics[metric]?.values.slice(0, end) ?? [];
     const name = nameOf(metric);
     if (index > 0 && RARE.includes(name) && !values.some(Boolean)) return [];
-    const [code, colour] = STYLES[name] ?? [/p\d\d$/.exec(name)?.[0] ?? 'value', 'p2'];
-    return { metric, label: chartText(`line-${code}`), colour, isBand: index > 0 && code === 'p99', values };
+    const [code, colour] = STYLES[name] ?? [/p\d\d$/.exec(name)?.[0], 'p2'];
+    const label = chartText(code ? `line-${code}` : `metric-${name}`);
+    return { metric, label, colour, isBand: index > 0 && code === 'p99', values };
   });
 }
 
