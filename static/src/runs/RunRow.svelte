@@ -25,7 +25,7 @@ A run in the list: its name, leaders, outcome and menu. The outcome opens its su
   import Downloads from './Downloads.svelte';
   import { isComparison } from './folding';
   import LeaderStrip from './LeaderStrip.svelte';
-  import { outcomeOf, titleOf } from './outline';
+  import { isPlaying, outcomeOf, titleOf } from './outline';
   import NoteDialog from '../dialogs/NoteDialog.svelte';
   import ReplayWarnings from '../dialogs/ReplayWarnings.svelte';
   import { detailsOf, factsOf, startedText, verifiedText } from './scene';
@@ -66,7 +66,6 @@ A run in the list: its name, leaders, outcome and menu. The outcome opens its su
   const app = useApp();
   const { run } = $derived(meta);
   const title = $derived(titleOf(meta, summary));
-  const isPlaying = $derived(meta.state === 'live' && meta.playing);
   let expanded = $derived(isOnlyResult);
   let opened = $state<'menu' | 'name' | 'note' | 'files' | 'warnings'>();
   let anchor = $state<HTMLElement>();
@@ -156,7 +155,7 @@ A run in the list: its name, leaders, outcome and menu. The outcome opens its su
           </p>{/if}
         <small>
           {#if run === ownCluster.run}<b>{ui('runs-own-cluster')}</b> ·{/if}
-          {#if isPlaying}<span class="live">● {ui('runs-live')}</span> ·{/if}
+          {#if isPlaying(meta)}<span class="live">● {ui('runs-live')}</span> ·{/if}
           {factsOf(meta).join(' · ')}
           {#if app.isStudent}· {ownerText(meta, app.access)}{/if}
           {@render children()}
@@ -173,7 +172,7 @@ A run in the list: its name, leaders, outcome and menu. The outcome opens its su
   <td class="leaders"><LeaderStrip {run} {onvisible} /></td>
   <td>
     {#if summary}
-      {const { text, tone } = $derived(outcomeOf(summary, isPlaying))}
+      {const { text, tone } = $derived(outcomeOf(meta, summary))}
       <button
         class="badge {tone}"
         title={ui('runs-summary')}

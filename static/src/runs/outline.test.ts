@@ -62,7 +62,7 @@ it.each([
 it.each([
   ['No outage', 'good', summaryOf({})],
   ['Partly unknown', undefined, summaryOf({ partial: true })],
-  ['What happened', undefined, summaryOf({ leaders: [] })],
+  ['No leader elected', undefined, summaryOf({ leaders: [] })],
   ['Stalled rollout', 'bad', summaryOf({ episodes: [stalled] })],
   ['Stalled rollout, ended', undefined, summaryOf({ episodes: [episode('rollout-stalled', 'error')] })],
   ['31 failed requests', 'bad', summaryOf({}, { failed_requests: 31 })],
@@ -70,7 +70,11 @@ it.each([
   ['Did not recover', 'bad', summaryOf({}, { downtime_us: 3.9e6, is_down: true })],
   ['1 check violated', 'bad', summaryOf({}, { is_down: true }, { violated_checks: 1 })],
 ])('states the outcome "%s"', (text, tone, summary) =>
-  expect(outcomeOf(summary, false)).toEqual({ text, tone }),
+  expect(outcomeOf(RUN, summary)).toEqual({ text, tone }),
+);
+
+it.each(['singledecree', 'external'])('expects no leader in a run of the protocol %s', (protocol) =>
+  expect(outcomeOf({ ...RUN, protocol }, summaryOf({ leaders: [] }))).toEqual({ text: 'No violation found' }),
 );
 
 it('lists an incident in place of its episodes, after the action that caused it', () => {

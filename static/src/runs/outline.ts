@@ -16,6 +16,10 @@ export interface Outcome {
 
 /** Runs of these origins are named after their talk, lesson or challenge. */
 const TITLED = ['talk', 'demo', 'lesson', 'challenge'];
+/** The report finds no leaders, and therefore no outages, in runs of these protocols. */
+const LEADERLESS = ['singledecree', 'external'];
+
+export const isPlaying = ({ state, playing }: ListedRun): boolean => state === 'live' && playing;
 
 const nameOf = ({ kind }: Episode): string => formatMessage('episode', `name-${kind}`);
 const costOf = ({ cost }: Episode): number =>
@@ -73,7 +77,7 @@ export function titleOf(run: ListedRun, summary: RunSummary | undefined): string
 }
 
 /** Return the worst fact about a run. It is good only if the whole run is known and nothing went wrong. */
-export function outcomeOf(summary: ScoredSummary, isPlaying: boolean): Outcome {
+export function outcomeOf(run: ListedRun, summary: ScoredSummary): Outcome {
   // The goal of a challenge may be an outage, so a win replaces the usual outcome.
   if (summary.score?.state === 'won') {
     const { used, at_us } = summary.score;
@@ -85,7 +89,7 @@ export function outcomeOf(summary: ScoredSummary, isPlaying: boolean): Outcome {
   const ongoing = episodes.find((one) => one.ongoing);
   const bad = [
     consistency.violated_checks && ui('runs-outcome-violated', { count: consistency.violated_checks }),
-    availability.is_down && ui(isPlaying ? 'runs-outcome-down-now' : 'runs-outcome-not-recovered'),
+    availability.is_down && ui(isPlaying(run) ? 'runs-outcome-down-now' : 'runs-outcome-not-recovered'),
     availability.downtime_us && ui('runs-outcome-down', { span: spanText(availability.downtime_us) }),
     availability.failed_requests &&
       formatMessage('episode', 'cost-failed-requests', { count: availability.failed_requests }),
@@ -95,7 +99,6 @@ export function outcomeOf(summary: ScoredSummary, isPlaying: boolean): Outcome {
   if (bad) return { text: bad, tone: 'bad' };
   if (summary.partial) return { text: ui('runs-outcome-partial') };
   if (worst) return { text: ui('runs-outcome-ended', { problem: nameOf(worst) }) };
-  return summary.leaders.length > 0
-    ? { text: ui('runs-outcome-up'), tone: 'good' }
-    : { text: ui('runs-summary') };
+  if (summary.leaders.length > 0) return { text: ui('runs-outcome-up'), tone: 'good' };
+  return { text: ui(`runs-outcome-no-${LEADERLESS.includes(run.protocol ?? '') ? 'violation' : 'leader'}`) };
 }

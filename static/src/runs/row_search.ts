@@ -5,7 +5,7 @@ import { ui } from '../i18n';
 import type { AppState } from '../page/app.svelte';
 import { ownCluster } from '../page/own_cluster.svelte';
 import type { Fold } from './folding';
-import { outcomeOf, titleOf } from './outline';
+import { isPlaying, outcomeOf, titleOf } from './outline';
 import { factsOf, startedText } from './scene';
 
 const normalized = (text: string): string => text.trim().toLowerCase().replace(/\s+/g, ' ');
@@ -23,10 +23,9 @@ export function rowTexts(
   summary: RunSummary | undefined,
   { app, folds, now }: RowContext,
 ): string[] {
-  const isPlaying = run.state === 'live' && run.playing;
   const facts = [
     run.run === ownCluster.run && ui('runs-own-cluster'),
-    isPlaying && `● ${ui('runs-live')}`,
+    isPlaying(run) && `● ${ui('runs-live')}`,
     ...factsOf(run),
     app.isStudent && ownerText(run, app.access),
     ...folds.map(({ kind, count }) => ui(`runs-fold-${kind}`, { count })),
@@ -36,7 +35,7 @@ export function rowTexts(
     titleOf(run, summary),
     run.default_name ?? '',
     facts.filter(Boolean).join(' · '),
-    summary ? outcomeOf(summary, isPlaying).text : '',
+    summary ? outcomeOf(run, summary).text : '',
     startedText(run.created_at, now, document.documentElement.lang || undefined),
   ];
 }

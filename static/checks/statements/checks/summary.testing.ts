@@ -204,6 +204,7 @@ export const SUMMARY_CHECKS: Checks = {
   'summary-headline-outages': ({ count, span }, log, { data: { page } }) =>
     count === page.outages.length && isSpan(span, downtimeUs(page.outages, log)),
   'summary-headline-no-leader': (_, log) => !hasHadLeader(log),
+  'ui-runs-outcome-no-leader': (_, log) => !hasHadLeader(log),
   'summary-headline-violated': ({ count }, _, { data }) =>
     count > 0 && count === new Set(data.page.violations.map(({ check }: Loose) => check)).size,
   ...Object.fromEntries(HEADLINE_KINDS.map((kind) => [`summary-headline-${kind}`, hadEpisodes(kind)])),

@@ -1,7 +1,9 @@
 /** What the server says about a finished run: its summary, its default name and the draft of a talk. */
+import type { ListedRun, RunSummary } from '../../../src/contract/rest.gen';
 import { reportOf, type Episode } from '../../../src/model/report';
 import { formatMessage } from '../../../src/i18n';
 import { causeText, episodeText, episodeTitle } from '../../../src/model/report/text';
+import { outcomeOf } from '../../../src/runs/outline';
 import type { SimulatedRun } from '../../simulator.testing';
 import type { Statement } from '../checks/check.testing';
 import { DRAFT_FAULT_CHECKS, DRAFT_FAULT_RELATIONS } from '../checks/draft_faults.testing';
@@ -100,6 +102,13 @@ function itemsOfStep(talk: Traced<unknown>, data: Loose): Reading[] {
   ];
 }
 
+/** Read the outcome in Runs, if no leader was elected. The other outcomes repeat figures of the headline. */
+function leaderlessOutcome(summary: RunSummary): Reading[] {
+  if (summary.leaders.length > 0) return [];
+  const { text, tone } = outcomeOf({} as ListedRun, summary);
+  return tone ? [] : [{ place: 'run-outcome', text }];
+}
+
 async function readAtEnd(run: SimulatedRun): Promise<(Reading & { atUs: number })[]> {
   const { summary, talk, name } = await run.call<Narration>('narratives.narrate');
   const [{ headUs }, { headline, lines, episodes, incidents }] = [run.timeline, summary.result];
@@ -126,6 +135,7 @@ async function readAtEnd(run: SimulatedRun): Promise<(Reading & { atUs: number }
     itemOf('subtitle', titleSlide!.caption, talk, {}),
     itemOf('title', talk.result.title, talk, { page, headings: steps.map(({ heading }) => heading) }),
     itemOf('headline', headline, summary, { page, final, summary: summary.result, wordings }),
+    ...leaderlessOutcome(summary.result as unknown as RunSummary),
     ...incidents.map((incident) =>
       itemOf('incident', incident.text, summary, { incident, final, toUs: summary.result.to_us }),
     ),
