@@ -170,6 +170,16 @@ def test_autoplay_advances_a_demo_until_it_is_switched_off(
     assert settled(page).locator(".demo .caption").inner_text() == "One </script>"
 
 
+@pytest.mark.console_errors("404")
+def test_talk_that_cannot_be_opened_leaves_the_navigation(page: Page, server: ServerProcess) -> None:
+    page.goto(f"{server.url}/?view=present&demo=run.unknown")
+    expect(page.get_by_role("alert")).to_contain_text(text("ui-talk-gone"))
+    expect(page.get_by_text(text("ui-run-loading"))).to_have_count(0)
+    go_to(page, "ui-runs")
+    expect(page.get_by_role("heading", name=text("ui-runs"))).to_be_visible()
+    expect(page.get_by_text(text("ui-talk-gone"))).to_have_count(0)
+
+
 def test_talk_that_cannot_be_checked_warns_only_in_the_editor(
     page: Page, server: ServerProcess, talk_run: str
 ) -> None:

@@ -28,6 +28,7 @@ The dashboard. It opens the run in the URL, runs the animation loop and handles 
   import { blurClickedButton, keys } from '../page/keys.svelte';
   import { Lazy, preloadAll } from '../page/lazy.svelte';
   import { attempt } from '../challenges/attempt.svelte';
+  import Navigation from '../header/Navigation.svelte';
   import AddressSync from './AddressSync.svelte';
   import Challenge from './Challenge.svelte';
   import EngineSync from '../site/EngineSync.svelte';
@@ -175,7 +176,7 @@ The dashboard. It opens the run in the URL, runs the animation loop and handles 
   });
 
   $effect(() => {
-    if (!showsRun(app.view)) untrack(() => following.release(app));
+    if (!showsRun(app.view)) untrack(() => (following.release(app), (course.failed = null)));
   });
 
   const isPrintable = $derived(!loading && course.talk !== undefined && !can('course'));
@@ -213,7 +214,9 @@ The dashboard. It opens the run in the URL, runs the animation loop and handles 
 {:else if app.view === 'measure'}
   <LazyView of={measure}><Toasts /></LazyView>
 {:else if app.view === 'present' && app.offers.slides}
-  {#if app.loaded}<LazyView of={presenter} />{:else}<Waiting />{/if}
+  {#if app.loaded}<LazyView of={presenter} />
+  {:else if course.failed !== null}<Navigation current="present"><span></span></Navigation>
+  {:else}<Waiting />{/if}
 {:else if draft && editor.isRehearsing(app)}
   <LazyView of={rehearsal}><Toasts /></LazyView>
 {:else if draft}
