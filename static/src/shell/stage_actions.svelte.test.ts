@@ -128,7 +128,7 @@ it.each(PROTOCOLS.flatMap((protocol) => [3, 5, 7].map((replicas) => [protocol, r
     stage.write('w2', '9');
     await stage.wait(11);
     expect(stage.says.client('w2')).toMatchObject({ text: 'x=9 unknown', problem: 'timed out' });
-    expect(stage.says.loss).toMatch(/^x=9 on s1.* will be overwritten/);
+    expect(stage.says.loss).toMatch(/^The copy of x=9 on s1.* will be overwritten/);
     expect(stage.says.tile.availability).toMatch(/^Up for 1 of 2 clients/);
     await stage.click('Heal');
     expect(stage.says.loss).toBe('');

@@ -190,7 +190,11 @@ raft-ui-grid-needs-votes = { $entry } has { $votes } of the { $needed } { $neede
     [one] copy
    *[other] copies
   } it needs
-raft-ui-grid-will-be-lost = { $entry } on { $nodes } will be overwritten: entry { $slot } of term { $ballot } is committed instead
+raft-ui-grid-will-be-lost = { $writes ->
+    [0] { $entry }
+    [one] The copy of { $entry }
+   *[other] The copies of { $entry }
+  } on { $nodes } will be overwritten: entry { $slot } of term { $ballot } is committed instead
 raft-ui-grid-committed-lost = { $entry } was committed as entry { $slot }, and is lost: { $winner } of term { $ballot } replaced it
 raft-grid-entry-leader-started = no-op
 raft-stream-decision-outdated = { $dst } rejected the { $what } from { $src }, because it is already in term { ROUND($promised) }

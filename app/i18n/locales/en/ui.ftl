@@ -51,7 +51,11 @@ ui-grid-needs-votes = { $entry } has { $votes } of the { $needed } { $needed ->
   } it needs
 ui-grid-needs-responses = Entry { $slot } has enough copies, but no leader knows that yet
 ui-grid-needs-term = Entry { $slot } has enough copies, but commits only with an entry of the leader's own term
-ui-grid-will-be-lost = { $entry } on { $nodes } will be overwritten: ballot { $ballot } chose another value for slot { $slot }
+ui-grid-will-be-lost = { $writes ->
+    [0] { $entry }
+    [one] The copy of { $entry }
+   *[other] The copies of { $entry }
+  } on { $nodes } will be overwritten: ballot { $ballot } chose another value for slot { $slot }
 ui-grid-committed-lost = { $entry } was committed in slot { $slot }, and is lost: { $winner } of ballot { $ballot } replaced it
 ui-cluster-api-server = API server
 ui-cluster-response-ok = { $operation } ✓

@@ -173,7 +173,10 @@ raft-grid-proposer = { PROPOSER($ballot) }（任期 { ROUND($ballot) }）
 raft-grid-fact-votes = 已保存于
 raft-grid-fact-committed = 提交
 raft-ui-grid-needs-votes = { $entry } 有 { $votes } 份副本，需要 { $needed } 份
-raft-ui-grid-will-be-lost = { $nodes } 上的 { $entry } 将被覆盖：已提交的是任期 { $ballot } 的条目 { $slot }
+raft-ui-grid-will-be-lost = { $nodes } 上{ $writes ->
+    [0] 的 { $entry }{ " " }
+   *[other] 保存的这份 { $entry }{ " " }
+  }将被覆盖：已提交的是任期 { $ballot } 的条目 { $slot }
 raft-ui-grid-committed-lost = { $entry } 已作为条目 { $slot } 提交，却丢失了：被任期 { $ballot } 的 { $winner } 取代
 raft-grid-entry-leader-started = 空操作
 raft-stream-decision-outdated = { $dst } 拒绝了 { $src } 的{ $what }，因为它已处于任期 { ROUND($promised) }

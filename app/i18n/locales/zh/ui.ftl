@@ -48,7 +48,10 @@ ui-grid-is-committed = 槽位 { $slot } 已选定
 ui-grid-needs-votes = { $entry } 有 { $votes } 票，需要 { $needed } 票
 ui-grid-needs-responses = 条目 { $slot } 的副本数已够，但领导者还不知道
 ui-grid-needs-term = 条目 { $slot } 的副本数已够，但只能随领导者本任期的条目一起提交
-ui-grid-will-be-lost = { $nodes } 上的 { $entry } 将被覆盖：提案编号 { $ballot } 为槽位 { $slot } 选定了另一个值
+ui-grid-will-be-lost = { $nodes } 上{ $writes ->
+    [0] 的 { $entry }{ " " }
+   *[other] 保存的这份 { $entry }{ " " }
+  }将被覆盖：提案编号 { $ballot } 为槽位 { $slot } 选定了另一个值
 ui-grid-committed-lost = { $entry } 已在槽位 { $slot } 提交，却丢失了：被提案编号 { $ballot } 的 { $winner } 取代
 ui-cluster-api-server = API 服务器
 ui-cluster-response-ok = { $operation } ✓

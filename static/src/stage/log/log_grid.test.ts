@@ -187,7 +187,7 @@ describe.each(['raft', 'multipaxos'] as const)('%s', (protocol) => {
   });
 
   it.each([
-    ['x=7', '| x=7! (5 behind)', /^x=7 on s1 will be overwritten: .*2/],
+    ['x=7', '| x=7! (5 behind)', /^The copy of x=7 on s1 will be overwritten: .*2/],
     ['lease', '| lease! (5 behind)', /^(Slot|Entry) 2 on s1 will be overwritten/],
   ])('keeps %s in view if it will be overwritten', (entry, row, caption) => {
     const majority = 'a=1 b=2@2 c=3@2 d=4@2 e=5@2 f=6@2 |';
@@ -256,7 +256,7 @@ describe('Raft', () => {
     const state = cluster('raft', ['| lease x=7 y=8', 'no-op@2 |', 'no-op@2 |'], [2, 's2']);
     expect(drawn(state)[1]).toBe('| .! x=7! y=8!');
     expect(lossOf(state, logGrid(state, { room: ROOM }))).toBe(
-      'x=7, y=8 on s1 will be overwritten: entry 1 of term 2 is committed instead',
+      'The copies of x=7, y=8 on s1 will be overwritten: entry 1 of term 2 is committed instead',
     );
   });
 

@@ -116,6 +116,7 @@ export function lossOf(state: Entities, { log, lost }: LogGrid, claims: readonly
   const labels = userSlots.map((own) => entryLabel(state, log.copyOf(node, own)!.value));
   return ui('grid-will-be-lost', {
     entry: labels.length > 0 ? firstNames(labels) : slotsText(slots),
+    writes: labels.length,
     nodes: firstNames([...lost.keys()].filter(holdsAll)),
     slot: conflict,
     ballot: ballotText(log.decided(conflict)!.ballot),
