@@ -196,6 +196,7 @@ class LiveRun:
             **self.pace.meta(),
             "state": "failed" if self.error else "live",
             "resumes_on_demand": False,
+            "outdated": False,
             **self.condition(),
             "error": self.error,
             "viewers": self._sink.watched(self.run),

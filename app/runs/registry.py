@@ -406,6 +406,7 @@ class RunRegistry:
             "pace_changes": 0,
             "state": "failed" if stored.state == "failed" else "stored",
             "resumes_on_demand": self.resumes_on_demand(stored),
+            "outdated": stored.run in self._diverged and stored.core_version != self.engine.core_version,
             "rebuilding": None,
             "waiting": "",
             "error": stored.error,

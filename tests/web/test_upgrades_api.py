@@ -107,7 +107,8 @@ def test_diverging_stored_run_continues_in_a_branch(client: FlaskClient, origina
     assert client.post(f"/api/v1/runs/{run}/open").get_json()["error"]["code"] == "run-read-only"
     replayed = client.post(f"/api/v1/runs/{run}/branch", json={"at_seq": before["head_seq"]}).get_json()
     assert (replayed["not_reapplied"], value_in(client, replayed["run"])) == ([], "two")
-    assert client.get(f"/api/v1/runs/{run}").get_json() == before
+    assert not before["outdated"], "until it has been replayed, it may be identical"
+    assert client.get(f"/api/v1/runs/{run}").get_json() == before | {"outdated": True}
 
 
 @pytest.mark.slow

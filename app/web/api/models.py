@@ -123,6 +123,7 @@ class RunMeta(BaseModel):
     owner: the ID of the student whose sandbox it is, or "". A stored copy of the lecturer's may have "lecturer".
     replay_warnings: how many commands and objects did not carry over into this run; see `GET /runs/{run}/replay`.
     resumes_on_demand: it is stored as its file recorded it, and is replayed when it is played or sent a command.
+    outdated: an upgrade has made it read-only, because the new simulation version replays it differently.
     """
 
     run: str
@@ -147,6 +148,7 @@ class RunMeta(BaseModel):
     owner: str
     replay_warnings: int
     resumes_on_demand: bool = False
+    outdated: bool = False
     rebuilding: Rebuilding | None
     waiting: str
     error: str

@@ -130,6 +130,7 @@ export interface BranchedRun {
   omitted_secrets: readonly string[];
   origin: string;
   origin_code: string;
+  outdated?: boolean;
   owner: string;
   pace_changes: number;
   parent: string;
@@ -955,6 +956,7 @@ export interface ListedRun {
   now_us: number;
   origin: string;
   origin_code: string;
+  outdated?: boolean;
   owner: string;
   pace_changes: number;
   parent: string;
@@ -1295,6 +1297,7 @@ export interface OpenedRun {
   omitted_secrets: readonly string[];
   origin: string;
   origin_code: string;
+  outdated?: boolean;
   owner: string;
   pace_changes: number;
   parent: string;
@@ -2070,6 +2073,7 @@ export interface RunList {
  * owner: the ID of the student whose sandbox it is, or "". A stored copy of the lecturer's may have "lecturer".
  * replay_warnings: how many commands and objects did not carry over into this run; see `GET /runs/{run}/replay`.
  * resumes_on_demand: it is stored as its file recorded it, and is replayed when it is played or sent a command.
+ * outdated: an upgrade has made it read-only, because the new simulation version replays it differently.
  */
 export interface RunMeta {
   core_version: string;
@@ -2082,6 +2086,7 @@ export interface RunMeta {
   now_us: number;
   origin: string;
   origin_code: string;
+  outdated?: boolean;
   owner: string;
   pace_changes: number;
   parent: string;

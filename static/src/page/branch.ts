@@ -46,8 +46,14 @@ async function createBranch(app: AppState, playing: boolean): Promise<boolean> {
   let warnings = 0;
   const outcome = await app.navigate(async () => {
     if (session.preview !== null && !(await session.preview.hold())) return undefined;
-    const { run, replay_warnings = 0 } = await branchRun(session.meta!.run, at, Boolean(lesson?.model.talk));
-    warnings = replay_warnings;
+    const {
+      run,
+      replay_warnings = 0,
+      identical,
+    } = await branchRun(session.meta!.run, at, Boolean(lesson?.model.talk));
+    // The banner of an outdated run has already told a student that the past may differ.
+    warnings =
+      replay_warnings - Number(app.isStudent && session.meta!.outdated === true && identical === false);
     rememberOwnRun(run);
     if (playing) await playRun(run);
     return { run, lesson: lesson ? { ...lesson, mode: 'branch' } : null };

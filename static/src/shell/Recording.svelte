@@ -38,11 +38,11 @@ The banner for a recorded run, with the available actions.
 </script>
 
 <div class="recording" role="status">
-  <span>{ui(can('course') ? 'recording' : 'recording-enclosed')}</span>
+  <span>{ui(!can('course') ? 'recording-enclosed' : app.meta?.outdated ? 'recording-outdated' : 'recording')}</span>
   <button class="button small" onclick={() => playOrPause(app)}>{ui(playing ? 'recording-stop' : 'recording-play')}</button>
   {#if app.connection !== 'none' && app.offers.branches}<button class="button small" disabled={busy || !app.canCreate} onclick={resume}>{ui(busy ? 'recording-resuming' : 'recording-resume')}</button>{/if}
 </div>
 
 <style>
-  .recording { height: 36px; display: flex; align-items: center; justify-content: center; gap: 8px; font-size: var(--t-14); background: var(--raise); border-bottom: 1px solid var(--line); }
+  .recording { min-height: 36px; padding: 0 8px; display: flex; align-items: center; justify-content: center; gap: 8px; font-size: var(--t-14); background: var(--raise); border-bottom: 1px solid var(--line); }
 </style>

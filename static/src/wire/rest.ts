@@ -254,7 +254,7 @@ export const branchRun = (
   run: string,
   { us, lastSeq }: { us?: number; lastSeq: number },
   detour = false,
-): Promise<{ run: string; replay_warnings?: number }> =>
+): Promise<{ run: string; replay_warnings?: number; identical?: boolean | null }> =>
   postJson(`${runPath(run)}/branch`, {
     at_seq: lastSeq,
     ...(us !== undefined && { at_us: Math.floor(us) }),

@@ -1092,6 +1092,7 @@ ui-began = Started
 ui-verifying = verifying ...
 ui-runs-loading = Loading runs ...
 ui-recording = This run is a recording.
+ui-recording-outdated = Synod was upgraded, so this run is read-only. Resume to continue in a copy with the same actions. Its events may differ.
 ui-recording-enclosed = This file contains part of a run.
 ui-recording-play = Play
 ui-recording-stop = Stop

@@ -1001,6 +1001,7 @@ ui-began = 开始时间
 ui-verifying = 正在验证……
 ui-runs-loading = 正在加载运行列表……
 ui-recording = 这是录制的运行。
+ui-recording-outdated = Synod 已升级，此运行现在只能查看。点击“从这里继续”可在新分支中重做相同的操作并继续，事件可能有所不同。
 ui-recording-enclosed = 此文件包含一次运行的片段。
 ui-recording-play = 播放
 ui-recording-stop = 停止播放
