@@ -212,6 +212,8 @@ export class RunSession {
     const at = live ? 'live' : timeline.entry(seq)?.[1] === us ? { seq } : { us };
     // A keyframe after skipped frames has no metadata. That of the join would bring back an old speed.
     timeline.reset(reset, reset.meta ?? null, performance.now());
+    // A run that was joined during its rebuild is sent again, as a recording, if it replays differently.
+    if (reset.meta?.state === 'stored') this.meta = reset.meta;
     this.#joinedSeq = reset.head_seq ?? reset.seq;
     if (timeline.live)
       this.#app.navigator.dispatch({

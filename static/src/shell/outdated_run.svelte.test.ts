@@ -1,4 +1,5 @@
 import { expect, it, onTestFinished } from 'vitest';
+import { emptyKeyframe } from '../history/testing';
 import { ui } from '../i18n';
 import { branchHere } from '../page/branch';
 import { openPage, shown } from '../page/component.testing';
@@ -14,6 +15,13 @@ it.each([
   app.session.meta = { ...app.meta!, outdated };
   await show(Recording);
   expect(shown('.recording span')).toBe(ui(message));
+});
+
+it('becomes a recording when its rebuild fails while it is open', async () => {
+  const { app, server } = await openPage();
+  const meta = { ...app.meta!, state: 'stored', outdated: true };
+  server.emit('reset', { ...emptyKeyframe(), run: 'home', meta });
+  expect([app.stored, app.canAct, app.meta!.outdated]).toEqual([true, false, true]);
 });
 
 it.each([
