@@ -166,4 +166,5 @@ export const NARRATIVE_STORIES: Record<string, Story> = {
     steps: [[14, { type: 'set-rate', per_1000_s: 500 }]],
   },
   'a summary tells that no leader was elected': { settings: { 'network.loss_ppm': 950_000 }, steps: [[5]] },
+  'a run ends before its first election': { settings: { 'network.loss_ppm': 950_000 }, steps: [[0.6]] },
 };
