@@ -1,4 +1,6 @@
 /** What the Messages view draws of real runs. */
+import { render } from '@testing-library/svelte';
+import { flushSync } from 'svelte';
 import { describe, expect, it } from 'vitest';
 import { consensusLine } from '../stage/steps/line/consensus';
 import { taskLine } from '../stage/steps/line/task';
@@ -7,6 +9,8 @@ import { leaderOf } from '../model/health/leaders';
 import { Diagram } from '../details/messages/diagram.svelte';
 import { isRelated } from '../details/messages/messages';
 import { itemAt, sceneOf } from '../details/messages/scene';
+import SpaceTime from '../details/messages/SpaceTime.svelte';
+import { appContext } from '../page/app.svelte';
 import { ONE_TASK } from '../stage/workloads/commands';
 import type { Command } from '../wire/socket';
 import { SimulatedRun, useSimulator } from '../../checks/simulator.testing';
@@ -41,6 +45,16 @@ function draw({ app }: SimulatedRun, adjust: (diagram: Diagram) => unknown = () 
   const labels = scene.labels.flatMap(({ arrow, text }) => (arrow ? text : []));
   return { ...scene, content, subject, texts: labels, names: scene.lanes.map(({ id }) => id).join(' ') };
 }
+
+it('drops its step line when the user goes back to before the subject', async () => {
+  const { app, timeline } = await play('explore', [WRITE, 2]);
+  const { container } = render(SpaceTime, { context: appContext(app), props: {} });
+  expect(container.querySelector('.step-line')).not.toBeNull();
+  await timeline.seekUs(0);
+  app.update(performance.now() + 1_000);
+  flushSync();
+  expect(container.querySelector('.step-line')).toBeNull();
+});
 
 describe.each([
   ['explore', 'prepare', 'promise', 'accept'],

@@ -93,7 +93,9 @@ The foot of a card: the steps of one write, election or task with a sentence abo
   $effect(() => {
     if (slowedCommand !== undefined) root?.scrollIntoView({ block: 'nearest' });
   });
-  onDestroy(() => void slowMotion.show(app, of, null));
+  // When the line is destroyed, its parent may already have another subject, or none.
+  const card = untrack(() => of);
+  onDestroy(() => void slowMotion.show(app, card, null));
 </script>
 
 <div class="step-line" data-step-line={of} bind:this={root}>
