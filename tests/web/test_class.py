@@ -371,3 +371,25 @@ def test_student_resets_only_their_own_run(room):
     student = room.join()
     assert student.post(f"/runs/{room.run}/afresh?replace=true").status_code == 403
     student.paused(student.post(f"/runs/{student.sandbox()}/afresh?replace=true"))
+
+
+def test_reset_run_becomes_the_sandbox(room):
+    student = room.join()
+    first = student.sandbox()
+    second = student.paused(student.post(f"/runs/{first}/afresh?replace=true"))
+    assert student.sandbox() == student.get("/runs").json["default"] == second
+    assert student.client.delete(f"/api/v1/runs/{first}").status_code < 300
+    assert student.sandbox() == second
+
+
+def test_branch_becomes_the_sandbox_only_after_an_upgrade(room):
+    student = room.join()
+    first = student.sandbox()
+    branch = student.branch(first)
+    assert student.sandbox() == first
+    archive, version = room.synod.runs.archive, room.synod.runs.engine.core_version
+    archive.set_version(first, version, "b0")  # It has replayed identically, so it can continue.
+    assert student.sandbox() == first
+    archive.set_version(first, "b0", "")
+    student.branch(first)
+    assert student.sandbox() == branch

@@ -26,6 +26,7 @@ from app.history.classes import (
 from app.history.ownership import LECTURER
 from app.history.timestamps import utc_now
 from app.i18n import translate
+from app.runs.info import Origin
 from app.runs.registry import new_run_id
 from app.server.classes.answers import LessonQuestion, lesson_question, questions_of, require_options
 from app.server.classes.shown_runs import ShownRuns
@@ -339,9 +340,12 @@ class Classroom:
             raise RefusedError("poll-open" if self.withheld_from(student, run) else "not-your-run", 403)
 
     def home_of(self, student: str) -> str:
-        """Return the newest run that a student started from a scenario, or ""."""
-        runs = self._runs.archive.runs(owner=student)
-        return next((run.run for run in runs if not run.origin and run.state != "failed"), "")
+        """Return the newest run that a student started from a scenario, the run that has taken its place, or ""."""
+        home = None
+        for run in reversed(self._runs.archive.runs(owner=student)):
+            if run.state != "failed" and (not run.origin or _takes_place_of(run, home)):
+                home = run
+        return home.run if home else ""
 
     def open_sandbox(self, student: str) -> str:
         """Return a student's home run, creating it if necessary. Raises RefusedError or TooManyRunsError."""
@@ -453,3 +457,13 @@ class Classroom:
 
 def _hash(token: str) -> str:
     return hashlib.sha256(token.encode()).hexdigest()
+
+
+def _takes_place_of(run: StoredRun, home: StoredRun | None) -> bool:
+    """Return whether a run is the reset of a home run, which may be deleted, or continues it after an upgrade."""
+    origin = Origin.parse(run.origin)
+    if origin.code == "reset":
+        return home is None or origin.fields.get("replaces") == home.run
+    if home is None or origin.code != "branch" or origin.fields.get("run") != home.run:
+        return False
+    return (run.upgraded_from or run.core_version) not in (home.core_version, home.upgraded_from)

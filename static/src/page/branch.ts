@@ -4,6 +4,7 @@ import { branchRun, playRun, RequestError } from '../wire/rest';
 import { sideBySideLink } from './address';
 import type { AppState } from './app.svelte';
 import { dialogs } from './dialogs.svelte';
+import { ownCluster } from './own_cluster.svelte';
 import { rememberOwnRun } from './own_runs';
 
 /** A lesson's branch plays at the lesson's speed, but at least at this one. */
@@ -61,6 +62,7 @@ async function createBranch(app: AppState, playing: boolean): Promise<boolean> {
   if (outcome !== 'ready') return false;
   const { run, origin } = app.meta!;
   const parent = session.meta;
+  if (parent.outdated) ownCluster.move(parent.run, run);
   const link = { href: sideBySideLink(parent.run, run), text: ui('side-by-side-title') };
   // A lesson's text already says where the reader is.
   if (!lesson)
