@@ -449,3 +449,18 @@ def test_header_tells_the_shared_cluster_from_a_copy(page: Page, server: ServerP
     button(page, "ui-owner-action-copy").click()
     expect_owner(page, text("ui-owner-you"))
     pause(page, server)
+
+
+def test_notice_does_not_stretch_a_crowded_header(class_server: ServerProcess, open_page: Open) -> None:
+    lecturer_link, join_link = links(class_server)
+    ana, lecturer = join(open_page, join_link, "Ana Maria de la Cruz"), open_page(lecturer_link)
+    expect_owner(lecturer, text("audience-on-screen"))
+    sandbox = ana.request.post(urljoin(ana.url, "/api/v1/class/sandbox")).json()["run"]
+    ana.close()
+    resize(lecturer, 1366, 650)
+    lecturer.goto(urljoin(lecturer.url, f"/r/{sandbox}"))
+    height = box_of(lecturer.get_by_role("banner"))["height"]
+    lecturer.locator("footer").get_by_role("button", name=text("ui-transport-more"), exact=True).click()
+    lecturer.get_by_role("menuitem", name=text("ui-branch-here")).click()
+    expect(lecturer.get_by_role("link", name=text("ui-side-by-side-title"))).to_be_visible()
+    assert box_of(lecturer.get_by_role("banner"))["height"] == height

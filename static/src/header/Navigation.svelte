@@ -28,11 +28,13 @@ The header of every view: the destinations, the current run, and the switches fo
     children?: Snippet;
     /** Shown in the free middle of the header. */
     notices?: Snippet | undefined;
+    /** Called with the width of that free middle. */
+    onroom?: (width: number) => void;
     /** On a page outside the dashboard, the run from which the user came. Its links load their pages. */
     home?: string;
   }
 
-  let { current = 'explore', children, notices, home }: Props = $props();
+  let { current = 'explore', children, notices, onroom, home }: Props = $props();
   /** Five replicas, the first of which leads. */
   const LOGO = [
     [11, 3.5],
@@ -139,7 +141,7 @@ The header of every view: the destinations, the current run, and the switches fo
         {ui('class')}
       </button>{/if}
   </nav>
-  <div class="notices">{@render notices?.()}</div>
+  <div class="notices" bind:clientWidth={null, (width) => onroom?.(width ?? 0)}>{@render notices?.()}</div>
   {#if children}{@render children()}{:else}
     <div class="run-menu">
       {#if isAway}<a class="button small" href={ownCluster.url} onclick={inPlace(explore)}>

@@ -46,7 +46,10 @@ Details takes the place of the stage, and shows a challenge's goal below it.
   const lost = $derived(app.connection === 'lost');
   const view = $derived(openView(app));
   const roomy = new MediaQuery('min-width: 1280px');
-  const noticesInHeader = $derived(roomy.current);
+  /** In a class, the run's owner can take so much of the header that a notice would become a narrow column. */
+  const NOTICE_MIN_PX = 300;
+  let headerRoom = $state(Infinity);
+  const noticesInHeader = $derived(roomy.current && (!app.access?.in_class || headerRoom >= NOTICE_MIN_PX));
   const current = new CurrentStatus(app);
   /** A step's rule can need the room of the events. */
   const hasActivity = $derived(
@@ -65,7 +68,7 @@ Details takes the place of the stage, and shows a challenge's goal below it.
 {#snippet activity()}<Activity {current} />{/snippet}
 
 <div class={['overview', { lost }]}>
-  <Navigation notices={noticesInHeader ? notices : undefined} />
+  <Navigation notices={noticesInHeader ? notices : undefined} onroom={(width) => (headerRoom = width)} />
   <div class="banner">
     {#if lost}<Disconnected />{:else if app.stallReason !== ''}<p role="status">
         {app.stallReason}
