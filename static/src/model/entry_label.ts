@@ -5,14 +5,13 @@ import { isBackgroundPod } from './pod_colours';
 import { list, number, text, type Entities } from './state';
 import { podId, taskName } from './task_names';
 
-/** The room for a cell's label, in widths of an average letter. */
-const WIDTH = 8;
+/** The room for a name in a cell and in a sentence, in widths of an average letter. */
+const [CELL_WIDTH, SENTENCE_WIDTH] = [8, 16];
 const [NARROW, WIDE, DOUBLE] = [/[ fijlrt1:./-]/g, /[A-Zmw]/g, /[\p{Script=Han}→…]/gu];
 
 const countOf = (text: string, pattern: RegExp): number => text.match(pattern)?.length ?? 0;
-const fits = (text: string): boolean =>
-  text.length - 0.45 * countOf(text, NARROW) + 0.3 * countOf(text, WIDE) + 0.85 * countOf(text, DOUBLE) <=
-  WIDTH;
+const widthOf = (text: string): number =>
+  text.length - 0.45 * countOf(text, NARROW) + 0.3 * countOf(text, WIDE) + 0.85 * countOf(text, DOUBLE);
 
 const WRITES: ReadonlySet<unknown> = new Set(['put', 'cas', 'del', 'append']);
 /** The other commands that only a user gives. */
@@ -98,7 +97,7 @@ function namesOf(state: Entities, command: readonly unknown[]): string[] {
 }
 
 /** Name an entry after its command about `pod`, or else after the user's command, a placement, a new pod or its first command. */
-export function entryLabel(state: Entities, value: readonly unknown[], pod = ''): string {
+export function entryLabel(state: Entities, value: readonly unknown[], pod = '', room = CELL_WIDTH): string {
   const own = value.find(
     (label) => pod !== '' && list(label).some((field) => podId(String(field)) === podId(pod)),
   );
@@ -112,8 +111,12 @@ export function entryLabel(state: Entities, value: readonly unknown[], pod = '')
   const names = namesOf(state, command);
   // A command without a name of its own would not say that it is about the pod.
   if (own && names.length === 1) names.unshift(`${names[0]} ${taskName(state, podId(pod))}`);
-  return names.find(fits) ?? names.at(-1)!;
+  return names.find((name) => widthOf(name) <= room) ?? names.at(-1)!;
 }
+
+/** Name an entry in a sentence, which has room for a longer key and value. */
+export const entryName = (state: Entities, value: readonly unknown[]): string =>
+  entryLabel(state, value, '', SENTENCE_WIDTH);
 
 /** Describe all the commands that an entry lists. */
 export const entryText = (value: readonly unknown[]): string =>

@@ -188,6 +188,7 @@ describe.each(['raft', 'multipaxos'] as const)('%s', (protocol) => {
 
   it.each([
     ['x=7', '| x=7! (5 behind)', /^The copy of x=7 on s1 will be overwritten: .*2/],
+    ['city=Tromso', '| city=…so! (5 behind)', /^The copy of city=Tromso on s1 will be overwritten/],
     ['lease', '| lease! (5 behind)', /^(Slot|Entry) 2 on s1 will be overwritten/],
   ])('keeps %s in view if it will be overwritten', (entry, row, caption) => {
     const majority = 'a=1 b=2@2 c=3@2 d=4@2 e=5@2 f=6@2 |';

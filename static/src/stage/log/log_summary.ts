@@ -3,7 +3,7 @@ import { ballotText, firstNames, formatMessage, instantText, listText, ui } from
 import { winnersOf } from '../../model/health/leaders';
 import { healthOf } from '../../model/health';
 import { isManual, type Entities } from '../../model/state';
-import { entryLabel, entryText, isUserEntry } from '../../model/entry_label';
+import { entryName, entryText, isUserEntry } from '../../model/entry_label';
 import { commitOf, isSameValue, ReplicatedLog } from '../../model/replicated_log';
 import { ballotName } from '../../model/terms';
 import type { Cell, LogGrid } from './log_grid';
@@ -72,7 +72,7 @@ export function progressOf(
   // Every entry passes through this state while its votes return to the leader.
   const isInTransit = health.leader !== '' && !isManual(state) && !commitOf(state, slot);
   const isNamed = byLabel && isUserEntry(state, copy.value);
-  const count = { slot, votes, needed, entry: isNamed ? entryLabel(state, copy.value) : slotsText([slot]) };
+  const count = { slot, votes, needed, entry: isNamed ? entryName(state, copy.value) : slotsText([slot]) };
   return {
     text: !isCommitted
       ? votes < needed
@@ -99,7 +99,7 @@ export function lossOf(state: Entities, { log, lost }: LogGrid, claims: readonly
     const decided = log.decided(claim.slot);
     // The evidence has the ballot of the leader that committed the entry, which may not be the entry's own.
     if (decided === undefined || isSameValue(claim, decided)) continue;
-    const [entry, winner] = [entryLabel(state, claim.value), entryLabel(state, decided.value)];
+    const [entry, winner] = [entryName(state, claim.value), entryName(state, decided.value)];
     return ui('grid-committed-lost', { slot: claim.slot, entry, winner, ballot: ballotText(decided.ballot) });
   }
   const [node, slot] = [...lost][0] ?? [];
@@ -113,7 +113,7 @@ export function lossOf(state: Entities, { log, lost }: LogGrid, claims: readonly
     });
   // In Raft, the conflict may be in an earlier slot.
   const conflict = log.decided(slot) === undefined ? log.lostSlots(node)[0]! : slot;
-  const labels = userSlots.map((own) => entryLabel(state, log.copyOf(node, own)!.value));
+  const labels = userSlots.map((own) => entryName(state, log.copyOf(node, own)!.value));
   return ui('grid-will-be-lost', {
     entry: labels.length > 0 ? firstNames(labels) : slotsText(slots),
     writes: labels.length,
