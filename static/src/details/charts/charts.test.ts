@@ -110,6 +110,7 @@ group('a chart', () => {
       { kind: 'no-leader', from_us: 0, to_us: null },
     ] as Episode[];
     expect(notesOf(series, chartOf('writes')!)).toEqual([{ from: S, to: 2 * S, text: 'outage' }]);
+    expect(notesOf(series, chartOf('requests.default/web')!)).toEqual([]);
     expect(notesOf(series, { name: 'tasks', scope: '', metrics: ['tasks', 'unready'] }, episodes)).toEqual([
       { from: S, to: series.to_us, text: 'Stalled rollout' },
     ]);

@@ -7,7 +7,7 @@ import type { Action, Episode } from '../../model/report';
 import { actionText } from '../../model/report/text';
 import type { Mark, Note, Span, Trace } from '../../widgets/chart/types';
 import type { Series } from '../../wire/series';
-import { chartText, nameOf, titleOf, unitOf, valueText, type ChartSpec } from './catalog';
+import { chartText, nameOf, scopeKindsOf, titleOf, unitOf, valueText, type ChartSpec } from './catalog';
 
 /** One metric of a chart, as its legend lists it. */
 export interface Line {
@@ -162,6 +162,8 @@ function podNotes({ from_us, to_us }: Series, episodes: readonly Episode[]): Not
 export function notesOf(series: Series, chart: ChartSpec, episodes: readonly Episode[] = []): Note[] {
   const outages = series.spans.filter(({ kind }) => kind === 'outage');
   if (chart.metrics.includes('unready')) return podNotes(series, episodes);
+  // A Service keeps serving while the store has an outage.
+  if (scopeKindsOf(nameOf(chart.metrics[0]!)).includes('service')) return [];
   if (unitOf(chart) === 'rate')
     return outages.map(({ from_us, to_us }) => ({ from: from_us, to: to_us, text: chartText('outage') }));
   const values = series.metrics[chart.metrics[0]!]?.values ?? [];
