@@ -308,14 +308,9 @@ class Member[L: Leadership](ABC):
         if leader is None or not leader.elected:
             return []
         if leader.check_us <= at.now_us:
-            period_us = self.settings.election_us_min
-            # Until a winner is ready, its replies may be as slow as the messages that raised its patience.
-            spare_us = (self.election.patience - 1) * period_us
-            if not self.has_lost_quorum(at, leader):
-                leader.checked_us = at.now_us
-            elif at.now_us > leader.checked_us + spare_us:
+            if self.has_lost_quorum(at, leader):
                 return self.step_down(at, "no-quorum")
-            leader.check_us = at.now_us + period_us
+            leader.checked_us, leader.check_us = at.now_us, at.now_us + self.settings.election_us_min
         return self._set_quorum_timer(at, leader)
 
     # Clients

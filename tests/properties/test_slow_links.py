@@ -84,15 +84,6 @@ def test_message_that_outlasts_the_election_timeout_gets_through(
         assert run.now_s < deadline_s
 
 
-@pytest.mark.parametrize(("story", "seed"), [(many_open_slots, 3), (large_batch, 34)])
-def test_winner_with_a_doubled_timeout_waits_for_its_quorum(story, seed):
-    run = started("multipaxos", seed, pre_vote=False, check_quorum=True, batch_us=5_000)
-    leader = run.health.leader
-    story(run, leader, *[node for node in REPLICAS if node != leader])
-    run.advance(ATTEMPTS_MAX * WORK_S / 1.5)
-    assert is_answered(run)
-
-
 @seeds
 @protocols
 def test_retries_do_not_keep_a_clients_link_full(protocol, seed):
