@@ -79,9 +79,30 @@ def test_message_that_outlasts_the_election_timeout_gets_through(
     run = started(protocol, seed, pre_vote=pre_vote, check_quorum=check_quorum, batch_us=5_000)
     leader = run.health.leader
     story(run, leader, *[node for node in REPLICAS if node != leader])
-    deadline_s = run.now_s + ATTEMPTS_MAX * WORK_S
+    # Check-quorum deposes each winner while its entries are on the link, and the next winner sends them again.
+    attempts = ATTEMPTS_MAX * (2 if check_quorum and not pre_vote and protocol == "multipaxos" else 1)
+    deadline_s = run.now_s + attempts * WORK_S
     while not is_answered(run):
         assert run.now_s < deadline_s
+
+
+@protocols
+def test_deaf_winner_steps_down_in_time_however_far_its_timeout_has_doubled(protocol):
+    run = started(protocol, 2, pre_vote=False)
+    old = run.health.leader
+    one, other = (node for node in REPLICAS if node != old)
+    run.do("kill-node", node=old)
+    run.do("delay-link", src=one, dst=other, both=True, delay_us=2_000_000)
+    elections = len(run.entries_of("leader-elected"))
+    while len(run.entries_of("leader-elected")) == elections:
+        run.advance("100ms")
+        assert run.now_s < 200
+    winner = run.entries_of("leader-elected")[-1].event.node
+    run.do("heal-network")
+    run.do("restart-node", node=old)
+    run.do("isolate-node", node=winner, way="deaf")
+    run.advance(3)
+    assert run.health.leader not in ("", None, winner)
 
 
 @seeds
