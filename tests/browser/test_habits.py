@@ -135,7 +135,8 @@ def test_random_use_breaks_nothing_and_a_reload_shows_the_same(new_page, dedicat
                 # A page names its moment only once it is still.
                 states = ["settled"] if place[-1] else ["settled", "playing"]
                 assert read_when(page, PLACE, *states) == place, (page.url, done)
-            done.append(act(page, rng))
+            if number < 39:  # Closing a page can hang while an action is loading another document.
+                done.append(act(page, rng))
         except Error as error:
             # An action may have loaded another document.
             if "context was destroyed" not in str(error):
