@@ -816,6 +816,22 @@ export const REGRESSIONS: Record<string, Regression> = {
       [1, { type: 'get-key', client: 'w2', key: 'x' }],
     ],
   },
+  'a stalled leader is deposed before any client is answered': {
+    ...raft(5, 90923),
+    topics: ['status'],
+    reaches: 'episode-former-leader-stalled',
+    steps: [
+      [14, TRAFFIC],
+      [3, { type: 'set-rate', per_1000_s: 300 }],
+      [0, ...on('kill', 's1')],
+      [10, { type: 'corrupt-link', corrupt_ppm: 300_000, src: '', dst: 's3', both: true }],
+      [0, { type: 'transfer-leadership', node: 's2' }],
+      [10, ...on('kill', 's4')],
+      [10, { type: 'drift-clock', node: 'c6', drift_ppm: 10_000 }],
+      [1, { type: 'drop-message', message: 2304 }],
+      [12, { ...TASK, duration_ms: 10_000 }],
+    ],
+  },
   'a leader is killed at the instant at which its disk fails': {
     ...paxos(3, 90196),
     topics: ['narratives'],

@@ -19,6 +19,7 @@ episode-name-no-leader = No leader
 episode-election-loop = A broken link keeps causing elections, { $count } in a row
 episode-name-election-loop = Repeated elections
 episode-leader-stalled = The leader { $leader } answers no client
+episode-former-leader-stalled = No client has been answered since { $leader } stalled as the leader
 episode-name-leader-stalled = Stalled leader
 episode-clients-cut-off = { $affected } cannot reach the leader
 episode-name-clients-cut-off = Clients cut off

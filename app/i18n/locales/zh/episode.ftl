@@ -17,6 +17,7 @@ episode-name-no-leader = 没有领导者
 episode-election-loop = 中断的链路反复引发选举，已连续 { $count } 次
 episode-name-election-loop = 反复选举
 episode-leader-stalled = 领导者 { $leader } 不应答任何客户端
+episode-former-leader-stalled = 自 { $leader } 在担任领导者期间停滞以来，没有客户端得到应答
 episode-name-leader-stalled = 领导者停滞
 episode-clients-cut-off = { $affected } 无法连接领导者
 episode-name-clients-cut-off = 客户端被隔离

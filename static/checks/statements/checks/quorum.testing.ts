@@ -152,6 +152,8 @@ const lastApplied = (log: LogReading): number =>
   Math.max(...log.members.map((node) => log.get('memory', node).applied ?? 0));
 
 export const QUORUM_CHECKS: Checks = {
+  'episode-former-leader-stalled': ({ leader }, log, { data }) =>
+    leader !== log.leader && isUnansweredSince(log, data.episode.from_us),
   'grid-has-votes': ({ slot, votes, members }, log) => {
     const ballots = log.members.flatMap((node) => log.get('vote', `${slot}/${node}`).ballot?.join() ?? []);
     const isCount = ballots.some((ballot) => ballots.filter((other) => other === ballot).length === votes);

@@ -1,5 +1,6 @@
 /** Episodes in words, without a full stop, as in app/world/report/text.py. */
 import { formatMessage, type FieldsOf, type Section } from '../../i18n';
+import { leaderOf } from '../health/leaders';
 import { list, type Entities } from '../state';
 import { taskName } from '../task_names';
 import { isOngoing, type Action, type Episode } from '.';
@@ -17,7 +18,8 @@ export const costText = (name: string, count: number | string): string =>
   message(`cost-${name.replaceAll('_', '-')}`, { count });
 
 /** Say what went wrong and how. With `state`, pods are named as on the stage. */
-export function episodeTitle({ kind, reason, details, affected }: Episode, state?: Entities): string {
+export function episodeTitle(episode: Episode, state?: Entities): string {
+  const { kind, reason, details, affected } = episode;
   const nameOf = (id: string): string =>
     state && id.startsWith('Pod/')
       ? `Pod ${taskName(state, id.slice(4))}`
@@ -25,7 +27,10 @@ export function episodeTitle({ kind, reason, details, affected }: Episode, state
   const tasks = list(details.tasks);
   const names = tasks.length > 0 ? [message('tasks', { tasks, count: tasks.length })] : affected.map(nameOf);
   const fields = { ...details, affected: names, named: tasks.length };
-  const what = message(kind, fields);
+  // A stall lasts until a client is answered, so it can outlast its leader.
+  const isDeposed =
+    kind === 'leader-stalled' && isOngoing(episode) && state && leaderOf(state) !== details.leader;
+  const what = message(isDeposed ? `former-${kind}` : kind, fields);
   if (reason === '') return what;
   const how = formatMessage(kind === 'requests-failing' ? 'request' : 'episode', `reason-${reason}`, fields);
   return message('title', { what, how });
