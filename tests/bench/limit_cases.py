@@ -58,7 +58,7 @@ class Client:
     def view(self) -> None:
         """Open the run as the dashboard does."""
         viewer = RawViewer(self.server.port, self.run)
-        while b"reset" not in viewer.socket.recv()[:100]:
+        while b"reset" not in viewer.socket.recv_data()[1][:100]:  # Keep-alive packets are text.
             pass
         viewer.socket.close()
 
