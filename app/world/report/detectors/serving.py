@@ -76,9 +76,8 @@ class Serving(Detector):
             before = selectors.pop(signal.name, {})
             if selector:
                 selectors[signal.name] = selector
-            for pod in context.inventory.pods.values():
-                if pod.ready and any(one and one.items() <= pod.labels.items() for one in (before, selector)):
-                    self._update(context, pod)
+            for pod in (*_ready_pods(context, before), *_ready_pods(context, selector)):
+                self._update(context, pod)
             if service and not service.serving:
                 service.reduced_by = service.changed_by
 
@@ -143,3 +142,13 @@ class Serving(Detector):
         return context.causes.separation(
             context.cluster, self._sources(context, services)[0], node, self.clients
         )
+
+
+def _ready_pods(context: Context, selector: dict[str, str]) -> list[Pod]:
+    """Return the ready pods that a selector matches."""
+    if not selector:
+        return []
+    # An import creates hundreds of Services in one entry, and testing one label first is much faster.
+    key, value = next(iter(selector.items()))
+    candidates = [pod for pod in context.inventory.pods.values() if pod.labels.get(key) == value]
+    return [pod for pod in candidates if pod.ready and selector.items() <= pod.labels.items()]
