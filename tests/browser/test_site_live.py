@@ -193,7 +193,7 @@ def test_a_servers_link_opens_with_the_same_digest(
     assert last_digest(share(running)[1]) == last_digest(original)
     go_to(running, "ui-runs")
     running.get_by_role("searchbox").fill("classroom, a leader was elected")
-    expect(running.get_by_role("link", name="became the leader")).to_be_visible()
+    expect(running.locator(".match").get_by_role("link", name="became the leader")).to_be_visible()
 
 
 @pytest.mark.patient
