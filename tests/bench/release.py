@@ -17,7 +17,7 @@ from typing import NamedTuple
 
 from app import ROOT
 
-RELEASE = "078250f3"
+RELEASE = "0edf9801"
 ROUNDS = 3
 RATIO_MAX = 1.2
 
