@@ -11,6 +11,7 @@ from enum import Enum
 from typing import Any, TypeVar
 
 from flask import Flask, Response, current_app, g, request
+from werkzeug import Request
 from werkzeug.wrappers import Response as BaseResponse
 
 from app.history.ownership import NO_STUDENT, creator
@@ -28,6 +29,8 @@ View = TypeVar("View", bound=Callable[..., Any])
 
 UNCHECKED_PATHS = ("/static/", "/api/docs", "/k8s/")
 """Assets and API documentation are public. The Kubernetes endpoint authorises its own requests."""
+VISITOR_TOKEN = "synod.visitor_token"
+"""The WSGI environ key of the token for which a server without tokens has admitted a request that is not direct."""
 MONITORING_PATH = "/metrics"
 """It has no run's content, so a monitoring system can read it with the watch token also in a class."""
 
@@ -56,6 +59,11 @@ driver_only = _requires(Permission.DRIVE)
 
 
 def request_token() -> str | None:
+    """Return the current request's token."""
+    return token_in(request)
+
+
+def token_in(request: Request) -> str | None:
     """Return the token from the Authorization header, the query string or the cookie."""
     header = request.headers.get("Authorization", "")
     if header.startswith("Bearer "):

@@ -4,13 +4,15 @@ from __future__ import annotations
 
 import ipaddress
 from collections.abc import Iterable
+from typing import TYPE_CHECKING
 from urllib.parse import unquote, urlsplit
 
 from flask import current_app, redirect, request
 from werkzeug.middleware.proxy_fix import ProxyFix
 from werkzeug.wrappers import Response
 
-from app.web.guard import Environ, StartResponse, Wsgi
+if TYPE_CHECKING:  # The static site uses this module, and cannot import the guard.
+    from app.web.guard import Environ, StartResponse, Wsgi
 
 
 class Proxies:

@@ -6,9 +6,8 @@ import sys
 from collections.abc import Iterable
 
 from app.history.database import DatabaseError
-from app.i18n import translate
 from app.server.service import Synod
-from app.web.guard import Environ, StartResponse, Wsgi, reject
+from app.web.guard import Environ, StartResponse, Wsgi, rejection
 from app.web.token_links import print_token_links
 from app.world.scenario import ScenarioError
 
@@ -31,12 +30,9 @@ class LazyStartup:
             except (DatabaseError, ScenarioError) as error:
                 # Print the error instead of returning it, because it names the database.
                 print(error, file=sys.stderr, flush=True)
-                message = translate("error-cannot-start")
-                return reject(start_response, "503 Service Unavailable", "not-ready", message)
+                return rejection(environ, 503, "not-ready", "error-cannot-start")(environ, start_response)
             if self._synod.ready:
                 print_token_links(self._synod.settings, "", self._synod.settings.generated_roles)
             elif environ.get("PATH_INFO") not in HEALTH_PATHS:
-                return reject(
-                    start_response, "503 Service Unavailable", "not-ready", translate("error-stopping")
-                )
+                return rejection(environ, 503, "not-ready", "error-stopping")(environ, start_response)
         return self._inner(environ, start_response)

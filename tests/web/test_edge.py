@@ -68,7 +68,8 @@ def test_host_and_origin_checks_apply_to_sockets(client: FlaskClient) -> None:
 )
 def test_server_without_tokens_rejects_forwarded_requests(client: FlaskClient, path: str) -> None:
     response = client.get(path, headers={"X-Forwarded-For": "192.0.2.7"})
-    assert (response.status_code, response.json["error"]["code"]) == (403, "not-direct")
+    assert response.status_code == 403
+    assert "only the account that started it" in response.text
 
 
 def test_every_response_has_security_headers(client: FlaskClient) -> None:

@@ -2,16 +2,19 @@
 
 from __future__ import annotations
 
+import os
 import re
 import sqlite3
 import subprocess
 import sys
 from contextlib import closing
+from http.client import HTTPConnection
 from pathlib import Path
 
 import pytest
 from socketio.exceptions import ConnectionError as NoConnection
 
+from app.web.accounts import NOBODY
 from tests.patience import eventually
 from tests.streaming.viewers import ViewerClient
 from tests.support.server import ROOT, ApiError, ServerProcess
@@ -120,6 +123,31 @@ def test_reachable_server_prints_tokens_and_requires_them(
             with pytest.raises(ApiError) as rejected:
                 server.request("DELETE", f"/api/v1/runs/none?token={token}")
             assert rejected.value.status == status
+    finally:
+        server.kill()
+
+
+@pytest.mark.skipif(sys.platform != "linux" or os.geteuid() != 0, reason="only root can give a socket away")
+@pytest.mark.parametrize(
+    "command",
+    [["synod", "--port", "{port}"], [*FLASK, "{port}"], [*GUNICORN, "127.0.0.1:{port}", "wsgi:app"]],
+    ids=lambda command: command[0],
+)
+def test_another_account_needs_the_printed_token(tmp_path: Path, command: list[str]) -> None:
+    server = Hosted(tmp_path, *command)
+    server.start()
+
+    def status_for(uid: int, query: str = "") -> int:
+        with closing(HTTPConnection(server.url.removeprefix("http://"))) as connection:
+            connection.connect()
+            os.fchown(connection.sock.fileno(), uid, -1)
+            connection.request("GET", f"/api/v1/runs{query}")
+            return connection.getresponse().status
+
+    try:
+        assert (status_for(0), status_for(NOBODY)) == (200, 403)
+        (query,) = re.findall(rf"{server.url}/(\?token=\S+)", server.log.read_text())
+        assert status_for(NOBODY, query) == 200
     finally:
         server.kill()
 

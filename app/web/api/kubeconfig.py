@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from typing import Any
 
-from flask import Response, jsonify
+from flask import Response, jsonify, request
 from pydantic import BaseModel
 
-from app.kubeapi.http.access import SEPARATOR, address_of
+from app.kubeapi.http.access import SEPARATOR, address_of, secret_of
 from app.kubeapi.kubeconfig import kubeconfig
 from app.server.service import Synod
-from app.web.access import role, student, watchers
+from app.web.access import VISITOR_TOKEN, role, student, watchers
 from app.web.api import blueprint
 from app.web.api.models import RunPath
 from app.web.proxies import public_root
@@ -38,6 +38,8 @@ def kubeconfig_api(synod: Synod) -> Any:
         run = synod.runs.stored(path.run).run
         if caller := student():
             address = run + SEPARATOR + synod.classroom.kubernetes_secret(caller, run)
+        elif token := request.environ.get(VISITOR_TOKEN):
+            address = run + SEPARATOR + secret_of(token, run)
         else:
             address = address_of(synod.kubernetes, run, role())
         server = f"{public_root()}k8s/{address}"

@@ -411,7 +411,8 @@ error-gunicorn-preload = Each gunicorn worker must load Synod itself. Remove --p
 error-gunicorn-workers = Synod runs in one process, but gunicorn has { $count } workers. Start it with -k gevent --workers 1.
 error-gunicorn-sync = This gunicorn worker handles one request at a time, and an open dashboard would block it. Start gunicorn with -k gevent.
 error-gunicorn-threads = Each open dashboard occupies one of { $count } threads. Use -k gevent to avoid this.
-error-not-direct = Without tokens, Synod answers only direct requests from its own machine. Behind a proxy, restart it with SYNOD_URL set to the address in the browser, and open the link that it prints.
+error-not-direct = This server answers only the account that started it, directly on its own machine. Its terminal now shows a link with a token: open that link, or set SYNOD_TOKEN to its token. To publish Synod behind a proxy, restart it with SYNOD_URL set to the address in the browser.
+error-visitor-link = Synod rejected a request from another account or through a proxy. If that was you, open this link, which gives full access: { $link }
 
 error-cannot-start = Synod cannot start. See the server log for details.
 error-stopping = Synod is stopping.

@@ -417,7 +417,8 @@ error-gunicorn-preload = 每个 gunicorn 工作进程必须自行加载 Synod，
 error-gunicorn-workers = Synod 只能在一个进程中运行，而 gunicorn 有 { $count } 个工作进程。请使用 -k gevent --workers 1 启动。
 error-gunicorn-sync = 这种 gunicorn 工作进程一次只能处理一个请求，打开的仪表板会一直占用它。请使用 -k gevent 启动。
 error-gunicorn-threads = 每个打开的仪表板会占用 { $count } 个线程中的一个。使用 -k gevent 可以避免。
-error-not-direct = 没有令牌时，Synod 只响应来自本机的直接请求。如果使用代理，请把 SYNOD_URL 设为浏览器中的地址，重启 Synod，再打开它输出的链接。
+error-not-direct = 此服务器只响应启动它的账户在本机发出的直接请求。它的终端现在显示了一个带令牌的链接：请打开该链接，或把 SYNOD_TOKEN 设为其中的令牌。要通过代理发布 Synod，请把 SYNOD_URL 设为浏览器中的地址，然后重启。
+error-visitor-link = Synod 拒绝了一个来自其他账户或经过代理的请求。如果是你本人，请打开这个链接，它拥有全部权限：{ $link }
 
 error-cannot-start = Synod 无法启动，详情见服务器日志。
 error-stopping = Synod 正在停止。
