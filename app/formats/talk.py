@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from typing import Annotated, Any, Literal
 
 import msgspec
 from msgspec import UNSET, Meta, Struct, UnsetType
 from msgspec.structs import replace
 
-from app.formats.images import MissingImageError, check_images
+from app.formats.images import MissingImageError, check_images, file_size
 from app.i18n import translate
 from app.i18n.validation import validation_message
 
@@ -241,16 +242,26 @@ class Talk(Struct, frozen=True, forbid_unknown_fields=True):
         return self.last_us + 1
 
     @property
-    def image_bytes(self) -> int:
-        """The space that its pictures take."""
-        return sum(map(len, (self.images or {}).values()))
+    def image_ids(self) -> list[str]:
+        """The IDs of the pictures that its steps show."""
+        return [step.image.id for step in self.steps if step.image]
+
+    def image_bytes(self, stored: Mapping[str, int] | None = None) -> int:
+        """Return the size of the pictures that its steps show. Raises MissingImageError.
+
+        stored: by ID, the sizes of pictures that it need not include.
+        """
+        sizes = {**(stored or {}), **{name: file_size(url) for name, url in (self.images or {}).items()}}
+        if missing := [name for name in self.image_ids if name not in sizes]:
+            raise MissingImageError(translate("error-talk-image-missing", name=missing[0]))
+        return sum(sizes[name] for name in set(self.image_ids))
 
     def without_unused_images(self) -> Talk:
-        """Return it with only the pictures of its steps. Raises MissingImageError."""
-        images, names = self.images or {}, [step.image.id for step in self.steps if step.image]
-        if missing := [name for name in names if name not in images]:
-            raise MissingImageError(translate("error-talk-image-missing", name=missing[0]))
-        return replace(self, images={name: images[name] for name in names} or UNSET)
+        """Return it with only the pictures of its steps."""
+        images = self.images or {}
+        return replace(
+            self, images={name: images[name] for name in self.image_ids if name in images} or UNSET
+        )
 
     def as_written(self) -> Talk:
         """Return it without the results of checking its steps."""
@@ -261,8 +272,11 @@ class Talk(Struct, frozen=True, forbid_unknown_fields=True):
         return replace(self, steps=[replace(step, notes="") for step in self.steps])
 
 
-def parse_talk(plain: Any, until_us: int) -> Talk:
-    """Validate a talk about a run that ends at `until_us`. Raises ValueError, with a message for the user."""
+def parse_talk(plain: Any, until_us: int, stored_images: Mapping[str, int] | None = None) -> Talk:
+    """Validate a talk about a run that ends at `until_us`. Raises ValueError, with a message for the user.
+
+    stored_images: by ID, the sizes of pictures that it need not include.
+    """
     try:
         talk = msgspec.convert(plain, Talk)
         msgspec.json.encode(talk)
@@ -288,7 +302,7 @@ def parse_talk(plain: Any, until_us: int) -> Talk:
         for text in step.comparison.texts() if step.comparison else ():
             _check_length(f"steps[{index}].comparison", text, NOTES_MAX)
     talk = talk.without_unused_images()
-    check_images(talk.images or {})
+    check_images(talk.images or {}, talk.image_bytes(stored_images))
     return talk
 
 

@@ -30,6 +30,7 @@ from app.history.models import (
     RunTalk,
     SeriesSeconds,
     Summary,
+    TalkImage,
     Verdict,
 )
 
@@ -134,7 +135,7 @@ def mark_deleted(connection: Connection, run: str) -> None:
     # Clearing `opened_at` makes any remaining recorder see that it no longer owns the run.
     cleared = dict.fromkeys(("name", "origin", "change", "early_roles", "opened_at"), "")
     connection.execute(update(Run).where(Run.run == run).values(state=GONE, **cleared))
-    for table in (Replay, Summary, RunTalk, RunNote):
+    for table in (Replay, Summary, RunTalk, TalkImage, RunNote):
         connection.execute(delete(table).where(table.run == run))
 
 

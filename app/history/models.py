@@ -382,13 +382,24 @@ class SeriesMinute(Base):
 
 
 class RunTalk(Base):
-    """data: an `app.formats.talk.Talk` as JSON, or "" once it has been deleted."""
+    """data: an `app.formats.talk.Talk` without its pictures, as JSON, or "" once it has been deleted."""
 
     __tablename__ = "talk"
 
     run: Mapped[str] = mapped_column(ForeignKey("run.run", ondelete="CASCADE"), primary_key=True)
     revision: Mapped[int] = mapped_column(BigInteger)
     data: Mapped[str] = mapped_column(Text)
+
+
+class TalkImage(Base):
+    """A picture on a slide of the run's talk. image: its ID in that talk. data: its file."""
+
+    __tablename__ = "talk_image"
+
+    run: Mapped[str] = mapped_column(ForeignKey("run.run", ondelete="CASCADE"), primary_key=True)
+    image: Mapped[str] = mapped_column(String(64), primary_key=True)
+    media_type: Mapped[str] = mapped_column(String(16))
+    data: Mapped[bytes] = mapped_column(LargeBinary)
 
 
 class RunNote(Base):

@@ -30,7 +30,7 @@ LESSON_TITLES = {
 def redirect_to_recording(run: str) -> BaseResponse | None:
     """Redirect an embedded talk to its recording. The embeds of 1.4.0 name its source run."""
     synod, query = current_app.extensions["synod"], request.args.to_dict()
-    recording = synod.talks.store.get(run).run if "step" in query and synod.ready else ""
+    recording = synod.talks.store.holder(run) if "step" in query and synod.ready else ""
     if recording in ("", run):
         return None
     if synod.classroom.embed_scope(token := query.get("token")) == run:

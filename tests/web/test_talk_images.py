@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
+from unittest.mock import Mock
 
 import pytest
 
@@ -68,6 +69,34 @@ def test_save_sends_only_new_pictures_and_deletes_unused_ones(api: Server, run: 
     assert api(f"GET {path}")["talk"]["images"] == {"b": JPEG}
     assert api(f"PUT {path}", revision=2, talk=talk_with("a"))["error"]["code"] == "talk-changed"
     assert api(f"PUT {path}", revision=3, talk=talk_with("a"))["error"]["code"] == "talk-invalid"
+
+
+def test_save_can_replace_only_a_picture(api: Server, run: str) -> None:
+    path = f"/runs/{run}/talk"
+    assert api(f"PUT {path}", revision=1, talk=talk_with("a", a=PNG))["revision"] == 1
+    assert api(f"PUT {path}", revision=1, talk=talk_with("a", a=JPEG))["revision"] == 2
+    assert api(f"GET {path}")["talk"]["images"] == {"a": JPEG}
+
+
+def test_only_a_request_that_returns_pictures_reads_them(
+    api: Server, run: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("app.history.talks.to_data_url", read := Mock(return_value=PNG))
+    for path in ("/runs", "/runs?search=pictures", "/talks", f"/runs/{run}"):
+        assert run in str(api(f"GET {path}"))
+    assert api(f"PUT /runs/{run}/talk", revision=1, talk=talk_with("a") | {"title": "New"})["revision"] == 2
+    read.assert_not_called()
+    api(f"GET /runs/{run}/talk")
+    read.assert_called_once()
+
+
+@pytest.mark.parametrize("deletes_run", [False, True])
+def test_pictures_are_deleted_with_their_talk(api: Server, run: str, deletes_run: bool) -> None:
+    if deletes_run:
+        api.synod.runs.archive.delete(run)
+    else:
+        api(f"PUT /runs/{run}/talk", revision=1, talk=None)
+    assert api.synod.talks.store.image_sizes(run) == {}
 
 
 @pytest.mark.slow

@@ -155,7 +155,7 @@ class ShownRuns:
         """Show the runs of a built-in experiment, unless the lecturer has withdrawn one or added private text to it."""
         talks = Talks(self._runs.database)
         for stored in self._runs.archive.get_many(runs):
-            has_text = stored.name or talks.get(stored.run).talk
+            has_text = stored.name or talks.outline(stored.run)
             if self._is_withdrawn(stored.run) or (has_text and stored.run not in self):
                 return False
         for run in runs:
@@ -168,7 +168,7 @@ class ShownRuns:
         Called in the run loop, or before it starts.
         """
         runs, former = self._runs, self._runs.registry.default
-        is_used = runs.archive.first_command(former, -1) or Talks(runs.database).get(former).talk
+        is_used = runs.archive.first_command(former, -1) or Talks(runs.database).outline(former)
         if self._is_withdrawn(former) or (is_used and former not in self):
             runs.registry.retire(former)
             scenario, seed = runs.settings.scenario, runs.settings.seed

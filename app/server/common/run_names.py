@@ -41,7 +41,7 @@ def default_name(archive: Archive, run: StoredRun, first_commands: Mapping[str, 
 
 
 def _plain_name(archive: Archive, run: StoredRun, first_commands: Mapping[str, Any] | None) -> str:
-    if is_talk(run.origin) and (talk := Talks(archive.database).get(run.run).talk):
+    if is_talk(run.origin) and (talk := Talks(archive.database).outline(run.run)):
         titles = talk.title if isinstance(talk.title, dict) else {"en": talk.title}
         return (
             titles.get(current_locale()) or next(iter(titles.values()), "") or translate("ui-demo-untitled")

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from typing import Any
 
 import msgspec
@@ -13,9 +14,11 @@ from app.orchestration.api.secrets import may_hold_secret
 from app.world.registry import decode_command
 
 
-def parse_talk_with_actions(plain: Any, until_us: int) -> Talk:
+def parse_talk_with_actions(
+    plain: Any, until_us: int, stored_images: Mapping[str, int] | None = None
+) -> Talk:
     """Like `parse_talk`. Each action must also be a command without a Secret value, because a talk is shared whole."""
-    talk = parse_talk(plain, until_us)
+    talk = parse_talk(plain, until_us, stored_images)
     for index, step in enumerate(talk.steps):
         for number, action in enumerate(step.actions or ()):
             field = f"steps[{index}].actions[{number}]"

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import logging
+from collections.abc import Collection, Mapping
 from contextvars import Context, copy_context
 from functools import partial
 from typing import Any, TypeVar
@@ -48,11 +49,10 @@ SNAPSHOT_ENTRIES, SNAPSHOTS_MAX = 10_000, 20
 """A step gets a snapshot unless there is one within this many entries. A long talk spaces them further apart."""
 
 
-def _with_stored_images(plain: Any, stored: Talk | None) -> Any:
-    """Add the pictures of the stored talk to its next version, which need not repeat them."""
-    if stored and stored.images and isinstance(plain, dict) and isinstance(plain.get("images", {}), dict):
-        return plain | {"images": stored.images | plain.get("images", {})}
-    return plain
+def _included_images(plain: Any) -> Collection[str]:
+    """Return the IDs of the pictures in a talk that is yet to be validated."""
+    images = plain.get("images") if isinstance(plain, dict) else None
+    return images if isinstance(images, dict) else ()
 
 
 class TalkService:
@@ -79,40 +79,49 @@ class TalkService:
         )
 
     def _save(self, run: str, plain: Any, revision: int, source: str) -> Task[StoredTalk]:
-        current = self.store.get(run)
+        current = self.store.get(run, _included_images(plain))
         holder = self._runs.stored(current.run or run)
         if is_recording(holder.origin):
             raise RefusedError("talk-on-recording", 409)
         other = self._archive.get(source or field_of(holder.origin, "source"))
         source = other.run if other and other.owner == holder.owner else ""
-        plain, is_stale = _with_stored_images(plain, current.talk), revision != current.revision
-        talk = None if plain is None else self._parse(plain, holder.run, source, is_stale=is_stale)
+        sizes, is_stale = self.store.image_sizes(holder.run), revision != current.revision
+        talk = (
+            None if plain is None else self._parse(plain, holder.run, source, sizes=sizes, is_stale=is_stale)
+        )
         if talk == current.talk:
             return current
         if is_stale:
             raise RefusedError("talk-changed", 409)
         creator.set(Creator(holder.owner))
+        added_bytes = talk.image_bytes(sizes) - sum(sizes.values()) if talk else 0
         if talk and not current.talk and is_talk(holder.origin):
-            self._require_room(holder.bytes + talk.image_bytes, 1)
-        elif talk and current.talk and talk.image_bytes > current.talk.image_bytes:
-            self._require_room(talk.image_bytes - current.talk.image_bytes)
+            self._require_room(holder.bytes + added_bytes, 1)
+        elif current.talk and added_bytes > 0:
+            self._require_room(added_bytes)
         if talk and not (is_talk(holder.origin) and (yield from self._extend(holder, talk, source))):
             if is_talk((stored := self._runs.flush_run(run)).origin):
                 raise RefusedError("talk-outside-recording", 409)
-            return (
-                yield from self._record(stored, self._parse(plain, run), revision + 1, replaces=current.run)
-            )
+            earlier = self.store.get(run).talk
+            images = ((earlier and earlier.images) or {}) | (talk.images or {})
+            talk = self._parse(plain | {"images": images}, run)
+            return (yield from self._record(stored, talk, revision + 1, replaces=current.run))
         if self.store.put(holder.run, talk, revision) is None:
             raise RefusedError("talk-changed", 409)
         return StoredTalk(revision + 1, talk, holder.run)
 
-    def _parse(self, plain: Any, *runs: str, is_stale: bool = False) -> Talk:
-        """is_stale: it was edited from an earlier revision, whose pictures may have been removed since."""
+    def _parse(
+        self, plain: Any, *runs: str, sizes: Mapping[str, int] | None = None, is_stale: bool = False
+    ) -> Talk:
+        """Validate a talk about these runs. sizes: those of its stored pictures, which it need not include.
+
+        is_stale: it was edited from an earlier revision, whose pictures may have been removed since.
+        """
         until_us = max(
             (self._runs.meta(one.run)["now_us"] for one in self._archive.get_many(runs)), default=0
         )
         try:
-            return parse_talk_with_actions(plain, until_us)
+            return parse_talk_with_actions(plain, until_us, sizes)
         except ValueError as error:
             if is_stale and isinstance(error, MissingImageError):
                 raise RefusedError("talk-changed", 409) from None
@@ -166,7 +175,7 @@ class TalkService:
         )
         if limited:
             size = excerpt_bytes(self._runs.database, source.run, first_seq, last_seq)
-            self._require_room(size + talk.image_bytes, 0 if replaces else 1)
+            self._require_room(size + talk.image_bytes(), 0 if replaces else 1)
             self._replays.expire_detours()
         try:
             if talk.first_us < self.start_us(source.run):
@@ -179,7 +188,7 @@ class TalkService:
                 self._copy_snapshot(source.run, run, talk)
             if limited and not replaces:
                 size = excerpt_bytes(self._runs.database, run, self._first_seq(run, talk), 1 << 62)
-                self._require_room(size + talk.image_bytes)
+                self._require_room(size + talk.image_bytes())
             self.store.publish(run, talk, revision, replaces)
         except Exception:
             self._runs.call_in_loop(lambda: self._runs.registry.discard(run), run=run)
@@ -313,7 +322,7 @@ class TalkService:
     def _publish_recorded(self, run: str, script: Script, talk: Talk) -> Task[None]:
         """Add the talk to the recording from its file. The steps need no check, because nothing was replayed."""
         if script.origin.code == "talk":
-            self._require_room(excerpt_bytes(self._runs.database, run, 0, 1 << 62) + talk.image_bytes, 1)
+            self._require_room(excerpt_bytes(self._runs.database, run, 0, 1 << 62) + talk.image_bytes(), 1)
             self.store.publish(run, talk, 1, replaces="")
         else:
             yield from self._record(self._runs.stored(run), talk, 1)
