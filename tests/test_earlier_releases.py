@@ -85,3 +85,26 @@ def test_released_database_and_files_still_work(release: Path, tmp_path: Path) -
 def test_class_of_a_release_still_works(release: Path, tmp_path: Path) -> None:
     with serving(release, tmp_path / "server", class_mode=True) as url:
         run_check(tmp_path, release.parent / "classes.py", url, release)
+
+
+@pytest.mark.slow
+@pytest.mark.postgres
+@pytest.mark.parametrize("release", releases_with("class.json")[-1:], indirect=True)
+def test_class_of_the_last_release_moves_to_postgresql(
+    release: Path, tmp_path: Path, postgres_url: str
+) -> None:
+    token = json.loads((release / "class.json").read_bytes())["lecturer"]
+    settings = {
+        "CLASS_MODE": "1",
+        "DATABASE_URL": postgres_url,
+        "TOKEN_DRIVE": token,
+        "LESSONS": release / "lessons",
+    }
+    server = ServerProcess(tmp_path, {f"SYNOD_{name}": str(value) for name, value in settings.items()})
+    server.start()
+    try:
+        target = "--server", server.url, "--token", token
+        run_check(tmp_path, "-m", "synod", "runs", "open", release / "synod.sqlite.gz", *target)
+        run_check(tmp_path, release.parent / "classes.py", server.url, release)
+    finally:
+        server.stop()

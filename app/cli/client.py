@@ -114,7 +114,7 @@ class Server:
         from urllib3 import Retry
         from urllib3.exceptions import HTTPError
 
-        headers = self._headers() | {"Accept": accept}
+        headers = self._headers() | {"Accept": accept} | content.pop("headers", {})
         # Follow redirects, but never send a request twice.
         retries = Retry(connect=0, read=0, other=0, redirect=REDIRECTS_MAX, respect_retry_after_header=False)
         url = f"{self.url.rstrip('/')}/api/v1{path}"

@@ -34,35 +34,51 @@ RESULT_FIELDS = (
 @force_json_option
 @server_options
 def open_file(server: Server, file: str) -> None:
-    """Open a .synod file, or every run in a SQLite database."""
-    from app.history.importer import is_database, runs_in
-    from app.history.run_file import FILE_BYTES_MAX, RunFileError
-    from app.server.files.run_file import save_with_secrets
+    """Open a .synod file, or import a SQLite database."""
+    from app.history.importer import is_database
+    from app.history.run_file import FILE_BYTES_MAX
 
-    if not is_database(Path(file)):
+    if is_database(Path(file)):
+        import_database(server, Path(file))
+    else:
         open_run_file(server, read_text(file, FILE_BYTES_MAX))
-        return
-    skipped = 0
+
+
+def import_database(server: Server, file: Path) -> None:
+    from app.history.importer import committed_state
+    from app.history.run_file import RunFileError
+
+    server.timeout_s = None  # The server migrates the database before it responds.
     try:
-        with runs_in(Path(file), file, save_with_secrets) as runs:
-            for run, read_run in runs.items():
-                try:
-                    open_run_file(server, read_run())
-                except (RunFileError, RejectedError) as error:
-                    skipped += 1
-                    warn(translate("cli-open-skipped", run=run, reason=str(error)))
+        with committed_state(file) as copy, copy.open("rb") as body:
+            headers = {"Content-Length": str(copy.stat().st_size)}
+            started = server.request("POST", "/openings/database", body=body, headers=headers)
     except RunFileError as error:
         raise CliError(str(error)) from None
-    if skipped:
-        raise CliError(translate("cli-open-incomplete", skipped=skipped, total=len(runs)))
+    result = wait_for_import(server, started)
+    for run, report in result["reports"].items():
+        print_result(
+            _summary({"run": run} | report), lambda opened: translate("cli-run-imported", run=opened["run"])
+        )
+    for part, reason in result["left_out"].items():
+        warn(translate("ui-file-left-out", run=part, why=reason))
+    if result["opened"]:
+        warn(sentence(translate("ui-file-opened", sentence=result["sentence"])))
+    if result["state"] != "done" and not result["left_out"]:
+        raise FailureError(translate("cli-open-stopped"))
+    if result["left_out"]:
+        raise CliError(translate("cli-open-incomplete"))
+
+
+def _summary(result: dict[str, Any]) -> dict[str, Any]:
+    return {name: result[name] for name in RESULT_FIELDS if name in result and result[name] != []}
 
 
 def open_run_file(server: Server, text: str) -> None:
     result = wait_for_import(server, server.request("POST", "/openings", json={"file": text}))
     if result["state"] != "done":
         raise RejectedError(result["sentence"])
-    summary = {name: result[name] for name in RESULT_FIELDS if name in result and result[name] != []}
-    print_result(summary, lambda opened: translate("cli-run-started", run=opened["run"]))
+    print_result(_summary(result), lambda opened: translate("cli-run-started", run=opened["run"]))
     warn(translate("cli-in-run", run=result["run"], message=sentence(result["sentence"])))
     print_warnings(result)
 

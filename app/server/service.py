@@ -65,10 +65,12 @@ class Synod:
         self.kubernetes = Kubernetes(runs)
         self.replays = Replays(runs, jobs, self.kubernetes)
         self.clusters = ClusterService(runs, jobs, processes, self.replays)
-        self.imports = ImportService(runs, self.replays, jobs, self.clusters)
         self.lessons = LessonService(runs, processes)
         self.demos = DemoRecordings(runs, processes)
         self.classroom = Classroom(runs, self.lessons, jobs)
+        self.imports = ImportService(
+            runs, self.replays, jobs, self.clusters, self.classroom.replace_classes, self._convert_imported
+        )
         self.exercises = Exercises(runs, processes, self.lessons, self.classroom.record_exercise)
         self.challenges = Challenges(runs, processes, self.replays)
         self.attempts = AttemptRecorder(runs, self.classroom, self.challenges)
@@ -142,6 +144,11 @@ class Synod:
         self.tested_changes = TestedChanges(self.runs, self.remedies, self.repetitions)
         self.run_comparisons = RunComparisons(self.runs, jobs, processes, self.repetitions)
         self.curve = Scalability(Measurements(database), version, jobs, processes)
+
+    def _convert_imported(self) -> None:
+        if self.ready:  # Otherwise the next start does it.
+            name_earlier_sides(self.runs, self.repetitions.links)
+            self.talks.finish_recordings()
 
     def watch_process(self) -> None:
         """Start logging stalls and limiting garbage collection pauses. Only for a gevent process that serves Synod."""

@@ -14,7 +14,6 @@ from app.orchestration.custom import patterns, validation
 from app.orchestration.manifests import DOCUMENTS_MAX, MANIFEST_MAX, config_data, incoming, schemas
 from app.orchestration.store import events, objects
 from app.scenarios import document, production_trace, yaml_text
-from app.server.files import imports
 from app.server.runs import replays
 from app.simulation import cpu
 from app.teaching.audience import people, session
@@ -75,7 +74,6 @@ LIMITS = {
     "Recording in a file, states or chunks": recording.PARTS_MAX,
     "Recording in a file, decompressed bytes": recording.UNPACKED_BYTES_MAX,
     "Recording in a file, decompressed bytes of one state or chunk": recording.PART_BYTES_MAX,
-    "Uploaded database, decompressed bytes": imports.DATABASE_BYTES_MAX,
     "Steps of a followed write, election or task": reading.STEPS_MAX,
     "Participants in an audience session": session.PEOPLE_MAX,
     "Length of a participant's name": people.NAME_MAX,

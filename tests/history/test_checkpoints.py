@@ -6,7 +6,6 @@ import math
 import sqlite3
 import subprocess
 import sys
-import uuid
 from contextlib import ExitStack, closing
 from pathlib import Path
 from types import SimpleNamespace
@@ -105,21 +104,10 @@ def test_main_file_of_a_server_gets_the_latest_runs(
         assert runs_in_main_file(file) == ["today"]
 
 
-def test_import_of_a_database_in_use_is_not_affected_by_its_checkpoints(
-    database: Database, archive: Archive, file: Path, monkeypatch
-) -> None:
+def test_import_of_a_database_in_use_has_its_latest_commits(archive: Archive, file: Path) -> None:
     archive.create("today", "classroom", "{}", 1, "core")
-    with database.writing() as connection:
-        connection.exec_driver_sql("UPDATE run SET head_seq = 0")
-
-    def write(_seconds: float) -> None:
-        database.checkpoint()
-        archive.create(uuid.uuid4().hex[:8], "classroom", "{}", 1, "core")
-
-    monkeypatch.setattr(importer, "time", SimpleNamespace(sleep=write))
-    monkeypatch.setattr(importer, "COPY_BYTES", 1 << 30)
-    with importer.runs_in(file, file.name, lambda _, stored: stored.run) as runs:
-        assert list(runs) == ["today"]
+    with importer.committed_state(file) as copy:
+        assert runs_in_main_file(copy) == ["today"]
 
 
 def test_cleanup_waits_for_an_unfinished_query(database: Database, archive: Archive, file: Path) -> None:

@@ -9,8 +9,6 @@ import pytest
 
 from app.formats.note import Note
 from app.formats.talk import Talk, TalkStep
-from app.history.importer import runs_in
-from app.server.files.run_file import save_with_secrets
 from app.teaching.drafts.notes import add_notes
 from app.teaching.drafts.story import QUIET_US, Draft
 from tests.patience import eventually
@@ -122,13 +120,11 @@ def test_offline_page_has_notes_only_on_request(room, include):
 
 
 @pytest.mark.slow
-def test_notes_outlive_a_restart_and_move_with_their_database(tmp_path):
+def test_notes_outlive_a_restart(tmp_path):
     with Class(tmp_path) as room:
         run = annotate(room.lecturer, room.run)
     with Class(tmp_path) as room:
         assert notes_of(room.lecturer, run) == NOTES
-    with runs_in(tmp_path / "web.sqlite", "old", save_with_secrets) as files:
-        assert json.loads(files[run]())["notes"] == NOTES
 
 
 @pytest.mark.slow

@@ -230,10 +230,6 @@ def test_run_of_another_release_beyond_the_limit_is_not_copied_as_a_replay(
     monkeypatch.setattr(recording, "ENTRIES_MAX", 100)
     assert api(f"GET /runs/{run}/file")["error"]["code"] == "run-not-saved"
     assert "omitted_recording" not in api(f"GET /runs/{run}/file?include_recording=false")
-    started = api.client.post("/api/v1/openings/database", data=kept.database.read_bytes())
-    imported = wait_for_import(api.client, started)
-    assert "exceeds the limit on entries (100)" in imported["left_out"][kept.run_file["run"]]
-    assert all(report["recorded"] for report in imported["reports"].values())
 
 
 def test_trimmed_run_and_its_branch_keep_what_they_have(api: Server) -> None:

@@ -5,8 +5,6 @@ from __future__ import annotations
 import gzip
 import json
 import random
-import sqlite3
-from contextlib import closing
 from functools import partial
 from pathlib import Path
 from typing import Any
@@ -16,7 +14,6 @@ from flask import Flask
 from flask.testing import FlaskClient
 
 from app import create_app
-from app.history.files import file_of
 from app.server.common.errors import RefusedError
 from tests.patience import eventually
 from tests.scenarios.small_clusters import as_text, deployment, node
@@ -223,52 +220,6 @@ def test_cancelled_import_leaves_no_run(client: FlaskClient, run: str) -> None:
     assert client.get("/api/v1/openings/nothing").status_code == 404
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize("encode", [bytes, gzip.compress], ids=["plain", "gzipped"])
-def test_all_runs_of_a_database_are_opened(
-    client: FlaskClient, run: str, encode: Any, tmp_path: Path
-) -> None:
-    file = saved(client, run)
-    own = file_of(client.application.extensions["synod"].runs.database.url)
-    assert own is not None
-    with sqlite3.connect(own) as source, sqlite3.connect(tmp_path / "copy.sqlite") as copy:
-        source.backup(copy)
-    final = wait_for_import(
-        client, client.post("/api/v1/openings/database", data=encode((tmp_path / "copy.sqlite").read_bytes()))
-    )
-    assert (final["state"], final["opened"], final["recorded"]) == ("done", final["runs"], True)
-    assert file["digests"] == saved(client, final["run"])["digests"]
-
-
-def modify_database(copy: Path, *statements: str) -> bytes:
-    with closing(sqlite3.connect(copy)) as target:
-        for statement in ("PRAGMA journal_mode = DELETE", *statements):
-            target.execute(statement)
-        target.commit()
-    return copy.read_bytes()
-
-
-def test_invalid_run_does_not_block_the_rest_of_a_database_import(
-    client: FlaskClient, run: str, tmp_path: Path
-) -> None:
-    own, copy = file_of(client.application.extensions["synod"].runs.database.url), tmp_path / "copy.sqlite"
-    assert own is not None
-    saved(client, run)
-    with closing(sqlite3.connect(own)) as source, closing(sqlite3.connect(copy)) as target:
-        source.backup(target)
-        query = "SELECT run FROM run WHERE head_seq >= 0 AND bytes < 1000000 ORDER BY created_at LIMIT 2"
-        older, newer = (name for (name,) in target.execute(query))
-    only = f"DELETE FROM run WHERE run NOT IN ('{older}', '{newer}')"
-    data = modify_database(copy, only, f"UPDATE run SET scenario_text = '{{}}' WHERE run = '{older}'")
-    final = wait_for_import(client, client.post("/api/v1/openings/database", data=data))
-    assert (final["state"], final["opened"], list(final["left_out"])) == ("done", 1, [older])
-    assert final["left_out"][older].startswith("Invalid scenario: Object missing required field `name`.")
-    data = modify_database(copy, "UPDATE run SET scenario_text = '{}'")
-    final = wait_for_import(client, client.post("/api/v1/openings/database", data=data))
-    assert (final["state"], final["opened"], set(final["left_out"])) == ("failed", 0, {older, newer})
-    assert final["sentence"] == final["left_out"][older]
-
-
 def test_import_result_is_translated(client: FlaskClient, run: str) -> None:
     file, headers = saved(client, run), {"Accept-Language": "zh"}
     result = client.post("/api/v1/files", json={"file": json.dumps(file)}, headers=headers).get_json()
@@ -296,7 +247,10 @@ def test_import_result_is_translated(client: FlaskClient, run: str) -> None:
     ],
     ids=["nothing", "truncated", "damaged", "truncated archive", "too large when decompressed"],
 )
-def test_invalid_database_file_is_rejected(client: FlaskClient, data: bytes, message: str) -> None:
+def test_invalid_database_file_is_rejected(
+    client: FlaskClient, data: bytes, message: str, monkeypatch
+) -> None:
+    monkeypatch.setattr("app.server.files.database_import.RETENTION_FACTOR", 0)
     response = client.post("/api/v1/openings/database", data=data)
     assert (response.status_code, response.get_json()["error"]["sentence"]) == (422, message)
 

@@ -6,7 +6,7 @@ import hashlib
 import hmac
 import secrets
 import threading
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from contextlib import suppress
 from functools import partial
 from typing import Protocol
@@ -115,13 +115,15 @@ class Classroom:
             if (last := self.store.get()) and (default := runs.archive.default_run()):
                 ShownRuns(runs, self.store, last.number).withdraw(default.run)
             return
-        self._current = self.store.get() or self._create(1, secrets.token_urlsafe(18))
-        self._students = {student.student: student for student in self.store.students(self._current.number)}
-        self.shown = ShownRuns(runs, self.store, self._current.number)
-        exercises = self.store.exercises(self._current.number)
-        self._solved = {(row.student, row.lesson, row.step): row.solved for row in exercises}
+        self._serve(self.store.get() or self._create(1, secrets.token_urlsafe(18)))
         if not runs.settings.token_drive:
-            runs.settings = runs.settings.model_copy(update={"token_drive": self._current.lecturer_token})
+            runs.settings = runs.settings.model_copy(update={"token_drive": self.current.lecturer_token})
+
+    def _serve(self, current: StoredClass) -> None:
+        self._students = {student.student: student for student in self.store.students(current.number)}
+        self._current, self.shown = current, ShownRuns(self._runs, self.store, current.number)
+        exercises = self.store.exercises(current.number)
+        self._solved = {(row.student, row.lesson, row.step): row.solved for row in exercises}
 
     @property
     def current(self) -> StoredClass:
@@ -141,9 +143,21 @@ class Classroom:
         Their data is kept, except for unfinished imports.
         """
         with self._lock:
-            self._current = self._create(self.current.number + 1, self.current.lecturer_token)
-            self._students, self._solved = {}, {}
-            self.shown = ShownRuns(self._runs, self.store, self._current.number)
+            self._serve(self._create(self.current.number + 1, self.current.lecturer_token))
+        self._dismiss_earlier_class()
+
+    def replace_classes(self, store_classes: Callable[[str], None]) -> None:
+        """Call a function that stores classes with this server's lecturer's token, and serve the last of them."""
+        with self._lock:
+            before = self.store.get()
+            store_classes(before.lecturer_token if before else secrets.token_urlsafe(18))
+            if not self.enabled or (current := self.store.get()) is None:
+                return
+            self._serve(current)
+        if before and before.join_code != current.join_code:
+            self._dismiss_earlier_class()
+
+    def _dismiss_earlier_class(self) -> None:
         runs = self._runs
         embedded = runs.archive.get_many(list({viewer.scope for viewer in list(runs.hub.viewers.values())}))
         runs.call_in_loop(partial(runs.hub.dismiss_students, {run.run for run in embedded if run.owner}))

@@ -1,22 +1,18 @@
-"""Import in the background, with progress: a saved run, all runs of a database, or a dump of a real cluster."""
+"""Import in the background, with progress: a saved run, a database, or a dump of a real cluster."""
 
 from __future__ import annotations
 
-import tempfile
-from collections.abc import Callable, Mapping
-from contextlib import ExitStack
+from collections.abc import Callable, Iterator
+from contextlib import ExitStack, contextmanager
 from functools import partial
-from pathlib import Path
 from typing import IO, Any
 
 import msgspec
 
 from app.experiments.workers.tasks import Task
-from app.history.importer import COPY_BYTES, PAUSE_S, is_database, runs_in
+from app.history.importer import uploaded_archive
 from app.history.ownership import creator
-from app.history.run_file import RunFileError
 from app.history.talks import Talks
-from app.i18n import translate
 from app.runs.info import code_of, is_talk
 from app.runs.registry import new_run_id
 from app.runs.report import ReplayReport
@@ -25,13 +21,13 @@ from app.server.common.permissions import read_only
 from app.server.common.scripts import Script
 from app.server.control import RunControl
 from app.server.files.cluster_import import ClusterRun, ClusterService
-from app.server.files.run_file import parse_script, save_with_secrets
+from app.server.files.database_import import DatabaseImport, ReplaceClasses, database_bytes_max
+from app.server.files.run_file import parse_script
 from app.server.jobs.job import ALL_PPM, IMPORT, Job, JobStoppedError, ServerStoppingError, report_to_job
 from app.server.jobs.service import Jobs
 from app.server.runs.replays import OnProgress, Replays
 from app.vocabulary.errors import SynodError
 
-DATABASE_BYTES_MAX = 200_000_000
 Step = Callable[[OnProgress], Task[dict[str, Any]]]
 """Replays one run, and returns its metadata."""
 
@@ -42,7 +38,8 @@ class RunImport(msgspec.Struct):
     opening: the import's ID. For a single file it is also the new run's ID, so it can be found after a restart.
     run: the latest imported run. reports: the replay reports of all imported runs, by new ID.
     error: the error of the first run that failed.
-    left_out: for a database, each run that could not be replayed, and why.
+    left_out: for a database, why a run, its "results" or its "class" could not be copied.
+    students: for a database, how many its classes have.
     cluster: for a cluster dump, its report.
     """
 
@@ -56,12 +53,30 @@ class RunImport(msgspec.Struct):
     reports: dict[str, ReplayReport] = msgspec.field(default_factory=dict)
     left_out: dict[str, str] = msgspec.field(default_factory=dict)
     cluster: ClusterRun | None = None
+    is_database: bool = False
+    students: int = 0
+
+    def add(self, run: str, report: ReplayReport) -> None:
+        self.reports[run] = report
+        self.run, self.opened = run, self.opened + 1
 
 
 class ImportService:
-    """The imports of this server. Only the resulting runs are persisted."""
+    """The imports of this server. Only the resulting runs are persisted.
 
-    def __init__(self, runs: RunControl, replays: Replays, jobs: Jobs, clusters: ClusterService) -> None:
+    after_database: does for the imported runs of an earlier release what a server does when it starts.
+    """
+
+    def __init__(
+        self,
+        runs: RunControl,
+        replays: Replays,
+        jobs: Jobs,
+        clusters: ClusterService,
+        replace_classes: ReplaceClasses,
+        after_database: Callable[[], None],
+    ) -> None:
+        self._replace_classes, self._after_database = replace_classes, after_database
         self._runs, self._replays, self._jobs, self._clusters = runs, replays, jobs, clusters
 
     def begin_file(self, text: str) -> RunImport:
@@ -69,7 +84,7 @@ class ImportService:
         script, run = parse_script(text, self._runs.engine), new_run_id()
         if script.talk and (known := self._opened_before(script)):
             return self._recover(known)
-        return self._begin(RunImport(run, 1), {"": partial(self._replays.replay, script, run)})
+        return self._begin(RunImport(run, 1), partial(self._replays.replay, script, run))
 
     def _opened_before(self, script: Script) -> str:
         """Return the unedited result of opening the same talk. Otherwise every visit to a link would keep a copy."""
@@ -83,20 +98,33 @@ class ImportService:
         return ""
 
     def begin_database(self, upload: IO[bytes]) -> RunImport:
-        """Start importing all runs of an SQLite database, oldest first. Raises RunFileError or RefusedError."""
+        """Start importing an SQLite database, its oldest run first. Raises RunFileError or RefusedError."""
         with ExitStack() as resources:
-            file = Path(resources.enter_context(tempfile.TemporaryDirectory())) / "upload"
-            with file.open("wb") as target:
-                while part := upload.read(COPY_BYTES):
-                    target.write(part)
-                    self._runs.host.sleep(PAUSE_S)
-            if not is_database(file):
-                raise RunFileError(translate("error-not-sqlite"))
-            texts = resources.enter_context(
-                runs_in(file, translate("error-this-file"), save_with_secrets, DATABASE_BYTES_MAX)
-            )
-            steps = {run: partial(self._replay, text) for run, text in texts.items()}
-            return self._begin(RunImport(new_run_id(), len(steps)), steps, resources)
+            bytes_max = database_bytes_max(self._runs.settings.retain_bytes)
+            work = DatabaseImport(self._runs, resources.enter_context(uploaded_archive(upload, bytes_max)))
+            opening = RunImport(new_run_id(), len(work.transfer.runs), is_database=True)
+            with self._jobs.lock:
+                self._jobs.require_room(IMPORT, "")
+                task = self._copy_database(opening, work, resources.pop_all())
+                self._jobs.start(IMPORT, opening.opening, opening, task, _copy_state)
+        return opening
+
+    def _copy_database(self, opening: RunImport, work: DatabaseImport, resources: ExitStack) -> Task[None]:
+        """A part that fails does not stop the others."""
+        with resources:
+            resources.callback(self._after_database)
+            resources.callback(work.transfer.close)
+            for number, original in enumerate(work.transfer.runs):
+                with _leaving_out(opening, original):
+                    run = yield from work.copy_run(original)
+                    opening.add(run, ReplayReport(recorded=True))
+                _advance(opening, number, ALL_PPM)
+            with _leaving_out(opening, "results"):
+                yield from work.copy_results()
+            with _leaving_out(opening, "class"):
+                if students := work.transfer.count_students():
+                    self._replace_classes(work.transfer.copy_classes)
+                    opening.students = students
 
     def begin_cluster(self, text: str, base: str, seed: int) -> RunImport:
         """Start importing a cluster dump. base: the scenario that supplies all other settings. Raises RefusedError."""
@@ -106,10 +134,7 @@ class ImportService:
             opening.cluster = cluster = yield from self._clusters.restore(text, base, seed, on_progress)
             return {"run": cluster.run}
 
-        return self._begin(opening, {"": restore})
-
-    def _replay(self, text: Callable[[], str], on_progress: OnProgress) -> Task[dict[str, Any]]:
-        return self._replays.replay(parse_script(text(), self._runs.engine), on_progress=on_progress)
+        return self._begin(opening, restore)
 
     def get(self, opening: str) -> RunImport:
         """Return an import. A student sees only their own. Raises RefusedError."""
@@ -134,7 +159,7 @@ class ImportService:
         if read_only.get():
             # Following a replay can reopen its run.
             return RunImport(run, 1)
-        return self._begin(RunImport(run, 1), {"": partial(replays.follow, run)}, owner=stored.owner)
+        return self._begin(RunImport(run, 1), partial(replays.follow, run), owner=stored.owner)
 
     def stop(self, opening: str) -> RunImport:
         """Stop an import and keep the runs that are complete. Raises RefusedError."""
@@ -144,36 +169,34 @@ class ImportService:
             found.state = "stopped"
         return found
 
-    def _begin(
-        self,
-        opening: RunImport,
-        steps: Mapping[str, Step],
-        resources: ExitStack | None = None,
-        owner: str = "",
-    ) -> RunImport:
-        """Start the job, which takes over `resources`. Raises RefusedError."""
+    def _begin(self, opening: RunImport, step: Step, owner: str = "") -> RunImport:
+        """Start the job that imports one run. Raises RefusedError."""
         student = owner or creator.get().student
         with self._jobs.lock:
             self._jobs.require_room(IMPORT, student)
-            task = self._replay_all(opening, steps, (resources or ExitStack()).pop_all())
-            self._jobs.start(IMPORT, opening.opening, opening, task, _copy_state, student)
+            self._jobs.start(
+                IMPORT, opening.opening, opening, self._import(opening, step), _copy_state, student
+            )
         return opening
 
-    def _replay_all(self, opening: RunImport, steps: Mapping[str, Step], resources: ExitStack) -> Task[None]:
-        """Replay the runs in order. A run that fails does not stop the others."""
-        with resources:
-            for number, (original, step) in enumerate(steps.items()):
-                yield ()
-                try:
-                    run = (yield from step(partial(_advance, opening, number)))["run"]
-                    opening.reports[run] = self._replays.report(run)
-                    opening.run, opening.opened = run, opening.opened + 1
-                except JobStoppedError, ServerStoppingError:
-                    raise
-                except SynodError as problem:
-                    opening.error = opening.error or problem.sentence
-                    opening.left_out |= {original: problem.sentence} if original else {}
-                _advance(opening, number, ALL_PPM)
+    def _import(self, opening: RunImport, step: Step) -> Task[None]:
+        yield ()
+        with _leaving_out(opening, ""):
+            run = (yield from step(partial(_advance, opening, 0)))["run"]
+            opening.add(run, self._replays.report(run))
+        _advance(opening, 0, ALL_PPM)
+
+
+@contextmanager
+def _leaving_out(opening: RunImport, part: str) -> Iterator[None]:
+    """Record why a part of an import fails. A single file has only the part ""."""
+    try:
+        yield
+    except JobStoppedError, ServerStoppingError:
+        raise
+    except SynodError as problem:
+        opening.error = opening.error or problem.sentence
+        opening.left_out |= {part: problem.sentence} if part else {}
 
 
 def _advance(opening: RunImport, number: int, ppm: int) -> None:

@@ -95,12 +95,11 @@ def save(
     cursor_us: int | None = None,
     include_secrets: bool = False,
     include_notes: bool = False,
-    include_alias: bool = True,
     include_recording: bool = True,
 ) -> str:
     """Return the text of a run's file. Raises RunFileError if that file could not be opened, or EntriesLostError."""
     reader, held = Reader(archive.database), Talks(archive.database).get(stored.run)
-    talk = held.shared(include_notes) if include_alias or held.run == stored.run else None
+    talk = held.shared(include_notes)
     last_seq, until_us, digests = _extent(archive, reader, stored, talk)
     commands = _commands_until(archive, stored, last_seq, include_secrets)
     outcomes = stored_outcomes(reader, replace(stored, head_seq=last_seq), commands)
@@ -243,11 +242,6 @@ def _read_commands(archive: Archive, run: str) -> list[StoredCommand]:
 
 def _timed(item: StoredCommand, outcome: Outcome) -> TimedCommand:
     return TimedCommand(item.at_us, item.command, outcome.status, outcome.failed_objects, item.secrets)
-
-
-def save_with_secrets(archive: Archive, stored: StoredRun) -> str:
-    """Return the text of a run's file with its Secret values and all notes, to move it to another database."""
-    return save(archive, stored, include_secrets=True, include_notes=True, include_alias=False)
 
 
 def run_file_text(

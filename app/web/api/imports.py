@@ -8,8 +8,10 @@ import msgspec
 from flask import Response, jsonify, make_response, request
 from pydantic import Field
 
+from app.i18n import translate
 from app.runs.report import ReplayReport
-from app.server.files.imports import DATABASE_BYTES_MAX, RunImport
+from app.server.files.database_import import database_bytes_max
+from app.server.files.imports import RunImport
 from app.server.runs.replays import report_fields
 from app.server.service import Synod
 from app.web.access import driver_only, watchers
@@ -27,12 +29,16 @@ class OpeningPath(Strict):
     opening: str = Field(max_length=64)
 
 
-class OpeningAnswer(fields_of(RunImport, "state", "error", "reports", "cluster"), ReplayReportModel):  # type: ignore[misc]
+_ImportFields = fields_of(RunImport, "state", "error", "reports", "cluster", "is_database")
+
+
+class OpeningAnswer(_ImportFields, ReplayReportModel):  # type: ignore[misc, valid-type]
     """The progress of an import: `opened` of its `runs` are complete.
 
     run: the latest imported run, or "" if there is none yet. The replay report fields describe this run.
     sentence: whether the replay was identical, or why the import failed.
-    left_out: for a database, the runs that could not be replayed, with the reason for each ID.
+    left_out: for a database, why a run with this ID, its `results` or its `class` could not be copied.
+    students: for a database, how many its classes have.
     reports: the replay report of every imported run, by its new ID.
     cluster: for a cluster dump, what was imported, skipped and assumed.
     """
@@ -59,8 +65,8 @@ def openings_api(synod: Synod) -> Any:
     @api.post("/openings/database", responses={202: OpeningAnswer})
     @driver_only
     def begin_database() -> Response:
-        """Import all runs from another Synod's SQLite database. Send the file, plain or gzipped, as the request body."""
-        request.max_content_length = DATABASE_BYTES_MAX
+        """Import the runs, results and classes of an SQLite database. Send the file, plain or gzipped, as the body."""
+        request.max_content_length = database_bytes_max(synod.settings.retain_bytes)
         return make_response(jsonify(_to_json(openings.begin_database(request.stream))), 202)
 
     @api.post("/openings/cluster", responses={202: OpeningAnswer})
@@ -88,10 +94,15 @@ def openings_api(synod: Synod) -> Any:
 
 def _to_json(opening: RunImport) -> dict[str, Any]:
     fields = {
-        name: getattr(opening, name) for name in ("opening", "runs", "state", "opened", "reached_ppm", "run")
+        name: getattr(opening, name)
+        for name in ("opening", "runs", "state", "opened", "reached_ppm", "run", "students")
     }
     reports = {run: report_fields(report) for run, report in list(opening.reports.items())}
     last = reports.get(fields["run"]) or report_fields(ReplayReport()) | {"sentence": opening.error}
+    if opening.is_database and opening.opened:
+        last = last | {
+            "sentence": translate("error-import-done", runs=opening.opened, students=opening.students)
+        }
     left_out = dict(opening.left_out)
     cluster = msgspec.to_builtins(opening.cluster)
     return {**fields, **last, "left_out": left_out, "reports": reports, "cluster": cluster}

@@ -1347,7 +1347,8 @@ export interface OpenedTrial {
  *
  * run: the latest imported run, or "" if there is none yet. The replay report fields describe this run.
  * sentence: whether the replay was identical, or why the import failed.
- * left_out: for a database, the runs that could not be replayed, with the reason for each ID.
+ * left_out: for a database, why a run with this ID, its `results` or its `class` could not be copied.
+ * students: for a database, how many its classes have.
  * reports: the replay report of every imported run, by its new ID.
  * cluster: for a cluster dump, what was imported, skipped and assumed.
  */
@@ -1368,6 +1369,7 @@ export interface OpeningAnswer {
   runs: number;
   sentence: string;
   state: 'running' | 'done' | 'stopped' | 'failed';
+  students: number;
   truncated_objects: readonly string[];
   warnings: readonly string[];
 }

@@ -1208,7 +1208,11 @@ ui-drop-namespaces = Also creating the namespaces that the manifest needs: { $na
 ui-drop-one = These files cannot be imported together. Drop one at a time
 ui-file-unreadable = Cannot read { $name }. Folders are not supported
 ui-file-opened = Opened: { $sentence }
-ui-file-left-out = Run { $run } was not opened. { $why }
+ui-file-left-out = { $run ->
+        [class] The class was not imported.
+        [results] The searches, comparisons and measurements were not imported.
+       *[other] Run { $run } was not imported.
+    } { $why }
 ui-opening-cluster = Importing the cluster ...
 ui-opening-run = Opening the saved run ...
 ui-opening-runs = Opening run { $run } of { $runs } ...

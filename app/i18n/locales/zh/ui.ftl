@@ -1094,7 +1094,11 @@ ui-drop-namespaces = 同时创建清单所需的命名空间：{ $names }
 ui-drop-one = 这些文件不能一起导入，请每次拖放一个
 ui-file-unreadable = 无法读取 { $name }。不支持文件夹
 ui-file-opened = 已打开：{ $sentence }
-ui-file-left-out = 运行 { $run } 未打开。{ $why }
+ui-file-left-out = { $run ->
+        [class] 班级未导入。
+        [results] 搜索、比较和测量结果未导入。
+       *[other] 运行 { $run } 未导入。
+    }{ $why }
 ui-opening-cluster = 正在导入集群……
 ui-opening-run = 正在打开保存的运行……
 ui-opening-runs = 正在打开第 { $run } 次运行，共 { $runs } 次……

@@ -122,8 +122,8 @@ cli-playback-needs-option = Specify --play, --pause, --speed, --step, --until or
 cli-branch-in-future = Cannot branch at { $at }: run { $run } has only reached { $now }.
 cli-branch-empty = Run { $run } has no log entries yet.
 cli-open-stopped = The import was cancelled, or the server could not finish it.
-cli-open-skipped = Skipped run { $run }: { $reason }
-cli-open-incomplete = { $skipped } of { $total } runs could not be opened.
+cli-run-imported = Imported run { $run }.
+cli-open-incomplete = The database was not imported whole.
 cli-job-stopped = The server stopped the simulations before they finished.
 cli-import-count =
     { $number } { $kind }{ $ending ->

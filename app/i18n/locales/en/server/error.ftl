@@ -210,7 +210,19 @@ error-database-file = The database file { $path } { $what }. Restore it, or rest
 
 error-not-a-database = { $name } is not a database that Synod can read.
 error-no-runs = { $name } contains no runs. A run's SQLite export cannot be opened: save the run as a .synod file instead.
-error-run-damaged = { $name } is damaged: run { $run } cannot be read.
+error-database-unreadable = The database cannot be read: { $problem }. Copy it with its -wal file into a folder that you can write to.
+error-import-damaged = Its data is damaged.
+error-import-source-changed = The run that it branches from was deleted or trimmed meanwhile. Import the database again.
+error-import-class-in-use = This server's class already has students. Choose Class > Start a new class, and import the database again.
+error-import-over-retention = This server would trim the runs of this database. Restart it with SYNOD_RETAIN_BYTES={ $needed } or more.
+error-import-done = { $runs ->
+        [one] one run
+       *[other] { $runs } runs
+    }{ $students ->
+        [0] { "" }
+        [one] , and a class with one student and its own join link
+       *[other] , and a class with { $students } students and its own join link
+    }
 error-too-large = { $name } is larger than the limit of { $limit } MB.
 error-archive-damaged = { $name } is a damaged archive.
 

@@ -222,7 +222,15 @@ error-database-file = 数据库文件 { $path } { $what }。请恢复该文件�
 
 error-not-a-database = { $name } 不是 Synod 能读取的数据库。
 error-no-runs = { $name } 中没有任何运行。运行的 SQLite 导出文件无法打开，请改为将运行保存为 .synod 文件。
-error-run-damaged = { $name } 已损坏：无法读取运行 { $run }。
+error-database-unreadable = 无法读取数据库：{ $problem }。请把它连同 -wal 文件复制到你可以写入的文件夹。
+error-import-damaged = 其数据已损坏。
+error-import-source-changed = 它的来源运行在此期间被删除或裁剪。请重新导入数据库。
+error-import-class-in-use = 此服务器的班级已有学生。请先选择“创建新班级”，再重新导入数据库。
+error-import-over-retention = 此服务器会裁剪这个数据库中的运行。请设置 SYNOD_RETAIN_BYTES={ $needed } 或更大的值，然后重启。
+error-import-done = { $runs } 次运行{ $students ->
+        [0] { "" }
+       *[other] ，以及有 { $students } 名学生的班级，它沿用原来的加入链接
+    }
 error-too-large = { $name } 超过了 { $limit } MB 的上限。
 error-archive-damaged = { $name } 是已损坏的压缩包。
 
