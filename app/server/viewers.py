@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from contextlib import suppress
 from itertools import islice
 from typing import Any
 
@@ -56,7 +57,12 @@ class ViewerService:
     def __init__(self, runs: RunControl, classroom: Classroom) -> None:
         self._runs, self._classroom = runs, classroom
         self._hub = runs.hub
-        self._hub.release = self._release
+        self._hub.release, self._hub.may_follow = self._release, self._may_follow
+
+    def _may_follow(self, viewer: Viewer, run: str) -> bool:
+        with suppress(RefusedError):  # The run has been deleted.
+            return self._classroom.may_view(viewer, run)
+        return False
 
     def role(self, token: str | None) -> str:
         """Return a token's role: "drive", "watch" or ""."""
@@ -153,9 +159,7 @@ class ViewerService:
             for run_id in (run, to):
                 if run_id not in self._runs.registry.live and self._runs.archive.get(run_id) is None:
                     raise RefusedError("run-unknown", run=run_id[:ID_MAX])
-            # The viewers follow at once, possibly before the class's session has moved.
-            is_public = self._classroom.put_on_screen(to, "present")
-            self._hub.move(viewer, run, to, title if is_public else "", demo)
+            self._hub.move(viewer, run, to, title, demo)
             return {}
 
         return self._respond(handle)

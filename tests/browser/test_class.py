@@ -413,7 +413,7 @@ def test_lecturer_shows_shares_and_withdraws_a_file(lecture: Lecture) -> None:
     run = lecturer.request.post(f"{api}/files", data={"file": file}).json()["run"]
 
     lecturer.goto(urljoin(api, f"/r/{run}"))
-    expect(button(lecturer, "audience-bring-here")).to_be_visible()
+    expect(lecturer.get_by_text(text("audience-elsewhere"))).to_be_visible()
     assert ben.request.get(f"{api}/runs/{run}").status == 403
     lecture.shots("private")
 
@@ -428,6 +428,9 @@ def test_lecturer_shows_shares_and_withdraws_a_file(lecture: Lecture) -> None:
     lecturer.keyboard.press("Escape")
     button(lecturer, "audience-bring-here").click()
     expect(ben).to_have_url(re.compile(run))
+    lecturer.reload()
+    expect(lecturer.get_by_text(text("audience-leading"))).to_be_visible()
+    lecture.shots("leading")
 
     open_class(lecturer, "audience-shown")
     row = lecturer.get_by_role("listitem").filter(has=lecturer.locator(f"a[href*='{run}']"))

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from pathlib import Path
+from unittest.mock import Mock
 
 import pytest
 
@@ -14,6 +15,7 @@ from app.web.access import Permission
 from app.web.student_access import GRANTS, Grant
 from tests.patience import eventually
 from tests.support.class_members import Class, Member, error
+from tests.support.class_polls import call
 from tests.support.permissions import API, WATCH, Socket, expected_permission, routes
 from tests.support.talk_server import talk_at
 from tests.web.conftest import browser, settings
@@ -80,10 +82,6 @@ def opened_talk(room: Class) -> str:
     return room.lecturer.post("/files", file=file).json["run"]
 
 
-def restarted(room: Class, run: str) -> str:
-    return room.lecturer.paused(room.lecturer.post(f"/runs/{run}/afresh"))
-
-
 def withdrawn(room: Class) -> str:
     run = new_run(room.lecturer)
     room.withdraw(run)
@@ -135,14 +133,11 @@ def test_nothing_that_is_derived_from_the_watch_token_opens_a_private_run(room: 
 @pytest.mark.parametrize(
     ("make", "least"),
     [
-        pytest.param(lambda room: new_run(room.lecturer), "open", id="own run"),
-        pytest.param(lambda room: branch(room, room.run), "open", id="branch of a shown run"),
+        pytest.param(lambda room: new_run(room.lecturer), "present", id="own run"),
+        pytest.param(lambda room: branch(room, room.run), "present", id="branch of a shown run"),
         pytest.param(lambda room: talk_of(room, new_run(room.lecturer)), "present", id="talk"),
-        pytest.param(opened_file, "show", id="a student's file"),
-        pytest.param(lambda room: branch(room, opened_file(room)), "show", id="branch of a file"),
-        pytest.param(lambda room: restarted(room, opened_file(room)), "show", id="restarted file"),
-        pytest.param(opened_talk, "show", id="a talk's file"),
-        pytest.param(lambda room: restarted(room, room.join().sandbox()), "present", id="restarted sandbox"),
+        pytest.param(opened_file, "present", id="a student's file"),
+        pytest.param(opened_talk, "present", id="a talk's file"),
         pytest.param(lambda room: room.lecturer.post("/clusters", objects=DUMP).json["run"], "present", id="cluster"),
         pytest.param(lambda room: branch(room, room.join().sandbox()), "present", id="copy of a sandbox"),
         pytest.param(lambda room: branch(room, withdrawn(room)), "present", id="branch of a withdrawn run"),
@@ -153,7 +148,8 @@ def test_nothing_that_is_derived_from_the_watch_token_opens_a_private_run(room: 
 def test_what_it_takes_to_bring_the_class_to_a_run(room: Class, desk: Socket, make, least: str) -> None:
     run, student, steps = make(room), room.join(), ["open", "present", "show", "project"]
     eventually(lambda: room.lecturer.get(f"/runs/{run}").json["rebuilding"] is None, "the run is ready")
-    assert room.socket(room.lecturer).emit("join", run=run) == ""
+    viewer = room.socket(room.lecturer)
+    assert viewer.emit("join", run=run) == viewer.emit("move", run=room.run, to=run) == ""
     for how in steps[:-1]:
         assert desk.emit("host", run=run, how=how) == ""
         is_shown = steps.index(how) >= steps.index(least)
@@ -161,43 +157,58 @@ def test_what_it_takes_to_bring_the_class_to_a_run(room: Class, desk: Socket, ma
         assert reads(student, run) == is_shown, how
 
 
-@pytest.mark.parametrize("leaves", ["for another run", "the server"])
-def test_run_on_the_screen_stays_readable_only_if_somebody_saw_it(room, desk, reader, leaves) -> None:
-    for is_seen in (True, False):
-        run = new_run(room.lecturer)
-        presenter = desk if leaves == "for another run" else room.socket(room.lecturer, "/room")
-        presenter.emit("host", run=run, how="open")
-        assert not is_seen or reads(reader, run)
-        if presenter is desk:
-            desk.emit("host", run=room.run, how="open")
-        else:
-            presenter.handlers["disconnect"](presenter.sid)
-        assert (run in shown(room)) == reads(reader, run) == is_seen
-        assert (run in listed(reader)) == (run in listed(reader, run)) == is_seen
-    phone = room.socket(room.join(), "/room")
-    phone.emit("attend")
-    assert room.synod.classroom.audience._class_session().run != run
+@pytest.mark.parametrize(
+    ("params", "leads"),
+    [
+        pytest.param({"how": "present"}, True, id="the leader moves on"),
+        pytest.param({"how": "present", "move": False}, False, id="a reloaded tab while another leads"),
+        pytest.param({"how": "present", "code": "STALE"}, False, id="a tab from an expired session"),
+        pytest.param({"how": "show", "code": "STALE"}, True, id="a click in that tab"),
+        pytest.param({"how": "open"}, False, id="a tab that only looks"),
+    ],
+)
+def test_only_the_leading_tab_shows_runs(room: Class, desk: Socket, reader, params, leads) -> None:
+    desk.emit("host", run=room.run)
+    run, tab = new_run(room.lecturer), room.socket(room.lecturer, "/room")
+    response = call(tab, "host", run=run, **params)
+    assert response["questions"]
+    assert response["leads"] == (response["desk"]["run"] == run) == reads(reader, run) == leads
+    tab.handlers["disconnect"](tab.sid)
+    assert (run in listed(reader)) == leads
+
+
+def test_viewers_learn_of_a_presenters_run_once_it_is_shown(room: Class, desk: Socket, monkeypatch) -> None:
+    run, presenter, watcher = (
+        new_run(room.lecturer),
+        room.socket(room.lecturer),
+        room.socket(room.with_token(WATCH)),
+    )
+    assert watcher.emit("join", run=room.run) == presenter.emit("join", run=run) == ""
+    monkeypatch.setattr(room.synod.runs.hub.transport, "send", send := Mock())
+
+    def moves() -> list[str]:
+        return [
+            data["title"]
+            for (event, data, sid), _ in send.call_args_list
+            if (event, sid) == ("moved", watcher.sid)
+        ]
+
+    presenter.emit("move", run=room.run, to=run, title=SECRET)
+    assert moves() == []
+    desk.emit("host", run=run)
+    assert moves() == [SECRET]
 
 
 def test_talk_and_its_detours_are_shown_and_withdrawn_together(room: Class, desk: Socket) -> None:
     talk = talk_of(room, new_run(room.lecturer))
     desk.emit("host", run=talk, how="present")
     detour = room.lecturer.paused(room.lecturer.get(f"/runs/{branch(room, talk, detour=True)}"))
-    desk.emit("host", run=detour, how="open")
+    desk.emit("host", run=detour, how="present")
     assert [reads(room.join(), run) for run in (detour, talk)] == [True, True]
     room.withdraw(talk)
     later = room.lecturer.paused(room.lecturer.get(f"/runs/{branch(room, talk, detour=True)}"))
     desk.emit("host", run=later, how="present")
     assert [reads(room.join(), run) for run in (detour, later, talk)] == [False, False, False]
-
-
-def test_copy_of_a_projected_sandbox_is_not_shown_by_opening_it(room: Class, desk: Socket) -> None:
-    sandbox = room.join().sandbox()
-    room.lecturer.post("/class/projector", run=sandbox)
-    copy = room.lecturer.branch(sandbox)
-    assert desk.emit("host", run=copy, how="open") == ""
-    assert not reads(room.join(), copy)
-    room.lecturer.post("/class/projector", run="")
 
 
 def test_withdrawing_ends_every_access_and_leaves_the_copies(room: Class, desk: Socket, reader) -> None:
@@ -233,7 +244,7 @@ def test_talk_that_is_saved_under_a_runs_id_is_shown_and_withdrawn_with_it(room:
     room.show(run)
     assert reads(student, talk)
     room.withdraw(talk)
-    desk.emit("host", run=run, how="open")
+    desk.emit("host", run=run, how="present")
     assert [reads(student, one) for one in (run, talk)] == [False, False]
 
 

@@ -6,12 +6,13 @@ from typing import Any
 
 import msgspec
 
+from app.runs.live import LiveRun
 from app.server.classes.hosted_session import HostedSession
 from app.teaching.audience.people import Person
 from app.teaching.audience.prediction import OPEN, Prediction
 from app.teaching.audience.questions import QUESTIONS
 from app.teaching.audience.session import AudienceSession
-from app.teaching.audience.stage import summarize_entry
+from app.teaching.audience.stage import AudienceView, summarize_entry
 
 Payload = dict[str, Any]
 
@@ -56,9 +57,18 @@ def _applicable_questions(hosted: HostedSession) -> list[str]:
     if not (hosted.past or hosted.following):
         return []
     try:
-        return [name for name, question in QUESTIONS.items() if question.options(hosted.visible_stage.state)]
+        return _questions_for(hosted.visible_stage)
     except LookupError, TypeError:
         return []  # The picture is malformed.
+
+
+def questions_about(live: LiveRun | None) -> list[str]:
+    """Return the questions to offer for a run that the audience does not see yet. If it is not live, any may suit."""
+    return list(QUESTIONS) if live is None else _questions_for(AudienceView(live.frames.keyframe().view))
+
+
+def _questions_for(stage: AudienceView) -> list[str]:
+    return [name for name, question in QUESTIONS.items() if question.options(stage.state)]
 
 
 def presenter_state(hosted: HostedSession) -> Payload:

@@ -24,7 +24,12 @@ from app.history.database import DatabaseUnavailableError
 from app.history.timestamps import utc_now
 from app.runs.registry import ALPHABET, TooManyRunsError
 from app.server.classes.answers import LessonQuestion
-from app.server.classes.audience_views import participant_state, presenter_state, shared_state
+from app.server.classes.audience_views import (
+    participant_state,
+    presenter_state,
+    questions_about,
+    shared_state,
+)
 from app.server.classes.classroom import Classroom, Withheld
 from app.server.classes.hosted_session import HostedSession
 from app.server.classes.polls import ClassPolls
@@ -156,23 +161,40 @@ class AudienceService:
             if isinstance(hosted, Refused):
                 return hosted
             self._detach(guest)
-            may_move = params.move or not hosted.presenters
-            if may_move and classroom.put_on_screen(params.run, params.how):
+            leads = not classroom.enabled or self._lead_class(hosted, guest, params)
+            if not classroom.enabled and (params.move or not hosted.presenters):
                 hosted.move_to(params.run)
                 self._follow(hosted)
-                for sid in hosted.presenters if classroom.enabled else ():
-                    self._transport.send("overtaken", {}, sid)
             hosted.presenters[guest.sid], hosted.unattended_since_s = guest, None
             guest.hosted = hosted
             settings = self._runs.settings
             address = settings.url or ("" if settings.loopback else self._runs.address)
-            # All steps of a lesson have the same run, so the run does not tell its presenter from a second tab.
-            leads = may_move or hosted.screen is None or not hosted.screen.lesson
-            desk = presenter_state(hosted)
-            return {"code": hosted.session.code, "address": address, "desk": desk, "leads": leads}
+            response = {"code": hosted.session.code, "address": address, "leads": leads}
+            questions = questions_about(self._runs.registry.live.get(params.run))
+            return response | {"desk": presenter_state(hosted), "questions": questions}
 
         self._runs.load(params.run)
         return self._respond(handle)
+
+    def _lead_class(self, hosted: HostedSession, guest: Guest, params: Host) -> bool:
+        """Bring the class to a presenter's run if they lead it, and return whether they do.
+
+        Invariant: only this method shows a run because the lecturer is at it, and never for "open".
+        """
+        # A page that returns after its session has expired, perhaps the next day, has stopped leading.
+        continues = params.how == "present" and params.code in ("", hosted.session.code)
+        is_free = params.move or hosted.leader not in hosted.presenters
+        if not (is_free and (continues or params.how == "show")):
+            hosted.leader = "" if hosted.leader == guest.sid else hosted.leader
+            return False
+        hosted.leader = guest.sid
+        for sid in hosted.presenters:
+            self._transport.send("overtaken", {}, sid)
+        if self._classroom.put_on_screen(params.run, is_chosen=params.how == "show"):
+            hosted.move_to(params.run)
+            self._follow(hosted)
+            self._runs.hub.repeat_moves(params.run)
+        return True
 
     def _find_or_open(self, params: Host) -> HostedSession | Refused:
         for_run = (candidate for candidate in self._sessions.values() if candidate.run == params.run)
@@ -187,17 +209,9 @@ class AudienceService:
 
     def disconnected(self, guest: Guest) -> None:
         """Handle a disconnect, which may be temporary."""
-
-        def handle() -> None:
-            hosted, was_presenter = guest.hosted, guest.person is None
-            self._detach(guest)
-            if hosted is not None and self._classroom.enabled and was_presenter and not hosted.presenters:
-                self._classroom.shown.clear_screen()
-                self._leave_private_run()
-
         if guest.hosted is not None and self._runs.ready:
             with suppress(RefusedError):
-                self._runs.call_in_loop(handle)
+                self._runs.call_in_loop(partial(self._detach, guest))
 
     def _open(self, code: str) -> HostedSession:
         hosted = self._sessions[code] = HostedSession(AudienceSession(code))
@@ -483,7 +497,6 @@ class AudienceService:
         if refused is None:
             _note_opening(hosted)
             live.set_pace(playing=False)
-            self._classroom.put_on_screen(hosted.run, "show")
         return refused
 
     def _kick(self, hosted: HostedSession, id: int) -> Refused | None:

@@ -90,7 +90,7 @@ class Classroom:
 
     Students are kept in memory, so that checking a token needs no database query.
 
-    Invariant: a student reads a run only if it is their own, built in, on the class's screen, or in `shown`.
+    Invariant: a student reads a run only if it is their own, built in, projected, the shared cluster, or in `shown`.
     """
 
     audience: Audience
@@ -324,7 +324,6 @@ class Classroom:
             return "drive"
         if not self.is_shared(run):
             raise RefusedError("run-private" if owner in ("", LECTURER) else "sandbox-private", 403)
-        self.shown.note_read(run)
         return "watch"
 
     def withheld_from(self, reader: str, run: str) -> Withheld | None:
@@ -396,16 +395,14 @@ class Classroom:
         """Return the runs that the whole class may read, except built-in ones. Raises RefusedError without a class."""
         return {self.current.projected_run, *self.shown.readable()} - {""}
 
-    def put_on_screen(self, run: str, how: str) -> bool:
+    def put_on_screen(self, run: str, is_chosen: bool) -> bool:
         """Let the class follow the lecturer to a run if it may, and return whether it may; see `ShownRuns`."""
-        if not self.enabled:
-            return True
         facts = self.shown.facts(run)
-        if not facts.owner and not facts.is_built_in:
-            return self.shown.put_on_screen(run, how)
-        if is_shared := self.is_shared(run):
-            self.shown.clear_screen()
-        return is_shared
+        return (
+            self.is_shared(run)
+            if facts.owner or facts.is_built_in
+            else self.shown.put_on_screen(run, is_chosen)
+        )
 
     def show(self, run: str) -> None:
         """Let the class read a run of the lecturer's until it is withdrawn. Raises RefusedError."""

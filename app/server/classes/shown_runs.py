@@ -8,13 +8,9 @@ from typing import NamedTuple
 from app.history.classes import Classes
 from app.history.talks import Talks
 from app.runs.capacity import is_recording
-from app.runs.info import Origin, code_of, field_of, parent_of
+from app.runs.info import code_of, field_of, parent_of
 from app.server.common.scenario_text import scenario_text
 from app.server.control import RunControl
-
-SOURCE_FIELDS = ("source", "run", "replaces")
-"""The fields of an origin that may name the run that it was made from."""
-ANCESTORS_MAX = 100
 
 
 class RunFacts(NamedTuple):
@@ -35,7 +31,7 @@ class ShownRuns:
     They are kept in memory, so that checking a request needs no database query. Methods raise
     DatabaseUnavailableError, and RefusedError if they need a run that does not exist.
 
-    current: the lecturer's run on the class's screen, or "". It stays readable only if a student has read it there.
+    current: the lecturer's run on the class's screen, or "". It has been shown.
     """
 
     def __init__(self, runs: RunControl, store: Classes, classroom: int) -> None:
@@ -43,7 +39,7 @@ class ShownRuns:
         self._marks = store.shown_runs(classroom)
         self._facts: dict[str, RunFacts] = {}
         self._lock = threading.Lock()
-        self.current = self._current_talk = ""
+        self.current = ""
 
     def __contains__(self, run: str) -> bool:
         """Return whether a run has been shown, and not withdrawn since. It may have expired."""
@@ -62,18 +58,15 @@ class ShownRuns:
 
     def is_readable(self, run: str) -> bool:
         """Return whether the class may read a run of the lecturer's. A talk saved under a run's ID is part of that."""
-        facts = self.facts(run)
-        if facts.is_built_in or run in self or facts.alias in self:
-            return True
-        return not {run, facts.alias}.isdisjoint(self._on_screen())
+        facts, default = self.facts(run), self._runs.registry.default
+        return facts.is_built_in or any(
+            self._marks.get(one, one == default) for one in (run, facts.alias) if one
+        )
 
     def readable(self) -> set[str]:
         """Return the runs that the class may read, except built-in ones. Some may have expired."""
-        return {*self._on_screen(), *(run for run, is_shown in list(self._marks.items()) if is_shown)}
-
-    def _on_screen(self) -> list[str]:
-        runs = self.current, self._current_talk if self.current else "", self._runs.registry.default
-        return [run for run in runs if run and not self._is_withdrawn(run)]
+        marks = {self._runs.registry.default: True} | self._marks
+        return {run for run, is_shown in marks.items() if is_shown}
 
     def _is_withdrawn(self, run: str) -> bool:
         return self._marks.get(run) is False
@@ -81,11 +74,6 @@ class ShownRuns:
     def show(self, run: str) -> None:
         """Let the class read a run until it is withdrawn."""
         self._mark(run, True)
-
-    def note_read(self, run: str) -> None:
-        """Keep a run readable if somebody has read it on the class's screen."""
-        if run not in self and run in self._on_screen():
-            self.show(run)
 
     def withdraw(self, run: str) -> None:
         """Make a run private until it is shown deliberately."""
@@ -112,43 +100,18 @@ class ShownRuns:
                 self._store.save_shown_run(self._classroom, run, is_shown)
                 self._marks[run] = is_shown
 
-    def put_on_screen(self, run: str, how: str) -> bool:
-        """Make a run the current one if the class may see it, and return whether it may.
+    def put_on_screen(self, run: str, is_chosen: bool) -> bool:
+        """Show a run, and the talk that it is a detour of, and make it the current one. Return whether it is.
 
-        how: the lecturer has chosen to "show" it, or only to "present" or "open" it.
+        is_chosen: the lecturer has chosen this very run, which overrides its withdrawal.
         """
-        if how == "show":
-            self.show(run)
-        elif any(map(self._is_withdrawn, (run, self.facts(run).talk))) or self._is_held_back(run, how):
-            return False
         talk = self._runs.archive.get(self.facts(run).talk)
-        self.current, self._current_talk = run, talk.run if talk and not talk.owner else ""
-        return True
-
-    def clear_screen(self) -> None:
-        """Make the current run private again if nobody has read it."""
-        if self.current not in self:
-            self.current = ""
-
-    def _is_held_back(self, run: str, how: str) -> bool:
-        """Return whether a run stays private although the lecturer is at it.
-
-        A run that descends from a file always stays private, because the page presents an opened talk automatically.
-        A run that descends from a talk, an imported cluster, a sandbox, a withdrawn run or a deleted run stays
-        private unless the lecturer presents it.
-        """
-        public, is_presented = self._on_screen(), how == "present"
-        for _ in range(ANCESTORS_MAX):
-            if not run or run in self or run in public:
-                return False
-            if (stored := self._runs.archive.get(run)) is None:
-                return not is_presented
-            origin = Origin.parse(stored.origin)
-            is_from_file = origin.code == "file" or (origin.code == "talk" and "source" not in origin.fields)
-            is_private = stored.owner or self._is_withdrawn(run) or origin.code in ("talk", "cluster")
-            if is_from_file or (is_private and not is_presented):
-                return True
-            run = next((str(origin.fields[name]) for name in SOURCE_FIELDS if name in origin.fields), "")
+        if not is_chosen and (self._is_withdrawn(run) or (talk and self._is_withdrawn(talk.run))):
+            return False
+        self.show(run)
+        if talk and not (talk.owner or self.facts(talk.run).is_built_in or self._is_withdrawn(talk.run)):
+            self.show(talk.run)
+        self.current = run
         return True
 
     def show_unless_changed(self, runs: list[str]) -> bool:

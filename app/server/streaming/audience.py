@@ -48,9 +48,9 @@ class Act(msgspec.Struct):
 class Host(msgspec.Struct):
     """Open or rejoin a run's session as its presenter. With `code`, move that existing session to this run.
 
-    A class has one session. move: false leaves the session at its run if another presenter is connected.
-    If that one shows a lesson, the response has `leads: false`, and the caller should send no `moment` until it moves on.
-    how: "show" lets a class read the run. With "present" or "open", it may stay private.
+    A class has one session. move: false leaves it with another presenter who has it.
+    how: "show" brings a class to the run, which it can then read. "present" does the same, unless the run is withdrawn.
+    "open" shares nothing. After a response with `leads: false`, the caller should send no `moment`.
     """
 
     run: str

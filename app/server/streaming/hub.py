@@ -132,6 +132,8 @@ class Hub:
         self._moves: dict[str, tuple[str, dict[str, Any]]] = {}
         self.release: Callable[[str], None] = lambda run: None
         """Called when a presenter leaves a run that is paused for their caption, since nobody else would resume it."""
+        self.may_follow: Callable[[Viewer, str], bool] = lambda viewer, run: True
+        """Tells whether a viewer may learn that a presenter has moved to a run."""
         self._packed: tuple[Keyframe | None, msgspec.Raw] = (None, msgspec.Raw())
         self.frames = 0
         self.gaps = 0
@@ -294,9 +296,22 @@ class Hub:
         """
         data = {"run": run, "to": to, "title": title, **({"demo": demo} if demo else {})}
         self._moves[run] = (viewer.sid, {**data, "late": True})
-        for sid, other in list(self._rooms.get(run, {}).items()):
-            if sid != viewer.sid and not other.scope:
-                self.transport.send("moved", {**data, "late": False}, sid)
+        for other in list(self._rooms.get(run, {}).values()):
+            if other is not viewer:
+                self._send_move(other, {**data, "late": False})
+
+    def repeat_moves(self, to: str) -> None:
+        """Tell read-only viewers that a presenter is at a run, which may have been private until now."""
+        for run, (presenter_sid, data) in list(self._moves.items()):
+            presenter = self.viewers.get(presenter_sid)
+            if run != to and presenter is not None and presenter.run == data["to"] == to:
+                for viewer in list(self._rooms.get(run, {}).values()):
+                    if not viewer.driver:
+                        self._send_move(viewer, {**data, "late": False})
+
+    def _send_move(self, viewer: Viewer, data: dict[str, Any]) -> None:
+        if not viewer.scope and self.may_follow(viewer, data["to"]):
+            self.transport.send("moved", data, viewer.sid)
 
     def replace(self, run: str, to: str, owner: str) -> None:
         """Tell the viewers of a run that was reset about the new one. owner: that of both runs, or ""."""
@@ -424,11 +439,11 @@ class Hub:
         self.transport.enter(viewer.sid, run)
         if run in self._captions:
             self.transport.send("caption", self._captions[run][1], viewer.sid)
-        if run in self._moves and not viewer.scope:
+        if run in self._moves:
             presenter_sid, data = self._moves[run]
             presenter = self.viewers.get(presenter_sid)
             if presenter is not None and presenter.run == data["to"]:
-                self.transport.send("moved", data, viewer.sid)
+                self._send_move(viewer, data)
             else:
                 del self._moves[run]
 

@@ -8,6 +8,7 @@ Connects the dashboard to the class: it follows the projector, and shows the cla
   import { formatMessage } from '../i18n';
   import { course } from '../talks/player/course.svelte';
   import { useApp } from '../page/app.svelte';
+  import { showsRun } from '../page/address';
   import { pageStudent } from '../wire/session';
   import Bar from './Bar.svelte';
   import { follower } from './follower.svelte';
@@ -15,9 +16,10 @@ Connects the dashboard to the class: it follows the projector, and shows the cla
   import StudentBar from './StudentBar.svelte';
 
   const app = useApp();
-  const isSecondTab = $derived(!host.leads && host.session?.run === app.meta?.run);
-  const classIsElsewhere = $derived(
-    app.loaded && (app.access?.whose === 'lecturer' || isSecondTab) && host.isElsewhere(app),
+  const isElsewhere = $derived(host.isElsewhere(app));
+  // A sandbox has its own button, which puts it on the projector. Pages such as Runs hide the run that would be shown.
+  const mayBring = $derived(
+    app.loaded && showsRun(app.view) && app.access?.whose === 'lecturer' && (isElsewhere || !host.leads),
   );
 
   function follows(before: string, expelled = false): boolean {
@@ -50,11 +52,23 @@ Connects the dashboard to the class: it follows the projector, and shows the cla
 </script>
 
 {#if pageStudent() !== ''}<StudentBar />
-{:else if classIsElsewhere}
+{:else if host.session !== null && (host.leads || mayBring)}
   <Bar>
-    <p>{formatMessage('audience', 'elsewhere')}</p>
-    <button class="button" onclick={() => host.openSession(app)}>
-      {formatMessage('audience', 'bring-here')}
-    </button>
+    <p role="status" class={{ leads: host.leads }}>
+      {formatMessage('audience', host.leads ? (isElsewhere ? 'leading-elsewhere' : 'leading') : 'elsewhere')}
+    </p>
+    {#if mayBring}<button class="button" onclick={() => host.openSession(app)}>
+        {formatMessage('audience', 'bring-here')}
+      </button>{/if}
+    {#if host.leads}<button class="button" onclick={() => host.stopLeading(app)}>
+        {formatMessage('audience', 'stop-leading')}
+      </button>{/if}
   </Bar>
 {/if}
+
+<style>
+  p.leads {
+    color: var(--accent-ink);
+    font-weight: 600;
+  }
+</style>

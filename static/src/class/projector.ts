@@ -20,8 +20,9 @@ async function showScreen(app: AppState, status: Promise<ClassStatus>): Promise<
 }
 
 /** Put a sandbox on the projector, in presenter mode, or with "" return to the lecturer's run. */
-export function project(app: AppState, run: string): Promise<void> {
+export async function project(app: AppState, run: string): Promise<void> {
   const status = postJson<ClassStatus>('/class/projector', { run });
   if (run !== '') status.then(() => presentStage(app), () => undefined);
-  return showScreen(app, status);
+  await showScreen(app, status);
+  if (run !== '' && app.requestedRun === run) app.presentations++;
 }

@@ -159,6 +159,8 @@ export class AppState {
   heldByLesson = $derived(this.#awaitsReader && !this.exerciseUsesCards);
   /** The audience is voting on what happens next, so a command does not start the run. */
   isVoting = false;
+  /** Counts the presentations that the user has asked for. Opening a talk also shows presenter mode, but is none. */
+  presentations = $state(0);
   stepUnit = $state<StepUnit>('message');
   readonly toasts = new Toasts();
 

@@ -21,6 +21,7 @@ export function setPresenterMode(app: AppState, on: boolean): void {
 export function presentFullScreen(app: AppState): void {
   setPresenterMode(app, true);
   enterFullScreen();
+  app.presentations++;
 }
 
 /** Enter presenter mode on the stage, not on whichever panel was open before. */
@@ -36,7 +37,7 @@ export function pageKeys(app: AppState): KeyBinding[] {
     { key: 'f', label: 'present', group: 'view', notInNeutral: true, run: () => (app.view === 'present' ? setPresenterMode(app, false) : presentFullScreen(app)) },
     { key: 'Escape', label: 'leave-present', group: 'view', run: () => setPresenterMode(app, false), when: () => app.view === 'present' },
     // A clicker's start button sends F5 and Esc in turn. None of these keys shows a talk's audience the dashboard.
-    ...['f', 'F5', 'Shift+F5'].map((key) => ({ key, label: 'full-screen', run: enterFullScreen, ...duringTalk })),
+    ...['f', 'F5', 'Shift+F5'].map((key) => ({ key, label: 'full-screen', run: () => presentFullScreen(app), ...duringTalk })),
     { key: 'Escape', label: 'leave-full-screen', run: leaveFullScreen, ...duringTalk },
     { key: 'g', label: 'key-runs', group: 'view', run: () => showPage(app, 'runs'), when: () => can('simulation') },
     { key: 't', label: 'key-theme', group: 'view', run: () => toggleTheme(app) },

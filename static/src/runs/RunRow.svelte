@@ -91,7 +91,7 @@ A run in the list: its name, leaders, outcome and menu. The outcome opens its su
   function open(event: MouseEvent, at?: { seq: number } | { us: number }): void {
     if (event.ctrlKey || event.metaKey || event.shiftKey) return;
     event.preventDefault();
-    if (meta.is_talk && at === undefined) return void speaker.present(app, demoIdOf(run));
+    if (meta.is_talk && at === undefined) return void speaker.open(app, demoIdOf(run));
     void app.navigate({ run, at, search: '', history: 'push', lesson: null, reload: true });
     leaveIfNavigated(app);
   }

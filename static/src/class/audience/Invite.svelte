@@ -66,8 +66,8 @@ The presenter console: joining instructions, the participants and the session co
     <h3>{formatMessage('audience', inClass ? 'poll' : 'ask')}</h3>
     {#if app.onLessonRecording && !isOnSlide}<p>{formatMessage('audience', 'lesson-about')}</p>
     {:else if isOnSlide && hidesStage}<p>{formatMessage('audience', 'slide-about')}</p>
-    {:else if host.isElsewhere(app)}<p>{formatMessage('audience', 'elsewhere')}</p>
-    {:else}<div class="asks">{#each session.questions as question (question)}<button class="button small" onclick={() => ask(question)}>{formatMessage('question', question)}</button>{/each}</div>
+    {:else}<div class="asks">{#each host.isElsewhere(app) ? host.questionsHere : session.questions as question (question)}<button class="button small" onclick={() => ask(question)}>{formatMessage('question', question)}</button>{/each}</div>
+      {#if inClass && host.isElsewhere(app)}<p class="hint">{formatMessage('audience', 'question-shows')}</p>{/if}
       {#if isOnSlide}<p class="hint">{formatMessage('audience', 'slide-detour')}</p>{/if}
     {/if}
     <label class="choice"><input type="checkbox" checked={session.parts} onchange={(event) => host.configure(app, { parts: event.currentTarget.checked })} /> {formatMessage('audience', 'give-machines')}</label>

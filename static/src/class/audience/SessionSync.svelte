@@ -1,6 +1,6 @@
 <!--
 @component
-Keeps the audience session in step with the presenter's run, cursor and lesson. A lecturer always hosts the class's session.
+Keeps the audience session in step with the presenter's run, cursor and lesson. A lecturer always has the class's console, and leads the class on request.
 -->
 <script lang="ts">
   import { untrack } from 'svelte';
@@ -18,16 +18,24 @@ Keeps the audience session in step with the presenter's run, cursor and lesson. 
   const ready = $derived(app.loaded && app.canInvite && app.stallReason === '' && course.opening === null);
   const hosting = $derived(host.session !== null);
   const stepKey = $derived(course.view === null ? '' : questionKey(course.view));
-  const place = $derived(`${app.meta?.run} ${stepKey} ${app.view === 'present'}`);
+  const place = $derived(`${app.meta?.run} ${stepKey}`);
   const solved = $derived(course.goalsMet(app) === course.step?.check?.goals.length);
 
   let lastPlace: string | undefined;
   $effect(() => {
     if (!ready || (place === lastPlace && hosting)) return;
-    // Opening a second tab, for example for the results, does not take the class away from the first.
+    if (inClass && lastPlace === undefined) untrack(() => host.restoreLead(app));
+    // A reloaded tab does not take the class away from another.
     const move = !inClass || (lastPlace !== undefined && place !== lastPlace);
     lastPlace = place;
     untrack(() => (inClass || host.wasOpen) && void host.openSession(app, move, false));
+  });
+
+  let presentations = untrack(() => app.presentations);
+  $effect(() => {
+    if (!ready || app.presentations === presentations) return;
+    presentations = app.presentations;
+    if (inClass) untrack(() => void host.openSession(app));
   });
 
   // An invited audience gets every question, unless it is about to see the outcome of the previous one.
@@ -102,3 +110,5 @@ Keeps the audience session in step with the presenter's run, cursor and lesson. 
     untrack(() => void host.publish(key, () => currentView(screen, isLive)));
   });
 </script>
+
+<svelte:window onpagehide={() => inClass && host.saveLead(app)} />

@@ -9,6 +9,9 @@ import type { LessonPoll } from './presenter_view';
 
 /** The storage key that lets a reloaded page rejoin its session. */
 const SESSION_KEY = 'synod-desk';
+/** The storage key that lets a reloaded page go on leading its class, and how long a reload may take. */
+const LEAD_KEY = 'synod-lead';
+const RELOAD_MS = 60_000;
 /** The retry interval while a restarted server rebuilds the run. */
 const RETRY_MS = 1000;
 
@@ -27,8 +30,10 @@ class Host {
   #socket: SessionSocket | undefined;
   /** Where the session is to be opened or moved, until the server has answered. */
   #target = $state.raw<{ run: string; move: boolean; shows: boolean } | undefined>();
-  /** False while the class follows another tab. This one's view would end the poll of a lesson there. */
-  leads = $state(true);
+  /** Whether the audience follows this tab. A class does only after the lecturer has asked for that here. */
+  leads = $state(false);
+  /** The questions that suit this page's run, while the session is at another. */
+  questionsHere = $state.raw<readonly string[]>([]);
   #lastSentKey = '';
   #retryTimer: ReturnType<typeof setTimeout> | undefined;
   /** Counts join attempts, so that responses to earlier ones are ignored. */
@@ -53,13 +58,14 @@ class Host {
 
   /**
    * Open a session for the current run, or move the existing session to it. Without `move`, another presenter keeps it.
-   * Without `shows`, the page is only following its user, and the server keeps a class away from a private run.
+   * With `shows`, a class begins to follow this tab. Otherwise it only continues to.
    */
   async openSession(app: AppState, move = true, shows = true): Promise<void> {
     const run = app.meta?.run ?? '';
     if (run === '' || !app.operator || !app.offers.controls) return;
     if (run === this.session?.run && this.#target === undefined && (this.leads || !move)) return;
     this.#target = { run, move, shows };
+    this.leads ||= shows;
     if (this.#socket !== undefined) return this.#join(app);
     this.#socket = new SessionSocket({
       connected: () => void this.#join(app),
@@ -75,24 +81,42 @@ class Host {
     });
   }
 
+  /** Leave the class where it is. */
+  async stopLeading(app: AppState): Promise<void> {
+    this.leads = false;
+    await this.openSession(app, true, false);
+  }
+
+  /** Prepare for a reload. A copy of this tab, another address or a later visit does not lead. */
+  saveLead(app: AppState): void {
+    if (this.leads) sessionStore.set(LEAD_KEY, `${app.meta?.run} ${Date.now()}`);
+  }
+
+  restoreLead(app: AppState): void {
+    const [run, savedAt] = (sessionStore.get(LEAD_KEY) ?? '').split(' ');
+    sessionStore.remove(LEAD_KEY);
+    this.leads ||= run === app.meta?.run && Date.now() - Number(savedAt) < RELOAD_MS;
+  }
+
   async #join(app: AppState): Promise<void> {
     clearTimeout(this.#retryTimer);
     const attempt = ++this.#joinAttempts;
     const code = this.session?.code ?? sessionStore.get(SESSION_KEY) ?? '';
     const { run = this.session?.run, move = false, shows = false } = this.#target ?? {};
-    const how = shows ? 'show' : app.view === 'present' ? 'present' : 'open';
-    const response = await this.#socket!.ask<{ code: string; address: string; desk: PresenterState; leads: boolean }>('host', { run, move, how, code });
+    const how = shows ? 'show' : this.leads ? 'present' : 'open';
+    const response = await this.#socket!.ask<{ code: string; address: string; desk: PresenterState; leads: boolean; questions: string[] }>('host', { run, move, how, code });
     if (attempt !== this.#joinAttempts) return;
     if (!response.ok && isTransient(response.refused)) {
       this.#retryTimer = setTimeout(() => void this.#join(app), RETRY_MS);
       return;
     }
-    // Reconnecting does not change which tab leads.
-    if (response.ok && this.#target !== undefined) this.leads = response.leads;
+    // After a reconnection, the server may take this tab's earlier connection for another leader.
+    if (response.ok && (this.#target !== undefined || response.code !== code)) this.leads = response.leads;
     this.#target = undefined;
     if (!response.ok) return app.toasts.refused(response.refused);
     this.#lastSentKey = '';
     this.session = response.desk;
+    this.questionsHere = response.questions;
     this.address ||= reachableAddress(location, response.address);
     sessionStore.set(SESSION_KEY, response.code);
   }
@@ -127,7 +151,7 @@ class Host {
 
   /** Ask a question about this page's run, which shows it to a class, or hide the question with "". */
   ask = async (app: AppState, question: string): Promise<void> => {
-    if (question !== '' && this.isElsewhere(app)) await this.openSession(app);
+    if (question !== '') await this.openSession(app);
     return this.#request(app, 'ask', { question, replaces: this.session?.asked?.id ?? '' });
   };
   closeVoting = (app: AppState): Promise<void> => this.#request(app, 'close', { poll: this.session?.asked?.id ?? '' });
@@ -153,6 +177,7 @@ class Host {
     this.#socket?.close();
     this.#socket = undefined;
     this.session = null;
+    this.leads = false;
     this.waiting = undefined;
     this.#target = undefined;
   }

@@ -13,7 +13,8 @@ The open talk's controls: the list of its steps, its tools, and Back and Next.
   import { shorten } from '../../model/program_log';
   import { useApp } from '../../page/app.svelte';
   import { dialogs } from '../../page/dialogs.svelte';
-  import { canFillScreen, enterFullScreen } from '../../page/full_screen';
+  import { canFillScreen } from '../../page/full_screen';
+  import { presentFullScreen } from '../../page/present';
   import StepBar from '../../widgets/StepBar.svelte';
   import { can } from '../../wire/backend';
   import { findRecording } from '../../wire/catalog';
@@ -90,7 +91,7 @@ The open talk's controls: the list of its steps, its tools, and Back and Next.
     {#if canFillScreen() && !isFullScreen && app.view === 'present'}<button
         class="wide"
         title="F"
-        onclick={enterFullScreen}
+        onclick={() => presentFullScreen(app)}
       >
         {ui('full-screen')}
       </button>{/if}

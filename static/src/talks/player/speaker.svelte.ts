@@ -17,8 +17,15 @@ class Speaker {
   channel = $state(speakerChannel());
   isBlank = $state(false);
 
-  /** Start a demo in presenter mode. It waits for the clicker. */
+  /** Open a demo at the user's request to present it. */
   async present(app: AppState, id: string): Promise<void> {
+    await this.open(app, id);
+    // Until then, the page is at another run, which a class must not be shown.
+    if (course.lesson?.id === id && app.view === 'present') app.presentations++;
+  }
+
+  /** Start a demo in presenter mode. It waits for the clicker. */
+  async open(app: AppState, id: string): Promise<void> {
     rememberRun(app);
     course.pace = 'off';
     if (can('explore')) presentStage(app);
