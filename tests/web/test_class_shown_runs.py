@@ -146,7 +146,7 @@ def test_nothing_that_is_derived_from_the_watch_token_opens_a_private_run(room: 
     ],
 )  # fmt: skip
 def test_what_it_takes_to_bring_the_class_to_a_run(room: Class, desk: Socket, make, least: str) -> None:
-    run, student, steps = make(room), room.join(), ["open", "present", "show", "project"]
+    run, student, steps = make(room), room.join(), ["open", "return", "present", "show", "project"]
     eventually(lambda: room.lecturer.get(f"/runs/{run}").json["rebuilding"] is None, "the run is ready")
     viewer = room.socket(room.lecturer)
     assert viewer.emit("join", run=run) == viewer.emit("move", run=room.run, to=run) == ""

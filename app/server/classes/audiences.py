@@ -179,10 +179,10 @@ class AudienceService:
     def _lead_class(self, hosted: HostedSession, guest: Guest, params: Host) -> bool:
         """Bring the class to a presenter's run if they lead it, and return whether they do.
 
-        Invariant: only this method shows a run because the lecturer is at it, and never for "open".
+        Invariant: only this method shows a run because the lecturer is at it, and only for "show" and "present".
         """
         # A page that returns after its session has expired, perhaps the next day, has stopped leading.
-        continues = params.how == "present" and params.code in ("", hosted.session.code)
+        continues = params.how in ("present", "return") and params.code in ("", hosted.session.code)
         is_free = params.move or hosted.leader not in hosted.presenters
         if not (is_free and (continues or params.how == "show")):
             hosted.leader = "" if hosted.leader == guest.sid else hosted.leader
@@ -190,7 +190,8 @@ class AudienceService:
         hosted.leader = guest.sid
         for sid in hosted.presenters:
             self._transport.send("overtaken", {}, sid)
-        if self._classroom.put_on_screen(params.run, is_chosen=params.how == "show"):
+        may_show = params.how != "return" or self._classroom.is_shared(params.run)
+        if may_show and self._classroom.put_on_screen(params.run, is_chosen=params.how == "show"):
             hosted.move_to(params.run)
             self._follow(hosted)
             self._runs.hub.repeat_moves(params.run)

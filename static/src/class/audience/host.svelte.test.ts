@@ -1,5 +1,6 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import type { AppState } from '../../page/app.svelte';
+import { ownCluster } from '../../page/own_cluster.svelte';
 import type { PresenterState, PresenterView } from '../../wire/audience';
 import { ask, send, server } from '../../wire/audience.testing';
 import { host } from './host.svelte';
@@ -64,4 +65,34 @@ it('a view that a busy server dropped is sent again, and a delivered one is not'
   send.mockResolvedValueOnce(false).mockResolvedValue(true);
   for (let beat = 0; beat < 4; beat++) await host.publish('revealed', () => ({}) as PresenterView);
   expect(send).toHaveBeenCalledTimes(2);
+});
+
+it('a tab shows runs to a class only from a request to lead until it stops, and not the run that it came from', async () => {
+  ask.mockImplementation((_, params) => {
+    const { run, how } = params as { run: string; how: string };
+    return Promise.resolve({ ...opened, leads: how !== 'open', desk: { code: 'ABCDE', run } });
+  });
+  const at = (run: string) => ({ ...app, meta: { run } }) as AppState;
+  ownCluster.choose('exam');
+  await host.openSession(at('exam'), false, false);
+  server.handlers.connected();
+  await host.openSession(at('talk'));
+  for (const run of ['detour', 'exam']) await host.openSession(at(run), true, false);
+  await host.stopLeading(at('detour'));
+  await host.openSession(at('homework'), true, false);
+  const requests = ask.mock.calls.slice(-6).map(([, params]) => (params as { how: string }).how);
+  expect(requests).toEqual(['open', 'show', 'present', 'return', 'open', 'open']);
+});
+
+it.each([
+  ['the same run at once', 'r1', 1_000, true],
+  ['another run', 'r2', 1_000, false],
+  ['the same run the next day', 'r1', 86_400_000, false],
+])('a leading tab that loads %s', (_, run, afterMs, leads) => {
+  host.leads = true;
+  host.saveLead(app);
+  host.leads = false;
+  vi.advanceTimersByTime(afterMs);
+  host.restoreLead({ meta: { run } } as AppState);
+  expect(host.leads).toBe(leads);
 });

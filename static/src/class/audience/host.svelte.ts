@@ -1,5 +1,7 @@
 import type { AppState } from '../../page/app.svelte';
 import { continueInBranch } from '../../page/branch';
+import { ownCluster } from '../../page/own_cluster.svelte';
+import { previousRun } from '../../talks/previous_run';
 import type { PresenterState, PresenterView } from '../../wire/audience';
 import { SessionSocket, type SessionResponse } from '../../wire/audience';
 import { isTransient } from '../../wire/transient';
@@ -34,6 +36,8 @@ class Host {
   leads = $state(false);
   /** The questions that suit this page's run, while the session is at another. */
   questionsHere = $state.raw<readonly string[]>([]);
+  /** Where Explore and the end of a talk lead. They were opened in private, and returning there must not show them. */
+  #earlierRuns: readonly (string | undefined)[] = [];
   #lastSentKey = '';
   #retryTimer: ReturnType<typeof setTimeout> | undefined;
   /** Counts join attempts, so that responses to earlier ones are ignored. */
@@ -65,7 +69,7 @@ class Host {
     if (run === '' || !app.operator || !app.offers.controls) return;
     if (run === this.session?.run && this.#target === undefined && (this.leads || !move)) return;
     this.#target = { run, move, shows };
-    this.leads ||= shows;
+    if (shows) this.#lead();
     if (this.#socket !== undefined) return this.#join(app);
     this.#socket = new SessionSocket({
       connected: () => void this.#join(app),
@@ -95,7 +99,12 @@ class Host {
   restoreLead(app: AppState): void {
     const [run, savedAt] = (sessionStore.get(LEAD_KEY) ?? '').split(' ');
     sessionStore.remove(LEAD_KEY);
-    this.leads ||= run === app.meta?.run && Date.now() - Number(savedAt) < RELOAD_MS;
+    if (run === app.meta?.run && Date.now() - Number(savedAt) < RELOAD_MS) this.#lead();
+  }
+
+  #lead(): void {
+    if (!this.leads) this.#earlierRuns = [ownCluster.run, previousRun];
+    this.leads = true;
   }
 
   async #join(app: AppState): Promise<void> {
@@ -103,7 +112,7 @@ class Host {
     const attempt = ++this.#joinAttempts;
     const code = this.session?.code ?? sessionStore.get(SESSION_KEY) ?? '';
     const { run = this.session?.run, move = false, shows = false } = this.#target ?? {};
-    const how = shows ? 'show' : this.leads ? 'present' : 'open';
+    const how = shows ? 'show' : !this.leads ? 'open' : this.#earlierRuns.includes(run) ? 'return' : 'present';
     const response = await this.#socket!.ask<{ code: string; address: string; desk: PresenterState; leads: boolean; questions: string[] }>('host', { run, move, how, code });
     if (attempt !== this.#joinAttempts) return;
     if (!response.ok && isTransient(response.refused)) {
