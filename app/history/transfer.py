@@ -67,7 +67,7 @@ class Transfer:
         self._new_id, self._check = new_id, check
         query = select(Run.run, _IS_BUILT_IN.label("is_built_in")).where(Run.state != GONE)
         alive = list(self._read(query.order_by(Run.created_at)))
-        self.runs = [row["run"] for row in alive if not row["is_built_in"]]
+        self.runs: list[str] = [row["run"] for row in alive if not row["is_built_in"]]
         with self._target.reading() as connection:
             self._taken = set(connection.scalars(select(Run.run)))
         self._built_in = [row["run"] for row in alive if row["is_built_in"] and row["run"] not in self._taken]

@@ -23,6 +23,7 @@ const OPENING: OpeningAnswer = {
   sentence: '',
   cursor_us: null,
   left_out: {},
+  students: 0,
   recorded: false,
   not_reapplied: [],
   omitted_secrets: [],
