@@ -63,7 +63,10 @@ def submit(
 ) -> Any:
     """Submit a command, and return the server's response."""
     body = {"id": id or os.urandom(16).hex(), "command": fields, "ignore_not_found": ignore_not_found}
-    return server.request("POST", f"{run_path}/commands", json=body)
+    response = server.request("POST", f"{run_path}/commands", json=body)
+    for warning in response.get("warnings", ()):
+        warn(warning)
+    return response
 
 
 def print_position(accepted: dict[str, Any], **result: Any) -> None:

@@ -23,7 +23,7 @@ from app.i18n import translate
 def import_cluster(server: Server, paths: tuple[str, ...], seed: int) -> None:
     """Upload Kubernetes objects, without their credentials, and start a run with them."""
     from app.cli.dump_files import in_files, read_dump
-    from app.scenarios.cluster_import.redaction import redact
+    from app.scenarios.cluster_import import redact
 
     dump, unrelated = read_dump(paths)
     nodes = [str(one["metadata"].get("name")) for one in dump.documents if one["kind"] == "Node"]

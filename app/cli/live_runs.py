@@ -104,7 +104,9 @@ def new(
         body["scenario_yaml"] = _scenario_text(scenario)
     else:
         body["scenario"] = scenario
-    print_result(server.request("POST", "/runs", json=body), format_run)
+    created = server.request("POST", "/runs", json=body)
+    print_result(created, format_run)
+    print_warnings(created)
     forget_import()
 
 

@@ -9,6 +9,7 @@ from typing import Any
 import msgspec
 from msgspec.structs import replace
 
+from app.i18n import translate
 from app.kubeapi.cache import StoredObject
 from app.kubeapi.endpoints import ENDPOINTS
 from app.kubeapi.errors import failure, not_found, rejection
@@ -162,9 +163,12 @@ class Client:
 
     def _exchange(self, request: ApiRequest, resource: Resource) -> ClientAnswered:
         """Hand a request to the API server and return its successful response. Raises ApiError."""
-        command = self.cluster.submit(request)
-        if isinstance(command, Refused):
-            raise rejection(command, resource, request.name)
+        submitted = self.cluster.submit(request)
+        if isinstance(submitted, Refused):
+            raise rejection(submitted, resource, request.name)
+        command, redacted = submitted
+        if redacted:
+            self.warnings[translate("import-redacted")] = None
         response = self._wait(command)
         if response.status == "unknown":
             raise ApiError("Timeout", _TIMEOUT)

@@ -35,8 +35,11 @@ class Cluster(Protocol):
         """How long a client waits for a response."""
         ...
 
-    def submit(self, request: ApiRequest) -> int | Refused:
-        """Record a request durably and hand it to the API server. Return its log entry. Raises ApiError."""
+    def submit(self, request: ApiRequest) -> tuple[int, bool] | Refused:
+        """Record a request durably and hand it to the API server. Raises ApiError.
+
+        Return its log entry, and whether it lost the credentials of a real cluster.
+        """
         ...
 
     def dry_run(

@@ -7,6 +7,7 @@ from typing import Any
 from msgspec import Struct
 from msgspec.structs import asdict
 
+from app.i18n import translate
 from app.runs.live import LiveRun
 from app.runs.responses import UnrecordedCommand
 from app.runs.results import CommandResult, initial_status, stored_run_label
@@ -19,6 +20,7 @@ class Accepted(Struct, frozen=True):
 
     Attributes:
         status: At that moment; see `CommandResult`.
+        redacted: The command lost the credentials of a real cluster.
     """
 
     seq: int
@@ -26,10 +28,14 @@ class Accepted(Struct, frozen=True):
     run: str
     status: str
     sentence: str
+    redacted: bool = False
 
     def plain(self) -> dict[str, Any]:
         """Return the fields of the response."""
-        return asdict(self)
+        fields = asdict(self)
+        if fields.pop("redacted"):
+            fields["warnings"] = [translate("import-redacted")]
+        return fields
 
 
 def submit(
@@ -46,4 +52,5 @@ def submit(
     if isinstance(response, Refused):
         return Refused(response.code, {**response.fields, "run": live.run, "run_label": label})
     result = CommandResult(response.seq, str(command.__struct_config__.tag), initial_status(command))
-    return Accepted(response.seq, response.at_us, live.run, result.status, result.describe(label))
+    sentence = result.describe(label)
+    return Accepted(response.seq, response.at_us, live.run, result.status, sentence, response.redacted)

@@ -14,7 +14,7 @@ from app.i18n import translate
 from app.scenarios.fields import is_duration
 from app.scenarios.loader import load_shipped, shipped
 from app.scenarios.setting_values import SettingError, as_text, duration_text
-from app.scenarios.settings import SETTINGS
+from app.scenarios.settings import SETTINGS, without_credentials
 from app.scenarios.topology import placement, round_trips, voters
 from app.vocabulary.ids import MS, SECOND
 from app.world.scenario import Scenario
@@ -91,7 +91,8 @@ def nearest_design(label: str, scenario: Scenario) -> tuple[str, dict[str, str],
 
 def full_label(name: str, settings: Mapping[str, object]) -> str:
     """Name a design as the command line does: `datacenter --set replicas=9`."""
-    return SET.join((name, *(shlex.quote(f"{key}={as_text(value)}") for key, value in settings.items())))
+    pairs = without_credentials(settings).items()
+    return SET.join((name, *(shlex.quote(f"{key}={as_text(value)}") for key, value in pairs)))
 
 
 def run_label(name: str, settings: Mapping[str, object]) -> str:

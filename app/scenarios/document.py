@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
+import logging
 import re
 from bisect import bisect_left
-from functools import partial, reduce
+from functools import lru_cache, partial, reduce
 from operator import getitem
 from typing import Any
 
@@ -232,3 +233,9 @@ def line_at(where: Where, lines: Lines) -> int:
     while where not in lines and where:
         where = where[:-1]
     return lines.get(where, 1)
+
+
+@lru_cache(maxsize=64)
+def warn_once(message: str) -> None:
+    """Log a warning, unless it was logged recently. A command may read the same file several times."""
+    logging.getLogger(__name__).warning("%s", message)

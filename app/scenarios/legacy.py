@@ -2,10 +2,8 @@
 
 from __future__ import annotations
 
-import logging
 import re
 from collections.abc import Callable, Mapping
-from functools import lru_cache
 from typing import Any
 
 import msgspec
@@ -13,6 +11,7 @@ from msgspec.structs import replace
 
 from app.i18n import translate
 from app.protocols import PROTOCOLS
+from app.scenarios.document import warn_once
 from app.world.scenario import Scenario, scenario_from
 
 _REMOVED = re.compile(
@@ -51,7 +50,7 @@ def _without_after_warning(removed: re.Pattern[str], written: Any) -> Any:
     dropped: list[str] = []
     kept = _without(removed, written, dropped.append)
     if dropped:
-        _warn_once(translate("error-settings-removed", names=", ".join(sorted(set(dropped)))))
+        warn_once(translate("error-settings-removed", names=", ".join(sorted(set(dropped)))))
     return kept
 
 
@@ -69,9 +68,3 @@ def _without(
         else:
             kept[key] = _without(removed, item, on_drop, where)
     return kept
-
-
-@lru_cache(maxsize=64)
-def _warn_once(message: str) -> None:
-    """Log a warning, unless it was logged recently. A command may read the same file several times."""
-    logging.getLogger(__name__).warning("%s", message)

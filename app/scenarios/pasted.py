@@ -7,7 +7,10 @@ from typing import Any
 
 import msgspec
 
+from app.i18n import translate
 from app.orchestration.manifests.schemas import without_schemas
+from app.scenarios.document import warn_once
+from app.scenarios.redaction import HasObject, Redactor, redact_command
 from app.scenarios.yaml_text import manifest_command
 from app.vocabulary.commands import SubmitManifest, Together
 
@@ -31,6 +34,16 @@ def with_manifests(command: PlainCommand, read: Callable[[str], str] = read_mani
     if command.get("type") != SubmitManifest.__struct_config__.tag or not isinstance(manifest, str):
         return command
     return {**command, "manifest": read(manifest)}
+
+
+def read_command(
+    command: PlainCommand, redactor: Redactor | None = None, has_object: HasObject = lambda *_: False
+) -> PlainCommand:
+    """Prepare a command of a file or a program; see `redact_command`. Raises ManifestTextError."""
+    command = with_manifests(command, read_manifest_unless_recorded)
+    if (redacted := redact_command(command, redactor, has_object)) is not command:
+        warn_once(translate("import-redacted"))
+    return redacted
 
 
 def read_manifest_unless_recorded(text: str) -> str:

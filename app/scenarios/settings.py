@@ -15,6 +15,7 @@ from app.protocols import PROTOCOLS
 from app.scenarios.document import Where, locate_error, split_path
 from app.scenarios.fields import assign, assignments, dotted, field_types, with_strict_initial
 from app.scenarios.legacy import without_removed_settings
+from app.scenarios.redaction import redact_objects
 from app.scenarios.setting_values import (
     ConflictError,
     SettingError,
@@ -168,6 +169,13 @@ def parse_assignments(texts: Iterable[str]) -> dict[str, str]:
     return settings
 
 
+def without_credentials(settings: Mapping[str, object]) -> Mapping[str, object]:
+    """Redact the objects of a real cluster in settings, whose text also goes into labels. Raises SettingError."""
+    given = {name: parse_text(name, value) for name, value in settings.items() if name.startswith("objects")}
+    redacted = {name: redact_objects(value) for name, value in given.items()}
+    return {**settings, **{name: value for name, value in redacted.items() if value is not given[name]}}
+
+
 def describe(name: str, settings: Mapping[str, object]) -> str:
     """Describe a scenario with its settings in one line: `datacenter replicas=9`."""
     pairs = (f"{key}={shorten(as_text(value))}" for key, value in settings.items() if key != "name")
@@ -186,6 +194,7 @@ def with_settings(scenario: Scenario, settings: Mapping[str, object]) -> Scenari
         raise invalid("settings", settings, translate("error-setting-form-mapping"))
     if len(settings) > SETTINGS_MAX:
         raise SettingError("", translate("error-setting-count", limit=SETTINGS_MAX))
+    settings = without_credentials(settings)
     about = describe(scenario.name, settings)[:ABOUT_MAX]
     short = {name: parse_text(name, value) for name, value in settings.items() if name in SETTINGS}
     short |= {name: short[name].lower() for name in ("protocol", "reads") if isinstance(short.get(name), str)}

@@ -15,6 +15,7 @@ import yaml
 from app.formats.diagnostics import HARD_SPACES, cause_in_name, cause_in_yaml
 from app.i18n import translate, translate_code
 from app.orchestration.manifests import MANIFEST_MAX, objects_of, validate_manifest_text
+from app.orchestration.manifests.incoming import as_plain_list
 from app.orchestration.objects.fields import ManifestError
 from app.scenarios.yaml_loader import (
     MERGE,
@@ -70,7 +71,7 @@ def manifest_command(text: str) -> SubmitManifest:
 
 def _command(text: str) -> SubmitManifest:
     documents, lines = _documents(text)
-    manifest = json.dumps(documents, ensure_ascii=False, separators=(",", ":"))
+    manifest = json.dumps(list(map(as_plain_list, documents)), ensure_ascii=False, separators=(",", ":"))
     try:
         validate_manifest_text(manifest)
     except ManifestError:

@@ -80,6 +80,9 @@ class Run:
         self._start(chosen, seed)
 
     def _start(self, scenario: Scenario, seed: int) -> None:
+        from app.scenarios.redaction import Redactor
+
+        self._redactor = Redactor()
         self.not_repeated: list[str] = []
         self.entries: list[Entry] = []
         self.verdicts: list[Verdict] = []
@@ -195,7 +198,7 @@ class Run:
         """
         import msgspec
 
-        from app.scenarios.pasted import read_manifest_unless_recorded, with_manifests
+        from app.scenarios.pasted import read_command
         from app.scenarios.yaml_text import ManifestTextError
         from app.world.registry import COMMANDS, decode_command
 
@@ -205,7 +208,7 @@ class Run:
         before = len(self.entries)
         self._runner.check_targets = not ignore_not_found
         try:
-            plain = with_manifests({"type": name, **fields}, read_manifest_unless_recorded)
+            plain = read_command({"type": name, **fields}, self._redactor, self._world.has_object)
             refused = self._runner.take(decode_command(plain))
         except ManifestTextError as error:
             refused = error.refused

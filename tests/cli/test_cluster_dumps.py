@@ -13,7 +13,8 @@ from click.testing import CliRunner, Result
 from app import create_app
 from app.cli import actions
 from app.cli.groups import root
-from app.scenarios.cluster_import.dump import DUMP_COMMAND
+from app.scenarios.cluster_import import ImportedCluster, read_for_run
+from app.scenarios.cluster_import.dump import DUMP_COMMAND, Dump
 from tests.cli.serving import serving
 from tests.patience import PATIENCE_S
 from tests.scenarios.small_clusters import as_text, budget, deployment, item, node, pod
@@ -161,8 +162,13 @@ def test_import_neither_sends_nor_stores_credentials(url: str, directory: Path, 
     container = {"name": "main", "image": "app:1", "env": [{"name": "PASSWORD", "value": "hunter2"}]}
     text = as_text([node("n1"), *deployment("web", "n1", containers=[container])])
     (directory / "all.json").write_text(text)
+
+    def read_cluster_as_sent(dump: Dump) -> ImportedCluster:
+        assert "hunter2" not in dump.text()
+        return read_for_run(dump)
+
     with monkeypatch.context() as patch:
-        patch.setattr("app.scenarios.cluster_import.redact", lambda _: ())  # Only that of the server.
+        patch.setattr("app.server.files.cluster_import.read_for_run", read_cluster_as_sent)
         runs = [json.loads(synod("runs import-cluster dump", url=url).stdout)["run"]]
     assert "Values of environment variables (3)" in synod("runs import-cluster dump", url=url).stderr
     for objects in (text, text + " " * 300_000):

@@ -15,7 +15,7 @@ WARNING = "Ignoring settings that no longer exist: {}."
 
 @pytest.fixture(autouse=True)
 def forget_warnings() -> None:
-    legacy._warn_once.cache_clear()
+    legacy.warn_once.cache_clear()
 
 
 def test_stored_scenario_becomes_the_current_one_without_a_warning(caplog: pytest.LogCaptureFixture) -> None:

@@ -1,21 +1,25 @@
-"""An imported cluster keeps no credentials, and is restored as it would be with them."""
+"""Which values of an object are replaced. `test_redacted_behaviour.py` checks that this changes no result."""
 
 from __future__ import annotations
 
 import base64
 import json
 import re
+from importlib import import_module
+from pathlib import Path
 from typing import Any
 
 import pytest
 
+from app.orchestration.manifests.last_applied import LAST_APPLIED
 from app.orchestration.objects.schema import known_fields
-from app.scenarios.cluster_import import read_cluster, read_for_run
+from app.scenarios.cluster_import import read_for_run, redact
 from app.scenarios.cluster_import.dump import Document, Dump
-from app.scenarios.cluster_import.redaction import redact
+from app.scenarios.redaction.fields import KEPT_TYPES
 from tests.scenarios.kubectl_dump import dump_yaml
 from tests.scenarios.small_clusters import as_text, deployment, item, node
 
+ROOT = Path(__file__).parents[2]
 MARK = "hunter2"
 FREE_FORM = """
     args command binaryData data stringData annotations userAnnotations mountOptions options parameters repository
@@ -74,6 +78,8 @@ def filled(type_name: str, field: str = "", above: tuple[str, ...] = ()) -> Any:
     if type_name.startswith(("[]", "{}")):
         value = filled(type_name[2:], field, above)
         return [value] if type_name.startswith("[]") else {"key": value}
+    if type_name.endswith(KEPT_TYPES):
+        return {}
     if type_name not in known_fields().types or type_name in above:
         return f"<{field}>"
     fields = known_fields().types[type_name].items()
@@ -118,21 +124,34 @@ def test_custom_resource_or_malformed_field_keeps_no_value(document: Document) -
     [
         (["/bin/sleep", "15"], ["/bin/sleep", "15"]),
         (["sh", "-c", "sleep 15"], ["sh", "-c", "sleep 15"]),
-        (["sh", "-c", "sleep 15 && stop -p x"], ["sh", "-c", "sleep 15 && redacted-1"]),
-        (["sh", "-c", "echo key; sleep 20\nexit 1\n"], ["sh", "-c", "echo redacted-1; sleep 20\nexit 1\n"]),
-        (["sh", "-c", "echo key | login; sleep 20"], ["sh", "-c", "redacted-1"]),
-        (["sleep", "86400"], ["sleep", "86400"]),
         (["/bin/sleep", "inf"], ["/bin/sleep", "inf"]),
-        (["sleep", "$(TIME)"], ["redacted-1", "redacted-2"]),
-        (["login", "15", "login", ""], ["redacted-1", "redacted-2", "redacted-1", ""]),
+        (["login", "-p15", "login", ""], ["redacted-1", "--redacted-2", "redacted-1", ""]),
+        (["sh", "-c", "login key"], ["sh", "-c", "redacted-1"]),
+        (["bash", "-ec", "sleep 15 && stop -p x"], ["bash", "-c", "redacted-3; sleep 15; exit 0"]),
+        (["sh", "-c", "echo key; sleep 20\nexit 1\n"], ["sh", "-c", "sleep 20; exit 1 # redacted-2"]),
     ],
 )
-def test_command_keeps_only_its_shell_and_its_wait(command: list[str], expected: list[str]) -> None:
-    for cut in range(len(command) + 1):
-        [pod] = redacted(
-            item("Pod", "a", spec={"containers": [{"command": command[:cut], "args": command[cut:]}]})
-        )
-        assert pod["spec"]["containers"] == [{"command": expected[:cut], "args": expected[cut:]}]
+def test_command_keeps_only_its_shell_and_its_effect(command: list[str], expected: list[str]) -> None:
+    for cut in range(1, len(command) + 1):
+        container = {"image": "app", "command": command[:cut], "args": command[cut:]}
+        [pod] = redacted(item("Pod", "a", spec={"containers": [container]}))
+        assert pod["spec"]["containers"] == [container | {"command": expected[:cut], "args": expected[cut:]}]
+
+
+def test_annotations_that_the_simulation_reads_are_kept() -> None:
+    keys = {
+        getattr(import_module(".".join(file.relative_to(ROOT).with_suffix("").parts)), name)
+        for file in (*ROOT.glob("app/orchestration/**/*.py"), *ROOT.glob("app/world/**/*.py"))
+        for name in re.findall(r"annotations(?:\.get\(|\[)([A-Z_]+)[,)\]]", file.read_text("utf-8"))
+    }
+    assert {"sim/load", "controller.kubernetes.io/pod-deletion-cost"} < keys
+    switches = {
+        "cluster-autoscaler.kubernetes.io/safe-to-evict",
+        "storageclass.kubernetes.io/is-default-class",
+    }
+    annotations = {key: "true" if key in switches else "2" for key in keys - {LAST_APPLIED}}
+    [node] = redacted(item("Node", "a") | {"metadata": {"name": "a", "annotations": annotations}})
+    assert node["metadata"]["annotations"] == annotations
 
 
 def test_placeholders_depend_only_on_which_values_are_equal() -> None:
@@ -145,8 +164,12 @@ def test_placeholders_depend_only_on_which_values_are_equal() -> None:
 
 
 @pytest.mark.parametrize("text", [as_text(OBJECTS), dump_yaml()], ids=["credentials", "workloads"])
-def test_placeholders_change_nothing_that_an_import_reports(text: str) -> None:
-    original, cluster = read_cluster(Dump(text)), read_for_run(Dump(text))
+def test_placeholders_change_nothing_that_an_import_reports(
+    text: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    cluster = read_for_run(Dump(text))
+    monkeypatch.setattr("app.scenarios.cluster_import.redact", lambda _: ())
+    original = read_for_run(Dump(text))
     for field in ("machines", "counts", "left_out", "assumed", "gaps"):
         assert getattr(cluster, field) == getattr(original, field)
     assert MARK not in repr(cluster)

@@ -14,6 +14,7 @@ from app.orchestration.objects.selector import LabelSelector
 from app.orchestration.store import ObjectStore
 from app.scenarios.cluster_import.dump import Document, mapping_at, mappings_in
 from app.scenarios.cluster_import.report import Gap
+from app.scenarios.redaction.fields import METADATA, SPEC
 
 CREATE_POD, EVICT_POD, UPDATE_NODE = ("CREATE", "pods"), ("CREATE", "pods/eviction"), ("UPDATE", "nodes")
 REQUESTS = (CREATE_POD, EVICT_POD, ("CREATE", "pods/binding"), ("DELETE", "pods"), UPDATE_NODE)
@@ -155,7 +156,7 @@ def _unchanged_since(policy: Document, binding: Document) -> str:
 def _untested(policy: Document) -> tuple[tuple[str, str], ...]:
     """Return all requests but the creation of a pod. A rule for the metadata of nodes does not stop a cordon either."""
     text = msgspec.json.encode(mapping_at(policy, "spec")).decode()
-    harmless = (CREATE_POD, UPDATE_NODE) if ".metadata" in text and ".spec" not in text else (CREATE_POD,)
+    harmless = (CREATE_POD, UPDATE_NODE) if METADATA in text and SPEC not in text else (CREATE_POD,)
     return tuple(one for one in REQUESTS if one not in harmless)
 
 

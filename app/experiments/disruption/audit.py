@@ -56,7 +56,7 @@ class Audit:
             ready = conditions_of(self._dumped.get("Node", node)).get("Ready", {})
             waits = outcome.affected or self.terminating.has_pods_on(node)
             if waits and status_of(self._store.nodes[node]) == "False":
-                details = [str(ready[field]) for field in ("reason", "message") if ready.get(field)]
+                details = [str(ready["reason"])] if ready.get("reason") else []
                 yield doubt("not-ready", f"{node} ({': '.join(['Ready=False', *details])[:300]})")
 
     def of_pod(self, outcome: Outcome, pod: Pod, subjects: Iterable[str]) -> Iterator[Gap]:

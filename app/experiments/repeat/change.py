@@ -19,6 +19,7 @@ from app.orchestration.objects.node import NO_EXECUTE, OUT_OF_SERVICE
 from app.scenarios.document import parse_document
 from app.scenarios.library import load_profile, shipped_profiles, with_profile
 from app.scenarios.pasted import with_manifests
+from app.scenarios.redaction import redact_command
 from app.scenarios.settings import with_settings
 from app.scenarios.topology import voters
 from app.scenarios.yaml_text import ManifestTextError
@@ -135,7 +136,7 @@ def _validated_fields(step: Step, fields: Plain, secrets: SecretValues) -> Plain
         if isinstance(fields.get("object"), str):
             merged["object"] = msgspec.json.encode(parse_document(fields["object"], "object")).decode()
         command, sealed = secrets.seal_command(
-            decode_command(with_manifests(merged) if "manifest" in fields else merged)
+            decode_command(redact_command(with_manifests(merged) if "manifest" in fields else merged))
         )
     except ManifestTextError as error:
         command = error.refused

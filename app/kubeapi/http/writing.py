@@ -209,7 +209,9 @@ def _request(http_request: KubeRequest, kind: str, verb: str, body: Any, **field
 
 
 def _without_server_metadata(document: Document) -> Document:
-    metadata = {name: value for name, value in document["metadata"].items() if name not in SERVER_METADATA}
+    """Drop what only the server writes, except the UID, which shows whether the object comes from a real cluster."""
+    dropped = SERVER_METADATA - {"uid"}
+    metadata = {name: value for name, value in document["metadata"].items() if name not in dropped}
     return {**document, "metadata": metadata}
 
 

@@ -13,6 +13,7 @@ from typing import Any, NamedTuple
 import msgspec
 
 from app.orchestration.objects.pod import PodSpec
+from app.orchestration.objects.redacted import is_placeholder
 from app.orchestration.shell import deferred
 from app.orchestration.shell.interpreter import SHELLS, Interpreter, is_known, program_name
 from app.orchestration.shell.programs import FOREVER_US
@@ -91,7 +92,8 @@ def command_of(container: Document) -> Command | None:
     for item in filter(None, container.get("env", ())):
         name = item.get("name", "")
         literal = expand_references(item.get("value", ""), value_of)
-        variables[name] = deferred.defer(deferred.VARIABLE, name) if item.get("valueFrom") else literal
+        is_unknown = item.get("valueFrom") or is_placeholder(literal)
+        variables[name] = deferred.defer(deferred.VARIABLE, name) if is_unknown else literal
     expanded = tuple(expand_references(word, value_of) for word in argv)
     return Command(expanded, tuple(variables.items()), sh_is_bash(container))
 

@@ -20,7 +20,7 @@ from app.orchestration.containers.command import (
     missing_executable,
 )
 from app.orchestration.containers.files import Files, files_of
-from app.orchestration.containers.servers import Server, server_of
+from app.orchestration.containers.servers import HEALTH_PATH, Server, server_of
 from app.orchestration.objects.event import POD_IP
 from app.orchestration.objects.pod import READY_AFTER, Container, PodSpec
 from app.orchestration.shell.deferred import resolve
@@ -123,12 +123,8 @@ class Probes:
 
     def _outcomes(self, probe: Document, imported: bool) -> Outcomes:
         """Return the outcomes of a probe, or () if they are unknown."""
-        if argv := (probe.get("exec") or {}).get("command"):
-            process = {**self._fields, "command": argv, "args": ()}
-            if name := missing_executable(process):
-                return (Outcome(ERRORED, f"OCI runtime exec failed: {exec_error(name)}"),)
-            files = Files() if imported else files_of(self._fields)
-            return _exec_outcomes(command_of(process), files, probe.get("timeoutSeconds") or 1)
+        if (probe.get("exec") or {}).get("command"):
+            return exec_outcomes(self._fields, probe, Files() if imported else files_of(self._fields))
         handler = _handler(probe)
         if not handler or imported:
             return ()
@@ -158,6 +154,14 @@ def reaches_default_server(container: Document, kind: str) -> bool:
     if server is None or handler.get("host") or port not in server.ports:
         return False
     return _responses(server, probe, port) == HEALTHY
+
+
+def exec_outcomes(container: Document, probe: Document, files: Files) -> Outcomes:
+    """Return the outcomes of a probe that runs a command, or () if they are unknown."""
+    process = {**container, "command": probe["exec"]["command"], "args": ()}
+    if name := missing_executable(process):
+        return (Outcome(ERRORED, f"OCI runtime exec failed: {exec_error(name)}"),)
+    return _exec_outcomes(command_of(process), files, probe.get("timeoutSeconds") or 1)
 
 
 @lru_cache(maxsize=256)
@@ -218,7 +222,7 @@ def _responses(server: Server, probe: Document, port: int) -> Outcomes:
     if not (http := probe.get("httpGet")):
         return HEALTHY if "tcpSocket" in probe else ()
     path = _path(http).partition("?")[0]
-    if server.healthy_us is not None and path == "/healthz":
+    if server.healthy_us is not None and path == HEALTH_PATH:
         return (*HEALTHY, Outcome(FAILED, "HTTP probe failed with statuscode: 500", server.healthy_us))
     if not server.speaks_http:
         return (Outcome(FAILED, f"{_request(http, port)}: EOF"),)

@@ -61,6 +61,11 @@ _LIVENESS_EXAMPLES = {
     "registry.k8s.io/liveness": ["/server"],
 }
 """The images and arguments in "Configure Liveness, Readiness and Startup Probes" on kubernetes.io."""
+HEALTH_PATH = "/healthz"
+KNOWN_PATHS = frozenset((HEALTH_PATH, *(page for one in _OFFICIAL.values() for page in one.pages or ())))
+_DATABASES, _INFORMATION = ("mariadbd", "mysqld", "postgres"), ("--help", "-?", "--version", "-V")
+READ_ARGUMENTS = (*_DATABASES, *_INFORMATION, *(word for one in _LIVENESS_EXAMPLES.values() for word in one))
+"""The arguments of an image's entrypoint that make a difference."""
 
 
 def has_start_hook(container: Document) -> bool:
@@ -134,5 +139,5 @@ def known_exit(container: Document, earlier: Iterable[Document], restarts: bool)
 def _starts_database(arguments: Sequence[str | None]) -> bool:
     """Check that the arguments are for the server, and not a client's command line or a request for help."""
     first = (arguments[0] or "") if arguments else "-"
-    informs = {"--help", "-?", "--version", "-V"}.intersection(arguments)
-    return (first.startswith("-") or first in ("mariadbd", "mysqld", "postgres")) and not informs
+    informs = any(word in _INFORMATION for word in arguments)
+    return (first.startswith("-") or first in _DATABASES) and not informs

@@ -46,6 +46,18 @@ def check_bounds(document: Any, where: str = "object") -> None:
         raise ManifestError("manifest-too-large", where, size=size, high=DOCUMENT_BYTES_MAX)
 
 
+def as_plain_list(document: Any) -> Any:
+    """Convert a list such as a PodList, which names the kind of its items only once, to a List."""
+    match document:
+        case {"metadata": {"name": _}} | {"kind": "List"}:
+            pass
+        case {"kind": str(kind), "items": [*items]} if kind.endswith("List"):
+            implied = {"apiVersion": document.get("apiVersion"), "kind": kind.removesuffix("List")}
+            items = [implied | item if isinstance(item, dict) else item for item in items]
+            return {"apiVersion": "v1", "kind": "List", "items": items}
+    return document
+
+
 def client_fields(document: Document) -> Document:
     """Return the document without the fields that the server adds when it renders an object."""
     metadata = document.get("metadata")

@@ -54,6 +54,11 @@ def hex_digest(seed: str) -> str:
     return sha256(seed.encode()).hexdigest()
 
 
+def client_uid(api_server: str, boot: int, number: int) -> str:
+    """Return the store's UID for an object that a client creates."""
+    return f"{api_server}.{boot}.{number}"
+
+
 def public_uid(uid: str) -> str:
     """Return the version 4 UUID that clients see for a UID. A UUID and "" are returned unchanged.
 

@@ -15,6 +15,7 @@ from app.orchestration.manifests.strict import STRICT, WARN, WARNINGS_MAX
 from app.orchestration.objects.api_status import ApiError
 from app.orchestration.objects.fields import ManifestError, format_value
 from app.orchestration.objects.meta import KubeObject
+from app.orchestration.objects.redacted import is_redacted
 from app.orchestration.objects.unstructured import DEFINITION, Unstructured
 from app.orchestration.protocol.commands import APPLY, CREATE, PATCH, UPDATE, ApiRequest
 from app.orchestration.store.definitions import spec_of
@@ -87,7 +88,7 @@ def admit_custom_resource(
         return document, [_NO_SCHEMA]
     pruner = Pruner()
     pruned = pruner.apply(document, schema)
-    if request.accepted:
+    if request.accepted or is_redacted(request.object):  # A real cluster has validated the original values.
         return pruned, []
     unknown = [path for path in pruner.unknown if not _is_unchanged(path, document, current)]
     warnings = _unknown_fields(request, unknown)

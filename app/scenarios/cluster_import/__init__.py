@@ -33,10 +33,10 @@ from app.scenarios.cluster_import.dump import (
 from app.scenarios.cluster_import.nodes import restore_nodes
 from app.scenarios.cluster_import.objects import Inventory, Item
 from app.scenarios.cluster_import.pods import drop_terminating_pods, restore_pods, restore_priorities
-from app.scenarios.cluster_import.redaction import redact
 from app.scenarios.cluster_import.report import Gap
 from app.scenarios.cluster_import.volumes import CLAIM, VOLUME, restore_volumes
 from app.scenarios.cluster_import.workloads import POD_OWNERS, restore_workloads
+from app.scenarios.redaction.fields import Redactor
 from app.vocabulary.base import Command
 from app.vocabulary.commands import KillNode
 from app.vocabulary.ids import MS, SECOND
@@ -112,16 +112,22 @@ class ImportedCluster(Struct, frozen=True):
         ]
 
 
+def redact(dump: Dump) -> tuple[str, ...]:
+    """Remove the credentials from a dump. Return a line for users about each group of fields that had values."""
+    redactor = Redactor()
+    dump.documents = [redactor.document(one) for one in dump.documents]
+    return redactor.report()
+
+
 def read_for_run(dump: Dump) -> ImportedCluster:
-    """Convert a dump to a cluster that may be stored, because it has no credentials. Raises ScenarioError."""
-    _check_size(dump)
-    replaced = redact(dump)
-    return replace(read_cluster(dump), documents=(), terminating=(), replaced=replaced)
+    """Like `read_cluster`, without the parts that only predictions read."""
+    return replace(read_cluster(dump), documents=(), terminating=())
 
 
 def read_cluster(dump: Dump) -> ImportedCluster:
-    """Convert a dump for a prediction, with its original values. The dump is modified. Raises ScenarioError."""
+    """Convert a dump to a cluster without credentials. The dump is modified. Raises ScenarioError."""
     _check_size(dump)
+    replaced = redact(dump)
     inventory = Inventory()
     for document in dump.documents:
         inventory.add(document)
@@ -153,6 +159,7 @@ def read_cluster(dump: Dump) -> ImportedCluster:
         },
         tuple(dump.documents),
         terminating,
+        replaced,
     )
 
 

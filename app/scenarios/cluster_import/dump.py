@@ -14,7 +14,7 @@ from app.formats.text import normalize_text
 from app.i18n import translate
 from app.orchestration.api.secrets import without_values
 from app.orchestration.manifests.config_data import is_secret
-from app.orchestration.manifests.incoming import DEPTH_MAX
+from app.orchestration.manifests.incoming import DEPTH_MAX, as_plain_list
 from app.orchestration.manifests.last_applied import LAST_APPLIED
 from app.scenarios.yaml_loader import ManifestLoader, describe_yaml_error, normalize_yaml, scan_shape
 from app.world.scenario import ScenarioError
@@ -84,12 +84,8 @@ class Dump:
         """Return a list's items. The API names their kind only on the list."""
         if "kind" not in value and "apiVersion" in value:
             raise ScenarioError(translate("error-import-truncated"))
-        kind, items = str(value.get("kind", "List")), value["items"] or []
-        self.lists[kind] = None
-        if kind == "List":
-            return items
-        implied = {"apiVersion": value.get("apiVersion"), "kind": kind.removesuffix("List")}
-        return [implied | item if isinstance(item, dict) else item for item in items]
+        self.lists[str(value.get("kind", "List"))] = None
+        return as_plain_list(value)["items"] or []
 
 
 def mapping_at(value: Any, *path: str) -> Document:

@@ -63,7 +63,7 @@ class StoredCluster:
     def now_us(self) -> int:
         return self._head_us
 
-    def submit(self, request: ApiRequest) -> int | Refused:
+    def submit(self, request: ApiRequest) -> tuple[int, bool] | Refused:
         raise self._read_only()
 
     def dry_run(self, request: ApiRequest | SubmitManifest) -> Rehearsal | Refused:
@@ -122,7 +122,7 @@ class LiveCluster(StoredCluster):
     def now_us(self) -> int:
         return self.live.run_state.now_us
 
-    def submit(self, request: ApiRequest) -> int | Refused:
+    def submit(self, request: ApiRequest) -> tuple[int, bool] | Refused:
         if self.paused:
             raise ApiError(
                 "ServiceUnavailable",
@@ -143,11 +143,11 @@ class LiveCluster(StoredCluster):
         except SynodError as error:
             reason = {422: "BadRequest", 504: "Timeout"}.get(error.status, "ServiceUnavailable")
             raise ApiError(reason, str(error)) from None
-        return result if isinstance(result, Refused) else result.seq
+        return result if isinstance(result, Refused) else (result.seq, result.redacted)
 
     def dry_run(self, request: ApiRequest | SubmitManifest) -> Rehearsal | Refused:
         def rehearse() -> Rehearsal | Refused:
-            safe, sealed = self.live.secrets.seal_command(request, literal=True)
+            safe, sealed = self.live.secrets.seal_command(self.live.redact(request), literal=True)
             results = safe if isinstance(safe, Refused) else self.live.run_state.world.dry_run(safe)
             return results if isinstance(results, Refused) else (results, {**self.secrets, **sealed.values})
 

@@ -11,7 +11,7 @@ from msgspec import Struct
 from app.i18n import fill, format_rejection
 from app.i18n.language import LANGUAGES, use_locale
 from app.i18n.validation import validation_message
-from app.scenarios.pasted import read_manifest_unless_recorded, with_manifests
+from app.scenarios.pasted import read_command
 from app.scenarios.yaml_text import ManifestTextError
 from app.teaching.script.conditions import Check, compile_conditions, first_mismatch
 from app.teaching.script.errors import ScriptError, located
@@ -141,7 +141,7 @@ class Player:
         try:
             if isinstance(fields.get("manifest"), dict | list):
                 fields = {**fields, "manifest": msgspec.json.encode(fields["manifest"]).decode()}
-            return decode_command(with_manifests(fields, read_manifest_unless_recorded))
+            return decode_command(read_command(fields))
         except ManifestTextError as error:
             raise self.rejection(error.refused) from None
         except (msgspec.ValidationError, ValueError) as error:

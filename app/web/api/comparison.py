@@ -121,11 +121,14 @@ def _scenario(body: NewComparison) -> Any:
 
 def _workload(body: NewComparison) -> Any:
     from app.scenarios.library import Workload, load_workload, validate_command
+    from app.scenarios.redaction import Redactor
 
     if body.commands is None:
         return load_workload(body.workload or "mixed")
+    redactor = Redactor()
     given = [
-        validate_command(item.model_dump(), f"commands.{number}") for number, item in enumerate(body.commands)
+        validate_command(item.model_dump(), f"commands.{number}", redactor)
+        for number, item in enumerate(body.commands)
     ]
     return Workload("own", "", tuple(sorted(given, key=lambda item: int(item["at_us"]))))
 

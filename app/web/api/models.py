@@ -250,11 +250,18 @@ class NewCommand(Strict):
     ignore_not_found: bool = False
 
 
+class CreatedRun(RunMeta):
+    """A new run. warnings: present if the credentials of objects from a real cluster were replaced."""
+
+    warnings: list[str] = []
+
+
 class TakenModel(BaseModel):
     """The command was accepted as entry `seq` at `at_us`.
 
     status: ok (applied), pending (a Kubernetes write that is not committed yet and can still fail), or submitted (only
     the event log will show its result).
+    warnings: present if the credentials of objects from a real cluster were replaced.
     """
 
     seq: int
@@ -262,6 +269,7 @@ class TakenModel(BaseModel):
     run: str
     status: Literal["ok", "pending", "submitted"]
     sentence: str
+    warnings: list[str] = []
 
 
 class RefusedBody(BaseModel):

@@ -11,6 +11,8 @@ from pydantic import AwareDatetime, Field, field_serializer
 
 from app.history.run_filters import NO_FILTERS, RunFilters, filter_menus
 from app.history.timestamps import timestamp
+from app.i18n import translate
+from app.orchestration.objects.redacted import is_redacted
 from app.server.classes.run_list import add_run_notes, matching_runs, visible_runs
 from app.server.common.errors import RefusedError, refused_dict
 from app.server.common.offload import INLINE_CHARS_MAX, parse_in_thread
@@ -24,6 +26,7 @@ from app.web.access import driver_only, reader, role, run_readers, student, watc
 from app.web.api import blueprint
 from app.web.api.models import (
     BranchWish,
+    CreatedRun,
     IgnoredModel,
     NewCommand,
     NewRun,
@@ -114,12 +117,14 @@ def runs_api(synod: Synod) -> Any:
     api = blueprint("runs", "Listing, creating and resuming runs.")
     _add_list_routes(api, synod)
 
-    @api.post("/runs", responses={201: RunMeta})
+    @api.post("/runs", responses={201: CreatedRun})
     @driver_only
     def create_run(body: NewRun) -> Response:
         """Create a run, which plays unless `playing` is false."""
         name, text = scenario_of(body)
         meta = synod.runs.create_run(name, text, body.seed, speed=body.speed, playing=body.playing)
+        if is_redacted(text):
+            meta["warnings"] = [translate("import-redacted")]
         return make_response(jsonify(meta), 201)
 
     @api.get("/runs/<run>", responses={200: RunMeta})

@@ -407,6 +407,39 @@ export interface ComparisonRow {
   workload: string;
 }
 
+/** A new run. warnings: present if the credentials of objects from a real cluster were replaced. */
+export interface CreatedRun {
+  core_version: string;
+  created_at: string;
+  current_version: string;
+  digest: string;
+  error: string;
+  head_seq: number;
+  name: string;
+  now_us: number;
+  origin: string;
+  origin_code: string;
+  outdated?: boolean;
+  owner: string;
+  pace_changes: number;
+  parent: string;
+  playing: boolean;
+  reached_us: number;
+  rebuilding: Rebuilding | null;
+  replay_warnings: number;
+  resumes_on_demand?: boolean;
+  run: string;
+  scenario: string;
+  seed: number;
+  speed: number;
+  state: 'live' | 'stored' | 'failed';
+  true_speed: number;
+  viewers: number;
+  violations: number;
+  waiting: string;
+  warnings?: readonly string[];
+}
+
 /** The contents of each demo file, with its texts in the language of the request, and an error for each invalid one. */
 export interface Demos {
   demos: readonly (Readonly<Record<string, unknown>>)[];
@@ -2741,6 +2774,7 @@ export interface SwitchRow {
  *
  * status: ok (applied), pending (a Kubernetes write that is not committed yet and can still fail), or submitted (only
  * the event log will show its result).
+ * warnings: present if the credentials of objects from a real cluster were replaced.
  */
 export interface TakenModel {
   at_us: number;
@@ -2748,6 +2782,7 @@ export interface TakenModel {
   sentence: string;
   seq: number;
   status: 'ok' | 'pending' | 'submitted';
+  warnings?: readonly string[];
 }
 
 /**

@@ -77,6 +77,7 @@ async function createAndOpen(app: AppState, params: NewRunRequest): Promise<bool
     dialogs.imported = { assumed, left_out, replaced };
   const missing = (created.not_opened ?? []).map(([run, why]) => ui('file-left-out', { run, why }));
   if (missing.length > 0) app.toasts.failed(new Error(missing.join(' ')));
+  created.warnings?.forEach((text) => app.toasts.warn(text));
   dialogs.replayed = created.warned ?? [];
   return true;
 }
@@ -86,6 +87,7 @@ interface CreatedRun {
   assumed?: readonly string[];
   left_out?: readonly string[];
   replaced?: readonly string[];
+  warnings?: readonly string[];
   sentence?: string;
   at?: { us: number };
   not_opened?: ImportResult['not_opened'];

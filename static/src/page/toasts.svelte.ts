@@ -78,6 +78,7 @@ export class Toasts {
             },
       undoText: options.undo?.text,
     });
+    if (response.ok) response.warnings?.forEach((text) => this.warn(text));
     if (response.ok && unbatch(command).some((part) => DROPPING_COMMANDS.has(part.type)))
       this.#appendDropCount(id, app, response.seq);
     if (response.ok && command.type === 'submit-manifest')
@@ -100,7 +101,7 @@ export class Toasts {
     if (this.#latest?.id === id) this.#latest = null;
     const action = label ?? unbatch(command).map(commandLabel).join(', ');
     if (result.status === 'unknown')
-      this.add({ text: formatMessage('work', 'action-unknown', { action }), tone: 'refused', action: true });
+      this.warn(formatMessage('work', 'action-unknown', { action }));
     else if (command.type !== 'submit-manifest')
       this.error(command.type !== 'api-request' ? result.sentence : `${action}: ${result.sentence}`);
   }
@@ -149,6 +150,11 @@ export class Toasts {
       autoDismiss: offered === undefined,
       retry: offered,
     });
+  }
+
+  /** Show a warning about an action. It stays until it is dismissed or the run changes. */
+  warn(text: string): void {
+    this.add({ text, tone: 'refused', action: true });
   }
 
   error(text: string): void {

@@ -16,7 +16,7 @@ export interface Refusal {
   sentence?: string;
 }
 export type CommandResponse =
-  | { ok: true; seq: number; at_us: number; status?: 'ok' | 'pending' | 'submitted' }
+  | { ok: true; seq: number; at_us: number; status?: 'ok' | 'pending' | 'submitted'; warnings?: string[] }
   | { ok: false; refused: Refusal };
 export type Pace = { playing?: boolean; speed?: number; step?: 'entry' | 'message' | 'landmark' | number };
 export type Reset = Keyframe & {

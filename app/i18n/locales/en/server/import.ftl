@@ -46,6 +46,7 @@ import-assumed-attach-limits = Nodes can attach any number of volumes, since the
 import-assumed-namespace = These namespaces are not in the dump, and are created without labels: { $names }.
 import-assumed-injected = New pods of these workloads get the containers that were injected into their present pods: { $names }.
 
+import-redacted = Objects from a real cluster may hold credentials, so values such as variables and arguments were replaced by placeholders. To keep them, remove metadata.uid.
 import-replaced-line = Replaced by placeholders: { $values }
 import-replaced = { $group ->
     [env] Values of environment variables

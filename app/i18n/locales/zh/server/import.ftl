@@ -46,6 +46,7 @@ import-assumed-attach-limits = 导出文件中没有 CSINode，因此节点可�
 import-assumed-namespace = 以下命名空间不在导出文件中，创建时不带标签：{ $names }。
 import-assumed-injected = 以下工作负载的新 Pod 会带上注入到其现有 Pod 中的容器：{ $names }。
 
+import-redacted = 来自真实集群的对象可能含有凭据，因此环境变量、参数等值已替换为占位符。如需保留这些值，请删除 metadata.uid。
 import-replaced-line = 已替换为占位符：{ $values }
 import-replaced = { $group ->
     [env] 环境变量的值

@@ -1,0 +1,188 @@
+"""Objects from a real cluster lose their credentials on every way into a run. Other objects keep their values."""
+
+from __future__ import annotations
+
+import base64
+import json
+import uuid
+from collections.abc import Callable
+from pathlib import Path
+from typing import Any
+
+import pytest
+import yaml
+
+import synod
+from app.orchestration.manifests.last_applied import LAST_APPLIED
+from app.orchestration.patching import APPLY, STRATEGIC
+from app.scenarios.document import warn_once
+from app.scenarios.library import read_workload
+from tests.kubeapi.conftest import APPS, CORE, Api, config_map, container, deployment, new_cluster, secret
+from tests.patience import eventually
+from tests.web.conftest import browser
+
+Document = dict[str, Any]
+MARK = "hunter2"
+TOLD = "replaced by placeholders"
+
+
+def real(document: Document) -> Document:
+    """Return an object as `kubectl get` prints it after `kubectl apply`."""
+    stored = {"uid": str(uuid.uuid5(uuid.NAMESPACE_DNS, str(document))), "resourceVersion": "88123"}
+    annotations = {LAST_APPLIED: json.dumps(document), "note": MARK}
+    return document | {"metadata": document["metadata"] | stored | {"annotations": annotations}}
+
+
+def web(name: str = "web", password: str = MARK) -> Document:
+    return deployment(name, container(PASSWORD=password) | {"args": [f"--key={password}"]})
+
+
+def as_list(*items: Document) -> Document:
+    return {"apiVersion": "v1", "kind": "List", "items": list(items)}
+
+
+def has_mark(text: str) -> bool:
+    return MARK in text or base64.b64encode(MARK.encode()).decode() in text
+
+
+def stored(api: Api) -> str:
+    """Return all that a run has stored: its scenario, its commands with the values of Secrets, and its log."""
+    runs = api.app.extensions["synod"].runs
+    log = browser(api.app).get(f"/api/v1/runs/{api.run}/exports/entries.jsonl", headers=api.headers).text
+    return f"{runs.stored(api.run)} {runs.archive.commands(api.run)} {log}"
+
+
+OBJECTS = [real(config_map("settings", key=MARK)), real(web()), real(secret("login", key=MARK))]
+FORMS = {
+    "object": yaml.safe_dump(OBJECTS[1]),
+    "List": yaml.safe_dump(as_list(*OBJECTS)),
+    "YAML documents": yaml.safe_dump_all(OBJECTS),
+    "concatenated JSON": "\n".join(json.dumps(one, indent=4) for one in OBJECTS),
+    "JSON array": json.dumps(OBJECTS),
+    "typed list": json.dumps({"apiVersion": "apps/v1", "kind": "DeploymentList", "items": OBJECTS[1:2]}),
+    "list from the API": json.dumps(
+        {"apiVersion": "v1", "kind": "ConfigMapList", "metadata": {"resourceVersion": "9"}}
+        | {"items": [{name: OBJECTS[0][name] for name in ("metadata", "data")}]}
+    ),
+}
+
+
+@pytest.mark.parametrize("form", FORMS)
+def test_every_form_is_applied_without_credentials(api: Api, form: str) -> None:
+    response = api.command("submit-manifest", manifest=FORMS[form])
+    assert TOLD in response["warnings"][0]
+    eventually(lambda: api.rest("GET", f"commands/{response['seq']}")["status"] == "ok", "it is applied")
+    assert not has_mark(stored(api))
+
+
+def test_parts_of_one_command_lose_their_credentials(api: Api) -> None:
+    request = {"verb": "create", "kind": "Deployment", "object": json.dumps(real(web("part")))}
+    assert api.command("together", commands=[{"type": "api-request", **request}])["warnings"]
+    assert not has_mark(stored(api))
+
+
+def test_kubernetes_clients_lose_credentials_and_get_a_warning(api: Api) -> None:
+    document, path = real(web("cli")), f"{APPS}/deployments/cli"
+    new = document | {"metadata": document["metadata"] | {"resourceVersion": ""}}
+    assert not has_mark(api.send("POST", f"{APPS}/deployments?dryRun=All", new).text)
+    created = api.send("POST", f"{APPS}/deployments", new)
+    assert TOLD in str(created.headers.getlist("Warning"))
+    assert json.loads(created.json["metadata"]["annotations"][LAST_APPLIED])["kind"] == "Deployment"
+    # As in Kubernetes, the UID of another object is a conflict. The requests are recorded nevertheless.
+    patch = {name: document[name] for name in ("metadata", "spec")}
+    for request in (("PUT", path, document), ("PATCH", path, patch, STRATEGIC)):
+        assert api.send(*request).status_code == 409
+    assert api.send("PATCH", f"{path}?fieldManager=a&force=true", document, APPLY).status_code == 409
+    assert not has_mark(stored(api))
+
+
+def test_object_changes_only_if_its_original_has_changed(api: Api) -> None:
+    assert api.submit(real(config_map("other", key="a")), real(web("again"))) == ["created"] * 2
+    assert api.submit(real(web("again"))) == ["unchanged"]
+    assert api.submit(real(web("again", "another"))) == ["configured"]
+
+
+def test_placeholders_need_not_match_the_schema_of_a_custom_resource(api: Api) -> None:
+    fields = {"mode": {"type": "string", "enum": ["fast"]}, "key": {"type": "string", "pattern": "^h"}}
+    schema = {"type": "object", "properties": {"spec": {"type": "object", "properties": fields}}}
+    version = {"name": "v1", "served": True, "storage": True, "schema": {"openAPIV3Schema": schema}}
+    spec = {
+        "group": "a.io",
+        "scope": "Namespaced",
+        "names": {"kind": "Db", "plural": "dbs"},
+        "versions": [version],
+    }
+    definition = {"apiVersion": "apiextensions.k8s.io/v1", "kind": "CustomResourceDefinition", "spec": spec}
+    database = {"apiVersion": "a.io/v1", "kind": "Db", "metadata": {"name": "a"}}
+    objects = (
+        definition | {"metadata": {"name": "dbs.a.io"}},
+        database | {"spec": {"mode": "fast", "key": MARK}},
+    )
+    assert api.submit(*map(real, objects)) == ["created"] * 2
+    assert api.submit(database | {"spec": {"mode": "slow"}}) == ["refused"]
+    assert not has_mark(stored(api))
+
+
+@pytest.mark.parametrize(
+    "body",
+    [
+        {"scenario_yaml": yaml.safe_dump({"extends": "datacenter", "objects": OBJECTS[:2]})},
+        {"scenario": "datacenter", "settings": {"objects": json.dumps([{"data": {"a": MARK}} | OBJECTS[0]])}},
+    ],
+)
+def test_scenario_loses_its_credentials(api: Api, body: Document) -> None:
+    created = api.rest("POST", "/runs", body | {"playing": False})
+    assert TOLD in created["warnings"][0]
+    assert not has_mark(stored(api.of(created["run"])))
+
+
+def from_program(folder: Path) -> object:
+    run = synod.Run("datacenter")
+    run.do("submit-manifest", manifest=FORMS["List"])
+    return run.entries
+
+
+def from_scenario_file(folder: Path) -> object:
+    from app.scenarios import load_scenario, to_plain
+
+    (folder / "a.json").write_text(
+        json.dumps(to_plain(load_scenario("datacenter")) | {"objects": OBJECTS[:2]})
+    )
+    return load_scenario(str(folder / "a.json"))
+
+
+def from_command_file(folder: Path) -> object:
+    line = {"at_us": 0, "command": {"type": "submit-manifest", "manifest": FORMS["JSON array"]}}
+    commands = read_workload(json.dumps(line), "a.jsonl").commands
+    assert read_workload(json.dumps(commands), "again.json").commands == commands
+    return commands
+
+
+@pytest.mark.parametrize("read", [from_program, from_scenario_file, from_command_file])
+def test_files_and_programs_lose_credentials_with_a_warning(
+    read: Callable[[Path], object], tmp_path: Path, caplog: pytest.LogCaptureFixture
+) -> None:
+    warn_once.cache_clear()
+    text = repr(read(tmp_path))
+    assert ("PASSWORD" in text, has_mark(text), TOLD in caplog.text) == (True, False, True)
+
+
+def test_objects_that_a_user_wrote_or_synod_served_keep_their_values(api: Api) -> None:
+    def submit(target: Api, document: Document) -> None:
+        assert "warnings" not in target.command("submit-manifest", manifest=json.dumps(document))
+
+    path, pods = f"{APPS}/deployments/own", f"{CORE}/pods?labelSelector=app%3Down"
+    submit(api, web("own", "mine"))
+    eventually(lambda: api.get(pods)["items"], "it has a pod")
+    for document in (
+        api.get(path),
+        api.get(pods)["items"][0],
+        api.get(f"{CORE}/configmaps/kube-root-ca.crt"),
+    ):
+        submit(api, document)
+    served = api.get(path)
+    del served["metadata"]["resourceVersion"]
+    assert "mine" in api.send("PUT", path, served).text
+    api.ok("DELETE", path)
+    assert "mine" in api.send("POST", f"{APPS}/deployments", served).text, "kubectl replace --force"
+    submit(new_cluster(api.app), served)
