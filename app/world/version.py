@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-BEHAVIOUR = 14
+BEHAVIOUR = 15
 """Within one version, the same scenario, seed and commands produce the same entries, byte for byte.
 
 Increment it with the first change after a release that alters the entries of any run, their order or their times.

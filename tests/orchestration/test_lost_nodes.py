@@ -106,6 +106,32 @@ def test_eviction_without_a_grace_period_is_recorded_once(kind):
     assert pod.key not in cluster.store.pods
 
 
+@pytest.mark.parametrize("verb", ["delete", "evict"])
+@pytest.mark.parametrize(
+    ("requested", "expected"),
+    [
+        ([20], 20),
+        ([-5], 1),
+        ([None, 20], 20),
+        ([None, -5], 1),
+        ([None, 3], 1),  # It has passed since the first deletion.
+        ([20, 30], 20),
+        ([20, None], 20),
+    ],
+)
+def test_later_deletion_can_only_shorten_the_grace_period(verb, requested, expected):
+    slow = bare_pod("a", terminationGracePeriodSeconds=600)
+    slow["metadata"]["annotations"] = {"sim/stop": "500s"}
+    cluster, pod = running(slow)
+    for number, seconds in enumerate(requested):
+        cluster.run(5 * number)
+        cluster.submit(ApiRequest(verb, "Pod", "a", "default", grace_seconds=seconds))
+    cluster.run(0.5)
+    assert cluster.store.pods[pod.key].metadata.deletion_grace_period_seconds == expected
+    cluster.run(expected)
+    assert pods(cluster) == []
+
+
 @pytest.mark.parametrize("name", shipped())
 def test_no_scenario_deletes_pods_by_timer(name):
     assert load_scenario(name).kube.pod_gc_us is None
@@ -148,6 +174,8 @@ def test_job_counts_its_pod_however_it_ends(action):
         ("BackoffLimitExceeded", 1)
     ]
     assert len(cluster.events_of(ContainerStarted)) == 1
+    status = cluster.store.jobs["default/a"].status
+    assert (status.active, status.ready, status.terminating) == (0, 0, 0), "Kubernetes rejects any other"
     assert [one.terminating for one in pods(cluster)] == {"restart": [False]}.get(
         action, [] if action in RELEASING else [True]
     )

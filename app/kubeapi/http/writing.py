@@ -135,6 +135,7 @@ def evict(client: Client, http_request: KubeRequest, resource: Resource) -> None
         resource.table,
         http_request.name,
         http_request.namespace,
+        grace_seconds=options.grace_period_seconds,
         **_preconditions(options.preconditions),
     )
     client.write(resource, request, bool(options.dry_run))

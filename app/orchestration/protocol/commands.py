@@ -220,7 +220,7 @@ class ApiRequest(Command, frozen=True, tag="api-request"):
     client: the client's name.
     object: the complete object or the patch, as JSON.
     resource_version, uid: preconditions on the stored object; "" matches any.
-    grace_seconds: for a deletion, how long a pod may take to stop; None uses the pod's own setting.
+    grace_seconds: for a deletion or an eviction, how long a pod may take to stop; None uses the pod's own setting.
     force: delete a pod without waiting for its kubelet, or take over conflicting fields in a server-side apply.
     node: the node to bind a pod to.
     patch_type: the content type of a patch.

@@ -246,7 +246,7 @@ def _act(store: ObjectStore, slot: int, op: ApiWrite, old: KubeObject | None) ->
         return not_found(request.kind, op.key)
     check_preconditions(old, request.uid, request.resource_version, explain=True)
     if request.verb == EVICT:
-        return pods.evict(store, slot, EvictPod(old.key, op.at_us))
+        return pods.evict(store, slot, EvictPod(old.key, op.at_us), request.grace_seconds)
     if request.verb == BIND:
         attempt = Attempt(1, op.at_us, (0, request.client), request.client, request.node, "", 1, 1)
         version = old.metadata.resource_version

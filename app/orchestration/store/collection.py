@@ -2,7 +2,7 @@
 
 Kubernetes has a controller for each of these. Here they are part of the write that triggers them.
 Source: kubernetes/kubernetes, pkg/controller/garbagecollector/garbagecollector.go (attemptToDeleteItem),
-pkg/controller/namespace/deletion; kubernetes.io, "Garbage Collection".
+pkg/controller/namespace/deletion; kubernetes.io, "Garbage Collection"; k8s.io/apiserver, pkg/registry/rest/delete.go.
 """
 
 from __future__ import annotations
@@ -41,6 +41,7 @@ from app.orchestration.store.definitions import instances
 from app.orchestration.store.events import forget_namespace, record
 from app.orchestration.store.responses import failed, not_found
 from app.vocabulary.base import Event
+from app.vocabulary.ids import SECOND
 from app.vocabulary.replicated import Outcome
 
 if TYPE_CHECKING:
@@ -163,13 +164,14 @@ def _with_disruption(status: PodStatus, reason: str, at_us: int) -> PodStatus:
 
 
 def _delete_pod(store: ObjectStore, pod: Pod, op: DeleteObject) -> list[Event]:
-    is_forced = op.force or op.grace_seconds == 0
+    requested = 1 if op.grace_seconds is not None and op.grace_seconds < 0 else op.grace_seconds
+    is_forced = op.force or requested == 0
     if pod.terminating and not pod.finished and not is_forced:
-        return []
+        return _shorten_grace_period(store, pod, requested, op.at_us)
     if is_forced or pod.finished or pod.spec.node_name not in store.nodes:
         # No kubelet runs it: it is unscheduled, or its node does not exist (a manifest may name any).
         return remove_pod(store, pod, op.reason, op.at_us)
-    grace = pod.spec.termination_grace_period_seconds if op.grace_seconds is None else op.grace_seconds
+    grace = pod.spec.termination_grace_period_seconds if requested is None else requested
     metadata = replace(pod.metadata, deletion_timestamp=op.at_us, deletion_grace_period_seconds=grace)
     status = _with_disruption(pod.status, op.reason, op.at_us)
     events: list[Event] = [store.put(replace(pod, metadata=metadata, status=status))]
@@ -180,6 +182,16 @@ def _delete_pod(store: ObjectStore, pod: Pod, op: DeleteObject) -> list[Event]:
             record(store, note, op.at_us)  # while the pod still exists
         events += remove_pod(store, store.pods[pod.key], op.reason, op.at_us)
     return events
+
+
+def _shorten_grace_period(store: ObjectStore, pod: Pod, seconds: int | None, at_us: int) -> list[Event]:
+    """Delete a terminating pod again. The new period counts from the first deletion, and is 1 s if it is over (BeforeDelete)."""
+    metadata = pod.metadata
+    if seconds is None or seconds >= (metadata.deletion_grace_period_seconds or 0):
+        return []
+    is_over = (metadata.deletion_timestamp or 0) + seconds * SECOND < at_us
+    metadata = replace(metadata, deletion_grace_period_seconds=1 if is_over else seconds)
+    return [store.put(replace(pod, metadata=metadata))]
 
 
 def _delete_foreground(store: ObjectStore, obj: KubeObject, op: DeleteObject) -> list[Event]:

@@ -152,12 +152,12 @@ def release(store: ObjectStore, slot: int, op: ReleasePod) -> Outcome:
     return Outcome("ok", None, tuple(remove_pod(store, pod, "Released", op.at_us)))
 
 
-def evict(store: ObjectStore, slot: int, op: EvictPod) -> Outcome:
+def evict(store: ObjectStore, slot: int, op: EvictPod, grace_seconds: int | None = None) -> Outcome:
     """Delete the pod if its PodDisruptionBudget allows it."""
     pod = store.pods.get(op.key)
     if pod is None or (op.uid and pod.metadata.uid != op.uid):
         return not_found(Pod.KIND, op.key)
-    follow = DeleteObject(Pod.KIND, op.key, op.at_us, op.reason or API_EVICTION)
+    follow = DeleteObject(Pod.KIND, op.key, op.at_us, op.reason or API_EVICTION, grace_seconds=grace_seconds)
     if pod.finished or pod.status.phase == PENDING or pod.terminating:
         return Outcome("ok", None, tuple(start_deletion(store, pod, follow)))
     budgets = [

@@ -84,6 +84,8 @@ def plan(job: Job, pods: list[Pod], now_us: int, settings: KubeSettings, lost: C
     if outcome is not None and outcome.type == SUCCESS_CRITERIA_MET and status.result is None:
         # Pods may be deleted while the Job waits for others to terminate.
         status = replace(status, result=_result(job, pods))
+    if condition_of(conditions, COMPLETE) or condition_of(conditions, FAILED_CONDITION):
+        status = replace(status, terminating=0)  # Its last status does not count the pods on lost nodes.
     if condition_of(conditions, COMPLETE) is not None:
         status = replace(status, completion_time=now_us)
     if any(reason == "Resumed" for _, reason, _ in events):
