@@ -17,7 +17,7 @@ import msgspec
 from app.checking.invariants import Checker
 from app.i18n import without_full_stop
 from app.orchestration.api.secrets import Sealed, SecretValues
-from app.orchestration.protocol.commands import ApiRequest
+from app.orchestration.protocol.commands import ApiRequest, RestoreObjects
 from app.runs.feed import REAL_TIME_SLICE_US, SLICE_US, Feed, FeedRecorder
 from app.runs.frames import Frames
 from app.runs.info import run_metadata
@@ -263,7 +263,7 @@ class LiveRun:
 
     def redact(self, command: Command) -> Command:
         """Return a client's command without the credentials of a real cluster, or the same object if it has none."""
-        if not isinstance(command, ApiRequest | SubmitManifest | Together):
+        if not isinstance(command, ApiRequest | RestoreObjects | SubmitManifest | Together):
             return command
         plain = msgspec.to_builtins(command)
         redacted = redact_command(plain, self._redactor, self.run_state.world.has_object)

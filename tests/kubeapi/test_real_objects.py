@@ -67,6 +67,7 @@ FORMS = {
 }
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("form", FORMS)
 def test_every_form_is_applied_without_credentials(api: Api, form: str) -> None:
     response = api.command("submit-manifest", manifest=FORMS[form])
@@ -75,12 +76,15 @@ def test_every_form_is_applied_without_credentials(api: Api, form: str) -> None:
     assert not has_mark(stored(api))
 
 
-def test_parts_of_one_command_lose_their_credentials(api: Api) -> None:
+@pytest.mark.slow
+def test_other_commands_that_carry_objects_lose_their_credentials(api: Api) -> None:
     request = {"verb": "create", "kind": "Deployment", "object": json.dumps(real(web("part")))}
     assert api.command("together", commands=[{"type": "api-request", **request}])["warnings"]
+    assert api.command("restore-objects", objects=json.dumps([real(config_map("old", key=MARK))]))["warnings"]
     assert not has_mark(stored(api))
 
 
+@pytest.mark.slow
 def test_kubernetes_clients_lose_credentials_and_get_a_warning(api: Api) -> None:
     document, path = real(web("cli")), f"{APPS}/deployments/cli"
     new = document | {"metadata": document["metadata"] | {"resourceVersion": ""}}
@@ -96,12 +100,14 @@ def test_kubernetes_clients_lose_credentials_and_get_a_warning(api: Api) -> None
     assert not has_mark(stored(api))
 
 
+@pytest.mark.slow
 def test_object_changes_only_if_its_original_has_changed(api: Api) -> None:
     assert api.submit(real(config_map("other", key="a")), real(web("again"))) == ["created"] * 2
     assert api.submit(real(web("again"))) == ["unchanged"]
     assert api.submit(real(web("again", "another"))) == ["configured"]
 
 
+@pytest.mark.slow
 def test_placeholders_need_not_match_the_schema_of_a_custom_resource(api: Api) -> None:
     fields = {"mode": {"type": "string", "enum": ["fast"]}, "key": {"type": "string", "pattern": "^h"}}
     schema = {"type": "object", "properties": {"spec": {"type": "object", "properties": fields}}}
@@ -123,6 +129,7 @@ def test_placeholders_need_not_match_the_schema_of_a_custom_resource(api: Api) -
     assert not has_mark(stored(api))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "body",
     [
@@ -167,6 +174,7 @@ def test_files_and_programs_lose_credentials_with_a_warning(
     assert ("PASSWORD" in text, has_mark(text), TOLD in caplog.text) == (True, False, True)
 
 
+@pytest.mark.slow
 def test_objects_that_a_user_wrote_or_synod_served_keep_their_values(api: Api) -> None:
     def submit(target: Api, document: Document) -> None:
         assert "warnings" not in target.command("submit-manifest", manifest=json.dumps(document))

@@ -185,7 +185,7 @@ def _delete_pod(store: ObjectStore, pod: Pod, op: DeleteObject) -> list[Event]:
 
 
 def _shorten_grace_period(store: ObjectStore, pod: Pod, seconds: int | None, at_us: int) -> list[Event]:
-    """Delete a terminating pod again. The new period counts from the first deletion, and is 1 s if it is over (BeforeDelete)."""
+    """Delete a terminating pod again. The new period counts from the first deletion, and is 1 s if it is over."""
     metadata = pod.metadata
     if seconds is None or seconds >= (metadata.deletion_grace_period_seconds or 0):
         return []

@@ -15,7 +15,7 @@ import msgspec
 from app.i18n import translate
 from app.orchestration.manifests.incoming import as_plain_list
 from app.orchestration.objects.hashing import client_uid, public_uid
-from app.orchestration.objects.meta import key_of
+from app.orchestration.objects.meta import IMPORTED_UID, key_of
 from app.orchestration.objects.redacted import is_placeholder
 from app.orchestration.objects.unstructured import table_of
 from app.scenarios.document import warn_once
@@ -48,6 +48,8 @@ def redact_command(
         case {"type": "api-request", "object": str(value)}:
             redact = partial(_object, redactor, has_object, str(command.get("kind")), command)
             field, changed = "object", _in_json(value, redact)
+        case {"type": "restore-objects", "objects": str(value)}:
+            field, changed = "objects", _in_json(value, partial(_restored, redactor))
         case _:
             return command
     return command if changed is value else {**command, field: changed}
@@ -100,6 +102,16 @@ def _object(redactor: Redactor, has_object: HasObject, table: str, names: Plain,
             if (redacted := redactor.document(document, table)) != document:
                 return {**redacted, "metadata": {**redacted["metadata"], "uid": redactor.placeholder(uid)}}
     return document
+
+
+def _restored(redactor: Redactor, value: Any) -> Any:
+    """Redact restored objects that no import has prepared. They keep their UIDs, which their dependents name."""
+    match value:
+        case [*documents]:
+            return [_restored(redactor, one) for one in documents]
+        case {"metadata": {"uid": str(uid)}} if not uid.startswith(IMPORTED_UID):
+            return redactor.document(value)
+    return value
 
 
 @cache

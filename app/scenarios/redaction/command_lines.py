@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Iterator
+from hashlib import sha256
 from typing import Any, Required, TypedDict
 
 import msgspec
@@ -76,13 +77,22 @@ class _Container(TypedDict, total=False):
     readinessProbe: _Handler
 
 
-def replacements(container: Document, placeholder: Callable[[str], str]) -> dict[Path, Line]:
-    """Return the new value of each command line, by its path in the container. A malformed container has none."""
-    try:
-        checked: Any = msgspec.convert(container, _Container)
-    except msgspec.ValidationError:
-        return {}
-    return dict(_Rewriter(checked, placeholder).lines())
+class CommandLines:
+    """Replaces command lines. It remembers the results, because the pods of a workload have the same ones."""
+
+    def __init__(self, placeholder: Callable[[str], str]) -> None:
+        self._placeholder = placeholder
+        self._known: dict[bytes, dict[Path, Line]] = {}
+
+    def of(self, container: Document) -> dict[Path, Line]:
+        """Return the new value of each line, by its path in the container. A malformed container has none."""
+        try:
+            checked: Any = msgspec.convert(container, _Container)
+        except msgspec.ValidationError:
+            return {}
+        if (key := sha256(msgspec.json.encode(checked)).digest()) not in self._known:
+            self._known[key] = dict(_Rewriter(checked, self._placeholder).lines())
+        return self._known[key]
 
 
 class _Rewriter:

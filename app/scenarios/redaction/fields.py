@@ -25,7 +25,7 @@ from app.orchestration.manifests.last_applied import LAST_APPLIED, encode_last_a
 from app.orchestration.objects import KINDS
 from app.orchestration.objects.redacted import PREFIX
 from app.orchestration.objects.schema import known_fields
-from app.scenarios.redaction.command_lines import replacements
+from app.scenarios.redaction.command_lines import CommandLines
 
 Document = dict[str, Any]
 
@@ -95,6 +95,7 @@ class Redactor:
     def __init__(self) -> None:
         self._counts: Counter[str] = Counter()
         self._numbers: dict[bytes, int] = {}
+        self._lines = CommandLines(self.placeholder)
 
     def report(self) -> tuple[str, ...]:
         """Return a line for users about each group of fields that had values."""
@@ -124,7 +125,7 @@ class Redactor:
     def _fields(self, value: Document, type_name: str) -> Document:
         known, result = known_fields().types[type_name], {}
         if "args" in known:
-            for path, line in replacements(value, self.placeholder).items():
+            for path, line in self._lines.of(value).items():
                 self._counts.update(["command"] * any(PREFIX in word for word in line))
                 value = _with_value(value, path, _Redacted(line))
         for name, item in value.items():
@@ -149,7 +150,7 @@ class Redactor:
     def _free_form(self, value: Any, type_name: str, name: str, group: str) -> Any:
         types = known_fields().types
         if isinstance(value, _Redacted):
-            return value.line
+            return list(value.line)
         if (
             types[type_name][name].lstrip("[]") in types
         ):  # Such as `dnsConfig.options`, which only shares its name.
@@ -168,7 +169,7 @@ class Redactor:
         if isinstance(value, str) and (value.lower() in _SWITCHES or _READ_ANNOTATION.fullmatch(key)):
             return value
         if key == LAST_APPLIED and isinstance(value, str):
-            with suppress(msgspec.DecodeError):  # The next `kubectl apply` parses it.
+            with suppress(msgspec.DecodeError, RecursionError):  # The next `kubectl apply` parses it.
                 applied = msgspec.json.decode(value, type=Document)
                 redacted = self.document(applied)
                 return value if redacted == applied else encode_last_applied(redacted)

@@ -34,6 +34,14 @@ it.each([
   expect(app.toasts.list).toMatchObject([{ tone, text }]);
 });
 
+it('keeps a warning about a command while other toasts come and go', () => {
+  const app = new AppState();
+  app.toasts.accepted(app, { type: 'api-request' }, { ok: true, seq: 1, at_us: 0, warnings: ['Replaced.'] }, {});
+  for (const text of ['a', 'b', 'c']) app.toasts.info(text);
+  vi.advanceTimersByTime(60_000);
+  expect(app.toasts.list).toMatchObject([{ text: 'Replaced.' }]);
+});
+
 it('names the parts of a batch', () => {
   const app = new AppState();
   const commands = ['s1', 's2'].map((node) => ({ type: 'restart-node', node }));

@@ -82,7 +82,7 @@ export class Toasts {
     if (response.ok && unbatch(command).some((part) => DROPPING_COMMANDS.has(part.type)))
       this.#appendDropCount(id, app, response.seq);
     if (response.ok && command.type === 'submit-manifest')
-      this.#reportApply(new ApplyTracker(app.timeline, response.seq), app, app.timeline);
+      this.#reportApply(new ApplyTracker(app.timeline, response.seq), app, app.timeline, response.warnings);
     if (response.ok && response.status === 'pending')
       void this.#confirm(id, app, response.seq, command, options.text);
   }
@@ -111,24 +111,26 @@ export class Toasts {
   }
 
   /** Report a manifest's results once all objects have one, or report what is delaying them. */
-  #reportApply(tracker: ApplyTracker, app: AppState, timeline: Timeline, lastReported = ''): void {
+  #reportApply(tracker: ApplyTracker, app: AppState, timeline: Timeline, warnings: string[] = [], lastReported = ''): void {
     setTimeout(() => {
       if (timeline !== app.timeline) return;
       tracker.poll();
-      if (tracker.done)
-        return void this.add({
+      if (tracker.done) {
+        this.add({
           text: tracker.summary,
           tone: tracker.refused ? 'refused' : 'done',
           icon: 'submit-manifest',
           autoDismiss: !tracker.refused,
         });
+        return warnings.forEach((text) => this.warn(text)); // The results would cover them.
+      }
       const why = tracker.isWaiting
         ? tracker.summary
         : !timeline.playing && timeline.live
           ? ui('applied-later')
           : '';
       if (why !== '' && lastReported === '') this.info(why);
-      this.#reportApply(tracker, app, timeline, why || lastReported);
+      this.#reportApply(tracker, app, timeline, warnings, why || lastReported);
     }, APPLY_POLL_MS);
   }
 
