@@ -30,7 +30,7 @@ from app.cli.options import (
     force_json_option,
     ignore_not_found_option,
 )
-from app.cli.outcomes import ENDING_TYPES, POLL_S, outcome_sentence, wait_for_ending
+from app.cli.outcomes import POLL_S, ending_types, outcome_sentence, wait_for_ending
 from app.cli.output import echo, is_readable, one_line, print_result, sentence, warn
 from app.i18n import translate, translate_code
 
@@ -88,17 +88,21 @@ def wait_for_result(server: Server, run_path: str, accepted: dict[str, Any]) -> 
 def report_result(result: dict[str, Any]) -> int:
     """Print a command's result on stderr, and return its exit status."""
     warn(sentence(result["sentence"]))
-    if result["status"] == "pending" and result["paused"]:
-        return 0
     return CliError.exit_code if result.get("reason") == "NotFound" else EXIT_STATUS[result["status"]]
 
 
 def _report_ending(server: Server, run_path: str, fields: dict[str, Any], accepted: dict[str, Any]) -> int:
-    """Wait for a client operation or a membership change, print its result, and return its exit status."""
+    """Wait for a command whose result only the event log has, print its result, and return its exit status."""
     status, entry = wait_for_ending(server, run_path, fields, accepted["seq"], COMMIT_WAIT_S)
     print_position(accepted, status=status, result=entry and entry.get("result"))
     if entry is None:
-        report_result(accepted)
+        warn(
+            sentence(
+                translate(
+                    "cli-no-result-yet", command=fields["type"], run=accepted["run"], seq=str(accepted["seq"])
+                )
+            )
+        )
     elif fields["type"] not in OPERATION_TAGS:
         warn(sentence(translate_code("event", entry["type"], entry)))
     elif status != "ok":
@@ -134,7 +138,7 @@ def send(
         _suggest_load(server, run_path, fields)
     fields = with_leader(server, run_path, fields)
     accepted = submit(server, run_path, fields, id, ignore_not_found)
-    if fields["type"] in ENDING_TYPES:
+    if ending_types(fields):
         sys.exit(_report_ending(server, run_path, fields, accepted))
     print_position(accepted)
     result = wait_for_result(server, run_path, accepted)

@@ -14,8 +14,7 @@ from app.scenarios.cluster_import.dump import DUMP_BYTES_MAX, Dump
 from app.scenarios.cluster_import.report import some_names
 
 SUFFIXES = (".yaml", ".yml", ".json")
-_PART_OF_DUMP = re.compile(rb"""^[\s{-]*["']?(apiVersion|kind)["']? *:""", re.MULTILINE)
-_API_VERSION = re.compile(r"""\bapiVersion["']? *: *["']?([\w./-]*)""")
+_PART_OF_DUMP = re.compile(rb"""^[\s\[{-]*["']?(apiVersion|kind)["']? *:""", re.MULTILINE)
 _TEMPLATE = re.compile(rb"(?:^|[\s\"'])\{\{", re.MULTILINE)
 _SERVER_FIELDS = re.compile(rb"\b(resourceVersion|creationTimestamp|items)\"? *:")
 _SNIFFED_BYTES = 64_000
@@ -23,22 +22,21 @@ _SNIFFED_BYTES = 64_000
 
 def read_dump(paths: Iterable[str]) -> tuple[Dump, list[str]]:
     """Return the objects, and lines about the files in directories that were skipped. Raises CliError."""
-    dump, untyped = Dump(), ""
-    skipped: dict[str, list[str]] = {}
+    dump, untyped, skipped = Dump(), "", []
     for path in paths:
         is_directory = path != "-" and Path(path).is_dir()
         for file in map(str, _files(path)) if is_directory else [path]:
             if not is_directory:
                 _add(dump, file)
-            elif message := _add_or_skip(dump, Path(file)):
-                skipped.setdefault(message, []).append(file)
+            elif not _add_if_objects(dump, Path(file)):
+                skipped.append(file)
             if dump.has_untyped_list and not untyped:
                 untyped = file
     if untyped and not any(one["kind"] == "Node" for one in dump.documents):
         from app.scenarios.cluster_import.dump import DUMP_COMMAND
 
         raise in_files([untyped], translate("error-import-old-dump", command=DUMP_COMMAND))
-    return dump, [translate(message, names=some_names(files)) for message, files in skipped.items()]
+    return dump, [translate("import-not-objects", names=some_names(skipped))] if skipped else []
 
 
 def in_files(paths: Iterable[str], problem: object) -> CliError:
@@ -47,16 +45,14 @@ def in_files(paths: Iterable[str], problem: object) -> CliError:
     return CliError(translate("import-in-file", path=names, problem=str(problem)))
 
 
-def _add_or_skip(dump: Dump, file: Path) -> str:
-    """Add a file of a directory. Return the ID of the message that says why it was skipped, or ""."""
+def _add_if_objects(dump: Dump, file: Path) -> bool:
+    """Add a file of a directory, and return whether it has objects."""
     try:
-        return "" if _add(dump, str(file)) else "import-not-objects"
+        return _add(dump, str(file)) > 0
     except CliError:
-        if _holds_only_custom_resources(file):
-            return "import-damaged-custom"
         if _may_hold_objects(file):
             raise
-        return "import-not-objects"
+        return False
 
 
 def _add(dump: Dump, path: str) -> int:
@@ -84,17 +80,6 @@ def _files(directory: str) -> list[Path]:
     return files
 
 
-def _holds_only_custom_resources(file: Path) -> bool:
-    """Check a file that cannot be parsed, such as one that the redaction of a support bundle has damaged."""
-    if "custom-resources" in file.parts[-3:]:
-        return True
-    try:
-        versions = set(_API_VERSION.findall(read_file(str(file), DUMP_BYTES_MAX)))
-    except FileError:
-        return False
-    return bool(versions) and all("." in one and ".k8s.io/" not in one for one in versions)
-
-
 def _may_hold_objects(file: Path) -> bool:
     """Tell a damaged part of a dump, which must not be skipped, from a Helm template or another program's file."""
     try:
@@ -103,4 +88,5 @@ def _may_hold_objects(file: Path) -> bool:
     except OSError:
         return True
     is_template = _TEMPLATE.search(start) and not _SERVER_FIELDS.search(start)
-    return file.suffix == ".gz" or bool(_PART_OF_DUMP.search(start) and not is_template)
+    is_in_bundle = file.suffix == ".gz" or "custom-resources" in file.parts[-3:]
+    return is_in_bundle or bool(_PART_OF_DUMP.search(start) and not is_template)

@@ -78,6 +78,7 @@ def export(
 
 def _export_stored(run: str | None, request: Request) -> None:
     from app.history.reader import Reader
+    from app.server.common.errors import RefusedError
     from app.server.files.exporting import export_chunks, export_warnings
 
     _check_not_database(request)
@@ -85,8 +86,11 @@ def _export_stored(run: str | None, request: Request) -> None:
         stored = _default_run(archive) if run is None else find_run(archive, run)
         reader, span = Reader(database), (request.from_us, request.to_us)
         _check_supported(request.files, msgspec.msgpack.decode(reader.keyframe(stored.run).view))
-        for warning in export_warnings(stored, request.from_us if request.files else 0):
-            warn(warning)
+        try:
+            for warning in export_warnings(reader, stored, *span):
+                warn(warning)
+        except RefusedError as error:
+            raise CliError(sentence(str(error))) from None
         if request.run_file is not None and archive is not None:
             _save_run(request.run_file, archive, stored, request.include_secrets, request.include_notes)
         for name, file in request.files.items():

@@ -96,7 +96,7 @@ def new(
         from app.cli.scripted_run import scripted_run_file
 
         text, status = scripted_run_file(scenario, settings, seed, script, until)
-        open_run_file(server, text)
+        status = open_run_file(server, text) or status
         forget_import()
         sys.exit(status)
     body: dict[str, Any] = {"seed": seed, "settings": settings} if settings else {"seed": seed}
@@ -266,6 +266,8 @@ def branch(server: Server, at: int | None, of: str | None) -> None:
     created = server.request("POST", f"{path}/branch", json={"at_seq": seq})
     _print_rebuilt(server, created)
     print_warnings(created)
+    if created.get("not_reapplied"):
+        sys.exit(NEGATIVE_STATUS)
 
 
 @command("runs replay-trace")

@@ -11,7 +11,7 @@ import click
 
 from app.cli.base import CliError, command, read_text
 from app.cli.client import RejectedError, Server, server_options
-from app.cli.failures import FailureError
+from app.cli.failures import NEGATIVE_STATUS, FailureError
 from app.cli.live_runs import print_warnings
 from app.cli.options import force_json_option
 from app.cli.output import print_result, sentence, warn
@@ -41,7 +41,7 @@ def open_file(server: Server, file: str) -> None:
     if is_database(Path(file)):
         import_database(server, Path(file))
     else:
-        open_run_file(server, read_text(file, FILE_BYTES_MAX))
+        sys.exit(open_run_file(server, read_text(file, FILE_BYTES_MAX)))
 
 
 def import_database(server: Server, file: Path) -> None:
@@ -74,13 +74,15 @@ def _summary(result: dict[str, Any]) -> dict[str, Any]:
     return {name: result[name] for name in RESULT_FIELDS if name in result and result[name] != []}
 
 
-def open_run_file(server: Server, text: str) -> None:
+def open_run_file(server: Server, text: str) -> int:
+    """Open a run file, and return the exit status: negative if the new run is not the one that was saved."""
     result = wait_for_import(server, server.request("POST", "/openings", json={"file": text}))
     if result["state"] != "done":
         raise RejectedError(result["sentence"])
     print_result(_summary(result), lambda opened: translate("cli-run-started", run=opened["run"]))
     warn(translate("cli-in-run", run=result["run"], message=sentence(result["sentence"])))
     print_warnings(result)
+    return NEGATIVE_STATUS if result.get("identical") is False or result.get("not_reapplied") else 0
 
 
 def wait_for_import(server: Server, job: dict[str, Any]) -> dict[str, Any]:

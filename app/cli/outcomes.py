@@ -1,9 +1,10 @@
-"""Wait for the log entry that ends a client operation or a membership change."""
+"""Wait for the log entry that ends a command, such as a client operation or a membership change."""
 
 from __future__ import annotations
 
 import time
 from collections.abc import Callable, Iterator
+from functools import partial
 from typing import Any
 
 from app.cli.client import Server
@@ -19,8 +20,16 @@ ENDING_TYPES = {
     "remove-replica": "configuration-chosen,learner-gone",
     "add-learner": "learner-added",
     "transfer-leadership": "leader-elected,transfer-abandoned",
+    "add-node": "node-registered",
 }
-"""The commands whose result only the event log has, and the entries that tell it."""
+JOB_TAGS = ("submit-tasks", "submit-computation")
+
+
+def ending_types(command: dict[str, Any]) -> str:
+    """Return the entries that tell the result of a command, or "" if the server tells it."""
+    if command["type"] in JOB_TAGS and command.get("client"):
+        return "task-requested,task-answered,object-stored"
+    return ENDING_TYPES.get(command["type"], "")
 
 
 def wait_for_ending(
@@ -28,12 +37,13 @@ def wait_for_ending(
 ) -> tuple[str, Entry | None]:
     """Return the status of the command at entry `seq`, and the entry that ended it.
 
-    Without such an entry, the status is "submitted" if the run is paused, and "pending" after `wait_s`.
+    Without such an entry, the status is "pending" after `wait_s`, or at once if the run is paused.
     """
-    query = {"type": ENDING_TYPES[command["type"]], "from_seq": seq}
-    is_operation = command["type"] in OPERATION_TAGS
-    status_of = _operation_status(seq) if is_operation else lambda entry: _change_status(command, entry)
-    query |= {"node": command["client"]} if is_operation else {}
+    query = {"type": ending_types(command), "from_seq": seq}
+    if command["type"] in OPERATION_TAGS:
+        status_of, query["node"] = _operation_status(seq), command["client"]
+    else:
+        status_of = _job_status(seq) if command["type"] in JOB_TAGS else partial(_change_status, command)
     deadline_s = time.monotonic() + wait_s
     while True:
         run = server.request("GET", run_path)
@@ -43,7 +53,7 @@ def wait_for_ending(
         if run["error"]:
             raise FailureError(run["error"])
         if not run["playing"] or time.monotonic() >= deadline_s:
-            return "pending" if run["playing"] else "submitted", None
+            return "pending", None
         time.sleep(POLL_S)
 
 
@@ -82,6 +92,22 @@ def _operation_status(seq: int) -> Callable[[Entry], str]:
             return str(entry["status"]) if operation in started else ""
         if entry["cause"] == seq:
             started.add(operation)
+        return ""
+
+    return status_of
+
+
+def _job_status(seq: int) -> Callable[[Entry], str]:
+    """Return a function that is given entries in order, and finds where the Job of `seq` is stored or rejected."""
+    uids: set[str] = set()
+
+    def status_of(entry: Entry) -> str:
+        if entry["type"] == "object-stored":
+            return "ok" if entry["object"]["metadata"].get("uid") in uids else ""
+        if entry["type"] == "task-answered":
+            return "failed" if entry["uid"] in uids else ""
+        if entry["cause"] == seq:
+            uids.add(entry["uid"])
         return ""
 
     return status_of

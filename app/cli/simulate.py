@@ -162,7 +162,6 @@ def rejected_command(error: CommandRejectedError, world: World) -> CliError:
 
 def command_problems(tracker: ResultTracker, world: World, ignore_not_found: bool) -> tuple[list[str], int]:
     """Return a message for each write that failed or has no result, and the exit status."""
-    from app.checking.health import assess
     from app.runs.results import local_run_label
 
     problems = [(result, tracker.missing_target_message(result)) for result in tracker.problems()]
@@ -177,8 +176,6 @@ def command_problems(tracker: ResultTracker, world: World, ignore_not_found: boo
     if any(missing for _, missing in problems):
         return messages, CliError.exit_code
     statuses = {result.status for result, _ in problems}
-    if statuses == {"pending"} and assess(world.view()).status != "down":
-        return messages, 0  # The simulation has only been stopped before the commit, like a paused run.
     return messages, NEGATIVE_STATUS if "failed" in statuses else UNKNOWN_STATUS if statuses else 0
 
 

@@ -19,7 +19,7 @@ from app.orchestration.api.admission import admit
 from app.orchestration.api.server import ApiServer
 from app.orchestration.api.task_client import OPEN_MAX
 from app.orchestration.protocol.commands import COMMANDS as API_COMMANDS
-from app.orchestration.protocol.commands import ApiRequest, RemoveNode, SetNodePool
+from app.orchestration.protocol.commands import AddNode, ApiRequest, RemoveNode, SetNodePool
 from app.protocols import PROTOCOLS
 from app.simulation.machine import UP
 from app.vocabulary import commands
@@ -143,12 +143,12 @@ def completion_of(command: Command) -> str:
     IMMEDIATE: at once. REPLICATED: when the API server's write commits. BACKGROUND: later, as its events show.
     """
     if type(command) in _ACTIONS or isinstance(
-        command, commands.SetRate | commands.SetBackground | SetRequests | fleet.Change
+        command, commands.SetRate | commands.SetBackground | SetRequests | AddNode
     ):
         return IMMEDIATE
     return (
         REPLICATED
-        if type(command) in API_COMMANDS
+        if type(command) in (*API_COMMANDS, RemoveNode)
         and type(command) is not commands.ReplayTrace
         and not _submitter(command)
         else BACKGROUND

@@ -217,11 +217,11 @@ def test_each_node_starts_with_a_table_of_verdicts() -> None:
     ]
 
 
-def test_redacted_custom_resources_are_listed_as_skipped_but_drivers_are_not(directory: Path) -> None:
-    (directory / "redacted.yaml").write_text("- apiVersion: a.example/v1\n  kind: A\n  spec: ***HIDDEN***\n")
+def test_damaged_custom_resources_are_an_error_and_drivers_are_not_listed(directory: Path) -> None:
     (directory / "csi.json").write_text(as_text([item("CSIDriver", "a", apiVersion="storage.k8s.io/v1")]))
-    (line,) = json.loads(synod("predict dump --drain n1 --json").stdout)["left_out"]
-    assert "redacted.yaml" in line
+    assert json.loads(synod("predict dump --drain n1 --json").stdout)["left_out"] == []
+    (directory / "redacted.yaml").write_text("- apiVersion: a.example/v1\n  kind: A\n  spec: ***HIDDEN***\n")
+    assert "redacted.yaml" in synod("predict dump --drain n1 --json", 2).stderr
 
 
 def test_error_for_an_old_dump_names_its_format_and_file(directory: Path) -> None:

@@ -61,6 +61,7 @@ FILES: dict[str, Any] = {
     "pods.csv": "name,cpu_milli,memory_mib,num_gpu,gpu_milli,creation_time,deletion_time\n"
     + "".join(f"p{number},1,1,0,0,0,1\n" for number in range(10_001)),
     "garbage": "garbage",
+    "damaged/pools.json": '[{"apiVersion":"karpenter.sh/v1","kind":"NodePool","metadata":{"name"',
 }
 WRITES = """
     kv put w1 x 1; kv get w1 x; kv delete w1 x; kv append w1 x 1; kv cas w1 x 1 2; kv range w1; kv txn w1 --put x=1;
@@ -69,7 +70,8 @@ WRITES = """
     object set-load deployment web 1; object delete deployment web; rollout pause web;
     rollout resume web; rollout restart deployment web; rollout undo deployment web; job submit 1;
     job compute primes --size 9; job delete twice; pod evict lone; pod delete lone; descheduler --once;
-    autoscaler configure; autoscaler set-pool other 1; autoscaler remove-pool pool
+    autoscaler configure; autoscaler set-pool other 1; autoscaler remove-pool pool;
+    job submit 1 --client w1; job compute primes --size 9 --client w1; node add c9; node remove c6
 """
 CHANGES = "replica add s4; replica remove s3; replica transfer-leadership FOLLOWER"
 SHORT = "--seeds 1 --workers 1"
@@ -78,7 +80,13 @@ ROWS: list[tuple[str, str, int]] = [
     *(("no quorum", line.strip(), UNKNOWN) for line in WRITES.split(";")),
     *(("lone leader", line.strip(), UNKNOWN) for line in CHANGES.split(";")),
     *(("spares", line.strip(), DONE) for line in [*CHANGES.split(";"), "replica add-learner s4"]),
-    *(("paused", line, DONE) for line in ("kv put w1 x 1", "node cordon c1", "apply map.json")),
+    *(
+        ("paused", line, UNKNOWN)
+        for line in ("kv get w1 x", "kv put w1 x 1", "node cordon c1", "apply map.json")
+    ),
+    *(("playing", line, DONE) for line in ("job submit 1 --client w1", "node add c9", "node remove c6")),
+    ("paused", "node kill s1", DONE),
+    ("playing", "job submit 1 --name twice --client w1", REJECTED),
     ("spares", "replica add-learner s1", INVALID),
     ("playing", "kv put w1 x 1", DONE),
     ("playing", "kv cas w1 x wrong 2", REJECTED),
@@ -96,6 +104,7 @@ ROWS: list[tuple[str, str, int]] = [
     ("paused", "runs verify RUN --database sqlite:///other.sqlite", INVALID),
     ("paused", "runs diff RUN OTHER", REJECTED),
     ("paused", "runs export RUN --synod part.synod --to 1s", INVALID),
+    ("paused", "runs export RUN --operations late.csv --from 500s", INVALID),
     ("paused", "runs export RUN --entries missing/entries.csv", INVALID),
     *(
         ("", f"{line} --run missing", INVALID)
@@ -106,11 +115,14 @@ ROWS: list[tuple[str, str, int]] = [
     ("", "runs list --protocol missing", INVALID),
     ("", "runs new classroom --commands twice.json --until 11s", REJECTED),
     ("", "runs open garbage", INVALID),
+    ("", "runs open same.synod", DONE),
+    ("", "runs open reseeded.synod", REJECTED),
+    ("", "runs open impossible.synod", REJECTED),
     ("", "runs import-cluster map.json", INVALID),
     ("", "runs replay-trace nodes.csv pods.csv", INVALID),
     ("", "simulate classroom --trace nodes.csv pods.csv", INVALID),
     ("", "simulate classroom --commands twice.json --until 11s", REJECTED),
-    ("", "simulate classroom --commands twice.json --until 7s", DONE),
+    ("", "simulate classroom --commands twice.json --until 7s", UNKNOWN),
     ("", "simulate classroom --commands outage.json --until 9s", UNKNOWN),
     ("", "simulate classroom --commands late.json", INVALID),
     ("", "simulate classroom --commands late.json --until 1s", DONE),
@@ -125,6 +137,8 @@ ROWS: list[tuple[str, str, int]] = [
     ("", f"search-all {SHORT} --bug announces-others-slots --dry-run", REJECTED),
     ("", "measure failover --csv missing/result.csv", INVALID),
     ("", "predict cluster.json --drain n", REJECTED),
+    ("", "predict cluster.json damaged --drain n", INVALID),
+    ("", "runs import-cluster cluster.json damaged", INVALID),
     ("", "check stale.jsonl", REJECTED),
     ("", "check open.jsonl --model register", UNKNOWN),
     ("", "check-suite .", REJECTED),
@@ -232,7 +246,14 @@ def cluster(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Cluster]:
     app = create_app(settings(folder))
     with serving(app) as url, pytest.MonkeyPatch.context() as patch:
         patch.chdir(folder)
-        yield Cluster(app, url)
+        cluster = Cluster(app, url)
+        file = cluster.client.get(f"/api/v1/runs/{cluster.other}/file?include_recording=false").json
+        impossible = {
+            "commands": [{"at_us": 0, "command": {"type": "kill-node", "node": "s9"}}],
+        }
+        for name, change in {"same": {}, "reseeded": {"seed": 1}, "impossible": impossible}.items():
+            (folder / f"{name}.synod").write_text(json.dumps(file | change))
+        yield cluster
 
 
 def lose_the_workers(*_: Any, **__: Any) -> Iterator[None]:

@@ -113,7 +113,7 @@ def test_key_value_commands_print_their_results(terminal: Any) -> None:
     assert terminal("kv put w1 color red", SYNOD_LANG="zh").stdout == "成功\n"
     assert json.loads(terminal("kv get w1 color --json").stdout)["result"] == "red"
     terminal("runs playback --pause")
-    assert "The result is not known yet" in terminal("kv get w1 color").stderr
+    assert "no result for it yet" in terminal("kv get w1 color", 3).stderr
 
 
 def test_rebuilding_run_shows_its_target_time(terminal: Any) -> None:
@@ -280,22 +280,14 @@ def test_comparison_of_protocols_prints_every_metric(monkeypatch, violations):
     assert result.exit_code == violations
 
 
-@pytest.mark.parametrize(
-    ("text", "reason"),
-    [
-        ("replicas: 3", "files without Kubernetes objects"),
-        ("a: [", "files without Kubernetes objects"),
-        ("kind: Pod\na: {{ b", "files without Kubernetes objects"),
-        ("apiVersion: example.com/v1\na: [", "unreadable files of custom resources"),
-    ],
-)
-def test_unrelated_file_in_a_dump_is_skipped_with_a_reason(tmp_path, text, reason):
+@pytest.mark.parametrize("text", ["replicas: 3", "a: [", "kind: Pod\na: {{ b"])
+def test_unrelated_file_in_a_dump_is_skipped_with_a_reason(tmp_path, text):
     (file := tmp_path / "a.YML").write_text(text)
-    assert read_dump([str(tmp_path)])[1] == [f"{reason}: {file}"]
+    assert read_dump([str(tmp_path)])[1] == [f"files without Kubernetes objects: {file}"]
 
 
 @pytest.mark.parametrize(
-    "text", ["apiVersion: v1\na: [", "apiVersion: storage.k8s.io/v1\na: [", "kind: List\nitems: {{ b"]
+    "text", ["apiVersion: v1\na: [", "apiVersion: example.com/v1\na: [", "kind: List\nitems: {{ b"]
 )
 def test_damaged_part_of_a_dump_is_an_error(tmp_path, text):
     (tmp_path / "part.yaml").write_text(text)

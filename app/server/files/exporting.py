@@ -21,6 +21,7 @@ from app.history.talks import Talks
 from app.history.whole_reader import WholeReader
 from app.i18n import translate
 from app.runs.info import is_talk, run_metadata
+from app.server.common.errors import RefusedError
 from app.server.common.verdicts import checks, verdicts
 from app.server.files.run_file import end_us_of
 from app.world.wire import entry_as_dict
@@ -30,19 +31,16 @@ VERDICTS_MAX = 1_000
 CHUNK_CHARS = 64 * 1_024
 
 
-def export_warnings(stored: StoredRun, from_us: int) -> list[str]:
-    """Return a sentence for each part of the requested range that a run does not have."""
-    warnings = []
-    if stored.first_seq > 0:
-        first = f"{stored.first_seq:,}"
-        warnings.append(
-            translate("cli-export-truncated", run=stored.run, seq=first, reason=stored.missing_reason)
-        )
-    if from_us > stored.head_us:
-        warnings.append(
-            translate("cli-export-empty-range", run=stored.run, end=f"{stored.head_us / 1e6:,.3f} s")
-        )
-    return warnings
+def export_warnings(reader: Reader, stored: StoredRun, from_us: int, to_us: int | None) -> list[str]:
+    """Return a sentence about the part of a range that a run has lost. Raises RefusedError if it has none of it."""
+    if from_us > (end_us := max(stored.head_us, stored.reached_us)):
+        raise RefusedError("range-empty", 422, from_us=from_us, to_us=end_us)
+    if not stored.first_seq:
+        return []
+    if to_us is not None and to_us < (first_us := reader.starting_keyframe(stored.run, 0).at_us):
+        raise RefusedError("range-trimmed", 409, first_us=first_us, reason=stored.missing_reason)
+    first = f"{stored.first_seq:,}"
+    return [translate("cli-export-truncated", run=stored.run, seq=first, reason=stored.missing_reason)]
 
 
 def export_chunks(

@@ -109,7 +109,7 @@ def exports_api(synod: Synod) -> Any:
         """Export a run, or a time range of it, as a file. The response is streamed.
 
         A download that cannot be finished breaks off. The header `Synod-Warnings` is a JSON array of sentences about
-        the parts of the range that the run does not have.
+        the part of the range that the run has lost. A range that it has no part of is rejected.
         """
         _require_chunked_encoding()
         synod.runs.flush_run(path.run)
@@ -119,13 +119,14 @@ def exports_api(synod: Synod) -> Any:
         suffix = Path(path.file).suffix
         reader, stored = synod.runs.reader, synod.runs.stored(path.run)
         span = (query.from_us, query.to_us)
+        warnings = export_warnings(reader, stored, *span)
         chunks = export_chunks(
             reader, stored, name, suffix, *span, reader.throttle.begin(), query.include_notes
         )
         response = Response(
             _breaking_off(chunks, current_app.logger), mimetype=MIME_TYPES.get(suffix, "text/plain")
         )
-        if warnings := export_warnings(stored, query.from_us):
+        if warnings:
             response.headers["Synod-Warnings"] = json.dumps(warnings)
         response.headers["Content-Disposition"] = f'attachment; filename="{path.run}-{path.file}"'
         return response

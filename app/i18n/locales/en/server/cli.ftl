@@ -167,7 +167,9 @@ cli-export-truncated = { $reason ->
     [talk] Run { $run } begins shortly before the first step of a talk, so the export starts at entry { $seq }.
    *[retention] The oldest entries of run { $run } have been deleted, so the export starts at entry { $seq }.
 }
-cli-export-empty-range = Warning: run { $run } ends at { $end }, before --from.
+cli-undecodable = An argument is not valid { $encoding } text: { $text }. Set LANG to the encoding of your terminal.
+cli-unencodable = Cannot write { $text } in the encoding { $encoding }. Use a UTF-8 locale, and unset PYTHONIOENCODING.
+cli-no-result-yet = Submitted { $command } to run { $run }, which has no result for it yet. See the event log after entry { $seq }
 cli-export-wrote = Wrote { $file } ({ $size } bytes).
 cli-export-folder = the file cannot be built in { $folder } ({ $reason })
 cli-diff-truncated = { $reason ->

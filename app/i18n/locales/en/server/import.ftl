@@ -4,7 +4,6 @@ import-and-more = { $names } and { $more } more
 import-in-file = { $path }: { $problem }
 import-too-deep = it is nested too deeply
 import-too-many-aliases = its aliases expand to too many values
-import-damaged-custom = unreadable files of custom resources: { $names }
 import-not-objects = files without Kubernetes objects: { $names }
 
 import-skipped-autoscaler = it would scale down without its original load

@@ -130,7 +130,9 @@ cli-export-truncated = { $reason ->
     [talk] 运行 { $run } 从演示第一步之前不久开始，因此导出从条目 { $seq } 开始。
    *[retention] 运行 { $run } 最早的条目已被删除，因此导出从条目 { $seq } 开始。
 }
-cli-export-empty-range = 警告：运行 { $run } 结束于 { $end }，早于 --from。
+cli-undecodable = 参数不是有效的 { $encoding } 文本：{ $text }。请将 LANG 设置为终端所用的编码。
+cli-unencodable = 无法以 { $encoding } 编码写出 { $text }。请使用 UTF-8 区域设置，并取消设置 PYTHONIOENCODING。
+cli-no-result-yet = 已向运行 { $run } 提交 { $command }，目前尚无结果。请查看第 { $seq } 条之后的事件日志
 cli-export-wrote = 已写入 { $file }（{ $size } 字节）。
 cli-export-folder = 无法在 { $folder } 中生成该文件（{ $reason }）
 cli-diff-truncated = { $reason ->

@@ -4,7 +4,6 @@ import-and-more = { $names } 及另外 { $more } 个
 import-in-file = { $path }：{ $problem }
 import-too-deep = 嵌套层级过深
 import-too-many-aliases = 别名展开后的值过多
-import-damaged-custom = 无法读取的自定义资源文件：{ $names }
 import-not-objects = 不含 Kubernetes 对象的文件：{ $names }
 
 import-skipped-autoscaler = 没有原来的负载，它会缩容
