@@ -73,8 +73,9 @@ def __dir__() -> list[str]:
 
 def main() -> int:
     """Run the `synod` command and return its exit status. Unlike the command, `python -m synod` builds nothing."""
-    from app.entry.program import main
+    from app.entry.program import main, restart_in_locale_encoding
 
+    restart_in_locale_encoding()
     return main(sys.argv[1:], build_page=__name__ != "__main__")
 
 

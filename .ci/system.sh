@@ -8,6 +8,7 @@ PATH=/usr/local/bin:/usr/bin python3 -c 'import ensurepip' 2>/dev/null || missin
 command -v chromium-headless-shell >/dev/null || command -v chromium >/dev/null || missing+=(chromium-headless-shell)
 command -v firefox-esr >/dev/null || command -v firefox >/dev/null || missing+=(firefox-esr)
 command -v WebKitWebDriver >/dev/null || missing+=(webkit2gtk-driver)
+[ -e /usr/share/i18n/locales/zh_CN ] || missing+=(locales)
 command -v sqlite3 >/dev/null || missing+=(sqlite3)
 command -v Xvfb >/dev/null || missing+=(xvfb)
 ls /usr/share/fonts/truetype/dejavu/DejaVuSans.ttf >/dev/null 2>&1 || missing+=(fonts-dejavu-core)

@@ -127,6 +127,8 @@ class Server:
                     if response.status >= 300:
                         raise self._error(response)
                     yield response
+        except UnicodeEncodeError:
+            raise  # Nothing was sent, so this says nothing about the server.
         except (HTTPError, ValueError) as error:
             raise _unreachable(self.url, error) from None
         if self._announce_default:

@@ -19,7 +19,7 @@ import click
 from app.cli.output import sentence, warn
 from app.i18n import translate
 
-NEGATIVE_STATUS, UNKNOWN_STATUS, FAILURE_STATUS = 1, 3, 4
+NEGATIVE_STATUS, INVALID_STATUS, UNKNOWN_STATUS, FAILURE_STATUS = 1, 2, 3, 4
 SIGNAL_STATUS = 128
 """A process ended by signal n has exit status 128 + n."""
 SIGPIPE = 13  # Windows has no `signal.SIGPIPE`.
@@ -55,6 +55,13 @@ def reporting_failures(ctx: click.Context) -> Iterator[None]:
         sys.exit(SIGNAL_STATUS + getattr(interrupt, "number", signal.SIGINT))
     except click.exceptions.Exit:
         raise
+    except UnicodeEncodeError as error:
+        # Python keeps the bytes of an argument that it cannot decode as lone surrogates, which cannot be encoded.
+        is_argument = "\ud800" <= error.object[error.start] <= "\udfff"
+        encoding = sys.getfilesystemencoding() if is_argument else error.encoding
+        text = ascii(error.object[error.start : error.end][:20])
+        warn(translate("cli-undecodable" if is_argument else "cli-unencodable", text=text, encoding=encoding))
+        sys.exit(INVALID_STATUS if is_argument else FAILURE_STATUS)
     except Exception as error:
         if _is_closed_pipe(error):
             _discard_unwritable_output()

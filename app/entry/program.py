@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import io
+import locale
 import os
 import sys
 from collections.abc import Sequence
@@ -19,7 +20,7 @@ FLASK_COMMANDS = ("limiter", "openapi", "routes", "run", "shell")
 def main(arguments: Sequence[str], build_page: bool = False) -> int:
     """Run the program and return its exit status. build_page: first build what the command needs in a checkout."""
     collect_less_often()
-    _write_utf8_when_redirected()
+    _configure_output()
     try:
         if COMPLETION_VARIABLE not in os.environ and (options := _server_options(arguments)) is not None:
             return _serve(options, build_page)
@@ -31,15 +32,26 @@ def main(arguments: Sequence[str], build_page: bool = False) -> int:
         return 130
 
 
-def _write_utf8_when_redirected() -> None:
-    """Write the same bytes to files and pipes on every platform. Windows would use its code page and CRLF."""
+def restart_in_locale_encoding() -> None:
+    """Start again without Python's UTF-8 mode (PEP 686) if the locale names another encoding, such as GBK.
+
+    Python then uses that for arguments, file names and the terminal. A user's own choice of the mode is kept.
+    Windows passes all three as Unicode, and the C locale names no encoding.
+    """
+    is_default = sys.flags.utf8_mode and "PYTHONUTF8" not in os.environ and "utf8" not in sys._xoptions
+    if is_default and os.name == "posix" and locale.getencoding().lower() not in ("utf-8", "utf8"):
+        if locale.setlocale(locale.LC_CTYPE) not in ("C", "POSIX"):
+            os.execv(sys.executable, [sys.executable, "-X", "utf8=0", *sys.orig_argv[1:]])
+
+
+def _configure_output() -> None:
+    """Write the same bytes to files and pipes on every platform, and escape what a terminal cannot show."""
     for stream in (sys.stdout, sys.stderr):
-        if (
-            isinstance(stream, io.TextIOWrapper)
-            and not stream.isatty()
-            and "PYTHONIOENCODING" not in os.environ
-        ):
-            stream.reconfigure(encoding="utf-8", errors=stream.errors, newline="\n")
+        if isinstance(stream, io.TextIOWrapper) and "PYTHONIOENCODING" not in os.environ:
+            if stream.isatty():
+                stream.reconfigure(errors="backslashreplace")
+            else:  # Windows would use its code page and CRLF.
+                stream.reconfigure(encoding="utf-8", errors=stream.errors, newline="\n")
 
 
 def _server_options(arguments: Sequence[str]) -> dict[str, Any] | None:

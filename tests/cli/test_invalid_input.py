@@ -56,6 +56,14 @@ def assert_one_line_error(result: Result, message: str, status: int = 2) -> None
     assert result.stderr.rstrip().endswith(".")
 
 
+@pytest.mark.parametrize(
+    "line", ["kv put w1 city {} --run a", "runs show --run {}", "runs log --run a --search {}"]
+)
+def test_undecodable_argument_is_not_blamed_on_the_server(cli: Any, line: str) -> None:
+    arguments = line.format("南京".encode("gbk").decode("ascii", "surrogateescape")).split()
+    assert_one_line_error(cli(*arguments, "--server", CLOSED_ADDRESS), "An argument is not valid")
+
+
 PATH_COMMANDS = (
     "simulate {}",
     "simulate classroom --commands {}",

@@ -2,6 +2,7 @@
 
 import json
 import os
+import re
 import subprocess
 import sys
 
@@ -12,6 +13,7 @@ from app.cli.tree import COMPLETION_VARIABLE
 from app.entry.program import FLASK_COMMANDS, main
 from app.environment.release import release
 from tests.cli.serving import serving
+from tests.support.required import missing, needs_unix
 from tests.web.conftest import settings
 
 HEAVY = {"flask", "sqlalchemy", "numpy", "pydantic", "msgspec", "fluent", "app.world", "app.orchestration"}
@@ -45,6 +47,33 @@ def run_process(*arguments, cwd=ROOT):
 def url(tmp_path):
     with serving(create_app(settings(tmp_path))) as served:
         yield served
+
+
+@pytest.mark.slow
+@needs_unix("Windows passes arguments and terminal output as Unicode")
+def test_arguments_file_names_and_the_terminal_follow_the_locale(tmp_path):
+    if not os.path.exists("/usr/share/i18n/locales/zh_CN"):
+        missing("needs the sources of glibc's locales")
+    subprocess.run(["localedef", "-i", "zh_CN", "-f", "GBK", tmp_path / "zh_CN.GBK"], check=True)
+    inherited = {
+        name: value for name, value in os.environ.items() if not name.startswith(("LC_", "LANG", "PYTHON"))
+    }
+
+    def shown(encoding, **variables):
+        """Type the name of a file in a terminal, and return the error, which quotes the name and the content."""
+        name = bytes(tmp_path) + "/南京.yaml".encode(encoding)
+        with open(name, "w", encoding="utf-8") as file:
+            file.write("extends: 北京😀")
+        screen, terminal = os.openpty()
+        environment = inherited | {"LOCPATH": str(tmp_path), "LANG": "zh_CN.GBK", **variables}
+        command = [sys.executable, "-m", "synod", "scenario", "show", name]
+        assert subprocess.call(command, cwd=ROOT, env=environment, stderr=terminal) == 2
+        with open(screen, "rb", buffering=0) as output, open(terminal, "wb"):
+            return output.read(4096).decode(encoding)
+
+    assert re.search(r"南京.*北京\\U0001f600", shown("gbk"))
+    for variables in ({"PYTHONUTF8": "1"}, {"LC_ALL": "C"}):
+        assert re.search("南京.*北京😀", shown("utf-8", **variables))
 
 
 def test_version(capsys):
