@@ -88,6 +88,8 @@ def wait_for_result(server: Server, run_path: str, accepted: dict[str, Any]) -> 
 def report_result(result: dict[str, Any]) -> int:
     """Print a command's result on stderr, and return its exit status."""
     warn(sentence(result["sentence"]))
+    if result["status"] == "pending" and result["paused"]:
+        return 0
     return CliError.exit_code if result.get("reason") == "NotFound" else EXIT_STATUS[result["status"]]
 
 

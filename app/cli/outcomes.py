@@ -22,6 +22,8 @@ ENDING_TYPES = {
     "transfer-leadership": "leader-elected,transfer-abandoned",
     "add-node": "node-registered",
 }
+QUERY_TAGS = ("get-key", "read-range", "compare-and-set", "transact")
+"""The commands that are sent for their result, so that they have done nothing without it."""
 JOB_TAGS = ("submit-tasks", "submit-computation")
 
 
@@ -37,7 +39,7 @@ def wait_for_ending(
 ) -> tuple[str, Entry | None]:
     """Return the status of the command at entry `seq`, and the entry that ended it.
 
-    Without such an entry, the status is "pending" after `wait_s`, or at once if the run is paused.
+    Without such an entry, the status is "pending" after `wait_s`. In a paused run, a change is "submitted" at once.
     """
     query = {"type": ending_types(command), "from_seq": seq}
     if command["type"] in OPERATION_TAGS:
@@ -53,7 +55,7 @@ def wait_for_ending(
         if run["error"]:
             raise FailureError(run["error"])
         if not run["playing"] or time.monotonic() >= deadline_s:
-            return "pending", None
+            return "pending" if run["playing"] or command["type"] in QUERY_TAGS else "submitted", None
         time.sleep(POLL_S)
 
 

@@ -59,7 +59,7 @@ def test_does_not_wait_for_a_paused_run(url: str, tmp_path: Path) -> None:
     server.request("POST", playback, json={"playing": False})
     paused = submit(url, tmp_path, INGRESS.replace("web", "still"))
     server.request("POST", playback, json={"playing": True})
-    assert paused.exit_code == 3
+    assert paused.exit_code == 0
     assert "0 of 1 objects processed. The run is paused" in paused.stderr
 
 

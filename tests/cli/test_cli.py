@@ -455,9 +455,7 @@ def test_leader_names_the_node_that_leads(cli: Any, server: str) -> None:
     )
     result = run("node kill leader")
     assert (result.exit_code, "no leader at the moment" in result.stderr) == (2, True)
-    assert [run(f"node {verb} leader").exit_code for verb in ("add", "kill")] == [3, 0], (
-        "a node of that name, while paused"
-    )
+    assert [run(f"node {verb} leader").exit_code for verb in ("add", "kill")] == [0, 0], "a node of that name"
 
 
 @pytest.mark.slow
@@ -477,9 +475,9 @@ def test_commands_on_a_live_server(cli: Any, server: str) -> None:
     run("fault", "partition", "s1,s2", "s3,s4,s5", "--label", "a test")
     run("fault", "heal-network")
     assert json.loads(run("runs", "playback", "--pause"))["playing"] is False
-    run("kv", "put", "w1", "k1", "17", status=3)
-    run("job", "submit", "3", "--cpu-milli", "100", status=3)
-    run("job", "submit", "3", "--cpu_milli", "100", status=3)
+    run("kv", "put", "w1", "k1", "17")
+    run("job", "submit", "3", "--cpu-milli", "100")
+    run("job", "submit", "3", "--cpu_milli", "100")
     assert json.loads(run("runs", "show"))["playing"] is False
     lines = run("runs", "log", "--type", "node-killed", "--limit", "5").splitlines()
     assert [json.loads(line)["node"] for line in lines] == ["s1"]

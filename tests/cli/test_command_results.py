@@ -191,7 +191,7 @@ def test_uncommitted_object_can_be_named_and_others_cannot(live: Harness) -> Non
     live.rest("/pace", {"playing": False})
     live.cli("apply", "-", input=WEB)
     scaled = live.cli("object", "scale", "Deployment", "web", "2")
-    assert scaled.exit_code == 3
+    assert scaled.exit_code == 0
     assert "which is paused. It is not committed yet" in scaled.stderr
     assert live.cli("object", "scale", "Deployment", MISSING, "2").exit_code == 2
     assert live.cli("node", "drain", "s1").exit_code == 2

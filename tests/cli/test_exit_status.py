@@ -80,9 +80,10 @@ ROWS: list[tuple[str, str, int]] = [
     *(("no quorum", line.strip(), UNKNOWN) for line in WRITES.split(";")),
     *(("lone leader", line.strip(), UNKNOWN) for line in CHANGES.split(";")),
     *(("spares", line.strip(), DONE) for line in [*CHANGES.split(";"), "replica add-learner s4"]),
+    *(("paused", line, DONE) for line in ("kv put w1 x 1", "node cordon c1", "apply map.json")),
     *(
-        ("paused", line, UNKNOWN)
-        for line in ("kv get w1 x", "kv put w1 x 1", "node cordon c1", "apply map.json")
+        ("paused", f"kv {line}", UNKNOWN)
+        for line in ("get w1 x", "range w1", "cas w1 x 1 2", "txn w1 --put x=1")
     ),
     *(("playing", line, DONE) for line in ("job submit 1 --client w1", "node add c9", "node remove c6")),
     ("paused", "node kill s1", DONE),

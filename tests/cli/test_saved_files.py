@@ -15,33 +15,31 @@ from app import create_app
 from tests.support.server import ServerProcess
 from tests.web.conftest import settings
 
-APPLIED = ("apply {} {server}", 3, "which is paused")
-"""The manifest is accepted, and the test's runs are paused."""
 # file -> (command, exit status, expected output). {server} is replaced by the test server.
 CASES: dict[str, tuple[str, int, str]] = {
     "history-independent.jsonl": ("check {} --model cas-register --init null", 0, "valid"),
     "verdicts-bom/h.jsonl": ("check {} --model cas-register", 0, "valid"),
     "pods-gpu-spec.csv": ("simulate datacenter --trace nodes.csv {} --until 5s", 0, "violations  0"),
     "pods-10001.csv": ("runs replay-trace nodes.csv {} {server}", 2, "10,001 pods, and a run replays at most 10,000"),
-    "pod-memory-129e6.yaml": APPLIED,
+    "pod-memory-129e6.yaml": ("apply {} {server}", 0, '"seq"'),
     "history-empty.jsonl": ("check {} --model cas-register", 2, "no client operations"),
     "scenario-escaped-emoji.yaml": ("runs new {} {server}", 0, '"run"'),
-    "deployment-from-kubectl-get.yaml": APPLIED,
-    "manifest-trailing-dashes.yaml": APPLIED,
-    "manifest-helm-template-output.yaml": APPLIED,
-    "manifest-utf16.yaml": APPLIED,
+    "deployment-from-kubectl-get.yaml": ("apply {} {server}", 0, '"seq"'),
+    "manifest-trailing-dashes.yaml": ("apply {} {server}", 0, '"seq"'),
+    "manifest-helm-template-output.yaml": ("apply {} {server}", 0, '"seq"'),
+    "manifest-utf16.yaml": ("apply {} {server}", 0, '"seq"'),
     "commands-bom.jsonl": ("simulate classroom --until 8s --commands {}", 0, "violations  0"),
-    "manifest-tab-indented.json": APPLIED,
+    "manifest-tab-indented.json": ("apply {} {server}", 0, '"seq"'),
     "profile-tab-indented.json": ("compare --profile default --profile {} --until 5s", 0, "pods placed"),
-    "manifest-tabs-between.yaml": APPLIED,
-    "manifest-merge-key.yaml": APPLIED,
+    "manifest-tabs-between.yaml": ("apply {} {server}", 0, '"seq"'),
+    "manifest-merge-key.yaml": ("apply {} {server}", 0, '"seq"'),
     "commands-yaml-manifest.jsonl": ("simulate classroom --until 8s --commands {}", 0, "violations  0"),
     "pods-semicolons.csv": ("runs replay-trace nodes.csv {} {server}", 0, '"pods": 2'),
     "pods-sep-line.csv": ("runs replay-trace nodes.csv {} {server}", 0, '"pods": 2'),
     "pods-empty-rows.csv": ("runs replay-trace nodes.csv {} {server}", 0, '"pods": 2'),
     "history.edn": ("check {} --model cas-register --init null", 0, "valid"),
     "manifest-nbsp.yaml": ("apply {} {server}", 2, "Line 11: invalid YAML: it contains no-break spaces"),
-    "manifest-fence.yaml": APPLIED,
+    "manifest-fence.yaml": ("apply {} {server}", 0, '"seq"'),
     "manifest-helm-source.yaml": ("apply {} {server}", 2, "Line 11: invalid YAML: this is a template"),
 }  # fmt: skip
 
@@ -55,7 +53,6 @@ def synod(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Callable[[str], 
     """Yield a function that runs a command line: `synod("check h.jsonl")`."""
     server = ServerProcess(tmp_path_factory.mktemp("server"))
     server.start()
-    server.pause_all()
     app = create_app(settings(tmp_path_factory.mktemp("cli")))
 
     def run(command: str) -> Result:
@@ -103,7 +100,7 @@ def test_every_listed_file_has_a_case(files: Path) -> None:
 def test_opens_all_runs_of_another_database(synod: Any, shared_dir: Path, tmp_path: Path) -> None:
     """The database was recorded by the first release, and is compressed as it would be for sharing."""
     result = synod(f"runs open {shared_dir / 'compat' / '1' / 'synod.sqlite.gz'} {{server}}")
-    assert result.exit_code == 1, "the replays differ"
+    assert result.exit_code == 0, result.output
     assert result.output.count('"identical"') == 5
     broken = tmp_path / "broken.sqlite"
     broken.write_bytes(b"SQLite format 3\0 and nothing more")
