@@ -13,9 +13,9 @@ from app.formats.images import MissingImageError, check_images, file_size
 from app.i18n import translate
 from app.i18n.validation import validation_message
 
-STEPS_MAX, HIGHLIGHTS_MAX = 200, 50
+STEPS_MAX, HIGHLIGHTS_MAX, NAME_MAX = 200, 50, 320
 FIGURES_MAX, SEEDS_MAX, PERIODS_MAX, SIDES_BYTES_MAX = 30, 200, 200, 200_000
-ACTIONS_MAX, ACTION_BYTES_MAX = 6, 20_000
+ACTIONS_MAX, ACTION_BYTES_MAX, CHART_BYTES_MAX = 6, 20_000, 1_000_000
 TITLE_MAX, CAPTION_MAX, NOTES_MAX = 600, 2_000, 4_000
 """In characters. The editor's limits are lower, but a demo file's caption also holds its variables and its quote."""
 
@@ -24,7 +24,7 @@ Text = str | dict[str, str]
 Emphasis = Literal["consensus", "both", "kubernetes"]
 Format = Literal["markdown"]
 Part = Literal["replicas", "log", "compute", "workloads"]
-Name = Annotated[str, Meta(max_length=320)]
+Name = Annotated[str, Meta(max_length=NAME_MAX)]
 Microseconds = Annotated[int, Meta(ge=0, le=2**53)]
 Periods = Annotated[list[tuple[Microseconds, Microseconds]], Meta(max_length=PERIODS_MAX)]
 SeedValues = Annotated[list[Annotated[int, Meta(ge=0, le=2**53)] | None], Meta(max_length=SEEDS_MAX)]
@@ -212,11 +212,19 @@ class TalkStep(Struct, frozen=True, forbid_unknown_fields=True):
     seq: Annotated[int, Meta(ge=-1, le=2**53)] | UnsetType = UNSET
 
 
+class TalkPast(Struct, frozen=True):
+    """Where a talk's recording begins, and the series of the charts that begin earlier; see `talk_past.py`."""
+
+    start_us: Microseconds
+    charts: dict[str, dict[str, Any]] = {}
+
+
 class Talk(Struct, frozen=True, forbid_unknown_fields=True):
     """Steps in the order of their slides. source: a publication to cite. speed: the lowest playback speed.
 
     outdated: its run may have replayed differently, and its steps could not be checked.
     images: the pictures of its steps by ID, as data URLs.
+    past: set by the server. It is not part of the talk in the API, and has a field of its own in a file.
     """
 
     title: Text
@@ -225,6 +233,7 @@ class Talk(Struct, frozen=True, forbid_unknown_fields=True):
     speed: Annotated[float, Meta(ge=0.05, le=1)] = 1.0
     outdated: bool = False
     images: dict[str, str] | UnsetType = UNSET
+    past: TalkPast | UnsetType = UNSET
 
     @property
     def first_us(self) -> int:
@@ -264,8 +273,9 @@ class Talk(Struct, frozen=True, forbid_unknown_fields=True):
         )
 
     def as_written(self) -> Talk:
-        """Return it without the results of checking its steps."""
-        return replace(self, outdated=False, steps=[replace(step, changed=UNSET) for step in self.steps])
+        """Return it without its past, and without the results of checking its steps."""
+        steps = [replace(step, changed=UNSET) for step in self.steps]
+        return replace(self, outdated=False, steps=steps, past=UNSET)
 
     def without_notes(self) -> Talk:
         """Return what viewers may see."""
@@ -278,7 +288,7 @@ def parse_talk(plain: Any, until_us: int, stored_images: Mapping[str, int] | Non
     stored_images: by ID, the sizes of pictures that it need not include.
     """
     try:
-        talk = msgspec.convert(plain, Talk)
+        talk = replace(msgspec.convert(plain, Talk), past=UNSET)
         msgspec.json.encode(talk)
     except msgspec.ValidationError as error:
         raise ValueError(validation_message(error)) from None

@@ -16,6 +16,7 @@ from msgspec.structs import replace
 
 from app.formats.large_json import split_array
 from app.formats.note import RUN_NOTES_MAX, Note
+from app.formats.talk import TalkPast
 from app.formats.text import normalize_text
 from app.i18n import translate
 from app.vocabulary.errors import SynodError
@@ -88,6 +89,7 @@ class RunFile(Struct, frozen=True, omit_defaults=True):
     omitted_secrets: the Secrets whose values are not in the file.
     clock: the wall-clock times behind the timestamps that Kubernetes clients have read; see `clock_anchors.py`.
     talk: the `Talk` of a demo. A reader validates it separately.
+    talk_past: what its slides need of the time before its recording, if that begins late.
     fingerprints: of what each step shows, by its time; see `fingerprints.py`.
     next_commands: by the index of a step within a pause, the number of the command that follows it, from 1.
     recording: the log. It counts only from `RECORDING_FORMAT` on, and a reader validates it separately.
@@ -110,6 +112,7 @@ class RunFile(Struct, frozen=True, omit_defaults=True):
     omitted_secrets: tuple[str, ...] = ()
     clock: tuple[_Anchor, ...] = ()
     talk: dict[str, Any] | None = None
+    talk_past: TalkPast | None = None
     fingerprints: dict[_Count, dict[str, str]] = {}
     next_commands: dict[_Count, _Count] = {}
     recording: PackedRecording | None = None

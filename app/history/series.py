@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import math
 from functools import partial
 
 from msgspec.structs import replace
@@ -87,7 +88,7 @@ class SeriesReader:
         recorder = recorder_for(query, axis)
         if not complete:
             points = []
-        elif axis.step_us < SECOND or type(recorder) is MachineRecorder or self._lacks_start(run, progress):
+        elif self._needs_log(run, progress, recorder):
             reading = self._reading(run, recorder, axis)
             complete = reading.advance(axis, budget)
             points = reading.points_until(axis.to_us) if complete else []
@@ -98,6 +99,30 @@ class SeriesReader:
         lines = self._lines(run.run, axis)
         recorded = Recorded(reporter.context, seen, points, lines, partial(self._with_fields, run.run))
         return replace(build_series(recorded, query.metrics, axis, now_us), complete=complete)
+
+    def read_until(self, run: StoredRun, at_us: int, query: SeriesQuery) -> Series:
+        """Return the series that a run had at a moment, however long that takes. Its last point is cut there."""
+        budget = self._reader.throttle.begin(math.inf)
+        progress, axis, points = self._summaries.update(run, budget), query.axis(at_us), []
+        recorder = recorder_for(query, axis)
+        if not self._needs_log(run, progress, recorder):
+            axis, stored = self._stored_points(progress, query, at_us)
+            points = [point for point in stored if point.from_us < point.to_us <= at_us - at_us % SECOND]
+            recorder.start_us = max([axis.from_us, *(point.to_us for point in points)])
+        reading = LogReading(self._reader, run, recorder, recorder.step_us)
+        reading.advance(Axis(recorder.start_us, at_us + 1, recorder.step_us, is_open=False), budget)
+        points += [point for point in reading.points_until(at_us) if point.from_us >= recorder.start_us]
+        seen = dict.fromkeys(name for point in points for name in (*point.counts, *point.gauges))
+        lines = self._lines(run.run, axis)
+        recorded = Recorded(
+            reading.reporter.context, seen, points, lines, partial(self._with_fields, run.run)
+        )
+        return build_series(recorded, query.metrics, axis, at_us)
+
+    def _needs_log(self, run: StoredRun, progress: Progress, recorder: Recorder) -> bool:
+        return (
+            recorder.step_us < SECOND or type(recorder) is MachineRecorder or self._lacks_start(run, progress)
+        )
 
     def _reading(self, run: StoredRun, recorder: Recorder, axis: Axis) -> LogReading:
         """Take a reading from those that are kept, so that no other request uses it meanwhile, or begin one."""
@@ -129,7 +154,7 @@ class SeriesReader:
                 axis = query.axis(now_us, MINUTE)
                 rows = stored_minutes(connection, *run, axis.from_us, axis.to_us)
         stored = [point for data in rows for point in decode_points(data)]
-        return axis, stored + progress.reporter.open_points(now_us)
+        return axis, stored + progress.reporter.open_points(max(now_us, progress.last_us))
 
     def _lines(self, run: str, axis: Axis) -> list[Line]:
         """Return the lines that a range may show, without their fields."""

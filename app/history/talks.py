@@ -41,7 +41,8 @@ class StoredTalk(NamedTuple):
 
     def shared(self, include_notes: bool) -> Talk | None:
         """Return the talk as it leaves the server."""
-        return self.talk if self.talk is None or include_notes else self.talk.without_notes()
+        talk = self.talk and replace(self.talk, past=msgspec.UNSET)
+        return talk if talk is None or include_notes else talk.without_notes()
 
 
 class _Caption(msgspec.Struct):

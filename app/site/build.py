@@ -17,6 +17,7 @@ from flask import Flask, render_template
 from app.environment import manual
 from app.environment.config import Settings
 from app.formats.chunks import unpack
+from app.formats.talk import Talk
 from app.history.exports.replay import SCRIPT, style_sheet
 from app.history.report_progress import decode_entries
 from app.i18n import translate
@@ -46,8 +47,9 @@ from app.teaching.recordings.log import RunLog, record_log
 from app.vocabulary.base import Event
 from app.vocabulary.ids import SECOND
 from app.world.report.reporter import Reporter
-from app.world.report.series.model import Series
+from app.world.report.series.build import series_from
 from app.world.report.series.recording import recorded_series, recorder_of_recording
+from app.world.report.series.slides import charts_of, query_of
 
 Plain = dict[str, Any]
 ROOT = Path(__file__).parents[2]
@@ -283,7 +285,7 @@ def _add_recording(
     return lesson | {
         "steps": [],
         "talk": None,
-        "file": _add_compressed(files, _encode_run(meta, recorded.log, scenario)),
+        "file": _add_compressed(files, _encode_run(meta, recorded.log, scenario, recorded.talk)),
     }
 
 
@@ -300,7 +302,7 @@ def _add_first_run(files: SiteFiles, first_run: FirstRun) -> Plain:
         until_us = SECOND * max(1, until_us * FIRST_RUN_BYTES_MAX // size // SECOND)
 
 
-def _encode_run(meta: Plain, log: RunLog, scenario: Scenario) -> bytes:
+def _encode_run(meta: Plain, log: RunLog, scenario: Scenario, talk: Talk | None = None) -> bytes:
     """Encode a run in the format of `app.history.exports.replay`."""
     run = meta["run"]
 
@@ -312,14 +314,19 @@ def _encode_run(meta: Plain, log: RunLog, scenario: Scenario) -> bytes:
     meta |= {"core_version": core_version(), "head_seq": log.chunks[-1].last_seq}
     meta |= {"state": "stored", "playing": False, "speed": 1.0, "true_speed": 0.0}
     meta |= {"answers_by_language": _by_language(answers)}
-    meta |= {"answers": {f"/runs/{run}/recorded-series": _series_of(log, scenario, meta["now_us"])}}
+    meta |= {"answers": _series_of(f"/runs/{run}", log, scenario, meta["now_us"], talk)}
     head = map(msgspec.msgpack.encode, (meta, EMPTY_KEYFRAME))
     return b"".join((*head, *(wire for chunk in log.chunks for wire in unpack(chunk.data))))
 
 
-def _series_of(log: RunLog, scenario: Scenario, now_us: int) -> list[Series]:
+def _series_of(path: str, log: RunLog, scenario: Scenario, now_us: int, talk: Talk | None) -> Plain:
+    """Return the responses for the Charts view, and for the charts of a talk."""
     entries = [entry for chunk in log.chunks for entry in decode_entries(chunk.data, lambda tag: Event())]
-    reporter = Reporter(scenario.clients.session.timeout_us)
+    reporter = Reporter(timeout_us := scenario.clients.session.timeout_us)
     reporter.record_series(recorder_of_recording(len(entries), 0, now_us))
     reporter.read_or_stop(entries)
-    return recorded_series(reporter, 0, now_us)
+    answers: Plain = {f"{path}/recorded-series": recorded_series(reporter, 0, now_us)}
+    for key, (chart, at_us) in charts_of(talk).items() if talk else ():
+        past = [entry for entry in entries if entry.at_us <= at_us]
+        answers[f"{path}/slide-chart?{key}"] = series_from(past, timeout_us, at_us, query_of(chart, at_us))
+    return answers

@@ -14,7 +14,7 @@ from msgspec.structs import replace
 
 from app.experiments.workers.tasks import Task
 from app.formats.images import MissingImageError
-from app.formats.talk import Talk
+from app.formats.talk import Talk, TalkPast
 from app.history.archive import StoredRun, command_batches
 from app.history.clock_anchors import ClockAnchors
 from app.history.excerpts import copy_commands, copy_entries, excerpt_bytes
@@ -30,19 +30,16 @@ from app.server.common.offload import call_in_thread
 from app.server.common.permissions import writes
 from app.server.common.scripts import Script, as_replay, script_command_id, stored_outcomes
 from app.server.common.talk_actions import parse_talk_with_actions
+from app.server.common.talk_past import CONTEXT_US, SlideCharts, continuation
 from app.server.control import RunControl
 from app.server.jobs.job import TALK_UPKEEP, ServerStoppingError, report_to_job
 from app.server.jobs.service import Jobs
 from app.server.runs.action_roles import early_roles
 from app.server.runs.replays import Replays
 from app.vocabulary.errors import SynodError
-from app.vocabulary.ids import SECOND
-from app.world.wire import is_same_entry
 
 T = TypeVar("T")
 
-CONTEXT_US = 120 * SECOND
-"""A recording begins at least this long before its earliest step, because the stage also shows recent history."""
 SPACE_PERCENT, STUDENT_SPACE_PERCENT = 50, 1
 """The space for the server's talks, and for each student's, relative to `SYNOD_RETAIN_BYTES` and in addition to it."""
 SNAPSHOT_ENTRIES, SNAPSHOTS_MAX = 10_000, 20
@@ -69,7 +66,10 @@ class TalkService:
     def create(self, source: str, plain: Any) -> StoredTalk:
         """Make a new talk from a run."""
         stored = self._runs.flush_run(source)
-        return self._jobs.complete(self._record(stored, self._parse(plain, source), 1, is_alias=False))
+        talk = self._parse(plain, source)
+        if is_talk(stored.origin) and talk.first_us >= (start_us := self.start_us(source)):
+            talk = replace(talk, past=TalkPast(start_us))
+        return self._jobs.complete(self._record(stored, talk, 1, is_alias=False))
 
     @writes
     def save(self, run: str, plain: Any, revision: int, source: str = "") -> StoredTalk:
@@ -89,7 +89,7 @@ class TalkService:
         talk = (
             None if plain is None else self._parse(plain, holder.run, source, sizes=sizes, is_stale=is_stale)
         )
-        if talk == current.talk:
+        if talk == current.shared(include_notes=True):
             return current
         if is_stale:
             raise RefusedError("talk-changed", 409)
@@ -106,6 +106,7 @@ class TalkService:
             images = ((earlier and earlier.images) or {}) | (talk.images or {})
             talk = self._parse(plain | {"images": images}, run)
             return (yield from self._record(stored, talk, revision + 1, replaces=current.run))
+        talk = talk and self._with_past(talk, holder.run, holder.run, source)
         if self.store.put(holder.run, talk, revision) is None:
             raise RefusedError("talk-changed", 409)
         return StoredTalk(revision + 1, talk, holder.run)
@@ -156,7 +157,14 @@ class TalkService:
         return self._reader.starting_keyframe(run, -1).at_us
 
     def _first_seq(self, run: str, talk: Talk) -> int:
-        return max(0, self._reader.starting_keyframe(run, at_us=talk.first_us - CONTEXT_US).seq)
+        """Return where a recording begins. That of a copy begins where the original's does."""
+        start_us = talk.past.start_us if talk.past else talk.first_us - CONTEXT_US
+        return max(0, self._reader.starting_keyframe(run, at_us=start_us).seq)
+
+    def _with_past(self, talk: Talk, recording: str, run: str, source: str = "") -> Talk:
+        """Add the charts that a recording cannot draw. They are read from `run`, or from its continuation."""
+        charts = SlideCharts(self._archive, self._reader, self._runs.stored(run), source)
+        return replace(talk, past=charts.past_of(talk, self.start_us(recording)))
 
     def _record(
         self,
@@ -189,6 +197,7 @@ class TalkService:
             if limited and not replaces:
                 size = excerpt_bytes(self._runs.database, run, self._first_seq(run, talk), 1 << 62)
                 self._require_room(size + talk.image_bytes())
+            talk = self._with_past(talk, run, source.run)
             self.store.publish(run, talk, revision, replaces)
         except Exception:
             self._runs.call_in_loop(lambda: self._runs.registry.discard(run), run=run)
@@ -244,20 +253,7 @@ class TalkService:
 
     def continuation(self, recording: StoredRun, run: str = "") -> StoredRun | None:
         """Return a run, by default the talk's source, if its log continues from the end of the recording."""
-        other = self._archive.get(run or field_of(recording.origin, "source"))
-        if other is None or is_recording(other.origin) or is_talk(other.origin):
-            return None
-        budget = self._reader.throttle.begin()
-
-        def inputs(one: StoredRun) -> tuple[Any, ...]:
-            commands = self._archive.commands(one.run, budget.checkpoint)
-            past = [(item.seq, item.command) for item in commands if item.seq <= recording.head_seq]
-            return one.owner, one.seed, one.scenario_text, past
-
-        ends = [
-            next(self._reader.wire_entries(one.run, recording.head_seq), b"") for one in (recording, other)
-        ]
-        return other if is_same_entry(*ends) and inputs(other) == inputs(recording) else None
+        return continuation(self._archive, self._reader, recording, run)
 
     def _extend(self, recording: StoredRun, talk: Talk, source: str) -> Task[bool]:
         """Add events to a recording if its talk has become longer. Return whether it has every step."""

@@ -22,8 +22,10 @@ from app.history.whole_reader import WholeReader
 from app.i18n import translate
 from app.runs.info import is_talk, run_metadata
 from app.server.common.errors import RefusedError
+from app.server.common.talk_past import SlideCharts
 from app.server.common.verdicts import checks, verdicts
 from app.server.files.run_file import end_us_of
+from app.world.report.series.slides import charts_of
 from app.world.wire import entry_as_dict
 
 VERDICTS_MAX = 1_000
@@ -61,30 +63,47 @@ def export_chunks(
         include_notes: The page also has the run's notes, and a demo's speaker notes.
         folder: Where to build a file that cannot be streamed. The default is the system's temporary folder.
     """
-    export, run, reader = EXPORTS[name], stored.run, WholeReader(reader, stored)
+    export, run = EXPORTS[name], stored.run
     write = export.writers[extension]
+    if export.playable:
+        return _paced(write(_page_segment(reader, stored, from_us, to_us, budget, include_notes)), budget)
+    reader = WholeReader(reader, stored)
     if export.history_types:
         history = map(entry_as_dict, reader.of_types(run, export.history_types, to_us, budget))
         return _joined(write(history, from_us))
     if export.with_state:
         return _paced(write(_state_segment(reader, stored, from_us, to_us, budget), folder), budget)
-    if not export.playable:
-        return _joined(write(map(entry_as_dict, reader.events_between(run, from_us, to_us, budget))))
-    held = Talks(reader.database).get(run)
-    talk = held.shared(include_notes)
-    if talk and from_us <= talk.first_us < reader.starting_keyframe(run, -1).at_us:
-        # The source has lost these events, but the talk's recording has them.
-        stored = Archive(reader.database, 1 << 62).get(held.run) or stored
-        reader = WholeReader(reader, stored)
+    return _joined(write(map(entry_as_dict, reader.events_between(run, from_us, to_us, budget))))
+
+
+def _page_segment(
+    reader: Reader,
+    stored: StoredRun,
+    from_us: int,
+    to_us: int | None,
+    budget: QueryBudget | None,
+    include_notes: bool,
+) -> RunSegment:
+    """Return the content of an offline page, with the steps of the talk and the notes that are in its range."""
+    archive, held = Archive(reader.database, 1 << 62), Talks(reader.database).get(stored.run)
+    talk, recording = held.shared(include_notes), archive.get(held.run) or stored
+    notes = Notes(reader.database).of(stored.run) if include_notes else []
+    if talk and from_us <= talk.first_us < reader.starting_keyframe(stored.run, -1).at_us:
+        stored = recording  # The source has lost these events, but the talk's recording has them.
+    whole, path = WholeReader(reader, stored), f"/runs/{stored.run}"
     if talk and is_talk(stored.origin):
         to_us = talk.end_us if to_us is None else min(to_us, talk.end_us)
-        stored = msgspec.structs.replace(stored, head_seq=reader.seq_at(stored.run, talk.end_us - 1))
-    segment = _segment(reader, stored, talk, from_us, to_us, budget)
-    notes = Notes(reader.database).of(run) if include_notes else []
-    last_us = float("inf") if to_us is None else to_us
+        stored = msgspec.structs.replace(stored, head_seq=whole.seq_at(stored.run, talk.end_us - 1))
+    segment = _segment(whole, stored, talk, from_us, to_us, budget)
+    answers, last_us = segment.metadata["answers"], float("inf") if to_us is None else to_us
     in_range = [one for one in notes if one.at_us is None or from_us <= one.at_us <= last_us]
-    segment.metadata["answers"][f"/runs/{stored.run}/notes"] = {"notes": msgspec.to_builtins(in_range)}
-    return _paced(write(segment), budget)
+    answers[f"{path}/notes"] = {"notes": msgspec.to_builtins(in_range)}
+    if talk:
+        charts = SlideCharts(archive, reader, recording)
+        for key, (chart, at_us) in charts_of(talk).items():
+            if from_us <= at_us <= last_us:
+                answers[f"{path}/slide-chart?{key}"] = charts.read(chart, at_us)
+    return segment
 
 
 def _joined(lines: Iterator[Any]) -> Iterator[str]:

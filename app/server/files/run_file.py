@@ -24,7 +24,7 @@ import msgspec
 from msgspec import UNSET
 from msgspec.structs import replace
 
-from app.formats.talk import Talk
+from app.formats.talk import Talk, TalkPast
 from app.history.archive import Archive, StoredCommand, StoredRun
 from app.history.clock_anchors import ClockAnchors
 from app.history.fingerprints import next_commands, step_fingerprints
@@ -55,7 +55,7 @@ from app.history.run_file import (
     sample_digests,
 )
 from app.history.talks import Talks
-from app.history.whole_reader import WholeReader
+from app.history.whole_reader import EntriesLostError, WholeReader
 from app.i18n import translate
 from app.runs.acceptance import version_number
 from app.runs.engine import core_version
@@ -78,6 +78,7 @@ from app.server.common.scripts import (
     to_stored_commands,
 )
 from app.server.common.talk_actions import parse_talk_with_actions
+from app.server.common.talk_past import SlideCharts, checked_past
 from app.server.control import RunControl
 from app.server.files.legacy import holds_only_talk
 from app.server.runs.action_roles import are_valid_roles
@@ -120,6 +121,7 @@ def save(
         omitted_secrets=call_in_thread(lambda: omitted_secrets(commands)),
         clock=tuple(item for item in anchors if item[0] <= min(stored.head_us, until_us)),
         talk=msgspec.to_builtins(talk),
+        talk_past=_past_of(archive, reader, held.run, talk) if talk else None,
         fingerprints=step_fingerprints(reader, held.run, talk) if talk else {},
         next_commands=next_commands(talk, commands) if talk else {},
     )
@@ -129,6 +131,13 @@ def save(
         file = _with_recording(archive, stored, file, talk, last_seq, [item.seq for item in commands])
     WholeReader(reader, stored).require(stored.run, 0)
     return call_in_thread(partial(encode, _with_notes(archive, file) if include_notes else file))
+
+
+def _past_of(archive: Archive, reader: Reader, run: str, talk: Talk) -> TalkPast | None:
+    if (recording := archive.get(run)) is None:
+        raise EntriesLostError
+    charts = SlideCharts(archive, reader, recording)
+    return charts.past_of(talk, min(charts.start_us, talk.first_us)) or None
 
 
 def _with_notes(archive: Archive, file: RunFile) -> RunFile:
@@ -260,8 +269,11 @@ def run_file_text(
 
 
 def _talk_of(file: RunFile) -> Talk | None:
+    if file.talk is None:
+        return None
     try:
-        return None if file.talk is None else parse_talk_with_actions(file.talk, file.until_us)
+        talk = parse_talk_with_actions(file.talk, file.until_us)
+        return replace(talk, past=checked_past(file.talk_past, talk)) if file.talk_past else talk
     except ValueError as error:
         raise RunFileError(translate("error-run-file-talk", problem=str(error))) from None
 

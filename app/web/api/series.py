@@ -8,6 +8,8 @@ from flask import Response
 from pydantic import BaseModel, Field
 
 from app.formats.spreadsheet import csv_lines
+from app.formats.talk import NAME_MAX, StepChart
+from app.server.common.talk_past import SlideCharts
 from app.server.service import Synod
 from app.web.access import run_readers
 from app.web.api import blueprint
@@ -47,6 +49,15 @@ class SeriesParameters(Query):
         return SeriesQuery(metrics, self.from_us, self.to_us, self.points, self.step_us)
 
 
+class SlideChartParameters(Query):
+    """name, scope, span_us: the `chart` of a talk's step. at_us: its moment."""
+
+    name: str = Field(max_length=NAME_MAX)
+    scope: str = Field("", max_length=NAME_MAX)
+    span_us: Seq = 0
+    at_us: Seq
+
+
 def series_api(synod: Synod) -> Any:
     """Create the blueprint for series."""
     api = blueprint("series", "The metrics of a run over time.")
@@ -56,6 +67,16 @@ def series_api(synod: Synod) -> Any:
     def get_series(path: RunPath, query: SeriesParameters) -> Response:
         """Get metrics over time, with the actions, leaders, outages and lasting faults of their range."""
         return json_response(synod.runs.series(path.run, query.as_query()))
+
+    @api.get("/runs/<run>/slide-chart", responses={200: SeriesModel})
+    @run_readers
+    def get_slide_chart(path: RunPath, query: SlideChartParameters) -> Response:
+        """Get the series of a slide's chart. It shows nothing after its moment, and may begin before a talk's recording."""
+        runs, chart = synod.runs, StepChart(query.name, query.scope, query.span_us)
+        at_us = min(query.at_us, runs.meta(path.run)["now_us"])
+        return json_response(
+            SlideCharts(runs.archive, runs.reader, runs.flush_run(path.run)).read(chart, at_us)
+        )
 
     @api.get("/runs/<run>/series.csv", responses={200: {"content": {"text/csv": {}}}})
     @run_readers

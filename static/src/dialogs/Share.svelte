@@ -5,7 +5,7 @@ they share that.
 -->
 <script lang="ts">
   import { useApp } from '../page/app.svelte';
-  import { fetchTalk, demoIdOf, spanOf } from '../talks/talk';
+  import { fetchTalk, demoIdOf } from '../talks/talk';
   import { editor } from '../talks/editor.svelte';
   import { course } from '../talks/player/course.svelte';
   import { withLesson } from '../page/address';
@@ -26,9 +26,6 @@ they share that.
   interface Props {
     onclose: () => void;
   }
-
-  /** An offline demo includes this much before its first step, because the stage also shows recent history. */
-  const CONTEXT_US = 120_000_000;
 
   let { onclose }: Props = $props();
   const app = useApp();
@@ -52,13 +49,7 @@ they share that.
       () => false,
     );
   let includeNotes = $state(false);
-  const range = talk && {
-    from_us: String(Math.max(0, spanOf(talk).firstUs - CONTEXT_US)),
-    to_us: String(spanOf(talk).lastUs + 1),
-  };
-  const pageQuery = $derived(
-    String(new URLSearchParams({ ...range, ...(includeNotes ? { include_notes: 'true' } : {}) })),
-  );
+  const pageQuery = $derived(includeNotes ? 'include_notes=true' : '');
 
   const embedQuery = (base: string): string =>
     talk ? `${base}${base && '&'}step=1` : embedSearch(view, base);

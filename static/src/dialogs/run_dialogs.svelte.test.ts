@@ -53,16 +53,12 @@ describe('Share', () => {
     ]);
   });
 
-  it('shares the edited demo from two minutes before its first step', async () => {
+  it('shares the whole of the edited demo', async () => {
     vi.spyOn(editor, 'draftOn').mockReturnValue({ talk } as never);
     await share({}, { draftStep: talk.steps[0], live: false });
     expect(shown('h2')).toBe('Share this talk');
     expect(await valueOf(ui('share-embed'))).toContain('?step=1" width="1100"');
-    expect(downloads()).toEqual([
-      'file',
-      'exports/run.html?from_us=10000000&to_us=140000001',
-      'exports/log.csv',
-    ]);
+    expect(downloads()).toEqual(['file', 'exports/run.html', 'exports/log.csv']);
   });
 
   it('saves the moment of a rewound run, and offers no notes to a viewer', async () => {

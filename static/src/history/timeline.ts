@@ -64,7 +64,10 @@ export class Timeline {
   /** The recording is playing, for this viewer only. */
   replaying = false;
   replaySpeed = 1;
-  landmarks: Landmark[] = [];
+  #landmarks: Landmark[] = [];
+  /** The key events from `#startUs` on, and the list and length that they were taken from. */
+  #shown: [Landmark[], from: Landmark[], length: number] | undefined;
+  #startUs = 0;
   /** When the cluster gained or lost a leader that can commit. */
   leaderChanges: LeaderChange[] = [];
   /** Seq ranges that were never streamed. They are fetched when the cursor moves there. */
@@ -167,7 +170,7 @@ export class Timeline {
     if (newEntries.length > 0) {
       this.#log.add(newEntries);
       this.headSeq = newEntries.at(-1)![0];
-      collectMarks(newEntries, this.landmarks, this.leaderChanges);
+      collectMarks(newEntries, this.#landmarks, this.leaderChanges);
       // In slow motion the clock can be a second behind, but a command must show at once.
       const command =
         this.slowMotion > 0 ? newEntries.findLast((entry) => entry[3][0] === 'command-taken') : undefined;
@@ -215,11 +218,29 @@ export class Timeline {
   mergeHistory(landmarks: readonly Landmark[], leaderChanges: readonly LeaderChange[]): void {
     const upToHead = <T extends { seq: number }>(all: readonly T[]) =>
       all.filter((item) => item.seq <= this.headSeq);
-    this.landmarks = appendNewer(upToHead(landmarks), this.landmarks);
+    this.landmarks = appendNewer(upToHead(landmarks), this.#landmarks);
     this.leaderChanges = appendNewer(
       upToHead(leaderChanges),
       this.leaderChanges.filter((change) => change.seq >= 0),
     );
+    this.#notify();
+  }
+
+  get landmarks(): Landmark[] {
+    const all = this.#landmarks;
+    if (this.#startUs === 0) return all;
+    if (this.#shown?.[1] !== all || this.#shown[2] !== all.length)
+      this.#shown = [all.filter(({ atUs }) => atUs >= this.#startUs), all, all.length];
+    return this.#shown[0];
+  }
+
+  set landmarks(all: Landmark[]) {
+    this.#landmarks = all;
+  }
+
+  /** Hide the key events before a time, as in a recording that begins there. 0 shows them again. */
+  beginAt(us: number): void {
+    [this.#startUs, this.#shown] = [us, undefined];
     this.#notify();
   }
 

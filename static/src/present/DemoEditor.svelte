@@ -55,6 +55,13 @@ The editor of a talk: its list of slides, and the selected slide with its settin
 
   $effect(() => editor.remember(draft));
 
+  // The run on screen may be the talk's source, whose earlier events no copy of the talk has.
+  $effect.pre(() => {
+    const { timeline } = app;
+    untrack(() => timeline.beginAt(draft.startUs));
+    return () => timeline.beginAt(0);
+  });
+
   $effect(() => {
     app.draftTitle = textOf(draft.talk.title);
     return () => (app.draftTitle = undefined);

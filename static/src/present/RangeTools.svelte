@@ -14,7 +14,8 @@ The editor's settings of a chart or a Messages diagram: which chart, and the len
 
   let { draft }: { draft: DraftTalk } = $props();
   const SPANS_S = { chart: [0, 10, 30, 60, 300], diagram: [0, 0.1, 0.5, 2, 5] };
-  const SPAN_MAX_S = 86_400;
+  /** A diagram needs the events of its range, and a talk keeps two minutes of them before its earliest slide. */
+  const SPAN_MAX_S = { chart: 86_400, diagram: 100 };
   const app = useApp();
   const { chart, diagram } = $derived(draft.step);
   const kind = $derived(chart ? 'chart' : 'diagram');
@@ -63,7 +64,7 @@ The editor's settings of a chart or a Messages diagram: which chart, and the len
         class="field"
         type="number"
         min="0.001"
-        max={SPAN_MAX_S}
+        max={SPAN_MAX_S[kind]}
         step="any"
         required
         aria-label={slideText('range-seconds')}

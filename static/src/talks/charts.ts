@@ -1,10 +1,10 @@
-/** The charts that a slide can show, and the part of a series that it shows. Pure. */
+/** The charts that a slide can show. Pure. */
 import type { StepChart } from '../contract/rest.gen';
 import { CHARTS } from '../contract/series.gen';
 import { titleOf } from '../details/charts/catalog';
 import { scopesOf } from '../details/charts/choices';
 import { nodesOf, type Entities } from '../model/state';
-import { selectSeries, type Series } from '../wire/series';
+import type { Series } from '../wire/series';
 
 export interface ChartChoice extends Pick<StepChart, 'name' | 'scope'> {
   label: string;
@@ -20,15 +20,6 @@ export function chartChoices(state: Entities): ChartChoice[] {
     .filter(({ scope }) => !state.get('node', scope))
     .sort((a, b) => Number(b.scope !== '') - Number(a.scope !== ''))
     .map((chart) => ({ ...chart, label: titleOf(chart) }));
-}
-
-/** Drop a last point that reaches beyond a moment, because it would give the next slide away. */
-export function untilMoment(series: Series, atUs: number): Series {
-  const toUs = atUs + 1 - ((atUs + 1 - series.from_us) % series.step_us);
-  const isCut = series.to_us > atUs + 1 && toUs > series.from_us;
-  const metrics = Object.keys(series.metrics);
-  const shown = isCut ? selectSeries([series], { metrics, toUs, stepUs: series.step_us }) : series;
-  return { ...shown, marks: shown.marks.filter(({ at_us }) => at_us <= atUs) };
 }
 
 /** Return whether a chart would be bare axes, as before the first write. During an outage, zero is worth showing. */

@@ -1,5 +1,5 @@
 /** Loads a run's metrics over time, from the server or from what a recording holds. */
-import type { Series } from '../contract/rest.gen';
+import type { Series, StepChart } from '../contract/rest.gen';
 import { recordedResponse } from './offline';
 import { apiLink, getJson, runPath } from './rest';
 
@@ -43,6 +43,12 @@ export async function loadSeries(
     signal?.throwIfAborted();
     if (series.complete) return series;
   }
+}
+
+/** Return the series of a slide's chart. A recording has the same responses as a server, by this exact path. */
+export function loadSlideChart(run: string, { name, scope, span_us }: StepChart, atUs: number): Promise<Series> {
+  const id = `name=${encodeURIComponent(name)}&scope=${encodeURIComponent(scope)}`;
+  return getJson(`${runPath(run)}/slide-chart?${id}&span_us=${span_us}&at_us=${atUs}`);
 }
 
 /**

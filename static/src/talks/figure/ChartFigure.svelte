@@ -10,24 +10,24 @@ One chart of the run as the picture of a slide. It shows nothing after the slide
   import { useApp } from '../../page/app.svelte';
   import { errorText } from '../../wire/request_error';
   import { retryWithBackoff } from '../../wire/retry';
-  import { loadSeries } from '../../wire/series';
-  import { isBlank, untilMoment } from '../charts';
+  import { loadSlideChart } from '../../wire/series';
+  import { isBlank } from '../charts';
   import { slideText } from '../slide';
 
   let { step }: { step: TalkStep } = $props();
   const app = useApp();
   // Typing in the editor makes a new step, with the same values.
   const run = $derived(app.meta?.run);
-  const toUs = $derived(step.at_us);
-  const fromUs = $derived(step.chart?.span_us ? Math.max(0, toUs - step.chart.span_us) : 0);
+  const atUs = $derived(step.at_us);
+  const spanUs = $derived(step.chart?.span_us ?? 0);
   const id = $derived(step.chart ? idOf(step.chart) : '');
   const chart = $derived(chartOf(id));
   const loading = $derived.by(() => {
     if (!run || !chart) return undefined;
-    const [shown, options] = [run, { metrics: chart.metrics, fromUs, toUs }];
+    const [shown, range, us] = [run, { ...chart, span_us: spanUs }, atUs];
     return track(
       'request',
-      retryWithBackoff(() => loadSeries(shown, options)).then((series) => untilMoment(series, options.toUs)),
+      retryWithBackoff(() => loadSlideChart(shown, range, us)),
     );
   });
 </script>

@@ -557,6 +557,7 @@ error-talk-image-slide = { $field } has a picture, but is not a text slide.
 error-talk-kind = { $field } can only be one of text, a comparison, a chart, a diagram and a live slide.
 error-talk-action = { $field } is not a valid command. { $problem }
 error-talk-secret = { $field } cannot be stored in a talk, because it has a Secret value or a manifest that is not JSON.
+error-talk-past = The start of its recording, or a chart that it keeps, is damaged.
 error-talk-after-end = A step cannot be after the end of the run.
 error-talk-steps = The number of steps must be between 1 and { $most }.
 error-talk-unicode = A text is not valid Unicode.

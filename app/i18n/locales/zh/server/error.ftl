@@ -558,6 +558,7 @@ error-talk-image-slide = { $field } 含有图片，但不是文字页。
 error-talk-kind = { $field } 只能是文字、对比、图表、消息图或现场实验中的一种。
 error-talk-action = { $field } 不是有效的命令。{ $problem }
 error-talk-secret = { $field } 含有 Secret 的值或非 JSON 格式的清单，不能保存在演示中。
+error-talk-past = 其录制内容的起点或其保存的图表已损坏。
 error-talk-after-end = 步骤不能晚于运行的结束时间。
 error-talk-steps = 步骤数必须在 1 到 { $most } 之间。
 error-talk-unicode = 文本不是有效的 Unicode。
