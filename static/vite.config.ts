@@ -6,6 +6,7 @@ import { chunkOf } from './chunks.ts';
 import { withoutFluentComments } from './fluent_comments.ts';
 import { withoutExtraFonts } from './font_subsets.ts';
 import { scaleOnLargeScreens } from './large_screens.ts';
+import { METERED, withMetering } from './metering.ts';
 
 const TESTS = ['src', 'checks']
   .flatMap((folder) => readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((file) => `${folder}/${file}`))
@@ -22,7 +23,7 @@ const SLOW = [...testsWith(/child_process|@testing-library/), '{src,checks}/**/*
 export default defineConfig({
   // Relative, because a proxy may add a path prefix.
   base: './',
-  plugins: [svelte(), svelteTesting({ autoCleanup: false }), withoutFluentComments],
+  plugins: [svelte(), svelteTesting({ autoCleanup: false }), withoutFluentComments, withMetering],
   publicDir: false,
   // The message catalogues are outside this folder.
   server: { fs: { allow: ['..'] } },
@@ -45,6 +46,8 @@ export default defineConfig({
     environment: 'happy-dom',
     // Under Wine, the default pool of child processes hung after a few files.
     pool: process.platform === 'win32' ? 'threads' : 'forks',
+    // Other packages are loaded without the plugins.
+    server: { deps: { inline: [METERED] } },
     setupFiles: ['./vitest.setup.ts'],
     // Long enough for a busy machine: only a hung test reaches it.
     testTimeout: 300_000,

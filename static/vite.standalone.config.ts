@@ -5,6 +5,7 @@ import { build, defineConfig, type Plugin } from 'vite';
 import { withoutFluentComments } from './fluent_comments.ts';
 import { withoutExtraFonts } from './font_subsets.ts';
 import { scaleOnLargeScreens } from './large_screens.ts';
+import { withMetering } from './metering.ts';
 
 const OUTPUT = 'dist/alone';
 /** A server may be running, so the files are moved into place only when all are complete. */
@@ -70,6 +71,7 @@ const withWorkers: Plugin = {
       const rolldownOptions = { input: `src/${name}.ts`, output, preserveEntrySignatures: isModule && ('strict' as const) };
       await build({
         configFile: false,
+        plugins: [withMetering],
         publicDir: false,
         build: {
           outDir: UNFINISHED,

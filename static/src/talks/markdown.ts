@@ -10,31 +10,48 @@ import temml from 'temml';
 import formulaStyle from 'temml/dist/Temml-Local.css?inline';
 import { highlight } from './code_languages';
 import textStyle from './markdown.css?inline';
+import { withinSteps } from './meter';
 
 export const STYLE = formulaStyle + textStyle;
 const LINK = /^(https?:\/\/|mailto:)/i;
 /** A formula cannot ask for a box larger than this, in em and in points. */
 const FORMULA_SIZE_MAX: [number, number] = [20, 400];
-/** With a macro or a count of columns, a few characters can ask for more output than a page can render. */
-const MACRO_DEFINITION = /\\([gex]?def|(future)?let|(re)?newcommand|providecommand)(?![a-z])/i;
-const MANY_COLUMNS = /\\begin\{align(ed)?at\*?\}(?!\{\d\})/;
-const SPACE_OR_COMMENT = /(\\\S)|%.*|\s/g;
+/** What a text may cost for each of its characters. A dense table or matrix needs less than half of this. */
+const [STEPS_PER_CHAR, HTML_PER_CHAR] = [250, 140];
+/** A text counts as this much longer, for the cost that even the shortest has. */
+const SPARE_CHARS = 20;
 
-function mistake(source: string, reason = ''): string {
+/** The time that a browser needs for the layout grows much faster than the depth of the elements. */
+const DEPTH_MAX = 64;
+
+function depthOf(html: string): number {
+  let [depth, deepest] = [0, 0];
+  for (const [, slash] of html.matchAll(/<(\/?)(?![bh]r>)[^>]*[^/]>/g))
+    deepest = Math.max(deepest, (depth += slash ? -1 : 1));
+  return deepest;
+}
+
+const withinBudget = <T>(source: string, work: () => T): T =>
+  withinSteps(STEPS_PER_CHAR * (source.length + SPARE_CHARS), work);
+
+/** Return HTML whose size and cost are in proportion to its source. Otherwise, or after an error, return that source. */
+function bounded(source: string, render: () => string): string {
+  let reason = '';
+  try {
+    const html = withinBudget(source, render);
+    if (html.length <= HTML_PER_CHAR * (source.length + SPARE_CHARS) && depthOf(html) <= DEPTH_MAX)
+      return html;
+  } catch (error) {
+    reason = (error as Error).message;
+  }
   const [text, title] = [source, reason].map(parser.utils.escapeHtml);
   return `<code class="mistake" title="${title}">${text}</code>`;
 }
 
-/** Return MathML, or the source of a formula that has a mistake. */
-function formula(source: string, displayMode: boolean): string {
-  if (MACRO_DEFINITION.test(source) || MANY_COLUMNS.test(source.replaceAll(SPACE_OR_COMMENT, '$1')))
-    return mistake(source);
-  try {
-    return temml.renderToString(source, { displayMode, throwOnError: true, maxSize: FORMULA_SIZE_MAX });
-  } catch (error) {
-    return mistake(source, (error as Error).message);
-  }
-}
+const formula = (source: string, displayMode: boolean): string =>
+  bounded(source, () =>
+    temml.renderToString(source, { displayMode, throwOnError: true, maxSize: FORMULA_SIZE_MAX }),
+  );
 
 /** Give each list item its marker as text, so that an exported SVG image has it too. */
 function markItems(tokens: readonly Token[]): void {
@@ -61,13 +78,16 @@ parser.renderer.rules.list_item_open = (tokens, at) => `<li><span class="marker"
 parser.renderer.rules.link_open = (tokens, at, _options, _environment, renderer) =>
   `<a${renderer.renderAttrs(tokens[at]!)} target="_blank" rel="noopener noreferrer">`;
 
-/** A slide, its thumbnail and their layout each ask for the same text. */
-let last = { source: '', html: '' };
+// The parser prepares its rules when it first needs them, which a budget must not interrupt.
+parser.render('- *a*');
 
-export function toHtml(source: string): string {
-  if (source !== last.source) last = { source, html: parser.render(source) };
-  return last.html;
+/** A slide, its thumbnail and their layout each ask for the same text. */
+function rememberingLast(convert: (source: string) => string): (source: string) => string {
+  let last = { source: '', result: '' };
+  return (source) => (source === last.source ? last : (last = { source, result: convert(source) })).result;
 }
+
+export const toHtml = rememberingLast((source) => bounded(source, () => parser.render(source)));
 
 function wordsOf({ type, content, children, info }: Token): string {
   if (children) return children.map(wordsOf).join('');
@@ -77,4 +97,10 @@ function wordsOf({ type, content, children, info }: Token): string {
 }
 
 /** Return the words without markup. A formula stays TeX. */
-export const toPlainText = (source: string): string => parser.parse(source, {}).map(wordsOf).join('').trim();
+export const toPlainText = rememberingLast((source) => {
+  try {
+    return withinBudget(source, () => parser.parse(source, {}).map(wordsOf).join('').trim());
+  } catch {
+    return source;
+  }
+});
